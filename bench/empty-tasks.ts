@@ -16,7 +16,7 @@ import { acceptTasks } from '../src/engine/accept-tasks.ts';
 import type { Engine } from '../src/engine/engine.ts';
 import type { StageHandler, TaskResult } from '../src/engine/stage-handler.ts';
 import { Task } from '../src/store/entities/engine.ts';
-import { alias, sql } from '../src/store/statement.ts';
+import { alias, is, isNot, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { silentObserver } from '../src/telemetry/metrics/observer.ts';
 
@@ -79,8 +79,8 @@ export async function measureEngine(stage: StageName, work: EmptyWork): Promise<
     for (const partnerOrgId of partnerOrgIds) wake.wakeStage(stage, partnerOrgId);
     await until('the empty tasks', async () => {
       const open = await store.maybeOne(
-        sql`SELECT ${t.id} FROM ${t} WHERE ${t.stage} = ${stage} AND ${t.taskType} = 'EMPTY'
-                AND ${t.status} <> ${TaskStatus.SUCCESS} LIMIT 1`,
+        sql`SELECT ${t.id} FROM ${t} WHERE ${t.stage} = ${stage} AND ${is(t.taskType, 'EMPTY')}
+                AND ${isNot(t.status, TaskStatus.SUCCESS)} LIMIT 1`,
       );
       return open === null;
     });

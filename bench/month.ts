@@ -21,7 +21,7 @@ import {
 import { untilIdle, untilPushesCompleted } from '../examples/errands/wait.ts';
 import { amount } from '../src/domain/money.ts';
 import { PartnerBill } from '../src/store/entities/income.ts';
-import { AS, alias, sql } from '../src/store/statement.ts';
+import { AS, alias, is, sql } from '../src/store/statement.ts';
 import { type Company, morningOf, type Partner, stepsOf, UNWATCHED, type Watcher } from './company.ts';
 import {
   billsFile,
@@ -161,7 +161,7 @@ async function checkMoney(
   const roofs = partners.flatMap((partner) => partner.roofs);
   const paid = await server.store.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${bill.paidAmount}), 0) ${AS.text('total')} FROM ${bill}
-         WHERE ${bill.billYearMonth} = ${month} AND ${bill.paymentStatus} = 'PAID'`,
+         WHERE ${bill.billYearMonth} = ${month} AND ${is(bill.paymentStatus, 'PAID')}`,
   );
   const owed = rentOfAll(roofs);
   const households = new Set(transfers.filter(isRight).map((one) => one.户名)).size;

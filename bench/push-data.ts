@@ -103,7 +103,7 @@ async function makeStations(
           partnerStationNo: number,
           partnerStationId: `ID-${number}`,
           platformStationId: platformStationIdOf(at),
-          projectCompanyId: 1 + (at % PROJECT_COMPANIES),
+          projectCompanyId: String(1 + (at % PROJECT_COMPANIES)),
           projectCompanyName: 'Bench',
           activeFromMonth: '2010-01',
         })),

@@ -102,7 +102,7 @@ async function pushInStages(server: BenchServer, partners: readonly BenchPartner
   await api.setPaused('bill-station', true);
   await api.setPaused('income-diff', true);
   const { pushIds, cost: accept } = await sendAll(server, partners, bills);
-  const stationTasks = sql`${task} FORCE INDEX (idx_task_push)
+  const stationTasks = sql`${task.by('idx_task_push')}
     WHERE ${task.pushId} IN (${pushIds}) AND ${task.stage} = 'bill-station'`;
   const open = sql`SELECT 1 FROM ${stationTasks}
     AND ${task.status} IN (${[TaskStatus.PENDING, TaskStatus.RUNNING]}) LIMIT 1`;

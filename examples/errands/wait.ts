@@ -26,15 +26,15 @@ export function stretchPolling(factor: number): void {
 export async function untilIdle(db: Db): Promise<void> {
   await until('the workers', async () => {
     const { isBusy } = await db.one(
-      sql`SELECT EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1)
-              OR EXISTS (SELECT 1 FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL)
-              OR EXISTS (SELECT 1 FROM ${handover} FORCE INDEX (idx_handover_open) WHERE ${handover.messageTaskId} = 0)
+      sql`SELECT EXISTS (SELECT 1 FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1)
+              OR EXISTS (SELECT 1 FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL)
+              OR EXISTS (SELECT 1 FROM ${handover.by('idx_handover_open')} WHERE ${handover.messageTaskId} = 0)
                  ${AS.numeric('isBusy')}`,
     );
     return Number(isBusy) === 0;
   });
   const failed = await db.maybeOne(
-    sql`SELECT ${pick(task, 'taskCode', 'errorCode')} FROM ${task} FORCE INDEX (idx_task_failed)
+    sql`SELECT ${pick(task, 'taskCode', 'errorCode')} FROM ${task.by('idx_task_failed')}
          WHERE ${task.failed} = 1 LIMIT 1`,
   );
   if (failed !== null) throw new Error(`The task ${failed.taskCode} has failed with ${failed.errorCode}`);

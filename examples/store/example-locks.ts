@@ -21,7 +21,7 @@ import { BillLock, PaymentOrderTable, PaymentOrderVersionTable } from '../../src
 import { SelectionSessionTable } from '../../src/store/entities/selection.ts';
 import { NEW_VERSION } from '../../src/store/payments/orders/payment-orders.ts';
 import { insertSubmitBatches, listBatches } from '../../src/store/payments/orders/submit-batches.ts';
-import { alias, insertInto, pick, sql, tableName } from '../../src/store/statement.ts';
+import { alias, assign, insertInto, is, pick, sql, tableName } from '../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { findTaskByCode, insertTasksIfAbsent } from '../../src/store/tasks/tasks.ts';
 import { stopIfWaiting } from '../../src/store/tasks/waiting-tasks.ts';
@@ -62,7 +62,7 @@ export async function reserveExampleLock(tx: Transaction, seed: BillLockSeed): P
     paymentOrderVersionId: submit.versionId,
     sessionId: submit.sessionId,
     submitAttempt: 1,
-    dataVersion: 1,
+    dataVersion: '1',
   });
   await tx.change(sql`${insert} ON DUPLICATE KEY UPDATE ${locks.lockKey} = ${locks.lockKey}`);
 }
@@ -122,7 +122,7 @@ async function linkSessionToSubmit(
 ): Promise<void> {
   await tx.change(
     sql`UPDATE ${s} SET ${s.targetPaymentOrderId} = ${orderId}, ${s.activeSubmitId} = ${versionId}
-      WHERE ${s.id} = ${sessionId} AND ${s.status} = 'SUBMITTING' AND ${s.activeSubmitId} IS NULL`,
+      WHERE ${s.id} = ${sessionId} AND ${is(s.status, 'SUBMITTING')} AND ${s.activeSubmitId} IS NULL`,
   );
   if ((await listBatches(tx, versionId)).length === 0)
     await insertSubmitBatches(tx, { versionId, sessionId, batchSize: null });
@@ -167,7 +167,7 @@ export async function releaseExampleLock(tx: Transaction, seed: BillLockSeed): P
   const releasedCount = await tx.change(
     sql`UPDATE ${l}
        JOIN ${o} ON ${o.id} = ${l.paymentOrderId} AND ${o.orderNo} = ${exampleName(seed)}
-        SET ${l.lockStatus} = 'RELEASED',
+        SET ${assign(l, { lockStatus: 'RELEASED' })},
             ${l.lockKey} = ${textInSql(releasedLockKey, l.platformStationId, l.billYearMonth, l.id)},
             ${l.releaseTime} = NOW(3), ${l.releaseReason} = ${RELEASE_REASON}
       WHERE ${l.lockKey} = ${liveKey(seed)}`,

@@ -29,8 +29,8 @@ export function readActivityMark(db: Db): Promise<string> {
     sql`(SELECT MAX(${report.id}) FROM ${report})`,
     sql`(SELECT MAX(${guard.lastPeriod}) FROM ${guard})`,
     sql`MONTH(UTC_TIMESTAMP() + INTERVAL 8 HOUR)`,
-    sql`(SELECT NOW(6) FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1 LIMIT 1)`,
-    sql`(SELECT NOW(6) FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL LIMIT 1)`,
+    sql`(SELECT NOW(6) FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1 LIMIT 1)`,
+    sql`(SELECT NOW(6) FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL LIMIT 1)`,
   ]);
 }
 

@@ -1,8 +1,10 @@
 /**
- * Typed SQL text. The compiler refuses a column that its table does not have, and it knows the row type of a SELECT.
+ * Typed SQL text. The compiler refuses a column or an index that its table does not have, and a value that its column
+ * cannot have. It also knows the row type of a SELECT.
  *
  *     const o = alias(OrderBill, 'o');
- *     await store.many(sql`SELECT ${pick(o, 'id', 'amount')} FROM ${o} WHERE ${o.paymentOrderId} = ${orderId}`);
+ *     await store.many(sql`SELECT ${pick(o, 'id', 'amount')} FROM ${o.by('idx_order_bill_version')}
+ *                           WHERE ${o.paymentOrderVersionId} = ${versionId}`);
  *
  * At run time, every piece (table, column, condition) is a `Statement`: text with `?`, and the values for them. For the
  * compiler, a piece that selects columns also has their names and types in `'~row'`. The tag `sql` merges
@@ -35,8 +37,9 @@ export type RowOf<Selecting extends Pick<Statement, '~row'>> = NonNullable<Selec
 export type WithColumnsOf<Row> = { readonly [Name in keyof Row]: unknown };
 
 /** The part of a MikroORM entity definition that is used here. */
-export interface Table<Entity> {
+export interface Table<Entity, Index extends string = string> {
   readonly '~entity': Entity;
+  readonly '~index'?: Index;
   readonly meta: { readonly tableName: string; readonly properties: object };
 }
 
@@ -55,20 +58,30 @@ type ColumnsOf<Entity> = {
   readonly [Name in keyof Entity & string]-?: Column<Stored<Exclude<Entity[Name], undefined>>>;
 };
 /** A table and its typed columns. Inside a statement it becomes `table name`, and its columns `name.column`. */
-export type Alias<Entity> = Statement & ColumnsOf<Entity>;
+export type Alias<Entity, Index extends string> = Indexed<Index> & ColumnsOf<Entity>;
+
+/** A table that has at least these indexes. */
+export interface Indexed<Index extends string> extends Statement {
+  /** `table name FORCE INDEX (index)` */
+  readonly by: (index: Index | 'PRIMARY') => Statement;
+}
+
+export type IndexOf<Source extends Indexed<never>> = Parameters<Source['by']>[0];
 
 /** @param name may be left out in statements on a single table: there, columns need no name in front of them */
-export function alias<Entity, const Name extends string>(
-  table: Table<Entity>,
+export function alias<Entity, const Name extends string, Index extends string = never>(
+  table: Table<Entity, Index>,
   name?: Name & Literal<Name>,
-): Alias<Entity> {
+): Alias<Entity, Index> {
   const prefix = name === undefined ? '' : `${name}.`;
   const columns = Object.keys(table.meta.properties).map((property) => [
     property,
     column(`${prefix}${columnName(table, property)}`, [`${table.meta.tableName}.${property}`]),
   ]);
   const text = name === undefined ? table.meta.tableName : `${table.meta.tableName} ${name}`;
-  return { ...Object.fromEntries(columns), ...fixed(text, [table.meta.tableName]) };
+  const names = [table.meta.tableName];
+  const by = (index: string) => fixed(`${text} FORCE INDEX (${index})`, names);
+  return { ...Object.fromEntries(columns), ...fixed(text, names), by };
 }
 
 /** For INSERT, where the table has no alias. */
@@ -87,15 +100,28 @@ export function columnNames<Entity>(
   );
 }
 
-/** Refuses a `Row` with a key that is not among `Name`, or with a value that may be undefined. */
-type ValuesFor<Row, Name> = { readonly [Key in keyof Row]-?: Key extends Name ? Part : never };
+/** What may be written to a column of this type. A time may be text, and JSON must be. A flag may be a boolean. */
+type Written<Value> = Value extends string | null
+  ? Value
+  : Value extends number | boolean
+    ? Value | boolean
+    : Value extends Date
+      ? Date | string
+      : string | (unknown extends Value ? null : never);
+
+/** Refuses a `Row` with a key that is not a column, or with a value that does not fit it or may be undefined. */
+type ValuesFor<Row, Values> = {
+  readonly [Key in keyof Row]-?: Key extends keyof Values
+    ? Statement | Written<Exclude<Values[Key], undefined>>
+    : never;
+};
 
 /** `INSERT INTO t (a, b) VALUES (?, NOW(3)), …` There must be a row, and all rows must have the same keys. */
-export function insertInto<Entity, Row extends ValuesFor<Row, keyof Entity>>(
+export function insertInto<Entity, Row extends ValuesFor<Row, Entity>>(
   table: Table<Entity>,
   rowOrRows: Row | readonly Row[],
 ): Statement {
-  const rows = [rowOrRows].flat() as Record<keyof Entity, Part>[];
+  const rows = [rowOrRows].flat() as unknown as Record<keyof Entity, Part>[];
   const properties = Object.keys(rows[0]!) as (keyof Entity & string)[];
   const tuples = rows.map((row) => properties.map((property) => row[property]));
   // Rows of plain values are one parameter, so the text does not grow with a push's thousands of rows.
@@ -109,34 +135,35 @@ export function insertInto<Entity, Row extends ValuesFor<Row, keyof Entity>>(
 }
 
 /** For SET: `t.status = ?, t.update_time = NOW(3)` */
-export function assign<Source extends object, Row extends ValuesFor<Row, keyof Source>>(
-  source: Source,
-  values: Row,
-): Statement {
-  const assignments = Object.entries<Part>(values).map(
+export function assign<
+  Source extends object,
+  Row extends ValuesFor<Row, { [Key in keyof Source]: ValueOf<Source[Key]> }>,
+>(source: Source, values: Row): Statement {
+  const assignments = Object.entries(values as Record<string, Part>).map(
     ([name, value]) => sql`${source[name as keyof Source] as Statement} = ${value}`,
   );
   return joined(assignments, ', ');
 }
 
 /** For the table of a LEFT JOIN, where every column may be null. */
-export function outerAlias<Entity, const Name extends string>(
-  table: Table<Entity>,
+export function outerAlias<Entity, const Name extends string, Index extends string = never>(
+  table: Table<Entity, Index>,
   name: Name & Literal<Name>,
-): Alias<{ [Key in keyof Entity]: Entity[Key] | null }> {
-  return alias<Entity, Name>(table, name) as Alias<{ [Key in keyof Entity]: Entity[Key] | null }>;
+): Alias<OrNull<Entity>, Index> {
+  return alias<Entity, Name, Index>(table, name) as Alias<OrNull<Entity>, Index>;
 }
 
+type OrNull<Entity> = { [Key in keyof Entity]: Entity[Key] | null };
 type ValueOf<Part> = Part extends Column<infer Value> ? Value : never;
 
 /** The row of `pick(source, …names)`. */
 export type Picked<Source, Name extends keyof Source> = { readonly [Key in Name]: ValueOf<Source[Key]> };
 
 /** `o.order_no orderNo, …` */
-export function pick<Source extends object, Name extends Exclude<keyof Source, keyof Statement> & string>(
-  source: Source,
-  ...names: readonly Name[]
-): Statement<Picked<Source, Name>> {
+export function pick<
+  Source extends object,
+  Name extends Exclude<keyof Source, keyof Indexed<never>> & string,
+>(source: Source, ...names: readonly Name[]): Statement<Picked<Source, Name>> {
   const columns = names.map((name) => (source[name] as Column<unknown>).as(name as never));
   return row(joined(columns, ', '));
 }
@@ -228,7 +255,7 @@ type Literal<Text extends string> = Text extends unknown
     : Text
   : never;
 
-/** Puts one of a few fixed words into the text itself, such as the name of an index. */
+/** Puts one of a few fixed words into the text itself, such as `DESC`. */
 export function verbatim<const Text extends string>(text: Text & Literal<Text>): Statement {
   return fixed(text, []);
 }
@@ -280,10 +307,22 @@ export function where(conditions: readonly (Statement | null)[]): Statement {
   return given.length === 0 ? sql`` : sql`WHERE ${joined(given, ' AND ')}`;
 }
 
+type Compared<Value> = Code<Value> | readonly Code<Value>[] | Column<Value | null>;
+type Code<Value> = NoInfer<Value> & (string | number);
+
+/** `t.status = 'WAITING'`, or with a list `t.status IN ('WAITING', 'HELD')`. Unchecked, a wrong code would match nothing. */
+export function is<Value>(column: Column<Value>, value: NoInfer<Compared<Value>>): Statement {
+  return Array.isArray(value) ? sql`${column} IN (${value})` : sql`${column} = ${value}`;
+}
+
+export function isNot<Value>(column: Column<Value>, value: NoInfer<Compared<Value>>): Statement {
+  return Array.isArray(value) ? sql`${column} NOT IN (${value})` : sql`${column} <> ${value}`;
+}
+
 /** `s.mode = 'REVISE' AND s.active_submit_id IS NULL` */
 export function matches<Source extends object>(
   source: Source,
-  values: { readonly [Name in Exclude<keyof Source, keyof Statement>]?: ValueOf<Source[Name]> },
+  values: { readonly [Name in Exclude<keyof Source, keyof Indexed<never>>]?: ValueOf<Source[Name]> },
 ): Statement {
   const conditions = Object.entries(values).map(([name, value]) => {
     const column = source[name as keyof Source] as Statement;

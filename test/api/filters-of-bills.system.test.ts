@@ -103,7 +103,7 @@ describe('control: filters', () => {
           status: null,
           rentDifferenceMin: null,
           deletedToo: false,
-          lockStatus: 'RESERVED',
+          lockStatus: 'RESERVED' as const,
         };
         await expectFound(
           test.store,
@@ -185,7 +185,7 @@ describe('control: filters', () => {
         account: {},
         bill: { partner_query_status: 'NOT_VERIFIED', lost_verification: 'PUSHED_AGAIN' },
       } satisfies Rows;
-      const filter = { ...NO_BILL_FILTER, monthFrom: '2026-10', lostVerification: 'PUSHED_AGAIN' };
+      const filter = { ...NO_BILL_FILTER, monthFrom: '2026-10', lostVerification: 'PUSHED_AGAIN' as const };
       await expectCases(
         test.store,
         rows,

@@ -183,10 +183,10 @@ async function makeBankAndJournal(store: Store): Promise<void> {
   const accountId = (await givePayingAccounts(store, ['2']))[0]!.id;
   const bookedMonth = shanghaiMonth(Date.now());
   const shared = { accountId, day: `${bookedMonth}-01`, amount: '1.00' };
-  const entry = { ...shared, bookedMonth, resultDay: shared.day, kind: 'PAID', months: '2026-10' };
-  for (const no of [1, 2]) {
+  const entry = { ...shared, bookedMonth, resultDay: shared.day, kind: 'PAID', months: '2026-10' } as const;
+  for (const no of ['1', '2']) {
     await store.insert(
-      insertInto(BankLine, { ...shared, importId: 1, lineKey: no, state: 'OPEN', issue: 'UNKNOWN' }),
+      insertInto(BankLine, { ...shared, importId: '1', lineKey: no, state: 'OPEN', issue: 'UNKNOWN' }),
     );
     await store.insert(
       insertInto(JournalLine, {

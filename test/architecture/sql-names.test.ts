@@ -41,6 +41,12 @@ describe('architecture: names in SQL text', () => {
     expect(findAll(plainProperties)).to.deep.equal([]);
   });
 
+  it('no index and no code that a column is compared with is plain text', () => {
+    const wrong = parse(`sql\`SELECT 1 FROM t FORCE INDEX (idx_a) WHERE \${t.status} NOT IN ('OPEN')\``);
+    expect(plainValues(wrong)).to.deep.equal(['FORCE INDEX', "} NOT IN ('OPEN'"]);
+    expect(findAll(plainValues)).to.deep.equal([]);
+  });
+
   it('no row type is declared for a statement that the compiler cannot compare with it', () => {
     expect(uncheckedRows(parse('db.many<Bill>(ALL); row<Bill>(other);'))).to.have.length(1);
     expect(findAll(uncheckedRows)).to.deep.equal([]);
@@ -68,6 +74,16 @@ function plainProperties(nodes: ts.Node[]): string[] {
   const own = new Set([...(text.match(OWN_NAME) ?? []), ...named]);
   // A word before "." or "(" is a table or a function, so it is skipped.
   return [...new Set(text.match(/\w+\b(?![.(])/g))].filter((word) => PROPERTIES.has(word) && !own.has(word));
+}
+
+/** These need `table.by`, and `is`, `isNot` or `assign`. */
+function plainValues(nodes: ts.Node[]): string[] {
+  return nodes
+    .filter(ts.isTaggedTemplateExpression)
+    .flatMap(
+      (node) =>
+        node.getText().match(/FORCE INDEX|(?<=\$\{\w+\.\w+)\} (?:=|<>|(?:NOT )?IN) \(?'[A-Z_]+'/g) ?? [],
+    );
 }
 
 /** Inserted parts and quoted values become `#`. */

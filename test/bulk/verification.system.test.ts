@@ -16,6 +16,7 @@ import { createPreview } from '../../src/actions/bulk/create-preview.ts';
 import { resumeBulkAction } from '../../src/actions/bulk/resume-action.ts';
 import { listRetriedPlaces } from '../../src/actions/bulk/retried-places.ts';
 import { startBulkAction } from '../../src/actions/bulk/start-action.ts';
+import type { DifferenceStatus } from '../../src/domain/ledger/difference.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import { listItems } from '../../src/store/bulk/bulk-action-lists.ts';
@@ -498,7 +499,7 @@ describe('bulk: verification', () => {
   describe('stored items', () => {
     const request = { kind: 'VERIFY', chosenBy: {}, createdBy: 'test' } as const;
     /** An `obstacle` is the reason why an item is left out; null if there is none. */
-    const item = (amount: string, diffStatus: string, obstacle: string | null = null): NewItem => ({
+    const item = (amount: string, diffStatus: DifferenceStatus, obstacle: string | null = null): NewItem => ({
       obstacle,
       partnerOrgId: '1',
       partnerStationNo: null,

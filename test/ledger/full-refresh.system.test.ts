@@ -136,9 +136,9 @@ describe('actors: full refresh', () => {
             partnerOrgId,
             stationId: platformStationId,
             shareMonth: new Date(Date.UTC(2010, month)).toISOString().slice(0, 7),
-            projectCompanyId: 1,
+            projectCompanyId: '1',
             platformAccountId: accountId,
-            status: 'PLATFORM_ONLY',
+            status: 'PLATFORM_ONLY' as const,
           })),
         ),
       );
@@ -760,7 +760,7 @@ describe('actors: full refresh', () => {
           StationGuard,
           stations.map((platformStationId) => ({
             kind: kindOf('PLATFORM_STATION'),
-            partnerOrgId: 0,
+            partnerOrgId: '0',
             platformStationId,
             partnerStationNo: '',
           })),

@@ -141,7 +141,7 @@ export const PLANTS: Readonly<Record<ObstacleCode, Plant>> = {
         platformStationId: station,
         partnerOrgId,
         fromMonth: addMonths(month, 1),
-        formerCompanyId: ++lastNo,
+        formerCompanyId: String(++lastNo),
       }),
     ),
   ),

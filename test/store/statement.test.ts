@@ -4,6 +4,7 @@ import type { Db } from '../../src/store/db.ts';
 import { DeferredWrites } from '../../src/store/deferred-writes.ts';
 import { hitsUniqueKey } from '../../src/store/duplicate-key.ts';
 import { Task } from '../../src/store/entities/engine.ts';
+import { BillLock, OrderBill } from '../../src/store/entities/payment.ts';
 import { instantOrNull } from '../../src/store/instant.ts';
 import {
   AS,
@@ -11,6 +12,8 @@ import {
   assign,
   identifier,
   insertInto,
+  is,
+  isNot,
   joined,
   matches,
   narrowed,
@@ -176,6 +179,20 @@ async function _mistakes(db: Db, input: string): Promise<{ taskCode: string }[]>
   insertInto(Task, rows);
   // @ts-expect-error the same for a SET
   assign(t, { colour: 1 });
+  // @ts-expect-error the table has no such index
+  t.by('idx_task_clam');
+  // @ts-expect-error the index is that of another table
+  t.by('idx_slot_holder');
+  // @ts-expect-error the status is that of another table
+  is(alias(BillLock).lockStatus, 'PUBLISHED');
+  // @ts-expect-error the same in a list
+  isNot(alias(BillLock).lockStatus, ['ACTIVE', 'PUBLISHED']);
+  // @ts-expect-error the same in a SET
+  assign(alias(BillLock), { lockStatus: 'PUBLISHED' });
+  // @ts-expect-error an amount is decimal text, not a float
+  assign(alias(OrderBill), { amount: 0.1 });
+  // @ts-expect-error the same in an INSERT
+  insertInto(OrderBill, { amount: 0.1 });
   // @ts-expect-error a value is missing
   insertInto(Task, { taskCode: undefined });
   // @ts-expect-error the column is not selected

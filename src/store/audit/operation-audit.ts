@@ -2,7 +2,7 @@
 import type { OperationAction } from '../../domain/audit/operation-words.ts';
 import type { Db } from '../db.ts';
 import { OperationAudit } from '../entities/engine.ts';
-import { alias, insertInto, pick, sql } from '../statement.ts';
+import { alias, insertInto, is, pick, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const a = alias(OperationAudit);
@@ -47,7 +47,7 @@ export function findLastOperation(
   { action, target }: Pick<Operation, 'action' | 'target'>,
 ): Promise<{ actor: string; reason: string | null; time: string } | null> {
   return db.maybeOne(
-    sql`SELECT ${pick(a, 'actor', 'reason')}, ${a.createTime.as('time')} FROM ${a} FORCE INDEX (idx_audit_target)
+    sql`SELECT ${pick(a, 'actor', 'reason')}, ${a.createTime.as('time')} FROM ${a.by('idx_audit_target')}
       WHERE ${a.target} = ${target} AND ${a.action} = ${action} ORDER BY ${a.id} DESC LIMIT 1`,
   );
 }
@@ -63,8 +63,8 @@ export function listAccountChanges(
 ) {
   const end = sql`CAST(${until.replace('Z', '')} AS DATETIME(3))`;
   return db.many(
-    sql`SELECT ${pick(a, 'id', 'actor', 'action')}, ${a.createTime.as('time')} FROM ${a} FORCE INDEX (idx_audit_target)
-      WHERE ${a.target} = ${userName} AND ${a.action} IN ('USER_CREATE', 'USER_PASSWORD', 'USER_BIND')
+    sql`SELECT ${pick(a, 'id', 'actor', 'action')}, ${a.createTime.as('time')} FROM ${a.by('idx_audit_target')}
+      WHERE ${a.target} = ${userName} AND ${is(a.action, ['USER_CREATE', 'USER_PASSWORD', 'USER_BIND'])}
         AND ${a.createTime} BETWEEN ${end} - INTERVAL ${days} DAY AND ${end} ORDER BY ${a.id}`,
   );
 }

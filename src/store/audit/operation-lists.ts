@@ -12,7 +12,7 @@ import { PaymentOrderVersionTable } from '../entities/payment.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { OF_STATIONS, targetsOfStations } from '../lists/of-stations.ts';
-import { alias, joined, narrowed, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { alias, joined, narrowed, pick, type Statement, sql } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 import { findSubjects } from './subject-names.ts';
 
@@ -58,9 +58,9 @@ export async function listOperations(db: Db, filter: OperationFilter, page: IdPa
   // `of_stations` has the targets that belong to the selected stations; `is_bill` marks the ids of partners' bills.
   const from =
     stationSelection === null
-      ? sql`${audit} FORCE INDEX (${verbatim(chooseIndex(filter))})`
+      ? audit.by(chooseIndex(filter))
       : sql`(${targetsOfStations(stationSelection)}) of_stations
-            STRAIGHT_JOIN ${audit} FORCE INDEX (idx_audit_target)
+            STRAIGHT_JOIN ${audit.by('idx_audit_target')}
                        ON ${audit.target} = ${OF_STATIONS.target}
                       AND (is_bill = 0 OR ${audit.action} IN (${CHANGES_OF_BILLS}))`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: audit.id }, filters, page);

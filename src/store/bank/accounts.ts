@@ -6,7 +6,7 @@ import { BankRule, BankSignOff, ReconciliationLock } from '../entities/bank.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { openNumber } from '../payees/account-numbers.ts';
 import { isGivenUp } from '../secret-box.ts';
-import { alias, insertInto, type Picked, pick, type RowOf, sql } from '../statement.ts';
+import { alias, assign, insertInto, is, type Picked, pick, type RowOf, sql } from '../statement.ts';
 import type { Store } from '../transaction.ts';
 
 const version = alias(BankAccount, 'v');
@@ -49,7 +49,7 @@ export interface Account
 export async function listAccounts(db: Db & Pick<Store, 'secretKeys'>): Promise<Account[]> {
   const versions = await db.many(
     sql`SELECT ${pick(version, 'id', 'subjectId', 'holder', 'bankName', 'lastFour', 'sealedNumber', 'fingerprint', 'status')}
-          FROM ${version} FORCE INDEX (idx_bank_account_subject) WHERE ${version.kind} = 'PAYING' ORDER BY ${version.id}`,
+          FROM ${version.by('idx_bank_account_subject')} WHERE ${is(version.kind, 'PAYING')} ORDER BY ${version.id}`,
   );
   // While one key replaces another, equal numbers may have different fingerprints.
   const opened = versions.filter(({ sealedNumber }) => db.secretKeys.length > 1 && !isGivenUp(sealedNumber));
@@ -127,7 +127,7 @@ export async function reopenMonths(
 ): Promise<void> {
   for (const [accountId, own] of Map.groupBy(days, (one) => one.accountId))
     await db.change(
-      sql`UPDATE ${signOff} SET ${signOff.reopenedBecause} = ${cause}
+      sql`UPDATE ${signOff} SET ${assign(signOff, { reopenedBecause: cause })}
            WHERE ${signOff.accountId} = ${accountId} AND ${signOff.reopenedBecause} IS NULL
              AND ${signOff.month} IN (${[...new Set(own.map(({ day }) => day.slice(0, 7)))]})`,
     );

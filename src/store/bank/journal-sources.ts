@@ -20,6 +20,7 @@ import {
   alias,
   type Columns,
   insertInto,
+  is,
   outerAlias,
   pick,
   type RowOf,
@@ -45,13 +46,13 @@ const entry = alias(JournalLine, 'j');
 const audit = alias(OperationAudit, 'a');
 const bankLine = alias(BankLine, 'l');
 
-const NEW_FACTS = sql`${fact} FORCE INDEX (idx_payment_journaled)`;
-const NEW_EARLIER = sql`${earlier} FORCE INDEX (idx_earlier_payment_journaled)`;
-const NEW_REFUNDS = sql`${refund} FORCE INDEX (idx_settlement_entry_journaled)`;
+const NEW_FACTS = fact.by('idx_payment_journaled');
+const NEW_EARLIER = earlier.by('idx_earlier_payment_journaled');
+const NEW_REFUNDS = refund.by('idx_settlement_entry_journaled');
 const IS_NEW_EARLIER = sql`(${earlier.journaled} = 0 OR (${earlier.journaled} = 1 AND ${earlier.live} IS NULL))`;
-const IS_NEW_REFUND = sql`${refund.journaled} = 0 AND ${refund.kind} = 'REFUNDED'`;
-const NEW_DECISIONS = sql`${decision} FORCE INDEX (idx_owner_decision_journaled)`;
-const IS_NEW_DECISION = sql`${decision.kind} = 'REFUNDED' AND ${decision.journaled} = 0 AND ${decision.status} IN ('APPROVED', 'UNDONE')`;
+const IS_NEW_REFUND = sql`${refund.journaled} = 0 AND ${is(refund.kind, 'REFUNDED')}`;
+const NEW_DECISIONS = decision.by('idx_owner_decision_journaled');
+const IS_NEW_DECISION = sql`${is(decision.kind, 'REFUNDED')} AND ${decision.journaled} = 0 AND ${is(decision.status, ['APPROVED', 'UNDONE'])}`;
 
 const subjectOf = (
   of: Readonly<Record<'platformStationId' | 'billYearMonth', Statement>>,
@@ -73,10 +74,10 @@ export type NewFact = RowOf<typeof FACT>;
 
 export function listNewFacts(db: Db, limit: number): Promise<NewFact[]> {
   return db.many(
-    sql`SELECT ${FACT} FROM ${NEW_FACTS} STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${fact.orderBillId}
-          LEFT JOIN ${listed} FORCE INDEX (PRIMARY) ON ${listed.orderBillId} = ${bill.id} ${joinKeptNames(bill.id)}
-          LEFT JOIN ${payee} FORCE INDEX (PRIMARY) ON ${payee.id} = ${keptNames.payeeId}
-          LEFT JOIN ${failure} FORCE INDEX (PRIMARY) ON ${failure.eventId} = ${fact.eventId}
+    sql`SELECT ${FACT} FROM ${NEW_FACTS} STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${fact.orderBillId}
+          LEFT JOIN ${listed.by('PRIMARY')} ON ${listed.orderBillId} = ${bill.id} ${joinKeptNames(bill.id)}
+          LEFT JOIN ${payee.by('PRIMARY')} ON ${payee.id} = ${keptNames.payeeId}
+          LEFT JOIN ${failure.by('PRIMARY')} ON ${failure.eventId} = ${fact.eventId}
           ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
          WHERE ${fact.journaled} = 0 ORDER BY ${fact.id} LIMIT ${limit}`,
   );
@@ -86,16 +87,16 @@ const ORIGIN = sql`${pick(report, 'bookedEventId', 'serialNo', 'fileRow')}, COAL
 
 export function listOriginsOfFacts(db: Db, facts: readonly NewFact[]): Promise<RowOf<typeof ORIGIN>[]> {
   return db.many(
-    sql`SELECT ${ORIGIN} FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
+    sql`SELECT ${ORIGIN} FROM ${report.by('idx_unmatched_order_bill')}
          WHERE ${report.orderBillId} IN (${facts.map((one) => one.orderBillId)}) AND ${report.bookedEventId} IS NOT NULL`,
   );
 }
 
 const EARLIER = sql`${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'recordedBy', 'reversedBy', 'reversedTime', 'journaled', 'importId')},
   ${subjectOf(earlier, sql`IF(${earlier.importId} = 0, ${holderOf(earlier)}, NULL), ${earlier.householdName}`)},
-  (SELECT MAX(${report.fileRow}) FROM ${report} FORCE INDEX (idx_unmatched_month)
+  (SELECT MAX(${report.fileRow}) FROM ${report.by('idx_unmatched_month')}
     WHERE ${report.platformStationId} = ${earlier.platformStationId} AND ${report.billYearMonth} = ${earlier.billYearMonth}
-      AND ${report.status} = 'BOOKED' AND ${report.source} = 'EARLIER') ${AS.textOrNull('fileRow')}`;
+      AND ${is(report.status, 'BOOKED')} AND ${is(report.source, 'EARLIER')}) ${AS.textOrNull('fileRow')}`;
 
 export function listNewEarlierPayments(db: Db, limit: number): Promise<RowOf<typeof EARLIER>[]> {
   return db.many(
@@ -142,7 +143,7 @@ export async function markJournaled(
   await db.changeExactly(
     rows.length,
     'marking bookings as journaled',
-    sql`UPDATE ${table} FORCE INDEX (PRIMARY) SET ${table.journaled} = ${table.journaled} + 1 WHERE ${table.id} IN (${rows.map(({ id }) => id)})`,
+    sql`UPDATE ${table.by('PRIMARY')} SET ${table.journaled} = ${table.journaled} + 1 WHERE ${table.id} IN (${rows.map(({ id }) => id)})`,
   );
 }
 
@@ -170,7 +171,7 @@ export async function insertJournalLines(db: Db, lines: readonly NewEntry[]): Pr
 /** Those of the companies that have lines from the time when they had no account. */
 export async function listCompaniesToAdopt(db: Db, companyIds: readonly string[]): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(entry, 'projectCompanyId')} FROM ${entry} FORCE INDEX (idx_journal_company)
+    sql`SELECT DISTINCT ${pick(entry, 'projectCompanyId')} FROM ${entry.by('idx_journal_company')}
          WHERE ${entry.projectCompanyId} IN (${companyIds}) AND ${entry.accountId} = 0`,
   );
   return rows.map(({ projectCompanyId }) => projectCompanyId);
@@ -183,13 +184,13 @@ export async function adoptJournalLines(
   limit: number,
 ): Promise<boolean> {
   const found = await db.many(
-    sql`SELECT ${pick(entry, 'id', 'day')} FROM ${entry} FORCE INDEX (idx_journal_company)
+    sql`SELECT ${pick(entry, 'id', 'day')} FROM ${entry.by('idx_journal_company')}
          WHERE ${entry.projectCompanyId} IN (${presentCompanyIds}) AND ${entry.accountId} = 0 LIMIT ${limit}`,
   );
   if (found.length === 0) return false;
   await lockReconciliation(db);
   await db.change(
-    sql`UPDATE ${entry} FORCE INDEX (PRIMARY) SET ${entry.accountId} = ${accountId} WHERE ${entry.id} IN (${found.map(({ id }) => id)}) AND ${entry.accountId} = 0`,
+    sql`UPDATE ${entry.by('PRIMARY')} SET ${entry.accountId} = ${accountId} WHERE ${entry.id} IN (${found.map(({ id }) => id)}) AND ${entry.accountId} = 0`,
   );
   await reopenMonths(
     db,

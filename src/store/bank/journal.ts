@@ -22,12 +22,12 @@ export type StoredEntry = RowOf<typeof ENTRY>;
 export type NewEntry = Omit<StoredEntry, 'id'> & { readonly ownerDecisionId: string | null };
 
 const INDEXES = {
-  id: sql`PRIMARY`,
-  reference: sql`idx_journal_reference`,
-  bankLineId: sql`idx_journal_line`,
-  platformStationId: sql`idx_journal_station`,
-  holder: sql`idx_journal_holder`,
-  matchId: sql`idx_journal_match`,
+  id: entry.by('PRIMARY'),
+  reference: entry.by('idx_journal_reference'),
+  bankLineId: entry.by('idx_journal_line'),
+  platformStationId: entry.by('idx_journal_station'),
+  holder: entry.by('idx_journal_holder'),
+  matchId: entry.by('idx_journal_match'),
 };
 
 export async function listEntriesBy(
@@ -38,7 +38,7 @@ export async function listEntriesBy(
 ): Promise<StoredEntry[]> {
   if (values.length === 0) return [];
   return db.many(
-    sql`SELECT ${ENTRY} FROM ${entry} FORCE INDEX (${INDEXES[column]})
+    sql`SELECT ${ENTRY} FROM ${INDEXES[column]}
          ${where([sql`${entry[column]} IN (${values})`, which === 'open' ? sql`${entry.matchId} IS NULL` : null])} ORDER BY ${entry.id}`,
   );
 }
@@ -76,21 +76,17 @@ function tableFor({
   stationSelection,
 }: JournalFilter): Statement {
   if (stationSelection)
-    return byPlatformStations(
-      stationSelection,
-      sql`${entry} FORCE INDEX (idx_journal_station)`,
-      entry.platformStationId,
-    );
+    return byPlatformStations(stationSelection, entry.by('idx_journal_station'), entry.platformStationId);
   const [, index] = (
     [
-      [holder, sql`idx_journal_holder`],
-      [matchId || (isOpen && accountId), sql`idx_journal_match`],
-      [bookedMonth, sql`idx_journal_booked`],
-      [accountId, sql`idx_journal_account`],
-      [true, sql`idx_journal_day`],
+      [holder, entry.by('idx_journal_holder')],
+      [matchId || (isOpen && accountId), entry.by('idx_journal_match')],
+      [bookedMonth, entry.by('idx_journal_booked')],
+      [accountId, entry.by('idx_journal_account')],
+      [true, entry.by('idx_journal_day')],
     ] as const
   ).find(([isGiven]) => isGiven)!;
-  return sql`${entry} FORCE INDEX (${index})`;
+  return index;
 }
 
 const COMPANY_NAME = sql`(SELECT ${company.name} FROM ${company} WHERE ${company.id} = ${entry.projectCompanyId}) ${AS.textOrNull('projectCompanyName')}`;
@@ -142,7 +138,7 @@ export async function sumJournalHolders(
     last &&
     sql`(${entry.holder} > ${last.holder} OR (${entry.holder} = ${last.holder} AND ${entry.platformStationId} > ${last.platformStationId}))`;
   return db.many(
-    sql`SELECT ${OF_HOLDER} FROM ${given.stationSelection ? tableFor(given) : sql`${entry} FORCE INDEX (idx_journal_holder)`}
+    sql`SELECT ${OF_HOLDER} FROM ${given.stationSelection ? tableFor(given) : entry.by('idx_journal_holder')}
          ${where([sql`${entry.day} BETWEEN ${`${year}-01-01`} AND ${`${year}-12-31`}`, ...conditionsOf(given), isLater ?? null])}
          GROUP BY ${entry.holder}, ${entry.platformStationId} ORDER BY ${entry.holder}, ${entry.platformStationId} LIMIT ${limit}`,
   );
@@ -154,7 +150,7 @@ export async function findLastJournalDays(
   accountIds: readonly string[],
 ): Promise<Map<string, string | null>> {
   const rows = await db.many(
-    sql`SELECT ${pick(account, 'id')}, (SELECT ${entry.day} FROM ${entry} FORCE INDEX (idx_journal_account)
+    sql`SELECT ${pick(account, 'id')}, (SELECT ${entry.day} FROM ${entry.by('idx_journal_account')}
                WHERE ${entry.accountId} = ${account.id} ORDER BY ${entry.accountId} DESC, ${entry.day} DESC LIMIT 1) ${AS.textOrNull('day')}
           FROM ${account} WHERE ${account.id} IN (${accountIds})`,
   );

@@ -12,6 +12,7 @@ import {
   AS,
   alias,
   type Columns,
+  is,
   type Picked,
   pick,
   type RowOf,
@@ -60,7 +61,7 @@ export interface LineFilter {
 }
 
 const other = alias(BankLine, 'other');
-const IS_ACROSS_MONTHS = sql`EXISTS (SELECT 1 FROM ${other} FORCE INDEX (idx_bank_line_match)
+const IS_ACROSS_MONTHS = sql`EXISTS (SELECT 1 FROM ${other.by('idx_bank_line_match')}
   WHERE ${other.matchId} = ${line.matchId} AND LEFT(${other.day}, 7) <> LEFT(${line.day}, 7))`;
 
 export function listBankLines(db: Db, given: LineFilter, page: DayPage): Promise<StoredLine[]> {
@@ -74,23 +75,23 @@ export function listBankLines(db: Db, given: LineFilter, page: DayPage): Promise
     isAfter(line, page),
   ];
   return db.many(
-    sql`SELECT ${LINE} FROM ${line} FORCE INDEX (${indexFor(given)}) ${where(conditions)}
+    sql`SELECT ${LINE} FROM ${indexFor(given)} ${where(conditions)}
          ORDER BY ${line.day}, ${line.id} LIMIT ${page.limit}`,
   );
 }
 
 function indexFor({ matchId, isReported, state }: LineFilter): Statement {
-  if (matchId) return sql`idx_bank_line_match`;
-  if (isReported) return sql`idx_bank_line_reported`;
-  return state ? sql`idx_bank_line_state` : sql`idx_bank_line_day`;
+  if (matchId) return line.by('idx_bank_line_match');
+  if (isReported) return line.by('idx_bank_line_reported');
+  return state ? line.by('idx_bank_line_state') : line.by('idx_bank_line_day');
 }
 
 const INDEXES = {
-  id: sql`PRIMARY`,
-  importId: sql`idx_bank_line_import`,
-  ruleId: sql`idx_bank_line_rule`,
-  matchId: sql`idx_bank_line_match`,
-  countsFor: sql`idx_bank_line_counts`,
+  id: line.by('PRIMARY'),
+  importId: line.by('idx_bank_line_import'),
+  ruleId: line.by('idx_bank_line_rule'),
+  matchId: line.by('idx_bank_line_match'),
+  countsFor: line.by('idx_bank_line_counts'),
 };
 
 export async function listLinesBy(
@@ -101,7 +102,7 @@ export async function listLinesBy(
 ): Promise<StoredLine[]> {
   if (values.length === 0) return [];
   return db.many(
-    sql`SELECT ${LINE} FROM ${line} FORCE INDEX (${INDEXES[column]}) WHERE ${line[column]} IN (${values})
+    sql`SELECT ${LINE} FROM ${INDEXES[column]} WHERE ${line[column]} IN (${values})
         ${limit === undefined ? sql`` : sql`LIMIT ${limit}`}`,
   );
 }
@@ -113,7 +114,7 @@ export function sumBankLines(
 ): Promise<(Picked<typeof line, 'state' | 'issue' | 'amount'> & { lineCount: string })[]> {
   return db.many(
     sql`SELECT ${pick(line, 'state', 'issue')}, COUNT(*) ${AS.text('lineCount')}, SUM(${line.amount}) ${AS.text('amount')}
-          FROM ${line} FORCE INDEX (idx_bank_line_day)
+          FROM ${line.by('idx_bank_line_day')}
          WHERE ${line.accountId} = ${accountId} AND ${isInMonth(line.day, month)} GROUP BY ${line.state}, ${line.issue}`,
   );
 }
@@ -121,8 +122,8 @@ export function sumBankLines(
 /** By fingerprint: a version of a payee that has it. */
 export async function findPayeeIds(db: Db, fingerprints: readonly string[]): Promise<Map<string, string>> {
   const found = await db.many(
-    sql`SELECT ${pick(payee, 'id', 'fingerprint')} FROM ${payee} FORCE INDEX (idx_bank_account_fingerprint)
-         WHERE ${payee.fingerprint} IN (${fingerprints}) AND ${payee.kind} = 'PAYEE'`,
+    sql`SELECT ${pick(payee, 'id', 'fingerprint')} FROM ${payee.by('idx_bank_account_fingerprint')}
+         WHERE ${payee.fingerprint} IN (${fingerprints}) AND ${is(payee.kind, 'PAYEE')}`,
   );
   return new Map(found.map(({ id, fingerprint }) => [fingerprint, id]));
 }
@@ -134,9 +135,9 @@ export function movementOf({ id, day, amount, decidedBy }: StoredLine): Movement
 /** A masked account, or that of a payee who was entered after the import, needs the holder's name too. */
 export async function withPayees(db: Db, lines: readonly StoredLine[]): Promise<(StoredLine & Line)[]> {
   const same = await db.many(
-    sql`SELECT ${named.id.as('namedId')}, ${pick(payee, 'id', 'subjectId')} FROM ${named} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${payee} FORCE INDEX (idx_bank_account_fingerprint) ON ${payee.fingerprint} = ${named.fingerprint}
-         WHERE ${named.id} IN (${lines.flatMap((one) => one.payeeId ?? [])}) AND ${payee.kind} = 'PAYEE'`,
+    sql`SELECT ${named.id.as('namedId')}, ${pick(payee, 'id', 'subjectId')} FROM ${named.by('PRIMARY')}
+          STRAIGHT_JOIN ${payee.by('idx_bank_account_fingerprint')} ON ${payee.fingerprint} = ${named.fingerprint}
+         WHERE ${named.id} IN (${lines.flatMap((one) => one.payeeId ?? [])}) AND ${is(payee.kind, 'PAYEE')}`,
   );
   const byNumber = Map.groupBy(same, (one): string | null => one.namedId);
   const ends = lines.flatMap((one) => (byNumber.has(one.payeeId) ? [] : (one.lastFour ?? [])));
@@ -153,11 +154,11 @@ export async function withPayees(db: Db, lines: readonly StoredLine[]): Promise<
 /** Those of the accounts that have open or reported lines. */
 export async function listAccountsWithWork(db: Db, accountIds: readonly string[]): Promise<string[]> {
   const has = (index: Statement, condition: Statement) =>
-    sql`(SELECT 1 FROM ${line} FORCE INDEX (${index}) WHERE ${line.accountId} = ${named.id} AND ${condition} LIMIT 1)`;
+    sql`(SELECT 1 FROM ${index} WHERE ${line.accountId} = ${named.id} AND ${condition} LIMIT 1)`;
   const rows = await db.many(
-    sql`SELECT ${pick(named, 'id')} FROM ${named} FORCE INDEX (PRIMARY) WHERE ${named.id} IN (${accountIds})
-           AND (${has(sql`idx_bank_line_state`, sql`${line.state} = 'OPEN'`)}
-             OR ${has(sql`idx_bank_line_reported`, sql`${line.isReported} = 1`)})`,
+    sql`SELECT ${pick(named, 'id')} FROM ${named.by('PRIMARY')} WHERE ${named.id} IN (${accountIds})
+           AND (${has(line.by('idx_bank_line_state'), is(line.state, 'OPEN'))}
+             OR ${has(line.by('idx_bank_line_reported'), sql`${line.isReported} = 1`)})`,
   );
   return rows.map(({ id }) => id);
 }

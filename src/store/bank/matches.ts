@@ -4,7 +4,17 @@ import { type Match, SUM_KEY } from '../../domain/bank/candidate.ts';
 import { assert } from '../../errors/errors.ts';
 import type { Db } from '../db.ts';
 import { BankLine, JournalLine } from '../entities/bank.ts';
-import { alias, assign, type Columns, joined, pick, type Statement, sql, valueById } from '../statement.ts';
+import {
+  alias,
+  assign,
+  type Columns,
+  is,
+  joined,
+  pick,
+  type Statement,
+  sql,
+  valueById,
+} from '../statement.ts';
 import { lockBankAccount, reopenMonths } from './accounts.ts';
 import type { StoredEntry } from './journal.ts';
 import { listLinesBy, type StoredLine } from './lines.ts';
@@ -56,7 +66,7 @@ export async function changeLines(
   await db.changeExactly(
     changed.length,
     'changing lines of a statement',
-    sql`UPDATE ${line} FORCE INDEX (PRIMARY) SET ${joined(values, ', ')} WHERE ${line.id} IN (${changed.map(({ id }) => id)})`,
+    sql`UPDATE ${line.by('PRIMARY')} SET ${joined(values, ', ')} WHERE ${line.id} IN (${changed.map(({ id }) => id)})`,
   );
   await reopenMonths(
     db,
@@ -97,7 +107,7 @@ export async function saveMatches(
     };
     const count = await changeEntries(
       db,
-      sql`PRIMARY`,
+      entry.by('PRIMARY'),
       sql`${entry.id} IN (${singles.map(({ id }) => id)}) AND ${entry.matchId} IS NULL`,
       assign(entry, values),
     );
@@ -106,7 +116,7 @@ export async function saveMatches(
   for (const { id, ...values } of sums) {
     const count = await changeEntries(
       db,
-      sql`idx_journal_sum`,
+      entry.by('idx_journal_sum'),
       sql`${entry.sumKey} = ${id} AND ${isOpenPayment(entry)}`,
       assign(entry, { ...values, accountId }),
     );
@@ -116,7 +126,7 @@ export async function saveMatches(
 
 /** The lines of the journal for which a sum stands. */
 export function isOpenPayment(of: Columns<'matchId' | 'kind'>): Statement {
-  return sql`${of.matchId} IS NULL AND ${of.kind} = 'PAID'`;
+  return sql`${of.matchId} IS NULL AND ${is(of.kind, 'PAID')}`;
 }
 
 export async function undoMatches(
@@ -128,7 +138,7 @@ export async function undoMatches(
   await changeLines(db, await listLinesBy(db, 'matchId', matchIds), changeOf);
   await changeEntries(
     db,
-    sql`idx_journal_match`,
+    entry.by('idx_journal_match'),
     sql`${entry.matchId} IN (${matchIds})`,
     assign(entry, { matchId: null, day: entry.resultDay }),
   );
@@ -142,9 +152,9 @@ export async function cancelEntry(
 ): Promise<void> {
   const count = await changeEntries(
     db,
-    sql`PRIMARY`,
+    entry.by('PRIMARY'),
     sql`${entry.id} IN (${[id, reversalId]}) AND ${entry.matchId} IS NULL`,
-    assign(entry, { matchId: 0, accountId, day }),
+    assign(entry, { matchId: '0', accountId, day }),
   );
   assert(count === 2, 'a line of the journal is cancelled once');
 }
@@ -156,11 +166,11 @@ async function changeEntries(
   values: Statement,
 ): Promise<number> {
   const days = await db.many(
-    sql`SELECT DISTINCT ${pick(entry, 'accountId')}, ${entry.resultDay.as('day')} FROM ${entry} FORCE INDEX (${index}) WHERE ${condition}`,
+    sql`SELECT DISTINCT ${pick(entry, 'accountId')}, ${entry.resultDay.as('day')} FROM ${index} WHERE ${condition}`,
   );
   // A line may prove a payment of another account, whose month must not be signed off meanwhile.
   for (const id of new Set(days.map(({ accountId }) => accountId)))
     if (id !== '0') await lockBankAccount(db, id);
   await reopenMonths(db, days, 'MATCH_CHANGED');
-  return db.change(sql`UPDATE ${entry} FORCE INDEX (${index}) SET ${values} WHERE ${condition}`);
+  return db.change(sql`UPDATE ${index} SET ${values} WHERE ${condition}`);
 }

@@ -15,7 +15,7 @@ import {
 import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { referenceOf } from '../payments/lists/payment-list-lines.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
-import { AS, alias, matches, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, matches, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
 import type { Account } from './accounts.ts';
 import { isOpenPayment } from './matches.ts';
 
@@ -68,8 +68,8 @@ const PAID = sql`${pick(entry, 'sumKey')}, SUM(${entry.amount}) ${AS.text('booke
 
 export function sumPaymentsOf(db: Db, keys: readonly string[]): Promise<RowOf<typeof PAID>[]> {
   return db.many(
-    sql`SELECT ${PAID} FROM ${entry} FORCE INDEX (idx_journal_sum)
-         WHERE ${entry.sumKey} IN (${keys}) AND ${entry.kind} = 'PAID' GROUP BY ${entry.sumKey}`,
+    sql`SELECT ${PAID} FROM ${entry.by('idx_journal_sum')}
+         WHERE ${entry.sumKey} IN (${keys}) AND ${is(entry.kind, 'PAID')} GROUP BY ${entry.sumKey}`,
   );
 }
 
@@ -79,24 +79,24 @@ const FAILED = sql`${LISTED}, ${pick(failure, 'returned')}`;
 /** The bills that have failed, or have come back without a booked payment. */
 export function listFailedBills(db: Db, sums: readonly SentSum[]): Promise<RowOf<typeof FAILED>[]> {
   return db.many(
-    sql`SELECT DISTINCT ${FAILED} FROM ${failure} FORCE INDEX (idx_payment_failure_order)
-          STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${failure.orderBillId}
+    sql`SELECT DISTINCT ${FAILED} FROM ${failure.by('idx_payment_failure_order')}
+          STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${failure.orderBillId}
          WHERE ${failure.paymentOrderId} IN (${sums.map((one) => one.paymentOrderId)})
-           AND (SELECT COUNT(*) FROM ${fact} FORCE INDEX (uk_payment_event) WHERE ${fact.eventId} = ${failure.eventId}) = 0`,
+           AND (SELECT COUNT(*) FROM ${fact.by('uk_payment_event')} WHERE ${fact.eventId} = ${failure.eventId}) = 0`,
   );
 }
 
 const BILL = sql`${LISTED}, ${pick(bill, 'partnerOrgId', 'paymentOrderId', 'platformStationId', 'billYearMonth')},
   ${pick(keptNames, 'payeeId')}, ${pick(payee, 'lastFour')}, COALESCE(${payee.holder}, ${line.householdName}) ${AS.textOrNull('holder')},
-  (SELECT MAX(${failure.failedTime}) FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+  (SELECT MAX(${failure.failedTime}) FROM ${failure.by('idx_payment_failure_bill')}
     WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}) ${AS.textOrNull('failedTime')}`;
 export type SentBill = RowOf<typeof BILL>;
 
 function listBills(db: Db, index: Statement, condition: Statement): Promise<SentBill[]> {
   return db.many(
-    sql`SELECT ${BILL} FROM ${line} FORCE INDEX (${index})
-          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId} ${joinKeptNames(bill.id)}
-          LEFT JOIN ${payee} FORCE INDEX (PRIMARY) ON ${payee.id} = ${keptNames.payeeId} WHERE ${condition}`,
+    sql`SELECT ${BILL} FROM ${index}
+          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${line.orderBillId} ${joinKeptNames(bill.id)}
+          LEFT JOIN ${payee.by('PRIMARY')} ON ${payee.id} = ${keptNames.payeeId} WHERE ${condition}`,
   );
 }
 
@@ -105,12 +105,12 @@ export async function listSentBills(db: Db, references: readonly string[]): Prom
   return [
     ...(await listBills(
       db,
-      sql`idx_list_line_transfer`,
+      line.by('idx_list_line_transfer'),
       sql`${line.transferReference} IN (${references}) ORDER BY ${line.billYearMonth}`,
     )),
     ...(await listBills(
       db,
-      sql`uk_list_line_reference`,
+      line.by('uk_list_line_reference'),
       sql`${line.reference} IN (${references}) AND ${line.batchNo} IS NULL`,
     )),
   ];
@@ -141,10 +141,10 @@ export async function listReferencesOfPeople(
   // One list at a time, because the product of two long lists of values would exceed the optimizer's memory for ranges.
   for (const versionId of new Set(sums.map((one) => one.paymentOrderVersionId))) {
     const rows = await db.many(
-      sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${bill} FORCE INDEX (uk_order_bill)
-            STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${bill.id}
+      sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${bill.by('uk_order_bill')}
+            STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${bill.id}
            WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} IN (${stationIds})
-          UNION ALL SELECT ${referenceOf(line)} FROM ${line} FORCE INDEX (idx_list_line_household)
+          UNION ALL SELECT ${referenceOf(line)} FROM ${line.by('idx_list_line_household')}
            WHERE ${line.paymentOrderVersionId} = ${versionId} AND ${line.householdName} IN (${names})`,
     );
     found.push(...rows.map(({ reference }) => reference));

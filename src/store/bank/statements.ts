@@ -76,7 +76,7 @@ export async function listDaySums(db: Pick<Db, 'many'>, accountId: string): Prom
 export async function listKnownLines(db: Db, accountId: string, day: string): Promise<KnownLine[]> {
   const lines = await db.many(
     sql`SELECT ${pick(line, 'id', 'importId', 'amount', 'balance', 'serialNo', 'reference', 'lastFour', 'counterparty')}
-          FROM ${line} FORCE INDEX (idx_bank_line_day) WHERE ${line.accountId} = ${accountId} AND ${line.day} = ${day}`,
+          FROM ${line.by('idx_bank_line_day')} WHERE ${line.accountId} = ${accountId} AND ${line.day} = ${day}`,
   );
   return lines.map((one) => ({ ...one, day, cents: toCents(one.amount) }));
 }
@@ -101,7 +101,7 @@ export async function insertBankLines(
   lines: readonly NewBankLine[],
 ): Promise<void> {
   if (lines.length === 0) return;
-  const rows = lines.map((one) => ({ ...one, accountId, importId, state: 'OPEN', issue: 'NEW' }));
+  const rows = lines.map((one) => ({ ...one, accountId, importId, state: 'OPEN', issue: 'NEW' }) as const);
   await db.changeExactly(rows.length, 'storing lines of a statement', insertInto(BankLine, rows));
   await addToDays(db, accountId, lines, 1);
 }

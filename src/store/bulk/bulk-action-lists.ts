@@ -5,6 +5,7 @@
  * task, which gives it its status; a preview has none.
  */
 
+import type { BulkActionKind } from '../../domain/bulk/bulk-action.ts';
 import {
   addUpGroups,
   bulkActionTaskCode,
@@ -26,7 +27,7 @@ import { loadRows } from '../lists/load-rows.ts';
 import { stationNamesIn } from '../lists/month-names.ts';
 import { joinByStationNo, mappedStationColumn } from '../lists/names.ts';
 import { numbersOfSelection } from '../lists/of-stations.ts';
-import { AS, alias, narrowed, outerAlias, pick, sql, where } from '../statement.ts';
+import { AS, alias, is, narrowed, outerAlias, pick, sql, where } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { STORED_GROUPS, sumItems } from './item-sums.ts';
@@ -44,10 +45,10 @@ export async function sumRetriedPlaces(
 ): Promise<(ItemSum & { readonly place: PlaceName })[]> {
   const rows = await db.many(
     sql`SELECT ${pick(rowPlace, 'place')}, COUNT(*) ${AS.text('items')}, SUM(${item.amount}) ${AS.text('amount')}
-            FROM ${item} FORCE INDEX (idx_bulk_item_state)
-            STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+            FROM ${item.by('idx_bulk_item_state')}
+            STRAIGHT_JOIN ${rowPlace.by('PRIMARY')}
               ON ${rowPlace.pushId} = ${item.pushId} AND ${rowPlace.rowNo} = ${item.pushRowNo}
-           WHERE ${item.actionId} = ${actionId} AND ${item.state} = ${ItemState.DONE} GROUP BY ${rowPlace.place}
+           WHERE ${item.actionId} = ${actionId} AND ${is(item.state, ItemState.DONE)} GROUP BY ${rowPlace.place}
            ORDER BY ${rowPlace.place}`,
   );
   return rows.map(({ place, items, amount }) => ({ place: placeName(place), items: Number(items), amount }));
@@ -93,12 +94,12 @@ export async function findListedAction(db: Db, actionId: string): Promise<Listed
 /** Without previews that nobody has confirmed. */
 export async function listStartedActions(
   db: Db,
-  { kind, startedBy }: { readonly kind: string | null; readonly startedBy: string | null },
+  { kind, startedBy }: { readonly kind: BulkActionKind | null; readonly startedBy: string | null },
   page: IdPageRequest,
 ) {
   const filters = [
     sql`${bulkAction.startTime} IS NOT NULL`,
-    kind === null ? null : sql`${bulkAction.kind} = ${kind}`,
+    kind === null ? null : is(bulkAction.kind, kind),
     startedBy === null ? null : sql`${bulkAction.startedBy} = ${startedBy}`,
   ];
   const { ids, nextCursor } = await findIdPage(db, { from: bulkAction, id: bulkAction.id }, filters, page);
@@ -123,12 +124,12 @@ export interface ItemPageRequest {
 export async function listItems(db: Db, actionId: string, filter: ItemFilter, page: ItemPageRequest) {
   // Only items that were left out have a reason.
   const state = filter.state ?? (filter.reason === null ? null : 'LEFT_OUT');
-  const index = state === null ? sql`PRIMARY` : sql`idx_bulk_item_state`;
+  const index = state === null ? item.by('PRIMARY') : item.by('idx_bulk_item_state');
   // `numbersOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const conditions = [
     sql`${item.actionId} = ${actionId} AND ${item.itemNo} > ${page.afterItemNo}`,
     state === null ? null : sql`${item.state} = ${ItemState[state]}`,
-    filter.reason === null ? null : sql`${item.reason} = ${filter.reason}`,
+    filter.reason === null ? null : is(item.reason, filter.reason),
     filter.stationSelection === null
       ? null
       : sql`(${item.partnerOrgId}, ${item.partnerStationNo}) IN
@@ -140,7 +141,7 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
     sql`SELECT ${pick(item, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
                ${pick(item, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
                ${stationNamesIn(item.billYearMonth)}, ${mappedStationColumn}, ${lacksProposalColumn(item.partnerBillId, item.amount)}
-          FROM (SELECT * FROM ${item} FORCE INDEX (${index}) ${where(conditions)} ORDER BY ${item.itemNo}
+          FROM (SELECT * FROM ${index} ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${page.limit + 1}) i
           ${joinByStationNo(item.partnerOrgId, presentNoOf(item.partnerOrgId, item.partnerStationNo))} ORDER BY ${item.itemNo}`,
   );

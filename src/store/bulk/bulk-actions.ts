@@ -4,12 +4,14 @@
  * An action begins as a preview: `insertPreview`, `insertItems`, `completePreview`. A user confirms it with
  * `startAction`. A task then repeats `listPendingItems` and `endItems` until no item is pending.
  */
+
 import { type BulkActionKind, ItemState } from '../../domain/bulk/bulk-action.ts';
+import type { DifferenceStatus } from '../../domain/ledger/difference.ts';
 import type { RowChoice } from '../../domain/tasks/parts.ts';
 import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
-import { alias, insertInto, narrowed, pick, type RowOf, sql } from '../statement.ts';
+import { alias, assign, insertInto, is, narrowed, pick, type RowOf, sql } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 import { countEndedItems, recountItems } from './item-sums.ts';
 
@@ -40,7 +42,7 @@ export async function lockBegunPreview(db: Db, id: string): Promise<{ readonly i
   const isBegun = sql`${action.id} = ${id} AND ${action.isComplete} = 0`;
   if ((await db.maybeOne(sql`SELECT 1 FROM ${action} WHERE ${isBegun} FOR UPDATE`)) === null) return null;
   const last = await db.maybeOne(
-    sql`SELECT ${pick(actionItem, 'itemNo')} FROM ${actionItem} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(actionItem, 'itemNo')} FROM ${actionItem.by('PRIMARY')}
          WHERE ${actionItem.actionId} = ${id} ORDER BY ${actionItem.itemNo} DESC LIMIT 1`,
   );
   return { items: last?.itemNo ?? 0 };
@@ -50,7 +52,7 @@ export async function lockBegunPreview(db: Db, id: string): Promise<{ readonly i
 export async function findChoice(db: Db, id: string, kind: BulkActionKind, createdBy: string) {
   const found = await db.maybeOne(
     sql`SELECT ${CHOSEN_BY} FROM ${action}
-         WHERE ${action.id} = ${id} AND ${action.kind} = ${kind} AND ${action.createdBy} = ${createdBy}`,
+         WHERE ${action.id} = ${id} AND ${is(action.kind, kind)} AND ${action.createdBy} = ${createdBy}`,
   );
   return found?.chosenBy ?? null;
 }
@@ -76,7 +78,7 @@ const ITEMS_REMOVED_AT_ONCE = 5_000;
 export async function removeOldPreviews(db: Db): Promise<void> {
   if (!(await readClock(db)).agrees) return;
   const old = await db.many(
-    sql`SELECT ${pick(action, 'id')} FROM ${action} FORCE INDEX (idx_bulk_action_started)
+    sql`SELECT ${pick(action, 'id')} FROM ${action.by('idx_bulk_action_started')}
          WHERE ${action.startTime} IS NULL AND ${action.createTime} < NOW(3) - ${PREVIEW_KEPT}
          LIMIT ${PREVIEWS_AT_ONCE}`,
   );
@@ -119,7 +121,7 @@ export interface ShownBill {
   readonly dataVersion: string;
   /** A hash of the verification and comparison that the preview showed. */
   readonly shown: string;
-  readonly diffStatus: string | null;
+  readonly diffStatus: DifferenceStatus | null;
 }
 
 export interface ShownTask {
@@ -187,7 +189,7 @@ export async function startAction(
     1,
     'starting a bulk action',
     sql`UPDATE ${action} SET ${action.startedBy} = ${start.startedBy}, ${action.startTime} = NOW(3),
-      ${action.reason} = ${start.reason}
+      ${assign(action, { reason: start.reason })}
       WHERE ${action.id} = ${actionId} AND ${action.startTime} IS NULL`,
   );
 }
@@ -218,8 +220,8 @@ export async function listPendingItems(
   const chosen = among ? sql`${actionItem.itemNo} IN (${among})` : sql`${actionItem.itemNo} > ${after}`;
   return db.many(
     sql`SELECT ${ITEM_COLUMNS}
-          FROM ${actionItem} FORCE INDEX (idx_bulk_item_state)
-         WHERE ${actionItem.actionId} = ${actionId} AND ${actionItem.state} = ${ItemState.PENDING} AND ${chosen}
+          FROM ${actionItem.by('idx_bulk_item_state')}
+         WHERE ${actionItem.actionId} = ${actionId} AND ${is(actionItem.state, ItemState.PENDING)} AND ${chosen}
          ORDER BY ${actionItem.itemNo} LIMIT ${limit}`,
   );
 }
@@ -231,9 +233,9 @@ export async function listPendingItemsOfTasks(
   taskIds: readonly string[],
 ): Promise<PendingItem[]> {
   return db.many(
-    sql`SELECT ${ITEM_COLUMNS} FROM ${actionItem} FORCE INDEX (idx_bulk_item_task)
+    sql`SELECT ${ITEM_COLUMNS} FROM ${actionItem.by('idx_bulk_item_task')}
          WHERE ${actionItem.actionId} = ${actionId} AND ${actionItem.taskId} IN (${taskIds})
-           AND ${actionItem.state} = ${ItemState.PENDING}
+           AND ${is(actionItem.state, ItemState.PENDING)}
          ORDER BY ${actionItem.itemNo}`,
   );
 }
@@ -250,11 +252,11 @@ export async function endItems(tx: Transaction, actionId: string, ends: readonly
     await tx.changeExactly(
       group.length,
       'ending items of a bulk action',
-      sql`UPDATE ${actionItem} FORCE INDEX (PRIMARY)
+      sql`UPDATE ${actionItem.by('PRIMARY')}
         SET ${actionItem.state} = ${obstacle === null ? ItemState.DONE : ItemState.LEFT_OUT},
-        ${actionItem.reason} = ${obstacle}, ${actionItem.endTime} = NOW(3)
+        ${assign(actionItem, { reason: obstacle })}, ${actionItem.endTime} = NOW(3)
         WHERE ${actionItem.actionId} = ${actionId} AND ${actionItem.itemNo} IN (${group.map((end) => end.itemNo)})
-          AND ${actionItem.state} = ${ItemState.PENDING}`,
+          AND ${is(actionItem.state, ItemState.PENDING)}`,
     );
   await countEndedItems(
     tx,

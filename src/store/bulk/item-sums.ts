@@ -11,7 +11,7 @@ import {
 } from '../../domain/bulk/bulk-action.ts';
 import type { Db } from '../db.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
-import { AS, alias, narrowed, pick, sql, where } from '../statement.ts';
+import { AS, alias, isNot, narrowed, pick, sql, where } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
 const action = alias(BulkAction, 'a');
@@ -67,9 +67,9 @@ async function countGroups(
   const chosen = itemNos === null ? null : sql`${item.itemNo} IN (${itemNos})`;
   const rows = await db.many(
     sql`SELECT ${pick(item, 'state', 'reason')},
-               COALESCE(${item.differenceStatus} <> 'MATCHED', 0) ${AS.numeric('differs')},
+               COALESCE(${isNot(item.differenceStatus, 'MATCHED')}, 0) ${AS.numeric('differs')},
                COUNT(*) ${AS.text('items')}, SUM(${item.amount}) ${AS.text('amount')}
-          FROM ${item} FORCE INDEX (PRIMARY) ${where([sql`${item.actionId} = ${actionId}`, chosen])}
+          FROM ${item.by('PRIMARY')} ${where([sql`${item.actionId} = ${actionId}`, chosen])}
          GROUP BY ${item.state}, ${item.reason}, differs`,
   );
   return rows.map((one) => ({

@@ -2,11 +2,11 @@
  * A version of a bank account: a household's payee, or the paying account of a project company (PYE-1). Holder, bank
  * and number are never changed. A payee's version is added, decided or suspended only under the guard of its station.
  */
-import { defineEntity } from '@mikro-orm/core';
 import type { AccountKind, AccountStatus } from '../../domain/payees/bank-account.ts';
 import { code, createdAt, digest, id, instant, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const BankAccount = defineEntity({
+export const BankAccount = defineTable({
   name: 'BankAccount',
   tableName: 'bank_account',
   indexes: [

@@ -1,5 +1,5 @@
 /** Account statements, the payment journal, and their matches. Every write holds the `ReconciliationLock`. */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type {
   JournalKind,
   LineIssue,
@@ -9,12 +9,13 @@ import type {
 } from '../../domain/bank/bank-words.ts';
 import type { SignerPart } from '../../domain/bank/signer-part.ts';
 import { createdAt, digest, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** `YYYY-MM-DD` in Asia/Shanghai. */
 const day = () => p.string().columnType('char(10)');
 
 /** An imported account statement. `accountId` is always the first version that had the paying account's number. */
-export const BankStatementFile = defineEntity({
+export const BankStatementFile = defineTable({
   name: 'BankStatementFile',
   tableName: 'bank_statement',
   indexes: [{ name: 'idx_bank_statement_account', properties: ['accountId', 'firstDay'] }],
@@ -31,7 +32,7 @@ export const BankStatementFile = defineEntity({
 });
 
 /** A line of an account statement. Money out is negative. Of the counterparty's account, only the last digits are kept. */
-export const BankLine = defineEntity({
+export const BankLine = defineTable({
   name: 'BankLine',
   tableName: 'bank_line',
   uniques: [{ name: 'uk_bank_line_key', properties: ['accountId', 'lineKey'] }],
@@ -79,7 +80,7 @@ export const BankLine = defineEntity({
 });
 
 /** The sums of an account's lines of one day. */
-export const BankDay = defineEntity({
+export const BankDay = defineTable({
   name: 'BankDay',
   tableName: 'bank_day',
   properties: {
@@ -92,7 +93,7 @@ export const BankDay = defineEntity({
 });
 
 /** Marks lines as other business (REC-7). */
-export const BankRule = defineEntity({
+export const BankRule = defineTable({
   name: 'BankRule',
   tableName: 'bank_rule',
   properties: {
@@ -105,7 +106,7 @@ export const BankRule = defineEntity({
 });
 
 /** The last sign-off of a month (REC-9). The audit has the earlier ones. */
-export const BankSignOff = defineEntity({
+export const BankSignOff = defineTable({
   name: 'BankSignOff',
   tableName: 'bank_sign_off',
   properties: {
@@ -122,14 +123,14 @@ export const BankSignOff = defineEntity({
 });
 
 /** The optional rules about a second person that an admin has switched on (REC-12). */
-export const RequiredRule = defineEntity({
+export const RequiredRule = defineTable({
   name: 'RequiredRule',
   tableName: 'required_rule',
   properties: { name: text(32).$type<'SIGN_OFF'>().primary() },
 });
 
 /** At most one row: the days of lost data for which the statements have yet to prove the books (HLD-7). */
-export const UnprovedPeriod = defineEntity({
+export const UnprovedPeriod = defineTable({
   name: 'UnprovedPeriod',
   tableName: 'unproved_period',
   properties: {
@@ -142,7 +143,7 @@ export const UnprovedPeriod = defineEntity({
 });
 
 /** One row for all accounts, and one for each. They are locked before versions, orders and guards. */
-export const ReconciliationLock = defineEntity({
+export const ReconciliationLock = defineTable({
   name: 'ReconciliationLock',
   tableName: 'reconciliation_lock',
   properties: {
@@ -151,7 +152,7 @@ export const ReconciliationLock = defineEntity({
 });
 
 /** Money that the books have paid (positive) or got back (JRN-1). Only its match changes, and with it day and account. */
-export const JournalLine = defineEntity({
+export const JournalLine = defineTable({
   name: 'JournalLine',
   tableName: 'journal_line',
   indexes: [

@@ -5,12 +5,13 @@
  * confirmed it, a task changes the items that still have these values.
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { BulkActionKind } from '../../domain/bulk/bulk-action.ts';
 import type { DifferenceStatus } from '../../domain/ledger/difference.ts';
 import { code, createdAt, digest, flag, id, instant, json, money, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const BulkAction = defineEntity({
+export const BulkAction = defineTable({
   name: 'BulkAction',
   tableName: 'bulk_action',
   indexes: [{ name: 'idx_bulk_action_started', properties: ['startTime'] }],
@@ -34,7 +35,7 @@ export const BulkAction = defineEntity({
   },
 });
 
-export const BulkActionItem = defineEntity({
+export const BulkActionItem = defineTable({
   name: 'BulkActionItem',
   tableName: 'bulk_action_item',
   indexes: [

@@ -1,9 +1,10 @@
 /** Notes about stations, and lists of station numbers that people have pasted into a filter. */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import { createdAt, id, json, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** A note about one month of a station. */
-export const StationNote = defineEntity({
+export const StationNote = defineTable({
   name: 'StationNote',
   tableName: 'station_note',
   indexes: [{ name: 'idx_note_station_month', properties: ['stationMappingId', 'billYearMonth', 'id'] }],
@@ -18,7 +19,7 @@ export const StationNote = defineEntity({
 });
 
 /** A pasted list of station numbers. It is stored so that a link to the filtered list can be shared. */
-export const StationSelection = defineEntity({
+export const StationSelection = defineTable({
   name: 'StationSelection',
   tableName: 'station_selection',
   properties: {
@@ -33,7 +34,7 @@ export const StationSelection = defineEntity({
 });
 
 /** A station that was found for one of the pasted numbers. */
-export const StationSelectionItem = defineEntity({
+export const StationSelectionItem = defineTable({
   name: 'StationSelectionItem',
   tableName: 'station_selection_item',
   properties: { selectionId: id().primary(), stationMappingId: id().primary() },

@@ -1,6 +1,6 @@
 /** Differences, their monthly sums for each project company, and the snapshots for selecting payments (DIF, SNP). */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import { AMOUNT_SUFFIXES } from '../../domain/ledger/compared-amounts.ts';
 import type { DifferenceStatus } from '../../domain/ledger/difference.ts';
 import type { Verification } from '../../domain/ledger/verification.ts';
@@ -17,6 +17,7 @@ import {
   sumOfMoney,
   text,
 } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** The five amounts of a bill, with a prefix: `partnerSettlement`, `partnerRent`, and so on. */
 const amountColumns = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: Prefix) =>
@@ -26,7 +27,7 @@ const amountColumns = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: P
   >;
 
 /** The partner's bill and our own ("platform") bill of one station and month. The id of a missing bill is null. */
-export const IncomeDifference = defineEntity({
+export const IncomeDifference = defineTable({
   name: 'IncomeDifference',
   tableName: 'fi_monthly_income_difference',
   uniques: [{ name: 'uk_income_difference', properties: ['partnerOrgId', 'stationId', 'shareMonth'] }],
@@ -75,7 +76,7 @@ export const IncomeDifference = defineEntity({
 });
 
 /** The differences of one project company and month, added up. */
-export const ProjectIncomeDifference = defineEntity({
+export const ProjectIncomeDifference = defineTable({
   name: 'ProjectIncomeDifference',
   tableName: 'fi_project_income_difference',
   properties: {
@@ -94,7 +95,7 @@ export const ProjectIncomeDifference = defineEntity({
 });
 
 /** One row for each partner, platform station and month. Bills are selected for payment from these rows (DEC-9). */
-export const BillSnapshot = defineEntity({
+export const BillSnapshot = defineTable({
   name: 'BillSnapshot',
   tableName: 'fi_resident_income_payment_bill_dimension_snapshot',
   uniques: [{ name: 'uk_bill_snapshot', properties: ['partnerOrgId', 'platformStationId', 'billYearMonth'] }],

@@ -1,11 +1,11 @@
 /** Bills that were verified although they differ from our own bill, or we have none (VER-3, VER-4). */
 
-import { defineEntity } from '@mikro-orm/core';
 import type { DifferenceStatus } from '../../domain/ledger/difference.ts';
 import { id, instant, money, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** The last time that a clerk verified a bill despite a difference. It is kept longer than the audit's entry. */
-export const DifferingVerification = defineEntity({
+export const DifferingVerification = defineTable({
   name: 'DifferingVerification',
   tableName: 'differing_verification',
   properties: {
@@ -17,7 +17,7 @@ export const DifferingVerification = defineEntity({
 });
 
 /** The difference and the verification of an order's bill when the version was built. A row never changes. */
-export const DifferingOrderBill = defineEntity({
+export const DifferingOrderBill = defineTable({
   name: 'DifferingOrderBill',
   tableName: 'differing_order_bill',
   properties: {

@@ -5,7 +5,8 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
+import type { OperationAction } from '../../domain/audit/operation-words.ts';
 import type { CodedText } from '../../domain/tasks/task-error.ts';
 import { Activation, TaskStatus } from '../../domain/tasks/task-status.ts';
 import { alias } from '../statement.ts';
@@ -22,9 +23,10 @@ import {
   stateVersion,
   text,
 } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** One piece of work and its state (ENG-1). `claimable` is stored, so that a claim reads one index (ENG-8). */
-export const Task = defineEntity({
+export const Task = defineTable({
   name: 'Task',
   tableName: 'fi_async_task',
   indexes: [
@@ -107,7 +109,7 @@ export const Task = defineEntity({
 });
 
 /** The right to work for a partner at a stage. The number of its rows limits how much runs at once (ENG-5). */
-export const StageSlot = defineEntity({
+export const StageSlot = defineTable({
   name: 'StageSlot',
   tableName: 'stage_slot',
   indexes: [{ name: 'idx_slot_holder', properties: ['holder'] }],
@@ -131,7 +133,7 @@ export const StageSlot = defineEntity({
  * Guards (ENG-16). Kind 1 stands for a partner's station number, kind 2 for a platform station. The key columns of the
  * other kind are 0 or empty.
  */
-export const StationGuard = defineEntity({
+export const StationGuard = defineTable({
   name: 'StationGuard',
   tableName: 'station_guard',
   indexes: [
@@ -156,7 +158,7 @@ export const StationGuard = defineEntity({
 });
 
 /** Whether a stage is paused. */
-export const StageControlTable = defineEntity({
+export const StageControlTable = defineTable({
   name: 'StageControl',
   tableName: 'stage_control',
   properties: {
@@ -175,7 +177,7 @@ export class StageControl extends StageControlTable.class {
 StageControlTable.setClass(StageControl);
 
 /** A job of the scheduler that people can pause, as they pause stages (RET-1). */
-export const JobControlTable = defineEntity({
+export const JobControlTable = defineTable({
   name: 'JobControl',
   tableName: 'job_control',
   properties: {
@@ -194,7 +196,7 @@ export class JobControl extends JobControlTable.class {
 JobControlTable.setClass(JobControl);
 
 /** A request to stop a task (ENG-14). It has a row of its own, because the worker keeps the task's row locked. */
-export const TaskStopRequest = defineEntity({
+export const TaskStopRequest = defineTable({
   name: 'TaskStopRequest',
   tableName: 'task_stop_request',
   properties: {
@@ -205,7 +207,7 @@ export const TaskStopRequest = defineEntity({
 });
 
 /** Which process is the scheduler (ENG-7). Its lease follows the database's clock. */
-export const SchedulerLeader = defineEntity({
+export const SchedulerLeader = defineTable({
   name: 'SchedulerLeader',
   tableName: 'scheduler_leader',
   properties: {
@@ -217,7 +219,7 @@ export const SchedulerLeader = defineEntity({
 });
 
 /** A change that a person requested: who (`actor`) did what (`action`) to which id or key (`target`). */
-export const OperationAudit = defineEntity({
+export const OperationAudit = defineTable({
   name: 'OperationAudit',
   tableName: 'operation_audit',
   indexes: [
@@ -229,7 +231,7 @@ export const OperationAudit = defineEntity({
   properties: {
     id: id().primary(),
     actor: text(80),
-    action: text(64),
+    action: text(64).$type<OperationAction>(),
     target: text(200),
     beforeState: json().nullable(),
     afterState: json().nullable(),

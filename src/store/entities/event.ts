@@ -1,8 +1,9 @@
 /** Events for programs, their callbacks, and the reasons that partners may read (EVT-1 to EVT-9). */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { DeliveryState } from '../../domain/events/delivery.ts';
 import type { EventType } from '../../domain/events/event.ts';
 import { counter, createdAt, id, instant, json, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 const eventColumns = () => ({
   id: id().primary(),
@@ -14,14 +15,14 @@ const eventColumns = () => ({
 });
 
 /** An event as its cause has written it. These ids are not committed in their order, so no reader sees them. */
-export const NewEvent = defineEntity({
+export const NewEvent = defineTable({
   name: 'NewEvent',
   tableName: 'new_event',
   properties: eventColumns(),
 });
 
 /** An event that can be read. One transaction at a time adds rows, so the ids are committed in their order. */
-export const PublishedEvent = defineEntity({
+export const PublishedEvent = defineTable({
   name: 'PublishedEvent',
   tableName: 'published_event',
   indexes: [{ name: 'idx_published_event_feed', properties: ['feedId', 'id'] }],
@@ -29,7 +30,7 @@ export const PublishedEvent = defineEntity({
 });
 
 /** The row of the company's feed is also the lock for publishing and removing the events of all feeds. */
-export const EventFeed = defineEntity({
+export const EventFeed = defineTable({
   name: 'EventFeed',
   tableName: 'event_feed',
   properties: {
@@ -40,7 +41,7 @@ export const EventFeed = defineEntity({
 });
 
 /** An address to which the events of one feed are sent. */
-export const Callback = defineEntity({
+export const Callback = defineTable({
   name: 'Callback',
   tableName: 'event_callback',
   properties: {
@@ -55,7 +56,7 @@ export const Callback = defineEntity({
   },
 });
 
-export const CallbackDelivery = defineEntity({
+export const CallbackDelivery = defineTable({
   name: 'CallbackDelivery',
   tableName: 'callback_delivery',
   indexes: [
@@ -79,14 +80,14 @@ export const CallbackDelivery = defineEntity({
 });
 
 /** The reason for the partner of a bill's last rejection. Null: none was given. */
-export const RejectionReason = defineEntity({
+export const RejectionReason = defineTable({
   name: 'RejectionReason',
   tableName: 'partner_rejection_reason',
   properties: { partnerBillId: id().primary().autoincrement(false), partnerReason: text(255).nullable() },
 });
 
 /** The reason for the partner of a returned payment, by the event id of its result. */
-export const ReturnReason = defineEntity({
+export const ReturnReason = defineTable({
   name: 'ReturnReason',
   tableName: 'partner_return_reason',
   properties: { eventId: text(64).primary(), partnerReason: text(255) },

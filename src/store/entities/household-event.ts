@@ -1,13 +1,13 @@
 /** A reported sale, death or closed card, and its decision. Written under the guard of its station (HAP-1). */
-import { defineEntity } from '@mikro-orm/core';
 import type {
   Happening,
   HouseholdEventStatus,
   ShownCard,
 } from '../../domain/household-events/household-event.ts';
 import { createdAt, id, instant, json, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const HouseholdEvent = defineEntity({
+export const HouseholdEvent = defineTable({
   name: 'HouseholdEvent',
   tableName: 'household_event',
   indexes: [

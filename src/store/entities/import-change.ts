@@ -1,9 +1,9 @@
 /** Former values for the undo of an import, and the records of withdrawn bills (UND). */
-import { defineEntity } from '@mikro-orm/core';
 import { digest, flag, id, instant, json, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** Written in the transaction of the change, and deleted in that of its undoing. */
-export const ImportChange = defineEntity({
+export const ImportChange = defineTable({
   name: 'ImportChange',
   tableName: 'import_change',
   properties: {
@@ -19,7 +19,7 @@ export const ImportChange = defineEntity({
 });
 
 /** A verdict that an import may have ended. It holds again when an undo has brought back both sides. */
-export const FormerVerdict = defineEntity({
+export const FormerVerdict = defineTable({
   name: 'FormerVerdict',
   tableName: 'former_verdict',
   indexes: [{ name: 'idx_former_verdict_import', properties: ['importId'] }],
@@ -36,7 +36,7 @@ export const FormerVerdict = defineEntity({
 });
 
 /** The next bill of the month takes over these values. So a withdrawal hides no rejection, and a late payment finds its bill. */
-export const WithdrawnBill = defineEntity({
+export const WithdrawnBill = defineTable({
   name: 'WithdrawnBill',
   tableName: 'withdrawn_bill',
   uniques: [{ name: 'uk_withdrawn_bill', properties: ['customerAccountId', 'billYearMonth'] }],

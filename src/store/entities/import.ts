@@ -3,10 +3,13 @@
  *
  * The first two tables hold imports of all kinds, whatever their names say.
  */
-import { defineEntity, p } from '@mikro-orm/core';
-import { counter, createdAt, digest, flag, id, instant, json, money, text } from './columns.ts';
 
-export const FileImport = defineEntity({
+import { p } from '@mikro-orm/core';
+import type { ImportKindName } from '../../domain/imports/import.ts';
+import { counter, createdAt, digest, flag, id, instant, json, money, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
+
+export const FileImport = defineTable({
   name: 'FileImport',
   tableName: 'mapping_import',
   indexes: [
@@ -29,7 +32,7 @@ export const FileImport = defineEntity({
     startTime: instant().nullable(),
     /** Why the user started the import. */
     reason: text(500).nullable(),
-    kind: text(24).default('mappings'),
+    kind: text(24).$type<ImportKindName>().default('mappings'),
     paymentOrderId: id().nullable(),
     /** 1: the uploader, or after the start the starter, sent the admin token. */
     isAdminToken: flag().fieldName('is_program'),
@@ -65,7 +68,7 @@ export const FileImport = defineEntity({
   },
 });
 
-export const FileImportRow = defineEntity({
+export const FileImportRow = defineTable({
   name: 'FileImportRow',
   tableName: 'mapping_import_row',
   indexes: [{ name: 'idx_import_row_outcome', properties: ['importId', 'outcome', 'isDone', 'rowNo'] }],
@@ -97,7 +100,7 @@ export const FileImportRow = defineEntity({
 });
 
 /** The uploaded file, in pieces that fit into one statement. */
-export const FileImportPiece = defineEntity({
+export const FileImportPiece = defineTable({
   name: 'FileImportPiece',
   tableName: 'import_file_piece',
   properties: {
@@ -109,7 +112,7 @@ export const FileImportPiece = defineEntity({
   },
 });
 
-export const AssignedHeading = defineEntity({
+export const AssignedHeading = defineTable({
   name: 'AssignedHeading',
   tableName: 'import_heading',
   properties: {

@@ -7,7 +7,7 @@
  * push that wrote the row.
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { CarriedBooks } from '../../domain/ledger/carried-books.ts';
 import type { ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
@@ -32,8 +32,9 @@ import {
   text,
   touchedTime,
 } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const PartnerAccount = defineEntity({
+export const PartnerAccount = defineTable({
   name: 'PartnerAccount',
   tableName: 'fi_customer_account_partner',
   uniques: [{ name: 'uk_partner_account', properties: ['partnerOrgId', 'partnerStationNo'] }],
@@ -67,7 +68,7 @@ export const PartnerAccount = defineEntity({
 });
 
 /** Records the changes that pushes made to an account. */
-export const PartnerAccountLog = defineEntity({
+export const PartnerAccountLog = defineTable({
   name: 'PartnerAccountLog',
   tableName: 'fi_customer_account_partner_log',
   properties: {
@@ -80,7 +81,7 @@ export const PartnerAccountLog = defineEntity({
   },
 });
 
-export const PartnerBill = defineEntity({
+export const PartnerBill = defineTable({
   name: 'PartnerBill',
   tableName: 'fi_customer_bill_partner',
   uniques: [{ name: 'uk_partner_bill', properties: ['customerAccountId', 'billYearMonth'] }],
@@ -182,7 +183,7 @@ export const PartnerBill = defineEntity({
  * There should be one account for each partner and platform station (DEC-15). No unique key enforces this, because data
  * may come from elsewhere; the comparison checks it (DIF-11).
  */
-export const PlatformAccount = defineEntity({
+export const PlatformAccount = defineTable({
   name: 'PlatformAccount',
   tableName: 'fi_customer_account',
   indexes: [{ name: 'idx_platform_account', properties: ['partnerOrgId', 'smallStationId'] }],
@@ -198,7 +199,7 @@ export const PlatformAccount = defineEntity({
   },
 });
 
-export const PlatformBill = defineEntity({
+export const PlatformBill = defineTable({
   name: 'PlatformBill',
   tableName: 'fi_customer_bill',
   uniques: [{ name: 'uk_platform_bill', properties: ['customerAccountId', 'billYearMonth'] }],
@@ -226,7 +227,7 @@ export const PlatformBill = defineEntity({
 });
 
 /** The sums of a station's months up to `toMonth`, for the check of proposals (ACC-19). */
-export const CarriedBooksTable = defineEntity({
+export const CarriedBooksTable = defineTable({
   name: 'CarriedBooks',
   tableName: 'carried_books',
   properties: {
@@ -241,7 +242,7 @@ export const CarriedBooksTable = defineEntity({
 });
 
 /** A paid bill whose verdict is asked again, because the side that does not count has changed (VER-21). */
-export const AskedVerdict = defineEntity({
+export const AskedVerdict = defineTable({
   name: 'AskedVerdict',
   tableName: 'asked_verdict',
   properties: { partnerBillId: id().primary().autoincrement(false) },

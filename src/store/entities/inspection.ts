@@ -1,9 +1,12 @@
 /** Runs of the inspection, with the result and the findings of each rule (INV-1). */
-import { defineEntity, p } from '@mikro-orm/core';
+
+import { p } from '@mikro-orm/core';
+import type { InspectionScope } from '../../domain/inspection/inspection.ts';
 import type { InspectionMemory } from '../../domain/inspection/round.ts';
 import { counter, createdAt, id, instant, json, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const InspectionRun = defineEntity({
+export const InspectionRun = defineTable({
   name: 'InspectionRun',
   tableName: 'inspection_run',
   indexes: [{ name: 'idx_inspection_end', properties: ['endedTime'] }],
@@ -15,7 +18,7 @@ export const InspectionRun = defineEntity({
     endedTime: instant().nullable(),
     checkedRules: counter(),
     /** EVERYTHING, or CHANGES: only the data that has changed since the previous run. */
-    scope: text(12).default('EVERYTHING'),
+    scope: text(12).$type<InspectionScope>().default('EVERYTHING'),
     /** Since this time, every rule has checked all data. Like the next column, only in an ended run of changes. */
     everythingTime: instant().nullable(),
     /** The share of the rules that have checked all data in the current round. */
@@ -26,7 +29,7 @@ export const InspectionRun = defineEntity({
 });
 
 /** `outcome` is OK, FINDINGS, or BROKEN if the check itself failed. The other rules are checked all the same. */
-export const InspectionResult = defineEntity({
+export const InspectionResult = defineTable({
   name: 'InspectionResult',
   tableName: 'inspection_result',
   properties: {
@@ -40,7 +43,7 @@ export const InspectionResult = defineEntity({
 });
 
 /** A violation of a rule. The target is the thing that violates it, such as a task or a bill. */
-export const InspectionFinding = defineEntity({
+export const InspectionFinding = defineTable({
   name: 'InspectionFinding',
   tableName: 'inspection_finding',
   indexes: [{ name: 'idx_finding_run', properties: ['runId', 'ruleCode', 'id'] }],

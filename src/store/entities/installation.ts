@@ -1,11 +1,12 @@
 /** The installation that the database belongs to, and the state of its id counters (IDS-1, IDS-2). */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { HoldCause } from '../../domain/payments/hold/payment-hold.ts';
 import type { Text } from '../../domain/text.ts';
 import { createdAt, digest, flag, id, instant, json, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** One row, with the id 1. */
-export const Installation = defineEntity({
+export const Installation = defineTable({
   name: 'Installation',
   tableName: 'installation',
   properties: {
@@ -24,7 +25,7 @@ export const Installation = defineEntity({
 });
 
 /** At most one row: how the last backup has ended, whichever process has made it (BAK-9). */
-export const BackupOutcome = defineEntity({
+export const BackupOutcome = defineTable({
   name: 'BackupOutcome',
   tableName: 'backup_outcome',
   properties: {
@@ -39,7 +40,7 @@ export const BackupOutcome = defineEntity({
 });
 
 /** Always empty. Only its counter is used, for the ids of stations, project companies and partners (STN-2). */
-export const GeneratedId = defineEntity({
+export const GeneratedId = defineTable({
   name: 'GeneratedId',
   tableName: 'generated_id',
   properties: { id: id().primary() },
@@ -49,7 +50,7 @@ export const GeneratedId = defineEntity({
  * One row, with the id 1: the hold of all payments, and the signs by which a restore is noticed (HLD-2).
  * **No migration may alter this table.** That can renew its creation time, which means "loaded from a dump".
  */
-export const PaymentHold = defineEntity({
+export const PaymentHold = defineTable({
   name: 'PaymentHold',
   tableName: 'payment_hold',
   properties: {
@@ -70,14 +71,14 @@ export const PaymentHold = defineEntity({
 });
 
 /** The releases that have worked on the database. No release before the oldest of these rows may work on it (RUN-56). */
-export const AllowedRelease = defineEntity({
+export const AllowedRelease = defineTable({
   name: 'AllowedRelease',
   tableName: 'allowed_release',
   properties: { name: text(32).primary(), seenTime: createdAt() },
 });
 
 /** The keys that processes have had, and when one of them has last said so (SEC-9). */
-export const UsedKey = defineEntity({
+export const UsedKey = defineTable({
   name: 'UsedKey',
   tableName: 'used_key',
   properties: { keyCheck: digest().primary(), name: text(64), seenTime: createdAt() },

@@ -4,11 +4,11 @@
  * Several pieces of news are sent together in one message, called a batch. If the receiver refuses a batch, it is set
  * aside for some time, so that later ones can be sent.
  */
-import { defineEntity } from '@mikro-orm/core';
 import { counter, createdAt, flag, id, instant, json, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** One piece of news for one webhook. */
-export const WebhookMessage = defineEntity({
+export const WebhookMessage = defineTable({
   name: 'WebhookMessage',
   tableName: 'webhook_message',
   indexes: [
@@ -35,7 +35,7 @@ export const WebhookMessage = defineEntity({
 });
 
 /** The message that is being sent to a webhook, and when the next attempt is due. */
-export const WebhookTurn = defineEntity({
+export const WebhookTurn = defineTable({
   name: 'WebhookTurn',
   tableName: 'webhook_turn',
   properties: {
@@ -53,7 +53,7 @@ export const WebhookTurn = defineEntity({
 });
 
 /** Findings of the inspection that were reported in a message. Each is reported once (INV-1). */
-export const ReportedFinding = defineEntity({
+export const ReportedFinding = defineTable({
   name: 'ReportedFinding',
   tableName: 'told_finding',
   properties: {

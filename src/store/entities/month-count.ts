@@ -1,9 +1,9 @@
 /** The figures of a month, as they were last counted (CON-14). Rows may be deleted: they are counted again. */
 
-import { defineEntity } from '@mikro-orm/core';
 import { counter, instant, json, month } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const MonthCount = defineEntity({
+export const MonthCount = defineTable({
   name: 'MonthCount',
   tableName: 'month_count',
   properties: {

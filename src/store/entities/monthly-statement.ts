@@ -1,13 +1,14 @@
 /** The entries of the monthly statements, and the month that is open for them (STM). */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import { figuresFrom } from '../../domain/statements/figures.ts';
 import { flag, id, money, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /**
  * The statement of one bill for one month. It is written under the guard of its platform station, and never changes
  * after its month is closed. A statement is the sum of one month's rows, which the primary key keeps together.
  */
-export const StatementEntry = defineEntity({
+export const StatementEntry = defineTable({
   name: 'StatementEntry',
   tableName: 'statement_entry',
   indexes: [{ name: 'idx_statement_entry_bill', properties: ['diffId'] }],
@@ -24,7 +25,7 @@ export const StatementEntry = defineEntity({
 });
 
 /** One row. The migration writes it; if it is missing, the next booking does. */
-export const StatementPeriod = defineEntity({
+export const StatementPeriod = defineTable({
   name: 'StatementPeriod',
   tableName: 'statement_period',
   properties: {
@@ -39,7 +40,7 @@ export const StatementPeriod = defineEntity({
 });
 
 /** The name that a project company had before it was first renamed in a month. Earlier statements keep it (STM-5). */
-export const FormerCompanyName = defineEntity({
+export const FormerCompanyName = defineTable({
   name: 'FormerCompanyName',
   tableName: 'statement_company_name',
   properties: {

@@ -2,10 +2,10 @@
  * The former numbers of partners' stations (NUM-1). Mapping and partner's account have the present number, so a station
  * that always had this number has no row here. Rows change only under the guards of both numbers.
  */
-import { defineEntity } from '@mikro-orm/core';
 import { id, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const NumberChangeTable = defineEntity({
+export const NumberChangeTable = defineTable({
   name: 'NumberChange',
   tableName: 'number_change',
   indexes: [

@@ -1,9 +1,10 @@
 /** The short numbers by which people know pushes and payment orders (IDS-3). */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import { createdAt, id } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** Unlike the counters of ids, the counter of this table is not raised after a restart. */
-export const PushNumber = defineEntity({
+export const PushNumber = defineTable({
   name: 'PushNumber',
   tableName: 'push_number',
   uniques: [{ name: 'uk_push_number_push', properties: ['pushId'] }],
@@ -11,7 +12,7 @@ export const PushNumber = defineEntity({
 });
 
 /** One row, with the id 1. It describes the last number that a payment order got. */
-export const OrderCounter = defineEntity({
+export const OrderCounter = defineTable({
   name: 'OrderCounter',
   tableName: 'payment_order_counter',
   properties: {

@@ -1,14 +1,15 @@
 /** What an audit must look at, its results, and payment stops (AUD-1 to AUD-5). */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { ConcernReason, ConcernSum } from '../../domain/payments/audit/concern.ts';
 import type { ConcernCause } from '../../domain/payments/audit/concern-causes.ts';
 import type { Terms } from '../../domain/payments/audit/questions.ts';
 import type { AuditDecision } from '../../domain/payments/orders/payment-submit.ts';
 import { createdAt, flag, id, money, month, sumOfMoney, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** A `Concern`. It is added while the order is locked, and never changed or removed. */
-export const OrderConcern = defineEntity({
+export const OrderConcern = defineTable({
   name: 'OrderConcern',
   tableName: 'order_concern',
   indexes: [
@@ -38,7 +39,7 @@ export interface Exclusion {
 }
 
 /** One person's result for a version. A version that an earlier release has approved has no row. */
-export const OrderAudit = defineEntity({
+export const OrderAudit = defineTable({
   name: 'OrderAudit',
   tableName: 'order_audit',
   properties: {
@@ -57,21 +58,21 @@ export const OrderAudit = defineEntity({
  * An audit has approved a payment with this version of a bank account, despite this reason. With `AUDITOR_ACCOUNT`,
  * the id is that of the audit log's entry which has given access to the auditor's user.
  */
-export const ConfirmedAccount = defineEntity({
+export const ConfirmedAccount = defineTable({
   name: 'ConfirmedAccount',
   tableName: 'confirmed_account',
   properties: { accountId: id().primary(), reason: text(32).$type<ConcernReason>().primary() },
 });
 
 /** A partner's terms at its last approved audit. */
-export const AuditedTerms = defineEntity({
+export const AuditedTerms = defineTable({
   name: 'AuditedTerms',
   tableName: 'audited_terms',
   properties: { partnerOrgId: id().primary().autoincrement(false), terms: p.json<Terms>() },
 });
 
 /** The last time that a person entered or raised our bill of a month. The former figures are null for a new bill. */
-export const OwnBillEntry = defineEntity({
+export const OwnBillEntry = defineTable({
   name: 'OwnBillEntry',
   tableName: 'own_bill_entry',
   indexes: [
@@ -90,7 +91,7 @@ export const OwnBillEntry = defineEntity({
 });
 
 /** A change of a mapping's terms, a lifted stop, or an auditor's exclusion. Unlike the audit log, it is found by station and never expires. */
-export const BookChange = defineEntity({
+export const BookChange = defineTable({
   name: 'BookChange',
   tableName: 'book_change',
   indexes: [{ name: 'idx_book_change_station', properties: ['platformStationId', 'partnerOrgId'] }],
@@ -111,7 +112,7 @@ export const BookChange = defineEntity({
 });
 
 /** Added and removed under the station's guard. The audit log keeps the history. */
-export const PaymentStop = defineEntity({
+export const PaymentStop = defineTable({
   name: 'PaymentStop',
   tableName: 'payment_stop',
   properties: {

@@ -1,6 +1,7 @@
 /** Stored figures, so that the page of a payment order does not read all its bills (ORD-1). */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import { id, month, sumOfMoney } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 export interface CompanySum {
   readonly projectCompanyId: string | null;
@@ -10,7 +11,7 @@ export interface CompanySum {
 }
 
 /** Written once, at the end of a submit. A version without this row is counted when it is shown. */
-export const OrderVersionFigures = defineEntity({
+export const OrderVersionFigures = defineTable({
   name: 'OrderVersionFigures',
   tableName: 'order_version_figures',
   properties: {
@@ -27,7 +28,7 @@ export const OrderVersionFigures = defineEntity({
 });
 
 /** The sum of an order's payments and reversals up to one of them. Later ones are added when it is read. */
-export const OrderPaidSum = defineEntity({
+export const OrderPaidSum = defineTable({
   name: 'OrderPaidSum',
   tableName: 'order_paid_sum',
   properties: {
@@ -38,7 +39,7 @@ export const OrderPaidSum = defineEntity({
 });
 
 /** A station's month that had a dismissed payment or a reversal. The search for doubtful bills begins here (RES-5). */
-export const DoubtfulMonth = defineEntity({
+export const DoubtfulMonth = defineTable({
   name: 'DoubtfulMonth',
   tableName: 'doubtful_month',
   properties: {

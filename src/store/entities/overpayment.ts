@@ -1,14 +1,14 @@
 /** Settlements of overpayments. They are written under the guard of their platform station (OVP-2). */
-import { defineEntity } from '@mikro-orm/core';
 import type {
   OffsetWarning,
   SettlementKind,
   SettlementStatus,
 } from '../../domain/payments/overpayments/overpayment.ts';
 import { createdAt, flag, id, instant, json, money, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** A clerk's request and a second person's decision. Only its entries count in amounts. */
-export const OverpaymentSettlement = defineEntity({
+export const OverpaymentSettlement = defineTable({
   name: 'OverpaymentSettlement',
   tableName: 'overpayment_settlement',
   indexes: [
@@ -41,7 +41,7 @@ export const OverpaymentSettlement = defineEntity({
 });
 
 /** A booked change of a month's paid or written-off amount. A row never changes. An offset has one for each month. */
-export const SettlementEntry = defineEntity({
+export const SettlementEntry = defineTable({
   name: 'SettlementEntry',
   tableName: 'settlement_entry',
   indexes: [

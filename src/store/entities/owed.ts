@@ -1,10 +1,11 @@
 /** The owners' accounts, and clerks' decisions about them. They are written under the guard of their station (OWE-8). */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { DecisionKind, OwedReason } from '../../domain/owed/owed-words.ts';
 import type { BillChange } from '../../domain/owed/plan-decision.ts';
 import type { Carried, DecidedPart, LastPayment, StoredLimits } from '../../domain/owed/roof-books.ts';
 import type { SettlementStatus } from '../../domain/payments/overpayments/overpayment.ts';
 import { createdAt, digest, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 export interface StoredOwner {
   readonly ownerId: string;
@@ -14,7 +15,7 @@ export interface StoredOwner {
 }
 
 /** The result of a station's last calculation. Only `crossings`, the limits of OWE-4, cannot be calculated again. */
-export const OwedStation = defineEntity({
+export const OwedStation = defineTable({
   name: 'OwedStation',
   tableName: 'owed_station',
   properties: {
@@ -28,7 +29,7 @@ export const OwedStation = defineEntity({
 });
 
 /** An open part of an owner's account. The columns are those of `Part`. */
-export const OwedPart = defineEntity({
+export const OwedPart = defineTable({
   name: 'OwedPart',
   tableName: 'owed_part',
   indexes: [
@@ -53,7 +54,7 @@ export const OwedPart = defineEntity({
 });
 
 /** Rent of a month that this partner's money covers through a bill of another month (PAY-8). */
-export const CoveredMonth = defineEntity({
+export const CoveredMonth = defineTable({
   name: 'CoveredMonth',
   tableName: 'covered_month',
   properties: {
@@ -65,7 +66,7 @@ export const CoveredMonth = defineEntity({
 });
 
 /** A request to calculate many stations again. The row is deleted when that is done. */
-export const OwedWalk = defineEntity({
+export const OwedWalk = defineTable({
   name: 'OwedWalk',
   tableName: 'owed_walk',
   properties: {
@@ -84,7 +85,7 @@ export const OwedWalk = defineEntity({
 });
 
 /** A clerk's request and a second person's decision (OWE-6). */
-export const OwnerDecision = defineEntity({
+export const OwnerDecision = defineTable({
   name: 'OwnerDecision',
   tableName: 'owner_decision',
   indexes: [
@@ -121,7 +122,7 @@ export const OwnerDecision = defineEntity({
 });
 
 /** A push with which a decision has entered missing bills (OWE-15). */
-export const EnteredPush = defineEntity({
+export const EnteredPush = defineTable({
   name: 'EnteredPush',
   tableName: 'entered_push',
   indexes: [{ name: 'idx_entered_push_decision', properties: ['decisionId'] }],

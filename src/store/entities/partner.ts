@@ -6,7 +6,7 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { BasisChanges, PaymentCycle } from '../../domain/ledger/payment-terms.ts';
 import type { PaymentFlow, Signing } from '../../domain/partners/partner.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
@@ -26,11 +26,12 @@ import {
   stateVersion,
   text,
 } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** A partner's number of slots, by stage. A stage that is left out has its default number. */
 export type Caps = Partial<Record<StageName, number>>;
 
-export const PartnerTable = defineEntity({
+export const PartnerTable = defineTable({
   name: 'Partner',
   tableName: 'partner',
   uniques: [{ name: 'uk_partner_org_code', properties: ['orgCode'] }],
@@ -99,7 +100,7 @@ export class Partner extends PartnerTable.class {
 }
 PartnerTable.setClass(Partner);
 
-export const PartnerCredentialTable = defineEntity({
+export const PartnerCredentialTable = defineTable({
   name: 'PartnerCredential',
   tableName: 'partner_credential',
   uniques: [{ name: 'uk_credential_key_hash', properties: ['keyHash'] }],
@@ -142,7 +143,7 @@ export class PartnerCredential extends PartnerCredentialTable.class {
 PartnerCredentialTable.setClass(PartnerCredential);
 
 /** Nonces of signed requests. A request is processed after its nonce was inserted, so it works only once (ING-10). */
-export const RequestNonce = defineEntity({
+export const RequestNonce = defineTable({
   name: 'RequestNonce',
   tableName: 'request_nonce',
   uniques: [{ name: 'uk_nonce_credential', properties: ['credentialId', 'nonce'] }],
@@ -163,7 +164,7 @@ export const RequestNonce = defineEntity({
 const uniqueMark = () => code().strictNullable();
 
 /** A platform station. The name is that of the company's table. */
-export const PropStation = defineEntity({
+export const PropStation = defineTable({
   name: 'PropStation',
   tableName: 'prop_station',
   uniques: [{ name: 'uk_station_no', properties: ['stationNo', 'uniqueMark'] }],
@@ -187,7 +188,7 @@ export const PropStation = defineEntity({
   },
 });
 
-export const ProjectCompanyTable = defineEntity({
+export const ProjectCompanyTable = defineTable({
   name: 'ProjectCompany',
   tableName: 'project_company',
   uniques: [{ name: 'uk_company_name', properties: ['name', 'uniqueMark'] }],
@@ -198,7 +199,7 @@ export const ProjectCompanyTable = defineEntity({
   },
 });
 
-export const StationMappingTable = defineEntity({
+export const StationMappingTable = defineTable({
   name: 'StationMapping',
   tableName: 'station_mapping',
   uniques: [

@@ -1,9 +1,10 @@
 /** The transfers of a payment list, their batches, and the banks' templates. A batch changes only while its order is locked. */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import { code, counter, createdAt, id, instant, json, sumOfMoney, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** Never changed, so a batch keeps its bytes. The newest one of a paying account is in force (TRF-4). */
-export const BankTemplate = defineEntity({
+export const BankTemplate = defineTable({
   name: 'BankTemplate',
   tableName: 'bank_template',
   indexes: [{ name: 'idx_bank_template_account', properties: ['payingAccountId', 'id'] }],
@@ -19,7 +20,7 @@ export const BankTemplate = defineEntity({
 });
 
 /** One file for the bank (TRF-2). The numbers run on through the versions of an order. */
-export const PaymentBatch = defineEntity({
+export const PaymentBatch = defineTable({
   name: 'PaymentBatch',
   tableName: 'payment_batch',
   properties: {
@@ -48,7 +49,7 @@ export const PaymentBatch = defineEntity({
 });
 
 /** The lines of a list that have this reference, as one payment (TRF-1). Never changed or deleted. */
-export const PaymentTransfer = defineEntity({
+export const PaymentTransfer = defineTable({
   name: 'PaymentTransfer',
   tableName: 'payment_transfer',
   uniques: [{ name: 'uk_transfer_reference', properties: ['reference'] }],

@@ -3,13 +3,14 @@
  * list is changed only while the row of its order is locked.
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { AccountNotice } from '../../domain/payments/account-gaps.ts';
 import type { Language } from '../../domain/text.ts';
 import { code, createdAt, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** The names of an order bill, as they were when its version was built. The audit approves these (LST-7). */
-export const OrderBillNames = defineEntity({
+export const OrderBillNames = defineTable({
   name: 'OrderBillNames',
   tableName: 'order_bill_names',
   indexes: [
@@ -38,7 +39,7 @@ export const OrderBillNames = defineEntity({
 });
 
 /** As soon as this row exists, the order counts as sent to the bank (LST-3). */
-export const PaymentList = defineEntity({
+export const PaymentList = defineTable({
   name: 'PaymentList',
   tableName: 'payment_list',
   properties: {
@@ -61,7 +62,7 @@ export const PaymentList = defineEntity({
 });
 
 /** The number and sum of the lines that one project company pays. */
-export const PaymentListCompany = defineEntity({
+export const PaymentListCompany = defineTable({
   name: 'PaymentListCompany',
   tableName: 'payment_list_company',
   properties: {
@@ -76,7 +77,7 @@ export const PaymentListCompany = defineEntity({
 });
 
 /** One bill. A line is never changed or deleted, so the file stays the same and a late result finds it (LST-2). */
-export const PaymentListLine = defineEntity({
+export const PaymentListLine = defineTable({
   name: 'PaymentListLine',
   tableName: 'payment_list_line',
   uniques: [{ name: 'uk_list_line_reference', properties: ['reference'] }],
@@ -102,7 +103,7 @@ export const PaymentListLine = defineEntity({
 });
 
 /** A person's statement that the bank has not paid the lines without a result, and will not pay them (LST-4). */
-export const PaymentListWithdrawal = defineEntity({
+export const PaymentListWithdrawal = defineTable({
   name: 'PaymentListWithdrawal',
   tableName: 'payment_list_withdrawal',
   properties: {

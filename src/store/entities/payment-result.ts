@@ -1,11 +1,12 @@
 /** Payments, failures and earlier payments, with the files, events and approvals that belong to them (DEC-13). */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { PaidTo } from '../../domain/owed/roof-books.ts';
 import { createdAt, digest, flag, id, instant, json, money, month, sumOfMoney, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** A payment or its reversal. `paid-amounts.ts` adds up what was paid for a month (DEC-13). */
-export const PaymentFact = defineEntity({
+export const PaymentFact = defineTable({
   name: 'PaymentFact',
   tableName: 'fi_resident_income_payment_fact',
   uniques: [{ name: 'uk_payment_event', properties: ['eventId'] }],
@@ -35,7 +36,7 @@ export const PaymentFact = defineEntity({
 });
 
 /** A payment that was made before Rooftally. It names a month and no bill, because the bill may come later (PAY-13). */
-export const EarlierPayment = defineEntity({
+export const EarlierPayment = defineTable({
   name: 'EarlierPayment',
   tableName: 'earlier_payment',
   uniques: [{ name: 'uk_earlier_payment', properties: ['platformStationId', 'billYearMonth', 'live'] }],
@@ -71,7 +72,7 @@ export const EarlierPayment = defineEntity({
 });
 
 /** A payment that the bank could not make, and why. The bill stays payable (PAY-6). */
-export const PaymentFailure = defineEntity({
+export const PaymentFailure = defineTable({
   name: 'PaymentFailure',
   tableName: 'fi_resident_income_payment_failure',
   indexes: [
@@ -95,7 +96,7 @@ export const PaymentFailure = defineEntity({
 });
 
 /** A file from which payment results were recorded. It belongs to one order (PAY-16). */
-export const PaymentResultFile = defineEntity({
+export const PaymentResultFile = defineTable({
   name: 'PaymentResultFile',
   tableName: 'payment_result_file',
   properties: {
@@ -107,7 +108,7 @@ export const PaymentResultFile = defineEntity({
 });
 
 /** A permission to pay a bill although another partner was paid for the same station and month (PAY-8). */
-export const DoublePaymentApproval = defineEntity({
+export const DoublePaymentApproval = defineTable({
   name: 'DoublePaymentApproval',
   tableName: 'double_payment_approval',
   uniques: [{ name: 'uk_double_payment_live_bill', properties: ['liveBillId'] }],
@@ -138,14 +139,14 @@ export const DoublePaymentApproval = defineEntity({
 });
 
 /** An audit or payment result that was received for an order. If it comes again, it gets the first answer (PAY-6). */
-export const PaymentEvent = defineEntity({
+export const PaymentEvent = defineTable({
   name: 'PaymentEvent',
   tableName: 'fi_resident_income_payment_event',
   indexes: [{ name: 'idx_payment_event_order', properties: ['paymentOrderId', 'kind'] }],
   properties: {
     eventId: text(64).primary(),
     /** AUDIT_RESULT or PAYMENT_RESULT. */
-    kind: text(16),
+    kind: text(16).$type<'AUDIT_RESULT' | 'PAYMENT_RESULT'>(),
     paymentOrderId: id(),
     contentDigest: digest(),
     answer: json(),

@@ -8,7 +8,7 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { ConcernFigures } from '../../domain/payments/audit/concern.ts';
 import type { LockStatus } from '../../domain/payments/locks/lock-status.ts';
 import {
@@ -27,8 +27,9 @@ import { type CodedText, storedError, type TaskError } from '../../domain/tasks/
 import { sameText } from '../../domain/text.ts';
 import { assert } from '../../errors/errors.ts';
 import { createdAt, flag, id, instant, json, money, month, stateVersion, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const PaymentOrderTable = defineEntity({
+export const PaymentOrderTable = defineTable({
   name: 'PaymentOrder',
   tableName: 'fi_resident_income_payment_order',
   uniques: [{ name: 'uk_payment_order_no', properties: ['orderNo'] }],
@@ -45,7 +46,7 @@ export const PaymentOrderTable = defineEntity({
     currentPublishVersion: id().strictNullable(),
     orderStatus: text(16).$type<OrderStatus>().default('OPEN'),
     /** PENDING, APPROVED or REJECTED. Null until the published version has an audit plan. */
-    auditStatus: text(16).strictNullable(),
+    auditStatus: text(16).$type<AuditStatus>().strictNullable(),
     deleted: flag(),
     createTime: createdAt(),
     updateTime: createdAt(),
@@ -88,7 +89,7 @@ PaymentOrderTable.setClass(PaymentOrder);
  * A version of an order. Two numbers must never be mixed up: `id`, which other tables call `paymentOrderVersionId`, and
  * `targetDataVersion`, which counts the versions of one order.
  */
-export const PaymentOrderVersionTable = defineEntity({
+export const PaymentOrderVersionTable = defineTable({
   name: 'PaymentOrderVersion',
   tableName: 'fi_resident_income_payment_order_version',
   uniques: [{ name: 'uk_order_version', properties: ['paymentOrderId', 'targetDataVersion'] }],
@@ -155,7 +156,7 @@ export class PaymentOrderVersion extends PaymentOrderVersionTable.class {
 PaymentOrderVersionTable.setClass(PaymentOrderVersion);
 
 /** The progress of one phase of a submit. All phases are created when the submit starts (PAY-2, LCK-28). */
-export const SubmitBatchTable = defineEntity({
+export const SubmitBatchTable = defineTable({
   name: 'SubmitBatch',
   tableName: 'selection_submit_batch',
   uniques: [{ name: 'uk_submit_batch', properties: ['paymentOrderVersionId', 'batchPhase', 'batchNo'] }],
@@ -279,7 +280,7 @@ export class SubmitBatch extends SubmitBatchTable.class {
 SubmitBatchTable.setClass(SubmitBatch);
 
 /** A bill of a version. Its amount is fixed when the bill is reserved (DEC-11). */
-export const OrderBill = defineEntity({
+export const OrderBill = defineTable({
   name: 'OrderBill',
   tableName: 'fi_resident_income_payment_order_bill',
   uniques: [
@@ -310,7 +311,7 @@ export const OrderBill = defineEntity({
  * A lock on one month of a platform station. The unique `lock_key` is `station:month` while the lock stands. When the
  * lock is released, its id is added to the key, so that the month can be locked again (LCK-17, PAY-3).
  */
-export const BillLock = defineEntity({
+export const BillLock = defineTable({
   name: 'BillLock',
   tableName: 'fi_resident_income_payment_bill_lock',
   uniques: [{ name: 'uk_bill_lock_key', properties: ['lockKey'] }],
@@ -350,7 +351,7 @@ export const BillLock = defineEntity({
 });
 
 /** The audit of a published version: how many bills, and how much money. Each version has one (PAY-5). */
-export const AuditPlanTable = defineEntity({
+export const AuditPlanTable = defineTable({
   name: 'AuditPlan',
   tableName: 'fi_resident_income_payment_audit_plan',
   uniques: [{ name: 'uk_audit_plan_version', properties: ['paymentOrderVersionId'] }],
@@ -381,7 +382,7 @@ export class AuditPlan extends AuditPlanTable.class {
 AuditPlanTable.setClass(AuditPlan);
 
 /** The log of accepted asynchronous operations (LCK-2). `fromStatus` and `toStatus` are descriptions, not states. */
-export const AsyncOperationLog = defineEntity({
+export const AsyncOperationLog = defineTable({
   name: 'AsyncOperationLog',
   tableName: 'fi_resident_income_payment_async_operation_log',
   uniques: [{ name: 'uk_operation_event', properties: ['eventId'] }],

@@ -1,6 +1,9 @@
 /** Pushes, their bills as the partner sent them, and the place of each bill (ING, COV-2). */
-import { defineEntity, p } from '@mikro-orm/core';
+
+import { p } from '@mikro-orm/core';
+import type { PushState } from '../../domain/pushes/funnel.ts';
 import type { StoredPushCode } from '../../domain/pushes/push-outcome.ts';
+import type { RefusalReason } from '../../domain/pushes/refusal.ts';
 import type { CodedText } from '../../domain/tasks/task-error.ts';
 import {
   code,
@@ -16,8 +19,9 @@ import {
   sumOfMoney,
   text,
 } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const Push = defineEntity({
+export const Push = defineTable({
   name: 'Push',
   tableName: 'partner_push',
   indexes: [
@@ -55,7 +59,7 @@ export const Push = defineEntity({
 });
 
 /** The months of a push's bills, refused bills included. */
-export const PushMonth = defineEntity({
+export const PushMonth = defineTable({
   name: 'PushMonth',
   tableName: 'push_month',
   indexes: [{ name: 'idx_push_month', properties: ['billYearMonth'] }],
@@ -63,7 +67,7 @@ export const PushMonth = defineEntity({
 });
 
 /** A push that may not be complete yet. The scheduler checks these pushes regularly (COV-4). */
-export const OpenPush = defineEntity({
+export const OpenPush = defineTable({
   name: 'OpenPush',
   tableName: 'open_push',
   properties: {
@@ -77,14 +81,14 @@ export const OpenPush = defineEntity({
  * Written when no bill of a push is being processed any more. Exceptions are bills that were refused or have failed. A
  * retry reopens the push, and its next completion has the next number (COV-4).
  */
-export const PushCompletion = defineEntity({
+export const PushCompletion = defineTable({
   name: 'PushCompletion',
   tableName: 'push_completion',
   indexes: [{ name: 'idx_completion_time', properties: ['completedAt'] }],
   properties: {
     pushId: id().primary(),
     completionNo: p.integer().unsigned().primary(),
-    state: text(24),
+    state: text(24).$type<PushState>(),
     rowCount: p.integer(),
     amount: sumOfMoney(),
     exceptionCount: p.integer(),
@@ -96,7 +100,7 @@ export const PushCompletion = defineEntity({
 });
 
 /** The idempotency keys of accepted pushes. If an expired key is used again, its row is overwritten (ING-2). */
-export const PushIdentity = defineEntity({
+export const PushIdentity = defineTable({
   name: 'PushIdentity',
   tableName: 'push_identity',
   properties: {
@@ -110,7 +114,7 @@ export const PushIdentity = defineEntity({
 });
 
 /** A pushed bill as it was sent, with its receipt. It never changes. Rows of one station have consecutive `rowNo`s. */
-export const PushedRow = defineEntity({
+export const PushedRow = defineTable({
   name: 'PushedRow',
   tableName: 'pushed_row',
   uniques: [{ name: 'uk_pushed_row_receipt', properties: ['pushId', 'receiptIndex'] }],
@@ -122,7 +126,7 @@ export const PushedRow = defineEntity({
     receiptIndex: p.integer().unsigned(),
     /** 0: the row was refused, and `refusalReason`, `pointer` and `message` say why (ING-3). */
     accepted: flag(),
-    refusalReason: text(40).nullable(),
+    refusalReason: text(40).$type<RefusalReason>().nullable(),
     /** A JSON pointer to the wrong part of the request. */
     pointer: text(200).nullable(),
     message: text(500).nullable(),
@@ -157,7 +161,7 @@ export const PushedRow = defineEntity({
 });
 
 /** How far each pushed row has come (COV-2). It changes often, so it has few columns and no index on `place`. */
-export const PushedRowPlace = defineEntity({
+export const PushedRowPlace = defineTable({
   name: 'PushedRowPlace',
   tableName: 'pushed_row_place',
   indexes: [{ name: 'idx_place_snapshot_task', properties: ['snapshotTaskId'] }],
@@ -183,7 +187,7 @@ export const PushedRowPlace = defineEntity({
 });
 
 /** Written bills of a station that must be compared (STA-16). `messageTaskId` 0: no comparison task has them yet. */
-export const DiffHandover = defineEntity({
+export const DiffHandover = defineTable({
   name: 'DiffHandover',
   tableName: 'income_diff_handover',
   indexes: [
@@ -206,7 +210,7 @@ export const DiffHandover = defineEntity({
 });
 
 /** The result of an account in a refresh task, with time and reason (ACC-13). */
-export const AccountOutcome = defineEntity({
+export const AccountOutcome = defineTable({
   name: 'AccountOutcome',
   tableName: 'account_refresh_outcome',
   indexes: [{ name: 'idx_outcome_task', properties: ['taskId', 'platformStationId'] }],

@@ -1,9 +1,10 @@
 /** A station's rent plan. It is written under the station's guard, and keeps its row when it is removed (PLN-1). */
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { PlanRow } from '../../domain/rent-plans/rent-plan.ts';
 import { createdAt, id, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const RentPlanTable = defineEntity({
+export const RentPlanTable = defineTable({
   name: 'RentPlan',
   tableName: 'rent_plan',
   indexes: [

@@ -1,9 +1,10 @@
 /** The stored totals of selection sessions (PAY-18). They can be added up again at any time. */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import { counter, createdAt, id, instant, json, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
-export const SelectionFigures = defineEntity({
+export const SelectionFigures = defineTable({
   name: 'SelectionFigures',
   tableName: 'selection_figures',
   properties: {

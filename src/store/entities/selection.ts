@@ -3,7 +3,7 @@
  * classes of `…Table` definitions.
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import {
   isClosedOut,
   type SessionMode,
@@ -12,10 +12,11 @@ import {
 } from '../../domain/payments/orders/payment-submit.ts';
 import { assert } from '../../errors/errors.ts';
 import { createdAt, flag, id, instant, month, stateVersion, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 import type { PaymentOrderVersion } from './payment.ts';
 
 /** A clerk's selection of bills for an order, until it is submitted. `SessionStatus` lists its states (DEC-10). */
-export const SelectionSessionTable = defineEntity({
+export const SelectionSessionTable = defineTable({
   name: 'SelectionSession',
   tableName: 'selection_session',
   uniques: [
@@ -162,7 +163,7 @@ export class SelectionSession extends SelectionSessionTable.class {
 SelectionSessionTable.setClass(SelectionSession);
 
 /** A selected bill: one month of a platform station. `named`: it was selected by itself, not by a filter (DEC-11). */
-export const SelectionSessionBill = defineEntity({
+export const SelectionSessionBill = defineTable({
   name: 'SelectionSessionBill',
   tableName: 'selection_session_bill',
   indexes: [

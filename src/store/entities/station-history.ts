@@ -3,11 +3,11 @@
  * station that never changed has no row here. Each row ends a period, and keeps the value that held until then. Rows
  * change only under the guard of the platform station.
  */
-import { defineEntity } from '@mikro-orm/core';
 import { id, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** Its id is the id of the new owner. The first owner of a station has the id 0. */
-export const OwnerChange = defineEntity({
+export const OwnerChange = defineTable({
   name: 'OwnerChange',
   tableName: 'owner_change',
   uniques: [{ name: 'uk_owner_change', properties: ['platformStationId', 'fromMonth'] }],
@@ -22,7 +22,7 @@ export const OwnerChange = defineEntity({
   },
 });
 
-export const CompanyChange = defineEntity({
+export const CompanyChange = defineTable({
   name: 'CompanyChange',
   tableName: 'company_change',
   properties: {
@@ -38,7 +38,7 @@ export const CompanyChange = defineEntity({
  * The companies that a mapping has had in any period, also by mistake. A paid month may still belong to any of them. A
  * mapping that never changed its company has no row, so its months need no further look (HIS-4).
  */
-export const MappingCompany = defineEntity({
+export const MappingCompany = defineTable({
   name: 'MappingCompany',
   tableName: 'mapping_company',
   indexes: [{ name: 'idx_mapping_company_company', properties: ['projectCompanyId'] }],

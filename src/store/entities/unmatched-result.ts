@@ -1,4 +1,3 @@
-import { defineEntity } from '@mikro-orm/core';
 import type {
   Mismatch,
   ReportSource,
@@ -6,12 +5,13 @@ import type {
   ResultOutcome,
 } from '../../domain/payments/results/unmatched-result.ts';
 import { createdAt, digest, flag, id, instant, money, month, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /**
  * A report of the bank, with its place (RES-1). While it is open, its station's month is not paid (RES-3). The table has
  * its name from the reports that did not fit.
  */
-export const UnmatchedResult = defineEntity({
+export const UnmatchedResult = defineTable({
   name: 'UnmatchedResult',
   tableName: 'unmatched_result',
   indexes: [
@@ -78,7 +78,7 @@ export const UnmatchedResult = defineEntity({
 });
 
 /** A station that a report of an unknown payment fits. While the report is open, none of its months is paid (RES-8). */
-export const ReportHold = defineEntity({
+export const ReportHold = defineTable({
   name: 'ReportHold',
   tableName: 'report_hold',
   indexes: [{ name: 'idx_report_hold_report', properties: ['reportId'] }],

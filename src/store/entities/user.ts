@@ -5,13 +5,14 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 
-import { defineEntity, p } from '@mikro-orm/core';
+import { p } from '@mikro-orm/core';
 import type { IdentityState } from '../../domain/users/company-login.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
 import { counter, createdAt, digest, id, instant, stateVersion, text } from './columns.ts';
+import { defineTable } from './define-table.ts';
 
 /** Users are disabled, but never deleted, because the audit names them. */
-export const ConsoleUserTable = defineEntity({
+export const ConsoleUserTable = defineTable({
   name: 'ConsoleUser',
   tableName: 'console_user',
   uniques: [{ name: 'uk_console_user_name', properties: ['nameKey'] }],
@@ -51,7 +52,7 @@ export class ConsoleUser extends ConsoleUserTable.class {
 ConsoleUserTable.setClass(ConsoleUser);
 
 /** A person at the company's provider, who has used the company login. */
-export const LoginIdentity = defineEntity({
+export const LoginIdentity = defineTable({
   name: 'LoginIdentity',
   tableName: 'login_identity',
   uniques: [
@@ -74,7 +75,7 @@ export const LoginIdentity = defineEntity({
 });
 
 /** One sign-in of a user, in one browser. */
-export const ConsoleSession = defineEntity({
+export const ConsoleSession = defineTable({
   name: 'ConsoleSession',
   tableName: 'console_session',
   indexes: [{ name: 'idx_console_session_user', properties: ['userId'] }],
@@ -88,7 +89,7 @@ export const ConsoleSession = defineEntity({
 });
 
 /** A token for a program. It is revoked, but never deleted, because the audit names it. */
-export const ProgramToken = defineEntity({
+export const ProgramToken = defineTable({
   name: 'ProgramToken',
   tableName: 'program_token',
   uniques: [{ name: 'uk_program_token_digest', properties: ['tokenDigest'] }],
@@ -105,7 +106,7 @@ export const ProgramToken = defineEntity({
 });
 
 /** One row, with the id 1. The first-account link and a key for cookies are derived from its secret. */
-export const ConsoleSecretRow = defineEntity({
+export const ConsoleSecretRow = defineTable({
   name: 'ConsoleSecretRow',
   tableName: 'console_secret',
   properties: {
@@ -116,7 +117,7 @@ export const ConsoleSecretRow = defineEntity({
 });
 
 /** Counts the wrong passwords for each user name and IP address. */
-export const WrongPassword = defineEntity({
+export const WrongPassword = defineTable({
   name: 'WrongPassword',
   tableName: 'wrong_password',
   indexes: [{ name: 'idx_wrong_password_time', properties: ['updateTime'] }],

@@ -9,6 +9,7 @@ import {
   alias,
   assign,
   insertInto,
+  is,
   outerAlias,
   type Picked,
   pick,
@@ -23,8 +24,8 @@ const d = alias(CallbackDelivery, 'd');
 const p = outerAlias(PartnerTable, 'p');
 
 const countOf = (state: DeliveryState) =>
-  sql`(SELECT COUNT(*) FROM ${d} FORCE INDEX (idx_delivery_due)
-        WHERE ${d.callbackId} = ${c.id} AND ${d.state} = ${state})`;
+  sql`(SELECT COUNT(*) FROM ${d.by('idx_delivery_due')}
+        WHERE ${d.callbackId} = ${c.id} AND ${is(d.state, state)})`;
 
 const CALLBACKS = sql`SELECT ${pick(c, 'id', 'feedId', 'origin', 'createdBy', 'createTime')},
     ${p.name.as('partnerName')}, ${countOf('PENDING')} ${AS.numeric('pending')},

@@ -8,7 +8,9 @@ import type { IdPageRequest } from '../lists/id-page.ts';
 import {
   AS,
   alias,
+  assign,
   columnNames,
+  is,
   pick,
   type RowOf,
   type Statement,
@@ -26,7 +28,7 @@ const e = alias(PublishedEvent, 'e');
 export async function insertDeliveries(tx: Db, firstEventId: string): Promise<void> {
   await tx.change(
     sql`INSERT INTO ${tableName(CallbackDelivery)} (${columnNames(CallbackDelivery, 'callbackId', 'publishedEventId')})
-        SELECT ${c.id}, ${e.id} FROM ${e} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${c} ON ${c.feedId} = ${e.feedId}
+        SELECT ${c.id}, ${e.id} FROM ${e.by('PRIMARY')} STRAIGHT_JOIN ${c} ON ${c.feedId} = ${e.feedId}
          WHERE ${e.id} >= ${firstEventId} ORDER BY ${e.id}`,
   );
 }
@@ -34,7 +36,7 @@ export async function insertDeliveries(tx: Db, firstEventId: string): Promise<vo
 const after = (delayMs: number) => sql`NOW(3) + INTERVAL ${delayMs * 1_000} MICROSECOND`;
 
 /** A time beyond the longest delay was written while the clock was ahead, so it counts as due. */
-const IS_DUE = sql`${d.state} = 'PENDING'
+const IS_DUE = sql`${is(d.state, 'PENDING')}
   AND (${d.nextTime} <= NOW(3) OR ${d.nextTime} > ${after(2 * RETRY_DELAY_MAX_MS)})`;
 
 /** The condition that no hold of payments keeps the delivery back (HLD-1). */
@@ -46,7 +48,7 @@ async function isNotOnHold(db: Db): Promise<Statement> {
 export async function listCallbacksWithDueDeliveries(db: Db): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT ${pick(c, 'id')} FROM ${c}
-         WHERE (SELECT 1 FROM ${d} FORCE INDEX (idx_delivery_due)
+         WHERE (SELECT 1 FROM ${d.by('idx_delivery_due')}
                  WHERE ${d.callbackId} = ${c.id} AND ${IS_DUE} LIMIT 1) IS NOT NULL`,
   );
   return rows.map(({ id }) => id);
@@ -57,8 +59,8 @@ export async function countWaitingDeliveries(db: Db) {
   return db.many(
     sql`SELECT ${pick(c, 'id')}, COUNT(${d.id}) ${AS.numeric('waiting')},
                COALESCE(TIMESTAMPDIFF(SECOND, MIN(${d.startTime}), NOW(3)), 0) ${AS.numeric('oldestS')}
-          FROM ${c} LEFT JOIN ${d} FORCE INDEX (idx_delivery_due)
-            ON ${d.callbackId} = ${c.id} AND ${d.state} = 'PENDING'
+          FROM ${c} LEFT JOIN ${d.by('idx_delivery_due')}
+            ON ${d.callbackId} = ${c.id} AND ${is(d.state, 'PENDING')}
            AND ${await isNotOnHold(db)}
          GROUP BY ${c.id}`,
   );
@@ -78,15 +80,15 @@ export async function beginAttempt(tx: Db, callbackId: string, leaseMs: number):
   const due = await tx.maybeOne(
     sql`SELECT ${pick(d, 'id', 'publishedEventId', 'attempts')},
                TIMESTAMPDIFF(SECOND, ${d.startTime}, NOW(3)) ${AS.numeric('ageSeconds')}
-          FROM ${d} FORCE INDEX (idx_delivery_due) WHERE ${d.callbackId} = ${callbackId} AND ${IS_DUE} AND ${await isNotOnHold(tx)}
+          FROM ${d.by('idx_delivery_due')} WHERE ${d.callbackId} = ${callbackId} AND ${IS_DUE} AND ${await isNotOnHold(tx)}
          ORDER BY ${d.nextTime}, ${d.id} LIMIT 1`,
   );
   if (due === null) return null;
   const number = due.attempts + 1;
   const changed = await tx.change(
-    sql`UPDATE ${d} FORCE INDEX (PRIMARY)
+    sql`UPDATE ${d.by('PRIMARY')}
            SET ${d.attempts} = ${number}, ${d.lastAttemptTime} = NOW(3), ${d.nextTime} = ${after(leaseMs)}
-         WHERE ${d.id} = ${due.id} AND ${d.attempts} = ${due.attempts} AND ${d.state} = 'PENDING'`,
+         WHERE ${d.id} = ${due.id} AND ${d.attempts} = ${due.attempts} AND ${is(d.state, 'PENDING')}`,
   );
   if (changed === 0) return null;
   return { deliveryId: due.id, eventId: due.publishedEventId, number, ageMs: Number(due.ageSeconds) * 1_000 };
@@ -103,7 +105,7 @@ export async function endAttemptIfLatest(
   }: { readonly state: DeliveryState; readonly answer: string; readonly delayMs: number },
 ): Promise<boolean> {
   const changed = await tx.change(
-    sql`UPDATE ${d} SET ${d.state} = ${state}, ${d.lastAnswer} = ${answer}, ${d.nextTime} = ${after(delayMs)}
+    sql`UPDATE ${d} SET ${assign(d, { state, lastAnswer: answer })}, ${d.nextTime} = ${after(delayMs)}
          WHERE ${d.id} = ${deliveryId} AND ${d.attempts} = ${number}`,
   );
   return changed === 1;
@@ -111,12 +113,12 @@ export async function endAttemptIfLatest(
 
 export async function postponeDeliveries(tx: Db, callbackId: string, pauseMs: number): Promise<void> {
   await tx.change(
-    sql`UPDATE ${d} FORCE INDEX (idx_delivery_due) SET ${d.nextTime} = ${after(pauseMs)}
-         WHERE ${d.callbackId} = ${callbackId} AND ${d.state} = 'PENDING' AND ${d.nextTime} < ${after(pauseMs)}`,
+    sql`UPDATE ${d.by('idx_delivery_due')} SET ${d.nextTime} = ${after(pauseMs)}
+         WHERE ${d.callbackId} = ${callbackId} AND ${is(d.state, 'PENDING')} AND ${d.nextTime} < ${after(pauseMs)}`,
   );
 }
 
-const RESTART = sql`${d.state} = 'PENDING', ${d.startTime} = NOW(3), ${d.nextTime} = NOW(3)`;
+const RESTART = sql`${assign(d, { state: 'PENDING' })}, ${d.startTime} = NOW(3), ${d.nextTime} = NOW(3)`;
 
 export async function restartDelivery(tx: Db, id: string): Promise<void> {
   await tx.change(sql`UPDATE ${d} SET ${RESTART} WHERE ${d.id} = ${id}`);
@@ -125,14 +127,14 @@ export async function restartDelivery(tx: Db, id: string): Promise<void> {
 /** @returns how many deliveries are due now */
 export function restartUndelivered(tx: Db, callbackId: string): Promise<number> {
   return tx.change(
-    sql`UPDATE ${d} FORCE INDEX (idx_delivery_due) SET ${RESTART}
-         WHERE ${d.callbackId} = ${callbackId} AND ${d.state} IN ('PENDING', 'FAILED')`,
+    sql`UPDATE ${d.by('idx_delivery_due')} SET ${RESTART}
+         WHERE ${d.callbackId} = ${callbackId} AND ${is(d.state, ['PENDING', 'FAILED'])}`,
   );
 }
 
 /** Their time of retries begins anew. */
 export async function restartWaitingDeliveries(tx: Db): Promise<void> {
-  await tx.change(sql`UPDATE ${d} SET ${RESTART} WHERE ${d.state} = 'PENDING'`);
+  await tx.change(sql`UPDATE ${d} SET ${RESTART} WHERE ${is(d.state, 'PENDING')}`);
 }
 
 export async function removeDeliveriesOfEvents(tx: Db, eventIds: readonly string[]): Promise<void> {
@@ -159,7 +161,7 @@ export function listDeliveries(
 ): Promise<DeliveryRow[]> {
   const conditions = where([
     callbackId === null ? null : sql`${d.callbackId} = ${callbackId}`,
-    state === null ? null : sql`${d.state} = ${state}`,
+    state === null ? null : is(d.state, state),
     beforeId === null ? null : sql`${d.id} < ${beforeId}`,
   ]);
   return db.many(sql`${DELIVERIES} ${conditions} ORDER BY ${d.id} DESC LIMIT ${limit}`);

@@ -44,7 +44,7 @@ export async function moveToFeeds(tx: Db, newEventIds: readonly string[]): Promi
   return firstId;
 }
 
-const EVENTS = sql`SELECT ${pick(event, 'id', 'type', 'createTime', 'data')} FROM ${event}`;
+const EVENTS = sql`SELECT ${pick(event, 'id', 'type', 'createTime', 'data')}`;
 
 function eventOf({ id, type, createTime, data }: RowOf<typeof EVENTS>): FeedEvent {
   return { id, type, timestamp: isoInstant(createTime), data } as FeedEvent;
@@ -58,14 +58,16 @@ export async function listEventsAfter(
   limit: number,
 ): Promise<FeedEvent[]> {
   const rows = await db.many(
-    sql`${EVENTS} FORCE INDEX (idx_published_event_feed)
+    sql`${EVENTS} FROM ${event.by('idx_published_event_feed')}
          WHERE ${event.feedId} = ${feedId} AND ${event.id} > ${afterId} ORDER BY ${event.id} LIMIT ${limit}`,
   );
   return rows.map(eventOf);
 }
 
 export async function findEvent(db: Db, feedId: string, id: string): Promise<FeedEvent | null> {
-  const row = await db.maybeOne(sql`${EVENTS} WHERE ${event.id} = ${id} AND ${event.feedId} = ${feedId}`);
+  const row = await db.maybeOne(
+    sql`${EVENTS} FROM ${event} WHERE ${event.id} = ${id} AND ${event.feedId} = ${feedId}`,
+  );
   return row === null ? null : eventOf(row);
 }
 

@@ -24,7 +24,7 @@ export async function readRejectionReasons(
 ): Promise<Map<string, string | null>> {
   if (partnerBillIds.length === 0) return new Map();
   const rows = await db.many(
-    sql`SELECT ${pick(rejection, 'partnerBillId', 'partnerReason')} FROM ${rejection} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(rejection, 'partnerBillId', 'partnerReason')} FROM ${rejection.by('PRIMARY')}
          WHERE ${rejection.partnerBillId} IN (${partnerBillIds})`,
   );
   return new Map(rows.map((row) => [row.partnerBillId, row.partnerReason]));

@@ -1,7 +1,7 @@
 /** Reads and writes household events. A writer holds the guard of the platform station. */
 import type { Db } from '../db.ts';
 import { HouseholdEvent } from '../entities/household-event.ts';
-import { alias, assign, insertInto, pick, type RowOf, sql } from '../statement.ts';
+import { alias, assign, insertInto, is, pick, type RowOf, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const e = alias(HouseholdEvent, 'e');
@@ -19,7 +19,7 @@ export function findEvent(db: Db, id: string): Promise<StoredEvent | null> {
 /** Newest first. Only the newest can be waiting. */
 export function listEventsOfStation(db: Db, platformStationId: string): Promise<StoredEvent[]> {
   return db.many(
-    sql`SELECT ${EVENT} FROM ${e} FORCE INDEX (idx_household_event_station)
+    sql`SELECT ${EVENT} FROM ${e.by('idx_household_event_station')}
          WHERE ${e.platformStationId} = ${platformStationId} ORDER BY ${e.id} DESC LIMIT ${LISTED_MAX}`,
   );
 }
@@ -27,16 +27,16 @@ export function listEventsOfStation(db: Db, platformStationId: string): Promise<
 /** Oldest first. */
 export function listWaitingEvents(db: Db): Promise<StoredEvent[]> {
   return db.many(
-    sql`SELECT ${EVENT} FROM ${e} FORCE INDEX (idx_household_event_status)
-         WHERE ${e.status} = 'WAITING' ORDER BY ${e.id} LIMIT ${LISTED_MAX}`,
+    sql`SELECT ${EVENT} FROM ${e.by('idx_household_event_status')}
+         WHERE ${is(e.status, 'WAITING')} ORDER BY ${e.id} LIMIT ${LISTED_MAX}`,
   );
 }
 
 export async function listDoneEvents(db: Db, stationIds: readonly string[]): Promise<StoredEvent[]> {
   if (stationIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${EVENT} FROM ${e} FORCE INDEX (idx_household_event_station)
-         WHERE ${e.platformStationId} IN (${stationIds}) AND ${e.status} = 'DONE'`,
+    sql`SELECT ${EVENT} FROM ${e.by('idx_household_event_station')}
+         WHERE ${e.platformStationId} IN (${stationIds}) AND ${is(e.status, 'DONE')}`,
   );
 }
 
@@ -58,6 +58,6 @@ export async function decideEventIfWaiting(
   await db.changeExactly(
     1,
     'deciding a household event',
-    sql`UPDATE ${e} SET ${assign(e, values)} WHERE ${e.id} = ${id} AND ${e.status} = 'WAITING'`,
+    sql`UPDATE ${e} SET ${assign(e, values)} WHERE ${e.id} = ${id} AND ${is(e.status, 'WAITING')}`,
   );
 }

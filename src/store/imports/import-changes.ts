@@ -4,7 +4,18 @@ import type { KeptChange } from '../../domain/imports/undo.ts';
 import type { Db } from '../db.ts';
 import { FileImport, FileImportRow } from '../entities/import.ts';
 import { FormerVerdict, ImportChange } from '../entities/import-change.ts';
-import { AS, alias, insertInto, joined, narrowed, pick, type Statement, sql } from '../statement.ts';
+import {
+  AS,
+  alias,
+  insertInto,
+  is,
+  isNot,
+  joined,
+  narrowed,
+  pick,
+  type Statement,
+  sql,
+} from '../statement.ts';
 import { jsonOrNull, memberText } from '../text-in-sql.ts';
 import type { StoredImport } from './imports.ts';
 
@@ -92,10 +103,10 @@ export async function listRowsOfLaterImports(db: Db, undone: StoredImport): Prom
   const month = sql`COALESCE(${memberText(row.cells, 'billYearMonth')}, '')`;
   const rows = await db.many(
     sql`SELECT CONCAT(${memberText(row.cells, 'platformStationNo')}, '/', ${month}) ${AS.text('name')}
-          FROM ${later} STRAIGHT_JOIN ${row} FORCE INDEX (PRIMARY) ON ${row.importId} = ${later.id}
-         WHERE ${later.kind} = ${undone.kind} AND ${later.startTime} > ${undone.startTime} AND ${later.undoesImportId} IS NULL
+          FROM ${later} STRAIGHT_JOIN ${row.by('PRIMARY')} ON ${row.importId} = ${later.id}
+         WHERE ${is(later.kind, undone.kind)} AND ${later.startTime} > ${undone.startTime} AND ${later.undoesImportId} IS NULL
            AND (SELECT COUNT(${undo.startTime}) FROM ${undo} WHERE ${undo.undoesImportId} = ${later.id}) = 0
-           AND ${row.code} IS NULL AND (${row.outcome} <> 'UNCHANGED' OR ${later.fileDigest} <> ${undone.fileDigest})
+           AND ${row.code} IS NULL AND (${isNot(row.outcome, 'UNCHANGED')} OR ${later.fileDigest} <> ${undone.fileDigest})
            AND ${month} IN (${['', ...(undone.outlook?.months ?? []).map(({ name }) => name)]})`,
   );
   return new Set(rows.map(({ name }) => name));

@@ -10,7 +10,7 @@ import {
   type SecretKey,
   sealBytes,
 } from '../secret-box.ts';
-import { alias, assign, insertInto, pick, type Statement, sql } from '../statement.ts';
+import { alias, assign, insertInto, is, pick, type Statement, sql } from '../statement.ts';
 
 const piece = alias(FileImportPiece);
 const assigned = alias(AssignedHeading);
@@ -105,7 +105,7 @@ interface HeadingOwner {
 export async function listAssignments(db: Db, owner: HeadingOwner): Promise<ImportChoices['assignments']> {
   const rows = await db.many(
     sql`SELECT ${pick(assigned, 'heading', 'assignedTo')} FROM ${assigned}
-         WHERE ${assigned.kind} = ${owner.kind} AND ${assigned.partnerOrgId} = ${owner.partnerOrgId}`,
+         WHERE ${is(assigned.kind, owner.kind)} AND ${assigned.partnerOrgId} = ${owner.partnerOrgId}`,
   );
   return Object.fromEntries(rows.map(({ heading, assignedTo }) => [heading, assignedTo]));
 }

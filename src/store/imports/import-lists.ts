@@ -17,7 +17,18 @@ import { wanted } from '../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
 import { numbersOfSelection } from '../lists/of-stations.ts';
-import { AS, alias, joined, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
+import {
+  AS,
+  alias,
+  is,
+  joined,
+  narrowed,
+  outerAlias,
+  pick,
+  type Statement,
+  sql,
+  where,
+} from '../statement.ts';
 import { mayBeAttempted } from '../tasks/task-conditions.ts';
 import { memberText } from '../text-in-sql.ts';
 import { hasKeptChanges } from './import-changes.ts';
@@ -60,7 +71,7 @@ export async function listImports(db: Db, filter: ImportFilter, page: IdPageRequ
     onlyChecked
       ? sql`${i.isComplete} = 1 AND ${i.refusal} IS NULL AND ${i.partnerOrgId} <> 0 AND ${i.undoesImportId} IS NULL`
       : IS_SHOWN,
-    kind === null ? null : sql`${i.kind} = ${kind}`,
+    kind === null ? null : is(i.kind, kind),
     partnerOrgId === null ? null : sql`${i.partnerOrgId} = ${partnerOrgId}`,
     paymentOrderId === null ? null : sql`${i.paymentOrderId} = ${paymentOrderId}`,
   ];
@@ -89,10 +100,10 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
   const rows = (await db.many(
     sql`SELECT ${IMPORT_COLUMNS}, ${partnerName}, ${pick(order, 'orderNo')},
                ${pushNoOf(i.pushId)} ${AS.textOrNull('pushNo')}, ${hasKeptChanges(i.id)} ${AS.numeric('hasChanges')},
-               (SELECT MAX(${same.id}) FROM ${same} FORCE INDEX (idx_import_undone)
+               (SELECT MAX(${same.id}) FROM ${same.by('idx_import_undone')}
                  WHERE ${same.undoesImportId} = ${i.id} AND ${same.startTime} IS NOT NULL) ${AS.textOrNull('undoId')},
                (SELECT ${same.id} FROM ${same}
-                 WHERE ${same.fileDigest} = ${i.fileDigest} AND ${same.kind} = ${i.kind} AND ${same.id} < ${i.id}
+                 WHERE ${same.fileDigest} = ${i.fileDigest} AND ${is(same.kind, i.kind)} AND ${same.id} < ${i.id}
                    AND (${same.isComplete} = 1 OR ${same.checkNo} > 0)
                  ORDER BY ${same.startTime} IS NULL, ${same.id} DESC LIMIT 1) ${AS.textOrNull('sameFileId')}
           FROM ${i} ${joinPartner(i.partnerOrgId)} LEFT JOIN ${order} ON ${order.id} = ${i.paymentOrderId}
@@ -156,7 +167,7 @@ export async function listImportRows(
   const conditions: (Statement | null)[] = [
     sql`${r.importId} = ${filter.importId}`,
     sql`${r.rowNo} > ${page.afterRowNo}`,
-    filter.outcome === null ? null : sql`${r.outcome} = ${filter.outcome}`,
+    filter.outcome === null ? null : is(r.outcome, filter.outcome),
     filter.stationSelection === null
       ? null
       : sql`${r.partnerStationNo} IN (SELECT ${wanted.partnerStationNo}
@@ -171,7 +182,7 @@ export async function listImportRows(
   return db.many(
     sql`SELECT ${pick(r, 'rowNo', 'sheet', 'sheetRowNo', 'partnerStationNo', 'amount', 'isDone')},
                ${pick(r, 'code', 'message', 'messageZh')}, ${JSON_COLUMNS}
-          FROM ${r} FORCE INDEX (PRIMARY) ${where(conditions)} ORDER BY ${r.rowNo} LIMIT ${page.limit}`,
+          FROM ${r.by('PRIMARY')} ${where(conditions)} ORDER BY ${r.rowNo} LIMIT ${page.limit}`,
   );
 }
 
@@ -182,7 +193,7 @@ async function findRowNosByOutcome(
   limit: number,
 ): Promise<number[]> {
   const ofEach = ROW_PROGRESSES.map(
-    (isDone) => sql`(SELECT ${pick(r, 'rowNo')} FROM ${r} FORCE INDEX (idx_import_row_outcome)
+    (isDone) => sql`(SELECT ${pick(r, 'rowNo')} FROM ${r.by('idx_import_row_outcome')}
       ${where([...conditions, sql`${r.isDone} = ${isDone}`])} ORDER BY ${r.rowNo} LIMIT ${limit})`,
   );
   return (await db.many(joined(ofEach, ' UNION ALL '))).map(({ rowNo }) => rowNo);

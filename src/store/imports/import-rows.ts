@@ -9,7 +9,7 @@ import {
 import type { RowChoice } from '../../domain/tasks/parts.ts';
 import type { Db } from '../db.ts';
 import { FileImportRow } from '../entities/import.ts';
-import { AS, alias, assign, insertInto, joined, pick, picked, sql } from '../statement.ts';
+import { AS, alias, assign, insertInto, is, joined, pick, picked, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const r = alias(FileImportRow);
@@ -20,8 +20,8 @@ const TO_BE_KEPT = 2;
 /** All values of `isDone`. */
 export const ROW_PROGRESSES = [0, 1, TO_BE_KEPT] as const;
 const KEPT_OUTCOMES: readonly RowOutcome[] = ['REFUSED', 'UNCHANGED'];
-export const IS_PENDING = sql`(${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0 OR ${r.isDone} = ${TO_BE_KEPT})`;
-const IS_KEPT = sql`(${r.outcome} IN (${KEPT_OUTCOMES}) AND ${r.requested} IS NOT NULL)`;
+export const IS_PENDING = sql`(${is(r.outcome, WRITING_OUTCOMES)} AND ${r.isDone} = 0 OR ${r.isDone} = ${TO_BE_KEPT})`;
+const IS_KEPT = sql`(${is(r.outcome, KEPT_OUTCOMES)} AND ${r.requested} IS NOT NULL)`;
 
 const REFUSAL_TEXT_LENGTH_MAX = 1000;
 const NAME_LENGTH_MAX = 64;
@@ -91,7 +91,7 @@ export async function replaceImportRows(
 /** The check's results for these rows. */
 export function listVerdicts(db: Db, importId: string, rowNos: readonly number[]) {
   return db.many(
-    sql`SELECT ${pick(r, 'rowNo', 'outcome', 'changes', 'cells')} FROM ${r} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(r, 'rowNo', 'outcome', 'changes', 'cells')} FROM ${r.by('PRIMARY')}
          WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${rowNos})`,
   );
 }
@@ -101,7 +101,7 @@ export async function countImportRows(db: Db, importId: string): Promise<RowGrou
     sql`SELECT ${pick(r, 'outcome', 'code', 'isDone')}, COUNT(*) ${AS.text('count')},
                ${IS_KEPT} ${AS.numeric('isKept')}, SUM(${r.amount}) ${AS.textOrNull('total')},
                SUM(CAST(JSON_UNQUOTE(JSON_EXTRACT(${r.cells}, '$.proposal')) AS DECIMAL(20, 2))) ${AS.textOrNull('proposed')}
-          FROM ${r} FORCE INDEX (PRIMARY) WHERE ${r.importId} = ${importId}
+          FROM ${r.by('PRIMARY')} WHERE ${r.importId} = ${importId}
          GROUP BY ${r.outcome}, ${r.code}, ${r.isDone}, isKept`,
   );
   return groups.map(({ outcome, code, isDone, isKept, count, total, proposed }) => ({
@@ -127,11 +127,11 @@ export function listPendingRows(
   { limit, after = 0, among }: RowChoice,
 ): Promise<PendingRow[]> {
   if (among !== undefined)
-    return db.many(sql`SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r} FORCE INDEX (PRIMARY)
+    return db.many(sql`SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r.by('PRIMARY')}
       WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${among}) AND ${IS_PENDING} ORDER BY ${r.rowNo} LIMIT ${limit}`);
   const ofEach = [...WRITING_OUTCOMES, ...KEPT_OUTCOMES].map(
-    (outcome) => sql`(SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r} FORCE INDEX (idx_import_row_outcome)
-      WHERE ${r.importId} = ${importId} AND ${r.outcome} = ${outcome}
+    (outcome) => sql`(SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r.by('idx_import_row_outcome')}
+      WHERE ${r.importId} = ${importId} AND ${is(r.outcome, outcome)}
         AND ${r.isDone} = ${KEPT_OUTCOMES.includes(outcome) ? TO_BE_KEPT : 0} AND ${r.rowNo} > ${after}
       ORDER BY ${r.rowNo} LIMIT ${limit})`,
   );
@@ -157,8 +157,8 @@ export async function endImportRows(db: Db, importId: string, ends: readonly End
     await db.changeExactly(
       group.length,
       'ending rows of an import',
-      sql`UPDATE ${r} FORCE INDEX (PRIMARY)
-        SET ${r.outcome} = ${outcome}, ${r.isDone} = 1, ${r.code} = ${refusal?.code ?? null},
+      sql`UPDATE ${r.by('PRIMARY')}
+        SET ${assign(r, { outcome, isDone: 1, code: refusal?.code ?? null })},
             ${forgetRequest}
             ${r.message} = ${cut(refusal?.message.en, REFUSAL_TEXT_LENGTH_MAX)},
             ${r.messageZh} = ${cut(refusal?.message.zh, REFUSAL_TEXT_LENGTH_MAX)}
@@ -171,8 +171,8 @@ export async function endImportRows(db: Db, importId: string, ends: readonly End
 /** Ends some rows with their expected outcome. @returns whether rows may be left */
 export async function endPendingRows(db: Db, importId: string): Promise<boolean> {
   return (
-    (await db.change(sql`UPDATE ${r} FORCE INDEX (idx_import_row_outcome) SET ${r.isDone} = 1
-    WHERE ${r.importId} = ${importId} AND ${r.outcome} IN (${WRITING_OUTCOMES}) AND ${r.isDone} = 0
+    (await db.change(sql`UPDATE ${r.by('idx_import_row_outcome')} SET ${r.isDone} = 1
+    WHERE ${r.importId} = ${importId} AND ${is(r.outcome, WRITING_OUTCOMES)} AND ${r.isDone} = 0
     LIMIT ${CHANGED_AT_ONCE}`)) === CHANGED_AT_ONCE
   );
 }

@@ -17,7 +17,7 @@ interface RowPage {
 }
 
 function ofPage(importId: string, { afterRowNo, limit }: RowPage): Statement {
-  return sql`FROM ${r} FORCE INDEX (PRIMARY) WHERE ${r.importId} = ${importId} AND ${r.rowNo} > ${afterRowNo}
+  return sql`FROM ${r.by('PRIMARY')} WHERE ${r.importId} = ${importId} AND ${r.rowNo} > ${afterRowNo}
     ORDER BY ${r.rowNo} LIMIT ${limit}`;
 }
 
@@ -79,7 +79,7 @@ async function replaceInRows<Row extends { readonly rowNo: number }>(
   await db.changeExactly(
     rows.length,
     'rewriting rows of an import',
-    sql`UPDATE ${r} FORCE INDEX (PRIMARY) SET ${joined(set, ', ')}
+    sql`UPDATE ${r.by('PRIMARY')} SET ${joined(set, ', ')}
          WHERE ${r.importId} = ${importId} AND ${r.rowNo} IN (${rows.map(({ rowNo }) => rowNo)})`,
   );
 }

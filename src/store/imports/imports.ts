@@ -16,7 +16,7 @@ import type { Text } from '../../domain/text.ts';
 import type { Db } from '../db.ts';
 import { FileImport } from '../entities/import.ts';
 import { PaymentOrderTable } from '../entities/payment.ts';
-import { alias, insertInto, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import { alias, assign, insertInto, is, pick, type RowOf, type Statement, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const i = alias(FileImport, 'i');
@@ -98,7 +98,7 @@ export function insertImport(db: Db, one: NewImport, undoesImportId: string | nu
 export async function wasImportedAs(db: Db, kind: ImportKindName, digest: string): Promise<boolean> {
   const found = await db.maybeOne(
     sql`SELECT ${pick(i, 'id')} FROM ${i}
-         WHERE ${i.fileDigest} = ${digest} AND ${i.kind} = ${kind} AND ${i.startedBy} IS NOT NULL LIMIT 1`,
+         WHERE ${i.fileDigest} = ${digest} AND ${is(i.kind, kind)} AND ${i.startedBy} IS NOT NULL LIMIT 1`,
   );
   return found !== null;
 }
@@ -208,7 +208,7 @@ export function startIfChecked(
   start: Pick<StoredImport, 'startedBy' | 'isAdminToken' | 'reason'>,
 ): Promise<void> {
   const set = sql`${imports.startedBy} = ${start.startedBy}, ${imports.isAdminToken} = ${start.isAdminToken},
-    ${imports.reason} = ${start.reason}, ${imports.startTime} = NOW(3), ${imports.keepsChanges} = 1`;
+    ${assign(imports, { reason: start.reason })}, ${imports.startTime} = NOW(3), ${imports.keepsChanges} = 1`;
   return changeImport(
     db,
     'starting an import',

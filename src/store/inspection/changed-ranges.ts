@@ -48,11 +48,11 @@ const summary = alias(ProjectIncomeDifference);
 const snapshot = alias(BillSnapshot, 's');
 
 // Order and indexes are forced. With the statistics of a young table, MySQL reads it whole for each group of stations.
-const STATIONS = sql`${mapping} FORCE INDEX (PRIMARY)`;
-const JOIN_PARTNER_ACCOUNT = sql`STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (uk_partner_account)
+const STATIONS = mapping.by('PRIMARY');
+const JOIN_PARTNER_ACCOUNT = sql`STRAIGHT_JOIN ${partnerAccount.by('uk_partner_account')}
   ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
   AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}`;
-const JOIN_PLATFORM_ACCOUNT = sql`STRAIGHT_JOIN ${ownAccount} FORCE INDEX (idx_platform_account)
+const JOIN_PLATFORM_ACCOUNT = sql`STRAIGHT_JOIN ${ownAccount.by('idx_platform_account')}
   ON ${ownAccount.partnerOrgId} = ${mapping.partnerOrgId}
  AND ${ownAccount.smallStationId} = ${mapping.platformStationId}`;
 
@@ -82,15 +82,12 @@ function byMonth(
 ): KeysOfStations {
   return {
     select,
-    months: (
-      owners,
-      fromMonth,
-    ) => sql`SELECT ${table.id} ${AS.text('keyValue')} FROM ${table} FORCE INDEX (${index})
+    months: (owners, fromMonth) => sql`SELECT ${table.id} ${AS.text('keyValue')} FROM ${index}
       WHERE (${joined(owner, ', ')}) IN (${owners}) AND ${month} >= ${fromMonth}`,
   };
 }
 
-const PARTNER_BILL_IDS = byMonth(PARTNER_ACCOUNT_IDS, partnerBill, sql`uk_partner_bill`, {
+const PARTNER_BILL_IDS = byMonth(PARTNER_ACCOUNT_IDS, partnerBill, partnerBill.by('uk_partner_bill'), {
   owner: [partnerBill.customerAccountId],
   month: partnerBill.billYearMonth,
 });
@@ -103,35 +100,35 @@ const KEYS_BY_STATION = new Map<ScanKey, KeysOfStations>([
   [PLATFORM_ACCOUNTS, { select: OWN_ACCOUNT_IDS }],
   [
     PLATFORM_BILLS,
-    byMonth(OWN_ACCOUNT_IDS, ownBill, sql`uk_platform_bill`, {
+    byMonth(OWN_ACCOUNT_IDS, ownBill, ownBill.by('uk_platform_bill'), {
       owner: [ownBill.customerAccountId],
       month: ownBill.billYearMonth,
     }),
   ],
   [
     DIFFERENCES,
-    byMonth(STATION_IDS_WITH_PARTNER, difference, sql`uk_income_difference`, {
+    byMonth(STATION_IDS_WITH_PARTNER, difference, difference.by('uk_income_difference'), {
       owner: [difference.partnerOrgId, difference.stationId],
       month: difference.shareMonth,
     }),
   ],
   [
     SNAPSHOTS,
-    byMonth(STATION_IDS_WITH_PARTNER, snapshot, sql`uk_bill_snapshot`, {
+    byMonth(STATION_IDS_WITH_PARTNER, snapshot, snapshot.by('uk_bill_snapshot'), {
       owner: [snapshot.partnerOrgId, snapshot.platformStationId],
       month: snapshot.billYearMonth,
     }),
   ],
   [
     BILL_LOCKS,
-    byMonth(STATION_IDS, lock, sql`idx_bill_lock_station`, {
+    byMonth(STATION_IDS, lock, lock.by('idx_bill_lock_station'), {
       owner: [lock.platformStationId],
       month: lock.billYearMonth,
     }),
   ],
   [
     UNMATCHED_RESULTS,
-    byMonth(STATION_IDS, report, sql`idx_unmatched_month`, {
+    byMonth(STATION_IDS, report, report.by('idx_unmatched_month'), {
       owner: [report.platformStationId],
       month: report.billYearMonth,
     }),
@@ -209,7 +206,7 @@ async function* listRangesOfCompanies(reader: Reader): AsyncGenerator<KeyRange> 
 /** No guard shows a change of such a report. */
 async function listReportsWithoutStation(reader: Reader): Promise<string[]> {
   const rows = await reader.many(
-    sql`SELECT ${pick(report, 'id')} FROM ${report} FORCE INDEX (idx_unmatched_month)
+    sql`SELECT ${pick(report, 'id')} FROM ${report.by('idx_unmatched_month')}
          WHERE ${report.platformStationId} IS NULL`,
   );
   return rows.map(({ id }) => id);

@@ -50,22 +50,22 @@ const version = alias(PaymentOrderVersionTable, 'v');
  * failed or was cancelled.
  */
 const ordersChangedSince = (time: Statement) => sql`
-    SELECT ${order.id} orderId FROM ${order} FORCE INDEX (idx_payment_order_time) WHERE ${order.updateTime} >= ${time}
+    SELECT ${order.id} orderId FROM ${order.by('idx_payment_order_time')} WHERE ${order.updateTime} >= ${time}
      UNION
-    SELECT ${version.paymentOrderId} FROM ${version} FORCE INDEX (idx_order_version_time)
+    SELECT ${version.paymentOrderId} FROM ${version.by('idx_order_version_time')}
      WHERE ${version.updateTime} >= ${time}
      UNION
-    SELECT ${version.paymentOrderId} FROM ${batch} FORCE INDEX (idx_submit_batch_time)
-      STRAIGHT_JOIN ${version} FORCE INDEX (PRIMARY) ON ${version.id} = ${batch.paymentOrderVersionId}
+    SELECT ${version.paymentOrderId} FROM ${batch.by('idx_submit_batch_time')}
+      STRAIGHT_JOIN ${version.by('PRIMARY')} ON ${version.id} = ${batch.paymentOrderVersionId}
      WHERE ${batch.updateTime} >= ${time}
      UNION
-    SELECT ${version.paymentOrderId} FROM ${task} FORCE INDEX (idx_task_push)
+    SELECT ${version.paymentOrderId} FROM ${task.by('idx_task_push')}
       STRAIGHT_JOIN ${version} ON ${version.id} = CAST(${memberText(task.taskData, 'paymentOrderVersionId')} AS UNSIGNED)
      WHERE ${task.pushId} = ${NO_PUSH} AND ${task.stage} IN ('lock-release', 'payment-submit')
        AND ${task.status} IN (${TaskStatus.FAILED}, ${TaskStatus.CANCELLED})
        AND ${task.updateTime} >= ${time}`;
 
-const JOIN_MAPPINGS = sql`STRAIGHT_JOIN ${mapping} FORCE INDEX (idx_mapping_platform)`;
+const JOIN_MAPPINGS = sql`STRAIGHT_JOIN ${mapping.by('idx_mapping_platform')}`;
 
 /** A guard stores the time of its last lock only roughly, as the number of a five-minute period. */
 const isLockedSince = (time: Statement) => sql`${guard.lastPeriod} >= ${periodOf(time)}`;
@@ -73,7 +73,7 @@ const monthChangedSince = (time: Statement) =>
   sql`IF(${guard.earlierPeriod} >= ${periodOf(time)}, ${ALL_MONTHS}, ${guard.fromMonth})`;
 
 const pushesChangedSince = (time: Statement) => sql`SELECT ${opened.pushId.as('id')} FROM ${opened}
-  UNION SELECT ${completions.pushId} FROM ${completions} FORCE INDEX (idx_completion_time)
+  UNION SELECT ${completions.pushId} FROM ${completions.by('idx_completion_time')}
   WHERE ${completions.completedAt} >= ${time}`;
 
 /** @param since when the previous inspection began, in the format of the database */
@@ -81,26 +81,26 @@ export async function readChanges(db: Db, since: string): Promise<Changes> {
   const time = sql`${since} - ${LONGEST_TRANSACTION}`;
   const stations = await db.many(
     sql`SELECT ${pick(mapping, 'id')}, ${monthChangedSince(time)} ${AS.text('fromMonth')}
-       FROM ${guard} FORCE INDEX (idx_guard_period)
+       FROM ${guard.by('idx_guard_period')}
        ${JOIN_MAPPINGS} ON ${mapping.platformStationId} = ${guard.platformStationId}
       WHERE ${isLockedSince(time)} AND ${guard.kind} = ${kindOf('PLATFORM_STATION')}
       UNION
-     SELECT ${mapping.id}, ${monthChangedSince(time)} FROM ${guard} FORCE INDEX (idx_guard_period)
-       STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+     SELECT ${mapping.id}, ${monthChangedSince(time)} FROM ${guard.by('idx_guard_period')}
+       STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
          ON ${mapping.partnerOrgId} = ${guard.partnerOrgId} AND ${mapping.partnerStationNo} = ${guard.partnerStationNo}
       WHERE ${isLockedSince(time)} AND ${guard.kind} = ${kindOf('PARTNER_STATION')}`,
   );
   const stationsOfOrders = await db.many(
     sql`SELECT ${pick(mapping, 'id')}, MIN(${lock.billYearMonth}) ${AS.text('fromMonth')}
        FROM (${ordersChangedSince(time)}) changed_order
-       STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_submit)
+       STRAIGHT_JOIN ${lock.by('idx_bill_lock_submit')}
          ON ${lock.paymentOrderId} = changed_order.orderId
        ${JOIN_MAPPINGS} ON ${mapping.platformStationId} = ${lock.platformStationId}
       GROUP BY ${mapping.id}`,
   );
   const versions = await db.many(
     sql`SELECT ${pick(version, 'id')} FROM (${ordersChangedSince(time)}) changed_order
-       STRAIGHT_JOIN ${version} FORCE INDEX (uk_order_version) ON ${version.paymentOrderId} = changed_order.orderId`,
+       STRAIGHT_JOIN ${version.by('uk_order_version')} ON ${version.paymentOrderId} = changed_order.orderId`,
   );
   const pushes = await db.many(pushesChangedSince(time));
   const fromMonths = oldestMonthsOf(stations);
@@ -130,11 +130,11 @@ const timeAgo = (ms: number) =>
 export async function findOldestChangedMonth(db: Db, withinMs: number): Promise<string> {
   const time = timeAgo(withinMs);
   const rows = await db.many(
-    sql`SELECT MIN(${monthChangedSince(time)}) ${AS.textOrNull('month')} FROM ${guard} FORCE INDEX (idx_guard_period)
+    sql`SELECT MIN(${monthChangedSince(time)}) ${AS.textOrNull('month')} FROM ${guard.by('idx_guard_period')}
          WHERE ${isLockedSince(time)}
          UNION
         SELECT MIN(${pushMonth.billYearMonth}) FROM (${pushesChangedSince(time)}) changed_push
-          STRAIGHT_JOIN ${pushMonth} FORCE INDEX (PRIMARY) ON ${pushMonth.pushId} = changed_push.id
+          STRAIGHT_JOIN ${pushMonth.by('PRIMARY')} ON ${pushMonth.pushId} = changed_push.id
          UNION
         SELECT ${ALL_MONTHS} FROM ${partner} WHERE ${partner.updateTime} >= ${time}`,
   );
@@ -149,7 +149,7 @@ export async function hasWorkEndedUndone(db: Db, withinMs: number): Promise<bool
   const pushIds = [NO_PUSH, ...(await db.many(pushesChangedSince(time))).map(({ id }) => id)];
   for (const ids of inSteps(pushIds, KEYS_AT_ONCE)) {
     const found = await db.maybeOne(
-      sql`SELECT ${task.id} FROM ${task} FORCE INDEX (idx_task_push)
+      sql`SELECT ${task.id} FROM ${task.by('idx_task_push')}
            WHERE ${task.pushId} IN (${ids}) AND ${task.stage} IN (${LEDGER_STAGES})
              AND ${task.status} IN (${TaskStatus.FAILED}, ${TaskStatus.CANCELLED}) AND ${task.updateTime} >= ${time}
            LIMIT 1`,
@@ -162,7 +162,7 @@ export async function hasWorkEndedUndone(db: Db, withinMs: number): Promise<bool
 /** Whether a full refresh was unfinished at any moment since then. Several rules leave out its partner meanwhile. */
 export async function hadFullRefresh(db: Db, since: string): Promise<boolean> {
   const found = await db.maybeOne(
-    sql`SELECT ${task.id} FROM ${task} FORCE INDEX (idx_task_push)
+    sql`SELECT ${task.id} FROM ${task.by('idx_task_push')}
          WHERE ${task.pushId} = ${NO_PUSH} AND ${task.stage} = 'account-full'
            AND (${isUnfinished(task)} OR ${task.updateTime} >= ${since} - ${LONGEST_TRANSACTION}) LIMIT 1`,
   );

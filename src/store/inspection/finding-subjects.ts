@@ -64,7 +64,7 @@ export async function nameFindings<Given extends Finding>(
           LEFT JOIN ${pushedRow} ON ${pushedRow.pushId} = asked.pushId AND ${pushedRow.rowNo} = asked.rowNo
           LEFT JOIN ${rowPlace} ON ${rowPlace.pushId} = asked.pushId AND ${rowPlace.rowNo} = asked.rowNo
           LEFT JOIN ${mapping} ON ${mapping.id} = (
-            SELECT MAX(${aMapping.id}) FROM ${aMapping} FORCE INDEX (idx_mapping_platform)
+            SELECT MAX(${aMapping.id}) FROM ${aMapping.by('idx_mapping_platform')}
              WHERE ${aMapping.platformStationId} = asked.platformStationId
                AND ${aMapping.partnerOrgId} = COALESCE(${GIVEN_PARTNER}, ${aMapping.partnerOrgId}))
           ${joinByStationNo(sql`COALESCE(${GIVEN_PARTNER}, ${mapping.partnerOrgId})`, STATION_NO)}

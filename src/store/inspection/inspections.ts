@@ -20,7 +20,7 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Page } from '../lists/page.ts';
-import { AS, alias, insertInto, narrowed, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, insertInto, is, narrowed, type Picked, pick, type Statement, sql } from '../statement.ts';
 
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const earlierRun = alias(InspectionRun, 'earlier');
@@ -116,15 +116,15 @@ export interface InspectionRunRow
 
 const RUN_COLUMNS = sql`
   ${pick(inspectionRun, 'trigger', 'id', 'startedTime', 'endedTime', 'checkedRules', 'scope', 'roundPercent')},
-  COALESCE(${inspectionRun.everythingTime}, (SELECT ${earlierRun.startedTime} startedTime FROM ${earlierRun} FORCE INDEX (PRIMARY)
-    WHERE ${earlierRun.id} <= ${inspectionRun.id} AND ${earlierRun.scope} = 'EVERYTHING'
+  COALESCE(${inspectionRun.everythingTime}, (SELECT ${earlierRun.startedTime} startedTime FROM ${earlierRun.by('PRIMARY')}
+    WHERE ${earlierRun.id} <= ${inspectionRun.id} AND ${is(earlierRun.scope, 'EVERYTHING')}
       AND ${earlierRun.endedTime} IS NOT NULL
     ORDER BY ${earlierRun.id} DESC LIMIT 1)) ${AS.textOrNull('everythingTime')}`;
 
 /** The latest run that has ended; null if there is none. */
 export async function findLatestInspection(db: Db): Promise<InspectionRunRow | null> {
   return db.maybeOne<InspectionRunRow>(
-    sql`SELECT ${RUN_COLUMNS} FROM ${inspectionRun} FORCE INDEX (PRIMARY) WHERE ${inspectionRun.endedTime} IS NOT NULL
+    sql`SELECT ${RUN_COLUMNS} FROM ${inspectionRun.by('PRIMARY')} WHERE ${inspectionRun.endedTime} IS NOT NULL
            ORDER BY ${inspectionRun.id} DESC
       LIMIT 1`,
   );
@@ -154,10 +154,10 @@ export async function listInspectionResults(db: Db, runId: string): Promise<Insp
 /** This run, and all others that ended after it began; newest first. */
 export async function listRunsSince(db: Db, run: Pick<InspectionRunRow, 'id' | 'startedTime'>) {
   const later = await db.many(
-    sql`SELECT ${pick(runs, 'id')} FROM ${runs} FORCE INDEX (idx_inspection_end) WHERE ${runs.endedTime} > ${run.startedTime}`,
+    sql`SELECT ${pick(runs, 'id')} FROM ${runs.by('idx_inspection_end')} WHERE ${runs.endedTime} > ${run.startedTime}`,
   );
   return db.many(
-    sql`SELECT ${pick(runs, 'id', 'memory')} FROM ${runs} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(runs, 'id', 'memory')} FROM ${runs.by('PRIMARY')}
          WHERE ${runs.id} IN (${[run, ...later].map(({ id }) => id)}) ORDER BY ${runs.id} DESC`,
   );
 }
@@ -170,7 +170,7 @@ export async function saveMemory(
   earlierIds: readonly string[],
 ): Promise<void> {
   await db.change(
-    sql`UPDATE ${runs} FORCE INDEX (PRIMARY) SET ${runs.memory} = IF(${runs.id} = ${runId}, ${JSON.stringify(memory)}, NULL)
+    sql`UPDATE ${runs.by('PRIMARY')} SET ${runs.memory} = IF(${runs.id} = ${runId}, ${JSON.stringify(memory)}, NULL)
          WHERE ${runs.id} IN (${[runId, ...earlierIds]})`,
   );
 }

@@ -16,7 +16,7 @@ import { BillLock, OrderBill, PaymentOrderVersionTable } from '../entities/payme
 import { EarlierPayment, PaymentFact } from '../entities/payment-result.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
-import { alias, type Column, type Statement, sql } from '../statement.ts';
+import { alias, type Column, type Indexed } from '../statement.ts';
 import type { ScanKey } from './key-ranges.ts';
 
 const differences = alias(IncomeDifference);
@@ -28,10 +28,10 @@ const pushedRows = alias(PushedRow);
 const settlementEntries = alias(SettlementEntry);
 const tasks = alias(Task);
 
-const byId = (table: Statement & { readonly id: Column<string> }, step: number): ScanKey => ({
+const byId = (table: Indexed<never> & { readonly id: Column<string> }, step: number): ScanKey => ({
   table,
   columns: [table.id],
-  index: sql`PRIMARY`,
+  index: table.by('PRIMARY'),
   step,
 });
 
@@ -50,14 +50,14 @@ export const STATION_MAPPINGS = byId(alias(StationMappingTable), 10_000);
 export const ORDER_BILLS_BY_STATION: ScanKey = {
   table: orderBills,
   columns: [orderBills.platformStationId],
-  index: sql`idx_order_bill_station`,
+  index: orderBills.by('idx_order_bill_station'),
   step: 50_000,
 };
 
 export const SETTLEMENT_ENTRIES_BY_STATION: ScanKey = {
   table: settlementEntries,
   columns: [settlementEntries.platformStationId],
-  index: sql`idx_settlement_entry_month`,
+  index: settlementEntries.by('idx_settlement_entry_month'),
   step: 5_000,
 };
 
@@ -65,7 +65,7 @@ export const SETTLEMENT_ENTRIES_BY_STATION: ScanKey = {
 export const EARLIER_PAYMENTS_BY_STATION: ScanKey = {
   table: earlierPayments,
   columns: [earlierPayments.platformStationId],
-  index: sql`uk_earlier_payment`,
+  index: earlierPayments.by('uk_earlier_payment'),
   step: 5_000,
 };
 
@@ -73,7 +73,7 @@ export const EARLIER_PAYMENTS_BY_STATION: ScanKey = {
 export const PAID_BILLS: ScanKey = {
   table: payments,
   columns: [payments.partnerBillId],
-  index: sql`idx_payment_partner_bill`,
+  index: payments.by('idx_payment_partner_bill'),
   step: 10_000,
 };
 
@@ -81,27 +81,27 @@ export const PAID_BILLS: ScanKey = {
 export const TASKS_BY_PUSH: ScanKey = {
   table: tasks,
   columns: [tasks.pushId],
-  index: sql`idx_task_push`,
+  index: tasks.by('idx_task_push'),
   step: 50_000,
 };
 
 export const PUSHED_ROWS: ScanKey = {
   table: pushedRows,
   columns: [pushedRows.pushId, pushedRows.rowNo],
-  index: sql`PRIMARY`,
+  index: pushedRows.by('PRIMARY'),
   step: 20_000,
 };
 export const PLACES: ScanKey = {
   table: places,
   columns: [places.pushId, places.rowNo],
-  index: sql`PRIMARY`,
+  index: places.by('PRIMARY'),
   step: 5_000,
 };
 /** A range contains whole pushes, with about `step` rows in all. */
 export const PUSHES_BY_ROWS: ScanKey = {
   table: places,
   columns: [places.pushId],
-  index: sql`PRIMARY`,
+  index: places.by('PRIMARY'),
   step: 50_000,
 };
 
@@ -109,6 +109,6 @@ export const PUSHES_BY_ROWS: ScanKey = {
 export const PROJECT_COMPANIES: ScanKey = {
   table: differences,
   columns: [differences.projectCompanyId],
-  index: sql`idx_difference_project`,
+  index: differences.by('idx_difference_project'),
   step: 20_000,
 };

@@ -43,10 +43,10 @@ export function isRefreshDue(diff: Columns<'id' | 'partnerOrgId' | 'stationId' |
     station: diff.stationId,
     month: diff.shareMonth,
   });
-  return sql`(EXISTS (SELECT 1 FROM ${refresh} FORCE INDEX (idx_task_push)
+  return sql`(EXISTS (SELECT 1 FROM ${refresh.by('idx_task_push')}
             WHERE ${refresh.pushId} = ${NO_PUSH} AND ${refresh.stage} = 'account-shard' AND ${isUnfinished(refresh)}
               AND JSON_CONTAINS(${refresh.taskData}, JSON_QUOTE(CAST(${diff.id} AS CHAR)), '$.differenceFactIds'))
-    OR EXISTS (SELECT 1 FROM ${fullRefresh} FORCE INDEX (idx_task_push)
+    OR EXISTS (SELECT 1 FROM ${fullRefresh.by('idx_task_push')}
             WHERE ${fullRefresh.pushId} = ${NO_PUSH} AND ${fullRefresh.stage} = 'account-full'
               AND ${isUnfinished(fullRefresh)} AND ${fullRefresh.partnerOrgId} = ${diff.partnerOrgId})
     OR ${isOwnBillChanging})`;

@@ -44,7 +44,7 @@ export async function generateIds(
 async function draw(tx: Transaction, count: number): Promise<string[]> {
   let ids: string[] = [];
   const drawing = tx.nested(async (savepoint) => {
-    const empty = Array.from({ length: count }, () => ({ id: null }));
+    const empty = Array.from({ length: count }, () => ({ id: sql`NULL` }));
     await savepoint.changeExactly(count, 'generating ids', insertInto(GeneratedId, empty));
     const rows = await savepoint.many(
       sql`SELECT ${pick(counter, 'id')} FROM ${counter} ORDER BY ${counter.id} DESC LIMIT ${count}`,

@@ -8,7 +8,7 @@ import type { Db } from '../db.ts';
 import { AllowedRelease } from '../entities/installation.ts';
 import { requestWalksOfAllPartners } from '../owed/stale-stations.ts';
 import { noteKeys } from '../secrets/used-keys.ts';
-import { AS, alias, insertInto, pick, sql } from '../statement.ts';
+import { AS, alias, insertInto, is, pick, sql } from '../statement.ts';
 import type { Store } from '../transaction.ts';
 
 const allowed = alias(AllowedRelease);
@@ -47,7 +47,7 @@ export function noteRelease(store: Store): Promise<void> {
     await noteKeys(tx, store.secretKeys);
     for (const { name, isSeen } of await listAllowedReleases(tx)) {
       if (Number(isSeen) === 1) break;
-      await tx.change(sql`DELETE FROM ${allowed} WHERE ${allowed.name} = ${name}`);
+      await tx.change(sql`DELETE FROM ${allowed} WHERE ${is(allowed.name, name)}`);
       // Its scheduler may have calculated owners' accounts by the older rules.
       await requestWalksOfAllPartners(tx);
     }

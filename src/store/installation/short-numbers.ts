@@ -18,7 +18,7 @@ const SHORT_IDS_BELOW = 10n ** 9n;
  * counter, which holds no lock until the commit: partners do not wait for each other.
  */
 export async function numberPush(db: Db, pushId: string): Promise<void> {
-  const pushNo = BigInt(pushId) < SHORT_IDS_BELOW ? pushId : null;
+  const pushNo = BigInt(pushId) < SHORT_IDS_BELOW ? pushId : sql`NULL`;
   await db.changeExactly(1, 'giving a push its number', insertInto(PushNumber, { pushNo, pushId }));
 }
 

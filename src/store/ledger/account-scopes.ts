@@ -44,7 +44,7 @@ const WITH_BILLS = sql`SELECT ${difference.id.as('diffId')},
     ${pick(difference, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
     ${pick(difference, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
     ${BILL_COLUMNS}, ${pick(difference, 'preRentCheckResult')}`;
-const JOIN_BILL = sql`LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}`;
+const JOIN_BILL = sql`LEFT JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = ${difference.partnerBillId}`;
 
 /**
  * Lists those of these differences that belong to the accounts' partner and stations, by month and id (ACC-5). Without
@@ -65,7 +65,7 @@ export async function listDifferencesWithBills(
     const stored =
       storedIds.length === 0
         ? []
-        : await db.many(sql`${WITH_BILLS} FROM ${difference} FORCE INDEX (PRIMARY) ${JOIN_BILL}
+        : await db.many(sql`${WITH_BILLS} FROM ${difference.by('PRIMARY')} ${JOIN_BILL}
       WHERE ${difference.id} IN (${storedIds}) AND ${difference.stationId} IN (${stationIds})
         AND ${difference.partnerOrgId} = ${partnerOrgId}`);
     const deferred = [...new Set(diffIds)]
@@ -82,7 +82,7 @@ export async function listDifferencesWithBills(
 async function withBills(db: Db, differences: readonly DifferenceWrite[]): Promise<DifferenceWithBill[]> {
   if (differences.length === 0) return [];
   const bills =
-    await db.many(sql`SELECT ${pick(partnerBill, 'id')}, ${BILL_COLUMNS} FROM ${partnerBill} FORCE INDEX (PRIMARY)
+    await db.many(sql`SELECT ${pick(partnerBill, 'id')}, ${BILL_COLUMNS} FROM ${partnerBill.by('PRIMARY')}
       WHERE ${partnerBill.id} IN (${differences.flatMap(({ row }) => row.partnerBillId ?? [])})`);
   const billOf = new Map(bills.map((bill) => [bill.id, bill]));
   return differences.map(({ id, row, preRentCheck }) => ({
@@ -103,7 +103,7 @@ export async function listDifferencesUpTo(
   cutOffMonth: string,
 ): Promise<DifferenceWithBill[]> {
   if (stationIds.length === 0) return [];
-  return db.many(sql`${WITH_BILLS} FROM ${difference} FORCE INDEX (uk_income_difference) ${JOIN_BILL}
+  return db.many(sql`${WITH_BILLS} FROM ${difference.by('uk_income_difference')} ${JOIN_BILL}
       WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} IN (${stationIds})
         AND ${difference.shareMonth} <= ${cutOffMonth}
       ORDER BY ${difference.shareMonth}, ${difference.id}`);
@@ -117,7 +117,7 @@ export async function listExistingAccounts(
 ): Promise<Set<string>> {
   if (ids.length === 0) return new Set();
   const accounts = side === 'PLATFORM' ? platformAccounts : partnerAccounts;
-  const rows = await db.many(sql`SELECT ${pick(accounts, 'id')} FROM ${accounts} FORCE INDEX (PRIMARY)
+  const rows = await db.many(sql`SELECT ${pick(accounts, 'id')} FROM ${accounts.by('PRIMARY')}
     WHERE ${accounts.id} IN (${ids}) AND ${accounts.delFlag} = 0`);
   return new Set(rows.map((row) => row.id));
 }

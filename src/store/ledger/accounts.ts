@@ -14,7 +14,7 @@ import { PartnerAccount, PlatformAccount } from '../entities/income.ts';
 import { findIdPage, type IdPageRequest, type IdSource } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByPlatformStation, joinByStationNo, mappedStationColumn, stationNames } from '../lists/names.ts';
-import { AS, alias, narrowed, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Indexed, narrowed, pick, type Statement, sql } from '../statement.ts';
 import { wanted, wantedStations } from './bill-page.ts';
 
 export interface AccountFilter {
@@ -59,7 +59,7 @@ async function listPartnerAccounts(db: Db, filter: AccountFilter, page: IdPageRe
   const { partnerOrgId, partnerStationNo, stationSelection } = filter;
   const from = fromClause(
     theirs,
-    sql`uk_partner_account`,
+    'uk_partner_account',
     filter,
     sql`${theirs.partnerOrgId} = ${wanted.partnerOrgId} AND ${theirs.partnerStationNo} = ${wanted.partnerStationNo}`,
   );
@@ -94,7 +94,7 @@ async function listPlatformAccounts(db: Db, filter: AccountFilter, page: IdPageR
   const { partnerOrgId, platformStationId, stationSelection } = filter;
   const from = fromClause(
     ours,
-    sql`idx_platform_account`,
+    'idx_platform_account',
     filter,
     sql`${ours.partnerOrgId} = ${wanted.partnerOrgId} AND ${ours.smallStationId} = ${wanted.platformStationId}`,
   );
@@ -120,9 +120,9 @@ async function listPlatformAccounts(db: Db, filter: AccountFilter, page: IdPageR
  * `partnerIndex`, or for all partners by the primary key. `partnerIndex` lacks `del_flag`, but few accounts are
  * deleted.
  */
-function fromClause(
-  table: Statement,
-  partnerIndex: Statement,
+function fromClause<Index extends string>(
+  table: Indexed<Index>,
+  partnerIndex: NoInfer<Index>,
   filter: AccountFilter,
   joinCondition: Statement,
 ): IdSource['from'] {
@@ -132,5 +132,5 @@ function fromClause(
     return sql`(${stations}) wanted STRAIGHT_JOIN ${table} ON ${joinCondition}`;
   }
   const isOfOnePartner = filter.partnerOrgId !== null;
-  return sql`${table} FORCE INDEX (${isOfOnePartner ? partnerIndex : sql`PRIMARY`})`;
+  return table.by(isOfOnePartner ? partnerIndex : 'PRIMARY');
 }

@@ -5,7 +5,7 @@ import { statusesOf } from '../../domain/ledger/verification.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
-import { AS, alias, joined, sql } from '../statement.ts';
+import { AS, alias, is, isNot, joined, sql } from '../statement.ts';
 import { allRowsOf } from './bill-page.ts';
 import { DIFFERENCES, PARTNER_BILLS, type PartnerBillFilter, partnerBillFilters } from './bills.ts';
 import { joinBillOf, joinDifferenceOfBill } from './difference-of-bill.ts';
@@ -17,7 +17,7 @@ const difference = alias(IncomeDifference, 'd');
 export type UndecidedKind = 'matching' | 'differing' | 'rejectedBefore';
 
 /** The index of bills has both columns, so bills that wait for nothing are not read. */
-const IS_UNDECIDED = sql`${bill.partnerQueryStatus} = 'NOT_VERIFIED' AND ${bill.paymentStatus} <> 'NOT_APPLICABLE'`;
+const IS_UNDECIDED = sql`${is(bill.partnerQueryStatus, 'NOT_VERIFIED')} AND ${isNot(bill.paymentStatus, 'NOT_APPLICABLE')}`;
 
 /** The way from a bill to its difference costs about three times as much as the way back. */
 const COST_FROM_BILL = 3;
@@ -38,7 +38,7 @@ export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
       ])
     : allRowsOf(PARTNER_BILLS, filter, joinDifferenceOfBill, [...ofBill, ...partnerBillFilters(filter)]);
   return db.many<{ kind: UndecidedKind; bills: string; amount: string }>(
-    sql`SELECT CASE WHEN ${difference.status} IN (${DIFFERING_STATUSES}) THEN 'differing'
+    sql`SELECT CASE WHEN ${is(difference.status, DIFFERING_STATUSES)} THEN 'differing'
                     WHEN ${bill.rejectedBy} IS NOT NULL THEN 'rejectedBefore'
                     ELSE 'matching' END ${AS.text('kind')},
                COUNT(*) ${AS.text('bills')}, SUM(${billedAmountOf(bill)}) ${AS.text('amount')}

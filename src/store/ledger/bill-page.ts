@@ -62,12 +62,10 @@ export interface BillPageRequest {
 }
 
 export interface BillTable<Row extends object> {
-  /** The table with its alias, as it stands after `FROM`. */
-  readonly table: Statement;
   readonly month: Column<string>;
   readonly partnerOrgId: Column<string>;
   readonly id: Column<string>;
-  /** The index on (month, partner, id, …). */
+  /** The table, read by its index on (month, partner, id, …). */
   readonly listIndex: Statement;
   /** The JOIN from the subquery `wanted` (see `wantedStations`) to the table. */
   readonly joinToWanted: Statement;
@@ -122,7 +120,7 @@ export function allRowsOf(
   const { partnerOrgId, platformStationId, stationSelection } = filter;
   const from =
     platformStationId === null && stationSelection === null
-      ? sql`${source.table} FORCE INDEX (${source.listIndex})`
+      ? source.listIndex
       : sql`(${wantedStations(filter)}) wanted ${source.joinToWanted}`;
   const ofPartner = partnerOrgId === null ? null : sql`${source.partnerOrgId} = ${partnerOrgId}`;
   return sql`FROM ${from} ${joins} ${where([...monthRange(source, filter), ofPartner, ...ownConditions])}`;
@@ -146,7 +144,7 @@ async function findKeys(
   if (ofCompany && (await isSmallCompany(db, projectCompanyId!, stationsMax))) {
     const isOfCompany = sql`${ofCompany.ofRow} = ${projectCompanyId}`;
     const [from, condition] = ofCompany.index
-      ? [sql`${source.table} FORCE INDEX (${ofCompany.index})`, isOfCompany]
+      ? [ofCompany.index, isOfCompany]
       : [
           sql`(${mappingsOfCompany(projectCompanyId!)}) wanted ${source.joinToWanted}`,
           sql`IF(wanted.hasMoved, ${isOfCompany}, TRUE)`,
@@ -164,15 +162,15 @@ async function findKeys(
   if (filter.partnerOrgId !== null)
     return findKeysOfPartner(db, source, filter.partnerOrgId, filter, ownConditions, page);
   return db.many(sql`
-    SELECT ${keyColumns(source)} FROM ${source.table} FORCE INDEX (${source.listIndex})
+    SELECT ${keyColumns(source)} FROM ${source.listIndex}
     ${where([...monthRange(source, filter), afterCursor(source, page.after), ...ownConditions])} ${newestFirst(source, page.limit)}`);
 }
 
 async function isSmallCompany(db: Db, projectCompanyId: string, stationsMax: number): Promise<boolean> {
   const oneTooMany = await db.maybeOne(
-    sql`(SELECT 1 FROM ${mapping} FORCE INDEX (idx_mapping_company)
+    sql`(SELECT 1 FROM ${mapping.by('idx_mapping_company')}
           WHERE ${mapping.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${stationsMax})
-        UNION (SELECT 1 FROM ${moved} FORCE INDEX (idx_mapping_company_company)
+        UNION (SELECT 1 FROM ${moved.by('idx_mapping_company_company')}
           WHERE ${moved.projectCompanyId} = ${projectCompanyId} LIMIT 1 OFFSET ${stationsMax})`,
   );
   return oneTooMany === null;
@@ -202,12 +200,12 @@ function afterCursor({ month, partnerOrgId, id }: BillKeys, cursor: BillCursor |
 /** The months that the list may have, newest first. */
 async function listMonths(
   db: Db,
-  { table, month, listIndex }: BillKeys,
+  { month, listIndex }: BillKeys,
   filter: BillFilter,
   cursor: BillCursor | null,
 ): Promise<string[]> {
   const firstMonth = (order: 'ASC' | 'DESC') =>
-    sql`(SELECT ${month} FROM ${table} FORCE INDEX (${listIndex})
+    sql`(SELECT ${month} FROM ${listIndex}
           ORDER BY ${month} ${verbatim(order)} LIMIT 1)`;
   const stored = await db.one(
     sql`SELECT ${firstMonth('ASC')} ${AS.textOrNull('oldest')}, ${firstMonth('DESC')} ${AS.textOrNull('newest')}`,
@@ -235,7 +233,7 @@ async function findKeysOfPartner(
   ownConditions: readonly (Statement | null)[],
   { after: cursor, limit }: BillPageRequest,
 ): Promise<BillCursor[]> {
-  const { table, month, partnerOrgId, id, listIndex } = source;
+  const { month, partnerOrgId, id, listIndex } = source;
   const months = await listMonths(db, source, filter, cursor);
   const found: BillCursor[] = [];
   for (let from = 0; from < months.length && found.length <= limit; from += MONTHS_AT_ONCE) {
@@ -247,7 +245,7 @@ async function findKeysOfPartner(
         before,
         ...ownConditions,
       ];
-      return sql`(SELECT ${keyColumns(source)} FROM ${table} FORCE INDEX (${listIndex})
+      return sql`(SELECT ${keyColumns(source)} FROM ${listIndex}
         ${where(conditions)} ORDER BY ${id} DESC LIMIT ${limit + 1})`;
     });
     const rows = await db.many(
@@ -273,7 +271,7 @@ function selectKeysOfStations(
     const { partnerOrgId, platformStationId } = filter;
     const ofPartner = partnerOrgId === null ? null : sql`${source.partnerOrgId} = ${partnerOrgId}`;
     return sql`
-      SELECT ${keyColumns(source)} FROM ${source.table} FORCE INDEX (${index})
+      SELECT ${keyColumns(source)} FROM ${index}
       ${where([sql`${column} = ${platformStationId}`, ofPartner, ...conditions])} ${newestFirst(source, page.limit)}`;
   }
   return sql`

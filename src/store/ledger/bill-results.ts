@@ -17,7 +17,7 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isValidFor, paidForMonth } from '../payments/results/paid-amounts.ts';
-import { AS, alias, outerAlias, pick, picked, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, outerAlias, pick, picked, type Statement, sql } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -46,7 +46,7 @@ export interface BillResultFilter {
 
 export async function listBillResults(db: Db, filter: BillResultFilter, page: IdPageRequest) {
   const { partnerOrgId, billIds, partnerStationNo, month, verdict } = filter;
-  const ofStation = sql`${b.customerAccountId} = (SELECT ${a.id} FROM ${a} FORCE INDEX (uk_partner_account)
+  const ofStation = sql`${b.customerAccountId} = (SELECT ${a.id} FROM ${a.by('uk_partner_account')}
     WHERE ${a.partnerOrgId} = ${partnerOrgId} AND ${a.partnerStationNo} = ${presentNoOf(sql`${partnerOrgId}`, sql`${partnerStationNo}`)})`;
   const conditions = [
     sql`${b.partnerOrgId} = ${partnerOrgId} AND ${b.delFlag} = 0`,
@@ -92,24 +92,24 @@ function latestOf(...times: readonly (string | null | undefined)[]): string | un
 }
 
 function hasVerdict(verdict: Verification): Statement {
-  const isSame = sql`${b.partnerQueryStatus} = ${verdict}`;
+  const isSame = is(b.partnerQueryStatus, verdict);
   return verdict === 'NOT_VERIFIED' ? sql`(${isSame} OR ${b.partnerQueryStatus} IS NULL)` : isSame;
 }
 
 function sourceOf({ billIds, partnerStationNo, month, isReturned }: BillResultFilter): Statement {
   if (isReturned)
-    return sql`(SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure} FORCE INDEX (idx_payment_failure_month)
+    return sql`(SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure.by('idx_payment_failure_month')}
                  WHERE ${failure.billYearMonth} = ${month} AND ${failure.returned} = 1) rb
-      STRAIGHT_JOIN ${b} FORCE INDEX (PRIMARY) ON ${b.id} = ${returnedBill.partnerBillId}`;
-  if (billIds !== null) return sql`${b} FORCE INDEX (PRIMARY)`;
-  if (partnerStationNo !== null) return sql`${b} FORCE INDEX (uk_partner_bill)`;
-  return sql`${b} FORCE INDEX (idx_partner_bill_list)`;
+      STRAIGHT_JOIN ${b.by('PRIMARY')} ON ${b.id} = ${returnedBill.partnerBillId}`;
+  if (billIds !== null) return b.by('PRIMARY');
+  if (partnerStationNo !== null) return b.by('uk_partner_bill');
+  return b.by('idx_partner_bill_list');
 }
 
 const BILL = { partner: b.partnerOrgId, station: m.platformStationId, month: b.billYearMonth, bill: b.id };
 
-const LAST_OFFSET_TIME = sql`(SELECT MAX(${offset.decidedTime}) FROM ${offset} FORCE INDEX (idx_settlement_station)
-  WHERE ${offset.platformStationId} = ${BILL.station} AND ${offset.status} = 'APPROVED'
+const LAST_OFFSET_TIME = sql`(SELECT MAX(${offset.decidedTime}) FROM ${offset.by('idx_settlement_station')}
+  WHERE ${offset.platformStationId} = ${BILL.station} AND ${is(offset.status, 'APPROVED')}
     AND ${offset.partnerOrgId} = ${BILL.partner} AND ${offset.offsetMonth} = ${BILL.month}
     AND ${offset.undoesSettlementId} IS NULL)`;
 
@@ -119,20 +119,20 @@ function billsOf(ids: readonly string[]) {
       ${pick(a, 'partnerStationNo')}, ${pick(rejection, 'partnerReason')}, ${pick(earlier, 'paidTime')},
       ${paidForMonth(BILL)} ${AS.text('paid')}, ${LAST_OFFSET_TIME} ${AS.textOrNull('offsetTime')},
       ${obstaclesOfBill(b, 'UP_TO_ORDER')} ${AS.text('obstacles')}
-    FROM ${b} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${a} FORCE INDEX (PRIMARY) ON ${a.id} = ${b.customerAccountId}
-    LEFT JOIN ${m} FORCE INDEX (uk_mapping_partner_station)
+    FROM ${b.by('PRIMARY')} STRAIGHT_JOIN ${a.by('PRIMARY')} ON ${a.id} = ${b.customerAccountId}
+    LEFT JOIN ${m.by('uk_mapping_partner_station')}
       ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
-    LEFT JOIN ${earlier} FORCE INDEX (uk_earlier_payment)
+    LEFT JOIN ${earlier.by('uk_earlier_payment')}
       ON ${isValidFor(earlier, BILL)} AND ${earlier.partnerOrgId} = ${b.partnerOrgId}
-    LEFT JOIN ${rejection} FORCE INDEX (PRIMARY) ON ${rejection.partnerBillId} = ${b.id}
+    LEFT JOIN ${rejection.by('PRIMARY')} ON ${rejection.partnerBillId} = ${b.id}
     WHERE ${b.id} IN (${ids})`;
 }
 
 /** The payments that were not taken back, earliest first. */
 function listStandingPayments(db: Db, billIds: readonly string[]) {
   return db.many(
-    sql`SELECT ${pick(fact, 'partnerBillId', 'paidTime')} FROM ${fact} FORCE INDEX (idx_payment_partner_bill)
-          LEFT JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
+    sql`SELECT ${pick(fact, 'partnerBillId', 'paidTime')} FROM ${fact.by('idx_payment_partner_bill')}
+          LEFT JOIN ${reversal.by('idx_payment_partner_bill')}
             ON ${reversal.partnerBillId} = ${fact.partnerBillId} AND ${reversal.reversedEventId} = ${fact.eventId}
          WHERE ${fact.partnerBillId} IN (${billIds}) AND ${fact.reversedEventId} IS NULL AND ${reversal.id} IS NULL
          ORDER BY ${fact.paidTime}`,
@@ -145,10 +145,10 @@ function listReturns(db: Db, billIds: readonly string[]) {
     sql`SELECT ${pick(failure, 'partnerBillId', 'failedTime')},
                COALESCE(${returnReason.partnerReason}, ${kept.partnerReason}) ${AS.textOrNull('partnerReason')},
                IF(${reversal.id} IS NULL, NULL, COALESCE(${kept.amount}, ABS(${reversal.amount}))) ${AS.textOrNull('amount')}
-          FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
-          LEFT JOIN ${reversal} FORCE INDEX (uk_payment_event) ON ${reversal.eventId} = ${failure.eventId}
-          LEFT JOIN ${returnReason} FORCE INDEX (PRIMARY) ON ${returnReason.eventId} = ${failure.eventId}
-          LEFT JOIN ${kept} FORCE INDEX (idx_unmatched_order_bill)
+          FROM ${failure.by('idx_payment_failure_bill')}
+          LEFT JOIN ${reversal.by('uk_payment_event')} ON ${reversal.eventId} = ${failure.eventId}
+          LEFT JOIN ${returnReason.by('PRIMARY')} ON ${returnReason.eventId} = ${failure.eventId}
+          LEFT JOIN ${kept.by('idx_unmatched_order_bill')}
             ON ${kept.orderBillId} = ${failure.orderBillId} AND ${kept.bookedEventId} = ${failure.eventId}
          WHERE ${failure.partnerBillId} IN (${billIds}) AND ${failure.returned} = 1 ORDER BY ${failure.failedTime}`,
   );

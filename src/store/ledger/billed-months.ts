@@ -15,7 +15,7 @@ export async function hasBillsOfMonths(
   months: readonly string[],
 ): Promise<boolean> {
   if (months.length === 0) return false;
-  const found = await db.maybeOne(sql`SELECT 1 FROM ${bill} FORCE INDEX (idx_partner_bill_list)
+  const found = await db.maybeOne(sql`SELECT 1 FROM ${bill.by('idx_partner_bill_list')}
       WHERE ${bill.billYearMonth} IN (${[...new Set(months)]}) AND ${bill.partnerOrgId} = ${partnerOrgId} LIMIT 1`);
   return found !== null;
 }

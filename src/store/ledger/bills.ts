@@ -8,13 +8,17 @@
  * `smallStationId` is the platform station.
  */
 
+import type { DifferenceStatus } from '../../domain/ledger/difference.ts';
+import type { PaymentStatus } from '../../domain/ledger/payment-status.ts';
 import { PAYABLE_STATUSES } from '../../domain/ledger/payment-status.ts';
 import { BILL_DETAILS, type PreviousValues } from '../../domain/ledger/push-changes.ts';
+import type { LostVerification, Verification } from '../../domain/ledger/verification.ts';
 import { type ComparisonFilter, statusesOf } from '../../domain/ledger/verification.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
 import type { BillState } from '../../domain/obstacles/bill-state.ts';
 import type { ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import { type BillPart, billsOfPart } from '../../domain/overview/today.ts';
+import type { LockStatus } from '../../domain/payments/locks/lock-status.ts';
 import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
@@ -34,6 +38,8 @@ import { isInState, lacksAccount, obstaclesOfBill } from '../obstacles/bill-obst
 import {
   AS,
   alias,
+  is,
+  isNot,
   narrowed,
   outerAlias,
   pick,
@@ -63,22 +69,21 @@ const comparedBill = alias(PartnerBill, 'compared_bill');
 /** The bill is read only if its deduction or frozen amount differs from ours (DIF-7). */
 const COMPARES_DEDUCTIONS = sql`IF(${difference.diffDeduction} = 0 AND ${difference.diffFreeze} = 0, 1,
   NOT EXISTS (SELECT 1 FROM ${comparedBill} WHERE ${comparedBill.id} = ${difference.partnerBillId}
-    AND ${comparedBill.paymentBasis} = 'PROPOSAL' AND ${comparedBill.comparesDeductions} = 0))`;
+    AND ${is(comparedBill.paymentBasis, 'PROPOSAL')} AND ${comparedBill.comparesDeductions} = 0))`;
 
 const noteOfDifference = notesOf(difference.shareMonth);
 export const DIFFERENCES = {
-  table: difference,
   month: difference.shareMonth,
   partnerOrgId: difference.partnerOrgId,
   id: difference.id,
   // The index in which the ids of a page are found.
-  listIndex: sql`idx_difference_list`,
+  listIndex: difference.by('idx_difference_list'),
   // If only some stations are shown, the ids come from `FROM (<these stations>) wanted`, followed by this join.
-  joinToWanted: sql`STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+  joinToWanted: sql`STRAIGHT_JOIN ${difference.by('uk_income_difference')}
     ON ${difference.partnerOrgId} = ${wanted.partnerOrgId} AND ${difference.stationId} = ${wanted.platformStationId}`,
   ofCompany: {
     ofRow: difference.projectCompanyId,
-    index: sql`idx_difference_project`,
+    index: difference.by('idx_difference_project'),
   },
   // Loads the rows. `joinBy…` adds the station's mapping, through which names, notes and `mappedStation…` are found.
   // `joinHolder` adds the payment order that has locked the month, for `holderColumns`.
@@ -96,7 +101,7 @@ export const DIFFERENCES = {
            ${stationNamesIn(difference.shareMonth)}, ${company.name.as('projectCompanyName')}, ${itsBasisChanges},
            ${noteOfDifference.columns}, ${lacksProposalColumn(difference.partnerBillId, difference.partnerPreRent)},
            ${COMPARES_DEDUCTIONS} ${AS.numeric('comparesDeductions')}, ${holderColumns},
-           (SELECT ${obstaclesOfBill(comparedBill, 'ALL')} FROM ${comparedBill} FORCE INDEX (PRIMARY)
+           (SELECT ${obstaclesOfBill(comparedBill, 'ALL')} FROM ${comparedBill.by('PRIMARY')}
              WHERE ${comparedBill.id} = ${difference.partnerBillId}) ${AS.textOrNull('obstacles')}
       FROM ${difference} ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
            ${joinHolder(difference.stationId, difference.shareMonth)} ${noteOfDifference.join}
@@ -105,7 +110,7 @@ export const DIFFERENCES = {
 };
 
 export interface DifferenceFilter extends BillFilter {
-  readonly status: string | null;
+  readonly status: DifferenceStatus | null;
   /** The smallest difference in rent to show, whichever side is higher. */
   readonly rentDifferenceMin: string | null;
 }
@@ -113,7 +118,7 @@ export interface DifferenceFilter extends BillFilter {
 export function listDifferences(db: Db, filter: DifferenceFilter, page: BillPageRequest) {
   const { status, rentDifferenceMin } = filter;
   const filters = [
-    status === null ? null : sql`${difference.status} = ${status}`,
+    status === null ? null : is(difference.status, status),
     rentDifferenceMin === null ? null : sql`${difference.rentDifference} >= ${rentDifferenceMin}`,
   ];
   return readBillPage(db, DIFFERENCES, filter, filters, page);
@@ -126,8 +131,8 @@ const companyAccount = alias(PartnerAccount, 'company_account');
 const IS_MAPPED_ACCOUNT = sql`${companyAccount.partnerOrgId} = ${companyMapping.partnerOrgId}
   AND ${companyAccount.partnerStationNo} = ${companyMapping.partnerStationNo}`;
 const COMPANY_OF_BILL = sql`(SELECT ${bookedCompanyIdOf(companyMapping, partnerBill.billYearMonth)}
-  FROM ${companyAccount} FORCE INDEX (PRIMARY)
-  STRAIGHT_JOIN ${companyMapping} FORCE INDEX (uk_mapping_partner_station) ON ${IS_MAPPED_ACCOUNT}
+  FROM ${companyAccount.by('PRIMARY')}
+  STRAIGHT_JOIN ${companyMapping.by('uk_mapping_partner_station')} ON ${IS_MAPPED_ACCOUNT}
   WHERE ${companyAccount.id} = ${partnerBill.customerAccountId})`;
 const noteOfPartnerBill = notesOf(partnerBill.billYearMonth);
 export const COMPARED = [
@@ -152,15 +157,14 @@ const DETAILS = sql`${pick(partnerBill, ...BILL_DETAILS, 'paymentBasis', 'ourAmo
 export type BillDetails = RowOf<typeof DETAILS>;
 
 export const PARTNER_BILLS = {
-  table: partnerBill,
   month: partnerBill.billYearMonth,
   partnerOrgId: partnerBill.partnerOrgId,
   id: partnerBill.id,
-  listIndex: sql`idx_partner_bill_list`,
+  listIndex: partnerBill.by('idx_partner_bill_list'),
   joinToWanted: sql`
     STRAIGHT_JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${wanted.partnerOrgId}
        AND ${partnerAccount.partnerStationNo} = ${wanted.partnerStationNo}
-    STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
+    STRAIGHT_JOIN ${partnerBill.by('uk_partner_bill')}
         ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`,
   ofCompany: {
     ofRow: COMPANY_OF_BILL,
@@ -175,10 +179,10 @@ export const PARTNER_BILLS = {
            ${obstaclesOfBill(partnerBill, 'ALL', { inOrder: holderHas(partnerBill.id) })} ${AS.text('obstacles')},
            (${partnerBill.currentPayable} > 0 AND ${hasFailedPayment(partnerBill.id)}) ${AS.numeric('paymentFailed')}
       FROM ${partnerBill}
-      STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (PRIMARY) ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
+      STRAIGHT_JOIN ${partnerAccount.by('PRIMARY')} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
         ${joinHolder(mappedStationId, partnerBill.billYearMonth)}
-      LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
+      LEFT JOIN ${difference.by('uk_income_difference')}
         ON ${difference.partnerOrgId} = ${partnerBill.partnerOrgId} AND ${difference.stationId} = ${mappedStationId}
        AND ${difference.shareMonth} = ${partnerBill.billYearMonth} AND ${difference.partnerBillId} = ${partnerBill.id}
        AND ${difference.acceptNo} = ${partnerBill.acceptNo}
@@ -187,10 +191,10 @@ export const PARTNER_BILLS = {
 
 export interface PartnerBillFilter extends BillFilter {
   /** Stored in `partnerQueryStatus`. */
-  readonly verification: string | null;
-  readonly paymentStatus: string | null;
+  readonly verification: Verification | null;
+  readonly paymentStatus: PaymentStatus | null;
   /** Only unpaid bills that have lost their verification for this reason, and have had no new one since. */
-  readonly lostVerification: string | null;
+  readonly lostVerification: LostVerification | null;
   /** Only the bills behind one figure of the page "Today", such as PAID or IN_PAYMENT. */
   readonly part: BillPart | null;
   readonly comparison?: ComparisonFilter | null;
@@ -226,7 +230,7 @@ export async function listPartnerBillIds(db: Db, filter: PartnerBillFilter, page
   const isSame = sql`${sameDifference.id} = ${difference.id}`;
   const conditions = [
     sql`${difference.status} IN (${statusesOf(comparison)})`,
-    sql`(SELECT COUNT(*) FROM ${sameDifference} FORCE INDEX (PRIMARY) ${joinBillOf(sameDifference)}
+    sql`(SELECT COUNT(*) FROM ${sameDifference.by('PRIMARY')} ${joinBillOf(sameDifference)}
          ${where([isSame, ...ofBill])}) = 1`,
   ];
   const { ids, next } = await readBillIds(db, DIFFERENCES, filter, conditions, page);
@@ -249,16 +253,16 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
   } = filter;
   return [
     filter.payableIds
-      ? sql`(${partnerBill.paymentStatus} NOT IN (${PAYABLE_STATUSES}) OR ${partnerBill.id} IN (${filter.payableIds}))`
+      ? sql`(${isNot(partnerBill.paymentStatus, PAYABLE_STATUSES)} OR ${partnerBill.id} IN (${filter.payableIds}))`
       : null,
     ...(part === null ? [] : filtersOfPart(part)),
-    verification === null ? null : sql`${partnerBill.partnerQueryStatus} = ${verification}`,
-    paymentStatus === null ? null : sql`${partnerBill.paymentStatus} = ${paymentStatus}`,
+    verification === null ? null : is(partnerBill.partnerQueryStatus, verification),
+    paymentStatus === null ? null : is(partnerBill.paymentStatus, paymentStatus),
     filter.askedAgain === true ? isAskedAgain(partnerBill) : null,
     lostVerification === null
       ? null
-      : sql`${partnerBill.partnerQueryStatus} = 'NOT_VERIFIED'
-        AND ${partnerBill.lostVerification} = ${lostVerification} AND ${partnerBill.paymentStatus} <> 'PAID'`,
+      : sql`${is(partnerBill.partnerQueryStatus, 'NOT_VERIFIED')}
+        AND ${is(partnerBill.lostVerification, lostVerification)} AND ${isNot(partnerBill.paymentStatus, 'PAID')}`,
     // Last, because they read other tables.
     projectCompanyId === null ? null : sql`${COMPANY_OF_BILL} = ${projectCompanyId}`,
     comparison === null ? null : hasComparison(comparison),
@@ -272,7 +276,7 @@ function filtersOfPart(part: BillPart) {
   const { statuses, inOrder, failed } = billsOfPart(part);
   const mustBe = (isTrue: boolean, condition: Statement) => (isTrue ? condition : sql`NOT ${condition}`);
   return [
-    sql`${partnerBill.paymentStatus} IN (${statuses})`,
+    is(partnerBill.paymentStatus, statuses),
     // Few payments fail, so this condition comes first.
     failed === null ? null : mustBe(failed, hasFailedPayment(partnerBill.id)),
     inOrder === null ? null : mustBe(inOrder, isInOrder(partnerBill.id)),
@@ -283,18 +287,17 @@ const ownBill = alias(PlatformBill, 'c');
 const ownAccount = alias(PlatformAccount, 'ca');
 const noteOfPlatformBill = notesOf(ownBill.billYearMonth);
 const PLATFORM_BILLS = {
-  table: ownBill,
   month: ownBill.billYearMonth,
   partnerOrgId: ownBill.partnerOrgId,
   id: ownBill.id,
-  listIndex: sql`idx_platform_bill_list`,
+  listIndex: ownBill.by('idx_platform_bill_list'),
   joinToWanted: sql`
     STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${wanted.partnerOrgId}
        AND ${ownAccount.smallStationId} = ${wanted.platformStationId}
-    STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
+    STRAIGHT_JOIN ${ownBill.by('uk_platform_bill')} ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   ofCompany: {
     ofRow: sql`(SELECT ${bookedCompanyIdOf(companyMapping, ownBill.billYearMonth)}
-      FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
+      FROM ${companyMapping.by('uk_mapping_partner_platform')}
       WHERE ${companyMapping.partnerOrgId} = ${ownBill.partnerOrgId}
         AND ${companyMapping.platformStationId} = ${ownBill.smallStationId})`,
   },
@@ -320,12 +323,11 @@ export function listPlatformBills(
 const snapshot = alias(BillSnapshot, 's');
 /** How a page of snapshots is found. Lists with different columns share it. */
 export const SNAPSHOT_KEYS = {
-  table: snapshot,
   month: snapshot.billYearMonth,
   partnerOrgId: snapshot.partnerOrgId,
   id: snapshot.id,
-  listIndex: sql`idx_snapshot_list`,
-  joinToWanted: sql`STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+  listIndex: snapshot.by('idx_snapshot_list'),
+  joinToWanted: sql`STRAIGHT_JOIN ${snapshot.by('uk_bill_snapshot')}
     ON ${snapshot.partnerOrgId} = ${wanted.partnerOrgId}
    AND ${snapshot.platformStationId} = ${wanted.platformStationId}`,
 };
@@ -347,26 +349,25 @@ const SNAPSHOTS = {
 
 export function listSnapshots(
   db: Db,
-  filter: BillFilter & { readonly paymentStatus: string | null },
+  filter: BillFilter & { readonly paymentStatus: PaymentStatus | null },
   page: BillPageRequest,
 ) {
   const { paymentStatus } = filter;
-  const filters = [paymentStatus === null ? null : sql`${snapshot.paymentStatus} = ${paymentStatus}`];
+  const filters = [paymentStatus === null ? null : is(snapshot.paymentStatus, paymentStatus)];
   return readBillPage(db, SNAPSHOTS, filter, filters, page);
 }
 
 const lock = alias(BillLock, 'l');
 const order = outerAlias(PaymentOrderTable, 'o');
 const LOCKS = {
-  table: lock,
   month: lock.billYearMonth,
   partnerOrgId: lock.partnerOrgId,
   id: lock.id,
-  listIndex: sql`idx_bill_lock_list`,
-  joinToWanted: sql`STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_station)
+  listIndex: lock.by('idx_bill_lock_list'),
+  joinToWanted: sql`STRAIGHT_JOIN ${lock.by('idx_bill_lock_station')}
     ON ${lock.platformStationId} = ${wanted.platformStationId} AND ${lock.partnerOrgId} = ${wanted.partnerOrgId}`,
   // With a filter by one platform station, the locks are found directly in this index, without `wanted`.
-  ofPlatformStation: { index: sql`idx_bill_lock_station`, column: lock.platformStationId },
+  ofPlatformStation: { index: lock.by('idx_bill_lock_station'), column: lock.platformStationId },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(lock, 'id', 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth', 'partnerOrgId')},
            ${pick(lock, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion', 'releaseTime')},
@@ -379,10 +380,10 @@ const LOCKS = {
 
 export function listBillLocks(
   db: Db,
-  filter: BillFilter & { readonly lockStatus: string | null },
+  filter: BillFilter & { readonly lockStatus: LockStatus | null },
   page: BillPageRequest,
 ) {
   const { lockStatus } = filter;
-  const filters = [lockStatus === null ? null : sql`${lock.lockStatus} = ${lockStatus}`];
+  const filters = [lockStatus === null ? null : is(lock.lockStatus, lockStatus)];
   return readBillPage(db, LOCKS, filter, filters, page);
 }

@@ -44,12 +44,12 @@ export async function readCarriedAccounts(
         IF(${ours.id} IS NULL, ${theirs.carriedToMonth}, ${validCarriedMonth('platform')}) ${AS.textOrNull('ourMonth')},
         CONCAT_WS('/', ${theirs.id}, ${theirs.carriedVersion}, ${ours.id}, ${ours.carriedVersion}) ${AS.text('version')},
         ${pick(stored, 'toMonth', 'sums', 'sourceDigest', 'shortMonths')}
-      FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
-      STRAIGHT_JOIN ${theirs} FORCE INDEX (uk_partner_account)
+      FROM ${mapping.by('uk_mapping_partner_platform')}
+      STRAIGHT_JOIN ${theirs.by('uk_partner_account')}
         ON ${theirs.partnerOrgId} = ${mapping.partnerOrgId} AND ${theirs.partnerStationNo} = ${mapping.partnerStationNo}
-      LEFT JOIN ${ours} FORCE INDEX (idx_platform_account) ON ${ours.partnerOrgId} = ${mapping.partnerOrgId}
+      LEFT JOIN ${ours.by('idx_platform_account')} ON ${ours.partnerOrgId} = ${mapping.partnerOrgId}
        AND ${ours.smallStationId} = ${mapping.platformStationId} AND ${ours.delFlag} = 0
-      LEFT JOIN ${stored} FORCE INDEX (PRIMARY)
+      LEFT JOIN ${stored.by('PRIMARY')}
         ON ${stored.platformStationId} = ${mapping.platformStationId} AND ${stored.partnerOrgId} = ${mapping.partnerOrgId}
      WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${stationIds})`,
   );
@@ -100,7 +100,7 @@ export async function forgetCarriedBooks(
 ): Promise<void> {
   const byStation = Map.groupBy(months, (one) => one.platformStationId);
   const rows = await db.many(
-    sql`SELECT ${pick(carried, 'platformStationId', 'partnerOrgId', 'toMonth')} FROM ${carried} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(carried, 'platformStationId', 'partnerOrgId', 'toMonth')} FROM ${carried.by('PRIMARY')}
          WHERE ${carried.platformStationId} IN (${[...byStation.keys()]})`,
   );
   await deleteBooks(
@@ -114,8 +114,8 @@ export async function forgetCarriedBooks(
 export async function forgetCarriedBooksOfOrderBills(db: Db, orderBillIds: readonly string[]): Promise<void> {
   const books = alias(CarriedBooksTable, 'c');
   const rows = await db.many(
-    sql`SELECT ${pick(books, 'platformStationId', 'partnerOrgId')} FROM ${orderBill} FORCE INDEX (PRIMARY)
-      STRAIGHT_JOIN ${books} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(books, 'platformStationId', 'partnerOrgId')} FROM ${orderBill.by('PRIMARY')}
+      STRAIGHT_JOIN ${books.by('PRIMARY')}
          ON ${books.platformStationId} = ${orderBill.platformStationId} AND ${books.toMonth} >= ${orderBill.billYearMonth}
       WHERE ${orderBill.id} IN (${orderBillIds})`,
   );

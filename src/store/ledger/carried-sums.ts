@@ -22,22 +22,23 @@ import { memberText } from '../text-in-sql.ts';
 import { countedPreRentOf } from './counted-pre-rent.ts';
 
 const mapping = alias(StationMappingTable, 'm');
+const ownBill = alias(PlatformBill, 'b');
 const partnerBill = alias(PartnerBill, 'b');
 
 export const SIDES = {
   partner: {
     account: alias(PartnerAccount, 'a'),
     bill: partnerBill,
-    byMonth: sql`uk_partner_bill`,
-    byTouch: sql`idx_partner_bill_touched`,
+    byMonth: partnerBill.by('uk_partner_bill'),
+    byTouch: partnerBill.by('idx_partner_bill_touched'),
     paymentBasis: partnerBill.paymentBasis,
     countedPreRent: countedPreRentOf(partnerBill),
   },
   platform: {
     account: alias(PlatformAccount, 'our_account'),
-    bill: alias(PlatformBill, 'b'),
-    byMonth: sql`uk_platform_bill`,
-    byTouch: sql`idx_platform_bill_touched`,
+    bill: ownBill,
+    byMonth: ownBill.by('uk_platform_bill'),
+    byTouch: ownBill.by('idx_platform_bill_touched'),
     paymentBasis: sql`NULL`,
     countedPreRent: sql`NULL`,
   },
@@ -62,7 +63,7 @@ export function listAccountsWithBills(db: Db, side: AccountSide, ids: readonly s
   const { account } = SIDES[side];
   return readAccounts(db, side, {
     stationId: sql`NULL`,
-    from: sql`${account} FORCE INDEX (PRIMARY)`,
+    from: account.by('PRIMARY'),
     condition: sql`${account.id} IN (${ids})`,
   });
 }
@@ -72,7 +73,7 @@ export function listStationAccountsWithBills(db: Db, stationIds: readonly string
   const { account } = SIDES.partner;
   return readAccounts(db, 'partner', {
     stationId: mapping.platformStationId,
-    from: sql`${mapping} FORCE INDEX (idx_mapping_platform) STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+    from: sql`${mapping.by('idx_mapping_platform')} STRAIGHT_JOIN ${account.by('uk_partner_account')}
       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}`,
     condition: sql`${mapping.platformStationId} IN (${stationIds})`,
   });
@@ -116,7 +117,7 @@ async function selectAccounts(
         ${bill.currentPayable.as('payable')}, ${bill.paidAmount.as('paid')},
         ${paymentBasis} ${AS.textOrNull('paymentBasis')}, ${countedPreRent} ${AS.textOrNull('countedPreRent')},
         ${bill.touchedTime} IS NOT NULL ${AS.numeric('touched')}
-      FROM ${from} LEFT JOIN ${bill} FORCE INDEX (${byTouch})
+      FROM ${from} LEFT JOIN ${byTouch}
         ON ${bill.customerAccountId} = ${account.id} AND (${bill.touchedTime} IS NOT NULL OR ${sums} IS NULL)
      WHERE ${condition}`,
   );
@@ -156,7 +157,7 @@ export async function carrySums(
     'carrying sums forward',
     sql`UPDATE JSON_TABLE(${json}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]', toMonth CHAR(7) PATH '$[1]',
                sums VARCHAR(1000) PATH '$[2]', isNew INT PATH '$[3]')) v
-      STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = v.id
+      STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = v.id
         SET ${account.carriedToMonth} = v.toMonth, ${account.carriedSums} = v.sums,
             ${account.carriedVersion} = ${account.carriedVersion} + v.isNew`,
   );
@@ -166,7 +167,7 @@ export async function carrySums(
     billIds.length,
     'marking carried bills',
     sql`UPDATE JSON_TABLE(${JSON.stringify(billIds.sort(compareIds))}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) v
-      STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = v.id SET ${bill.touchedTime} = NULL`,
+      STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = v.id SET ${bill.touchedTime} = NULL`,
   );
 }
 
@@ -175,7 +176,7 @@ export async function forgetCarriedSums(db: Db, side: AccountSide, ids: readonly
   if (ids.length === 0) return;
   const { account } = SIDES[side];
   await db.change(
-    sql`UPDATE ${account} FORCE INDEX (PRIMARY) SET ${account.carriedSums} = NULL WHERE ${account.id} IN (${ids})`,
+    sql`UPDATE ${account.by('PRIMARY')} SET ${account.carriedSums} = NULL WHERE ${account.id} IN (${ids})`,
   );
 }
 
@@ -183,7 +184,7 @@ export async function forgetCarriedSums(db: Db, side: AccountSide, ids: readonly
 export function validCarriedMonth(side: AccountSide): Statement {
   const { account, bill, byTouch } = SIDES[side];
   // `delFlag` is not in the index. MySQL then filters the entries inside InnoDB, instead of fetching each.
-  return sql`IF(${account.carriedSums} IS NOT NULL AND (SELECT ${bill.delFlag} FROM ${bill} FORCE INDEX (${byTouch})
+  return sql`IF(${account.carriedSums} IS NOT NULL AND (SELECT ${bill.delFlag} FROM ${byTouch}
       WHERE ${bill.customerAccountId} = ${account.id} AND ${bill.touchedTime} IS NOT NULL
         AND ${bill.billYearMonth} <= ${account.carriedToMonth} LIMIT 1) IS NULL, ${account.carriedToMonth}, NULL)`;
 }

@@ -2,7 +2,7 @@
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
-import { AS, alias, pick, sql, where } from '../statement.ts';
+import { AS, alias, is, pick, sql, where } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -12,8 +12,8 @@ const partner = alias(PartnerTable, 'p');
 /** The partners whose proposals we pay. Without any, this reads no row. */
 export async function listPartnersWithProposals(db: Pick<Db, 'many'>): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} FORCE INDEX (idx_partner_proposals)
-         WHERE ${partner.hasProposals} = 1 AND ${partner.paymentFlow} = 'ENABLED'`,
+    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner.by('idx_partner_proposals')}
+         WHERE ${partner.hasProposals} = 1 AND ${is(partner.paymentFlow, 'ENABLED')}`,
   );
   return rows.map(({ partnerOrgId }) => partnerOrgId);
 }
@@ -29,7 +29,7 @@ export async function listMappedPartners(
   if (stationIds.length === 0 || partnerOrgIds?.length === 0) return [];
   return db.many(
     sql`SELECT ${pick(mapping, 'partnerOrgId')}, ${mapping.platformStationId} ${AS.text('platformStationId')}
-          FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+          FROM ${mapping.by('idx_mapping_platform')}
         ${where([sql`${mapping.platformStationId} IN (${stationIds})`, partnerOrgIds && sql`${mapping.partnerOrgId} IN (${partnerOrgIds})`])}`,
   );
 }
@@ -48,9 +48,9 @@ export function listStationsOfBills(db: Db, partnerBillIds: readonly string[]) {
   return db.many(
     sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${bill.billYearMonth.as('month')},
                ${mapping.platformStationId} ${AS.text('stationId')}
-          FROM ${bill} FORCE INDEX (PRIMARY)
+          FROM ${bill.by('PRIMARY')}
           STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
-          STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+          STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
              ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
             AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
          WHERE ${bill.id} IN (${partnerBillIds}) AND ${bill.delFlag} = 0 AND ${mapping.platformStationId} IS NOT NULL`,

@@ -9,7 +9,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { AskedVerdict, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { EnteredPush } from '../entities/owed.ts';
 import type { PartnerMonth } from '../payments/results/paid-amounts.ts';
-import { AS, alias, type Columns, insertInto, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Columns, insertInto, is, pick, type Statement, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const asked = alias(AskedVerdict);
@@ -33,8 +33,8 @@ function listOfPartner(db: Db, partnerOrgId: string, months: readonly PartnerMon
   return db.many(
     sql`SELECT ${ourAccount.smallStationId.as('platformStationId')}, ${pick(ourBill, 'billYearMonth', 'delFlag')},
                ${pick(ourBill, 'settlementAmount', 'rent')}, ${ourBill.deductionAmount.as('deduction')}, ${ourBill.freezeAmount.as('freeze')}
-          FROM ${ourAccount} FORCE INDEX (idx_platform_account)
-          STRAIGHT_JOIN ${ourBill} FORCE INDEX (uk_platform_bill) ON ${ourBill.customerAccountId} = ${ourAccount.id}
+          FROM ${ourAccount.by('idx_platform_account')}
+          STRAIGHT_JOIN ${ourBill.by('uk_platform_bill')} ON ${ourBill.customerAccountId} = ${ourAccount.id}
          WHERE ${ourAccount.partnerOrgId} = ${partnerOrgId} AND ${ourAccount.delFlag} = 0
            AND ${ourAccount.smallStationId} IN (${months.map((one) => one.platformStationId)})
            AND ${ourBill.billYearMonth} IN (${[...new Set(months.map((one) => one.billYearMonth))]})`,
@@ -50,7 +50,7 @@ export async function writeOurAmounts(
     await db.changeExactly(
       equal.length,
       'choosing the side of bills',
-      sql`UPDATE ${bill} FORCE INDEX (PRIMARY) SET ${bill.ourAmounts} = ${json}, ${bill.updateTime} = NOW(3)
+      sql`UPDATE ${bill.by('PRIMARY')} SET ${bill.ourAmounts} = ${json}, ${bill.updateTime} = NOW(3)
            WHERE ${bill.id} IN (${equal.map(({ partnerBillId }) => partnerBillId)})`,
     );
 }
@@ -65,7 +65,7 @@ export async function listComparedAmounts(
   return db.many(
     sql`SELECT ${pick(difference, 'partnerBillId', 'partnerRent', 'partnerDeduction', 'partnerFreeze')},
                ${pick(difference, 'platformRent', 'platformDeduction', 'platformFreeze')}
-          FROM ${difference} FORCE INDEX (uk_income_difference)
+          FROM ${difference.by('uk_income_difference')}
          WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} IN (${months.map((one) => one.platformStationId)})
            AND ${difference.shareMonth} IN (${[...new Set(months.map((one) => one.billYearMonth))]})`,
   );
@@ -84,7 +84,7 @@ export async function stopAsking(db: Db, partnerBillIds: readonly string[]): Pro
   if (partnerBillIds.length === 0) return;
   await db.change(
     sql`DELETE ${asked} FROM JSON_TABLE(${JSON.stringify(partnerBillIds)}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) v
-        STRAIGHT_JOIN ${asked} FORCE INDEX (PRIMARY) ON ${asked.partnerBillId} = v.id`,
+        STRAIGHT_JOIN ${asked.by('PRIMARY')} ON ${asked.partnerBillId} = v.id`,
   );
 }
 
@@ -99,11 +99,11 @@ export function isAskedAgain(of: Columns<'id' | 'paymentStatus' | 'partnerQueryS
 }
 
 const isPaidWithoutVerdict = (of: Columns<'paymentStatus' | 'partnerQueryStatus'>) =>
-  sql`${of.paymentStatus} = 'PAID' AND ${of.partnerQueryStatus} = 'NOT_VERIFIED'`;
+  sql`${is(of.paymentStatus, 'PAID')} AND ${is(of.partnerQueryStatus, 'NOT_VERIFIED')}`;
 
 export async function countAskedVerdicts(db: Db): Promise<number> {
   const { bills } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${asked} STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${asked.partnerBillId}
+    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${asked} STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${asked.partnerBillId}
          WHERE ${isPaidWithoutVerdict(bill)}`,
   );
   return Number(bills);

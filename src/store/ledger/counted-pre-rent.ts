@@ -5,7 +5,7 @@
  */
 import type { Db } from '../db.ts';
 import { PartnerBill } from '../entities/income.ts';
-import { alias, type Columns, pick, type Statement, sql } from '../statement.ts';
+import { alias, type Columns, is, pick, type Statement, sql } from '../statement.ts';
 
 const judged = alias(PartnerBill, 'b');
 
@@ -49,7 +49,7 @@ export async function listBillsChangedByVerdict(
 ): Promise<string[]> {
   const limit =
     verdict === 'VERIFIED' ? countedPreRentOf(judged) : sql`COALESCE(${judged.deductionAmount}, 0)`;
-  const rows = await db.many(sql`SELECT ${pick(judged, 'id')} FROM ${judged} FORCE INDEX (PRIMARY)
-    WHERE ${judged.id} IN (${partnerBillIds}) AND ${judged.paymentBasis} = 'RENT' AND ${judged.preRent} > ${limit}`);
+  const rows = await db.many(sql`SELECT ${pick(judged, 'id')} FROM ${judged.by('PRIMARY')}
+    WHERE ${judged.id} IN (${partnerBillIds}) AND ${is(judged.paymentBasis, 'RENT')} AND ${judged.preRent} > ${limit}`);
   return rows.map(({ id }) => id);
 }

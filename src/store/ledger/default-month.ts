@@ -16,7 +16,7 @@ export async function findDefaultMonth(db: Db): Promise<string> {
 /** The latest month, not after `upTo`, for which any partner has sent bills. */
 export async function findLatestBillMonth(db: Db, upTo: string): Promise<string | null> {
   const { month } = await db.one(
-    sql`SELECT MAX(${b.billYearMonth}) ${AS.textOrNull('month')} FROM ${b} FORCE INDEX (idx_partner_bill_list)
+    sql`SELECT MAX(${b.billYearMonth}) ${AS.textOrNull('month')} FROM ${b.by('idx_partner_bill_list')}
            WHERE ${b.billYearMonth} <= ${upTo}`,
   );
   return month;

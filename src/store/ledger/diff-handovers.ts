@@ -81,7 +81,7 @@ async function writeHandovers(db: Db, handovers: readonly NewHandover[]): Promis
 /** The partner's pushes with hand-overs that are in no request yet, oldest first. */
 export async function listPushesToSegment(db: Db, partnerOrgId: string): Promise<string[]> {
   const rows = await db.many(sql`SELECT DISTINCT ${pick(handoverTable, 'pushId')}
-      FROM ${handoverTable} FORCE INDEX (idx_handover_open)
+      FROM ${handoverTable.by('idx_handover_open')}
       WHERE ${handoverTable.partnerOrgId} = ${partnerOrgId} AND ${handoverTable.messageTaskId} = ${NO_REQUEST}
       ORDER BY ${handoverTable.pushId}`);
   return rows.map((row) => row.pushId);
@@ -92,7 +92,7 @@ export async function listPushesToSegment(db: Db, partnerOrgId: string): Promise
  * attempt: no end, retry, crash or stop yet (STA-17, STA-18).
  */
 export async function isAnyStationInFirstAttempt(db: Db, pushId: string): Promise<boolean> {
-  const row = await db.maybeOne(sql`SELECT ${tasks.id} id FROM ${tasks} FORCE INDEX (idx_task_push)
+  const row = await db.maybeOne(sql`SELECT ${tasks.id} id FROM ${tasks.by('idx_task_push')}
       WHERE ${tasks.pushId} = ${pushId} AND ${tasks.stage} = 'bill-station'
         AND ${isInFirstAttempt(tasks)} LIMIT 1`);
   return row !== null;
@@ -108,7 +108,7 @@ export async function lockHandoversOf(db: Db, stationTaskIds: readonly string[])
     const stored =
       others.length === 0
         ? []
-        : await db.many(sql`SELECT ${HANDOVER_COLUMNS} FROM ${handoverTable} FORCE INDEX (PRIMARY)
+        : await db.many(sql`SELECT ${HANDOVER_COLUMNS} FROM ${handoverTable.by('PRIMARY')}
       WHERE ${handoverTable.stationTaskId} IN (${others}) AND ${handoverTable.messageTaskId} = ${NO_REQUEST}
       ORDER BY ${handoverTable.stationTaskId} FOR UPDATE`);
     return [...inMemory, ...stored].sort((left, right) =>
@@ -128,7 +128,7 @@ export async function lockOpenHandovers(
   return db.many(sql`SELECT ${HANDOVER_COLUMNS},
       CAST(ABS(TIMESTAMPDIFF(MICROSECOND, ${handoverTable.createTime}, NOW(3))) / 1000 AS DOUBLE)
         ${AS.number('waitedMs')}
-    FROM ${handoverTable} FORCE INDEX (idx_handover_open)
+    FROM ${handoverTable.by('idx_handover_open')}
     WHERE ${handoverTable.partnerOrgId} = ${where.partnerOrgId} AND ${handoverTable.messageTaskId} = ${NO_REQUEST}
       AND ${handoverTable.pushId} = ${where.pushId}
     ORDER BY ${handoverTable.stationTaskId} LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`);
@@ -154,7 +154,7 @@ export async function assignToRequest(
     await db.changeExactly(
       stored.length,
       'putting hand-overs into a request',
-      sql`UPDATE ${handoverTable} FORCE INDEX (PRIMARY) SET ${handoverTable.messageTaskId} = ${toTaskId}
+      sql`UPDATE ${handoverTable.by('PRIMARY')} SET ${handoverTable.messageTaskId} = ${toTaskId}
       WHERE ${handoverTable.stationTaskId} IN (${stored}) AND ${handoverTable.messageTaskId} = ${fromTaskId}`,
     );
   });

@@ -50,8 +50,8 @@ const PARTNER_BILL_SIDE = sql`${partnerBill.id.as('billId')}, ${partnerAccount.i
 export async function listPartnerBillSides(db: Db, billIds: readonly string[]): Promise<PartnerBillSide[]> {
   if (billIds.length === 0) return [];
   return db.many(sql`SELECT ${PARTNER_BILL_SIDE}
-      FROM ${partnerBill} FORCE INDEX (PRIMARY)
-      LEFT JOIN ${partnerAccount} FORCE INDEX (PRIMARY)
+      FROM ${partnerBill.by('PRIMARY')}
+      LEFT JOIN ${partnerAccount.by('PRIMARY')}
         ON ${partnerAccount.id} = ${partnerBill.customerAccountId} AND ${partnerAccount.delFlag} = 0
       WHERE ${partnerBill.id} IN (${billIds})`);
 }
@@ -66,10 +66,10 @@ export async function listPartnerBillSidesOfMonths(
   // The account is joined twice: `owner` finds the bills even if it is deleted, and then `partnerAccount` makes
   // `accountId` null.
   return db.many(sql`SELECT ${PARTNER_BILL_SIDE}, ${pick(owner, 'partnerStationNo')}
-      FROM ${owner} FORCE INDEX (uk_partner_account)
-      STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
+      FROM ${owner.by('uk_partner_account')}
+      STRAIGHT_JOIN ${partnerBill.by('uk_partner_bill')}
         ON ${partnerBill.customerAccountId} = ${owner.id} AND ${partnerBill.delFlag} = 0
-      LEFT JOIN ${partnerAccount} FORCE INDEX (PRIMARY)
+      LEFT JOIN ${partnerAccount.by('PRIMARY')}
         ON ${partnerAccount.id} = ${owner.id} AND ${partnerAccount.delFlag} = 0
       WHERE ${owner.partnerOrgId} = ${partnerOrgId} AND ${owner.partnerStationNo} IN (${partnerStationNos})
         AND ${partnerBill.billYearMonth} IN (${months})`);
@@ -83,7 +83,7 @@ export async function listPartnerAccountIds(
 ): Promise<Map<string, string>> {
   if (partnerStationNos.length === 0) return new Map();
   const rows = await db.many(sql`SELECT ${pick(partnerAccounts, 'id', 'partnerStationNo')}
-       FROM ${partnerAccounts} FORCE INDEX (uk_partner_account)
+       FROM ${partnerAccounts.by('uk_partner_account')}
       WHERE ${partnerAccounts.partnerOrgId} = ${partnerOrgId}
         AND ${partnerAccounts.partnerStationNo} IN (${partnerStationNos})
         AND ${partnerAccounts.delFlag} = 0`);
@@ -103,7 +103,7 @@ export async function listPlatformAccounts(
 ): Promise<PlatformAccountId[]> {
   if (platformStationIds.length === 0) return [];
   return db.many(sql`${PLATFORM_ACCOUNTS}
-      FROM ${platformAccounts} FORCE INDEX (idx_platform_account)
+      FROM ${platformAccounts.by('idx_platform_account')}
       WHERE ${platformAccounts.partnerOrgId} = ${partnerOrgId}
         AND ${platformAccounts.smallStationId} IN (${platformStationIds})
         AND ${platformAccounts.delFlag} = 0 ORDER BY ${platformAccounts.id}`);
@@ -127,7 +127,7 @@ export async function listPlatformBillSides(
 ): Promise<PlatformBillSide[]> {
   if (accountIds.length === 0 || months.length === 0) return [];
   return db.many(sql`${PLATFORM_BILLS}
-      FROM ${platformBills} FORCE INDEX (uk_platform_bill)
+      FROM ${platformBills.by('uk_platform_bill')}
       WHERE ${platformBills.customerAccountId} IN (${accountIds}) AND ${platformBills.billYearMonth} IN (${months})
         AND ${platformBills.delFlag} = 0`);
 }

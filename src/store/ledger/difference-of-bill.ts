@@ -29,7 +29,7 @@ export const DIFFERENCE_AMOUNTS = [
 const FROM_ACCOUNT_TO_DIFFERENCE = sql`
   STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
    AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-  STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference) ON ${difference.partnerOrgId} = ${bill.partnerOrgId}
+  STRAIGHT_JOIN ${difference.by('uk_income_difference')} ON ${difference.partnerOrgId} = ${bill.partnerOrgId}
    AND ${difference.stationId} = ${mapping.platformStationId} AND ${difference.shareMonth} = ${bill.billYearMonth}
    AND ${difference.partnerBillId} = ${bill.id} AND ${difference.acceptNo} = ${bill.acceptNo}`;
 
@@ -39,7 +39,7 @@ export const joinDifferenceOfBill = sql`
 
 /** The shorter way, from a difference to its bill. It leaves out the same bills. */
 export function joinBillOf({ partnerBillId, acceptNo }: Columns<'partnerBillId' | 'acceptNo'>): Statement {
-  return sql`STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY)
+  return sql`STRAIGHT_JOIN ${bill.by('PRIMARY')}
     ON ${bill.id} = ${partnerBillId} AND ${bill.acceptNo} = ${acceptNo}`;
 }
 
@@ -67,7 +67,7 @@ export async function listDifferencesOfBills(
     sql`SELECT ${difference.id.as('diffId')}, ${pick(difference, 'stationId', 'shareMonth')}
        FROM JSON_TABLE(${json}, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
               shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
-       STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+       STRAIGHT_JOIN ${difference.by('uk_income_difference')}
          ON ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} = v.stationId
         AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
       ${which === 'all' ? sql`` : sql`WHERE NOT ${difference.paymentStatus} <=> 'PAID'`}
@@ -83,7 +83,7 @@ export async function listDifferingBills(
 ): Promise<Set<string>> {
   if (partnerBillIds.length === 0) return new Set();
   const rows = await db.many(
-    sql`SELECT ${pick(bill, 'id')} FROM ${bill} FORCE INDEX (PRIMARY) ${joinDifferenceOfBill}
+    sql`SELECT ${pick(bill, 'id')} FROM ${bill.by('PRIMARY')} ${joinDifferenceOfBill}
          WHERE ${bill.id} IN (${partnerBillIds})
            AND GREATEST(ABS(${difference.diffSettlement}), ABS(${difference.diffPreRent}), ABS(${difference.diffFreeze}),
                         ABS(${difference.diffDeduction}), ABS(${difference.diffRent})) > CAST(${tolerance} AS DECIMAL(18, 2))`,

@@ -229,7 +229,7 @@ const STORED_COLUMNS = sql`${pick(difference, 'id', 'partnerOrgId', 'stationId',
     ${pick(difference, 'partnerRent', 'platformRent', 'diffRent', 'status')}`;
 const STORED = sql`SELECT ${STORED_COLUMNS},
     ${pick(difference, 'acceptNo', 'preRentCheckResult', 'preRentCheckReason')}
-  FROM ${difference} FORCE INDEX (uk_income_difference)`;
+  FROM ${difference.by('uk_income_difference')}`;
 
 export function listDifferencesOfStations(
   db: Db,
@@ -263,7 +263,7 @@ export async function setProjectCompany(
   await db.changeExactly(
     diffIds.length,
     'moving differences to another project company',
-    sql`UPDATE ${difference} FORCE INDEX (PRIMARY)
+    sql`UPDATE ${difference.by('PRIMARY')}
       SET ${difference.projectCompanyId} = ${projectCompanyId}, ${difference.updateTime} = NOW(3)
       WHERE ${difference.id} IN (${diffIds})`,
   );

@@ -10,7 +10,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { DifferingVerification } from '../entities/differing-bill.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { instantOrNull } from '../instant.ts';
-import { alias, insertInto, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { alias, insertInto, is, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 import { DIFFERENCE_AMOUNTS, joinDifferenceOfBill } from './difference-of-bill.ts';
 
 const bill = alias(PartnerBill, 'b');
@@ -54,10 +54,10 @@ export async function readVerifiedDespite(
 ): Promise<Map<string, VerifiedDespite>> {
   if (billIds.length === 0) return new Map();
   const rows = await db.many(
-    sql`SELECT ${pick(bill, 'id', 'paymentBasis')}, ${COLUMNS} FROM ${bill} FORCE INDEX (PRIMARY) ${joinDifferenceOfBill}
+    sql`SELECT ${pick(bill, 'id', 'paymentBasis')}, ${COLUMNS} FROM ${bill.by('PRIMARY')} ${joinDifferenceOfBill}
             LEFT JOIN ${verification} ON ${verification.partnerBillId} = ${bill.id}
-           WHERE ${bill.id} IN (${billIds}) AND ${bill.partnerQueryStatus} = 'VERIFIED'
-             AND ${difference.status} IN (${DIFFERING_STATUSES})`,
+           WHERE ${bill.id} IN (${billIds}) AND ${is(bill.partnerQueryStatus, 'VERIFIED')}
+             AND ${is(difference.status, DIFFERING_STATUSES)}`,
   );
   return verifiedDespiteById(rows.map(({ paymentBasis, ...row }) => withComparedAmounts(row, paymentBasis)));
 }

@@ -77,7 +77,7 @@ export function keyOfAccountMonth({ customerAccountId, billYearMonth }: AccountM
 }
 
 export function isAnyImported(pushIds: readonly string[]): Statement {
-  return sql`EXISTS (SELECT 1 FROM ${fileImport} FORCE INDEX (idx_import_push) WHERE ${fileImport.pushId} IN (${pushIds}))`;
+  return sql`EXISTS (SELECT 1 FROM ${fileImport.by('idx_import_push')} WHERE ${fileImport.pushId} IN (${pushIds}))`;
 }
 
 /** Call it before the rows are written (UND-1). */
@@ -85,7 +85,7 @@ export async function keepReplacedBills(db: Db, ranges: readonly RowRange[]): Pr
   const rows = await db.many(
     sql`SELECT ${fileImport.id.as('importId')}, ${account.id.as('customerAccountId')}, ${bill.id} ${AS.textOrNull('billId')},
                ${pick(pushedRow, 'partnerStationNo', 'billYearMonth', 'rent')}, ${PUSHED_VALUES}
-          FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${fileImport} FORCE INDEX (idx_import_push) ON ${fileImport.pushId} = ${push.pushId}
+          FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${fileImport.by('idx_import_push')} ON ${fileImport.pushId} = ${push.pushId}
           STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}
          WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
            AND (${bill.id} IS NULL OR ${isLaterInSql({ dataVersion: ROW_VERSION, acceptNo: push.acceptNo }, bill)})`,
@@ -121,9 +121,9 @@ export async function listStandingBills(db: Db, months: readonly AccountMonth[])
   for (const [month, own] of Map.groupBy(months, (one) => one.billYearMonth))
     found.push(
       ...(await db.many(
-        sql`SELECT ${STANDING} FROM ${bill} FORCE INDEX (uk_partner_bill)
-          STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${bill.customerAccountId}
-          LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+        sql`SELECT ${STANDING} FROM ${bill.by('uk_partner_bill')}
+          STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${bill.customerAccountId}
+          LEFT JOIN ${mapping.by('uk_mapping_partner_station')}
             ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
          WHERE ${bill.customerAccountId} IN (${own.map((one) => one.customerAccountId)}) AND ${bill.billYearMonth} = ${month}`,
       )),
@@ -147,11 +147,11 @@ export async function listBillsOfStationMonths(
     return [];
   return db.many(
     sql`SELECT ${STANDING} FROM ${askedMonths(months.map((one) => ({ ...one, partnerOrgId })))}
-        STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+        STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}
            ON ${mapping.partnerOrgId} = ${ASKED.partner} AND ${mapping.platformStationId} = ${ASKED.station}
-        STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+        STRAIGHT_JOIN ${account.by('uk_partner_account')}
            ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-        STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill)
+        STRAIGHT_JOIN ${bill.by('uk_partner_bill')}
            ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${ASKED.month}`,
   );
 }
@@ -171,7 +171,7 @@ export async function restorePushedValues(
   await db.changeExactly(
     rows.length,
     'restoring bills',
-    sql`UPDATE ${bill} FORCE INDEX (PRIMARY) SET ${joined(assignments, ', ')}, ${bill.updateTime} = NOW(3),
+    sql`UPDATE ${bill.by('PRIMARY')} SET ${joined(assignments, ', ')}, ${bill.updateTime} = NOW(3),
            ${bill.reverifyFlag} = ${bill.reverifyFlag} OR ${valueById(bill.id, rows, ({ isSame }) => Number(!isSame))}
          WHERE ${bill.id} IN (${rows.map(({ id }) => id)})`,
   );
@@ -195,7 +195,7 @@ export async function deletePartnerBills(
 ): Promise<void> {
   if (billIds.length === 0) return;
   await db.change(sql`REPLACE INTO ${tableName(WithdrawnBill)} (${columnNames(WithdrawnBill, ...OF_WITHDRAWN)})
-    SELECT ${pick(bill, ...OF_WITHDRAWN)} FROM ${bill} FORCE INDEX (PRIMARY) WHERE ${bill.id} IN (${billIds})`);
+    SELECT ${pick(bill, ...OF_WITHDRAWN)} FROM ${bill.by('PRIMARY')} WHERE ${bill.id} IN (${billIds})`);
   await db.changeExactly(
     billIds.length,
     'withdrawing bills',
@@ -204,6 +204,6 @@ export async function deletePartnerBills(
   await db.changeExactly(
     diffIds.length,
     'taking withdrawn bills from differences',
-    sql`UPDATE ${difference} FORCE INDEX (PRIMARY) SET ${difference.partnerBillId} = NULL WHERE ${difference.id} IN (${diffIds})`,
+    sql`UPDATE ${difference.by('PRIMARY')} SET ${difference.partnerBillId} = NULL WHERE ${difference.id} IN (${diffIds})`,
   );
 }

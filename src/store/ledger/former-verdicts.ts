@@ -6,7 +6,7 @@ import type { Db } from '../db.ts';
 import { FormerVerdict } from '../entities/import-change.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { AS, alias, insertInto, joined, pick, sql, valueById } from '../statement.ts';
+import { AS, alias, insertInto, is, joined, pick, sql, valueById } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -27,11 +27,11 @@ const OUR_AMOUNTS = sql`(SELECT MAX(CONCAT_WS(' ', ${joined(
   BILL_AMOUNTS.map((name) => sql`COALESCE(${ours[name]}, 0.00)`),
   ', ',
 )}))
-  FROM ${account} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+  FROM ${account.by('PRIMARY')} STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
      ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-  STRAIGHT_JOIN ${ourAccount} FORCE INDEX (idx_platform_account)
+  STRAIGHT_JOIN ${ourAccount.by('idx_platform_account')}
      ON ${ourAccount.partnerOrgId} = ${mapping.partnerOrgId} AND ${ourAccount.smallStationId} = ${mapping.platformStationId}
-  STRAIGHT_JOIN ${ours} FORCE INDEX (uk_platform_bill) ON ${ours.customerAccountId} = ${ourAccount.id}
+  STRAIGHT_JOIN ${ours.by('uk_platform_bill')} ON ${ours.customerAccountId} = ${ourAccount.id}
   WHERE ${account.id} = ${bill.customerAccountId} AND ${ours.billYearMonth} = ${bill.billYearMonth} AND ${ours.delFlag} = 0)`;
 
 /** It has the time of the last rejection, so that an undo never overrules a later one. */
@@ -41,7 +41,7 @@ export async function keepVerdicts(db: Db, importId: string, billIds: readonly s
   if (billIds.length === 0) return;
   const rows =
     await db.many(sql`SELECT ${bill.id.as('partnerBillId')}, ${SIDES} ${AS.text('sides')}, ${pick(bill, ...VERDICT)}
-    FROM ${bill} FORCE INDEX (PRIMARY) WHERE ${bill.id} IN (${billIds}) AND ${bill.partnerQueryStatus} IN (${VERDICTS})`);
+    FROM ${bill.by('PRIMARY')} WHERE ${bill.id} IN (${billIds}) AND ${is(bill.partnerQueryStatus, VERDICTS)}`);
   if (rows.length === 0) return;
   const stored = alias(FormerVerdict);
   const replaced = ([...VERDICT, 'importId'] as const).map(
@@ -50,7 +50,7 @@ export async function keepVerdicts(db: Db, importId: string, billIds: readonly s
   await db.change(
     sql`${insertInto(
       FormerVerdict,
-      rows.map((row) => ({ ...row, importId })),
+      rows.map((row) => ({ ...row, partnerQueryStatus: row.partnerQueryStatus!, importId })),
     )} ON DUPLICATE KEY UPDATE ${joined(replaced, ', ')}`,
   );
 }
@@ -59,9 +59,9 @@ export async function keepVerdicts(db: Db, importId: string, billIds: readonly s
 export async function restoreVerdicts(db: Db, billIds: readonly string[]): Promise<void> {
   if (billIds.length === 0) return;
   const rows = await db.many(
-    sql`SELECT ${pick(bill, 'id')}, ${pick(former, ...VERDICT)} FROM ${bill} FORCE INDEX (PRIMARY)
-        STRAIGHT_JOIN ${former} FORCE INDEX (PRIMARY) ON ${former.partnerBillId} = ${bill.id}
-         WHERE ${bill.id} IN (${billIds}) AND ${bill.partnerQueryStatus} = 'NOT_VERIFIED' AND ${former.sides} = ${SIDES}`,
+    sql`SELECT ${pick(bill, 'id')}, ${pick(former, ...VERDICT)} FROM ${bill.by('PRIMARY')}
+        STRAIGHT_JOIN ${former.by('PRIMARY')} ON ${former.partnerBillId} = ${bill.id}
+         WHERE ${bill.id} IN (${billIds}) AND ${is(bill.partnerQueryStatus, 'NOT_VERIFIED')} AND ${former.sides} = ${SIDES}`,
   );
   if (rows.length === 0) return;
   const assignments = VERDICT.map(
@@ -70,7 +70,7 @@ export async function restoreVerdicts(db: Db, billIds: readonly string[]): Promi
   await db.changeExactly(
     rows.length,
     'restoring verdicts',
-    sql`UPDATE ${bill} FORCE INDEX (PRIMARY) SET ${joined(assignments, ', ')}, ${bill.reverifyFlag} = 0,
+    sql`UPDATE ${bill.by('PRIMARY')} SET ${joined(assignments, ', ')}, ${bill.reverifyFlag} = 0,
            ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3) WHERE ${bill.id} IN (${rows.map(({ id }) => id)})`,
   );
 }

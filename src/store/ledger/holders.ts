@@ -77,9 +77,9 @@ export async function listHoldersOfStations(
   const rows = await db.many(
     sql`SELECT ${pick(m, 'partnerStationNo')}, ${lock.billYearMonth.as('month')}, ${holderColumns}
           FROM ${askedTexts(partnerStationNos)}
-          STRAIGHT_JOIN ${m} FORCE INDEX (uk_mapping_partner_station)
+          STRAIGHT_JOIN ${m.by('uk_mapping_partner_station')}
             ON ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} = ${ASKED_TEXT}
-          STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_station)
+          STRAIGHT_JOIN ${lock.by('idx_bill_lock_station')}
             ON ${lock.platformStationId} = ${m.platformStationId} AND ${isLive(lock)}
           LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}`,
   );

@@ -10,7 +10,7 @@ import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByStationNo, namesOfMapping } from '../lists/names.ts';
-import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, pick, type Statement, sql } from '../statement.ts';
 import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
 import { listCompanies } from '../stations/project-companies.ts';
 import { findPartnerTerms } from './difference-inputs.ts';
@@ -60,7 +60,7 @@ export async function listHouseholdAccounts(db: Db, filter: HouseholdFilter, pag
 async function findHouseholds(db: Db, filter: HouseholdFilter, page: IdPageRequest) {
   const { partnerOrgId, projectCompanyId, stationId, stationSelection } = filter;
   const selfPaying = await db.many(
-    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} WHERE ${partner.paymentFlow} = 'DISABLED'`,
+    sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} WHERE ${is(partner.paymentFlow, 'DISABLED')}`,
   );
   const conditions = [
     sql`${mapping.platformStationId} IS NOT NULL`,
@@ -74,7 +74,7 @@ async function findHouseholds(db: Db, filter: HouseholdFilter, page: IdPageReque
       ? null
       : sql`${mapping.id} IN (SELECT ${item.stationMappingId} FROM ${item} WHERE ${item.selectionId} = ${stationSelection})`,
   ];
-  const from = sql`${mapping} FORCE INDEX (${chooseIndex(filter)})`;
+  const from = chooseIndex(filter);
   return findIdPage(db, { from, id: mapping.id }, conditions, page);
 }
 
@@ -84,9 +84,9 @@ function chooseIndex({
   stationId,
   stationSelection,
 }: HouseholdFilter): Statement {
-  if (stationId !== null || stationSelection !== null) return sql`PRIMARY`;
-  if (projectCompanyId !== null) return sql`idx_mapping_company`;
-  return partnerOrgId === null ? sql`PRIMARY` : sql`uk_mapping_partner_platform`;
+  if (stationId !== null || stationSelection !== null) return mapping.by('PRIMARY');
+  if (projectCompanyId !== null) return mapping.by('idx_mapping_company');
+  return partnerOrgId === null ? mapping.by('PRIMARY') : mapping.by('uk_mapping_partner_platform');
 }
 
 function loadHouseholds(db: Db, ids: readonly string[]) {
@@ -95,7 +95,7 @@ function loadHouseholds(db: Db, ids: readonly string[]) {
     ids,
     sql`SELECT ${pick(mapping, 'id', 'partnerOrgId', 'partnerStationNo', 'projectCompanyId', 'projectCompanyName')},
                ${mapping.platformStationId} ${AS.text('platformStationId')}, ${namesOfMapping}
-          FROM ${mapping} FORCE INDEX (PRIMARY) ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+          FROM ${mapping.by('PRIMARY')} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
          WHERE ${mapping.id} IN (${ids}) AND ${mapping.platformStationId} IS NOT NULL`,
   );
 }

@@ -24,7 +24,7 @@ export interface OwnLocks {
 
 /** The bill has a lock that is not released. @param billId a column of the surrounding statement */
 export function isInOrder(billId: Statement): Statement {
-  return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${l} FORCE INDEX (idx_bill_lock_bill)
+  return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${l.by('idx_bill_lock_bill')}
     WHERE ${l.partnerBillId} = ${billId} AND ${isLive(l)})`;
 }
 
@@ -38,7 +38,7 @@ export function isMonthInOrder(
     except === null
       ? sql`FALSE`
       : sql`(${l.paymentOrderId} = ${except.paymentOrderId} AND ${l.dataVersion} = ${except.dataVersion})`;
-  return sql`(SELECT COUNT(*) > 0 FROM ${l} FORCE INDEX (idx_bill_lock_station)
+  return sql`(SELECT COUNT(*) > 0 FROM ${l.by('idx_bill_lock_station')}
     WHERE ${l.platformStationId} = ${station} AND ${l.billYearMonth} = ${month} AND ${isLive(l)}
       AND (${l.partnerBillId} <=> ${bill}) IN (${{ THIS: [1], OTHER: [0], ANY: [0, 1] }[withBill]}) AND NOT ${isOwn})`;
 }
@@ -48,8 +48,8 @@ export function isMonthInOrder(
  * @param billId a column of the surrounding statement
  */
 export function hasFailedPayment(billId: Statement): Statement {
-  return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${x} FORCE INDEX (idx_payment_failure_bill)
+  return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${x.by('idx_payment_failure_bill')}
     WHERE ${x.partnerBillId} = ${billId}
-      AND (SELECT COUNT(*) FROM ${f} FORCE INDEX (idx_payment_partner_bill)
+      AND (SELECT COUNT(*) FROM ${f.by('idx_payment_partner_bill')}
             WHERE ${f.partnerBillId} = ${x.partnerBillId} AND ${f.amount} > 0 AND ${f.createTime} > ${x.createTime}) = 0)`;
 }

@@ -9,7 +9,7 @@ import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerBill } from '../entities/income.ts';
-import { AS, alias, columnNames, joined, pick, sql, tableName } from '../statement.ts';
+import { AS, alias, columnNames, is, joined, pick, sql, tableName } from '../statement.ts';
 import { isUnfinished } from '../tasks/task-conditions.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { COPIED_FIGURES } from './snapshots.ts';
@@ -42,12 +42,12 @@ export interface CreationProgress {
  * A station whose snapshot task a person has cancelled gets no snapshot, because nothing would refresh it (SNP-1).
  * Counts cannot become semi-joins, so the plan is two look-ups for each difference.
  */
-const IS_MISSING = sql`(SELECT COUNT(*) FROM ${snapshot} FORCE INDEX (uk_bill_snapshot)
+const IS_MISSING = sql`(SELECT COUNT(*) FROM ${snapshot.by('uk_bill_snapshot')}
     WHERE ${snapshot.partnerOrgId} = ${difference.partnerOrgId} AND ${snapshot.platformStationId} = ${difference.stationId}
       AND ${snapshot.billYearMonth} = ${difference.shareMonth}) = 0
-  AND (SELECT COUNT(*) FROM ${task} FORCE INDEX (uk_task_code_business)
+  AND (SELECT COUNT(*) FROM ${task.by('uk_task_code_business')}
     WHERE ${task.taskCode} = ${textInSql(snapshotTaskCode, difference.partnerOrgId, difference.stationId)}
-      AND ${task.status} = ${TaskStatus.CANCELLED}) = 0`;
+      AND ${is(task.status, TaskStatus.CANCELLED)}) = 0`;
 
 /** @returns the months that lack snapshots, and the number of stations in all of them */
 export async function countMissingSnapshots(db: Db, partnerOrgId: string, months: readonly string[]) {
@@ -55,7 +55,7 @@ export async function countMissingSnapshots(db: Db, partnerOrgId: string, months
     sql`SELECT ${difference.shareMonth} ${AS.textOrNull('month')}, COUNT(*) ${AS.text('missing')},
                COUNT(DISTINCT ${difference.stationId}) ${AS.text('stations')},
                CAST(MIN(${difference.id}) AS CHAR) ${AS.text('firstDifferenceId')}
-          FROM ${difference} FORCE INDEX (idx_difference_list)
+          FROM ${difference.by('idx_difference_list')}
          WHERE ${difference.shareMonth} IN (${months}) AND ${difference.partnerOrgId} = ${partnerOrgId} AND ${IS_MISSING}
          GROUP BY ${difference.shareMonth} WITH ROLLUP`,
   );
@@ -75,7 +75,7 @@ export function listNextDifferences(
 ) {
   return db.many(
     sql`SELECT ${pick(difference, 'id', 'stationId', 'shareMonth')}, (${IS_MISSING}) ${AS.numeric('isMissing')}
-          FROM ${difference} FORCE INDEX (idx_difference_list)
+          FROM ${difference.by('idx_difference_list')}
          WHERE ${difference.shareMonth} = ${month} AND ${difference.partnerOrgId} = ${partnerOrgId}
            AND ${difference.id} >= ${page.fromId}
          ORDER BY ${difference.id} LIMIT ${page.limit}`,
@@ -100,8 +100,8 @@ export async function insertSnapshots(
   await db.change(sql`INSERT INTO ${tableName(BillSnapshot)}
       (${columnNames(BillSnapshot, ...(Object.keys(values) as (keyof typeof values)[]))})
       SELECT ${joined(Object.values(values), ', ')}
-        FROM ${difference} FORCE INDEX (PRIMARY)
-        LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
+        FROM ${difference.by('PRIMARY')}
+        LEFT JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = ${difference.partnerBillId}
        WHERE ${difference.id} IN (${differenceIds}) ORDER BY ${difference.id}
       ON DUPLICATE KEY UPDATE ${snapshots.billYearMonth} = VALUES(${snapshots.billYearMonth})`);
 }
@@ -115,9 +115,9 @@ export async function countSnapshotsToCreate(
   const keys = months.map((month) => snapshotCreationKey(partnerOrgId, month));
   const tasks = await db.many<{ taskData: CreationTaskData; result: CreationProgress | null }>(
     sql`SELECT ${pick(task, 'taskData', 'result')}
-          FROM (SELECT MAX(${task.id}) id FROM ${task} FORCE INDEX (idx_task_business_key)
+          FROM (SELECT MAX(${task.id}) id FROM ${task.by('idx_task_business_key')}
                  WHERE ${task.businessKey} IN (${keys}) GROUP BY ${task.businessKey}) latest
-          STRAIGHT_JOIN ${task} FORCE INDEX (PRIMARY) ON ${task.id} = latest.id
+          STRAIGHT_JOIN ${task.by('PRIMARY')} ON ${task.id} = latest.id
          WHERE ${isUnfinished(task)}`,
   );
   // A task also creates the snapshots of differences that are newer than its request. So it counts until it ends.

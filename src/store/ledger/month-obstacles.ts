@@ -9,7 +9,7 @@ import { EarlierPayment, PaymentFact } from '../entities/payment-result.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { lockingOrderNo } from '../payments/locks/bill-locks.ts';
 import { ASKED, askedMonths, type PartnerMonth } from '../payments/results/paid-amounts.ts';
-import { AS, alias, type Columns, joined, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Columns, is, joined, type Statement, sql } from '../statement.ts';
 
 const earlier = alias(EarlierPayment, 'e');
 const line = alias(PaymentListLine, 'line');
@@ -30,20 +30,20 @@ export function hasAnyRow(...sources: readonly Statement[]): Statement {
   )})`;
 }
 
-const ORDERED = sql`${orderBill} FORCE INDEX (idx_order_bill_station)`;
-const PAYMENTS = sql`${ORDERED} STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+const ORDERED = orderBill.by('idx_order_bill_station');
+const PAYMENTS = sql`${ORDERED} STRAIGHT_JOIN ${payment.by('idx_payment_partner_bill')}
   ON ${payment.partnerBillId} = ${orderBill.partnerBillId} WHERE ${isOfMonth(orderBill)}`;
-const SETTLED = sql`${settled} FORCE INDEX (idx_settlement_entry_month) WHERE ${isOfMonth(settled)}`;
-const EARLIER = sql`${earlier} FORCE INDEX (uk_earlier_payment) WHERE ${isOfMonth(earlier)} AND ${earlier.live} = 1`;
+const SETTLED = sql`${settled.by('idx_settlement_entry_month')} WHERE ${isOfMonth(settled)}`;
+const EARLIER = sql`${earlier.by('uk_earlier_payment')} WHERE ${isOfMonth(earlier)} AND ${earlier.live} = 1`;
 
 /** These name the partner's bill, or may do so later. */
 const NEEDS_BILL = hasAnyRow(
   PAYMENTS,
   SETTLED,
-  sql`${ORDERED} STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${orderBill.id} WHERE ${isOfMonth(orderBill)}`,
-  sql`${report} FORCE INDEX (idx_unmatched_month) WHERE ${isOfMonth(report)} AND ${report.orderBillId} IS NOT NULL`,
-  sql`${settlement} FORCE INDEX (idx_settlement_station) WHERE ${settlement.platformStationId} = ${ASKED.station}
-    AND ${settlement.status} = 'PENDING' AND ${ASKED.month} IN (${settlement.billYearMonth}, ${settlement.offsetMonth})`,
+  sql`${ORDERED} STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${orderBill.id} WHERE ${isOfMonth(orderBill)}`,
+  sql`${report.by('idx_unmatched_month')} WHERE ${isOfMonth(report)} AND ${report.orderBillId} IS NOT NULL`,
+  sql`${settlement.by('idx_settlement_station')} WHERE ${settlement.platformStationId} = ${ASKED.station}
+    AND ${is(settlement.status, 'PENDING')} AND ${ASKED.month} IN (${settlement.billYearMonth}, ${settlement.offsetMonth})`,
 );
 
 export interface MonthObstacles {

@@ -92,7 +92,7 @@ export async function carryStationBooks(
     (id) => stations.get(id)?.carry?.stored,
   );
   const short = await db.many(
-    sql`SELECT ${pick(orderBill, 'platformStationId', 'billYearMonth')} FROM ${orderBill} FORCE INDEX (idx_order_bill_station)
+    sql`SELECT ${pick(orderBill, 'platformStationId', 'billYearMonth')} FROM ${orderBill.by('idx_order_bill_station')}
          WHERE ${isNew(orderBill.platformStationId, orderBill.billYearMonth)} AND ${isShortPaid(orderBill)}`,
   );
   const shortOf = Map.groupBy(short, (one) => one.platformStationId);

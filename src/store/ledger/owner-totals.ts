@@ -4,7 +4,7 @@ import { ownerIdIn } from '../../domain/stations/periods.ts';
 import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { AS, alias, pick, sql } from '../statement.ts';
+import { AS, alias, is, pick, sql } from '../statement.ts';
 import { listOwnerChanges, ownerIdOf } from '../stations/periods.ts';
 import { countedPreRentOf } from './counted-pre-rent.ts';
 import { sumStationAmounts } from './partner-bills.ts';
@@ -41,11 +41,11 @@ async function sumByOwner(db: Db, stationIds: readonly string[]) {
                CAST(${ownerIdOf(mapping.platformStationId, bill.billYearMonth)} AS CHAR) ${AS.text('ownerId')},
                SUM(COALESCE(${bill.deductionAmount}, 0.00)) ${AS.text('deduction')},
                SUM(${countedPreRentOf(bill)}) ${AS.text('preRent')}
-          FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-          STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+          FROM ${mapping.by('idx_mapping_platform')}
+          STRAIGHT_JOIN ${account.by('uk_partner_account')}
              ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill)
-             ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0 AND ${bill.paymentBasis} = 'RENT'
+          STRAIGHT_JOIN ${bill.by('uk_partner_bill')}
+             ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0 AND ${is(bill.paymentBasis, 'RENT')}
          WHERE ${mapping.platformStationId} IN (${stationIds}) GROUP BY 1, 2`,
   );
 }

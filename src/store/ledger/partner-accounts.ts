@@ -63,7 +63,7 @@ const HEADERS = sql`SELECT ${pick(pushedRow, 'pushId', 'partnerStationNo')}, MIN
   FROM ${ROWS_WITH_PARTNER}`;
 const [taken, withdrawn] = [alias(PartnerAccount, 'taken'), alias(WithdrawnBill, 'withdrawn')];
 /** So undoing a station does not hide when its withdrawn bills came, nor their rejections (UND-5). */
-const DELETED_ID = sql`(SELECT MAX(${withdrawn.customerAccountId}) FROM ${withdrawn} FORCE INDEX (idx_withdrawn_station)
+const DELETED_ID = sql`(SELECT MAX(${withdrawn.customerAccountId}) FROM ${withdrawn.by('idx_withdrawn_station')}
   WHERE ${withdrawn.partnerOrgId} = ${push.partnerOrgId} AND ${withdrawn.partnerStationNo} = ${pushedRow.partnerStationNo}
     AND (SELECT COUNT(*) FROM ${taken} WHERE ${taken.id} = ${withdrawn.customerAccountId}) = 0)`;
 const INSERT = sql`INSERT INTO ${tableName(PartnerAccount)}
@@ -115,7 +115,7 @@ export async function listAccountIds(
 ): Promise<AccountId[]> {
   return db.many(sql`${ACCOUNT_IDS}
        FROM ${askedTexts(stationNos)}
-       STRAIGHT_JOIN ${accounts} FORCE INDEX (uk_partner_account)
+       STRAIGHT_JOIN ${accounts.by('uk_partner_account')}
          ON ${accounts.partnerOrgId} = ${partnerOrgId} AND ${accounts.partnerStationNo} = ${ASKED_TEXT}`);
 }
 

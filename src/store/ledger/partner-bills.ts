@@ -29,6 +29,7 @@ import { inRanges, type RowRange } from '../row-ranges.ts';
 import {
   AS,
   alias,
+  assign,
   columnNames,
   joined,
   pick,
@@ -165,7 +166,7 @@ async function insertMissingBills(db: Db, ranges: readonly RowRange[], terms: Te
          ${basis}, ${terms.comparesDeductions}, ${joined(SOURCES, ', ')},
          ${pick(withdrawn, ...OF_WITHDRAWN)}, COALESCE(${withdrawn.createTime}, NOW(3))
     FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}
-       LEFT JOIN ${withdrawn} FORCE INDEX (uk_withdrawn_bill)
+       LEFT JOIN ${withdrawn.by('uk_withdrawn_bill')}
          ON ${withdrawn.customerAccountId} = ${account.id} AND ${withdrawn.billYearMonth} = ${pushedRow.billYearMonth}
    WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1 AND ${partnerBill.id} IS NULL
    ORDER BY ${account.id}, ${pushedRow.billYearMonth}`,
@@ -183,7 +184,7 @@ export async function setPaymentBasis(
   await db.changeExactly(
     billIds.length,
     'changing the basis of bills',
-    sql`UPDATE ${bills} FORCE INDEX (PRIMARY) SET ${bills.paymentBasis} = ${basis}, ${bills.comparesDeductions} = ${comparesDeductions},
+    sql`UPDATE ${bills.by('PRIMARY')} SET ${assign(bills, { paymentBasis: basis, comparesDeductions: comparesDeductions })},
         ${bills.ourAmounts} = NULL, ${bills.updateTime} = NOW(3)
       WHERE ${bills.id} IN (${billIds})`,
   );
@@ -251,9 +252,9 @@ export async function resetVerification(
   if (billIds.length === 0) return;
   const isMarked = why === 'PUSHED_AGAIN' ? sql`AND ${bills.reverifyFlag} = 1` : sql``;
   // `partnerQueryStatus` is the verification status. `AND NOT` skips bills that already have these values.
-  await db.change(sql`UPDATE ${bills} FORCE INDEX (PRIMARY)
-      SET ${bills.lostVerification} = IF(${bills.partnerQueryStatus} = 'VERIFIED', ${why}, ${bills.lostVerification}),
-          ${bills.partnerQueryStatus} = 'NOT_VERIFIED', ${bills.unqualifiedFlag} = 0, ${bills.unqualifiedReason} = NULL,
+  await db.change(sql`UPDATE ${bills.by('PRIMARY')}
+      SET ${bills.lostVerification} = IF(${assign(bills, { partnerQueryStatus: 'VERIFIED' })}, ${why}, ${bills.lostVerification}),
+          ${assign(bills, { partnerQueryStatus: 'NOT_VERIFIED' })}, ${bills.unqualifiedFlag} = 0, ${bills.unqualifiedReason} = NULL,
           ${bills.lastUnqualifiedTime} = NULL, ${bills.reverifyFlag} = 1, ${bills.verifiedByRule} = 0
       WHERE ${bills.id} IN (${billIds}) ${isMarked}
         AND NOT (${bills.partnerQueryStatus} <=> 'NOT_VERIFIED' AND ${bills.unqualifiedFlag} = 0

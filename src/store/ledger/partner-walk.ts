@@ -62,7 +62,7 @@ export async function listAccountStations(db: Db, page: AccountPage): Promise<Ac
 export async function listStationsWithCutOffs(db: Db, page: AccountPage): Promise<AccountUnit[]> {
   const rows = await db.many(
     sql`SELECT ${mapping.platformStationId} ${AS.text('platformStationId')}
-          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+          FROM ${mapping.by('uk_mapping_partner_platform')}
          WHERE ${mapping.partnerOrgId} = ${page.partnerOrgId} AND ${mapping.platformStationId} > ${page.afterStationId}
          ORDER BY ${mapping.platformStationId} LIMIT ${page.limit}`,
   );
@@ -81,8 +81,8 @@ export async function listPartnerAccountsOfStations(
 ): Promise<MappedAccount[]> {
   if (platformStationIds.length === 0) return [];
   return db.many<MappedAccount>(sql`${ACCOUNTS_OF_STATIONS}
-      FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
-      STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (uk_partner_account)
+      FROM ${mapping.by('uk_mapping_partner_platform')}
+      STRAIGHT_JOIN ${partnerAccount.by('uk_partner_account')}
         ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
        AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
       WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${platformStationIds})

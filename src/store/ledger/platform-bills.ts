@@ -11,7 +11,7 @@ import type { Db } from '../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/locks/bill-locks.ts';
-import { alias, type Column, insertInto, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { alias, type Column, insertInto, is, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 import { hasBillsOfMonths } from './billed-months.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
@@ -34,8 +34,8 @@ export async function listNamedStations(
 ): Promise<Map<string, NamedStation>> {
   if (platformStationIds.length === 0) return new Map();
   const rows = await db.many(sql`${NAMED_STATIONS}
-      FROM ${platformStation} FORCE INDEX (PRIMARY)
-      LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+      FROM ${platformStation.by('PRIMARY')}
+      LEFT JOIN ${mapping.by('uk_mapping_partner_platform')}
         ON ${mapping.platformStationId} = ${platformStation.id} AND ${mapping.partnerOrgId} = ${partnerOrgId}
       WHERE ${platformStation.id} IN (${platformStationIds})`);
   return new Map(rows.map((row) => [row.platformStationId, row]));
@@ -79,7 +79,7 @@ export async function listStoredPlatformBills(
 ): Promise<StoredPlatformBill[]> {
   if (accountIds.length === 0 || months.length === 0) return [];
   return db.many(sql`${STORED_BILLS}
-      FROM ${bills} FORCE INDEX (uk_platform_bill)
+      FROM ${bills.by('uk_platform_bill')}
       WHERE ${bills.customerAccountId} IN (${accountIds}) AND ${bills.billYearMonth} IN (${months})`);
 }
 
@@ -161,15 +161,15 @@ export async function listJudgedBills(
   return db.many<JudgedBill>(sql`${JUDGED_BILLS}
       FROM JSON_TABLE(${json}, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
              billYearMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
-      STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+      STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}
          ON ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} = v.stationId
-      STRAIGHT_JOIN ${partnerAccount} FORCE INDEX (uk_partner_account)
+      STRAIGHT_JOIN ${partnerAccount.by('uk_partner_account')}
          ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
         AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
-      STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
+      STRAIGHT_JOIN ${partnerBill.by('uk_partner_bill')}
          ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
         AND ${partnerBill.billYearMonth} = v.billYearMonth COLLATE utf8mb4_bin
         AND ${partnerBill.delFlag} = 0
-      WHERE ${partnerBill.partnerQueryStatus} IN (${VERDICTS})
+      WHERE ${is(partnerBill.partnerQueryStatus, VERDICTS)}
       ORDER BY ${partnerBill.id}`);
 }

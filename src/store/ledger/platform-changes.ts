@@ -11,7 +11,7 @@ import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
 import type { StationMonth } from '../payments/locks/bill-locks.ts';
-import { AS, alias, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, type Statement, sql } from '../statement.ts';
 import { UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const task = alias(Task, 'changed');
@@ -45,17 +45,17 @@ export function isStationChangeDue(partner: Statement, station: Statement): Stat
 }
 
 function hasComparisonOf(partner: Statement, station: Statement, statuses: readonly number[]): Statement {
-  return sql`EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
+  return sql`EXISTS (SELECT 1 FROM ${task.by('idx_task_push')}
       WHERE ${task.pushId} = 0 AND ${task.stage} = 'income-diff'
-        AND ${task.status} IN (${statuses})
+        AND ${is(task.status, statuses)}
         AND ${task.partnerOrgId} = ${partner}
         AND JSON_CONTAINS(${task.taskData}, ${station}, '$.requestparams.stations'))`;
 }
 
 /** Usually no such task was ever cancelled, and then no bill needs to be read to find those that it names. */
 export async function hasCancelledPlatformChange(db: Pick<Db, 'maybeOne'>): Promise<boolean> {
-  const found = await db.maybeOne(sql`SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
-      WHERE ${task.pushId} = 0 AND ${task.stage} = 'income-diff' AND ${task.status} = ${TaskStatus.CANCELLED} LIMIT 1`);
+  const found = await db.maybeOne(sql`SELECT 1 FROM ${task.by('idx_task_push')}
+      WHERE ${task.pushId} = 0 AND ${task.stage} = 'income-diff' AND ${is(task.status, TaskStatus.CANCELLED)} LIMIT 1`);
   return found !== null;
 }
 

@@ -5,7 +5,7 @@ import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
-import { alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
+import { alias, is, isNot, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 import { hasChangedHands } from '../stations/periods.ts';
 import { isTouchedOrCarriedAbove } from './carried-sums.ts';
 import { CHANGED_DIFFERENCES } from './differences.ts';
@@ -36,15 +36,15 @@ export async function listCheckedBills(
   // Without `withDeferred`, this statement would make the transaction write its differences twice (ENG-20).
   return db.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
     const bills = await db.many(sql`${CHECKED_BILLS}
-        FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-        STRAIGHT_JOIN ${partner} FORCE INDEX (PRIMARY)
-           ON ${partner.partnerOrgId} = ${mapping.partnerOrgId} AND ${partner.paymentFlow} = 'ENABLED'
-        STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+        FROM ${mapping.by('idx_mapping_platform')}
+        STRAIGHT_JOIN ${partner.by('PRIMARY')}
+           ON ${partner.partnerOrgId} = ${mapping.partnerOrgId} AND ${is(partner.paymentFlow, 'ENABLED')}
+        STRAIGHT_JOIN ${account.by('uk_partner_account')}
            ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
           AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-        STRAIGHT_JOIN ${bill} FORCE INDEX (idx_partner_bill_touched)
+        STRAIGHT_JOIN ${bill.by('idx_partner_bill_touched')}
          ON ${bill.customerAccountId} = ${account.id} AND ${isTouchedOrCarriedAbove(account, bill, 'unpaidDeductions', sql`0`)}
-      STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+      STRAIGHT_JOIN ${difference.by('uk_income_difference')}
          ON ${difference.partnerOrgId} = ${mapping.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
         AND ${difference.shareMonth} = ${bill.billYearMonth}
       WHERE ${mapping.platformStationId} IN (${platformStationIds})
@@ -53,7 +53,7 @@ export async function listCheckedBills(
                 AND ${difference.preRentCheckReason} <=> ${except?.reason ?? null},
                 ${hasChangedHands(difference.stationId)}, TRUE)
          AND ${difference.acceptNo} = ${bill.acceptNo} AND ${bill.deductionAmount} > 0
-         AND ${bill.paymentStatus} <> 'PAID' AND ${bill.paymentBasis} = 'RENT'`);
+         AND ${isNot(bill.paymentStatus, 'PAID')} AND ${is(bill.paymentBasis, 'RENT')}`);
     return bills.filter(({ diffId }) => !changed.has(diffId));
   });
 }

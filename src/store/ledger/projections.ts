@@ -16,7 +16,7 @@ import type { PaymentStatus } from '../../domain/ledger/payment-status.ts';
 import type { Db, DeferredKind } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
-import { alias, type Columns, pick, type Statement, sql } from '../statement.ts';
+import { alias, type Columns, type Indexed, pick, type Statement, sql } from '../statement.ts';
 import {
   type AccountSide,
   type AccountWithBills,
@@ -102,7 +102,7 @@ async function updateDifferences(db: Db, projections: readonly ProjectionToWrite
   // `checked` is 1 if the row brings a new pre-rent check, with its `result` and `reason`.
   await db.change(sql`UPDATE JSON_TABLE(${json}, '$[*]' COLUMNS (${JSON_COLUMNS}, checked INT PATH '$[4]',
                          result VARCHAR(8) PATH '$[5]', reason VARCHAR(255) PATH '$[6]')) v
-       STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = v.id
+       STRAIGHT_JOIN ${difference.by('PRIMARY')} ON ${difference.id} = v.id
         SET ${assignProjection(difference)},
             ${difference.preRentCheckResult} = IF(v.checked = 1, v.result, ${difference.preRentCheckResult}),
             ${difference.preRentCheckReason} = IF(v.checked = 1, v.reason, ${difference.preRentCheckReason})`);
@@ -111,9 +111,9 @@ async function updateDifferences(db: Db, projections: readonly ProjectionToWrite
 type ProjectionColumns = Columns<'paymentStatus' | 'paidAmount' | 'currentPayable'>;
 
 /** Most pushes leave these values as they are. The WHERE clause skips such bills. */
-function billUpdateOf(bill: Statement & ProjectionColumns & Columns<'id'>, json: string): Statement {
+function billUpdateOf(bill: Indexed<never> & ProjectionColumns & Columns<'id'>, json: string): Statement {
   return sql`UPDATE JSON_TABLE(${json}, '$[*]' COLUMNS (${JSON_COLUMNS})) v
-   STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = v.id
+   STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = v.id
     SET ${assignProjection(bill)}
   WHERE ${bill.paymentStatus} <> v.paymentStatus COLLATE utf8mb4_bin OR ${bill.paidAmount} <> v.paidAmount
      OR ${bill.currentPayable} <> v.currentPayable`;
@@ -192,9 +192,8 @@ export async function listOurAccountsAtMonth(
   month: string,
 ): Promise<Set<string>> {
   if (accountIds.length === 0) return new Set();
-  const rows =
-    await db.many(sql`SELECT ${pick(platformAccount, 'id')} FROM ${platformAccount} FORCE INDEX (PRIMARY)
-      LEFT JOIN ${billOfMonth} FORCE INDEX (uk_platform_bill)
+  const rows = await db.many(sql`SELECT ${pick(platformAccount, 'id')} FROM ${platformAccount.by('PRIMARY')}
+      LEFT JOIN ${billOfMonth.by('uk_platform_bill')}
         ON ${billOfMonth.customerAccountId} = ${platformAccount.id} AND ${billOfMonth.billYearMonth} = ${month}
        AND ${billOfMonth.delFlag} = 0
      WHERE ${platformAccount.id} IN (${accountIds}) AND ${platformAccount.currentMonth} = ${month}
@@ -259,8 +258,7 @@ async function readRentsOfMonth(
   );
   const unread = accounts.filter((one) => one.carried !== null && month <= one.carriedToMonth!);
   if (unread.length === 0) return rents;
-  const rows =
-    await db.many(sql`SELECT ${pick(bill, 'customerAccountId', 'rent')} FROM ${bill} FORCE INDEX (${byMonth})
+  const rows = await db.many(sql`SELECT ${pick(bill, 'customerAccountId', 'rent')} FROM ${byMonth}
     WHERE ${bill.customerAccountId} IN (${unread.map(({ id }) => id)}) AND ${bill.billYearMonth} = ${month}
       AND ${bill.delFlag} = 0`);
   for (const { customerAccountId, rent } of rows) rents.set(customerAccountId, rent);
@@ -277,7 +275,7 @@ function updateTotals(side: AccountSide, json: string, month: string | null): St
          rent DECIMAL(30, 2) PATH '$[2]', preRent DECIMAL(30, 2) PATH '$[3]', freeze DECIMAL(30, 2) PATH '$[4]',
          deduction DECIMAL(30, 2) PATH '$[5]', payable DECIMAL(30, 2) PATH '$[6]', paid DECIMAL(30, 2) PATH '$[7]',
          firstMonth CHAR(7) PATH '$[8]', lastMonth CHAR(7) PATH '$[9]', monthRent DECIMAL(30, 2) PATH '$[10]')) v
-  STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = v.id
+  STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = v.id
     SET ${account.billCount} = v.billCount, ${account.totalRent} = v.rent,
         ${account.totalPreRent} = v.preRent, ${account.totalFreeze} = v.freeze,
         ${account.totalDeduction} = v.deduction, ${account.totalPayable} = v.payable,

@@ -4,7 +4,7 @@ import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import type { Db } from '../db.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { alias, sql } from '../statement.ts';
+import { alias, assign, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const bill = alias(PartnerBill, 'b');
@@ -18,7 +18,7 @@ export async function writeProposalChecks(
     await db.changeExactly(
       group.length,
       'writing checks of proposals',
-      sql`UPDATE ${bill} FORCE INDEX (PRIMARY) SET ${bill.proposalCheck} = ${result}
+      sql`UPDATE ${bill.by('PRIMARY')} SET ${assign(bill, { proposalCheck: result })}
            WHERE ${bill.id} IN (${group.map(({ partnerBillId }) => partnerBillId)})`,
     );
 }

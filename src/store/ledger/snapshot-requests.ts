@@ -6,7 +6,7 @@ import type { Traced } from '../../domain/parent-trace.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import { alias, type Picked, pick, sql } from '../statement.ts';
+import { alias, is, isNot, type Picked, pick, sql } from '../statement.ts';
 
 const tasks = alias(Task);
 
@@ -34,7 +34,7 @@ export interface SnapshotTaskData extends Traced {
 export async function lockSnapshotTasks(db: Db, codes: readonly string[]): Promise<SnapshotTaskRow[]> {
   if (codes.length === 0) return [];
   return db.many<SnapshotTaskRow>(sql`SELECT ${pick(tasks, 'id', 'taskCode', 'status', 'requestGeneration', 'taskData')}
-      FROM ${tasks} FORCE INDEX (uk_task_code_business) WHERE ${tasks.taskCode} IN (${codes})
+      FROM ${tasks.by('uk_task_code_business')} WHERE ${tasks.taskCode} IN (${codes})
         ORDER BY ${tasks.id} FOR UPDATE`);
 }
 
@@ -44,9 +44,8 @@ export async function lockSnapshotTasks(db: Db, codes: readonly string[]): Promi
  */
 export async function listOpenSnapshotTasks(db: Db, codes: readonly string[]): Promise<Set<string>> {
   if (codes.length === 0) return new Set();
-  const rows =
-    await db.many(sql`SELECT ${pick(tasks, 'taskCode')} FROM ${tasks} FORCE INDEX (uk_task_code_business)
-      WHERE ${tasks.taskCode} IN (${codes}) AND ${tasks.status} <> ${TaskStatus.SUCCESS}`);
+  const rows = await db.many(sql`SELECT ${pick(tasks, 'taskCode')} FROM ${tasks.by('uk_task_code_business')}
+      WHERE ${tasks.taskCode} IN (${codes}) AND ${isNot(tasks.status, TaskStatus.SUCCESS)}`);
   return new Set(rows.map((row) => row.taskCode));
 }
 
@@ -60,7 +59,7 @@ export async function resetRetriesIfRenewed(
 ): Promise<boolean> {
   const changedRows =
     await db.change(sql`UPDATE ${tasks} SET ${tasks.retryCount} = 0, ${tasks.updateTime} = NOW(3)
-      WHERE ${tasks.id} = ${run.id} AND ${tasks.status} = ${TaskStatus.RUNNING}
+      WHERE ${tasks.id} = ${run.id} AND ${is(tasks.status, TaskStatus.RUNNING)}
         AND ${tasks.runningAttempt} = ${run.runningAttempt}
         AND ${tasks.requestGeneration} > ${run.requestGeneration}`);
   return changedRows === 1;

@@ -54,7 +54,7 @@ export async function insertMissingSnapshots(
         FROM JSON_TABLE(${JSON.stringify(rows)}, '$[*]' COLUMNS (partnerOrgId BIGINT UNSIGNED PATH '$[0]',
           stationId BIGINT UNSIGNED PATH '$[1]',
                shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[2]')) v
-        STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+        STRAIGHT_JOIN ${difference.by('uk_income_difference')}
            ON ${difference.partnerOrgId} = v.partnerOrgId AND ${difference.stationId} = v.stationId
           AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
        ORDER BY ${difference.partnerOrgId}, ${difference.stationId}, ${difference.shareMonth}
@@ -66,7 +66,7 @@ export async function insertMissingSnapshots(
  * so the account is looked up again.
  */
 const ONLY_PLATFORM_ACCOUNT = sql`(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id}), NULL)
-  FROM ${ownAccount} FORCE INDEX (idx_platform_account)
+  FROM ${ownAccount.by('idx_platform_account')}
   WHERE ${ownAccount.partnerOrgId} = ${difference.partnerOrgId}
     AND ${ownAccount.smallStationId} = ${difference.stationId} AND ${ownAccount.delFlag} = 0)`;
 
@@ -110,14 +110,14 @@ export async function refreshExistingSnapshots(
     generation INT PATH '$[1]',
              partnerOrgId BIGINT UNSIGNED PATH '$[2]', stationId BIGINT UNSIGNED PATH '$[3]',
              shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[4]')) v
-      STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+      STRAIGHT_JOIN ${snapshot.by('uk_bill_snapshot')}
          ON ${snapshot.partnerOrgId} = v.partnerOrgId AND ${snapshot.platformStationId} = v.stationId
         AND ${snapshot.billYearMonth} = v.shareMonth COLLATE utf8mb4_bin
-      STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+      STRAIGHT_JOIN ${difference.by('uk_income_difference')}
          ON ${difference.partnerOrgId} = ${snapshot.partnerOrgId}
         AND ${difference.stationId} = ${snapshot.platformStationId}
         AND ${difference.shareMonth} = ${snapshot.billYearMonth}
-      LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
+      LEFT JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = ${difference.partnerBillId}
       SET ${assign(snapshot, COPIED_FIGURES)},
           ${snapshot.taskId} = COALESCE(v.taskId, ${snapshot.taskId}),
           ${snapshot.requestGeneration} = COALESCE(v.generation, ${snapshot.requestGeneration})

@@ -111,7 +111,7 @@ async function listSharedStations(
     opened.length === 0
       ? []
       : await db.many(
-          sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')} FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+          sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')} FROM ${mapping.by('idx_mapping_platform')}
                WHERE ${mapping.platformStationId} IN (${opened}) AND ${mapping.partnerOrgId} <> ${partnerOrgId}`,
         );
   return new Set([
@@ -159,7 +159,7 @@ function listMappings(db: Pick<Db, 'many'>, partnerOrgId: string, stationIds: re
   return db.many(
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${pick(mapping, 'paymentCycle', 'openingBalance')},
                ${pick(mapping, 'activeFromMonth', 'activeToMonth', 'absentMonths')}
-          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform) WHERE ${isMappingOf(partnerOrgId, stationIds)}`,
+          FROM ${mapping.by('uk_mapping_partner_platform')} WHERE ${isMappingOf(partnerOrgId, stationIds)}`,
   );
 }
 
@@ -174,11 +174,11 @@ function listBills(
                ${bill.billYearMonth.as('month')}, ${pick(bill, 'paymentBasis', 'rent', 'preRent', 'ourAmounts', 'raisedTo', 'cutTo')},
                ${bill.deductionAmount.as('deduction')}, ${bill.freezeAmount.as('freeze')},
                ${pick(bill, 'partnerQueryStatus', 'verifiedByRule', 'proposalCheck', 'proposalApproval')}
-          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
-          STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+          FROM ${mapping.by('uk_mapping_partner_platform')}
+          STRAIGHT_JOIN ${account.by('uk_partner_account')}
              ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
             AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill)
+          STRAIGHT_JOIN ${bill.by('uk_partner_bill')}
              ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0
          WHERE ${isMappingOf(partnerOrgId, stationIds)} AND ${toRead(mapping.platformStationId, bill.billYearMonth)}
          ORDER BY ${bill.billYearMonth}`,
@@ -195,8 +195,8 @@ function listOurRents(
   return db.many(
     sql`SELECT ${ourAccount.smallStationId.as('stationId')}, ${ourBill.billYearMonth.as('month')},
                MIN(${ourBill.rent}) ${AS.text('amount')}
-          FROM ${ourAccount} FORCE INDEX (idx_platform_account)
-          STRAIGHT_JOIN ${ourBill} FORCE INDEX (uk_platform_bill)
+          FROM ${ourAccount.by('idx_platform_account')}
+          STRAIGHT_JOIN ${ourBill.by('uk_platform_bill')}
              ON ${ourBill.customerAccountId} = ${ourAccount.id} AND ${ourBill.delFlag} = 0
          WHERE ${ourAccount.partnerOrgId} = ${partnerOrgId} AND ${ourAccount.smallStationId} IN (${stationIds})
            AND ${ourAccount.delFlag} = 0 AND ${toRead(ourAccount.smallStationId, ourBill.billYearMonth)}

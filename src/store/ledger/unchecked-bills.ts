@@ -11,7 +11,7 @@ import { PushedRowPlace } from '../entities/push.ts';
 import { inRange, type KeyRange } from '../inspection/key-ranges.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../inspection/work-under-way.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
-import { alias, pick, type Statement, sql } from '../statement.ts';
+import { alias, is, isNot, pick, type Statement, sql } from '../statement.ts';
 import { hasChangedHands, ownerIdOf } from '../stations/periods.ts';
 import { countedPreRentOf } from './counted-pre-rent.ts';
 
@@ -27,7 +27,7 @@ const rowPlace = alias(PushedRowPlace, 'w');
  * - the row no longer waits, for example after a failure, and the bill was verified, which refreshes it too.
  */
 export const OWN_REFRESH_OVER = sql`(${rowPlace.place} IS NULL OR ${rowPlace.place} NOT IN (${NOT_REFRESHED})
-  OR (${bill.partnerQueryStatus} = 'VERIFIED'
+  OR (${is(bill.partnerQueryStatus, 'VERIFIED')}
       AND ${rowPlace.place} NOT IN (${placesNamed(['DIFF_PENDING', 'ACCOUNT_PENDING'])})))`;
 
 const stationMapping = alias(StationMappingTable, 'station_m');
@@ -40,13 +40,13 @@ const excessOf = (
   isCounted: Statement,
 ) => sql`(SELECT IF(MAX(${stationPlace.place} IN (${placesNamed(['DIFF_PENDING', 'ACCOUNT_PENDING'])})),
            NULL, SUM(COALESCE(${stationBill.deductionAmount}, 0) - ${countedPreRentOf(stationBill)}))
-    FROM ${stationMapping} FORCE INDEX (idx_mapping_platform)
-    STRAIGHT_JOIN ${stationAccount} FORCE INDEX (uk_partner_account)
+    FROM ${stationMapping.by('idx_mapping_platform')}
+    STRAIGHT_JOIN ${stationAccount.by('uk_partner_account')}
        ON ${stationAccount.partnerOrgId} = ${stationMapping.partnerOrgId}
       AND ${stationAccount.partnerStationNo} = ${stationMapping.partnerStationNo}
-    STRAIGHT_JOIN ${stationBill} FORCE INDEX (uk_partner_bill)
+    STRAIGHT_JOIN ${stationBill.by('uk_partner_bill')}
        ON ${stationBill.customerAccountId} = ${stationAccount.id} AND ${stationBill.delFlag} = 0
-      AND ${stationBill.paymentBasis} = 'RENT' AND ${isCounted}
+      AND ${is(stationBill.paymentBasis, 'RENT')} AND ${isCounted}
     LEFT JOIN ${placeOfBill(stationBill, stationPlace)}
    WHERE ${stationMapping.platformStationId} = ${difference.stationId})`;
 
@@ -59,18 +59,18 @@ const OWNER_EXCESS = sql`IF(${hasChangedHands(difference.stationId)},
  * outer CASE makes sure that the totals are read only for such bills.
  */
 export const IS_CHECK_OUTDATED = sql`CASE
-  WHEN ${difference.preRentCheckResult} IS NOT NULL AND ${bill.deductionAmount} > 0 AND ${bill.paymentStatus} <> 'PAID'
-       AND ${difference.acceptNo} = ${bill.acceptNo} AND ${bill.paymentBasis} = 'RENT'
-  THEN (${OWNER_EXCESS} > COALESCE(${bill.preRentApprovedExcess}, 0)) <> (${difference.preRentCheckResult} = 'FAIL')
+  WHEN ${difference.preRentCheckResult} IS NOT NULL AND ${bill.deductionAmount} > 0 AND ${isNot(bill.paymentStatus, 'PAID')}
+       AND ${difference.acceptNo} = ${bill.acceptNo} AND ${is(bill.paymentBasis, 'RENT')}
+  THEN (${OWNER_EXCESS} > COALESCE(${bill.preRentApprovedExcess}, 0)) <> (${is(difference.preRentCheckResult, 'FAIL')})
   END`;
 
 /** The partners with payments enabled that have such bills. @param range the ids of the differences to examine */
 export async function listPartnersWithUncheckedBills(db: Db, range: KeyRange): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT DISTINCT ${pick(difference, 'partnerOrgId')}
-       FROM ${difference} FORCE INDEX (PRIMARY)
+       FROM ${difference.by('PRIMARY')}
        STRAIGHT_JOIN ${partner}
-           ON ${partner.partnerOrgId} = ${difference.partnerOrgId} AND ${partner.paymentFlow} = 'ENABLED'
+           ON ${partner.partnerOrgId} = ${difference.partnerOrgId} AND ${is(partner.paymentFlow, 'ENABLED')}
        JOIN ${bill} ON ${bill.id} = ${difference.partnerBillId}
        LEFT JOIN ${placeOfBill(bill, rowPlace)}
       WHERE ${inRange([difference.id], range)} AND ${difference.partnerDeduction} > 0

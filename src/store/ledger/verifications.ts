@@ -4,7 +4,7 @@
  * The result (the verdict) is VERIFIED or UNQUALIFIED. Its column is `partnerQueryStatus`.
  */
 
-import type { Rejecter } from '../../domain/ledger/verification.ts';
+import type { Rejecter, Verdict } from '../../domain/ledger/verification.ts';
 import { Place } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
@@ -65,16 +65,16 @@ const VERIFIABLE_BILLS = sql`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill,
     ${STATE_HASH} ${AS.text('shown')},
     ${PLATFORM_CHANGE_DUE} ${AS.numeric('platformChangeDue')}`;
 
-const JOIN_STATION = sql`STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${bill.customerAccountId}
-  LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+const JOIN_STATION = sql`STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${bill.customerAccountId}
+  LEFT JOIN ${mapping.by('uk_mapping_partner_station')}
     ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}`;
 
 export async function listVerifiableBills(db: Db, ids: readonly string[]): Promise<VerifiableBill[]> {
   if (ids.length === 0) return [];
   return db.many(sql`${VERIFIABLE_BILLS}
-      FROM ${bill} FORCE INDEX (PRIMARY) ${JOIN_STATION}
-      STRAIGHT_JOIN ${partner} FORCE INDEX (PRIMARY) ON ${partner.partnerOrgId} = ${bill.partnerOrgId}
-      LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
+      FROM ${bill.by('PRIMARY')} ${JOIN_STATION}
+      STRAIGHT_JOIN ${partner.by('PRIMARY')} ON ${partner.partnerOrgId} = ${bill.partnerOrgId}
+      LEFT JOIN ${difference.by('uk_income_difference')}
         ON ${difference.partnerOrgId} = ${bill.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
        AND ${difference.shareMonth} = ${bill.billYearMonth} AND ${difference.partnerBillId} = ${bill.id}
       WHERE ${bill.id} IN (${ids}) AND ${bill.delFlag} = 0 ORDER BY ${bill.id}`);
@@ -84,7 +84,7 @@ export async function listVerifiableBills(db: Db, ids: readonly string[]): Promi
 export async function listStationsOfBills(db: Db, ids: readonly string[]) {
   if (ids.length === 0) return [];
   const rows = await db.many(sql`SELECT ${pick(mapping, 'platformStationId')}, ${pick(bill, 'billYearMonth')}
-    FROM ${bill} FORCE INDEX (PRIMARY) ${JOIN_STATION} WHERE ${bill.id} IN (${ids})`);
+    FROM ${bill.by('PRIMARY')} ${JOIN_STATION} WHERE ${bill.id} IN (${ids})`);
   return rows.flatMap(({ platformStationId, billYearMonth }) =>
     platformStationId === null ? [] : { platformStationId, billYearMonth },
   );
@@ -104,11 +104,11 @@ export async function listBillsAwaitingPush(db: Db, bills: readonly VerifiableBi
              partnerOrgId BIGINT UNSIGNED PATH '$[1]',
              stationNo VARCHAR(64) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[2]',
              month CHAR(7) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[3]')) v
-      STRAIGHT_JOIN ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+      STRAIGHT_JOIN ${pushedRow.by('idx_pushed_row_station')}
          ON ${pushedRow.partnerStationNo} = v.stationNo AND ${pushedRow.billYearMonth} = v.month
-      STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+      STRAIGHT_JOIN ${rowPlace.by('PRIMARY')}
          ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
-      STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY) ON ${push.pushId} = ${pushedRow.pushId}
+      STRAIGHT_JOIN ${push.by('PRIMARY')} ON ${push.pushId} = ${pushedRow.pushId}
       WHERE ${rowPlace.place} = ${Place.STATION_PENDING} AND ${push.partnerOrgId} = v.partnerOrgId`);
   return found.map((row) => row.partnerBillId);
 }
@@ -116,8 +116,7 @@ export async function listBillsAwaitingPush(db: Db, bills: readonly VerifiableBi
 /** Returns those of these bills that a payment order holds. The caller holds the guards of their stations. */
 export async function listBillsInOrders(db: Db, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
-  const rows =
-    await db.many(sql`SELECT ${pick(lock, 'partnerBillId')} FROM ${lock} FORCE INDEX (idx_bill_lock_bill)
+  const rows = await db.many(sql`SELECT ${pick(lock, 'partnerBillId')} FROM ${lock.by('idx_bill_lock_bill')}
       WHERE ${lock.partnerBillId} IN (${ids}) AND ${isLive(lock)}`);
   return rows.flatMap((row) => row.partnerBillId ?? []);
 }
@@ -125,7 +124,7 @@ export async function listBillsInOrders(db: Db, ids: readonly string[]): Promise
 export interface VerdictToWrite {
   readonly partnerBillId: string;
   readonly diffId: string;
-  readonly partnerQueryStatus: string;
+  readonly partnerQueryStatus: Verdict;
   readonly reason: string | null;
   /** The reason of a rejection that the partner may read (EVT-9). */
   readonly partnerReason?: string | undefined;
@@ -161,16 +160,16 @@ export async function writeVerdicts(
     await db.changeExactly(
       equal.length,
       'writing verdicts on bills',
-      sql`UPDATE ${bill} FORCE INDEX (PRIMARY)
-        SET ${bill.partnerQueryStatus} = ${verdict}, ${ofRejection}, ${bill.verifiedByRule} = 0,
+      sql`UPDATE ${bill.by('PRIMARY')}
+        SET ${assign(bill, { partnerQueryStatus: verdict })}, ${ofRejection}, ${bill.verifiedByRule} = 0,
             ${bill.reverifyFlag} = 0, ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3)
         WHERE ${bill.id} IN (${rows.map((row) => row.id)})`,
     );
     await db.changeExactly(
       equal.length,
       'writing verdicts on differences',
-      sql`UPDATE ${difference} FORCE INDEX (PRIMARY)
-        SET ${difference.partnerQueryStatus} = ${verdict},
+      sql`UPDATE ${difference.by('PRIMARY')}
+        SET ${assign(difference, { partnerQueryStatus: verdict })},
             ${difference.financialVersion} = ${difference.financialVersion} + 1, ${difference.updateTime} = NOW(3)
         WHERE ${difference.id} IN (${equal.map((one) => one.diffId)})`,
     );

@@ -1,7 +1,7 @@
 /** The worth of a partner's bill, as SQL expressions. `src/domain/ledger/worth.ts` has the same rule (AMT-1). */
 import type { OurAmounts } from '../../domain/ledger/worth.ts';
 import { PartnerBill } from '../entities/income.ts';
-import { AS, alias, type Columns, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Columns, is, type Statement, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
 const zeroBill = alias(PartnerBill, 'zero_bill');
@@ -31,7 +31,7 @@ export function unpaidOf(bill: ValuedColumns): Statement {
 /** The amount that the chosen side asks for: the worth without a raise or cut. */
 export function askedAmountOf(bill: ValuedColumns): Statement {
   const withheld = sql`COALESCE(${countedOf(bill, 'deduction')}, 0) + COALESCE(${countedOf(bill, 'freeze')}, 0)`;
-  return sql`GREATEST(0, ${rentOrProposalOf(bill)} - IF(${bill.paymentBasis} = 'RENT', ${withheld}, 0))`;
+  return sql`GREATEST(0, ${rentOrProposalOf(bill)} - IF(${is(bill.paymentBasis, 'RENT')}, ${withheld}, 0))`;
 }
 
 /** The amount that the partner's figures of a RENT bill ask for, whichever side is chosen. */
@@ -61,7 +61,7 @@ export function isRaisedOrCut(bill: Columns<'raisedTo' | 'cutTo'>): Statement {
 }
 
 function rentOrProposalOf(bill: ValuedColumns): Statement {
-  return sql`IF(${bill.paymentBasis} = 'RENT', ${countedOf(bill, 'rent')}, COALESCE(${bill.preRent}, GREATEST(0, ${bill.paidAmount})))`;
+  return sql`IF(${is(bill.paymentBasis, 'RENT')}, ${countedOf(bill, 'rent')}, COALESCE(${bill.preRent}, GREATEST(0, ${bill.paidAmount})))`;
 }
 
 /**
@@ -70,5 +70,5 @@ function rentOrProposalOf(bill: ValuedColumns): Statement {
  */
 export function lacksProposalColumn(partnerBillId: Statement, copied: Statement) {
   return sql`IF(${copied} = 0, EXISTS (SELECT 1 FROM ${zeroBill} WHERE ${zeroBill.id} = ${partnerBillId}
-    AND ${zeroBill.paymentBasis} = 'PROPOSAL' AND ${zeroBill.preRent} IS NULL AND ${zeroBill.raisedTo} IS NULL), 0) ${AS.numeric('lacksProposal')}`;
+    AND ${is(zeroBill.paymentBasis, 'PROPOSAL')} AND ${zeroBill.preRent} IS NULL AND ${zeroBill.raisedTo} IS NULL), 0) ${AS.numeric('lacksProposal')}`;
 }

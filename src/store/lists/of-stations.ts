@@ -63,14 +63,14 @@ export const stationsOfSelection = (stationSelection: string): Statement =>
 export const numbersOfSelection = (stationSelection: string): Statement => sql`(
   SELECT ${pick(wanted, 'partnerOrgId', 'partnerStationNo')} FROM ${stationsOfSelection(stationSelection)}
   UNION SELECT ${mapping.partnerOrgId}, ${numberChange.formerNo} FROM ${selectionItem}
-    STRAIGHT_JOIN ${numberChange} FORCE INDEX (idx_number_change_mapping)
+    STRAIGHT_JOIN ${numberChange.by('idx_number_change_mapping')}
        ON ${numberChange.stationMappingId} = ${selectionItem.stationMappingId}
-    STRAIGHT_JOIN ${mapping} FORCE INDEX (PRIMARY) ON ${mapping.id} = ${numberChange.stationMappingId}
+    STRAIGHT_JOIN ${mapping.by('PRIMARY')} ON ${mapping.id} = ${numberChange.stationMappingId}
    WHERE ${selectionItem.selectionId} = ${stationSelection}) wanted`;
 
 /** The pushed rows of these stations. Old rows may have been removed (RET-1). */
 const pushedRowsOf = (selection: string): Statement =>
-  sql`${numbersOfSelection(selection)} STRAIGHT_JOIN ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+  sql`${numbersOfSelection(selection)} STRAIGHT_JOIN ${pushedRow.by('idx_pushed_row_station')}
       ON ${pushedRow.partnerStationNo} = ${wanted.partnerStationNo}`;
 
 /** Selects (id, partnerOrgId) of the pushes with a row of these stations. */
@@ -92,7 +92,7 @@ export function tasksOfStations(selection: string): Statement {
   const snapshotTaskCodeInSql = textInSql(snapshotTaskCode, wanted.partnerOrgId, wanted.platformStationId);
   const stationTasks = sql`(SELECT DISTINCT ${pick(pushedRow, 'pushId', 'partnerStationNo')}, ${wanted.partnerOrgId}
                           FROM ${pushedRowsOf(selection)}) sent
-    STRAIGHT_JOIN ${stationTask} FORCE INDEX (uk_task_code_business)
+    STRAIGHT_JOIN ${stationTask.by('uk_task_code_business')}
                ON ${stationTask.taskCode} = ${stationTaskCodeInSql}`;
   return sql`
     SELECT ${stationTask.id.as('id')}, ${sent.partnerOrgId} FROM ${stationTasks}
@@ -102,14 +102,14 @@ export function tasksOfStations(selection: string): Statement {
           STRAIGHT_JOIN ${rowPlace}
               ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
     UNION SELECT ${snapshotTask.id}, ${wanted.partnerOrgId} FROM ${stationsOfSelection(selection)}
-          STRAIGHT_JOIN ${snapshotTask} FORCE INDEX (uk_task_code_business)
+          STRAIGHT_JOIN ${snapshotTask.by('uk_task_code_business')}
                      ON ${snapshotTask.taskCode} = ${snapshotTaskCodeInSql}`;
 }
 
 /** Selects (id) of the payment orders with a bill of these stations. */
 export function ordersOfStations(selection: string): Statement {
   return sql`SELECT DISTINCT ${orderBill.paymentOrderId.as('id')} FROM ${stationsOfSelection(selection)}
-    STRAIGHT_JOIN ${orderBill} FORCE INDEX (idx_order_bill_station)
+    STRAIGHT_JOIN ${orderBill.by('idx_order_bill_station')}
                ON ${orderBill.platformStationId} = ${wanted.platformStationId}
               AND ${orderBill.partnerOrgId} = ${wanted.partnerOrgId}`;
 }
@@ -118,7 +118,7 @@ export function ordersOfStations(selection: string): Statement {
 export function sessionsOfStations(selection: string): Statement {
   return sql`SELECT DISTINCT ${sessionBill.sessionId.as('id')}, ${wanted.partnerOrgId}
                FROM ${stationsOfSelection(selection)}
-    STRAIGHT_JOIN ${sessionBill} FORCE INDEX (idx_session_bill_station)
+    STRAIGHT_JOIN ${sessionBill.by('idx_session_bill_station')}
         ON ${sessionBill.platformStationId} = ${wanted.platformStationId}`;
 }
 

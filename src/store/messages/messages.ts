@@ -12,7 +12,7 @@
 
 import type { Db } from '../db.ts';
 import { WebhookMessage, WebhookTurn } from '../entities/message.ts';
-import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, assign, insertInto, is, type Picked, pick, type Statement, sql } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
 const messageTable = alias(WebhookMessage);
@@ -155,7 +155,7 @@ async function beginBatch(tx: Transaction, webhook: string, lastBatchNo: string)
   await tx.change(
     sql`UPDATE ${messageTable} SET ${messageTable.batchNo} = ${batchNo}
       WHERE ${messageTable.webhook} = ${webhook} AND ${messageTable.batchNo} IS NULL
-        AND ${messageTable.kind} = ${oldest.kind}
+        AND ${is(messageTable.kind, oldest.kind)}
       ORDER BY ${messageTable.id} LIMIT ${BATCH_ROWS_MAX}`,
   );
   return { batchNo, inDoubt: 0 };

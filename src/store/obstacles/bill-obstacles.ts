@@ -7,7 +7,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { isInOrder } from '../ledger/in-order-or-failed.ts';
 import { IS_TERM_IN_USE } from '../payments/selection/account-gaps.ts';
-import { alias, type Columns, type Statement, sql } from '../statement.ts';
+import { alias, type Columns, is, isNot, type Statement, sql } from '../statement.ts';
 import { isActiveIn } from '../stations/mapped-months.ts';
 import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from './look-ups.ts';
 
@@ -54,9 +54,9 @@ function lookUpForBill(of: ListedBill): Statement {
     },
     { outsideMapping: sql`NOT ${isActiveIn(mapping, bill.billYearMonth)}` },
   );
-  return sql`COALESCE((SELECT ${found} FROM ${bill} FORCE INDEX (PRIMARY)
-    STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${bill.customerAccountId}
-    STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+  return sql`COALESCE((SELECT ${found} FROM ${bill.by('PRIMARY')}
+    STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${bill.customerAccountId}
+    STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
        ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
     WHERE ${bill.id} = ${of.id} AND ${mapping.platformStationId} IS NOT NULL), 'MONTH_NOT_MAPPED')`;
 }
@@ -66,8 +66,8 @@ export function obstaclesInOrder(
   of: Columns<'partnerOrgId' | 'platformStationId' | 'billYearMonth' | 'partnerBillId'>,
   known: Parameters<typeof lookUpObstacles>[1] = {},
 ): Statement {
-  const status = sql`(SELECT ${bill.paymentStatus} FROM ${bill} FORCE INDEX (PRIMARY)
-    WHERE ${bill.id} = ${of.partnerBillId} AND ${bill.paymentStatus} NOT IN (${PAYABLE_STATUSES}))`;
+  const status = sql`(SELECT ${bill.paymentStatus} FROM ${bill.by('PRIMARY')}
+    WHERE ${bill.id} = ${of.partnerBillId} AND ${isNot(bill.paymentStatus, PAYABLE_STATUSES)})`;
   return sql`CONCAT_WS(',', ${status}, NULLIF(${lookUpObstacles(columnsOf(of.partnerOrgId, of), { ...LOCKS_CHECKED, ...known })}, ''))`;
 }
 
@@ -92,13 +92,13 @@ export function hasFirstObstacle(of: ListedBill, wanted: readonly (ObstacleCode 
       (looksUp && PAYABLE_STATUSES.includes(status)),
   );
   const found = obstaclesOfBill(of, 'UP_TO_ORDER', looksUp ? {} : { lookedUp: sql`NULL` });
-  return sql`(${of.paymentStatus} IN (${statuses})
+  return sql`(${is(of.paymentStatus, statuses)}
     AND SUBSTRING_INDEX(${found}, ',', 1) IN (${wanted.map((code) => code ?? '')}))`;
 }
 
 /** The released filter `lacksAccount`, which also finds a bill whose first obstacle is another. */
 export function lacksAccount(of: ListedBill): Statement {
-  return sql`(${of.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${IS_TERM_IN_USE}
+  return sql`(${is(of.paymentStatus, PAYABLE_STATUSES)} AND ${IS_TERM_IN_USE}
     AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} REGEXP ${ACCOUNT_GAPS.join('|')}
     AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} NOT LIKE '%MONTH_NOT_MAPPED%')`;
 }

@@ -52,11 +52,11 @@ export function sumCompanyPayments(
 ): Promise<CompanyPayments[]> {
   const rows =
     companyIds === null
-      ? sql`FORCE INDEX (idx_difference_list) WHERE`
-      : sql`FORCE INDEX (idx_difference_project) WHERE ${difference.projectCompanyId} IN (${companyIds}) AND`;
+      ? sql`${difference.by('idx_difference_list')} WHERE`
+      : sql`${difference.by('idx_difference_project')} WHERE ${difference.projectCompanyId} IN (${companyIds}) AND`;
   return db.many(
     sql`SELECT ${pick(difference, 'projectCompanyId')}, SUM(${difference.currentPayable}) ${AS.text('payable')},
                SUM(${difference.paidAmount}) ${AS.text('paid')}
-          FROM ${difference} ${rows} ${difference.shareMonth} = ${month} GROUP BY ${difference.projectCompanyId}`,
+          FROM ${rows} ${difference.shareMonth} = ${month} GROUP BY ${difference.projectCompanyId}`,
   );
 }

@@ -12,7 +12,7 @@ import { PaymentFact } from '../entities/payment-result.ts';
 import { ConsoleUserTable } from '../entities/user.ts';
 import { payingAccountIdOf } from '../payees/in-force.ts';
 import { templateIdOf } from '../payments/lists/bank-templates.ts';
-import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, pick, type Statement, sql } from '../statement.ts';
 
 const account = alias(BankAccount, 'v');
 const company = alias(ProjectCompanyTable, 'c');
@@ -44,8 +44,9 @@ export const hasVerification = (db: Db) => hasRow(db, sql`${audit} WHERE ${audit
 
 export const hasSignOff = (db: Db) => hasRow(db, alias(BankSignOff, 's'));
 export const hasPayee = (db: Db) =>
-  hasRow(db, sql`${account} WHERE ${account.kind} = 'PAYEE' AND ${account.status} IN (${LIVE_STATUSES})`);
-export const hasWaitingAccount = (db: Db) => hasRow(db, sql`${account} WHERE ${account.status} = 'WAITING'`);
+  hasRow(db, sql`${account} WHERE ${is(account.kind, 'PAYEE')} AND ${is(account.status, LIVE_STATUSES)}`);
+export const hasWaitingAccount = (db: Db) =>
+  hasRow(db, sql`${account} WHERE ${is(account.status, 'WAITING')}`);
 
 /** For each project company its paying account and that account's template, or nulls. */
 export function listPayingAccounts(db: Db) {

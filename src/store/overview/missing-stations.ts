@@ -120,7 +120,7 @@ async function findRefusedPushes(db: Db, month: string, stationNos: readonly str
     sql`SELECT ${pick(pushedRow, 'partnerStationNo', 'pushId', 'message', 'messageZh')},
                ${pushedRow.refusalReason.as('reason')},
                ${pick(push, 'partnerOrgId', 'acceptedAt')}
-          FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
+          FROM ${pushedRow.by('idx_pushed_row_station')} JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
          WHERE ${pushedRow.partnerStationNo} IN (${stationNos})
            AND ${pushedRow.billYearMonth} IN (${monthSpellings(month)})
            AND ${pushedRow.accepted} = 0

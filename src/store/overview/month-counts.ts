@@ -29,7 +29,7 @@ export async function listBillMonths(db: Db): Promise<string[]> {
   const months: string[] = [];
   for (;;) {
     const next = await db.maybeOne(
-      sql`SELECT ${pick(bill, 'billYearMonth')} FROM ${bill} FORCE INDEX (idx_partner_bill_list)
+      sql`SELECT ${pick(bill, 'billYearMonth')} FROM ${bill.by('idx_partner_bill_list')}
            WHERE ${bill.billYearMonth} > ${months.at(-1) ?? ''} ORDER BY ${bill.billYearMonth} LIMIT 1`,
     );
     if (next === null) return months;

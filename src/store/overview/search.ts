@@ -56,11 +56,11 @@ const byAccount = sql`${searchedAccount} JOIN ${mapping} ON ${mapping.partnerOrg
 /** The same holds for our station's household. */
 const byOwnHousehold = sql`${byStation} AND ${mapping.householdName} IS NULL`;
 
-const byFormerOwner = sql`${ownerChange} FORCE INDEX (idx_owner_change_name)
-  STRAIGHT_JOIN ${mapping} FORCE INDEX (idx_mapping_platform) ON ${mapping.platformStationId} = ${ownerChange.platformStationId}`;
-const byFormerNumber = sql`${numberChange} FORCE INDEX (idx_number_change_no)
+const byFormerOwner = sql`${ownerChange.by('idx_owner_change_name')}
+  STRAIGHT_JOIN ${mapping.by('idx_mapping_platform')} ON ${mapping.platformStationId} = ${ownerChange.platformStationId}`;
+const byFormerNumber = sql`${numberChange.by('idx_number_change_no')}
   STRAIGHT_JOIN ${mapping} ON ${mapping.id} = ${numberChange.stationMappingId}`;
-const billOfLine = sql`${line} FORCE INDEX (uk_list_line_reference)
+const billOfLine = sql`${line.by('uk_list_line_reference')}
   STRAIGHT_JOIN ${orderBill} ON ${orderBill.id} = ${line.orderBillId}`;
 const byLine = sql`${billOfLine} STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
   AND ${mapping.platformStationId} = ${orderBill.platformStationId}`;

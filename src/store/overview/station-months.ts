@@ -33,7 +33,7 @@ import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
-import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
+import { AS, alias, is, outerAlias, pick, sql } from '../statement.ts';
 import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
 import { memberText } from '../text-in-sql.ts';
 import { listRefundsAndOffsets } from './transfers.ts';
@@ -130,8 +130,8 @@ async function readReasonsForOurAmount(
 ): Promise<Map<string, string | null>> {
   if (billIds.length === 0) return new Map();
   const rows = await db.many(
-    sql`SELECT ${pick(audit, 'target', 'reason')} FROM ${audit} FORCE INDEX (idx_audit_target)
-         WHERE ${audit.target} IN (${billIds}) AND ${audit.action} = 'BILL_VERIFICATION'
+    sql`SELECT ${pick(audit, 'target', 'reason')} FROM ${audit.by('idx_audit_target')}
+         WHERE ${audit.target} IN (${billIds}) AND ${is(audit.action, 'BILL_VERIFICATION')}
            AND ${memberText(audit.afterState, 'chosenSide')} = 'PLATFORM' ORDER BY ${audit.id}`,
   );
   return new Map(rows.map(({ target, reason }) => [target, reason]));
@@ -143,7 +143,7 @@ export async function readObstaclesOfBills(db: Db, partnerBillIds: readonly stri
       ? []
       : await db.many(
           sql`SELECT ${pick(partnerBill, 'id')}, ${obstaclesOfBill(partnerBill, 'ALL')} ${AS.text('obstacles')}
-                FROM ${partnerBill} FORCE INDEX (PRIMARY) WHERE ${partnerBill.id} IN (${partnerBillIds})`,
+                FROM ${partnerBill.by('PRIMARY')} WHERE ${partnerBill.id} IN (${partnerBillIds})`,
         );
   return new Map(rows.map(({ id, obstacles }) => [id, readObstacles(obstacles)]));
 }
@@ -169,7 +169,7 @@ async function readOurSide(
   const platformBills = await db.many(
     sql`SELECT ${pick(ownBill, 'id', 'billYearMonth', 'fromPlan', ...BILL_AMOUNTS)}
           FROM ${ownAccount}
-          STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}
+          STRAIGHT_JOIN ${ownBill.by('uk_platform_bill')} ON ${ownBill.customerAccountId} = ${ownAccount.id}
          WHERE ${ownAccount.partnerOrgId} = ${partnerOrgId} AND ${ownAccount.smallStationId} = ${platformStationId}
            AND ${ownAccount.delFlag} = 0
            AND ${ownBill.billYearMonth} IN (${months}) AND ${ownBill.delFlag} = 0`,
@@ -249,9 +249,9 @@ async function listPushesOf(db: Db, station: ShownStation, months: readonly stri
     sql`SELECT ${pick(pushedRow, 'pushId', 'rowNo', 'accepted', 'pointer', 'message', 'messageZh', 'billYearMonth')},
                ${pick(rowPlace, 'rent', 'place', 'reason')}, ${pick(push, 'acceptedAt')},
                ${pushNoOf(push.pushId)} ${AS.text('pushNo')}
-          FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station)
-          STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY) ON ${push.pushId} = ${pushedRow.pushId}
-          STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+          FROM ${pushedRow.by('idx_pushed_row_station')}
+          STRAIGHT_JOIN ${push.by('PRIMARY')} ON ${push.pushId} = ${pushedRow.pushId}
+          STRAIGHT_JOIN ${rowPlace.by('PRIMARY')}
             ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
          WHERE ${pushedRow.partnerStationNo} IN (${[partnerStationNo, ...changes.map(({ formerNo }) => formerNo)]})
            AND ${pushedRow.billYearMonth} IN (${[...monthBySpelling.keys()]})

@@ -20,7 +20,7 @@ import { hasFirstObstacle, obstaclesOfBill } from '../obstacles/bill-obstacles.t
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import { isLaterInSql, versionOfRow } from '../pushes/station-units.ts';
-import { AS, alias, pick, picked, sql } from '../statement.ts';
+import { AS, alias, is, isNot, pick, picked, sql } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
 import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
@@ -121,7 +121,7 @@ export async function listBillGroups(
                SUM(GREATEST(0, ${monthBill.paidAmount} - ${BILLED})) ${AS.text('paidBeyondRent')},
                SUM(${unpaidOf(monthBill)}) ${AS.text('rest')}, SUM(${monthBill.rent}) ${AS.text('billed')},
                SUM(${monthBill.paidAmount}) ${AS.text('paid')}, SUM(${monthBill.currentPayable}) ${AS.text('payable')}
-          FROM ${monthBill} FORCE INDEX (idx_partner_bill_list) WHERE ${monthBill.billYearMonth} = ${month}
+          FROM ${monthBill.by('idx_partner_bill_list')} WHERE ${monthBill.billYearMonth} = ${month}
          GROUP BY 1, 2, 3`,
   );
   return rows.map((one) => ({ ...one, bills: Number(one.bills) }));
@@ -134,7 +134,7 @@ export async function listBillIds(
   obstacles: readonly ObstacleCode[],
 ): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(monthBill, 'id')} FROM ${monthBill} FORCE INDEX (idx_partner_bill_list)
+    sql`SELECT ${pick(monthBill, 'id')} FROM ${monthBill.by('idx_partner_bill_list')}
          WHERE ${monthBill.billYearMonth} = ${month} AND ${hasFirstObstacle(monthBill, obstacles)}`,
   );
   return rows.map(({ id }) => id);
@@ -153,9 +153,9 @@ export async function readFailedPayments(db: Db, month: string): Promise<BillsOf
   const rows = await db.many(
     sql`SELECT SUBSTRING_INDEX(${obstaclesOfBill(monthBill, 'UP_TO_ORDER')}, ',', 1) ${AS.text('first')},
                COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.text('amount')}
-            FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure} FORCE INDEX (idx_payment_failure_month)
+            FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure.by('idx_payment_failure_month')}
                     WHERE ${failure.billYearMonth} = ${month}) failed_bills
-            STRAIGHT_JOIN ${monthBill} FORCE INDEX (PRIMARY) ON ${monthBill.id} = ${failedBills.partnerBillId}
+            STRAIGHT_JOIN ${monthBill.by('PRIMARY')} ON ${monthBill.id} = ${failedBills.partnerBillId}
            WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)} AND NOT ${isInOrder(monthBill.id)}
            GROUP BY 1 ORDER BY 1`,
   );
@@ -169,8 +169,8 @@ export async function readFailedPayments(db: Db, month: string): Promise<BillsOf
 export async function readInPayment(db: Db, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
-            FROM ${lock} FORCE INDEX (idx_bill_lock_list)
-            STRAIGHT_JOIN ${monthBill} FORCE INDEX (PRIMARY) ON ${monthBill.id} = ${lock.partnerBillId}
+            FROM ${lock.by('idx_bill_lock_list')}
+            STRAIGHT_JOIN ${monthBill.by('PRIMARY')} ON ${monthBill.id} = ${lock.partnerBillId}
            WHERE ${lock.billYearMonth} = ${month} AND ${isLive(lock)}
              AND ${monthBill.currentPayable} > 0`,
   );
@@ -205,18 +205,18 @@ export async function readUnfinishedBills(
                COUNT(*) ${AS.text('bills')}, SUM(rent) ${AS.textOrNull('amount')} FROM (
             SELECT ${pick(push, 'partnerOrgId')}, ${pushedRow.partnerStationNo} stationNo,
                    MAX(${rowPlace.place} IN (${UNDER_WAY})) isUnderWay, MAX(${rowPlace.rent}) rent
-              FROM ${pushMonth} FORCE INDEX (idx_push_month)
-              STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY) ON ${push.pushId} = ${pushMonth.pushId}
-              STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY) ON ${rowPlace.pushId} = ${push.pushId}
+              FROM ${pushMonth.by('idx_push_month')}
+              STRAIGHT_JOIN ${push.by('PRIMARY')} ON ${push.pushId} = ${pushMonth.pushId}
+              STRAIGHT_JOIN ${rowPlace.by('PRIMARY')} ON ${rowPlace.pushId} = ${push.pushId}
                AND ${rowPlace.place} IN (${[...UNDER_WAY, ...EXCEPTIONS]})
-              STRAIGHT_JOIN ${pushedRow} FORCE INDEX (PRIMARY)
+              STRAIGHT_JOIN ${pushedRow.by('PRIMARY')}
                 ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
                AND ${pushedRow.billYearMonth} = ${month}
               LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
-              LEFT JOIN ${account} FORCE INDEX (uk_partner_account)
+              LEFT JOIN ${account.by('uk_partner_account')}
                      ON ${account.partnerOrgId} = ${push.partnerOrgId}
                     AND ${account.partnerStationNo} = ${presentNoOf(push.partnerOrgId, pushedRow.partnerStationNo)}
-              LEFT JOIN ${billOfRow} FORCE INDEX (uk_partner_bill)
+              LEFT JOIN ${billOfRow.by('uk_partner_bill')}
                      ON ${billOfRow.customerAccountId} = ${account.id} AND ${billOfRow.billYearMonth} = ${month}
              WHERE ${pushMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${isReplaced}
              GROUP BY ${push.partnerOrgId}, ${pushedRow.partnerStationNo}) stations
@@ -237,14 +237,14 @@ export async function readBillsToCheck(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${difference.rentDifference}) ${AS.textOrNull('amount')},
                SUM(${isToCheck}) ${AS.textOrNull('toCheck')},
                SUM(IF(${isToCheck}, ${difference.rentDifference}, NULL)) ${AS.textOrNull('amountToCheck')}
-            FROM ${difference} FORCE INDEX (idx_difference_list)
-           WHERE ${difference.shareMonth} = ${month} AND ${difference.status} = 'MISMATCHED'`,
+            FROM ${difference.by('idx_difference_list')}
+           WHERE ${difference.shareMonth} = ${month} AND ${is(difference.status, 'MISMATCHED')}`,
   );
   const pushedAgain = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${BILLED}) ${AS.textOrNull('amount')}
-          FROM ${monthBill} FORCE INDEX (idx_partner_bill_list)
-           WHERE ${monthBill.billYearMonth} = ${month} AND ${monthBill.partnerQueryStatus} = 'NOT_VERIFIED'
-             AND ${monthBill.lostVerification} = 'PUSHED_AGAIN' AND ${monthBill.paymentStatus} <> 'PAID'`,
+          FROM ${monthBill.by('idx_partner_bill_list')}
+           WHERE ${monthBill.billYearMonth} = ${month} AND ${is(monthBill.partnerQueryStatus, 'NOT_VERIFIED')}
+             AND ${is(monthBill.lostVerification, 'PUSHED_AGAIN')} AND ${isNot(monthBill.paymentStatus, 'PAID')}`,
   );
   return {
     pushedAgain: { bills: Number(pushedAgain.bills), amount: pushedAgain.amount ?? '0.00' },
@@ -255,9 +255,9 @@ export async function readBillsToCheck(
 
 export async function countMatchingToCheck(db: Db, month: string): Promise<number> {
   const { bills } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${difference} FORCE INDEX (idx_difference_list)
-         WHERE ${difference.shareMonth} = ${month} AND ${difference.status} = 'MATCHED'
-           AND ${difference.partnerQueryStatus} = 'NOT_VERIFIED' AND ${difference.paymentStatus} = 'NOT_VERIFIED'`,
+    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${difference.by('idx_difference_list')}
+         WHERE ${difference.shareMonth} = ${month} AND ${is(difference.status, 'MATCHED')}
+           AND ${is(difference.partnerQueryStatus, 'NOT_VERIFIED')} AND ${is(difference.paymentStatus, 'NOT_VERIFIED')}`,
   );
   return Number(bills);
 }

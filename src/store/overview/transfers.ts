@@ -10,7 +10,7 @@ import { instantOrNull, isoInstant } from '../instant.ts';
 import { referenceOf } from '../payments/lists/payment-list-lines.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { countHolds } from '../payments/results/open-results.ts';
-import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
+import { AS, alias, is, isNot, outerAlias, pick, sql } from '../statement.ts';
 
 const bill = alias(OrderBill, 'o');
 const company = outerAlias(PaymentListCompany, 'c');
@@ -33,15 +33,15 @@ export async function listEntriesOfOrders(db: Db, platformStationId: string) {
                COALESCE(${keptNames.householdName}, ${line.householdName}) ${AS.textOrNull('householdName')},
                COALESCE(${company.projectCompanyName}, ${keptNames.projectCompanyName})
                  ${AS.textOrNull('projectCompanyName')}
-          FROM ${bill} FORCE INDEX (idx_order_bill_station)
-          STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+          FROM ${bill.by('idx_order_bill_station')}
+          STRAIGHT_JOIN ${payment.by('idx_payment_partner_bill')}
             ON ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
-          LEFT JOIN ${order} FORCE INDEX (PRIMARY) ON ${order.id} = ${payment.paymentOrderId}
-          LEFT JOIN ${failure} FORCE INDEX (PRIMARY) ON ${failure.eventId} = ${payment.eventId}
+          LEFT JOIN ${order.by('PRIMARY')} ON ${order.id} = ${payment.paymentOrderId}
+          LEFT JOIN ${failure.by('PRIMARY')} ON ${failure.eventId} = ${payment.eventId}
           ${joinKeptNames(bill.id)}
-          LEFT JOIN ${payee} FORCE INDEX (PRIMARY) ON ${payee.id} = ${keptNames.payeeId}
-          LEFT JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${bill.id}
-          LEFT JOIN ${company} FORCE INDEX (PRIMARY)
+          LEFT JOIN ${payee.by('PRIMARY')} ON ${payee.id} = ${keptNames.payeeId}
+          LEFT JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${bill.id}
+          LEFT JOIN ${company.by('PRIMARY')}
             ON ${company.paymentOrderVersionId} = ${line.paymentOrderVersionId}
            AND ${company.projectCompanyId} = ${line.projectCompanyId}
          WHERE ${bill.platformStationId} = ${platformStationId} ORDER BY ${payment.id}`,
@@ -56,7 +56,7 @@ export async function listEntriesOfOrders(db: Db, platformStationId: string) {
 export async function listValidEarlierPayments(db: Db, platformStationId: string) {
   const rows = await db.many(
     sql`SELECT ${pick(earlier, 'id', 'partnerOrgId', 'billYearMonth', 'amount', 'paidTime', 'householdName', 'assumedOwners', 'paidTo')}
-          FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+          FROM ${earlier.by('uk_earlier_payment')}
          WHERE ${earlier.platformStationId} = ${platformStationId} AND ${earlier.live} = 1`,
   );
   return rows.map(({ paidTime, ...one }) => ({ ...one, time: instantOrNull(paidTime) }));
@@ -67,9 +67,9 @@ export async function listRefundsAndOffsets(db: Db, platformStationId: string) {
   const rows = await db.many(
     sql`SELECT ${pick(settlement, 'id', 'partnerOrgId', 'billYearMonth', 'kind', 'amount', 'offsetMonth')},
                ${pick(settlement, 'decidedTime')}
-          FROM ${settlement} FORCE INDEX (idx_settlement_station)
-         WHERE ${settlement.platformStationId} = ${platformStationId} AND ${settlement.status} = 'APPROVED'
-           AND ${settlement.undoesSettlementId} IS NULL AND ${settlement.kind} <> 'WRITTEN_OFF'
+          FROM ${settlement.by('idx_settlement_station')}
+         WHERE ${settlement.platformStationId} = ${platformStationId} AND ${is(settlement.status, 'APPROVED')}
+           AND ${settlement.undoesSettlementId} IS NULL AND ${isNot(settlement.kind, 'WRITTEN_OFF')}
          ORDER BY ${settlement.id}`,
   );
   return rows.map(({ decidedTime, kind, ...one }) => ({
@@ -81,8 +81,8 @@ export async function listRefundsAndOffsets(db: Db, platformStationId: string) {
 
 export async function countOpenResults(db: Db, platformStationId: string): Promise<number> {
   const { results } = await db.one(
-    sql`SELECT COUNT(*) + ${countHolds(platformStationId)} ${AS.text('results')} FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
-         WHERE ${unmatched.platformStationId} = ${platformStationId} AND ${unmatched.status} = 'OPEN'`,
+    sql`SELECT COUNT(*) + ${countHolds(platformStationId)} ${AS.text('results')} FROM ${unmatched.by('idx_unmatched_month')}
+         WHERE ${unmatched.platformStationId} = ${platformStationId} AND ${is(unmatched.status, 'OPEN')}`,
   );
   return Number(results);
 }

@@ -12,7 +12,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { PaymentOrderTable } from '../entities/payment.ts';
 import { SelectionSessionTable } from '../entities/selection.ts';
 import { instantOrNull } from '../instant.ts';
-import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, pick, type Statement, sql } from '../statement.ts';
 
 const account = alias(BankAccount, 'a');
 const decision = alias(OwnerDecision, 'd');
@@ -34,24 +34,24 @@ async function countRows(db: Db, rows: Statement, order: Statement, time: Statem
 
 /** The time at which an account was suspended is not stored. */
 export function countAccounts(db: Db, status: 'WAITING' | 'HELD') {
-  const rows = sql`${account} FORCE INDEX (idx_bank_account_status) WHERE ${account.status} = ${status}`;
+  const rows = sql`${account.by('idx_bank_account_status')} WHERE ${is(account.status, status)}`;
   return countRows(db, rows, account.id, status === 'WAITING' ? account.createTime : sql`NULL`);
 }
 
 export function countIncompleteMappings(db: Db) {
-  const rows = sql`${mapping} FORCE INDEX (idx_mapping_platform) WHERE ${mapping.platformStationId} IS NULL`;
+  const rows = sql`${mapping.by('idx_mapping_platform')} WHERE ${mapping.platformStationId} IS NULL`;
   return countRows(db, rows, mapping.id, mapping.updateTime);
 }
 
 /** Voiding the order settles its failed submit. */
 export function countFailedSubmits(db: Db) {
-  const rows = sql`${session} FORCE INDEX (idx_session_invalidated) WHERE ${session.status} = 'SUBMIT_FAILED'
-    AND NOT EXISTS (SELECT 1 FROM ${order} WHERE ${order.id} = ${session.targetPaymentOrderId} AND ${order.orderStatus} = 'VOID')`;
+  const rows = sql`${session.by('idx_session_invalidated')} WHERE ${is(session.status, 'SUBMIT_FAILED')}
+    AND NOT EXISTS (SELECT 1 FROM ${order} WHERE ${order.id} = ${session.targetPaymentOrderId} AND ${is(order.orderStatus, 'VOID')})`;
   return countRows(db, rows, session.id, session.updateTime);
 }
 
 export function countFailedTasks(db: Db) {
-  const rows = sql`${task} FORCE INDEX (idx_task_failed) WHERE ${task.failed} = 1`;
+  const rows = sql`${task.by('idx_task_failed')} WHERE ${task.failed} = 1`;
   return countRows(db, rows, task.id, task.updateTime);
 }
 
@@ -60,7 +60,7 @@ const NEWEST_TASKS = 50;
 /** Whether one of the newest tasks waits or runs. A failed or stopped task waits for a person or for its retry. */
 export async function hasWorkUnderWay(db: Db): Promise<boolean> {
   const newest = await db.many(
-    sql`SELECT ${pick(task, 'status', 'activation')} FROM ${task} FORCE INDEX (PRIMARY) ORDER BY ${task.id} DESC LIMIT ${NEWEST_TASKS}`,
+    sql`SELECT ${pick(task, 'status', 'activation')} FROM ${task.by('PRIMARY')} ORDER BY ${task.id} DESC LIMIT ${NEWEST_TASKS}`,
   );
   return newest.some(
     ({ status, activation }) =>
@@ -83,20 +83,20 @@ const NEWEST_MAX = 200;
 
 export function listEnterersOfWaitingAccounts(db: Db): Promise<Enterers[]> {
   return db.many(
-    sql`SELECT ${pick(account, 'enteredBy', 'uploadedBy')} FROM ${account} FORCE INDEX (idx_bank_account_status)
-         WHERE ${account.status} = 'WAITING' ORDER BY ${account.id} DESC LIMIT ${NEWEST_MAX}`,
+    sql`SELECT ${pick(account, 'enteredBy', 'uploadedBy')} FROM ${account.by('idx_bank_account_status')}
+         WHERE ${is(account.status, 'WAITING')} ORDER BY ${account.id} DESC LIMIT ${NEWEST_MAX}`,
   );
 }
 
 export async function listRequestersOfSettlements(db: Db): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(settlement, 'requestedBy')} FROM ${settlement} FORCE INDEX (idx_settlement_status)
-         WHERE ${settlement.status} = 'PENDING' ORDER BY ${settlement.id} DESC LIMIT ${NEWEST_MAX}`,
+    sql`SELECT ${pick(settlement, 'requestedBy')} FROM ${settlement.by('idx_settlement_status')}
+         WHERE ${is(settlement.status, 'PENDING')} ORDER BY ${settlement.id} DESC LIMIT ${NEWEST_MAX}`,
   );
   return rows.map(({ requestedBy }) => requestedBy);
 }
 
-const PENDING_DECISIONS = sql`${decision} FORCE INDEX (idx_owner_decision_status) WHERE ${decision.status} = 'PENDING'`;
+const PENDING_DECISIONS = sql`${decision.by('idx_owner_decision_status')} WHERE ${is(decision.status, 'PENDING')}`;
 
 export function countPendingDecisions(db: Db) {
   return countRows(db, PENDING_DECISIONS, decision.id, decision.createTime);

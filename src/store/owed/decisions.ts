@@ -13,6 +13,7 @@ import {
   alias,
   assign,
   insertInto,
+  is,
   outerAlias,
   pick,
   type RowOf,
@@ -35,7 +36,7 @@ export type NewDecision = Omit<StoredDecision, 'id' | 'status' | 'createTime' | 
 export async function listDecisions(db: Pick<Db, 'many'>, ids: readonly string[]): Promise<StoredDecision[]> {
   if (ids.length === 0) return [];
   return db.many(
-    sql`SELECT ${DECISION} FROM ${decision} FORCE INDEX (PRIMARY) WHERE ${decision.id} IN (${ids}) ORDER BY ${decision.id}`,
+    sql`SELECT ${DECISION} FROM ${decision.by('PRIMARY')} WHERE ${decision.id} IN (${ids}) ORDER BY ${decision.id}`,
   );
 }
 
@@ -46,7 +47,7 @@ export async function listNamedDecisions(db: Db, ids: readonly string[]) {
     sql`SELECT ${DECISION}, ${station.stationNo.as('platformStationNo')},
                (SELECT MAX(${mapping.id}) FROM ${mapping}
                  WHERE ${mapping.platformStationId} = ${decision.platformStationId}) ${AS.textOrNull('stationId')}
-          FROM ${decision} FORCE INDEX (PRIMARY) LEFT JOIN ${station} ON ${station.id} = ${decision.platformStationId}
+          FROM ${decision.by('PRIMARY')} LEFT JOIN ${station} ON ${station.id} = ${decision.platformStationId}
          WHERE ${decision.id} IN (${ids}) ORDER BY ${decision.id} DESC`,
   );
 }
@@ -61,7 +62,7 @@ export interface DecisionFilter {
 export function findDecisionPage(db: Db, filter: DecisionFilter, page: IdPageRequest) {
   const { status, platformStationId, stationSelection } = filter;
   const filters = [
-    status === null ? null : sql`${decision.status} = ${status}`,
+    status === null ? null : is(decision.status, status),
     platformStationId === null ? null : sql`${decision.platformStationId} = ${platformStationId}`,
     stationSelection === null
       ? null
@@ -78,8 +79,8 @@ export function listDecisionsAt(
   statuses: readonly SettlementStatus[],
 ) {
   return db.many(
-    sql`SELECT ${DECISION} FROM ${decision} FORCE INDEX (idx_owner_decision_station)
-         WHERE ${decision.platformStationId} IN (${stationIds}) AND ${decision.status} IN (${statuses})
+    sql`SELECT ${DECISION} FROM ${decision.by('idx_owner_decision_station')}
+         WHERE ${decision.platformStationId} IN (${stationIds}) AND ${is(decision.status, statuses)}
          ORDER BY ${decision.decidedTime}, ${decision.id}`,
   );
 }
@@ -99,7 +100,7 @@ export async function listDecidedStations(
   if (stationIds.length === 0) return [];
   const listWhere = (condition: Statement) =>
     db.many(
-      sql`SELECT ${pick(decision, 'platformStationId', 'status', 'kind')} FROM ${decision} FORCE INDEX (idx_owner_decision_station)
+      sql`SELECT ${pick(decision, 'platformStationId', 'status', 'kind')} FROM ${decision.by('idx_owner_decision_station')}
            WHERE ${condition}`,
     );
   // Few stations have a decision, so one range is mostly cheaper than a look-up for each.
@@ -119,7 +120,7 @@ export async function listDecidedStations(
 
 export async function hasAccountRefunds(db: Pick<Db, 'many'>): Promise<boolean> {
   const rows = await db.many(
-    sql`SELECT 1 FROM ${decision} FORCE INDEX (idx_owner_decision_journaled) WHERE ${decision.kind} = 'REFUNDED' LIMIT 1`,
+    sql`SELECT 1 FROM ${decision.by('idx_owner_decision_journaled')} WHERE ${is(decision.kind, 'REFUNDED')} LIMIT 1`,
   );
   return rows.length > 0;
 }
@@ -145,7 +146,7 @@ export async function decideIfPending(db: Db, id: string, verdict: Verdict): Pro
   await db.changeExactly(
     1,
     'deciding on an owner’s account',
-    sql`UPDATE ${decision} SET ${assign(decision, values)} WHERE ${decision.id} = ${id} AND ${decision.status} = 'PENDING'`,
+    sql`UPDATE ${decision} SET ${assign(decision, values)} WHERE ${decision.id} = ${id} AND ${is(decision.status, 'PENDING')}`,
   );
 }
 
@@ -153,7 +154,7 @@ export async function markUndoneIfApproved(db: Db, id: string): Promise<void> {
   await db.changeExactly(
     1,
     'undoing a decision',
-    sql`UPDATE ${decision} SET ${decision.status} = 'UNDONE' WHERE ${decision.id} = ${id} AND ${decision.status} = 'APPROVED'`,
+    sql`UPDATE ${decision} SET ${assign(decision, { status: 'UNDONE' })} WHERE ${decision.id} = ${id} AND ${is(decision.status, 'APPROVED')}`,
   );
 }
 

@@ -94,7 +94,7 @@ function isAfter({ platformStationId, ownerId }: AccountKey, after: AccountKey |
  */
 function listParts(db: Db, filter: BalanceFilter, currentMonth: string, fromId: string, stations: number) {
   const fits = joined(conditionsOf(filter, currentMonth), ' AND ');
-  const table = sql`${part} FORCE INDEX (PRIMARY)`;
+  const table = part.by('PRIMARY');
   const { stationSelection } = filter;
   const source =
     stationSelection === null ? table : byPlatformStations(stationSelection, table, part.platformStationId);
@@ -147,11 +147,11 @@ async function readNames(db: Db, ids: readonly string[]) {
   const sales = await listOwnerChanges(db, ids);
   const mappings = await read(
     sql`SELECT ${pick(mapping, 'partnerOrgId', 'platformStationId')}, ${stationNames}
-          FROM ${mapping} FORCE INDEX (idx_mapping_platform) ${joinByPlatformStation(mapping.partnerOrgId, mapping.platformStationId)}
+          FROM ${mapping.by('idx_mapping_platform')} ${joinByPlatformStation(mapping.partnerOrgId, mapping.platformStationId)}
          WHERE ${mapping.platformStationId} IN (${ids})`,
   );
   const results = await read(
-    sql`SELECT ${pick(stored, 'platformStationId', 'owners')} FROM ${stored} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(stored, 'platformStationId', 'owners')} FROM ${stored.by('PRIMARY')}
          WHERE ${stored.platformStationId} IN (${ids})`,
   );
   const pending = ids.length === 0 ? [] : await listDecisionsAt(db, ids, ['PENDING']);

@@ -1,7 +1,7 @@
 /** Reads the cards of a station's owners, with which the rows of a bank are compared (OWE-13). */
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
-import { alias, pick, sql } from '../statement.ts';
+import { alias, is, pick, sql } from '../statement.ts';
 
 const card = alias(BankAccount, 'card');
 
@@ -10,6 +10,6 @@ export async function listOwnersCards(db: Pick<Db, 'many'>, stationIds: readonly
   if (stationIds.length === 0) return [];
   return db.many(
     sql`SELECT ${card.subjectId.as('stationId')}, ${pick(card, 'id', 'ownerId', 'holder', 'lastFour')}
-          FROM ${card} FORCE INDEX (idx_bank_account_subject) WHERE ${card.kind} = 'PAYEE' AND ${card.subjectId} IN (${stationIds})`,
+          FROM ${card.by('idx_bank_account_subject')} WHERE ${is(card.kind, 'PAYEE')} AND ${card.subjectId} IN (${stationIds})`,
   );
 }

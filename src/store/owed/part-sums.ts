@@ -13,6 +13,7 @@ import {
   AS,
   alias,
   type Columns,
+  is,
   joined,
   outerAlias,
   pick,
@@ -34,7 +35,7 @@ export interface PartScope {
 
 /** The same as `reasonIn`, for statements. */
 export function shownReasonOf(of: Columns<'reason' | 'dueMonth'>, currentMonth: string): Statement {
-  return sql`IF(${of.dueMonth} > ${currentMonth} AND ${of.reason} IN (${REASONS_AFTER_DUE}), 'NOT_DUE', ${of.reason})`;
+  return sql`IF(${of.dueMonth} > ${currentMonth} AND ${is(of.reason, REASONS_AFTER_DUE)}, 'NOT_DUE', ${of.reason})`;
 }
 
 /** Conditions on the alias `part`. */
@@ -57,13 +58,13 @@ export function sumParts(db: Db, scope: PartScope, currentMonth: string): Promis
   return db.many<PartSum>(
     sql`WITH summed AS (
           SELECT ${pick(part, 'reason', 'partnerOrgId', 'projectCompanyId', 'dueMonth')}, SUM(${part.amount}) ${AS.text('amount')}
-            FROM ${part} FORCE INDEX (idx_owed_part_sums) ${where(isInScope(scope))}
+            FROM ${part.by('idx_owed_part_sums')} ${where(isInScope(scope))}
            GROUP BY ${part.reason}, ${part.partnerOrgId}, ${part.projectCompanyId}, ${part.dueMonth})
         SELECT ${shownReasonOf(summed, currentMonth)} ${AS.textOrNull('reason')}, ${summed.partnerOrgId} ${AS.text('id')}, ${figures},
-               SUM(IF(${summed.reason} IN (${BILLED_REASONS}), ${summed.amount}, 0)) ${AS.text('billed')}
+               SUM(IF(${is(summed.reason, BILLED_REASONS)}, ${summed.amount}, 0)) ${AS.text('billed')}
           FROM summed GROUP BY 1, 2, 3
         UNION ALL SELECT NULL, ${summed.projectCompanyId}, ${figures}, 0
-          FROM summed WHERE ${summed.reason} IN (${REASONS_OF_RENT}) GROUP BY 2, 3`,
+          FROM summed WHERE ${is(summed.reason, REASONS_OF_RENT)} GROUP BY 2, 3`,
   );
 }
 
@@ -72,8 +73,8 @@ export async function listPayingCompanies(db: Db, ids: readonly string[]) {
   if (ids.length === 0) return [];
   return db.many(
     sql`SELECT ${pick(company, 'id', 'name')}, ${pick(paying, 'bankName', 'lastFour', 'status')}
-          FROM ${company} FORCE INDEX (PRIMARY)
-          LEFT JOIN ${paying} FORCE INDEX (PRIMARY) ON ${paying.id} = ${payingAccountIdOf(company.id)}
+          FROM ${company.by('PRIMARY')}
+          LEFT JOIN ${paying.by('PRIMARY')} ON ${paying.id} = ${payingAccountIdOf(company.id)}
          WHERE ${company.id} IN (${ids})`,
   );
 }
@@ -86,7 +87,7 @@ const keptWork = new KeptCounts<OpenWork[]>();
 export type OpenWork = Awaited<ReturnType<typeof countWork>>[number];
 
 export async function sumOpenWork(db: Db, currentMonth: string) {
-  const work = sql`${part} FORCE INDEX (idx_owed_part_work) WHERE ${part.workMonth} <= ${currentMonth}`;
+  const work = sql`${part.by('idx_owed_part_work')} WHERE ${part.workMonth} <= ${currentMonth}`;
   const beyond = await db.many(sql`SELECT 1 FROM ${work} LIMIT 1 OFFSET ${WORK_IN_REQUEST_MAX}`);
   return beyond.length === 0
     ? countWork(db, work)

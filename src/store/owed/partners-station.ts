@@ -11,8 +11,8 @@ const mapping = alias(StationMappingTable, 'm');
 export function findPartnersStation(db: Db, partnerOrgId: string, platformStationId: string) {
   return db.maybeOne(
     sql`SELECT ${pick(mapping, 'partnerStationNo')}, ${account.id.as('customerAccountId')}
-          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
-          LEFT JOIN ${account} FORCE INDEX (uk_partner_account)
+          FROM ${mapping.by('uk_mapping_partner_platform')}
+          LEFT JOIN ${account.by('uk_partner_account')}
             ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
          WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} = ${platformStationId}`,
   );

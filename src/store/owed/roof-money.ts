@@ -13,7 +13,7 @@ import { instantOrNull, isoInstant } from '../instant.ts';
 import type { MonthsToRead } from '../ledger/carried-books.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
-import { AS, alias, type Columns, outerAlias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Columns, is, isNot, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
 const bill = alias(OrderBill, 'o');
 const earlier = alias(EarlierPayment, 'e');
@@ -40,7 +40,7 @@ type IsRead = (row: Located) => Statement;
 export async function readRoofMoney(db: Pick<Db, 'many'>, toRead: MonthsToRead) {
   const isRead: IsRead = (row) => toRead(row.platformStationId, row.billYearMonth);
   const liveLocks = await db.many(
-    sql`SELECT ${placeOf(lock)}, ${pick(lock, 'orderBillId')} FROM ${lock} FORCE INDEX (idx_bill_lock_station)
+    sql`SELECT ${placeOf(lock)}, ${pick(lock, 'orderBillId')} FROM ${lock.by('idx_bill_lock_station')}
          WHERE ${isRead(lock)} AND ${isLive(lock)}`,
   );
   const booked = [
@@ -49,7 +49,7 @@ export async function readRoofMoney(db: Pick<Db, 'many'>, toRead: MonthsToRead) 
   ].sort((one, other) => one.bookedTime.localeCompare(other.bookedTime) || one.id.localeCompare(other.id));
   const entries = await db.many(
     sql`SELECT ${placeOf(entry)}, ${entry.writtenOffChange.as('writtenOff')}
-          FROM ${entry} FORCE INDEX (idx_settlement_entry_month) WHERE ${isRead(entry)}`,
+          FROM ${entry.by('idx_settlement_entry_month')} WHERE ${isRead(entry)}`,
   );
   const [locks, payments, writeOffs] = [byStation(liveLocks), byStation(booked), byStation(entries)];
   const settlements = byStation(await listSettlements(db, [...writeOffs.keys()]));
@@ -75,8 +75,8 @@ async function listMoneyOfOrders(
     sql`SELECT ${placeOf(bill)}, ${pick(bill, 'id')}, ${bill.amount.as('ordered')},
                ${pick(payment, 'amount', 'paidTime', 'createTime', 'paidTo')},
                ${pick(keptNames, 'ownerId', 'householdName', 'projectCompanyId', 'payeeId')}
-          FROM ${bill} FORCE INDEX (idx_order_bill_station) ${joinKeptNames(bill.id)}
-          LEFT JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+          FROM ${bill.by('idx_order_bill_station')} ${joinKeptNames(bill.id)}
+          LEFT JOIN ${payment.by('idx_payment_partner_bill')}
             ON ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
          WHERE ${isRead(bill)}`,
   );
@@ -103,11 +103,11 @@ async function listMoneyOfOrders(
 async function listMoneyOutsideOrders(db: Pick<Db, 'many'>, isRead: IsRead): Promise<BookedPayment[]> {
   const earlierPayments = await db.many(
     sql`SELECT ${placeOf(earlier)}, ${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'householdName', 'assumedOwners', 'paidTo')}
-          FROM ${earlier} FORCE INDEX (uk_earlier_payment) WHERE ${isRead(earlier)} AND ${earlier.live} = 1`,
+          FROM ${earlier.by('uk_earlier_payment')} WHERE ${isRead(earlier)} AND ${earlier.live} = 1`,
   );
   const reports = await db.many(
-    sql`SELECT ${placeOf(unmatched)}, ${pick(unmatched, 'id', 'amount')} FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
-         WHERE ${isRead(unmatched)} AND ${unmatched.status} = 'OPEN' AND ${unmatched.outcome} = 'PAID'`,
+    sql`SELECT ${placeOf(unmatched)}, ${pick(unmatched, 'id', 'amount')} FROM ${unmatched.by('idx_unmatched_month')}
+         WHERE ${isRead(unmatched)} AND ${is(unmatched.status, 'OPEN')} AND ${is(unmatched.outcome, 'PAID')}`,
   );
   return [
     ...earlierPayments.map(({ id, paidTime, createTime, ...one }): BookedPayment => {
@@ -129,9 +129,9 @@ async function listSettlements(
   if (stationIds.length === 0) return [];
   const rows = await db.many(
     sql`SELECT ${placeOf(settlement)}, ${pick(settlement, 'id', 'amount', 'offsetMonth', 'decidedTime')}
-          FROM ${settlement} FORCE INDEX (idx_settlement_station)
-         WHERE ${settlement.platformStationId} IN (${stationIds}) AND ${settlement.status} = 'APPROVED'
-           AND ${settlement.undoesSettlementId} IS NULL AND ${settlement.kind} <> 'WRITTEN_OFF'
+          FROM ${settlement.by('idx_settlement_station')}
+         WHERE ${settlement.platformStationId} IN (${stationIds}) AND ${is(settlement.status, 'APPROVED')}
+           AND ${settlement.undoesSettlementId} IS NULL AND ${isNot(settlement.kind, 'WRITTEN_OFF')}
          ORDER BY ${settlement.decidedTime}, ${settlement.id}`,
   );
   return rows.map(({ decidedTime, ...one }) => ({ ...one, time: isoInstant(decidedTime!) }));

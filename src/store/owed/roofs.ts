@@ -112,7 +112,7 @@ async function readFrames(db: Reader, stationIds: readonly string[], openMonths:
   const results = byStation(
     await db.many(
       sql`SELECT ${stored.platformStationId.as('stationId')}, ${pick(stored, 'owners', 'partsDigest', 'crossings', 'carried')}
-            FROM ${stored} FORCE INDEX (PRIMARY) WHERE ${stored.platformStationId} IN (${ids})`,
+            FROM ${stored.by('PRIMARY')} WHERE ${stored.platformStationId} IN (${ids})`,
     ),
   );
   const changed = openMonths === true ? await listChangedMonths(db, ids) : openMonths;
@@ -174,7 +174,7 @@ async function listMappings(db: Reader, stationIds: readonly string[]) {
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${mapping.openingBalance.as('opening')},
                ${pick(mapping, 'partnerOrgId', 'partnerStationNo', 'projectCompanyId', 'householdName', 'paymentCycle')},
                ${pick(mapping, 'activeFromMonth', 'activeToMonth', 'absentMonths')}
-          FROM ${mapping} FORCE INDEX (idx_mapping_platform) WHERE ${mapping.platformStationId} IN (${stationIds})`,
+          FROM ${mapping.by('idx_mapping_platform')} WHERE ${mapping.platformStationId} IN (${stationIds})`,
   );
   const mappings = [];
   for (const [partnerOrgId, own] of Map.groupBy(rows, (row) => row.partnerOrgId)) {
@@ -217,9 +217,9 @@ async function listBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf) {
                  ${bill.deductionAmount.as('deduction')}, ${bill.freezeAmount.as('freeze')},
                  ${bill.partnerQueryStatus.as('verdict')}, ${bill.proposalApproval.as('approval')}, ${pick(bill, 'createTime')},
                  ${second.amount.as('secondWorth')}, ${pick(second, 'paidToOthers')}
-            FROM ${account} FORCE INDEX (uk_partner_account)
-            STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0
-            LEFT JOIN ${second} FORCE INDEX (uk_double_payment_live_bill) ON ${second.liveBillId} = ${bill.id}
+            FROM ${account.by('uk_partner_account')}
+            STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0
+            LEFT JOIN ${second.by('uk_double_payment_live_bill')} ON ${second.liveBillId} = ${bill.id}
            WHERE ${account.partnerOrgId} = ${partnerOrgId} AND ${account.partnerStationNo} IN (${[...stationOf.keys()]})
              AND ${toRead(account.partnerStationNo, bill.billYearMonth)}`,
     );
@@ -245,8 +245,8 @@ function listOurBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf) {
   return db.many(
     sql`SELECT ${ourAccount.smallStationId.as('stationId')}, ${pick(ourAccount, 'partnerOrgId')}, ${ourBill.billYearMonth.as('month')},
                ${pick(ourBill, 'rent', 'delFlag')}, ${ourBill.deductionAmount.as('deduction')}, ${ourBill.freezeAmount.as('freeze')}
-          FROM ${ourAccount} FORCE INDEX (idx_platform_account)
-          STRAIGHT_JOIN ${ourBill} FORCE INDEX (uk_platform_bill)
+          FROM ${ourAccount.by('idx_platform_account')}
+          STRAIGHT_JOIN ${ourBill.by('uk_platform_bill')}
              ON ${ourBill.customerAccountId} = ${ourAccount.id}
          WHERE (${joined(ofPartners, ' OR ')}) AND ${ourAccount.delFlag} = 0
            AND ${toRead(ourAccount.smallStationId, ourBill.billYearMonth)}
@@ -257,7 +257,7 @@ function listOurBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf) {
 async function readLastNames(db: Reader, stationIds: readonly string[]) {
   if (stationIds.length === 0) return new Map<string, string | null>();
   const rows = await db.many(
-    sql`SELECT ${pick(station, 'id', 'householdName')} FROM ${station} FORCE INDEX (PRIMARY) WHERE ${station.id} IN (${stationIds})`,
+    sql`SELECT ${pick(station, 'id', 'householdName')} FROM ${station.by('PRIMARY')} WHERE ${station.id} IN (${stationIds})`,
   );
   return new Map(rows.map((row) => [row.id, row.householdName]));
 }

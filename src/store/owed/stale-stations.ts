@@ -7,7 +7,7 @@ import type { Db } from '../db.ts';
 import { StationGuard } from '../entities/engine.ts';
 import { OwedWalk } from '../entities/owed.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
-import { AS, alias, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, insertInto, isNot, type Picked, pick, type Statement, sql } from '../statement.ts';
 import { kindOf, periodOf, platformStationGuard } from '../tasks/guards.ts';
 
 const guard = alias(StationGuard);
@@ -26,7 +26,7 @@ export async function listStaleStations(
   except: readonly string[] = [],
 ): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(guard, 'platformStationId')} FROM ${guard} FORCE INDEX (idx_guard_owed)
+    sql`SELECT ${pick(guard, 'platformStationId')} FROM ${guard.by('idx_guard_owed')}
          WHERE ${guard.owedFromMonth} IS NOT NULL AND ${guard.platformStationId} NOT IN (${['0', ...except]}) LIMIT ${limit}`,
   );
   return rows.map((row) => row.platformStationId);
@@ -39,7 +39,7 @@ export async function listChangedMonths(
   locking = sql``,
 ) {
   const rows = await db.many(
-    sql`SELECT ${pick(guard, 'platformStationId', 'owedFromMonth')} FROM ${guard} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(guard, 'platformStationId', 'owedFromMonth')} FROM ${guard.by('PRIMARY')}
          WHERE ${isGuardOf(stationIds)} AND ${guard.owedFromMonth} IS NOT NULL ${locking}`,
   );
   return new Map(rows.map((row) => [row.platformStationId, row.owedFromMonth!]));
@@ -51,7 +51,7 @@ export async function listCalculatedStations(
   stationIds: readonly string[],
 ): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(guard, 'platformStationId')} FROM ${guard} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(guard, 'platformStationId')} FROM ${guard.by('PRIMARY')}
          WHERE ${isGuardOf(stationIds)} AND ${guard.owedFromMonth} IS NULL`,
   );
   return rows.map((row) => row.platformStationId);
@@ -60,7 +60,7 @@ export async function listCalculatedStations(
 /** One partner of each station that has any. */
 export async function listPartnersOfStations(db: Db, stationIds: readonly string[]) {
   const rows = await db.many(
-    sql`SELECT ${pick(mapping, 'platformStationId', 'partnerOrgId')} FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+    sql`SELECT ${pick(mapping, 'platformStationId', 'partnerOrgId')} FROM ${mapping.by('idx_mapping_platform')}
          WHERE ${mapping.platformStationId} IN (${stationIds})`,
   );
   return new Map(rows.map((row) => [row.platformStationId, row.partnerOrgId]));
@@ -75,7 +75,7 @@ export async function clearMarks(db: Db, stationIds: readonly string[]): Promise
   await db.changeExactly(
     stationIds.length,
     'clearing the marks of calculated stations',
-    sql`UPDATE ${guard} FORCE INDEX (PRIMARY) SET ${guard.owedFromMonth} = NULL WHERE ${isGuardOf(stationIds)}`,
+    sql`UPDATE ${guard.by('PRIMARY')} SET ${guard.owedFromMonth} = NULL WHERE ${isGuardOf(stationIds)}`,
   );
 }
 
@@ -117,7 +117,7 @@ export async function requestWalksOfAllPartners(db: Db): Promise<void> {
 }
 
 /** Whether a walk has not ended, apart from that which only catches up. */
-export const IS_WALKING = sql`EXISTS (SELECT 1 FROM ${walk} WHERE ${walk.cause} <> 'CATCH_UP')`;
+export const IS_WALKING = sql`EXISTS (SELECT 1 FROM ${walk} WHERE ${isNot(walk.cause, 'CATCH_UP')})`;
 
 export function listWalks(db: Pick<Db, 'many'>): Promise<Walk[]> {
   return db.many(
@@ -139,10 +139,10 @@ export async function moveWalk(db: Db, { id }: Walk, reached: string | null): Pr
 export function listStationsOfWalk(db: Db, { cause, subjectId, reached }: Walk, limit: number) {
   const [index, subject, key] =
     cause === 'ACCOUNTS'
-      ? [sql`idx_mapping_company`, mapping.projectCompanyId, mapping.id]
-      : [sql`uk_mapping_partner_platform`, mapping.partnerOrgId, mapping.platformStationId];
+      ? [mapping.by('idx_mapping_company'), mapping.projectCompanyId, mapping.id]
+      : [mapping.by('uk_mapping_partner_platform'), mapping.partnerOrgId, mapping.platformStationId];
   return db.many(
-    sql`SELECT ${key} ${AS.text('reached')}, ${mapping.platformStationId} ${AS.text('stationId')} FROM ${mapping} FORCE INDEX (${index})
+    sql`SELECT ${key} ${AS.text('reached')}, ${mapping.platformStationId} ${AS.text('stationId')} FROM ${index}
          WHERE ${subject} = ${subjectId} AND ${key} > ${reached} AND ${mapping.platformStationId} IS NOT NULL
          ORDER BY ${key} LIMIT ${limit}`,
   );
@@ -153,7 +153,7 @@ export async function listStationsLockedAfter(db: Db, period: string) {
   const { last } = await db.one(sql`SELECT ${periodOf(sql`NOW()`)} - 2 ${AS.text('last')}`);
   if (Number(last) <= Number(period)) return null;
   const rows = await db.many(
-    sql`SELECT ${pick(guard, 'platformStationId')} FROM ${guard} FORCE INDEX (idx_guard_period)
+    sql`SELECT ${pick(guard, 'platformStationId')} FROM ${guard.by('idx_guard_period')}
          WHERE ${guard.lastPeriod} > ${period} AND ${guard.lastPeriod} <= ${last} AND ${guard.kind} = ${kindOf('PLATFORM_STATION')}`,
   );
   return { last: String(last), stationIds: rows.map((row) => row.platformStationId) };

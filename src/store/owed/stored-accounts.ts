@@ -109,10 +109,10 @@ export async function listOutdatedStations(
   const ofParts = ['ownerId', 'projectCompanyId', 'reason', 'dueMonth', 'workMonth'] as const;
   const storedRows: Compared[] = [
     ...(await db.many(
-      sql`SELECT ${pick(part, ...names, ...ofParts)} FROM ${part} FORCE INDEX (PRIMARY) WHERE ${part.platformStationId} IN (${stationIds})`,
+      sql`SELECT ${pick(part, ...names, ...ofParts)} FROM ${part.by('PRIMARY')} WHERE ${part.platformStationId} IN (${stationIds})`,
     )),
     ...(await db.many(
-      sql`SELECT ${pick(covered, ...names)} FROM ${covered} FORCE INDEX (PRIMARY) WHERE ${covered.platformStationId} IN (${stationIds})`,
+      sql`SELECT ${pick(covered, ...names)} FROM ${covered.by('PRIMARY')} WHERE ${covered.platformStationId} IN (${stationIds})`,
     )),
   ];
   type Compared = Partial<Record<(typeof names | typeof ofParts)[number], string | null>>;
@@ -140,7 +140,7 @@ export async function deleteAccounts(db: Db, stationIds: readonly string[]): Pro
   if (stationIds.length === 0) return;
   await deleteParts(db, stationIds);
   await db.change(
-    sql`DELETE ${stored} FROM ${stored} FORCE INDEX (PRIMARY) WHERE ${stored.platformStationId} IN (${stationIds})`,
+    sql`DELETE ${stored} FROM ${stored.by('PRIMARY')} WHERE ${stored.platformStationId} IN (${stationIds})`,
   );
 }
 
@@ -150,6 +150,6 @@ async function deleteParts(db: Db, stationIds: readonly string[]): Promise<void>
   for (const table of [part, covered])
     await db.change(
       sql`DELETE ${table} FROM JSON_TABLE(${JSON.stringify(stationIds)}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) v
-          STRAIGHT_JOIN ${table} FORCE INDEX (PRIMARY) ON ${table.platformStationId} = v.id`,
+          STRAIGHT_JOIN ${table.by('PRIMARY')} ON ${table.platformStationId} = v.id`,
     );
 }

@@ -4,7 +4,7 @@ import { UNASKED_REASONS, type UnaskedReason } from '../../domain/owed/owed-word
 import type { Db } from '../db.ts';
 import { OwedPart } from '../entities/owed.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { alias, type Columns, pick, picked, sql } from '../statement.ts';
+import { alias, type Columns, is, pick, picked, sql } from '../statement.ts';
 
 const found = picked(StationMappingTable, 'found');
 const mapping = alias(StationMappingTable, 'm');
@@ -21,26 +21,26 @@ export async function listUnproposedRent(
   { afterNo, limit }: { readonly afterNo: string | null; readonly limit: number },
 ) {
   const isUnproposed = sql`${part.partnerOrgId} = ${partnerOrgId} AND ${part.dueMonth} <= ${currentMonth}
-    AND ${part.reason} IN (${UNASKED_REASONS})`;
+    AND ${is(part.reason, UNASKED_REASONS)}`;
   const isUnproposedAt = (station: Columns<'platformStationId'>) =>
     sql`${part.platformStationId} = ${station.platformStationId} AND ${isUnproposed}`;
   const some = await db.many(
-    sql`SELECT ${pick(part, 'platformStationId')} FROM ${part} FORCE INDEX (idx_owed_part_sums)
+    sql`SELECT ${pick(part, 'platformStationId')} FROM ${part.by('idx_owed_part_sums')}
          WHERE ${isUnproposed} LIMIT ${FEW_PARTS_MAX + 1}`,
   );
   const candidates =
     some.length > FEW_PARTS_MAX
-      ? sql`FORCE INDEX (uk_mapping_partner_station)
-             WHERE (SELECT 1 FROM ${part} FORCE INDEX (PRIMARY) WHERE ${isUnproposedAt(mapping)} LIMIT 1) IS NOT NULL`
-      : sql`FORCE INDEX (uk_mapping_partner_platform)
+      ? sql`${mapping.by('uk_mapping_partner_station')}
+             WHERE (SELECT 1 FROM ${part.by('PRIMARY')} WHERE ${isUnproposedAt(mapping)} LIMIT 1) IS NOT NULL`
+      : sql`${mapping.by('uk_mapping_partner_platform')}
              WHERE ${mapping.platformStationId} IN (${some.map((one) => one.platformStationId)})`;
   const rows = await db.many(
     sql`SELECT ${pick(found, 'partnerStationNo')}, ${pick(part, 'billYearMonth', 'dueMonth', 'reason', 'amount')}
           FROM (SELECT ${pick(mapping, 'partnerStationNo', 'platformStationId')}
-                  FROM ${mapping} ${candidates}
+                  FROM ${candidates}
                    AND ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.partnerStationNo} > ${afterNo ?? ''}
                  ORDER BY ${mapping.partnerStationNo} LIMIT ${limit + 1}) found
-          STRAIGHT_JOIN ${part} FORCE INDEX (PRIMARY) ON ${isUnproposedAt(found)}
+          STRAIGHT_JOIN ${part.by('PRIMARY')} ON ${isUnproposedAt(found)}
          ORDER BY ${found.partnerStationNo}, ${part.billYearMonth}, ${part.partNo}`,
   );
   const stations = [...Map.groupBy(rows, (row) => row.partnerStationNo)];

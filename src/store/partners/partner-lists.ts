@@ -36,7 +36,7 @@ const FIGURES = sql`
       AND ${mapping.platformStationId} IS NULL) ${AS.text('incompleteStationCount')},
   (SELECT COUNT(*) FROM ${credential} WHERE ${credential.partnerOrgId} = ${partner.partnerOrgId}
       AND ${credential.revokedAt} IS NULL) ${AS.text('liveKeyCount')},
-  (SELECT ${push.acceptedAt} FROM ${push} FORCE INDEX (idx_push_partner)
+  (SELECT ${push.acceptedAt} FROM ${push.by('idx_push_partner')}
     WHERE ${push.partnerOrgId} = ${partner.partnerOrgId}
     ORDER BY ${push.acceptNo} DESC LIMIT 1) ${AS.textOrNull('lastPushAt')}`;
 

@@ -9,7 +9,7 @@ import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { payableValueOf } from '../ledger/worth.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
-import { AS, alias, type Columns, joined, outerAlias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Columns, is, joined, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
 const bill = outerAlias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
@@ -39,12 +39,12 @@ export async function findLastCommittedMonth(db: Db, partnerOrgId: string): Prom
   const lastOf = (table: Statement & Columns<'partnerOrgId'>, month: Statement, condition: Statement) =>
     sql`SELECT MAX(${month}) lastMonth FROM ${table} WHERE ${table.partnerOrgId} = ${partnerOrgId} AND ${condition}`;
   const months = [
-    sql`(SELECT ${difference.shareMonth} lastMonth FROM ${difference} FORCE INDEX (idx_difference_list)
+    sql`(SELECT ${difference.shareMonth} lastMonth FROM ${difference.by('idx_difference_list')}
           WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.paidAmount} <> 0
           ORDER BY ${difference.shareMonth} DESC LIMIT 1)`,
     lastOf(lock, lock.billYearMonth, isLive(lock)),
     lastOf(earlier, earlier.billYearMonth, sql`${earlier.live} = 1`),
-    lastOf(unmatched, unmatched.billYearMonth, sql`${unmatched.status} = 'OPEN'`),
+    lastOf(unmatched, unmatched.billYearMonth, is(unmatched.status, 'OPEN')),
   ];
   const { month } = await db.one(
     sql`SELECT MAX(lastMonth) ${AS.textOrNull('month')} FROM (${joined(months, ' UNION ALL ')}) months`,
@@ -66,11 +66,11 @@ export function listUnproposedRents(db: Db, partnerOrgId: string, beforeMonth: s
                        MAX(${mapping.openingBalance}) + SUM(${difference.platformRent} - ${difference.partnerDeduction}
                          - IF(${bill.paymentBasis} <=> 'RENT', ${difference.partnerFreeze}, 0)
                          - GREATEST(${asked}, ${difference.paidAmount})) amount
-                  FROM ${difference} FORCE INDEX (uk_income_difference)
-                  STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+                  FROM ${difference.by('uk_income_difference')}
+                  STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}
                      ON ${mapping.partnerOrgId} = ${difference.partnerOrgId}
                     AND ${mapping.platformStationId} = ${difference.stationId}
-                  LEFT JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+                  LEFT JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
                  WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.shareMonth} < ${beforeMonth}
                    AND (SELECT ${partner.hasProposals} FROM ${partner} WHERE ${partner.partnerOrgId} = ${partnerOrgId}) = 1
                  GROUP BY ${difference.partnerOrgId}, ${difference.stationId}
@@ -87,7 +87,7 @@ export async function listCycles(db: Db, partnerOrgId: string, platformStationId
       ? []
       : await db.many(
           sql`SELECT ${pick(mapping, 'platformStationId', 'paymentCycle')}, ${partner.paymentCycle.as('partnerCycle')}
-          FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+          FROM ${mapping.by('uk_mapping_partner_platform')}
           JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
          WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} IN (${platformStationIds})`,
         );

@@ -12,7 +12,7 @@ import { loadRows } from '../lists/load-rows.ts';
 import { byPlatformStations } from '../lists/of-stations.ts';
 import type { Page } from '../lists/page.ts';
 import { templateIdOf } from '../payments/lists/bank-templates.ts';
-import { AS, alias, outerAlias, type RowOf, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, outerAlias, type RowOf, type Statement, sql } from '../statement.ts';
 import { isOwnersVersion } from '../stations/periods.ts';
 import { VERSION } from './versions.ts';
 import { ITS_HOUSEHOLD, itsCompany, itsStation, JOIN_SUBJECT, LAST_HOUSEHOLD } from './warnings.ts';
@@ -34,15 +34,15 @@ export interface AccountFilter {
 }
 
 /** An owner has at most one approved or suspended version. */
-const JOIN_REPLACED = sql`LEFT JOIN ${replaced} FORCE INDEX (idx_bank_account_subject)
-  ON ${v.status} = 'WAITING' AND ${replaced.kind} = ${v.kind} AND ${replaced.subjectId} = ${v.subjectId}
- AND ${replaced.ownerId} = ${v.ownerId} AND ${replaced.status} IN ('APPROVED', 'HELD')`;
+const JOIN_REPLACED = sql`LEFT JOIN ${replaced.by('idx_bank_account_subject')}
+  ON ${is(v.status, 'WAITING')} AND ${is(replaced.kind, v.kind)} AND ${replaced.subjectId} = ${v.subjectId}
+ AND ${replaced.ownerId} = ${v.ownerId} AND ${is(replaced.status, ['APPROVED', 'HELD'])}`;
 
 const LISTED = sql`${VERSION}, ${replaced.holder.as('oldHolder')}, ${replaced.lastFour.as('oldLastFour')},
   ${replaced.bankName.as('oldBankName')}, ${itsStation.stationNo.as('platformStationNo')},
   ${itsCompany.name.as('projectCompanyName')}, ${ITS_HOUSEHOLD} ${AS.textOrNull('householdName')},
   IF(${itsStation.id} IS NULL, TRUE, ${isOwnersVersion(v)}) ${AS.numeric('isOwners')},
-  IF(${v.kind} = 'PAYING', ${templateIdOf(v.id)}, NULL) ${AS.textOrNull('templateId')}`;
+  IF(${is(v.kind, 'PAYING')}, ${templateIdOf(v.id)}, NULL) ${AS.textOrNull('templateId')}`;
 export type ListedAccount = RowOf<typeof LISTED>;
 
 export async function listAccounts(
@@ -56,12 +56,12 @@ export async function listAccounts(
     db,
     { from: sourceOf(filter), id: v.id },
     [
-      given(filter.kind, (kind) => sql`${v.kind} = ${kind}`),
-      given(filter.status, (status) => sql`${v.status} = ${status}`),
+      given(filter.kind, (kind) => is(v.kind, kind)),
+      given(filter.status, (status) => is(v.status, status)),
       given(filter.warning, (warning) => sql`${v.warnings} & ${bitsOf([warning])} <> 0`),
       given(filter.importId, (id) => sql`${v.importId} = ${id}`),
-      given(filter.platformStationId, (id) => sql`${v.kind} = 'PAYEE' AND ${v.subjectId} = ${id}`),
-      given(filter.projectCompanyId, (id) => sql`${v.kind} = 'PAYING' AND ${v.subjectId} = ${id}`),
+      given(filter.platformStationId, (id) => sql`${is(v.kind, 'PAYEE')} AND ${v.subjectId} = ${id}`),
+      given(filter.projectCompanyId, (id) => sql`${is(v.kind, 'PAYING')} AND ${v.subjectId} = ${id}`),
       given(
         filter.sameNumberAs,
         (id) => sql`${v.fingerprint} = (SELECT ${like.fingerprint} FROM ${like} WHERE ${like.id} = ${id})`,
@@ -74,23 +74,21 @@ export async function listAccounts(
 
 /** The index of the narrowest filter. It is named, because the statistics lag behind an import. */
 function sourceOf(filter: AccountFilter): Statement {
-  const bySubject = sql`${v} FORCE INDEX (idx_bank_account_subject)`;
+  const bySubject = v.by('idx_bank_account_subject');
   if (filter.stationSelection !== null)
-    return sql`${byPlatformStations(filter.stationSelection, bySubject, v.subjectId)} AND ${v.kind} = 'PAYEE'`;
+    return sql`${byPlatformStations(filter.stationSelection, bySubject, v.subjectId)} AND ${is(v.kind, 'PAYEE')}`;
   if ((filter.platformStationId ?? filter.projectCompanyId) !== null || filter.kind === 'PAYING')
     return bySubject;
-  if (filter.sameNumberAs !== null) return sql`${v} FORCE INDEX (idx_bank_account_fingerprint)`;
-  if (filter.importId !== null) return sql`${v} FORCE INDEX (idx_bank_account_import)`;
-  return filter.status === null
-    ? sql`${v} FORCE INDEX (PRIMARY)`
-    : sql`${v} FORCE INDEX (idx_bank_account_status)`;
+  if (filter.sameNumberAs !== null) return v.by('idx_bank_account_fingerprint');
+  if (filter.importId !== null) return v.by('idx_bank_account_import');
+  return filter.status === null ? v.by('PRIMARY') : v.by('idx_bank_account_status');
 }
 
 export function loadAccounts(db: Db, ids: readonly string[]): Promise<ListedAccount[]> {
   return loadRows(
     db,
     ids,
-    sql`SELECT ${LISTED} FROM ${v} FORCE INDEX (PRIMARY) ${JOIN_SUBJECT} ${JOIN_REPLACED} WHERE ${v.id} IN (${ids})`,
+    sql`SELECT ${LISTED} FROM ${v.by('PRIMARY')} ${JOIN_SUBJECT} ${JOIN_REPLACED} WHERE ${v.id} IN (${ids})`,
   );
 }
 

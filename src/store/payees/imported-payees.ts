@@ -9,7 +9,7 @@ import {
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { Task } from '../entities/engine.ts';
-import { AS, alias, pick, sql } from '../statement.ts';
+import { AS, alias, is, pick, sql } from '../statement.ts';
 import { mayBeAttempted } from '../tasks/task-conditions.ts';
 
 const v = alias(BankAccount, 'v');
@@ -19,7 +19,7 @@ const task = alias(Task, 'task');
 export function groupImportedPayees(db: Db, importId: string) {
   return db.many(
     sql`SELECT ${pick(v, 'status', 'warnings')}, COUNT(*) ${AS.text('versions')}, MAX(${v.id}) ${AS.text('lastId')}
-          FROM ${v} FORCE INDEX (idx_bank_account_import) WHERE ${v.importId} = ${importId}
+          FROM ${v.by('idx_bank_account_import')} WHERE ${v.importId} = ${importId}
          GROUP BY ${v.status}, ${v.warnings} ORDER BY ${v.status}, ${v.warnings}`,
   );
 }
@@ -32,8 +32,8 @@ export async function listWaitingOfImport(
   limit: number,
 ): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(v, 'id')} FROM ${v} FORCE INDEX (idx_bank_account_import)
-         WHERE ${v.importId} = ${importId} AND ${v.id} > ${afterId} AND ${v.id} <= ${lastId} AND ${v.status} = 'WAITING'
+    sql`SELECT ${pick(v, 'id')} FROM ${v.by('idx_bank_account_import')}
+         WHERE ${v.importId} = ${importId} AND ${v.id} > ${afterId} AND ${v.id} <= ${lastId} AND ${is(v.status, 'WAITING')}
          ORDER BY ${v.id} LIMIT ${limit}`,
   );
   return rows.map(({ id }) => id);
@@ -51,7 +51,7 @@ export async function findLastDecision(db: Db, importId: string): Promise<LastDe
   const found = await db.maybeOne(
     sql`SELECT ${pick(task, 'id', 'taskCode', 'status', 'activation', 'taskData', 'result')},
                NOT ${mayBeAttempted(task)} ${AS.numeric('hasGivenUp')}
-          FROM ${task} FORCE INDEX (uk_task_code_business)
+          FROM ${task.by('uk_task_code_business')}
          WHERE ${task.taskCode} LIKE ${`${decisionTaskPrefix(importId)}%`} ORDER BY ${task.id} DESC LIMIT 1`,
   );
   if (found === null) return null;

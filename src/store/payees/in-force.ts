@@ -1,15 +1,15 @@
 /** Finds the version of a bank account that is in force: the newest one that was not rejected (PYE-2). */
 import type { AccountKind } from '../../domain/payees/bank-account.ts';
 import { BankAccount } from '../entities/bank-account.ts';
-import { alias, type Statement, sql } from '../statement.ts';
+import { alias, is, isNot, type Statement, sql } from '../statement.ts';
 import { isOwnersVersion, ownerIdOf } from '../stations/periods.ts';
 
 const version = alias(BankAccount, 'in_force');
 
 function newest(selected: Statement, kind: AccountKind, subjectId: Statement, ownerId: Statement): Statement {
-  return sql`(SELECT ${selected} FROM ${version} FORCE INDEX (idx_bank_account_subject)
-    WHERE ${version.kind} = ${kind} AND ${version.subjectId} = ${subjectId} AND ${version.ownerId} = ${ownerId}
-      AND ${version.status} <> 'REJECTED'
+  return sql`(SELECT ${selected} FROM ${version.by('idx_bank_account_subject')}
+    WHERE ${is(version.kind, kind)} AND ${version.subjectId} = ${subjectId} AND ${version.ownerId} = ${ownerId}
+      AND ${isNot(version.status, 'REJECTED')}
     ORDER BY ${version.id} DESC LIMIT 1)`;
 }
 

@@ -1,7 +1,7 @@
 /** Finds the other stations that have the same card (HAP-10). */
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
-import { alias, pick, sql } from '../statement.ts';
+import { alias, is, pick, sql } from '../statement.ts';
 
 const card = alias(BankAccount, 'card');
 const same = alias(BankAccount, 'same_card');
@@ -10,9 +10,9 @@ const same = alias(BankAccount, 'same_card');
 export async function listSameCards(db: Db, versionIds: readonly string[]): Promise<string[]> {
   if (versionIds.length === 0) return [];
   const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(same, 'id')} FROM ${card} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${same} FORCE INDEX (idx_bank_account_fingerprint) ON ${same.fingerprint} = ${card.fingerprint}
-         WHERE ${card.id} IN (${versionIds}) AND ${card.kind} = 'PAYEE' AND ${same.kind} = 'PAYEE'
+    sql`SELECT DISTINCT ${pick(same, 'id')} FROM ${card.by('PRIMARY')}
+          STRAIGHT_JOIN ${same.by('idx_bank_account_fingerprint')} ON ${same.fingerprint} = ${card.fingerprint}
+         WHERE ${card.id} IN (${versionIds}) AND ${is(card.kind, 'PAYEE')} AND ${is(same.kind, 'PAYEE')}
            AND ${same.subjectId} <> ${card.subjectId}`,
   );
   return rows.map(({ id }) => id);

@@ -6,7 +6,18 @@ import { BankAccount } from '../entities/bank-account.ts';
 import { ProjectCompanyTable } from '../entities/partner.ts';
 import { requestWalks } from '../owed/stale-stations.ts';
 import { GIVEN_UP } from '../secret-box.ts';
-import { AS, alias, insertInto, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import {
+  AS,
+  alias,
+  assign,
+  insertInto,
+  is,
+  isNot,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+} from '../statement.ts';
 import { ownerIdOf } from '../stations/periods.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../tasks/guards.ts';
 
@@ -44,9 +55,7 @@ export async function lockSubjects(db: Db, kind: AccountKind, ids: readonly stri
 
 export async function listVersions(db: Db, ids: readonly string[]): Promise<StoredVersion[]> {
   if (ids.length === 0) return [];
-  return db.many(
-    sql`SELECT ${VERSION} FROM ${v} FORCE INDEX (PRIMARY) WHERE ${v.id} IN (${ids}) ORDER BY ${v.id}`,
-  );
+  return db.many(sql`SELECT ${VERSION} FROM ${v.by('PRIMARY')} WHERE ${v.id} IN (${ids}) ORDER BY ${v.id}`);
 }
 
 /** Oldest first. An owner has at most two: one that waits, and the one that it would replace. */
@@ -57,8 +66,8 @@ export async function listLiveVersions(
 ): Promise<StoredVersion[]> {
   if (subjectIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${VERSION} FROM ${v} FORCE INDEX (idx_bank_account_subject)
-         WHERE ${v.kind} = ${kind} AND ${v.subjectId} IN (${subjectIds}) AND ${v.status} IN (${LIVE_STATUSES})
+    sql`SELECT ${VERSION} FROM ${v.by('idx_bank_account_subject')}
+         WHERE ${is(v.kind, kind)} AND ${v.subjectId} IN (${subjectIds}) AND ${is(v.status, LIVE_STATUSES)}
          ORDER BY ${v.subjectId}, ${v.ownerId}, ${v.id}`,
   );
 }
@@ -72,8 +81,8 @@ export async function listPayeeIdsUnlessKnown(
 ): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT ${pick(v, 'id', 'lastFour')}, ${v.ownerId} = ${ownerIdOf(sql`${stationId}`, sql`${month}`)} ${AS.numeric('isOfOwner')}
-          FROM ${v} FORCE INDEX (idx_bank_account_subject)
-         WHERE ${v.kind} = 'PAYEE' AND ${v.subjectId} = ${stationId} AND ${v.status} NOT IN ('WAITING', 'REJECTED')`,
+          FROM ${v.by('idx_bank_account_subject')}
+         WHERE ${is(v.kind, 'PAYEE')} AND ${v.subjectId} = ${stationId} AND ${isNot(v.status, ['WAITING', 'REJECTED'])}`,
   );
   return rows.some((one) => one.lastFour === lastFour)
     ? []
@@ -85,7 +94,7 @@ export async function getSealedNumber(db: Db, id: string): Promise<string> {
 }
 
 export async function insertVersions(db: Db, versions: readonly NewVersion[]): Promise<void> {
-  const rows = versions.map((version) => ({ ...version, status: 'WAITING' }));
+  const rows = versions.map((version) => ({ ...version, status: 'WAITING' }) as const);
   await db.changeExactly(rows.length, 'adding versions of bank accounts', insertInto(BankAccount, rows));
 }
 
@@ -95,21 +104,31 @@ export function decideIfWaiting(
   status: 'APPROVED' | 'REJECTED',
   actor: string,
 ): Promise<void> {
-  const set = sql`${v.status} = ${status}, ${v.decidedBy} = ${actor}, ${v.decidedTime} = NOW(3),
+  const set = sql`${assign(v, { status })}, ${v.decidedBy} = ${actor}, ${v.decidedTime} = NOW(3),
     ${v.approvedWarnings} = ${v.warnings}`;
   return changeStatus(db, ids, ['WAITING'], set);
 }
 
 export function replaceIfApprovedOrSuspended(db: Db, ids: readonly string[]): Promise<void> {
-  return changeStatus(db, ids, ['APPROVED', 'HELD'], sql`${v.status} = 'REPLACED', ${v.heldBy} = NULL`);
+  return changeStatus(
+    db,
+    ids,
+    ['APPROVED', 'HELD'],
+    sql`${assign(v, { status: 'REPLACED' })}, ${v.heldBy} = NULL`,
+  );
 }
 
 export function holdIfApprovedOrSuspended(db: Db, ids: readonly string[], actor: string): Promise<void> {
-  return changeStatus(db, ids, ['APPROVED', 'HELD'], sql`${v.status} = 'HELD', ${v.heldBy} = ${actor}`);
+  return changeStatus(
+    db,
+    ids,
+    ['APPROVED', 'HELD'],
+    sql`${assign(v, { status: 'HELD' })}, ${v.heldBy} = ${actor}`,
+  );
 }
 
 export function freeIfSuspended(db: Db, ids: readonly string[]): Promise<void> {
-  return changeStatus(db, ids, ['HELD'], sql`${v.status} = 'APPROVED', ${v.heldBy} = NULL`);
+  return changeStatus(db, ids, ['HELD'], sql`${assign(v, { status: 'APPROVED' })}, ${v.heldBy} = NULL`);
 }
 
 async function changeStatus(
@@ -122,6 +141,6 @@ async function changeStatus(
   await db.changeExactly(
     ids.length,
     'changing the status of bank accounts',
-    sql`UPDATE ${v} FORCE INDEX (PRIMARY) SET ${set} WHERE ${v.id} IN (${ids}) AND ${v.status} IN (${from})`,
+    sql`UPDATE ${v.by('PRIMARY')} SET ${set} WHERE ${v.id} IN (${ids}) AND ${is(v.status, from)}`,
   );
 }

@@ -5,7 +5,7 @@ import { BankAccount } from '../entities/bank-account.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { householdOf } from '../lists/names.ts';
-import { AS, alias, outerAlias, pick, type Statement, sql, valueById } from '../statement.ts';
+import { AS, alias, is, isNot, outerAlias, pick, type Statement, sql, valueById } from '../statement.ts';
 import { firstMonthOf, formerNameOf } from '../stations/periods.ts';
 
 const v = alias(BankAccount, 'v');
@@ -17,16 +17,16 @@ export const itsCompany = outerAlias(ProjectCompanyTable, 'c');
 
 /** Joins `itsStation` and `itsCompany` to the version `v`. One of them is null. */
 export const JOIN_SUBJECT = sql`
-  LEFT JOIN ${itsStation} FORCE INDEX (PRIMARY) ON ${v.kind} = 'PAYEE' AND ${itsStation.id} = ${v.subjectId}
-  LEFT JOIN ${itsCompany} FORCE INDEX (PRIMARY) ON ${v.kind} = 'PAYING' AND ${itsCompany.id} = ${v.subjectId}`;
+  LEFT JOIN ${itsStation.by('PRIMARY')} ON ${is(v.kind, 'PAYEE')} AND ${itsStation.id} = ${v.subjectId}
+  LEFT JOIN ${itsCompany.by('PRIMARY')} ON ${is(v.kind, 'PAYING')} AND ${itsCompany.id} = ${v.subjectId}`;
 
-const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account} FORCE INDEX (uk_partner_account)
+const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account.by('uk_partner_account')}
   WHERE ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo})`;
 
 /** The household of `itsStation` since its last change of owner, as the lists of its latest partner show it (LST-8). */
 export const LAST_HOUSEHOLD = sql`COALESCE(
   (SELECT ${householdOf(mapping, { householdName: PUSHED_NAME }, itsStation.householdName)}
-     FROM ${mapping} FORCE INDEX (idx_mapping_platform) WHERE ${mapping.platformStationId} = ${itsStation.id}
+     FROM ${mapping.by('idx_mapping_platform')} WHERE ${mapping.platformStationId} = ${itsStation.id}
     ORDER BY ${mapping.activeFromMonth} DESC, ${mapping.id} DESC LIMIT 1),
   ${itsStation.householdName})`;
 
@@ -38,7 +38,7 @@ export const ITS_HOUSEHOLD: Statement = sql`IF(${firstMonthOf(v.ownerId)} IS NUL
 export async function listWithOtherHolder(db: Db, ids: readonly string[]): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT ${pick(v, 'id', 'holder')}, COALESCE(${itsCompany.name}, ${ITS_HOUSEHOLD}) ${AS.textOrNull('expected')}
-          FROM ${v} FORCE INDEX (PRIMARY) ${JOIN_SUBJECT} WHERE ${v.id} IN (${ids})`,
+          FROM ${v.by('PRIMARY')} ${JOIN_SUBJECT} WHERE ${v.id} IN (${ids})`,
   );
   return rows.filter(({ holder, expected }) => holder !== expected).map(({ id }) => id);
 }
@@ -56,12 +56,12 @@ const IS_NOT_SHARED = sql`${v.warnings} & ${SHARED} = 0 AND (${v.warnings} IN ($
 /** The live versions with these numbers that lack the warning `SHARED`, although another subject has their number. */
 export async function listNewlyShared(db: Db, fingerprints: readonly string[]): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(v, 'id')} FROM ${v} FORCE INDEX (idx_bank_account_fingerprint)
+    sql`SELECT ${pick(v, 'id')} FROM ${v.by('idx_bank_account_fingerprint')}
          WHERE ${v.fingerprint} IN (${fingerprints}) AND ${IS_NOT_SHARED}
-           AND ${v.status} IN (${LIVE_STATUSES})
-           AND (SELECT 1 FROM ${other} FORCE INDEX (idx_bank_account_fingerprint)
-                 WHERE ${other.fingerprint} = ${v.fingerprint} AND ${other.status} IN (${LIVE_STATUSES})
-                   AND (${other.kind} <> ${v.kind} OR ${other.subjectId} <> ${v.subjectId}) LIMIT 1) IS NOT NULL`,
+           AND ${is(v.status, LIVE_STATUSES)}
+           AND (SELECT 1 FROM ${other.by('idx_bank_account_fingerprint')}
+                 WHERE ${other.fingerprint} = ${v.fingerprint} AND ${is(other.status, LIVE_STATUSES)}
+                   AND (${isNot(other.kind, v.kind)} OR ${other.subjectId} <> ${v.subjectId}) LIMIT 1) IS NOT NULL`,
   );
   return rows.map(({ id }) => id);
 }
@@ -71,7 +71,7 @@ export async function addWarning(db: Db, ids: readonly string[], warning: Accoun
   await db.changeExactly(
     ids.length,
     'adding a warning to bank accounts',
-    sql`UPDATE ${v} FORCE INDEX (PRIMARY) SET ${v.warnings} = CAST(${v.warnings} | ${bitsOf([warning])} AS SIGNED)
+    sql`UPDATE ${v.by('PRIMARY')} SET ${v.warnings} = CAST(${v.warnings} | ${bitsOf([warning])} AS SIGNED)
          WHERE ${v.id} IN (${ids})`,
   );
 }
@@ -83,14 +83,14 @@ export async function addWarning(db: Db, ids: readonly string[], warning: Accoun
 export async function renewFingerprints(db: Db, renewed: ReadonlyMap<string, string>): Promise<void> {
   if (renewed.size === 0) return;
   const rows = await db.many(
-    sql`SELECT ${pick(v, 'id', 'fingerprint')} FROM ${v} FORCE INDEX (idx_bank_account_fingerprint)
+    sql`SELECT ${pick(v, 'id', 'fingerprint')} FROM ${v.by('idx_bank_account_fingerprint')}
          WHERE ${v.fingerprint} IN (${[...renewed.keys()]})`,
   );
   if (rows.length === 0) return;
   await db.changeExactly(
     rows.length,
     'renewing fingerprints',
-    sql`UPDATE ${v} FORCE INDEX (PRIMARY)
+    sql`UPDATE ${v.by('PRIMARY')}
            SET ${v.fingerprint} = ${valueById(v.id, rows, ({ fingerprint }) => renewed.get(fingerprint)!)}
          WHERE ${v.id} IN (${rows.map(({ id }) => id)})`,
   );

@@ -8,7 +8,7 @@ import { OrderBill } from '../entities/payment.ts';
 import { SelectionSessionBill } from '../entities/selection.ts';
 import { DIFFERENCE_AMOUNTS } from '../ledger/difference-of-bill.ts';
 import { VERIFIER, type VerifiedDespite, verifiedDespiteById } from '../ledger/differing-verifications.ts';
-import { AS, alias, columnNames, outerAlias, pick, sql, tableName } from '../statement.ts';
+import { AS, alias, columnNames, is, outerAlias, pick, sql, tableName } from '../statement.ts';
 import { snapshot } from './selection/selectable-bills.ts';
 
 const difference = alias(IncomeDifference, 'its_difference');
@@ -18,7 +18,7 @@ const chosen = outerAlias(SelectionSessionBill, 'c');
 const verification = outerAlias(DifferingVerification, 'v');
 
 /** The condition that the bill of a snapshot is verified despite a difference. */
-export const isDifferingCandidate = sql`(${snapshot.partnerQueryStatus} = 'VERIFIED'
+export const isDifferingCandidate = sql`(${is(snapshot.partnerQueryStatus, 'VERIFIED')}
   AND (SELECT ${difference.status} FROM ${difference} WHERE ${difference.id} = ${snapshot.diffId})
       IN (${DIFFERING_STATUSES})) IS TRUE`;
 
@@ -30,16 +30,16 @@ export async function sumDifferingChosen(
   // The index has the status, so matching bills are not read.
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${snapshot.currentPayable}), 0.00) ${AS.text('amount')}
-          FROM ${difference} FORCE INDEX (idx_difference_list)
-          STRAIGHT_JOIN ${chosen} FORCE INDEX (PRIMARY) ON ${chosen.sessionId} = ${session.sessionId}
+          FROM ${difference.by('idx_difference_list')}
+          STRAIGHT_JOIN ${chosen.by('PRIMARY')} ON ${chosen.sessionId} = ${session.sessionId}
            AND ${chosen.platformStationId} = ${difference.stationId}
            AND ${chosen.billYearMonth} = ${difference.shareMonth}
-          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+          STRAIGHT_JOIN ${snapshot.by('uk_bill_snapshot')}
             ON ${snapshot.partnerOrgId} = ${difference.partnerOrgId}
            AND ${snapshot.platformStationId} = ${difference.stationId}
            AND ${snapshot.billYearMonth} = ${difference.shareMonth}
          WHERE ${difference.shareMonth} IN (${session.months}) AND ${difference.partnerOrgId} = ${session.partnerOrgId}
-           AND ${difference.status} IN (${DIFFERING_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'`,
+           AND ${is(difference.status, DIFFERING_STATUSES)} AND ${is(snapshot.partnerQueryStatus, 'VERIFIED')}`,
   );
   return { bills: Number(bills), amount };
 }
@@ -56,14 +56,14 @@ export async function keepOrderDifferences(
            ${columnNames(DifferingOrderBill, ...DIFFERENCE_AMOUNTS, ...VERIFIER)})
         SELECT ${pick(orderBill, 'paymentOrderVersionId', 'id')}, ${pick(difference, 'status', ...DIFFERENCE_AMOUNTS)},
                ${pick(verification, ...VERIFIER)}
-          FROM ${orderBill} FORCE INDEX (uk_order_bill)
-          STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+          FROM ${orderBill.by('uk_order_bill')}
+          STRAIGHT_JOIN ${difference.by('uk_income_difference')}
             ON ${difference.partnerOrgId} = ${orderBill.partnerOrgId}
            AND ${difference.stationId} = ${orderBill.platformStationId}
            AND ${difference.shareMonth} = ${orderBill.billYearMonth}
           LEFT JOIN ${verification} ON ${verification.partnerBillId} = ${orderBill.partnerBillId}
          WHERE ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.platformStationId} IN (${stationIds})
-           AND ${difference.status} IN (${DIFFERING_STATUSES})`,
+           AND ${is(difference.status, DIFFERING_STATUSES)}`,
   );
 }
 

@@ -6,7 +6,11 @@
  * With a filter by stations, the search begins with the subquery `of_stations`, which has the ids that concern them.
  * `outerAlias` (a table of a LEFT JOIN) and `narrowed` (a more exact type) only inform the compiler.
  */
-import type { VersionStatus } from '../../domain/payments/orders/payment-submit.ts';
+import type {
+  OrderStatus,
+  SessionStatus,
+  VersionStatus,
+} from '../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../db.ts';
 import {
   AuditPlanTable,
@@ -22,12 +26,12 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { itsCycleMonth, joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, ordersOfStations, sessionsOfStations } from '../lists/of-stations.ts';
-import { AS, alias, narrowed, outerAlias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, narrowed, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
 /** Null: any. */
-export interface PaymentFilter {
+export interface PaymentFilter<Status> {
   readonly partnerOrgId: string | null;
-  readonly status: string | null;
+  readonly status: Status | null;
   /** The id of a list of stations that the user has pasted. */
   readonly stationSelection: string | null;
 }
@@ -48,27 +52,23 @@ const auditPlan = outerAlias(AuditPlanTable, 'plan');
 export type ListedSession = Awaited<ReturnType<typeof loadSessions>>[number];
 export type ListedOrder = Awaited<ReturnType<typeof loadOrders>>[number];
 
-export async function listSessions(db: Db, filter: PaymentFilter, page: IdPageRequest) {
+export async function listSessions(db: Db, filter: PaymentFilter<SessionStatus>, page: IdPageRequest) {
   const { partnerOrgId, status, stationSelection } = filter;
   const filters = [
     partnerOrgId === null ? null : sql`${session.partnerOrgId} = ${partnerOrgId}`,
-    status === null ? null : sql`${session.status} = ${status}`,
+    status === null ? null : is(session.status, status),
   ];
   // `idx_session_invalidated` begins with the status.
   const index =
-    status === null ? chooseIndex(partnerOrgId, sql`idx_session_partner`) : sql`idx_session_invalidated`;
+    status === null ? (partnerOrgId === null ? 'PRIMARY' : 'idx_session_partner') : 'idx_session_invalidated';
   const from =
     stationSelection === null
-      ? sql`${session} FORCE INDEX (${index})`
+      ? session.by(index)
       : sql`(${sessionsOfStations(stationSelection)}) of_stations
             STRAIGHT_JOIN ${session}
                 ON ${session.id} = ${OF_STATIONS.id} AND ${session.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: session.id }, filters, page);
   return { items: await loadSessions(db, ids), nextCursor };
-}
-
-function chooseIndex(partnerOrgId: string | null, partnerIndex: Statement): Statement {
-  return partnerOrgId === null ? sql`PRIMARY` : partnerIndex;
 }
 
 function loadSessions(db: Db, ids: readonly string[]) {
@@ -103,7 +103,7 @@ export async function findListedSession(db: Db, id: string): Promise<ListedSessi
   return (await loadSessions(db, [id]))[0] ?? null;
 }
 
-export interface OrderFilter extends PaymentFilter {
+export interface OrderFilter extends PaymentFilter<OrderStatus> {
   readonly projectCompanyId?: string | null;
   readonly steps?: readonly OrderStep[] | null;
   readonly billYearMonth?: string | null;
@@ -114,7 +114,7 @@ export async function listOrders(db: Db, filter: OrderFilter, page: IdPageReques
   const { partnerOrgId, status, stationSelection, projectCompanyId = null } = filter;
   const filters: (Statement | null)[] = [
     partnerOrgId === null ? null : sql`${order.partnerOrgId} = ${partnerOrgId}`,
-    status === null ? null : sql`${order.orderStatus} = ${status}`,
+    status === null ? null : is(order.orderStatus, status),
     sql`${order.deleted} = 0`,
     projectCompanyId === null ? null : hasCompany(order, projectCompanyId),
     filter.steps ? sql`${STEP} IN (${filter.steps})` : null,
@@ -123,7 +123,7 @@ export async function listOrders(db: Db, filter: OrderFilter, page: IdPageReques
   ];
   const from =
     stationSelection === null
-      ? sql`${order} FORCE INDEX (${chooseIndex(partnerOrgId, sql`idx_payment_order_partner`)})`
+      ? order.by(partnerOrgId === null ? 'PRIMARY' : 'idx_payment_order_partner')
       : sql`(${ordersOfStations(stationSelection)}) of_stations
         STRAIGHT_JOIN ${order} ON ${order.id} = ${OF_STATIONS.id}`;
   const { ids, nextCursor } = await findIdPage(
@@ -145,18 +145,18 @@ const paymentList = alias(PaymentList, 'list');
 const withdrawal = alias(PaymentListWithdrawal, 'withdrawal');
 
 /** The bills that the audit has excluded from the published version. The answer of its event lists them (DEC-14). */
-const EXCLUDED_BILLS = sql`FROM ${audit} FORCE INDEX (idx_payment_event_order)
+const EXCLUDED_BILLS = sql`FROM ${audit.by('idx_payment_event_order')}
   JOIN JSON_TABLE(${audit.answer}, '$.unqualifiedOrderBillIds[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) excluded
-  STRAIGHT_JOIN ${excludedBill} FORCE INDEX (PRIMARY) ON ${excludedBill.id} = excluded.id
- WHERE ${audit.paymentOrderId} = ${order.id} AND ${audit.kind} = 'AUDIT_RESULT'
+  STRAIGHT_JOIN ${excludedBill.by('PRIMARY')} ON ${excludedBill.id} = excluded.id
+ WHERE ${audit.paymentOrderId} = ${order.id} AND ${is(audit.kind, 'AUDIT_RESULT')}
    AND ${excludedBill.paymentOrderVersionId} = ${publishedVersion.id}`;
 
 const APPROVED_AMOUNT = sql`${auditPlan.amount} - (SELECT COALESCE(SUM(${excludedBill.amount}), 0) ${EXCLUDED_BILLS})`;
 
 const APPROVED = sql`
-  IF(${auditPlan.status} = 'APPROVED', ${auditPlan.billCount} - (SELECT COUNT(*) ${EXCLUDED_BILLS}), NULL)
+  IF(${is(auditPlan.status, 'APPROVED')}, ${auditPlan.billCount} - (SELECT COUNT(*) ${EXCLUDED_BILLS}), NULL)
     ${AS.numericOrNull('approvedBillCount')},
-  IF(${auditPlan.status} = 'APPROVED', ${APPROVED_AMOUNT}, NULL) ${AS.textOrNull('approvedAmount')}`;
+  IF(${is(auditPlan.status, 'APPROVED')}, ${APPROVED_AMOUNT}, NULL) ${AS.textOrNull('approvedAmount')}`;
 
 const bill = alias(OrderBill, 'b');
 const figures = alias(OrderVersionFigures, 'figures');
@@ -164,28 +164,28 @@ const lock = alias(BillLock, 'l');
 const paidSum = alias(OrderPaidSum, 'paid_sum');
 const payment = alias(PaymentFact, 'f');
 
-const JOIN_PUBLISHED = sql`LEFT JOIN ${publishedVersion} FORCE INDEX (uk_order_version)
+const JOIN_PUBLISHED = sql`LEFT JOIN ${publishedVersion.by('uk_order_version')}
     ON ${publishedVersion.paymentOrderId} = ${order.id} AND ${publishedVersion.targetDataVersion} = ${order.currentPublishVersion}
-  LEFT JOIN ${auditPlan} FORCE INDEX (uk_audit_plan_version) ON ${auditPlan.paymentOrderVersionId} = ${publishedVersion.id}`;
+  LEFT JOIN ${auditPlan.by('uk_audit_plan_version')} ON ${auditPlan.paymentOrderVersionId} = ${publishedVersion.id}`;
 
 /** The table of cases of ORD-2. Each bill keeps its lock until it has a result or leaves the order. */
 const STEP = sql`CASE
-  WHEN ${order.orderStatus} = 'VOID' OR (${publishedVersion.id} IS NULL AND ${LAST_STATUS} = 'CANCELLED') THEN 'VOID'
+  WHEN ${is(order.orderStatus, 'VOID')} OR (${publishedVersion.id} IS NULL AND ${LAST_STATUS} = 'CANCELLED') THEN 'VOID'
   WHEN ${order.auditStatus} IS NULL THEN 'SUBMIT'
-  WHEN (SELECT 1 FROM ${lock} FORCE INDEX (idx_bill_lock_version)
-         WHERE ${lock.paymentOrderVersionId} = ${publishedVersion.id} AND ${lock.lockStatus} = 'ACTIVE' LIMIT 1) IS NULL THEN 'DONE'
-  WHEN ${order.auditStatus} = 'PENDING' THEN 'AUDIT'
-  WHEN ${order.auditStatus} = 'APPROVED' THEN 'BANK'
+  WHEN (SELECT 1 FROM ${lock.by('idx_bill_lock_version')}
+         WHERE ${lock.paymentOrderVersionId} = ${publishedVersion.id} AND ${is(lock.lockStatus, 'ACTIVE')} LIMIT 1) IS NULL THEN 'DONE'
+  WHEN ${is(order.auditStatus, 'PENDING')} THEN 'AUDIT'
+  WHEN ${is(order.auditStatus, 'APPROVED')} THEN 'BANK'
   ELSE 'SUBMIT' END`;
 
 /** A JSON text. Months and payments are added up only for an order without stored figures (ORD-1). */
 const MONTHS = sql`COALESCE(
   (SELECT CONCAT(${figures.months}) FROM ${figures} WHERE ${figures.paymentOrderVersionId} = ${publishedVersion.id}),
   (SELECT CONCAT('["', GROUP_CONCAT(DISTINCT ${bill.billYearMonth} ORDER BY ${bill.billYearMonth} SEPARATOR '","'), '"]')
-     FROM ${bill} FORCE INDEX (uk_order_bill) WHERE ${bill.paymentOrderVersionId} = ${publishedVersion.id}), '[]')`;
+     FROM ${bill.by('uk_order_bill')} WHERE ${bill.paymentOrderVersionId} = ${publishedVersion.id}), '[]')`;
 
 const PAID = sql`COALESCE((SELECT ${paidSum.amount} FROM ${paidSum} WHERE ${paidSum.paymentOrderId} = ${order.id}),
-  (SELECT SUM(${payment.amount}) FROM ${payment} FORCE INDEX (idx_payment_order) WHERE ${payment.paymentOrderId} = ${order.id}), 0.00)`;
+  (SELECT SUM(${payment.amount}) FROM ${payment.by('idx_payment_order')} WHERE ${payment.paymentOrderId} = ${order.id}), 0.00)`;
 
 const PAID_SHARE = sql`CASE WHEN ${PAID} <= 0 THEN 'NOTHING' WHEN ${PAID} < ${APPROVED_AMOUNT} THEN 'PART' ELSE 'ALL' END`;
 

@@ -10,7 +10,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, alias, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
 import { isActiveIn } from '../stations/mapped-months.ts';
 
 const account = alias(PartnerAccount, 'account');
@@ -80,9 +80,9 @@ export function expectedStations(
         FROM (SELECT ${pick(push, 'pushId', 'partnerOrgId')}
                 FROM (${mayBeUnwritten(month)}) candidate
                 JOIN ${push} ON ${push.pushId} = candidate.pushId AND ${ofPartner(push.partnerOrgId)}
-               WHERE EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
+               WHERE EXISTS (SELECT 1 FROM ${task.by('idx_task_push')}
                               WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = 'bill-station'
-                                AND ${task.status} IN (${NOT_SUCCEEDED}))) unwritten_push
+                                AND ${is(task.status, NOT_SUCCEEDED)})) unwritten_push
         STRAIGHT_JOIN ${place} ON ${place.pushId} = ${unwrittenPush.pushId}
          AND ${place.place} IN (${UNWRITTEN_PLACES})
         STRAIGHT_JOIN ${sent} ON ${sent.pushId} = ${place.pushId} AND ${sent.rowNo} = ${place.rowNo}

@@ -9,7 +9,7 @@ import type { StationTaskCounts } from '../../domain/pushes/station-outcome.ts';
 import type { Db } from '../db.ts';
 import { OpenPush, Push, PushCompletion } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, alias, insertInto, type Picked, pick, sql } from '../statement.ts';
+import { AS, alias, insertInto, is, type Picked, pick, sql } from '../statement.ts';
 
 const completions = alias(PushCompletion);
 const done = alias(PushCompletion, 'done');
@@ -47,7 +47,7 @@ export async function insertCompletion(
     'numbering a completion',
     insertInto(PushCompletion, {
       pushId,
-      completionNo: number,
+      completionNo: Number(number),
       state,
       rowCount: rows,
       amount,
@@ -71,7 +71,7 @@ export async function findFinalCoverage(
   const row = await db.maybeOne<{ asOf: string; coverage: Coverage }>(
     sql`SELECT NOW(3) ${AS.text('asOf')}, ${pick(done, 'coverage')} FROM ${done}
        JOIN ${push} ON ${push.pushId} = ${done.pushId} AND ${push.retiredAt} IS NULL
-      WHERE ${done.pushId} = ${pushId} AND ${done.state} = 'COMPLETE' AND ${done.coverage} IS NOT NULL
+      WHERE ${done.pushId} = ${pushId} AND ${is(done.state, 'COMPLETE')} AND ${done.coverage} IS NOT NULL
         AND NOT EXISTS (SELECT 1 FROM ${openPushes} WHERE ${openPushes.pushId} = ${done.pushId})
         AND NOT EXISTS (SELECT 1 FROM ${later}
                          WHERE ${later.pushId} = ${done.pushId}

@@ -12,7 +12,7 @@ import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, alias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, pick, type Statement, sql } from '../statement.ts';
 import { isInFirstAttempt, UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const places = alias(PushedRowPlace);
@@ -64,7 +64,7 @@ export async function countStationTasks(db: Db, pushId: string): Promise<Station
   const row = await db.one(
     sql`SELECT COUNT(*) ${AS.text('total')},
             SUM(${isInFirstAttempt(tasks)}) ${AS.textOrNull('inFirstAttempt')},
-            SUM(${tasks.status} = ${TaskStatus.SUCCESS}) ${AS.textOrNull('succeeded')}
+            SUM(${is(tasks.status, TaskStatus.SUCCESS)}) ${AS.textOrNull('succeeded')}
        FROM ${tasks} WHERE ${tasks.pushId} = ${pushId} AND ${tasks.stage} = 'bill-station'`,
   );
   return {
@@ -76,11 +76,11 @@ export async function countStationTasks(db: Db, pushId: string): Promise<Station
 
 /** For polls. The outcome depends only on which kinds of task exist, so one task of each kind is read. */
 export async function readStationOutcome(db: Db, pushId: string): Promise<StationOutcome | null> {
-  const has = (condition: Statement) => sql`EXISTS (SELECT 1 FROM ${tasks} FORCE INDEX (idx_task_push)
+  const has = (condition: Statement) => sql`EXISTS (SELECT 1 FROM ${tasks.by('idx_task_push')}
     WHERE ${tasks.pushId} = ${pushId} AND ${tasks.stage} = 'bill-station' AND ${condition})`;
   const row = await db.one(
     sql`SELECT ${has(isInFirstAttempt(tasks))} ${AS.numeric('inFirstAttempt')},
-               ${has(sql`${tasks.status} = ${TaskStatus.SUCCESS}`)} ${AS.numeric('succeeded')},
+               ${has(is(tasks.status, TaskStatus.SUCCESS))} ${AS.numeric('succeeded')},
                ${has(sql`${tasks.status} IN (${[...UNFINISHED_STATUSES, TaskStatus.CANCELLED]})`)} ${AS.numeric('other')}`,
   );
   const succeeded = Number(row.succeeded);

@@ -32,8 +32,8 @@ export async function listCurrentBills(
   return db.many(
     sql`SELECT ${pick(account, 'partnerStationNo')}, ${pick(bill, 'id', 'billYearMonth', 'dataVersion', 'partnerQueryStatus')},
                ${pick(bill, ...BILL_CONTENT, 'ourAmounts', 'raisedTo', 'cutTo')}
-          FROM ${account} FORCE INDEX (uk_partner_account)
-          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
+          FROM ${account.by('uk_partner_account')}
+          STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}
          WHERE ${account.partnerOrgId} = ${partnerOrgId} AND ${account.partnerStationNo} IN (${stationNos})
            AND ${bill.billYearMonth} IN (${months}) AND ${bill.delFlag} = 0`,
   );

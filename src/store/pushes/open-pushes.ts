@@ -11,7 +11,7 @@ import { compareIds } from '../../domain/ids.ts';
 import { placesOf } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
 import { OpenPush as OpenPushTable, Push, PushCompletion, PushedRowPlace } from '../entities/push.ts';
-import { AS, alias, insertInto, pick, picked, sql } from '../statement.ts';
+import { AS, alias, insertInto, is, pick, picked, sql } from '../statement.ts';
 import { placesNamed } from './place-lists.ts';
 
 const completion = alias(PushCompletion, 'c');
@@ -81,7 +81,7 @@ export async function listUnopenedPushes(
   const rows = await db.many<{ pushId: string; state: string | null; needsNoCheck: number | string }>(
     sql`SELECT ${pick(examinedPush, 'pushId')}, ${pick(completion, 'state')},
             (${examinedPush.retiredAt} IS NOT NULL OR ${openPush.pushId} IS NOT NULL
-             OR COALESCE(${completion.state} = 'COMPLETE', FALSE)) ${AS.numeric('needsNoCheck')}
+             OR COALESCE(${is(completion.state, 'COMPLETE')}, FALSE)) ${AS.numeric('needsNoCheck')}
        FROM (SELECT ${pick(pushes, 'pushId', 'retiredAt')}
                FROM ${pushes} ${beforePushId === null ? sql`` : sql`WHERE ${pushes.pushId} < ${beforePushId}`}
               ORDER BY ${pushes.pushId} DESC LIMIT ${limit}) p

@@ -57,14 +57,14 @@ async function writePlaces(db: Db, ofPush: readonly PlaceRow[]): Promise<void> {
   await db.changeExactly(
     rows.length,
     'moving pushed rows',
-    sql`UPDATE ${w} FORCE INDEX (PRIMARY) SET ${joined(assignments, ', ')}
+    sql`UPDATE ${w.by('PRIMARY')} SET ${joined(assignments, ', ')}
     WHERE ${w.pushId} = ${ofPush[0]!.pushId} AND ${w.rowNo} IN (${rowNos})
       AND ${w.place} = ${columnValue('storedPlace')}`,
   );
 }
 
 const lockRows = (pushId: string, rowNos: readonly number[]) => sql`
-  SELECT ${PLACE_COLUMNS} FROM ${w} FORCE INDEX (PRIMARY)
+  SELECT ${PLACE_COLUMNS} FROM ${w.by('PRIMARY')}
   WHERE ${w.pushId} = ${pushId} AND ${w.rowNo} IN (${rowNos}) FOR UPDATE`;
 
 /** Applies each change to its row, if the row is in one of the places `from`. */

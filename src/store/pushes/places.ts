@@ -27,7 +27,7 @@ import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
-import { AS, alias, pick, picked, type Statement, sql } from '../statement.ts';
+import { AS, alias, assign, pick, picked, type Statement, sql } from '../statement.ts';
 import { openPushes, openPushesThatWaitFor } from './open-pushes.ts';
 import { placesNamed } from './place-lists.ts';
 import { changePlaces, isAt, MOVED_PLACES, PLACE_COLUMNS, type PlaceRow, placeKey } from './place-rows.ts';
@@ -57,7 +57,7 @@ export async function moveCommittedRows(db: Db, ranges: readonly RowRange[]): Pr
   const waiting = await db.many(
     sql`SELECT ${PLACE_COLUMNS}, ${bill.id.as('writtenBillId')}, ${otherWriter(pushedRow)}
        FROM ${ROWS_WITH_PUSH} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} STRAIGHT_JOIN ${BILL_OF_ROW}
-       STRAIGHT_JOIN ${rowPlace} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${rowPlace.by('PRIMARY')}
          ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
       WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
         AND ${rowPlace.place} IN (${placesNamed(WAITING_FOR_STATION)})`,
@@ -98,7 +98,7 @@ export interface PlaceMove {
 
 function setClause(move: PlaceMove): Statement {
   const leftAt = move.leftAt === null ? null : funnelStageNumber(move.leftAt);
-  return sql`${places.place} = ${Place[move.to]}, ${places.leftAt} = ${leftAt}, ${places.reason} = ${move.reason}`;
+  return sql`${places.place} = ${Place[move.to]}, ${places.leftAt} = ${leftAt}, ${assign(places, { reason: move.reason })}`;
 }
 
 function fromPlaces(move: PlaceMove): Statement {
@@ -231,7 +231,7 @@ export async function moveToSnapshot(
 }
 
 const lockSnapshotWaiters = (taskIds: readonly string[]) => sql`
-  SELECT ${PLACE_COLUMNS} FROM ${rowPlace} FORCE INDEX (idx_place_snapshot_task)
+  SELECT ${PLACE_COLUMNS} FROM ${rowPlace.by('idx_place_snapshot_task')}
   WHERE ${rowPlace.snapshotTaskId} IN (${taskIds}) AND ${rowPlace.place} IN (${placesNamed(WAITING_FOR_SNAPSHOT)})
     FOR UPDATE`;
 /** The rows are sent as JSON, because they may exist only in memory. `ordinal` is their position in it, from 1. */
@@ -240,9 +240,9 @@ const billsAndSnapshots = (json: string) => sql`SELECT v.n ${AS.numeric('ordinal
   FROM JSON_TABLE(${json}, '$[*]' COLUMNS (n FOR ORDINALITY, diffId BIGINT UNSIGNED PATH '$[0]',
                                      billId BIGINT UNSIGNED PATH '$[1]', pushId BIGINT UNSIGNED PATH '$[2]',
                                      rowNo INT UNSIGNED PATH '$[3]')) v
-  STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = v.diffId
-  STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = v.billId
-  LEFT JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+  STRAIGHT_JOIN ${difference.by('PRIMARY')} ON ${difference.id} = v.diffId
+  STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = v.billId
+  LEFT JOIN ${snapshot.by('uk_bill_snapshot')}
     ON ${snapshot.partnerOrgId} = ${difference.partnerOrgId} AND ${snapshot.platformStationId} = ${difference.stationId}
    AND ${snapshot.billYearMonth} = ${difference.shareMonth}`;
 

@@ -8,6 +8,7 @@
 
 import type { PushState } from '../../domain/pushes/funnel.ts';
 import { Place } from '../../domain/pushes/place.ts';
+import type { StoredPushCode } from '../../domain/pushes/push-outcome.ts';
 import type { Db } from '../db.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
@@ -16,7 +17,7 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, pushesOfStations } from '../lists/of-stations.ts';
-import { AS, alias, narrowed, outerAlias, pick, type Statement, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, is, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
 
 /** Properties that are null do not filter. */
 export interface AnyPushFilter {
@@ -25,7 +26,7 @@ export interface AnyPushFilter {
   readonly month: string | null;
   readonly needsAttention: boolean | null;
   /** The result in the answer to the partner, such as ACCEPTED. */
-  readonly code: string | null;
+  readonly code: StoredPushCode | null;
   readonly idempotencyKey: string | null;
   /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
@@ -55,9 +56,9 @@ const STATE = narrowed<{ state: PushState }>(
  * bill is checked separately, so that MySQL usually need not read the others. With an ORDER BY, it may sort them all.
  */
 const IS_STALE = sql`
-  (SELECT ${place.place} FROM ${place} FORCE INDEX (PRIMARY) WHERE ${place.pushId} = ${push.pushId}
+  (SELECT ${place.place} FROM ${place.by('PRIMARY')} WHERE ${place.pushId} = ${push.pushId}
     LIMIT 1) = ${Place.STALE}
-  AND NOT EXISTS (SELECT 1 FROM ${place} FORCE INDEX (PRIMARY)
+  AND NOT EXISTS (SELECT 1 FROM ${place.by('PRIMARY')}
                    WHERE ${place.pushId} = ${push.pushId} AND ${place.place} <> ${Place.STALE})
                        ${AS.numberOrNull('isStale')}`;
 /** The exceptions of a completion include the refused rows. Before the first completion, only these are known. */
@@ -119,10 +120,10 @@ export function loadPushes(db: Db, ids: readonly string[]) {
  * only if the filter needs it.
  */
 function fromClause({ partnerOrgId, needsAttention, stationSelection }: AnyPushFilter): Statement {
-  const index = verbatim(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
+  const index = push.by(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
   const table =
     stationSelection === null
-      ? sql`${push} FORCE INDEX (${index})`
+      ? index
       : sql`(${pushesOfStations(stationSelection)}) of_stations
             STRAIGHT_JOIN ${push} ON ${push.pushId} = ${OF_STATIONS.id}
                AND ${push.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
@@ -133,7 +134,7 @@ function filtersOf(filter: AnyPushFilter): (Statement | null)[] {
   const { partnerOrgId, month, needsAttention, code, idempotencyKey } = filter;
   return [
     partnerOrgId === null ? null : sql`${push.partnerOrgId} = ${partnerOrgId}`,
-    code === null ? null : sql`${push.code} = ${code}`,
+    code === null ? null : is(push.code, code),
     idempotencyKey === null ? null : sql`${push.idempotencyKey} = ${idempotencyKey}`,
     month === null ? null : hasMonth(month),
     needsAttention === null

@@ -43,7 +43,14 @@ export async function insertPushedRows(db: Db, pushId: string, rows: readonly Ne
   await db.changeExactly(rows.length, 'placing pushed rows', insertInto(PushedRowPlace, places));
 }
 
-function rowValues(pushId: string, { refusal, station, bill, ...row }: NewPushedRow) {
+/** The fields' checks give these as numbers, and all others as text. */
+type NumberField = 'period' | 'sharingBlockCount' | 'isSupplement' | 'dataVersion';
+type Stored<Values> = {
+  readonly [Name in keyof Values]: (Name extends NumberField ? number : string) | null;
+};
+
+function rowValues(pushId: string, { refusal, ...row }: NewPushedRow) {
+  const [station, bill] = [row.station as Stored<StationValues>, row.bill as Stored<BillValues>];
   const partnerStationNo = row.presentStationNo ?? row.shownStationNo;
   return {
     pushId,
@@ -75,13 +82,13 @@ function rowValues(pushId: string, { refusal, station, bill, ...row }: NewPushed
     reason: bill.reason,
     settlementBatchNo: bill.settlementBatchNo,
     isSupplement: bill.isSupplement ?? 0,
-    dataVersion: bill.dataVersion,
+    dataVersion: bill.dataVersion?.toString() ?? null,
   };
 }
 
 /** An accepted row waits for its station's task. A refused row is already at its final place (COV-1, COV-2). */
 function placeValues(pushId: string, { rowNo, bill, refusal }: NewPushedRow) {
-  const rent = bill.rent ?? '0.00';
+  const rent = String(bill.rent ?? '0.00');
   if (refusal === null)
     return { pushId, rowNo, rent, place: Place.STATION_PENDING, leftAt: null, reason: null };
   // `leftAt` is the first step of the funnel that the row did not reach.

@@ -1,7 +1,7 @@
 /** Statements on pushes as a whole: their totals, their numbers and their idempotency keys (ING-6). */
 
 import { CLOCKS_APART_MAX_MS } from '../../domain/clocks.ts';
-import type { PushAmounts, PushCode, PushCounts } from '../../domain/pushes/push-outcome.ts';
+import type { PushAmounts, PushCode, PushCounts, StoredPushCode } from '../../domain/pushes/push-outcome.ts';
 import type { Db } from '../db.ts';
 import { Installation } from '../entities/installation.ts';
 import { PartnerTable } from '../entities/partner.ts';
@@ -41,7 +41,8 @@ export async function insertPush(db: Db, push: NewPush): Promise<string> {
       partnerOrgId: push.partnerOrgId,
       idempotencyKey: push.idempotencyKey,
       traceId: push.traceId,
-      code: push.code,
+      // A rejected push is never stored (ING-5).
+      code: push.code as StoredPushCode,
       stationCount: push.stationCount,
       requestedCount: push.counts.requested,
       acceptedCount: push.counts.accepted,

@@ -15,7 +15,7 @@ import { PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { AccountOutcome, DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
-import { AS, alias, pick, sql } from '../statement.ts';
+import { AS, alias, is, pick, sql } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const accountTask = alias(Task, 'account');
@@ -51,8 +51,8 @@ export interface TracePage {
 /** Keeps the rows of the selected stations. */
 const ofSelection = (pushId: string, selectionId: string) => sql`AND ${places.rowNo} IN
   (SELECT * FROM (SELECT DISTINCT ${pick(rowOfStation, 'rowNo')} FROM ${selectionItem}
-     STRAIGHT_JOIN ${mapping} FORCE INDEX (PRIMARY) ON ${mapping.id} = ${selectionItem.stationMappingId}
-     STRAIGHT_JOIN ${rowOfStation} FORCE INDEX (idx_pushed_row_station)
+     STRAIGHT_JOIN ${mapping.by('PRIMARY')} ON ${mapping.id} = ${selectionItem.stationMappingId}
+     STRAIGHT_JOIN ${rowOfStation.by('idx_pushed_row_station')}
         ON ${rowOfStation.partnerStationNo} = ${mapping.partnerStationNo} AND ${rowOfStation.pushId} = ${pushId}
     WHERE ${selectionItem.selectionId} = ${selectionId}
       AND ${mapping.partnerOrgId} = (SELECT ${push.partnerOrgId} FROM ${push} WHERE ${push.pushId} = ${pushId})) wanted_rows)`;
@@ -60,7 +60,7 @@ const ofSelection = (pushId: string, selectionId: string) => sql`AND ${places.ro
 /** Ascending by row number. The page is selected in the small table of places first; the rest is found by key. */
 export async function listTracedRows(db: Db, pushId: string, page: TracePage): Promise<TracedRow[]> {
   const placeFilter = page.places === null ? sql`` : sql`AND ${places.place} IN (${page.places})`;
-  const reasonFilter = page.reason === null ? sql`` : sql`AND ${places.reason} = ${page.reason}`;
+  const reasonFilter = page.reason === null ? sql`` : sql`AND ${is(places.reason, page.reason)}`;
   // A row that ended early has `leftAt`, the first step that it missed. For the others, the place says how far they
   // are.
   const reached =
@@ -97,7 +97,7 @@ export async function listTracedRows(db: Db, pushId: string, page: TracePage): P
                 AND ${places.rowNo} > ${page.afterRowNo} ${placeFilter} ${reasonFilter} ${reached} ${ofStations}
                 ORDER BY ${places.rowNo}
               LIMIT ${page.limit}) row_place
-       STRAIGHT_JOIN ${sent} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${sent.by('PRIMARY')}
               ON ${sent.pushId} = ${rowPlace.pushId} AND ${sent.rowNo} = ${rowPlace.rowNo}
        LEFT JOIN ${bill} ON ${bill.id} = ${rowPlace.billId}
        LEFT JOIN ${stationTask}

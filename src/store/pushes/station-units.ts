@@ -49,7 +49,7 @@ export async function listMappedStations(
     sql`SELECT ${pick(mappings, 'partnerStationNo', 'partnerStationId')},
             NULLIF(${mappings.platformStationId}, 0) ${AS.textOrNull('platformStationId')},
             ${pick(mappings, 'projectCompanyId')}
-       FROM ${mappings} FORCE INDEX (uk_mapping_partner_station)
+       FROM ${mappings.by('uk_mapping_partner_station')}
       WHERE ${mappings.partnerOrgId} = ${partnerOrgId} AND ${mappings.partnerStationNo} IN (${partnerStationNos})`,
   );
   return new Map(rows.map((row) => [row.partnerStationNo, row]));
@@ -65,7 +65,7 @@ export async function listStationsMappedTo(
   const rows = await db.many<MappedStation & { readonly platformStationId: string }>(
     sql`SELECT ${pick(mappings, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
             ${pick(mappings, 'projectCompanyId')}
-       FROM ${mappings} FORCE INDEX (uk_mapping_partner_platform) WHERE ${mappings.partnerOrgId} = ${partnerOrgId}
+       FROM ${mappings.by('uk_mapping_partner_platform')} WHERE ${mappings.partnerOrgId} = ${partnerOrgId}
        AND ${mappings.platformStationId} IN (${platformStationIds}) AND ${mappings.platformStationId} > 0`,
   );
   return new Map(rows.map((row) => [row.platformStationId, row]));
@@ -80,10 +80,10 @@ export const ROWS_WITH_PARTNER = sql`${ROWS_WITH_PUSH}
   JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}`;
 export const ROW_VERSION = versionOfRow(pushedRow, partner);
 /** This and `BILL_OF_ROW` follow a JOIN keyword. Before the station is written, account and bill may not exist. */
-export const ACCOUNT_OF_ROW = sql`${account} FORCE INDEX (uk_partner_account)
+export const ACCOUNT_OF_ROW = sql`${account.by('uk_partner_account')}
                              ON ${account.partnerOrgId} = ${push.partnerOrgId}
                             AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}`;
-export const BILL_OF_ROW = sql`${partnerBill} FORCE INDEX (uk_partner_bill)
+export const BILL_OF_ROW = sql`${partnerBill.by('uk_partner_bill')}
                           ON ${partnerBill.customerAccountId} = ${account.id}
                          AND ${partnerBill.billYearMonth} = ${pushedRow.billYearMonth}`;
 
@@ -121,7 +121,7 @@ export async function listLockedMonths(db: Db, ranges: readonly RowRange[]): Pro
   return db.many<LockedMonth>(
     sql`SELECT DISTINCT ${pick(pushedRow, 'partnerStationNo', 'billYearMonth')}
        FROM ${ROWS_WITH_PARTNER}
-       STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+       STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
          ON ${mapping.partnerOrgId} = ${push.partnerOrgId} AND ${mapping.partnerStationNo} = ${pushedRow.partnerStationNo}
        JOIN ${lock}
          ON ${lock.platformStationId} = ${mapping.platformStationId}
@@ -141,7 +141,7 @@ export async function readOldestMonths(
 ): Promise<Map<string | null, string>> {
   const rows = await db.many(
     sql`SELECT ${pick(pushedRow, 'partnerStationNo')}, MIN(${pushedRow.billYearMonth}) ${AS.text('month')}
-          FROM ${pushedRow} FORCE INDEX (PRIMARY) WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
+          FROM ${pushedRow.by('PRIMARY')} WHERE ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
          GROUP BY ${pushedRow.partnerStationNo}`,
   );
   return new Map(rows.map((row) => [row.partnerStationNo, row.month]));

@@ -11,7 +11,7 @@ import { Task } from '../entities/engine.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { NO_REQUEST } from '../ledger/diff-handovers.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
-import { AS, alias, joined, pick, sql } from '../statement.ts';
+import { AS, alias, is, joined, pick, sql } from '../statement.ts';
 import { isUnfinished, UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const handover = alias(DiffHandover, 'h');
@@ -32,8 +32,8 @@ const IN_PROGRESS = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILE
 const HAS_UNFINISHED_TASK = joined(
   ['bill-station', 'income-diff', 'account-shard'].flatMap((stage) =>
     UNFINISHED_STATUSES.map(
-      (status) => sql`(SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
-        WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = ${stage} AND ${task.status} = ${status} LIMIT 1)`,
+      (status) => sql`(SELECT 1 FROM ${task.by('idx_task_push')}
+        WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = ${stage} AND ${is(task.status, status)} LIMIT 1)`,
     ),
   ),
   ' OR ',
@@ -45,7 +45,7 @@ const HAS_UNFINISHED_TASK = joined(
  */
 export async function listUnfinishedPushes(db: Db, partnerOrgId: string): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(push, 'pushId')} FROM ${push} FORCE INDEX (idx_push_partner)
+    sql`SELECT ${pick(push, 'pushId')} FROM ${push.by('idx_push_partner')}
       WHERE ${push.partnerOrgId} = ${partnerOrgId} AND ${push.retiredAt} IS NULL AND (${HAS_UNFINISHED_TASK})
      UNION
      SELECT ${handover.pushId} FROM ${handover}
@@ -84,7 +84,7 @@ async function listStationRanges(
   const ranges: RowRange[] = [];
   for (let from = 0; from < codes.length; from += CODES_PER_STATEMENT_MAX) {
     const rows = await db.many<{ taskData: RowRange }>(
-      sql`SELECT ${pick(tasks, 'taskData')} FROM ${tasks} FORCE INDEX (uk_task_code_business)
+      sql`SELECT ${pick(tasks, 'taskData')} FROM ${tasks.by('uk_task_code_business')}
         WHERE ${tasks.taskCode} IN (${codes.slice(from, from + CODES_PER_STATEMENT_MAX)})`,
     );
     ranges.push(...rows.map((row) => row.taskData));
@@ -103,8 +103,8 @@ export async function listDifferencesAwaitingSnapshot(
 ): Promise<string[]> {
   if (snapshotCodes.length === 0 || diffIds.length === 0) return [];
   const rows = await db.many<{ diffId: string }>(
-    sql`SELECT DISTINCT ${pick(rowPlace, 'diffId')} FROM ${task} FORCE INDEX (uk_task_code_business)
-       STRAIGHT_JOIN ${rowPlace} FORCE INDEX (idx_place_snapshot_task) ON ${rowPlace.snapshotTaskId} = ${task.id}
+    sql`SELECT DISTINCT ${pick(rowPlace, 'diffId')} FROM ${task.by('uk_task_code_business')}
+       STRAIGHT_JOIN ${rowPlace.by('idx_place_snapshot_task')} ON ${rowPlace.snapshotTaskId} = ${task.id}
       WHERE ${task.taskCode} IN (${snapshotCodes}) AND ${UNFINISHED}
         AND ${rowPlace.place} = ${Place.SNAPSHOT_PENDING}
         AND ${rowPlace.diffId} IN (${diffIds})`,
@@ -125,7 +125,7 @@ export async function listDifferencesToRefresh(
   if (diffIds.length === 0) return [];
   const rows = await db.many(
     sql`SELECT DISTINCT f.diffId ${AS.text('diffId')}
-       FROM ${task} FORCE INDEX (idx_task_push)
+       FROM ${task.by('idx_task_push')}
        JOIN JSON_TABLE(${task.taskData}, '$.differenceFactIds[*]' COLUMNS (diffId BIGINT UNSIGNED PATH '$')) f
       WHERE ${task.pushId} IN (${[NO_PUSH, ...pushIds]}) AND ${task.stage} = 'account-shard' AND ${UNFINISHED}
         AND ${task.partnerOrgId} = ${partnerOrgId} AND f.diffId IN (${diffIds})`,
@@ -136,8 +136,8 @@ export async function listDifferencesToRefresh(
 /** Whether the station stage may still write a bill of this push. */
 export async function hasUnwrittenStations(db: Db, pushId: string): Promise<boolean> {
   const station = alias(Task, 'station');
-  const found = await db.maybeOne(sql`SELECT 1 FROM ${station} FORCE INDEX (idx_task_push)
-    WHERE ${station.pushId} = ${pushId} AND ${station.stage} = 'bill-station' AND ${station.status} IN (${UNFINISHED_STATUSES}) LIMIT 1`);
+  const found = await db.maybeOne(sql`SELECT 1 FROM ${station.by('idx_task_push')}
+    WHERE ${station.pushId} = ${pushId} AND ${station.stage} = 'bill-station' AND ${is(station.status, UNFINISHED_STATUSES)} LIMIT 1`);
   return found !== null;
 }
 

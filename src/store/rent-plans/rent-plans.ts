@@ -22,7 +22,7 @@ export async function listPlans(db: Db, stationIds: readonly string[], locking =
   const rows =
     stationIds.length === 0 || !(await hasPlans(db))
       ? []
-      : await db.many(sql`SELECT ${PLAN} FROM ${plan} FORCE INDEX (PRIMARY)
+      : await db.many(sql`SELECT ${PLAN} FROM ${plan.by('PRIMARY')}
           WHERE ${plan.platformStationId} IN (${stationIds}) ${locking}`);
   return new Map<string, StoredPlan>(
     rows.map(({ planRows, ...row }) => [row.platformStationId, { ...row, rows: planRows }]),
@@ -70,7 +70,7 @@ export async function savePlans(db: Db, plans: readonly (NewPlan & PlanMarks)[])
 export async function saveMarks(db: Db, marks: ReadonlyMap<string, PlanMarks>): Promise<void> {
   for (const same of Map.groupBy(marks, ([, one]) => JSON.stringify(one)).values()) {
     const { dueMonth, waitingMonths, lacksPartner } = same[0]![1];
-    await db.change(sql`UPDATE ${plan} FORCE INDEX (PRIMARY)
+    await db.change(sql`UPDATE ${plan.by('PRIMARY')}
         SET ${plan.dueMonth} = ${dueMonth}, ${plan.waitingMonths} = ${waitingMonths}, ${plan.lacksPartner} = ${lacksPartner}
       WHERE ${plan.platformStationId} IN (${same.map(([stationId]) => stationId)})`);
   }
@@ -80,21 +80,21 @@ export async function saveMarks(db: Db, marks: ReadonlyMap<string, PlanMarks>): 
 export async function recheckPlans(db: Db, named: readonly { readonly platformStationId: string | null }[]) {
   const stationIds = named.flatMap((one) => one.platformStationId ?? []);
   if (stationIds.length === 0 || !(await hasPlans(db))) return;
-  await db.change(sql`UPDATE ${plan} FORCE INDEX (PRIMARY) SET ${plan.dueMonth} = ${FIRST_BILL_MONTH}
+  await db.change(sql`UPDATE ${plan.by('PRIMARY')} SET ${plan.dueMonth} = ${FIRST_BILL_MONTH}
     WHERE ${plan.platformStationId} IN (${stationIds}) AND ${plan.lastDay} IS NOT NULL`);
 }
 
 /** For a partner that now pays ahead: the job checks its stations from this month on. */
 export async function recheckPlansOfPartner(db: Db, partnerOrgId: string, month: string): Promise<void> {
   if (!(await hasPlans(db))) return;
-  await db.change(sql`UPDATE ${mapping} FORCE INDEX (uk_mapping_partner_platform)
-    STRAIGHT_JOIN ${plan} FORCE INDEX (PRIMARY) ON ${plan.platformStationId} = ${mapping.platformStationId}
+  await db.change(sql`UPDATE ${mapping.by('uk_mapping_partner_platform')}
+    STRAIGHT_JOIN ${plan.by('PRIMARY')} ON ${plan.platformStationId} = ${mapping.platformStationId}
       SET ${plan.dueMonth} = ${month} WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${plan.dueMonth} > ${month}`);
 }
 
 export function listDuePlans(db: Db, month: string, except: readonly string[], limit: number) {
   return db.many(
-    sql`SELECT ${pick(plan, 'platformStationId')}, ${plan.dueMonth} ${AS.text('fromMonth')} FROM ${plan} FORCE INDEX (idx_rent_plan_due)
+    sql`SELECT ${pick(plan, 'platformStationId')}, ${plan.dueMonth} ${AS.text('fromMonth')} FROM ${plan.by('idx_rent_plan_due')}
          WHERE ${plan.dueMonth} <= ${month} AND ${plan.platformStationId} NOT IN (${['0', ...except]}) LIMIT ${limit}`,
   );
 }
@@ -102,7 +102,7 @@ export function listDuePlans(db: Db, month: string, except: readonly string[], l
 export function listWaitingPlans(db: Db) {
   return db.many(
     sql`SELECT ${pick(plan, 'platformStationId')}, ${plan.waitingMonths} ${AS.text('months')}
-          FROM ${plan} FORCE INDEX (idx_rent_plan_waiting) WHERE ${plan.waitingMonths} IS NOT NULL`,
+          FROM ${plan.by('idx_rent_plan_waiting')} WHERE ${plan.waitingMonths} IS NOT NULL`,
   );
 }
 
@@ -112,7 +112,7 @@ export function listBilledMappings(db: Db, stationIds: readonly string[]) {
     sql`SELECT ${mapping.platformStationId} ${AS.text('platformStationId')},
                ${pick(mapping, 'partnerOrgId', 'activeFromMonth', 'activeToMonth', 'absentMonths', 'paymentCycle')},
                ${partner.paymentCycle.as('partnerCycle')}
-          FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+          FROM ${mapping.by('idx_mapping_platform')}
           STRAIGHT_JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
          WHERE ${mapping.platformStationId} IN (${stationIds})`,
   );
@@ -124,7 +124,7 @@ export function listPaidMonths(
 ) {
   return db.many(
     sql`SELECT ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')}
-          FROM ${difference} FORCE INDEX (uk_income_difference) WHERE ${difference.partnerOrgId} = ${partnerOrgId}
+          FROM ${difference.by('uk_income_difference')} WHERE ${difference.partnerOrgId} = ${partnerOrgId}
            AND ${difference.stationId} IN (${[...new Set(requests.map((one) => one.platformStationId))]}) AND ${difference.paidAmount} > 0
            AND ${difference.shareMonth} IN (${[...new Set(requests.map((one) => one.billYearMonth))]})`,
   );
@@ -132,9 +132,9 @@ export function listPaidMonths(
 
 const TODAY = sql`DATE(NOW() + INTERVAL 8 HOUR)`;
 const PLANS_WITH = {
-  ENDING: sql`${plan} FORCE INDEX (idx_rent_plan_end)
+  ENDING: sql`${plan.by('idx_rent_plan_end')}
     WHERE ${plan.lastDay} BETWEEN CONCAT(${TODAY}) AND CONCAT(${TODAY} + INTERVAL 3 MONTH)`,
-  NO_PARTNER: sql`${plan} FORCE INDEX (idx_rent_plan_partner) WHERE ${plan.lacksPartner} = 1`,
+  NO_PARTNER: sql`${plan.by('idx_rent_plan_partner')} WHERE ${plan.lacksPartner} = 1`,
 };
 export type PlanNotice = keyof typeof PLANS_WITH;
 

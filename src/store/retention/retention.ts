@@ -34,7 +34,7 @@ import { NO_REQUEST } from '../ledger/diff-handovers.ts';
 import { countStationTasks, readPlaces } from '../pushes/coverage.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
 import { wroteBill } from '../pushes/station-units.ts';
-import { AS, alias, type Column, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Column, is, type Picked, pick, type Statement, sql } from '../statement.ts';
 import { presentNoOf } from '../stations/number-changes.ts';
 import { isFinished, isUnfinished } from '../tasks/task-conditions.ts';
 
@@ -79,7 +79,7 @@ export async function listExpiredPushes(
   const rows = await db.many(
     sql`SELECT ${pick(pushes, 'pushId', 'partnerOrgId', 'idempotencyKey', 'expiresAt')},
             ${pushes.retiredAt} IS NOT NULL ${AS.numeric('retired')}
-       FROM ${pushes} FORCE INDEX (idx_push_retention)
+       FROM ${pushes.by('idx_push_retention')}
       WHERE ${pushes.rowsRemovedAt} IS NULL AND ${pushes.expiresAt} >= ${expiresAt}
         AND ${pushes.expiresAt} <= CAST(${where.now} AS DATETIME(3)) - INTERVAL ${where.graceDays} DAY
         AND (${pushes.expiresAt} > ${expiresAt} OR ${pushes.pushId} > ${pushId})
@@ -98,7 +98,7 @@ const keepReasonQueries = (pushId: string, now: string): Readonly<Record<KeepRea
   OPEN: sql`SELECT 1 FROM ${openPushes} WHERE ${openPushes.pushId} = ${pushId}`,
   TASK_UNFINISHED: sql`SELECT 1 FROM ${tasks}
      WHERE ${tasks.pushId} = ${pushId} AND ${isUnfinished(tasks)}`,
-  HANDOVER_OPEN: sql`SELECT 1 FROM ${storedPush} JOIN ${handover} FORCE INDEX (idx_handover_open)
+  HANDOVER_OPEN: sql`SELECT 1 FROM ${storedPush} JOIN ${handover.by('idx_handover_open')}
       ON ${handover.partnerOrgId} = ${storedPush.partnerOrgId} AND ${handover.messageTaskId} = ${NO_REQUEST}
      AND ${handover.pushId} = ${storedPush.pushId}
      WHERE ${storedPush.pushId} = ${pushId}`,
@@ -183,7 +183,7 @@ async function removeRows(db: Db, pushId: string, limit: number): Promise<Remova
  */
 async function removeTasks(db: Db, pushId: string, limit: number): Promise<Removal> {
   const found = await db.many(
-    sql`SELECT ${pick(tasks, 'id')} FROM ${tasks} FORCE INDEX (idx_task_push)
+    sql`SELECT ${pick(tasks, 'id')} FROM ${tasks.by('idx_task_push')}
          WHERE ${tasks.pushId} = ${pushId} ORDER BY ${tasks.stage} LIMIT ${limit}`,
   );
   if (found.length === 0) return { removed: {}, more: false };
@@ -203,7 +203,7 @@ async function removeOutcomes(
   limit: number,
 ): Promise<Removal | null> {
   const outcomes = await db.many(
-    sql`SELECT ${pick(outcomesTable, 'id')} FROM ${outcomesTable} FORCE INDEX (idx_outcome_task)
+    sql`SELECT ${pick(outcomesTable, 'id')} FROM ${outcomesTable.by('idx_outcome_task')}
          WHERE ${outcomesTable.taskId} IN (${sortedIds(ofTasks)}) LIMIT ${limit}`,
   );
   if (outcomes.length === 0) return null;
@@ -311,8 +311,8 @@ export async function removeAgedTasks(
     sql`SELECT ${pick(tasks, 'id')},
             COALESCE(${tasks.finishedTime}, ${tasks.updateTime})
               < CAST(${now} AS DATETIME(3)) - INTERVAL ${days} DAY ${AS.numeric('aged')}
-       FROM ${tasks} FORCE INDEX (idx_task_push)
-      WHERE ${tasks.pushId} = ${NO_PUSH} AND ${tasks.stage} = ${stage} AND ${tasks.status} = ${TaskStatus.SUCCESS}
+       FROM ${tasks.by('idx_task_push')}
+      WHERE ${tasks.pushId} = ${NO_PUSH} AND ${tasks.stage} = ${stage} AND ${is(tasks.status, TaskStatus.SUCCESS)}
         ${routeOf(stage).hasParts ? sql`AND ${tasks.taskCode} LIKE ${`%${PART_MARK}%`}` : sql``}
       ORDER BY ${tasks.id}`,
   );

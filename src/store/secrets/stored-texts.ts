@@ -13,7 +13,7 @@ import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import type { SealedNumber } from '../payees/account-numbers.ts';
 import { IS_GIVEN_UP } from '../payees/versions.ts';
 import { itsCompany, itsStation, JOIN_SUBJECT } from '../payees/warnings.ts';
-import { AS, alias, joined, pick, type Statement, sql, where } from '../statement.ts';
+import { AS, alias, is, joined, pick, type Statement, sql, where } from '../statement.ts';
 
 const account = alias(BankAccount, 'v');
 const audit = alias(OperationAudit);
@@ -132,7 +132,7 @@ export async function replaceSealedNumbers(
 export function listGivenUpAccounts(db: Db) {
   return db.many(
     sql`SELECT ${pick(account, 'kind', 'lastFour')}, COALESCE(${itsCompany.name}, ${itsStation.stationNo}) ${AS.textOrNull('subject')}
-          FROM ${account} ${JOIN_SUBJECT} WHERE ${IS_GIVEN_UP} AND ${account.status} IN (${LIVE_STATUSES})
+          FROM ${account} ${JOIN_SUBJECT} WHERE ${IS_GIVEN_UP} AND ${is(account.status, LIVE_STATUSES)}
          ORDER BY ${account.kind} DESC, ${account.id}`,
   );
 }

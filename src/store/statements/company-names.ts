@@ -28,10 +28,10 @@ export async function listCompanyNames(
   if (ids.length === 0) return new Map();
   const rows = await db.many(
     sql`SELECT ${pick(company, 'id')},
-               COALESCE((SELECT ${former.name} FROM ${former} FORCE INDEX (PRIMARY)
+               COALESCE((SELECT ${former.name} FROM ${former.by('PRIMARY')}
                           WHERE ${former.projectCompanyId} = ${company.id} AND ${former.renamedMonth} > ${month}
                           ORDER BY ${former.renamedMonth} LIMIT 1), ${company.name}) ${AS.text('name')}
-          FROM ${company} FORCE INDEX (PRIMARY) WHERE ${company.id} IN (${[...new Set(ids)]})`,
+          FROM ${company.by('PRIMARY')} WHERE ${company.id} IN (${[...new Set(ids)]})`,
   );
   return new Map(rows.map(({ id, name }) => [id, name]));
 }

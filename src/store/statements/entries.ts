@@ -23,6 +23,7 @@ import {
   type Columns,
   columnNames,
   insertInto,
+  is,
   joined,
   pick,
   type Statement,
@@ -44,12 +45,12 @@ const MONTH = {
 };
 
 const sumOfPayments = (condition: Statement) => sql`COALESCE((SELECT SUM(${payment.amount})
-  FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+  FROM ${payment.by('idx_payment_partner_bill')}
  WHERE ${payment.partnerBillId} = ${bill.id} AND ${condition}), 0.00)`;
 const sumOfSettlements = (kind: 'REFUNDED' | 'OFFSET') => sql`COALESCE((SELECT SUM(${settled.paidChange})
-  FROM ${settled} FORCE INDEX (idx_settlement_entry_month)
+  FROM ${settled.by('idx_settlement_entry_month')}
  WHERE ${settled.platformStationId} = ${MONTH.station} AND ${settled.billYearMonth} = ${MONTH.month}
-   AND ${settled.partnerOrgId} = ${MONTH.partner} AND ${settled.kind} = ${kind}), 0.00)`;
+   AND ${settled.partnerOrgId} = ${MONTH.partner} AND ${is(settled.kind, kind)}), 0.00)`;
 
 const SELECT_FACTS = sql`SELECT ${difference.id.as('diffId')}, ${bill.id.as('partnerBillId')},
     ${pick(difference, 'partnerOrgId', 'projectCompanyId', 'paymentStatus')},
@@ -62,8 +63,8 @@ const SELECT_FACTS = sql`SELECT ${difference.id.as('diffId')}, ${bill.id.as('par
     ${writtenOffForMonth(MONTH)} ${AS.text('writtenOff')},
     ${settledInAccount(MONTH, ['REFUNDED'])} ${AS.text('refundedInAccount')},
     ${settledInAccount(MONTH, ['WRITTEN_OFF'])} ${AS.text('writtenOffInAccount')}
-  FROM ${difference} FORCE INDEX (PRIMARY)
-  STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}`;
+  FROM ${difference.by('PRIMARY')}
+  STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}`;
 
 /** Differences without a partner's bill are left out. */
 export function listBillFacts(db: Db, diffIds: readonly string[]) {
@@ -87,7 +88,7 @@ export function storedFigures(row: Readonly<Record<Figure, string | null>>): Fig
 export async function listEntriesOfBills(db: Db, diffIds: readonly string[]): Promise<StoredEntry[]> {
   const rows = await db.many(
     sql`SELECT ${pick(entry, 'bookedMonth', 'partnerOrgId', 'projectCompanyId', 'diffId', 'wasCounted', ...FIGURES)}
-          FROM ${entry} FORCE INDEX (idx_statement_entry_bill) WHERE ${entry.diffId} IN (${diffIds})
+          FROM ${entry.by('idx_statement_entry_bill')} WHERE ${entry.diffId} IN (${diffIds})
          ORDER BY ${entry.diffId}, ${entry.bookedMonth}`,
   );
   return rows.map((row) => {
@@ -143,7 +144,7 @@ export async function carryBalances(
   { from, to }: Readonly<Record<'from' | 'to', string>>,
   { after, limit }: { readonly after: EntryKey | null; readonly limit: number },
 ): Promise<EntryKey | null> {
-  const remaining = sql`FROM ${entry} FORCE INDEX (PRIMARY)
+  const remaining = sql`FROM ${entry.by('PRIMARY')}
     ${where([sql`${entry.bookedMonth} = ${from}`, after && isAfterKey(entry, after)])} ORDER BY ${KEY}`;
   await db.change(
     sql`INSERT IGNORE INTO ${tableName(StatementEntry)}

@@ -49,7 +49,7 @@ const SUMS = joined(
 export async function sumEntries(db: Db, scope: StatementScope) {
   const rows = await db.many(
     sql`SELECT ${pick(entry, 'partnerOrgId', 'projectCompanyId')}, ${SUMS}
-          FROM ${entry} FORCE INDEX (PRIMARY) ${where(await conditionsOf(db, scope))}
+          FROM ${entry.by('PRIMARY')} ${where(await conditionsOf(db, scope))}
          GROUP BY ${entry.bookedMonth}, ${entry.partnerOrgId}, ${entry.projectCompanyId}`,
   );
   return rows.map((row) => ({
@@ -73,11 +73,11 @@ export interface StatementBillFilter extends StatementScope {
 }
 
 function sourceOf(stationSelection: string | null): Statement {
-  if (stationSelection === null) return sql`${entry} FORCE INDEX (PRIMARY)`;
+  if (stationSelection === null) return entry.by('PRIMARY');
   return sql`${stationsOfSelection(stationSelection)}
-    STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+    STRAIGHT_JOIN ${difference.by('uk_income_difference')}
        ON ${difference.partnerOrgId} = ${wanted.partnerOrgId} AND ${difference.stationId} = ${wanted.platformStationId}
-    STRAIGHT_JOIN ${entry} FORCE INDEX (idx_statement_entry_bill) ON ${entry.diffId} = ${difference.id}`;
+    STRAIGHT_JOIN ${entry.by('idx_statement_entry_bill')} ON ${entry.diffId} = ${difference.id}`;
 }
 
 /** A bill that has moved to another company in this month has a row under each company. */
@@ -98,7 +98,7 @@ export async function listStatementBills(
           FROM (SELECT ${pick(entry, 'partnerOrgId', 'projectCompanyId', 'diffId', ...FIGURES)}
                   FROM ${sourceOf(filter.stationSelection)} ${where(conditions)}
                  ORDER BY ${entry.partnerOrgId}, ${entry.projectCompanyId}, ${entry.diffId} LIMIT ${limit}) page
-          STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = ${page.diffId}
+          STRAIGHT_JOIN ${difference.by('PRIMARY')} ON ${difference.id} = ${page.diffId}
           ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
          ORDER BY ${page.partnerOrgId}, ${page.projectCompanyId}, ${page.diffId}`,
   );

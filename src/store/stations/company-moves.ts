@@ -42,7 +42,7 @@ export async function noteCompanies(
 export async function listMovedMappings(db: Db, stationIds: readonly string[]) {
   if (stationIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(moved, 'partnerOrgId', 'platformStationId', 'projectCompanyId')} FROM ${moved} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(moved, 'partnerOrgId', 'platformStationId', 'projectCompanyId')} FROM ${moved.by('PRIMARY')}
          WHERE ${moved.platformStationId} IN (${stationIds})`,
   );
 }
@@ -58,10 +58,10 @@ export async function filterMoved<Row extends MappedStation>(db: Db, rows: reado
 export function mappingsOfCompany(projectCompanyId: string): Statement {
   const columns = pick(mapping, 'partnerOrgId', 'partnerStationNo', 'platformStationId');
   const isOfMapping = sql`${moved.platformStationId} = ${mapping.platformStationId} AND ${moved.partnerOrgId} = ${mapping.partnerOrgId}`;
-  return sql`SELECT ${columns}, (SELECT COUNT(*) > 0 FROM ${moved} FORCE INDEX (PRIMARY) WHERE ${isOfMapping}) hasMoved
-      FROM ${mapping} FORCE INDEX (idx_mapping_company) WHERE ${mapping.projectCompanyId} = ${projectCompanyId}
-    UNION ALL SELECT ${columns}, 1 FROM ${moved} FORCE INDEX (idx_mapping_company_company)
-      STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform) ON ${isOfMapping}
+  return sql`SELECT ${columns}, (SELECT COUNT(*) > 0 FROM ${moved.by('PRIMARY')} WHERE ${isOfMapping}) hasMoved
+      FROM ${mapping.by('idx_mapping_company')} WHERE ${mapping.projectCompanyId} = ${projectCompanyId}
+    UNION ALL SELECT ${columns}, 1 FROM ${moved.by('idx_mapping_company_company')}
+      STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')} ON ${isOfMapping}
      WHERE ${moved.projectCompanyId} = ${projectCompanyId} AND ${mapping.projectCompanyId} <> ${projectCompanyId}`;
 }
 
@@ -71,7 +71,7 @@ export async function listCompaniesOfMonths(db: Db, months: readonly PartnerMont
   return db.many(
     sql`SELECT ${ASKED.station} ${AS.text('stationId')}, ${ASKED.month} ${AS.text('shareMonth')},
                ${pick(mapping, 'partnerStationNo')}, ${bookedCompanyIdOf(mapping, ASKED.month)} ${AS.text('projectCompanyId')}
-          FROM ${askedMonths(months)} STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+          FROM ${askedMonths(months)} STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}
             ON ${mapping.partnerOrgId} = ${ASKED.partner} AND ${mapping.platformStationId} = ${ASKED.station}
          ORDER BY asked.position`,
   );
@@ -106,8 +106,8 @@ export async function listPlacedDifferences(
       sql`SELECT ${pick(difference, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId', 'status')},
                  ${pick(difference, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
                  ${pick(difference, 'partnerRent', 'platformRent', 'diffRent')}, ${DUE_COMPANY} ${AS.text('dueCompanyId')}
-            FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
-            STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+            FROM ${mapping.by('uk_mapping_partner_platform')}
+            STRAIGHT_JOIN ${difference.by('uk_income_difference')}
                ON ${difference.partnerOrgId} = ${mapping.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
            WHERE ${mapping.partnerOrgId} = ${partnerOrgId}
              AND ${mapping.platformStationId} IN (${ofPartner.map((one) => one.platformStationId)})

@@ -92,10 +92,10 @@ export async function listMonthsOfStations(db: Db, stationIds: readonly string[]
                IF(${bill.id} IS NULL, ${difference.platformRent}, ${difference.partnerRent}) ${AS.text('rent')},
                ${narrowed<{ state: MonthState }>(sql`${STATE} ${AS.unknown('state')}`)},
                ${itsShownHouseholdIn(difference.shareMonth)} ${AS.textOrNull('householdName')}
-          FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-          STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+          FROM ${mapping.by('idx_mapping_platform')}
+          STRAIGHT_JOIN ${difference.by('uk_income_difference')}
              ON ${difference.partnerOrgId} = ${mapping.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
-          LEFT JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+          LEFT JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
           ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
          WHERE ${mapping.platformStationId} IN (${stationIds}) AND ${difference.shareMonth} >= ${fromMonth}
          ORDER BY ${difference.shareMonth}, ${difference.partnerOrgId}`,
@@ -164,7 +164,7 @@ const IS_CHANGED = sql`${mapping.updateTime} = NOW(3), ${mapping.stateVersion} =
 /** The mappings then show the name of their station. */
 export async function clearMappingNames(db: Db, stationIds: readonly string[]): Promise<void> {
   if (stationIds.length === 0) return;
-  await db.change(sql`UPDATE ${mapping} FORCE INDEX (idx_mapping_platform) SET ${mapping.householdName} = NULL, ${IS_CHANGED}
+  await db.change(sql`UPDATE ${mapping.by('idx_mapping_platform')} SET ${mapping.householdName} = NULL, ${IS_CHANGED}
     WHERE ${mapping.platformStationId} IN (${stationIds}) AND ${mapping.householdName} IS NOT NULL`);
 }
 
@@ -176,7 +176,7 @@ export async function setMappingCompanies(
   await db.changeExactly(
     mappings.length,
     'changing the companies of mappings',
-    sql`UPDATE ${mapping} FORCE INDEX (PRIMARY)
+    sql`UPDATE ${mapping.by('PRIMARY')}
       SET ${mapping.projectCompanyId} = ${valueById(mapping.id, mappings, (one) => one.company.id)},
           ${mapping.projectCompanyName} = ${valueById(mapping.id, mappings, (one) => one.company.name)}, ${IS_CHANGED}
       WHERE ${mapping.id} IN (${mappings.map(({ id }) => id)})`,

@@ -28,14 +28,14 @@ type MonthColumns = Omit<BillColumns, 'bill'>;
 
 /** Once an order bill has a payment, its lock no longer counts: it is only waiting for its release. */
 const IS_PAID_OR_LOCKED = sql`COALESCE(
-  (SELECT SUM(${payment.amount}) > 0 FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+  (SELECT SUM(${payment.amount}) > 0 FROM ${payment.by('idx_payment_partner_bill')}
     WHERE ${payment.partnerBillId} = ${orderBill.partnerBillId} AND ${payment.orderBillId} = ${orderBill.id}),
-  (SELECT COUNT(*) > 0 FROM ${lock} FORCE INDEX (idx_bill_lock_order_bill)
+  (SELECT COUNT(*) > 0 FROM ${lock.by('idx_bill_lock_order_bill')}
     WHERE ${lock.orderBillId} = ${orderBill.id} AND ${isLive(lock)}))`;
 
 /** Selects from `namesInOrder` of the last order that holds the month or has paid it. Null if there is none. */
 export function keptByOrder(selected: Statement, { partner, station, month }: MonthColumns): Statement {
-  return sql`(SELECT ${selected} FROM ${orderBill} FORCE INDEX (idx_order_bill_station)
+  return sql`(SELECT ${selected} FROM ${orderBill.by('idx_order_bill_station')}
     LEFT JOIN ${namesInOrder} ON ${namesInOrder.orderBillId} = ${orderBill.id}
     WHERE ${orderBill.platformStationId} = ${station} AND ${orderBill.billYearMonth} = ${month}
       AND ${orderBill.partnerOrgId} = ${partner} AND ${IS_PAID_OR_LOCKED}
@@ -45,7 +45,7 @@ export function keptByOrder(selected: Statement, { partner, station, month }: Mo
 /** Null if the month is neither in an order nor paid, or if no name was kept. */
 export function keptNameOf(columns: MonthColumns): Statement {
   return sql`COALESCE(${keptByOrder(namesInOrder.householdName, columns)},
-    (SELECT ${earlier.householdName} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+    (SELECT ${earlier.householdName} FROM ${earlier.by('uk_earlier_payment')}
       WHERE ${isValidFor(earlier, columns)} AND ${earlier.partnerOrgId} = ${columns.partner}))`;
 }
 
@@ -61,7 +61,7 @@ export async function listCompaniesInOrder(
 ): Promise<Map<string | null, string | null>> {
   if (orderBillIds.length === 0) return new Map();
   const rows = await db.many(
-    sql`SELECT ${pick(namesInOrder, 'orderBillId', 'projectCompanyId')} FROM ${namesInOrder} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(namesInOrder, 'orderBillId', 'projectCompanyId')} FROM ${namesInOrder.by('PRIMARY')}
          WHERE ${namesInOrder.orderBillId} IN (${orderBillIds})`,
   );
   return new Map(rows.map((row) => [row.orderBillId, row.projectCompanyId]));
@@ -74,14 +74,14 @@ export async function listCompaniesInOrder(
 export async function keepNamesOfEarlierPayments(db: Db, stationIds: readonly string[]): Promise<void> {
   if (stationIds.length === 0) return;
   const ourName = sql`(SELECT COALESCE(${mapping.householdName}, ${station.householdName})
-    FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform) STRAIGHT_JOIN ${station} ON ${station.id} = ${mapping.platformStationId}
+    FROM ${mapping.by('uk_mapping_partner_platform')} STRAIGHT_JOIN ${station} ON ${station.id} = ${mapping.platformStationId}
     WHERE ${mapping.partnerOrgId} = ${earlier.partnerOrgId} AND ${mapping.platformStationId} = ${earlier.platformStationId})`;
-  await db.change(sql`UPDATE ${earlier} FORCE INDEX (uk_earlier_payment)
+  await db.change(sql`UPDATE ${earlier.by('uk_earlier_payment')}
     SET ${earlier.householdName} = NULLIF(COALESCE(${formerNameOf(earlier.platformStationId, earlier.billYearMonth)}, ${ourName}), '')
     WHERE ${earlier.platformStationId} IN (${stationIds}) AND ${earlier.householdName} IS NULL`);
   const laterOwners = sql`(SELECT GROUP_CONCAT(${sale.id} ORDER BY ${sale.fromMonth}) FROM ${sale}
     WHERE ${sale.platformStationId} = ${earlier.platformStationId} AND ${sale.fromMonth} <= ${earlier.billYearMonth})`;
-  await db.change(sql`UPDATE ${earlier} FORCE INDEX (uk_earlier_payment)
+  await db.change(sql`UPDATE ${earlier.by('uk_earlier_payment')}
     SET ${earlier.assumedOwners} = CONCAT_WS(',', ${FIRST_OWNER}, ${laterOwners})
     WHERE ${earlier.platformStationId} IN (${stationIds}) AND ${earlier.assumedOwners} IS NULL`);
 }
@@ -92,6 +92,6 @@ export async function keepNamesOfEarlierPayments(db: Db, stationIds: readonly st
  */
 export async function holdBackReleases(db: Db, stationIds: readonly string[]): Promise<void> {
   if (stationIds.length === 0) return;
-  await db.many(sql`SELECT COUNT(*) ${AS.text('locks')} FROM ${lock} FORCE INDEX (idx_bill_lock_station)
+  await db.many(sql`SELECT COUNT(*) ${AS.text('locks')} FROM ${lock.by('idx_bill_lock_station')}
     WHERE ${lock.platformStationId} IN (${stationIds}) LOCK IN SHARE MODE`);
 }

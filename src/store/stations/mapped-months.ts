@@ -21,6 +21,6 @@ export function isOutsideMapping(
   platformStationId: Statement,
   month: Statement,
 ): Statement {
-  return sql`COALESCE((SELECT NOT ${isActiveIn(mapping, month)} FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+  return sql`COALESCE((SELECT NOT ${isActiveIn(mapping, month)} FROM ${mapping.by('uk_mapping_partner_platform')}
     WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${mapping.platformStationId} = ${platformStationId}), 0)`;
 }

@@ -34,7 +34,7 @@ export async function listMappings(db: Db, filter: MappingFilter, page: IdPageRe
       ? null
       : sql`${m.id} IN (SELECT ${i.stationMappingId} FROM ${i} WHERE ${i.selectionId} = ${stationSelection})`,
   ];
-  const from = stationSelection === null ? sql`${m} FORCE INDEX (${chooseIndex(filter)})` : m;
+  const from = stationSelection === null ? chooseIndex(filter) : m;
   // First finds only the ids of the page, newest first. Then loads these rows; `namesOfMapping` are columns of the tables
   // that `joinByStationNo` adds.
   const { ids, nextCursor } = await findIdPage(db, { from, id: m.id }, filters, page);
@@ -59,8 +59,8 @@ function chooseIndex({
 }: MappingFilter): Statement {
   const byPlatform = platformStationId !== null || incomplete === true;
   if (partnerOrgId !== null && partnerStationNo === null && byPlatform)
-    return sql`uk_mapping_partner_platform`;
-  if (partnerOrgId !== null) return sql`uk_mapping_partner_station`;
-  if (byPlatform) return sql`idx_mapping_platform`;
-  return partnerStationNo === null ? sql`PRIMARY` : sql`idx_mapping_station_no`;
+    return m.by('uk_mapping_partner_platform');
+  if (partnerOrgId !== null) return m.by('uk_mapping_partner_station');
+  if (byPlatform) return m.by('idx_mapping_platform');
+  return partnerStationNo === null ? m.by('PRIMARY') : m.by('idx_mapping_station_no');
 }

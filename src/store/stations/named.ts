@@ -8,7 +8,7 @@ import type { Db } from '../db.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { householdOf, joinPartner, partnerCycle, partnerName } from '../lists/names.ts';
-import { AS, alias, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, narrowed, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
 
 const partner = alias(PartnerTable, 'p');
 const station = alias(PropStation, 's');
@@ -25,7 +25,7 @@ export async function listPartnersNamed(db: Db, texts: readonly string[]): Promi
   if (texts.length === 0) return [];
   return db.many(
     sql`SELECT ${PARTNER} FROM ${partner}
-         WHERE ${partner.orgCode} IN (${texts}) OR ${partner.name} IN (${texts})
+         WHERE ${partner.orgCode} IN (${texts}) OR ${is(partner.name, texts)}
             OR ${partner.partnerOrgId} IN (${texts.filter(isPositiveId)})
          ORDER BY ${partner.partnerOrgId}`,
   );
@@ -48,16 +48,16 @@ export async function listStationsNamed(
 ): Promise<StoredStation[]> {
   if (stationNos.length + ids.length === 0) return [];
   const select = (index: Statement, condition: Statement) =>
-    sql`SELECT ${STATION} FROM ${station} FORCE INDEX (${index})
+    sql`SELECT ${STATION} FROM ${index}
           LEFT JOIN ${company} ON ${company.id} = ${station.projectCompanyId} WHERE ${condition}`;
   return db.many(
-    sql`${select(sql`idx_station_no`, sql`${station.stationNo} IN (${stationNos})`)}
-        UNION ${select(sql`PRIMARY`, sql`${station.id} IN (${ids})`)}`,
+    sql`${select(station.by('idx_station_no'), sql`${station.stationNo} IN (${stationNos})`)}
+        UNION ${select(station.by('PRIMARY'), sql`${station.id} IN (${ids})`)}`,
   );
 }
 
 /** Inside COALESCE, the account is read only if neither the mapping nor our station has a name. */
-const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account} FORCE INDEX (uk_partner_account)
+const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account.by('uk_partner_account')}
   WHERE ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo})`;
 
 /** `stationId` is the id of the mapping. */
@@ -81,16 +81,16 @@ export async function listMappingsNamed(
 ): Promise<NamedMapping[]> {
   if (platformStationIds.length + partnerStationNos.length === 0) return [];
   const select = (index: Statement, condition: Statement) =>
-    sql`SELECT ${MAPPING} FROM ${mapping} FORCE INDEX (${index})
+    sql`SELECT ${MAPPING} FROM ${index}
           ${joinPartner(mapping.partnerOrgId)}
-          LEFT JOIN ${mappedStation} FORCE INDEX (PRIMARY) ON ${mappedStation.id} = ${mapping.platformStationId}
+          LEFT JOIN ${mappedStation.by('PRIMARY')} ON ${mappedStation.id} = ${mapping.platformStationId}
          WHERE ${condition}`;
   const byStation = select(
-    sql`idx_mapping_platform`,
+    mapping.by('idx_mapping_platform'),
     sql`${mapping.platformStationId} IN (${platformStationIds})`,
   );
   const byNumber = select(
-    sql`idx_mapping_station_no`,
+    mapping.by('idx_mapping_station_no'),
     sql`${mapping.partnerStationNo} IN (${partnerStationNos})`,
   );
   return db.many(narrowed<NamedMapping>(sql`${byStation} UNION ${byNumber}`));

@@ -16,7 +16,7 @@ const accounts = alias(PartnerAccount);
 
 /** The same as `numberIn`, for statements. */
 export function numberOf(mapping: Columns<'id' | 'partnerStationNo'>, month: Statement): Statement {
-  return sql`COALESCE((SELECT ${numberChange.formerNo} FROM ${numberChange} FORCE INDEX (idx_number_change_mapping)
+  return sql`COALESCE((SELECT ${numberChange.formerNo} FROM ${numberChange.by('idx_number_change_mapping')}
     WHERE ${numberChange.stationMappingId} = ${mapping.id} AND ${numberChange.fromMonth} > ${month}
     ORDER BY ${numberChange.fromMonth} LIMIT 1), ${mapping.partnerStationNo})`;
 }
@@ -24,9 +24,9 @@ export function numberOf(mapping: Columns<'id' | 'partnerStationNo'>, month: Sta
 /** The present number of the station that a stored or given number names. It chooses as `findRenumbered` does. */
 export function presentNoOf(partnerOrgId: Statement, stationNo: Statement): Statement {
   const holder = alias(StationMappingTable, 'number_holder');
-  return sql`COALESCE((SELECT ${renumbered.partnerStationNo} FROM ${numberChange} FORCE INDEX (idx_number_change_no)
-    STRAIGHT_JOIN ${renumbered} FORCE INDEX (PRIMARY) ON ${renumbered.id} = ${numberChange.stationMappingId}
-     LEFT JOIN ${holder} FORCE INDEX (uk_mapping_partner_station)
+  return sql`COALESCE((SELECT ${renumbered.partnerStationNo} FROM ${numberChange.by('idx_number_change_no')}
+    STRAIGHT_JOIN ${renumbered.by('PRIMARY')} ON ${renumbered.id} = ${numberChange.stationMappingId}
+     LEFT JOIN ${holder.by('uk_mapping_partner_station')}
        ON ${holder.partnerOrgId} = ${renumbered.partnerOrgId} AND ${holder.partnerStationNo} = ${numberChange.formerNo}
     WHERE ${numberChange.formerNo} = ${stationNo} AND ${renumbered.partnerOrgId} = ${partnerOrgId}
       AND ${holder.id} IS NULL
@@ -41,7 +41,7 @@ export async function listNumberChanges(
   if (stationIds.length === 0) return new Map();
   const rows = await db.many(
     sql`SELECT ${pick(changes, 'id', 'stationMappingId', 'formerNo', 'fromMonth')}
-          FROM ${changes} FORCE INDEX (idx_number_change_mapping)
+          FROM ${changes.by('idx_number_change_mapping')}
          WHERE ${changes.stationMappingId} IN (${stationIds}) ORDER BY ${changes.id}`,
   );
   return Map.groupBy(rows, (row) => row.stationMappingId);
@@ -63,8 +63,8 @@ export async function listRenumbered(db: Db, stationNos: readonly string[]): Pro
   const rows = await db.many(
     sql`SELECT ${renumbered.id.as('stationId')}, ${pick(renumbered, 'partnerOrgId', 'partnerStationNo')},
                ${pick(numberChange, 'formerNo')}
-          FROM ${numberChange} FORCE INDEX (idx_number_change_no)
-          STRAIGHT_JOIN ${renumbered} FORCE INDEX (PRIMARY) ON ${renumbered.id} = ${numberChange.stationMappingId}
+          FROM ${numberChange.by('idx_number_change_no')}
+          STRAIGHT_JOIN ${renumbered.by('PRIMARY')} ON ${renumbered.id} = ${numberChange.stationMappingId}
          WHERE ${numberChange.formerNo} IN (${stationNos}) ORDER BY ${numberChange.id} DESC`,
   );
   const changesOf = await listNumberChanges(db, [...new Set(rows.map((row) => row.stationId))]);

@@ -19,8 +19,8 @@ export async function listNumberedBills(
 ): Promise<NumberedBill[]> {
   if (stationNos.length === 0) return [];
   return db.many(
-    sql`SELECT ${COLUMNS} FROM ${account} FORCE INDEX (uk_partner_account)
-          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
+    sql`SELECT ${COLUMNS} FROM ${account.by('uk_partner_account')}
+          STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}
          WHERE ${account.partnerOrgId} = ${partnerOrgId} AND ${account.partnerStationNo} IN (${stationNos})
            AND ${bill.delFlag} = 0
          ORDER BY ${bill.billYearMonth}`,

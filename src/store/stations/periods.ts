@@ -12,13 +12,13 @@ const company = alias(CompanyChange, 'company_period');
 
 /** The same as `ownerIdIn`, for statements. */
 export function ownerIdOf(platformStationId: Statement, month: Statement): Statement {
-  return sql`COALESCE((SELECT ${owner.id} FROM ${owner} FORCE INDEX (uk_owner_change)
+  return sql`COALESCE((SELECT ${owner.id} FROM ${owner.by('uk_owner_change')}
     WHERE ${owner.platformStationId} = ${platformStationId} AND ${owner.fromMonth} <= ${month}
     ORDER BY ${owner.fromMonth} DESC LIMIT 1), 0)`;
 }
 
 export function hasChangedHands(platformStationId: Statement): Statement {
-  return sql`((SELECT 1 FROM ${owner} FORCE INDEX (uk_owner_change)
+  return sql`((SELECT 1 FROM ${owner.by('uk_owner_change')}
     WHERE ${owner.platformStationId} = ${platformStationId} LIMIT 1) IS NOT NULL)`;
 }
 
@@ -34,14 +34,14 @@ export function isOwnersVersion(
   const firstMonth = firstMonthOf(version.ownerId);
   return sql`(${firstMonth} IS NOT NULL AND COALESCE(
     (SELECT ${version.fromMonth} < ${owner.fromMonth} OR ${version.holder} <=> ${owner.formerName}
-       FROM ${owner} FORCE INDEX (uk_owner_change)
+       FROM ${owner.by('uk_owner_change')}
       WHERE ${owner.platformStationId} = ${version.subjectId} AND ${owner.fromMonth} > ${firstMonth}
       ORDER BY ${owner.fromMonth} LIMIT 1), TRUE))`;
 }
 
 /** The name of the month's owner if the station has changed hands since, and otherwise null. Empty if it had none. */
 export function formerNameOf(platformStationId: Statement, month: Statement): Statement {
-  return sql`(SELECT COALESCE(${owner.formerName}, '') FROM ${owner} FORCE INDEX (uk_owner_change)
+  return sql`(SELECT COALESCE(${owner.formerName}, '') FROM ${owner.by('uk_owner_change')}
     WHERE ${owner.platformStationId} = ${platformStationId} AND ${owner.fromMonth} > ${month}
     ORDER BY ${owner.fromMonth} LIMIT 1)`;
 }
@@ -62,14 +62,14 @@ export function bookedCompanyIdOf(mapping: MappingColumns, month: Statement): St
 }
 
 function companyOfDifference(mapping: MappingColumns, month: Statement, condition: Statement): Statement {
-  return sql`COALESCE((SELECT ${compared.projectCompanyId} FROM ${compared} FORCE INDEX (uk_income_difference)
+  return sql`COALESCE((SELECT ${compared.projectCompanyId} FROM ${compared.by('uk_income_difference')}
     WHERE ${compared.partnerOrgId} = ${mapping.partnerOrgId} AND ${compared.stationId} = ${mapping.platformStationId}
       AND ${compared.shareMonth} = ${month} AND ${condition}), ${periodCompanyIdOf(mapping, month)})`;
 }
 
 /** The project company of the month's period. */
 export function periodCompanyIdOf(mapping: MappingColumns, month: Statement): Statement {
-  return sql`COALESCE((SELECT ${company.formerCompanyId} FROM ${company} FORCE INDEX (PRIMARY)
+  return sql`COALESCE((SELECT ${company.formerCompanyId} FROM ${company.by('PRIMARY')}
     WHERE ${company.partnerOrgId} = ${mapping.partnerOrgId}
       AND ${company.platformStationId} = ${mapping.platformStationId} AND ${company.fromMonth} > ${month}
     ORDER BY ${company.fromMonth} LIMIT 1), ${mapping.projectCompanyId})`;
@@ -82,7 +82,7 @@ export async function listOwnerChanges(db: Pick<Db, 'many'>, stationIds: readonl
       ? []
       : await db.many(
           sql`SELECT ${pick(owner, 'id', 'platformStationId', 'fromMonth', 'formerName')}
-                FROM ${owner} FORCE INDEX (uk_owner_change)
+                FROM ${owner.by('uk_owner_change')}
                WHERE ${owner.platformStationId} IN (${stationIds}) ORDER BY ${owner.fromMonth}`,
         );
   return Map.groupBy(rows, (row) => row.platformStationId);
@@ -99,7 +99,7 @@ export async function listCompanyChanges(
       ? []
       : await db.many(
           sql`SELECT ${pick(company, 'platformStationId', 'fromMonth', 'formerCompanyId')}
-                FROM ${company} FORCE INDEX (PRIMARY)
+                FROM ${company.by('PRIMARY')}
                WHERE ${company.partnerOrgId} = ${partnerOrgId} AND ${company.platformStationId} IN (${stationIds})
                ORDER BY ${company.fromMonth}`,
         );
@@ -108,6 +108,6 @@ export async function listCompanyChanges(
 
 /** Whether one of the station's earlier owners had this name. */
 export function isFormerName(platformStationId: Statement, name: Statement): Statement {
-  return sql`(SELECT COUNT(*) > 0 FROM ${owner} FORCE INDEX (uk_owner_change)
+  return sql`(SELECT COUNT(*) > 0 FROM ${owner.by('uk_owner_change')}
     WHERE ${owner.platformStationId} = ${platformStationId} AND ${owner.formerName} = ${name})`;
 }

@@ -25,7 +25,7 @@ export async function findPlatformStations(db: Db, search: string, limit: number
       : await db.many(
           sql`SELECT ${pick(m, 'platformStationId', 'partnerOrgId', 'partnerStationNo')},
                      ${p.name.as('partnerName')}
-                FROM ${m} FORCE INDEX (idx_mapping_platform) STRAIGHT_JOIN ${p} ON ${p.partnerOrgId} = ${m.partnerOrgId}
+                FROM ${m.by('idx_mapping_platform')} STRAIGHT_JOIN ${p} ON ${p.partnerOrgId} = ${m.partnerOrgId}
                WHERE ${m.platformStationId} IN (${ids}) ORDER BY ${m.id}`,
         );
   return found.map((station) => ({

@@ -3,7 +3,7 @@ import type { ProjectCompany } from '../../domain/stations/station.ts';
 import type { Db } from '../db.ts';
 import { ProjectCompanyTable, StationMappingTable } from '../entities/partner.ts';
 import { generateIds } from '../installation/generated-ids.ts';
-import { alias, insertInto, pick, sql } from '../statement.ts';
+import { alias, assign, insertInto, is, pick, sql } from '../statement.ts';
 import { Transaction } from '../transaction.ts';
 
 const company = alias(ProjectCompanyTable);
@@ -13,7 +13,7 @@ const mapping = alias(StationMappingTable);
 export async function listCompanies(db: Db, ids: readonly string[]): Promise<ProjectCompany[]> {
   if (ids.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company} FORCE INDEX (PRIMARY) WHERE ${company.id} IN (${ids})
+    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company.by('PRIMARY')} WHERE ${company.id} IN (${ids})
         ${db instanceof Transaction ? sql`LOCK IN SHARE MODE` : sql``}`,
   );
 }
@@ -27,7 +27,7 @@ export async function lockCompany(tx: Transaction, id: string): Promise<ProjectC
 export async function listCompaniesNamed(db: Db, names: readonly string[]): Promise<ProjectCompany[]> {
   if (names.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company} WHERE ${company.name} IN (${names})
+    sql`SELECT ${pick(company, 'id', 'name')} FROM ${company} WHERE ${is(company.name, names)}
          ORDER BY ${company.id}`,
   );
 }
@@ -72,14 +72,14 @@ export async function setCompanyName(tx: Transaction, { id, name }: ProjectCompa
   await tx.changeExactly(
     1,
     'renaming a project company',
-    sql`UPDATE ${company} SET ${company.name} = ${name}, ${company.uniqueMark} = 1
+    sql`UPDATE ${company} SET ${assign(company, { name, uniqueMark: 1 })}
     WHERE ${company.id} = ${id}`,
   );
 }
 
 /** The caller has locked the company. @returns how many mappings had another name */
 export async function copyCompanyName(tx: Transaction, { id, name }: ProjectCompany): Promise<number> {
-  return tx.change(sql`UPDATE ${mapping} FORCE INDEX (idx_mapping_company)
+  return tx.change(sql`UPDATE ${mapping.by('idx_mapping_company')}
       SET ${mapping.projectCompanyName} = ${name}, ${mapping.updateTime} = NOW(3),
           ${mapping.stateVersion} = ${mapping.stateVersion} + 1
     WHERE ${mapping.projectCompanyId} = ${id} AND ${mapping.projectCompanyName} <> ${name}`);

@@ -25,9 +25,9 @@ async function listNumbers(
 ): Promise<string[]> {
   const rows = await db.many(
     partnerOrgId === null
-      ? sql`SELECT ${station.stationNo.as('no')} FROM ${outer} ${station} FORCE INDEX (idx_station_no)
+      ? sql`SELECT ${station.stationNo.as('no')} FROM ${outer} ${station.by('idx_station_no')}
              WHERE ${where(station.stationNo)}`
-      : sql`SELECT ${mapping.partnerStationNo.as('no')} FROM ${outer} ${mapping} FORCE INDEX (uk_mapping_partner_station)
+      : sql`SELECT ${mapping.partnerStationNo.as('no')} FROM ${outer} ${mapping.by('uk_mapping_partner_station')}
              WHERE ${mapping.partnerOrgId} = ${partnerOrgId} AND ${where(mapping.partnerStationNo)}`,
   );
   return rows.map(({ no }) => no);

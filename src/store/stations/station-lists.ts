@@ -11,7 +11,7 @@ import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { payeeIdOf, payeeStatusOf } from '../payees/in-force.ts';
 import { type PlanNotice, stationsWith } from '../rent-plans/rent-plans.ts';
-import { AS, alias, joined, outerAlias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, joined, outerAlias, pick, type Statement, sql } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 import { listMappingsNamed, listStationsNamed } from './named.ts';
 
@@ -29,16 +29,16 @@ const PAYEE_STATUS = payeeStatusOf(station.id, LAST_MONTH);
 const hasMapping = (condition: Statement) =>
   sql`${station.id} IN (SELECT ${mapping.platformStationId} FROM ${mapping} WHERE ${condition})`;
 const stationsWithVersion = (status: 'WAITING' | 'HELD' | 'REJECTED') =>
-  sql`SELECT ${account.subjectId} FROM ${account} FORCE INDEX (idx_bank_account_status)
-       WHERE ${account.status} = ${status} AND ${account.kind} = 'PAYEE'`;
+  sql`SELECT ${account.subjectId} FROM ${account.by('idx_bank_account_status')}
+       WHERE ${is(account.status, status)} AND ${is(account.kind, 'PAYEE')}`;
 /** Only the few stations that have such a version are looked up. */
 const hasPayee = (status: 'WAITING' | 'HELD') =>
   sql`${station.id} IN (${stationsWithVersion(status)}) AND ${PAYEE_STATUS} = ${status}`;
 /** MySQL reads each list once, and the long one from an index alone. Only the few stations that they leave are looked up. */
 const MAY_LACK_PAYEE = sql`(${station.id} IN (SELECT ${ownerChange.platformStationId} FROM ${ownerChange})
   OR ${station.id} IN (${stationsWithVersion('REJECTED')})
-  OR ${station.id} NOT IN (SELECT ${account.subjectId} FROM ${account} FORCE INDEX (idx_bank_account_subject)
-    WHERE ${account.kind} = 'PAYEE' AND ${account.ownerId} = 0))`;
+  OR ${station.id} NOT IN (SELECT ${account.subjectId} FROM ${account.by('idx_bank_account_subject')}
+    WHERE ${is(account.kind, 'PAYEE')} AND ${account.ownerId} = 0))`;
 const CASES: Readonly<Record<HouseholdCase, Statement>> = {
   NO_PARTNER: sql`NOT EXISTS (SELECT 1 FROM ${mapping} WHERE ${mapping.platformStationId} = ${station.id})`,
   NO_PAYEE: sql`IF(${MAY_LACK_PAYEE}, ${PAYEE_STATUS} IS NULL, FALSE)`,
@@ -92,7 +92,7 @@ export async function loadHouseholds(db: Db, ids: readonly string[]) {
     ids,
     sql`SELECT ${pick(station, 'id')}, ${pick(account, 'holder', 'lastFour', 'status')}, ${pick(stop, 'reason', 'stoppedBy')}
           FROM ${station} LEFT JOIN ${stop} ON ${stop.platformStationId} = ${station.id}
-          LEFT JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${payeeIdOf(station.id, LAST_MONTH)}
+          LEFT JOIN ${account.by('PRIMARY')} ON ${account.id} = ${payeeIdOf(station.id, LAST_MONTH)}
          WHERE ${station.id} IN (${ids})`,
   );
   const byId = new Map(rows.map((row) => [row.id, row]));

@@ -74,7 +74,7 @@ export async function updateMappings(
   await db.changeExactly(
     mappings.length,
     'changing station mappings',
-    sql`UPDATE ${stationMapping} FORCE INDEX (PRIMARY)
+    sql`UPDATE ${stationMapping.by('PRIMARY')}
       SET ${joined(assignments, ', ')}, ${updateTime} = NOW(3), ${stateVersion} = ${stateVersion} + 1
     WHERE ${id} IN (${mappings.map((mapping) => mapping.id)})
     ORDER BY CAST(${valueById(id, positions, ({ position }) => position)} AS UNSIGNED)`,
@@ -102,7 +102,7 @@ export async function listMappingsOfPlatformStations(
   return db.many<OtherMapping & { readonly platformStationId: string }>(
     sql`SELECT ${pick(stationMapping, 'partnerOrgId')}, ${partner.name.as('partnerName')},
             ${pick(stationMapping, 'partnerStationNo', 'platformStationId', 'activeFromMonth', 'activeToMonth', 'absentMonths')}
-       FROM ${stationMapping} FORCE INDEX (idx_mapping_platform)
+       FROM ${stationMapping.by('idx_mapping_platform')}
        STRAIGHT_JOIN ${partner} ON ${partner.partnerOrgId} = ${stationMapping.partnerOrgId}
       WHERE ${stationMapping.platformStationId} IN (${platformStationIds}) ORDER BY ${stationMapping.id}`,
   );

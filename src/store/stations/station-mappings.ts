@@ -27,7 +27,7 @@ export async function listStationMappings(
   return db.many(
     sql`SELECT ${pick(m, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
             ${pick(m, 'activeFromMonth', 'activeToMonth', 'absentMonths', 'paymentCycle')}
-       FROM ${m} FORCE INDEX (uk_mapping_partner_station)
+       FROM ${m.by('uk_mapping_partner_station')}
       WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${stationNos})`,
   );
 }

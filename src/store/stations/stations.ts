@@ -38,7 +38,7 @@ export async function updateStations(db: Db, stations: readonly Station[]): Prom
   await db.changeExactly(
     stations.length,
     'changing stations',
-    sql`UPDATE ${station} FORCE INDEX (PRIMARY) SET ${joined(assignments, ', ')}
+    sql`UPDATE ${station.by('PRIMARY')} SET ${joined(assignments, ', ')}
     WHERE ${station.id} IN (${stations.map(({ id }) => id)})`,
   );
 }
@@ -53,13 +53,13 @@ export async function renumberStations(db: Db, stations: readonly Station[]): Pr
   await db.changeExactly(
     stations.length,
     'changing station numbers',
-    sql`UPDATE ${station} FORCE INDEX (PRIMARY)
+    sql`UPDATE ${station.by('PRIMARY')}
       SET ${station.stationNo} = ${valueById(station.id, stations, (one) => one.stationNo)}, ${station.uniqueMark} = 1
     WHERE ${station.id} IN (${ids})`,
   );
   // The index of the accounts begins with the partner, which the mappings supply.
-  await db.change(sql`UPDATE ${mapping} FORCE INDEX (idx_mapping_platform)
-    STRAIGHT_JOIN ${account} FORCE INDEX (idx_platform_account)
+  await db.change(sql`UPDATE ${mapping.by('idx_mapping_platform')}
+    STRAIGHT_JOIN ${account.by('idx_platform_account')}
        ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.smallStationId} = ${mapping.platformStationId}
       SET ${account.smallStationNo} = ${valueById(account.smallStationId, stations, (one) => one.stationNo)}
     WHERE ${mapping.platformStationId} IN (${ids})`);

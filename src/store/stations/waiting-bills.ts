@@ -8,7 +8,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { versionOfRow } from '../pushes/station-units.ts';
-import { AS, alias, pick, sql } from '../statement.ts';
+import { AS, alias, is, pick, sql } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const account = alias(PartnerAccount, 'account');
@@ -39,11 +39,11 @@ export async function listRowsWaitingForMapping(db: Db, stationId: string): Prom
             ${bill.acceptNo.as('billAcceptNo')}, ${pick(comparisonTask, 'taskCode')}
        FROM ${mapping}
        JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
-       STRAIGHT_JOIN ${sent} FORCE INDEX (idx_pushed_row_station)
+       STRAIGHT_JOIN ${sent.by('idx_pushed_row_station')}
          ON ${sent.partnerStationNo} = ${mapping.partnerStationNo}
-       STRAIGHT_JOIN ${push} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${push.by('PRIMARY')}
          ON ${push.pushId} = ${sent.pushId} AND ${push.partnerOrgId} = ${mapping.partnerOrgId}
-       STRAIGHT_JOIN ${place} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${place.by('PRIMARY')}
          ON ${place.pushId} = ${sent.pushId} AND ${place.rowNo} = ${sent.rowNo}
        LEFT JOIN ${account}
               ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
@@ -57,8 +57,8 @@ export async function listRowsWaitingForMapping(db: Db, stationId: string): Prom
        LEFT JOIN ${comparisonTask} ON ${comparisonTask.id} = ${handover.messageTaskId}
       WHERE ${mapping.id} = ${stationId}
         AND ((${place.place} = ${Place.DIFF_FAILED}
-              AND ${place.reason} IN ('NO_PLATFORM_STATION', 'NO_BATCH_DEDUCTION'))
-             OR (${place.place} = ${Place.INVALID} AND ${sent.refusalReason} = 'UNKNOWN_STATION'))`,
+              AND ${is(place.reason, ['NO_PLATFORM_STATION', 'NO_BATCH_DEDUCTION'])})
+             OR (${place.place} = ${Place.INVALID} AND ${is(sent.refusalReason, 'UNKNOWN_STATION')}))`,
   );
   return rows.map((row) => ({ ...row, accepted: row.accepted === 1 }));
 }

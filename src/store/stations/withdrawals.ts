@@ -32,6 +32,8 @@ import {
   alias,
   type Columns,
   columnNames,
+  is,
+  isNot,
   narrowed,
   pick,
   type RowOf,
@@ -72,8 +74,8 @@ export async function listPayeesOfStations(
   stationIds: readonly string[],
 ): Promise<RowOf<typeof PAYEE>[]> {
   if (stationIds.length === 0) return [];
-  return db.many(sql`SELECT ${PAYEE} FROM ${bankAccount} FORCE INDEX (idx_bank_account_subject)
-    WHERE ${bankAccount.kind} = 'PAYEE' AND ${bankAccount.subjectId} IN (${stationIds})`);
+  return db.many(sql`SELECT ${PAYEE} FROM ${bankAccount.by('idx_bank_account_subject')}
+    WHERE ${is(bankAccount.kind, 'PAYEE')} AND ${bankAccount.subjectId} IN (${stationIds})`);
 }
 
 export async function listStoppedAmong(db: Db, stationIds: readonly string[]): Promise<Set<string>> {
@@ -95,7 +97,7 @@ export async function listOrderedSince(
     month: orderBill.billYearMonth,
   };
   const rows =
-    await db.many(sql`SELECT ${pick(orderBill, 'platformStationId')} FROM ${orderBill} FORCE INDEX (idx_order_bill_station)
+    await db.many(sql`SELECT ${pick(orderBill, 'platformStationId')} FROM ${orderBill.by('idx_order_bill_station')}
     WHERE ${month.station} IN (${stationIds}) AND ${orderBill.createTime} > ${time} AND ${keptByOrder(sql`1`, month)} IS NOT NULL`);
   return new Set(rows.map((row) => row.platformStationId));
 }
@@ -104,27 +106,27 @@ const isOfMapping = (row: Columns<'partnerOrgId'>, stationId: Statement): Statem
   sql`${row.partnerOrgId} = ${mapping.partnerOrgId} AND ${stationId} = ${mapping.platformStationId}`;
 
 const IS_USED = hasAnyRow(
-  sql`${account} FORCE INDEX (uk_partner_account) STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
+  sql`${account.by('uk_partner_account')} STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}
     WHERE ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}`,
-  sql`${ourAccount} FORCE INDEX (idx_platform_account) STRAIGHT_JOIN ${ours} FORCE INDEX (uk_platform_bill) ON ${ours.customerAccountId} = ${ourAccount.id}
+  sql`${ourAccount.by('idx_platform_account')} STRAIGHT_JOIN ${ours.by('uk_platform_bill')} ON ${ours.customerAccountId} = ${ourAccount.id}
     WHERE ${isOfMapping(ourAccount, ourAccount.smallStationId)} AND ${ours.delFlag} = 0`,
-  sql`${difference} FORCE INDEX (uk_income_difference) STRAIGHT_JOIN ${entry} FORCE INDEX (idx_statement_entry_bill) ON ${entry.diffId} = ${difference.id}
+  sql`${difference.by('uk_income_difference')} STRAIGHT_JOIN ${entry.by('idx_statement_entry_bill')} ON ${entry.diffId} = ${difference.id}
     WHERE ${isOfMapping(difference, difference.stationId)} AND ${entry.bookedMonth} < (SELECT ${period.openMonth} FROM ${period})`,
-  sql`${orderBill} FORCE INDEX (idx_order_bill_station) WHERE ${isOfMapping(orderBill, orderBill.platformStationId)}`,
-  sql`${earlier} FORCE INDEX (uk_earlier_payment) WHERE ${isOfMapping(earlier, earlier.platformStationId)}`,
-  sql`${report} FORCE INDEX (idx_unmatched_month) WHERE ${isOfMapping(report, report.platformStationId)}`,
+  sql`${orderBill.by('idx_order_bill_station')} WHERE ${isOfMapping(orderBill, orderBill.platformStationId)}`,
+  sql`${earlier.by('uk_earlier_payment')} WHERE ${isOfMapping(earlier, earlier.platformStationId)}`,
+  sql`${report.by('idx_unmatched_month')} WHERE ${isOfMapping(report, report.platformStationId)}`,
 );
 
 /** Comparisons and refreshes name differences, and would fail without them. */
-const IS_UNDER_WAY = sql`${hasAnyRow(sql`${task} FORCE INDEX (idx_task_push) WHERE ${task.pushId} = 0
-  AND ${task.stage} IN ('income-diff', 'account-shard', 'bill-snapshot') AND ${task.status} IN (${UNFINISHED_STATUSES})
+const IS_UNDER_WAY = sql`${hasAnyRow(sql`${task.by('idx_task_push')} WHERE ${task.pushId} = 0
+  AND ${task.stage} IN ('income-diff', 'account-shard', 'bill-snapshot') AND ${is(task.status, UNFINISHED_STATUSES)}
   AND ${task.partnerOrgId} = ${mapping.partnerOrgId} AND LOCATE(CONCAT('"', ${mapping.platformStationId}, '"'), ${task.taskData}) > 0`)}`;
 
 export async function listUsedMappings(db: Db, ids: readonly string[]): Promise<Map<string, UndoObstacle>> {
   const rows = await db.many(
     narrowed<{ id: string; obstacle: UndoObstacle }>(
       sql`SELECT ${pick(mapping, 'id')}, CASE WHEN ${IS_USED} THEN 'IN_USE' WHEN ${IS_UNDER_WAY} THEN 'UNDER_WAY' END ${AS.unknown('obstacle')}
-          FROM ${mapping} FORCE INDEX (PRIMARY) WHERE ${mapping.id} IN (${ids}) HAVING obstacle IS NOT NULL`,
+          FROM ${mapping.by('PRIMARY')} WHERE ${mapping.id} IN (${ids}) HAVING obstacle IS NOT NULL`,
     ),
   );
   return new Map(rows.map(({ id, obstacle }) => [id, obstacle]));
@@ -208,7 +210,7 @@ export async function deleteCompanyIfUnused(tx: Transaction, id: string): Promis
   const naming = [alias(PropStation), alias(StationMappingTable), alias(MappingCompany)].map(
     (table) => sql`${table} WHERE ${table.projectCompanyId} = ${id}`,
   );
-  const accounts = sql`${bankAccount} WHERE ${bankAccount.kind} <> 'PAYEE' AND ${bankAccount.subjectId} = ${id}`;
+  const accounts = sql`${bankAccount} WHERE ${isNot(bankAccount.kind, 'PAYEE')} AND ${bankAccount.subjectId} = ${id}`;
   const { isUsed } = await tx.one(sql`SELECT ${hasAnyRow(...naming, accounts)} ${AS.numeric('isUsed')}`);
   if (Number(isUsed) === 1) return;
   await deleteRows(tx, ProjectCompanyTable, { id });

@@ -9,8 +9,8 @@ const task = alias(Task);
 /** Whether tasks wait or run. */
 export async function areWorkersBusy(db: Db): Promise<boolean> {
   const { isBusy } = await db.one(
-    sql`SELECT EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1)
-            OR EXISTS (SELECT 1 FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL) ${AS.numeric('isBusy')}`,
+    sql`SELECT EXISTS (SELECT 1 FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1)
+            OR EXISTS (SELECT 1 FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL) ${AS.numeric('isBusy')}`,
   );
   return Number(isBusy) === 1;
 }

@@ -8,7 +8,7 @@ import { compareIds } from '../../domain/ids.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import { alias, pick, picked, sql } from '../statement.ts';
+import { alias, is, pick, picked, sql } from '../statement.ts';
 import type { Lane } from './slots.ts';
 import { isPendingOrFailed } from './task-conditions.ts';
 
@@ -23,7 +23,7 @@ export async function listLanesWithFutureTasks(db: Db): Promise<Lane[]> {
   return db.many<Lane>(
     sql`SELECT ${pick(selected, 'stage', 'partnerOrgId')}
        FROM (SELECT ${pick(t, 'stage', 'partnerOrgId')}, MAX(${t.nextExecuteTime}) latest
-               FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1
+               FROM ${t.by('idx_task_claim')} WHERE ${t.claimable} = 1
               GROUP BY ${t.claimable}, ${t.stage}, ${t.partnerOrgId}) lanes
       WHERE latest > NOW(3) + INTERVAL ${WAIT_WITHOUT_ERROR_MAX_S} SECOND`,
   );
@@ -42,12 +42,12 @@ export async function bringForward(
   const wronglyDelayed = await db.many(
     sql`SELECT ${pick(selected, 'id')} FROM (
        SELECT ${pick(t, 'id', 'status', 'errorCode', 'nextExecuteTime')}
-         FROM ${t} FORCE INDEX (idx_task_claim)
+         FROM ${t.by('idx_task_claim')}
         WHERE ${t.claimable} = 1 AND ${t.stage} = ${lane.stage} AND ${t.partnerOrgId} = ${lane.partnerOrgId}
           AND ${t.nextExecuteTime} > NOW(3) + INTERVAL ${WAIT_WITHOUT_ERROR_MAX_S} SECOND
         ORDER BY ${t.nextExecuteTime} DESC LIMIT ${limit}) latest
       WHERE ${selected.nextExecuteTime} > NOW(3) + INTERVAL ${longestWaitMs * 1000} MICROSECOND
-         OR (${selected.status} = ${TaskStatus.PENDING} AND ${selected.errorCode} IS NULL)`,
+         OR (${is(selected.status, TaskStatus.PENDING)} AND ${selected.errorCode} IS NULL)`,
   );
   if (wronglyDelayed.length === 0) return 0;
   return db.change(

@@ -4,7 +4,7 @@ import type { StageName } from '../../domain/tasks/stage.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
 import { OpenPush, Push, PushCompletion, PushedRow } from '../entities/push.ts';
-import { alias, pick, type RowOf, sql, verbatim, where } from '../statement.ts';
+import { alias, pick, type RowOf, sql, where } from '../statement.ts';
 import { mayBeAttempted } from './task-conditions.ts';
 import type { TaskRow } from './tasks.ts';
 
@@ -25,10 +25,10 @@ const MAY_HAVE_FAILED = sql`${push.retiredAt} IS NULL AND (
 
 /** @param partnerOrgId null for all partners */
 export async function listPushesWithFailures(db: Db, partnerOrgId: string | null): Promise<string[]> {
-  const index = verbatim(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
+  const index = push.by(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
   const ofPartner = partnerOrgId === null ? null : sql`${push.partnerOrgId} = ${partnerOrgId}`;
   const rows = await db.many(
-    sql`SELECT ${pick(push, 'pushId')} FROM ${push} FORCE INDEX (${index}) ${where([ofPartner, MAY_HAVE_FAILED])}
+    sql`SELECT ${pick(push, 'pushId')} FROM ${index} ${where([ofPartner, MAY_HAVE_FAILED])}
          ORDER BY ${push.pushId}`,
   );
   return rows.map((row) => row.pushId);
@@ -40,7 +40,7 @@ export async function listPushesOfStation(
   station: { readonly partnerOrgId: string; readonly partnerStationNo: string },
 ): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(push, 'pushId')} FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+    sql`SELECT DISTINCT ${pick(push, 'pushId')} FROM ${pushedRow.by('idx_pushed_row_station')}
           JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
          WHERE ${pushedRow.partnerStationNo} = ${station.partnerStationNo}
            AND ${push.partnerOrgId} = ${station.partnerOrgId} AND ${MAY_HAVE_FAILED} ORDER BY ${push.pushId}`,
@@ -93,7 +93,7 @@ export async function listPermanentlyFailedTasks(
     errorCode === null ? null : sql`${task.errorCode} = ${errorCode}`,
   ];
   const rows = await db.many(
-    sql`SELECT ${RETRIABLE} FROM ${task} FORCE INDEX (idx_task_failed) ${where(conditions)}
+    sql`SELECT ${RETRIABLE} FROM ${task.by('idx_task_failed')} ${where(conditions)}
          ORDER BY ${task.id} LIMIT ${page.limit}`,
   );
   return rows as RetriableTask[];

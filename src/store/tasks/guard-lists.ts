@@ -5,7 +5,7 @@
 import type { Db } from '../db.ts';
 import { StationGuard } from '../entities/engine.ts';
 import { guardsOfStations } from '../lists/of-stations.ts';
-import { alias, joined, pick, sql, where } from '../statement.ts';
+import { alias, is, joined, pick, sql, where } from '../statement.ts';
 import type { GuardKey } from './guards.ts';
 
 const g = alias(StationGuard);
@@ -37,12 +37,12 @@ export async function listGuardsAfter(
   const from =
     stationSelection === null
       ? g
-      : sql`(${guardsOfStations(stationSelection)}) of_stations STRAIGHT_JOIN ${g} FORCE INDEX (PRIMARY)
+      : sql`(${guardsOfStations(stationSelection)}) of_stations STRAIGHT_JOIN ${g.by('PRIMARY')}
           ON (${key}) = (its_kind, its_partner, its_station, its_number)`;
   return db.many(
     sql`SELECT ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
             FROM ${from} ${where([
-              kind === null ? null : sql`${g.kind} = ${kind}`,
+              kind === null ? null : is(g.kind, kind),
               partnerOrgId === null ? null : sql`${g.partnerOrgId} = ${partnerOrgId}`,
               platformStationId === null ? null : sql`${g.platformStationId} = ${platformStationId}`,
               after === null

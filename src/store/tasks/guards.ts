@@ -14,7 +14,7 @@ import { BusyError } from '../../errors/errors.ts';
 import type { Db } from '../db.ts';
 import { StationGuard } from '../entities/engine.ts';
 import { isLockedElsewhere } from '../locked-elsewhere.ts';
-import { alias, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { alias, insertInto, is, type Picked, pick, type Statement, sql } from '../statement.ts';
 import { isLockWait, type LockedGuard, type Store, Transaction } from '../transaction.ts';
 
 const g = alias(StationGuard);
@@ -137,7 +137,7 @@ export async function noteChangedMonths(
   await db.change(
     sql`UPDATE JSON_TABLE(${JSON.stringify([...older])}, '$[*]'
             COLUMNS (id BIGINT UNSIGNED PATH '$[0]', oldest CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
-          STRAIGHT_JOIN ${g} FORCE INDEX (PRIMARY) ON ${g.kind} = ${PLATFORM_STATION}
+          STRAIGHT_JOIN ${g.by('PRIMARY')} ON ${is(g.kind, PLATFORM_STATION)}
             AND ${g.partnerOrgId} = ${NO_PARTNER} AND ${g.platformStationId} = v.id AND ${g.partnerStationNo} = ''
            SET ${g.fromMonth} = LEAST(${g.fromMonth}, v.oldest COLLATE utf8mb4_bin),
                ${g.owedFromMonth} = LEAST(COALESCE(${g.owedFromMonth}, ${NO_MONTH}), v.oldest COLLATE utf8mb4_bin)`,
@@ -253,7 +253,7 @@ async function selectFences(
     const chunk = keys.slice(from, from + CHUNK_SIZE_MAX);
     const rows = await db.many(
       sql`SELECT ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
-         FROM ${g} FORCE INDEX (PRIMARY)
+         FROM ${g.by('PRIMARY')}
         WHERE (${g.kind}, ${g.partnerOrgId}, ${g.platformStationId}, ${g.partnerStationNo})
            IN (${chunk.map((key) => [key.kind, key.partnerOrgId, key.platformStationId, key.partnerStationNo])})
         ${locking}`,

@@ -6,7 +6,7 @@ import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import { hasLeaseExpired } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { StageSlot, Task } from '../entities/engine.ts';
-import { alias, type Picked, pick, sql } from '../statement.ts';
+import { alias, assign, is, type Picked, pick, sql } from '../statement.ts';
 import { setError, TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const s = alias(StageSlot, 's');
@@ -21,7 +21,7 @@ export interface SlotTasks {
 }
 
 const inSlot = (held: SlotTasks) => sql`
-  ${tasks.id} IN (${held.ids}) AND ${tasks.status} = ${TaskStatus.RUNNING} AND ${tasks.slotNo} = ${held.slotNo}
+  ${tasks.id} IN (${held.ids}) AND ${is(tasks.status, TaskStatus.RUNNING)} AND ${tasks.slotNo} = ${held.slotNo}
              AND ${tasks.slotFence} = ${held.fence}`;
 
 /** In the order in which the slot names them. */
@@ -39,7 +39,7 @@ export async function listHeldTasks(db: Db, held: SlotTasks): Promise<TaskRow[]>
 export async function handBackHeld(db: Db, held: SlotTasks): Promise<number> {
   if (held.ids.length === 0) return 0;
   return db.change(
-    sql`UPDATE ${tasks} SET ${tasks.status} = ${TaskStatus.PENDING}, ${tasks.nextExecuteTime} = NOW(3),
+    sql`UPDATE ${tasks} SET ${assign(tasks, { status: TaskStatus.PENDING })}, ${tasks.nextExecuteTime} = NOW(3),
             ${tasks.updateTime} = NOW(3)
       WHERE ${inSlot(held)}`,
   );
@@ -90,11 +90,11 @@ export async function reviveCrashed(
     1,
     'reviving a crashed task',
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.crashCount} = ${before.crashCount},
+        SET ${assign(t, { status: TaskStatus.PENDING, crashCount: before.crashCount })},
             ${t.retryCount} = ${before.retryCount}, ${t.manuallyDue} = ${before.manuallyDue},
             ${setError(wait.error)},
             ${t.nextExecuteTime} = NOW(3) + INTERVAL ${wait.dueInMs * 1000} MICROSECOND, ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ${before.id} AND ${t.status} = ${TaskStatus.FAILED} AND ${t.errorCode} = 'CRASHED'`,
+      WHERE ${t.id} = ${before.id} AND ${is(t.status, TaskStatus.FAILED)} AND ${is(t.errorCode, 'CRASHED')}`,
   );
 }
 
@@ -113,7 +113,7 @@ export async function listLostTasks(db: Db, ids: readonly string[]): Promise<Map
        FROM ${t}
        JOIN ${s} ON ${s.stage} = ${t.stage} AND ${s.partnerOrgId} = ${t.partnerOrgId}
         AND ${s.slotNo} = ${t.slotNo}
-      WHERE ${t.id} IN (${ids}) AND ${t.status} = ${TaskStatus.RUNNING} AND ${s.fence} = ${t.slotFence}
+      WHERE ${t.id} IN (${ids}) AND ${is(t.status, TaskStatus.RUNNING)} AND ${s.fence} = ${t.slotFence}
         AND ${s.holder} IS NOT NULL AND ${hasLeaseExpired(s.leaseEnd)}`,
   );
   return new Map(rows.map((row) => [row.id, row]));

@@ -9,7 +9,7 @@
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import { alias, joined, sql, valueById } from '../statement.ts';
+import { alias, is, joined, sql, valueById } from '../statement.ts';
 import { RENEWALS, type Renewal, setRenewed } from './renewals.ts';
 import { type DueTask, lockDueTasks, type Success, setRunning, setSucceeded } from './running-tasks.ts';
 import type { SlotRight } from './slots.ts';
@@ -68,8 +68,8 @@ async function finishGroup(
   await db.changeExactly(
     runs.length,
     'finishing inline tasks',
-    sql`UPDATE ${t} FORCE INDEX (PRIMARY) SET ${joined(steps, ', ')}
-    WHERE ${t.id} IN (${runs.map(({ id }) => id)}) AND ${t.status} IN (${storedStatuses})
+    sql`UPDATE ${t.by('PRIMARY')} SET ${joined(steps, ', ')}
+    WHERE ${t.id} IN (${runs.map(({ id }) => id)}) AND ${is(t.status, storedStatuses)}
       AND ${t.runningAttempt} = ${valueById(t.id, runs, (run) => run.runningAttempt - 1)}
       AND ${t.requestGeneration} = ${valueById(t.id, runs, (run) => run.requestGeneration - (isRenewed ? 1 : 0))}`,
   );

@@ -2,7 +2,7 @@
 
 import type { Db } from '../db.ts';
 import { JobControl, JobControlTable } from '../entities/engine.ts';
-import { alias, insertInto, type Picked, pick, sql } from '../statement.ts';
+import { alias, insertInto, is, type Picked, pick, sql } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 import { changeControl, type Pause, type PauseChange, pauseColumns, toPause } from './pauses.ts';
 
@@ -19,7 +19,7 @@ export async function setJobPaused(tx: Transaction, name: string, change: PauseC
 
 export async function isJobPaused(db: Db, name: string): Promise<boolean> {
   const row = await db.maybeOne(
-    sql`SELECT ${c.name} name FROM ${c} WHERE ${c.name} = ${name} AND ${c.paused} = 1`,
+    sql`SELECT ${c.name} name FROM ${c} WHERE ${is(c.name, name)} AND ${c.paused} = 1`,
   );
   return row !== null;
 }
@@ -32,7 +32,7 @@ export interface JobState extends Picked<typeof c, 'updatedBy' | 'updateTime'> {
 /** Null if the job was never paused. */
 export async function findJobState(db: Db, name: string): Promise<JobState | null> {
   const row = await db.maybeOne(
-    sql`SELECT ${pick(c, 'updatedBy', 'updateTime')}, ${pauseColumns(c)} FROM ${c} WHERE ${c.name} = ${name}`,
+    sql`SELECT ${pick(c, 'updatedBy', 'updateTime')}, ${pauseColumns(c)} FROM ${c} WHERE ${is(c.name, name)}`,
   );
   if (row === null) return null;
   const { updatedBy, updateTime, ...pause } = row;

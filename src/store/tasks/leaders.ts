@@ -7,7 +7,7 @@
 import { hasLeaseExpired } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { SchedulerLeader } from '../entities/engine.ts';
-import { alias, insertInto, pick, sql } from '../statement.ts';
+import { alias, insertInto, is, pick, sql } from '../statement.ts';
 
 const l = alias(SchedulerLeader);
 
@@ -19,7 +19,12 @@ const l = alias(SchedulerLeader);
 export async function tryLead(db: Db, name: string, holder: string, leaseMs: number): Promise<boolean> {
   // MySQL assigns from left to right. The fence grows if another process takes over. The holder changes if the lease is
   // free or expired. The last assignment sees the new holder, so only the winner extends the lease.
-  const row = { name, holder, fence: 1, leaseEnd: sql`SYSDATE(3) + INTERVAL ${leaseMs * 1000} MICROSECOND` };
+  const row = {
+    name,
+    holder,
+    fence: '1',
+    leaseEnd: sql`SYSDATE(3) + INTERVAL ${leaseMs * 1000} MICROSECOND`,
+  };
   await db.change(
     sql`${insertInto(SchedulerLeader, row)}
      ON DUPLICATE KEY UPDATE
@@ -30,7 +35,7 @@ export async function tryLead(db: Db, name: string, holder: string, leaseMs: num
        ${l.leaseEnd} = IF(${l.holder} <=> VALUES(${l.holder}), VALUES(${l.leaseEnd}), ${l.leaseEnd})`,
   );
   const leader = await db.maybeOne(
-    sql`SELECT ${pick(l, 'name')} FROM ${l} WHERE ${l.name} = ${name} AND ${l.holder} = ${holder}
+    sql`SELECT ${pick(l, 'name')} FROM ${l} WHERE ${is(l.name, name)} AND ${l.holder} = ${holder}
       AND ${l.leaseEnd} > SYSDATE(3)`,
   );
   return leader !== null;
@@ -39,7 +44,7 @@ export async function tryLead(db: Db, name: string, holder: string, leaseMs: num
 /** Gives up the leadership, so that another process does not have to wait until the lease expires. */
 export async function stepDown(db: Db, name: string, holder: string): Promise<void> {
   await db.change(
-    sql`UPDATE ${l} SET ${l.leaseEnd} = NULL, ${l.holder} = NULL WHERE ${l.name} = ${name} AND ${l.holder} = ${holder}`,
+    sql`UPDATE ${l} SET ${l.leaseEnd} = NULL, ${l.holder} = NULL WHERE ${is(l.name, name)} AND ${l.holder} = ${holder}`,
   );
 }
 
@@ -56,7 +61,7 @@ export async function renewLeadership(
 ): Promise<boolean> {
   const kept = await db.change(
     sql`UPDATE ${l} SET ${l.leaseEnd} = SYSDATE(3) + INTERVAL ${leaseMs * 1000} MICROSECOND
-      WHERE ${l.name} = ${name} AND ${l.holder} = ${holder} AND ${l.leaseEnd} > SYSDATE(3)`,
+      WHERE ${is(l.name, name)} AND ${l.holder} = ${holder} AND ${l.leaseEnd} > SYSDATE(3)`,
   );
   return kept === 1;
 }
@@ -65,7 +70,7 @@ export async function renewLeadership(
 export async function findLeader(db: Db, name: string): Promise<string | null> {
   const row = await db.maybeOne<{ holder: string }>(
     sql`SELECT ${pick(l, 'holder')} FROM ${l}
-      WHERE ${l.name} = ${name} AND ${l.holder} IS NOT NULL AND NOT ${hasLeaseExpired(l.leaseEnd)}`,
+      WHERE ${is(l.name, name)} AND ${l.holder} IS NOT NULL AND NOT ${hasLeaseExpired(l.leaseEnd)}`,
   );
   return row?.holder ?? null;
 }

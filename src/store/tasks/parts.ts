@@ -4,7 +4,7 @@ import { Activation, TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { StageSlot, Task, TaskStopRequest } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
-import { AS, alias, pick, sql } from '../statement.ts';
+import { AS, alias, is, isNot, pick, sql } from '../statement.ts';
 import type { Lane } from './slots.ts';
 import { isUnfinished } from './task-conditions.ts';
 import type { TaskRow } from './tasks.ts';
@@ -16,18 +16,18 @@ const request = alias(TaskStopRequest, 'r');
 const slot = alias(StageSlot);
 
 /** A part that has failed, is stopped, or belongs to a paused partner is not under way. */
-const IS_UNDER_WAY = sql`(${t.status} = ${TaskStatus.RUNNING}
-  OR ${t.status} = ${TaskStatus.PENDING} AND ${t.activation} = ${Activation.ACTIVE}
+const IS_UNDER_WAY = sql`(${is(t.status, TaskStatus.RUNNING)}
+  OR ${is(t.status, TaskStatus.PENDING)} AND ${t.activation} = ${Activation.ACTIVE}
      AND NOT EXISTS (SELECT 1 FROM ${partner} WHERE ${partner.partnerOrgId} = ${t.partnerOrgId} AND ${partner.paused} = 1))`;
 
-const partsOf = (whole: string) => sql`${t} FORCE INDEX (idx_task_business_key)
+const partsOf = (whole: string) => sql`${t.by('idx_task_business_key')}
   WHERE ${t.businessKey} = ${whole} AND ${t.taskCode} <> ${whole}`;
 
 /** The parts that have not succeeded. */
 export function listParts(db: Db, whole: string) {
   return db.many(
     sql`SELECT ${pick(t, 'id', 'status')}, ${isUnfinished(t)} ${AS.numeric('isUnfinished')}, ${IS_UNDER_WAY} ${AS.numeric('isUnderWay')}
-          FROM ${partsOf(whole)} AND ${t.status} <> ${TaskStatus.SUCCESS}`,
+          FROM ${partsOf(whole)} AND ${isNot(t.status, TaskStatus.SUCCESS)}`,
   );
 }
 
@@ -70,13 +70,13 @@ export async function replaceDataIfRunning(
     1,
     'replacing the data of a task',
     sql`UPDATE ${tasks} SET ${tasks.taskData} = ${JSON.stringify(data)}
-         WHERE ${tasks.id} = ${id} AND ${tasks.status} = ${TaskStatus.RUNNING} AND ${tasks.runningAttempt} = ${runningAttempt}`,
+         WHERE ${tasks.id} = ${id} AND ${is(tasks.status, TaskStatus.RUNNING)} AND ${tasks.runningAttempt} = ${runningAttempt}`,
   );
 }
 
 export async function makeDueIfPending(db: Db, id: string): Promise<void> {
   await db.change(
-    sql`UPDATE ${tasks} SET ${tasks.nextExecuteTime} = NOW(3) WHERE ${tasks.id} = ${id} AND ${tasks.status} = ${TaskStatus.PENDING}`,
+    sql`UPDATE ${tasks} SET ${tasks.nextExecuteTime} = NOW(3) WHERE ${tasks.id} = ${id} AND ${is(tasks.status, TaskStatus.PENDING)}`,
   );
 }
 

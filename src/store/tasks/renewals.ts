@@ -8,7 +8,7 @@ import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import { traceparentFor } from '../../telemetry/tracing/spans.ts';
 import type { Db, DeferredKind } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import { alias, type Statement, sql, valueById } from '../statement.ts';
+import { alias, is, isNot, type Statement, sql, valueById } from '../statement.ts';
 import type { TaskRow } from './tasks.ts';
 
 const t = alias(Task);
@@ -59,12 +59,12 @@ async function writeRenewals(db: Db, renewals: readonly Renewal[]): Promise<void
       chunk.length,
       'requesting tasks again',
       sql`UPDATE ${t} SET ${setRenewed(chunk)}
-      WHERE ${t.id} IN (${chunk.map(({ id }) => id)}) AND ${t.status} <> ${TaskStatus.CANCELLED}`,
+      WHERE ${t.id} IN (${chunk.map(({ id }) => id)}) AND ${isNot(t.status, TaskStatus.CANCELLED)}`,
     );
   }
 }
 
-const IS_RUNNING = sql`${t.status} = ${TaskStatus.RUNNING}`;
+const IS_RUNNING = is(t.status, TaskStatus.RUNNING);
 /** MySQL assigns from left to right, so the status is set after all assignments that test it. */
 const START_AGAIN = sql`${t.requestGeneration} = ${t.requestGeneration} + 1,
   ${t.retryCount} = IF(${IS_RUNNING}, ${t.retryCount}, 0), ${t.crashCount} = 0, ${t.outageSince} = NULL,

@@ -22,7 +22,7 @@ import { FencedOutError } from '../../errors/errors.ts';
 import type { Db } from '../db.ts';
 import { StageControlTable, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
-import { AS, alias, type SqlValue, type Statement, sql, valueById, verbatim } from '../statement.ts';
+import { AS, alias, assign, is, type SqlValue, type Statement, sql, valueById } from '../statement.ts';
 import { setError, TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const stageControl = alias(StageControlTable, 'c');
@@ -65,7 +65,7 @@ export async function lockDueTasks(
   return db.many<DueTask>(
     sql`SELECT ${TASK_COLUMNS},
                  TIMESTAMPDIFF(MICROSECOND, ${t.nextExecuteTime}, NOW(3)) ${AS.text('waitedUs')}
-       FROM ${t} FORCE INDEX (${verbatim(among === undefined ? 'idx_task_claim' : 'PRIMARY')})
+       FROM ${t.by(among === undefined ? 'idx_task_claim' : 'PRIMARY')}
       WHERE ${isWanted} AND ${t.stage} = ${where.stage} AND ${t.partnerOrgId} = ${where.partnerOrgId}
         AND (SELECT COUNT(*) FROM ${stageControl}
               WHERE ${stageControl.stage} = ${where.stage} AND ${stageControl.paused} = 1) = 0
@@ -85,7 +85,7 @@ interface Holder {
 
 /** The assignments of an UPDATE that claims tasks. */
 export function setRunning({ slotNo, fence, worker }: Holder): Statement {
-  return sql`${t.status} = ${TaskStatus.RUNNING},
+  return sql`${assign(t, { status: TaskStatus.RUNNING })},
   ${t.runningAttempt} = ${t.runningAttempt} + 1,
   ${t.claimsWithoutProgress} = ${t.claimsWithoutProgress} + 1, ${t.slotNo} = ${slotNo},
   ${t.slotFence} = ${fence}, ${t.worker} = ${worker},
@@ -97,7 +97,7 @@ export async function markRunning(db: Db, ids: readonly string[], holder: Holder
   await db.changeExactly(
     ids.length,
     'claiming tasks',
-    sql`UPDATE ${t} FORCE INDEX (PRIMARY) SET ${setRunning(holder)} WHERE ${t.id} IN (${ids})`,
+    sql`UPDATE ${t.by('PRIMARY')} SET ${setRunning(holder)} WHERE ${t.id} IN (${ids})`,
   );
 }
 
@@ -125,7 +125,7 @@ export interface TaskRun {
 
 /** The condition of every write that ends a run: the task is still RUNNING, with the same run number. */
 function runningAs(runs: readonly TaskRun[]): Statement {
-  return sql`${t.id} IN (${runs.map((run) => run.id)}) AND ${t.status} = ${TaskStatus.RUNNING}
+  return sql`${t.id} IN (${runs.map((run) => run.id)}) AND ${is(t.status, TaskStatus.RUNNING)}
     AND ${t.runningAttempt} = ${valueById(t.id, runs, (run) => run.runningAttempt)}`;
 }
 
@@ -145,7 +145,7 @@ export async function lockClaimedTask(db: Db, task: TaskRow): Promise<TaskRow> {
   const locked = await db.maybeOne<TaskRow>(
     sql`SELECT ${TASK_COLUMNS} FROM ${t}
       WHERE ${t.id} = ${task.id} AND ${t.delFlag} = 0 AND ${t.taskType} = ${task.taskType}
-        AND ${t.taskCode} = ${task.taskCode} AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.worker} = ${task.worker}
+        AND ${t.taskCode} = ${task.taskCode} AND ${is(t.status, TaskStatus.RUNNING)} AND ${t.worker} = ${task.worker}
         AND ${t.runningAttempt} = ${task.runningAttempt} AND ${t.stage} = ${task.stage}
         AND ${t.partnerOrgId} = ${task.partnerOrgId} AND ${t.slotNo} = ${task.slotNo}
         AND ${t.slotFence} = ${task.slotFence} FOR UPDATE`,
@@ -168,7 +168,7 @@ export interface Success {
 /** The assignments of an UPDATE that finishes these tasks. */
 export function setSucceeded(tasks: readonly (Success & { readonly id: string })[]): Statement {
   const each = (pickValue: (end: Success) => SqlValue) => valueById(t.id, tasks, pickValue);
-  return sql`${t.status} = ${TaskStatus.SUCCESS},
+  return sql`${assign(t, { status: TaskStatus.SUCCESS })},
     ${t.finalResult} = ${each((end) => end.finalResult)},
     ${t.result} = ${each((end) => end.result && JSON.stringify(end.result))}, ${RESET_RUN_STATE},
     ${t.errorMessage} = ${each((end) => storedError(end.summary).errorMessage)},
@@ -181,7 +181,7 @@ export async function finishIfRunning(db: Db, runs: readonly TaskRun[], end: Suc
   await db.changeExactly(
     runs.length,
     'finishing tasks',
-    sql`UPDATE ${t} FORCE INDEX (PRIMARY) SET ${set} WHERE ${runningAs(runs)}`,
+    sql`UPDATE ${t.by('PRIMARY')} SET ${set} WHERE ${runningAs(runs)}`,
   );
 }
 
@@ -198,7 +198,7 @@ export async function finishOrRenew(
   const set = setSucceeded(runs.map(({ id }) => ({ id, ...end })));
   const generation = valueById(t.id, runs, (run) => run.requestGeneration);
   const finished = await db.change(
-    sql`UPDATE ${t} FORCE INDEX (PRIMARY) SET ${set}
+    sql`UPDATE ${t.by('PRIMARY')} SET ${set}
       WHERE ${runningAs(runs)} AND ${t.requestGeneration} = ${generation}`,
   );
   const renewed = runs.length - finished;
@@ -208,7 +208,7 @@ export async function finishOrRenew(
       renewed,
       'renewing tasks that were asked for again',
       sql`UPDATE ${t}
-          SET ${t.status} = ${TaskStatus.PENDING}, ${RESET_RUN_STATE}, ${t.errorMessage} = NULL, ${t.retryCount} = 0,
+          SET ${assign(t, { status: TaskStatus.PENDING })}, ${RESET_RUN_STATE}, ${t.errorMessage} = NULL, ${t.retryCount} = 0,
               ${t.nextExecuteTime} = NOW(3), ${t.updateTime} = NOW(3)
         WHERE ${runningAs(runs)}`,
     );
@@ -234,7 +234,7 @@ export async function failIfRunning(
     1,
     'failing a task',
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.FAILED}, ${t.finalResult} = NULL,
+        SET ${assign(t, { status: TaskStatus.FAILED, finalResult: null })},
             ${t.retryCount} = IF(${failure.retryable ? 1 : 0} = 1,
             ${t.retryCount} + ${failure.countsAsAttempt === false ? 0 : 1},
                                  GREATEST(${t.retryCount} + 1, ${t.maxRetryCount})),
@@ -243,7 +243,7 @@ export async function failIfRunning(
               failure.inOutage === true ? sql`LEAST(COALESCE(${t.outageSince}, NOW(3)), NOW(3))` : null
             },
             ${t.nextExecuteTime} = NOW(3) + INTERVAL ${failure.dueInMs * 1000} MICROSECOND, ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ${run.id} AND ${t.status} = ${TaskStatus.RUNNING}
+      WHERE ${t.id} = ${run.id} AND ${is(t.status, TaskStatus.RUNNING)}
         AND ${t.runningAttempt} = ${run.runningAttempt}`,
   );
 }
@@ -278,7 +278,7 @@ export async function postponeForOutageIfRunning(
     runs.length,
     'letting tasks wait for the end of an outage',
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.busySince} = NULL,
+        SET ${assign(t, { status: TaskStatus.PENDING, busySince: null })},
             ${t.outageSince} = LEAST(COALESCE(${t.outageSince}, NOW(3)), NOW(3)),
             ${t.claimsWithoutProgress} = GREATEST(${t.claimsWithoutProgress} - 1, 0),
             ${setError(error)},
@@ -293,7 +293,7 @@ export async function handBackIfRunning(db: Db, runs: readonly TaskRun[], back: 
     runs.length,
     'handing tasks back',
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.finalResult} = ${back.finalResult ?? null}, ${t.busySince} = ${
+        SET ${assign(t, { status: TaskStatus.PENDING, finalResult: back.finalResult ?? null })}, ${t.busySince} = ${
           back.busy === true ? sql`LEAST(COALESCE(${t.busySince}, NOW(3)), NOW(3))` : null
         },
             ${t.claimsWithoutProgress} =
@@ -312,7 +312,7 @@ export async function stopIfRunning(db: Db, runs: readonly TaskRun[]): Promise<v
     runs.length,
     'stopping tasks',
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.activation} = ${Activation.STOPPED},
+        SET ${assign(t, { status: TaskStatus.PENDING, activation: Activation.STOPPED })},
             ${t.busySince} = NULL, ${t.updateTime} = NOW(3)
       WHERE ${runningAs(runs)}`,
   );
@@ -324,10 +324,10 @@ export async function cancelIfRunning(db: Db, run: TaskRun, reason: TaskError): 
     1,
     'cancelling a running task',
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.CANCELLED}, ${t.retryCount} = ${t.maxRetryCount},
+        SET ${assign(t, { status: TaskStatus.CANCELLED, retryCount: t.maxRetryCount })},
             ${setError(reason)},
             ${t.busySince} = NULL, ${t.manuallyDue} = 0, ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ${run.id} AND ${t.status} = ${TaskStatus.RUNNING}
+      WHERE ${t.id} = ${run.id} AND ${is(t.status, TaskStatus.RUNNING)}
         AND ${t.runningAttempt} = ${run.runningAttempt}`,
   );
 }
@@ -340,7 +340,7 @@ export async function recordProgressIfRunning(db: Db, run: TaskRun, progress: ob
     sql`UPDATE ${t}
         SET ${t.result} = ${JSON.stringify(progress)}, ${t.crashCount} = 0, ${t.claimsWithoutProgress} = 0,
             ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ${run.id} AND ${t.status} = ${TaskStatus.RUNNING}
+      WHERE ${t.id} = ${run.id} AND ${is(t.status, TaskStatus.RUNNING)}
         AND ${t.runningAttempt} = ${run.runningAttempt}`,
   );
 }

@@ -282,15 +282,15 @@ export async function listWakeCandidates(db: Db): Promise<WakeCandidate[]> {
     sql`WITH due AS (
        SELECT ${waiting.stage}, ${waiting.partnerOrgId} FROM (
          SELECT ${pick(tasks, 'stage', 'partnerOrgId')}, MIN(${tasks.nextExecuteTime}) first_due
-           FROM ${tasks} FORCE INDEX (idx_task_claim)
+           FROM ${tasks.by('idx_task_claim')}
           WHERE ${tasks.claimable} = 1 GROUP BY ${tasks.claimable}, ${tasks.stage},
                 ${tasks.partnerOrgId}) waiting
         WHERE first_due <= NOW(3)
        UNION
-       SELECT 'income-diff', ${handover.partnerOrgId} FROM ${handover} FORCE INDEX (idx_handover_open)
+       SELECT 'income-diff', ${handover.partnerOrgId} FROM ${handover.by('idx_handover_open')}
         WHERE ${handover.messageTaskId} = 0 GROUP BY ${handover.messageTaskId}, ${handover.partnerOrgId})
      SELECT ${pick(stageSlot, 'stage', 'partnerOrgId', 'slotNo', 'fence')}, 1 ${AS.numeric('dead')}
-       FROM ${stageSlot} FORCE INDEX (idx_slot_holder)
+       FROM ${stageSlot.by('idx_slot_holder')}
       WHERE ${stageSlot.holder} IS NOT NULL AND ${hasLeaseExpired(stageSlot.leaseEnd)}
       UNION ALL
      SELECT ${stageSlot.stage}, ${stageSlot.partnerOrgId}, ${stageSlot.slotNo}, ${stageSlot.fence}, 0
@@ -332,7 +332,7 @@ export async function listLanesWithoutSlots(
                          WHERE ${stageSlot.stage} = v.stage COLLATE utf8mb4_bin
                            AND ${stageSlot.partnerOrgId} = ${owner.partnerOrgId})
         AND (${owner.partnerOrgId} > 0
-             OR EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_claim)
+             OR EXISTS (SELECT 1 FROM ${task.by('idx_task_claim')}
                          WHERE ${task.claimable} = 1 AND ${task.stage} = v.stage COLLATE utf8mb4_bin
                            AND ${task.partnerOrgId} = 0))
       LIMIT ${where.limit}`,

@@ -3,7 +3,7 @@
  * status FAILED is not final: such a task is retried while it has attempts left.
  */
 import { Activation, FINAL_STATUSES, TaskStatus } from '../../domain/tasks/task-status.ts';
-import { type Columns, type Statement, sql } from '../statement.ts';
+import { type Columns, is, type Statement, sql } from '../statement.ts';
 
 export const UNFINISHED_STATUSES = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED] as const;
 
@@ -17,17 +17,17 @@ export function mayBeAttempted(task: Columns<'retryCount' | 'maxRetryCount' | 'm
 
 /** True if the task can still run: by itself, after it is resumed, or because a person has started it. */
 export function isOpen(task: Columns<'status' | 'retryCount' | 'maxRetryCount' | 'manuallyDue'>): Statement {
-  return sql`(${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) OR (${task.status} = ${TaskStatus.FAILED}
+  return sql`(${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) OR (${is(task.status, TaskStatus.FAILED)}
     AND ${mayBeAttempted(task)}))`;
 }
 
 /** Like `isOpen`, but also true for a task that has no attempts left and waits for a person. */
 export function isUnfinished(task: Columns<'status'>): Statement {
-  return sql`${task.status} IN (${UNFINISHED_STATUSES})`;
+  return is(task.status, UNFINISHED_STATUSES);
 }
 
 export function isFinished(task: Columns<'status'>): Statement {
-  return sql`${task.status} IN (${FINAL_STATUSES})`;
+  return is(task.status, FINAL_STATUSES);
 }
 
 /** True for an unfinished task that no worker holds. */

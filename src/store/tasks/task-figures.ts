@@ -10,7 +10,7 @@ import type { Db } from '../db.ts';
 import { StageControlTable, StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { DiffHandover, OpenPush, Push } from '../entities/push.ts';
-import { AS, alias, pick, picked, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, pick, picked, type Statement, sql } from '../statement.ts';
 
 const stageControl = alias(StageControlTable);
 const handover = alias(DiffHandover, 'handover');
@@ -38,7 +38,7 @@ export async function listWaitingWork(db: Db): Promise<WaitingWork[]> {
   const rows = await db.many<WaitingWorkRow>(
     sql`SELECT ${pick(task, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('tasks')},
             ${secondsSince(sql`MIN(${task.nextExecuteTime})`)} ${AS.text('oldestS')}
-       FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1
+       FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1
       GROUP BY ${task.stage}, ${task.partnerOrgId}`,
   );
   return rows.map(toWork);
@@ -54,7 +54,7 @@ export async function listWaitingHandovers(db: Db): Promise<WaitingWork[]> {
     sql`SELECT 'income-diff' ${AS.unknown('stage')}, ${pick(pushes, 'partnerOrgId')}, 0 ${AS.text('tasks')},
                  ${secondsSince(sql`MIN(since)`)} ${AS.text('oldestS')} FROM (
        SELECT ${pick(push, 'partnerOrgId')},
-              (SELECT ${handover.createTime} FROM ${handover} FORCE INDEX (idx_handover_open)
+              (SELECT ${handover.createTime} FROM ${handover.by('idx_handover_open')}
                 WHERE ${handover.partnerOrgId} = ${push.partnerOrgId} AND ${handover.messageTaskId} = 0
                   AND ${handover.pushId} = ${push.pushId} ORDER BY ${handover.stationTaskId} LIMIT 1) since
          FROM ${open} JOIN ${push} ON ${push.pushId} = ${open.pushId}) pushes
@@ -74,7 +74,7 @@ export async function countRunningTasks(db: Db): Promise<TasksByStage> {
   return byStage(
     await db.many<Counted>(
       sql`SELECT ${pick(slot, 'stage')}, SUM(JSON_LENGTH(COALESCE(${slot.taskIds}, JSON_ARRAY()))) ${AS.text('tasks')}
-         FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL GROUP BY ${slot.stage}`,
+         FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL GROUP BY ${slot.stage}`,
     ),
   );
 }
@@ -84,7 +84,7 @@ export async function countFailedTasks(db: Db): Promise<TasksByStage> {
   return byStage(
     await db.many<Counted>(
       sql`SELECT ${pick(task, 'stage')}, COUNT(*) ${AS.text('tasks')}
-              FROM ${task} FORCE INDEX (idx_task_failed) WHERE ${task.failed} = 1 AND ${task.claimable} IS NULL
+              FROM ${task.by('idx_task_failed')} WHERE ${task.failed} = 1 AND ${task.claimable} IS NULL
         GROUP BY ${task.stage}`,
     ),
   );
@@ -110,8 +110,8 @@ export async function listOutageFigures(db: Db): Promise<OutageFigures[]> {
   return db.many<OutageFigures>(
     sql`SELECT ${pick(task, 'stage')}, COUNT(*) ${AS.text('tasks')},
             GREATEST(0, MAX(TIMESTAMPDIFF(SECOND, ${task.outageSince}, NOW(3)))) ${AS.text('oldestS')}
-       FROM ${task} FORCE INDEX (idx_task_outage)
-      WHERE ${task.outageSince} IS NOT NULL AND (${task.claimable} = 1 OR ${task.status} = ${TaskStatus.RUNNING})
+       FROM ${task.by('idx_task_outage')}
+      WHERE ${task.outageSince} IS NOT NULL AND (${task.claimable} = 1 OR ${is(task.status, TaskStatus.RUNNING)})
       GROUP BY ${task.stage}`,
   );
 }
@@ -131,7 +131,7 @@ export async function listPausedStages(db: Db): Promise<StagePauseFigures[]> {
 
 export async function listPausedPartners(db: Db): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(partners, 'partnerOrgId')} FROM ${partners} FORCE INDEX (idx_partner_paused)
+    sql`SELECT ${pick(partners, 'partnerOrgId')} FROM ${partners.by('idx_partner_paused')}
       WHERE ${partners.paused} = 1`,
   );
   return rows.map(({ partnerOrgId }) => partnerOrgId);

@@ -14,7 +14,7 @@ import { findIdPage, type IdPageRequest, type IdSource } from '../lists/id-page.
 import { loadRows } from '../lists/load-rows.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, tasksOfStations } from '../lists/of-stations.ts';
-import { AS, alias, type Picked, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { AS, alias, is, isNot, type Picked, pick, type Statement, sql } from '../statement.ts';
 import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
 import type { TaskRow } from './tasks.ts';
 
@@ -71,7 +71,7 @@ export async function listTasks(
   // With a filter by stations, the search begins with the ids of their tasks (`of_stations`) instead of an index.
   const from =
     filter.stationSelection === null
-      ? sql`${outer} ${task} FORCE INDEX (${verbatim(index)})`
+      ? sql`${outer} ${task.by(index)}`
       : sql`(${tasksOfStations(filter.stationSelection)}) of_stations
             STRAIGHT_JOIN ${task}
                 ON ${task.id} = ${OF_STATIONS.id} AND ${task.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
@@ -167,13 +167,13 @@ function filtersInIndex(filter: TaskFilter, index: ChosenIndex['index']): (State
   if (index === 'idx_task_claim' && filter.status === TaskStatus.SUCCESS)
     return [
       ...filtersOf({ ...filter, status: null }),
-      sql`${task.id} NOT IN (SELECT id FROM (SELECT DISTINCT ${other.id.as('id')} FROM ${other} FORCE INDEX (idx_task_push)
-        WHERE ${other.status} <> ${TaskStatus.SUCCESS}) unfinished)`,
+      sql`${task.id} NOT IN (SELECT id FROM (SELECT DISTINCT ${other.id.as('id')} FROM ${other.by('idx_task_push')}
+        WHERE ${isNot(other.status, TaskStatus.SUCCESS)}) unfinished)`,
     ];
   if (index === 'idx_task_push' && filter.partnerOrgId !== null)
     return [
       ...filtersOf({ ...filter, partnerOrgId: null }),
-      sql`(SELECT ${other.partnerOrgId} FROM ${other} FORCE INDEX (PRIMARY) WHERE ${other.id} = ${task.id}) = ${filter.partnerOrgId}`,
+      sql`(SELECT ${other.partnerOrgId} FROM ${other.by('PRIMARY')} WHERE ${other.id} = ${task.id}) = ${filter.partnerOrgId}`,
     ];
   return filtersOf(filter);
 }
@@ -184,7 +184,7 @@ function filtersOf(filter: TaskFilter): (Statement | null)[] {
     taskCode === null ? null : sql`${task.taskCode} = ${taskCode}`,
     businessKey === null ? null : sql`${task.businessKey} = ${businessKey}`,
     pushId === null ? null : sql`${task.pushId} = ${pushId}`,
-    status === null ? null : sql`${task.status} = ${status}`,
+    status === null ? null : is(task.status, status),
     stages === null ? null : sql`${task.stage} IN (${stages})`,
     taskType === null ? null : sql`${task.taskType} = ${taskType}`,
     partnerOrgId === null ? null : sql`${task.partnerOrgId} = ${partnerOrgId}`,

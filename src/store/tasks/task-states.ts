@@ -10,7 +10,7 @@ import type { Db } from '../db.ts';
 import { StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
-import { AS, alias, joined, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, joined, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const partner = alias(PartnerTable);
@@ -34,13 +34,13 @@ const PARTNERS_MAX = 10;
 /** Tasks that are due now or later. */
 const waitingAt = (stage: StageName) => sql`
   SELECT ${pick(task, 'id')}, ${task.nextExecuteTime} <= NOW(3) isDue
-    FROM ${task} FORCE INDEX (idx_task_claim)
+    FROM ${task.by('idx_task_claim')}
   WHERE ${task.claimable} = 1 AND ${task.stage} = ${stage} LIMIT ${WAITING_MAX}`;
 /** Stops reading as soon as the page is full. */
-const dueAt = (stage: StageName) => sql`SELECT ${pick(task, 'id')} FROM ${task} FORCE INDEX (idx_task_claim)
+const dueAt = (stage: StageName) => sql`SELECT ${pick(task, 'id')} FROM ${task.by('idx_task_claim')}
   WHERE ${task.claimable} = 1 AND ${task.stage} = ${stage} AND ${task.nextExecuteTime} <= NOW(3)`;
 const failedAt = (stage: StageName) => sql`
-  SELECT ${pick(task, 'id')} FROM ${task} FORCE INDEX (idx_task_failed)
+  SELECT ${pick(task, 'id')} FROM ${task.by('idx_task_failed')}
   WHERE ${task.failed} = 1 AND ${task.stage} = ${stage} AND ${task.claimable} IS NULL ORDER BY ${task.id} DESC`;
 
 export async function countTaskStates(db: Db, stage: StageName): Promise<TaskStateCounts> {
@@ -98,7 +98,7 @@ export async function listSucceeded(db: Db, stage: StageName): Promise<string[]>
   if (partners.length === 0) return [];
   const latest = partners.map(
     ({ partnerOrgId }) => sql`(SELECT ${pick(task, 'id')}, ${task.nextExecuteTime} dueTime
-                          FROM ${task} FORCE INDEX (idx_task_claim)
+                          FROM ${task.by('idx_task_claim')}
     WHERE ${task.claimable} IS NULL AND ${task.stage} = ${stage} AND ${task.partnerOrgId} = ${partnerOrgId}
     ORDER BY ${task.nextExecuteTime} DESC LIMIT ${SUCCEEDED_MAX})`,
   );
@@ -106,7 +106,7 @@ export async function listSucceeded(db: Db, stage: StageName): Promise<string[]>
     db,
     sql`SELECT ${pick(task, 'id')} FROM (${joined(latest, ' UNION ALL ')}) latest
        JOIN ${task} ON ${task.id} = ${newest.id}
-      WHERE ${task.status} = ${TaskStatus.SUCCESS} ORDER BY latest.dueTime DESC, ${task.id} DESC
+      WHERE ${is(task.status, TaskStatus.SUCCESS)} ORDER BY latest.dueTime DESC, ${task.id} DESC
       LIMIT ${SUCCEEDED_MAX}`,
   );
 }
@@ -127,10 +127,10 @@ export async function listTasksInState(db: Db, wanted: readonly string[]): Promi
   if (wanted.length === 0) return [];
   const rows = await db.many<TaskInState>(
     sql`SELECT ${TASK_COLUMNS},
-            CASE WHEN ${tasks.status} = ${RUNNING} THEN 'running' WHEN ${tasks.status} = ${SUCCESS} THEN 'succeeded'
-                 WHEN ${tasks.status} = ${CANCELLED} THEN 'cancelled'
+            CASE WHEN ${is(tasks.status, RUNNING)} THEN 'running' WHEN ${is(tasks.status, SUCCESS)} THEN 'succeeded'
+                 WHEN ${is(tasks.status, CANCELLED)} THEN 'cancelled'
                  WHEN ${tasks.claimable} = 1 THEN IF(${tasks.nextExecuteTime} <= NOW(3), 'due', 'later')
-                 WHEN ${tasks.status} = ${FAILED_STATUS} THEN 'failed' ELSE 'stopped' END ${AS.unknown('state')},
+                 WHEN ${is(tasks.status, FAILED_STATUS)} THEN 'failed' ELSE 'stopped' END ${AS.unknown('state')},
             (SELECT ${partner.name} FROM ${partner} WHERE ${partner.partnerOrgId} = ${tasks}.${tasks.partnerOrgId})
                     ${AS.textOrNull('partnerName')},
             ${pushNoOf(sql`${tasks}.${tasks.pushId}`)} ${AS.text('pushNo')}

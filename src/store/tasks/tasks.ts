@@ -101,7 +101,7 @@ export async function listTaskIdentities(db: Db, codes: readonly string[]): Prom
   if (codes.length === 0) return [];
   return db.many(
     sql`SELECT ${pick(t, 'id', 'taskCode', 'taskType', 'businessKey', 'status')}
-       FROM ${t} FORCE INDEX (uk_task_code_business) WHERE ${t.taskCode} IN (${codes})`,
+       FROM ${t.by('uk_task_code_business')} WHERE ${t.taskCode} IN (${codes})`,
   );
 }
 

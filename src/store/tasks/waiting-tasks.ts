@@ -9,7 +9,7 @@ import type { TaskError } from '../../domain/tasks/task-error.ts';
 import { Activation, TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import { alias, joined, pick, sql } from '../statement.ts';
+import { alias, assign, is, joined, pick, sql } from '../statement.ts';
 import { isPendingOrFailed, isUnfinished } from './task-conditions.ts';
 import { setError, TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
@@ -58,10 +58,10 @@ export async function resumeIfStopped(db: Db, id: string): Promise<boolean> {
 export async function reopenIfCancelled(db: Db, id: string): Promise<boolean> {
   const matched = await db.change(
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.activation} = ${Activation.ACTIVE}, ${t.retryCount} = 0,
+        SET ${assign(t, { status: TaskStatus.PENDING, activation: Activation.ACTIVE, retryCount: 0 })},
             ${t.crashCount} = 0, ${t.errorCode} = NULL, ${t.errorMessage} = NULL, ${t.finishedTime} = NULL,
             ${t.nextExecuteTime} = NOW(3), ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ${id} AND ${t.status} = ${TaskStatus.CANCELLED} AND ${t.errorCode} = 'CANCELLED'`,
+      WHERE ${t.id} = ${id} AND ${is(t.status, TaskStatus.CANCELLED)} AND ${is(t.errorCode, 'CANCELLED')}`,
   );
   return matched === 1;
 }
@@ -70,7 +70,7 @@ export async function reopenIfCancelled(db: Db, id: string): Promise<boolean> {
 export async function cancelIfWaiting(db: Db, id: string, reason: TaskError): Promise<boolean> {
   const matched = await db.change(
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.CANCELLED}, ${t.retryCount} = ${t.maxRetryCount},
+        SET ${assign(t, { status: TaskStatus.CANCELLED, retryCount: t.maxRetryCount })},
             ${setError(reason)},
             ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)
       WHERE ${t.id} = ${id} AND ${isPendingOrFailed(t)}`,
@@ -98,7 +98,7 @@ export async function listTasksBySelectors(
 /** The tasks that an automatic run would take now. For a manual run without selectors (ENG-4, LCK-5). */
 export async function listDueTasks(db: Db, stage: StageName, limit: number): Promise<TaskRow[]> {
   return db.many<TaskRow>(
-    sql`SELECT ${TASK_COLUMNS} FROM ${t} FORCE INDEX (idx_task_claim)
+    sql`SELECT ${TASK_COLUMNS} FROM ${t.by('idx_task_claim')}
       WHERE ${t.claimable} = 1 AND ${t.stage} = ${stage} AND ${t.nextExecuteTime} <= NOW(3)
       ORDER BY ${t.nextExecuteTime}, ${t.retryCount}, ${t.id} LIMIT ${limit}`,
   );
@@ -108,7 +108,7 @@ export async function listDueTasks(db: Db, stage: StageName, limit: number): Pro
 export async function hasUnfinishedRefresh(db: Db, partnerOrgId: string): Promise<boolean> {
   // A full refresh recalculates all accounts of the partner. It belongs to no push, so its `pushId` is 0.
   const task = await db.maybeOne(
-    sql`SELECT ${t.id} FROM ${t} FORCE INDEX (idx_task_push)
+    sql`SELECT ${t.id} FROM ${t.by('idx_task_push')}
       WHERE ${t.pushId} = 0 AND ${t.stage} = 'account-full' AND ${t.partnerOrgId} = ${partnerOrgId}
         AND ${isUnfinished(t)} LIMIT 1`,
   );
@@ -125,7 +125,7 @@ export async function lockWaitingTasks(
 ): Promise<TaskRow[]> {
   const waiting = isPendingOrFailed(t);
   const candidates = await db.many(
-    sql`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_push)
+    sql`SELECT ${pick(t, 'id')} FROM ${t.by('idx_task_push')}
       WHERE ${t.pushId} = 0 AND ${t.stage} = ${where.stage} AND ${waiting}
         AND ${t.partnerOrgId} = ${where.partnerOrgId}`,
   );
@@ -143,8 +143,8 @@ export async function failNewTask(db: Db, id: string, failure: TaskError): Promi
     1,
     'setting a task aside',
     sql`UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.FAILED}, ${t.retryCount} = ${t.maxRetryCount},
+        SET ${assign(t, { status: TaskStatus.FAILED, retryCount: t.maxRetryCount })},
             ${setError(failure)}, ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ${id} AND ${t.status} = ${TaskStatus.PENDING} AND ${t.runningAttempt} = 0`,
+      WHERE ${t.id} = ${id} AND ${is(t.status, TaskStatus.PENDING)} AND ${t.runningAttempt} = 0`,
   );
 }

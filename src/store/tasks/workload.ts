@@ -29,7 +29,7 @@ export async function listLaneLoads(db: Db): Promise<LaneLoad[]> {
     sql`SELECT ${pick(s, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('slots')},
                  SUM(${s.holder} IS NOT NULL) ${AS.text('heldSlots')},
             SUM(IF(${s.holder} IS NULL, 0, COALESCE(JSON_LENGTH(${s.taskIds}), 0))) ${AS.text('running')},
-            (SELECT TIMESTAMPDIFF(SECOND, ${t.nextExecuteTime}, NOW(3)) FROM ${t} FORCE INDEX (idx_task_claim)
+            (SELECT TIMESTAMPDIFF(SECOND, ${t.nextExecuteTime}, NOW(3)) FROM ${t.by('idx_task_claim')}
               WHERE ${t.claimable} = 1 AND ${t.stage} = ${s.stage} AND ${t.partnerOrgId} = ${s.partnerOrgId}
               ORDER BY ${t.nextExecuteTime} LIMIT 1) ${AS.textOrNull('waitingS')}
        FROM ${s} GROUP BY ${s.stage}, ${s.partnerOrgId}`,
@@ -58,7 +58,7 @@ export async function countDueTasks(
     lane: (typeof lanes)[number],
     laneNo: number,
   ) => sql`(SELECT COUNT(*) ${AS.text('due')}, ${laneNo} ${AS.numeric('laneNo')}
-    FROM (SELECT 1 FROM ${t} FORCE INDEX (idx_task_claim)
+    FROM (SELECT 1 FROM ${t.by('idx_task_claim')}
     WHERE ${t.claimable} = 1 AND ${t.stage} = ${lane.stage} AND ${t.partnerOrgId} = ${lane.partnerOrgId}
       AND ${t.nextExecuteTime} <= NOW(3)
     LIMIT ${LANE_COUNT_MAX}) lane)`;

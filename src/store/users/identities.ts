@@ -5,7 +5,7 @@ import type { Identity, IdentityState } from '../../domain/users/company-login.t
 import type { Db } from '../db.ts';
 import { hitsUniqueKey } from '../duplicate-key.ts';
 import { ConsoleUserTable, LoginIdentity } from '../entities/user.ts';
-import { AS, alias, assign, insertInto, pick, type RowOf, sql } from '../statement.ts';
+import { AS, alias, assign, insertInto, is, pick, type RowOf, sql } from '../statement.ts';
 import type { UserRights } from './users.ts';
 
 const i = alias(LoginIdentity, 'i');
@@ -56,7 +56,7 @@ export function listIdentities(
   { beforeId, limit }: { readonly beforeId: string | null; readonly limit: number },
 ): Promise<IdentityRow[]> {
   return db.many(
-    sql`${SELECT} WHERE ${i.state} IN (${states}) AND (${beforeId} IS NULL OR ${i.id} < ${beforeId})
+    sql`${SELECT} WHERE ${is(i.state, states)} AND (${beforeId} IS NULL OR ${i.id} < ${beforeId})
         ORDER BY ${i.id} DESC LIMIT ${limit}`,
   );
 }

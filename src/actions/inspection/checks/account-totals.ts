@@ -1,8 +1,15 @@
 /** The statement that compares accounts with the sums of their bills, for partners' accounts and for our own. */
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { hasUnchangedMonths, inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
-import { type AccountSide, SIDES } from '../../../store/ledger/carried-sums.ts';
-import { AS, type Columns, identifier, joined, type Statement, sql } from '../../../store/statement.ts';
+import {
+  AS,
+  type Columns,
+  type Indexed,
+  identifier,
+  joined,
+  type Statement,
+  sql,
+} from '../../../store/statement.ts';
 import { memberText } from '../../../store/text-in-sql.ts';
 
 /** How each total of an account is computed from its bills that are not deleted (DEC-5). */
@@ -36,12 +43,13 @@ const monthRangeOf = ({ billYearMonth }: Columns<'billYearMonth'>) => ({
 
 /** The tables of one side. `Total` is the names of the account's totals, such as `totalRent`. */
 interface AccountTables<Total extends keyof typeof CARRIED> {
-  readonly side: AccountSide;
-  readonly accounts: Statement &
+  readonly accounts: Indexed<never> &
     Columns<
       NoInfer<Total> | 'id' | 'partnerOrgId' | 'firstBillMonth' | 'lastBillMonth' | 'delFlag' | 'carriedSums'
     >;
   readonly bills: Statement & Columns<'customerAccountId' | 'billYearMonth' | 'delFlag' | 'touchedTime'>;
+  /** `bills`, read by the index that has `touchedTime`. */
+  readonly byTouch: Statement;
   /** The column that names the account's station in a finding. */
   readonly stationColumn: Statement;
   /** For each total, the SQL expression that computes it from the bills. */
@@ -97,9 +105,9 @@ export async function listWrongAccounts<Total extends keyof typeof CARRIED>(
 async function listSuspects<Total extends keyof typeof CARRIED>(
   reader: Reader,
   range: KeyRange,
-  { side, accounts, bills, sums }: AccountTables<Total>,
+  { accounts, bills, byTouch, sums }: AccountTables<Total>,
 ): Promise<string[]> {
-  const a: Statement & Columns<'id' | 'carriedSums' | (typeof MONTHS)[number]> = accounts;
+  const a: Indexed<never> & Columns<'id' | 'carriedSums' | (typeof MONTHS)[number]> = accounts;
   const { firstBillMonth, lastBillMonth } = monthRangeOf(bills);
   const agreements: Statement[] = [
     ...(Object.keys(sums) as Total[]).map(
@@ -110,8 +118,8 @@ async function listSuspects<Total extends keyof typeof CARRIED>(
     sql`${a.lastBillMonth} = ${lastBillMonth}`,
   ];
   const rows = await reader.many(
-    sql`SELECT ${a.id} ${AS.text('id')} FROM ${a} FORCE INDEX (PRIMARY) WHERE ${inRange([a.id], range)}
-           AND (SELECT ${joined(agreements, ' AND ')} FROM ${bills} FORCE INDEX (${SIDES[side].byTouch})
+    sql`SELECT ${a.id} ${AS.text('id')} FROM ${a.by('PRIMARY')} WHERE ${inRange([a.id], range)}
+           AND (SELECT ${joined(agreements, ' AND ')} FROM ${byTouch}
                  WHERE ${bills.customerAccountId} = ${a.id} AND ${bills.touchedTime} IS NOT NULL
                    AND ${bills.delFlag} = 0) IS NOT TRUE`,
   );

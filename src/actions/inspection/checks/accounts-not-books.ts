@@ -8,7 +8,7 @@ import { hasUnchangedMonths, inRange, type KeyRange } from '../../../store/inspe
 import { STATION_MAPPINGS } from '../../../store/inspection/scan-keys.ts';
 import { listCalculatedStations } from '../../../store/owed/stale-stations.ts';
 import { listOutdatedStations } from '../../../store/owed/stored-accounts.ts';
-import { AS, alias, pick, sql } from '../../../store/statement.ts';
+import { AS, alias, is, pick, sql } from '../../../store/statement.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
 
 const m = alias(StationMappingTable, 'm');
@@ -38,7 +38,7 @@ export const accountsNotBooks: InvariantRule = {
   async find(reader) {
     // After an upgrade or a change of terms, many stations are about to be calculated again.
     const { walks } = await reader.one(
-      sql`SELECT COUNT(*) ${AS.text('walks')} FROM ${walk} WHERE ${walk.cause} IN ('UPGRADE', 'TERMS')`,
+      sql`SELECT COUNT(*) ${AS.text('walks')} FROM ${walk} WHERE ${is(walk.cause, ['UPGRADE', 'TERMS'])}`,
     );
     return Number(walks) > 0 ? foundOf([]) : findInRanges(reader, STATION_MAPPINGS, listOutdated);
   },
@@ -61,7 +61,7 @@ function listMappings(reader: Reader, range: KeyRange, afterId: string) {
   return reader.many(
     sql`SELECT ${m.id.as('targetId')}, ${m.platformStationId} ${AS.text('platformStationId')},
                ${pick(m, 'partnerOrgId', 'partnerStationNo')}
-          FROM ${m} FORCE INDEX (PRIMARY)
+          FROM ${m.by('PRIMARY')}
          WHERE ${inRange([m.id], range)} AND ${m.id} > ${afterId} AND ${m.platformStationId} IS NOT NULL
          ORDER BY ${m.id} LIMIT ${STATIONS_PER_STEP}`,
   );

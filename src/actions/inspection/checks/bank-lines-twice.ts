@@ -59,7 +59,7 @@ async function findMonths(reader: Reader, accountId: string): Promise<Map<string
   for (const { day } of days) {
     if (statements.filter((one) => one.firstDay <= day && one.lastDay >= day).length < 2) continue;
     const twice = await reader.maybeOne(
-      sql`SELECT ${pick(line, 'amount')} FROM ${line} FORCE INDEX (idx_bank_line_day)
+      sql`SELECT ${pick(line, 'amount')} FROM ${line.by('idx_bank_line_day')}
            WHERE ${line.accountId} = ${accountId} AND ${line.day} = ${day} AND ${line.balance} IS NOT NULL
            GROUP BY ${line.amount}, ${line.balance} HAVING COUNT(DISTINCT ${line.importId}) > 1
              AND COUNT(DISTINCT ${line.serialNo} IS NULL, ${line.lastFour} IS NULL) > 1 LIMIT 1`,

@@ -14,7 +14,7 @@ import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts'
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, NOT_COMPARED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { placesNamed } from '../../../store/pushes/place-lists.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, is, pick, sql } from '../../../store/statement.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -66,7 +66,7 @@ function listDifferencesWithoutTask(reader: Reader, range: KeyRange): Promise<Fo
             ${d.shareMonth} billYearMonth, ${d.partnerBillId} partnerBillId, ${b.pushId} pushId,
             ${b.pushRowNo} rowNo, ${pick(w, 'place', 'accountTaskId')}, ${t.taskCode} taskCode
        FROM ${d}
-       JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${p.paymentFlow} = 'ENABLED'
+       JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${is(p.paymentFlow, 'ENABLED')}
        JOIN ${b} ON ${b.id} = ${d.partnerBillId}
        JOIN ${placeOfBill(b, w)}
        LEFT JOIN ${t} ON ${t.id} = ${w.accountTaskId} AND ${t.stage} = 'account-shard'

@@ -57,11 +57,11 @@ function listIgnoredPayments(reader: Reader, range: KeyRange): Promise<FoundRow[
     sql`SELECT ${earlier.id.as('targetId')}, ${TOTAL_COUNT}, ${earlier.platformStationId} scanKey,
             ${pick(earlier, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'amount')},
             ${pick(lock, 'paymentOrderId')}, ${orderBill.amount.as('amountInOrder')}
-       FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+       FROM ${earlier.by('uk_earlier_payment')}
        LEFT JOIN ${mapping}
          ON ${mapping.partnerOrgId} = ${earlier.partnerOrgId}
         AND ${mapping.platformStationId} = ${earlier.platformStationId}
-       LEFT JOIN ${lock} FORCE INDEX (idx_bill_lock_station)
+       LEFT JOIN ${lock.by('idx_bill_lock_station')}
          ON ${lock.platformStationId} = ${earlier.platformStationId}
          AND ${lock.billYearMonth} = ${earlier.billYearMonth}
         AND ${isLive(lock)} AND ${lock.partnerOrgId} = ${earlier.partnerOrgId}

@@ -11,7 +11,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { ORDER_VERSIONS } from '../../../store/inspection/scan-keys.ts';
 import { isLive } from '../../../store/payments/locks/bill-locks.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, is, pick, sql } from '../../../store/statement.ts';
 import { textInSql } from '../../../store/text-in-sql.ts';
 import type { InvariantRule } from '../rule.ts';
 
@@ -66,7 +66,7 @@ function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Prom
                 AND ${l.submitAttempt} = ${v.submitAttempt} AND ${l.dataVersion} = ${v.targetDataVersion}
                 AND ${isLive(l)}) liveLocks
        FROM ${v}
-      WHERE ${inRange([v.id], range)} AND ${v.versionBuildStatus} IN (${GIVEN_UP_STATUSES})
+      WHERE ${inRange([v.id], range)} AND ${is(v.versionBuildStatus, GIVEN_UP_STATUSES)}
         AND NOT EXISTS (
               SELECT 1 FROM JSON_TABLE(${JSON.stringify(LOCK_RELEASE_REASONS)},
               '$[*]' COLUMNS (reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$')) reasons

@@ -16,7 +16,7 @@ import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { NOT_COMPARED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { isPlatformChangeDue } from '../../../store/ledger/platform-changes.ts';
 import { placesNamed } from '../../../store/pushes/place-lists.ts';
-import { alias, joined, pick, type Statement, sql } from '../../../store/statement.ts';
+import { alias, is, joined, pick, type Statement, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 const ourAccount = alias(PlatformAccount, 'a');
@@ -110,9 +110,9 @@ const isCompared = (diff: Statement) =>
 const RESULT_MATCHES = sql`(${forAllAmounts(({ diff, partner, platform }) => sql`${diff} = IF(${isCompared(diff)}, ${partner} - ${platform}, 0)`)}
     AND ${difference.bothSidesReady}
       = (${difference.partnerBillId} IS NOT NULL AND ${difference.platformBillId} IS NOT NULL)
-    AND (${difference.status} = 'PARTNER_ONLY')
+    AND (${is(difference.status, 'PARTNER_ONLY')})
       = (${difference.partnerBillId} IS NOT NULL AND ${difference.platformBillId} IS NULL)
-    AND (${difference.status} = 'PLATFORM_ONLY')
+    AND (${is(difference.status, 'PLATFORM_ONLY')})
       = (${difference.partnerBillId} IS NULL AND ${difference.platformBillId} IS NOT NULL))`;
 
 /** The partner's bill will still be compared, or its comparison has failed and waits for a person. */

@@ -8,7 +8,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { BILL_LOCKS } from '../../../store/inspection/scan-keys.ts';
 import { referenceOf } from '../../../store/payments/lists/payment-list-lines.ts';
-import { AS, alias, pick, sql } from '../../../store/statement.ts';
+import { AS, alias, is, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 export const listedBillReleased: InvariantRule = {
@@ -54,7 +54,7 @@ function listReleasedWithoutResult(reader: Reader, range: KeyRange): Promise<Fou
     sql`SELECT ${lock.id.as('targetId')}, ${TOTAL_COUNT}, ${referenceOf(line)} ${AS.text('reference')}, ${pick(line, 'amount')},
                ${pick(lock, 'releaseReason', 'platformStationId', 'billYearMonth', 'paymentOrderId')}
           FROM ${lock} STRAIGHT_JOIN ${line} ON ${line.orderBillId} = ${lock.orderBillId}
-         WHERE ${inRange([lock.id], range)} AND ${lock.lockStatus} = 'RELEASED'
+         WHERE ${inRange([lock.id], range)} AND ${is(lock.lockStatus, 'RELEASED')}
            AND ${lock.releaseReason} NOT IN (${PAYMENT_REASONS})
            AND NOT EXISTS (SELECT 1 FROM ${withdrawal}
                             WHERE ${withdrawal.paymentOrderVersionId} = ${line.paymentOrderVersionId})

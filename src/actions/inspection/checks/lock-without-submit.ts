@@ -20,7 +20,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { BILL_LOCKS } from '../../../store/inspection/scan-keys.ts';
 import { isLive } from '../../../store/payments/locks/bill-locks.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, is, isNot, pick, sql } from '../../../store/statement.ts';
 import { isOpen } from '../../../store/tasks/task-conditions.ts';
 import type { InvariantRule } from '../rule.ts';
 
@@ -66,15 +66,15 @@ const version = alias(PaymentOrderVersionTable, 'v');
 /** Versions with a lock release that can still run. Such a task belongs to no push. */
 const PENDING_RELEASES = sql`
   SELECT CAST(JSON_UNQUOTE(JSON_EXTRACT(${task.taskData}, '$.paymentOrderVersionId')) AS UNSIGNED) versionId
-    FROM ${task} FORCE INDEX (idx_task_push)
+    FROM ${task.by('idx_task_push')}
    WHERE ${task.pushId} = ${NO_PUSH} AND ${task.stage} = 'lock-release' AND ${isOpen(task)} GROUP BY 1`;
 
 /** The order's published version is still taking over or releasing the locks of the version before it (PAY-5). */
 const IS_MOVING_LOCKS = sql`EXISTS (SELECT 1 FROM ${published}
       JOIN ${activation} ON ${activation.paymentOrderVersionId} = ${published.id}
-        AND ${activation.batchPhase} = 'LOCK_ACTIVATE'
+        AND ${is(activation.batchPhase, 'LOCK_ACTIVATE')}
      WHERE ${published.paymentOrderId} = ${order.id} AND ${published.targetDataVersion} = ${order.currentPublishVersion}
-       AND ${activation.batchStatus} NOT IN (${ENDED_BATCH_STATUSES}))`;
+       AND ${isNot(activation.batchStatus, ENDED_BATCH_STATUSES)})`;
 
 /**
  * True if the version is still being submitted, is the current version of an order that is not void, or is just being
@@ -82,8 +82,8 @@ const IS_MOVING_LOCKS = sql`EXISTS (SELECT 1 FROM ${published}
  * `dataVersion` are the number of the version within its order.
  */
 const SUBMIT_NEEDS_LOCKS = sql`(${order.deleted} = 0
-  AND (${version.versionBuildStatus} IN (${UNPUBLISHED_STATUSES})
-       OR (${version.versionBuildStatus} = 'PUBLISHED' AND ${order.orderStatus} <> 'VOID'
+  AND (${is(version.versionBuildStatus, UNPUBLISHED_STATUSES)}
+       OR (${is(version.versionBuildStatus, 'PUBLISHED')} AND ${isNot(order.orderStatus, 'VOID')}
            AND (${order.currentPublishVersion} = ${version.targetDataVersion} OR ${IS_MOVING_LOCKS}))))`;
 
 /** Bill locks whose submit has ended (LCK-14), and which no task will release. */

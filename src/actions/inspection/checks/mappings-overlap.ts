@@ -70,7 +70,7 @@ function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<Found
                ${m.activeToMonth}) sharedToMonth,
             COALESCE(${m.overlapReason}, ${other.overlapReason}) overlapReason
        FROM ${m}
-       STRAIGHT_JOIN ${other} FORCE INDEX (idx_mapping_platform)
+       STRAIGHT_JOIN ${other.by('idx_mapping_platform')}
          ON ${other.platformStationId} = NULLIF(${m.platformStationId}, 0)
         AND ${other.partnerOrgId} <> ${m.partnerOrgId} AND ${other.id} < ${m.id}
       WHERE ${inRange([m.id], range)}

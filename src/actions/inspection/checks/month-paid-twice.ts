@@ -68,9 +68,9 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
   const rows = await reader.many(
     sql`WITH shared AS (
        SELECT ${pick(orderBills, 'platformStationId', 'billYearMonth')}
-         FROM ${orderBills} FORCE INDEX (idx_order_bill_station)
-         LEFT JOIN ${earlier} FORCE INDEX (uk_earlier_payment) ON ${isValidFor(earlier, monthOf(orderBills))}
-         LEFT JOIN ${entry} FORCE INDEX (idx_settlement_entry_month)
+         FROM ${orderBills.by('idx_order_bill_station')}
+         LEFT JOIN ${earlier.by('uk_earlier_payment')} ON ${isValidFor(earlier, monthOf(orderBills))}
+         LEFT JOIN ${entry.by('idx_settlement_entry_month')}
            ON ${entry.platformStationId} = ${orderBills.platformStationId}
           AND ${entry.billYearMonth} = ${orderBills.billYearMonth}
         WHERE ${inRange([orderBills.platformStationId], range)} AND ${inMonths(orderBills.billYearMonth, range)} GROUP BY ${orderBills.platformStationId},
@@ -89,23 +89,23 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
                FROM (SELECT ${pick(sharedBill, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
                             ${pick(payment, 'amount')}
                        FROM shared
-                       STRAIGHT_JOIN ${sharedBill} FORCE INDEX (idx_order_bill_station)
+                       STRAIGHT_JOIN ${sharedBill.by('idx_order_bill_station')}
                          ON ${sharedBill.platformStationId} = ${shared.platformStationId}
                         AND ${sharedBill.billYearMonth} = ${shared.billYearMonth}
-                       STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+                       STRAIGHT_JOIN ${payment.by('idx_payment_partner_bill')}
                          ON ${payment.partnerBillId} = ${sharedBill.partnerBillId}
                         AND ${payment.orderBillId} = ${sharedBill.id}
                       UNION ALL
                      SELECT ${earlier.platformStationId}, ${earlier.billYearMonth}, ${earlier.partnerOrgId}, NULL,
                             ${earlier.amount}
                        FROM shared
-                       STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment)
+                       STRAIGHT_JOIN ${earlier.by('uk_earlier_payment')}
                          ON ${isValidFor(earlier, monthOf(shared))}
                       UNION ALL
                      SELECT ${pick(entry, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
                             ${entry.paidChange} - ${entry.writtenOffChange}
                        FROM shared
-                       STRAIGHT_JOIN ${entry} FORCE INDEX (idx_settlement_entry_month)
+                       STRAIGHT_JOIN ${entry.by('idx_settlement_entry_month')}
                          ON ${entry.platformStationId} = ${shared.platformStationId}
                         AND ${entry.billYearMonth} = ${shared.billYearMonth}) part
                LEFT JOIN ${approval} ON ${approval.liveBillId} = ${part.partnerBillId}

@@ -86,7 +86,7 @@ function listOverpaidEarlier(reader: Reader, range: KeyRange): Promise<FoundRow[
   return listOverpaidBills(
     reader,
     mapping.platformStationId,
-    sql`${earlier} FORCE INDEX (uk_earlier_payment)
+    sql`${earlier.by('uk_earlier_payment')}
        STRAIGHT_JOIN ${mapping}
          ON ${mapping.partnerOrgId} = ${earlier.partnerOrgId}
         AND ${mapping.platformStationId} = ${earlier.platformStationId}

@@ -39,9 +39,9 @@ export const partnerAccountTotals: InvariantRule = {
 /** Partners' accounts with wrong totals. Totals are written together with the bills, so they must fit at any time. */
 function listWrongPartnerAccounts(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return listWrongAccounts(reader, range, {
-    side: 'partner',
     accounts,
     bills,
+    byTouch: bills.by('idx_partner_bill_touched'),
     stationColumn: accounts.partnerStationNo.as('partnerStationNo'),
     // Each stored total of the account, with the SQL that calculates it from the bills.
     sums: { ...sumsOf(bills), cumulativeDeduction: sql`SUM(COALESCE(${bills.deductionAmount}, 0))` },

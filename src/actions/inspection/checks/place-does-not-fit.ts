@@ -89,8 +89,8 @@ const AFTER_ACCOUNT_TASK: readonly PlaceName[] = [
 /** The rows that wrote a withdrawn bill keep their places (UND-5). */
 const NOT_WITHDRAWN = sql`(SELECT COUNT(*) FROM ${withdrawn} WHERE ${withdrawn.id} = ${rowPlace.billId}) = 0`;
 /** The undo of an import gives a bill back to the row that the import had overtaken. */
-const NOT_GIVEN_BACK = sql`(SELECT COUNT(${undo.startTime}) FROM ${overtaking} FORCE INDEX (idx_import_push)
-  STRAIGHT_JOIN ${undo} FORCE INDEX (idx_import_undone) ON ${undo.undoesImportId} = ${overtaking.id}
+const NOT_GIVEN_BACK = sql`(SELECT COUNT(${undo.startTime}) FROM ${overtaking.by('idx_import_push')}
+  STRAIGHT_JOIN ${undo.by('idx_import_undone')} ON ${undo.undoesImportId} = ${overtaking.id}
   WHERE ${overtaking.pushId} = ${rowPlace.supersededByPushId}) = 0`;
 const NO_BILL = sql`${partnerBill.id} IS NULL`;
 const NO_DIFFERENCE = sql`${difference.id} IS NULL OR NOT (${difference.partnerBillId} <=> ${rowPlace.billId})`;

@@ -47,13 +47,13 @@ export const platformAccountTotals: InvariantRule = {
 /** Our own accounts with wrong totals. After a change of our bills, the account refresh updates the totals. */
 function listWrongPlatformAccounts(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return listWrongAccounts(reader, range, {
-    side: 'platform',
     accounts,
     bills,
+    byTouch: bills.by('idx_platform_bill_touched'),
     stationColumn: accounts.smallStationId.as('platformStationId'),
     sums: sumsOf(bills),
     // An unfinished refresh of the whole partner, or one whose data names this station.
-    isRefreshPending: sql`EXISTS (SELECT 1 FROM ${t} FORCE INDEX (idx_task_push)
+    isRefreshPending: sql`EXISTS (SELECT 1 FROM ${t.by('idx_task_push')}
        WHERE ${t.pushId} = ${NO_PUSH} AND ${t.partnerOrgId} = ${accounts.partnerOrgId} AND ${isUnfinished(t)}
          AND (${t.stage} = 'account-full'
               OR (${t.stage} = 'account-shard'

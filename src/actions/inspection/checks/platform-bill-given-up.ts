@@ -76,7 +76,7 @@ function listPlatformBillsGivenUp(reader: Reader, range: KeyRange): Promise<Foun
             ${ours.smallStationId} platformStationId,
             ${pick(ours, 'billYearMonth', 'rent')}
        FROM ${ours}
-       LEFT JOIN ${d} FORCE INDEX (uk_income_difference) ON ${d.partnerOrgId} = ${ours.partnerOrgId}
+       LEFT JOIN ${d.by('uk_income_difference')} ON ${d.partnerOrgId} = ${ours.partnerOrgId}
          AND ${d.stationId} = ${ours.smallStationId} AND ${d.shareMonth} = ${ours.billYearMonth}
       WHERE ${inRange([ours.id], range)} AND ${ours.delFlag} = 0 AND ${d.id} IS NULL
         AND ${isPlatformChange(keys, [TaskStatus.CANCELLED])} AND NOT ${isPlatformChangeDue(keys)}

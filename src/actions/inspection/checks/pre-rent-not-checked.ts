@@ -16,7 +16,7 @@ import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { IS_CHECK_OUTDATED, OWN_REFRESH_OVER } from '../../../store/ledger/unchecked-bills.ts';
 import { isLive } from '../../../store/payments/locks/bill-locks.ts';
-import { alias, sql } from '../../../store/statement.ts';
+import { alias, is, isNot, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -75,12 +75,12 @@ function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]
             ${d.preRentCheckResult} preRentCheckResult, ${b.currentPayable} currentPayable, ${l.id} lockId,
             ${l.paymentOrderId} paymentOrderId
        FROM ${d}
-       JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${p.paymentFlow} = 'ENABLED'
-       JOIN ${b} ON ${b.id} = ${d.partnerBillId} AND ${b.deductionAmount} > 0 AND ${b.paymentBasis} = 'RENT'
+       JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${is(p.paymentFlow, 'ENABLED')}
+       JOIN ${b} ON ${b.id} = ${d.partnerBillId} AND ${b.deductionAmount} > 0 AND ${is(b.paymentBasis, 'RENT')}
        LEFT JOIN ${placeOfBill(b, w)}
        LEFT JOIN ${l}
          ON ${l.platformStationId} = ${d.stationId} AND ${l.billYearMonth} = ${d.shareMonth}
-        AND ${isLive(l)} AND ${l.partnerBillId} = ${b.id} AND ${b.paymentStatus} <> 'PAID'
+        AND ${isLive(l)} AND ${l.partnerBillId} = ${b.id} AND ${isNot(b.paymentStatus, 'PAID')}
       WHERE ${inRange([d.id], range)}
         AND ((${l.id} IS NOT NULL AND COALESCE(${d.preRentCheckResult}, '') NOT IN ('PASS', 'APPROVED'))
              OR (${d.preRentCheckResult} IS NULL AND GREATEST(${b.currentPayable}, ${d.currentPayable}) > 0

@@ -15,7 +15,7 @@ import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
 import { payableValueOf } from '../../../store/ledger/worth.ts';
 import { paidForMonth } from '../../../store/payments/results/paid-amounts.ts';
-import { alias, sql } from '../../../store/statement.ts';
+import { alias, is, sql } from '../../../store/statement.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
@@ -74,7 +74,7 @@ const EXPECTED_STATUS = sql`CASE
     WHEN q.remainder = 0 THEN 'SETTLED'
     WHEN IF(q.basis = 'RENT', q.deduction > 0 AND ${q.preRentCheckResult} IS NULL, q.proposalCheck IS NULL)
       THEN 'PRE_RENT_NOT_CHECKED'
-    WHEN q.basis = 'RENT' AND q.deduction > 0 AND ${q.preRentCheckResult} = 'FAIL' THEN 'PRE_RENT_FAILED'
+    WHEN q.basis = 'RENT' AND q.deduction > 0 AND ${is(q.preRentCheckResult, 'FAIL')} THEN 'PRE_RENT_FAILED'
     WHEN q.proposalCheck = 'HELD' THEN 'PRE_RENT_FAILED'
     WHEN q.proposalCheck = 'NOT_DUE' THEN 'NOT_DUE'
     ELSE IF(q.paid > 0, 'PARTIALLY_PAID', 'PAYABLE') END`;

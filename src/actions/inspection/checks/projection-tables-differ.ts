@@ -10,7 +10,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { DIFFERENCES } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../../../store/inspection/work-under-way.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, is, pick, sql } from '../../../store/statement.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -54,7 +54,7 @@ export const projectionTablesDiffer: InvariantRule = {
 };
 
 const matchesDifference = (bill: typeof b | typeof ours) =>
-  sql`${bill.paymentStatus} = ${d.paymentStatus} AND ${bill.paidAmount} = ${d.paidAmount}
+  sql`${is(bill.paymentStatus, d.paymentStatus)} AND ${bill.paidAmount} = ${d.paidAmount}
    AND ${bill.currentPayable} = ${d.currentPayable}`;
 
 /** Differences whose bills have another payment status, paid amount or payable amount (ACC-7). */

@@ -16,7 +16,7 @@ import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import { isStationChangeDue } from '../../../store/ledger/platform-changes.ts';
 import type { BookMonths } from '../../../store/ledger/station-books.ts';
 import { placesNamed } from '../../../store/pushes/place-lists.ts';
-import { AS, alias, pick, sql } from '../../../store/statement.ts';
+import { AS, alias, is, isNot, pick, sql } from '../../../store/statement.ts';
 import { checkStations, isOutdated } from '../../ledger/check-stations.ts';
 import type { InvariantRule } from '../rule.ts';
 
@@ -28,7 +28,7 @@ const sameStation = alias(IncomeDifference, 'same_station');
 const w = alias(PushedRowPlace, 'w');
 
 const BILLS_PER_STEP = 200;
-const IS_CHECKED = sql`${p.cycleMonth} IS NOT NULL AND ${p.paymentFlow} = 'ENABLED'`;
+const IS_CHECKED = sql`${p.cycleMonth} IS NOT NULL AND ${is(p.paymentFlow, 'ENABLED')}`;
 
 export const proposalCheckOutdated: InvariantRule = {
   code: 'PROPOSAL_CHECK_OUTDATED',
@@ -85,11 +85,11 @@ function listOpenBills(reader: Reader, range: KeyRange, afterId: string) {
   return reader.many(
     sql`SELECT ${d.id.as('targetId')}, ${pick(d, 'partnerOrgId')}, ${d.stationId.as('platformStationId')},
                ${d.shareMonth.as('billYearMonth')}, ${b.id.as('partnerBillId')}
-          FROM ${d} FORCE INDEX (PRIMARY)
+          FROM ${d.by('PRIMARY')}
           STRAIGHT_JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${IS_CHECKED}
           STRAIGHT_JOIN ${b} ON ${b.id} = ${d.partnerBillId}
-         WHERE ${inRange([d.id], range)} AND ${d.id} > ${afterId} AND ${d.paymentStatus} <> 'PAID'
-           AND (${d.paymentStatus} <> 'SETTLED' OR ${b.paymentBasis} = 'RENT')
+         WHERE ${inRange([d.id], range)} AND ${d.id} > ${afterId} AND ${isNot(d.paymentStatus, 'PAID')}
+           AND (${isNot(d.paymentStatus, 'SETTLED')} OR ${is(b.paymentBasis, 'RENT')})
          ORDER BY ${d.id} LIMIT ${BILLS_PER_STEP}`,
   );
 }
@@ -115,12 +115,12 @@ async function keepOutdated(reader: Reader, bills: readonly OpenBill[], months: 
 async function keepAtRest(reader: Reader, bills: readonly OpenBill[]): Promise<OpenBill[]> {
   if (bills.length === 0) return [];
   const atRest = await reader.many(
-    sql`SELECT ${pick(d, 'id')} FROM ${d} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${b} ON ${b.id} = ${d.partnerBillId}
+    sql`SELECT ${pick(d, 'id')} FROM ${d.by('PRIMARY')} STRAIGHT_JOIN ${b} ON ${b.id} = ${d.partnerBillId}
          WHERE ${d.id} IN (${bills.map(({ targetId }) => targetId)})
-           AND (SELECT COUNT(*) FROM ${sameAccount} FORCE INDEX (uk_partner_bill) JOIN ${placeOfBill(sameAccount, w)}
+           AND (SELECT COUNT(*) FROM ${sameAccount.by('uk_partner_bill')} JOIN ${placeOfBill(sameAccount, w)}
                  WHERE ${sameAccount.customerAccountId} = ${b.customerAccountId}
                    AND ${w.place} IN (${placesNamed(['DIFF_PENDING', 'ACCOUNT_PENDING'])})) = 0
-           AND (SELECT COUNT(*) FROM ${sameStation} FORCE INDEX (uk_income_difference)
+           AND (SELECT COUNT(*) FROM ${sameStation.by('uk_income_difference')}
                  WHERE ${sameStation.partnerOrgId} = ${d.partnerOrgId} AND ${sameStation.stationId} = ${d.stationId}
                    AND ${isRefreshDue(sameStation)}) = 0
            AND NOT ${isStationChangeDue(d.partnerOrgId, d.stationId)}`,

@@ -8,7 +8,7 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { BILL_LOCKS } from '../../../store/inspection/scan-keys.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, is, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 const l = alias(BillLock, 'l');
@@ -54,12 +54,12 @@ function listWronglyReleasedLocks(reader: Reader, range: KeyRange): Promise<Foun
             ${pick(l, 'releaseReason', 'releaseTime', 'platformStationId')},
             ${pick(l, 'billYearMonth')},
             ${v.id} paymentOrderVersionId, ${pick(v, 'paymentOrderId', 'publishedTime')}
-       FROM ${l} FORCE INDEX (PRIMARY)
-       STRAIGHT_JOIN ${v} FORCE INDEX (uk_order_version) ON ${v.paymentOrderId} = ${l.paymentOrderId}
+       FROM ${l.by('PRIMARY')}
+       STRAIGHT_JOIN ${v.by('uk_order_version')} ON ${v.paymentOrderId} = ${l.paymentOrderId}
         AND ${v.targetDataVersion} = ${l.dataVersion} AND ${v.sessionId} = ${l.sessionId}
         AND ${v.submitAttempt} = ${l.submitAttempt}
-      WHERE ${inRange([l.id], range)} AND ${l.lockStatus} = 'RELEASED' AND ${l.releaseReason} IN (${FORBIDDEN_REASONS})
-        AND ${v.versionBuildStatus} = 'PUBLISHED'
+      WHERE ${inRange([l.id], range)} AND ${is(l.lockStatus, 'RELEASED')} AND ${l.releaseReason} IN (${FORBIDDEN_REASONS})
+        AND ${is(v.versionBuildStatus, 'PUBLISHED')}
       ORDER BY ${l.id} ${FINDINGS_LIMIT}`,
   );
 }

@@ -8,7 +8,7 @@ import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts'
 import { UNMATCHED_RESULTS } from '../../../store/inspection/scan-keys.ts';
 import { isValidFor } from '../../../store/payments/results/paid-amounts.ts';
 import { paidFor } from '../../../store/payments/results/payment-facts.ts';
-import { alias, outerAlias, pick, sql } from '../../../store/statement.ts';
+import { alias, is, outerAlias, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 export const reportsDiffer: InvariantRule = {
@@ -48,12 +48,12 @@ const other = alias(UnmatchedResult, 'other');
 const report = alias(UnmatchedResult, 'u');
 
 /** A failure, and a return before its payment, have no booking with an amount. */
-const BOOKED_SUM = sql`(SELECT COALESCE(SUM(IF(${other.outcome} = 'PAID', ${other.amount}, -COALESCE(${other.amount}, -${booking.amount}))
+const BOOKED_SUM = sql`(SELECT COALESCE(SUM(IF(${is(other.outcome, 'PAID')}, ${other.amount}, -COALESCE(${other.amount}, -${booking.amount}))
          * (${booking.id} IS NOT NULL)), 0)
-    FROM ${other} FORCE INDEX (idx_unmatched_order_bill) LEFT JOIN ${booking} ON ${booking.eventId} = ${other.bookedEventId}
-   WHERE ${other.orderBillId} = ${report.orderBillId} AND ${other.status} = 'BOOKED')`;
+    FROM ${other.by('idx_unmatched_order_bill')} LEFT JOIN ${booking} ON ${booking.eventId} = ${other.bookedEventId}
+   WHERE ${other.orderBillId} = ${report.orderBillId} AND ${is(other.status, 'BOOKED')})`;
 
-const EARLIER_AMOUNT = sql`(SELECT ${earlier.amount} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+const EARLIER_AMOUNT = sql`(SELECT ${earlier.amount} FROM ${earlier.by('uk_earlier_payment')}
    WHERE ${isValidFor(earlier, { station: report.platformStationId, month: report.billYearMonth })})`;
 
 /** A bill that has only results of an earlier release lacks reports, so it is not added up. */
@@ -61,7 +61,7 @@ function listDifferingReports(reader: Reader, range: KeyRange): Promise<FoundRow
   return reader.many<FoundRow>(
     sql`SELECT ${report.id.as('targetId')}, ${TOTAL_COUNT}, ${pick(report, 'status', 'outcome', 'amount')},
                ${pick(report, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'paymentOrderId')}
-          FROM ${report} FORCE INDEX (PRIMARY) LEFT JOIN ${bill} ON ${bill.id} = ${report.orderBillId}
+          FROM ${report.by('PRIMARY')} LEFT JOIN ${bill} ON ${bill.id} = ${report.orderBillId}
          WHERE ${inRange([report.id], range)} AND (CASE ${report.status}
                WHEN 'OPEN' THEN ${report.mismatch} IS NULL
                WHEN 'BOOKED' THEN ${report.source} <=> 'EARLIER' AND NOT (${EARLIER_AMOUNT} <=> ${report.amount})

@@ -10,7 +10,7 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { TASKS_BY_PUSH } from '../../../store/inspection/scan-keys.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, is, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 const s = alias(StageSlot, 's');
@@ -60,9 +60,9 @@ function listTasksWithoutSlot(reader: Reader, range: KeyRange): Promise<FoundRow
     sql`SELECT ${t.taskCode.as('targetId')}, ${TOTAL_COUNT},
             ${pick(t, 'stage', 'partnerOrgId', 'slotNo', 'slotFence')},
             ${pick(t, 'worker', 'runningAttempt', 'startedTime')}, ${t.pushId} scanKey
-       FROM ${t} FORCE INDEX (idx_task_push)
+       FROM ${t.by('idx_task_push')}
       WHERE ${inRange([t.pushId], range)} AND ${t.stage} IN (${STAGES})
-        AND ${t.status} = ${TaskStatus.RUNNING} AND NOT ${SLOT_IS_HELD}
+        AND ${is(t.status, TaskStatus.RUNNING)} AND NOT ${SLOT_IS_HELD}
       ORDER BY ${t.id} ${FINDINGS_LIMIT}`,
   );
 }

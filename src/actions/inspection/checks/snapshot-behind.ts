@@ -13,7 +13,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../.
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { SNAPSHOTS } from '../../../store/inspection/scan-keys.ts';
 import { isRefreshDue, NOT_IN_SNAPSHOT, placeOfBill } from '../../../store/inspection/work-under-way.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, isNot, pick, sql } from '../../../store/statement.ts';
 import { isUnfinished } from '../../../store/tasks/task-conditions.ts';
 import { textInSql } from '../../../store/text-in-sql.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
@@ -69,7 +69,7 @@ function listSnapshotsBehind(reader: Reader, range: KeyRange): Promise<FoundRow[
        LEFT JOIN ${t}
          ON ${t.taskCode} = ${textInSql(snapshotTaskCode, s.partnerOrgId, s.platformStationId)} COLLATE utf8mb4_bin
       WHERE ${inRange([s.id], range)}
-        AND (${s.financialVersion} < ${d.financialVersion} OR ${s.paymentStatus} <> ${d.paymentStatus}
+        AND (${s.financialVersion} < ${d.financialVersion} OR ${isNot(s.paymentStatus, d.paymentStatus)}
              OR ${s.paidAmount} <> ${d.paidAmount} OR ${s.currentPayable} <> ${d.currentPayable})
         AND (${w.place} IS NULL OR ${w.place} NOT IN (${NOT_IN_SNAPSHOT}))
         AND (${t.id} IS NULL OR NOT ${isUnfinished(t)}) AND NOT ${isRefreshDue(d)}

@@ -14,7 +14,7 @@ import { askedAmountOf, billedAmountOf, countedOf, payableValueOf } from '../../
 import { IS_WALKING } from '../../../store/owed/stale-stations.ts';
 import { settledInAccount } from '../../../store/payments/overpayments/overpaid-amount.ts';
 import { paidForMonth, writtenOffForMonth } from '../../../store/payments/results/paid-amounts.ts';
-import { alias, joined, type Statement, sql } from '../../../store/statement.ts';
+import { alias, is, isNot, joined, type Statement, sql } from '../../../store/statement.ts';
 import { hasBalance } from '../../../store/statements/entries.ts';
 import { ADVICE_TO_REFRESH, type InvariantRule } from '../rule.ts';
 
@@ -73,9 +73,9 @@ const MONTH = {
 };
 const WORTH = payableValueOf(bill);
 const PAID = difference.paidAmount;
-const IS_BY_US = sql`${difference.paymentStatus} <> 'NOT_APPLICABLE'`;
+const IS_BY_US = isNot(difference.paymentStatus, 'NOT_APPLICABLE');
 const IS_VERIFIED = sql`(${IS_BY_US} AND ${bill.partnerQueryStatus} <=> 'VERIFIED')`;
-const FROZEN = sql`IF(${bill.paymentBasis} = 'RENT' AND (${IS_VERIFIED} OR ${PAID} > 0),
+const FROZEN = sql`IF(${is(bill.paymentBasis, 'RENT')} AND (${IS_VERIFIED} OR ${PAID} > 0),
   GREATEST(0, ${countedOf(bill, 'rent')} - COALESCE(${countedOf(bill, 'deduction')}, 0)) - ${askedAmountOf(bill)}, 0)`;
 const UNPAID = sql`GREATEST(0, ${WORTH} - ${PAID})`;
 const SETTLED = settledInAccount(MONTH, ['REFUNDED', 'WRITTEN_OFF']);
@@ -99,9 +99,9 @@ function listWrongBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
          ${sumOfLast(entry.unverified)} + ${sumOfLast(entry.rejected)} waiting,
          ${sumOfLast(entry.rejected)} rejectedRent, SUM(${PAID_NET}) paidNet,
          ${sumOfLast(sql`${hasBalance(entry)} AND ${entry.projectCompanyId} <> ${difference.projectCompanyId}`)} elsewhere
-    FROM ${difference} FORCE INDEX (PRIMARY)
-    LEFT JOIN ${entry} FORCE INDEX (idx_statement_entry_bill) ON ${entry.diffId} = ${difference.id}
-    LEFT JOIN ${next} FORCE INDEX (PRIMARY)
+    FROM ${difference.by('PRIMARY')}
+    LEFT JOIN ${entry.by('idx_statement_entry_bill')} ON ${entry.diffId} = ${difference.id}
+    LEFT JOIN ${next.by('PRIMARY')}
       ON ${next.bookedMonth} = ${NEXT_MONTH} AND ${next.partnerOrgId} = ${entry.partnerOrgId}
      AND ${next.projectCompanyId} = ${entry.projectCompanyId} AND ${next.diffId} = ${entry.diffId}
     LEFT JOIN ${period} ON ${period.id} = 1
@@ -111,8 +111,8 @@ function listWrongBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
             ${difference.stationId} platformStationId, ${difference.shareMonth} billYearMonth,
             ${bill.id} partnerBillId, booked.owed owedByStatement, ${OWED} owedByBill, booked.broken brokenMonths
        FROM (${booked}) booked
-       STRAIGHT_JOIN ${difference} FORCE INDEX (PRIMARY) ON ${difference.id} = booked.diffId
-       STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+       STRAIGHT_JOIN ${difference.by('PRIMARY')} ON ${difference.id} = booked.diffId
+       STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
        LEFT JOIN ${placeOfBill(bill, rowPlace)}
       WHERE booked.broken > 0
          OR ((booked.owed <> ${OWED} OR booked.waiting <> ${WAITING} OR booked.frozen <> ${FROZEN}

@@ -14,7 +14,7 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { ORDER_VERSIONS } from '../../../store/inspection/scan-keys.ts';
-import { alias, pick, picked, sql } from '../../../store/statement.ts';
+import { alias, is, isNot, pick, picked, sql } from '../../../store/statement.ts';
 import { isOpen } from '../../../store/tasks/task-conditions.ts';
 import { textInSql } from '../../../store/text-in-sql.ts';
 import type { InvariantRule } from '../rule.ts';
@@ -64,8 +64,8 @@ const version = alias(PaymentOrderVersionTable, 'v');
 /** For a published version, the first phase that is not done yet. */
 const PHASE_AFTER_PUBLISH = sql`(SELECT ${openBatch.batchPhase} FROM ${openBatch}
     WHERE ${openBatch.paymentOrderVersionId} = ${version.id}
-      AND ${openBatch.batchPhase} IN (${PHASES_AFTER_PUBLISH})
-      AND ${openBatch.batchStatus} NOT IN (${ENDED_BATCH_STATUSES})
+      AND ${is(openBatch.batchPhase, PHASES_AFTER_PUBLISH)}
+      AND ${isNot(openBatch.batchStatus, ENDED_BATCH_STATUSES)}
     ORDER BY FIELD(${openBatch.batchPhase}, ${PHASES_AFTER_PUBLISH}) LIMIT 1)`;
 
 const PHASE_DUE = sql`CASE ${version.versionBuildStatus} WHEN 'BUILDING' THEN 'BUILD' WHEN 'BUILT' THEN 'PUBLISH'
@@ -80,7 +80,7 @@ function listSubmitsWithoutTask(reader: Reader, range: KeyRange): Promise<FoundR
   const versionsWithPhase = sql`SELECT ${pick(version, 'id', 'paymentOrderId', 'sessionId', 'submitAttempt')},
             ${version.versionBuildStatus} versionStatus, ${PHASE_DUE} phase
        FROM ${version}
-      WHERE ${inRange([version.id], range)} AND ${version.versionBuildStatus} IN ('BUILDING', 'BUILT', 'PUBLISHED')`;
+      WHERE ${inRange([version.id], range)} AND ${is(version.versionBuildStatus, ['BUILDING', 'BUILT', 'PUBLISHED'])}`;
   return reader.many<FoundRow>(
     sql`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
             ${d.paymentOrderId}, ${d.sessionId}, ${d.submitAttempt},

@@ -1,6 +1,7 @@
 /**
  * Inspection rule. Each project company has a summary for each month, with the numbers and rents of its differences.
  */
+import type { DifferenceStatus } from '../../../domain/ledger/difference.ts';
 import { IncomeDifference, ProjectIncomeDifference } from '../../../store/entities/difference.ts';
 import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
@@ -10,6 +11,7 @@ import {
   AS,
   alias,
   type Column,
+  is,
   joined,
   pick,
   picked,
@@ -53,7 +55,7 @@ export const summaryTotals: InvariantRule = {
   find: (reader) => findInRanges(reader, PROJECT_COMPANIES, listWrongSummaries),
 };
 
-const countWithStatus = (name: string) => sql`COALESCE(SUM(${differences.status} = ${name}), 0)`;
+const countWithStatus = (name: DifferenceStatus) => sql`COALESCE(SUM(${is(differences.status, name)}), 0)`;
 /**
  * Each total of a monthly summary, how it is computed from the differences (DIF-9), and the name under which a finding
  * stores how much the summary is too low.
@@ -88,7 +90,7 @@ function listWrongSummaries(reader: Reader, range: KeyRange): Promise<FoundRow[]
             ${t.shareMonth} billYearMonth, ${joined(NAMES, ', ')}
        FROM (SELECT ${u.projectCompanyId}, ${u.shareMonth}, ${joined(deviations, ', ')} FROM (
                SELECT ${pick(differences, 'projectCompanyId', 'shareMonth')}, ${joined(computedTotals, ', ')}
-               FROM ${differences} FORCE INDEX (idx_difference_project) WHERE ${ofDifferences} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
+               FROM ${differences.by('idx_difference_project')} WHERE ${ofDifferences} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
                 UNION ALL
                SELECT ${summaries.projectCompanyId}, ${summaries.shareMonth},
                       ${joined(negatedSummary, ', ')} FROM ${summaries} WHERE ${ofSummaries}) u

@@ -65,7 +65,7 @@ function listStuckTasks(reader: Reader): Promise<FoundRow[]> {
             ${u.stage}, ${u.partnerOrgId}, ${u.status},
             ${u.claimsWithoutProgress}, ${u.runningAttempt}, ${u.retryCount},
             ${u.crashCount}, ${u.busySince}, ${u.errorCode}, ${u.errorMessage}
-       FROM (SELECT ${columns} FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1 AND ${stuck}
+       FROM (SELECT ${columns} FROM ${t.by('idx_task_claim')} WHERE ${t.claimable} = 1 AND ${stuck}
              UNION
              SELECT ${columns} FROM ${s}
                JOIN JSON_TABLE(COALESCE(${s.taskIds}, '[]'), '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) held

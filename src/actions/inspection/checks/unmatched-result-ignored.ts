@@ -6,7 +6,7 @@ import { findInRanges } from '../../../store/inspection/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../../../store/inspection/found.ts';
 import { inRange, type KeyRange } from '../../../store/inspection/key-ranges.ts';
 import { UNMATCHED_RESULTS } from '../../../store/inspection/scan-keys.ts';
-import { alias, pick, sql } from '../../../store/statement.ts';
+import { alias, isNot, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
 export const unmatchedResultIgnored: InvariantRule = {
@@ -49,10 +49,10 @@ function listIgnoredResults(reader: Reader, range: KeyRange): Promise<FoundRow[]
   return reader.many<FoundRow>(
     sql`SELECT ${result.id.as('targetId')}, ${TOTAL_COUNT}, ${pick(result, 'status', 'outcome', 'amount')},
                ${pick(result, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'paymentOrderId')}
-          FROM ${result} FORCE INDEX (PRIMARY)
+          FROM ${result.by('PRIMARY')}
          WHERE ${inRange([result.id], range)} AND CASE ${result.status}
-               WHEN 'OPEN' THEN ${result.outcome} <> 'REVERSED' AND (
-                 SELECT COUNT(*) FROM ${lock} FORCE INDEX (idx_bill_lock_station)
+               WHEN 'OPEN' THEN ${isNot(result.outcome, 'REVERSED')} AND (
+                 SELECT COUNT(*) FROM ${lock.by('idx_bill_lock_station')}
                   WHERE ${lock.platformStationId} = ${result.platformStationId}
                     AND ${lock.billYearMonth} = ${result.billYearMonth} AND ${lock.createTime} > COALESCE(${result.decidedTime}, ${result.createTime})) > 0
                WHEN 'BOOKED' THEN ${result.paymentOrderId} IS NOT NULL AND (SELECT COUNT(*) FROM ${payment} WHERE ${payment.eventId} = ${result.bookedEventId})

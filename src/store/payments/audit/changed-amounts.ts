@@ -8,7 +8,7 @@ import { PartnerAccount, PartnerBill, PlatformAccount } from '../../entities/inc
 import { BookChange } from '../../entities/order-audit.ts';
 import { isEnteredByUs } from '../../ledger/chosen-sides.ts';
 import { askedAmountOf, decidedChangeOf, payableValueOf, theirAmountOf } from '../../ledger/worth.ts';
-import { alias, type Columns, insertInto, type Picked, type Statement, sql } from '../../statement.ts';
+import { alias, type Columns, insertInto, is, type Picked, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 import { auditedBill as bill, type Finder, isUnpaidSince, type RareFacts } from './finder.ts';
 
@@ -31,8 +31,8 @@ export async function insertBookChanges(db: Db, changes: readonly NewBookChange[
     await db.changeExactly(changes.length, 'recording changes of our books', insertInto(BookChange, changes));
 }
 
-const ITS_PARTNER_BILL = sql`STRAIGHT_JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${bill.partnerBillId}`;
-const ITS_CHANGES = sql`STRAIGHT_JOIN ${change} FORCE INDEX (idx_book_change_station)
+const ITS_PARTNER_BILL = sql`STRAIGHT_JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = ${bill.partnerBillId}`;
+const ITS_CHANGES = sql`STRAIGHT_JOIN ${change.by('idx_book_change_station')}
   ON ${change.platformStationId} = ${bill.platformStationId} AND ${change.partnerOrgId} = ${bill.partnerOrgId}`;
 const CHANGE = {
   cause: change.cause,
@@ -47,8 +47,7 @@ const CHANGE = {
 const keptIn = (table: typeof differing | typeof approved): RareFacts => ({
   key: 'orderBillId',
   column: table.orderBillId,
-  from: (versionId) =>
-    sql`${table} FORCE INDEX (PRIMARY) WHERE ${table.paymentOrderVersionId} = ${versionId}`,
+  from: (versionId) => sql`${table.by('PRIMARY')} WHERE ${table.paymentOrderVersionId} = ${versionId}`,
 });
 
 const isKeptFor = (row: Columns<'paymentOrderVersionId' | 'orderBillId'>): Statement =>
@@ -59,7 +58,7 @@ const OUR_BILL: Finder = {
   ...CHANGE,
   reason: 'OUR_BILL_CHANGED',
   subject: change.billYearMonth,
-  joins: sql`${ITS_CHANGES} AND ${change.cause} IN ('BILL_CHANGED', 'BILL_DELETED') ${ITS_PARTNER_BILL}
+  joins: sql`${ITS_CHANGES} AND ${is(change.cause, ['BILL_CHANGED', 'BILL_DELETED'])} ${ITS_PARTNER_BILL}
     AND ${change.billYearMonth} = ${bill.billYearMonth} AND ${change.createTime} >= ${partnerBill.createTime}`,
 };
 
@@ -71,10 +70,10 @@ export const MISSING_DEDUCTIONS: Finder = {
   subject: books.shareMonth,
   was: books.platformDeduction,
   now: books.partnerDeduction,
-  joins: sql`${ITS_PARTNER_BILL} STRAIGHT_JOIN ${theirs} FORCE INDEX (PRIMARY) ON ${theirs.id} = ${partnerBill.customerAccountId}
-    STRAIGHT_JOIN ${ours} FORCE INDEX (idx_platform_account) ON ${ours.partnerOrgId} = ${bill.partnerOrgId}
+  joins: sql`${ITS_PARTNER_BILL} STRAIGHT_JOIN ${theirs.by('PRIMARY')} ON ${theirs.id} = ${partnerBill.customerAccountId}
+    STRAIGHT_JOIN ${ours.by('idx_platform_account')} ON ${ours.partnerOrgId} = ${bill.partnerOrgId}
      AND ${ours.smallStationId} = ${bill.platformStationId} AND ${ours.totalDeduction} <> ${theirs.totalDeduction}
-    STRAIGHT_JOIN ${books} FORCE INDEX (uk_income_difference) ON ${books.partnerOrgId} = ${bill.partnerOrgId}
+    STRAIGHT_JOIN ${books.by('uk_income_difference')} ON ${books.partnerOrgId} = ${bill.partnerOrgId}
      AND ${books.stationId} = ${bill.platformStationId} AND ${books.shareMonth} < ${bill.billYearMonth}
      AND ${books.platformDeduction} > ${books.partnerDeduction}`,
 };
@@ -82,7 +81,7 @@ export const MISSING_DEDUCTIONS: Finder = {
 export const STOP_LIFTED: Finder = {
   ...CHANGE,
   reason: 'STOP_LIFTED',
-  joins: sql`STRAIGHT_JOIN ${change} FORCE INDEX (idx_book_change_station)
+  joins: sql`STRAIGHT_JOIN ${change.by('idx_book_change_station')}
     ON ${change.platformStationId} = ${bill.platformStationId} AND ${change.partnerOrgId} = 0 AND ${isUnpaidSince(change.createTime)}`,
 };
 
@@ -95,7 +94,7 @@ const TERMS: Finder = {
 const EXCLUDED: Finder = {
   ...CHANGE,
   reason: 'EXCLUDED_BEFORE',
-  joins: sql`${ITS_CHANGES} AND ${change.cause} = 'EXCLUDED' AND ${change.billYearMonth} = ${bill.billYearMonth}
+  joins: sql`${ITS_CHANGES} AND ${is(change.cause, 'EXCLUDED')} AND ${change.billYearMonth} = ${bill.billYearMonth}
     AND ${change.createTime} < ${bill.createTime}`,
 };
 
@@ -108,7 +107,7 @@ const DIFFERENCE: Finder = {
   actor: differing.verifiedBy,
   note: differing.reason,
   rare: keptIn(differing),
-  joins: sql`STRAIGHT_JOIN ${differing} FORCE INDEX (PRIMARY) ON ${isKeptFor(differing)}
+  joins: sql`STRAIGHT_JOIN ${differing.by('PRIMARY')} ON ${isKeptFor(differing)}
     ${ITS_PARTNER_BILL} AND ${partnerBill.ourAmounts} IS NULL`,
 };
 
@@ -120,7 +119,7 @@ const APPROVED_PROPOSAL: Finder = {
   actor: memberText(approved.approval, 'by'),
   note: memberText(approved.approval, 'reason'),
   rare: keptIn(approved),
-  joins: sql`STRAIGHT_JOIN ${approved} FORCE INDEX (PRIMARY) ON ${isKeptFor(approved)}`,
+  joins: sql`STRAIGHT_JOIN ${approved.by('PRIMARY')} ON ${isKeptFor(approved)}`,
 };
 
 const APPROVED_DEDUCTION: Finder = {

@@ -26,7 +26,7 @@ export async function listConcerns(
   return db.many(
     sql`SELECT ${pick(concern, 'orderBillId', 'reason', 'cause', 'fact', 'isLate')},
                ${pick(concern, 'subject', 'was', 'now', 'actor', 'note', 'settledFor')}
-          FROM ${concern} FORCE INDEX (PRIMARY) WHERE ${concern.orderBillId} IN (${orderBillIds})`,
+          FROM ${concern.by('PRIMARY')} WHERE ${concern.orderBillId} IN (${orderBillIds})`,
   );
 }
 
@@ -62,9 +62,9 @@ export async function sumConcerns(
                SUM(${bill.amount}) ${AS.text('amount')}
           FROM (SELECT ${pick(concern, 'reason', 'isLate', 'orderBillId')}, COUNT(*) ${AS.text('facts')},
                        IF(COUNT(*) = 1, MAX(${concern.settledFor}), NULL) ${AS.textOrNull('settledFor')}
-                  FROM ${concern} FORCE INDEX (idx_order_concern_version)
+                  FROM ${concern.by('idx_order_concern_version')}
                  WHERE ${concern.paymentOrderVersionId} = ${ofPlan.paymentOrderVersionId} GROUP BY 1, 2, 3) of_bill
-          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${ofBill.orderBillId} GROUP BY 1, 2, 3`,
+          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${ofBill.orderBillId} GROUP BY 1, 2, 3`,
   );
   rows.sort((one, other) => CONCERN_REASONS.indexOf(one.reason) - CONCERN_REASONS.indexOf(other.reason));
   const { seen = [], late = [] } = Object.groupBy(rows, ({ isLate }) => (isLate === 1 ? 'late' : 'seen'));

@@ -62,14 +62,14 @@ export async function runFinder(
                ${asText(finder.was)} ${AS.textOrNull('was')}, ${asText(finder.now)} ${AS.textOrNull('now')},
                ${asText(finder.actor)} ${AS.textOrNull('actor')}, ${asText(finder.note)} ${AS.textOrNull('note')},
                ${asText(finder.settledFor)} ${AS.textOrNull('settledFor')}
-          FROM ${auditedBill} FORCE INDEX (PRIMARY) ${finder.joins} WHERE ${auditedBill.id} IN (${orderBillIds})`,
+          FROM ${auditedBill.by('PRIMARY')} ${finder.joins} WHERE ${auditedBill.id} IN (${orderBillIds})`,
   );
 }
 
 /** No order that was submitted after this time has paid the station. The audit of an older order has not seen the fact. */
 export function isUnpaidSince(time: Statement): Statement {
-  return sql`(SELECT 1 FROM ${laterBill} FORCE INDEX (idx_order_bill_station)
-    STRAIGHT_JOIN ${laterPayment} FORCE INDEX (idx_payment_partner_bill)
+  return sql`(SELECT 1 FROM ${laterBill.by('idx_order_bill_station')}
+    STRAIGHT_JOIN ${laterPayment.by('idx_payment_partner_bill')}
        ON ${laterPayment.partnerBillId} = ${laterBill.partnerBillId} AND ${laterPayment.orderBillId} = ${laterBill.id}
     WHERE ${laterBill.platformStationId} = ${auditedBill.platformStationId}
       AND ${laterBill.partnerOrgId} = ${auditedBill.partnerOrgId} AND ${laterBill.createTime} > ${time} LIMIT 1) IS NULL`;
@@ -79,7 +79,7 @@ export function isUnpaidSince(time: Statement): Statement {
 export function forLargerProposals(finder: Finder): Finder {
   return {
     ...finder,
-    joins: sql`STRAIGHT_JOIN ${proposal} FORCE INDEX (PRIMARY) ON ${proposal.id} = ${auditedBill.partnerBillId}
+    joins: sql`STRAIGHT_JOIN ${proposal.by('PRIMARY')} ON ${proposal.id} = ${auditedBill.partnerBillId}
       AND ${payableValueOf(proposal)} > ${proposal.rent} ${finder.joins}`,
   };
 }

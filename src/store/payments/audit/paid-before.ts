@@ -12,7 +12,7 @@ import {
   PaymentFailure,
 } from '../../entities/payment-result.ts';
 import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
-import { alias, type Columns, outerAlias, type Statement, sql } from '../../statement.ts';
+import { alias, type Columns, is, isNot, outerAlias, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 import { referenceOf } from '../lists/payment-list-lines.ts';
 import { isLive } from '../locks/bill-locks.ts';
@@ -40,7 +40,7 @@ const isOfMonth = (row: Columns<'platformStationId' | 'billYearMonth'>): Stateme
   sql`${row.platformStationId} = ${bill.platformStationId} AND ${row.billYearMonth} = ${bill.billYearMonth}`;
 
 const ofFailure = (column: Statement): Statement => sql`(SELECT MAX(${column})
-  FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
+  FROM ${report.by('idx_unmatched_order_bill')}
  WHERE ${report.orderBillId} = ${former.id} AND ${report.bookedEventId} = ${failure.eventId})`;
 
 const ofReversal = (member: string): Statement => sql`NULLIF(${memberText(reversal.detail, member)}, 'null')`;
@@ -50,10 +50,10 @@ const SUM_KEY = sql`CONCAT_WS('-', ${line.paymentOrderVersionId}, ${line.project
 /** 2: a line is not matched. 1: a matched line proves the failure. MySQL would read all lines for a list of two keys. */
 const evidenceOf = (
   key: Statement,
-): Statement => sql`(SELECT COALESCE(MAX(IF(${bankLine.state} <> 'MATCHED', 2,
+): Statement => sql`(SELECT COALESCE(MAX(IF(${isNot(bankLine.state, 'MATCHED')}, 2,
     ${bankLine.decidedBy} IS NULL AND IF(${bankLine.subject} = ${referenceOf(line)}, ${bankLine.amount} >= ${former.amount},
       ${bankLine.subject} = ${SUM_KEY} AND ${failure.returned} = 0 AND ${ofFailure(report.source)} <> 'HAND'))), 0)
-  FROM ${bankLine} FORCE INDEX (idx_bank_line_counts) WHERE ${bankLine.countsFor} = ${key})`;
+  FROM ${bankLine.by('idx_bank_line_counts')} WHERE ${bankLine.countsFor} = ${key})`;
 
 /**
  * The statement has no open line about the failed transfer or its batch, and has matched its credit (AUD-7). A matched
@@ -72,19 +72,19 @@ const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
   now: paidFor(former),
   actor: sql`COALESCE(${ofReversal('actor')}, ${ofFailure(report.receivedFrom)})`,
   note: sql`COALESCE(${ofReversal('reason')}, ${failure.reason})`,
-  joins: sql`STRAIGHT_JOIN ${former} FORCE INDEX (idx_order_bill_station) ON ${isOfMonths} AND ${former.id} < ${bill.id}
-    LEFT JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${former.id}
-    LEFT JOIN ${failure} FORCE INDEX (idx_payment_failure_bill)
+  joins: sql`STRAIGHT_JOIN ${former.by('idx_order_bill_station')} ON ${isOfMonths} AND ${former.id} < ${bill.id}
+    LEFT JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${former.id}
+    LEFT JOIN ${failure.by('idx_payment_failure_bill')}
       ON ${failure.partnerBillId} = ${former.partnerBillId} AND ${failure.orderBillId} = ${former.id}
-    LEFT JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
+    LEFT JOIN ${reversal.by('idx_payment_partner_bill')}
       ON ${reversal.partnerBillId} = ${former.partnerBillId} AND ${reversal.orderBillId} = ${former.id} AND ${reversal.amount} < 0
-    STRAIGHT_JOIN ${formerOrder} FORCE INDEX (PRIMARY) ON ${formerOrder.id} = ${former.paymentOrderId}
+    STRAIGHT_JOIN ${formerOrder.by('PRIMARY')} ON ${formerOrder.id} = ${former.paymentOrderId}
      AND COALESCE(${line.orderBillId}, ${failure.orderBillId}, ${reversal.id}) IS NOT NULL AND ${counts}
      AND NOT (${IS_PROVEN_FAILURE})`,
 });
 
 /** A report that was booked before its dismissal has a reversal. */
-const IS_DISMISSED = sql`${isDismissedByPerson(report)} AND ${report.outcome} IN ('PAID', 'UNCLEAR')
+const IS_DISMISSED = sql`${isDismissedByPerson(report)} AND ${is(report.outcome, ['PAID', 'UNCLEAR'])}
   AND ${report.bookedEventId} IS NULL`;
 
 const DISMISSED: Finder = {
@@ -97,21 +97,21 @@ const DISMISSED: Finder = {
   rare: {
     key: 'platformStationId',
     column: report.platformStationId,
-    from: () => sql`${report} FORCE INDEX (idx_unmatched_status) WHERE ${report.status} = 'DISMISSED'`,
+    from: () => sql`${report.by('idx_unmatched_status')} WHERE ${is(report.status, 'DISMISSED')}`,
   },
-  joins: sql`STRAIGHT_JOIN ${report} FORCE INDEX (idx_unmatched_month) ON ${isOfMonth(report)} AND ${IS_DISMISSED}`,
+  joins: sql`STRAIGHT_JOIN ${report.by('idx_unmatched_month')} ON ${isOfMonth(report)} AND ${IS_DISMISSED}`,
 };
 
 /** A pending row whose result has come (HLD-4). */
-const IS_ANSWERED = sql`${report.bankReason} <=> ${NO_RESULT_YET} AND (SELECT COUNT(*) FROM ${answer} FORCE INDEX (idx_unmatched_named)
-  WHERE ${answer.namedAs} = ${report.namedAs} AND ${answer.outcome} <> 'UNCLEAR') > 0`;
+const IS_ANSWERED = sql`${report.bankReason} <=> ${NO_RESULT_YET} AND (SELECT COUNT(*) FROM ${answer.by('idx_unmatched_named')}
+  WHERE ${answer.namedAs} = ${report.namedAs} AND ${isNot(answer.outcome, 'UNCLEAR')}) > 0`;
 
 /** Such a payment names no month. It had blocked all months of the stations that it fits (RES-8). */
 const UNKNOWN_DISMISSED: Finder = {
   ...DISMISSED,
   rare: { key: 'platformStationId', column: hold.platformStationId, from: () => sql`${hold}` },
-  joins: sql`STRAIGHT_JOIN ${hold} FORCE INDEX (PRIMARY) ON ${hold.platformStationId} = ${bill.platformStationId}
-    STRAIGHT_JOIN ${report} FORCE INDEX (PRIMARY) ON ${report.id} = ${hold.reportId} AND ${IS_DISMISSED} AND NOT (${IS_ANSWERED})
+  joins: sql`STRAIGHT_JOIN ${hold.by('PRIMARY')} ON ${hold.platformStationId} = ${bill.platformStationId}
+    STRAIGHT_JOIN ${report.by('PRIMARY')} ON ${report.id} = ${hold.reportId} AND ${IS_DISMISSED} AND NOT (${IS_ANSWERED})
      AND ${isUnpaidSince(report.decidedTime)}`,
 };
 
@@ -123,7 +123,7 @@ const EARLIER_REVERSED: Finder = {
   actor: earlier.reversedBy,
   note: earlier.reversalReason,
   rare: { key: 'platformStationId', column: earlier.platformStationId, from: () => sql`${earlier}` },
-  joins: sql`STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment) ON ${isOfMonth(earlier)} AND ${earlier.live} IS NULL`,
+  joins: sql`STRAIGHT_JOIN ${earlier.by('uk_earlier_payment')} ON ${isOfMonth(earlier)} AND ${earlier.live} IS NULL`,
 };
 
 const SECOND_PARTNER: Finder = {
@@ -134,7 +134,7 @@ const SECOND_PARTNER: Finder = {
   actor: approval.createdBy,
   note: approval.reason,
   rare: { key: 'partnerBillId', column: approval.liveBillId, from: () => sql`${approval}` },
-  joins: sql`STRAIGHT_JOIN ${approval} FORCE INDEX (uk_double_payment_live_bill) ON ${approval.liveBillId} = ${bill.partnerBillId}`,
+  joins: sql`STRAIGHT_JOIN ${approval.by('uk_double_payment_live_bill')} ON ${approval.liveBillId} = ${bill.partnerBillId}`,
 };
 
 export const PAID_BEFORE: readonly Finder[] = [
@@ -150,7 +150,7 @@ const isOfOtherMonth = (row: Columns<'platformStationId' | 'billYearMonth'>): St
 
 /** Another month that has come back unpaid. A month that is in an order again has its own concern there. */
 const IS_FREE_AGAIN = sql`${isShortPaid(former)}
-  AND (SELECT COUNT(*) FROM ${lock} FORCE INDEX (idx_bill_lock_bill)
+  AND (SELECT COUNT(*) FROM ${lock.by('idx_bill_lock_bill')}
         WHERE ${lock.partnerBillId} = ${former.partnerBillId} AND ${isLive(lock)}) = 0
   AND ${isUnpaidSince(sql`COALESCE(${reversal.createTime}, ${failure.createTime}, ${former.createTime})`)}`;
 
@@ -165,18 +165,18 @@ const CAME_BACK = inFormerOrder(
 export const OTHER_MONTHS_PAID_BEFORE: readonly Finder[] = [
   {
     ...CAME_BACK,
-    joins: sql`LEFT JOIN ${carried} FORCE INDEX (PRIMARY)
+    joins: sql`LEFT JOIN ${carried.by('PRIMARY')}
         ON ${carried.platformStationId} = ${bill.platformStationId} AND ${carried.partnerOrgId} = ${bill.partnerOrgId}
       ${CAME_BACK.joins}`,
   },
   {
     ...DISMISSED,
-    joins: sql`STRAIGHT_JOIN ${report} FORCE INDEX (idx_unmatched_month)
+    joins: sql`STRAIGHT_JOIN ${report.by('idx_unmatched_month')}
       ON ${isOfOtherMonth(report)} AND ${IS_DISMISSED} AND ${isUnpaidSince(report.decidedTime)}`,
   },
   {
     ...EARLIER_REVERSED,
-    joins: sql`STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment)
+    joins: sql`STRAIGHT_JOIN ${earlier.by('uk_earlier_payment')}
       ON ${isOfOtherMonth(earlier)} AND ${earlier.live} IS NULL AND ${isUnpaidSince(earlier.reversedTime)}`,
   },
 ].map(forLargerProposals);

@@ -11,7 +11,9 @@ import { askedAmountOf, isRaisedOrCut } from '../../ledger/worth.ts';
 import {
   AS,
   alias,
+  type Indexed,
   insertInto,
+  is,
   outerAlias,
   type Picked,
   pick,
@@ -34,10 +36,10 @@ const OUR_WITHHELD = sql`(${books.platformDeduction} + ${books.platformFreeze})`
 /** Read once. A company whose programs write all its bills needs no look-up for each. */
 const HAS_ENTRIES = sql`(SELECT 1 FROM ${entry} LIMIT 1) IS NOT NULL`;
 const IS_ITS_ENTRY = sql`${entry.platformStationId} = ${bill.platformStationId} AND ${entry.partnerOrgId} = ${bill.partnerOrgId}`;
-const booksOf = (month: Statement) => sql`JOIN ${books} FORCE INDEX (uk_income_difference)
+const booksOf = (month: Statement) => sql`JOIN ${books.by('uk_income_difference')}
   ON ${books.partnerOrgId} = ${bill.partnerOrgId} AND ${books.stationId} = ${bill.platformStationId} AND ${books.shareMonth} = ${month}`;
 
-const EARLIER_BILLS = sql`FROM ${former} FORCE INDEX (idx_order_bill_station)
+const EARLIER_BILLS = sql`FROM ${former.by('idx_order_bill_station')}
   WHERE ${former.platformStationId} = ${bill.platformStationId} AND ${former.id} + 0 < ${bill.id}
     AND ${former.paymentOrderVersionId} <> ${bill.paymentOrderVersionId}`;
 
@@ -51,8 +53,8 @@ const EARLIER_BILLS = sql`FROM ${former} FORCE INDEX (idx_order_bill_station)
  */
 const LAST_AUDITED = sql`IF((SELECT 1 ${EARLIER_BILLS} LIMIT 1), (SELECT ${former.id} ${EARLIER_BILLS}
     AND (SELECT ${plan.status} FROM ${plan} WHERE ${plan.paymentOrderVersionId} = ${former.paymentOrderVersionId}) = 'APPROVED'
-    AND (SELECT COUNT(*) FROM ${exclusion} FORCE INDEX (idx_book_change_station)
-          WHERE ${exclusion.platformStationId} = ${former.platformStationId} AND ${exclusion.cause} = 'EXCLUDED'
+    AND (SELECT COUNT(*) FROM ${exclusion.by('idx_book_change_station')}
+          WHERE ${exclusion.platformStationId} = ${former.platformStationId} AND ${is(exclusion.cause, 'EXCLUDED')}
             AND ${exclusion.billYearMonth} = ${former.billYearMonth} AND ${exclusion.createTime} >= ${former.createTime}) = 0
   ORDER BY ${former.platformStationId} DESC, ${former.billYearMonth} DESC, ${former.partnerOrgId} DESC LIMIT 1), NULL)`;
 
@@ -70,20 +72,20 @@ export type AuditedBill = RowOf<typeof STANDING>;
 
 function listStandings(db: Db, index: Statement, condition: Statement): Promise<AuditedBill[]> {
   return db.many(
-    sql`SELECT ${STANDING} FROM ${bill} FORCE INDEX (${index}) ${joinKeptNames(bill.id)}
-          LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${bill.partnerBillId}
-          LEFT JOIN ${payee} FORCE INDEX (PRIMARY) ON ${payee.id} = ${keptNames.payeeId}
+    sql`SELECT ${STANDING} FROM ${index} ${joinKeptNames(bill.id)}
+          LEFT JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = ${bill.partnerBillId}
+          LEFT JOIN ${payee.by('PRIMARY')} ON ${payee.id} = ${keptNames.payeeId}
           LEFT ${booksOf(bill.billYearMonth)} WHERE ${condition}`,
   );
 }
 
 export function listAuditedBills(db: Db, versionId: string, afterId: string, limit: number) {
   const page = sql`${bill.paymentOrderVersionId} = ${versionId} AND ${bill.id} > ${afterId} ORDER BY ${bill.id} LIMIT ${limit}`;
-  return listStandings(db, sql`idx_order_bill_version`, page);
+  return listStandings(db, bill.by('idx_order_bill_version'), page);
 }
 
 export async function loadAuditedBills(db: Db, ids: readonly string[]): Promise<AuditedBill[]> {
-  return ids.length === 0 ? [] : listStandings(db, sql`PRIMARY`, sql`${bill.id} IN (${ids})`);
+  return ids.length === 0 ? [] : listStandings(db, bill.by('PRIMARY'), sql`${bill.id} IN (${ids})`);
 }
 
 /** An earlier release has kept no rent, so the partner's bill stands in. */
@@ -94,7 +96,7 @@ export async function loadLastAudited(db: Db, bills: readonly AuditedBill[]) {
     sql`SELECT ${pick(bill, 'id', 'billYearMonth')}, ${plan.createTime.as('submitTime')}, ${pick(keptNames, 'householdName', 'payeeId')},
                COALESCE(${keptNames.rent}, (SELECT ${partnerBill.rent} FROM ${partnerBill}
                  WHERE ${partnerBill.id} = ${bill.partnerBillId}), ${bill.amount}) ${AS.text('rent')}
-          FROM ${bill} FORCE INDEX (PRIMARY) ${joinKeptNames(bill.id)}
+          FROM ${bill.by('PRIMARY')} ${joinKeptNames(bill.id)}
           STRAIGHT_JOIN ${plan} ON ${plan.paymentOrderVersionId} = ${bill.paymentOrderVersionId} WHERE ${bill.id} IN (${ids})`,
   );
 }
@@ -107,21 +109,24 @@ export async function listLateEntries(db: Db, bills: readonly AuditedBill[], sin
   if (bills.length === 0) return [];
   const [index, scope] =
     since === null
-      ? [sql`PRIMARY`, sql`${entry.billYearMonth} = ${bill.billYearMonth}`]
-      : [sql`idx_own_bill_entry_time`, sql`${entry.createTime} >= ${since}`];
+      ? [entry.by('PRIMARY'), sql`${entry.billYearMonth} = ${bill.billYearMonth}`]
+      : [entry.by('idx_own_bill_entry_time'), sql`${entry.createTime} >= ${since}`];
   return db.many(
     sql`SELECT ${bill.id.as('orderBillId')}, ${pick(entry, 'formerRent', 'formerWithheld', 'actor', 'note')},
                ${entry.billYearMonth.as('month')}, ${entry.createTime.as('time')},
                ${books.platformRent.as('rent')}, ${OUR_WITHHELD} ${AS.text('withheld')}
-          FROM ${bill} FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${entry} FORCE INDEX (${index}) ON ${IS_ITS_ENTRY} AND ${scope}
+          FROM ${bill.by('PRIMARY')} STRAIGHT_JOIN ${index} ON ${IS_ITS_ENTRY} AND ${scope}
           INNER ${booksOf(entry.billYearMonth)} AND ${books.platformBillId} IS NOT NULL
-          STRAIGHT_JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = COALESCE(${books.partnerBillId}, ${bill.partnerBillId})
+          STRAIGHT_JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = COALESCE(${books.partnerBillId}, ${bill.partnerBillId})
          WHERE ${bill.id} IN (${bills.map((one) => one.orderBillId)}) AND ${entry.createTime} >= ${partnerBill.createTime}`,
   );
 }
 
 const stored = alias(OwnBillEntry, 'own_bill_entry');
-export type NewEntry = Picked<typeof entry, Exclude<keyof typeof entry, keyof Statement | 'createTime'>> & {
+export type NewEntry = Picked<
+  typeof entry,
+  Exclude<keyof typeof entry, keyof Indexed<never> | 'createTime'>
+> & {
   /** Default: now. */
   readonly createTime?: string;
 };

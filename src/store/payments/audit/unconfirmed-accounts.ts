@@ -10,6 +10,7 @@ import {
   alias,
   columnNames,
   insertInto,
+  is,
   pick,
   type Statement,
   sql,
@@ -23,7 +24,7 @@ const concern = alias(OrderConcern, 'c');
 const confirmed = alias(ConfirmedAccount, 'confirmed');
 const names = alias(OrderBillNames, 'names');
 
-const ITS_NAMES = sql`STRAIGHT_JOIN ${names} FORCE INDEX (PRIMARY) ON ${names.orderBillId} = ${bill.id}`;
+const ITS_NAMES = sql`STRAIGHT_JOIN ${names.by('PRIMARY')} ON ${names.orderBillId} = ${bill.id}`;
 
 /** An approver who has accepted the warning is not asked again (AUD-7). */
 function unconfirmed(
@@ -41,9 +42,9 @@ function unconfirmed(
     now: account.lastFour,
     actor: account.enteredBy,
     settledFor: sql`IF(${has(account.approvedWarnings)}, ${account.decidedBy}, NULL)`,
-    joins: sql`${ITS_NAMES} STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${accountId}
+    joins: sql`${ITS_NAMES} STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${accountId}
       AND (${has(account.warnings)} OR ${also})
-      AND (SELECT COUNT(*) FROM ${confirmed} WHERE ${confirmed.accountId} = ${account.id} AND ${confirmed.reason} = ${reason}) = 0`,
+      AND (SELECT COUNT(*) FROM ${confirmed} WHERE ${confirmed.accountId} = ${account.id} AND ${is(confirmed.reason, reason)}) = 0`,
   };
 }
 
@@ -59,7 +60,7 @@ export const UNCONFIRMED_ACCOUNTS: readonly Finder[] = [
   unconfirmed('NEW_PAYING_ACCOUNT', names.payingAccountId, 'CHANGED'),
 ];
 
-const IS_HELD_PAYEE = sql`${account.status} = 'HELD' AND ${account.kind} = 'PAYEE'`;
+const IS_HELD_PAYEE = sql`${is(account.status, 'HELD')} AND ${is(account.kind, 'PAYEE')}`;
 
 /** For bills without a payee. Any other is not listed while its payee is held (PYT-4). */
 export const HELD_PAYEE: Finder = {
@@ -72,9 +73,9 @@ export const HELD_PAYEE: Finder = {
   rare: {
     key: 'platformStationId',
     column: account.subjectId,
-    from: () => sql`${account} FORCE INDEX (idx_bank_account_status) WHERE ${IS_HELD_PAYEE}`,
+    from: () => sql`${account.by('idx_bank_account_status')} WHERE ${IS_HELD_PAYEE}`,
   },
-  joins: sql`${ITS_NAMES} STRAIGHT_JOIN ${account} FORCE INDEX (idx_bank_account_subject)
+  joins: sql`${ITS_NAMES} STRAIGHT_JOIN ${account.by('idx_bank_account_subject')}
     ON ${IS_HELD_PAYEE} AND ${account.subjectId} = ${bill.platformStationId} AND ${account.ownerId} = ${names.ownerId}`,
 };
 
@@ -82,7 +83,7 @@ export const HELD_PAYEE: Finder = {
 export async function listUnconfirmedAccess(db: Db, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   const known = await db.many(
-    sql`SELECT ${pick(confirmed, 'accountId')} FROM ${confirmed} WHERE ${confirmed.accountId} IN (${ids}) AND ${confirmed.reason} = 'AUDITOR_ACCOUNT'`,
+    sql`SELECT ${pick(confirmed, 'accountId')} FROM ${confirmed} WHERE ${confirmed.accountId} IN (${ids}) AND ${is(confirmed.reason, 'AUDITOR_ACCOUNT')}`,
   );
   return ids.filter((id) => !known.some(({ accountId }) => accountId === id));
 }
@@ -90,7 +91,7 @@ export async function listUnconfirmedAccess(db: Db, ids: readonly string[]): Pro
 export async function confirmAccess(db: Db, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return;
   const { reason } = alias(ConfirmedAccount);
-  const rows = ids.map((accountId) => ({ accountId, reason: 'AUDITOR_ACCOUNT' }));
+  const rows = ids.map((accountId) => ({ accountId, reason: 'AUDITOR_ACCOUNT' }) as const);
   await db.change(sql`${insertInto(ConfirmedAccount, rows)} ON DUPLICATE KEY UPDATE ${reason} = ${reason}`);
 }
 
@@ -103,9 +104,9 @@ export async function confirmAccounts(
   // Not counted: the audit of another order may have confirmed the same account.
   await db.change(
     sql`INSERT IGNORE INTO ${tableName(ConfirmedAccount)} (${columnNames(ConfirmedAccount, 'accountId', 'reason')})
-        SELECT DISTINCT ${concern.fact}, ${concern.reason} FROM ${concern} FORCE INDEX (idx_order_concern_version)
+        SELECT DISTINCT ${concern.fact}, ${concern.reason} FROM ${concern.by('idx_order_concern_version')}
         ${where([
-          sql`${concern.paymentOrderVersionId} = ${versionId} AND ${concern.cause} = 'ACCOUNT'`,
+          sql`${concern.paymentOrderVersionId} = ${versionId} AND ${is(concern.cause, 'ACCOUNT')}`,
           excludedIds.length === 0 ? null : sql`${concern.orderBillId} NOT IN (${excludedIds})`,
         ])}`,
   );

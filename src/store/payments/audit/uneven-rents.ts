@@ -5,7 +5,7 @@ import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../../entities/income.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
 import { isTouchedOrCarriedAbove } from '../../ledger/carried-sums.ts';
-import { AS, alias, pick, type RowOf, sql } from '../../statement.ts';
+import { AS, alias, is, pick, type RowOf, sql } from '../../statement.ts';
 import { auditedBill, type Finder, forLargerProposals, isUnpaidSince, proposal } from './finder.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -23,10 +23,10 @@ export async function listUnevenRents(
   stationIds: readonly string[],
   months: Readonly<Record<'from' | 'to', string>>,
 ): Promise<RowOf<typeof RENT>[]> {
-  const billsOf = (ids: readonly string[]) => sql`FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-    STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+  const billsOf = (ids: readonly string[]) => sql`FROM ${mapping.by('idx_mapping_platform')}
+    STRAIGHT_JOIN ${account.by('uk_partner_account')}
        ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-    STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
+    STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}
     WHERE ${mapping.platformStationId} IN (${ids}) AND ${bill.billYearMonth} BETWEEN ${months.from} AND ${months.to}
       AND ${bill.delFlag} = 0 AND NOT (${bill.partnerQueryStatus} <=> 'UNQUALIFIED')`;
   const uneven = await db.many(
@@ -47,13 +47,13 @@ export const OUR_HIGH_RENT: Finder = forLargerProposals({
   subject: ourBill.billYearMonth,
   was: proposal.rent,
   now: ourBill.rent,
-  joins: sql`STRAIGHT_JOIN ${ourAccount} FORCE INDEX (idx_platform_account)
+  joins: sql`STRAIGHT_JOIN ${ourAccount.by('idx_platform_account')}
       ON ${ourAccount.partnerOrgId} = ${auditedBill.partnerOrgId} AND ${ourAccount.smallStationId} = ${auditedBill.platformStationId}
-    STRAIGHT_JOIN ${ourBill} FORCE INDEX (idx_platform_bill_touched) ON ${ourBill.customerAccountId} = ${ourAccount.id}
+    STRAIGHT_JOIN ${ourBill.by('idx_platform_bill_touched')} ON ${ourBill.customerAccountId} = ${ourAccount.id}
      AND ${ourBill.delFlag} = 0 AND ${ourBill.rent} > ${USUAL_RENT_MAX}
       AND ${isTouchedOrCarriedAbove(ourAccount, ourBill, 'highestRent', USUAL_RENT_MAX)}
-     AND (SELECT COUNT(*) FROM ${bill} FORCE INDEX (uk_partner_bill)
+     AND (SELECT COUNT(*) FROM ${bill.by('uk_partner_bill')}
            WHERE ${bill.customerAccountId} = ${proposal.customerAccountId} AND ${bill.billYearMonth} = ${ourBill.billYearMonth}
-             AND ${bill.partnerQueryStatus} = 'VERIFIED' AND ${bill.rent} >= ${ourBill.rent}) = 0
+             AND ${is(bill.partnerQueryStatus, 'VERIFIED')} AND ${bill.rent} >= ${ourBill.rent}) = 0
      AND ${isUnpaidSince(ourBill.createTime)}`,
 });

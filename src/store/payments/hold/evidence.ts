@@ -6,7 +6,7 @@ import { BankLine, UnprovedPeriod } from '../../entities/bank.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { FileImport } from '../../entities/import.ts';
 import { isoInstant } from '../../instant.ts';
-import { AS, alias, insertInto, pick, sql } from '../../statement.ts';
+import { AS, alias, insertInto, is, isNot, pick, sql } from '../../statement.ts';
 import { toDatetime } from '../../text-in-sql.ts';
 
 const line = alias(BankLine, 'l');
@@ -44,10 +44,10 @@ export async function saveUnprovedPeriod(db: Db, values: Unproved | null): Promi
 /** The approved versions of paying accounts that were not replaced before this day. */
 export async function listPayingIdsSince(db: Db, day: string): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(version, 'id')} FROM ${version} FORCE INDEX (idx_bank_account_subject)
-         WHERE ${version.kind} = 'PAYING' AND ${version.status} NOT IN ('WAITING', 'REJECTED') AND NOT EXISTS (
-           SELECT 1 FROM ${successor} WHERE ${successor.kind} = 'PAYING' AND ${successor.subjectId} = ${version.subjectId}
-              AND ${successor.id} > ${version.id} AND ${successor.status} <> 'REJECTED'
+    sql`SELECT ${pick(version, 'id')} FROM ${version.by('idx_bank_account_subject')}
+         WHERE ${is(version.kind, 'PAYING')} AND ${isNot(version.status, ['WAITING', 'REJECTED'])} AND NOT EXISTS (
+           SELECT 1 FROM ${successor} WHERE ${is(successor.kind, 'PAYING')} AND ${successor.subjectId} = ${version.subjectId}
+              AND ${successor.id} > ${version.id} AND ${isNot(successor.status, 'REJECTED')}
               AND ${successor.decidedTime} < ${toDatetime(startOfDay(day))})`,
   );
   return rows.map(({ id }) => id);
@@ -61,8 +61,8 @@ export function sumOpenDebits(
   return db.one(
     sql`SELECT COUNT(*) ${AS.numeric('debits')}, COALESCE(-SUM(${line.amount}), 0) ${AS.text('amount')},
                MIN(${line.day}) ${AS.textOrNull('day')}, COALESCE(MAX(${line.id}), 0) ${AS.text('lastId')}
-          FROM ${line} FORCE INDEX (idx_bank_line_state)
-         WHERE ${line.accountId} = ${accountId} AND ${line.state} = 'OPEN' AND ${line.day} BETWEEN ${dayOf(missingSince)} AND ${lastDay}
+          FROM ${line.by('idx_bank_line_state')}
+         WHERE ${line.accountId} = ${accountId} AND ${is(line.state, 'OPEN')} AND ${line.day} BETWEEN ${dayOf(missingSince)} AND ${lastDay}
            AND ${line.amount} < 0 AND ${line.id} > ${acceptedLineId}`,
   );
 }

@@ -15,7 +15,7 @@ import { ConsoleUserTable, LoginIdentity, ProgramToken } from '../../entities/us
 import { payableValueOf } from '../../ledger/worth.ts';
 import { readPaidMonths } from '../../owed/paid-months.ts';
 import { payeeIdOf } from '../../payees/in-force.ts';
-import { AS, alias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
+import { AS, alias, is, pick, type RowOf, type Statement, sql } from '../../statement.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { paidForMonth } from '../results/paid-amounts.ts';
 
@@ -37,7 +37,7 @@ const user = alias(ConsoleUserTable, 'u');
 
 /** The order bill that holds a month, or null. */
 function lockedOrderBillId(station: Statement | string, month: Statement | string): Statement {
-  return sql`(SELECT MAX(${lock.orderBillId}) FROM ${lock} FORCE INDEX (idx_bill_lock_station)
+  return sql`(SELECT MAX(${lock.orderBillId}) FROM ${lock.by('idx_bill_lock_station')}
     WHERE ${lock.platformStationId} = ${station} AND ${lock.billYearMonth} = ${month} AND ${isLive(lock)})`;
 }
 
@@ -59,11 +59,11 @@ export async function listPayableMonths(db: Db, stationIds: readonly string[]): 
           ${payableValueOf(bill)} - ${paidForMonth({ partner: partnerOrgId, station, month, bill: bill.id })} ${AS.text('amount')},
           (SELECT ${payee.lastFour} FROM ${payee} WHERE ${payee.id} = ${payeeIdOf(station, month)}) ${AS.textOrNull('lastFour')},
           (SELECT ${line.orderBillId} FROM ${line} WHERE ${line.orderBillId} = ${lockedId}) ${AS.textOrNull('listedId')}
-        FROM ${mapping} FORCE INDEX (idx_mapping_platform)
-        STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+        FROM ${mapping.by('idx_mapping_platform')}
+        STRAIGHT_JOIN ${difference.by('uk_income_difference')}
           ON ${partnerOrgId} = ${mapping.partnerOrgId} AND ${station} = ${mapping.platformStationId}
-        STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
-        WHERE ${mapping.platformStationId} IN (${stationIds}) AND ${bill.paymentStatus} IN ('PAYABLE', 'PARTIALLY_PAID')
+        STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
+        WHERE ${mapping.platformStationId} IN (${stationIds}) AND ${is(bill.paymentStatus, ['PAYABLE', 'PARTIALLY_PAID'])}
         HAVING amount > 0 ORDER BY ${month}`,
   );
   const paid = await readPaidMonths(db, rows, ({ kind }) =>
@@ -82,7 +82,7 @@ const UNANSWERED = sql`${pick(order, 'id', 'orderNo')}, ${partner.name.as('partn
 export function listUnansweredOrders(db: Db): Promise<RowOf<typeof UNANSWERED>[]> {
   return db.many(
     sql`SELECT ${UNANSWERED} FROM ${order} JOIN ${partner} ON ${partner.partnerOrgId} = ${order.partnerOrgId}
-         WHERE (SELECT 1 FROM ${lock} FORCE INDEX (idx_bill_lock_submit)
+         WHERE (SELECT 1 FROM ${lock.by('idx_bill_lock_submit')}
                  WHERE ${lock.paymentOrderId} = ${order.id} AND ${isLive(lock)} LIMIT 1) ORDER BY ${order.id}`,
   );
 }

@@ -4,7 +4,7 @@ import type { TemplateLayout } from '../../../domain/payments/lists/bank-templat
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { BankTemplate } from '../../entities/payment-batch.ts';
-import { alias, insertInto, outerAlias, pick, type Statement, sql } from '../../statement.ts';
+import { alias, insertInto, is, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 
 const account = alias(BankAccount, 'account');
 const inForce = outerAlias(BankTemplate, 'template_in_force');
@@ -33,9 +33,9 @@ export async function findLayout(db: Db, templateId: Statement | string): Promis
 export async function listTemplatesAtBank(db: Db, branch: Branch) {
   const all = await db.many(
     sql`SELECT ${pick(account, 'id', 'bankName', 'bankCode')}, ${pick(inForce, 'isOfBank')}
-          FROM ${account} FORCE INDEX (idx_bank_account_subject)
+          FROM ${account.by('idx_bank_account_subject')}
           LEFT JOIN ${inForce} ON ${inForce.id} = ${templateIdOf(account.id)}
-         WHERE ${account.kind} = 'PAYING'`,
+         WHERE ${is(account.kind, 'PAYING')}`,
   );
   return all.filter((one) => isSameBank(one, branch));
 }

@@ -16,6 +16,7 @@ import {
   alias,
   assign,
   insertInto,
+  is,
   type Picked,
   pick,
   type RowOf,
@@ -54,8 +55,8 @@ export type Batch = RowOf<typeof COLUMNS>;
 export function listBatches(db: Db, paymentOrderId: string): Promise<Batch[]> {
   return db.many(
     sql`SELECT ${COLUMNS} FROM ${batch}
-          STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${batch.payingAccountId}
-          STRAIGHT_JOIN ${company} FORCE INDEX (PRIMARY) ON ${company.paymentOrderVersionId} = ${batch.paymentOrderVersionId}
+          STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${batch.payingAccountId}
+          STRAIGHT_JOIN ${company.by('PRIMARY')} ON ${company.paymentOrderVersionId} = ${batch.paymentOrderVersionId}
            AND ${company.projectCompanyId} = ${batch.projectCompanyId}
          WHERE ${batch.paymentOrderId} = ${paymentOrderId} ORDER BY ${batch.batchNo}`,
   );
@@ -102,8 +103,8 @@ export async function listTransfers(
 ): Promise<OpenTransfer[]> {
   const rows = await db.many(
     sql`SELECT ${pick(transfer, 'lineNo', 'reference', 'amount', 'purpose')}, ${ACCOUNT}, ${pick(account, 'province', 'city')}
-          FROM ${transfer} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${transfer.payeeId}
+          FROM ${transfer.by('PRIMARY')}
+          STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${transfer.payeeId}
          WHERE ${isOf(transfer, key)} ORDER BY ${transfer.lineNo}`,
   );
   return rows.map(({ sealedNumber, fingerprint, lastFour, ...row }) => ({
@@ -115,8 +116,8 @@ export async function listTransfers(
 export function listBillsOfBatch(db: Db, key: BatchKey) {
   return listBills(
     db,
-    sql`${transfer} FORCE INDEX (PRIMARY)
-        STRAIGHT_JOIN ${line} FORCE INDEX (idx_list_line_transfer) ON ${line.transferReference} = ${transfer.reference}`,
+    sql`${transfer.by('PRIMARY')}
+        STRAIGHT_JOIN ${line.by('idx_list_line_transfer')} ON ${line.transferReference} = ${transfer.reference}`,
     isOf(transfer, key),
   );
 }
@@ -124,7 +125,7 @@ export function listBillsOfBatch(db: Db, key: BatchKey) {
 export function listBillsOfList(db: Db, versionId: string, companyIds: readonly string[]) {
   return listBills(
     db,
-    sql`${line} FORCE INDEX (idx_list_line_company)`,
+    line.by('idx_list_line_company'),
     sql`${line.paymentOrderVersionId} = ${versionId} AND ${line.projectCompanyId} IN (${companyIds})`,
   );
 }
@@ -133,7 +134,7 @@ export function listBillsOfList(db: Db, versionId: string, companyIds: readonly 
 export async function listApprovedOrderIds(db: Db): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT ${pick(order, 'id')} FROM ${order}
-         WHERE ${order.orderStatus} = 'OPEN' AND ${order.auditStatus} = 'APPROVED' AND ${order.deleted} = 0`,
+         WHERE ${is(order.orderStatus, 'OPEN')} AND ${is(order.auditStatus, 'APPROVED')} AND ${order.deleted} = 0`,
   );
   return rows.map(({ id }) => id);
 }
@@ -147,9 +148,9 @@ export async function listOpenTransfers(
   if (orderIds.length === 0 || wanted.length === 0) return [];
   return db.many(
     sql`SELECT ${pick(batch, 'paymentOrderId', 'batchNo', 'transferCount')}, ${pick(transfer, 'amount')}, ${pick(account, 'lastFour')}
-          FROM ${batch} STRAIGHT_JOIN ${transfer} FORCE INDEX (PRIMARY)
+          FROM ${batch} STRAIGHT_JOIN ${transfer.by('PRIMARY')}
             ON ${transfer.paymentOrderId} = ${batch.paymentOrderId} AND ${transfer.batchNo} = ${batch.batchNo}
-          STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${transfer.payeeId}
+          STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${transfer.payeeId}
          WHERE ${batch.paymentOrderId} IN (${orderIds}) AND ${batch.downloads} > 0
            AND ${transfer.amount} IN (${wanted.map((one) => one.amount)})
            AND ${account.lastFour} IN (${wanted.map((one) => one.lastFour)})`,
@@ -160,10 +161,10 @@ export async function listOpenTransfers(
 async function listBills(db: Db, lines: Statement, condition: Statement) {
   const rows = await db.many(
     sql`SELECT ${pick(line, 'orderBillId', 'platformStationNo')},
-               (SELECT COUNT(${report.bookedEventId}) FROM ${report} FORCE INDEX (idx_unmatched_order_bill)
+               (SELECT COUNT(${report.bookedEventId}) FROM ${report.by('idx_unmatched_order_bill')}
                  WHERE ${report.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
                ${obstaclesInOrder(bill)} ${AS.text('obstacles')}
-          FROM ${lines} STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${line.orderBillId}
+          FROM ${lines} STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${line.orderBillId}
          WHERE ${condition}`,
   );
   return rows.map(({ booked, obstacles, ...row }) => ({

@@ -20,6 +20,7 @@ import {
   alias,
   type Columns,
   insertInto,
+  is,
   outerAlias,
   pick,
   type RowOf,
@@ -45,22 +46,22 @@ const sameMonth = alias(OrderBill, 'same_month');
  * The bill's amount was fixed when it was locked. A payment for its station and month that was booked later, in any
  * order, is not deducted from that amount.
  */
-const WAS_PAID_SINCE_LOCK = sql`(SELECT COUNT(*) > 0 FROM ${sameMonth} FORCE INDEX (idx_order_bill_station)
-  STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+const WAS_PAID_SINCE_LOCK = sql`(SELECT COUNT(*) > 0 FROM ${sameMonth.by('idx_order_bill_station')}
+  STRAIGHT_JOIN ${payment.by('idx_payment_partner_bill')}
      ON ${payment.partnerBillId} = ${sameMonth.partnerBillId} AND ${payment.orderBillId} = ${sameMonth.id}
   WHERE ${sameMonth.platformStationId} = ${bill.platformStationId} AND ${sameMonth.billYearMonth} = ${bill.billYearMonth}
     AND ${payment.amount} > 0 AND ${payment.createTime} >= ${lock.createTime})`;
 
-const HAS_FAILED = sql`(SELECT COUNT(*) > 0 FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+const HAS_FAILED = sql`(SELECT COUNT(*) > 0 FROM ${failure.by('idx_payment_failure_bill')}
   WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id})`;
 
 /** A push of another month may have changed the station's totals since the bill was locked (VER-15). */
-const FAILS_PRE_RENT_CHECK = sql`(SELECT COUNT(*) > 0 FROM ${difference} FORCE INDEX (uk_income_difference)
-  STRAIGHT_JOIN ${partnerBill} FORCE INDEX (PRIMARY) ON ${partnerBill.id} = ${difference.partnerBillId}
+const FAILS_PRE_RENT_CHECK = sql`(SELECT COUNT(*) > 0 FROM ${difference.by('uk_income_difference')}
+  STRAIGHT_JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = ${difference.partnerBillId}
   WHERE ${difference.partnerOrgId} = ${bill.partnerOrgId} AND ${difference.stationId} = ${bill.platformStationId}
     AND ${difference.shareMonth} = ${bill.billYearMonth}
-    AND ${difference.preRentCheckResult} = 'FAIL' AND ${partnerBill.deductionAmount} > 0
-    AND ${partnerBill.paymentBasis} = 'RENT')`;
+    AND ${is(difference.preRentCheckResult, 'FAIL')} AND ${partnerBill.deductionAmount} > 0
+    AND ${is(partnerBill.paymentBasis, 'RENT')})`;
 
 const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
   ${itsStationNumbersIn(bill.billYearMonth)}, ${keptOr(keptNames.householdName, itsHousehold)} ${AS.textOrNull('householdName')},
@@ -69,7 +70,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformSta
   ${pick(bill, 'partnerOrgId', 'partnerBillId')}, ${pick(keptNames, 'payeeId', 'payingAccountId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
   (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK})
   ${AS.numeric('isAsOrdered')}, ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill), { ...LOCKS_CHECKED, outsideMapping: isOutsideItsMapping(bill.billYearMonth) })} ${AS.text('obstacles')},
-  (SELECT ${STATUS_OF_SNAPSHOT} FROM ${snapshot} FORCE INDEX (uk_bill_snapshot)
+  (SELECT ${STATUS_OF_SNAPSHOT} FROM ${snapshot.by('uk_bill_snapshot')}
     WHERE ${snapshot.partnerOrgId} = ${bill.partnerOrgId} AND ${snapshot.platformStationId} = ${bill.platformStationId}
       AND ${snapshot.billYearMonth} = ${bill.billYearMonth} AND ${snapshot.partnerBillId} = ${bill.partnerBillId})
   ${AS.textOrNull('paymentStatus')}`;
@@ -103,9 +104,9 @@ function listBillsWhere(
   limit: Statement = sql``,
 ): Promise<BillToList[]> {
   return db.many(
-    sql`SELECT ${BILL_COLUMNS} FROM ${bill} FORCE INDEX (uk_order_bill)
-          LEFT JOIN ${lock} FORCE INDEX (uk_bill_lock_key)
-            ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${bill.id} AND ${lock.lockStatus} = 'ACTIVE'
+    sql`SELECT ${BILL_COLUMNS} FROM ${bill.by('uk_order_bill')}
+          LEFT JOIN ${lock.by('uk_bill_lock_key')}
+            ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${bill.id} AND ${is(lock.lockStatus, 'ACTIVE')}
           ${joinKeptNames(bill.id)} ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
          WHERE ${bill.paymentOrderVersionId} = ${versionId} AND (${condition})
          ORDER BY ${bill.platformStationId}, ${bill.billYearMonth} ${limit}`,
@@ -192,7 +193,7 @@ export function referenceOf(of: Columns<'reference' | 'transferReference'>): Sta
 /** The references under which these bills went to the bank. */
 export async function readListReferences(db: Db, orderBillIds: readonly string[]): Promise<string[]> {
   const lines = await db.many(
-    sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${line} FORCE INDEX (PRIMARY) WHERE ${line.orderBillId} IN (${orderBillIds})`,
+    sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${line.by('PRIMARY')} WHERE ${line.orderBillId} IN (${orderBillIds})`,
   );
   return [...new Set(lines.map(({ reference }) => reference))];
 }
@@ -207,7 +208,7 @@ export function listLinesOfCompany(
   page: { readonly afterId: string; readonly limit: number },
 ): Promise<ListLine[]> {
   return db.many(
-    sql`SELECT ${LINE_COLUMNS} FROM ${line} FORCE INDEX (idx_list_line_company)
+    sql`SELECT ${LINE_COLUMNS} FROM ${line.by('idx_list_line_company')}
          WHERE ${line.paymentOrderVersionId} = ${versionId} AND ${line.projectCompanyId} = ${projectCompanyId}
            AND ${line.orderBillId} > ${page.afterId}
          ORDER BY ${line.orderBillId} LIMIT ${page.limit}`,
@@ -221,7 +222,7 @@ export async function listLinesByReference(
 ): Promise<Map<string, ListLine[]>> {
   if (references.length === 0) return new Map();
   const lines = await db.many(
-    sql`SELECT ${LINE_COLUMNS} FROM ${line} FORCE INDEX (uk_list_line_reference)
+    sql`SELECT ${LINE_COLUMNS} FROM ${line.by('uk_list_line_reference')}
          WHERE ${line.reference} IN (${references})`,
   );
   const { single = [], joined = [] } = Object.groupBy(lines, ({ batchNo }) =>
@@ -231,7 +232,7 @@ export async function listLinesByReference(
     joined.length === 0
       ? []
       : await db.many(
-          sql`SELECT ${LINE_COLUMNS} FROM ${line} FORCE INDEX (idx_list_line_transfer)
+          sql`SELECT ${LINE_COLUMNS} FROM ${line.by('idx_list_line_transfer')}
          WHERE ${line.transferReference} IN (${joined.map((one) => one.reference)}) ORDER BY ${line.billYearMonth}`,
         );
   return Map.groupBy([...single, ...ofTransfers], (one) => one.reference);
@@ -244,7 +245,7 @@ export async function readTransferReferences(
 ): Promise<Map<string | null, string>> {
   if (orderBillIds.length === 0) return new Map();
   const lines = await db.many(
-    sql`SELECT ${pick(line, 'orderBillId', 'transferReference')} FROM ${line} FORCE INDEX (PRIMARY)
+    sql`SELECT ${pick(line, 'orderBillId', 'transferReference')} FROM ${line.by('PRIMARY')}
          WHERE ${line.orderBillId} IN (${orderBillIds}) AND ${line.transferReference} IS NOT NULL`,
   );
   return new Map(lines.map((one) => [one.orderBillId, one.transferReference!]));

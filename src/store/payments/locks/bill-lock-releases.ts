@@ -13,7 +13,7 @@ import {
   PaymentOrderTable,
   PaymentOrderVersionTable,
 } from '../../entities/payment.ts';
-import { AS, alias, matches, outerAlias, pick, type RowOf, sql, where } from '../../statement.ts';
+import { AS, alias, is, matches, outerAlias, pick, type RowOf, sql, where } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 
 const operation = alias(AsyncOperationLog, 'a');
@@ -98,8 +98,8 @@ function findRequest(
             NULLIF(${memberText(operation.detail, 'note')}, 'null') ${AS.textOrNull('note')}
        FROM ${operation}
        LEFT JOIN ${releaseTask} ON ${releaseTask.id} = ${memberText(operation.detail, 'taskId')}
-      WHERE ${operation.targetType} = 'PAYMENT_ORDER_VERSION' AND ${operation.targetId} = ${versionId}
-        AND ${operation.operation} = 'COMPENSATE'
+      WHERE ${is(operation.targetType, 'PAYMENT_ORDER_VERSION')} AND ${operation.targetId} = ${versionId}
+        AND ${is(operation.operation, 'COMPENSATE')}
         AND ${memberText(operation.detail, 'lockReleaseReason')} = ${releaseReason}
         AND (${memberText(operation.detail, 'selection')} = 'WHOLE_SUBMISSION'
              OR JSON_CONTAINS(${releaseTask.taskData}, JSON_QUOTE(${orderBillId ?? ''}), '$.orderBillIds'))
@@ -120,7 +120,7 @@ async function findPerson(
   if (task === null) return { releasedBy: request.actor, automatic: false };
   const submit = await db.maybeOne(
     sql`SELECT ${pick(audit, 'actor')} FROM ${audit}
-           WHERE ${audit.target} = ${task.sessionId} AND ${audit.action} = 'PAYMENT_SESSION_SUBMIT'
+           WHERE ${audit.target} = ${task.sessionId} AND ${is(audit.action, 'PAYMENT_SESSION_SUBMIT')}
       ORDER BY ${audit.id} DESC LIMIT 1`,
   );
   return { releasedBy: submit?.actor ?? null, automatic: true };

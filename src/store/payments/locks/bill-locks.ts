@@ -6,20 +6,20 @@
 import { LIVE_LOCK_STATUSES } from '../../../domain/payments/locks/lock-status.ts';
 import type { Db } from '../../db.ts';
 import { BillLock, PaymentOrderTable } from '../../entities/payment.ts';
-import { AS, alias, type Columns, type Statement, sql } from '../../statement.ts';
+import { AS, alias, type Columns, is, type Statement, sql } from '../../statement.ts';
 
 const locks = alias(BillLock, 'live');
 const order = alias(PaymentOrderTable, 'holding_order');
 
 /** The SQL condition that a lock holds its month. */
 export function isLive(lock: Columns<'lockStatus'>): Statement {
-  return sql`${lock.lockStatus} IN (${LIVE_LOCK_STATUSES})`;
+  return is(lock.lockStatus, LIVE_LOCK_STATUSES);
 }
 
 /** A subquery for the number of the order that has locked this month, for any partner. Null if none has. */
 export function lockingOrderNo({ station, month }: Record<'station' | 'month', Statement>): Statement {
   return sql`(SELECT MIN(COALESCE(${order.orderNo}, ${locks.paymentOrderId}))
-     FROM ${locks} FORCE INDEX (idx_bill_lock_station) LEFT JOIN ${order} ON ${order.id} = ${locks.paymentOrderId}
+     FROM ${locks.by('idx_bill_lock_station')} LEFT JOIN ${order} ON ${order.id} = ${locks.paymentOrderId}
     WHERE ${locks.platformStationId} = ${station} AND ${locks.billYearMonth} = ${month} AND ${isLive(locks)})`;
 }
 

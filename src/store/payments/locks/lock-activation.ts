@@ -8,7 +8,7 @@
 
 import type { Db } from '../../db.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
-import { alias, outerAlias, pick, picked, type RowOf, sql } from '../../statement.ts';
+import { alias, assign, is, outerAlias, pick, picked, type RowOf, sql } from '../../statement.ts';
 import type { VersionRow } from '../orders/payment-orders.ts';
 import { LIVE_LOCK_KEY, ofSubmit } from '../orders/reservations.ts';
 import { isLive } from './bill-locks.ts';
@@ -24,8 +24,8 @@ const station = picked(OrderBill, 'station');
 /** Activates the next RESERVED locks of the submit. The caller has locked the version. @returns how many */
 export async function activateReserved(db: Db, version: VersionRow, locksMax: number): Promise<number> {
   const rows = await db.many(
-    sql`SELECT ${pick(billLock, 'id')} FROM ${billLock} FORCE INDEX (idx_bill_lock_version)
-      WHERE ${billLock.paymentOrderVersionId} = ${version.id} AND ${billLock.lockStatus} = 'RESERVED'
+    sql`SELECT ${pick(billLock, 'id')} FROM ${billLock.by('idx_bill_lock_version')}
+      WHERE ${billLock.paymentOrderVersionId} = ${version.id} AND ${is(billLock.lockStatus, 'RESERVED')}
         AND ${ofSubmit(version)}
       ORDER BY ${billLock.id} LIMIT ${locksMax}`,
   );
@@ -33,9 +33,9 @@ export async function activateReserved(db: Db, version: VersionRow, locksMax: nu
   await db.changeExactly(
     rows.length,
     'activating bill locks',
-    sql`UPDATE ${billLock} FORCE INDEX (PRIMARY)
-        SET ${billLock.lockStatus} = 'ACTIVE', ${billLock.updateTime} = NOW(3)
-      WHERE ${billLock.id} IN (${rows.map((row) => row.id)}) AND ${billLock.lockStatus} = 'RESERVED'`,
+    sql`UPDATE ${billLock.by('PRIMARY')}
+        SET ${assign(billLock, { lockStatus: 'ACTIVE' })}, ${billLock.updateTime} = NOW(3)
+      WHERE ${billLock.id} IN (${rows.map((row) => row.id)}) AND ${is(billLock.lockStatus, 'RESERVED')}`,
   );
   return rows.length;
 }
@@ -60,17 +60,17 @@ export async function listKeptBills(
   return db.many(
     sql`SELECT ${KEPT_COLUMNS}
        FROM (SELECT DISTINCT ${page.platformStationId}
-               FROM (SELECT ${pick(bills, 'platformStationId')} FROM ${bills} FORCE INDEX (uk_order_bill)
+               FROM (SELECT ${pick(bills, 'platformStationId')} FROM ${bills.by('uk_order_bill')}
                       WHERE ${bills.paymentOrderVersionId} = ${versionId}
                         AND ${bills.platformStationId} > ${afterStationId}
                         AND ${bills.kept} = 1
                       ORDER BY ${bills.platformStationId}, ${bills.billYearMonth}
                       LIMIT ${billsMax}) page) station
-       STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+       STRAIGHT_JOIN ${orderBill.by('uk_order_bill')}
          ON ${orderBill.paymentOrderVersionId} = ${versionId}
          AND ${orderBill.platformStationId} = ${station.platformStationId}
         AND ${orderBill.kept} = 1
-       LEFT JOIN ${liveLock} FORCE INDEX (uk_bill_lock_key) ON ${liveLock.lockKey} = ${LIVE_LOCK_KEY}
+       LEFT JOIN ${liveLock.by('uk_bill_lock_key')} ON ${liveLock.lockKey} = ${LIVE_LOCK_KEY}
       ORDER BY ${orderBill.platformStationId}, ${orderBill.billYearMonth}`,
   );
 }
@@ -89,12 +89,12 @@ export async function relabelLocks(
     'relabelling kept bill locks',
     sql`UPDATE JSON_TABLE(${json}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]',
                                           orderBillId BIGINT UNSIGNED PATH '$[1]')) v
-       STRAIGHT_JOIN ${billLock} FORCE INDEX (PRIMARY) ON ${billLock.id} = v.id
+       STRAIGHT_JOIN ${billLock.by('PRIMARY')} ON ${billLock.id} = v.id
         SET ${billLock.paymentOrderVersionId} = ${version.id}, ${billLock.orderBillId} = v.orderBillId,
             ${billLock.sessionId} = ${version.sessionId},
             ${billLock.submitAttempt} = ${version.submitAttempt},
             ${billLock.submitToken} = ${version.submitToken}, ${billLock.dataVersion} = ${version.targetDataVersion},
-            ${billLock.lockStatus} = 'ACTIVE',
+            ${assign(billLock, { lockStatus: 'ACTIVE' })},
             ${billLock.updateTime} = NOW(3)
       WHERE ${isLive(billLock)} AND ${billLock.paymentOrderId} = ${earlier.paymentOrderId}
         AND ${billLock.dataVersion} = ${earlier.targetDataVersion}`,
@@ -104,7 +104,7 @@ export async function relabelLocks(
 /** Order bills for which the submit still holds live locks. */
 export async function listBillsWithLiveLocks(db: Db, version: VersionRow): Promise<string[]> {
   const rows = await db.many<{ orderBillId: string }>(
-    sql`SELECT ${pick(billLock, 'orderBillId')} FROM ${billLock} FORCE INDEX (idx_bill_lock_submit)
+    sql`SELECT ${pick(billLock, 'orderBillId')} FROM ${billLock.by('idx_bill_lock_submit')}
       WHERE ${ofSubmit(version)} AND ${isLive(billLock)} AND ${billLock.orderBillId} IS NOT NULL
       ORDER BY ${billLock.id}`,
   );

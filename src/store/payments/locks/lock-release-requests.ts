@@ -12,7 +12,7 @@ import {
   SubmitBatchTable,
 } from '../../entities/payment.ts';
 import { SelectionSessionTable } from '../../entities/selection.ts';
-import { AS, alias, insertInto, outerAlias, pick, type RowOf, sql } from '../../statement.ts';
+import { AS, alias, insertInto, is, outerAlias, pick, type RowOf, sql } from '../../statement.ts';
 
 const log = alias(AsyncOperationLog);
 const orderBill = alias(OrderBill);
@@ -41,7 +41,7 @@ const SUBJECT_COLUMNS = sql`${version.id.as('versionId')}, ${pick(order, 'partne
   ${session.activeSubmitId.as('sessionSubmitId')},
   (SELECT ${batch.batchStatus}
      FROM ${published}
-     JOIN ${batch} ON ${batch.paymentOrderVersionId} = ${published.id} AND ${batch.batchPhase} = 'LOCK_ACTIVATE'
+     JOIN ${batch} ON ${batch.paymentOrderVersionId} = ${published.id} AND ${is(batch.batchPhase, 'LOCK_ACTIVATE')}
     WHERE ${published.paymentOrderId} = ${order.id}
       AND ${published.targetDataVersion} = ${order.currentPublishVersion}
     ORDER BY ${batch.batchNo}, ${batch.id} LIMIT 1) ${AS.textOrNull('currentActivation')}`;
@@ -63,7 +63,7 @@ export async function findReleaseSubject(db: Db, versionId: string): Promise<Rel
 /** Counts how many of these ids are order bills of the version. */
 export async function countOrderBills(db: Db, versionId: string, ids: readonly string[]): Promise<number> {
   const row = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('found')} FROM ${orderBill} FORCE INDEX (PRIMARY)
+    sql`SELECT COUNT(*) ${AS.text('found')} FROM ${orderBill.by('PRIMARY')}
       WHERE ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
   );
   return Number(row.found);

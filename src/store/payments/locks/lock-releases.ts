@@ -10,7 +10,7 @@ import { TaskStatus } from '../../../domain/tasks/task-status.ts';
 import type { Db } from '../../db.ts';
 import { Task } from '../../entities/engine.ts';
 import { BillLock, PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
-import { AS, alias, pick, type Statement, sql } from '../../statement.ts';
+import { AS, alias, assign, is, isNot, pick, type Statement, sql } from '../../statement.ts';
 import { textInSql } from '../../text-in-sql.ts';
 import type { SubmitIdentity } from '../orders/payment-orders.ts';
 import { ofSubmit } from '../orders/reservations.ts';
@@ -26,7 +26,7 @@ export async function isPublished(db: Db, versionId: string): Promise<boolean> {
     sql`SELECT COUNT(*) ${AS.text('published')}
        FROM ${orderVersion}
        JOIN ${order} ON ${order.id} = ${orderVersion.paymentOrderId}
-      WHERE ${orderVersion.id} = ${versionId} AND (${orderVersion.versionBuildStatus} = 'PUBLISHED'
+      WHERE ${orderVersion.id} = ${versionId} AND (${is(orderVersion.versionBuildStatus, 'PUBLISHED')}
                              OR ${order.currentPublishVersion} = ${orderVersion.targetDataVersion})`,
   );
   return Number(row.published) > 0;
@@ -36,7 +36,7 @@ export async function isPublished(db: Db, versionId: string): Promise<boolean> {
 export async function isRunUnderWay(db: Db, taskId: string, attempt: number): Promise<boolean> {
   const row = await db.one(
     sql`SELECT COUNT(*) ${AS.text('running')} FROM ${task}
-      WHERE ${task.id} = ${taskId} AND ${task.status} = ${TaskStatus.RUNNING} AND ${task.runningAttempt} = ${attempt}`,
+      WHERE ${task.id} = ${taskId} AND ${is(task.status, TaskStatus.RUNNING)} AND ${task.runningAttempt} = ${attempt}`,
   );
   return Number(row.running) > 0;
 }
@@ -50,26 +50,24 @@ export interface ReleaseScope {
 }
 
 /** By the submit's index, the release of a few bills would read the whole submit. */
-function indexHintOf({ orderBillIds }: ReleaseScope): Statement {
-  return orderBillIds === null
-    ? sql`FORCE INDEX (idx_bill_lock_submit)`
-    : sql`FORCE INDEX (idx_bill_lock_order_bill)`;
+function locksByIndex({ orderBillIds }: ReleaseScope): Statement {
+  return orderBillIds === null ? lock.by('idx_bill_lock_submit') : lock.by('idx_bill_lock_order_bill');
 }
 
 function locksOf({ version, statuses, orderBillIds }: ReleaseScope): Statement {
   const selected = orderBillIds === null ? sql`` : sql` AND ${lock.orderBillId} IN (${orderBillIds})`;
-  return sql`${ofSubmit(version)} AND ${lock.lockStatus} IN (${statuses})${selected}`;
+  return sql`${ofSubmit(version)} AND ${is(lock.lockStatus, statuses)}${selected}`;
 }
 
 /** The first `limit` locks after the cursor (LCK-16). */
 export function listNextLocks(db: Db, scope: ReleaseScope, cursor: string, limit: number) {
   return db.many(
-    sql`SELECT ${pick(lock, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth')} FROM ${lock} ${indexHintOf(scope)}
+    sql`SELECT ${pick(lock, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth')} FROM ${locksByIndex(scope)}
       WHERE ${locksOf(scope)} AND ${lock.id} > ${cursor} ORDER BY ${lock.id} LIMIT ${limit}`,
   );
 }
 
-const UNPUBLISHED = sql`AND ${orderVersion.versionBuildStatus} <> 'PUBLISHED' AND ${order.deleted} = 0
+const UNPUBLISHED = sql`AND ${isNot(orderVersion.versionBuildStatus, 'PUBLISHED')} AND ${order.deleted} = 0
          AND (${order.currentPublishVersion} IS NULL
                 OR ${order.currentPublishVersion} <> ${orderVersion.targetDataVersion})`;
 
@@ -85,7 +83,7 @@ export async function releaseRange(
   range: { readonly after: string; readonly upTo: string },
   release: { readonly reason: LockReleaseReason; readonly onlyIfUnpublished: boolean },
 ): Promise<number> {
-  const locks = sql`${lock} ${indexHintOf(scope)}`;
+  const locks = locksByIndex(scope);
   // A joined UPDATE first collects its rows in a temporary table, so the join is left out where it checks nothing.
   const tables = release.onlyIfUnpublished
     ? sql`${orderVersion} STRAIGHT_JOIN ${order} ON ${order.id} = ${orderVersion.paymentOrderId}
@@ -94,7 +92,7 @@ export async function releaseRange(
   // `textInSql` builds each lock's new key in SQL, from its own columns.
   return db.change(
     sql`UPDATE ${tables}
-        SET ${lock.lockStatus} = 'RELEASED',
+        SET ${assign(lock, { lockStatus: 'RELEASED' })},
             ${lock.lockKey} =
               ${textInSql(releasedLockKey, lock.platformStationId, lock.billYearMonth, lock.id)},
             ${lock.releaseTime} = NOW(3), ${lock.releaseReason} = ${release.reason}, ${lock.updateTime} = NOW(3)
@@ -106,7 +104,7 @@ export async function releaseRange(
 /** Counts the locks that are left, without a cursor (LCK-18). */
 export async function countLocks(db: Db, scope: ReleaseScope): Promise<number> {
   const row = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('locks')} FROM ${lock} ${indexHintOf(scope)}
+    sql`SELECT COUNT(*) ${AS.text('locks')} FROM ${locksByIndex(scope)}
       WHERE ${locksOf(scope)}`,
   );
   return Number(row.locks);

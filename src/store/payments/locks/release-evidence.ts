@@ -9,7 +9,7 @@ import type { Db } from '../../db.ts';
 import { OrderBill, PaymentOrderVersionTable } from '../../entities/payment.ts';
 import { PaymentList, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentEvent } from '../../entities/payment-result.ts';
-import { AS, alias, type Statement, sql } from '../../statement.ts';
+import { AS, alias, is, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 import { paidFor } from '../results/payment-facts.ts';
 
@@ -55,7 +55,7 @@ export async function readPaymentEvidence(
                                                     ORDER BY ${event.createTime} DESC, ${event.eventId} DESC) recency
                             FROM ${version}
                             JOIN ${event} ON ${event.paymentOrderId} = ${version.paymentOrderId}
-                           WHERE ${version.id} = ${versionId} AND ${event.kind} = 'PAYMENT_RESULT'
+                           WHERE ${version.id} = ${versionId} AND ${is(event.kind, 'PAYMENT_RESULT')}
                              AND ${memberText(event.answer, 'lockReleaseReason')} IS NOT NULL) last_result
                  ON last_result.orderBillId = ${orderBill.id} AND last_result.recency = 1
               WHERE ${billsOf(versionId, orderBillIds)}) bill_result`,
@@ -80,7 +80,7 @@ export async function readAuditEvidence(
                     JOIN ${event} ON ${event.paymentOrderId} = ${version.paymentOrderId}
                     JOIN JSON_TABLE(${event.answer},
                                     '$.unqualifiedOrderBillIds[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) named
-                   WHERE ${version.id} = ${versionId} AND ${event.kind} = 'AUDIT_RESULT'
+                   WHERE ${version.id} = ${versionId} AND ${is(event.kind, 'AUDIT_RESULT')}
                      AND ${memberText(event.answer, 'result')} = 'APPROVED'
                      AND ${memberText(event.answer, 'paymentOrderVersionId')} = ${versionId}) found
                       ON found.id = ${orderBill.id}

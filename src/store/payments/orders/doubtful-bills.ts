@@ -14,6 +14,7 @@ import {
   alias,
   columnNames,
   insertInto,
+  is,
   type Picked,
   pick,
   type Statement,
@@ -49,16 +50,16 @@ export async function markDoubtful(
 }
 
 /** Each is the FROM and WHERE of a subquery on the station's month of `bill`, whichever partner was paid. */
-const DISMISSED = sql`FROM ${unmatched} FORCE INDEX (idx_unmatched_month)
+const DISMISSED = sql`FROM ${unmatched.by('idx_unmatched_month')}
   WHERE ${unmatched.platformStationId} = ${bill.platformStationId} AND ${unmatched.billYearMonth} = ${bill.billYearMonth}
-    AND ${isDismissedByPerson(unmatched)} AND ${unmatched.outcome} = 'PAID'
+    AND ${isDismissedByPerson(unmatched)} AND ${is(unmatched.outcome, 'PAID')}
     AND ${unmatched.bookedEventId} IS NULL AND COALESCE(${unmatched.orderBillId}, 0) < ${bill.id}`;
-const REVERSED = sql`FROM ${formerBill} FORCE INDEX (idx_order_bill_station)
-  STRAIGHT_JOIN ${reversal} FORCE INDEX (idx_payment_partner_bill)
+const REVERSED = sql`FROM ${formerBill.by('idx_order_bill_station')}
+  STRAIGHT_JOIN ${reversal.by('idx_payment_partner_bill')}
      ON ${reversal.partnerBillId} = ${formerBill.partnerBillId} AND ${reversal.orderBillId} = ${formerBill.id}
   WHERE ${formerBill.platformStationId} = ${bill.platformStationId}
     AND ${formerBill.billYearMonth} = ${bill.billYearMonth} AND ${formerBill.id} < ${bill.id} AND ${isTakenBack(reversal)}`;
-const REVERSED_EARLIER = sql`FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+const REVERSED_EARLIER = sql`FROM ${earlier.by('uk_earlier_payment')}
   WHERE ${earlier.platformStationId} = ${bill.platformStationId} AND ${earlier.billYearMonth} = ${bill.billYearMonth}
     AND ${earlier.live} IS NULL`;
 
@@ -68,9 +69,9 @@ const IS_DOUBTFUL = sql`(SELECT COUNT(*) ${DISMISSED}) + (SELECT COUNT(*) ${REVE
 export async function markDoubtfulOfVersion(db: Db, versionId: string): Promise<void> {
   await db.change(
     sql`INSERT IGNORE INTO ${tableName(DoubtfulMonth)} (${columnNames(DoubtfulMonth, 'billYearMonth', 'platformStationId')})
-        SELECT ${bill.billYearMonth}, ${bill.platformStationId} FROM ${concern} FORCE INDEX (idx_order_concern_version)
-          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${concern.orderBillId}
-         WHERE ${concern.paymentOrderVersionId} = ${versionId} AND ${concern.reason} = 'MAY_BE_PAID' AND ${IS_DOUBTFUL}`,
+        SELECT ${bill.billYearMonth}, ${bill.platformStationId} FROM ${concern.by('idx_order_concern_version')}
+          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${concern.orderBillId}
+         WHERE ${concern.paymentOrderVersionId} = ${versionId} AND ${is(concern.reason, 'MAY_BE_PAID')} AND ${IS_DOUBTFUL}`,
   );
 }
 
@@ -78,12 +79,11 @@ export async function markDoubtfulOfVersion(db: Db, versionId: string): Promise<
 async function candidatesOf(db: Db, versionId: string) {
   const isOfVersion = sql`${bill.paymentOrderVersionId} = ${versionId}`;
   const figures = await findStoredFigures(db, versionId);
-  if (figures === null)
-    return { key: bill, from: sql`${bill} FORCE INDEX (uk_order_bill)`, condition: isOfVersion };
+  if (figures === null) return { key: bill, from: bill.by('uk_order_bill'), condition: isOfVersion };
   return {
     key: doubtful,
-    from: sql`${doubtful} FORCE INDEX (PRIMARY)
-      STRAIGHT_JOIN ${bill} FORCE INDEX (uk_order_bill) ON ${isOfVersion}
+    from: sql`${doubtful.by('PRIMARY')}
+      STRAIGHT_JOIN ${bill.by('uk_order_bill')} ON ${isOfVersion}
        AND ${bill.platformStationId} = ${doubtful.platformStationId} AND ${bill.billYearMonth} = ${doubtful.billYearMonth}`,
     condition:
       figures.months.length === 0 ? sql`FALSE` : sql`${doubtful.billYearMonth} IN (${figures.months})`,
@@ -128,7 +128,7 @@ export async function listDoubtfulBills(
                CONCAT_WS('; ', ${reasonsOf(unmatched.decidedBy, unmatched.decisionReason, DISMISSED)},
                  ${reasonsOf(detail('actor'), detail('reason'), REVERSED)},
                  ${reasonsOf(earlier.reversedBy, earlier.reversalReason, REVERSED_EARLIER)}) ${AS.text('reasons')}
-          FROM ${bill} FORCE INDEX (PRIMARY) ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
+          FROM ${bill.by('PRIMARY')} ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
          WHERE ${bill.id} IN (${ids})`,
   );
   return {

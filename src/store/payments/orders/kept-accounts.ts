@@ -5,7 +5,7 @@ import { BankAccount } from '../../entities/bank-account.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { OrderBillNames } from '../../entities/payment-list.ts';
 import { payeeIdOf, payingAccountIdOf } from '../../payees/in-force.ts';
-import { AS, alias, pick, type RowOf, sql } from '../../statement.ts';
+import { AS, alias, assign, pick, type RowOf, sql } from '../../statement.ts';
 import { ownerIdOf } from '../../stations/periods.ts';
 import { companyIdAt, gapOfAccounts, paysToPayees } from '../selection/account-gaps.ts';
 import { joinKeptNames, keptNames } from './order-bill-names.ts';
@@ -36,7 +36,7 @@ export async function findAccountChanges(
   if (orderBillIds.length === 0) return new Map();
   const rows = await db.many<{ id: string; accountChange: AccountChange | null }>(
     sql`SELECT ${pick(bill, 'id')}, ${CHANGE} ${AS.textOrNull('accountChange')}
-          FROM ${bill} FORCE INDEX (PRIMARY) ${joinKeptNames(bill.id)} WHERE ${bill.id} IN (${orderBillIds})`,
+          FROM ${bill.by('PRIMARY')} ${joinKeptNames(bill.id)} WHERE ${bill.id} IN (${orderBillIds})`,
   );
   return new Map(rows.flatMap(({ id, accountChange }) => (accountChange ? [[id, accountChange]] : [])));
 }
@@ -50,7 +50,7 @@ export async function storeAccountChanges(
     if (change !== null)
       // Not counted: a bill that a worker of the previous release has built may have no row.
       await db.change(
-        sql`UPDATE ${names} SET ${names.accountNotice} = ${change}
+        sql`UPDATE ${names} SET ${assign(names, { accountNotice: change })}
              WHERE ${names.orderBillId} IN (${same.map((one) => one.orderBillId)})`,
       );
 }
@@ -66,13 +66,13 @@ export async function markChangedInRevision(
 ): Promise<void> {
   if (lockIds.length === 0) return;
   await db.change(
-    sql`UPDATE ${lock} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${formerNames} FORCE INDEX (PRIMARY) ON ${formerNames.orderBillId} = ${lock.orderBillId}
+    sql`UPDATE ${lock.by('PRIMARY')}
+          STRAIGHT_JOIN ${formerNames.by('PRIMARY')} ON ${formerNames.orderBillId} = ${lock.orderBillId}
            AND ${formerNames.payeeId} IS NOT NULL
-          STRAIGHT_JOIN ${bill} FORCE INDEX (uk_order_bill) ON ${bill.paymentOrderVersionId} = ${versionId}
+          STRAIGHT_JOIN ${bill.by('uk_order_bill')} ON ${bill.paymentOrderVersionId} = ${versionId}
            AND ${bill.platformStationId} = ${lock.platformStationId} AND ${bill.billYearMonth} = ${lock.billYearMonth}
-          STRAIGHT_JOIN ${names} FORCE INDEX (PRIMARY) ON ${names.orderBillId} = ${bill.id}
-           SET ${names.accountNotice} = 'CHANGED_IN_REVISION'
+          STRAIGHT_JOIN ${names.by('PRIMARY')} ON ${names.orderBillId} = ${bill.id}
+           SET ${assign(names, { accountNotice: 'CHANGED_IN_REVISION' })}
          WHERE ${lock.id} IN (${lockIds})
            AND NOT (${names.payeeId} <=> ${formerNames.payeeId}
                     AND ${names.payingAccountId} <=> ${formerNames.payingAccountId})`,
@@ -84,7 +84,7 @@ export async function countAccountNotices(db: Db, versionId: string | null) {
   if (versionId === null) return [];
   const rows = await db.many<{ accountNotice: AccountNotice; bills: string }>(
     sql`SELECT ${pick(names, 'accountNotice')}, COUNT(*) ${AS.text('bills')}
-          FROM ${names} FORCE INDEX (idx_order_bill_names_notice)
+          FROM ${names.by('idx_order_bill_names_notice')}
          WHERE ${names.paymentOrderVersionId} = ${versionId} AND ${names.accountNotice} IS NOT NULL
          GROUP BY ${names.accountNotice} ORDER BY ${names.accountNotice}`,
   );

@@ -23,9 +23,9 @@ export async function keepOrderApprovals(db: Db, partnerBillIds: readonly string
     sql`INSERT INTO ${tableName(ApprovedOrderBill)}
           (${columnNames(ApprovedOrderBill, 'paymentOrderVersionId', 'orderBillId', 'approval')})
         SELECT ${pick(orderBill, 'paymentOrderVersionId', 'id')}, ${bill.proposalApproval}
-          FROM ${bill} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_bill) ON ${lock.partnerBillId} = ${bill.id} AND ${isLive(lock)}
-          STRAIGHT_JOIN ${orderBill} FORCE INDEX (idx_order_bill_station)
+          FROM ${bill.by('PRIMARY')}
+          STRAIGHT_JOIN ${lock.by('idx_bill_lock_bill')} ON ${lock.partnerBillId} = ${bill.id} AND ${isLive(lock)}
+          STRAIGHT_JOIN ${orderBill.by('idx_order_bill_station')}
             ON ${orderBill.platformStationId} = ${lock.platformStationId}
            AND ${orderBill.billYearMonth} = ${lock.billYearMonth} AND ${orderBill.partnerOrgId} = ${bill.partnerOrgId}
            AND ${orderBill.paymentOrderId} = ${lock.paymentOrderId}

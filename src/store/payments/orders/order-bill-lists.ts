@@ -19,7 +19,7 @@ import {
 } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
 import { obstaclesInOrder } from '../../obstacles/bill-obstacles.ts';
-import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql, where } from '../../statement.ts';
+import { AS, alias, is, outerAlias, pick, type RowOf, type Statement, sql, where } from '../../statement.ts';
 import { referenceOf } from '../lists/payment-list-lines.ts';
 import { paidFor } from '../results/payment-facts.ts';
 import { joinKeptNames, keptNames, keptOr } from './order-bill-names.ts';
@@ -45,7 +45,7 @@ const payment = alias(PaymentFact, 'f');
  */
 export type ListedOrderBill = RowOf<typeof BILL_COLUMNS>;
 
-const FAILURES = sql`FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+const FAILURES = sql`FROM ${failure.by('idx_payment_failure_bill')}
   WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}`;
 
 const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId', 'partnerBillId')},
@@ -55,7 +55,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgI
   ${pick(keptNames, 'payeeId', 'payingAccountId', 'accountNotice')},
   (SELECT ${failure.reason} ${FAILURES} ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
   (SELECT COUNT(*) > 0 ${FAILURES}) ${AS.numeric('hasFailed')},
-  (SELECT MAX(${payment.paidTime}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+  (SELECT MAX(${payment.paidTime}) FROM ${payment.by('idx_payment_partner_bill')}
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
       AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
   ${obstaclesInOrder(bill, { outsideMapping: isOutsideItsMapping(bill.billYearMonth) })} ${AS.text('obstacles')},
@@ -92,8 +92,8 @@ export async function listOrderBills(
     WHERE ${keptNames.orderBillId} = ${id}) IS NOT NULL`;
   const notice = sql`(SELECT ${keptNames.accountNotice} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
   const company = sql`(SELECT ${keptNames.projectCompanyId} FROM ${keptNames} WHERE ${keptNames.orderBillId} = ${id})`;
-  const hasConcern = (reason: ConcernReason) => sql`(SELECT COUNT(*) FROM ${concerned} FORCE INDEX (PRIMARY)
-    WHERE ${concerned.orderBillId} = ${id} AND ${concerned.reason} = ${reason}
+  const hasConcern = (reason: ConcernReason) => sql`(SELECT COUNT(*) FROM ${concerned.by('PRIMARY')}
+    WHERE ${concerned.orderBillId} = ${id} AND ${is(concerned.reason, reason)}
       AND COALESCE(${concerned.settledFor} <> ${filter.auditor ?? null}, TRUE)) > 0`;
   const found = await db.many(
     sql`SELECT ${filter.concern ? sql`DISTINCT` : sql``} ${id} ${AS.text('id')} FROM ${from} ${where([
@@ -109,8 +109,8 @@ export async function listOrderBills(
   );
   if (found.length === 0) return [];
   return db.many(
-    sql`SELECT ${BILL_COLUMNS} FROM ${bill} FORCE INDEX (PRIMARY)
-          LEFT JOIN ${lock} FORCE INDEX (idx_bill_lock_order_bill) ON ${lock.orderBillId} = ${bill.id}
+    sql`SELECT ${BILL_COLUMNS} FROM ${bill.by('PRIMARY')}
+          LEFT JOIN ${lock.by('idx_bill_lock_order_bill')} ON ${lock.orderBillId} = ${bill.id}
            AND ${lock.platformStationId} = ${bill.platformStationId} AND ${lock.billYearMonth} = ${bill.billYearMonth}
           ${joinKeptNames(bill.id)} LEFT JOIN ${line} ON ${line.orderBillId} = ${bill.id}
           ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
@@ -133,46 +133,46 @@ function sourceOf({
   const ofVersion = sql`${bill.paymentOrderVersionId} = ${versionId}`;
   if (stationSelection !== null)
     return source(
-      sql`${stationsOfSelection(stationSelection)} STRAIGHT_JOIN ${bill} FORCE INDEX (uk_order_bill)
+      sql`${stationsOfSelection(stationSelection)} STRAIGHT_JOIN ${bill.by('uk_order_bill')}
             ON ${bill.platformStationId} = ${wanted.platformStationId} AND ${bill.partnerOrgId} = ${wanted.partnerOrgId}`,
       ofVersion,
       bill.id,
     );
   if (concern)
     return source(
-      sql`${foundConcern} FORCE INDEX (idx_order_concern_version)`,
-      sql`${foundConcern.paymentOrderVersionId} = ${versionId} AND ${foundConcern.reason} = ${concern}`,
+      foundConcern.by('idx_order_concern_version'),
+      sql`${foundConcern.paymentOrderVersionId} = ${versionId} AND ${is(foundConcern.reason, concern)}`,
       foundConcern.orderBillId,
     );
   if (proposalApproved === true)
     return source(
-      sql`${foundApproved} FORCE INDEX (PRIMARY)`,
+      foundApproved.by('PRIMARY'),
       sql`${foundApproved.paymentOrderVersionId} = ${versionId}`,
       foundApproved.orderBillId,
     );
   if (differing === true)
     return source(
-      sql`${foundDiffering} FORCE INDEX (PRIMARY)`,
+      foundDiffering.by('PRIMARY'),
       sql`${foundDiffering.paymentOrderVersionId} = ${versionId}`,
       foundDiffering.orderBillId,
     );
   if (withAccountNotice === true)
     return source(
-      sql`${names} FORCE INDEX (idx_order_bill_names_notice)`,
+      names.by('idx_order_bill_names_notice'),
       sql`${names.paymentOrderVersionId} = ${versionId} AND ${names.accountNotice} IS NOT NULL`,
       names.orderBillId,
     );
   if (otherName === true)
     return source(
-      sql`${names} FORCE INDEX (idx_order_bill_names_partner)`,
+      names.by('idx_order_bill_names_partner'),
       sql`${names.paymentOrderVersionId} = ${versionId} AND ${names.partnerHouseholdName} IS NOT NULL`,
       names.orderBillId,
     );
   if (projectCompanyId !== null)
     return source(
-      sql`${names} FORCE INDEX (idx_order_bill_names_company)`,
+      names.by('idx_order_bill_names_company'),
       sql`${names.paymentOrderVersionId} = ${versionId} AND ${names.projectCompanyId} = ${projectCompanyId}`,
       names.orderBillId,
     );
-  return source(sql`${bill} FORCE INDEX (idx_order_bill_version)`, ofVersion, bill.id);
+  return source(bill.by('idx_order_bill_version'), ofVersion, bill.id);
 }

@@ -44,7 +44,7 @@ export async function keepNames(
         SELECT ${bill.id}, ${bill.paymentOrderVersionId}, ${itsHouseholdIn(bill.billYearMonth)}, ${itsPartnerHousehold},
                ${company.id}, ${company.name}, ${ownerIdOf(bill.platformStationId, bill.billYearMonth)}, ${accounts},
                (SELECT ${partnerBill.rent} FROM ${partnerBill} WHERE ${partnerBill.id} = ${bill.partnerBillId})
-          FROM ${bill} FORCE INDEX (uk_order_bill) ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
+          FROM ${bill.by('uk_order_bill')} ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
          WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} IN (${stationIds})`,
   );
 }
@@ -61,7 +61,7 @@ export function keptOr(kept: Statement, current: Statement): Statement {
 /** The number of the version's bills for which the partner had pushed another name. */
 export async function countOtherNames(db: Db, versionId: string): Promise<number> {
   const { bills } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${keptNames} FORCE INDEX (idx_order_bill_names_partner)
+    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${keptNames.by('idx_order_bill_names_partner')}
          WHERE ${keptNames.paymentOrderVersionId} = ${versionId} AND ${keptNames.partnerHouseholdName} IS NOT NULL`,
   );
   return Number(bills);

@@ -3,7 +3,7 @@
 import type { Db } from '../../db.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { PaymentEvent } from '../../entities/payment-result.ts';
-import { AS, alias, pick, type RowOf, sql } from '../../statement.ts';
+import { AS, alias, is, pick, type RowOf, sql } from '../../statement.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_LOCK_KEY, ofSubmit } from './reservations.ts';
@@ -17,7 +17,7 @@ export type BillOfOrder = RowOf<ReturnType<typeof selectBills>>;
 const selectBills = (orderId: string, ids: readonly string[]) => sql`SELECT ${orderBill.id.as('orderBillId')},
                            ${pick(orderBill, 'partnerBillId', 'platformStationId', 'billYearMonth', 'amount')},
                            ${pick(orderBill, 'paymentOrderVersionId')}
-  FROM ${orderBill} FORCE INDEX (PRIMARY) WHERE ${orderBill.paymentOrderId} = ${orderId} AND ${orderBill.id} IN (${ids})
+  FROM ${orderBill.by('PRIMARY')} WHERE ${orderBill.paymentOrderId} = ${orderId} AND ${orderBill.id} IN (${ids})
     ORDER BY ${orderBill.id}`;
 
 /** Bills of this order, from any of its versions. */
@@ -49,8 +49,8 @@ export async function listLockedOrderBills(
   // lock.
   const rows = await db.many<{ orderBillId: string }>(
     sql`SELECT ${pick(lock, 'orderBillId')}
-       FROM ${orderBill} FORCE INDEX (PRIMARY)
-       STRAIGHT_JOIN ${lock} FORCE INDEX (uk_bill_lock_key)
+       FROM ${orderBill.by('PRIMARY')}
+       STRAIGHT_JOIN ${lock.by('uk_bill_lock_key')}
          ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${orderBill.id}
         AND ${isLive(lock)} AND ${ofSubmit(version)}
       WHERE ${orderBill.id} IN (${ids}) AND ${orderBill.paymentOrderVersionId} = ${version.id}`,
@@ -69,10 +69,10 @@ export async function listExcludedOrderBills(
   if (ids.length === 0) return [];
   const rows = await db.many(
     sql`SELECT excluded.id ${AS.text('orderBillId')}
-       FROM ${paymentEvent} FORCE INDEX (idx_payment_event_order)
+       FROM ${paymentEvent.by('idx_payment_event_order')}
        JOIN JSON_TABLE(${paymentEvent.answer},
                        '$.unqualifiedOrderBillIds[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) excluded
-      WHERE ${paymentEvent.paymentOrderId} = ${orderId} AND ${paymentEvent.kind} = 'AUDIT_RESULT'
+      WHERE ${paymentEvent.paymentOrderId} = ${orderId} AND ${is(paymentEvent.kind, 'AUDIT_RESULT')}
         AND excluded.id IN (${ids})`,
   );
   return rows.map((row) => row.orderBillId);

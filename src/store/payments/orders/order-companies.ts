@@ -21,7 +21,7 @@ export function hasCompany(
   of: Columns<'id' | 'currentPublishVersion'>,
   companyId: string | Statement,
 ): Statement {
-  return sql`(SELECT 1 FROM ${version} STRAIGHT_JOIN ${names} FORCE INDEX (idx_order_bill_names_company)
+  return sql`(SELECT 1 FROM ${version} STRAIGHT_JOIN ${names.by('idx_order_bill_names_company')}
       ON ${names.paymentOrderVersionId} = ${version.id} AND ${names.projectCompanyId} = ${companyId}
    WHERE ${version.paymentOrderId} = ${of.id} AND ${version.targetDataVersion} = ${of.currentPublishVersion}
    LIMIT 1) IS NOT NULL`;
@@ -53,7 +53,7 @@ export async function sumByCompany(
   const rows = await db.many(
     sql`SELECT ${pick(keptNames, 'projectCompanyId')}, MAX(${keptNames.projectCompanyName}) ${AS.textOrNull('projectCompanyName')},
                ${pick(bill, 'billYearMonth')}, COUNT(*) ${AS.text('bills')}, SUM(${bill.amount}) ${AS.text('amount')}
-          FROM ${bill} FORCE INDEX (idx_order_bill_version) ${joinKeptNames(bill.id)}
+          FROM ${bill.by('idx_order_bill_version')} ${joinKeptNames(bill.id)}
          WHERE ${bill.paymentOrderVersionId} = ${versionId} GROUP BY 1, 3 ORDER BY 1`,
   );
   const companies = [...Map.groupBy(rows, (row) => row.projectCompanyId)].map(([projectCompanyId, own]) => ({

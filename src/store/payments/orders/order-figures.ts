@@ -11,7 +11,18 @@ import {
 } from '../../entities/payment.ts';
 import { PaymentFact } from '../../entities/payment-result.ts';
 import { SelectionSessionTable } from '../../entities/selection.ts';
-import { AS, alias, insertInto, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
+import {
+  AS,
+  alias,
+  insertInto,
+  is,
+  isNot,
+  outerAlias,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+} from '../../statement.ts';
 import { sumOrderDifferences } from '../differing-bills.ts';
 import { countOtherNames } from './order-bill-names.ts';
 import { addUp, sumByCompany } from './order-companies.ts';
@@ -87,7 +98,7 @@ async function sumPayments(db: Db, orderId: string) {
   return db.one(
     sql`SELECT COALESCE(SUM(${payment.amount}), 0.00) + CAST(${stored?.amount ?? '0'} AS DECIMAL(30, 2))
                ${AS.text('amount')}, MAX(${payment.id}) ${AS.textOrNull('lastPaymentId')}
-          FROM ${payment} FORCE INDEX (idx_payment_order)
+          FROM ${payment.by('idx_payment_order')}
          WHERE ${payment.paymentOrderId} = ${orderId} AND ${payment.id} > ${stored?.lastPaymentId ?? '0'}`,
   );
 }
@@ -125,7 +136,7 @@ async function countBills(
 
 async function listMonths(db: Db, versionId: string): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(bill, 'billYearMonth')} FROM ${bill} FORCE INDEX (uk_order_bill)
+    sql`SELECT DISTINCT ${pick(bill, 'billYearMonth')} FROM ${bill.by('uk_order_bill')}
          WHERE ${bill.paymentOrderVersionId} = ${versionId} ORDER BY ${bill.billYearMonth}`,
   );
   return rows.map((row) => row.billYearMonth);
@@ -133,9 +144,9 @@ async function listMonths(db: Db, versionId: string): Promise<string[]> {
 
 async function countLocks(db: Db, orderId: string, ofVersions: Statement) {
   const { locks, released } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('locks')}, COALESCE(SUM(${lock.lockStatus} = 'RELEASED'), 0) ${AS.text('released')}
-          FROM ${version} FORCE INDEX (uk_order_version)
-          STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_version) ON ${lock.paymentOrderVersionId} = ${version.id}
+    sql`SELECT COUNT(*) ${AS.text('locks')}, COALESCE(SUM(${is(lock.lockStatus, 'RELEASED')}), 0) ${AS.text('released')}
+          FROM ${version.by('uk_order_version')}
+          STRAIGHT_JOIN ${lock.by('idx_bill_lock_version')} ON ${lock.paymentOrderVersionId} = ${version.id}
          WHERE ${version.paymentOrderId} = ${orderId} AND ${lock.paymentOrderId} = ${orderId} AND ${ofVersions}`,
   );
   return { held: Number(locks) - Number(released), released: Number(released) };
@@ -145,9 +156,9 @@ async function countLocks(db: Db, orderId: string, ofVersions: Statement) {
 async function deriveLocks(db: Db, orderId: string, publishedId: string, lockCount: number) {
   const { released } = await db.one(
     sql`SELECT COALESCE(SUM(${batch.processedCount}), 0) ${AS.text('released')}
-          FROM ${version} FORCE INDEX (uk_order_version)
-          STRAIGHT_JOIN ${batch} FORCE INDEX (uk_submit_batch)
-             ON ${batch.paymentOrderVersionId} = ${version.id} AND ${batch.batchPhase} = 'LOCK_RELEASE'
+          FROM ${version.by('uk_order_version')}
+          STRAIGHT_JOIN ${batch.by('uk_submit_batch')}
+             ON ${batch.paymentOrderVersionId} = ${version.id} AND ${is(batch.batchPhase, 'LOCK_RELEASE')}
          WHERE ${version.paymentOrderId} = ${orderId} AND ${version.id} <= ${publishedId}`,
   );
   const later = await countLocks(db, orderId, sql`${version.id} > ${publishedId}`);
@@ -158,9 +169,9 @@ async function deriveLocks(db: Db, orderId: string, publishedId: string, lockCou
 async function findOpenSession(db: Db, orderId: string): Promise<string | null> {
   const { id } = await db.one(
     sql`SELECT MAX(${session.id}) ${AS.textOrNull('id')} FROM ${order}
-          STRAIGHT_JOIN ${session} FORCE INDEX (idx_session_partner) ON ${session.partnerOrgId} = ${order.partnerOrgId}
+          STRAIGHT_JOIN ${session.by('idx_session_partner')} ON ${session.partnerOrgId} = ${order.partnerOrgId}
          WHERE ${order.id} = ${orderId} AND ${session.targetPaymentOrderId} = ${order.id}
-           AND ${session.status} NOT IN ('PUBLISHED', 'CANCELLED') AND ${session.invalidatedFlag} = 0`,
+           AND ${isNot(session.status, ['PUBLISHED', 'CANCELLED'])} AND ${session.invalidatedFlag} = 0`,
   );
   return id;
 }

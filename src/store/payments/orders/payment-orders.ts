@@ -14,7 +14,7 @@ import {
   PaymentOrderVersionTable,
 } from '../../entities/payment.ts';
 import { SelectionSessionTable } from '../../entities/selection.ts';
-import { alias, columnNames, pick, sql, tableName } from '../../statement.ts';
+import { alias, columnNames, is, pick, sql, tableName } from '../../statement.ts';
 import type { Transaction } from '../../transaction.ts';
 
 const orderVersion = alias(PaymentOrderVersionTable, 'v');
@@ -51,7 +51,7 @@ export async function listSubmitters(db: Db, orderId: string): Promise<string[]>
   const rows = await db.many(
     sql`SELECT DISTINCT ${pick(session, 'creatorUserId')} FROM ${orderVersion}
           JOIN ${session} ON ${session.id} = ${orderVersion.sessionId}
-         WHERE ${orderVersion.paymentOrderId} = ${orderId} AND ${orderVersion.versionBuildStatus} = 'PUBLISHED'
+         WHERE ${orderVersion.paymentOrderId} = ${orderId} AND ${is(orderVersion.versionBuildStatus, 'PUBLISHED')}
          ORDER BY ${session.creatorUserId}`,
   );
   return rows.map(({ creatorUserId }) => creatorUserId);
@@ -92,7 +92,7 @@ export async function findPublishedBefore(db: Db, version: VersionRow): Promise<
   return db.maybeOne(
     sql`${VERSION} WHERE ${orderVersion.paymentOrderId} = ${version.paymentOrderId}
            AND ${orderVersion.targetDataVersion} < ${version.targetDataVersion}
-           AND ${orderVersion.versionBuildStatus} = 'PUBLISHED'
+           AND ${is(orderVersion.versionBuildStatus, 'PUBLISHED')}
          ORDER BY ${orderVersion.targetDataVersion} DESC LIMIT 1`,
   );
 }

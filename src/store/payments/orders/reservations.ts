@@ -62,7 +62,7 @@ export async function listStationsToReserve(
 ) {
   return db.many(
     sql`SELECT ${pick(nextBills, 'platformStationId')}, MIN(${nextBills.billYearMonth}) ${AS.text('fromMonth')}
-       FROM (SELECT ${pick(sessionBills, 'platformStationId', 'billYearMonth')} FROM ${sessionBills} FORCE INDEX (PRIMARY)
+       FROM (SELECT ${pick(sessionBills, 'platformStationId', 'billYearMonth')} FROM ${sessionBills.by('PRIMARY')}
               WHERE ${sessionBills.sessionId} = ${sessionId} AND ${sessionBills.platformStationId} > ${afterStationId}
               ORDER BY ${sessionBills.platformStationId}, ${sessionBills.billYearMonth}
               LIMIT ${billsMax}) next_bills
@@ -86,15 +86,15 @@ export async function listReservableBills(
   if (stationIds.length === 0) return [];
   return db.many(
     sql`SELECT ${RESERVABLE_COLUMNS}
-       FROM ${selected} FORCE INDEX (PRIMARY)
-       LEFT JOIN ${partnerBill} FORCE INDEX (PRIMARY)
+       FROM ${selected.by('PRIMARY')}
+       LEFT JOIN ${partnerBill.by('PRIMARY')}
          ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0
-       LEFT JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${partnerBill.customerAccountId}
-       LEFT JOIN ${difference} FORCE INDEX (uk_income_difference)
+       LEFT JOIN ${account.by('PRIMARY')} ON ${account.id} = ${partnerBill.customerAccountId}
+       LEFT JOIN ${difference.by('uk_income_difference')}
          ON ${difference.partnerOrgId} = ${partnerBill.partnerOrgId}
         AND ${difference.stationId} = ${selected.platformStationId}
         AND ${difference.shareMonth} = ${selected.billYearMonth} AND ${difference.partnerBillId} = ${partnerBill.id}
-       LEFT JOIN ${billLock} FORCE INDEX (idx_bill_lock_station)
+       LEFT JOIN ${billLock.by('idx_bill_lock_station')}
          ON ${billLock.platformStationId} = ${selected.platformStationId}
         AND ${billLock.billYearMonth} = ${selected.billYearMonth}
         AND ${isLive(billLock)}
@@ -158,7 +158,7 @@ export async function insertReservedLocks(
             ${orderBill.partnerOrgId}, ${orderBill.partnerBillId}, ${orderBill.paymentOrderId},
             ${orderBill.paymentOrderVersionId}, ${orderBill.id},
             ${version.sessionId}, ${version.submitAttempt}, ${version.submitToken}, ${orderBill.dataVersion}
-       FROM ${orderBill} FORCE INDEX (uk_order_bill)
+       FROM ${orderBill.by('uk_order_bill')}
       WHERE ${orderBill.paymentOrderVersionId} = ${version.id}
         AND ${orderBill.platformStationId} IN (${[...new Set(bills.map((bill) => bill.platformStationId))]})
         AND ${orderBill.kept} = 0
@@ -185,8 +185,8 @@ export async function insertKeptBills(
             ${orderBill.platformStationId},
             ${orderBill.billYearMonth},
             ${orderBill.amount}, 1
-       FROM ${billLock} FORCE INDEX (PRIMARY)
-       STRAIGHT_JOIN ${orderBill} FORCE INDEX (PRIMARY) ON ${orderBill.id} = ${billLock.orderBillId}
+       FROM ${billLock.by('PRIMARY')}
+       STRAIGHT_JOIN ${orderBill.by('PRIMARY')} ON ${orderBill.id} = ${billLock.orderBillId}
       WHERE ${billLock.id} IN (${lockIds})`,
   );
 }
@@ -203,7 +203,7 @@ export function ofSubmit(submit: SubmitIdentity): Statement {
 /** Whether the submit still holds any lock, RESERVED or ACTIVE. */
 export async function holdsLiveLocks(db: Db, version: VersionRow): Promise<boolean> {
   const lock = await db.maybeOne(
-    sql`SELECT ${billLock.id} FROM ${billLock} FORCE INDEX (idx_bill_lock_submit)
+    sql`SELECT ${billLock.id} FROM ${billLock.by('idx_bill_lock_submit')}
       WHERE ${ofSubmit(version)} AND ${isLive(billLock)} LIMIT 1`,
   );
   return lock !== null;
@@ -234,8 +234,8 @@ export async function countVersionLocks(
                                      0) ${AS.text('reserved')},
             COALESCE(SUM(${orderBill.kept} = 1 AND ${billLock.paymentOrderId} = ${orderBill.paymentOrderId}
                          AND ${billLock.dataVersion} = ${publishedVersion}), 0) ${AS.text('kept')}
-       FROM ${orderBill} FORCE INDEX (uk_order_bill)
-       LEFT JOIN ${billLock} FORCE INDEX (uk_bill_lock_key)
+       FROM ${orderBill.by('uk_order_bill')}
+       LEFT JOIN ${billLock.by('uk_bill_lock_key')}
          ON ${billLock.lockKey} = ${LIVE_LOCK_KEY} AND ${isLive(billLock)}
       WHERE ${orderBill.paymentOrderVersionId} = ${version.id}`,
   );

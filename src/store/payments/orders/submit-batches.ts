@@ -9,7 +9,7 @@ import {
 } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../db.ts';
 import { SubmitBatch, SubmitBatchTable } from '../../entities/payment.ts';
-import { alias, insertInto, pick, sql } from '../../statement.ts';
+import { alias, assign, insertInto, is, isNot, pick, sql } from '../../statement.ts';
 import type { Transaction } from '../../transaction.ts';
 
 const b = alias(SubmitBatchTable, 'b');
@@ -48,7 +48,7 @@ export async function lockBatch(
 export function findBatch(db: Db, versionId: string, batchPhase: BatchPhase) {
   return db.maybeOne(
     sql`SELECT ${pick(b, 'batchStatus', 'batchSize', 'ownerTaskId', 'ownerAttempt')} FROM ${b}
-         WHERE ${b.paymentOrderVersionId} = ${versionId} AND ${b.batchPhase} = ${batchPhase} ORDER BY ${b.batchNo} LIMIT 1`,
+         WHERE ${b.paymentOrderVersionId} = ${versionId} AND ${is(b.batchPhase, batchPhase)} ORDER BY ${b.batchNo} LIMIT 1`,
   );
 }
 export type SeenBatch = NonNullable<Awaited<ReturnType<typeof findBatch>>>;
@@ -65,9 +65,9 @@ export async function listBatches(db: Db, versionId: string) {
 export async function cancelOpenPhases(db: Db, versionId: string): Promise<void> {
   await db.change(
     sql`UPDATE ${b}
-        SET ${b.batchStatus} = 'CANCELLED', ${b.stateVersion} = ${b.stateVersion} + 1,
+        SET ${assign(b, { batchStatus: 'CANCELLED' })}, ${b.stateVersion} = ${b.stateVersion} + 1,
             ${b.updateTime} = NOW(3)
-      WHERE ${b.paymentOrderVersionId} = ${versionId} AND ${b.batchPhase} <> 'LOCK_RELEASE'
-        AND ${b.batchStatus} NOT IN (${ENDED_BATCH_STATUSES})`,
+      WHERE ${b.paymentOrderVersionId} = ${versionId} AND ${isNot(b.batchPhase, 'LOCK_RELEASE')}
+        AND ${isNot(b.batchStatus, ENDED_BATCH_STATUSES)}`,
   );
 }

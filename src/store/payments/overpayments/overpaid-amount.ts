@@ -4,7 +4,7 @@ import type { SettlementKind } from '../../../domain/payments/overpayments/overp
 import { SETTLEMENT_KINDS } from '../../../domain/payments/overpayments/settlement-kinds.ts';
 import { OwedPart, OwedStation, OwnerDecision } from '../../entities/owed.ts';
 import { askedAmountOf } from '../../ledger/worth.ts';
-import { alias, type Columns, type Statement, sql } from '../../statement.ts';
+import { alias, type Columns, is, type Statement, sql } from '../../statement.ts';
 import { type BillColumns, paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
 
 const decision = alias(OwnerDecision, 'settling_decision');
@@ -24,10 +24,10 @@ export function settledInAccount(
   { partner, station, month }: Omit<BillColumns, 'bill'>,
   kinds: readonly SettlementKind[] = SETTLEMENT_KINDS,
 ): Statement {
-  return sql`IF((SELECT 1 FROM ${decision} LIMIT 1) IS NULL, 0.00, COALESCE((SELECT SUM(decided.yuan) FROM ${decision} FORCE INDEX (idx_owner_decision_station),
+  return sql`IF((SELECT 1 FROM ${decision} LIMIT 1) IS NULL, 0.00, COALESCE((SELECT SUM(decided.yuan) FROM ${decision.by('idx_owner_decision_station')},
       JSON_TABLE(${decision.parts}, '$[*]' COLUMNS (yuan DECIMAL(18, 2) PATH '$.amount', partnerId BIGINT UNSIGNED PATH '$.partnerOrgId',
         billMonth CHAR(7) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$.month', paymentId VARCHAR(200) PATH '$.paymentId')) decided
-     WHERE ${decision.platformStationId} = ${station} AND ${decision.status} = 'APPROVED' AND ${decision.kind} IN (${kinds})
+     WHERE ${decision.platformStationId} = ${station} AND ${is(decision.status, 'APPROVED')} AND ${is(decision.kind, kinds)}
        AND ${decision.undoesDecisionId} IS NULL AND decided.partnerId = ${partner} AND decided.billMonth = ${month}
        AND (decided.paymentId LIKE 'order%' OR decided.paymentId LIKE 'earlier%')), 0.00))`;
 }
@@ -40,9 +40,9 @@ export function coversRent(
   bill: Columns<'paymentBasis'>,
   { partner, station, month }: Omit<BillColumns, 'bill'>,
 ): Statement {
-  const isDecided = sql`EXISTS (SELECT 1 FROM ${decision} FORCE INDEX (idx_owner_decision_station) WHERE ${decision.platformStationId} = ${station})`;
-  return sql`((${bill.paymentBasis} = 'PROPOSAL' OR ${isDecided})
+  const isDecided = sql`EXISTS (SELECT 1 FROM ${decision.by('idx_owner_decision_station')} WHERE ${decision.platformStationId} = ${station})`;
+  return sql`((${is(bill.paymentBasis, 'PROPOSAL')} OR ${isDecided})
     AND EXISTS (SELECT 1 FROM ${calculated} WHERE ${calculated.platformStationId} = ${station})
-    AND NOT EXISTS (SELECT 1 FROM ${part} FORCE INDEX (PRIMARY) WHERE ${part.platformStationId} = ${station}
-      AND ${part.partnerOrgId} = ${partner} AND ${part.billYearMonth} = ${month} AND ${part.reason} = 'BILL_OVERPAID'))`;
+    AND NOT EXISTS (SELECT 1 FROM ${part.by('PRIMARY')} WHERE ${part.platformStationId} = ${station}
+      AND ${part.partnerOrgId} = ${partner} AND ${part.billYearMonth} = ${month} AND ${is(part.reason, 'BILL_OVERPAID')}))`;
 }

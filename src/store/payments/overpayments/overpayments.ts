@@ -12,7 +12,7 @@ import { StationMappingTable } from '../../entities/partner.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { stationNamesIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
-import { AS, alias, pick, type Statement, sql, where } from '../../statement.ts';
+import { AS, alias, is, pick, type Statement, sql, where } from '../../statement.ts';
 import { paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
 import { overpaidAmountOf } from './overpaid-amount.ts';
 import { pendingSettlementsOf } from './settlements.ts';
@@ -36,13 +36,13 @@ const IS_MAPPING_OF_ACCOUNT = sql`${mapping.partnerOrgId} = ${account.partnerOrg
 const IS_MAPPING_OF_PART = sql`${mapping.partnerOrgId} = ${part.partnerOrgId}
   AND ${mapping.platformStationId} = ${part.platformStationId}`;
 const BILLS_OF_MAPPING = sql`STRAIGHT_JOIN ${account} ON ${IS_MAPPING_OF_ACCOUNT}
-  STRAIGHT_JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}`;
+  STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}`;
 /** The index knows only the partner's amounts. A bill that is overpaid by ours is found through its owner's account. */
-const FROM_BILLS = sql`(SELECT ${bill.id} billId FROM ${bill} FORCE INDEX (idx_partner_bill_overpaid) WHERE ${bill.paidTooMuch} = 1
-   UNION SELECT ${bill.id} FROM ${part} FORCE INDEX (idx_owed_part_sums)
-     STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform) ON ${IS_MAPPING_OF_PART} ${BILLS_OF_MAPPING}
-    WHERE ${part.reason} = 'BILL_OVERPAID' AND ${bill.billYearMonth} = ${part.billYearMonth}) found
-  STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = found.billId
+const FROM_BILLS = sql`(SELECT ${bill.id} billId FROM ${bill.by('idx_partner_bill_overpaid')} WHERE ${bill.paidTooMuch} = 1
+   UNION SELECT ${bill.id} FROM ${part.by('idx_owed_part_sums')}
+     STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')} ON ${IS_MAPPING_OF_PART} ${BILLS_OF_MAPPING}
+    WHERE ${is(part.reason, 'BILL_OVERPAID')} AND ${bill.billYearMonth} = ${part.billYearMonth}) found
+  STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = found.billId
   STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
   STRAIGHT_JOIN ${mapping} ON ${IS_MAPPING_OF_ACCOUNT}`;
 const FROM_MAPPINGS = sql`${mapping} ${BILLS_OF_MAPPING}`;
@@ -118,8 +118,8 @@ export async function sumOverpaymentsByStation(
   if (stationIds.length === 0) return new Map();
   const sums = await db.many(
     sql`SELECT ${pick(mapping, 'id')}, 0 - SUM(${part.amount}) ${AS.text('amount')}
-          FROM ${mapping} STRAIGHT_JOIN ${part} FORCE INDEX (PRIMARY) ON ${IS_MAPPING_OF_PART}
-         WHERE ${mapping.id} IN (${stationIds}) AND ${part.reason} = 'BILL_OVERPAID' GROUP BY ${mapping.id}`,
+          FROM ${mapping} STRAIGHT_JOIN ${part.by('PRIMARY')} ON ${IS_MAPPING_OF_PART}
+         WHERE ${mapping.id} IN (${stationIds}) AND ${is(part.reason, 'BILL_OVERPAID')} GROUP BY ${mapping.id}`,
   );
   return new Map(sums.map(({ id, amount }) => [id, amount]));
 }

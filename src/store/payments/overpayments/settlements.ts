@@ -13,7 +13,17 @@ import { instantOrNull, isoInstant } from '../../instant.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
 import { stationNamesIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
-import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../../statement.ts';
+import {
+  AS,
+  alias,
+  assign,
+  insertInto,
+  is,
+  type Picked,
+  pick,
+  type Statement,
+  sql,
+} from '../../statement.ts';
 import { ASKED, askedMonths, type BillColumns, type PartnerMonth } from '../results/paid-amounts.ts';
 
 const entry = alias(SettlementEntry, 'e');
@@ -27,8 +37,8 @@ export function pendingSettlementsOf(
   { partner, station, month }: Omit<BillColumns, 'bill'>,
   role: 'billYearMonth' | 'offsetMonth',
 ): Statement {
-  return sql`COALESCE((SELECT SUM(${pending.amount}) FROM ${pending} FORCE INDEX (idx_settlement_station)
-    WHERE ${pending.platformStationId} = ${station} AND ${pending.status} = 'PENDING'
+  return sql`COALESCE((SELECT SUM(${pending.amount}) FROM ${pending.by('idx_settlement_station')}
+    WHERE ${pending.platformStationId} = ${station} AND ${is(pending.status, 'PENDING')}
       AND ${pending.partnerOrgId} = ${partner} AND ${pending[role]} = ${month}
       AND ${pending.undoesSettlementId} IS NULL), 0.00)`;
 }
@@ -52,7 +62,7 @@ export interface NewSettlement
 
 /** @returns its id */
 export async function insertSettlement(db: Db, requested: NewSettlement): Promise<string> {
-  const row = { ...requested, warnings: JSON.stringify(requested.warnings), status: 'PENDING' };
+  const row = { ...requested, warnings: JSON.stringify(requested.warnings), status: 'PENDING' } as const;
   return db.insert(insertInto(OverpaymentSettlement, row));
 }
 
@@ -69,7 +79,7 @@ export async function decideIfPending(db: Db, id: string, decision: SettlementDe
     1,
     'deciding a settlement',
     sql`UPDATE ${settlement} SET ${assign(settlement, values)}
-         WHERE ${settlement.id} = ${id} AND ${settlement.status} = 'PENDING'`,
+         WHERE ${settlement.id} = ${id} AND ${is(settlement.status, 'PENDING')}`,
   );
 }
 
@@ -77,8 +87,8 @@ export async function markUndoneIfApproved(db: Db, id: string): Promise<void> {
   await db.changeExactly(
     1,
     'undoing a settlement',
-    sql`UPDATE ${settlement} SET ${settlement.status} = 'UNDONE'
-         WHERE ${settlement.id} = ${id} AND ${settlement.status} = 'APPROVED'`,
+    sql`UPDATE ${settlement} SET ${assign(settlement, { status: 'UNDONE' })}
+         WHERE ${settlement.id} = ${id} AND ${is(settlement.status, 'APPROVED')}`,
   );
 }
 
@@ -100,9 +110,9 @@ export async function listWrittenOffBills(db: Db, months: readonly PartnerMonth[
   if (months.length === 0) return [];
   const rows = await db.many(
     sql`SELECT DISTINCT ${pick(entry, 'partnerBillId')} FROM ${askedMonths(months)}
-          STRAIGHT_JOIN ${entry} FORCE INDEX (idx_settlement_entry_month)
+          STRAIGHT_JOIN ${entry.by('idx_settlement_entry_month')}
             ON ${entry.platformStationId} = ${ASKED.station} AND ${entry.billYearMonth} = ${ASKED.month}
-           AND ${entry.partnerOrgId} = ${ASKED.partner} AND ${entry.kind} = 'WRITTEN_OFF'`,
+           AND ${entry.partnerOrgId} = ${ASKED.partner} AND ${is(entry.kind, 'WRITTEN_OFF')}`,
   );
   return rows.map(({ partnerBillId }) => partnerBillId);
 }
@@ -133,7 +143,7 @@ export async function findSettlement(db: Db, id: string): Promise<StoredSettleme
 export function listPendingAtStation(db: Db, platformStationId: string): Promise<StoredSettlement[]> {
   return listWhere(
     db,
-    sql`${settlement.platformStationId} = ${platformStationId} AND ${settlement.status} = 'PENDING'`,
+    sql`${settlement.platformStationId} = ${platformStationId} AND ${is(settlement.status, 'PENDING')}`,
   );
 }
 
@@ -155,7 +165,7 @@ export async function listSettlements(db: Db, filter: SettlementFilter, page: Id
   const filters = [
     partnerOrgId === null ? null : sql`${settlement.partnerOrgId} = ${partnerOrgId}`,
     platformStationId === null ? null : sql`${settlement.platformStationId} = ${platformStationId}`,
-    status === null ? null : sql`${settlement.status} = ${status}`,
+    status === null ? null : is(settlement.status, status),
     stationId === null ? null : isOfStations(sql`${stationId}`),
     stationSelection === null
       ? null
@@ -174,7 +184,7 @@ export async function sumPendingSettlements(db: Db) {
   const { count, amount, since } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${settlement.amount}), 0.00) ${AS.text('amount')},
                MIN(${settlement.createTime}) ${AS.textOrNull('since')}
-          FROM ${settlement} FORCE INDEX (idx_settlement_status) WHERE ${settlement.status} = 'PENDING'`,
+          FROM ${settlement.by('idx_settlement_status')} WHERE ${is(settlement.status, 'PENDING')}`,
   );
   return { count: Number(count), amount, since: instantOrNull(since) };
 }

@@ -12,7 +12,7 @@ import { PushedRow } from '../../entities/push.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { householdOf } from '../../lists/names.ts';
 import { lookUpObstacles } from '../../obstacles/look-ups.ts';
-import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
+import { AS, alias, is, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 import { formerNameOf, ownerIdOf } from '../../stations/periods.ts';
 import { lockingOrderNo } from '../locks/bill-locks.ts';
 import { paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
@@ -35,9 +35,7 @@ const MONTH = {
 };
 
 /** A column of the names that the order has kept which has paid the bill last. */
-const lastPaid = (
-  column: Statement,
-) => sql`(SELECT ${column} FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+const lastPaid = (column: Statement) => sql`(SELECT ${column} FROM ${payment.by('idx_payment_partner_bill')}
   STRAIGHT_JOIN ${names} ON ${names.orderBillId} = ${payment.orderBillId}
   WHERE ${payment.partnerBillId} = ${bill.id} AND ${payment.amount} > 0 ORDER BY ${payment.id} DESC LIMIT 1)`;
 
@@ -63,7 +61,7 @@ export async function findBillOfMonth(
 export function listPayableBillsBeside(db: Db, partnerBillId: string): Promise<SettlingBill[]> {
   return listWhere(
     db,
-    sql`${isOfSameAccount(partnerBillId)} AND (${bill.currentPayable} > 0 OR ${bill.proposalCheck} IN (${RESULTS_NEEDING_APPROVAL}))`,
+    sql`${isOfSameAccount(partnerBillId)} AND (${bill.currentPayable} > 0 OR ${is(bill.proposalCheck, RESULTS_NEEDING_APPROVAL)})`,
   );
 }
 

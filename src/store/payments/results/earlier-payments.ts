@@ -42,10 +42,10 @@ export async function listMonthStates(db: Db, months: readonly PartnerMonth[]): 
   const { partner, station, month } = ASKED;
   const rows = await db.many(
     sql`SELECT ${pick(mapping, 'partnerStationNo')},
-               (SELECT ${earlier.amount} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+               (SELECT ${earlier.amount} FROM ${earlier.by('uk_earlier_payment')}
                  WHERE ${isValidFor(earlier, ASKED)} AND ${earlier.partnerOrgId} = ${partner})
                  ${AS.textOrNull('earlierAmount')},
-               (SELECT COUNT(*) FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+               (SELECT COUNT(*) FROM ${earlier.by('uk_earlier_payment')}
                  WHERE ${earlier.platformStationId} = ${station} AND ${earlier.billYearMonth} = ${month}
                    AND ${earlier.live} IS NULL AND ${earlier.partnerOrgId} = ${partner}) ${AS.text('reversals')},
                ${paidForMonth({ ...ASKED, bill: bill.id })} ${AS.text('paid')},
@@ -53,10 +53,10 @@ export async function listMonthStates(db: Db, months: readonly PartnerMonth[]): 
                ${payableValueOf(bill)} ${AS.textOrNull('billAmount')},
                ${lockingOrderNo(ASKED)} ${AS.textOrNull('lockedBy')}
           FROM ${askedMonths(months)}
-          LEFT JOIN ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+          LEFT JOIN ${mapping.by('uk_mapping_partner_platform')}
             ON ${mapping.partnerOrgId} = ${partner} AND ${mapping.platformStationId} = ${station}
-          LEFT JOIN ${difference} FORCE INDEX (uk_income_difference) ON ${IS_ASKED_DIFFERENCE}
-          LEFT JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+          LEFT JOIN ${difference.by('uk_income_difference')} ON ${IS_ASKED_DIFFERENCE}
+          LEFT JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
          ORDER BY asked.position`,
   );
   return rows.map(({ reversals, ...state }) => ({ ...state, hasReversal: Number(reversals) > 0 }));
@@ -66,8 +66,8 @@ export async function listMonthStates(db: Db, months: readonly PartnerMonth[]): 
 export function listBillsOfMonths(db: Db, months: readonly PartnerMonth[]) {
   return db.many(
     sql`SELECT ${bill.id.as('partnerBillId')} FROM ${askedMonths(months)}
-          STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference) ON ${IS_ASKED_DIFFERENCE}
-          STRAIGHT_JOIN ${bill} FORCE INDEX (PRIMARY) ON ${bill.id} = ${difference.partnerBillId}
+          STRAIGHT_JOIN ${difference.by('uk_income_difference')} ON ${IS_ASKED_DIFFERENCE}
+          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
          ORDER BY asked.position`,
   );
 }
@@ -171,7 +171,7 @@ export async function listMonthsPaidEarlier(
 ): Promise<Pick<PartnerMonth, 'platformStationId' | 'billYearMonth'>[]> {
   if (platformStationIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(earlier, 'platformStationId', 'billYearMonth')} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+    sql`SELECT ${pick(earlier, 'platformStationId', 'billYearMonth')} FROM ${earlier.by('uk_earlier_payment')}
          WHERE ${earlier.platformStationId} IN (${platformStationIds}) AND ${earlier.live} = 1
            AND ${earlier.partnerOrgId} = ${partnerOrgId}
          ORDER BY ${earlier.platformStationId}, ${earlier.billYearMonth}`,
@@ -191,9 +191,9 @@ export async function listEarlierPayments(db: Db, filter: EarlierPaymentFilter, 
   const { partnerOrgId, billYearMonth, status, stationSelection } = filter;
   const from =
     stationSelection === null
-      ? sql`${earlier} FORCE INDEX (idx_earlier_payment_list)`
+      ? earlier.by('idx_earlier_payment_list')
       : sql`${stationsOfSelection(stationSelection)}
-            STRAIGHT_JOIN ${earlier} FORCE INDEX (uk_earlier_payment)
+            STRAIGHT_JOIN ${earlier.by('uk_earlier_payment')}
                ON ${earlier.platformStationId} = ${wanted.platformStationId}
               AND ${earlier.partnerOrgId} = ${wanted.partnerOrgId}`;
   const filters = [

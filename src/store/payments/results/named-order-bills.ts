@@ -52,7 +52,7 @@ export function listOrderBillsById(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${orderBill} FORCE INDEX (PRIMARY) ${ITS_MAPPING}`,
+    sql`${orderBill.by('PRIMARY')} ${ITS_MAPPING}`,
     sql`${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
   );
 }
@@ -64,7 +64,7 @@ export function listOrderBillsByStation(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${mapping} FORCE INDEX (uk_mapping_partner_station) STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+    sql`${mapping.by('uk_mapping_partner_station')} STRAIGHT_JOIN ${orderBill.by('uk_order_bill')}
           ON ${orderBill.paymentOrderVersionId} = ${version.id}
          AND ${orderBill.platformStationId} = ${mapping.platformStationId}`,
     sql`${mapping.partnerOrgId} = ${version.partnerOrgId} AND ${mapping.partnerStationNo} IN (${partnerStationNos})`,
@@ -86,11 +86,11 @@ export async function listBillsOfFormerNumbers(
                ${orderBill.id.as('orderBillId')},
                (${line.partnerStationNo} <=> ${given.formerNo}) ${AS.numeric('isListed')},
                (${presentNoOf(mapping.partnerOrgId, given.formerNo)} = ${given.formerNo}) ${AS.numeric('isInUse')}
-          FROM ${given} FORCE INDEX (idx_number_change_no)
-          STRAIGHT_JOIN ${mapping} FORCE INDEX (PRIMARY) ON ${mapping.id} = ${given.stationMappingId}
-          STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill) ON ${orderBill.paymentOrderVersionId} = ${version.id}
+          FROM ${given.by('idx_number_change_no')}
+          STRAIGHT_JOIN ${mapping.by('PRIMARY')} ON ${mapping.id} = ${given.stationMappingId}
+          STRAIGHT_JOIN ${orderBill.by('uk_order_bill')} ON ${orderBill.paymentOrderVersionId} = ${version.id}
            AND ${orderBill.platformStationId} = ${mapping.platformStationId}
-          LEFT JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${orderBill.id}
+          LEFT JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${orderBill.id}
          WHERE ${given.formerNo} IN (${stationNos}) AND ${mapping.partnerOrgId} = ${version.partnerOrgId}`,
   );
 }
@@ -102,7 +102,7 @@ export function listOrderBillsByOurStation(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${namedStation} FORCE INDEX (uk_station_no) STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+    sql`${namedStation.by('uk_station_no')} STRAIGHT_JOIN ${orderBill.by('uk_order_bill')}
           ON ${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.platformStationId} = ${namedStation.id}
         ${ITS_MAPPING}`,
     sql`${namedStation.stationNo} IN (${platformStationNos})`,
@@ -118,7 +118,7 @@ export type BillWithOrder = RowOf<typeof WITH_ORDER>;
 export async function listOrdersOfBills(db: Db, ids: readonly string[]): Promise<BillWithOrder[]> {
   if (ids.length === 0) return [];
   return db.many(
-    sql`SELECT ${WITH_ORDER} FROM ${orderBill} FORCE INDEX (PRIMARY) ${ITS_ORDER} WHERE ${orderBill.id} IN (${ids})`,
+    sql`SELECT ${WITH_ORDER} FROM ${orderBill.by('PRIMARY')} ${ITS_ORDER} WHERE ${orderBill.id} IN (${ids})`,
   );
 }
 
@@ -129,8 +129,8 @@ export function listListedBills(
   months: readonly string[],
 ): Promise<BillWithOrder[]> {
   return db.many(
-    sql`SELECT ${WITH_ORDER} FROM ${orderBill} FORCE INDEX (idx_order_bill_station)
-          STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY) ON ${line.orderBillId} = ${orderBill.id} ${ITS_ORDER}
+    sql`SELECT ${WITH_ORDER} FROM ${orderBill.by('idx_order_bill_station')}
+          STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${orderBill.id} ${ITS_ORDER}
          WHERE ${orderBill.platformStationId} = ${platformStationId} AND ${orderBill.billYearMonth} IN (${months})
            AND ${orderBill.partnerOrgId} = ${partnerOrgId} ORDER BY ${orderBill.id}`,
   );

@@ -45,7 +45,7 @@ export function isTakenBack(row: Columns<'amount' | 'eventId'>): Statement {
 
 /** The amount that this partner was paid for the month. The bill's id may be null. */
 export function paidForMonth(columns: BillColumns): Statement {
-  return sql`(COALESCE((SELECT SUM(${payment.amount}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+  return sql`(COALESCE((SELECT SUM(${payment.amount}) FROM ${payment.by('idx_payment_partner_bill')}
                       WHERE ${payment.partnerBillId} = ${columns.bill}), 0)
            + ${paidEarlier(columns, '=')} + ${settledForMonth(columns)})`;
 }
@@ -56,8 +56,8 @@ export function paidForMonth(columns: BillColumns): Statement {
  */
 export function paidToOthers(columns: Omit<BillColumns, 'bill'>): Statement {
   return sql`(COALESCE((SELECT SUM(${payment.amount})
-     FROM ${paidBill} FORCE INDEX (idx_order_bill_station)
-     STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+     FROM ${paidBill.by('idx_order_bill_station')}
+     STRAIGHT_JOIN ${payment.by('idx_payment_partner_bill')}
        ON ${payment.partnerBillId} = ${paidBill.partnerBillId} AND ${payment.orderBillId} = ${paidBill.id}
     WHERE ${paidBill.platformStationId} = ${columns.station} AND ${paidBill.billYearMonth} = ${columns.month}
       AND ${paidBill.partnerOrgId} <> ${columns.partner}), 0)
@@ -66,7 +66,7 @@ export function paidToOthers(columns: Omit<BillColumns, 'bill'>): Statement {
 }
 
 function coveredByOthers({ partner, station, month }: Omit<BillColumns, 'bill'>): Statement {
-  return sql`COALESCE((SELECT SUM(${covered.amount}) FROM ${covered} FORCE INDEX (PRIMARY)
+  return sql`COALESCE((SELECT SUM(${covered.amount}) FROM ${covered.by('PRIMARY')}
      WHERE ${covered.platformStationId} = ${station} AND ${covered.billYearMonth} = ${month}
        AND ${covered.partnerOrgId} <> ${partner}), 0)`;
 }
@@ -91,13 +91,13 @@ function sumOfEntries(
   columns: Omit<BillColumns, 'bill'>,
   partnerComparison: '=' | '<>',
 ): Statement {
-  return sql`COALESCE((SELECT SUM(${entry[change]}) FROM ${entry} FORCE INDEX (idx_settlement_entry_month)
+  return sql`COALESCE((SELECT SUM(${entry[change]}) FROM ${entry.by('idx_settlement_entry_month')}
      WHERE ${entry.platformStationId} = ${columns.station} AND ${entry.billYearMonth} = ${columns.month}
        AND ${entry.partnerOrgId} ${verbatim(partnerComparison)} ${columns.partner}), 0.00)`;
 }
 
 export function paidEarlier(columns: Omit<BillColumns, 'bill'>, partnerComparison: '=' | '<>'): Statement {
-  return sql`COALESCE((SELECT ${earlier.amount} FROM ${earlier} FORCE INDEX (uk_earlier_payment)
+  return sql`COALESCE((SELECT ${earlier.amount} FROM ${earlier.by('uk_earlier_payment')}
      WHERE ${isValidFor(earlier, columns)}
        AND ${earlier.partnerOrgId} ${verbatim(partnerComparison)} ${columns.partner}), 0)`;
 }

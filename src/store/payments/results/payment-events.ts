@@ -17,7 +17,7 @@ export async function listEvents(db: Db, ids: readonly string[]): Promise<Map<st
   if (ids.length === 0) return new Map();
   const rows = await db.many<EventRow>(
     sql`SELECT ${pick(paymentEvent, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')}
-       FROM ${paymentEvent} FORCE INDEX (PRIMARY) WHERE ${paymentEvent.eventId} IN (${ids})`,
+       FROM ${paymentEvent.by('PRIMARY')} WHERE ${paymentEvent.eventId} IN (${ids})`,
   );
   return new Map(rows.map((row) => [row.eventId, row]));
 }

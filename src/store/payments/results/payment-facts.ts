@@ -29,8 +29,8 @@ export async function listPaymentsAndReversals(
   return db.many(
     sql`SELECT DISTINCT ${pick(payment, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
                ${pick(payment, 'amount', 'reversedEventId')}
-          FROM ${named} FORCE INDEX (uk_payment_event)
-          STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+          FROM ${named.by('uk_payment_event')}
+          STRAIGHT_JOIN ${payment.by('idx_payment_partner_bill')}
              ON ${payment.partnerBillId} = ${named.partnerBillId}
             AND ${named.eventId} IN (${payment.eventId}, ${payment.reversedEventId})
          WHERE ${named.eventId} IN (${eventIds}) AND ${named.paymentOrderId} = ${orderId}`,
@@ -40,7 +40,7 @@ export async function listPaymentsAndReversals(
 export async function hasAnyPayment(db: Db, orderId: string): Promise<boolean> {
   return (
     (await db.maybeOne(
-      sql`SELECT ${paymentFact.id} FROM ${paymentFact} FORCE INDEX (idx_payment_order)
+      sql`SELECT ${paymentFact.id} FROM ${paymentFact.by('idx_payment_order')}
       WHERE ${paymentFact.paymentOrderId} = ${orderId} LIMIT 1`,
     )) !== null
   );
@@ -48,7 +48,7 @@ export async function hasAnyPayment(db: Db, orderId: string): Promise<boolean> {
 
 /** A subquery for the amount that was paid for an order bill, CNY, minus reversals. */
 export function paidFor(bill: Columns<'id' | 'partnerBillId'>): Statement {
-  return sql`COALESCE((SELECT SUM(${payment.amount}) FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+  return sql`COALESCE((SELECT SUM(${payment.amount}) FROM ${payment.by('idx_payment_partner_bill')}
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}), 0.00)`;
 }
 

@@ -3,7 +3,7 @@ import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { PropStation } from '../../entities/partner.ts';
 import { ReportHold } from '../../entities/unmatched-result.ts';
-import { alias, insertInto, type Picked, pick, type RowOf, sql } from '../../statement.ts';
+import { alias, insertInto, is, isNot, type Picked, pick, type RowOf, sql } from '../../statement.ts';
 
 const hold = alias(ReportHold, 'h');
 const payee = alias(BankAccount, 'payee');
@@ -16,8 +16,8 @@ export async function listPayeesEndingIn(
 ): Promise<Picked<typeof payee, 'id' | 'subjectId' | 'holder' | 'lastFour' | 'sealedNumber'>[]> {
   if (lastFours.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(payee, 'id', 'subjectId', 'holder', 'lastFour', 'sealedNumber')} FROM ${payee} FORCE INDEX (idx_bank_account_last_four)
-         WHERE ${payee.lastFour} IN (${lastFours}) AND ${payee.kind} = 'PAYEE' AND ${payee.status} <> 'REJECTED'`,
+    sql`SELECT ${pick(payee, 'id', 'subjectId', 'holder', 'lastFour', 'sealedNumber')} FROM ${payee.by('idx_bank_account_last_four')}
+         WHERE ${payee.lastFour} IN (${lastFours}) AND ${is(payee.kind, 'PAYEE')} AND ${isNot(payee.status, 'REJECTED')}`,
   );
 }
 
@@ -32,8 +32,8 @@ const HOLD = sql`${pick(hold, 'reportId', 'platformStationId')}, ${station.stati
 export async function listHolds(db: Db, reportIds: readonly string[]): Promise<RowOf<typeof HOLD>[]> {
   if (reportIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${HOLD} FROM ${hold} FORCE INDEX (idx_report_hold_report)
-          STRAIGHT_JOIN ${station} FORCE INDEX (PRIMARY) ON ${station.id} = ${hold.platformStationId}
+    sql`SELECT ${HOLD} FROM ${hold.by('idx_report_hold_report')}
+          STRAIGHT_JOIN ${station.by('PRIMARY')} ON ${station.id} = ${hold.platformStationId}
          WHERE ${hold.reportId} IN (${reportIds})`,
   );
 }
@@ -42,7 +42,7 @@ export async function listHolds(db: Db, reportIds: readonly string[]): Promise<R
 export async function listReportIdsOfStations(db: Db, stationIds: readonly string[]): Promise<string[]> {
   if (stationIds.length === 0) return [];
   const rows = await db.many(
-    sql`SELECT ${pick(hold, 'reportId')} FROM ${hold} FORCE INDEX (PRIMARY) WHERE ${hold.platformStationId} IN (${stationIds})`,
+    sql`SELECT ${pick(hold, 'reportId')} FROM ${hold.by('PRIMARY')} WHERE ${hold.platformStationId} IN (${stationIds})`,
   );
   return rows.map(({ reportId }) => reportId);
 }

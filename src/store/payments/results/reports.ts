@@ -8,7 +8,17 @@ import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts'
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
-import { AS, alias, assign, type Columns, insertInto, pick, type Statement, sql } from '../../statement.ts';
+import {
+  AS,
+  alias,
+  assign,
+  type Columns,
+  insertInto,
+  is,
+  pick,
+  type Statement,
+  sql,
+} from '../../statement.ts';
 import { beginningWith, toDatetime } from '../../text-in-sql.ts';
 
 const hold = alias(ReportHold, 'h');
@@ -42,7 +52,7 @@ async function read(
                ${pick(report, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
                ${pick(report, 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount', 'isConfirmed')},
                ${pick(report, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
-          FROM ${report} FORCE INDEX (${index}) WHERE ${condition} ORDER BY ${report.id} ${limit}`,
+          FROM ${index} WHERE ${condition} ORDER BY ${report.id} ${limit}`,
   );
   return rows.map(({ resultTime, createTime, doubt, ...row }) => ({
     ...row,
@@ -56,12 +66,12 @@ async function read(
 }
 
 const INDEXES = {
-  id: sql`PRIMARY`,
-  orderBillId: sql`idx_unmatched_order_bill`,
-  eventId: sql`idx_unmatched_event`,
-  reversedEventId: sql`idx_unmatched_reversed`,
-  rowDigest: sql`idx_unmatched_row`,
-  namedAs: sql`idx_unmatched_named`,
+  id: report.by('PRIMARY'),
+  orderBillId: report.by('idx_unmatched_order_bill'),
+  eventId: report.by('idx_unmatched_event'),
+  reversedEventId: report.by('idx_unmatched_reversed'),
+  rowDigest: report.by('idx_unmatched_row'),
+  namedAs: report.by('idx_unmatched_named'),
 } as const;
 
 export async function listReportsBy(
@@ -83,14 +93,14 @@ export async function listReportsOfMonths(
   if (months.length === 0) return [];
   return read(
     db,
-    sql`idx_unmatched_month`,
+    report.by('idx_unmatched_month'),
     sql`${report.platformStationId} IN (${[...new Set(months.map((one) => one.platformStationId))]})
         AND ${report.billYearMonth} IN (${[...new Set(months.map((one) => one.billYearMonth))]}) AND ${condition}`,
   );
 }
 
 export function listEarlierReports(db: Db, months: readonly Month[]): Promise<StoredReport[]> {
-  return listReportsOfMonths(db, months, sql`${report.source} = 'EARLIER'`);
+  return listReportsOfMonths(db, months, is(report.source, 'EARLIER'));
 }
 
 export type NewReport = Omit<PlacedReport, 'id'> & ReportSubject;
@@ -179,7 +189,7 @@ export async function moveReport(
     'moving a report',
     sql`UPDATE ${report} SET ${assign(report, placeOf(moved))}
                ${isNews ? sql`, ${decision}` : sql``}
-         WHERE ${report.id} = ${stored.id} AND ${report.status} = ${stored.status}`,
+         WHERE ${report.id} = ${stored.id} AND ${is(report.status, stored.status)}`,
   );
 }
 
@@ -204,17 +214,17 @@ export async function sumOpenResults(db: Db) {
   const { count, amount, since } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${report.amount}), 0.00) ${AS.text('amount')},
                MIN(${report.createTime}) ${AS.textOrNull('since')}
-          FROM ${report} FORCE INDEX (idx_unmatched_status) WHERE ${report.status} = 'OPEN'`,
+          FROM ${report.by('idx_unmatched_status')} WHERE ${is(report.status, 'OPEN')}`,
   );
   return { count: Number(count), amount, since: instantOrNull(since) };
 }
 
 /** A person has dismissed it. The system does so only if a statement shows that the money came back (REC-6). */
 export function isDismissedByPerson(one: Columns<'status' | 'mismatch' | 'decidedBy'>): Statement {
-  return sql`${one.status} = 'DISMISSED' AND NOT (${one.mismatch} <=> 'EXPLAINED' AND ${one.decidedBy} = 'system')`;
+  return sql`${is(one.status, 'DISMISSED')} AND NOT (${one.mismatch} <=> 'EXPLAINED' AND ${is(one.decidedBy, 'system')})`;
 }
 
-const IS_OPEN_AND_UNKNOWN = sql`${report.status} = 'OPEN' AND ${report.namedAs} IS NOT NULL`;
+const IS_OPEN_AND_UNKNOWN = sql`${is(report.status, 'OPEN')} AND ${report.namedAs} IS NOT NULL`;
 
 /** Waiting reports of unknown payments, oldest first. */
 export function listUnknownReports(
@@ -230,7 +240,7 @@ export function listUnknownReports(
           JOIN ${hold} ON ${hold.platformStationId} = ${wanted.platformStationId})`;
   return read(
     db,
-    sql`idx_unmatched_status`,
+    report.by('idx_unmatched_status'),
     sql`${IS_OPEN_AND_UNKNOWN} AND ${report.id} > ${afterId} AND ${fits}`,
     sql`LIMIT ${limit}`,
   );
@@ -238,7 +248,7 @@ export function listUnknownReports(
 
 export async function countUnknownReports(db: Db): Promise<number> {
   const { reports } = await db.one(
-    sql`SELECT COUNT(*) ${AS.numeric('reports')} FROM ${report} FORCE INDEX (idx_unmatched_status) WHERE ${IS_OPEN_AND_UNKNOWN}`,
+    sql`SELECT COUNT(*) ${AS.numeric('reports')} FROM ${report.by('idx_unmatched_status')} WHERE ${IS_OPEN_AND_UNKNOWN}`,
   );
   return Number(reports);
 }

@@ -62,14 +62,14 @@ export async function listResultsOfBills(
   const payments = await db.many(
     sql`SELECT ${pick(payment, 'partnerBillId', 'orderBillId', 'paymentOrderId')},
                ${pick(order, 'orderNo')}, ${payment.paidTime.as('time')}
-          FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+          FROM ${payment.by('idx_payment_partner_bill')}
           STRAIGHT_JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
          WHERE ${payment.partnerBillId} IN (${partnerBillIds})`,
   );
   const failures = await db.many(
     sql`SELECT ${pick(failure, 'partnerBillId', 'orderBillId', 'paymentOrderId')},
                ${pick(order, 'orderNo')}, ${failure.failedTime.as('time')}
-          FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+          FROM ${failure.by('idx_payment_failure_bill')}
           STRAIGHT_JOIN ${order} ON ${order.id} = ${failure.paymentOrderId}
          WHERE ${failure.partnerBillId} IN (${partnerBillIds})`,
   );

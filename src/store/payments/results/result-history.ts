@@ -18,12 +18,12 @@ export async function readHistories(
   const orderBillIds = bills.map((bill) => bill.orderBillId);
   const facts = await db.many(
     sql`SELECT ${pick(payment, 'orderBillId', 'eventId', 'amount', 'paidTime', 'reversedEventId', 'paidTo')}
-          FROM ${payment} FORCE INDEX (idx_payment_partner_bill)
+          FROM ${payment.by('idx_payment_partner_bill')}
          WHERE ${payment.partnerBillId} IN (${partnerBillIds}) ORDER BY ${payment.id}`,
   );
   const failures = await db.many(
     sql`SELECT ${pick(failure, 'orderBillId', 'eventId', 'failedTime', 'reason', 'returned')}
-          FROM ${failure} FORCE INDEX (idx_payment_failure_bill)
+          FROM ${failure.by('idx_payment_failure_bill')}
          WHERE ${failure.partnerBillId} IN (${partnerBillIds}) ORDER BY ${failure.createTime}`,
   );
 

@@ -10,7 +10,7 @@ import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import type { MonthsToRead } from '../../ledger/carried-books.ts';
-import { AS, alias, type Columns, joined, outerAlias, type Statement, sql } from '../../statement.ts';
+import { AS, alias, type Columns, is, joined, outerAlias, type Statement, sql } from '../../statement.ts';
 import { isLive } from '../locks/bill-locks.ts';
 
 const earlier = alias(EarlierPayment, 'e');
@@ -44,37 +44,31 @@ export function listStationMovements(
   ) => sql`SELECT ${of.platformStationId} ${AS.text('stationId')}, ${of.billYearMonth} ${AS.text('month')},
       ${of.partnerOrgId} ${AS.text('partnerOrgId')}, ${kind} ${AS.text('kind')}, ${amount} ${AS.textOrNull('amount')}
     FROM ${from} WHERE ${of.platformStationId} IN (${stationIds}) AND ${condition}`;
-  const settlements = sql`${settled} FORCE INDEX (idx_settlement_entry_month)`;
+  const settlements = settled.by('idx_settlement_entry_month');
   const parts = [
     select(
       'paidByOrder',
       payment.amount,
       orderBill,
-      sql`${orderBill} FORCE INDEX (idx_order_bill_station) STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+      sql`${orderBill.by('idx_order_bill_station')} STRAIGHT_JOIN ${payment.by('idx_payment_partner_bill')}
         ON ${payment.partnerBillId} = ${orderBill.partnerBillId} AND ${payment.orderBillId} = ${orderBill.id}`,
       ofOrders?.(orderBill.platformStationId, orderBill.billYearMonth),
     ),
-    select(
-      'paid',
-      earlier.amount,
-      earlier,
-      sql`${earlier} FORCE INDEX (uk_earlier_payment)`,
-      sql`${earlier.live} = 1`,
-    ),
+    select('paid', earlier.amount, earlier, earlier.by('uk_earlier_payment'), sql`${earlier.live} = 1`),
     select('paid', settled.paidChange, settled, settlements),
     select('writtenOff', settled.writtenOffChange, settled, settlements),
     select(
       'unmatched',
       unmatched.amount,
       unmatched,
-      sql`${unmatched} FORCE INDEX (idx_unmatched_month)`,
-      sql`${unmatched.status} = 'OPEN' AND ${unmatched.outcome} = 'PAID'`,
+      unmatched.by('idx_unmatched_month'),
+      sql`${is(unmatched.status, 'OPEN')} AND ${is(unmatched.outcome, 'PAID')}`,
     ),
     select(
       'ordered',
       lockedBill.amount,
       lock,
-      sql`${lock} FORCE INDEX (idx_bill_lock_station) LEFT JOIN ${lockedBill} ON ${lockedBill.id} = ${lock.orderBillId}`,
+      sql`${lock.by('idx_bill_lock_station')} LEFT JOIN ${lockedBill} ON ${lockedBill.id} = ${lock.orderBillId}`,
       isLive(lock),
     ),
   ];

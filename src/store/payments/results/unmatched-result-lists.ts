@@ -11,7 +11,7 @@ import { loadRows } from '../../lists/load-rows.ts';
 import { namesInOrderOf } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
 import { byPlatformStations, stationsOfSelection } from '../../lists/of-stations.ts';
-import { AS, alias, outerAlias, pick, type Statement, sql } from '../../statement.ts';
+import { AS, alias, is, outerAlias, pick, type Statement, sql } from '../../statement.ts';
 import { paidFor } from './payment-facts.ts';
 import { listHolds } from './report-holds.ts';
 
@@ -48,7 +48,7 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
     stationSelection,
   } = filter;
   const filters = [
-    statuses === null ? null : sql`${unmatched.status} IN (${statuses})`,
+    statuses === null ? null : is(unmatched.status, statuses),
     onlyUnmatched ? sql`${unmatched.hasWaited} = 1` : null,
     partnerOrgId === null ? null : sql`${unmatched.partnerOrgId} = ${partnerOrgId}`,
     paymentOrderId === null ? null : sql`${unmatched.paymentOrderId} = ${paymentOrderId}`,
@@ -58,10 +58,10 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
   ];
   const from =
     stationSelection === null
-      ? sql`${unmatched} FORCE INDEX (${indexFor(filter)})`
+      ? indexFor(filter)
       : byPlatformStations(
           stationSelection,
-          sql`${unmatched} FORCE INDEX (idx_unmatched_month)`,
+          unmatched.by('idx_unmatched_month'),
           unmatched.platformStationId,
         );
   const { ids, nextCursor } = await findIdPage(db, { from, id: unmatched.id }, filters, page);
@@ -75,7 +75,7 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
                ${pick(unmatched, 'source', 'serialNo', 'fileRow', 'holder', 'repeatOfId', 'wholeAmount', 'accountLastFour')}, ${original.bookedEventId.as('originalEventId')},
                ${pick(itsOrder, 'orderNo')}, ${namesInOrderOf(unmatched.orderBillId, unmatched.billYearMonth)}, ${itsBill.amount.as('billAmount')},
                ${paidFor(itsBill)} ${AS.text('paidAmount')}
-          FROM ${unmatched} FORCE INDEX (PRIMARY) LEFT JOIN ${itsOrder} ON ${itsOrder.id} = ${unmatched.paymentOrderId}
+          FROM ${unmatched.by('PRIMARY')} LEFT JOIN ${itsOrder} ON ${itsOrder.id} = ${unmatched.paymentOrderId}
           LEFT JOIN ${original} ON ${original.id} = ${unmatched.repeatOfId}
           LEFT JOIN ${itsBill} ON ${itsBill.id} = ${unmatched.orderBillId}
                ${joinByPlatformStation(unmatched.partnerOrgId, unmatched.platformStationId)}
@@ -96,18 +96,18 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
 /** Nearly all reports were booked without waiting, so the other conditions are the narrower ones. */
 function indexFor({ statuses, onlyUnmatched, paymentOrderId }: ReportFilter): Statement {
   if (statuses?.every((status) => status === 'OPEN' || status === 'DISMISSED'))
-    return sql`idx_unmatched_status`;
-  if (onlyUnmatched) return sql`idx_unmatched_waited`;
-  if (paymentOrderId !== null) return sql`idx_unmatched_order`;
-  return statuses === null ? sql`PRIMARY` : sql`idx_unmatched_status`;
+    return unmatched.by('idx_unmatched_status');
+  if (onlyUnmatched) return unmatched.by('idx_unmatched_waited');
+  if (paymentOrderId !== null) return unmatched.by('idx_unmatched_order');
+  return statuses === null ? unmatched.by('PRIMARY') : unmatched.by('idx_unmatched_status');
 }
 
 /** The result was reported for another order, and this order's published version has the same station and month. */
 function isForMonthOf(orderId: string): Statement {
   return sql`NOT (${unmatched.paymentOrderId} <=> ${orderId}) AND (SELECT COUNT(*) FROM ${order}
-      STRAIGHT_JOIN ${version} FORCE INDEX (uk_order_version)
+      STRAIGHT_JOIN ${version.by('uk_order_version')}
          ON ${version.paymentOrderId} = ${order.id} AND ${version.targetDataVersion} = ${order.currentPublishVersion}
-      STRAIGHT_JOIN ${ordered} FORCE INDEX (uk_order_bill) ON ${ordered.paymentOrderVersionId} = ${version.id}
+      STRAIGHT_JOIN ${ordered.by('uk_order_bill')} ON ${ordered.paymentOrderVersionId} = ${version.id}
       WHERE ${order.id} = ${orderId} AND ${ordered.platformStationId} = ${unmatched.platformStationId}
         AND ${ordered.billYearMonth} = ${unmatched.billYearMonth}) > 0`;
 }
@@ -125,13 +125,13 @@ export function listOpenResultsOfStation(db: Db, platformStationId: string, mont
   const select = (from: Statement, condition: Statement) =>
     sql`SELECT ${pick(unmatched, 'id', 'billYearMonth', 'paymentOrderId')}, ${pick(itsOrder, 'orderNo')}
           FROM ${from} LEFT JOIN ${itsOrder} ON ${itsOrder.id} = ${unmatched.paymentOrderId}
-         WHERE ${condition} AND ${unmatched.status} = 'OPEN'`;
+         WHERE ${condition} AND ${is(unmatched.status, 'OPEN')}`;
   const ofMonths = select(
-    sql`${unmatched} FORCE INDEX (idx_unmatched_month)`,
+    unmatched.by('idx_unmatched_month'),
     sql`${unmatched.platformStationId} = ${platformStationId} AND ${unmatched.billYearMonth} IN (${months})`,
   );
   const unknown = select(
-    sql`${hold} STRAIGHT_JOIN ${unmatched} FORCE INDEX (PRIMARY) ON ${unmatched.id} = ${hold.reportId}`,
+    sql`${hold} STRAIGHT_JOIN ${unmatched.by('PRIMARY')} ON ${unmatched.id} = ${hold.reportId}`,
     sql`${hold.platformStationId} = ${platformStationId}`,
   );
   return db.many(sql`${ofMonths} UNION ALL ${unknown} ORDER BY 1`);

@@ -3,7 +3,7 @@ import type { Db } from '../../db.ts';
 import { FileImport, FileImportRow } from '../../entities/import.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
 import { IS_PENDING } from '../../imports/import-rows.ts';
-import { alias, sql, where } from '../../statement.ts';
+import { alias, is, sql, where } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 
 const file = alias(FileImport, 'i');
@@ -22,11 +22,11 @@ export async function findUnwrittenPayments(
 ): Promise<string | null> {
   const found = await db.maybeOne(
     sql`SELECT ${file.id.as('importId')} FROM ${file}
-          STRAIGHT_JOIN ${row} FORCE INDEX (PRIMARY) ON ${row.importId} = ${file.id} AND ${IS_PENDING}
-          STRAIGHT_JOIN ${line} FORCE INDEX (PRIMARY)
+          STRAIGHT_JOIN ${row.by('PRIMARY')} ON ${row.importId} = ${file.id} AND ${IS_PENDING}
+          STRAIGHT_JOIN ${line.by('PRIMARY')}
              ON ${line.orderBillId} = CAST(${REPORTED_BILL} AS UNSIGNED)
         ${where([
-          sql`${file.kind} = 'results' AND ${file.startTime} IS NOT NULL AND ${file.endTime} IS NULL`,
+          sql`${is(file.kind, 'results')} AND ${file.startTime} IS NOT NULL AND ${file.endTime} IS NULL`,
           sql`${REPORTED_OUTCOME} = 'PAID'`,
           sql`${line.paymentOrderVersionId} = ${paymentOrderVersionId}`,
           batchNo === null ? null : sql`${line.batchNo} = ${batchNo}`,

@@ -24,7 +24,7 @@ export function companyIdAt(place: BillPlace): Statement {
 }
 
 function ofMapping(place: BillPlace, value: Statement): Statement {
-  return sql`(SELECT ${value} FROM ${mapping} FORCE INDEX (uk_mapping_partner_platform)
+  return sql`(SELECT ${value} FROM ${mapping.by('uk_mapping_partner_platform')}
     WHERE ${mapping.partnerOrgId} = ${place.partner} AND ${mapping.platformStationId} = ${place.station})`;
 }
 

@@ -7,7 +7,7 @@ import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../../entities/partner.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { householdOf } from '../../lists/names.ts';
-import { AS, alias, outerAlias, pick, picked, type RowOf, sql } from '../../statement.ts';
+import { AS, alias, is, outerAlias, pick, picked, type RowOf, sql } from '../../statement.ts';
 import { formerNameOf } from '../../stations/periods.ts';
 import { paidToOthers } from '../results/paid-amounts.ts';
 import { isPaidToOther } from './double-payments.ts';
@@ -57,18 +57,18 @@ export function listBillsPaidToAnother(
   return db.many<BillPaidToAnother>(
     sql`WITH shared AS (
        SELECT ${pick(mappings, 'platformStationId')}
-         FROM ${mappings} FORCE INDEX (idx_mapping_platform)
+         FROM ${mappings.by('idx_mapping_platform')}
         WHERE ${mappings.platformStationId} IS NOT NULL GROUP BY ${mappings.platformStationId}
        HAVING COUNT(*) > 1)
      SELECT STRAIGHT_JOIN ${COLUMNS}
        FROM shared
-       JOIN ${mapping} FORCE INDEX (idx_mapping_platform) ON ${mapping.platformStationId} = ${shared.platformStationId}
+       JOIN ${mapping.by('idx_mapping_platform')} ON ${mapping.platformStationId} = ${shared.platformStationId}
        JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
        JOIN ${account} ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
         AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
-       JOIN ${bill} FORCE INDEX (uk_partner_bill) ON ${bill.customerAccountId} = ${account.id}
+       JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}
        LEFT JOIN ${platformStation} ON ${platformStation.id} = ${mapping.platformStationId}
-      WHERE ${bill.delFlag} = 0 AND ${bill.paymentStatus} IN (${PAYABLE_STATUSES})
+      WHERE ${bill.delFlag} = 0 AND ${is(bill.paymentStatus, PAYABLE_STATUSES)}
         AND ${bill.currentPayable} > 0
         AND (${partnerOrgId} IS NULL OR ${mapping.partnerOrgId} = ${partnerOrgId})
         AND (${stationSelection} IS NULL OR ${mapping.id} IN (SELECT ${selectionItem.stationMappingId}

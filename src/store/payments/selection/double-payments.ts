@@ -18,7 +18,18 @@ import { loadRows } from '../../lists/load-rows.ts';
 import { stationNamesIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
-import { AS, alias, insertInto, narrowed, pick, type RowOf, type Statement, sql } from '../../statement.ts';
+import {
+  AS,
+  alias,
+  assign,
+  insertInto,
+  is,
+  narrowed,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+} from '../../statement.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import { type BillColumns, paidToOthers } from '../results/paid-amounts.ts';
 
@@ -98,7 +109,7 @@ export async function listApprovals(db: Db, filter: ApprovalFilter, page: IdPage
     platformStationId === null ? null : sql`${storedApproval.platformStationId} = ${platformStationId}`,
     billYearMonth === null ? null : sql`${storedApproval.billYearMonth} = ${billYearMonth}`,
     partnerBillId === null ? null : sql`${storedApproval.partnerBillId} = ${partnerBillId}`,
-    status === null ? null : sql`${storedApproval.status} = ${status}`,
+    status === null ? null : is(storedApproval.status, status),
     stationSelection === null
       ? null
       : sql`(${storedApproval.partnerOrgId}, ${storedApproval.platformStationId}) IN
@@ -141,12 +152,12 @@ export function insertApproval(
   return db.insert(
     insertInto(DoublePaymentApproval, {
       partnerOrgId: bill.partnerOrgId,
-      platformStationId: bill.platformStationId,
+      platformStationId: bill.platformStationId!,
       billYearMonth: bill.billYearMonth,
       partnerBillId: bill.partnerBillId,
       liveBillId: bill.partnerBillId,
       amount: bill.amount,
-      paidToOthers: bill.paidToOthers,
+      paidToOthers: bill.paidToOthers!,
       reason,
       createdBy: actor,
     }),
@@ -162,7 +173,7 @@ export async function withdrawApproval(
     1,
     'withdrawing an approval',
     sql`UPDATE ${storedApproval}
-        SET ${storedApproval.status} = 'WITHDRAWN', ${storedApproval.liveBillId} = NULL,
+        SET ${assign(storedApproval, { status: 'WITHDRAWN', liveBillId: null })},
             ${storedApproval.withdrawnBy} = ${actor},
             ${storedApproval.withdrawnTime} = NOW(3),
             ${storedApproval.withdrawalReason} = ${reason}
@@ -178,8 +189,8 @@ export async function markApprovalsUsed(
 ): Promise<void> {
   if (partnerBillIds.length === 0) return;
   await db.change(
-    sql`UPDATE ${storedApproval} FORCE INDEX (uk_double_payment_live_bill)
-        SET ${storedApproval.status} = 'USED', ${storedApproval.paymentOrderId} = ${paymentOrderId},
+    sql`UPDATE ${storedApproval.by('uk_double_payment_live_bill')}
+        SET ${assign(storedApproval, { status: 'USED', paymentOrderId: paymentOrderId })},
             ${storedApproval.usedTime} = NOW(3)
       WHERE ${storedApproval.liveBillId} IN (${partnerBillIds})`,
   );

@@ -11,7 +11,7 @@ import { SelectionSessionTable } from '../../entities/selection.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { obstaclesOfBill } from '../../obstacles/bill-obstacles.ts';
 import { payingAccountIdOf } from '../../payees/in-force.ts';
-import { AS, alias, outerAlias, pick, picked, sql } from '../../statement.ts';
+import { AS, alias, is, outerAlias, pick, picked, sql } from '../../statement.ts';
 import { companyIdOf } from '../../stations/periods.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -29,8 +29,8 @@ const BILLS_PER_STATEMENT = 5_000;
 
 const UNPAID = PAYMENT_STATUSES.filter((status) => !FINAL_STATUSES.includes(status));
 
-const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} FROM ${account} FORCE INDEX (PRIMARY)
-  STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} FROM ${account.by('PRIMARY')}
+  STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
      ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
   WHERE ${account.id} = ${bill.customerAccountId})`;
 
@@ -44,8 +44,8 @@ export async function sumUnpaidBills(
   report: (share: number) => void,
   billsPerStatement = BILLS_PER_STATEMENT,
 ) {
-  const unpaid = sql`FROM ${bill} FORCE INDEX (idx_partner_bill_status)
-    WHERE ${bill.paymentStatus} IN (${UNPAID}) AND ${bill.partnerOrgId} = ${partnerOrgId}`;
+  const unpaid = sql`FROM ${bill.by('idx_partner_bill_status')}
+    WHERE ${is(bill.paymentStatus, UNPAID)} AND ${bill.partnerOrgId} = ${partnerOrgId}`;
   const firstBills = await db.many(
     sql`SELECT ${unpaidBill.billYearMonth.as('month')}, ${pick(unpaidBill, 'id')}
           FROM (SELECT ${pick(bill, 'billYearMonth', 'id')},
@@ -80,8 +80,8 @@ export function listPayingCompanies(db: Db, ids: readonly string[]) {
 /** The orders whose submit is still taking its bills. */
 export async function listOrdersBeingSubmitted(db: Db, partnerOrgId: string): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${session.targetPaymentOrderId.as('id')} FROM ${session} FORCE INDEX (idx_session_invalidated)
-         WHERE ${session.status} IN ('SUBMITTING', 'PUBLISHING') AND ${session.partnerOrgId} = ${partnerOrgId}`,
+    sql`SELECT ${session.targetPaymentOrderId.as('id')} FROM ${session.by('idx_session_invalidated')}
+         WHERE ${is(session.status, ['SUBMITTING', 'PUBLISHING'])} AND ${session.partnerOrgId} = ${partnerOrgId}`,
   );
   return rows.map(({ id }) => id!);
 }
@@ -92,7 +92,7 @@ export async function findNewestOrderId(
   exceptId = '0',
 ): Promise<string | null> {
   const newest = await db.maybeOne(
-    sql`SELECT ${pick(order, 'id')} FROM ${order} FORCE INDEX (idx_payment_order_partner)
+    sql`SELECT ${pick(order, 'id')} FROM ${order.by('idx_payment_order_partner')}
          WHERE ${order.partnerOrgId} = ${partnerOrgId} AND ${order.id} <> ${exceptId} ORDER BY ${order.id} DESC LIMIT 1`,
   );
   return newest?.id ?? null;

@@ -2,11 +2,14 @@
 
 import { PAYABLE_STATUSES, type PaymentStatus } from '../../../domain/ledger/payment-status.ts';
 import type { Db } from '../../db.ts';
+import { PartnerBill } from '../../entities/income.ts';
 import { PARTNER_BILLS } from '../../ledger/bills.ts';
 import { obstaclesOfBill } from '../../obstacles/bill-obstacles.ts';
-import { type Statement, sql } from '../../statement.ts';
+import { alias, is, type Statement, sql } from '../../statement.ts';
 
-const { table: bill, ofCompany } = PARTNER_BILLS;
+/** The alias that `ofCompany` uses. */
+const bill = alias(PartnerBill, 'b');
+const { ofCompany } = PARTNER_BILLS;
 
 /**
  * The months with a bill that has no obstacle, oldest first.
@@ -33,8 +36,8 @@ export async function listPayableMonths(
 /** Stops at the month's first such bill, whereas DISTINCT would read all payable bills. */
 async function findNextMonth(db: Db, isWanted: Statement, status: PaymentStatus, afterMonth: string) {
   const next = await db.maybeOne(
-    sql`SELECT ${bill.billYearMonth.as('month')} FROM ${bill} FORCE INDEX (idx_partner_bill_status)
-         WHERE ${bill.paymentStatus} = ${status} AND ${isWanted}
+    sql`SELECT ${bill.billYearMonth.as('month')} FROM ${bill.by('idx_partner_bill_status')}
+         WHERE ${is(bill.paymentStatus, status)} AND ${isWanted}
            AND ${bill.billYearMonth} > ${afterMonth} AND ${obstaclesOfBill(bill, 'UP_TO_ORDER')} = ''
          ORDER BY ${bill.billYearMonth} LIMIT 1`,
   );

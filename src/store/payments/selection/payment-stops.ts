@@ -40,7 +40,7 @@ export function listPaymentStops(
   { beforeId, limit }: IdPageRequest,
 ): Promise<RowOf<typeof STOP>[]> {
   return db.many(
-    sql`SELECT ${STOP} FROM ${stop} LEFT JOIN ${itsStation} FORCE INDEX (PRIMARY) ON ${itsStation.id} = ${stop.platformStationId}
+    sql`SELECT ${STOP} FROM ${stop} LEFT JOIN ${itsStation.by('PRIMARY')} ON ${itsStation.id} = ${stop.platformStationId}
         ${where([
           beforeId === null ? null : sql`${stop.platformStationId} < ${beforeId}`,
           platformStationId === null ? null : sql`${stop.platformStationId} = ${platformStationId}`,

@@ -11,7 +11,7 @@ import { wanted, wantedStations } from '../../ledger/bill-page.ts';
 import { isMonthInOrder, type OwnLocks } from '../../ledger/in-order-or-failed.ts';
 import { type Extent, obstaclesFrom } from '../../obstacles/bill-obstacles.ts';
 import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from '../../obstacles/look-ups.ts';
-import { alias, type Statement, sql } from '../../statement.ts';
+import { alias, is, isNot, type Statement, sql } from '../../statement.ts';
 import { bookedCompanyIdOf } from '../../stations/periods.ts';
 
 /** The session that selects bills. REVISE may also select what the order's published version holds (PAY-3). */
@@ -39,10 +39,10 @@ const companyMapping = alias(StationMappingTable, 'company_mapping');
 
 /** A snapshot's verification and pre-rent check can be newer than its status, and then count instead. */
 export const STATUS_OF_SNAPSHOT = sql`CASE
-  WHEN ${snapshot.paymentStatus} IN ('PAID', 'NOT_APPLICABLE') THEN ${snapshot.paymentStatus}
+  WHEN ${is(snapshot.paymentStatus, ['PAID', 'NOT_APPLICABLE'])} THEN ${snapshot.paymentStatus}
   WHEN NOT (${snapshot.partnerQueryStatus} <=> 'VERIFIED') THEN COALESCE(${snapshot.partnerQueryStatus}, 'NOT_VERIFIED')
-  WHEN ${snapshot.paymentStatus} NOT IN (${PAYABLE_STATUSES}) THEN ${snapshot.paymentStatus}
-  WHEN ${snapshot.deductionAmount} <= 0 OR ${snapshot.preRentCheckResult} IN ('PASS', 'APPROVED') THEN ${snapshot.paymentStatus}
+  WHEN ${isNot(snapshot.paymentStatus, PAYABLE_STATUSES)} THEN ${snapshot.paymentStatus}
+  WHEN ${snapshot.deductionAmount} <= 0 OR ${is(snapshot.preRentCheckResult, ['PASS', 'APPROVED'])} THEN ${snapshot.paymentStatus}
   WHEN ${snapshot.preRentCheckResult} IS NULL THEN 'PRE_RENT_NOT_CHECKED' ELSE 'PRE_RENT_FAILED' END`;
 
 export function obstaclesOfSnapshot(
@@ -65,7 +65,7 @@ export function isSelectable({ partnerOrgId, ownLocks }: SelectingSession): Stat
 export function isOfCompanies({ projectCompanyIds }: Pick<SelectingSession, 'projectCompanyIds'>): Statement {
   if (!projectCompanyIds) return sql`TRUE`;
   return sql`(SELECT ${bookedCompanyIdOf(companyMapping, snapshot.billYearMonth)}
-    FROM ${companyMapping} FORCE INDEX (uk_mapping_partner_platform)
+    FROM ${companyMapping.by('uk_mapping_partner_platform')}
     WHERE ${companyMapping.partnerOrgId} = ${snapshot.partnerOrgId}
       AND ${companyMapping.platformStationId} = ${snapshot.platformStationId}) IN (${projectCompanyIds})`;
 }
@@ -78,9 +78,9 @@ export function candidatesOf(
   const { partnerOrgId } = session;
   const from =
     stationSelection === null
-      ? sql`${snapshot} FORCE INDEX (idx_snapshot_list)`
+      ? snapshot.by('idx_snapshot_list')
       : sql`(${wantedStations({ partnerOrgId, platformStationId: null, stationSelection })}) wanted
-          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+          STRAIGHT_JOIN ${snapshot.by('uk_bill_snapshot')}
              ON ${snapshot.platformStationId} = ${wanted.platformStationId}`;
   return sql`FROM ${from} WHERE ${snapshot.partnerOrgId} = ${partnerOrgId} AND ${snapshot.billYearMonth} IN (${months})
     AND ${snapshot.partnerBillId} IS NOT NULL AND ${isOfCompanies(session)}`;

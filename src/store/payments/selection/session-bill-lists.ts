@@ -21,7 +21,7 @@ import { holderColumns, joinHolder } from '../../ledger/holders.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { namesToPayIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
-import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
+import { AS, alias, is, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
 import { bookedCompanyIdOf } from '../../stations/periods.ts';
 import { isDifferingCandidate } from '../differing-bills.ts';
 import {
@@ -47,11 +47,11 @@ const partner = alias(PartnerTable, 'p');
 /** Up to this many chosen bills are found from the selection, and not by testing each candidate. */
 const FEW_CHOSEN_MAX = 1_000;
 
-const IS_NOTHING_DUE = sql`(${snapshot.paymentStatus} IN (${NOTHING_DUE_STATUSES}))`;
+const IS_NOTHING_DUE = sql`(${is(snapshot.paymentStatus, NOTHING_DUE_STATUSES)})`;
 
 /** 1 if the session has chosen the snapshot's bill, otherwise 0. */
 function countChosen(sessionId: string) {
-  return sql`(SELECT COUNT(*) FROM ${sessionBill} FORCE INDEX (PRIMARY) WHERE ${sessionBill.sessionId} = ${sessionId}
+  return sql`(SELECT COUNT(*) FROM ${sessionBill.by('PRIMARY')} WHERE ${sessionBill.sessionId} = ${sessionId}
     AND ${sessionBill.platformStationId} = ${snapshot.platformStationId}
     AND ${sessionBill.billYearMonth} = ${snapshot.billYearMonth})`;
 }
@@ -59,12 +59,12 @@ function countChosen(sessionId: string) {
 const hasProposals = (partnerOrgId: string) =>
   sql`(SELECT ${partner.hasProposals} FROM ${partner} WHERE ${partner.partnerOrgId} = ${partnerOrgId}) = 1`;
 
-const ITS_BILL = sql`${bill} FORCE INDEX (PRIMARY) WHERE ${bill.id} = ${snapshot.partnerBillId}`;
+const ITS_BILL = sql`${bill.by('PRIMARY')} WHERE ${bill.id} = ${snapshot.partnerBillId}`;
 
 /** Null unless the basis is PROPOSAL. A snapshot does not have it, so the bill is read, but only for such partners. */
 function proposalOf(partnerOrgId: string): Statement {
   return sql`IF(${hasProposals(partnerOrgId)},
-    (SELECT ${bill.preRent} FROM ${ITS_BILL} AND ${bill.paymentBasis} = 'PROPOSAL'), NULL)`;
+    (SELECT ${bill.preRent} FROM ${ITS_BILL} AND ${is(bill.paymentBasis, 'PROPOSAL')}), NULL)`;
 }
 
 /**
@@ -75,14 +75,14 @@ function restOf(partnerOrgId: string): Statement {
   const byRent = sql`${snapshot.partnerRent} - ${snapshot.deductionAmount} - ${snapshot.freezeAmount}`;
   const byBill = sql`IF(${snapshot.paidAmount} > 0 OR ${hasProposals(partnerOrgId)},
     (SELECT ${payableValueOf(bill)} FROM ${ITS_BILL}), NULL)`;
-  return sql`IF(${snapshot.currentPayable} > 0 OR ${snapshot.paymentStatus} IN ('PAID', 'SETTLED'), ${snapshot.currentPayable},
+  return sql`IF(${snapshot.currentPayable} > 0 OR ${is(snapshot.paymentStatus, ['PAID', 'SETTLED'])}, ${snapshot.currentPayable},
     GREATEST(0.00, COALESCE(${byBill}, ${byRent}) - ${snapshot.paidAmount}))`;
 }
 
 async function isChosenCandidate(db: Db, { sessionId, partnerOrgId }: SelectingSession) {
   const few = await db.many(
-    sql`SELECT ${pick(snapshot, 'id')} FROM ${sessionBill} FORCE INDEX (PRIMARY)
-          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot) ON ${snapshot.partnerOrgId} = ${partnerOrgId}
+    sql`SELECT ${pick(snapshot, 'id')} FROM ${sessionBill.by('PRIMARY')}
+          STRAIGHT_JOIN ${snapshot.by('uk_bill_snapshot')} ON ${snapshot.partnerOrgId} = ${partnerOrgId}
            AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
            AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth}
          WHERE ${sessionBill.sessionId} = ${sessionId} LIMIT ${FEW_CHOSEN_MAX + 1}`,
@@ -125,9 +125,9 @@ export async function listCandidates(
              ${obstaclesOfSnapshot(session, 'ALL')} ${AS.text('obstacles')},
              ${proposalOf(session.partnerOrgId)} ${AS.textOrNull('proposal')},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
-        FROM ${snapshot} FORCE INDEX (PRIMARY) ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
+        FROM ${snapshot.by('PRIMARY')} ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
              ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
-        LEFT JOIN ${chosen} FORCE INDEX (PRIMARY) ON ${chosen.sessionId} = ${session.sessionId}
+        LEFT JOIN ${chosen.by('PRIMARY')} ON ${chosen.sessionId} = ${session.sessionId}
          AND ${chosen.platformStationId} = ${snapshot.platformStationId}
          AND ${chosen.billYearMonth} = ${snapshot.billYearMonth}
        WHERE ${snapshot.id} IN (${ids})`,
@@ -191,13 +191,13 @@ export async function countPartnerBills(
     JOIN ${account}
       ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
    WHERE ${item.selectionId} = ${stationSelection}`;
-  const companyOfBill = sql`(SELECT ${bookedCompanyIdOf(mapping, bill.billYearMonth)} FROM ${account} FORCE INDEX (PRIMARY)
-    STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+  const companyOfBill = sql`(SELECT ${bookedCompanyIdOf(mapping, bill.billYearMonth)} FROM ${account.by('PRIMARY')}
+    STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
        ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
     WHERE ${account.id} = ${bill.customerAccountId})`;
   const { bills } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}
-          FROM ${bill} FORCE INDEX (${stationSelection === null ? sql`idx_partner_bill_list` : sql`uk_partner_bill`})
+          FROM ${stationSelection === null ? bill.by('idx_partner_bill_list') : bill.by('uk_partner_bill')}
         ${where([
           sql`${bill.partnerOrgId} = ${partnerOrgId}`,
           sql`${bill.billYearMonth} IN (${months})`,
@@ -228,14 +228,14 @@ export function listChosen(
   const { after } = page;
   const from =
     stationSelection === null
-      ? sql`${sessionBill} FORCE INDEX (PRIMARY)`
+      ? sessionBill.by('PRIMARY')
       : sql`(${wantedStations({ partnerOrgId, platformStationId: null, stationSelection })}) wanted
-          STRAIGHT_JOIN ${sessionBill} FORCE INDEX (PRIMARY) ON ${sessionBill.platformStationId} = ${wanted.platformStationId}`;
+          STRAIGHT_JOIN ${sessionBill.by('PRIMARY')} ON ${sessionBill.platformStationId} = ${wanted.platformStationId}`;
   return db.many(
     sql`SELECT ${pick(sessionBill, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
                ${pick(snapshotOfChosen, 'currentPayable', 'partnerRent')}, ${namesToPayIn(sessionBill.billYearMonth)}, ${holderColumns}
           FROM ${from}
-          LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot) ON ${snapshotOfChosen.partnerOrgId} = ${partner}
+          LEFT JOIN ${snapshotOfChosen.by('uk_bill_snapshot')} ON ${snapshotOfChosen.partnerOrgId} = ${partner}
            AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
            AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
           ${joinByPlatformStation(partner, sessionBill.platformStationId)}
@@ -266,15 +266,16 @@ export function sumChosen(
   partnerOrgId: string,
   partnerBillIds: readonly string[] | null = null,
 ) {
-  const index = partnerBillIds === null ? sql`PRIMARY` : sql`idx_session_bill_partner_bill`;
+  const index =
+    partnerBillIds === null ? sessionBill.by('PRIMARY') : sessionBill.by('idx_session_bill_partner_bill');
   const ofBills =
     partnerBillIds === null ? sql`` : sql`AND ${sessionBill.partnerBillId} IN (${partnerBillIds})`;
   return db.many(
     sql`SELECT ${sessionBill.dropReason.as('reason')},
                COUNT(*) ${AS.text('bills')}, SUM(${sessionBill.named}) ${AS.text('named')},
                  COALESCE(SUM(${snapshotOfChosen.currentPayable}), 0.00) ${AS.text('amount')}
-          FROM ${sessionBill} FORCE INDEX (${index})
-          LEFT JOIN ${snapshotOfChosen} FORCE INDEX (uk_bill_snapshot)
+          FROM ${index}
+          LEFT JOIN ${snapshotOfChosen.by('uk_bill_snapshot')}
             ON ${snapshotOfChosen.partnerOrgId} = ${partnerOrgId}
            AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
            AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
@@ -304,7 +305,7 @@ export async function countSessionLocks(
 ): Promise<{ readonly held: number; readonly released: number }> {
   const rows = await db.many(
     sql`SELECT ${lock.lockStatus.as('status')}, COUNT(*) ${AS.text('bills')}
-          FROM ${lock} FORCE INDEX (idx_bill_lock_submit)
+          FROM ${lock.by('idx_bill_lock_submit')}
          WHERE ${lock.paymentOrderId} = ${paymentOrderId} AND ${lock.sessionId} = ${sessionId}
          GROUP BY ${lock.lockStatus}`,
   );

@@ -45,7 +45,7 @@ const mapping = alias(StationMappingTable, 'm');
 /** `DELETE c FROM` names this alias. */
 const sessionBill = alias(SelectionSessionBill, 'c');
 
-const LIVE_LOCK = sql`${lock} FORCE INDEX (idx_bill_lock_station)
+const LIVE_LOCK = sql`${lock.by('idx_bill_lock_station')}
   ON ${lock.platformStationId} = ${snapshot.platformStationId} AND ${lock.billYearMonth} = ${snapshot.billYearMonth}
  AND ${isLive(lock)}`;
 
@@ -88,7 +88,7 @@ export async function selectFiltered(
 /** @returns the id of a snapshot; null if fewer than `size` follow */
 async function findLastOfChunk(db: Db, partnerOrgId: string, month: string, afterId: string, size: number) {
   const last = await db.maybeOne(
-    sql`SELECT ${pick(snapshot, 'id')} FROM ${snapshot} FORCE INDEX (idx_snapshot_list)
+    sql`SELECT ${pick(snapshot, 'id')} FROM ${snapshot.by('idx_snapshot_list')}
          WHERE ${snapshot.billYearMonth} = ${month} AND ${snapshot.partnerOrgId} = ${partnerOrgId}
            AND ${snapshot.id} > ${afterId}
          ORDER BY ${snapshot.id} LIMIT 1 OFFSET ${size - 1}`,
@@ -103,7 +103,7 @@ export async function selectOwnLockedBills(db: Db, sessionId: string, own: OwnLo
        (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
         ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
      SELECT ${sessionId}, ${locks.platformStationId}, ${locks.billYearMonth}, ${locks.partnerBillId}, 0
-       FROM ${locks} FORCE INDEX (idx_bill_lock_submit)
+       FROM ${locks.by('idx_bill_lock_submit')}
       WHERE ${locks.paymentOrderId} = ${own.paymentOrderId} AND ${locks.dataVersion} = ${own.dataVersion}
         AND ${isLive(locks)}
          ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`,
@@ -128,7 +128,7 @@ export async function deselectFiltered(
 export async function deselectUnpayable(db: Db, session: SelectingSession): Promise<void> {
   const { sessionId, partnerOrgId } = session;
   await db.change(sql`DELETE c FROM ${sessionBill}
-    LEFT JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot) ON ${snapshot.partnerOrgId} = ${partnerOrgId}
+    LEFT JOIN ${snapshot.by('uk_bill_snapshot')} ON ${snapshot.partnerOrgId} = ${partnerOrgId}
      AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
      AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth} AND ${isSelectable(session)}
    WHERE ${sessionBill.sessionId} = ${sessionId} AND ${snapshot.id} IS NULL`);
@@ -140,7 +140,7 @@ export async function deselectNamed(
   partnerBillIds: readonly string[],
 ): Promise<void> {
   await db.change(
-    sql`DELETE c FROM ${sessionBill} FORCE INDEX (idx_session_bill_partner_bill)
+    sql`DELETE c FROM ${sessionBill.by('idx_session_bill_partner_bill')}
          WHERE ${sessionBill.sessionId} = ${sessionId} AND ${sessionBill.partnerBillId} IN (${partnerBillIds})`,
   );
 }
@@ -153,12 +153,12 @@ export async function listNamedBills(db: Db, session: SelectingSession, partnerB
   return db.many(
     sql`SELECT ${partnerBill.id.as('partnerBillId')}, ${pick(snapshot, 'platformStationId', 'billYearMonth')},
             ${lock.paymentOrderId.as('lockOrderId')}, ${obstaclesOfSnapshot(session, 'UP_TO_ORDER')} ${AS.text('obstacles')}
-       FROM ${partnerBill} FORCE INDEX (PRIMARY)
-       STRAIGHT_JOIN ${account} FORCE INDEX (PRIMARY) ON ${account.id} = ${partnerBill.customerAccountId}
-       STRAIGHT_JOIN ${mapping} FORCE INDEX (uk_mapping_partner_station)
+       FROM ${partnerBill.by('PRIMARY')}
+       STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${partnerBill.customerAccountId}
+       STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
          ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
         AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-       STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+       STRAIGHT_JOIN ${snapshot.by('uk_bill_snapshot')}
          ON ${snapshot.partnerOrgId} = ${partnerBill.partnerOrgId}
         AND ${snapshot.platformStationId} = ${mapping.platformStationId}
         AND ${snapshot.billYearMonth} = ${partnerBill.billYearMonth} AND ${snapshot.partnerBillId} = ${partnerBill.id}
@@ -217,7 +217,7 @@ export async function dropBills(
     sql`UPDATE JSON_TABLE(${json}, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
                                           billMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]',
                                           reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$[2]')) v
-       STRAIGHT_JOIN ${sessionBill} FORCE INDEX (PRIMARY) ON ${sessionBill.sessionId} = ${sessionId}
+       STRAIGHT_JOIN ${sessionBill.by('PRIMARY')} ON ${sessionBill.sessionId} = ${sessionId}
          AND ${sessionBill.platformStationId} = v.stationId
         AND ${sessionBill.billYearMonth} = v.billMonth COLLATE utf8mb4_bin
         SET ${sessionBill.dropReason} = v.reason`,
@@ -234,7 +234,7 @@ export async function countSelection(db: Db, sessionId: string): Promise<Selecti
   const rows = await db.many(
     sql`SELECT ${sessionBill.dropReason.as('reason')}, COUNT(*) ${AS.text('bills')},
                  SUM(${sessionBill.named}) ${AS.text('named')}
-            FROM ${sessionBill} FORCE INDEX (PRIMARY)
+            FROM ${sessionBill.by('PRIMARY')}
       WHERE ${sessionBill.sessionId} = ${sessionId} GROUP BY ${sessionBill.dropReason}
         ORDER BY ${sessionBill.dropReason}`,
   );

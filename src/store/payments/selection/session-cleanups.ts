@@ -18,7 +18,7 @@ import {
   SubmitBatchTable,
 } from '../../entities/payment.ts';
 import { SelectionSessionTable } from '../../entities/selection.ts';
-import { AS, alias, joined, matches, pick, type Statement, sql } from '../../statement.ts';
+import { AS, alias, is, isNot, joined, matches, pick, type Statement, sql } from '../../statement.ts';
 import { isOpen, isUnfinished } from '../../tasks/task-conditions.ts';
 import { beginningWith, textInSql } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
@@ -116,7 +116,7 @@ async function findOpenOperation(db: Db, versionIds: readonly string[]): Obstacl
     'operation',
     sql`SELECT ${operation.eventId.as('what')} FROM ${operation}
        LEFT JOIN ${task} ON ${task.taskCode} = JSON_UNQUOTE(JSON_EXTRACT(${operation.detail}, '$.taskCode'))
-      WHERE ${operation.targetType} = 'PAYMENT_ORDER_VERSION' AND ${operation.targetId} IN (${versionIds})
+      WHERE ${is(operation.targetType, 'PAYMENT_ORDER_VERSION')} AND ${operation.targetId} IN (${versionIds})
         AND (${task.id} IS NULL OR ${isUnfinished(task)})
       ORDER BY ${operation.id}`,
   );
@@ -130,7 +130,7 @@ async function findLiveVersion(db: Db, sessionId: string): ObstacleLookup {
     sql`SELECT CONCAT(${orderVersion.id}, ' ', ${orderVersion.versionBuildStatus}) ${AS.text('what')}
             FROM ${orderVersion}
       WHERE ${orderVersion.sessionId} = ${sessionId}
-        AND ${orderVersion.versionBuildStatus} NOT IN (${GIVEN_UP_STATUSES})
+        AND ${isNot(orderVersion.versionBuildStatus, GIVEN_UP_STATUSES)}
       ORDER BY ${orderVersion.id}`,
   );
 }
@@ -142,7 +142,7 @@ async function findRunningBatch(db: Db, versionIds: readonly string[]): Obstacle
     db,
     'batch',
     sql`SELECT CONCAT(${batch.id}, ' ', ${batch.batchPhase}) ${AS.text('what')} FROM ${batch}
-      WHERE ${batch.paymentOrderVersionId} IN (${versionIds}) AND ${batch.batchStatus} = 'RUNNING'
+      WHERE ${batch.paymentOrderVersionId} IN (${versionIds}) AND ${is(batch.batchStatus, 'RUNNING')}
         ORDER BY ${batch.id}`,
   );
 }
