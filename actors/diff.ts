@@ -56,9 +56,10 @@ import {
   moveRows,
   type RowInDifference,
 } from '../src/store/pushes/places.ts';
+import type { Store } from '../src/store/store.ts';
 import type { SlotRight } from '../src/store/tasks/slots.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
-import type { Store, Transaction } from '../src/store/transaction.ts';
+import type { Transaction } from '../src/store/transaction.ts';
 import { closeSegments } from './diff/close-segments.ts';
 import { followSides } from './diff/follow-sides.ts';
 import { lockPlatformStations, readPlatformSides } from './diff/read-platform-sides.ts';

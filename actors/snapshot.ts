@@ -37,6 +37,7 @@ import {
   type SnapshotRefresh,
 } from '../src/store/ledger/snapshots.ts';
 import { endSnapshotRows, moveSnapshotWaiters, type PlaceMove } from '../src/store/pushes/places.ts';
+import type { Store } from '../src/store/store.ts';
 import {
   guardFromMonth,
   guardText,
@@ -46,7 +47,7 @@ import {
   probeGuards,
 } from '../src/store/tasks/guards.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
-import type { Store, Transaction } from '../src/store/transaction.ts';
+import type { Transaction } from '../src/store/transaction.ts';
 
 export function snapshotActor(store: Store): StageHandler {
   const takeLeases = (tasks: readonly ClaimedTask[]) => passOverHeldGuards(store, tasks);

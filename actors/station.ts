@@ -49,6 +49,7 @@ import {
 import { listLockedMonths, listMappedStations, readOldestMonths } from '../src/store/pushes/station-units.ts';
 import { chunkRanges, type RowRange } from '../src/store/row-ranges.ts';
 import { findRenumbered } from '../src/store/stations/number-changes.ts';
+import type { Store } from '../src/store/store.ts';
 import {
   ALL_MONTHS,
   type GuardKey,
@@ -59,7 +60,7 @@ import {
   probeGuards,
 } from '../src/store/tasks/guards.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
-import type { Store, Transaction } from '../src/store/transaction.ts';
+import type { Transaction } from '../src/store/transaction.ts';
 import { closeOwnSegments } from './diff/close-segments.ts';
 import {
   dataOf,

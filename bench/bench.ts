@@ -3,7 +3,7 @@
  * part has a new database and a new server process. Compare ratios and rows read, because times depend on the machine.
  */
 import { AS, sql } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 import { START_TIME } from './company.ts';
 import { measureEngineFigures } from './engine-figures.ts';
 import { type CompanyOptions, measureCompany } from './measure-company.ts';

@@ -17,7 +17,7 @@ import type { Engine } from '../src/engine/engine.ts';
 import type { StageHandler, TaskResult } from '../src/engine/stage-handler.ts';
 import { Task } from '../src/store/entities/engine.ts';
 import { alias, is, isNot, sql } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 import { silentObserver } from '../src/telemetry/metrics/observer.ts';
 
 const t = alias(Task);

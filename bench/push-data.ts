@@ -8,7 +8,7 @@ import { BillSnapshot } from '../src/store/entities/difference.ts';
 import { PlatformAccount, PlatformBill } from '../src/store/entities/income.ts';
 import { PartnerCredentialTable, PartnerTable, StationMappingTable } from '../src/store/entities/partner.ts';
 import { alias, columnNames, insertInto, joined, sql, tableName } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 
 /** Our own accounts. Their `smallStationId` is the id of the platform station. */
 const a = alias(PlatformAccount, 'a');

@@ -6,7 +6,7 @@ import { readMonth, readWork } from '../src/actions/monitoring/figures.ts';
 import { Push } from '../src/store/entities/push.ts';
 import { readChanges } from '../src/store/inspection/changes.ts';
 import { AS, alias, sql } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 
 const push = alias(Push);
 

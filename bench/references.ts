@@ -7,7 +7,7 @@ import { lockReconciliation } from '../src/store/bank/accounts.ts';
 import type { Db } from '../src/store/db.ts';
 import { PartnerBill } from '../src/store/entities/income.ts';
 import { alias, columnNames, joined, sql } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 import { monthAt } from './company-files.ts';
 
 const CONNECTIONS = 16;

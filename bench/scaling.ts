@@ -4,7 +4,7 @@ import { stretchPolling } from '../examples/errands/wait.ts';
 import { grouped } from '../src/cli/output/figures.ts';
 import { STAGES } from '../src/domain/tasks/stage.ts';
 import { AS, sql } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 import { START_TIME, setUpCompany, UNWATCHED, type Watcher } from './company.ts';
 import { runMonth } from './month.ts';
 import { withBillTable, writeStations } from './references.ts';

@@ -6,7 +6,7 @@ import type { Engine } from '../src/engine/engine.ts';
 import type { SchedulerJob } from '../src/engine/scheduler/scheduler.ts';
 import { type Role, startRooftally } from '../src/main.ts';
 import { openStore } from '../src/store/open-store.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 import { type Changed, inspectByDay, listRareWork, type RareWork, verify } from './rare-work.ts';
 import { writeShare } from './references.ts';
 import { type Stretch, simulateCore, takeOneTurnAtATime } from './simulation.ts';

@@ -7,7 +7,7 @@ import { AdminClient } from '../examples/errands/client.ts';
 import type { Role } from '../src/main.ts';
 import { closeStore, openStore } from '../src/store/open-store.ts';
 import { identifier, sql } from '../src/store/statement.ts';
-import type { Store } from '../src/store/transaction.ts';
+import type { Store } from '../src/store/store.ts';
 import type { ProcessOptions, ServerCalls } from './server-process.ts';
 
 /** Enough for the connections of the plain upserts. */

@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import mysql from 'mysql2';
-import { Store } from '../src/store/transaction.ts';
+import { Store } from '../src/store/store.ts';
 
 export interface Stretch {
   /** 1: nothing waits. */

@@ -70,7 +70,7 @@ import { type FolderIdentity, noticeRestoreAtStart } from './store/installation/
 import { keepNotingRelease, noteRelease } from './store/installation/releases.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from './store/open-store.ts';
 import { checkDatabase } from './store/schema-check.ts';
-import type { Store } from './store/transaction.ts';
+import type { Store } from './store/store.ts';
 import type { DiskReader } from './telemetry/disk.ts';
 import { createLog } from './telemetry/log/log.ts';
 import { metricsHandler } from './telemetry/metrics/scrape.ts';

@@ -31,8 +31,9 @@ import {
   NO_REQUEST,
 } from '../../src/store/ledger/diff-handovers.ts';
 import { type PushOrder, readPushOrder } from '../../src/store/pushes/push-order.ts';
+import type { Store } from '../../src/store/store.ts';
 import { lockHeldSlot, type SlotRight } from '../../src/store/tasks/slots.ts';
-import type { Store, Transaction } from '../../src/store/transaction.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 
 export const SEGMENT_BILLS_MAX = 500;
 const SEGMENT_WAIT_MAX_MS = 10_000;

@@ -5,7 +5,7 @@ import type { Text } from '../../src/domain/text.ts';
 import { userNameKey } from '../../src/domain/users/user-name.ts';
 import { completeRoles, USER_ROLES, type UserRole } from '../../src/domain/users/user-role.ts';
 import { ConsoleUser } from '../../src/store/entities/user.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { findUserByName, insertUser } from '../../src/store/users/users.ts';
 
 interface ExampleUser {

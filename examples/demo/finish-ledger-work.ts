@@ -6,8 +6,8 @@ import { snapshotActor } from '../../actors/snapshot.ts';
 import type { Engine } from '../../src/engine/engine.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { Failure } from '../../src/errors/errors.ts';
+import type { Store } from '../../src/store/store.ts';
 import { countRunningTasks, listWaitingWork } from '../../src/store/tasks/task-figures.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { monotonicMs } from '../../src/telemetry/clock.ts';
 import { silentObserver } from '../../src/telemetry/metrics/observer.ts';
 

@@ -15,9 +15,10 @@ import { sameText } from '../../src/domain/text.ts';
 import { showImport } from '../../src/store/imports/import-lists.ts';
 import { countLivePartnerKeys } from '../../src/store/partners/partner-keys.ts';
 import { findPartner } from '../../src/store/partners/partners.ts';
+import type { Store } from '../../src/store/store.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { cancelIfWaiting } from '../../src/store/tasks/waiting-tasks.ts';
-import type { Store, Transaction } from '../../src/store/transaction.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 import { type BillLockSeed, hasExampleSubmit, reserveExampleLock } from '../store/example-locks.ts';
 import { finishLedgerWork } from './finish-ledger-work.ts';
 import {

@@ -21,7 +21,7 @@ import { type StartOptions, startRooftally } from '../../src/main.ts';
 import { type Stack, startStack } from '../../src/stack/embedded-stack.ts';
 import { claimInstallation } from '../../src/store/installation/claim-installation.ts';
 import { closeStore, migrate, openStore } from '../../src/store/open-store.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { prepareExampleUsers } from './example-users.ts';
 import { readExpectation } from './expectation.ts';
 import { type LoadedExample, loadExample } from './load-example.ts';

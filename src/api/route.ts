@@ -34,7 +34,7 @@ import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { setLanguage } from '../http/language.ts';
 import type { Answer, DeepReadonly, ParameterNames } from '../http/route-parts.ts';
 import type { SecretKey } from '../store/secret-box.ts';
-import type { Store } from '../store/transaction.ts';
+import type { Store } from '../store/store.ts';
 import type { DiskReader } from '../telemetry/disk.ts';
 import { getOperator } from './access/authenticate.ts';
 import type { SessionKeys } from './access/session.ts';

@@ -4,7 +4,7 @@ import { givenServers } from '../../config/local-config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { Failure } from '../errors/errors.ts';
 import { closeStore, type OpenOptions, openStore } from '../store/open-store.ts';
-import type { Store } from '../store/transaction.ts';
+import type { Store } from '../store/store.ts';
 import { findRunning } from './client/find-running.ts';
 import type { DataOptions } from './data-folder.ts';
 

@@ -3,7 +3,7 @@ import { giveUpKeys } from '../actions/secrets/give-up-keys.ts';
 import { maskedAccount } from '../domain/masked.ts';
 import type { SecretKey } from '../store/secret-box.ts';
 import { listGivenUpAccounts } from '../store/secrets/stored-texts.ts';
-import type { Store } from '../store/transaction.ts';
+import type { Store } from '../store/store.ts';
 import { print } from './output/print.ts';
 import { say } from './output/say.ts';
 

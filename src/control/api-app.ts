@@ -18,7 +18,7 @@ import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Pingable } from '../http/health.ts';
 import { refuseProxied } from '../http/refuse-proxied.ts';
-import type { Store } from '../store/transaction.ts';
+import type { Store } from '../store/store.ts';
 import type { DiskReader } from '../telemetry/disk.ts';
 import { createApp, type Mount } from './app.ts';
 import { createControlRouter } from './router.ts';

@@ -12,11 +12,12 @@ import { taskError } from '../domain/tasks/task-error.ts';
 import { TaskStatus } from '../domain/tasks/task-status.ts';
 import { causeOf, RowCountError } from '../errors/errors.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
+import { isConflict } from '../store/store.ts';
 import { lockInlineTasks } from '../store/tasks/inline-tasks.ts';
 import { type DueTask, lockDueTasks, markRunning, postponeUnclaimed } from '../store/tasks/running-tasks.ts';
 import { extendSlotIfHeld, type SlotRight } from '../store/tasks/slots.ts';
 import { listStopRequests } from '../store/tasks/stage-control.ts';
-import { isConflict, type Transaction } from '../store/transaction.ts';
+import type { Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
 import type { ClaimedTask } from './stage-handler.ts';
 

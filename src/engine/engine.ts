@@ -1,6 +1,6 @@
 /** The dependencies of the engine, which runs the tasks of all stages. `src/main.ts` builds them once. */
 
-import type { Store } from '../store/transaction.ts';
+import type { Store } from '../store/store.ts';
 import type { Observer } from '../telemetry/metrics/observer.ts';
 import type { HandlerRegistry } from './stage-handler.ts';
 import type { Wake } from './wake.ts';

@@ -18,9 +18,10 @@
 import { routeOf } from '../../queues/route.ts';
 import type { StageName } from '../domain/tasks/stage.ts';
 import { Failure } from '../errors/errors.ts';
+import { isConflict } from '../store/store.ts';
 import { finishInlineTasks } from '../store/tasks/inline-tasks.ts';
 import { lockAnyFreeSlot, type SlotRight, useLockedSlot } from '../store/tasks/slots.ts';
-import { isConflict, type Transaction } from '../store/transaction.ts';
+import type { Transaction } from '../store/transaction.ts';
 import { monotonicMs } from '../telemetry/clock.ts';
 import { traceTasks } from '../telemetry/tracing/spans.ts';
 import { claimInline } from './claim-tasks.ts';

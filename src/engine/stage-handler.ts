@@ -8,9 +8,10 @@ import type { StageName } from '../domain/tasks/stage.ts';
 import type { TaskError } from '../domain/tasks/task-error.ts';
 import type { FinalResult } from '../domain/tasks/task-status.ts';
 import type { Failure } from '../errors/errors.ts';
+import type { Store } from '../store/store.ts';
 import type { SlotRight } from '../store/tasks/slots.ts';
 import type { TaskRow } from '../store/tasks/tasks.ts';
-import type { Store, Transaction } from '../store/transaction.ts';
+import type { Transaction } from '../store/transaction.ts';
 
 /** A task that this process has claimed. `runningAttempt` is the number of this run. */
 export interface ClaimedTask extends TaskRow {

@@ -6,6 +6,7 @@
 import { routeOf } from '../../queues/route.ts';
 import { taskError } from '../domain/tasks/task-error.ts';
 import { causeOf } from '../errors/errors.ts';
+import { isConflict } from '../store/store.ts';
 import { handBackHeld, listHeldTasks, rescueTasks, reviveCrashed } from '../store/tasks/held-tasks.ts';
 import {
   type FreeSlot,
@@ -16,7 +17,7 @@ import {
   takeLockedSlot,
 } from '../store/tasks/slots.ts';
 import { listTasksById, type TaskRow } from '../store/tasks/tasks.ts';
-import { isConflict, type Transaction } from '../store/transaction.ts';
+import type { Transaction } from '../store/transaction.ts';
 import { type Claim, claimTasks } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
 import { releaseSlotWithRetry } from './release-slot.ts';

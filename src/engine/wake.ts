@@ -2,8 +2,9 @@
  * The interface for waking workers; `queues/wake.ts` implements it with BullMQ. A wake may be lost, repeated or late
  * without harm, because the scheduler regularly scans the database for due work (ENG-6, ENG-7).
  */
+
+import type { StageWaker } from '../store/store.ts';
 import type { SlotKey } from '../store/tasks/slots.ts';
-import type { StageWaker } from '../store/transaction.ts';
 
 export interface Wake extends StageWaker {
   /**

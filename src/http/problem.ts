@@ -9,7 +9,7 @@ import type { Text } from '../domain/text.ts';
 import { BusyError, Failure, RefusedError, unavailable } from '../errors/errors.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
 import { isKeyFailure } from '../store/secret-box.ts';
-import { isConflict } from '../store/transaction.ts';
+import { isConflict } from '../store/store.ts';
 
 const BUSY_RETRY_AFTER_S = 1;
 

@@ -9,7 +9,7 @@ import { RefusedError } from '../errors/errors.ts';
 import { paging, query } from '../http/openapi-parts.ts';
 import { AS_RETURNED, asOneOf, malformed, readLimit, readText } from '../http/query.ts';
 import { sumEntries } from '../store/statements/statement-lists.ts';
-import type { Store } from '../store/transaction.ts';
+import type { Store } from '../store/store.ts';
 import { partnerOf } from './authenticate.ts';
 import { show } from './route.ts';
 

@@ -9,7 +9,7 @@ import { header, type Json, type Parameter } from '../http/openapi-parts.ts';
 import { refuseOtherParameters } from '../http/query.ts';
 import type { Answer, ParameterNames } from '../http/route-parts.ts';
 import type { CredentialOwner } from '../store/partners/credentials.ts';
-import type { Store } from '../store/transaction.ts';
+import type { Store } from '../store/store.ts';
 import { partnerOf } from './authenticate.ts';
 import type { IngestDependencies } from './push/post-push.ts';
 

@@ -12,7 +12,7 @@ import { requireAllowedRelease } from './installation/releases.ts';
 import { findProductFault } from './row-locks.ts';
 import { checkBinaryLog } from './schema-check.ts';
 import { AS, sql } from './statement.ts';
-import { Store, type StoreHooks } from './transaction.ts';
+import { Store, type StoreHooks } from './store.ts';
 
 export interface OpenOptions {
   /** How long to retry while the database does not answer, since it may still be starting. Default: no retry. */

@@ -1,6 +1,6 @@
 /** How many connections a store has, and how much work waits for one. */
 import type { PoolFigures } from '../telemetry/metrics/platform.ts';
-import type { Store } from './transaction.ts';
+import type { Store } from './store.ts';
 
 /** The driver offers the figures of its connection pool only through these internal members. */
 interface Pool {

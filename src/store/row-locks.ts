@@ -6,7 +6,7 @@
 
 import type { Db } from './db.ts';
 import { AS, sql, verbatim } from './statement.ts';
-import { isLockWait, type Store } from './transaction.ts';
+import { isLockWait, type Store } from './store.ts';
 
 /** The check locks a row of this table, because it has rows as soon as the schema exists. */
 export const LOCK_PROBE_TABLE = 'schema_migration';

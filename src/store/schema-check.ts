@@ -9,7 +9,7 @@ import { StageControlTable } from './entities/engine.ts';
 import { ignoreRollback, Rollback } from './rollback.ts';
 import { findRowLockFaults, LOCK_PROBE_TABLE } from './row-locks.ts';
 import { AS, alias, insertInto, sql } from './statement.ts';
-import type { Store } from './transaction.ts';
+import type { Store } from './store.ts';
 
 /** `findRowCountFaults` writes a row with this key into a small table, and rolls it back. */
 const PROBE_KEY = 'schema-check';

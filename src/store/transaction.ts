@@ -1,53 +1,28 @@
-/**
- * Begins, commits, rolls back and retries all database transactions.
- *
- * Isolation is READ COMMITTED everywhere. It is the session's level, set when a connection is made and checked at
- * start, so a transaction needs no statement for it. The called function decides the propagation: `Store.transaction`
- * is REQUIRES_NEW (an outermost transaction of its own), `Transaction.nested` is NESTED (a savepoint).
- *
- * After a conflict (1213 deadlock, 1205 lock wait timeout) the whole outermost transaction runs again (ENG-13).
- * Retrying a savepoint would not help: a deadlock has already removed it.
- *
- * Before a statement runs, the changes in memory that it needs are written: deferred rows (`deferred-writes.ts`) and
- * locked entities (`lock`). New ids are checked before the commit (IDS-1).
- */
-
-import { setTimeout as pause } from 'node:timers/promises';
 import {
   DeadlockException,
   type EntityManager,
   type EntityName,
-  LockWaitTimeoutException,
-  type MikroORM,
   OptimisticLockError,
   type RequiredEntityData,
   TransactionPropagation,
 } from '@mikro-orm/mysql';
 import type { StageName } from '../domain/tasks/stage.ts';
 import { assert, RowCountError } from '../errors/errors.ts';
-import { traceStatement, traceTransaction } from '../telemetry/tracing/spans.ts';
+import { traceStatement } from '../telemetry/tracing/spans.ts';
 import { type Db, type DeferredKind, SqlRunner } from './db.ts';
 import { DeferredWrites } from './deferred-writes.ts';
-import { type IdWatch, OldCountersError, UniqueIds } from './installation/unique-ids.ts';
+import type { IdWatch } from './installation/unique-ids.ts';
 import type { SecretKey } from './secret-box.ts';
 import { identifier, type Statement, sql } from './statement.ts';
 import { insertOf, type LockedRow, lockingSelect, markAsLocked, type RowKey } from './unit-of-work.ts';
 
-const CONFLICT_RETRIES_MAX = 5;
-const CONFLICT_PAUSE_MS = 40;
-
-type AfterCommit = () => void | Promise<void>;
+export type AfterCommit = () => void | Promise<void>;
 type AtEnd = (tx: Transaction) => Promise<void>;
 
 /** A stage at which a partner has new work. */
-interface NewWork {
+export interface NewWork {
   readonly stage: StageName;
   readonly partnerOrgId: string;
-}
-
-/** Wakes workers after a commit that created new work. Must not throw or wait. */
-export interface StageWaker {
-  wakeStage(stage: StageName, partnerOrgId: string): void;
 }
 
 /** Present if a transaction may do the work of later stages in place of their tasks (ACC-17). */
@@ -57,10 +32,10 @@ export interface StageCombining {
 }
 
 /** Replaces the default number of slots for work that belongs to no partner (ENG-5). */
-type SharedSlots = Readonly<Partial<Record<StageName, number>>>;
+export type SharedSlots = Readonly<Partial<Record<StageName, number>>>;
 
 /** State that an outermost transaction shares with its savepoints. */
-interface Outermost {
+export interface Outermost {
   /** The error that has ended the transaction in the database, even if the work caught it. Null while it is open. */
   abortedBy: Error | null;
   /** Checks that new ids were not assigned before a restore. Null in the transaction that raises the id counters. */
@@ -331,147 +306,4 @@ export class Transaction extends SqlRunner implements Db {
     for (const [name, guard] of lockedGuards) this.lockedGuards.set(name, guard);
     return result;
   }
-}
-
-export interface StoreHooks {
-  /** Called for each conflict that makes a transaction run again. */
-  readonly onConflict?: (error: Error) => void;
-  /** Called when a callback after a commit failed. */
-  readonly onAfterCommitError?: (error: unknown) => void;
-}
-
-/** The database for the rest of the system: single statements, and transactions. */
-export class Store extends SqlRunner implements Db {
-  readonly orm: MikroORM;
-  readonly #hooks: StoreHooks;
-  readonly #ids: UniqueIds;
-  #waker: StageWaker | null = null;
-  /** Null: verdicts and payments leave the refresh of their accounts to tasks. */
-  combining: StageCombining | null = null;
-  /** Encrypt account numbers and uploaded files. The first key encrypts, and all can decrypt. */
-  secretKeys: readonly SecretKey[] = [];
-  sharedSlots: SharedSlots = {};
-
-  constructor(orm: MikroORM, hooks: StoreHooks = {}) {
-    super(orm.em.fork());
-    this.orm = orm;
-    this.#hooks = hooks;
-    this.#ids = new UniqueIds(orm, (work) => this.#run('raise id counters', work, () => null));
-  }
-
-  /** Wakes workers for new work. Without a waker, the scheduler's scan finds the work. */
-  set waker(waker: StageWaker) {
-    this.#waker = waker;
-  }
-
-  /** A new EntityManager, outside any transaction. */
-  get em(): EntityManager {
-    return this.orm.em.fork();
-  }
-
-  /**
-   * Runs `work` in an outermost transaction, and its `afterCommit` callbacks after the commit. `work` may run up to six
-   * times, so it must not have effects outside the database.
-   *
-   * @param name says what the transaction does, for example `take slot`. Traces show it, and tests stop a process
-   * there.
-   */
-  async transaction<T>(name: string, work: (tx: Transaction) => Promise<T>): Promise<T> {
-    return this.#run(name, work, () => this.#ids.watch());
-  }
-
-  /** Runs in a transaction, because the new id must be checked before the caller gets it (IDS-1). */
-  override async insert(statement: Statement): Promise<string> {
-    return this.#run(
-      'insert',
-      (tx) => tx.insert(statement),
-      () => this.#ids.watch(),
-    );
-  }
-
-  /** Called at start, so that the first transaction that creates ids does not have to run twice (IDS-1). */
-  async raiseOldIdCounters(): Promise<void> {
-    await this.#ids.raiseIfOld();
-  }
-
-  /** The retry loop. `watchIds` creates the check of new ids for each attempt; null means no check. */
-  async #run<T>(
-    name: string,
-    work: (tx: Transaction) => Promise<T>,
-    watchIds: () => IdWatch | null,
-  ): Promise<T> {
-    for (let attempt = 0; ; attempt++) {
-      const followUps: (AfterCommit | NewWork)[] = [];
-      const outermost: Outermost = {
-        abortedBy: null,
-        ids: watchIds(),
-        combining: this.combining,
-        secretKeys: this.secretKeys,
-        sharedSlots: this.sharedSlots,
-      };
-      try {
-        const result = await traceTransaction(name, () => this.#runOnce(work, followUps, outermost));
-        await this.#runAfterCommit(followUps);
-        return result;
-      } catch (thrown) {
-        const error = outermost.abortedBy ?? thrown;
-        if (attempt >= CONFLICT_RETRIES_MAX) throw error;
-        // The database was restored or restarted, so the new ids may have been used before.
-        if (error instanceof OldCountersError) {
-          await this.#ids.raiseIfOld();
-          continue;
-        }
-        if (!isConflict(error)) throw error;
-        this.#hooks.onConflict?.(error as Error);
-        await pause(Math.random() * CONFLICT_PAUSE_MS * (attempt + 1));
-      }
-    }
-  }
-
-  #runOnce<T>(
-    work: (tx: Transaction) => Promise<T>,
-    followUps: (AfterCommit | NewWork)[],
-    outermost: Outermost,
-  ): Promise<T> {
-    return this.orm.em.fork().transactional(
-      async (em) => {
-        const tx = new Transaction(em, followUps, outermost);
-        const result = await work(tx);
-        await tx.writeChanges();
-        await tx.finish();
-        if (outermost.abortedBy !== null) throw outermost.abortedBy;
-        await outermost.ids?.beforeCommit(tx);
-        return result;
-      },
-      { propagation: TransactionPropagation.REQUIRES_NEW, clear: true },
-    );
-  }
-
-  async #runAfterCommit(followUps: readonly (AfterCommit | NewWork)[]): Promise<void> {
-    const woken = new Set<string>();
-    for (const followUp of followUps) {
-      try {
-        if (typeof followUp === 'function') await followUp();
-        else this.#wakeOnce(followUp, woken);
-      } catch (error) {
-        this.#hooks.onAfterCommitError?.(error);
-      }
-    }
-  }
-
-  #wakeOnce({ stage, partnerOrgId }: NewWork, woken: Set<string>): void {
-    const key = `${stage}/${partnerOrgId}`;
-    if (woken.has(key)) return;
-    woken.add(key);
-    this.#waker?.wakeStage(stage, partnerOrgId);
-  }
-}
-
-/** Deadlock or lock wait timeout: nothing is wrong with the work, and the transaction can run again (ENG-13). */
-export function isConflict(error: unknown): boolean {
-  return error instanceof DeadlockException || error instanceof LockWaitTimeoutException;
-}
-
-export function isLockWait(error: unknown): boolean {
-  return error instanceof LockWaitTimeoutException;
 }

@@ -23,7 +23,7 @@ import { PaymentStop } from '../../src/store/entities/order-audit.ts';
 import { OwedPart } from '../../src/store/entities/owed.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import { saveEntries } from '../../src/store/statements/entries.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import {

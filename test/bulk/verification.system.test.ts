@@ -33,8 +33,9 @@ import {
 import { recountItems, sumItems } from '../../src/store/bulk/item-sums.ts';
 import { listVerifiableBills } from '../../src/store/ledger/verifications.ts';
 import { sql } from '../../src/store/statement.ts';
+import { Store } from '../../src/store/store.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
-import { Store, type Transaction } from '../../src/store/transaction.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {

@@ -14,7 +14,7 @@ import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { writePlatformBills } from '../../src/actions/ledger/write-platform-bills.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
-import { Store } from '../../src/store/transaction.ts';
+import { Store } from '../../src/store/store.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { PartnerBills, Partners } from '../support/database/tables.ts';
 import { setStagePaused } from '../support/engine/stage-pauses.ts';

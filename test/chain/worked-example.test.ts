@@ -14,8 +14,8 @@ import type { DifferenceRequest } from '../../src/domain/ledger/difference-reque
 import { traceOf } from '../../src/domain/pushes/row-trace.ts';
 import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { joined, pick, type Statement, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import {
   Differences,
   Handovers,

@@ -11,7 +11,7 @@ import type { FeedEvent } from '../../src/domain/events/event.ts';
 import type { Db } from '../../src/store/db.ts';
 import { insertEvent } from '../../src/store/events/events.ts';
 import { pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
 import { Callbacks, Deliveries, PublishedEvents } from '../support/database/tables.ts';
 import { makePartner } from '../support/rows/factory.ts';

@@ -10,7 +10,7 @@ import { prepareExampleUsers } from '../../examples/demo/example-users.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { collectBrowserErrors, settle } from '../support/browser/console-world.ts';
 import { expectFiguresEqualTheirPages } from '../support/browser/follow-figures.ts';

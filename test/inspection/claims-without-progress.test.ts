@@ -4,13 +4,13 @@
  */
 
 import { expect } from 'chai';
+import type { Store } from '../../src/store/store.ts';
 import {
   finishIfRunning,
   handBackIfRunning,
   markRunning,
   recordProgressIfRunning,
 } from '../../src/store/tasks/running-tasks.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Tasks } from '../support/database/tables.ts';
 import { getTask } from '../support/engine/tasks.ts';

@@ -1,5 +1,5 @@
 /** The database that the tests of an inspection share. */
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { withProcessClock } from '../support/engine/clock.ts';
 import { makeEngine, type TestEngine } from '../support/engine/engine.ts';

@@ -23,6 +23,7 @@ import { FINDINGS_SHOWN_MAX } from '../../src/store/inspection/found.ts';
 import { findLatestInspection } from '../../src/store/inspection/inspections.ts';
 import { listCountedMonths } from '../../src/store/overview/month-counts.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import {
   ALL_MONTHS,
   guardFromMonth,
@@ -31,7 +32,6 @@ import {
   noteChangedMonths,
 } from '../../src/store/tasks/guards.ts';
 import { memberText } from '../../src/store/text-in-sql.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { startBenchServer } from '../growth/bench-server.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import {

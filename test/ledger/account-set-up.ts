@@ -11,7 +11,7 @@
 import type { AccountRefresh, RefreshProgress } from '../../src/domain/ledger/account-refresh.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { Differences, PartnerBills, type PushedRows } from '../support/database/tables.ts';
 import { changeTasks, listTaskIds, listTasks, makeTasksDue } from '../support/engine/tasks.ts';

@@ -14,7 +14,7 @@ import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
 import { BEFORE_ALL } from '../../src/store/inspection/key-ranges.ts';
 import { listPartnersWithUncheckedBills } from '../../src/store/ledger/unchecked-bills.ts';
 import { alias, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { Differences, PartnerBills } from '../support/database/tables.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
 import { changeTasks, listTasks } from '../support/engine/tasks.ts';

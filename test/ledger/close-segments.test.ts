@@ -5,8 +5,8 @@
 import { expect } from 'chai';
 import { closeSegments } from '../../actors/diff/close-segments.ts';
 import { pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Handovers, Pushes, Slots } from '../support/database/tables.ts';
 import { listTasks } from '../support/engine/tasks.ts';

@@ -13,7 +13,7 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { checkPlaces } from '../support/checks/recompute-places.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { Differences, Handovers, Mappings, Places } from '../support/database/tables.ts';

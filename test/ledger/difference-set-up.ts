@@ -10,7 +10,7 @@
  * so that a test can watch its statements or catch its error. `markManuallyDue` is a person's retry.
  */
 import { pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { Differences, ProjectDifferences, type PushedRows } from '../support/database/tables.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import type { Columns } from '../support/rows/factory.ts';

@@ -25,11 +25,11 @@ import { Partner } from '../../src/store/entities/partner.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { listAccountStations } from '../../src/store/ledger/partner-walk.ts';
 import { AS, alias, insertInto, pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { isStopRequested } from '../../src/store/tasks/task-lists.ts';
 import { hasUnfinishedRefresh, resumeIfStopped } from '../../src/store/tasks/waiting-tasks.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { checkPlaces } from '../support/checks/recompute-places.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {

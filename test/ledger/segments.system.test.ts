@@ -18,8 +18,8 @@ import {
   listRangesOfRequest,
 } from '../../src/store/ledger/diff-handovers.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { Handovers, Partners, Places, PushedRows, Pushes, Tasks } from '../support/database/tables.ts';
 import { WatchedStore } from '../support/database/watched-store.ts';
 import { withProcessClock } from '../support/engine/clock.ts';

@@ -20,8 +20,9 @@ import { countMissingSnapshots } from '../../src/store/ledger/missing-snapshots.
 import { resetRetriesIfRenewed } from '../../src/store/ledger/snapshot-requests.ts';
 import { insertMissingSnapshots, refreshExistingSnapshots } from '../../src/store/ledger/snapshots.ts';
 import { alias, pick, row, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
-import type { Store, Transaction } from '../../src/store/transaction.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 import { checkPlaces } from '../support/checks/recompute-places.ts';
 import { countLockedGuards } from '../support/database/locked-guards.ts';
 import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '../support/database/tables.ts';

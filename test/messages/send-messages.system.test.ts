@@ -38,7 +38,7 @@ import {
 } from '../../src/store/messages/messages.ts';
 import { rememberReportedFindings } from '../../src/store/messages/reported-findings.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { Messages, OpenPushes, Places, Pushes, WebhookTurns } from '../support/database/tables.ts';

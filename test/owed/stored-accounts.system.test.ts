@@ -7,8 +7,8 @@ import { OwedPart, OwedStation, OwedWalk } from '../../src/store/entities/owed.t
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { deleteAccounts } from '../../src/store/owed/stored-accounts.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { type Home, type Office, openOffice, proposing } from './decisions-set-up.ts';
 

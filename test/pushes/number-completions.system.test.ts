@@ -36,7 +36,7 @@ import {
 } from '../../src/store/pushes/open-pushes.ts';
 import { moveRows } from '../../src/store/pushes/places.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
 import {
   Mappings,

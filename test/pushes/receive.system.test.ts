@@ -13,7 +13,7 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { SpoolFile } from '../../src/actions/pushes/accept/spool-file.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Pushes } from '../support/database/tables.ts';

@@ -11,6 +11,7 @@ import { acquireLeases } from '../../src/engine/leases/lease.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import {
   type GuardWithFence,
   lockGuards,
@@ -19,7 +20,6 @@ import {
 } from '../../src/store/tasks/guards.ts';
 import type { SlotKey } from '../../src/store/tasks/slots.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import {
   Guards,
   Handovers,

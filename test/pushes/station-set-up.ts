@@ -12,7 +12,7 @@
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { PartnerAccountLog } from '../../src/store/entities/income.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { Handovers, PartnerAccounts, PartnerBills, type PushedRows } from '../support/database/tables.ts';
 import { changeTasks } from '../support/engine/tasks.ts';
 import { type Columns, makeMapping } from '../support/rows/factory.ts';

@@ -17,7 +17,7 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { openOrm } from '../../src/store/open-store.ts';
 import { sql } from '../../src/store/statement.ts';
-import { Store } from '../../src/store/transaction.ts';
+import { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { type Bull, openBull } from '../support/engine/bull.ts';
 import {

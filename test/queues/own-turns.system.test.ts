@@ -2,7 +2,7 @@
 
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { type Bull, openBull } from '../support/engine/bull.ts';
 import {

@@ -18,7 +18,7 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { acceptTasks } from '../../src/engine/accept-tasks.ts';
 import { scanOnce } from '../../src/engine/scheduler/scan-due-work.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { type Bull, openBull } from '../support/engine/bull.ts';
 import {

@@ -22,7 +22,7 @@ import { placeOfBill } from '../../src/store/inspection/work-under-way.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';

@@ -37,7 +37,7 @@ import { OwedWalk } from '../../src/store/entities/owed.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { listWalks, readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { AS, alias, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { runExpecting } from '../backups/commands.ts';
 import { PartnerBills } from '../support/database/tables.ts';
 import { listTasks } from '../support/engine/tasks.ts';

@@ -7,7 +7,7 @@ import {
   runRetention,
 } from '../../src/actions/retention/jobs/remove-old-rows.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import {
   type PartnerApi,

@@ -15,7 +15,7 @@ import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
 import type { UserRole } from '../../src/domain/users/user-role.ts';
 import { openNumber } from '../../src/store/payees/account-numbers.ts';
 import { ACCOUNT_NUMBERS } from '../../src/store/secrets/stored-texts.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { xlsxOf } from '../files/write-files.ts';
 import type { UnknownBody } from '../support/api/answer-types.ts';
 import { listPaths } from '../support/api/routes.ts';

@@ -7,7 +7,7 @@ import type { UserRole } from '../../src/domain/users/user-role.ts';
 import { fingerprintOf, openNumber } from '../../src/store/payees/account-numbers.ts';
 import { openSecret, type SecretKey, sealSecret } from '../../src/store/secret-box.ts';
 import { ACCOUNT_NUMBERS, CALLBACK_TARGETS, SIGNING_SECRETS } from '../../src/store/secrets/stored-texts.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { xlsxOf } from '../files/write-files.ts';
 import {
   ADMIN_TOKEN,

@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { isDatabaseUnavailable } from '../../src/store/database-unavailable.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { eventually } from '../support/engine/engine.ts';

@@ -8,6 +8,7 @@
 import { expect } from 'chai';
 import { BusyError } from '../../src/errors/errors.ts';
 import { AS, pick, row, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import {
   compareGuards,
   type GuardKey,
@@ -17,7 +18,7 @@ import {
   platformStationGuard,
   readFences,
 } from '../../src/store/tasks/guards.ts';
-import type { Store, Transaction } from '../../src/store/transaction.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Guards } from '../support/database/tables.ts';
 import { openToyStore, signal, untilWaiting } from '../support/engine/engine.ts';

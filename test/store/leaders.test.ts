@@ -1,8 +1,8 @@
 /** In `tryLead(store, 'scan', 'a', …)`, process "a" asks for the role "scan". The result says whether it leads now. */
 import { expect } from 'chai';
 import { pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { findLeader, renewLeadership, stepDown, tryLead } from '../../src/store/tasks/leaders.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Leaders } from '../support/database/tables.ts';
 import { openToyStore } from '../support/engine/engine.ts';

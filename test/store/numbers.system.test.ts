@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { receiptText } from '../../src/cli/output/receipt-text.ts';
 import { sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { Installations } from '../support/database/tables.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { askControlOrThrow, push, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';

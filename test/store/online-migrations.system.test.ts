@@ -8,7 +8,7 @@ import { OnlineMigration } from '../../src/store/online-migration.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { ResumableMigration } from '../../src/store/resumable-migration.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { createDatabase, onServer } from '../support/database/kept-databases.ts';
 import { getStack } from '../support/run/servers.ts';
 

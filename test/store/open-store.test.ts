@@ -7,7 +7,7 @@ import { SqlRunner } from '../../src/store/db.ts';
 import { closeStore, openOrm, openStore } from '../../src/store/open-store.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import { sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
 import { getStack } from '../support/run/servers.ts';

@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import { isDatabaseUnavailable } from '../../src/store/database-unavailable.ts';
 import { sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 

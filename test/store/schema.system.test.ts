@@ -16,7 +16,7 @@ import { migrations } from '../../src/store/migrations/all.ts';
 import { closeStore, listPendingMigrations, migrate, openStore } from '../../src/store/open-store.ts';
 import { checkDatabase } from '../../src/store/schema-check.ts';
 import { AS, pick, type Statement, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { EARLIER, expectCases, LATER, type RowCase, type Variant } from '../support/database/row-cases.ts';

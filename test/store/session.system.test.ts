@@ -10,7 +10,7 @@ import {
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { AS, row, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Tasks } from '../support/database/tables.ts';
 import {

@@ -13,7 +13,7 @@ import type { Db } from '../../src/store/db.ts';
 import { claimInstallation, renumberInstallation } from '../../src/store/installation/claim-installation.ts';
 import { listIdTables } from '../../src/store/installation/id-tables.ts';
 import { AS, pick, type Statement, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { Audits, Credentials, Installations } from '../support/database/tables.ts';

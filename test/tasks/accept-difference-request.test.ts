@@ -10,7 +10,7 @@ import {
   differenceTaskCode,
   newTaskMainId,
 } from '../../src/domain/ledger/difference-request.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 

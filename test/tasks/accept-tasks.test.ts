@@ -8,9 +8,9 @@ import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { acceptTasks } from '../../src/engine/accept-tasks.ts';
 import { Failure } from '../../src/errors/errors.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TaskSeed } from '../../src/store/tasks/tasks.ts';
 import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { setTracer } from '../../src/telemetry/tracing/spans.ts';
 import type { TestStore } from '../support/database/database.ts';
 import {

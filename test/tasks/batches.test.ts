@@ -23,8 +23,8 @@ import { acceptTasks } from '../../src/engine/accept-tasks.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { BusyError, Failure } from '../../src/errors/errors.ts';
 import { AS, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { StopRequests } from '../support/database/tables.ts';
 import {

@@ -19,9 +19,9 @@ import { type Claim, claimTasks } from '../../src/engine/claim-tasks.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { AS, type Statement, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { lockDueTasks, markRunning, postponeUnclaimed } from '../../src/store/tasks/running-tasks.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Partners, Slots, Tasks } from '../support/database/tables.ts';
 import {

@@ -16,10 +16,10 @@ import { scanOnce } from '../../src/engine/scheduler/scan-due-work.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { bringForward, listLanesWithFutureTasks } from '../../src/store/tasks/due-times.ts';
 import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Leaders, Slots, type Tasks } from '../support/database/tables.ts';
 import {

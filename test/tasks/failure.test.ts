@@ -19,6 +19,7 @@ import { sameText } from '../../src/domain/text.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { BusyError, Failure } from '../../src/errors/errors.ts';
 import { AS, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { kindOf, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import {
   cancelIfRunning,
@@ -30,7 +31,6 @@ import {
   recordProgressIfRunning,
   stopIfRunning,
 } from '../../src/store/tasks/running-tasks.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { Guards } from '../support/database/tables.ts';

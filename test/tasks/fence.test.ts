@@ -17,6 +17,7 @@ import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { FencedOutError, RowCountError } from '../../src/errors/errors.ts';
 import { sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import {
   cancelIfRunning,
   failIfRunning,
@@ -39,7 +40,7 @@ import {
   takeLockedSlot,
   useLockedSlot,
 } from '../../src/store/tasks/slots.ts';
-import type { Store, Transaction } from '../../src/store/transaction.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Slots } from '../support/database/tables.ts';
 import {

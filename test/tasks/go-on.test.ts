@@ -20,9 +20,10 @@ import { lockNextSlots } from '../../src/engine/go-on.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import { sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { lockAnyFreeSlot } from '../../src/store/tasks/slots.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
-import type { Store, Transaction } from '../../src/store/transaction.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Slots } from '../support/database/tables.ts';
 import {

@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import { route } from '../../queues/route.ts';
 import { keepSlots } from '../../src/engine/scheduler/keep-slots.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Partners, Slots, Tasks } from '../support/database/tables.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';

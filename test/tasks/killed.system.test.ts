@@ -12,7 +12,7 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { row, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { Slots } from '../support/database/tables.ts';

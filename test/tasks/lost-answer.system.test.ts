@@ -12,7 +12,7 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import {
   clearTasks,

@@ -18,8 +18,8 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { infrastructureFaultOf } from '../../src/engine/infrastructure-fault.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { listOutageFigures } from '../../src/store/tasks/task-figures.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { StageControls, Tasks } from '../support/database/tables.ts';
 import {

@@ -19,9 +19,9 @@ import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import { sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { handBackHeld, listHeldTasks, rescueTasks, reviveCrashed } from '../../src/store/tasks/held-tasks.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Slots, Tasks } from '../support/database/tables.ts';
 import {

@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { runTasks } from '../../src/engine/run-tasks.ts';
 import { sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Slots, Tasks } from '../support/database/tables.ts';
 import {

@@ -20,9 +20,9 @@ import { clampLimit, type ManualRun, runTasks } from '../../src/engine/run-tasks
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { Failure, RefusedError } from '../../src/errors/errors.ts';
+import type { Store } from '../../src/store/store.ts';
 import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
 import { lockTasksToRun, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
 import {

@@ -16,10 +16,10 @@ import {
 } from '../../src/engine/scheduler/scan-due-work.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { WakeCandidate } from '../../src/store/tasks/slots.ts';
 import { listWakeCandidates, useLockedSlot } from '../../src/store/tasks/slots.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import {
   Handovers,

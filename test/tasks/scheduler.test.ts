@@ -6,7 +6,7 @@ import {
   startScheduler,
 } from '../../src/engine/scheduler/scheduler.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Leaders } from '../support/database/tables.ts';
 import { eventually, makeEngine, openToyStore, type TestEngine } from '../support/engine/engine.ts';

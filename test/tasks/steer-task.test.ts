@@ -18,6 +18,7 @@ import { changePartnerPause, changeStagePause } from '../../src/engine/pause.ts'
 import { cancelTask, resumeTask, stopTask } from '../../src/engine/steer-task.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { pick, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { listWakeCandidates, lockHeldSlot, takeLockedSlot } from '../../src/store/tasks/slots.ts';
 import {
   listStopRequests,
@@ -30,7 +31,6 @@ import {
   resumeIfStopped,
   stopIfWaiting,
 } from '../../src/store/tasks/waiting-tasks.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Audits, StopRequests } from '../support/database/tables.ts';
 import {

@@ -13,8 +13,8 @@ import { releaseSlot } from '../../src/engine/release-slot.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { lockHeldSlot, setSlotCount } from '../../src/store/tasks/slots.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Slots } from '../support/database/tables.ts';
 import {

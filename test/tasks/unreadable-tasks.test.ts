@@ -12,7 +12,7 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { runTasks } from '../../src/engine/run-tasks.ts';
 import { cancelTask } from '../../src/engine/steer-task.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store } from '../../src/store/store.ts';
 import type { Tasks } from '../support/database/tables.ts';
 import { makeTask, readTask } from '../support/engine/engine.ts';
 import { changeTasks, getTask } from '../support/engine/tasks.ts';

@@ -19,8 +19,8 @@ import { findHistoryLength } from '../../src/store/history-length.ts';
 import { beginInspection } from '../../src/store/inspection/inspections.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import { row, sql } from '../../src/store/statement.ts';
+import type { Store } from '../../src/store/store.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
-import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore, withRollback } from '../support/database/database.ts';
 import {
   Handovers,

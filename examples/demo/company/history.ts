@@ -11,7 +11,7 @@ import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts
 import type { Text } from '../../../src/domain/text.ts';
 import { readToday } from '../../../src/store/clock.ts';
 import { readAccountsState } from '../../../src/store/owed/stale-stations.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { AdminClient } from '../../errands/client.ts';
 import {
   approvePayees,

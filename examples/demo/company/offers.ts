@@ -4,7 +4,7 @@ import { addMonths } from '../../../src/domain/month.ts';
 import type { DemoFile, DemoOffers } from '../../../src/domain/overview/demo.ts';
 import { readCurrentMonth, readToday } from '../../../src/store/clock.ts';
 import { listMissingStations } from '../../../src/store/overview/missing-stations.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { BillsToPush } from '../state-file.ts';
 import { billsFile, COMPANIES, PAID_MONTHS, PARTNERS } from './ledger.ts';
 import { listBankTransfers, resultFiles, statementFile } from './pretended-bank.ts';

@@ -8,7 +8,7 @@ import type { DemoFile } from '../../../src/domain/overview/demo.ts';
 import { isoInstant } from '../../../src/store/instant.ts';
 import { listBatches, listTransfers } from '../../../src/store/payments/lists/batches.ts';
 import { listOrders } from '../../../src/store/payments/session-and-order-lists.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { CASES, type COMPANIES, csvOf, PAID_MONTHS } from './ledger.ts';
 
 const ORDERS_MAX = 1_000;

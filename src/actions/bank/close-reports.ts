@@ -19,7 +19,7 @@ import {
   moveReport,
   type StoredReport,
 } from '../../store/payments/results/reports.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { afterPayment } from '../ledger/after-change.ts';
 import { decideReports, monthsOf } from '../payments/results/decide-reports.ts';
 import { lockPayments } from '../payments/results/read-payments.ts';

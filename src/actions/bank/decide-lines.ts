@@ -36,7 +36,8 @@ import {
   markComplete,
 } from '../../store/bank/statements.ts';
 import type { Db } from '../../store/db.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { dismissReportsOf } from './close-reports.ts';
 import { entryFrom } from './read-books.ts';
 import {

@@ -31,7 +31,8 @@ import { compareWithStored, fingerprintOf, openNumber } from '../../store/payees
 import { listLinesByReference } from '../../store/payments/lists/payment-list-lines.ts';
 import { listPayeesEndingIn } from '../../store/payments/results/report-holds.ts';
 import { isGivenUp } from '../../store/secret-box.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import type { CheckedRow, ImportContext, RowEnd, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
 import { readBankEvidence } from '../payments/hold/bank-evidence.ts';
 import { reconcile } from './reconcile.ts';

@@ -25,7 +25,8 @@ import { listBankDays, listBankStatements, type StoredStatement } from '../../st
 import { readToday } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { instantOrNull } from '../../store/instant.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { requireSecondPerson } from '../users/second-person.ts';
 import { type Author, changeAccount } from './decide-lines.ts';
 import { balanceDiffers, notCovered, openItemsUnexplained, stillMatching } from './refusals.ts';

@@ -24,7 +24,8 @@ import {
 import { changeLines, saveMatches } from '../../store/bank/matches.ts';
 import { listSumsSince } from '../../store/bank/sent-payments.ts';
 import { listBankStatements } from '../../store/bank/statements.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { forgetProvedPeriod } from '../payments/hold/bank-evidence.ts';
 import { matchBookedReports } from './match-booked.ts';
 import { type RecentLists, readBooks, readSums } from './read-books.ts';

@@ -22,7 +22,8 @@ import {
   type NewReport,
   type StoredReport,
 } from '../../store/payments/results/reports.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { announceUnmatchedResults } from '../events/announce.ts';
 import { afterPayment } from '../ledger/after-change.ts';
 import { monthsOf } from '../payments/results/decide-reports.ts';

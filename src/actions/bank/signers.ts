@@ -8,7 +8,7 @@ import { listSumsSince } from '../../store/bank/sent-payments.ts';
 import { listDownloads, needsOtherSigner, saveNeedsOtherSigner } from '../../store/bank/signers.ts';
 import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { listUsers } from '../../store/users/users.ts';
 import type { Author } from './decide-lines.ts';
 

@@ -30,7 +30,8 @@ import {
 import { listLinesBy, movementOf } from '../../store/bank/lines.ts';
 import { cancelEntry, undoMatches } from '../../store/bank/matches.ts';
 import { isoInstant } from '../../store/instant.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 
 const STEP_SIZE = 1000;
 

@@ -13,7 +13,7 @@ import {
   removeOldPreviews,
   removePreview,
 } from '../../store/bulk/bulk-actions.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 
 /** One partner's month has up to 200,000 bills. */
 const ITEMS_MAX = 250_000;

@@ -6,7 +6,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { lockBulkAction, startAction } from '../../store/bulk/bulk-actions.ts';
 import { sumItems } from '../../store/bulk/item-sums.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 
 export interface Start {
   readonly actionId: string;

@@ -22,7 +22,7 @@ import {
   restartDelivery,
   restartUndelivered,
 } from '../../store/events/deliveries.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { openTarget, sealTarget } from './callback-target.ts';
 import { type CallbackResult, type CallbackSettings, postCallback } from './post-callback.ts';

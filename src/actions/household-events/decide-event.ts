@@ -15,7 +15,8 @@ import {
 } from '../../store/household-events/household-events.ts';
 import { openNumber } from '../../store/payees/account-numbers.ts';
 import { findStopTime } from '../../store/payments/selection/payment-stops.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { applyDecision, requestDecision, requireFilled } from '../owed/decide.ts';
 import type { Author } from '../payees/account-audit.ts';
 import { type Approval, approveVersions } from '../payees/decide-accounts.ts';

@@ -24,7 +24,8 @@ import {
 import { openNumber, sealNumber } from '../../store/payees/account-numbers.ts';
 import type { StoredVersion } from '../../store/payees/versions.ts';
 import { findStopTime } from '../../store/payments/selection/payment-stops.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import type { Author } from '../payees/account-audit.ts';
 import { holdPayees, rejectVersions } from '../payees/decide-accounts.ts';
 import { requireKeys } from '../payees/enter-accounts.ts';

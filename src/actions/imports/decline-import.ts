@@ -1,7 +1,7 @@
 /** A person does not want a file that was checked. It leaves the inbox, until it is checked again (IMP-27). */
 import { listHandedOver } from '../../store/imports/import-lists.ts';
 import { lockImport, recordChoices, type StoredImport } from '../../store/imports/imports.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { noSuchImport, startedAlready } from './refusals.ts';
 
 /** @throws RefusedError */

@@ -15,7 +15,7 @@ import {
 import type { Answers, Question } from '../../domain/imports/question.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { FileTable, Table, TableRow } from '../../files/table.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import type { CheckedRow, DoubtedRow, ImportContext, ImportKind, RowVerdict } from './import-kind.ts';
 
 type Checked = CheckedRow<string, unknown>;

@@ -7,7 +7,7 @@ import { maskCardNumbers } from '../../domain/masked.ts';
 import { isFinalRefusal } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { type ImportTable, readImportTable, rowsAsWritten, trustOf } from './import-table.ts';
 import { maskOf } from './samples.ts';
 

@@ -3,7 +3,7 @@
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { beginCheck, lockImport, type StoredImport } from '../../store/imports/imports.ts';
 import { deleteImport, removeOldImports } from '../../store/imports/old-imports.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { checkImport } from './check-import.ts';
 import { receiveImport, type Upload } from './receive-import.ts';
 import { mergeChoices, startWith } from './request-import.ts';

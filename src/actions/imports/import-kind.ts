@@ -31,7 +31,8 @@ import type {
 } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
 import type { StoredImport, StoredLayout } from '../../store/imports/imports.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 
 export interface Importer {
   /** The name in the audit. */

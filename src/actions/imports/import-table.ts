@@ -14,7 +14,7 @@ import { findPiece } from '../../store/imports/import-files.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { readBillTable } from '../ledger/bill-table.ts';
 import { readInContext } from './headings-in-context.ts';
 import type { CheckedRow, ImportContext, ReadColumns } from './import-kind.ts';

@@ -4,7 +4,8 @@ import type { FileMask, RowTexts } from '../../domain/imports/file-mask.ts';
 import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
 import { listRowTexts, recordMasked, replaceRowTexts } from '../../store/imports/import-secrets.ts';
 import { lockImport } from '../../store/imports/imports.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { maskOf, maskText, sealSamples } from './samples.ts';
 
 const ROWS_PER_STEP = 200;

@@ -9,7 +9,7 @@ import { insertPiece } from '../../store/imports/import-files.ts';
 import { findOrderNamed, insertImport, recordFile } from '../../store/imports/imports.ts';
 import { deleteImport } from '../../store/imports/old-imports.ts';
 import { listPartnersNamed } from '../../store/stations/named.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { noSuchOrder } from '../payments/refusals.ts';
 import type { Importer, ImportKind, ImportSubject } from './import-kind.ts';

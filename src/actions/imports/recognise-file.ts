@@ -10,7 +10,7 @@ import type { UpperRows } from '../../files/upper-rows.ts';
 import type { Db } from '../../store/db.ts';
 import { listAllAssignments, listOwnersOfHeading } from '../../store/imports/import-files.ts';
 import { listMappingsNamed, listPartnersNamed, listStationsNamed } from '../../store/stations/named.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import type { FoundSubject, Importer, ImportKind, UpperValues } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
 import { fitOf, layoutKeyOf, readValues } from './recognise-kind.ts';

@@ -4,7 +4,7 @@ import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readTable, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import type { TableColumn } from '../../files/table.ts';
 import { listAssignments } from '../../store/imports/import-files.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { noSecretKey } from '../payees/refusals.ts';
 import type { ImportKind } from './import-kind.ts';
 

@@ -25,9 +25,10 @@ import {
   type StoredImport,
   startIfChecked,
 } from '../../store/imports/imports.ts';
+import type { Store } from '../../store/store.ts';
 import { findTaskByCode } from '../../store/tasks/tasks.ts';
 import { resumeIfStopped } from '../../store/tasks/waiting-tasks.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import type { Importer } from './import-kind.ts';
 import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT, requireFile } from './import-table.ts';
 import { KINDS } from './kinds.ts';

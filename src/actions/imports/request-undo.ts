@@ -5,7 +5,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import type { ShownImport } from '../../store/imports/import-lists.ts';
 import { insertImport } from '../../store/imports/imports.ts';
 import { hasUnwrittenStations } from '../../store/pushes/work-under-way.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import type { Importer } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
 import { requestCheck } from './request-import.ts';

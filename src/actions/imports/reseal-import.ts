@@ -10,7 +10,8 @@ import {
   type SecretKey,
   unlessGivenUp,
 } from '../../store/secret-box.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { maskOlderImport } from './mask-older-import.ts';
 import { contextOf, maskOf, sealSamples } from './samples.ts';
 

@@ -35,8 +35,9 @@ import {
   saveRoundProgress,
   setCheckedRules,
 } from '../../store/inspection/inspections.ts';
+import type { Store } from '../../store/store.ts';
 import { NO_MONTH } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import type { InvariantRule } from './rule.ts';
 import { type ChangesSince, type RuleTrace, runRules } from './run-rules.ts';
 

@@ -13,8 +13,8 @@ import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { readOwnerTotals } from '../../store/ledger/owner-totals.ts';
 import { findBillForCheck, writePreRentApproval } from '../../store/ledger/pre-rent-checks.ts';
+import type { Store } from '../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
-import type { Store } from '../../store/transaction.ts';
 import { afterBillChange } from './after-change.ts';
 import { noSuchBill } from './refusals.ts';
 

@@ -20,8 +20,9 @@ import {
   listNextDifferences,
 } from '../../store/ledger/missing-snapshots.ts';
 import { findPartner } from '../../store/partners/partners.ts';
+import type { Store } from '../../store/store.ts';
 import { lockClaimedTask, recordProgressIfRunning } from '../../store/tasks/running-tasks.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from './refusals.ts';
 
 export interface SnapshotsToCreate {

@@ -25,9 +25,10 @@ import { readMonthTimeMs } from '../../store/clock.ts';
 import { Partner } from '../../store/entities/partner.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { requestWalks } from '../../store/owed/stale-stations.ts';
+import type { Store } from '../../store/store.ts';
 import { removeStopRequests } from '../../store/tasks/stage-control.ts';
 import { cancelIfWaiting, lockWaitingTasks } from '../../store/tasks/waiting-tasks.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from './refusals.ts';
 
 export interface FullRefreshRequest {

@@ -27,13 +27,14 @@ import { forgetStationTotals, resetVerification } from '../../store/ledger/partn
 import { recalculatePushedAccounts } from '../../store/ledger/projections.ts';
 import type { PartnerMonth } from '../../store/payments/results/paid-amounts.ts';
 import { readMonthsInProgress } from '../../store/pushes/work-under-way.ts';
+import type { Store } from '../../store/store.ts';
 import {
   holdsGuards,
   lockGuards,
   partnerStationGuard,
   platformStationGuard,
 } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import { bookWithdrawalsAtEnd } from '../statements/book-bills.ts';
 import { afterBillChange } from './after-change.ts';

@@ -27,8 +27,9 @@ import {
   listVerifiableBills,
   type VerifiableBill,
 } from '../../store/ledger/verifications.ts';
+import type { Store } from '../../store/store.ts';
 import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { changesSide, listFaultsOfSides, writeSides } from './choose-sides.ts';
 import { recordVerdicts } from './record-verdicts.ts';
 

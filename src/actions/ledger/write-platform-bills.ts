@@ -38,8 +38,9 @@ import {
 import { KEEP_CURRENT_MONTH, recalculateAccounts } from '../../store/ledger/projections.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { type NewEntry, saveEntries } from '../../store/payments/audit/standings.ts';
+import type { Store } from '../../store/store.ts';
 import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { acceptDifferenceRequest } from './accept-difference-request.ts';
 import {
   amountsOf,

@@ -3,7 +3,7 @@
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readClock } from '../../store/clock.ts';
 import { isoInstant } from '../../store/instant.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { insertNews } from './announce.ts';
 import type { Webhook } from './formats.ts';
 

@@ -11,10 +11,11 @@ import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import { acceptSharedTask } from '../../engine/accept-tasks.ts';
 import type { DivisibleWork } from '../../engine/parts.ts';
 import { listPartnersOfStations, listStaleStations } from '../../store/owed/stale-stations.ts';
+import type { Store } from '../../store/store.ts';
 import { findTaskState, replaceDataIfRunning } from '../../store/tasks/parts.ts';
 import type { TaskRow } from '../../store/tasks/tasks.ts';
 import { cancelIfWaiting } from '../../store/tasks/waiting-tasks.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
 import { renewStations } from './renew-stations.ts';
 

@@ -33,8 +33,9 @@ import {
 } from '../../store/owed/decisions.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { readAccountsState } from '../../store/owed/stale-stations.ts';
+import type { Store } from '../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { afterDecision } from '../ledger/after-change.ts';
 import { refuseSamePerson } from '../users/second-person.ts';
 import { planEnteredBills, planWithdrawal } from './enter-bills.ts';

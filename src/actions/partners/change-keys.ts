@@ -5,7 +5,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { Partner, PartnerCredential } from '../../store/entities/partner.ts';
 import { getPartnerKey, type PartnerKeyRow } from '../../store/partners/partner-keys.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 
 interface KeyChange {

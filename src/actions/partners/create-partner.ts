@@ -10,7 +10,7 @@ import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { Partner } from '../../store/entities/partner.ts';
 import { generatePartnerId } from '../../store/partners/partners.ts';
 import { listPartnersNamed } from '../../store/stations/named.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 
 export interface NewPartner extends Pick<Partner, 'name' | 'paymentFlow' | 'tolerance'> {
   /** If it is left out, an id is generated (STN-2). */

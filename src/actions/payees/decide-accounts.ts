@@ -27,7 +27,8 @@ import {
 } from '../../store/payees/versions.ts';
 import { addWarning, renewFingerprints } from '../../store/payees/warnings.ts';
 import { listOwnerChanges } from '../../store/stations/periods.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { refuseSamePerson, requireSecondPerson } from '../users/second-person.ts';
 import { type Author, recordVersions } from './account-audit.ts';
 import { renewWarnings } from './enter-accounts.ts';

@@ -22,7 +22,8 @@ import {
   groupImportedPayees,
   listWaitingOfImport,
 } from '../../store/payees/imported-payees.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { noSuchImport } from '../imports/refusals.ts';
 import { requireSecondPerson } from '../users/second-person.ts';
 import { approveVersions, lockVersions, type Rejection, rejectVersions } from './decide-accounts.ts';

@@ -44,7 +44,8 @@ import {
 import type { SecretKey } from '../../store/secret-box.ts';
 import { listHistories } from '../../store/stations/history.ts';
 import { listOwnerChanges } from '../../store/stations/periods.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { type Author, recordVersions } from './account-audit.ts';
 import { monthNeeded, noSecretKey } from './refusals.ts';
 

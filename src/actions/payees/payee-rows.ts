@@ -13,7 +13,8 @@ import type { TableColumns, TableRow } from '../../files/table.ts';
 import { findImport } from '../../store/imports/imports.ts';
 import { fingerprintOf, openNumber, sealNumber } from '../../store/payees/account-numbers.ts';
 import type { StoredVersion } from '../../store/payees/versions.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import type { ImportContext, RowEnd } from '../imports/import-kind.ts';
 import { enterAccounts, type Judged, requireKeys } from './enter-accounts.ts';
 

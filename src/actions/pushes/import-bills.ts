@@ -16,7 +16,7 @@ import { recordPushIfRunning } from '../../store/imports/imports.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { lockIdentity } from '../../store/pushes/push-identities.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import type { ImportContext, PushKind } from '../imports/import-kind.ts';
 import { warningsOfBasis } from '../ledger/bill-table.ts';

@@ -29,8 +29,9 @@ import { readRoofs } from '../../store/owed/roofs.ts';
 import { saveEntries } from '../../store/payments/audit/standings.ts';
 import { listPlans, lockPlans, type StoredPlan, savePlans } from '../../store/rent-plans/rent-plans.ts';
 import { listPlatformStationIds } from '../../store/stations/station-mapping-changes.ts';
+import type { Store } from '../../store/store.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { type Followed, followPlans } from './planned-bills.ts';
 
 export interface PlanRequest {

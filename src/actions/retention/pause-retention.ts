@@ -2,9 +2,9 @@
 
 import { RETENTION_JOB } from '../../domain/retention/retention.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
+import type { Store } from '../../store/store.ts';
 import { setJobPaused } from '../../store/tasks/job-control.ts';
 import type { PauseChange } from '../../store/tasks/pauses.ts';
-import type { Store } from '../../store/transaction.ts';
 
 export function changeRetentionPause(store: Store, change: PauseChange): Promise<void> {
   const { paused, actor, reason } = change;

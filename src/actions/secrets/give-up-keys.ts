@@ -25,7 +25,7 @@ import {
   replaceTextIfSame,
 } from '../../store/secrets/stored-texts.ts';
 import { listKeysSeenLately } from '../../store/secrets/used-keys.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { giveUpImport } from '../imports/reseal-import.ts';
 import { holdPayees } from '../payees/decide-accounts.ts';
 import { SEALED_COLUMNS } from './key-samples.ts';

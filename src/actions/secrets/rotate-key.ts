@@ -32,7 +32,7 @@ import {
   type TextColumn,
   WAITING_CARDS,
 } from '../../store/secrets/stored-texts.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { openTarget, sealTarget } from '../events/callback-target.ts';
 import { resealImport } from '../imports/reseal-import.ts';
 import { freeAfterKeyLoss } from '../payees/decide-accounts.ts';

@@ -6,7 +6,7 @@ import { addMonths, shanghaiMonth } from '../../domain/month.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { carryBalances, type EntryKey } from '../../store/statements/entries.ts';
 import { advancePeriod, findPeriod } from '../../store/statements/period.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { currentMonthOf } from './book-bills.ts';
 
 const ENTRIES_PER_STEP = 2_000;

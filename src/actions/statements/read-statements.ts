@@ -2,7 +2,7 @@
 import { isId } from '../../domain/ids.ts';
 import type { EntryKey } from '../../store/statements/entries.ts';
 import { listStatementBills, type StatementBillFilter } from '../../store/statements/statement-lists.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { closePastMonths, type StatementMonths } from './close-months.ts';
 
 export interface StatementMonth extends StatementMonths {

@@ -14,7 +14,8 @@ import {
   lockCompany,
   setCompanyName,
 } from '../../store/stations/project-companies.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { holdCurrentMonth } from '../statements/book-bills.ts';
 import { findCompanies } from './find-companies.ts';
 

@@ -20,8 +20,9 @@ import {
 } from '../../store/stations/history.ts';
 import { keepNamesOfEarlierPayments } from '../../store/stations/kept-months.ts';
 import { updateStations } from '../../store/stations/stations.ts';
+import type { Store } from '../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { afterHistoryChange, type HistoryChange } from '../ledger/after-change.ts';
 import { type Author, noSuchCompany, registerCompanies } from './change-companies.ts';
 import { findCompanies } from './find-companies.ts';

@@ -21,8 +21,9 @@ import {
   renumberStations,
   updateStations,
 } from '../../store/stations/stations.ts';
+import type { Store } from '../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { type Author, getOrCreateCompany } from './change-companies.ts';
 
 export type StationOutcome =

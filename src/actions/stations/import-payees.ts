@@ -3,7 +3,7 @@ import type { RowRefusal } from '../../domain/imports/import.ts';
 import type { AccountKind } from '../../domain/payees/bank-account.ts';
 import { fault, NO_STATION_NAMED } from '../../domain/stations/naming-faults.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import type { CheckedRow, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
 import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts.ts';
 import {

@@ -16,7 +16,8 @@ import {
   listMappingsOfStations,
   type MappingRow,
 } from '../../store/stations/station-mapping-changes.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { type Author, getOrCreateCompany } from './change-companies.ts';
 import { changeMappings } from './change-mappings.ts';

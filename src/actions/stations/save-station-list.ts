@@ -8,7 +8,7 @@ import {
   insertStationList,
   removeOldStationLists,
 } from '../../store/stations/station-selections.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 
 const NUMBERS_MAX = 10_000;
 

@@ -4,7 +4,8 @@ import type { Question } from '../../domain/imports/question.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
 import type { Text } from '../../domain/text.ts';
 import type { FileColumn, Table, TableLayout, TableRow } from '../../files/table.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import type { CheckedRow, ImportContext, RowEnd } from '../imports/import-kind.ts';
 import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts.ts';
 import {

@@ -6,7 +6,7 @@ import { dayOf, laterMonth } from '../../domain/month.ts';
 import type { FileTable, ReadOptions, Table, TableColumns, TableRow } from '../../files/table.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import type { CheckedRow, ImportContext, ReadColumns } from '../imports/import-kind.ts';
 import { beginWithPeriods, findStoredStarts } from './books-begin.ts';
 import { hasLease, readPlans } from './file-plans.ts';

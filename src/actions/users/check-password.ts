@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { userNameKey } from '../../domain/users/user-name.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { beginAttempt, forgetAttempts } from '../../store/users/wrong-passwords.ts';
 import { isPassword } from './password.ts';
 

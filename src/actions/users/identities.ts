@@ -19,7 +19,8 @@ import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { ConsoleUser } from '../../store/entities/user.ts';
-import type { Store, Transaction } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
 import {
   findIdentity,
   type IdentityRow,

@@ -7,7 +7,7 @@ import { completeRoles, type UserRole } from '../../domain/users/user-role.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import {
   findProgramToken,
   insertProgramToken,

@@ -11,7 +11,7 @@ import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { ConsoleUser } from '../../store/entities/user.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { lockConsoleSecret } from '../../store/users/console-secret.ts';
 import {
   findUserByName,

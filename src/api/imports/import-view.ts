@@ -23,7 +23,7 @@ import type { Text } from '../../domain/text.ts';
 import type { Db } from '../../store/db.ts';
 import { type ShownImport, showImport } from '../../store/imports/import-lists.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { count, id, instant, money, namedSchema, partnerName, text } from '../fields.ts';
 import { paymentBasis } from '../ledger/fields.ts';
 import { readPathId } from '../refusals.ts';

@@ -13,7 +13,7 @@ import { REASON_LENGTH_MAX } from '../../domain/text-lengths.ts';
 import { IDENTITY_STATES } from '../../domain/users/company-login.ts';
 import { USER_ROLES, type UserRole } from '../../domain/users/user-role.ts';
 import { IDENTITY_STATE_WORDS } from '../../domain/users/user-words.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { type IdentityRow, listIdentities } from '../../store/users/identities.ts';
 import { listUsers } from '../../store/users/users.ts';
 import { type DataOptions, dataOption } from '../data-folder.ts';

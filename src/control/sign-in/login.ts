@@ -30,7 +30,7 @@ import { USER_NAME_LENGTH_MAX, userNameKey } from '../../domain/users/user-name.
 import { addressOf } from '../../http/wrong-tokens.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import { findUserByName, hasUsers, recordSignInTime, type UserRights } from '../../store/users/users.ts';
 import { companyLoginAddress, LOGIN_PATH, nextPage } from './next-page.ts';
 import { escapeHtml, link, sendPage } from './page.ts';

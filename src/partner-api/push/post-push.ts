@@ -42,7 +42,7 @@ import { traceIdOf } from '../../http/trace.ts';
 import type { CredentialOwner } from '../../store/partners/credentials.ts';
 import { readPausedSince } from '../../store/pushes/push-pauses.ts';
 import { findPush, type PushRow } from '../../store/pushes/pushes.ts';
-import type { Store } from '../../store/transaction.ts';
+import type { Store } from '../../store/store.ts';
 import type { CountedPush } from '../../telemetry/metrics/pushes.ts';
 import { reauthenticatePartner } from '../authenticate.ts';
 import { AcceptGate } from './accept-gate.ts';

@@ -7,7 +7,7 @@ import { BankAccount } from '../entities/bank-account.ts';
 import { openNumber } from '../payees/account-numbers.ts';
 import { isGivenUp } from '../secret-box.ts';
 import { alias, assign, insertInto, is, type Picked, pick, type RowOf, sql } from '../statement.ts';
-import type { Store } from '../transaction.ts';
+import type { Store } from '../store.ts';
 
 const version = alias(BankAccount, 'v');
 const lock = alias(ReconciliationLock);

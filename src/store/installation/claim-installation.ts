@@ -1,6 +1,6 @@
 /** Gives each installation's database a number of its own, so that two of them never assign the same id (IDS-2). */
 import { Failure } from '../../errors/errors.ts';
-import type { Store } from '../transaction.ts';
+import type { Store } from '../store.ts';
 import { listIdTables } from './id-tables.ts';
 import { findHighestId, findInstallation, lockInstallation, setInstallationNumber } from './installations.ts';
 

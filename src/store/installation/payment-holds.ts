@@ -12,8 +12,9 @@ import { PaymentHold } from '../entities/installation.ts';
 import { PaymentList } from '../entities/payment-list.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
+import type { Store } from '../store.ts';
 import { toDatetime } from '../text-in-sql.ts';
-import type { Store, Transaction } from '../transaction.ts';
+import type { Transaction } from '../transaction.ts';
 import { SERVER_ID } from './installations.ts';
 
 const h = alias(PaymentHold, 'payment_hold');

@@ -9,7 +9,7 @@ import { AllowedRelease } from '../entities/installation.ts';
 import { requestWalksOfAllPartners } from '../owed/stale-stations.ts';
 import { noteKeys } from '../secrets/used-keys.ts';
 import { AS, alias, insertInto, is, pick, sql } from '../statement.ts';
-import type { Store } from '../transaction.ts';
+import type { Store } from '../store.ts';
 
 const allowed = alias(AllowedRelease);
 export const NOTE_EVERY_MS = 10_000;

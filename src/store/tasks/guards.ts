@@ -15,7 +15,8 @@ import type { Db } from '../db.ts';
 import { StationGuard } from '../entities/engine.ts';
 import { isLockedElsewhere } from '../locked-elsewhere.ts';
 import { alias, insertInto, is, type Picked, pick, type Statement, sql } from '../statement.ts';
-import { isLockWait, type LockedGuard, type Store, Transaction } from '../transaction.ts';
+import { isLockWait, type Store } from '../store.ts';
+import { type LockedGuard, Transaction } from '../transaction.ts';
 
 const g = alias(StationGuard);
 

@@ -6,7 +6,7 @@ import { delayAfter } from '../../domain/users/sign-in-delay.ts';
 import type { Db } from '../db.ts';
 import { WrongPassword } from '../entities/user.ts';
 import { AS, alias, insertInto, sql } from '../statement.ts';
-import type { Store } from '../transaction.ts';
+import type { Store } from '../store.ts';
 
 const p = alias(WrongPassword);
 

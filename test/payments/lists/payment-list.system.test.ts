@@ -7,7 +7,7 @@
 import { expect } from 'chai';
 import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
 import { sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { Mappings } from '../../support/database/tables.ts';

@@ -24,7 +24,7 @@ import { Place } from '../../../src/domain/pushes/place.ts';
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { PartnerBills, Places, Sessions, Versions } from '../../support/database/tables.ts';
 import { holdRows, readTask, untilWaiting } from '../../support/engine/engine.ts';
 import { listTasks, makeTasksDue } from '../../support/engine/tasks.ts';

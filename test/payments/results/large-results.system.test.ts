@@ -13,7 +13,8 @@ import { listDoubtfulBills } from '../../../src/store/payments/orders/doubtful-b
 import { listOrderBills } from '../../../src/store/payments/orders/order-bill-lists.ts';
 import { readOrderFigures, storeVersionFigures } from '../../../src/store/payments/orders/order-figures.ts';
 import { row, sql } from '../../../src/store/statement.ts';
-import type { Store, Transaction } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
+import type { Transaction } from '../../../src/store/transaction.ts';
 import { plain } from '../../support/database/plain-sql.ts';
 import { countRowsRead } from '../../support/database/rows-read.ts';
 import { Locks, OrderBills, Orders } from '../../support/database/tables.ts';

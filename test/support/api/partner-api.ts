@@ -7,7 +7,7 @@ import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import type { Pingable } from '../../../src/http/health.ts';
 import { listen } from '../../../src/http/server.ts';
 import type { SigningSettings } from '../../../src/partner-api/verify-signature.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { PushResult } from '../../../src/telemetry/metrics/pushes.ts';
 import type { AcceptedBody, OrRefusal, PartnerBodyOf, UnknownBody } from './answer-types.ts';
 

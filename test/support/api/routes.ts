@@ -3,7 +3,7 @@
 import { BankAccount } from '../../../src/store/entities/bank-account.ts';
 import type { Statement } from '../../../src/store/statement.ts';
 import { AS, alias, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import {
   BulkActions,
   Imports,

@@ -12,7 +12,7 @@ import { ProjectIncomeDifference } from '../../../src/store/entities/difference.
 import { PartnerTable } from '../../../src/store/entities/partner.ts';
 import { Push, PushedRow, PushedRowPlace } from '../../../src/store/entities/push.ts';
 import { AS, alias, pick, row, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import {
   Differences,
   Outcomes,

@@ -3,7 +3,7 @@
 import { rules } from '../../../src/actions/inspection/all.ts';
 import { runRules } from '../../../src/actions/inspection/run-rules.ts';
 import type { RuleResult } from '../../../src/domain/inspection/inspection.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 
 const SHOWN_MAX = 20;
 

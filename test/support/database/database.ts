@@ -6,7 +6,8 @@ import type { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../../config/mikro-orm.config.ts';
 import { claimInstallation } from '../../../src/store/installation/claim-installation.ts';
 import { openOrm } from '../../../src/store/open-store.ts';
-import { Store, type StoreHooks, type Transaction } from '../../../src/store/transaction.ts';
+import { Store, type StoreHooks } from '../../../src/store/store.ts';
+import type { Transaction } from '../../../src/store/transaction.ts';
 import { getStack } from '../run/servers.ts';
 import { createDatabase, onServer, returnDatabase, takeDatabase } from './kept-databases.ts';
 

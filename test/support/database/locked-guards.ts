@@ -1,7 +1,7 @@
 /** Shows which guard rows of stations another transaction has locked at this moment. */
 
 import { sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { World } from '../worlds/stages.ts';
 import { Guards } from './tables.ts';
 

@@ -1,5 +1,6 @@
 /** A store in whose transactions a test can act between statements. */
-import { Store, type Transaction } from '../../../src/store/transaction.ts';
+import { Store } from '../../../src/store/store.ts';
+import type { Transaction } from '../../../src/store/transaction.ts';
 import { WatchedTransaction } from '../worlds/stages.ts';
 
 export class WatchedStore extends Store {

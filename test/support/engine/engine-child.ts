@@ -6,7 +6,7 @@
 import { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../../config/mikro-orm.config.ts';
 import { takeTurn } from '../../../src/engine/take-turn.ts';
-import { Store } from '../../../src/store/transaction.ts';
+import { Store } from '../../../src/store/store.ts';
 import type { ChildOptions, ChildReport } from './child.ts';
 import { makeEngine } from './engine.ts';
 

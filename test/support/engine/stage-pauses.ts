@@ -1,7 +1,7 @@
 /** Pauses or resumes a stage. Unlike an operator's request, this writes no audit entry and wakes no worker. */
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
+import type { Store } from '../../../src/store/store.ts';
 import * as control from '../../../src/store/tasks/stage-control.ts';
-import type { Store } from '../../../src/store/transaction.ts';
 
 export async function setStagePaused(
   store: Store,

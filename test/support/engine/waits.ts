@@ -4,7 +4,7 @@
  */
 
 import { AS, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { Tasks } from '../database/tables.ts';
 
 /** Allowed is twice the waiting time without the large push, or half a second more, whichever is longer. */

@@ -12,7 +12,8 @@ import { flushCompileCache } from 'node:module';
 import { isStageName } from '../../../src/domain/tasks/stage.ts';
 import { SqlRunner } from '../../../src/store/db.ts';
 import type { Statement } from '../../../src/store/statement.ts';
-import { Store, type Transaction } from '../../../src/store/transaction.ts';
+import { Store } from '../../../src/store/store.ts';
+import type { Transaction } from '../../../src/store/transaction.ts';
 
 const killAt = process.env.TEST_KILL_POINT ?? '';
 const signal = process.env.TEST_KILL_SIGNAL === 'SIGSTOP' ? 'SIGSTOP' : 'SIGKILL';

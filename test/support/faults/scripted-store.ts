@@ -1,5 +1,6 @@
 /** A store that counts its outermost transactions and can lose the answers to their commits. */
-import { Store, type Transaction } from '../../../src/store/transaction.ts';
+import { Store } from '../../../src/store/store.ts';
+import type { Transaction } from '../../../src/store/transaction.ts';
 
 export class ScriptedStore extends Store {
   /** Number of transactions that have begun. */

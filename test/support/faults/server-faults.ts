@@ -1,7 +1,7 @@
 /** Temporary faults of a real MySQL server: it is read-only, has too many connections, or is full. */
 import type { Db } from '../../../src/store/db.ts';
 import { AS, row, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { plain } from '../database/plain-sql.ts';
 
 /**

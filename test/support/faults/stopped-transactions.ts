@@ -5,7 +5,8 @@
 
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
-import type { Store, Transaction } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
+import type { Transaction } from '../../../src/store/transaction.ts';
 import { signal, untilWaiting } from '../engine/engine.ts';
 import { changeTasks } from '../engine/tasks.ts';
 import type { Payments } from '../worlds/payments.ts';

@@ -9,7 +9,7 @@ import {
 import { StationMappingTable } from '../../../src/store/entities/partner.ts';
 import { recalculateAccounts } from '../../../src/store/ledger/projections.ts';
 import { alias, pick, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { Differences, Mappings, PartnerAccounts, PartnerBills, Snapshots } from '../database/tables.ts';
 import type { Roofs } from './roofs.ts';
 

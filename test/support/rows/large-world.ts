@@ -10,7 +10,7 @@ import { stationTaskCode } from '../../../src/domain/tasks/task-codes.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { OwedPart } from '../../../src/store/entities/owed.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { plain } from '../database/plain-sql.ts';
 import {
   type AnyTable,

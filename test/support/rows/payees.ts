@@ -9,7 +9,7 @@ import {
   type AccountKind,
 } from '../../../src/domain/payees/bank-account.ts';
 import type { SecretKey } from '../../../src/store/secret-box.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 
 const KEY = Buffer.alloc(32, 'key of the tests');
 export const TEST_KEYS: readonly [SecretKey] = [{ name: 'test', key: createSecretKey(KEY) }];

@@ -3,8 +3,8 @@
 import { Place } from '../../../src/domain/pushes/place.ts';
 import { snapshotTaskCode, stationTaskCode } from '../../../src/domain/tasks/task-codes.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../../src/store/tasks/guards.ts';
-import type { Store } from '../../../src/store/transaction.ts';
 import {
   type AnyTable,
   Audits,

@@ -7,7 +7,7 @@ import { ensureSlots } from '../../../src/engine/ensure-slots.ts';
 import { PlatformAccount } from '../../../src/store/entities/income.ts';
 import { recalculateAccounts } from '../../../src/store/ledger/projections.ts';
 import { alias, pick, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { Mappings, type Partners, PlatformAccounts, PlatformBills, Snapshots } from '../database/tables.ts';
 import { billOf, type PushedStation } from '../system/rooftally.ts';
 import { type Columns, type MadeMapping, type MadePartner, makeMappings, makePartner } from './factory.ts';

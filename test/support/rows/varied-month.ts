@@ -4,7 +4,7 @@
  */
 import { Place } from '../../../src/domain/pushes/place.ts';
 import type { Db } from '../../../src/store/db.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import {
   Differences,
   PartnerAccounts,

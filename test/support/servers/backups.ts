@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
 import { listIdTables } from '../../../src/store/installation/id-tables.ts';
 import { AS, row, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { plain } from '../database/plain-sql.ts';
 
 export interface Backup {

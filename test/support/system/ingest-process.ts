@@ -1,7 +1,7 @@
 /** The partners' API as a separate process, whose memory `large-push.full.test.ts` limits and measures. */
 import { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../../config/mikro-orm.config.ts';
-import { Store } from '../../../src/store/transaction.ts';
+import { Store } from '../../../src/store/store.ts';
 import { startPartnerApi } from '../api/partner-api.ts';
 
 const databaseUrl = process.argv[2]!;

@@ -8,7 +8,7 @@ import { type Config, readConfig } from '../../../config/config.ts';
 import type { SchedulerJob } from '../../../src/engine/scheduler/scheduler.ts';
 import { type Role, type Running, startRooftally } from '../../../src/main.ts';
 import { AS, pick, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { DiskReader } from '../../../src/telemetry/disk.ts';
 import type { BodyOf, OrRefusal, UnknownBody } from '../api/answer-types.ts';
 import { checkPlaces } from '../checks/recompute-places.ts';

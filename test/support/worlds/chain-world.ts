@@ -18,7 +18,7 @@ import { IncomeDifference } from '../../../src/store/entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../../../src/store/entities/income.ts';
 import { PushedRow, PushedRowPlace } from '../../../src/store/entities/push.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { Answer, PartnerApi } from '../api/partner-api.ts';
 import { PartnerAccounts, type PushedRows, Slots, Tasks } from '../database/tables.ts';
 import { countOpenWork, getTask } from '../engine/tasks.ts';

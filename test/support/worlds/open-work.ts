@@ -3,7 +3,7 @@
  * selection, a payment order, a bill that needs an approval, and previews of a bulk action and an import.
  */
 import { expect } from 'chai';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { DEFAULT_USER } from '../browser/console-world.ts';
 import type { Locks } from '../database/tables.ts';
 import { type Columns, makeMapping, makePartner } from '../rows/factory.ts';

@@ -18,7 +18,7 @@ import { PaymentOrderTable, PaymentOrderVersionTable } from '../../../src/store/
 import { SelectionSessionTable } from '../../../src/store/entities/selection.ts';
 import { takeOrderNo } from '../../../src/store/installation/short-numbers.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { BodyOf } from '../api/answer-types.ts';
 import type { Answer } from '../api/control-plane.ts';
 import { type ControlPlane, startControlPlane } from '../api/control-plane.ts';

@@ -16,7 +16,7 @@ import type { Engine } from '../../../src/engine/engine.ts';
 import { type TurnOutcome, takeTurn } from '../../../src/engine/take-turn.ts';
 import type { Db } from '../../../src/store/db.ts';
 import { sql } from '../../../src/store/statement.ts';
-import type { Store } from '../../../src/store/transaction.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { Slots } from '../database/tables.ts';
 import type { TaskColumns } from '../engine/engine.ts';
 import {

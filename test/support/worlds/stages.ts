@@ -27,8 +27,9 @@ import { openPushes } from '../../../src/store/pushes/open-pushes.ts';
 import { takeAcceptNo } from '../../../src/store/pushes/pushes.ts';
 import type { Statement } from '../../../src/store/statement.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
+import type { Store } from '../../../src/store/store.ts';
 import type { SlotRight } from '../../../src/store/tasks/slots.ts';
-import { type Store, Transaction } from '../../../src/store/transaction.ts';
+import { Transaction } from '../../../src/store/transaction.ts';
 import { openTestStore, type TestStore, type TestStoreOptions } from '../database/database.ts';
 import {
   type Mappings,

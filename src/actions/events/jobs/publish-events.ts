@@ -7,7 +7,7 @@
 import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
 import { insertDeliveries } from '../../../store/events/deliveries.ts';
 import { listNewEventIds, lockFeeds, moveToFeeds } from '../../../store/events/events.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 
 const EVENTS_PER_RUN_MAX = 500;
 

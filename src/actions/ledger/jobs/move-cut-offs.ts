@@ -7,7 +7,7 @@ import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
 import { readMonthTimeMs } from '../../../store/clock.ts';
 import { Partner } from '../../../store/entities/partner.ts';
 import { listPartnersInOtherMonth } from '../../../store/partners/payment-terms.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { requestFullRefresh } from '../request-full-refresh.ts';
 
 const RUN_EVERY_MS = 10_000;

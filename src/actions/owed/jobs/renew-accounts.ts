@@ -17,9 +17,9 @@ import {
   moveWalk,
   type Walk,
 } from '../../../store/owed/stale-stations.ts';
+import type { Store } from '../../../store/store.ts';
 import { areWorkersBusy } from '../../../store/tasks/busy-workers.ts';
 import { ALL_MONTHS, NO_MONTH } from '../../../store/tasks/guards.ts';
-import type { Store } from '../../../store/transaction.ts';
 import { monotonicMs } from '../../../telemetry/clock.ts';
 import { renewByWorkers } from '../accounts-by-workers.ts';
 import { renewStations } from '../renew-stations.ts';

@@ -8,7 +8,7 @@ import { listAccessOf } from '../../../store/audit/account-access.ts';
 import type { Db } from '../../../store/db.ts';
 import { listUnconfirmedAccess } from '../../../store/payments/audit/unconfirmed-accounts.ts';
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { readBankEvidence } from '../hold/bank-evidence.ts';
 
 /** Each change of the auditor's account is confirmed once (AUD-7). */

@@ -8,7 +8,7 @@ import type { Db } from '../../../store/db.ts';
 import { Partner } from '../../../store/entities/partner.ts';
 import { listApprovers } from '../../../store/payments/audit/audits.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { noSuchPartner } from '../../ledger/refusals.ts';
 import { getActiveClerk } from '../orders/hand-over-order.ts';
 

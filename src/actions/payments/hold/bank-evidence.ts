@@ -18,7 +18,7 @@ import {
   saveUnprovedPeriod,
   sumOpenDebits,
 } from '../../../store/payments/hold/evidence.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 
 /** During a hold, later debits count too: the bank may pay a lost file days after it has got it. */
 const NO_END = '9999-12-31';

@@ -25,7 +25,7 @@ import {
   listUnknownReports,
   type StoredReport,
 } from '../../../store/payments/results/reports.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { refuse } from '../refusals.ts';
 import { assignReport } from '../results/assign-report.ts';
 import { type Decision, decideReports } from '../results/decide-reports.ts';

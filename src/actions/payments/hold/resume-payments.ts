@@ -7,7 +7,8 @@ import { clearHold, findPaymentHold, noticeLoadedDump } from '../../../store/ins
 import { saveUnprovedPeriod } from '../../../store/payments/hold/evidence.ts';
 import { hasRunningBankImport } from '../../../store/payments/hold/recovery.ts';
 import { countUnknownReports } from '../../../store/payments/results/reports.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { requireSecondPerson } from '../../users/second-person.ts';
 import { refuse } from '../refusals.ts';
 import { readBankEvidence } from './bank-evidence.ts';

@@ -27,7 +27,8 @@ import {
   templateIdOf,
 } from '../../../store/payments/lists/bank-templates.ts';
 import { type Batch, listTransfers, takeTemplateIfLive } from '../../../store/payments/lists/batches.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { noSuchAccount } from '../../payees/refusals.ts';
 import { refuse } from '../refusals.ts';
 

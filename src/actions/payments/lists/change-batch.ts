@@ -15,7 +15,8 @@ import {
   withdrawIfLive,
 } from '../../../store/payments/lists/batches.ts';
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { requireSecondPerson } from '../../users/second-person.ts';
 import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
 import { noSuchBatch, noSuchOrder, refuse } from '../refusals.ts';

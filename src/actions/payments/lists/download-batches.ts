@@ -25,7 +25,7 @@ import {
   listTransfers,
 } from '../../../store/payments/lists/batches.ts';
 import { findAccountChanges } from '../../../store/payments/orders/kept-accounts.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { requireNoHold } from '../hold/require-no-hold.ts';
 import { listWaitingOrders } from '../orders/next-errand.ts';
 import { refuse } from '../refusals.ts';

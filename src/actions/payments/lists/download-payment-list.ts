@@ -11,7 +11,8 @@ import {
   sumCompanies,
 } from '../../../store/payments/lists/payment-list-lines.ts';
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { requireNoHold } from '../hold/require-no-hold.ts';
 import { noSuchOrder } from '../refusals.ts';
 import { warnOfWrongPayment } from './download-batches.ts';

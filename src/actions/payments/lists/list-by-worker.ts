@@ -7,10 +7,11 @@ import type { TaskResult } from '../../../engine/stage-handler.ts';
 import { isFinalRefusal } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { findPaymentListOfVersion } from '../../../store/payments/lists/sent-orders.ts';
+import type { Store } from '../../../store/store.ts';
 import { listParts } from '../../../store/tasks/parts.ts';
 import { recordProgressIfRunning } from '../../../store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../../store/tasks/tasks.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { type ListRequest, makePaymentList, writeStep } from './make-payment-list.ts';
 
 const businessKeyOf = ({ paymentOrderId, paymentOrderVersionId }: OfVersion) =>

@@ -42,7 +42,8 @@ import { listExcludedOrderBills } from '../../../store/payments/orders/order-bil
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import { findOpenRevision } from '../../../store/payments/selection/sessions.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
 import { checkStations } from '../../ledger/check-stations.ts';
 import { findLateConcerns } from '../audit/gather-concerns.ts';

@@ -16,7 +16,8 @@ import {
   type PaymentListRow,
 } from '../../../store/payments/lists/sent-orders.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { refuseSamePerson } from '../../users/second-person.ts';
 import { lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';

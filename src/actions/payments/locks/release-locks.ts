@@ -4,7 +4,8 @@ import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit
 import { Failure, RefusedError } from '../../../errors/errors.ts';
 import { AUDIT_TARGET_LENGTH_MAX, recordOperation } from '../../../store/audit/operation-audit.ts';
 import { findVersion, lockOrder } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { requireNotAtBank } from '../lists/sent-to-bank.ts';
 import {
   type AcceptedLockRelease,

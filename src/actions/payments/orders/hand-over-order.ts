@@ -8,7 +8,7 @@ import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { findUserByName } from '../../../store/users/users.ts';
 import { noSuchOrder, requireOpenOrder } from '../refusals.ts';
 import type { Requester } from './second-person.ts';

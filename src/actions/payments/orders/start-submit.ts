@@ -21,7 +21,8 @@ import { insertSubmitBatches } from '../../../store/payments/orders/submit-batch
 import { type SelectionTotal, totalOfChosen } from '../../../store/payments/selection/session-bill-lists.ts';
 import { forgetDrops } from '../../../store/payments/selection/session-bills.ts';
 import { findSession, type SessionRow } from '../../../store/payments/selection/sessions.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { requireNoApprover } from '../audit/named-approvers.ts';
 import { requireNoHold } from '../hold/require-no-hold.ts';
 import { requireNotAtBank } from '../lists/sent-to-bank.ts';

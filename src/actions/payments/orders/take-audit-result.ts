@@ -32,7 +32,8 @@ import {
   type OrderRow,
   type VersionRow,
 } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { recordVerdicts } from '../../ledger/record-verdicts.ts';
 import { requireSecondPerson } from '../../users/second-person.ts';
 import { findAuditorConcerns } from '../audit/auditor-account.ts';

@@ -21,7 +21,8 @@ import {
 import { holdsLiveLocks } from '../../../store/payments/orders/reservations.ts';
 import { hasAnyPayment } from '../../../store/payments/results/payment-facts.ts';
 import { findSession } from '../../../store/payments/selection/sessions.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { requireNotAtBank } from '../lists/sent-to-bank.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
 import { noSuchOrder, refuse, requireOpenOrder } from '../refusals.ts';

@@ -39,8 +39,9 @@ import {
   type StoredSettlement,
 } from '../../../store/payments/overpayments/settlements.ts';
 import { findBillOfMonth, findSettlingBill } from '../../../store/payments/overpayments/settling-bills.ts';
+import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { announceOffset, announceRefund } from '../../events/announce.ts';
 import { afterPayment } from '../../ledger/after-change.ts';
 import { requireSecondPerson } from '../../users/second-person.ts';

@@ -24,7 +24,7 @@ import {
   type NewReport,
   type StoredReport,
 } from '../../../store/payments/results/reports.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { afterPayment } from '../../ledger/after-change.ts';
 import { refuse } from '../refusals.ts';
 import { NOTHING_TO_TAKE_BACK } from './bill-books.ts';

@@ -13,7 +13,8 @@ import { listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts'
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { StoredReport } from '../../../store/payments/results/reports.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import type { Author } from '../../payees/account-audit.ts';
 import { holdPayees } from '../../payees/decide-accounts.ts';
 import { noSuchOrder, refuse } from '../refusals.ts';

@@ -20,7 +20,8 @@ import {
   moveReport,
   type StoredReport,
 } from '../../../store/payments/results/reports.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { afterPayment } from '../../ledger/after-change.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';

@@ -19,7 +19,7 @@ import {
   listReportsOfMonths,
   type StoredReport,
 } from '../../../store/payments/results/reports.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import { type Author, noSuchReport, noteFacts } from './decide-reports.ts';

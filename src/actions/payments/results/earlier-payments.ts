@@ -40,8 +40,9 @@ import {
   type ReportSubject,
   type StoredReport,
 } from '../../../store/payments/results/reports.ts';
+import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { announceBills } from '../../events/announce.ts';
 import type { RowEnd } from '../../imports/import-kind.ts';
 import { afterPayment } from '../../ledger/after-change.ts';

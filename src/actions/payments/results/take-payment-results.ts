@@ -26,7 +26,8 @@ import { listOrdersOfBills } from '../../../store/payments/results/named-order-b
 import { listEvents } from '../../../store/payments/results/payment-events.ts';
 import { listPaymentsAndReversals } from '../../../store/payments/results/payment-facts.ts';
 import { attachBill, listReportsBy, moveReport } from '../../../store/payments/results/reports.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { saveReturnReasons } from '../../events/announce.ts';
 import { lockVersionAndOrder } from '../orders/lock-order.ts';
 import type { Requester } from '../orders/second-person.ts';

@@ -8,7 +8,7 @@ import type { ResultColumn } from '../../../domain/payments/results/result-claim
 import { isTitleOfUnpaid } from '../../../domain/payments/results/result-words.ts';
 import { readTable, requireColumns } from '../../../files/read-table.ts';
 import type { FileTable, TableLayout } from '../../../files/table.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { type CheckedResult, checkResults } from './check-results.ts';
 import type { PublishedOrder } from './published-order.ts';

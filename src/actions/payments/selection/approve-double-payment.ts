@@ -20,8 +20,9 @@ import {
   isInOrderOrPaid,
   withdrawApproval,
 } from '../../../store/payments/selection/double-payments.ts';
+import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { afterDecision } from '../../ledger/after-change.ts';
 import { noSuchBill } from '../../ledger/refusals.ts';
 import { refuse } from '../refusals.ts';

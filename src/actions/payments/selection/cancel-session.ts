@@ -12,7 +12,8 @@ import { PaymentOrderVersion } from '../../../store/entities/payment.ts';
 import { SelectionSession } from '../../../store/entities/selection.ts';
 import { cancelOpenPhases } from '../../../store/payments/orders/submit-batches.ts';
 import { findSession } from '../../../store/payments/selection/sessions.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
 import { noSuchSession, refuse } from '../refusals.ts';
 

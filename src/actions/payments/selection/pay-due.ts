@@ -21,7 +21,7 @@ import {
 } from '../../../store/payments/selection/due-bills.ts';
 import { listPayableMonths } from '../../../store/payments/selection/payable-months.ts';
 import { listOrders } from '../../../store/payments/session-and-order-lists.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { createSnapshots } from '../../ledger/create-snapshots.ts';
 import { noSuchPartner } from '../../ledger/refusals.ts';
 import { submitSession } from '../orders/start-submit.ts';

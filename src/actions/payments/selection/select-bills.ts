@@ -30,7 +30,8 @@ import {
 } from '../../../store/payments/selection/session-bills.ts';
 import { findSession, type SessionRow } from '../../../store/payments/selection/sessions.ts';
 import { listCompaniesOfMonths } from '../../../store/stations/company-moves.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import { noSuchSession, refuse } from '../refusals.ts';
 import { changeChosenBills, forgetDifferingFigures, storeSelectionFigures } from './session-figures.ts';
 

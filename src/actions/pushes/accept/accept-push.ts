@@ -32,8 +32,9 @@ import {
 import { insertPushMonths } from '../../../store/pushes/push-months.ts';
 import { insertPushedRows, type NewPushedRow } from '../../../store/pushes/pushed-rows.ts';
 import { insertPush, takeAcceptNo } from '../../../store/pushes/pushes.ts';
+import type { Store } from '../../../store/store.ts';
 import type { TaskSeed } from '../../../store/tasks/tasks.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 import type { AcceptanceResults } from './acceptance-results.ts';
 import { type ReadPush, readStationLine } from './check-rows.ts';
 import { refusalOf } from './receipts.ts';

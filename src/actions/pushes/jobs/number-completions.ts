@@ -20,7 +20,8 @@ import {
   lockOpenPush,
   rememberWaitingRow,
 } from '../../../store/pushes/open-pushes.ts';
-import type { Store, Transaction } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Transaction } from '../../../store/transaction.ts';
 
 /** Maximum number of pushes that one statement and one run read. The next run continues after them. */
 const PUSHES_PER_RUN_MAX = 1_000;

@@ -16,8 +16,8 @@ import {
   lockPlans,
   saveMarks,
 } from '../../../store/rent-plans/rent-plans.ts';
+import type { Store } from '../../../store/store.ts';
 import { guardFromMonth, lockGuards } from '../../../store/tasks/guards.ts';
-import type { Store } from '../../../store/transaction.ts';
 import { BILLS_AT_ONCE, followPlans } from '../planned-bills.ts';
 
 const RUN_EVERY_MS = 5_000;

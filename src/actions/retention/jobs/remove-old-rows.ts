@@ -31,9 +31,9 @@ import {
   removeAgedTasks,
   retirePush,
 } from '../../../store/retention/retention.ts';
+import type { Store } from '../../../store/store.ts';
 import { isJobPaused } from '../../../store/tasks/job-control.ts';
 import { renewLeadership, stepDown, tryLead } from '../../../store/tasks/leaders.ts';
-import type { Store } from '../../../store/transaction.ts';
 import { monotonicMs } from '../../../telemetry/clock.ts';
 
 const PUSHES_READ_AT_ONCE = 50;

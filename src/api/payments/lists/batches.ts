@@ -28,7 +28,7 @@ import { malformed } from '../../../http/query.ts';
 import { instantOrNull, isoInstant } from '../../../store/instant.ts';
 import { type Batch, listBatches } from '../../../store/payments/lists/batches.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, namedSchema, partnerName, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';

@@ -20,7 +20,7 @@ import {
   readKeptAccountIds,
   readKeptAccounts,
 } from '../../../store/payments/orders/kept-accounts.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { columnOf } from '../../headings.ts';
 import type { TableToSend } from '../../serve-list.ts';
 

@@ -23,7 +23,7 @@ import { listApprovers, listAudits, type StoredAudit } from '../../../store/paym
 import { findConcernFigures, listConcerns } from '../../../store/payments/audit/concerns.ts';
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
 import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
 import { releasedWord } from '../../released-words.ts';
 

@@ -28,7 +28,7 @@ import {
   listOrders,
   listOrderVersions,
 } from '../../../store/payments/session-and-order-lists.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import * as fields from '../../body-fields.ts';
 import {
   billsAndAmount,

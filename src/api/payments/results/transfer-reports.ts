@@ -11,7 +11,7 @@ import {
   RESULT_OUTCOMES,
 } from '../../../domain/payments/results/unmatched-result.ts';
 import type { Language } from '../../../domain/text.ts';
-import type { Store } from '../../../store/transaction.ts';
+import type { Store } from '../../../store/store.ts';
 import type { Operator } from '../../access/signed-in.ts';
 import * as fields from '../../body-fields.ts';
 import { id, instant, money, month, namedSchema, text } from '../../fields.ts';
