@@ -22,7 +22,7 @@ const parts = {
   cli: '^src/cli/',
   stack: '^src/stack/',
   config: '^config/',
-  main: '^src/main\\.ts$',
+  main: '^src/(main\\.ts$|process/)',
   bench: '^bench/',
   demo: '^examples/(demo|store|generator)/',
   errands: '^examples/errands/',

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
 import { AdminClient } from '../examples/errands/client.ts';
-import type { Role } from '../src/main.ts';
+import type { Role } from '../src/process/options.ts';
 import { closeStore, openStore } from '../src/store/open-store.ts';
 import { identifier, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/store.ts';

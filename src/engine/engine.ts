@@ -1,4 +1,4 @@
-/** The dependencies of the engine, which runs the tasks of all stages. `src/main.ts` builds them once. */
+/** The dependencies of the engine, which runs the tasks of all stages. `src/process/parts.ts` builds them once. */
 
 import type { Store } from '../store/store.ts';
 import type { Observer } from '../telemetry/metrics/observer.ts';

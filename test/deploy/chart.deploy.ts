@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { dashboards } from '../../deploy/grafana/source/all.ts';
 import { withStore } from '../../src/cli/database.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
-import { MONITORING_CONNECTIONS } from '../../src/main.ts';
+import { MONITORING_CONNECTIONS } from '../../src/process/parts.ts';
 import { blocksOf, getBlock } from '../support/checks/pages.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { listTasks } from '../support/engine/tasks.ts';

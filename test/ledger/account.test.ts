@@ -15,7 +15,7 @@ import { addMonths } from '../../src/domain/month.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { type Failure, FencedOutError } from '../../src/errors/errors.ts';
-import { buildActors } from '../../src/main.ts';
+import { buildActors } from '../../src/process/actors.ts';
 import type { Db } from '../../src/store/db.ts';
 import { recalculateAccounts } from '../../src/store/ledger/projections.ts';
 import { payableValueOf } from '../../src/store/ledger/worth.ts';

@@ -25,7 +25,7 @@ import { numberCompletions } from '../../src/actions/pushes/jobs/number-completi
 import type { RuleResult } from '../../src/domain/inspection/inspection.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import type { BackgroundJob } from '../../src/engine/scheduler/scheduler.ts';
-import { buildJobs } from '../../src/main.ts';
+import { buildJobs } from '../../src/process/scheduler.ts';
 import { ReportedFinding } from '../../src/store/entities/message.ts';
 import { findLatestInspection } from '../../src/store/inspection/inspections.ts';
 import {

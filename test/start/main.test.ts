@@ -1,4 +1,4 @@
-/** The parts of `src/main.ts` that need no servers: the scheduler's jobs, and the order and time limits of a stop. */
+/** The parts of `src/process/` that need no servers: the scheduler's jobs, and the order and time limits of a stop. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { mock } from 'node:test';
@@ -7,7 +7,9 @@ import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { environmentSchema } from '../../config/settings.ts';
 import type { HttpServer } from '../../src/http/server.ts';
-import { buildJobs, type Role, stopAll, stopInOrder } from '../../src/main.ts';
+import { stopAll, stopInOrder } from '../../src/process/cleanups.ts';
+import type { Role } from '../../src/process/options.ts';
+import { buildJobs } from '../../src/process/scheduler.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
 
 const configOf = (settings: Record<string, string>) =>

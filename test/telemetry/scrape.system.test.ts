@@ -6,7 +6,8 @@
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { LEADER_NAME } from '../../src/engine/scheduler/scheduler.ts';
-import { type Role, type Running, startRooftally } from '../../src/main.ts';
+import { type Running, startRooftally } from '../../src/main.ts';
+import type { Role } from '../../src/process/options.ts';
 import { sql } from '../../src/store/statement.ts';
 import { stepDown } from '../../src/store/tasks/leaders.ts';
 import { Leaders } from '../support/database/tables.ts';
