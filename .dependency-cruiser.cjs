@@ -75,7 +75,8 @@ const actionsMayUse = {
   stations: ['ledger', 'statements', 'payees', 'rent-plans'],
   bank: ['payments', 'ledger', 'events', 'users'],
   bulk: ['ledger'],
-  'rent-plans': ['ledger'],
+  // A file of stations may bring plans, and a file of plans names its stations as that one does.
+  'rent-plans': ['ledger', 'stations'],
   owed: ['ledger', 'pushes', 'statements', 'users'],
   partners: ['ledger'],
   imports: ['ledger'],

@@ -49,7 +49,7 @@ import { checkResultFile, importResultFile } from './payments/results/result-fil
 import { UNMATCHED_RESULT_ROUTES } from './payments/results/unmatched-results.ts';
 import { APPROVAL_ROUTES } from './payments/selection/double-payment-approvals.ts';
 import { SESSION_ROUTES } from './payments/selection/payment-sessions.ts';
-import { PAYMENT_STOP_ROUTES } from './payments/selection/payment-stops.ts';
+import { PAYMENT_STOP_ROUTES } from './payments/stops/payment-stops.ts';
 import { PUSH_ROUTES } from './pushes/pushes.ts';
 import { RENT_PLAN_ROUTES } from './rent-plans/rent-plans.ts';
 import { RETENTION_ROUTES } from './retention/retention.ts';

@@ -6,7 +6,7 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { NewEvent } from '../../src/store/entities/event.ts';
 import { FileImport } from '../../src/store/entities/import.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
-import { PaymentStop } from '../../src/store/entities/order-audit.ts';
+import { PaymentStop } from '../../src/store/entities/payment-stop.ts';
 import { alias, assign, insertInto, pick, sql } from '../../src/store/statement.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { ask, openPayments, type Payments, submitAll, verify } from '../support/worlds/payments.ts';

@@ -6,7 +6,7 @@ import { OBSTACLE_CODES, OBSTACLES } from '../../src/domain/obstacles/obstacles.
 import { arrangeInbox, type FoundCase } from '../../src/domain/overview/inbox.ts';
 import { sameText } from '../../src/domain/text.ts';
 import type { Engine } from '../../src/engine/engine.ts';
-import { PaymentStop } from '../../src/store/entities/order-audit.ts';
+import { PaymentStop } from '../../src/store/entities/payment-stop.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';

@@ -1,6 +1,6 @@
 /** Ledgers as companies write them, from the file to the rows of a plan. No database is needed. */
 import { expect } from 'chai';
-import { PLAN_COLUMNS, readLeaseTable } from '../../src/actions/stations/lease-table.ts';
+import { PLAN_COLUMNS, readLeaseTable } from '../../src/actions/rent-plans/import/lease-table.ts';
 import { findEnd, findTerm } from '../../src/domain/imports/remarks.ts';
 import { readLease } from '../../src/domain/rent-plans/lease.ts';
 import { addUp, faultOfRows, rentOfMonth, rowText } from '../../src/domain/rent-plans/rent-plan.ts';

@@ -10,7 +10,7 @@ import { stationPath } from '../links.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { StationPayees } from '../payees/station-payees.tsx';
-import { StopNotice } from '../payments/audit/payment-stops.tsx';
+import { StopNotice } from '../payments/stops/payment-stops.tsx';
 import { StationPlan } from '../rent-plans/station-plan.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CreateMapping } from '../stations/create-mapping.tsx';

@@ -20,7 +20,7 @@ import { StationAccounts } from '../owed/station-accounts.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { StationPayees } from '../payees/station-payees.tsx';
-import { StopButton, StopNotice } from '../payments/audit/payment-stops.tsx';
+import { StopButton, StopNotice } from '../payments/stops/payment-stops.tsx';
 import { StationPlan } from '../rent-plans/station-plan.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CompleteMapping } from '../stations/change-mapping.tsx';

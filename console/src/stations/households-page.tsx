@@ -25,7 +25,7 @@ import { StateTag } from '../parts/state-tag.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { ACCOUNT_TONES } from '../payees/account-columns.tsx';
 import { ApproveAccounts } from '../payees/approve-accounts.tsx';
-import { ChangeStop } from '../payments/audit/payment-stops.tsx';
+import { ChangeStop } from '../payments/stops/payment-stops.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { CompleteMapping } from './change-mapping.tsx';

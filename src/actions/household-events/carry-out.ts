@@ -25,7 +25,7 @@ import { type HistoryPlan, planHistory } from '../stations/plan-history.ts';
 import { listPayeesOf, lockCardsElsewhere } from './other-roofs.ts';
 import * as refusals from './refusals.ts';
 
-export interface Report {
+export interface ReportedEvent {
   readonly platformStationId: string;
   readonly happening: Happening;
   /** Has passed `faultsOfDetails`. */
@@ -59,7 +59,7 @@ export function getOwnerConcerned(owners: Periods, happening: Happening): Period
 /** @param enteredBy counts as having entered the card @throws RefusedError */
 export async function carryOut(
   tx: Transaction,
-  report: Report,
+  report: ReportedEvent,
   author: Author,
   enteredBy: string,
 ): Promise<Outcome> {
@@ -114,7 +114,7 @@ function editOf(happening: Happening, owner: Period): PeriodEdit | null {
 
 async function readMoney(
   tx: Transaction,
-  { platformStationId, happening }: Report,
+  { platformStationId, happening }: ReportedEvent,
   ownerId: string,
 ): Promise<EventMoney> {
   const owners = await getOwners(tx, platformStationId);

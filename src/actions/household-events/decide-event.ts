@@ -14,23 +14,30 @@ import {
   type StoredEvent,
 } from '../../store/household-events/household-events.ts';
 import { openNumber } from '../../store/payees/account-numbers.ts';
-import { findStopTime } from '../../store/payments/selection/payment-stops.ts';
+import { findStopTime } from '../../store/payments/stops/payment-stops.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { applyDecision, requestDecision, requireFilled } from '../owed/decide.ts';
 import type { Author } from '../payees/account-audit.ts';
 import { type Approval, approveVersions } from '../payees/decide-accounts.ts';
 import { refuse } from '../payments/refusals.ts';
-import { setPaymentStop } from '../payments/selection/stop-payments.ts';
+import { setPaymentStop } from '../payments/stops/stop-payments.ts';
 import { lockStations } from '../stations/change-history.ts';
 import { requireSecondPerson } from '../users/second-person.ts';
-import { carryOut, getOwnerConcerned, getOwners, type Outcome, type Report, tryOut } from './carry-out.ts';
+import {
+  carryOut,
+  getOwnerConcerned,
+  getOwners,
+  type Outcome,
+  type ReportedEvent,
+  tryOut,
+} from './carry-out.ts';
 import { holdCards, recordEvent } from './file-event.ts';
 import { listPayeesOf } from './other-roofs.ts';
 import * as refusals from './refusals.ts';
 
 /** Says what the approval of this report would do now. @throws RefusedError, as the filing would */
-export function previewReport(store: Store, report: Report, actor: string): Promise<Outcome> {
+export function previewReport(store: Store, report: ReportedEvent, actor: string): Promise<Outcome> {
   return store.transaction('preview household event', async (tx) => {
     await lockStations(tx, [report]);
     return tryOut(tx, (trial) => carryOut(trial, report, { actor, reason: null }, actor));
@@ -87,7 +94,7 @@ async function carryOutEvent(tx: Transaction, event: StoredEvent, author: Author
   );
 }
 
-function wholeCardOf(tx: Transaction, { card, sealedNumber }: StoredEvent): Report['card'] {
+function wholeCardOf(tx: Transaction, { card, sealedNumber }: StoredEvent): ReportedEvent['card'] {
   return card && { ...card, accountNo: openNumber(tx.secretKeys, sealedNumber!) };
 }
 

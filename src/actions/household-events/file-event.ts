@@ -23,15 +23,15 @@ import {
 } from '../../store/household-events/household-events.ts';
 import { openNumber, sealNumber } from '../../store/payees/account-numbers.ts';
 import type { StoredVersion } from '../../store/payees/versions.ts';
-import { findStopTime } from '../../store/payments/selection/payment-stops.ts';
+import { findStopTime } from '../../store/payments/stops/payment-stops.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { Author } from '../payees/account-audit.ts';
 import { holdPayees, rejectVersions } from '../payees/decide-accounts.ts';
 import { requireKeys } from '../payees/enter-accounts.ts';
-import { setPaymentStop } from '../payments/selection/stop-payments.ts';
+import { setPaymentStop } from '../payments/stops/stop-payments.ts';
 import { lockStations } from '../stations/change-history.ts';
-import { carryOut, getOwnerConcerned, getOwners, type Report, tryOut } from './carry-out.ts';
+import { carryOut, getOwnerConcerned, getOwners, type ReportedEvent, tryOut } from './carry-out.ts';
 import { listPayeesOf, lockCardsElsewhere } from './other-roofs.ts';
 import * as refusals from './refusals.ts';
 
@@ -40,7 +40,7 @@ type Filer = Author & { readonly reason: string };
 /** @returns with `isNew` false, the event that this request repeats @throws RefusedError; then nothing was changed */
 export function fileEvent(
   store: Store,
-  written: Report,
+  written: ReportedEvent,
   filer: Filer,
 ): Promise<{ readonly isNew: boolean; readonly event: StoredEvent }> {
   const report = { ...written, card: written.card && checkCard(written.card) };
@@ -93,7 +93,7 @@ function shownCardOf({ accountNo, ...details }: AccountDetails): ShownCard {
 /** A request that is done is repeated only as long as its result holds. The same can happen again later. */
 function isRepeat(
   tx: Transaction,
-  { happening, card }: Report,
+  { happening, card }: ReportedEvent,
   last: StoredEvent,
   owner: Period,
   payees: readonly StoredVersion[],
@@ -112,7 +112,7 @@ function isRepeat(
  */
 async function placeStop(
   tx: Transaction,
-  { platformStationId, happening }: Report,
+  { platformStationId, happening }: ReportedEvent,
   earlier: readonly StoredEvent[],
   filer: Filer,
 ): Promise<string | null> {

@@ -9,7 +9,7 @@
 import { assert } from '../../errors/errors.ts';
 import { listMappedPartners, listStationsWithProposals } from '../../store/ledger/checked-stations.ts';
 import { type DifferenceOfBill, listDifferencesOfBills } from '../../store/ledger/difference-of-bill.ts';
-import { renewAccounts } from '../../store/owed/stored-accounts.ts';
+import { storeOwnerAccounts } from '../../store/owed/stored-accounts.ts';
 import type { PartnerMonth } from '../../store/payments/results/paid-amounts.ts';
 import { filterMoved } from '../../store/stations/company-moves.ts';
 import { holdsGuards, platformStationGuard } from '../../store/tasks/guards.ts';
@@ -109,7 +109,7 @@ export async function beforeOrder(
 ): Promise<Station[]> {
   assertGuards(tx, stations);
   const shared = await listStationsWithProposals(tx, stations, partnerOrgId);
-  await renewAccounts(tx, idsOf(shared));
+  await storeOwnerAccounts(tx, idsOf(shared));
   return shared;
 }
 
@@ -123,7 +123,7 @@ export async function afterDecision(
   for (const [partnerOrgId, own] of Map.groupBy(bills, (one) => one.partnerOrgId))
     await refreshAccounts(tx, 'DECISION', partnerOrgId, await listDifferencesOfBills(tx, partnerOrgId, own));
   await recheck(tx, await listMappedPartners(tx, idsOf(stations)));
-  await renewAccounts(tx, idsOf(stations));
+  await storeOwnerAccounts(tx, idsOf(stations));
 }
 
 export interface HistoryChange {
@@ -137,7 +137,7 @@ export async function afterHistoryChange(tx: Transaction, { stations, moves }: H
   await moveToCompanies(tx, moves);
   await requestChecks(tx, await findOutdatedChecksAt(tx, stations));
   // This comes before the check, because it fixes how far payments belong to other owners' months (OWE-4).
-  await renewAccounts(tx, idsOf(stations));
+  await storeOwnerAccounts(tx, idsOf(stations));
   await recheck(tx, await listMappedPartners(tx, idsOf(stations)));
 }
 

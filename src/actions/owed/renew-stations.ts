@@ -2,7 +2,7 @@
 import { listSettledMonths, type RoofBooks } from '../../domain/owed/roof-books.ts';
 import { listDifferencesOfBills } from '../../store/ledger/difference-of-bill.ts';
 import { clearMarks, lockStaleStations } from '../../store/owed/stale-stations.ts';
-import { renewAccounts } from '../../store/owed/stored-accounts.ts';
+import { storeOwnerAccounts } from '../../store/owed/stored-accounts.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { recheck } from '../ledger/recheck-stations.ts';
 import { bookBillsAtEnd } from '../statements/book-bills.ts';
@@ -12,7 +12,7 @@ export async function renewStations(tx: Transaction, stationIds: readonly string
   const changed = await lockStaleStations(tx, stationIds);
   const ids = [...changed.keys()];
   if (ids.length === 0) return [];
-  const roofs = await renewAccounts(tx, ids, changed);
+  const roofs = await storeOwnerAccounts(tx, ids, changed);
   await clearMarks(tx, ids);
   // A change at one partner can end the need for a raise at another. If a bill changes, it marks its station again.
   await recheck(

@@ -8,9 +8,9 @@ import type { Db } from '../../store/db.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { listPlans } from '../../store/rent-plans/rent-plans.ts';
 import type { ImportContext } from '../imports/import-kind.ts';
+import type { FilePlan } from '../rent-plans/import/rent-plan-rows.ts';
 import { findPartners, findStations } from './find-named.ts';
 import { readCycle } from './mapping-rows.ts';
-import type { FilePlan } from './rent-plan-rows.ts';
 
 const STEP_SIZE = 500;
 

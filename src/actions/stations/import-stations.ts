@@ -13,15 +13,15 @@ import { lockGuards, partnerStationGuard, platformStationGuard } from '../../sto
 import type { Transaction } from '../../store/transaction.ts';
 import type { ImportContext, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
 import { PAYEE_HINTS } from '../payees/payee-rows.ts';
+import { PLAN_COLUMNS, PLAN_HINTS } from '../rent-plans/import/lease-table.ts';
+import { isPlanChange, undoPlans, writePlans } from '../rent-plans/import/rent-plan-rows.ts';
 import { ensureCompanies } from './change-companies.ts';
 import { changeMappings } from './change-mappings.ts';
 import { changeStations } from './change-stations.ts';
 import { checkStationRows } from './check-station-rows.ts';
 import { findStations } from './find-named.ts';
 import { writeRowChanges } from './history-rows.ts';
-import { PLAN_COLUMNS, PLAN_HINTS } from './lease-table.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
-import { isPlanChange, undoPlans, writePlans } from './rent-plan-rows.ts';
 import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './station-row-payees.ts';
 import { checkWithPlans, readStationTable } from './station-row-plans.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';

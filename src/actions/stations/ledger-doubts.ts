@@ -8,7 +8,7 @@ import type { FileTable, TableRow } from '../../files/table.ts';
 import { quoted, shortened } from '../../files/table-refusals.ts';
 import { findStoredNumbers } from '../../store/stations/similar-numbers.ts';
 import type { DoubtFinder } from '../imports/import-kind.ts';
-import type { LeaseLayout } from './lease-table.ts';
+import type { LeaseLayout } from '../rent-plans/import/lease-table.ts';
 import { CYCLE_OPTIONS, likelyCycle, readCycle } from './mapping-rows.ts';
 
 /** `word` has at most four characters, so that it may be shown although its column is private (SEC-2). */

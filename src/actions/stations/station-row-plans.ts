@@ -8,11 +8,16 @@ import { readCurrentMonth } from '../../store/clock.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../store/store.ts';
 import type { CheckedRow, ImportContext, ReadColumns } from '../imports/import-kind.ts';
+import { hasLease, readPlans } from '../rent-plans/import/file-plans.ts';
+import {
+  type LeaseLayout,
+  leaseColumnsOf,
+  PLAN_COLUMNS,
+  readLeaseTable,
+} from '../rent-plans/import/lease-table.ts';
+import { type FilePlan, judgePlans, refusalOfPlan } from '../rent-plans/import/rent-plan-rows.ts';
 import { beginWithPeriods, findStoredStarts } from './books-begin.ts';
-import { hasLease, readPlans } from './file-plans.ts';
 import { findStations } from './find-named.ts';
-import { type LeaseLayout, leaseColumnsOf, PLAN_COLUMNS, readLeaseTable } from './lease-table.ts';
-import { type FilePlan, judgePlans, refusalOfPlan } from './rent-plan-rows.ts';
 import { mapRows } from './station-row-payees.ts';
 import {
   STATION_COLUMNS,

@@ -4,10 +4,10 @@ import type { StationRequest } from '../../domain/stations/station.ts';
 import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import { PAYEE_COLUMNS, type PayeeRequest } from '../payees/payee-rows.ts';
+import type { RowPlan } from '../rent-plans/import/rent-plan-rows.ts';
 import type { WantedCompany } from './change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from './history-rows.ts';
 import { MAPPING_COLUMNS } from './mapping-rows.ts';
-import type { RowPlan } from './rent-plan-rows.ts';
 import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
 
 const { projectCompanyName, activeFromMonth, activeToMonth, ...rareMappingColumns } = MAPPING_COLUMNS;

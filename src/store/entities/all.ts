@@ -30,6 +30,7 @@ import * as payment from './payment.ts';
 import * as paymentBatch from './payment-batch.ts';
 import * as paymentList from './payment-list.ts';
 import * as paymentResult from './payment-result.ts';
+import * as paymentStop from './payment-stop.ts';
 import * as push from './push.ts';
 import * as rentPlan from './rent-plan.ts';
 import * as selection from './selection.ts';
@@ -63,6 +64,7 @@ export const entities = [
   ...Object.values(paymentBatch),
   ...Object.values(paymentList),
   ...Object.values(orderAudit),
+  ...Object.values(paymentStop),
   ...Object.values(orderFigures),
   ...Object.values(overpayment),
   ...Object.values(owed),

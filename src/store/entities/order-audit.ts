@@ -1,4 +1,4 @@
-/** What an audit must look at, its results, and payment stops (AUD-1 to AUD-5). */
+/** What an audit must look at, and its results (AUD-1 to AUD-4). */
 
 import { p } from '@mikro-orm/core';
 import type { ConcernReason, ConcernSum } from '../../domain/payments/audit/concern.ts';
@@ -107,18 +107,6 @@ export const BookChange = defineTable({
     now: text(40).nullable(),
     actor: text(80),
     note: text(500).nullable(),
-    createTime: createdAt(),
-  },
-});
-
-/** Added and removed under the station's guard. The audit log keeps the history. */
-export const PaymentStop = defineTable({
-  name: 'PaymentStop',
-  tableName: 'payment_stop',
-  properties: {
-    platformStationId: id().primary().autoincrement(false),
-    reason: text(500),
-    stoppedBy: text(80),
     createTime: createdAt(),
   },
 });

@@ -5,7 +5,7 @@ import { hasOpenResult } from '../payments/results/open-results.ts';
 import type { BillColumns } from '../payments/results/paid-amounts.ts';
 import { accountGapOf } from '../payments/selection/account-gaps.ts';
 import { isPaidToOther } from '../payments/selection/double-payments.ts';
-import { hasPaymentStop } from '../payments/selection/payment-stops.ts';
+import { hasPaymentStop } from '../payments/stops/payment-stops.ts';
 import { type Columns, joined, type Statement, sql } from '../statement.ts';
 import { isOutsideMapping } from '../stations/mapped-months.ts';
 

@@ -53,7 +53,7 @@ function resultOf(platformStationId: string, roof: StoredRoof) {
 }
 
 /** @returns the books that were read */
-export async function renewAccounts(
+export async function storeOwnerAccounts(
   db: Db,
   stationIds: readonly string[],
   openMonths?: RoofOptions['openMonths'],

@@ -16,10 +16,10 @@ import {
 } from '../entities/income.ts';
 import { StatementEntry, StatementPeriod } from '../entities/monthly-statement.ts';
 import { NumberChangeTable } from '../entities/number-change.ts';
-import { PaymentStop } from '../entities/order-audit.ts';
 import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { OrderBill } from '../entities/payment.ts';
 import { EarlierPayment } from '../entities/payment-result.ts';
+import { PaymentStop } from '../entities/payment-stop.ts';
 import { RentPlanTable } from '../entities/rent-plan.ts';
 import { CompanyChange, MappingCompany, OwnerChange } from '../entities/station-history.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';

@@ -2,7 +2,7 @@
 
 import type { Db } from '../../db.ts';
 import { hitsUniqueKey } from '../../duplicate-key.ts';
-import { PaymentStop } from '../../entities/order-audit.ts';
+import { PaymentStop } from '../../entities/payment-stop.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import type { IdPageRequest } from '../../lists/id-page.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';

@@ -4,13 +4,13 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { findAnswer, leftOutNote, option, refusalOfDoubts } from '../../domain/imports/doubt.ts';
-import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
-import type { Question } from '../../domain/imports/question.ts';
-import type { KeptChange } from '../../domain/imports/undo.ts';
-import { lastBillMonthOf, type PaymentCycle } from '../../domain/ledger/payment-terms.ts';
-import { addDays, addMonths, earlierMonth } from '../../domain/month.ts';
-import { addedRent, type PlannedMonth } from '../../domain/rent-plans/planned-month.ts';
+import { findAnswer, leftOutNote, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
+import type { Question } from '../../../domain/imports/question.ts';
+import type { KeptChange } from '../../../domain/imports/undo.ts';
+import { lastBillMonthOf, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
+import { addDays, addMonths, earlierMonth } from '../../../domain/month.ts';
+import { addedRent, type PlannedMonth } from '../../../domain/rent-plans/planned-month.ts';
 import {
   faultOfRows,
   type PlanRow,
@@ -18,20 +18,20 @@ import {
   type RentPlan,
   rentOfMonth,
   rowText,
-} from '../../domain/rent-plans/rent-plan.ts';
-import { fault } from '../../domain/stations/naming-faults.ts';
-import { RefusedError } from '../../errors/errors.ts';
-import type { TableRow } from '../../files/table.ts';
-import { readCurrentMonth } from '../../store/clock.ts';
-import type { Db } from '../../store/db.ts';
-import { keepChanges } from '../../store/imports/import-changes.ts';
-import { listPlans } from '../../store/rent-plans/rent-plans.ts';
-import { listOrderedSince } from '../../store/stations/withdrawals.ts';
-import { guardFromMonth, lockGuards, NO_MONTH } from '../../store/tasks/guards.ts';
-import type { Transaction } from '../../store/transaction.ts';
-import type { ImportContext, RowVerdict, UndoContext, UndoEnd } from '../imports/import-kind.ts';
-import { changePlans, previewPlans } from '../rent-plans/change-plans.ts';
-import { authorOf } from './mapping-rows.ts';
+} from '../../../domain/rent-plans/rent-plan.ts';
+import { fault } from '../../../domain/stations/naming-faults.ts';
+import { RefusedError } from '../../../errors/errors.ts';
+import type { TableRow } from '../../../files/table.ts';
+import { readCurrentMonth } from '../../../store/clock.ts';
+import type { Db } from '../../../store/db.ts';
+import { keepChanges } from '../../../store/imports/import-changes.ts';
+import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
+import { listOrderedSince } from '../../../store/stations/withdrawals.ts';
+import { guardFromMonth, lockGuards, NO_MONTH } from '../../../store/tasks/guards.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+import type { ImportContext, RowVerdict, UndoContext, UndoEnd } from '../../imports/import-kind.ts';
+import { authorOf } from '../../stations/mapping-rows.ts';
+import { changePlans, previewPlans } from '../change-plans.ts';
 
 export interface RowPlan {
   readonly after: RentPlan;

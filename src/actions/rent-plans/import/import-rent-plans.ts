@@ -1,11 +1,16 @@
 /** The import of rent plans for stations that exist (IMP-18). */
-import type { TableColumns, TableRow } from '../../files/table.ts';
-import type { StepwiseKind } from '../imports/import-kind.ts';
+import type { TableColumns, TableRow } from '../../../files/table.ts';
+import type { StepwiseKind } from '../../imports/import-kind.ts';
+import { cellFaultsOf, refusalOf } from '../../stations/find-named.ts';
+import { findStationIds } from '../../stations/import-payees.ts';
+import { readRow } from '../../stations/mapping-rows.ts';
+import {
+  COMPARED_HOUSEHOLD_HINT,
+  NAMING_COLUMNS,
+  OWN_STATION_NO_COLUMN,
+} from '../../stations/station-columns.ts';
 import { readPlans } from './file-plans.ts';
-import { cellFaultsOf, refusalOf } from './find-named.ts';
-import { findStationIds } from './import-payees.ts';
 import { PLAN_COLUMNS, PLAN_HINTS, readLeaseTable } from './lease-table.ts';
-import { readRow } from './mapping-rows.ts';
 import {
   judgePlans,
   outcomeOf,
@@ -14,7 +19,6 @@ import {
   undoPlans,
   writePlans,
 } from './rent-plan-rows.ts';
-import { COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
 
 const { platformStationNo: _, householdName, ...otherNames } = NAMING_COLUMNS;
 const COLUMNS = {

@@ -1,6 +1,6 @@
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { insertBookChanges } from '../../../store/payments/audit/changed-amounts.ts';
-import { deleteStop, insertStopIfNone } from '../../../store/payments/selection/payment-stops.ts';
+import { deleteStop, insertStopIfNone } from '../../../store/payments/stops/payment-stops.ts';
 import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';

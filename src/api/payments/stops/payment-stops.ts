@@ -1,9 +1,9 @@
 /** Payment stops of stations (AUD-5). */
 
 import { z } from 'zod';
-import { changePaymentStop } from '../../../actions/payments/selection/stop-payments.ts';
+import { changePaymentStop } from '../../../actions/payments/stops/stop-payments.ts';
 import { isoInstant } from '../../../store/instant.ts';
-import { listPaymentStops } from '../../../store/payments/selection/payment-stops.ts';
+import { listPaymentStops } from '../../../store/payments/stops/payment-stops.ts';
 import { listPlatformStationIds } from '../../../store/stations/station-mapping-changes.ts';
 import { id, instant, namedSchema, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';

@@ -1,10 +1,10 @@
 /** The columns of a lease. A ledger with steps or mountings is read again, with a column for each (IMP-17, IMP-23). */
-import { readRange } from '../../domain/rent-plans/lease.ts';
-import { findLeaseColumns, type LeaseColumn } from '../../domain/rent-plans/lease-columns.ts';
-import { yearsText } from '../../domain/rent-plans/lease-headings.ts';
-import { normaliseHeading } from '../../files/read-table.ts';
-import type { FileTable, ReadOptions, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
-import type { ReadColumns } from '../imports/import-kind.ts';
+import { readRange } from '../../../domain/rent-plans/lease.ts';
+import { findLeaseColumns, type LeaseColumn } from '../../../domain/rent-plans/lease-columns.ts';
+import { yearsText } from '../../../domain/rent-plans/lease-headings.ts';
+import { normaliseHeading } from '../../../files/read-table.ts';
+import type { FileTable, ReadOptions, TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
+import type { ReadColumns } from '../../imports/import-kind.ts';
 
 const UNITS = ['', '(元/块)', '(元/块/年)', '(元/块·年)', '(元/年/块)', '(元/年)', '(元/块/月)'];
 const AMOUNT = {
