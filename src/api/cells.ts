@@ -27,7 +27,7 @@ import type { Language, Text } from '../domain/text.ts';
 import { USER_ROLE_WORDS } from '../domain/users/user-words.ts';
 import type { Words } from '../domain/words.ts';
 import type { Cell } from '../files/write/csv.ts';
-import { releasedWord } from './released-words.ts';
+import { releasedWord } from './released/words.ts';
 
 /** For each column, the translations of its codes, such as `VERIFIED` → "verified" and "已校核". */
 export type ColumnWords = Readonly<Record<string, Words>>;

@@ -14,7 +14,6 @@ import { IMPORT_FILE_ROUTES } from './imports/import-files.ts';
 import { IMPORT_KIND_ROUTES } from './imports/import-kinds.ts';
 import { IMPORT_ROW_ROUTES } from './imports/import-rows.ts';
 import { IMPORT_ROUTES } from './imports/imports.ts';
-import { MAPPING_IMPORT_ROUTES } from './imports/mapping-imports.ts';
 import { recogniseImport } from './imports/recognition.ts';
 import { UNDO_ROUTES } from './imports/undo.ts';
 import { INSPECTION_ROUTES } from './inspection/inspections.ts';
@@ -22,7 +21,6 @@ import { LEDGER_ROUTES } from './ledger/routes.ts';
 import { listCompanyMonths } from './overview/company-months.ts';
 import { showDemo } from './overview/demo.ts';
 import { showDisk } from './overview/disk.ts';
-import { showErrands } from './overview/errands.ts';
 import { showFirstSteps } from './overview/first-steps.ts';
 import { showInbox } from './overview/inbox.ts';
 import { showLateAnswer } from './overview/late-answer.ts';
@@ -51,6 +49,9 @@ import { APPROVAL_ROUTES } from './payments/selection/double-payment-approvals.t
 import { SESSION_ROUTES } from './payments/selection/payment-sessions.ts';
 import { PAYMENT_STOP_ROUTES } from './payments/stops/payment-stops.ts';
 import { PUSH_ROUTES } from './pushes/pushes.ts';
+import { listDoubtful } from './released/doubtful-bills.ts';
+import { showErrands } from './released/errands.ts';
+import { MAPPING_IMPORT_ROUTES } from './released/mapping-imports.ts';
 import { RENT_PLAN_ROUTES } from './rent-plans/rent-plans.ts';
 import { RETENTION_ROUTES } from './retention/retention.ts';
 import type { Route } from './route.ts';
@@ -117,6 +118,7 @@ const DECLARED = [
   checkResultFile,
   importResultFile,
   ...UNMATCHED_RESULT_ROUTES,
+  listDoubtful,
   ...PAYMENT_HOLD_ROUTES,
   ...BATCH_ROUTES,
   ...BANK_TEMPLATE_ROUTES,

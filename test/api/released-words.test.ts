@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { readCell } from '../../src/api/cells.ts';
-import { releasedWord } from '../../src/api/released-words.ts';
+import { releasedWord } from '../../src/api/released/words.ts';
 import { CONCERN_WORDS } from '../../src/domain/payments/audit/concern-words.ts';
 import { REASON_AGAINST_WORDS } from '../../src/domain/payments/payment-words.ts';
 import type { Words } from '../../src/domain/words.ts';

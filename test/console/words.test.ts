@@ -1,6 +1,6 @@
 /**
  * The console and the manuals use only the Chinese words of the glossary.
- * The released words of exports stand in `src/api/`: in the lists' columns, and in `released-words.ts` (CON-3).
+ * The released words of exports stand in `src/api/`: in the lists' columns, and in `released/words.ts` (CON-3).
  */
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';

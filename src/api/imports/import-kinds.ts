@@ -12,7 +12,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { TABLE_LIMITS } from '../../files/read-table.ts';
 import { count, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
-import { releasedWord } from '../released-words.ts';
+import { releasedWord } from '../released/words.ts';
 import { download, show } from '../route.ts';
 import { sendTable } from '../serve-list.ts';
 import { importKindName } from './import-view.ts';

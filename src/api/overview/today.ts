@@ -1,16 +1,12 @@
 /**
- * The page "Today": a month in bills and amounts, the inbox, and twelve months in brief. The console shows `steps`,
- * `inbox`, `causes` and `billed`; `states`, `parts`, `attention` and `otherMonths` are released fields for programs.
- *
- * The expected bills of the month are either missing or received. The received bills are divided into parts by their
- * state, such as paid, payable or not verified. Each part and each item that needs attention has a link: the list, with
- * its filters, that shows what was counted.
+ * The page "Today": a month in bills and amounts, the inbox, and twelve months in brief. The expected bills of the month
+ * are either missing or received. A number has a link: the list, with its filters, that shows what was counted.
  */
 import { z } from 'zod';
 import { listBankMonths } from '../../actions/bank/months.ts';
 import { readMonths } from '../../actions/overview/read-months.ts';
 import { addMonths, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
-import { arrangeInbox, type FoundCase, sumCauses } from '../../domain/overview/inbox.ts';
+import { arrangeInbox, sumCauses } from '../../domain/overview/inbox.ts';
 import {
   type CountedMonth,
   MONTHS_IN_CHART,
@@ -18,19 +14,7 @@ import {
 } from '../../domain/overview/month-counts.ts';
 import { partOf, statesOf, toPayAndBlocked } from '../../domain/overview/month-states.ts';
 import { MONTH_STEPS, STEP_STATES, stepsOf } from '../../domain/overview/steps.ts';
-import {
-  ATTENTION_CODES,
-  type AttentionCode,
-  type Bills,
-  billsLink,
-  LINKED_LISTS,
-  type Link,
-  link,
-  NO_BILLS,
-  RECEIVED_PARTS,
-  type ReceivedPart,
-  sumOfBills,
-} from '../../domain/overview/today.ts';
+import { NO_BILLS, sumOfBills } from '../../domain/overview/today.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
 import { listNamedPartners } from '../../store/overview/today.ts';
@@ -49,25 +33,11 @@ import {
   text,
 } from '../fields.ts';
 import { billState, obstacle } from '../ledger/state-fields.ts';
-import { type Answer, show } from '../route.ts';
+import { attentionItem, openWorkOf, releasedFields, releasedOf } from '../released/today.ts';
+import { show } from '../route.ts';
 import { inboxCauses, inboxLines, readCases, uncountedMonths } from './inbox.ts';
+import { listLink } from './list-link.ts';
 import { monthOrLatest } from './missing-stations.ts';
-
-const listLink = namedSchema(
-  'ListLink',
-  z.strictObject({ list: z.enum(LINKED_LISTS), filter: z.record(z.string(), z.string()) }).meta({
-    description: 'The list behind a number: its path under /admin/api/v1 and its query parameters.',
-    examples: [{ list: 'partner-bills', filter: { billYearMonth: '2026-10', part: 'NOT_VERIFIED' } }],
-  }),
-);
-
-/** `amount` is null for things that have none, such as failed tasks. */
-const attentionItem = z.strictObject({
-  code: z.enum(ATTENTION_CODES),
-  count,
-  amount: money.nullable(),
-  link: listLink,
-});
 
 const linkedBills = z.strictObject({ ...billsAndAmount.shape, link: listLink });
 const withReasons = linkedBills.extend({ reasons: z.array(linkedBills.extend({ obstacle })) });
@@ -93,17 +63,7 @@ const today = namedSchema(
     received: billsAndAmount.meta({
       description: 'The sum of `parts`, less what was paid beyond the rent of a bill.',
     }),
-    parts: z
-      .array(
-        z.strictObject({ code: z.enum(RECEIVED_PARTS), ...billsAndAmount.shape, link: listLink.nullable() }),
-      )
-      .meta({
-        description:
-          'The received rent by state. Each bill is counted once, but its rent may be split, for example into paid and payable.',
-      }),
-    attention: z
-      .array(attentionItem)
-      .meta({ description: 'What needs attention. Items with a count of zero are left out.' }),
+    ...releasedFields,
     otherMonths: z.array(z.strictObject({ month, asOf: countedAt, attention: z.array(attentionItem) })).meta({
       description:
         'All other months with open work, newest first. A differing bill is open work there only until it has a verdict, so it counts as BILLS_NOT_VERIFIED.',
@@ -193,7 +153,7 @@ export const showToday = show('GET /today', {
     const defaultMonth = await findDefaultMonth(db);
     const month = given.month ?? defaultMonth;
     const { shown, all, uncounted } = await readMonths(db, month, defaultMonth);
-    const { received, missing, parts, partners } = shown.figures;
+    const { received, missing, partners } = shown.figures;
     const nowMs = await readMonthTimeMs(db);
     const currentMonth = shanghaiMonth(nowMs);
     const bankMonths = await listBankMonths(db);
@@ -208,8 +168,7 @@ export const showToday = show('GET /today', {
       expected: sumOfBills([received, missing]),
       missing,
       received,
-      parts: parts.map((part) => ({ ...part, link: linkOfPart(part.code, month) })),
-      attention: mostUrgentFirst([...attentionOf(shown), ...attentionWithoutMonth(cases)]),
+      ...releasedOf(shown, cases),
       otherMonths: all
         .filter((one) => one !== shown)
         .map((one) => ({ month: one.month, asOf: one.asOf, attention: openWorkOf(one, currentMonth) }))
@@ -253,76 +212,4 @@ function monthInBrief({ month, asOf, figures }: CountedMonth) {
   const { billed, received, missing, mismatched: differing } = figures;
   const expected = sumOfBills([received, missing]);
   return { month, asOf, billed, expected, received, differing, paid: partOf(figures, 'PAID') };
-}
-
-const linkOfPart = (code: ReceivedPart, month: string): Link =>
-  code === 'PROCESSING' ? link('pushes', { month }) : billsLink(month, { part: code });
-
-type AttentionItem = Answer<typeof attentionItem>;
-
-/** Leaves out the items with a count of zero. */
-function mostUrgentFirst(items: readonly AttentionItem[]): AttentionItem[] {
-  return ATTENTION_CODES.flatMap((code) => items.filter((item) => item.code === code && item.count > 0));
-}
-
-/** A paid bill may differ for ever, and the bills of a month that has not ended are not due. */
-function openWorkOf(counted: CountedMonth, currentMonth: string): AttentionItem[] {
-  const isOpen = ({ code }: AttentionItem) =>
-    code !== 'BILLS_MISMATCHED' && (code !== 'MISSING_STATIONS' || counted.month < currentMonth);
-  return mostUrgentFirst(attentionOf(counted).filter(isOpen));
-}
-
-function attentionOf({ month, figures }: CountedMonth): AttentionItem[] {
-  const item = (code: AttentionCode, { bills, amount }: Bills, link: Link) => ({
-    code,
-    count: bills,
-    amount,
-    link,
-  });
-  const itemOfPart = (code: AttentionCode, part: ReceivedPart) =>
-    item(code, partOf(figures, part), linkOfPart(part, month));
-  // The bills of a partner that pays by itself get no verdict, so their differences would otherwise never be shown.
-  const hasBillsWithoutVerdict =
-    partOf(figures, 'NOT_VERIFIED').bills + partOf(figures, 'NOT_PAID_BY_US').bills > 0;
-  return [
-    itemOfPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
-    item('MISSING_STATIONS', figures.missing, link('missing-stations', { month })),
-    {
-      code: 'PUSHES_WITH_EXCEPTIONS',
-      count: figures.pushesWithExceptions,
-      amount: figures.failed.amount,
-      link: link('pushes', { month, needsAttention: 'true' }),
-    },
-    item(
-      'BILLS_MISMATCHED',
-      hasBillsWithoutVerdict ? figures.mismatched : NO_BILLS,
-      link('differences', { billYearMonth: month, status: 'MISMATCHED' }),
-    ),
-    itemOfPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
-    item('VERIFICATIONS_LOST', figures.pushedAgain, billsLink(month, { lostVerification: 'PUSHED_AGAIN' })),
-    itemOfPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
-    {
-      code: 'BILLS_WITHOUT_PROPOSAL',
-      count: figures.withoutProposal ?? 0,
-      amount: null,
-      link: billsLink(month, { paymentStatus: 'NO_PROPOSAL' }),
-    },
-    item('BILLS_HELD', figures.held, billsLink(month, { paymentStatus: 'PRE_RENT_FAILED' })),
-    item(
-      'BILLS_LACK_ACCOUNT',
-      figures.lackingAccount ?? NO_BILLS,
-      billsLink(month, { lacksAccount: 'true' }),
-    ),
-    itemOfPart('BILLS_PAYABLE', 'PAYABLE'),
-    itemOfPart('BILLS_IN_PAYMENT', 'IN_PAYMENT'),
-  ];
-}
-
-/** The inbox's sources without a month give these items. `mostUrgentFirst` leaves out their other codes. */
-function attentionWithoutMonth(cases: readonly FoundCase[]): AttentionItem[] {
-  return cases.flatMap(({ code, month, count, amount = null, to }) =>
-    month === undefined && typeof to !== 'string'
-      ? { code: code as AttentionCode, count, amount, link: to }
-      : [],
-  );
 }

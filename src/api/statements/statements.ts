@@ -16,7 +16,7 @@ import { id, money, month, namedSchema, stationFields, text } from '../fields.ts
 import { filter } from '../filters.ts';
 import { amountColumn, column, STATION } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
-import { releasedWord } from '../released-words.ts';
+import { releasedWord } from '../released/words.ts';
 import { list } from '../route.ts';
 
 const SCOPE_FILTERS = {

@@ -25,7 +25,7 @@ import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts
 import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
 import type { Store } from '../../../store/store.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
-import { releasedWord } from '../../released-words.ts';
+import { releasedWord } from '../../released/words.ts';
 
 const concernReason = namedSchema('ConcernReason', z.enum(CONCERN_REASONS));
 const concernSums = z.array(

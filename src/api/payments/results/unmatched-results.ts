@@ -1,11 +1,9 @@
 /** Lists and decides the bank's reports (RES-1 to RES-5, RES-10). */
 
 import { z } from 'zod';
-import { noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { assignReport } from '../../../actions/payments/results/assign-report.ts';
 import { decideReports, noSuchReport } from '../../../actions/payments/results/decide-reports.ts';
 import { withOtherMonths } from '../../../actions/payments/results/reports-of-transfer.ts';
-import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import {
   MISMATCHES,
   REPORT_DECISIONS,
@@ -21,8 +19,6 @@ import {
   RESULT_OUTCOME_WORDS,
   UNMATCHED_STATUS_WORDS,
 } from '../../../domain/payments/results/unmatched-result-words.ts';
-import { listDoubtfulBills } from '../../../store/payments/orders/doubtful-bills.ts';
-import { findOrder, listVersions } from '../../../store/payments/orders/payment-orders.ts';
 import { listReports } from '../../../store/payments/results/unmatched-result-lists.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
@@ -270,52 +266,10 @@ const assign = command('POST /payment-reports/{id}/months', {
   }),
 });
 
-const listDoubtful = list('GET /payment-orders/{id}/doubtful-bills', {
-  id: 'listDoubtfulBills',
-  summary: 'List the bills of an order whose month had a dismissed payment or a reversal',
-  ids: { id: noSuchOrder },
-  filters: { stationSelection: filter.stationSelection },
-  item: namedSchema(
-    'DoubtfulBill',
-    z.strictObject({
-      orderBillId: id,
-      billYearMonth: month,
-      ...stationFields,
-      amount: money,
-      dismissedAmount: money.nullable().meta({ description: 'Reported as paid, and dismissed by a person.' }),
-      reversedAmount: money
-        .nullable()
-        .meta({ description: 'Booked as paid, and then reversed or returned.' }),
-      reasons: text.meta({ description: 'Who did this, and why.' }),
-    }),
-  ),
-  pageName: 'DoubtfulBills',
-  file: {
-    name: { en: 'doubtful-bills', zh: '可能已付过的账单' },
-    columns: [
-      'billYearMonth',
-      ...STATION,
-      'amount',
-      amountColumn('dismissedAmount', 'Dismissed payments', '已忽略的付款'),
-      amountColumn('reversedAmount', 'Reversed or returned', '已冲销或退票'),
-      column('reasons', 'Who and why', '处理人及原因'),
-    ],
-  },
-  async read({ store }, { stationSelection }, { cursor, limit }, { path }) {
-    const order = await findOrder(store, path.id);
-    if (order === null) throw noSuchOrder(path.id);
-    const page = { afterId: readIdCursor(cursor) ?? '0', limit };
-    const version = (await listVersions(store, order.id)).find((one) => isCurrentVersion(order, one));
-    if (version === undefined) return { items: [], nextCursor: null };
-    return listDoubtfulBills(store, { versionId: version.id, stationSelection }, page);
-  },
-});
-
 export const UNMATCHED_RESULT_ROUTES = [
   listResults,
   listAllReports,
   decideResults,
   assign,
   ...TRANSFER_REPORT_ROUTES,
-  listDoubtful,
 ] as const;

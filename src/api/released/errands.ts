@@ -12,6 +12,7 @@ import { show } from '../route.ts';
 
 export const showErrands = show('GET /errands', {
   id: 'showErrands',
+  successor: 'GET /inbox',
   summary: 'Show what waits for the caller, and the orders that wait for others',
   answer: namedSchema(
     'Errands',

@@ -14,13 +14,13 @@ import { listImports, type ShownImport } from '../../store/imports/import-lists.
 import { findPartner } from '../../store/partners/partners.ts';
 import { count, id, namedSchema, partnerName, text } from '../fields.ts';
 import { filter } from '../filters.ts';
+import { OUTCOME_COLUMN, ROW_FILTERS, ROW_NO_COLUMN, readRows } from '../imports/import-rows.ts';
+import { getImport, sharedFields, sharedView } from '../imports/import-view.ts';
+import { fileOf } from '../imports/imports.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { reasonForAudit } from '../reason-body.ts';
 import { readPathId } from '../refusals.ts';
 import { type Answer, command, list, show, upload } from '../route.ts';
-import { OUTCOME_COLUMN, ROW_FILTERS, ROW_NO_COLUMN, readRows } from './import-rows.ts';
-import { getImport, sharedFields, sharedView } from './import-view.ts';
-import { fileOf } from './imports.ts';
 
 /** The answer must come before a client gives up. */
 const ROWS_MAX = 25_000;
@@ -49,6 +49,7 @@ async function getView(db: Db, pathId: string): Promise<Answer<typeof mappingImp
 const check = upload('POST /partners/{partnerOrgId}/station-mappings/imports', {
   role: 'operator',
   id: 'checkMappingImport',
+  successor: 'POST /imports',
   summary: 'Check a file of station mappings; nothing is changed before the import is started',
   status: 201,
   answer: mappingImport,
@@ -62,6 +63,7 @@ const check = upload('POST /partners/{partnerOrgId}/station-mappings/imports', {
 
 const listAll = list('GET /station-mapping-imports', {
   id: 'listMappingImports',
+  successor: 'GET /imports',
   summary: 'List imports of station mappings, newest first',
   filters: { partnerOrgId: filter.partnerOrgId },
   item: mappingImport,
@@ -80,6 +82,7 @@ const listAll = list('GET /station-mapping-imports', {
 
 const showOne = show('GET /station-mapping-imports/{id}', {
   id: 'showMappingImport',
+  successor: 'GET /imports/{id}',
   summary: 'Show the progress of an import of station mappings',
   answer: mappingImport,
   read: ({ store }, { path }) => getView(store, path.id),
@@ -90,6 +93,7 @@ const beforeAndAfter = z.tuple([text.nullable(), text.nullable()]).optional();
 
 const listRows = list('GET /station-mapping-imports/{id}/rows', {
   id: 'listMappingImportRows',
+  successor: 'GET /imports/{id}/rows',
   summary: 'List the receipts of an import, one for each row of the file',
   filters: ROW_FILTERS,
   item: namedSchema(
@@ -157,6 +161,7 @@ function asMappingChanges({ platformStationNo, ...others }: ShownChanges): Shown
 const start = command('POST /station-mapping-imports/{id}/start', {
   role: 'operator',
   id: 'startMappingImport',
+  successor: 'POST /imports/{id}/start',
   summary: 'Start an import that was checked',
   status: 202,
   body: z.strictObject({ reason: reasonForAudit }),

@@ -1,5 +1,5 @@
 /** Programs read exported files, so these keep the Chinese words of release 0.3.0 where the console has new ones. */
-import type { Language, Text } from '../domain/text.ts';
+import type { Language, Text } from '../../domain/text.ts';
 
 /** Applied in order. The English text decides, because one new word may replace several released ones. */
 const RELEASED: readonly (readonly [english: RegExp, now: string | RegExp, released: string])[] = [
