@@ -3,6 +3,7 @@
  *
  * The thing that an operation changed is its subject. `target` is the id or code under which the audit has stored it.
  */
+
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { AutoComplete, Button, DatePicker, Flex, Select, Tag } from 'antd';
 import dayjs, { type Dayjs } from 'dayjs';
@@ -13,10 +14,8 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { subjectPath } from '../links.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { StationsField } from '../parts/filter-fields.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { instantOf } from '../shanghai-time.ts';
 import { useLanguage, useTexts } from '../texts/language.ts';
 
@@ -48,10 +47,33 @@ export function AuditPage() {
   };
   const query = useInfiniteQuery({ ...listOperationsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
-      actions={<ExportButtons list="operations" filters={listFilters} />}
+    <ListPage<Operation>
+      words={words}
+      list="operations"
+      filters={listFilters}
+      query={query}
+      rowKey="id"
+      columns={[
+        { title: words.time, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
+        { title: words.who, dataIndex: 'actor', render: (name: string) => words.actorName(name) },
+        { title: words.action, dataIndex: 'action', render: (code: string) => words.actionName(code) },
+        {
+          title: words.subject,
+          render: (_, operation) => (
+            <Subject operation={operation} onShowHistory={() => change(historyOf(operation))} />
+          ),
+        },
+        {
+          title: words.reason,
+          dataIndex: 'reason',
+          render: (reason: string | null) => (
+            <div style={{ maxWidth: 320, whiteSpace: 'normal' }}>
+              {reason ?? <span className="soft">{words.noReason}</span>}
+            </div>
+          ),
+        },
+        { title: words.change, render: (_, operation) => <Changes operation={operation} /> },
+      ]}
     >
       <div className="filters">
         <PersonField value={filters.actor} onChange={(actor) => change({ actor })} />
@@ -74,34 +96,7 @@ export function AuditPage() {
           </Tag>
         )}
       </div>
-      <RecordTable<Operation>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        columns={[
-          { title: words.time, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
-          { title: words.who, dataIndex: 'actor', render: (name: string) => words.actorName(name) },
-          { title: words.action, dataIndex: 'action', render: (code: string) => words.actionName(code) },
-          {
-            title: words.subject,
-            render: (_, operation) => (
-              <Subject operation={operation} onShowHistory={() => change(historyOf(operation))} />
-            ),
-          },
-          {
-            title: words.reason,
-            dataIndex: 'reason',
-            render: (reason: string | null) => (
-              <div style={{ maxWidth: 320, whiteSpace: 'normal' }}>
-                {reason ?? <span className="soft">{words.noReason}</span>}
-              </div>
-            ),
-          },
-          { title: words.change, render: (_, operation) => <Changes operation={operation} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
 

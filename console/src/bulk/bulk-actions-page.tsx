@@ -1,4 +1,5 @@
 /** The bulk actions: who changed how many bills, how, and why. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { type BulkActions, listBulkActionsInfiniteOptions } from '../api/client.ts';
@@ -7,10 +8,8 @@ import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { bulkActionPath } from '../links.ts';
 import { AmountWithCount } from '../parts/amount.tsx';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField } from '../parts/filter-fields.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import type { BulkActionKind } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
@@ -25,10 +24,31 @@ export function BulkActionsPage() {
   const listFilters = { kind: filters.kind as BulkActionKind | undefined };
   const query = useInfiniteQuery({ ...listBulkActionsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
-      actions={<ExportButtons list="bulk-actions" filters={filters} />}
+    <ListPage<ListedAction>
+      words={words}
+      list="bulk-actions"
+      filters={filters}
+      query={query}
+      rowKey="id"
+      columns={[
+        {
+          title: words.kind,
+          render: (_, action) => <Link to={bulkActionPath(action.id)}>{words.kinds[action.kind]}</Link>,
+        },
+        { title: labels.state, render: (_, { state }) => <BulkStateTag state={state} /> },
+        { title: words.person, dataIndex: 'startedBy' },
+        {
+          title: words.time,
+          render: (_, { startTime }) => (startTime === null ? '–' : formats.time(startTime)),
+        },
+        {
+          title: words.why,
+          render: (_, { reason }) => <div style={{ maxWidth: 360, whiteSpace: 'normal' }}>{reason}</div>,
+        },
+        { title: words.total, align: 'right', render: (_, { total }) => <ItemTotal {...total} /> },
+        { title: words.done, align: 'right', render: (_, { done }) => <ItemTotal {...done} /> },
+        { title: words.leftOut, align: 'right', render: (_, { leftOut }) => <ItemTotal {...leftOut} /> },
+      ]}
     >
       <PauseNotice stages={['bulk-action']} />
       <div className="filters">
@@ -39,32 +59,7 @@ export function BulkActionsPage() {
           onChange={(kind) => change({ kind })}
         />
       </div>
-      <RecordTable<ListedAction>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        columns={[
-          {
-            title: words.kind,
-            render: (_, action) => <Link to={bulkActionPath(action.id)}>{words.kinds[action.kind]}</Link>,
-          },
-          { title: labels.state, render: (_, { state }) => <BulkStateTag state={state} /> },
-          { title: words.person, dataIndex: 'startedBy' },
-          {
-            title: words.time,
-            render: (_, { startTime }) => (startTime === null ? '–' : formats.time(startTime)),
-          },
-          {
-            title: words.why,
-            render: (_, { reason }) => <div style={{ maxWidth: 360, whiteSpace: 'normal' }}>{reason}</div>,
-          },
-          { title: words.total, align: 'right', render: (_, { total }) => <ItemTotal {...total} /> },
-          { title: words.done, align: 'right', render: (_, { done }) => <ItemTotal {...done} /> },
-          { title: words.leftOut, align: 'right', render: (_, { leftOut }) => <ItemTotal {...leftOut} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
 

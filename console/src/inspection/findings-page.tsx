@@ -1,4 +1,5 @@
 /** The findings of the latest inspection: what is wrong, what to do about it, and where. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Flex } from 'antd';
 import { useCallback, useState } from 'react';
@@ -17,10 +18,8 @@ import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { StationsField } from '../parts/filter-fields.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 import { findingPath } from './finding-path.ts';
@@ -37,15 +36,37 @@ export function FindingsPage() {
   const query = useInfiniteQuery({ ...listFindingsInfiniteOptions({ query: filters }), ...PAGED });
   const run = query.data?.pages[0]?.run ?? null;
   return (
-    <Page
-      title={words.title}
-      about={run === null ? undefined : <InspectionTimes run={run} />}
-      actions={
-        <>
-          {runId === null ? <InspectButton onStart={setRunId} /> : null}
-          <ExportButtons list="findings" filters={filters} />
-        </>
-      }
+    <ListPage<Finding>
+      words={{ ...words, about: run === null ? undefined : <InspectionTimes run={run} /> }}
+      list="findings"
+      filters={filters}
+      actions={runId === null ? <InspectButton onStart={setRunId} /> : null}
+      query={query}
+      rowKey="id"
+      columns={[
+        {
+          title: words.finding,
+          render: (_, finding) => (
+            <div style={{ maxWidth: 280, whiteSpace: 'normal' }}>
+              {finding.rule?.problem ?? finding.ruleCode}
+            </div>
+          ),
+        },
+        { title: words.subject, render: (_, finding) => <Subject finding={finding} /> },
+        { title: words.month, render: (_, { subject }) => subject.billYearMonth ?? '–' },
+        {
+          title: words.amount,
+          align: 'right',
+          render: (_, { subject }) => <Amount value={subject.amount} />,
+        },
+        {
+          title: words.remedy,
+          render: (_, { rule }) => (
+            <div style={{ maxWidth: 340, whiteSpace: 'normal' }}>{rule?.advice ?? '–'}</div>
+          ),
+        },
+        { render: (_, finding) => <FindingActions finding={finding} /> },
+      ]}
     >
       {runId === null ? null : <InspectionProgress runId={runId} onEnd={end} />}
       <div className="filters">
@@ -54,37 +75,7 @@ export function FindingsPage() {
           onChange={(stationSelection) => change({ stationSelection })}
         />
       </div>
-      <RecordTable<Finding>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        columns={[
-          {
-            title: words.finding,
-            render: (_, finding) => (
-              <div style={{ maxWidth: 280, whiteSpace: 'normal' }}>
-                {finding.rule?.problem ?? finding.ruleCode}
-              </div>
-            ),
-          },
-          { title: words.subject, render: (_, finding) => <Subject finding={finding} /> },
-          { title: words.month, render: (_, { subject }) => subject.billYearMonth ?? '–' },
-          {
-            title: words.amount,
-            align: 'right',
-            render: (_, { subject }) => <Amount value={subject.amount} />,
-          },
-          {
-            title: words.remedy,
-            render: (_, { rule }) => (
-              <div style={{ maxWidth: 340, whiteSpace: 'normal' }}>{rule?.advice ?? '–'}</div>
-            ),
-          },
-          { render: (_, finding) => <FindingActions finding={finding} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
 

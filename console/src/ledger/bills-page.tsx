@@ -15,13 +15,12 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { ImportButton } from '../imports/import-button.tsx';
 import { Amount } from '../parts/amount.tsx';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { WithRole } from '../parts/missing-roles.tsx';
 import { NoteCell } from '../parts/note-cell.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable, Totals } from '../parts/record-table.tsx';
+import { Totals } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { PartnerCell } from '../stations/partner-cell.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
@@ -85,9 +84,10 @@ export function BillsPage() {
     filters.verification === 'VERIFIED' ||
     (totals !== undefined && Object.values(totals).every(({ bills }) => bills === 0));
   return (
-    <Page
-      title={words.title}
-      about={words.about}
+    <ListPage<PartnerBill>
+      words={words}
+      list="partner-bills"
+      filters={filters}
       actions={
         <>
           {ticked.length === 0 ? null : (
@@ -111,9 +111,80 @@ export function BillsPage() {
           <WithRole role="clerk" label={payments.start.payThese}>
             <PayThese filters={filters} isMain={isAllDecided && ticked.length === 0} />
           </WithRole>
-          <ExportButtons list="partner-bills" filters={filters} />
         </>
       }
+      query={query}
+      rowKey="id"
+      totals={
+        sums ? (
+          <Totals
+            count={sums.bills}
+            isAll={sums.isComplete}
+            sums={(['rent', 'unpaid', 'paid'] as const).map((name) => ({
+              name: words[name],
+              amount: sums[name],
+            }))}
+          />
+        ) : (
+          <div className="totals">…</div>
+        )
+      }
+      expandable={{
+        expandedRowRender: (bill) => <BillFacts bill={bill} />,
+        columnTitle: verifying.details,
+      }}
+      {...(isClerk
+        ? {
+            rowSelection: {
+              selectedRowKeys: tickedRows.map(({ id }) => id),
+              onChange: (ids) => setTickedIds(ids.map(String)),
+              getCheckboxProps: (bill) => ({
+                disabled: !canBeTicked(bill),
+                'aria-label': verifying.tick(householdOf(bill), bill.billYearMonth),
+              }),
+            },
+          }
+        : {})}
+      columns={[
+        { title: words.station, render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} /> },
+        { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
+        { title: words.month, dataIndex: 'billYearMonth' },
+        { title: words.rent, align: 'right', render: (_, bill) => <Amount value={bill.rent} /> },
+        {
+          title: proposals.proposal,
+          hidden: rows.every(({ paymentBasis }) => paymentBasis === 'RENT'),
+          align: 'right',
+          render: (_, bill) => <Proposal bill={bill} />,
+        },
+        {
+          title: differences.difference,
+          align: 'right',
+          render: (_, bill) => <BillDifference bill={bill} />,
+        },
+        { title: words.state, render: (_, bill) => <PaymentState bill={bill} /> },
+        {
+          title: words.verification,
+          render: (_, bill) => (
+            <>
+              {takesVerdict(bill) ? (
+                <VerdictButton
+                  bills={[bill]}
+                  label={bill.state === 'TO_CHECK' ? verifying.one : verifying.again}
+                  button={{ type: 'link', size: 'small' }}
+                />
+              ) : null}
+              <VerdictMarks bill={bill} />
+            </>
+          ),
+        },
+        {
+          title: words.payable,
+          align: 'right',
+          render: (_, bill) => <Amount value={bill.currentPayable} />,
+        },
+        { title: words.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },
+        { title: words.notes, render: (_, bill) => <NoteCell {...bill} month={bill.billYearMonth} /> },
+      ]}
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <BillFilters>
@@ -151,83 +222,7 @@ export function BillsPage() {
         <span className="soft">{words.blockedLate}</span>
       ) : null}
       <UndecidedNotice choice={listFilters} totals={totals} show={change} />
-      <RecordTable<PartnerBill>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        totals={
-          sums ? (
-            <Totals
-              count={sums.bills}
-              isAll={sums.isComplete}
-              sums={(['rent', 'unpaid', 'paid'] as const).map((name) => ({
-                name: words[name],
-                amount: sums[name],
-              }))}
-            />
-          ) : (
-            <div className="totals">…</div>
-          )
-        }
-        expandable={{
-          expandedRowRender: (bill) => <BillFacts bill={bill} />,
-          columnTitle: verifying.details,
-        }}
-        {...(isClerk
-          ? {
-              rowSelection: {
-                selectedRowKeys: tickedRows.map(({ id }) => id),
-                onChange: (ids) => setTickedIds(ids.map(String)),
-                getCheckboxProps: (bill) => ({
-                  disabled: !canBeTicked(bill),
-                  'aria-label': verifying.tick(householdOf(bill), bill.billYearMonth),
-                }),
-              },
-            }
-          : {})}
-        columns={[
-          { title: words.station, render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} /> },
-          { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
-          { title: words.month, dataIndex: 'billYearMonth' },
-          { title: words.rent, align: 'right', render: (_, bill) => <Amount value={bill.rent} /> },
-          {
-            title: proposals.proposal,
-            hidden: rows.every(({ paymentBasis }) => paymentBasis === 'RENT'),
-            align: 'right',
-            render: (_, bill) => <Proposal bill={bill} />,
-          },
-          {
-            title: differences.difference,
-            align: 'right',
-            render: (_, bill) => <BillDifference bill={bill} />,
-          },
-          { title: words.state, render: (_, bill) => <PaymentState bill={bill} /> },
-          {
-            title: words.verification,
-            render: (_, bill) => (
-              <>
-                {takesVerdict(bill) ? (
-                  <VerdictButton
-                    bills={[bill]}
-                    label={bill.state === 'TO_CHECK' ? verifying.one : verifying.again}
-                    button={{ type: 'link', size: 'small' }}
-                  />
-                ) : null}
-                <VerdictMarks bill={bill} />
-              </>
-            ),
-          },
-          {
-            title: words.payable,
-            align: 'right',
-            render: (_, bill) => <Amount value={bill.currentPayable} />,
-          },
-          { title: words.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },
-          { title: words.notes, render: (_, bill) => <NoteCell {...bill} month={bill.billYearMonth} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
 

@@ -1,4 +1,5 @@
 /** The difference ledger: the partner's bill and our own bill, side by side. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Flex, Segmented } from 'antd';
 import { type Difference, listDifferencesInfiniteOptions } from '../api/client.ts';
@@ -6,12 +7,11 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { ImportButton } from '../imports/import-button.tsx';
 import { billPath } from '../links.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { NoteCell } from '../parts/note-cell.tsx';
-import { Page } from '../parts/page.tsx';
-import { amountColumn, RecordTable } from '../parts/record-table.tsx';
+import { amountColumn } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { HolderText } from '../payments/locks/holder-text.tsx';
 import { PartnerCell } from '../stations/partner-cell.tsx';
@@ -34,15 +34,49 @@ export function DifferencesPage() {
   const listFilters = { ...filters, status: filters.status as DifferenceStatus | undefined };
   const query = useInfiniteQuery({ ...listDifferencesInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
-      actions={
-        <>
-          <ImportButton kind="own-bills" partnerOrgId={filters.partnerOrgId} />
-          <ExportButtons list="differences" filters={filters} />
-        </>
-      }
+    <ListPage<Difference>
+      words={words}
+      list="differences"
+      filters={filters}
+      actions={<ImportButton kind="own-bills" partnerOrgId={filters.partnerOrgId} />}
+      query={query}
+      rowKey="id"
+      expandable={{
+        expandedRowRender: (difference) => (
+          <>
+            <BothSides sides={difference} bill={difference} lacksProposal={difference.lacksProposal} />
+            <WithdrawBills difference={difference} />
+          </>
+        ),
+      }}
+      columns={[
+        { title: words.station, render: (_, row) => <StationCell {...row} month={row.billYearMonth} /> },
+        { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
+        { title: words.month, dataIndex: 'billYearMonth' },
+        amountColumn(words.partnerRent, (row) => (row.status === 'PLATFORM_ONLY' ? null : row.partnerRent)),
+        amountColumn(words.ourRent, (row) => (row.status === 'PARTNER_ONLY' ? null : row.platformRent)),
+        {
+          title: words.difference,
+          align: 'right',
+          render: (_, row) => <DifferingAmounts sides={row} bill={row} />,
+        },
+        { title: bulk.compared, render: (_, { status }) => differenceStatuses[status] },
+        {
+          title: bills.state,
+          render: (_, row) => (
+            <>
+              <StateAndReasons {...row} />
+              {row.heldBy === null ? null : <HolderText heldBy={row.heldBy} />}
+              {mayVerify && row.partnerBillId !== null ? (
+                <LinkButton type="link" size="small" to={billPath(row)}>
+                  {row.state === 'TO_CHECK' ? verifying.one : verifying.details}
+                </LinkButton>
+              ) : null}
+            </>
+          ),
+        },
+        { title: words.notes, render: (_, row) => <NoteCell {...row} month={row.billYearMonth} /> },
+      ]}
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <BillFilters>
@@ -65,48 +99,6 @@ export function DifferencesPage() {
           />
         </Flex>
       </BillFilters>
-      <RecordTable<Difference>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        expandable={{
-          expandedRowRender: (difference) => (
-            <>
-              <BothSides sides={difference} bill={difference} lacksProposal={difference.lacksProposal} />
-              <WithdrawBills difference={difference} />
-            </>
-          ),
-        }}
-        columns={[
-          { title: words.station, render: (_, row) => <StationCell {...row} month={row.billYearMonth} /> },
-          { title: labels.partnerAndCompany, render: (_, row) => <PartnerCell {...row} /> },
-          { title: words.month, dataIndex: 'billYearMonth' },
-          amountColumn(words.partnerRent, (row) => (row.status === 'PLATFORM_ONLY' ? null : row.partnerRent)),
-          amountColumn(words.ourRent, (row) => (row.status === 'PARTNER_ONLY' ? null : row.platformRent)),
-          {
-            title: words.difference,
-            align: 'right',
-            render: (_, row) => <DifferingAmounts sides={row} bill={row} />,
-          },
-          { title: bulk.compared, render: (_, { status }) => differenceStatuses[status] },
-          {
-            title: bills.state,
-            render: (_, row) => (
-              <>
-                <StateAndReasons {...row} />
-                {row.heldBy === null ? null : <HolderText heldBy={row.heldBy} />}
-                {mayVerify && row.partnerBillId !== null ? (
-                  <LinkButton type="link" size="small" to={billPath(row)}>
-                    {row.state === 'TO_CHECK' ? verifying.one : verifying.details}
-                  </LinkButton>
-                ) : null}
-              </>
-            ),
-          },
-          { title: words.notes, render: (_, row) => <NoteCell {...row} month={row.billYearMonth} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }

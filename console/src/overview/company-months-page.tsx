@@ -1,4 +1,5 @@
 /** The months of project companies. Each figure leads to the list that it adds up. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { type CompanyMonth, listCompanyMonthsInfiniteOptions } from '../api/client.ts';
@@ -7,11 +8,9 @@ import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { withQuery } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -51,9 +50,10 @@ export function CompanyMonthsPage() {
     ),
   });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
+    <ListPage<CompanyMonth>
+      words={words}
+      list="project-company-months"
+      filters={filters}
       actions={
         <>
           <LinkButton
@@ -67,9 +67,38 @@ export function CompanyMonthsPage() {
           <LinkButton to={withQuery('/owner-balances', { projectCompanyId: filters.projectCompanyId })}>
             {ownerBalances.title}
           </LinkButton>
-          <ExportButtons list="project-company-months" filters={filters} />
         </>
       }
+      query={query}
+      rowKey={({ billYearMonth, projectCompanyId }) => `${billYearMonth}.${projectCompanyId}`}
+      columns={[
+        { title: differences.month, dataIndex: 'billYearMonth' },
+        { title: ownStations.company, render: (_, row) => row.projectCompanyName ?? row.projectCompanyId },
+        { title: words.stations, align: 'right', render: (_, row) => formats.count(row.differenceCount) },
+        amountColumn(differences.partnerRent, (row) => row.partnerRent, '/bills'),
+        amountColumn(differences.ourRent, (row) => row.platformRent, '/differences'),
+        {
+          title: differences.difference,
+          align: 'right',
+          render: (_, row) => (
+            <>
+              <Link to={pathOf('/differences', row)}>
+                <Amount value={row.diffRent} strong />
+              </Link>
+              {CAUSES.filter(({ count }) => row[count] > 0).map(({ status, count }) => (
+                <div key={status}>
+                  <Link className="soft" to={pathOf('/differences', row, { status })}>
+                    {words.causes[status](formats.count(row[count]))}
+                  </Link>
+                </div>
+              ))}
+            </>
+          ),
+        },
+        amountColumn(bills.payable, (row) => row.currentPayable, '/bills', { verification: 'VERIFIED' }),
+        // The filter for paid bills would leave out those that are paid in part.
+        amountColumn(bills.paid, (row) => row.paidAmount, '/bills'),
+      ]}
     >
       <div className="filters">
         <CompanyFilter
@@ -81,40 +110,6 @@ export function CompanyMonthsPage() {
           <span className="soft">{words.asOf(formats.time(oldestCount))}</span>
         )}
       </div>
-      <RecordTable<CompanyMonth>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey={({ billYearMonth, projectCompanyId }) => `${billYearMonth}.${projectCompanyId}`}
-        columns={[
-          { title: differences.month, dataIndex: 'billYearMonth' },
-          { title: ownStations.company, render: (_, row) => row.projectCompanyName ?? row.projectCompanyId },
-          { title: words.stations, align: 'right', render: (_, row) => formats.count(row.differenceCount) },
-          amountColumn(differences.partnerRent, (row) => row.partnerRent, '/bills'),
-          amountColumn(differences.ourRent, (row) => row.platformRent, '/differences'),
-          {
-            title: differences.difference,
-            align: 'right',
-            render: (_, row) => (
-              <>
-                <Link to={pathOf('/differences', row)}>
-                  <Amount value={row.diffRent} strong />
-                </Link>
-                {CAUSES.filter(({ count }) => row[count] > 0).map(({ status, count }) => (
-                  <div key={status}>
-                    <Link className="soft" to={pathOf('/differences', row, { status })}>
-                      {words.causes[status](formats.count(row[count]))}
-                    </Link>
-                  </div>
-                ))}
-              </>
-            ),
-          },
-          amountColumn(bills.payable, (row) => row.currentPayable, '/bills', { verification: 'VERIFIED' }),
-          // The filter for paid bills would leave out those that are paid in part.
-          amountColumn(bills.paid, (row) => row.paidAmount, '/bills'),
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }

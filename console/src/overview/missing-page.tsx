@@ -1,4 +1,5 @@
 /** The stations that have sent no bill for a month, with a text for the partner and notes on what was agreed. */
+
 import { CopyOutlined } from '@ant-design/icons';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { App, Button } from 'antd';
@@ -10,10 +11,9 @@ import { useFormats } from '../formats.ts';
 import { BillFilters, useBillFilters } from '../ledger/bill-filters.tsx';
 import { BillStateTag } from '../ledger/bill-state.tsx';
 import { pushPath } from '../links.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { NoteCell } from '../parts/note-cell.tsx';
-import { Page } from '../parts/page.tsx';
-import { amountColumn, RecordTable } from '../parts/record-table.tsx';
+import { amountColumn } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -30,45 +30,37 @@ export function MissingPage() {
   const month = filters.month ?? query.data?.pages[0]?.month;
   const stations = query.data?.pages.flatMap((page) => page.items) ?? [];
   return (
-    <Page
-      title={missing.title}
-      about={month === undefined ? undefined : missing.about(formats.month(month))}
-      actions={
-        <>
-          <CopyLetters stations={stations} month={month} complete={!query.hasNextPage} />
-          <ExportButtons list="missing-stations" filters={{ ...filters, month }} />
-        </>
-      }
+    <ListPage<MissingStation>
+      words={{ ...missing, about: month === undefined ? undefined : missing.about(formats.month(month)) }}
+      list="missing-stations"
+      filters={{ ...filters, month }}
+      actions={<CopyLetters stations={stations} month={month} complete={!query.hasNextPage} />}
+      query={query}
+      rowKey="stationId"
+      columns={[
+        {
+          title: missing.station,
+          render: (_, station) => <StationCell {...station} {...(month === undefined ? {} : { month })} />,
+        },
+        { title: words.partner, dataIndex: 'partnerName' },
+        {
+          title: words.state,
+          render: (_, { refusedPush }) => <RefusedPush push={refusedPush} />,
+        },
+        {
+          title: missing.lastMonth,
+          dataIndex: 'lastMonth',
+          render: (last: string | null) => (last === null ? missing.never : formats.month(last)),
+        },
+        amountColumn(missing.expected, (station) => station.expectedAmount),
+        {
+          title: missing.notes,
+          render: (_, station) => <NoteCell {...station} month={month ?? ''} />,
+        },
+      ]}
     >
       <BillFilters month={month} withCompany={false} />
-      <RecordTable<MissingStation>
-        query={query}
-        label={missing.title}
-        emptyText={missing.empty}
-        rowKey="stationId"
-        columns={[
-          {
-            title: missing.station,
-            render: (_, station) => <StationCell {...station} {...(month === undefined ? {} : { month })} />,
-          },
-          { title: words.partner, dataIndex: 'partnerName' },
-          {
-            title: words.state,
-            render: (_, { refusedPush }) => <RefusedPush push={refusedPush} />,
-          },
-          {
-            title: missing.lastMonth,
-            dataIndex: 'lastMonth',
-            render: (last: string | null) => (last === null ? missing.never : formats.month(last)),
-          },
-          amountColumn(missing.expected, (station) => station.expectedAmount),
-          {
-            title: missing.notes,
-            render: (_, station) => <NoteCell {...station} month={month ?? ''} />,
-          },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
 

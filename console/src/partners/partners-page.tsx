@@ -1,4 +1,5 @@
 /** All partners, with their state, stations, API keys and last push. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Checkbox } from 'antd';
 import { useState } from 'react';
@@ -8,10 +9,8 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { partnerPath } from '../links.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { SearchField } from '../parts/filter-fields.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useRunsSystem } from '../use-has-role.ts';
@@ -29,15 +28,59 @@ export function PartnersPage() {
   } as const;
   const query = useInfiniteQuery({ ...listPartnersInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
-      actions={
-        <>
-          <CreatePartner />
-          <ExportButtons list="partners" filters={listFilters} />
-        </>
-      }
+    <ListPage<ListedPartner>
+      words={words}
+      list="partners"
+      filters={listFilters}
+      actions={<CreatePartner />}
+      query={query}
+      rowKey="partnerOrgId"
+      columns={[
+        {
+          title: words.name,
+          render: (_, partner) => (
+            <div>
+              <Link to={partnerPath(partner.partnerOrgId)}>{partner.name}</Link>
+              <div className="soft">{partner.orgCode}</div>
+            </div>
+          ),
+        },
+        {
+          title: words.state,
+          render: (_, { paused }) => (
+            <StateTag tone={paused ? 'warn' : 'good'}>{paused ? words.paused : words.working}</StateTag>
+          ),
+        },
+        {
+          title: words.paidBy,
+          render: (_, { paymentFlow }) =>
+            paymentFlow === null ? (
+              <StateTag tone="warn">{words.flows.NONE}</StateTag>
+            ) : (
+              words.flows[paymentFlow]
+            ),
+        },
+        {
+          title: words.stations,
+          align: 'right',
+          render: (_, partner) => <Stations partner={partner} />,
+        },
+        {
+          title: words.keys,
+          hidden: !runsSystem,
+          align: 'right',
+          render: (_, { liveKeyCount }) =>
+            liveKeyCount === 0 ? (
+              <StateTag tone="warn">{words.noKey}</StateTag>
+            ) : (
+              <span className="figure">{formats.count(liveKeyCount)}</span>
+            ),
+        },
+        {
+          title: words.lastPush,
+          render: (_, { lastPushAt }) => (lastPushAt === null ? words.neverPushed : formats.time(lastPushAt)),
+        },
+      ]}
     >
       <div className="filters">
         <SearchField label={words.search} onSearch={setSearch} />
@@ -48,60 +91,7 @@ export function PartnersPage() {
           {words.onlyPaused}
         </Checkbox>
       </div>
-      <RecordTable<ListedPartner>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="partnerOrgId"
-        columns={[
-          {
-            title: words.name,
-            render: (_, partner) => (
-              <div>
-                <Link to={partnerPath(partner.partnerOrgId)}>{partner.name}</Link>
-                <div className="soft">{partner.orgCode}</div>
-              </div>
-            ),
-          },
-          {
-            title: words.state,
-            render: (_, { paused }) => (
-              <StateTag tone={paused ? 'warn' : 'good'}>{paused ? words.paused : words.working}</StateTag>
-            ),
-          },
-          {
-            title: words.paidBy,
-            render: (_, { paymentFlow }) =>
-              paymentFlow === null ? (
-                <StateTag tone="warn">{words.flows.NONE}</StateTag>
-              ) : (
-                words.flows[paymentFlow]
-              ),
-          },
-          {
-            title: words.stations,
-            align: 'right',
-            render: (_, partner) => <Stations partner={partner} />,
-          },
-          {
-            title: words.keys,
-            hidden: !runsSystem,
-            align: 'right',
-            render: (_, { liveKeyCount }) =>
-              liveKeyCount === 0 ? (
-                <StateTag tone="warn">{words.noKey}</StateTag>
-              ) : (
-                <span className="figure">{formats.count(liveKeyCount)}</span>
-              ),
-          },
-          {
-            title: words.lastPush,
-            render: (_, { lastPushAt }) =>
-              lastPushAt === null ? words.neverPushed : formats.time(lastPushAt),
-          },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
 

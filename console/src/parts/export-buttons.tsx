@@ -3,7 +3,7 @@ import { Button, Dropdown } from 'antd';
 import { withQuery } from '../links.ts';
 import { useLanguage } from '../texts/language.ts';
 
-interface ExportedList {
+export interface ExportedList {
   /** Path of the list below /admin/api/v1. */
   readonly list: string;
   readonly filters: Readonly<Record<string, string | undefined>>;

@@ -19,7 +19,8 @@ export interface ListQuery<Item>
   fetchNextPage(): unknown;
 }
 
-interface RecordTableProps<Item> extends Pick<TableProps<Item>, 'expandable' | 'rowKey' | 'rowSelection'> {
+export interface RecordTableProps<Item>
+  extends Pick<TableProps<Item>, 'expandable' | 'rowKey' | 'rowSelection'> {
   readonly columns: (Columns<Item>[number] & { readonly total?: (item: Item) => string | null })[];
   /** The totals of the whole list. Without them, the columns with `total` are added up for the loaded rows. */
   readonly totals?: ReactNode;

@@ -1,4 +1,5 @@
 /** All versions of payees and paying accounts. With a company in the address, its account can be entered. */
+
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { Link } from 'react-router';
@@ -12,12 +13,10 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { newImportPath, roofPath, withQuery } from '../links.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { WithRole } from '../parts/missing-roles.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useAccountColumns } from './account-columns.tsx';
 import { ApproveAccounts } from './approve-accounts.tsx';
@@ -55,9 +54,10 @@ export function BankAccountsPage() {
     ['warning', words.filters.warning, words.warnings],
   ] as const;
   return (
-    <Page
-      title={words.title}
-      about={words.about}
+    <ListPage<BankAccount>
+      words={{ ...words, empty: Object.keys(filters).length === 0 ? words.empty : words.nothingFound }}
+      list="bank-accounts"
+      filters={filters}
       actions={
         <>
           {(given.status ?? 'WAITING') === 'WAITING' ? <ApproveAccounts filters={given} atLeast={2} /> : null}
@@ -74,9 +74,11 @@ export function BankAccountsPage() {
           ) : (
             <EnterForCompany id={company.projectCompanyId} name={company.projectCompanyName} />
           )}
-          <ExportButtons list="bank-accounts" filters={filters} />
         </>
       }
+      query={query}
+      rowKey="id"
+      columns={[{ title: words.subject, render: (_, account) => <Subject account={account} /> }, ...columns]}
     >
       <div className="filters">
         {choices.map(([name, label, values]) => (
@@ -100,17 +102,7 @@ export function BankAccountsPage() {
           ),
         )}
       </div>
-      <RecordTable<BankAccount>
-        query={query}
-        label={words.title}
-        emptyText={Object.keys(filters).length === 0 ? words.empty : words.nothingFound}
-        rowKey="id"
-        columns={[
-          { title: words.subject, render: (_, account) => <Subject account={account} /> },
-          ...columns,
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
 

@@ -1,4 +1,5 @@
 /** The pushes of all partners, with their state. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Checkbox } from 'antd';
 import { Link } from 'react-router';
@@ -10,9 +11,7 @@ import { ImportButton } from '../imports/import-button.tsx';
 import { BillFilters, useBillFilters } from '../ledger/bill-filters.tsx';
 import { pushPath } from '../links.ts';
 import { AmountWithCount } from '../parts/amount.tsx';
-import { ExportButtons } from '../parts/export-buttons.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { PushStateTag } from './push-state-tag.tsx';
@@ -32,15 +31,39 @@ export function PushesPage() {
     refetchInterval: REFRESH_MS,
   });
   return (
-    <Page
-      title={pushes.title}
-      about={pushes.about}
-      actions={
-        <>
-          <ImportButton kind="bills" partnerOrgId={partnerOrgId} />
-          <ExportButtons list="pushes" filters={listFilters} />
-        </>
-      }
+    <ListPage<ListedPush>
+      words={pushes}
+      list="pushes"
+      filters={listFilters}
+      actions={<ImportButton kind="bills" partnerOrgId={partnerOrgId} />}
+      query={query}
+      rowKey="pushId"
+      columns={[
+        {
+          title: pushes.push,
+          render: (_, push) => <Link to={pushPath(push.pushId)}>{search.push(push.pushNo)}</Link>,
+        },
+        { title: words.partner, dataIndex: 'partnerName' },
+        { title: pushes.time, dataIndex: 'acceptedAt', render: (time: string) => formats.time(time) },
+        { title: pushes.state, render: (_, push) => <PushStateTag push={push} /> },
+        {
+          title: pushes.received,
+          align: 'right',
+          render: (_, push) => <AmountWithCount bills={push.requestedCount} amount={push.requestedAmount} />,
+        },
+        {
+          title: pushes.attention,
+          align: 'right',
+          render: (_, { pushId, attention }) =>
+            attention.rows === 0 ? (
+              '–'
+            ) : (
+              <Link to={pushPath(pushId)}>
+                <AmountWithCount bills={attention.rows} amount={attention.amount} />
+              </Link>
+            ),
+        },
+      ]}
     >
       <PauseNotice partnerOrgId={partnerOrgId} stages={BILL_STAGES} />
       <BillFilters withCompany={false}>
@@ -51,40 +74,6 @@ export function PushesPage() {
           {words.needsAttention}
         </Checkbox>
       </BillFilters>
-      <RecordTable<ListedPush>
-        query={query}
-        label={pushes.title}
-        emptyText={pushes.empty}
-        rowKey="pushId"
-        columns={[
-          {
-            title: pushes.push,
-            render: (_, push) => <Link to={pushPath(push.pushId)}>{search.push(push.pushNo)}</Link>,
-          },
-          { title: words.partner, dataIndex: 'partnerName' },
-          { title: pushes.time, dataIndex: 'acceptedAt', render: (time: string) => formats.time(time) },
-          { title: pushes.state, render: (_, push) => <PushStateTag push={push} /> },
-          {
-            title: pushes.received,
-            align: 'right',
-            render: (_, push) => (
-              <AmountWithCount bills={push.requestedCount} amount={push.requestedAmount} />
-            ),
-          },
-          {
-            title: pushes.attention,
-            align: 'right',
-            render: (_, { pushId, attention }) =>
-              attention.rows === 0 ? (
-                '–'
-              ) : (
-                <Link to={pushPath(pushId)}>
-                  <AmountWithCount bills={attention.rows} amount={attention.amount} />
-                </Link>
-              ),
-          },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }

@@ -1,4 +1,5 @@
 /** The bills behind one figure of a statement, or behind all. */
+
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { FIGURES } from '../../../src/domain/statements/figures.ts';
 import {
@@ -9,11 +10,10 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
-import { Page } from '../parts/page.tsx';
-import { amountColumn, RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
+import { amountColumn } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 import { SCOPE, ScopeFields, statementPath } from './scope.tsx';
@@ -31,15 +31,29 @@ export function StatementBillsPage() {
   const line =
     given.stationSelection === undefined ? statement?.items.find((one) => one.figure === figure) : undefined;
   return (
-    <Page
-      title={words.bills}
-      about={line && words.total(words.figures[line.figure], formats.money(line.amount))}
-      actions={
-        <>
-          <LinkButton to={statementPath(given)}>{words.back}</LinkButton>
-          <ExportButtons list="statement-bills" filters={filters} />
-        </>
-      }
+    <ListPage<StatementBill>
+      words={{
+        title: words.bills,
+        about: line && words.total(words.figures[line.figure], formats.money(line.amount)),
+        empty: words.noBills,
+      }}
+      list="statement-bills"
+      filters={filters}
+      actions={<LinkButton to={statementPath(given)}>{words.back}</LinkButton>}
+      query={query}
+      rowKey={(bill) => `${bill.partnerBillId}.${bill.projectCompanyId}`}
+      columns={[
+        {
+          title: words.household,
+          render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} />,
+        },
+        { title: labels.month, dataIndex: 'billYearMonth' },
+        { title: labels.partner, dataIndex: 'partnerName', responsive: ['md'] },
+        { title: words.company, dataIndex: 'projectCompanyName', responsive: ['md'] },
+        ...(figure === undefined ? FIGURES : [figure]).map((name) =>
+          amountColumn(words.figures[name], (bill: StatementBill) => bill[name]),
+        ),
+      ]}
     >
       <div className="filters">
         <ScopeFields shownMonth={statement?.month} />
@@ -54,24 +68,6 @@ export function StatementBillsPage() {
           onChange={(stationSelection) => change({ stationSelection })}
         />
       </div>
-      <RecordTable<StatementBill>
-        query={query}
-        label={words.bills}
-        emptyText={words.noBills}
-        rowKey={(bill) => `${bill.partnerBillId}.${bill.projectCompanyId}`}
-        columns={[
-          {
-            title: words.household,
-            render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} />,
-          },
-          { title: labels.month, dataIndex: 'billYearMonth' },
-          { title: labels.partner, dataIndex: 'partnerName', responsive: ['md'] },
-          { title: words.company, dataIndex: 'projectCompanyName', responsive: ['md'] },
-          ...(figure === undefined ? FIGURES : [figure]).map((name) =>
-            amountColumn(words.figures[name], (bill: StatementBill) => bill[name]),
-          ),
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }

@@ -1,16 +1,15 @@
 /** The project companies, with the numbers of their stations and mappings. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { listProjectCompaniesInfiniteOptions, type ProjectCompany } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { SearchField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { WithRole } from '../parts/missing-roles.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { CreateCompany, RenameCompany } from './company-dialogs.tsx';
@@ -24,65 +23,61 @@ export function ProjectCompaniesPage() {
   const isOperator = useHasRole('operator');
   const query = useInfiniteQuery({ ...listProjectCompaniesInfiniteOptions({ query: filters }), ...PAGED });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
+    <ListPage<ProjectCompany>
+      words={{ ...words, empty: search === '' ? words.empty : ownStations.nothingFound }}
+      list="project-companies"
+      filters={filters}
       actions={
         <>
           <CreateCompany />
           <WithRole role="operator" label={ownStations.importFile}>
             <LinkButton to="/imports/new?kind=stations">{ownStations.importFile}</LinkButton>
           </WithRole>
-          <ExportButtons list="project-companies" filters={filters} />
         </>
       }
+      query={query}
+      rowKey="projectCompanyId"
+      columns={[
+        { title: words.name, dataIndex: 'projectCompanyName' },
+        {
+          title: words.id,
+          hidden: !isOperator,
+          render: (_, company) => <span className="soft">{company.projectCompanyId}</span>,
+        },
+        {
+          title: words.stations,
+          align: 'right',
+          render: (_, { projectCompanyId, stationCount }) => (
+            <Link className="figure" to={`/households?projectCompanyId=${projectCompanyId}`}>
+              {formats.count(stationCount)}
+            </Link>
+          ),
+        },
+        {
+          title: words.mappings,
+          align: 'right',
+          render: (_, { mappingCount }) => <span className="figure">{formats.count(mappingCount)}</span>,
+        },
+        {
+          title: '',
+          render: (_, { projectCompanyId }) => (
+            <Link to={`/statements?projectCompanyId=${projectCompanyId}`}>{monthlyStatement.title}</Link>
+          ),
+        },
+        {
+          title: '',
+          render: (_, { projectCompanyId }) => (
+            <Link to={`/bank-accounts?projectCompanyId=${projectCompanyId}`}>
+              {bankAccounts.payingAccount}
+            </Link>
+          ),
+        },
+        { title: '', align: 'right', render: (_, company) => <RenameCompany company={company} /> },
+      ]}
     >
       <div className="filters">
         <SearchField label={words.search} onSearch={setSearch} />
       </div>
-      <RecordTable<ProjectCompany>
-        query={query}
-        label={words.title}
-        emptyText={search === '' ? words.empty : ownStations.nothingFound}
-        rowKey="projectCompanyId"
-        columns={[
-          { title: words.name, dataIndex: 'projectCompanyName' },
-          {
-            title: words.id,
-            hidden: !isOperator,
-            render: (_, company) => <span className="soft">{company.projectCompanyId}</span>,
-          },
-          {
-            title: words.stations,
-            align: 'right',
-            render: (_, { projectCompanyId, stationCount }) => (
-              <Link className="figure" to={`/households?projectCompanyId=${projectCompanyId}`}>
-                {formats.count(stationCount)}
-              </Link>
-            ),
-          },
-          {
-            title: words.mappings,
-            align: 'right',
-            render: (_, { mappingCount }) => <span className="figure">{formats.count(mappingCount)}</span>,
-          },
-          {
-            title: '',
-            render: (_, { projectCompanyId }) => (
-              <Link to={`/statements?projectCompanyId=${projectCompanyId}`}>{monthlyStatement.title}</Link>
-            ),
-          },
-          {
-            title: '',
-            render: (_, { projectCompanyId }) => (
-              <Link to={`/bank-accounts?projectCompanyId=${projectCompanyId}`}>
-                {bankAccounts.payingAccount}
-              </Link>
-            ),
-          },
-          { title: '', align: 'right', render: (_, company) => <RenameCompany company={company} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }

@@ -1,4 +1,5 @@
 /** The list of tasks, for example of those that failed: for which partner, at which stage, and why. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { Link } from 'react-router';
@@ -10,10 +11,8 @@ import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { pushPath } from '../links.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
-import { Page } from '../parts/page.tsx';
-import { RecordTable } from '../parts/record-table.tsx';
+import { ListPage } from '../parts/list-page.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import type { TaskStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
@@ -62,17 +61,68 @@ export function TasksPage() {
     refetchInterval: ({ state }) => (state.data?.pages.length === 1 ? REFRESH_MS : false),
   });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
+    <ListPage<ListedTask>
+      words={words}
+      list="tasks"
+      filters={filters}
       actions={
-        <>
-          {Object.keys(retryFilters).length > 0 && mayRetryAll ? (
-            <RetryAllButton choice={retryFilters} />
-          ) : null}
-          <ExportButtons list="tasks" filters={filters} />
-        </>
+        Object.keys(retryFilters).length > 0 && mayRetryAll ? <RetryAllButton choice={retryFilters} /> : null
       }
+      query={query}
+      rowKey="id"
+      columns={[
+        {
+          title: words.task,
+          render: (_, task) => (
+            <div>
+              {stage(task.stage)}
+              <div className="soft">{task.taskCode}</div>
+            </div>
+          ),
+        },
+        { title: labels.partner, dataIndex: 'partnerName' },
+        {
+          title: labels.state,
+          render: (_, task) => (
+            <div>
+              <StateTag tone={TONES[task.status]}>{taskStatuses[task.status]}</StateTag>
+              {task.activation === 'STOPPED' ? <StateTag tone="warn">{taskActions.stopped}</StateTag> : null}
+              {willBeRetried(task) ? (
+                <div className="soft">{taskActions.retriesAt(formats.time(task.nextExecuteTime))}</div>
+              ) : null}
+            </div>
+          ),
+        },
+        {
+          title: words.reason,
+          render: (_, { errorCode, errorMessage, status }) =>
+            errorCode === null ? (
+              '–'
+            ) : (
+              <div style={{ maxWidth: 420, whiteSpace: 'normal' }}>
+                {reason(errorCode)}
+                {needsErrorText(errorCode) ? <div className="soft">{errorMessage}</div> : null}
+                {status === 'FAILED' && mayRetryAll ? (
+                  <div>
+                    <RetryAllButton
+                      choice={{ ...retryFilters, reason: errorCode }}
+                      label={bulk.retryReason}
+                      size="small"
+                      type="link"
+                    />
+                  </div>
+                ) : null}
+              </div>
+            ),
+        },
+        {
+          title: words.push,
+          render: (_, { pushId, pushNo }) =>
+            pushId === NO_PUSH ? '–' : <Link to={pushPath(pushId)}>{search.push(pushNo)}</Link>,
+        },
+        { title: words.changed, dataIndex: 'updateTime', render: (time: string) => formats.time(time) },
+        { title: taskActions.actions, render: (_, task) => <TaskActions task={task} /> },
+      ]}
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} />
       <div className="filters">
@@ -99,67 +149,6 @@ export function TasksPage() {
           </Tag>
         )}
       </div>
-      <RecordTable<ListedTask>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        columns={[
-          {
-            title: words.task,
-            render: (_, task) => (
-              <div>
-                {stage(task.stage)}
-                <div className="soft">{task.taskCode}</div>
-              </div>
-            ),
-          },
-          { title: labels.partner, dataIndex: 'partnerName' },
-          {
-            title: labels.state,
-            render: (_, task) => (
-              <div>
-                <StateTag tone={TONES[task.status]}>{taskStatuses[task.status]}</StateTag>
-                {task.activation === 'STOPPED' ? (
-                  <StateTag tone="warn">{taskActions.stopped}</StateTag>
-                ) : null}
-                {willBeRetried(task) ? (
-                  <div className="soft">{taskActions.retriesAt(formats.time(task.nextExecuteTime))}</div>
-                ) : null}
-              </div>
-            ),
-          },
-          {
-            title: words.reason,
-            render: (_, { errorCode, errorMessage, status }) =>
-              errorCode === null ? (
-                '–'
-              ) : (
-                <div style={{ maxWidth: 420, whiteSpace: 'normal' }}>
-                  {reason(errorCode)}
-                  {needsErrorText(errorCode) ? <div className="soft">{errorMessage}</div> : null}
-                  {status === 'FAILED' && mayRetryAll ? (
-                    <div>
-                      <RetryAllButton
-                        choice={{ ...retryFilters, reason: errorCode }}
-                        label={bulk.retryReason}
-                        size="small"
-                        type="link"
-                      />
-                    </div>
-                  ) : null}
-                </div>
-              ),
-          },
-          {
-            title: words.push,
-            render: (_, { pushId, pushNo }) =>
-              pushId === NO_PUSH ? '–' : <Link to={pushPath(pushId)}>{search.push(pushNo)}</Link>,
-          },
-          { title: words.changed, dataIndex: 'updateTime', render: (time: string) => formats.time(time) },
-          { title: taskActions.actions, render: (_, task) => <TaskActions task={task} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }

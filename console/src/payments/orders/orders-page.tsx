@@ -1,4 +1,5 @@
 /** Payment orders, newest first. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import type { OrderStep, PaidShare } from '../../../../src/domain/payments/orders/order-step.ts';
@@ -7,12 +8,11 @@ import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
-import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
+import { ListPage } from '../../parts/list-page.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
-import { Page } from '../../parts/page.tsx';
-import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
+import { amountColumn } from '../../parts/record-table.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { CompanyFilter } from '../../stations/company-filter.tsx';
 import { PartnerCell } from '../../stations/partner-cell.tsx';
@@ -81,22 +81,44 @@ export function OrdersPage() {
   };
   const query = useInfiniteQuery({ ...listOrdersInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
+    <ListPage<PaymentOrder>
+      words={words}
+      list="payment-orders"
+      filters={filters}
       actions={
-        <>
-          <WithRole role="clerk" label={payments.start.pay}>
-            <LinkButton
-              type="primary"
-              to={filters.partnerOrgId === undefined ? '/pay' : `/pay?partnerOrgId=${filters.partnerOrgId}`}
-            >
-              {payments.start.pay}
-            </LinkButton>
-          </WithRole>
-          <ExportButtons list="payment-orders" filters={filters} />
-        </>
+        <WithRole role="clerk" label={payments.start.pay}>
+          <LinkButton
+            type="primary"
+            to={filters.partnerOrgId === undefined ? '/pay' : `/pay?partnerOrgId=${filters.partnerOrgId}`}
+          >
+            {payments.start.pay}
+          </LinkButton>
+        </WithRole>
       }
+      query={query}
+      rowKey="id"
+      columns={[
+        { title: words.order, render: (_, order) => <Link to={orderPath(order.id)}>{order.orderNo}</Link> },
+        {
+          title: labels.partnerAndCompany,
+          render: (_, { partnerName, projectCompanyNames }) => (
+            <PartnerCell
+              partnerName={partnerName}
+              projectCompanyName={companiesInBrief(projectCompanyNames)}
+            />
+          ),
+        },
+        { title: words.creator, dataIndex: 'creatorUserId' },
+        { title: words.step, render: (_, order) => <StepCell order={order} /> },
+        { title: labels.month, render: (_, order) => monthsInBrief(order.months) },
+        { title: words.bills, align: 'right', render: (_, order) => order.billCount ?? '–' },
+        {
+          ...amountColumn(words.amount, amountOf),
+          total: (order) => (order.step === 'VOID' ? null : amountOf(order)),
+        },
+        amountColumn(payments.order.paid, (order) => order.paidAmount),
+        { title: words.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
+      ]}
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={PAYMENT_STAGES} />
       <div className="filters">
@@ -123,34 +145,6 @@ export function OrdersPage() {
           onChange={(stationSelection) => change({ stationSelection })}
         />
       </div>
-      <RecordTable<PaymentOrder>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        columns={[
-          { title: words.order, render: (_, order) => <Link to={orderPath(order.id)}>{order.orderNo}</Link> },
-          {
-            title: labels.partnerAndCompany,
-            render: (_, { partnerName, projectCompanyNames }) => (
-              <PartnerCell
-                partnerName={partnerName}
-                projectCompanyName={companiesInBrief(projectCompanyNames)}
-              />
-            ),
-          },
-          { title: words.creator, dataIndex: 'creatorUserId' },
-          { title: words.step, render: (_, order) => <StepCell order={order} /> },
-          { title: labels.month, render: (_, order) => monthsInBrief(order.months) },
-          { title: words.bills, align: 'right', render: (_, order) => order.billCount ?? '–' },
-          {
-            ...amountColumn(words.amount, amountOf),
-            total: (order) => (order.step === 'VOID' ? null : amountOf(order)),
-          },
-          amountColumn(payments.order.paid, (order) => order.paidAmount),
-          { title: words.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }

@@ -1,15 +1,15 @@
 /** Payments that were made before Rooftally, newest first. A clerk imports and reverses them here. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { type EarlierPayment, listEarlierPaymentsInfiniteOptions } from '../../api/client.ts';
 import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
-import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
+import { ListPage } from '../../parts/list-page.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
-import { Page } from '../../parts/page.tsx';
-import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
+import { amountColumn } from '../../parts/record-table.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { EarlierPaymentState, ReverseButton } from './earlier-payment.tsx';
@@ -21,19 +21,44 @@ export function EarlierPaymentsPage() {
   const listFilters = { ...filters, status: filters.status as EarlierPayment['status'] | undefined };
   const query = useInfiniteQuery({ ...listEarlierPaymentsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
-    <Page
-      title={words.title}
-      about={words.about}
+    <ListPage<EarlierPayment>
+      words={words}
+      list="earlier-payments"
+      filters={filters}
       actions={
-        <>
-          <WithRole role="clerk" label={words.import}>
-            <LinkButton type="primary" to="/imports/new?kind=earlier-payments">
-              {words.import}
-            </LinkButton>
-          </WithRole>
-          <ExportButtons list="earlier-payments" filters={filters} />
-        </>
+        <WithRole role="clerk" label={words.import}>
+          <LinkButton type="primary" to="/imports/new?kind=earlier-payments">
+            {words.import}
+          </LinkButton>
+        </WithRole>
       }
+      query={query}
+      rowKey="id"
+      columns={[
+        {
+          title: words.station,
+          render: (_, payment) => <StationCell {...payment} month={payment.billYearMonth} />,
+        },
+        { title: labels.partner, dataIndex: 'partnerName' },
+        { title: labels.month, dataIndex: 'billYearMonth' },
+        amountColumn(words.amount, ({ amount }) => amount),
+        {
+          title: words.paidTime,
+          render: (_, { paidTime }) => (paidTime === null ? '–' : formats.day(paidTime)),
+        },
+        { title: words.remark, dataIndex: 'remark' },
+        {
+          title: words.recorded,
+          render: (_, { recordedBy, createTime }) => (
+            <>
+              {recordedBy}
+              <div className="soft">{formats.time(createTime)}</div>
+            </>
+          ),
+        },
+        { title: labels.state, render: (_, payment) => <EarlierPaymentState payment={payment} /> },
+        { title: '', align: 'right', render: (_, payment) => <ReverseButton payment={payment} /> },
+      ]}
     >
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
@@ -49,37 +74,6 @@ export function EarlierPaymentsPage() {
           onChange={(stationSelection) => change({ stationSelection })}
         />
       </div>
-      <RecordTable<EarlierPayment>
-        query={query}
-        label={words.title}
-        emptyText={words.empty}
-        rowKey="id"
-        columns={[
-          {
-            title: words.station,
-            render: (_, payment) => <StationCell {...payment} month={payment.billYearMonth} />,
-          },
-          { title: labels.partner, dataIndex: 'partnerName' },
-          { title: labels.month, dataIndex: 'billYearMonth' },
-          amountColumn(words.amount, ({ amount }) => amount),
-          {
-            title: words.paidTime,
-            render: (_, { paidTime }) => (paidTime === null ? '–' : formats.day(paidTime)),
-          },
-          { title: words.remark, dataIndex: 'remark' },
-          {
-            title: words.recorded,
-            render: (_, { recordedBy, createTime }) => (
-              <>
-                {recordedBy}
-                <div className="soft">{formats.time(createTime)}</div>
-              </>
-            ),
-          },
-          { title: labels.state, render: (_, payment) => <EarlierPaymentState payment={payment} /> },
-          { title: '', align: 'right', render: (_, payment) => <ReverseButton payment={payment} /> },
-        ]}
-      />
-    </Page>
+    </ListPage>
   );
 }
