@@ -104,7 +104,7 @@ export async function mergeChoices(
     name === 'preRent' ? REMEMBERED_PRE_RENT[basis] : name,
   ]);
   const words = answersAboutWords(statements?.answers);
-  // What a cashier says is remembered when a clerk starts the import (USR-21).
+  // A cashier's answers and headings are remembered when a clerk starts the import (USR-21).
   if (!isHandedOver) await rememberAssignments(db, stored, { ...Object.fromEntries(toRemember), ...words });
   const earlier = stored.choices?.statements ?? {};
   const answers = { ...answersAboutWords(remembered), ...earlier.answers, ...statements?.answers };

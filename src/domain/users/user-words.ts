@@ -31,7 +31,7 @@ export const SIGN_IN_METHOD_WORDS: Words<SignInMethod> = {
   COMPANY_LOGIN: { en: 'Company login', zh: '企业登录' },
 };
 
-/** What to do without a role. A cashier who became a clerk would check their own payments (USR-21). */
+/** The advice to a person who lacks a role. A cashier who became a clerk would check their own payments (USR-21). */
 export function adviceOnRole(missing: UserRole, roles: readonly UserRole[]): Text {
   return missing === 'clerk' && roles.includes('cashier')
     ? { en: 'Leave it to a clerk.', zh: '请交给财务人员办理。' }

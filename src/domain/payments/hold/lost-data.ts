@@ -1,6 +1,6 @@
 /**
- * What a restore may have lost, by subject, in the order in which it is entered again (HLD-8). The page of the hold and
- * `after-restore.md` show this table.
+ * The data that a restore may have lost, by subject, in the order in which it is entered again (HLD-8). The page of the
+ * hold and `after-restore.md` show this table.
  */
 import type { Text } from '../../text.ts';
 
