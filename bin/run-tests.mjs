@@ -98,7 +98,7 @@ async function runFull(request) {
   return Math.max(...codes);
 }
 
-/** Mocha itself runs a single file, and shows each of its tests. It also runs the tests on given servers. */
+/** Mocha itself runs a single named file, and shows each of its tests. It also runs the tests on given servers. */
 async function runTests(run, { mochaArgs, isRecording, paths }) {
   const wanted = [...new Set(slowestFirst(run, readTimes()))];
   if (wanted.length === 0) throw new RangeError('No test file was found.');
@@ -116,7 +116,8 @@ async function runTests(run, { mochaArgs, isRecording, paths }) {
   // The reason for a skip is repeated after the result.
   if (files.length < wanted.length) process.once('exit', () => console.log(lastLine));
   console.log(`\n── Tests (${files.length} ${files.length === 1 ? 'file' : 'files'})`);
-  if ((files.length === 1 && !isRecording) || mochaArgs.length > 0 || areServersGiven)
+  const isOneNamed = files.length === 1 && paths.length > 0;
+  if ((isOneNamed && !isRecording) || mochaArgs.length > 0 || areServersGiven)
     return { code: await launch('mocha', [...mochaArgs, ...files], { folder: PROJECT_FOLDER }) };
   const options = { lanes: run.lanes, warmsUp: isRecording && paths.length > 0 };
   const meter = isRecording ? new Meter() : null;
