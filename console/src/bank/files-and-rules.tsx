@@ -1,6 +1,6 @@
 /** The imported statements of a month, and the account's rules for other business. */
 
-import { Card, Checkbox, Flex, Input, Radio } from 'antd';
+import { Card, Checkbox, Flex, Radio } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import type { RuleField } from '../../../src/domain/bank/bank-words.ts';
@@ -14,7 +14,7 @@ import {
 import { useFormats } from '../formats.ts';
 import { importPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export function FilesAndRules({ one }: { one: Reconciliation }) {
@@ -91,16 +91,7 @@ export function AddRule({ accountId, line }: { accountId: string; line?: BankLin
             onChange={({ target }) => propose(target.value)}
             options={Object.entries(words.fields).map(([value, label]) => ({ value, label }))}
           />
-          <Field label={words.phrase}>
-            {(own) => (
-              <Input
-                {...own}
-                maxLength={120}
-                value={phrase}
-                onChange={({ target }) => setPhrase(target.value)}
-              />
-            )}
-          </Field>
+          <TextField label={words.phrase} maxLength={120} value={phrase} onChange={setPhrase} />
           <Checkbox checked={allAccounts} onChange={({ target }) => setAllAccounts(target.checked)}>
             {words.allAccounts}
           </Checkbox>

@@ -1,13 +1,13 @@
 /** The paying account, the period and the closing balance of an account statement that is being imported. */
 
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { Alert, Button, Card, Flex, Input, Select } from 'antd';
+import { Alert, Button, Card, Flex, Select } from 'antd';
 import { useState } from 'react';
 import { checkImport, type Import, listBankMonthsOptions, removeBankDoubles } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import type { CheckAgain } from '../imports/use-check-again.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import type { FieldProps } from '../parts/filter-fields.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -66,17 +66,14 @@ export function StatementPeriod({ one, mayCheck, check, onEdit }: PeriodProps) {
       <Flex gap={12} align="end" wrap>
         <PayingAccountField value={stated.account} onChange={(value) => set('account', value)} />
         {(['firstDay', 'lastDay', 'closingBalance'] as const).map((name) => (
-          <Field key={name} label={words[name]}>
-            {(field) => (
-              <Input
-                {...field}
-                type={name === 'closingBalance' ? 'text' : 'date'}
-                value={stated[name] ?? ''}
-                onChange={({ target }) => set(name, target.value)}
-                style={{ display: 'block', width: 150 }}
-              />
-            )}
-          </Field>
+          <TextField
+            key={name}
+            label={words[name]}
+            type={name === 'closingBalance' ? 'text' : 'date'}
+            value={stated[name] ?? ''}
+            onChange={(text) => set(name, text)}
+            style={{ display: 'block', width: 150 }}
+          />
         ))}
         <Button
           disabled={!mayCheck}

@@ -1,5 +1,5 @@
 /** The dialogs that create, test, change and delete callbacks, and replay their deliveries. */
-import { App, Flex, Input, Radio } from 'antd';
+import { App, Flex, Radio } from 'antd';
 import { useState } from 'react';
 import { CALLBACK_URL_LENGTH_MAX } from '../../../src/domain/events/delivery.ts';
 import {
@@ -15,7 +15,7 @@ import {
 import { optionalReason } from '../api/optional-reason.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { CopyableText } from '../parts/copyable-text.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { PartnerField } from '../parts/filter-fields.tsx';
 import { SecretDialog } from '../parts/secret-dialog.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -73,18 +73,15 @@ export function CreateCallback() {
 function UrlField({ value, onChange }: { value: string; onChange: (url: string) => void }) {
   const { callbacks: words } = useTexts();
   return (
-    <Field label={words.url} hint={words.urlHint}>
-      {(attributes) => (
-        <Input
-          {...attributes}
-          autoComplete="off"
-          placeholder="https://"
-          maxLength={CALLBACK_URL_LENGTH_MAX}
-          value={value}
-          onChange={(event) => onChange(event.target.value)}
-        />
-      )}
-    </Field>
+    <TextField
+      label={words.url}
+      hint={words.urlHint}
+      autoComplete="off"
+      placeholder="https://"
+      maxLength={CALLBACK_URL_LENGTH_MAX}
+      value={value}
+      onChange={onChange}
+    />
   );
 }
 

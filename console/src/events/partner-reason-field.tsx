@@ -1,8 +1,6 @@
-/** The only field whose text a partner can read: why its bill was rejected, or its payment returned (EVT-9). */
-import { Input } from 'antd';
 import { isBlank } from '../../../src/domain/blank-text.ts';
 import { PARTNER_REASON_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export function PartnerReasonField({
@@ -14,16 +12,13 @@ export function PartnerReasonField({
 }) {
   const { partnerReason: words } = useTexts();
   return (
-    <Field label={words.label} hint={words.hint}>
-      {(attributes) => (
-        <Input
-          {...attributes}
-          maxLength={PARTNER_REASON_LENGTH_MAX}
-          value={value}
-          onChange={(event) => onChange(event.target.value)}
-        />
-      )}
-    </Field>
+    <TextField
+      label={words.label}
+      hint={words.hint}
+      maxLength={PARTNER_REASON_LENGTH_MAX}
+      value={value}
+      onChange={onChange}
+    />
   );
 }
 

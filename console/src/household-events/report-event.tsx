@@ -11,11 +11,10 @@ import {
 import { HOUSEHOLD_NAME_LENGTH_MAX } from '../../../src/domain/stations/station.ts';
 import { fileHouseholdEvent, previewHousehold, showPayeesOptions } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { Field, TextField } from '../parts/field.tsx';
 import { AccountFields, EMPTY_ACCOUNT, isComplete, type WrittenAccount } from '../payees/enter-account.tsx';
 import { useDebounced } from '../shell/use-found.ts';
 import { MonthInput } from '../stations/month-fields.tsx';
-import { TextField } from '../stations/text-field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { Choice, EventPreview } from './event-preview.tsx';
 import { OtherRoofs } from './other-roofs.tsx';
@@ -101,7 +100,7 @@ export function ReportEvent({ platformStationId: id }: { platformStationId: stri
         <div className="columns">
           <TextField
             label={words.newOwner[kind]}
-            lengthMax={HOUSEHOLD_NAME_LENGTH_MAX}
+            maxLength={HOUSEHOLD_NAME_LENGTH_MAX}
             value={draft.newOwner}
             onChange={(newOwner) => set({ newOwner })}
           />
@@ -109,7 +108,7 @@ export function ReportEvent({ platformStationId: id }: { platformStationId: stri
             <TextField
               label={stationHistory.formerName}
               hint={stationHistory.formerNameHint}
-              lengthMax={HOUSEHOLD_NAME_LENGTH_MAX}
+              maxLength={HOUSEHOLD_NAME_LENGTH_MAX}
               value={draft.formerName}
               onChange={(formerName) => set({ formerName })}
             />

@@ -1,7 +1,7 @@
 /** The dialog in which a clerk asks for a decision about one owner's account, or about many (OWE-6). */
 
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Flex, Input, Radio } from 'antd';
+import { Alert, Flex, Radio } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { amount, moneyText, sumOf } from '../../../src/domain/money.ts';
@@ -11,7 +11,7 @@ import { DECIDED_REASONS } from '../../../src/domain/owed/plan-decision.ts';
 import { type DecisionOption, requestOwnerDecisions, showStationAccountsOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -106,19 +106,15 @@ export function DecideButton({ accounts, reason, month, label, size = 'middle', 
         <Choices choices={ofMany} value={choice} onChange={choose} />
       )}
       {limit === undefined ? null : (
-        <Field label={words.amount} hint={words.atMost(formats.money(limit))}>
-          {(field) => (
-            <Input
-              {...field}
-              prefix="¥"
-              inputMode="decimal"
-              aria-invalid={!isValid}
-              status={isValid ? '' : 'error'}
-              value={typed ?? limit}
-              onChange={(event) => setTyped(event.target.value)}
-            />
-          )}
-        </Field>
+        <TextField
+          label={words.amount}
+          hint={words.atMost(formats.money(limit))}
+          prefix="¥"
+          inputMode="decimal"
+          isWrong={!isValid}
+          value={typed ?? limit}
+          onChange={setTyped}
+        />
       )}
       {choice?.kind === 'WAIT' ? (
         <MonthField label={words.untilMonth} value={untilMonth ?? undefined} onChange={setUntilMonth} />

@@ -1,9 +1,9 @@
 /** Books money that an owner has paid back although it was not too much. That rent is then owed again (OWE-6). */
-import { Flex, Input } from 'antd';
+import { Flex } from 'antd';
 import { useState } from 'react';
 import { requestOwnerDecisions } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useOutcomes } from './decisions/outcomes.tsx';
@@ -32,18 +32,14 @@ export function ReturnedMoney({ householdName, ...account }: Props) {
       about={
         <Flex vertical gap={12}>
           {words.cameBackAbout}
-          <Field label={words.amount}>
-            {(field) => (
-              <Input
-                {...field}
-                prefix="¥"
-                inputMode="decimal"
-                status={isValid || typed === '' ? '' : 'error'}
-                value={typed}
-                onChange={(event) => setTyped(event.target.value)}
-              />
-            )}
-          </Field>
+          <TextField
+            label={words.amount}
+            prefix="¥"
+            inputMode="decimal"
+            isWrong={!isValid && typed !== ''}
+            value={typed}
+            onChange={setTyped}
+          />
           <Flex vertical>
             {words.cameBackMonth}
             <MonthField value={month ?? undefined} onChange={setMonth} />

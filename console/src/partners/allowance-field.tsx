@@ -1,8 +1,6 @@
-/** The field for a partner's rounding allowance (AMT-11). */
-import { Input } from 'antd';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import { ROUNDING_ALLOWANCE_MAX } from '../../../src/domain/ledger/payment-terms.ts';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export function isAllowance(text: string): boolean {
@@ -13,20 +11,14 @@ export function AllowanceField({ value, onChange }: { value: string; onChange: (
   const { paymentTerms: words } = useTexts();
   const isValid = isAllowance(value);
   return (
-    <Field
+    <TextField
       label={`${words.allowance} (¥)`}
       hint={isValid ? words.allowanceAbout : words.allowanceWrong(ROUNDING_ALLOWANCE_MAX)}
-    >
-      {(field) => (
-        <Input
-          {...field}
-          inputMode="decimal"
-          aria-invalid={!isValid}
-          value={value}
-          onChange={({ target }) => onChange(target.value.trim())}
-          style={{ width: 160, display: 'block' }}
-        />
-      )}
-    </Field>
+      inputMode="decimal"
+      isWrong={!isValid}
+      value={value}
+      onChange={(text) => onChange(text.trim())}
+      style={{ width: 160, display: 'block' }}
+    />
   );
 }

@@ -2,13 +2,13 @@
  * Creates an API key. The page keeps the key and its secret in memory until the dialog is closed. The server stores
  * only the key's hash and the encrypted secret, and never shows them again.
  */
-import { Flex, Input, Radio } from 'antd';
+import { Flex, Radio } from 'antd';
 import { useState } from 'react';
 import { SIGNINGS, type Signing } from '../../../src/domain/partners/partner.ts';
 import { KEY_LABEL_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { createCredential, type NewCredential } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { NewKey } from './new-key.tsx';
 
@@ -38,17 +38,14 @@ export function CreateKey({ partnerOrgId, isFull }: CreateKeyProps) {
   const about = (
     <Flex vertical gap={12}>
       <span>{words.createKeyAbout}</span>
-      <Field label={words.label} hint={words.labelHint}>
-        {(field) => (
-          <Input
-            {...field}
-            autoFocus
-            maxLength={KEY_LABEL_LENGTH_MAX}
-            value={label}
-            onChange={({ target }) => setLabel(target.value)}
-          />
-        )}
-      </Field>
+      <TextField
+        label={words.label}
+        hint={words.labelHint}
+        autoFocus
+        maxLength={KEY_LABEL_LENGTH_MAX}
+        value={label}
+        onChange={setLabel}
+      />
       <fieldset className="choices">
         <legend>{words.signing}</legend>
         <Radio.Group

@@ -1,6 +1,6 @@
 /** Creates a partner and opens its page, where a user can create its API key. */
 
-import { Checkbox, Flex, Input } from 'antd';
+import { Checkbox, Flex } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import type { PaymentBasis, PaymentCycle } from '../../../src/domain/ledger/payment-terms.ts';
@@ -8,7 +8,7 @@ import { PARTNER_NAME_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { createPartner } from '../api/client.ts';
 import { partnerPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { AllowanceField, isAllowance } from './allowance-field.tsx';
 import { type Flow, FlowField } from './flow-field.tsx';
@@ -60,41 +60,31 @@ export function CreatePartner({ staysOnPage = false }) {
   const about = (
     <Flex vertical gap={12}>
       <span>{words.createAbout}</span>
-      <Field label={words.fullName}>
-        {(field) => (
-          <Input
-            {...field}
-            autoFocus
-            maxLength={PARTNER_NAME_LENGTH_MAX}
-            value={partner.name}
-            onChange={({ target }) => set({ name: target.value })}
-          />
-        )}
-      </Field>
+      <TextField
+        label={words.fullName}
+        autoFocus
+        maxLength={PARTNER_NAME_LENGTH_MAX}
+        value={partner.name}
+        onChange={(text) => set({ name: text })}
+      />
       <details>
         <summary>{words.moreTerms}</summary>
         <Flex vertical gap={12} style={{ marginTop: 12 }}>
-          <Field label={words.code} hint={words.codeHint}>
-            {(field) => (
-              <Input
-                {...field}
-                maxLength={32}
-                value={partner.orgCode}
-                onChange={({ target }) => set({ orgCode: target.value.trim() })}
-              />
-            )}
-          </Field>
-          <Field label={words.id} hint={words.idHint}>
-            {(field) => (
-              <Input
-                {...field}
-                maxLength={20}
-                inputMode="numeric"
-                value={partner.partnerOrgId}
-                onChange={({ target }) => set({ partnerOrgId: target.value.trim() })}
-              />
-            )}
-          </Field>
+          <TextField
+            label={words.code}
+            hint={words.codeHint}
+            maxLength={32}
+            value={partner.orgCode}
+            onChange={(text) => set({ orgCode: text.trim() })}
+          />
+          <TextField
+            label={words.id}
+            hint={words.idHint}
+            maxLength={20}
+            inputMode="numeric"
+            value={partner.partnerOrgId}
+            onChange={(text) => set({ partnerOrgId: text.trim() })}
+          />
           <FlowField value={partner.flow} onChange={(flow) => set({ flow })} />
           <BasisField value={partner.paymentBasis} onChange={(paymentBasis) => set({ paymentBasis })} />
           <CycleField value={partner.paymentCycle} onChange={(paymentCycle) => set({ paymentCycle })} />

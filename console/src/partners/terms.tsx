@@ -9,7 +9,7 @@
  * - Caps: how many workers may work for the partner at once, at each stage.
  */
 
-import { Card, Flex, Input, InputNumber } from 'antd';
+import { Card, Flex, InputNumber } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import { CAP_MAX } from '../../../src/domain/partners/partner.ts';
@@ -17,7 +17,7 @@ import { changePartner, type ListedPartner, type StageName } from '../api/client
 import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { Field, TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useRunsSystem } from '../use-has-role.ts';
 import { AllowanceField, isAllowance } from './allowance-field.tsx';
@@ -234,18 +234,15 @@ function ChangeTolerance({ partner }: PartnerProps) {
   const about = (
     <Flex vertical gap={12}>
       <span>{words.toleranceEffect}</span>
-      <Field label={`${words.tolerance} (¥)`} hint={isAmount ? null : words.toleranceWrong}>
-        {(field) => (
-          <Input
-            {...field}
-            inputMode="decimal"
-            aria-invalid={!isAmount}
-            value={tolerance}
-            onChange={({ target }) => setTolerance(target.value.trim())}
-            style={{ width: 160, display: 'block' }}
-          />
-        )}
-      </Field>
+      <TextField
+        label={`${words.tolerance} (¥)`}
+        hint={isAmount ? null : words.toleranceWrong}
+        inputMode="decimal"
+        isWrong={!isAmount}
+        value={tolerance}
+        onChange={(text) => setTolerance(text.trim())}
+        style={{ width: 160, display: 'block' }}
+      />
     </Flex>
   );
   return (

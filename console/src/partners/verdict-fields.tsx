@@ -1,8 +1,8 @@
 /** The fields for a partner's two terms about verdicts. */
-import { Checkbox, Flex, Input } from 'antd';
+import { Checkbox, Flex } from 'antd';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import type { PaymentBasis } from '../../../src/domain/ledger/payment-terms.ts';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export interface VerdictTerms {
@@ -41,21 +41,15 @@ export function VerdictFields({ basis, value, onChange }: VerdictFieldsProps) {
         {words.autoVerify}
       </Checkbox>
       {autoVerifyUpTo === null ? null : (
-        <Field
+        <TextField
           label={words.autoVerifyLimit[basis]}
           hint={areValid(value) ? words.autoVerifyAbout : words.autoVerifyWrong}
-        >
-          {(field) => (
-            <Input
-              {...field}
-              inputMode="decimal"
-              aria-invalid={!areValid(value)}
-              value={autoVerifyUpTo}
-              onChange={({ target }) => setLimit(target.value.trim())}
-              style={{ width: 160, display: 'block' }}
-            />
-          )}
-        </Field>
+          inputMode="decimal"
+          isWrong={!areValid(value)}
+          value={autoVerifyUpTo}
+          onChange={(text) => setLimit(text.trim())}
+          style={{ width: 160, display: 'block' }}
+        />
       )}
     </Flex>
   );

@@ -1,5 +1,8 @@
-/** A field of a dialog, with its label above and a hint or an error below. */
+/** The fields of a dialog, with the label above and a hint or an error below. */
+import { DatePicker, Input, type InputProps } from 'antd';
+import type { Dayjs } from 'dayjs';
 import { type ReactNode, useId } from 'react';
+import { nowInShanghai } from '../shanghai-time.ts';
 
 interface FieldProps {
   readonly label: string;
@@ -21,5 +24,37 @@ export function Field({ label, hint, children }: FieldProps) {
         </div>
       ) : null}
     </div>
+  );
+}
+
+interface ValueProps<Value> extends Omit<FieldProps, 'children'> {
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}
+type TextProps = ValueProps<string> & Omit<InputProps, 'value' | 'onChange'> & { readonly isWrong?: boolean };
+
+export function TextField({ label, hint, isWrong = false, onChange, ...input }: TextProps) {
+  const mark = isWrong && ({ 'aria-invalid': true, status: 'error' } as const);
+  return (
+    <Field label={label} hint={hint}>
+      {(field) => <Input {...field} {...mark} {...input} onChange={({ target }) => onChange(target.value)} />}
+    </Field>
+  );
+}
+
+/** Today or an earlier day, in Shanghai. */
+export function PastDayField({ label, value, onChange }: ValueProps<Dayjs>) {
+  return (
+    <Field label={label}>
+      {(field) => (
+        <DatePicker
+          {...field}
+          allowClear={false}
+          maxDate={nowInShanghai()}
+          value={value}
+          onChange={(chosen) => onChange(chosen ?? nowInShanghai())}
+        />
+      )}
+    </Field>
   );
 }

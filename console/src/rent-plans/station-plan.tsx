@@ -1,6 +1,6 @@
 /** The rent plan of one of our stations. A change can be sent only while it shows its months (PLN-4, PLN-5). */
 import { skipToken, type UseQueryResult, useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Flex, Input, Select, Skeleton, Table } from 'antd';
+import { Alert, Button, Card, Flex, Select, Skeleton, Table } from 'antd';
 import { useState } from 'react';
 import { addDays } from '../../../src/domain/month.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { useDebounced } from '../shell/use-found.ts';
@@ -133,20 +133,14 @@ function RowFields({
 }) {
   const { stationPlan: words } = useTexts();
   const input = (name: Exclude<keyof RentPlanRow, 'unit'>, type: string, width: number) => (
-    <Field label={words.fields[name]}>
-      {(field) => (
-        <Input
-          {...field}
-          type={type}
-          {...(type === 'date' && { max: '9999-12-31' })}
-          value={row[name] ?? ''}
-          onChange={({ target: { value } }) =>
-            onChange({ [name]: name === 'panels' ? Number(value) || null : value.trim() })
-          }
-          style={{ display: 'block', width }}
-        />
-      )}
-    </Field>
+    <TextField
+      label={words.fields[name]}
+      type={type}
+      {...(type === 'date' && { max: '9999-12-31' })}
+      value={row[name] ?? ''}
+      onChange={(value) => onChange({ [name]: name === 'panels' ? Number(value) || null : value.trim() })}
+      style={{ display: 'block', width }}
+    />
   );
   return (
     <>

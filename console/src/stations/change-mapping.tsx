@@ -5,11 +5,11 @@
  * these overlaps, and `OverlapChoiceField` then asks the user how to resolve them.
  */
 
-import { Alert, Flex, Input } from 'antd';
+import { Alert, Flex } from 'antd';
 import { useState } from 'react';
 import type { WrittenStationMapping } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { CompanyField } from './company-field.tsx';
 import { LeftUnpaid } from './left-unpaid.tsx';
@@ -186,16 +186,13 @@ export function CorrectMapping({ mapping }: { readonly mapping: CorrectableMappi
       />
       <div className="columns">
         {TEXT_FIELDS.map(([name, label, lengthMax]) => (
-          <Field key={name} label={words[label]}>
-            {(field) => (
-              <Input
-                {...field}
-                maxLength={lengthMax}
-                value={draft[name] ?? ''}
-                onChange={({ target }) => set({ [name]: target.value })}
-              />
-            )}
-          </Field>
+          <TextField
+            key={name}
+            label={words[label]}
+            maxLength={lengthMax}
+            value={draft[name] ?? ''}
+            onChange={(text) => set({ [name]: text })}
+          />
         ))}
       </div>
       {'householdName' in change || 'projectCompanyId' in change ? (

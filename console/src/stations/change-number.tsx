@@ -1,4 +1,5 @@
 /** The dialog that corrects a partner's station number, gives the station a new one, or takes that back (NUM-2). */
+
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Flex, Radio, Spin } from 'antd';
 import { useState } from 'react';
@@ -13,10 +14,10 @@ import {
 } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
+import { TextField } from '../parts/field.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { useTexts } from '../texts/language.ts';
 import { MonthInput } from './month-fields.tsx';
-import { TextField } from './text-field.tsx';
 
 type Kind = 'CORRECT' | 'NEW_FROM' | 'TAKE_BACK';
 
@@ -90,7 +91,7 @@ export function ChangeNumber({
         <div className="columns">
           <TextField
             label={words.newNo}
-            lengthMax={STATION_NO_LENGTH_MAX}
+            maxLength={STATION_NO_LENGTH_MAX}
             value={typedNo}
             onChange={(typed) => set({ typedNo: typed })}
           />

@@ -1,12 +1,13 @@
 /** The dialogs that create and rename a project company. */
+
 import { Flex } from 'antd';
 import { useState } from 'react';
 import { NAME_LENGTH_MAX } from '../../../src/domain/stations/station.ts';
 import { createProjectCompany, type ProjectCompany, renameProjectCompany } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { ActionButton } from '../parts/action-button.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
-import { TextField } from './text-field.tsx';
 
 export function CreateCompany() {
   const { companies: words, idHint } = useTexts().ownStations;
@@ -23,11 +24,11 @@ export function CreateCompany() {
           <TextField
             autoFocus
             label={words.name}
-            lengthMax={NAME_LENGTH_MAX}
+            maxLength={NAME_LENGTH_MAX}
             value={name}
             onChange={setName}
           />
-          <TextField label={words.id} hint={idHint} lengthMax={20} value={id} onChange={setId} />
+          <TextField label={words.id} hint={idHint} maxLength={20} value={id} onChange={setId} />
         </Flex>
       }
       reason="none"
@@ -58,7 +59,7 @@ export function RenameCompany({
         <TextField
           label={words.name}
           hint={words.renameAbout}
-          lengthMax={NAME_LENGTH_MAX}
+          maxLength={NAME_LENGTH_MAX}
           value={name}
           onChange={setName}
         />

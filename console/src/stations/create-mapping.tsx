@@ -12,6 +12,7 @@ import { NO_OPENING_BALANCE } from '../../../src/domain/stations/station-mapping
 import { listStationMappingsOptions, type WrittenStationMapping } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
+import { TextField } from '../parts/field.tsx';
 import { PartnerField } from '../parts/filter-fields.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -21,7 +22,6 @@ import { OverlapChoiceField } from './overlap-choice-field.tsx';
 import { PlatformStationField } from './platform-station-field.tsx';
 import { useSavingMapping } from './save-mapping.ts';
 import { isBalance, type MappingTerms, TermsFields } from './terms-fields.tsx';
-import { TextField } from './text-field.tsx';
 
 const EMPTY = {
   partnerStationNo: '',
@@ -75,14 +75,14 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
       <div className="columns">
         <TextField
           label={words.stationNo}
-          lengthMax={STATION_NO_LENGTH_MAX}
+          maxLength={STATION_NO_LENGTH_MAX}
           value={mapping.partnerStationNo}
           onChange={(partnerStationNo) => set({ partnerStationNo })}
         />
         <TextField
           label={words.stationId}
           hint={words.stationIdHint}
-          lengthMax={STATION_NO_LENGTH_MAX}
+          maxLength={STATION_NO_LENGTH_MAX}
           value={mapping.partnerStationId}
           onChange={(partnerStationId) => set({ partnerStationId })}
         />

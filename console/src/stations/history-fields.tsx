@@ -11,12 +11,11 @@ import { HOUSEHOLD_NAME_LENGTH_MAX } from '../../../src/domain/stations/station.
 import type { StationHistory } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { roofPath } from '../links.ts';
-import { Field } from '../parts/field.tsx';
+import { Field, TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { CompanyField } from './company-field.tsx';
 import { type HistoryDraft, NO_VALUES, periodsOf } from './history-draft.ts';
 import { MonthInput } from './month-fields.tsx';
-import { TextField } from './text-field.tsx';
 
 interface FieldsProps {
   readonly platformStationId: string;
@@ -121,7 +120,7 @@ function Values({ history, draft, onChange }: FieldsProps) {
       ) : (
         <TextField
           label={words.rightName}
-          lengthMax={HOUSEHOLD_NAME_LENGTH_MAX}
+          maxLength={HOUSEHOLD_NAME_LENGTH_MAX}
           value={draft.name}
           onChange={(name) => onChange({ name })}
         />

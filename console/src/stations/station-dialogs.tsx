@@ -1,4 +1,5 @@
 /** The dialogs that create and change one of our stations. */
+
 import { Alert, Flex } from 'antd';
 import { useState } from 'react';
 import {
@@ -9,10 +10,10 @@ import {
 import { changeOwnStation, createOwnStation, type OwnStation } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { ActionButton } from '../parts/action-button.tsx';
+import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { type CompanyChoice, CompanyField, companyInBody } from './company-field.tsx';
 import { SimilarStations } from './similar-stations.tsx';
-import { TextField } from './text-field.tsx';
 
 interface Draft {
   readonly stationNo: string;
@@ -50,7 +51,7 @@ export function CreateStation() {
       about={
         <Flex vertical gap={12}>
           <StationFields draft={draft} onChange={setDraft} />
-          <TextField label={words.id} hint={words.idHint} lengthMax={20} value={id} onChange={setId} />
+          <TextField label={words.id} hint={words.idHint} maxLength={20} value={id} onChange={setId} />
           <SimilarStations stationNo={draft.stationNo} />
         </Flex>
       }
@@ -117,13 +118,13 @@ function StationFields({ draft, onChange }: { draft: Draft; onChange: (draft: Dr
       <TextField
         autoFocus
         label={words.stationNo}
-        lengthMax={STATION_NO_LENGTH_MAX}
+        maxLength={STATION_NO_LENGTH_MAX}
         value={draft.stationNo}
         onChange={(stationNo) => set({ stationNo })}
       />
       <TextField
         label={words.household}
-        lengthMax={HOUSEHOLD_NAME_LENGTH_MAX}
+        maxLength={HOUSEHOLD_NAME_LENGTH_MAX}
         value={draft.household}
         onChange={(household) => set({ household })}
       />
@@ -131,7 +132,7 @@ function StationFields({ draft, onChange }: { draft: Draft; onChange: (draft: Dr
       <TextField
         label={words.name}
         hint={words.optional}
-        lengthMax={NAME_LENGTH_MAX}
+        maxLength={NAME_LENGTH_MAX}
         value={draft.name}
         onChange={(name) => set({ name })}
       />

@@ -1,9 +1,9 @@
 /** Fields for a mapping's own payment cycle and its opening balance (AMT-8). */
-import { Input, Select } from 'antd';
+import { Select } from 'antd';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import { PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
 import type { StationMapping } from '../api/client.ts';
-import { Field } from '../parts/field.tsx';
+import { Field, TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export type MappingTerms = Pick<StationMapping, 'paymentCycle' | 'openingBalance'>;
@@ -38,17 +38,13 @@ export function TermsFields({ terms, onChange }: TermsProps) {
           />
         )}
       </Field>
-      <Field label={words.openingBalance} hint={isValid ? words.openingBalanceHint : words.noBalance}>
-        {(field) => (
-          <Input
-            {...field}
-            aria-invalid={!isValid}
-            status={isValid ? '' : 'error'}
-            value={terms.openingBalance}
-            onChange={({ target }) => onChange({ openingBalance: target.value.trim() })}
-          />
-        )}
-      </Field>
+      <TextField
+        label={words.openingBalance}
+        hint={isValid ? words.openingBalanceHint : words.noBalance}
+        isWrong={!isValid}
+        value={terms.openingBalance}
+        onChange={(text) => onChange({ openingBalance: text.trim() })}
+      />
     </div>
   );
 }

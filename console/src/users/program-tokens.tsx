@@ -1,6 +1,6 @@
 /** The tokens for programs. Admins create and revoke them; a new token is shown once. */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Flex, Input, Typography } from 'antd';
+import { Flex, Typography } from 'antd';
 import { useState } from 'react';
 import { PROGRAM_NAME_LENGTH_MAX } from '../../../src/domain/users/program-token.ts';
 import {
@@ -14,7 +14,7 @@ import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { CopyableText } from '../parts/copyable-text.tsx';
-import { Field } from '../parts/field.tsx';
+import { TextField } from '../parts/field.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { SecretDialog } from '../parts/secret-dialog.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
@@ -99,18 +99,14 @@ function CreateToken() {
         about={
           <Flex vertical gap={12}>
             {words.createAbout}
-            <Field label={words.name}>
-              {(attributes) => (
-                <Input
-                  {...attributes}
-                  autoFocus
-                  autoComplete="off"
-                  maxLength={PROGRAM_NAME_LENGTH_MAX}
-                  value={name}
-                  onChange={(event) => setName(event.target.value)}
-                />
-              )}
-            </Field>
+            <TextField
+              label={words.name}
+              autoFocus
+              autoComplete="off"
+              maxLength={PROGRAM_NAME_LENGTH_MAX}
+              value={name}
+              onChange={setName}
+            />
             <RolesField value={roles} onChange={setRoles} />
           </Flex>
         }

@@ -1,6 +1,6 @@
 /** The audit of an order: its concerns, the results so far, and the auditor's decision (AUD-2 to AUD-4). */
 import { useQueryClient } from '@tanstack/react-query';
-import { Alert, Card, Checkbox, Flex, Input } from 'antd';
+import { Alert, Card, Checkbox, Flex } from 'antd';
 import { useState } from 'react';
 import { isAmong } from '../../../../src/domain/payments/audit/approvers.ts';
 import { isErrandOf } from '../../../../src/domain/payments/orders/order-step.ts';
@@ -11,7 +11,7 @@ import { optionalPartnerReason, PartnerReasonField } from '../../events/partner-
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
-import { Field } from '../../parts/field.tsx';
+import { TextField } from '../../parts/field.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
@@ -126,16 +126,13 @@ function Decision({ order, versionId, bills, onSaved, isBrief }: AuditProps) {
   const isConfirmed = sums.every(({ reason }) => reasons.includes(reason));
   const exclusion = (
     <>
-      <Field label={words.unqualified(formats.count(bills.length))} hint={words.unqualifiedReason}>
-        {(attributes) => (
-          <Input
-            {...attributes}
-            maxLength={255}
-            value={why}
-            onChange={({ target }) => setWhy(target.value)}
-          />
-        )}
-      </Field>
+      <TextField
+        label={words.unqualified(formats.count(bills.length))}
+        hint={words.unqualifiedReason}
+        maxLength={255}
+        value={why}
+        onChange={setWhy}
+      />
       <PartnerReasonField value={partnerReason} onChange={setPartnerReason} />
     </>
   );

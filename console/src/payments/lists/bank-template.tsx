@@ -15,7 +15,7 @@ import {
   showBankTemplateOptions,
 } from '../../api/client.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field } from '../../parts/field.tsx';
+import { Field, TextField } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
@@ -143,17 +143,13 @@ function Settings({ layout, onChange }: LayoutProps) {
       {layout.format === 'csv' || layout.format === 'txt' ? (
         choice('encoding', template.BANK_FILE_ENCODINGS)
       ) : (
-        <Field label={words.sheetName}>
-          {(field) => (
-            <Input
-              {...field}
-              style={FIELD_STYLE}
-              placeholder={words.byBatch}
-              value={layout.sheetName}
-              onChange={({ target }) => onChange({ ...layout, sheetName: target.value })}
-            />
-          )}
-        </Field>
+        <TextField
+          label={words.sheetName}
+          style={FIELD_STYLE}
+          placeholder={words.byBatch}
+          value={layout.sheetName}
+          onChange={(text) => onChange({ ...layout, sheetName: text })}
+        />
       )}
       <Field label={words.transfersMax} hint={words.fromNow}>
         {(field) => (

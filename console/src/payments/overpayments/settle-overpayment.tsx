@@ -1,6 +1,6 @@
 /** The dialog in which a clerk asks to settle an overpayment, and the warnings of an offset. */
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Flex, Input, Radio } from 'antd';
+import { Alert, Flex, Radio } from 'antd';
 import { useState } from 'react';
 import { type Amount, amount, moneyText } from '../../../../src/domain/money.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field } from '../../parts/field.tsx';
+import { TextField } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { useTexts } from '../../texts/language.ts';
 
@@ -55,19 +55,15 @@ export function SettleOverpayment({ partnerBillId, billYearMonth, household, ope
         <MonthChoice partnerBillId={partnerBillId} value={month} onChange={setMonth} />
       ) : null}
       <OffsetWarnings warnings={target?.warnings ?? []} />
-      <Field label={words.amount} hint={words.atMost(formats.money(limit))}>
-        {(field) => (
-          <Input
-            {...field}
-            prefix="¥"
-            inputMode="decimal"
-            aria-invalid={!isValid}
-            status={isValid ? '' : 'error'}
-            value={typed ?? limit}
-            onChange={(event) => setTyped(event.target.value)}
-          />
-        )}
-      </Field>
+      <TextField
+        label={words.amount}
+        hint={words.atMost(formats.money(limit))}
+        prefix="¥"
+        inputMode="decimal"
+        isWrong={!isValid}
+        value={typed ?? limit}
+        onChange={setTyped}
+      />
     </Flex>
   );
   return (

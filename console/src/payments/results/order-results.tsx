@@ -3,7 +3,7 @@
  * `ActionButton` opens a dialog that shows `about`. Once it is `ready`, the user can confirm it, which calls `run`.
  */
 
-import { Checkbox, DatePicker, Flex, Input, Radio } from 'antd';
+import { Checkbox, Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
 import { AMOUNT_PATTERN } from '../../../../src/domain/decimal-text.ts';
 import type { PaymentOutcome } from '../../../../src/domain/payments/results/payment-result.ts';
@@ -11,7 +11,7 @@ import { type PaymentOrderBill, type PaymentOrderDetail, takePaymentResults } fr
 import { optionalReason } from '../../api/optional-reason.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field } from '../../parts/field.tsx';
+import { PastDayField } from '../../parts/field.tsx';
 import { instantOf, nowInShanghai } from '../../shanghai-time.ts';
 import { useTexts } from '../../texts/language.ts';
 
@@ -94,17 +94,7 @@ export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProp
       about={
         <Flex vertical gap={12}>
           {words.resultsAbout}
-          <Field label={words.paidDate}>
-            {(attributes) => (
-              <DatePicker
-                {...attributes}
-                allowClear={false}
-                maxDate={nowInShanghai()}
-                value={date}
-                onChange={(chosen) => setDate(chosen ?? nowInShanghai())}
-              />
-            )}
-          </Field>
+          <PastDayField label={words.paidDate} value={date} onChange={setDate} />
           <Flex vertical gap={8} style={{ maxHeight: 320, overflowY: 'auto' }}>
             {bills.map((bill) => (
               <Flex key={bill.orderBillId} gap={8} align="center" wrap>

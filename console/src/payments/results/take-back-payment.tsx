@@ -1,14 +1,14 @@
 /** The dialogs that take a payment back: the bank has returned it, or it was recorded by mistake (RES-6, RES-7). */
 
 import { useQuery } from '@tanstack/react-query';
-import { Checkbox, DatePicker, Flex, Input } from 'antd';
+import { Checkbox, Flex } from 'antd';
 import { useState } from 'react';
 import { BANK_REASON_LENGTH_MAX } from '../../../../src/domain/text-lengths.ts';
 import { type Roof, type StationMonth, showRoofOptions, takePaymentResults } from '../../api/client.ts';
 import { optionalPartnerReason, PartnerReasonField } from '../../events/partner-reason-field.tsx';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field } from '../../parts/field.tsx';
+import { PastDayField, TextField } from '../../parts/field.tsx';
 import { instantOf, nowInShanghai } from '../../shanghai-time.ts';
 import { useTexts } from '../../texts/language.ts';
 import { newEventId } from './order-results.tsx';
@@ -104,28 +104,14 @@ function ReturnButton({ payment, transfer }: PaymentProps) {
               {reports.wholeReturned(transfer.months.join(' '), formats.money(transfer.amount))}
             </Checkbox>
           )}
-          <Field label={words.returnDate}>
-            {(attributes) => (
-              <DatePicker
-                {...attributes}
-                allowClear={false}
-                maxDate={nowInShanghai()}
-                value={date}
-                onChange={(chosen) => setDate(chosen ?? nowInShanghai())}
-              />
-            )}
-          </Field>
-          <Field label={words.bankReason}>
-            {(attributes) => (
-              <Input
-                {...attributes}
-                required
-                maxLength={BANK_REASON_LENGTH_MAX}
-                value={reason}
-                onChange={(event) => setReason(event.target.value)}
-              />
-            )}
-          </Field>
+          <PastDayField label={words.returnDate} value={date} onChange={setDate} />
+          <TextField
+            label={words.bankReason}
+            required
+            maxLength={BANK_REASON_LENGTH_MAX}
+            value={reason}
+            onChange={setReason}
+          />
           {payment.payeeId === null ? null : (
             <Checkbox checked={blamesAccount} onChange={({ target }) => setBlamesAccount(target.checked)}>
               {paying.blames}
