@@ -97,7 +97,6 @@ function OpenItems({ scope }: { scope: { accountId: string; month: string | unde
         <ActionButton
           {...shared}
           label={words.match}
-          title={words.match}
           run={decide('MATCH')}
           about={
             <>
@@ -111,7 +110,6 @@ function OpenItems({ scope }: { scope: { accountId: string; month: string | unde
         <ActionButton
           {...shared}
           label={words.other}
-          title={words.other}
           about={words.otherAbout(formats.count(lines.length), sum(lines))}
           run={decide('OTHER')}
         />

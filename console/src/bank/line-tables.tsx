@@ -127,7 +127,6 @@ function NextStep({ one }: { one: BankLine }) {
     <ActionButton
       role="clerk"
       label={label}
-      title={label}
       about={about}
       reason="required"
       button={{ size: 'small' }}

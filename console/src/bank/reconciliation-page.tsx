@@ -113,7 +113,6 @@ function Verdict({ one }: { one: Reconciliation }) {
           <ActionButton
             role="clerk"
             label={words.signOff}
-            title={words.signOff}
             about={`${title} ${recorded} ${yourPart} ${words.signOffAbout}`}
             reason={openItems > 0 ? 'required' : 'optional'}
             button={{

@@ -56,7 +56,6 @@ export function SignOffAll({ type }: { type: 'primary' | 'default' }) {
     <ActionButton
       role="clerk"
       label={words.signOffAll}
-      title={words.signOffAll}
       confirmLabel={words.signOffSome(ready.length)}
       successText={words.signedAll}
       width={720}

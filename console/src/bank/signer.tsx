@@ -22,7 +22,6 @@ export function SignOffRule() {
           <ActionButton
             role="admin"
             label={words.switchTo[wanted]}
-            title={words.switchTo[wanted]}
             about={words.about[wanted]}
             reason="required"
             button={{ size: 'small' }}

@@ -120,7 +120,6 @@ function ControlButton({ action }: { action: BulkAction }) {
       <ActionButton
         role={role}
         label={words.stop}
-        title={words.stop}
         about={words.stopAbout}
         reason="none"
         run={() => stop({ path, body: {} })}
@@ -131,7 +130,6 @@ function ControlButton({ action }: { action: BulkAction }) {
       <ActionButton
         role={role}
         label={words.resume}
-        title={words.resume}
         about={words.resumeAbout}
         reason="none"
         button={{ type: 'primary' }}

@@ -33,7 +33,6 @@ export function CreateCallback() {
       <ActionButton
         role="admin"
         label={words.create}
-        title={words.create}
         reason="none"
         button={{ type: 'primary' }}
         ready={url.trim() !== '' && (!isForPartner || partnerOrgId !== null)}
@@ -118,7 +117,6 @@ export function CallbackActions({ callback: { id, origin, pending, failed } }: {
         <ActionButton
           role="admin"
           label={words.replayAll}
-          title={words.replayAll}
           about={words.replayAllAbout}
           reason="none"
           button={SMALL}
@@ -128,7 +126,6 @@ export function CallbackActions({ callback: { id, origin, pending, failed } }: {
       <ActionButton
         role="admin"
         label={words.change}
-        title={words.change}
         reason="none"
         button={SMALL}
         ready={url.trim() !== ''}
@@ -161,7 +158,6 @@ export function ReplayDelivery({ delivery: { id } }: { delivery: CallbackDeliver
     <ActionButton
       role="admin"
       label={words.replay}
-      title={words.replay}
       about={words.replayAbout}
       reason="none"
       button={SMALL}

@@ -139,7 +139,6 @@ export function ReportEvent({ platformStationId: id }: { platformStationId: stri
     <ActionButton
       role="clerk"
       label={words.open}
-      title={words.open}
       confirmLabel={kind === 'CARD_CLOSED' && card === null ? words.holdOnly : words.file}
       width={720}
       about={about}

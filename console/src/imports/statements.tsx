@@ -46,7 +46,6 @@ export function Statements({ one, kind, mayCheck, check }: StatementsProps) {
             <ActionButton
               role={kind.role}
               label={words.confirmResults}
-              title={words.confirmResults}
               about={words.confirmResultsAbout}
               reason="required"
               button={{ disabled: !mayCheck }}

@@ -25,7 +25,6 @@ export function WithdrawBills({ difference }: { difference: Difference }) {
             key={side}
             role="clerk"
             label={words.withdraw[side]}
-            title={words.withdraw[side]}
             button={{ size: 'small' }}
             reason="required"
             successText={words.withdrawn}

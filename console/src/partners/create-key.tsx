@@ -64,7 +64,6 @@ export function CreateKey({ partnerOrgId, isFull }: CreateKeyProps) {
       <ActionButton
         role="admin"
         label={words.createKey}
-        title={words.createKey}
         about={isFull ? words.keysFull : about}
         reason="none"
         ready={!isFull}

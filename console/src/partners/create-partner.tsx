@@ -110,7 +110,6 @@ export function CreatePartner({ staysOnPage = false }) {
     <ActionButton
       role="admin"
       label={words.create}
-      title={words.create}
       about={about}
       reason="none"
       button={{ type: 'primary' }}

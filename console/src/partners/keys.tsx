@@ -101,7 +101,6 @@ function KeyActions({ partnerOrgId, credential, isOnlyValidKey }: KeyActionsProp
         <ActionButton
           role="admin"
           label={mustSign ? words.allowUnsigned : words.requireSigning}
-          title={mustSign ? words.allowUnsigned : words.requireSigning}
           about={mustSign ? words.allowUnsignedAbout : words.requireSigningAbout}
           reason="none"
           button={{ size: 'small' }}

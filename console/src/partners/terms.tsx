@@ -146,7 +146,6 @@ function SwitchTerm({ partner, term, words }: SwitchProps) {
     <ActionButton
       role="admin"
       label={words.switchTerm[wanted]}
-      title={words.switchTerm[wanted]}
       about={words.termEffects[wanted]}
       reason="required"
       button={{ size: 'small' }}
@@ -190,7 +189,6 @@ function ChangeCycle({ partner }: PartnerProps) {
     <ActionButton
       role="admin"
       label={words.changeCycle}
-      title={words.changeCycle}
       about={about}
       reason="required"
       ready={paymentCycle !== partner.paymentCycle}
@@ -215,7 +213,6 @@ function ChangeAllowance({ partner }: PartnerProps) {
     <ActionButton
       role="admin"
       label={words.changeAllowance}
-      title={words.changeAllowance}
       about={about}
       reason="required"
       ready={isAllowance(roundingAllowance) && roundingAllowance !== partner.roundingAllowance}

@@ -15,8 +15,8 @@ export interface ActionButtonProps extends Action {
   readonly confirmLabel?: string;
   /** The width of a dialog that shows a table, in pixels. */
   readonly width?: number;
-  /** The title of the dialog. */
-  readonly title: string;
+  /** The title of the dialog, if it is not `label`. */
+  readonly title?: string;
   /** Says what will happen, in a sentence or two. May also contain fields that the change needs. */
   readonly about: ReactNode;
   /** A further field below the reason. */
@@ -58,7 +58,7 @@ interface DialogProps extends ActionButtonProps {
 }
 
 function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
-  const { label, title, about, danger = false, ready = true } = action;
+  const { label, title = label, about, danger = false, ready = true } = action;
   const { actions } = useTexts();
   const { change, confirm, clear, reasonField } = useAction(
     action,

@@ -43,7 +43,6 @@ function AccountCell({ account }: { account: BankAccount }) {
         <ActionButton
           role="clerk"
           label={words.reveal.label}
-          title={words.reveal.label}
           about={words.reveal.about}
           reason="optional"
           button={{ size: 'small', type: 'link', icon: <EyeOutlined aria-hidden /> }}

@@ -209,7 +209,6 @@ export function RejectAll({
     <ActionButton
       role={isOwn && isOperator ? 'operator' : 'clerk'}
       label={label}
-      title={label}
       about={words.rejectAbout(formats.count(waiting))}
       reason="required"
       run={(reason) =>

@@ -105,7 +105,6 @@ function ChangePlan({ id, plan }: { id: string; plan: RentPlan }) {
     <ActionButton
       role="clerk"
       label={label}
-      title={label}
       width={820}
       about={about}
       reason="required"

@@ -18,7 +18,6 @@ export function CreateCompany() {
     <ActionButton
       role="operator"
       label={words.create}
-      title={words.create}
       about={
         <Flex vertical gap={12}>
           <TextField

@@ -115,7 +115,6 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
     <ActionButton
       role="operator"
       label={words.create}
-      title={words.create}
       about={about}
       reason={saving.overlapChoice === 'ALLOW_BOTH' ? 'required' : 'optional'}
       ready={

@@ -47,7 +47,6 @@ export function CreateStation() {
     <ActionButton
       role="operator"
       label={words.create}
-      title={words.create}
       about={
         <Flex vertical gap={12}>
           <StationFields draft={draft} onChange={setDraft} />

@@ -71,7 +71,6 @@ export function WaitingBills({ stationId, isMapped, savedText }: WaitingBillsPro
             <ActionButton
               role="operator"
               label={words.retry}
-              title={words.retry}
               about={words.waiting(bills, formats.money(toRetry.amount))}
               reason="none"
               button={{ type: 'primary' }}

@@ -62,7 +62,6 @@ function PausePartner() {
     <ActionButton
       role="operator"
       label={words.pauseAPartner}
-      title={words.pauseAPartner}
       about={
         <Flex vertical gap={12}>
           <PartnerField value={partnerOrgId ?? undefined} onChange={setPartnerOrgId} />

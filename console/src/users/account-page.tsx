@@ -48,7 +48,6 @@ function ChangePassword() {
     <ActionButton
       role="viewer"
       label={words.changePassword}
-      title={words.changePassword}
       successText={actions.done(words.changePassword)}
       reason="none"
       ready={currentPassword !== '' && password.length >= PASSWORD_LENGTH_MIN}

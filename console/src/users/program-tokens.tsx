@@ -85,7 +85,6 @@ function CreateToken() {
       <ActionButton
         role="admin"
         label={words.create}
-        title={words.create}
         reason="none"
         ready={name.trim() !== ''}
         onOpen={() => {

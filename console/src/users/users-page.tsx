@@ -112,7 +112,6 @@ export function AddUser({ usualRoles = [] }: { usualRoles?: UserRole[] }) {
     <ActionButton
       role="admin"
       label={words.add}
-      title={words.add}
       reason="none"
       button={{ type: 'primary' }}
       ready={name.trim() !== '' && password.length >= PASSWORD_LENGTH_MIN}

@@ -46,7 +46,6 @@ export function EvidenceOfBank({ evidence, isOnHold }: { evidence: BankEvidence;
           <ActionButton
             role="clerk"
             label={words.explain}
-            title={words.explain}
             about={words.explainAbout(openDebits, formats.money(evidence.openAmount))}
             reason="required"
             danger

@@ -63,7 +63,6 @@ function NoHold({ evidence }: HoldItems) {
         <ActionButton
           role="admin"
           label={words.hold}
-          title={words.hold}
           reason="required"
           about={
             <>
@@ -181,7 +180,6 @@ function Resume({ unknownReports, evidence }: Pick<HoldItems, 'unknownReports' |
         <ActionButton
           role="admin"
           label={words.resume}
-          title={words.resume}
           about={alert || words.resumeNow}
           reason="required"
           button={{ disabled: unknownReports > 0 || isUnexplained }}

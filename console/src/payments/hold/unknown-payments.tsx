@@ -41,7 +41,6 @@ export function UnknownPayments() {
       <ActionButton
         role="clerk"
         label={words.bookFitting}
-        title={words.bookFitting}
         reason="required"
         button={{ type: 'primary' }}
         about={

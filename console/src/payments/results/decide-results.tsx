@@ -44,7 +44,6 @@ export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
         key={decision}
         role="clerk"
         label={text}
-        title={text}
         about={
           <Flex vertical gap={8}>
             <strong>
