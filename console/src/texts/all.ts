@@ -10,6 +10,7 @@ import * as imports from '../imports/texts.ts';
 import * as undo from '../imports/undo/texts.ts';
 import * as inspection from '../inspection/texts.ts';
 import * as ledger from '../ledger/texts.ts';
+import * as household from '../overview/station/texts.ts';
 import * as overview from '../overview/texts.ts';
 import * as balances from '../owed/balances/texts.ts';
 import * as decisions from '../owed/decisions/texts.ts';
@@ -44,6 +45,7 @@ const SUBJECTS = {
   ...overpayments,
   ...decisions,
   ...overview,
+  ...household,
   ...backups,
   ...partners,
   ...paying,
