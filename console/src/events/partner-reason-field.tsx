@@ -1,3 +1,4 @@
+/** The only field whose text a partner can read: why its bill was rejected, or its payment returned (EVT-9). */
 import { isBlank } from '../../../src/domain/blank-text.ts';
 import { PARTNER_REASON_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { TextField } from '../parts/field.tsx';

@@ -1,3 +1,4 @@
+/** The field for a partner's rounding allowance (AMT-11). */
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import { ROUNDING_ALLOWANCE_MAX } from '../../../src/domain/ledger/payment-terms.ts';
 import { TextField } from '../parts/field.tsx';

@@ -136,7 +136,7 @@ function RowFields({
       label={words.fields[name]}
       type={type}
       {...(type === 'date' && { max: '9999-12-31' })}
-      value={row[name] ?? ''}
+      value={String(row[name] ?? '')}
       onChange={(value) => onChange({ [name]: name === 'panels' ? Number(value) || null : value.trim() })}
       style={{ display: 'block', width }}
     />

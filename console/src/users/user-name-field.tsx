@@ -1,3 +1,4 @@
+/** The name of a new user. */
 import { USER_NAME_LENGTH_MAX } from '../../../src/domain/users/user-name.ts';
 import { TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
