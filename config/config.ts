@@ -5,7 +5,7 @@
  */
 
 import { hostname } from 'node:os';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { namesSentinels } from './addresses.ts';
 import { companyLoginFaults, companyLoginOf } from './company-login.ts';
 import { formerSettingWarnings, withoutReplacedNames } from './former-settings.ts';
@@ -15,6 +15,7 @@ import { environmentSchema } from './settings.ts';
 import { tracingFaults, tracingOf } from './tracing.ts';
 import { secretFaults } from './webhooks.ts';
 
+type Settings = z.infer<typeof environmentSchema>;
 export type Config = Readonly<ReturnType<typeof toConfig>>;
 
 /**
@@ -36,46 +37,34 @@ export function readConfig(environment: NodeJS.ProcessEnv = process.env): Config
 export function readDatabaseConfig(
   environment: NodeJS.ProcessEnv = process.env,
 ): Pick<Config, 'databaseUrl' | 'databaseTls'> {
-  const parsed = environmentSchema
-    .pick({ DATABASE_URL: true, ROOFTALLY_DATABASE_TLS: true, ROOFTALLY_DATABASE_CA_FILE: true })
-    .safeParse(settingsIn(environment));
-  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
-  return { databaseUrl: parsed.data.DATABASE_URL, databaseTls: databaseTlsOf(parsed.data) };
+  const env = readSome(environment, 'DATABASE_URL', 'ROOFTALLY_DATABASE_TLS', 'ROOFTALLY_DATABASE_CA_FILE');
+  return { databaseUrl: env.DATABASE_URL, databaseTls: databaseTlsOf(env) };
 }
 
 /** Reads a value of `ROOFTALLY_SECRET_KEYS`. @throws ConfigError */
 export function readSecretKeys(text: string | undefined): Config['signing']['secretKeys'] {
-  const parsed = environmentSchema
-    .pick({ ROOFTALLY_SECRET_KEYS: true })
-    .safeParse({ ROOFTALLY_SECRET_KEYS: text });
-  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
-  return parsed.data.ROOFTALLY_SECRET_KEYS ?? [];
+  return readSome({ ROOFTALLY_SECRET_KEYS: text }, 'ROOFTALLY_SECRET_KEYS').ROOFTALLY_SECRET_KEYS ?? [];
 }
 
 /** Reads the settings of backups, which only commands use. @throws ConfigError */
 export function readBackupConfig(environment: NodeJS.ProcessEnv = process.env) {
-  const parsed = environmentSchema
-    .pick({ ROOFTALLY_BACKUP_DIR: true, ROOFTALLY_BACKUPS_KEPT: true })
-    .safeParse(settingsIn(environment));
-  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
-  return { folder: parsed.data.ROOFTALLY_BACKUP_DIR, kept: parsed.data.ROOFTALLY_BACKUPS_KEPT };
+  const env = readSome(environment, 'ROOFTALLY_BACKUP_DIR', 'ROOFTALLY_BACKUPS_KEPT');
+  return { folder: env.ROOFTALLY_BACKUP_DIR, kept: env.ROOFTALLY_BACKUPS_KEPT };
 }
 
 /** Reads only the settings of messages, for commands that need no others. @throws ConfigError */
 export function readMessageConfig(environment: NodeJS.ProcessEnv = process.env): Config['messages'] {
-  const parsed = environmentSchema
-    .pick({
-      ROOFTALLY_PUBLIC_URL: true,
-      ROOFTALLY_WEBHOOKS: true,
-      ROOFTALLY_WEBHOOK_SECRETS: true,
-      ROOFTALLY_WEBHOOK_LANGUAGE: true,
-      ROOFTALLY_WEBHOOK_INTERVAL_MS: true,
-    })
-    .safeParse(settingsIn(environment));
-  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
-  const faults = messageFaults(parsed.data);
+  const env = readSome(environment, ...MESSAGE_SETTINGS);
+  const faults = messageFaults(env);
   if (faults.length > 0) throw new ConfigError(faults);
-  return messagesOf(parsed.data);
+  return messagesOf(env);
+}
+
+function readSome<Name extends keyof Settings>(environment: NodeJS.ProcessEnv, ...names: readonly Name[]) {
+  const shape = Object.fromEntries(names.map((name) => [name, environmentSchema.shape[name]]));
+  const parsed = z.object(shape).safeParse(settingsIn(environment));
+  if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
+  return parsed.data as Pick<Settings, Name>;
 }
 
 export class ConfigError extends Error {
@@ -89,7 +78,7 @@ export class ConfigError extends Error {
   }
 }
 
-function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly string[]) {
+function toConfig(env: Settings, warnings: readonly string[]) {
   return {
     /** One sentence for each setting that works but should be changed. */
     warnings,
@@ -178,14 +167,14 @@ function toConfig(env: z.infer<typeof environmentSchema>, warnings: readonly str
   };
 }
 
-type MessageSettings = Pick<
-  z.infer<typeof environmentSchema>,
-  | 'ROOFTALLY_PUBLIC_URL'
-  | 'ROOFTALLY_WEBHOOKS'
-  | 'ROOFTALLY_WEBHOOK_SECRETS'
-  | 'ROOFTALLY_WEBHOOK_LANGUAGE'
-  | 'ROOFTALLY_WEBHOOK_INTERVAL_MS'
->;
+const MESSAGE_SETTINGS = [
+  'ROOFTALLY_PUBLIC_URL',
+  'ROOFTALLY_WEBHOOKS',
+  'ROOFTALLY_WEBHOOK_SECRETS',
+  'ROOFTALLY_WEBHOOK_LANGUAGE',
+  'ROOFTALLY_WEBHOOK_INTERVAL_MS',
+] as const;
+type MessageSettings = Pick<Settings, (typeof MESSAGE_SETTINGS)[number]>;
 
 function messagesOf(env: MessageSettings) {
   return {
@@ -205,14 +194,14 @@ function messageFaults(env: MessageSettings): string[] {
 
 /** Returns null if TLS is off. A certificate file turns it on, even without `ROOFTALLY_DATABASE_TLS`. */
 function databaseTlsOf(
-  env: Pick<z.infer<typeof environmentSchema>, 'ROOFTALLY_DATABASE_TLS' | 'ROOFTALLY_DATABASE_CA_FILE'>,
+  env: Pick<Settings, 'ROOFTALLY_DATABASE_TLS' | 'ROOFTALLY_DATABASE_CA_FILE'>,
 ): { readonly ca: string | undefined } | null {
   const ca = env.ROOFTALLY_DATABASE_CA_FILE;
   const mode = env.ROOFTALLY_DATABASE_TLS ?? (ca === undefined ? 'off' : 'required');
   return mode === 'required' ? { ca } : null;
 }
 
-function crossChecks(config: Config, env: z.infer<typeof environmentSchema>): string[] {
+function crossChecks(config: Config, env: Settings): string[] {
   const faults = companyLoginFaults(env);
   if (env.ROOFTALLY_DATABASE_TLS === 'off' && env.ROOFTALLY_DATABASE_CA_FILE !== undefined)
     faults.push(
