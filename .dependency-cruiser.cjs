@@ -126,7 +126,7 @@ const knowledge = [
   {
     package: 'bullmq',
     path: '^node_modules/(bullmq|@bull-board)/',
-    knownBy: ['^actors/run\\.ts$', '^queues/wake\\.ts$', '^src/main\\.ts$', '^src/control/board[./]'],
+    knownBy: ['^actors/run\\.ts$', '^queues/wake\\.ts$', '^src/control/board[./]'],
   },
   {
     package: 'mikro-orm',

@@ -61,7 +61,7 @@ export function readMessageConfig(environment: NodeJS.ProcessEnv = process.env):
 }
 
 function readSome<Name extends keyof Settings>(environment: NodeJS.ProcessEnv, ...names: readonly Name[]) {
-  const shape = Object.fromEntries(names.map((name) => [name, environmentSchema.shape[name]]));
+  const shape: z.ZodRawShape = Object.fromEntries(names.map((name) => [name, environmentSchema.shape[name]]));
   const parsed = z.object(shape).safeParse(settingsIn(environment));
   if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
   return parsed.data as Pick<Settings, Name>;

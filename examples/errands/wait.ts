@@ -1,12 +1,12 @@
 /** Functions that wait for a state. Their statements read a few rows, so that the measured system is hardly affected. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Db } from '../../src/store/db.ts';
-import { StageSlot, Task } from '../../src/store/entities/engine.ts';
+import { Task } from '../../src/store/entities/engine.ts';
 import { DiffHandover, OpenPush } from '../../src/store/entities/push.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
+import { HAS_TASKS } from '../../src/store/tasks/busy-workers.ts';
 
 const task = alias(Task);
-const slot = alias(StageSlot);
 const handover = alias(DiffHandover);
 
 /** Between two requests for progress. */
@@ -25,9 +25,9 @@ export function stretchPolling(factor: number): void {
 /** Waits until no task waits or runs. @throws Error if a task has failed, because then the figures are useless */
 export async function untilIdle(db: Db): Promise<void> {
   await until('the workers', async () => {
+    // One statement, because work moves from a hand-over to a task between two.
     const { isBusy } = await db.one(
-      sql`SELECT EXISTS (SELECT 1 FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1)
-              OR EXISTS (SELECT 1 FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL)
+      sql`SELECT ${HAS_TASKS}
               OR EXISTS (SELECT 1 FROM ${handover.by('idx_handover_open')} WHERE ${handover.messageTaskId} = 0)
                  ${AS.numeric('isBusy')}`,
     );

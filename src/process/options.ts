@@ -1,3 +1,4 @@
+/** The options with which a process is started. */
 import type { DestinationStream } from 'pino';
 import type { Config } from '../../config/config.ts';
 import type { Services } from '../api/route.ts';

@@ -66,8 +66,6 @@ export interface Indexed<Index extends string> extends Statement {
   readonly by: (index: Index | 'PRIMARY') => Statement;
 }
 
-export type IndexOf<Source extends Indexed<never>> = Parameters<Source['by']>[0];
-
 /** @param name may be left out in statements on a single table: there, columns need no name in front of them */
 export function alias<Entity, const Name extends string, Index extends string = never>(
   table: Table<Entity, Index>,
@@ -100,7 +98,7 @@ export function columnNames<Entity>(
   );
 }
 
-/** What may be written to a column of this type. A time may be text, and JSON must be. A flag may be a boolean. */
+/** The values that may be written to a column of this type. A time may be text, and JSON must be. A flag may be a boolean. */
 type Written<Value> = Value extends string | null
   ? Value
   : Value extends number | boolean

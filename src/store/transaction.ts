@@ -1,12 +1,5 @@
 /**
- * Begins, commits, rolls back and retries all database transactions.
- *
- * Isolation is READ COMMITTED everywhere. It is the session's level, set when a connection is made and checked at
- * start, so a transaction needs no statement for it. The called function decides the propagation: `Store.transaction`
- * is REQUIRES_NEW (an outermost transaction of its own), `Transaction.nested` is NESTED (a savepoint).
- *
- * After a conflict (1213 deadlock, 1205 lock wait timeout) the whole outermost transaction runs again (ENG-13).
- * Retrying a savepoint would not help: a deadlock has already removed it.
+ * One open transaction, with MikroORM's unit of work. `store.ts` begins, ends and retries it.
  *
  * Before a statement runs, the changes in memory that it needs are written: deferred rows (`deferred-writes.ts`) and
  * locked entities (`lock`). New ids are checked before the commit (IDS-1).

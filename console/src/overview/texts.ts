@@ -1,4 +1,4 @@
-/** Texts for the start page, the guide to the first month, missing bills and a household’s page. */
+/** Texts for the start page, the guide to the first month, missing bills and the companies’ months. */
 import type { InboxLine } from '../api/client.ts';
 import { counted } from '../texts/counted.ts';
 import type { Say } from '../texts/say.ts';

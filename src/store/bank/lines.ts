@@ -153,8 +153,8 @@ export async function withPayees(db: Db, lines: readonly StoredLine[]): Promise<
 
 /** Those of the accounts that have open or reported lines. */
 export async function listAccountsWithWork(db: Db, accountIds: readonly string[]): Promise<string[]> {
-  const has = (index: Statement, condition: Statement) =>
-    sql`(SELECT 1 FROM ${index} WHERE ${line.accountId} = ${named.id} AND ${condition} LIMIT 1)`;
+  const has = (indexedTable: Statement, condition: Statement) =>
+    sql`(SELECT 1 FROM ${indexedTable} WHERE ${line.accountId} = ${named.id} AND ${condition} LIMIT 1)`;
   const rows = await db.many(
     sql`SELECT ${pick(named, 'id')} FROM ${named.by('PRIMARY')} WHERE ${named.id} IN (${accountIds})
            AND (${has(line.by('idx_bank_line_state'), is(line.state, 'OPEN'))}

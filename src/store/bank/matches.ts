@@ -161,16 +161,16 @@ export async function cancelEntry(
 
 async function changeEntries(
   db: Db,
-  index: Statement,
+  indexedTable: Statement,
   condition: Statement,
   values: Statement,
 ): Promise<number> {
   const days = await db.many(
-    sql`SELECT DISTINCT ${pick(entry, 'accountId')}, ${entry.resultDay.as('day')} FROM ${index} WHERE ${condition}`,
+    sql`SELECT DISTINCT ${pick(entry, 'accountId')}, ${entry.resultDay.as('day')} FROM ${indexedTable} WHERE ${condition}`,
   );
   // A line may prove a payment of another account, whose month must not be signed off meanwhile.
   for (const id of new Set(days.map(({ accountId }) => accountId)))
     if (id !== '0') await lockBankAccount(db, id);
   await reopenMonths(db, days, 'MATCH_CHANGED');
-  return db.change(sql`UPDATE ${index} SET ${values} WHERE ${condition}`);
+  return db.change(sql`UPDATE ${indexedTable} SET ${values} WHERE ${condition}`);
 }

@@ -92,9 +92,9 @@ const BILL = sql`${LISTED}, ${pick(bill, 'partnerOrgId', 'paymentOrderId', 'plat
     WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}) ${AS.textOrNull('failedTime')}`;
 export type SentBill = RowOf<typeof BILL>;
 
-function listBills(db: Db, index: Statement, condition: Statement): Promise<SentBill[]> {
+function listBills(db: Db, indexedTable: Statement, condition: Statement): Promise<SentBill[]> {
   return db.many(
-    sql`SELECT ${BILL} FROM ${index}
+    sql`SELECT ${BILL} FROM ${indexedTable}
           STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${line.orderBillId} ${joinKeptNames(bill.id)}
           LEFT JOIN ${payee.by('PRIMARY')} ON ${payee.id} = ${keptNames.payeeId} WHERE ${condition}`,
   );

@@ -1,4 +1,4 @@
-/** What an audit must look at, and its results (AUD-1 to AUD-4). */
+/** The concerns of an order, and the results of its audit (AUD-1 to AUD-4). */
 
 import { p } from '@mikro-orm/core';
 import type { ConcernReason, ConcernSum } from '../../domain/payments/audit/concern.ts';

@@ -77,12 +77,12 @@ const STATION_IDS_WITH_PARTNER = sql`SELECT ${mapping.partnerOrgId}, ${mapping.p
 function byMonth(
   select: KeysOfStations['select'],
   table: Statement & { readonly id: Column<string> },
-  index: Statement,
+  indexedTable: Statement,
   { owner, month }: { readonly owner: readonly Statement[]; readonly month: Statement },
 ): KeysOfStations {
   return {
     select,
-    months: (owners, fromMonth) => sql`SELECT ${table.id} ${AS.text('keyValue')} FROM ${index}
+    months: (owners, fromMonth) => sql`SELECT ${table.id} ${AS.text('keyValue')} FROM ${indexedTable}
       WHERE (${joined(owner, ', ')}) IN (${owners}) AND ${month} >= ${fromMonth}`,
   };
 }

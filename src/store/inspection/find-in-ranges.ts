@@ -33,7 +33,7 @@ async function listKeysOf(reader: Reader, key: ScanKey, range: KeyRange, found: 
   if (reader.onFound === undefined || Number(found[0]?.total ?? 0) <= found.length) return keys;
   if ('keys' in range) return range.keys.map(String);
   const all = await reader.many(
-    sql`SELECT DISTINCT ${key.columns[0]!} ${AS.text('keyValue')} FROM ${key.index}
+    sql`SELECT DISTINCT ${key.columns[0]!} ${AS.text('keyValue')} FROM ${key.indexedTable}
          WHERE ${inRange(key.columns, range)}`,
   );
   return [...keys, ...all.map(({ keyValue }) => String(keyValue))];

@@ -19,7 +19,7 @@ export interface ScanKey {
   /** One or two columns, in the order in which `index` begins with them. */
   readonly columns: readonly Column<unknown>[];
   /** `table.by(…)` */
-  readonly index: Statement;
+  readonly indexedTable: Statement;
   /** The number of keys in one range. */
   readonly step: number;
 }
@@ -62,7 +62,7 @@ export async function* rangesOf(reader: Reader, key: ScanKey, span = WHOLE_TABLE
 export async function findRangeEnd(reader: Reader, key: ScanKey, span: KeySpan): Promise<SqlValue[] | null> {
   const columns = joined(key.columns, ', ');
   const row = await reader.maybeOne(
-    sql`SELECT ${columns} FROM ${key.index} WHERE ${inRange(key.columns, span)}
+    sql`SELECT ${columns} FROM ${key.indexedTable} WHERE ${inRange(key.columns, span)}
       ORDER BY ${columns} LIMIT 1 OFFSET ${key.step - 1}`,
   );
   return row === null ? null : Object.values(row);

@@ -31,7 +31,7 @@ const tasks = alias(Task);
 const byId = (table: Indexed<never> & { readonly id: Column<string> }, step: number): ScanKey => ({
   table,
   columns: [table.id],
-  index: table.by('PRIMARY'),
+  indexedTable: table.by('PRIMARY'),
   step,
 });
 
@@ -50,14 +50,14 @@ export const STATION_MAPPINGS = byId(alias(StationMappingTable), 10_000);
 export const ORDER_BILLS_BY_STATION: ScanKey = {
   table: orderBills,
   columns: [orderBills.platformStationId],
-  index: orderBills.by('idx_order_bill_station'),
+  indexedTable: orderBills.by('idx_order_bill_station'),
   step: 50_000,
 };
 
 export const SETTLEMENT_ENTRIES_BY_STATION: ScanKey = {
   table: settlementEntries,
   columns: [settlementEntries.platformStationId],
-  index: settlementEntries.by('idx_settlement_entry_month'),
+  indexedTable: settlementEntries.by('idx_settlement_entry_month'),
   step: 5_000,
 };
 
@@ -65,7 +65,7 @@ export const SETTLEMENT_ENTRIES_BY_STATION: ScanKey = {
 export const EARLIER_PAYMENTS_BY_STATION: ScanKey = {
   table: earlierPayments,
   columns: [earlierPayments.platformStationId],
-  index: earlierPayments.by('uk_earlier_payment'),
+  indexedTable: earlierPayments.by('uk_earlier_payment'),
   step: 5_000,
 };
 
@@ -73,7 +73,7 @@ export const EARLIER_PAYMENTS_BY_STATION: ScanKey = {
 export const PAID_BILLS: ScanKey = {
   table: payments,
   columns: [payments.partnerBillId],
-  index: payments.by('idx_payment_partner_bill'),
+  indexedTable: payments.by('idx_payment_partner_bill'),
   step: 10_000,
 };
 
@@ -81,27 +81,27 @@ export const PAID_BILLS: ScanKey = {
 export const TASKS_BY_PUSH: ScanKey = {
   table: tasks,
   columns: [tasks.pushId],
-  index: tasks.by('idx_task_push'),
+  indexedTable: tasks.by('idx_task_push'),
   step: 50_000,
 };
 
 export const PUSHED_ROWS: ScanKey = {
   table: pushedRows,
   columns: [pushedRows.pushId, pushedRows.rowNo],
-  index: pushedRows.by('PRIMARY'),
+  indexedTable: pushedRows.by('PRIMARY'),
   step: 20_000,
 };
 export const PLACES: ScanKey = {
   table: places,
   columns: [places.pushId, places.rowNo],
-  index: places.by('PRIMARY'),
+  indexedTable: places.by('PRIMARY'),
   step: 5_000,
 };
 /** A range contains whole pushes, with about `step` rows in all. */
 export const PUSHES_BY_ROWS: ScanKey = {
   table: places,
   columns: [places.pushId],
-  index: places.by('PRIMARY'),
+  indexedTable: places.by('PRIMARY'),
   step: 50_000,
 };
 
@@ -109,6 +109,6 @@ export const PUSHES_BY_ROWS: ScanKey = {
 export const PROJECT_COMPANIES: ScanKey = {
   table: differences,
   columns: [differences.projectCompanyId],
-  index: differences.by('idx_difference_project'),
+  indexedTable: differences.by('idx_difference_project'),
   step: 20_000,
 };

@@ -28,7 +28,9 @@ export async function sumUndecidedBills(db: Db, filter: PartnerBillFilter) {
   const ofBill = [IS_UNDECIDED, sql`${bill.delFlag} = 0`];
   const { comparison = null, projectCompanyId = null } = filter;
   const differences =
-    projectCompanyId === null ? DIFFERENCES : { ...DIFFERENCES, listIndex: DIFFERENCES.ofCompany.index };
+    projectCompanyId === null
+      ? DIFFERENCES
+      : { ...DIFFERENCES, inListOrder: DIFFERENCES.ofCompany.indexedTable };
   const rows = (await areManyUndecided(db, filter))
     ? allRowsOf(differences, filter, joinBillOf(difference), [
         projectCompanyId === null ? null : sql`${difference.projectCompanyId} = ${projectCompanyId}`,

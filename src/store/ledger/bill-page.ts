@@ -66,17 +66,17 @@ export interface BillTable<Row extends object> {
   readonly partnerOrgId: Column<string>;
   readonly id: Column<string>;
   /** The table, read by its index on (month, partner, id, …). */
-  readonly listIndex: Statement;
+  readonly inListOrder: Statement;
   /** The JOIN from the subquery `wanted` (see `wantedStations`) to the table. */
   readonly joinToWanted: Statement;
   /** Set if the table has an index that begins with the platform station. */
-  readonly ofPlatformStation?: { readonly index: Statement; readonly column: Column<string> };
+  readonly ofPlatformStation?: { readonly indexedTable: Statement; readonly column: Column<string> };
   /** Set if the list can be filtered by project company. */
   readonly ofCompany?: {
     /** The company of a row of `table`. */
     readonly ofRow: Statement;
     /** Set if the table has an index that begins with `ofRow`. Otherwise its rows are found by their mappings. */
-    readonly index?: Statement;
+    readonly indexedTable?: Statement;
   };
   /** Reads the complete rows, in any order. */
   rowsOf(ids: readonly string[]): Statement<Row>;
@@ -85,7 +85,7 @@ export interface BillTable<Row extends object> {
 /** The input for finding the ids of a page. */
 type BillKeys = Omit<BillTable<object>, 'rowsOf'>;
 
-/** @param ownConditions use only columns of `listIndex` @returns the rows, and the cursor of the next page or null */
+/** @param ownConditions use only columns of `inListOrder` @returns the rows, and the cursor of the next page or null */
 export async function readBillPage<Row extends { readonly id: string }>(
   db: Db,
   source: BillTable<Row>,
@@ -120,7 +120,7 @@ export function allRowsOf(
   const { partnerOrgId, platformStationId, stationSelection } = filter;
   const from =
     platformStationId === null && stationSelection === null
-      ? source.listIndex
+      ? source.inListOrder
       : sql`(${wantedStations(filter)}) wanted ${source.joinToWanted}`;
   const ofPartner = partnerOrgId === null ? null : sql`${source.partnerOrgId} = ${partnerOrgId}`;
   return sql`FROM ${from} ${joins} ${where([...monthRange(source, filter), ofPartner, ...ownConditions])}`;
@@ -143,8 +143,8 @@ async function findKeys(
   const stationsMax = beginsMonth ? FIRST_PAGE_STATIONS_MAX : SMALL_COMPANY_STATIONS_MAX;
   if (ofCompany && (await isSmallCompany(db, projectCompanyId!, stationsMax))) {
     const isOfCompany = sql`${ofCompany.ofRow} = ${projectCompanyId}`;
-    const [from, condition] = ofCompany.index
-      ? [ofCompany.index, isOfCompany]
+    const [from, condition] = ofCompany.indexedTable
+      ? [ofCompany.indexedTable, isOfCompany]
       : [
           sql`(${mappingsOfCompany(projectCompanyId!)}) wanted ${source.joinToWanted}`,
           sql`IF(wanted.hasMoved, ${isOfCompany}, TRUE)`,
@@ -162,7 +162,7 @@ async function findKeys(
   if (filter.partnerOrgId !== null)
     return findKeysOfPartner(db, source, filter.partnerOrgId, filter, ownConditions, page);
   return db.many(sql`
-    SELECT ${keyColumns(source)} FROM ${source.listIndex}
+    SELECT ${keyColumns(source)} FROM ${source.inListOrder}
     ${where([...monthRange(source, filter), afterCursor(source, page.after), ...ownConditions])} ${newestFirst(source, page.limit)}`);
 }
 
@@ -200,12 +200,12 @@ function afterCursor({ month, partnerOrgId, id }: BillKeys, cursor: BillCursor |
 /** The months that the list may have, newest first. */
 async function listMonths(
   db: Db,
-  { month, listIndex }: BillKeys,
+  { month, inListOrder }: BillKeys,
   filter: BillFilter,
   cursor: BillCursor | null,
 ): Promise<string[]> {
   const firstMonth = (order: 'ASC' | 'DESC') =>
-    sql`(SELECT ${month} FROM ${listIndex}
+    sql`(SELECT ${month} FROM ${inListOrder}
           ORDER BY ${month} ${verbatim(order)} LIMIT 1)`;
   const stored = await db.one(
     sql`SELECT ${firstMonth('ASC')} ${AS.textOrNull('oldest')}, ${firstMonth('DESC')} ${AS.textOrNull('newest')}`,
@@ -233,7 +233,7 @@ async function findKeysOfPartner(
   ownConditions: readonly (Statement | null)[],
   { after: cursor, limit }: BillPageRequest,
 ): Promise<BillCursor[]> {
-  const { month, partnerOrgId, id, listIndex } = source;
+  const { month, partnerOrgId, id, inListOrder } = source;
   const months = await listMonths(db, source, filter, cursor);
   const found: BillCursor[] = [];
   for (let from = 0; from < months.length && found.length <= limit; from += MONTHS_AT_ONCE) {
@@ -245,7 +245,7 @@ async function findKeysOfPartner(
         before,
         ...ownConditions,
       ];
-      return sql`(SELECT ${keyColumns(source)} FROM ${listIndex}
+      return sql`(SELECT ${keyColumns(source)} FROM ${inListOrder}
         ${where(conditions)} ORDER BY ${id} DESC LIMIT ${limit + 1})`;
     });
     const rows = await db.many(
@@ -267,11 +267,11 @@ function selectKeysOfStations(
   const conditions = [...monthRange(source, filter), afterCursor(source, page.after), ...ownConditions];
   const { ofPlatformStation } = source;
   if (filter.stationSelection === null && ofPlatformStation !== undefined) {
-    const { index, column } = ofPlatformStation;
+    const { indexedTable, column } = ofPlatformStation;
     const { partnerOrgId, platformStationId } = filter;
     const ofPartner = partnerOrgId === null ? null : sql`${source.partnerOrgId} = ${partnerOrgId}`;
     return sql`
-      SELECT ${keyColumns(source)} FROM ${index}
+      SELECT ${keyColumns(source)} FROM ${indexedTable}
       ${where([sql`${column} = ${platformStationId}`, ofPartner, ...conditions])} ${newestFirst(source, page.limit)}`;
   }
   return sql`

@@ -77,13 +77,13 @@ export const DIFFERENCES = {
   partnerOrgId: difference.partnerOrgId,
   id: difference.id,
   // The index in which the ids of a page are found.
-  listIndex: difference.by('idx_difference_list'),
+  inListOrder: difference.by('idx_difference_list'),
   // If only some stations are shown, the ids come from `FROM (<these stations>) wanted`, followed by this join.
   joinToWanted: sql`STRAIGHT_JOIN ${difference.by('uk_income_difference')}
     ON ${difference.partnerOrgId} = ${wanted.partnerOrgId} AND ${difference.stationId} = ${wanted.platformStationId}`,
   ofCompany: {
     ofRow: difference.projectCompanyId,
-    index: difference.by('idx_difference_project'),
+    indexedTable: difference.by('idx_difference_project'),
   },
   // Loads the rows. `joinBy…` adds the station's mapping, through which names, notes and `mappedStation…` are found.
   // `joinHolder` adds the payment order that has locked the month, for `holderColumns`.
@@ -157,10 +157,11 @@ const DETAILS = sql`${pick(partnerBill, ...BILL_DETAILS, 'paymentBasis', 'ourAmo
 export type BillDetails = RowOf<typeof DETAILS>;
 
 export const PARTNER_BILLS = {
+  bill: partnerBill,
   month: partnerBill.billYearMonth,
   partnerOrgId: partnerBill.partnerOrgId,
   id: partnerBill.id,
-  listIndex: partnerBill.by('idx_partner_bill_list'),
+  inListOrder: partnerBill.by('idx_partner_bill_list'),
   joinToWanted: sql`
     STRAIGHT_JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${wanted.partnerOrgId}
        AND ${partnerAccount.partnerStationNo} = ${wanted.partnerStationNo}
@@ -290,7 +291,7 @@ const PLATFORM_BILLS = {
   month: ownBill.billYearMonth,
   partnerOrgId: ownBill.partnerOrgId,
   id: ownBill.id,
-  listIndex: ownBill.by('idx_platform_bill_list'),
+  inListOrder: ownBill.by('idx_platform_bill_list'),
   joinToWanted: sql`
     STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${wanted.partnerOrgId}
        AND ${ownAccount.smallStationId} = ${wanted.platformStationId}
@@ -326,7 +327,7 @@ export const SNAPSHOT_KEYS = {
   month: snapshot.billYearMonth,
   partnerOrgId: snapshot.partnerOrgId,
   id: snapshot.id,
-  listIndex: snapshot.by('idx_snapshot_list'),
+  inListOrder: snapshot.by('idx_snapshot_list'),
   joinToWanted: sql`STRAIGHT_JOIN ${snapshot.by('uk_bill_snapshot')}
     ON ${snapshot.partnerOrgId} = ${wanted.partnerOrgId}
    AND ${snapshot.platformStationId} = ${wanted.platformStationId}`,
@@ -363,11 +364,11 @@ const LOCKS = {
   month: lock.billYearMonth,
   partnerOrgId: lock.partnerOrgId,
   id: lock.id,
-  listIndex: lock.by('idx_bill_lock_list'),
+  inListOrder: lock.by('idx_bill_lock_list'),
   joinToWanted: sql`STRAIGHT_JOIN ${lock.by('idx_bill_lock_station')}
     ON ${lock.platformStationId} = ${wanted.platformStationId} AND ${lock.partnerOrgId} = ${wanted.partnerOrgId}`,
   // With a filter by one platform station, the locks are found directly in this index, without `wanted`.
-  ofPlatformStation: { index: lock.by('idx_bill_lock_station'), column: lock.platformStationId },
+  ofPlatformStation: { indexedTable: lock.by('idx_bill_lock_station'), column: lock.platformStationId },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(lock, 'id', 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth', 'partnerOrgId')},
            ${pick(lock, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion', 'releaseTime')},

@@ -30,7 +30,7 @@ export const SIDES = {
     account: alias(PartnerAccount, 'a'),
     bill: partnerBill,
     byMonth: partnerBill.by('uk_partner_bill'),
-    byTouch: partnerBill.by('idx_partner_bill_touched'),
+    billsByTouch: partnerBill.by('idx_partner_bill_touched'),
     paymentBasis: partnerBill.paymentBasis,
     countedPreRent: countedPreRentOf(partnerBill),
   },
@@ -38,7 +38,7 @@ export const SIDES = {
     account: alias(PlatformAccount, 'our_account'),
     bill: ownBill,
     byMonth: ownBill.by('uk_platform_bill'),
-    byTouch: ownBill.by('idx_platform_bill_touched'),
+    billsByTouch: ownBill.by('idx_platform_bill_touched'),
     paymentBasis: sql`NULL`,
     countedPreRent: sql`NULL`,
   },
@@ -108,7 +108,7 @@ async function selectAccounts(
   { stationId, from, condition }: AccountSource,
   sums: Statement,
 ): Promise<AccountWithBills[]> {
-  const { account, bill, byTouch, paymentBasis, countedPreRent } = SIDES[side];
+  const { account, bill, billsByTouch, paymentBasis, countedPreRent } = SIDES[side];
   const rows = await db.many<JoinedRow>(
     sql`SELECT ${account.id.as('accountId')}, ${stationId} ${AS.textOrNull('stationId')},
         ${pick(account, 'carriedToMonth')}, CAST(${sums} AS CHAR) ${AS.textOrNull('sums')},
@@ -117,7 +117,7 @@ async function selectAccounts(
         ${bill.currentPayable.as('payable')}, ${bill.paidAmount.as('paid')},
         ${paymentBasis} ${AS.textOrNull('paymentBasis')}, ${countedPreRent} ${AS.textOrNull('countedPreRent')},
         ${bill.touchedTime} IS NOT NULL ${AS.numeric('touched')}
-      FROM ${from} LEFT JOIN ${byTouch}
+      FROM ${from} LEFT JOIN ${billsByTouch}
         ON ${bill.customerAccountId} = ${account.id} AND (${bill.touchedTime} IS NOT NULL OR ${sums} IS NULL)
      WHERE ${condition}`,
   );
@@ -182,9 +182,9 @@ export async function forgetCarriedSums(db: Db, side: AccountSide, ids: readonly
 
 /** The last carried month of the side's account, or null if it has no valid sums. */
 export function validCarriedMonth(side: AccountSide): Statement {
-  const { account, bill, byTouch } = SIDES[side];
+  const { account, bill, billsByTouch } = SIDES[side];
   // `delFlag` is not in the index. MySQL then filters the entries inside InnoDB, instead of fetching each.
-  return sql`IF(${account.carriedSums} IS NOT NULL AND (SELECT ${bill.delFlag} FROM ${byTouch}
+  return sql`IF(${account.carriedSums} IS NOT NULL AND (SELECT ${bill.delFlag} FROM ${billsByTouch}
       WHERE ${bill.customerAccountId} = ${account.id} AND ${bill.touchedTime} IS NOT NULL
         AND ${bill.billYearMonth} <= ${account.carriedToMonth} LIMIT 1) IS NULL, ${account.carriedToMonth}, NULL)`;
 }

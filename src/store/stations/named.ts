@@ -47,8 +47,8 @@ export async function listStationsNamed(
   ids: readonly string[],
 ): Promise<StoredStation[]> {
   if (stationNos.length + ids.length === 0) return [];
-  const select = (index: Statement, condition: Statement) =>
-    sql`SELECT ${STATION} FROM ${index}
+  const select = (indexedTable: Statement, condition: Statement) =>
+    sql`SELECT ${STATION} FROM ${indexedTable}
           LEFT JOIN ${company} ON ${company.id} = ${station.projectCompanyId} WHERE ${condition}`;
   return db.many(
     sql`${select(station.by('idx_station_no'), sql`${station.stationNo} IN (${stationNos})`)}
@@ -80,8 +80,8 @@ export async function listMappingsNamed(
   partnerStationNos: readonly string[],
 ): Promise<NamedMapping[]> {
   if (platformStationIds.length + partnerStationNos.length === 0) return [];
-  const select = (index: Statement, condition: Statement) =>
-    sql`SELECT ${MAPPING} FROM ${index}
+  const select = (indexedTable: Statement, condition: Statement) =>
+    sql`SELECT ${MAPPING} FROM ${indexedTable}
           ${joinPartner(mapping.partnerOrgId)}
           LEFT JOIN ${mappedStation.by('PRIMARY')} ON ${mappedStation.id} = ${mapping.platformStationId}
          WHERE ${condition}`;

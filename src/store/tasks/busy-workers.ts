@@ -7,10 +7,10 @@ const slot = alias(StageSlot);
 const task = alias(Task);
 
 /** Whether tasks wait or run. */
+export const HAS_TASKS = sql`EXISTS (SELECT 1 FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1)
+  OR EXISTS (SELECT 1 FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL)`;
+
 export async function areWorkersBusy(db: Db): Promise<boolean> {
-  const { isBusy } = await db.one(
-    sql`SELECT EXISTS (SELECT 1 FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1)
-            OR EXISTS (SELECT 1 FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL) ${AS.numeric('isBusy')}`,
-  );
+  const { isBusy } = await db.one(sql`SELECT ${HAS_TASKS} ${AS.numeric('isBusy')}`);
   return Number(isBusy) === 1;
 }

@@ -49,7 +49,7 @@ interface AccountTables<Total extends keyof typeof CARRIED> {
     >;
   readonly bills: Statement & Columns<'customerAccountId' | 'billYearMonth' | 'delFlag' | 'touchedTime'>;
   /** `bills`, read by the index that has `touchedTime`. */
-  readonly byTouch: Statement;
+  readonly billsByTouch: Statement;
   /** The column that names the account's station in a finding. */
   readonly stationColumn: Statement;
   /** For each total, the SQL expression that computes it from the bills. */
@@ -105,7 +105,7 @@ export async function listWrongAccounts<Total extends keyof typeof CARRIED>(
 async function listSuspects<Total extends keyof typeof CARRIED>(
   reader: Reader,
   range: KeyRange,
-  { accounts, bills, byTouch, sums }: AccountTables<Total>,
+  { accounts, bills, billsByTouch, sums }: AccountTables<Total>,
 ): Promise<string[]> {
   const a: Indexed<never> & Columns<'id' | 'carriedSums' | (typeof MONTHS)[number]> = accounts;
   const { firstBillMonth, lastBillMonth } = monthRangeOf(bills);
@@ -119,7 +119,7 @@ async function listSuspects<Total extends keyof typeof CARRIED>(
   ];
   const rows = await reader.many(
     sql`SELECT ${a.id} ${AS.text('id')} FROM ${a.by('PRIMARY')} WHERE ${inRange([a.id], range)}
-           AND (SELECT ${joined(agreements, ' AND ')} FROM ${byTouch}
+           AND (SELECT ${joined(agreements, ' AND ')} FROM ${billsByTouch}
                  WHERE ${bills.customerAccountId} = ${a.id} AND ${bills.touchedTime} IS NOT NULL
                    AND ${bills.delFlag} = 0) IS NOT TRUE`,
   );

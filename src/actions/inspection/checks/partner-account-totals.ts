@@ -41,7 +41,7 @@ function listWrongPartnerAccounts(reader: Reader, range: KeyRange): Promise<Foun
   return listWrongAccounts(reader, range, {
     accounts,
     bills,
-    byTouch: bills.by('idx_partner_bill_touched'),
+    billsByTouch: bills.by('idx_partner_bill_touched'),
     stationColumn: accounts.partnerStationNo.as('partnerStationNo'),
     // Each stored total of the account, with the SQL that calculates it from the bills.
     sums: { ...sumsOf(bills), cumulativeDeduction: sql`SUM(COALESCE(${bills.deductionAmount}, 0))` },

@@ -49,7 +49,7 @@ function listWrongPlatformAccounts(reader: Reader, range: KeyRange): Promise<Fou
   return listWrongAccounts(reader, range, {
     accounts,
     bills,
-    byTouch: bills.by('idx_platform_bill_touched'),
+    billsByTouch: bills.by('idx_platform_bill_touched'),
     stationColumn: accounts.smallStationId.as('platformStationId'),
     sums: sumsOf(bills),
     // An unfinished refresh of the whole partner, or one whose data names this station.

@@ -70,9 +70,9 @@ const STANDING = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerBillId',
     WHERE ${IS_ITS_ENTRY} AND ${entry.billYearMonth} = ${bill.billYearMonth}) <=> 1 ${AS.numeric('isEnteredLate')}`;
 export type AuditedBill = RowOf<typeof STANDING>;
 
-function listStandings(db: Db, index: Statement, condition: Statement): Promise<AuditedBill[]> {
+function listStandings(db: Db, indexedTable: Statement, condition: Statement): Promise<AuditedBill[]> {
   return db.many(
-    sql`SELECT ${STANDING} FROM ${index} ${joinKeptNames(bill.id)}
+    sql`SELECT ${STANDING} FROM ${indexedTable} ${joinKeptNames(bill.id)}
           LEFT JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = ${bill.partnerBillId}
           LEFT JOIN ${payee.by('PRIMARY')} ON ${payee.id} = ${keptNames.payeeId}
           LEFT ${booksOf(bill.billYearMonth)} WHERE ${condition}`,
@@ -107,7 +107,7 @@ export async function loadLastAudited(db: Db, bills: readonly AuditedBill[]) {
  */
 export async function listLateEntries(db: Db, bills: readonly AuditedBill[], since: string | null) {
   if (bills.length === 0) return [];
-  const [index, scope] =
+  const [indexedTable, scope] =
     since === null
       ? [entry.by('PRIMARY'), sql`${entry.billYearMonth} = ${bill.billYearMonth}`]
       : [entry.by('idx_own_bill_entry_time'), sql`${entry.createTime} >= ${since}`];
@@ -115,7 +115,7 @@ export async function listLateEntries(db: Db, bills: readonly AuditedBill[], sin
     sql`SELECT ${bill.id.as('orderBillId')}, ${pick(entry, 'formerRent', 'formerWithheld', 'actor', 'note')},
                ${entry.billYearMonth.as('month')}, ${entry.createTime.as('time')},
                ${books.platformRent.as('rent')}, ${OUR_WITHHELD} ${AS.text('withheld')}
-          FROM ${bill.by('PRIMARY')} STRAIGHT_JOIN ${index} ON ${IS_ITS_ENTRY} AND ${scope}
+          FROM ${bill.by('PRIMARY')} STRAIGHT_JOIN ${indexedTable} ON ${IS_ITS_ENTRY} AND ${scope}
           INNER ${booksOf(entry.billYearMonth)} AND ${books.platformBillId} IS NOT NULL
           STRAIGHT_JOIN ${partnerBill.by('PRIMARY')} ON ${partnerBill.id} = COALESCE(${books.partnerBillId}, ${bill.partnerBillId})
          WHERE ${bill.id} IN (${bills.map((one) => one.orderBillId)}) AND ${entry.createTime} >= ${partnerBill.createTime}`,

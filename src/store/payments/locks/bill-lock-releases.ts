@@ -63,7 +63,7 @@ function listReleasedLocks(db: Db, filter: LockReleaseFilter): Promise<ReleasedL
     orderBillId === null ? null : matches(billLock, { orderBillId }),
     platformStationId === null ? null : matches(billLock, { platformStationId }),
     billYearMonth === null ? null : matches(billLock, { billYearMonth }),
-    matches(billLock, { lockStatus: 'RELEASED' }),
+    is(billLock.lockStatus, 'RELEASED'),
   ]);
   return db.many(
     sql`SELECT ${LOCK_COLUMNS}

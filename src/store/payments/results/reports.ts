@@ -42,7 +42,7 @@ export interface StoredReport extends PlacedReport, ReportSubject {
 
 async function read(
   db: Db,
-  index: Statement,
+  indexedTable: Statement,
   condition: Statement,
   limit: Statement = sql``,
 ): Promise<StoredReport[]> {
@@ -52,7 +52,7 @@ async function read(
                ${pick(report, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
                ${pick(report, 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount', 'isConfirmed')},
                ${pick(report, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
-          FROM ${index} WHERE ${condition} ORDER BY ${report.id} ${limit}`,
+          FROM ${indexedTable} WHERE ${condition} ORDER BY ${report.id} ${limit}`,
   );
   return rows.map(({ resultTime, createTime, doubt, ...row }) => ({
     ...row,

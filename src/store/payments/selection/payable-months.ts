@@ -2,14 +2,11 @@
 
 import { PAYABLE_STATUSES, type PaymentStatus } from '../../../domain/ledger/payment-status.ts';
 import type { Db } from '../../db.ts';
-import { PartnerBill } from '../../entities/income.ts';
 import { PARTNER_BILLS } from '../../ledger/bills.ts';
 import { obstaclesOfBill } from '../../obstacles/bill-obstacles.ts';
-import { alias, is, type Statement, sql } from '../../statement.ts';
+import { is, type Statement, sql } from '../../statement.ts';
 
-/** The alias that `ofCompany` uses. */
-const bill = alias(PartnerBill, 'b');
-const { ofCompany } = PARTNER_BILLS;
+const { bill, ofCompany } = PARTNER_BILLS;
 
 /**
  * The months with a bill that has no obstacle, oldest first.
