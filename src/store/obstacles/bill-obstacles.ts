@@ -99,6 +99,5 @@ export function hasFirstObstacle(of: ListedBill, wanted: readonly (ObstacleCode 
 /** The released filter `lacksAccount`, which also finds a bill whose first obstacle is another. */
 export function lacksAccount(of: ListedBill): Statement {
   return sql`(${is(of.paymentStatus, PAYABLE_STATUSES)} AND ${IS_TERM_IN_USE}
-    AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} REGEXP ${ACCOUNT_GAPS.join('|')}
-    AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} NOT LIKE '%MONTH_NOT_MAPPED%')`;
+    AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} REGEXP ${`^(?!.*MONTH_NOT_MAPPED).*(${ACCOUNT_GAPS.join('|')})`})`;
 }
