@@ -21,8 +21,8 @@ export const operations = (t: Say) => ({
     '正在处理和等待处理的任务。每 5 秒更新。',
   ),
   allWell: t(
-    'All is well: nothing is paused, and no task waits too long.',
-    '运行正常：没有暂停，没有任务等待过久。',
+    'All is well: no stage or partner is paused, and no task waits too long.',
+    '运行正常：没有暂停的处理阶段或合作方，没有任务等待过久。',
   ),
   needsAttention: t('Needs attention', '需要处理'),
   paused: (count: number) => t(count === 1 ? '1 pause' : `${count} pauses`, `${count} 处已暂停`),

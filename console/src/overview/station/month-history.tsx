@@ -144,18 +144,12 @@ function PushLine({ push }: { push: StationMonth['pushes'][number] }) {
   const { station: words, search, places, reason, needsErrorText } = useTexts();
   const formats = useFormats();
   const refused = push.receipt === 'REFUSED';
-  // The place says where the processing ended at that time. The month may have been opened for payment since.
-  const isThrough = push.place === 'NO_SNAPSHOT';
   const end = push.reason === null ? places[push.place] : reason(push.reason);
   return (
     <div>
       {formats.time(push.acceptedAt)} <Link to={pushPath(push.pushId)}>{search.push(push.pushNo)}</Link>{' '}
       <Amount value={push.rent} /> {refused ? words.refused : words.received}{' '}
-      {push.isCurrent ? (
-        <Tag className="state good">{words.current}</Tag>
-      ) : (
-        `· ${isThrough ? places.CURRENT : end}`
-      )}
+      {push.isCurrent ? <Tag className="state good">{words.current}</Tag> : `· ${end}`}
       {push.message !== null && needsErrorText(push.reason) ? (
         <div className="soft">{push.message}</div>
       ) : null}
