@@ -10,12 +10,6 @@ export function useFilters<Name extends string>(
   names: readonly Name[],
 ): [FilterValues<Name>, (changed: Partial<Record<Name, string | null>>) => void] {
   const [parameters, setParameters] = useSearchParams();
-  const values = Object.fromEntries(
-    names.flatMap((name) => {
-      const value = parameters.get(name);
-      return value === null || value === '' ? [] : [[name, value]];
-    }),
-  ) as FilterValues<Name>;
   const change = useCallback(
     (changed: Partial<Record<Name, string | null>>) =>
       setParameters(
@@ -32,5 +26,13 @@ export function useFilters<Name extends string>(
       ),
     [setParameters],
   );
-  return [values, change];
+  return [readFilters(names, parameters), change];
+}
+
+/** @param parameters by default those of the address, which a busy browser draws only later */
+export function readFilters<Name extends string>(
+  names: readonly Name[],
+  parameters = new URLSearchParams(location.search),
+): FilterValues<Name> {
+  return Object.fromEntries(names.map((name) => [name, parameters.get(name)]).filter(([, value]) => value));
 }

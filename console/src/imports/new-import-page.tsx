@@ -11,7 +11,7 @@ import {
   showPartnerOptions,
   uploadImport,
 } from '../api/client.ts';
-import { useFilters } from '../filters.ts';
+import { readFilters, useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { importPath } from '../links.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
@@ -49,11 +49,12 @@ export function NewImportPage() {
   );
 }
 
+const CHOICES = ['kind', 'partner', 'order', 'account'] as const;
 type Basis = Import['paymentBasis'] | undefined;
 
 function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
   const { imports: words, drop } = useTexts();
-  const [{ kind: name, ...subject }, change] = useFilters(['kind', 'partner', 'order', 'account']);
+  const [{ kind: name, ...subject }, change] = useFilters(CHOICES);
   const kind = kinds.items.find((one) => one.name === name);
   const hasFiles = useDrop().files.length > 0;
   const isOperator = useHasRole('operator');
@@ -63,7 +64,7 @@ function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
     kind?.uploadRole ?? 'cashier',
   );
   useHandedOverFiles();
-  const dropArea = <FileDrop kind={kind} limits={kinds} onList={() => change({ kind: null })} />;
+  const dropArea = <FileDrop kinds={kinds} onList={() => change({ kind: null })} />;
   return (
     <>
       <PauseNotice partnerOrgId={subject.partner} stages={['import']} />
@@ -109,31 +110,30 @@ function Form({ kinds, basis }: { kinds: ImportKinds; basis: Basis }) {
 }
 
 interface FileDropProps {
-  readonly kind: ImportKind | undefined;
-  readonly limits: ImportKinds;
+  readonly kinds: ImportKinds;
   /** The files have gone to the list. */
   readonly onList: () => void;
 }
 
-/** From the address, because a busy browser draws a choice later, and a file may arrive before that. */
-function readSubject(): Subject {
-  return Object.fromEntries([...new URLSearchParams(location.search)].filter(([, value]) => value !== ''));
-}
-
 /** A single file of a named kind and subject needs no recognition, and opens its own page. */
-function FileDrop({ kind, limits, onList }: FileDropProps) {
+function FileDrop({ kinds, onList }: FileDropProps) {
   const { imports: words } = useTexts();
   const formats = useFormats();
   const navigate = useNavigate();
   const input = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
   const hasFiles = useDrop().files.length > 0;
-  const megabytes = useMegabytes(limits);
-  const tooLarge = useTooLarge(limits);
+  const megabytes = useMegabytes(kinds);
+  const tooLarge = useTooLarge(kinds);
   const upload = useSingleMutation({
-    mutationFn: async ({ file, kind: { name, needs } }: { file: File; kind: ImportKind }) => {
-      if (file.size > limits.bytesMax) throw new Error(tooLarge);
-      const { partner, order, account } = readSubject();
+    mutationFn: async ({
+      file,
+      kind: { name, needs },
+      partner,
+      order,
+      account,
+    }: Subject & { file: File; kind: ImportKind }) => {
+      if (file.size > kinds.bytesMax) throw new Error(tooLarge);
       const subject = needs === 'order' ? { order } : needs === 'account' ? { account } : { partner };
       const query = { kind: name, fileName: file.name, answers: 'likely', ...subject } as const;
       return (await uploadImport({ query, body: file, throwOnError: true })).data;
@@ -141,11 +141,13 @@ function FileDrop({ kind, limits, onList }: FileDropProps) {
   });
   const send = (chosen: FileList | null) => {
     const files = [...(chosen ?? [])];
-    const { partner } = readSubject();
-    const named = files.length === 1 ? kind : undefined;
+    // A file may arrive before the page shows the last choice.
+    const { kind, ...subject } = readFilters(CHOICES);
+    const { partner } = subject;
+    const named = files.length === 1 ? kinds.items.find((one) => one.name === kind) : undefined;
     if (named !== undefined && (named.needs !== 'partner' || partner !== undefined))
       return upload.mutate(
-        { file: files[0]!, kind: named },
+        { ...subject, file: files[0]!, kind: named },
         { onSuccess: ({ id }) => navigate(importPath(id)) },
       );
     addFiles(files, partner, { kind: named?.name });
@@ -187,7 +189,7 @@ function FileDrop({ kind, limits, onList }: FileDropProps) {
         >
           {upload.isPending ? words.uploading : words.choose}
         </Button>
-        <span className="soft">{words.limits(formats.count(limits.rowsMax), megabytes)}</span>
+        <span className="soft">{words.limits(formats.count(kinds.rowsMax), megabytes)}</span>
       </div>
       <Refusal error={upload.error} />
     </>
