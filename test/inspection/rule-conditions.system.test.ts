@@ -813,8 +813,8 @@ describe('inspection: a run', () => {
     });
 
     it('each scan key is the beginning of its index, and its ranges are neither tiny nor huge', async () => {
-      for (const [name, { table, columns, index, step }] of Object.entries(scanKeys)) {
-        const indexName = index.text.replace(`${table.text} FORCE INDEX (`, '').slice(0, -1);
+      for (const [name, { table, columns, indexedTable, step }] of Object.entries(scanKeys)) {
+        const indexName = indexedTable.text.replace(`${table.text} FORCE INDEX (`, '').slice(0, -1);
         const indexed = await store.many(
           row<{ Column_name: string }>(sql`SHOW INDEX FROM ${table} WHERE Key_name = ${indexName}`),
         );
