@@ -136,6 +136,14 @@ describe('control: a month with bills in every state', () => {
     });
   });
 
+  it('CON-4 a brief answer leaves the deprecated lists empty, and is otherwise the same', async () => {
+    const [whole, brief] = [await get(`/today?month=${MAY}`), await get(`/today?month=${MAY}&brief=true`)];
+    const listsOf = (one: typeof whole) => [one.parts, one.attention, one.otherMonths[0]!.attention];
+    for (const list of listsOf(whole)) expect(list).to.not.be.empty;
+    expect(listsOf(brief)).to.deep.equal([[], [], []]);
+    expect(brief).to.deep.include({ states: whole.states, toPay: whole.toPay, steps: whole.steps });
+  });
+
   it('CON-6 CON-9 COV-5 bills of a push that is being processed are received, and lead to the pushes of their month', async () => {
     // `bill` has a rent of 120.00 by default.
     const month = '2026-02';

@@ -32,6 +32,7 @@ import {
   stageName,
   text,
 } from '../fields.ts';
+import { filter } from '../filters.ts';
 import { billState, obstacle } from '../ledger/state-fields.ts';
 import { attentionItem, openWorkOf, releasedFields, releasedOf } from '../released/today.ts';
 import { show } from '../route.ts';
@@ -145,7 +146,7 @@ export const showToday = show('GET /today', {
   id: 'showToday',
   summary: 'Show the month in bills and amounts, and what needs attention',
   takesLong: true,
-  filters: { month: monthOrLatest },
+  filters: { month: monthOrLatest, brief: filter.flag('True: `parts` and every `attention` are empty.') },
   answer: today,
   async read({ store: db }, { operator }, given) {
     // This is read first: work that ends during the count must lead to another request.
@@ -168,11 +169,12 @@ export const showToday = show('GET /today', {
       expected: sumOfBills([received, missing]),
       missing,
       received,
-      ...releasedOf(shown, cases),
+      ...(given.brief ? { parts: [], attention: [] } : releasedOf(shown, cases)),
       otherMonths: all
         .filter((one) => one !== shown)
         .map((one) => ({ month: one.month, asOf: one.asOf, attention: openWorkOf(one, currentMonth) }))
-        .filter(({ attention }) => attention.length > 0),
+        .filter(({ attention }) => attention.length > 0)
+        .map((one) => (given.brief ? { ...one, attention: [] } : one)),
       months: all.filter((one) => charted.includes(one.month)).map(monthInBrief),
       uncountedMonths: [...uncounted],
       partners: (await listNamedPartners(db)).map(({ partnerOrgId, name, paused }) => {
