@@ -22,5 +22,7 @@ export async function offerExport(page: Page, format: 'Excel' | 'CSV' = 'Excel')
       .getByRole('button', { name: /^(导出|Export)$/ })
       .last()
       .click();
+  // While the menu unfolds, its links do not count as visible, and another click would close it.
+  await link.waitFor();
   return link;
 }
