@@ -36,3 +36,9 @@ export function readFilters<Name extends string>(
 ): FilterValues<Name> {
   return Object.fromEntries(names.map((name) => [name, parameters.get(name)]).filter(([, value]) => value));
 }
+
+/** For a field whose filter has the same name on every page. */
+export function useFilter(name: 'projectCompanyId' | 'stationSelection') {
+  const [values, change] = useFilters([name]);
+  return [values[name], (value: string | null) => change({ [name]: value })] as const;
+}

@@ -14,7 +14,7 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { subjectPath } from '../links.ts';
-import { StationsField } from '../parts/filter-fields.tsx';
+import { StationsFilter } from '../parts/filter-fields.tsx';
 import { ListPage } from '../parts/list-page.tsx';
 import { instantOf } from '../shanghai-time.ts';
 import { useLanguage, useTexts } from '../texts/language.ts';
@@ -86,10 +86,7 @@ export function AuditPage() {
             change({ from: days?.[0]?.format(DAY_FORMAT) ?? null, to: days?.[1]?.format(DAY_FORMAT) ?? null })
           }
         />
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
         {filters.target === undefined ? null : (
           <Tag closable onClose={() => change({ target: null, subjectKind: null })}>
             {words.onlyAbout(query.data?.pages[0]?.items[0]?.subject.name ?? filters.target)}

@@ -59,7 +59,7 @@ export function JournalPage() {
     >
       <div className="filters">
         <MonthField label={words.month} value={month} onChange={(next) => change({ month: next })} />
-        <CompanyFilter value={projectCompanyId} onChange={(id) => change({ projectCompanyId: id })} />
+        <CompanyFilter />
         <SearchField label={words.holder} onSearch={(name) => change({ holder: name })} />
       </div>
       <Loaded query={totals}>{(answer) => <Comparison totals={answer} scope={scope} />}</Loaded>

@@ -29,7 +29,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
-import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { ChoiceField, StationsFilter } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
@@ -291,10 +291,7 @@ function Items({ action }: { action: BulkAction }) {
             value={filters.state}
             onChange={(state) => change({ state })}
           />
-          <StationsField
-            value={stationSelection}
-            onChange={(chosen) => change({ stationSelection: chosen })}
-          />
+          <StationsFilter />
           <ExportButtons list={`bulk-actions/${action.id}/items`} filters={listFilters} />
         </Flex>
       }

@@ -11,7 +11,7 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
-import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { ChoiceField, StationsFilter } from '../parts/filter-fields.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -66,10 +66,7 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
           value={filters.outcome ?? ALL}
           onChange={(outcome) => change({ outcome: outcome ?? ALL })}
         />
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
         <ExportButtons list={`imports/${one.id}/rows`} filters={filters} />
       </div>
       <RecordTable<ImportRow>

@@ -18,7 +18,7 @@ import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
-import { StationsField } from '../parts/filter-fields.tsx';
+import { StationsFilter } from '../parts/filter-fields.tsx';
 import { ListPage } from '../parts/list-page.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -32,7 +32,7 @@ export function FindingsPage() {
   // The inspection that the user has started here, as long as it is running.
   const [runId, setRunId] = useState<string | null>(null);
   const end = useCallback(() => setRunId(null), []);
-  const [filters, change] = useFilters(['stationSelection']);
+  const [filters] = useFilters(['stationSelection']);
   const query = useInfiniteQuery({ ...listFindingsInfiniteOptions({ query: filters }), ...PAGED });
   const run = query.data?.pages[0]?.run ?? null;
   return (
@@ -70,10 +70,7 @@ export function FindingsPage() {
     >
       {runId === null ? null : <InspectionProgress runId={runId} onEnd={end} />}
       <div className="filters">
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
       </div>
     </ListPage>
   );

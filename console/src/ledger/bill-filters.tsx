@@ -1,7 +1,7 @@
 /** The filters that all views of Bills share. They stay when the view changes (CON-64). */
 import type { ReactNode } from 'react';
 import { useFilters } from '../filters.ts';
-import { MonthField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
+import { MonthField, PartnerField, StationsFilter } from '../parts/filter-fields.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 
 /** Links to missing bills and to pushes name the month `month`, as their lists in the API do. */
@@ -32,15 +32,13 @@ export function BillFilters({ month, withCompany = true, children }: BillFilters
   return (
     <div className="filters">
       <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
-      {withCompany ? (
-        <CompanyFilter value={filters.projectCompanyId} onChange={(id) => change({ projectCompanyId: id })} />
-      ) : null}
+      {withCompany ? <CompanyFilter /> : null}
       <MonthField
         value={filters.billYearMonth ?? month}
         onChange={(billYearMonth) => change({ billYearMonth, month: null })}
       />
       {children}
-      <StationsField value={filters.stationSelection} onChange={(id) => change({ stationSelection: id })} />
+      <StationsFilter />
     </div>
   );
 }

@@ -101,10 +101,7 @@ export function CompanyMonthsPage() {
       ]}
     >
       <div className="filters">
-        <CompanyFilter
-          value={filters.projectCompanyId}
-          onChange={(projectCompanyId) => change({ projectCompanyId })}
-        />
+        <CompanyFilter />
         <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
         {oldestCount === undefined ? null : (
           <span className="soft">{words.asOf(formats.time(oldestCount))}</span>

@@ -1,4 +1,5 @@
 /** The fields by which lists are filtered: month, partner, a choice of values, a search term, and pasted station numbers. */
+
 import { useQuery } from '@tanstack/react-query';
 import { Button, DatePicker, Input, Modal, Select, Tag, Typography } from 'antd';
 import dayjs from 'dayjs';
@@ -9,6 +10,7 @@ import {
   showPartnerOptions,
   showStationSelectionOptions,
 } from '../api/client.ts';
+import { useFilter } from '../filters.ts';
 import { useTexts } from '../texts/language.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
 import { Refusal } from './refusal.tsx';
@@ -120,7 +122,8 @@ export function SearchField({ label, onSearch }: { label: string; onSearch: (ter
  * Filters by station numbers that the user pastes from a column in Excel. The server stores the numbers, and the page's
  * address contains only the id of this selection.
  */
-export function StationsField({ value, onChange }: FieldProps) {
+export function StationsFilter() {
+  const [value, onChange] = useFilter('stationSelection');
   const { filters } = useTexts();
   const [open, setOpen] = useState(false);
   const [text, setText] = useState('');

@@ -13,7 +13,7 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { newImportPath, roofPath, withQuery } from '../links.ts';
-import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { ChoiceField, StationsFilter } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { ListPage } from '../parts/list-page.tsx';
 import { WithRole } from '../parts/missing-roles.tsx';
@@ -90,10 +90,7 @@ export function BankAccountsPage() {
             onChange={(value) => change({ [name]: value })}
           />
         ))}
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(value) => change({ stationSelection: value })}
-        />
+        <StationsFilter />
         {tags.map(([name, text]) =>
           text === undefined ? null : (
             <Tag key={name} closable onClose={() => change({ [name]: null })} style={{ alignSelf: 'center' }}>

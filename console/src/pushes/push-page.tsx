@@ -26,7 +26,7 @@ import { useFormats } from '../formats.ts';
 import { billsPath, pushPath } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
-import { StationsField } from '../parts/filter-fields.tsx';
+import { StationsFilter } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
@@ -284,10 +284,7 @@ function Rows({ push }: { push: Push }) {
       }
     >
       <div className="filters" style={{ marginBottom: 12 }}>
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
       </div>
       <RecordTable<PushRow>
         query={query}

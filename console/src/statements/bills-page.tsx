@@ -10,7 +10,7 @@ import {
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
+import { ChoiceField, StationsFilter } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { ListPage } from '../parts/list-page.tsx';
 import { amountColumn } from '../parts/record-table.tsx';
@@ -63,10 +63,7 @@ export function StatementBillsPage() {
           value={figure}
           onChange={(chosen) => change({ figure: chosen })}
         />
-        <StationsField
-          value={given.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
       </div>
     </ListPage>
   );

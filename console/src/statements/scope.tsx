@@ -26,10 +26,7 @@ export function ScopeFields({ shownMonth }: { shownMonth: string | undefined }) 
         onChange={(month) => change({ month })}
       />
       <PartnerField value={scope.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
-      <CompanyFilter
-        value={scope.projectCompanyId}
-        onChange={(projectCompanyId) => change({ projectCompanyId })}
-      />
+      <CompanyFilter />
     </>
   );
 }

@@ -1,12 +1,14 @@
 /** The fields in which project companies are chosen. The server searches. */
+
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query';
 import { Select } from 'antd';
 import { useDeferredValue, useState } from 'react';
 import { listProjectCompaniesOptions } from '../api/client.ts';
-import type { FieldProps } from '../parts/filter-fields.tsx';
+import { useFilter } from '../filters.ts';
 import { useTexts } from '../texts/language.ts';
 
-export function CompanyFilter({ value, onChange }: FieldProps) {
+export function CompanyFilter() {
+  const [value, onChange] = useFilter('projectCompanyId');
   return (
     <Select
       {...useCompanySearch(value === undefined ? [] : [value])}

@@ -18,7 +18,7 @@ import { useFilters } from '../filters.ts';
 import { ImportButton } from '../imports/import-button.tsx';
 import { roofPath, stationPath, withQuery } from '../links.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
-import { ChoiceField, PartnerField, SearchField, StationsField } from '../parts/filter-fields.tsx';
+import { ChoiceField, PartnerField, SearchField, StationsFilter } from '../parts/filter-fields.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
@@ -40,7 +40,7 @@ export function HouseholdsPage() {
   const { ownStations: words, mappingForms, filters: labels, bankAccounts, stops } = useTexts();
   const [shown, change] = useFilters(['only', 'incomplete', 'rentPlan']);
   const [ofBoth, choose] = useFilters(['partnerOrgId', 'stationSelection']);
-  const [{ projectCompanyId }, chooseCompany] = useFilters(['projectCompanyId']);
+  const [{ projectCompanyId }] = useFilters(['projectCompanyId']);
   const [search, setSearch] = useState('');
   // The mapping that the user has just saved. A notice offers to retry the bills that waited for it.
   const [saved, setSaved] = useState<WrittenStationMapping | null>(null);
@@ -119,10 +119,7 @@ export function HouseholdsPage() {
           onChange={show}
         />
         <span style={{ display: isIncomplete ? 'none' : 'contents' }}>
-          <CompanyFilter
-            value={projectCompanyId}
-            onChange={(id) => chooseCompany({ projectCompanyId: id })}
-          />
+          <CompanyFilter />
           <SearchField label={words.search} onSearch={setSearch} />
           {rentPlan && (
             <Tag closable onClose={() => change({ rentPlan: null })}>
@@ -130,10 +127,7 @@ export function HouseholdsPage() {
             </Tag>
           )}
         </span>
-        <StationsField
-          value={ofBoth.stationSelection}
-          onChange={(stationSelection) => choose({ stationSelection })}
-        />
+        <StationsFilter />
       </div>
       {isIncomplete ? (
         <RecordTable<StationMapping>

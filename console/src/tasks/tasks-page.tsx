@@ -11,7 +11,7 @@ import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { pushPath } from '../links.ts';
-import { ChoiceField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
+import { ChoiceField, PartnerField, StationsFilter } from '../parts/filter-fields.tsx';
 import { ListPage } from '../parts/list-page.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import type { TaskStatus } from '../texts/codes.ts';
@@ -133,10 +133,7 @@ export function TasksPage() {
           value={filters.status}
           onChange={(status) => change({ status })}
         />
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
         <ChoiceField
           label={operations.stage}
           choices={Object.fromEntries(STAGES.map((name) => [name, stage(name)]))}

@@ -33,10 +33,7 @@ export function BalancesPage() {
     >
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
-        <CompanyFilter
-          value={filters.projectCompanyId}
-          onChange={(projectCompanyId) => change({ projectCompanyId })}
-        />
+        <CompanyFilter />
         {sums.data?.isBehind && !sums.data.isFilling && <span className="soft">{words.behind}</span>}
       </div>
       <Loaded query={sums}>{(answer) => <Sums sums={answer} />}</Loaded>

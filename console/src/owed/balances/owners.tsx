@@ -11,7 +11,7 @@ import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { roofPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
-import { ChoiceField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { amountColumn, RecordTable, Totals } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
@@ -53,10 +53,7 @@ export function OwnerFields() {
       >
         {words.openWork}
       </Checkbox>
-      <StationsField
-        value={filters.stationSelection}
-        onChange={(stationSelection) => change({ stationSelection })}
-      />
+      <StationsFilter />
       {tag('unasked', words.unasked)}
       {tag('platformStationId', words.oneStation)}
     </div>

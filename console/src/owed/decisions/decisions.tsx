@@ -16,7 +16,7 @@ import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
-import { ChoiceField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { Page } from '../../parts/page.tsx';
 import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
@@ -54,10 +54,7 @@ export function DecisionsPage() {
       }
     >
       <div className="filters">
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
         <ChoiceField
           label={labels.state}
           choices={overpayments.statuses}

@@ -15,7 +15,7 @@ import { ImportButton } from '../../imports/import-button.tsx';
 import { reportsPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
-import { StationsField } from '../../parts/filter-fields.tsx';
+import { StationsFilter } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
@@ -45,10 +45,7 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
   const mayPay = useHasRole('clerk');
   const mayUpload = useHasRole('clerk', 'cashier');
   const path = { id: order.id };
-  const [{ stationSelection, projectCompanyId }, change] = useFilters([
-    'stationSelection',
-    'projectCompanyId',
-  ]);
+  const [{ stationSelection, projectCompanyId }] = useFilters(['stationSelection', 'projectCompanyId']);
   const filters = {
     paymentOrderVersionId: version.paymentOrderVersionId,
     ...useConcernFilter(),
@@ -132,14 +129,8 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
         rowKey="orderBillId"
         actions={
           <>
-            <CompanyFilter
-              value={projectCompanyId}
-              onChange={(chosen) => change({ projectCompanyId: chosen })}
-            />
-            <StationsField
-              value={stationSelection}
-              onChange={(chosen) => change({ stationSelection: chosen })}
-            />
+            <CompanyFilter />
+            <StationsFilter />
             {order.otherNameCount === 0 && otherName === undefined ? null : (
               <Checkbox
                 checked={otherName === 'true'}

@@ -8,7 +8,7 @@ import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
-import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, MonthField, PartnerField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { ListPage } from '../../parts/list-page.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
@@ -123,10 +123,7 @@ export function OrdersPage() {
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={PAYMENT_STAGES} />
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
-        <CompanyFilter
-          value={filters.projectCompanyId}
-          onChange={(projectCompanyId) => change({ projectCompanyId })}
-        />
+        <CompanyFilter />
         <ChoiceField
           label={words.step}
           choices={errands.steps}
@@ -140,10 +137,7 @@ export function OrdersPage() {
           value={filters.paid}
           onChange={(paid) => change({ paid })}
         />
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
       </div>
     </ListPage>
   );

@@ -5,7 +5,7 @@ import { type EarlierPayment, listEarlierPaymentsInfiniteOptions } from '../../a
 import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
-import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, MonthField, PartnerField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { ListPage } from '../../parts/list-page.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
@@ -69,10 +69,7 @@ export function EarlierPaymentsPage() {
           value={filters.status}
           onChange={(status) => change({ status })}
         />
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
       </div>
     </ListPage>
   );

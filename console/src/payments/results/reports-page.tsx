@@ -13,7 +13,7 @@ import { useFormats } from '../../formats.ts';
 import { orderPath, roofPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
-import { ChoiceField, MonthField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, MonthField, PartnerField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { Page } from '../../parts/page.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
@@ -89,10 +89,7 @@ export function ReportsPage() {
         />
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
         <MonthField value={filters.billYearMonth} onChange={(billYearMonth) => change({ billYearMonth })} />
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
         {filters.paymentOrderId === undefined ? null : (
           <Checkbox checked onChange={() => change({ paymentOrderId: undefined })}>
             {words.ofOrder}

@@ -18,7 +18,7 @@ import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
-import { ChoiceField, PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, PartnerField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { Page } from '../../parts/page.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
@@ -35,10 +35,7 @@ export function ApprovalsPage() {
     <Page title={words.title} about={words.about}>
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
-        <StationsField
-          value={filters.stationSelection}
-          onChange={(stationSelection) => change({ stationSelection })}
-        />
+        <StationsFilter />
       </div>
       <Heading>{words.waiting}</Heading>
       <BillsPaidToAnother partnerOrgId={filters.partnerOrgId} stationSelection={filters.stationSelection} />

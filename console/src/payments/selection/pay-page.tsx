@@ -7,7 +7,7 @@ import { openSession, showPayableMonthsOptions, showTodayOptions } from '../../a
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { sessionPath, withQuery } from '../../links.ts';
-import { PartnerField, StationsField } from '../../parts/filter-fields.tsx';
+import { PartnerField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { LoadingFailed } from '../../parts/loaded.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
@@ -83,10 +83,7 @@ function NewSelection() {
             placeholder={payments.start.allCompanies}
             onChange={(ids) => change({ projectCompanyId: ids.join(',') })}
           />
-          <StationsField
-            value={stationSelection}
-            onChange={(selection) => change({ stationSelection: selection })}
-          />
+          <StationsFilter />
         </div>
         {partnerOrgId === undefined ? null : <ApproverNotice partnerOrgId={partnerOrgId} />}
         {payable.isError ? <LoadingFailed error={payable.error} retry={() => payable.refetch()} /> : null}

@@ -38,7 +38,7 @@ import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
-import { ChoiceField, StationsField } from '../../parts/filter-fields.tsx';
+import { ChoiceField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { LateHint } from '../../parts/late-hint.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
@@ -163,10 +163,7 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
             onChange={(month) => change({ billYearMonth: month })}
           />
         ) : null}
-        <StationsField
-          value={stationSelection}
-          onChange={(selection) => change({ stationSelection: selection })}
-        />
+        <StationsFilter />
       </div>
       {totals.data === undefined || session.missingSnapshots > 0 || totals.data.outdated ? null : (
         <>
