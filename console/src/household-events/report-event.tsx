@@ -1,7 +1,7 @@
 /** The dialog that asks what happened to a household. It can be sent only while it shows the money (HAP-4). */
 
 import { skipToken, useQuery } from '@tanstack/react-query';
-import { App, Checkbox, Flex, Select } from 'antd';
+import { App, Checkbox, Flex } from 'antd';
 import { useState } from 'react';
 import {
   HOUSEHOLD_EVENT_KINDS,
@@ -11,7 +11,7 @@ import {
 import { HOUSEHOLD_NAME_LENGTH_MAX } from '../../../src/domain/stations/station.ts';
 import { fileHouseholdEvent, previewHousehold, showPayeesOptions } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field, TextField } from '../parts/field.tsx';
+import { SelectField, TextField } from '../parts/field.tsx';
 import { AccountFields, EMPTY_ACCOUNT, isComplete, type WrittenAccount } from '../payees/enter-account.tsx';
 import { useDebounced } from '../shell/use-found.ts';
 import { MonthInput } from '../stations/month-fields.tsx';
@@ -169,19 +169,14 @@ function OwnerField(props: { id: string; value: string | null; onChange: (ownerI
   const owners = useQuery(showPayeesOptions({ path: { id: props.id } })).data?.owners ?? [];
   if (owners.length < 2) return null;
   return (
-    <Field label={roof.owner}>
-      {(field) => (
-        <Select
-          {...field}
-          value={props.value ?? owners[0]!.ownerId}
-          onChange={props.onChange}
-          options={owners.map((one) => ({
-            value: one.ownerId,
-            label: one.householdName ?? stationHistory.noName,
-          }))}
-          style={{ width: '100%' }}
-        />
-      )}
-    </Field>
+    <SelectField
+      label={roof.owner}
+      value={props.value ?? owners[0]!.ownerId}
+      onChange={props.onChange}
+      options={owners.map((one) => ({
+        value: one.ownerId,
+        label: one.householdName ?? stationHistory.noName,
+      }))}
+    />
   );
 }

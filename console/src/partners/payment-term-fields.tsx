@@ -1,12 +1,12 @@
 /** The fields for a partner's basis and cycle of payment, with an example of each choice (AMT-1, AMT-3). */
-import { Radio, Select } from 'antd';
+import { Radio } from 'antd';
 import {
   PAYMENT_BASES,
   PAYMENT_CYCLES,
   type PaymentBasis,
   type PaymentCycle,
 } from '../../../src/domain/ledger/payment-terms.ts';
-import { Field } from '../parts/field.tsx';
+import { SelectField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 interface FieldProps<Value> {
@@ -40,20 +40,16 @@ export function BasisField({ value, onChange }: FieldProps<PaymentBasis>) {
 export function CycleField({ value, onChange }: FieldProps<PaymentCycle | null>) {
   const { paymentTerms: words, paymentCycles } = useTexts();
   return (
-    <Field label={words.cycle} hint={words.cycleExamples[value ?? 'NONE']}>
-      {(field) => (
-        <Select<PaymentCycle | 'NONE'>
-          {...field}
-          virtual={false}
-          value={value ?? 'NONE'}
-          onChange={(chosen) => onChange(chosen === 'NONE' ? null : chosen)}
-          options={[
-            { value: 'NONE', label: words.noCycle },
-            ...PAYMENT_CYCLES.map((cycle) => ({ value: cycle, label: paymentCycles[cycle] })),
-          ]}
-          style={{ width: '100%' }}
-        />
-      )}
-    </Field>
+    <SelectField<PaymentCycle | 'NONE'>
+      label={words.cycle}
+      hint={words.cycleExamples[value ?? 'NONE']}
+      virtual={false}
+      value={value ?? 'NONE'}
+      onChange={(chosen) => onChange(chosen === 'NONE' ? null : chosen)}
+      options={[
+        { value: 'NONE', label: words.noCycle },
+        ...PAYMENT_CYCLES.map((cycle) => ({ value: cycle, label: paymentCycles[cycle] })),
+      ]}
+    />
   );
 }

@@ -1,5 +1,6 @@
 /** The fields of a dialog, with the label above and a hint or an error below. */
-import { DatePicker, Input, type InputProps } from 'antd';
+import { DatePicker, Input, type InputProps, Select, type SelectProps } from 'antd';
+import type { DefaultOptionType } from 'antd/es/select';
 import type { Dayjs } from 'dayjs';
 import { type ReactNode, useId } from 'react';
 import { nowInShanghai } from '../shanghai-time.ts';
@@ -38,6 +39,18 @@ export function TextField({ label, hint, isWrong = false, onChange, ...input }: 
   return (
     <Field label={label} hint={hint}>
       {(field) => <Input {...field} {...mark} {...input} onChange={({ target }) => onChange(target.value)} />}
+    </Field>
+  );
+}
+
+export function SelectField<Value, Option extends DefaultOptionType = DefaultOptionType>({
+  label,
+  hint,
+  ...select
+}: Omit<FieldProps, 'children'> & SelectProps<Value, Option>) {
+  return (
+    <Field label={label} hint={hint}>
+      {(field) => <Select {...field} style={{ width: '100%' }} {...select} />}
     </Field>
   );
 }

@@ -1,9 +1,8 @@
 /** Chooses a project company by its name. The server searches. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Select } from 'antd';
 import { useDeferredValue, useState } from 'react';
 import { listProjectCompaniesOptions } from '../api/client.ts';
-import { Field } from '../parts/field.tsx';
+import { SelectField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export interface CompanyChoice {
@@ -45,23 +44,19 @@ export function CompanyField({ value, onChange, hint, existingOnly = false }: Co
     return countOf(name) > 1 ? `${name} (${id})` : name;
   };
   return (
-    <Field label={words.company} hint={hint}>
-      {(field) => (
-        <Select
-          {...field}
-          allowClear={!existingOnly}
-          showSearch={{ filterOption: false, onSearch: setTyped }}
-          onOpenChange={(isOpen) => isOpen || setTyped('')}
-          placeholder={words.companies.choose}
-          loading={isFetching}
-          notFoundContent={isFetching ? null : isError ? states.failed : words.nothingFound}
-          value={value === null ? null : keyOf(value)}
-          labelRender={() => (value === null ? null : labelOf(value))}
-          onChange={(key) => onChange(choices.find((company) => keyOf(company) === key) ?? null)}
-          options={choices.map((company) => ({ value: keyOf(company), label: labelOf(company) }))}
-          style={{ width: '100%' }}
-        />
-      )}
-    </Field>
+    <SelectField
+      label={words.company}
+      hint={hint}
+      allowClear={!existingOnly}
+      showSearch={{ filterOption: false, onSearch: setTyped }}
+      onOpenChange={(isOpen) => isOpen || setTyped('')}
+      placeholder={words.companies.choose}
+      loading={isFetching}
+      notFoundContent={isFetching ? null : isError ? states.failed : words.nothingFound}
+      value={value === null ? null : keyOf(value)}
+      labelRender={() => (value === null ? null : labelOf(value))}
+      onChange={(key) => onChange(choices.find((company) => keyOf(company) === key) ?? null)}
+      options={choices.map((company) => ({ value: keyOf(company), label: labelOf(company) }))}
+    />
   );
 }

@@ -1,6 +1,6 @@
 /** Asks what changes at a station, and whether it is new from a month or corrects a mistake. */
 
-import { Flex, Radio, Select } from 'antd';
+import { Flex, Radio } from 'antd';
 import { Link } from 'react-router';
 import {
   HISTORY_ACTIONS,
@@ -11,7 +11,7 @@ import { HOUSEHOLD_NAME_LENGTH_MAX } from '../../../src/domain/stations/station.
 import type { StationHistory } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { roofPath } from '../links.ts';
-import { Field, TextField } from '../parts/field.tsx';
+import { SelectField, TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { CompanyField } from './company-field.tsx';
 import { type HistoryDraft, NO_VALUES, periodsOf } from './history-draft.ts';
@@ -52,20 +52,15 @@ export function HistoryFields(props: FieldsProps) {
         />
       </fieldset>
       {subject === 'OWNER' || history.mappings.length < 2 ? null : (
-        <Field label={labelOf.partner}>
-          {(field) => (
-            <Select
-              {...field}
-              value={draft.partnerOrgId ?? ALL_PARTNERS}
-              onChange={(id) => startAgain({ partnerOrgId: id === ALL_PARTNERS ? null : id })}
-              options={[
-                { value: ALL_PARTNERS, label: words.allPartners },
-                ...history.mappings.map((one) => ({ value: one.partnerOrgId, label: one.partnerName })),
-              ]}
-              style={{ width: '100%' }}
-            />
-          )}
-        </Field>
+        <SelectField
+          label={labelOf.partner}
+          value={draft.partnerOrgId ?? ALL_PARTNERS}
+          onChange={(id) => startAgain({ partnerOrgId: id === ALL_PARTNERS ? null : id })}
+          options={[
+            { value: ALL_PARTNERS, label: words.allPartners },
+            ...history.mappings.map((one) => ({ value: one.partnerOrgId, label: one.partnerName })),
+          ]}
+        />
       )}
       <span className="soft">{periods.length === 0 ? words.notMapped : words.soFar(labels.join(' → '))}</span>
       {periods.length === 0 ? null : (
@@ -84,17 +79,12 @@ export function HistoryFields(props: FieldsProps) {
         <Link to={roofPath(props.platformStationId)}>{words.newOwnerElsewhere}</Link>
       ) : null}
       {action === null || action === 'NEW' || periods.length < 2 ? null : (
-        <Field label={words.which}>
-          {(field) => (
-            <Select
-              {...field}
-              value={draft.periodAt < 0 ? periods.length - 1 : draft.periodAt}
-              onChange={(periodAt) => onChange({ ...NO_VALUES, periodAt })}
-              options={labels.map((label, value) => ({ value, label })).slice(action === 'TAKE_BACK' ? 1 : 0)}
-              style={{ width: '100%' }}
-            />
-          )}
-        </Field>
+        <SelectField
+          label={words.which}
+          value={draft.periodAt < 0 ? periods.length - 1 : draft.periodAt}
+          onChange={(periodAt) => onChange({ ...NO_VALUES, periodAt })}
+          options={labels.map((label, value) => ({ value, label })).slice(action === 'TAKE_BACK' ? 1 : 0)}
+        />
       )}
       {action === 'NEW' || action === 'CORRECT' ? <Values {...props} /> : null}
     </>

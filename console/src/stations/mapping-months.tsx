@@ -1,9 +1,8 @@
 /** The months of a mapping, with those in which the station was away from the partner (NUM-6). */
-import { Select } from 'antd';
 import { addMonths } from '../../../src/domain/month.ts';
 import { spansOf } from '../../../src/domain/stations/mapping-period.ts';
 import { useFormats } from '../formats.ts';
-import { Field } from '../parts/field.tsx';
+import { SelectField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export interface ShownMonths {
@@ -38,20 +37,13 @@ export function AbsentMonthsField({ stored, value, onChange }: AbsentMonthsProps
     Array.from({ length: 2 * MONTHS_AROUND + 1 }, (_, at) => addMonths(month, at - MONTHS_AROUND)),
   );
   return (
-    <Field label={words.absentMonths}>
-      {(field) => (
-        <Select
-          {...field}
-          mode="multiple"
-          virtual={false}
-          value={value}
-          options={[...new Set(offered)]
-            .sort()
-            .map((month) => ({ value: month, label: formats.month(month) }))}
-          onChange={(months) => onChange(months.toSorted())}
-          style={{ width: '100%' }}
-        />
-      )}
-    </Field>
+    <SelectField
+      label={words.absentMonths}
+      mode="multiple"
+      virtual={false}
+      value={value}
+      options={[...new Set(offered)].sort().map((month) => ({ value: month, label: formats.month(month) }))}
+      onChange={(months) => onChange(months.toSorted())}
+    />
   );
 }

@@ -1,9 +1,8 @@
 /** Chooses one of our own stations by its number. There are too many for a list, so the server searches. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Select } from 'antd';
 import { useDeferredValue, useState } from 'react';
 import { findPlatformStationsOptions, type PlatformStations } from '../api/client.ts';
-import { Field } from '../parts/field.tsx';
+import { SelectField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 type PlatformStation = PlatformStations['items'][number];
@@ -27,29 +26,22 @@ export function PlatformStationField(props: PlatformStationFieldProps) {
   });
   const stations = data?.items ?? [];
   return (
-    <Field
+    <SelectField
       label={words.platformStation}
       hint={data?.more === true ? words.moreFound : words.platformStationHint}
-    >
-      {(field) => (
-        <Select
-          {...field}
-          autoFocus={autoFocus}
-          allowClear
-          showSearch={{ filterOption: false, onSearch: setTyped }}
-          placeholder={placeholder ?? words.platformStationHint}
-          loading={isFetching}
-          notFoundContent={isFetching ? null : words.nothingFound}
-          value={value}
-          onChange={(chosen) => onChange(chosen ?? null)}
-          options={stations.map((station) => ({
-            value: station.id,
-            label: <StationOption station={station} />,
-          }))}
-          style={{ width: '100%' }}
-        />
-      )}
-    </Field>
+      autoFocus={autoFocus}
+      allowClear
+      showSearch={{ filterOption: false, onSearch: setTyped }}
+      placeholder={placeholder ?? words.platformStationHint}
+      loading={isFetching}
+      notFoundContent={isFetching ? null : words.nothingFound}
+      value={value}
+      onChange={(chosen) => onChange(chosen ?? null)}
+      options={stations.map((station) => ({
+        value: station.id,
+        label: <StationOption station={station} />,
+      }))}
+    />
   );
 }
 

@@ -1,9 +1,8 @@
 /** Fields for a mapping's own payment cycle and its opening balance (AMT-8). */
-import { Select } from 'antd';
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import { PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
 import type { StationMapping } from '../api/client.ts';
-import { Field, TextField } from '../parts/field.tsx';
+import { SelectField, TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export type MappingTerms = Pick<StationMapping, 'paymentCycle' | 'openingBalance'>;
@@ -23,21 +22,16 @@ export function TermsFields({ terms, onChange }: TermsProps) {
   const isValid = isBalance(terms.openingBalance);
   return (
     <div className="columns">
-      <Field label={words.cycle}>
-        {(field) => (
-          <Select<NonNullable<MappingTerms['paymentCycle']> | typeof PARTNERS_CYCLE>
-            {...field}
-            value={terms.paymentCycle ?? PARTNERS_CYCLE}
-            options={[
-              { value: PARTNERS_CYCLE, label: words.partnersCycle },
-              ...PAYMENT_CYCLES.map((value) => ({ value, label: words.cycles[value] })),
-            ]}
-            popupMatchSelectWidth={false}
-            onChange={(chosen) => onChange({ paymentCycle: chosen === PARTNERS_CYCLE ? null : chosen })}
-            style={{ width: '100%' }}
-          />
-        )}
-      </Field>
+      <SelectField<NonNullable<MappingTerms['paymentCycle']> | typeof PARTNERS_CYCLE>
+        label={words.cycle}
+        value={terms.paymentCycle ?? PARTNERS_CYCLE}
+        options={[
+          { value: PARTNERS_CYCLE, label: words.partnersCycle },
+          ...PAYMENT_CYCLES.map((value) => ({ value, label: words.cycles[value] })),
+        ]}
+        popupMatchSelectWidth={false}
+        onChange={(chosen) => onChange({ paymentCycle: chosen === PARTNERS_CYCLE ? null : chosen })}
+      />
       <TextField
         label={words.openingBalance}
         hint={isValid ? words.openingBalanceHint : words.noBalance}

@@ -1,6 +1,6 @@
 /** The identities of the company login. Admins admit, bind, reject and unbind them. */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { Alert, Flex, Segmented, Select, Typography } from 'antd';
+import { Alert, Flex, Segmented, Typography } from 'antd';
 import { useState } from 'react';
 import {
   IDENTITY_STATES,
@@ -22,7 +22,7 @@ import { optionalReason } from '../api/optional-reason.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { Field } from '../parts/field.tsx';
+import { SelectField } from '../parts/field.tsx';
 import { LoadingFailed } from '../parts/loaded.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
@@ -197,19 +197,14 @@ function Bind({ identity }: { identity: Identity }) {
         <Flex vertical gap={12}>
           <Alert type="warning" showIcon title={words.checkNumber(identity.id)} />
           {words.bindAbout}
-          <Field label={people.name}>
-            {(attributes) => (
-              <Select
-                {...attributes}
-                showSearch
-                style={{ width: '100%' }}
-                value={userName}
-                onChange={setUserName}
-                notFoundContent={words.noUser}
-                options={unbound.map(({ name }) => ({ value: name, label: name }))}
-              />
-            )}
-          </Field>
+          <SelectField
+            label={people.name}
+            showSearch
+            value={userName}
+            onChange={setUserName}
+            notFoundContent={words.noUser}
+            options={unbound.map(({ name }) => ({ value: name, label: name }))}
+          />
         </Flex>
       }
     />

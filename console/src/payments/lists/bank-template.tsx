@@ -15,7 +15,7 @@ import {
   showBankTemplateOptions,
 } from '../../api/client.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field, TextField } from '../../parts/field.tsx';
+import { Field, SelectField, TextField } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
@@ -120,17 +120,13 @@ const FIELD_STYLE = { display: 'flex', width: 200 };
 function Settings({ layout, onChange }: LayoutProps) {
   const { bankTemplate: words } = useTexts();
   const choice = (name: 'format' | 'encoding', values: readonly string[]) => (
-    <Field label={words[name]}>
-      {(field) => (
-        <Select
-          {...field}
-          style={FIELD_STYLE}
-          value={layout[name]}
-          options={values.map((value) => ({ value, label: value.toUpperCase() }))}
-          onChange={(value) => onChange({ ...layout, [name]: value })}
-        />
-      )}
-    </Field>
+    <SelectField
+      label={words[name]}
+      style={FIELD_STYLE}
+      value={layout[name]}
+      options={values.map((value) => ({ value, label: value.toUpperCase() }))}
+      onChange={(value) => onChange({ ...layout, [name]: value })}
+    />
   );
   const tick = (name: 'hasHeadings' | 'splitsByBank', checked: boolean) => (
     <Checkbox checked={checked} onChange={() => onChange({ ...layout, [name]: !checked })}>

@@ -1,6 +1,5 @@
 /** The buttons for a whole payment order: revise it, hand it over, void it. */
 import { useMutation } from '@tanstack/react-query';
-import { Select } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import {
@@ -13,7 +12,7 @@ import {
 import { useFormats } from '../../formats.ts';
 import { sessionPath } from '../../links.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field } from '../../parts/field.tsx';
+import { SelectField } from '../../parts/field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
 import { useClerks } from '../../users/use-clerks.ts';
@@ -82,18 +81,13 @@ function HandOver({ order }: { order: PaymentOrderDetail }) {
       about={
         <>
           <p>{words.handOverAbout}</p>
-          <Field label={words.newOwner}>
-            {(attributes) => (
-              <Select
-                {...attributes}
-                showSearch
-                value={name}
-                onChange={setName}
-                options={clerks.map((clerk) => ({ value: clerk, label: clerk }))}
-                style={{ width: '100%' }}
-              />
-            )}
-          </Field>
+          <SelectField
+            label={words.newOwner}
+            showSearch
+            value={name}
+            onChange={setName}
+            options={clerks.map((clerk) => ({ value: clerk, label: clerk }))}
+          />
         </>
       }
     />

@@ -1,6 +1,6 @@
 /** The dialog that books a waiting report to months of a station (RES-12). */
 import { useQuery } from '@tanstack/react-query';
-import { Checkbox, Flex, Input, Select } from 'antd';
+import { Checkbox, Flex, Input } from 'antd';
 import { useState } from 'react';
 import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
-import { Field } from '../../parts/field.tsx';
+import { SelectField } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { useFound } from '../../shell/use-found.ts';
 import { useTexts } from '../../texts/language.ts';
@@ -84,19 +84,14 @@ function StationField({ report, onChange }: { report: PaymentReport; onChange: (
           },
   );
   return (
-    <Field label={words.station}>
-      {(field) => (
-        <Select
-          {...field}
-          style={{ width: '100%' }}
-          placeholder={words.search}
-          showSearch={{ filterOption: false, onSearch: setTyped }}
-          loading={isFetching}
-          options={options}
-          onSelect={(_, option) => onChange(option.station)}
-        />
-      )}
-    </Field>
+    <SelectField
+      label={words.station}
+      placeholder={words.search}
+      showSearch={{ filterOption: false, onSearch: setTyped }}
+      loading={isFetching}
+      options={options}
+      onSelect={(_, option) => onChange(option.station)}
+    />
   );
 }
 
