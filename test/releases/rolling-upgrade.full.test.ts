@@ -1,4 +1,4 @@
-/** The real code of release 0.3.0, taken from the git history, and today's code work on one database. */
+/** The real code of an earlier release, taken from the git history, and today's code work on one database. */
 
 import { execSync, spawn } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
@@ -46,7 +46,6 @@ import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, until } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT, type Served, untilStarted, watchProcess } from '../support/system/served.ts';
 
-const COMMIT = '8bb07892';
 /** More than are done without parts (ENG-23). */
 const ROOFS = Array.from({ length: 1_200 }, (_, roof) => roof);
 const PARTNER = '7001';
@@ -58,7 +57,12 @@ interface BalancePage {
   readonly nextCursor: string | null;
 }
 
-describe('releases: a rolling upgrade from 0.3.0', function () {
+for (const [release, commit] of Object.entries({ '0.3.0': '8bb07892', '0.4.0': '7dbc01f1' }))
+  describe(`releases: a rolling upgrade from ${release}`, function () {
+    upgradeFrom.call(this, commit);
+  });
+
+function upgradeFrom(this: Mocha.Suite, commit: string): void {
   this.timeout(1_200_000);
   const name = `rooftally_rolling_${randomBytes(4).toString('hex')}`;
   const processes: Served[] = [];
@@ -73,8 +77,8 @@ describe('releases: a rolling upgrade from 0.3.0', function () {
 
   before(async () => {
     checkout = mkdtempSync(join(tmpdir(), 'rooftally-release-'));
-    execSync(`git archive ${COMMIT} | tar -x -C "${checkout}"`, { cwd: PROJECT_FOLDER });
-    // Both releases have the same packages.
+    execSync(`git archive ${commit} | tar -x -C "${checkout}"`, { cwd: PROJECT_FOLDER });
+    // Today's packages include those of the release.
     symlinkSync(join(PROJECT_FOLDER, 'node_modules'), join(checkout, 'node_modules'));
     await onServer(`CREATE DATABASE ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
     const databaseUrl = Object.assign(new URL(getStack().databaseUrl), { pathname: `/${name}` }).href;
@@ -169,7 +173,7 @@ describe('releases: a rolling upgrade from 0.3.0', function () {
     for (const comparison of ['DIFFERING', 'MATCHED'] as const) await verify(api, PARTNER, month, comparison);
   }
 
-  it('RUN-55 OWE-10 ENG-23 0.3.0 takes pushes all the while; afterwards no bill is lost, and each owner’s balance is right', async () => {
+  it('RUN-55 OWE-10 ENG-23 the old release takes pushes all the while; afterwards no bill is lost, and each owner’s balance is right', async () => {
     const [paid, duringMigration, besideNewWorker, withoutMarks] = [
       monthAt(0),
       monthAt(1),
@@ -179,7 +183,7 @@ describe('releases: a rolling upgrade from 0.3.0', function () {
     const importOurs = (api: AdminClient, month: string) =>
       importFile(api, `kind=own-bills&partner=${PARTNER}`, ownBillsFile(ROOFS, month));
 
-    // 0.3.0 alone pays the first month.
+    // The old release alone pays the first month.
     const old = await start(checkout, 'api');
     const [oldWorker, oldScheduler] = [await start(checkout, 'worker'), await start(checkout, 'scheduler')];
     const server = {
@@ -227,7 +231,7 @@ describe('releases: a rolling upgrade from 0.3.0', function () {
     await untilDone();
     await newWorker.stop();
 
-    // The old worker changes stations whose accounts are stored already, and marks none of them.
+    // The old worker changes stations whose accounts are stored already. One of 0.3.0 marks none of them.
     await whilePushing(key, withoutMarks, old.url, Promise.resolve());
     await verifyMonth(old.api, withoutMarks);
     await Promise.all([old.stop(), oldWorker.stop()]);
@@ -270,4 +274,4 @@ describe('releases: a rolling upgrade from 0.3.0', function () {
     );
     await runExpecting(0, ['verify'], environment);
   });
-});
+}
