@@ -111,8 +111,8 @@ export const mappingForms = (t: Say, language: Language) => ({
   partnersCycle: PARTNERS_CYCLE_WORD[language],
   openingBalance: t('Opening balance', '期初余额'),
   openingBalanceHint: t(
-    'Rent, less payments and deductions, that is not stored here. It counts only in the check of proposals, and may be negative.',
-    '未录入本系统的租金，减去相应的付款和抵扣。仅用于检查拟付租金，可为负数。',
+    'Rent, less payments and deductions, that is not stored here. It is added to the owner’s balance. A negative one counts as paid too much.',
+    '未录入本系统的租金，减去相应的付款和抵扣。计入户主的余额；负数视为已多付。',
   ),
   noBalance: t(
     'Enter an amount with at most two decimals, such as -120.50 or 0.',
