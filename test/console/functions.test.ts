@@ -198,3 +198,27 @@ describe('console: the rows of an import', () => {
     });
   });
 });
+
+describe('console: typed values', () => {
+  it('CON-12 a date may be typed as people write it, and a wrong one is none', async () => {
+    const { readTypedDate } = await load('typed-values');
+    const read = (unit: string, texts: string) =>
+      texts.split('|').map((text) => readTypedDate(text, unit)?.format('YYYY-MM-DD') ?? null);
+    expect(read('day', '2026/3/4|2026-3-04|2026年3月4日|20260304|２０２６．３．４')).to.deep.equal(
+      Array(5).fill('2026-03-04'),
+    );
+    expect(read('month', '2026/11|2026年11月|202611|2026.11')).to.deep.equal(Array(4).fill('2026-11-01'));
+    expect(read('day', '2026-02-30|2026-11|03/04/2026|2026114|明天')).to.deep.equal(Array(5).fill(null));
+    expect(read('month', '2026-13|2026|11月')).to.deep.equal([null, null, null]);
+  });
+
+  it('CON-12 an amount loses only the commas between its thousands', async () => {
+    const { plainAmount } = await load('typed-values');
+    expect(['１，８００', ' -1,200.50', '1000,000', '12,50'].map(plainAmount)).to.deep.equal([
+      '1800',
+      '-1200.50',
+      '1000000',
+      '12,50',
+    ]);
+  });
+});

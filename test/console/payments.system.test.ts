@@ -447,8 +447,15 @@ describe('console: payments', () => {
       await page.getByRole('button', { name: 'Record payment results (1)' }).click();
       const day = page.getByRole('dialog').getByLabel('Payment date');
       expect(await day.inputValue()).to.equal('2026-11-30');
-      await day.fill('2026-11-28');
-      await day.press('Enter');
+      for (const [typed, notice] of [
+        ['2026-12-01', 'cannot be chosen here'],
+        ['yesterday', 'is no date'],
+      ] as const) {
+        await day.fill(typed);
+        await page.getByRole('dialog').getByRole('textbox').last().focus();
+        await page.getByText(notice).waitFor();
+      }
+      await day.fill('2026/11/28');
       const sent = page.waitForRequest(/payment-results/);
       await page
         .getByRole('dialog')

@@ -64,7 +64,7 @@ export function DecideButton({ accounts, reason, month, label, size = 'middle', 
   const [typed, setTyped] = useState<string | null>(null);
   const [untilMonth, setUntilMonth] = useState<string | null>(null);
   const limit = choice?.kind === 'WAIT' ? undefined : choice?.amount;
-  const asked = (typed ?? limit ?? '').normalize('NFKC').trim();
+  const asked = typed ?? limit ?? '';
   const isValid =
     limit === undefined ||
     (AMOUNT.test(asked) && !amount(asked).isZero() && !amount(asked).greaterThan(limit));

@@ -1,10 +1,11 @@
 /** Books money that an owner has paid back although it was not too much. That rent is then owed again (OWE-6). */
+
 import { Flex } from 'antd';
 import { useState } from 'react';
 import { requestOwnerDecisions } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { TextField } from '../parts/field.tsx';
-import { MonthField } from '../parts/filter-fields.tsx';
+import { MonthInput } from '../stations/month-fields.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useOutcomes } from './decisions/outcomes.tsx';
 
@@ -19,9 +20,8 @@ interface Props {
 export function ReturnedMoney({ householdName, ...account }: Props) {
   const { decisions: words } = useTexts();
   const report = useOutcomes();
-  const [typed, setTyped] = useState('');
+  const [amount, setAmount] = useState('');
   const [month, setMonth] = useState<string | null>(null);
-  const amount = typed.normalize('NFKC').trim();
   const isValid = ABOVE_ZERO.test(amount);
   return (
     <ActionButton
@@ -36,21 +36,18 @@ export function ReturnedMoney({ householdName, ...account }: Props) {
             label={words.amount}
             prefix="¥"
             inputMode="decimal"
-            isWrong={!isValid && typed !== ''}
-            value={typed}
-            onChange={setTyped}
+            isWrong={!isValid && amount !== ''}
+            value={amount}
+            onChange={setAmount}
           />
-          <Flex vertical>
-            {words.cameBackMonth}
-            <MonthField value={month ?? undefined} onChange={setMonth} />
-          </Flex>
+          <MonthInput label={words.cameBackMonth} value={month} onChange={setMonth} />
         </Flex>
       }
       reason="required"
       ready={isValid && month !== null}
       button={{ size: 'small', type: 'link' }}
       onOpen={() => {
-        setTyped('');
+        setAmount('');
         setMonth(null);
       }}
       run={async (reason) => {

@@ -18,7 +18,7 @@ export function AllowanceField({ value, onChange }: { value: string; onChange: (
       inputMode="decimal"
       isWrong={!isValid}
       value={value}
-      onChange={(text) => onChange(text.trim())}
+      onChange={onChange}
       style={{ width: 160, display: 'block' }}
     />
   );

@@ -1,6 +1,7 @@
 /** Changes a partner's basis of payment. The dialog first shows from when, and the rent that no bill would pay (AMT-2). */
+
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Checkbox, DatePicker, Flex } from 'antd';
+import { Alert, Checkbox, Flex } from 'antd';
 import dayjs from 'dayjs';
 import { useState } from 'react';
 import { FIRST_BILL_MONTH } from '../../../src/domain/month.ts';
@@ -13,6 +14,7 @@ import {
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
+import { DateInput } from '../parts/date-input.tsx';
 import { Field } from '../parts/field.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -64,7 +66,7 @@ export function ChangeBasis({ partner: { partnerOrgId, paymentBasis } }: { partn
         {(field) => {
           const month = chosenMonth ?? preview?.fromMonth ?? null;
           return (
-            <DatePicker
+            <DateInput
               {...field}
               picker="month"
               placeholder={words.allMonths}

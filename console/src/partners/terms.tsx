@@ -237,7 +237,7 @@ function ChangeTolerance({ partner }: PartnerProps) {
         inputMode="decimal"
         isWrong={!isAmount}
         value={tolerance}
-        onChange={(text) => setTolerance(text.trim())}
+        onChange={setTolerance}
         style={{ width: 160, display: 'block' }}
       />
     </Flex>

@@ -47,7 +47,7 @@ export function VerdictFields({ basis, value, onChange }: VerdictFieldsProps) {
           inputMode="decimal"
           isWrong={!areValid(value)}
           value={autoVerifyUpTo}
-          onChange={(text) => setLimit(text.trim())}
+          onChange={setLimit}
           style={{ width: 160, display: 'block' }}
         />
       )}

@@ -1,9 +1,12 @@
 /** The fields of a dialog, with the label above and a hint or an error below. */
-import { DatePicker, Input, type InputProps, Select, type SelectProps } from 'antd';
+
+import { Input, type InputProps, Select, type SelectProps } from 'antd';
 import type { DefaultOptionType } from 'antd/es/select';
 import type { Dayjs } from 'dayjs';
 import { type ReactNode, useId } from 'react';
 import { nowInShanghai } from '../shanghai-time.ts';
+import { plainAmount } from '../typed-values.ts';
+import { DateInput } from './date-input.tsx';
 
 interface FieldProps {
   readonly label: string;
@@ -35,10 +38,11 @@ interface ValueProps<Value> extends Omit<FieldProps, 'children'> {
 type TextProps = ValueProps<string> & Omit<InputProps, 'value' | 'onChange'> & { readonly isWrong?: boolean };
 
 export function TextField({ label, hint, isWrong = false, onChange, ...input }: TextProps) {
+  const take = (text: string) => onChange(input.inputMode === 'decimal' ? plainAmount(text) : text);
   const mark = isWrong && ({ 'aria-invalid': true, status: 'error' } as const);
   return (
     <Field label={label} hint={hint}>
-      {(field) => <Input {...field} {...mark} {...input} onChange={({ target }) => onChange(target.value)} />}
+      {(field) => <Input {...field} {...mark} {...input} onChange={({ target }) => take(target.value)} />}
     </Field>
   );
 }
@@ -60,12 +64,13 @@ export function PastDayField({ label, value, onChange }: ValueProps<Dayjs>) {
   return (
     <Field label={label}>
       {(field) => (
-        <DatePicker
+        <DateInput
           {...field}
           allowClear={false}
           maxDate={nowInShanghai()}
           value={value}
           onChange={(chosen) => onChange(chosen ?? nowInShanghai())}
+          style={{ width: 180, display: 'flex' }}
         />
       )}
     </Field>

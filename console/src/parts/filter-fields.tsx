@@ -1,7 +1,7 @@
 /** The fields by which lists are filtered: month, partner, a choice of values, a search term, and pasted station numbers. */
 
 import { useQuery } from '@tanstack/react-query';
-import { Button, DatePicker, Input, Modal, Select, Tag, Typography } from 'antd';
+import { Button, Input, Modal, Select, Tag, Typography } from 'antd';
 import dayjs from 'dayjs';
 import { useDeferredValue, useState } from 'react';
 import {
@@ -13,6 +13,7 @@ import {
 import { useFilter } from '../filters.ts';
 import { useTexts } from '../texts/language.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
+import { DateInput } from './date-input.tsx';
 import { Refusal } from './refusal.tsx';
 
 /** The largest page of partners that the server returns. */
@@ -27,7 +28,7 @@ export interface FieldProps {
 export function MonthField({ value, onChange, label }: FieldProps & { readonly label?: string }) {
   const { filters } = useTexts();
   return (
-    <DatePicker
+    <DateInput
       picker="month"
       aria-label={label ?? filters.month}
       placeholder={label ?? filters.month}

@@ -1,7 +1,9 @@
 /** The rent plan of one of our stations. A change can be sent only while it shows its months (PLN-4, PLN-5). */
+
 import { skipToken, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Select, Skeleton, Table } from 'antd';
 import { useState } from 'react';
+import { PRICE_PATTERN } from '../../../src/domain/decimal-text.ts';
 import { addDays } from '../../../src/domain/month.ts';
 import {
   changeRentPlan,
@@ -48,7 +50,10 @@ export function StationPlan({ platformStationId: id }: { platformStationId: stri
 const FIRST_ROW: RentPlanRow = { firstDay: '', lastDay: '', unit: 'PANEL_YEAR', price: '', panels: null };
 const isComplete = ({ firstDay, lastDay, unit, price, panels }: RentPlanRow) =>
   // A date field has the year 0002 while 2026 is being typed.
-  firstDay > '19' && lastDay > '19' && price !== '' && (unit !== 'PANEL_YEAR' || panels !== null);
+  firstDay > '19' &&
+  lastDay > '19' &&
+  PRICE_PATTERN.test(price) &&
+  (unit !== 'PANEL_YEAR' || panels !== null);
 
 function ChangePlan({ id, plan }: { id: string; plan: RentPlan }) {
   const { stationPlan: words } = useTexts();
@@ -136,8 +141,12 @@ function RowFields({
       label={words.fields[name]}
       type={type}
       {...(type === 'date' && { max: '9999-12-31' })}
+      {...(name === 'price' && {
+        inputMode: 'decimal',
+        isWrong: row.price !== '' && !PRICE_PATTERN.test(row.price),
+      })}
       value={String(row[name] ?? '')}
-      onChange={(value) => onChange({ [name]: name === 'panels' ? Number(value) || null : value.trim() })}
+      onChange={(value) => onChange({ [name]: name === 'panels' ? Number(value) || null : value })}
       style={{ display: 'block', width }}
     />
   );

@@ -1,6 +1,8 @@
 /** Fields for the first and the last month in which a mapping is valid. */
-import { DatePicker, Flex } from 'antd';
+
+import { Flex } from 'antd';
 import dayjs from 'dayjs';
+import { DateInput } from '../parts/date-input.tsx';
 import { Field } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -24,7 +26,7 @@ export function MonthInput({
   return (
     <Field label={label}>
       {(field) => (
-        <DatePicker
+        <DateInput
           {...field}
           picker="month"
           allowClear={allowClear}

@@ -1,9 +1,11 @@
 /** Fields for a mapping's own payment cycle and its opening balance (AMT-8). */
+
 import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import { PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
 import type { StationMapping } from '../api/client.ts';
 import { SelectField, TextField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
+import { plainAmount } from '../typed-values.ts';
 
 export type MappingTerms = Pick<StationMapping, 'paymentCycle' | 'openingBalance'>;
 
@@ -37,7 +39,7 @@ export function TermsFields({ terms, onChange }: TermsProps) {
         hint={isValid ? words.openingBalanceHint : words.noBalance}
         isWrong={!isValid}
         value={terms.openingBalance}
-        onChange={(text) => onChange({ openingBalance: text.trim() })}
+        onChange={(text) => onChange({ openingBalance: plainAmount(text) })}
       />
     </div>
   );

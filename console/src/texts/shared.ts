@@ -63,6 +63,10 @@ export const shared = (t: Say) => ({
     asOf: (time: string) => t(`As of ${time}`, `截至 ${time}`),
   },
   filters: {
+    noDate: (text: string) =>
+      t(`“${text}” is no date, so the field has not changed.`, `无法识别日期“${text}”，该项未更改。`),
+    dateNotAllowed: (text: string) =>
+      t(`${text} cannot be chosen here, so the field has not changed.`, `此处不能选择 ${text}，该项未更改。`),
     month: t('Month', '账期'),
     partner: t('Partner', '合作方'),
     partnerAndCompany: t('Partner / project company', '合作方 / 项目公司'),

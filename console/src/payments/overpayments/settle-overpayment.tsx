@@ -37,7 +37,7 @@ export function SettleOverpayment({ partnerBillId, billYearMonth, household, ope
   const [typed, setTyped] = useState<string | null>(null);
   const target = kind === 'OFFSET' ? month : null;
   const limit = target !== null && open.greaterThan(target.available) ? target.available : moneyText(open);
-  const asked = (typed ?? limit).normalize('NFKC').trim();
+  const asked = typed ?? limit;
   const isValid = AMOUNT.test(asked) && amount(asked).greaterThan(0) && !amount(asked).greaterThan(limit);
   if (!open.greaterThan(0)) return null;
   const fields = (

@@ -14,6 +14,7 @@ import { ActionButton } from '../../parts/action-button.tsx';
 import { PastDayField } from '../../parts/field.tsx';
 import { instantOf, nowInShanghai } from '../../shanghai-time.ts';
 import { useTexts } from '../../texts/language.ts';
+import { plainAmount } from '../../typed-values.ts';
 
 export interface ResultsProps {
   readonly order: PaymentOrderDetail;
@@ -120,7 +121,8 @@ export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProp
                   <Input
                     aria-label={words.paidAmount(bill.householdName ?? bill.partnerStationNo ?? '')}
                     value={entryOf(bill).amount}
-                    onChange={(event) => change(bill, { amount: event.target.value.trim() })}
+                    status={AMOUNT_PATTERN.test(entryOf(bill).amount) ? '' : 'error'}
+                    onChange={(event) => change(bill, { amount: plainAmount(event.target.value) })}
                     style={{ width: 120 }}
                   />
                 )}
