@@ -198,6 +198,18 @@ describe('owed: one book, in all its stories', () => {
     expect([await home.received(), await home.owed()]).to.deep.equal([[100], ['']]);
   });
 
+  it('OWE-15 RUN-56 no bill is entered while release 0.4.0 may run', async () => {
+    const home = await office.addHome({});
+    await home.setOurRents({ 7: 100 });
+    const { store } = office.world;
+    await store.change(insertInto(AllowedRelease, { name: '0.4.0' }));
+    const { decision } = await home.request('PAY', SELLER, MISSING);
+    const outcomes = await office.judge('approve', [decision.id]);
+    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
+    expect([outcomes, await home.owed()]).to.deep.equal([['OLDER_RELEASE_RUNS'], ['NO_BILL 100']]);
+    expect(await office.judge('approve', [decision.id])).to.deep.equal(['APPROVED']);
+  });
+
   it('OWE-15 an entered bill follows our bill whatever side a verdict names, and the partner’s lower bill asks again', async () => {
     const home = await office.addHome({});
     await home.setOurRents({ 7: 100, 8: 100 });

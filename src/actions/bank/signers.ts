@@ -1,4 +1,5 @@
 /** A person's part in the payments of an account's month, and the admin's rule about it (REC-12). */
+
 import { listBetterSigners, partOf, type SignerPart } from '../../domain/bank/signer-part.ts';
 import { addDays, dayOf, daysOf } from '../../domain/month.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
@@ -7,6 +8,7 @@ import type { StoredEntry } from '../../store/bank/journal.ts';
 import { listSumsSince } from '../../store/bank/sent-payments.ts';
 import { listDownloads, needsOtherSigner, saveNeedsOtherSigner } from '../../store/bank/signers.ts';
 import type { Db } from '../../store/db.ts';
+import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { isoInstant } from '../../store/instant.ts';
 import type { Store } from '../../store/store.ts';
 import { listUsers } from '../../store/users/users.ts';
@@ -47,6 +49,8 @@ export async function readSigner(
 
 export function changeSignOffRule(store: Store, needsOtherPerson: boolean, author: Author): Promise<void> {
   return store.transaction('change the rule for sign-offs', async (tx) => {
+    const refused = needsOtherPerson && (await findOlderReleaseRefusal(tx, '0.5.0'));
+    if (refused) throw refused;
     await lockReconciliation(tx);
     const before = { needsOtherPerson: await needsOtherSigner(tx) };
     await saveNeedsOtherSigner(tx, needsOtherPerson);

@@ -2,16 +2,12 @@
 import { NOTHING_OF_OURS } from '../../domain/ledger/chosen-side.ts';
 import type { VerdictRequest } from '../../domain/ledger/verification.ts';
 import { amount } from '../../domain/money.ts';
-import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
-import { listAllowedReleases } from '../../store/installation/releases.ts';
+import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { readOurBills, stopAsking, writeOurAmounts } from '../../store/ledger/chosen-sides.ts';
 import { listBillsInOrders, type VerifiableBill } from '../../store/ledger/verifications.ts';
-import { compareReleases } from '../../telemetry/release.ts';
 
 type Bills = ReadonlyMap<string, VerifiableBill>;
-
-const FIRST_RELEASE_WITH_SIDES = '0.5.0';
 
 /** A bill that we have entered has no other side (OWE-15). */
 export function changesSide({ side }: VerdictRequest, bill: VerifiableBill): boolean {
@@ -23,7 +19,8 @@ export function changesSide({ side }: VerdictRequest, bill: VerifiableBill): boo
 export async function listFaultsOfSides(db: Db, requests: readonly VerdictRequest[], bills: Bills) {
   const changing = listChanging(requests, bills);
   const toOurs = changing.filter(({ ourAmounts }) => ourAmounts === null);
-  if (toOurs.length > 0) await refuseOlderRelease(db);
+  const refused = toOurs.length > 0 && (await findOlderReleaseRefusal(db, '0.5.0'));
+  if (refused) throw refused;
   const ourBillOf = await readOurBills(db, toOurs);
   const inOrders = await listBillsInOrders(
     db,
@@ -74,14 +71,5 @@ function listChanging(requests: readonly VerdictRequest[], bills: Bills) {
     const bill = bills.get(requested.partnerBillId);
     if (bill?.platformStationId == null || !changesSide(requested, bill)) return [];
     return { ...bill, platformStationId: bill.platformStationId };
-  });
-}
-
-async function refuseOlderRelease(db: Db): Promise<void> {
-  const [oldest] = await listAllowedReleases(db);
-  if (oldest === undefined || compareReleases(oldest.name, FIRST_RELEASE_WITH_SIDES) >= 0) return;
-  throw new RefusedError('conflict', 'OLDER_RELEASE_RUNS', {
-    en: `A process of release ${oldest.name} may still run, and would pay the partner’s amount. Choose our amount ten minutes after the last one has stopped.`,
-    zh: `${oldest.name} 版本的进程可能仍在运行，它会按合作方金额付款。请在其全部停止十分钟后再选择我方金额。`,
   });
 }

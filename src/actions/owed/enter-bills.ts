@@ -2,10 +2,12 @@
  * "Pay it" for rent without a bill enters one at our amount, as a push. So it is compared, verified and paid like any
  * other, and the partner's next push replaces it (OWE-15). The caller holds the guard of the platform station.
  */
+
 import { refusalOfObstacle } from '../../domain/imports/undo.ts';
 import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
 import { totalOf } from '../../domain/owed/balances.ts';
 import type { Refusal } from '../../domain/owed/plan-decision.ts';
+import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { insertEnteredPush, listEnteredPushes, readOurBills } from '../../store/ledger/chosen-sides.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { StoredDecision } from '../../store/owed/decisions.ts';
@@ -33,6 +35,8 @@ export async function planEnteredBills(
   const { id, platformStationId } = decision;
   const writes: Write[] = [];
   for (const [partnerOrgId, parts] of partsByPartner(decision)) {
+    const refused = await findOlderReleaseRefusal(tx, '0.5.0');
+    if (refused !== null) return { code: refused.code, message: refused.detail };
     const { partnerStationNo } = (await findPartnersStation(tx, partnerOrgId, platformStationId))!;
     const months = [...new Set(parts.map(({ month }) => month))];
     if (await isUnderWay(tx, partnerOrgId, partnerStationNo, months)) return BILL_UNDER_WAY;

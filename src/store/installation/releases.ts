@@ -1,7 +1,7 @@
 /** Keeps a release away from data that a later one has worked on, because it would ignore the later rules (RUN-56). */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { Failure } from '../../errors/errors.ts';
+import { Failure, RefusedError } from '../../errors/errors.ts';
 import { compareReleases, RELEASE } from '../../telemetry/release.ts';
 import { orNoneIfOlder } from '../backups/whole-database.ts';
 import type { Db } from '../db.ts';
@@ -32,6 +32,16 @@ export async function requireAllowedRelease(db: Db): Promise<void> {
   throw new Failure(TOO_OLD, {
     en: `The database needs Rooftally ${oldest.name} or later, and this is ${RELEASE}. Install that release, or restore a backup from before the upgrade.`,
     zh: `此数据库需要 Rooftally ${oldest.name} 或更高版本，当前版本为 ${RELEASE}。请安装该版本，或恢复升级前的备份。`,
+  });
+}
+
+/** For a new feature that earlier releases would ignore. @param since its first release */
+export async function findOlderReleaseRefusal(db: Db, since: string): Promise<RefusedError | null> {
+  const [oldest] = await listAllowedReleases(db);
+  if (oldest === undefined || compareReleases(oldest.name, since) >= 0) return null;
+  return new RefusedError('conflict', 'OLDER_RELEASE_RUNS', {
+    en: `A process of release ${oldest.name} may still run, and would ignore this. Try again ten minutes after the last one has stopped.`,
+    zh: `${oldest.name} 版本的进程可能仍在运行，它不会遵守此项操作。请在其全部停止十分钟后再试。`,
   });
 }
 
