@@ -61,7 +61,8 @@ export function listPaidInPeriod(
         paid.push({ month: earlier, amount: covered.minus(excused) });
         continue;
       }
-      // A month of the owner's next company that is not due yet frees no rent here.
+      // A month of the owner's next company that is not due yet frees no rent here, and recovers no deduction.
+      if (source.kind === 'DEBT' && isOwnBill(source) && !includes(month) && period.isAhead(month)) continue;
       if (
         !isHere &&
         !isForOtherOwner &&

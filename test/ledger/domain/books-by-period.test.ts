@@ -352,4 +352,13 @@ describe('the books by period: a change that is recorded after a payment', () =>
       const books = station.pay(8).sell(saleMonth).books();
       expect(splitsPayments(books)).to.equal(isSplit);
     });
+
+  it('AMT-10 a deduction that waits for rent of the next company frees no bill until that rent is due', () => {
+    const station = new MemoryStation({ cycle: 'HALF_YEAR', today: 7 });
+    station.receive({ 4: [100, 100], 5: [0, 0, 50], 6: [100, 'RENT'], 7: [100, 50] });
+    station.change('COMPANY', 7).pay(4).refresh();
+    expect(station.canPay(6)).to.equal(false);
+    station.beginMonth(12).refresh();
+    expect([station.canPay(6), station.canPay(7)]).to.deep.equal([true, true]);
+  });
 });
