@@ -5,13 +5,16 @@
 import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import { type CoverSource, isMoney } from './cover-sources.ts';
-import { allowanceOf, type RoofBooks, type StoredLimits } from './roof-books.ts';
+import { allowanceOf, isSameMonth, type RoofBooks, type StoredLimits } from './roof-books.ts';
 import { type CoveredRent, RESTS, type Rents, take } from './take-rent.ts';
+
+const NOTHING = amount(null);
 
 export class OtherOwnerLimits {
   readonly #books: RoofBooks;
   readonly #owners: string;
   readonly #stored: StoredLimits['limits'] | null;
+  readonly #limited: readonly CoverSource[];
   /** The payments with limits that have not had their turn. */
   readonly #waiting: Set<CoverSource>;
 
@@ -19,7 +22,8 @@ export class OtherOwnerLimits {
     this.#books = books;
     this.#owners = JSON.stringify(books.owners.map((one) => [one.ownerId, one.fromMonth, one.householdName]));
     this.#stored = books.otherOwnerLimits?.owners === this.#owners ? books.otherOwnerLimits.limits : null;
-    this.#waiting = new Set(sources.filter((source) => this.has(source)));
+    this.#limited = sources.filter((source) => this.has(source));
+    this.#waiting = new Set(this.#limited);
   }
 
   /** The part of this rent that the waiting payments leave to others. */
@@ -48,23 +52,32 @@ export class OtherOwnerLimits {
     if (source.left.isZero() || !isMoney(source)) return;
     const isNew = this.#isNew(source);
     if (isNew && source.left.lessThanOrEqualTo(allowanceOf(this.#books, source))) return;
-    // Months that no bill asks for come first, so that a bill of the right owner is held only if it must be.
-    for (const weaker of [[], RESTS])
-      for (const rent of theirs) {
-        const released = sumOf(source.released.map((one) => (one.month === rent.month ? one.amount : null)));
-        const limit = amount(this.#stored?.[source.id]?.[rent.month]).minus(
-          coveredForOthers(source.id, rent.month, theirs),
-        );
-        if (!isNew) take(source, rent, lesserOf(source.left, limit.minus(released)), weaker, true);
-        else if (released.isZero())
-          take(
-            source,
-            rent,
-            source.left.minus(sumOf(source.released.map((one) => one.amount))),
-            weaker,
-            true,
-          );
-      }
+    const released = sumOf(source.released.map((one) => one.amount));
+    const unreleased = ({ month }: CoveredRent) =>
+      releasedOf(source, month).isZero() ? source.left.minus(released) : NOTHING;
+    if (isNew) takeInTurn(source, theirs, unreleased);
+    else if (this.has(source)) this.#takeWithinLimits(source, theirs);
+  }
+
+  #takeWithinLimits(source: CoverSource, theirs: Rents): void {
+    const unused = (payments: readonly CoverSource[], month: string) =>
+      payments.reduce(
+        (sum, one) =>
+          sum
+            .plus(amount(this.#stored![one.id]![month]))
+            .minus(coveredForOthers(one.id, month, theirs))
+            .minus(releasedOf(one, month)),
+        NOTHING,
+      );
+    // One bill's payments to one person are alike. So after its own limits, one may use those that another has left.
+    const alike = this.#limited.filter(
+      (one) =>
+        one.ownerId === source.ownerId &&
+        isSameMonth(one, source) &&
+        (one.left.isZero() || !this.#waiting.has(one)),
+    );
+    takeInTurn(source, theirs, ({ month }) => lesserOf(unused([source], month), unused(alike, month)));
+    if (alike.length > 1) takeInTurn(source, theirs, ({ month }) => unused(alike, month));
   }
 
   /** @returns null if the station needs no limits */
@@ -88,5 +101,15 @@ function coveredForOthers(sourceId: string, month: string, rents: Rents): Amount
   return rents
     .flatMap((rent) => (rent.month === month ? rent.covers : []))
     .filter((one) => one.isForOtherOwner && one.source.id === sourceId)
-    .reduce((sum, one) => sum.plus(one.amount), amount(null));
+    .reduce((sum, one) => sum.plus(one.amount), NOTHING);
+}
+
+/** Months that no bill asks for come first, so that a bill of the right owner is held only if it must be. */
+function takeInTurn(source: CoverSource, theirs: Rents, mostOf: (rent: CoveredRent) => Amount): void {
+  for (const weaker of [[], RESTS])
+    for (const rent of theirs) take(source, rent, lesserOf(source.left, mostOf(rent)), weaker, true);
+}
+
+function releasedOf({ released }: CoverSource, month: string): Amount {
+  return sumOf(released.map((one) => (one.month === month ? one.amount : null)));
 }

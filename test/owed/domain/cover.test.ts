@@ -53,4 +53,16 @@ describe('which rent is covered, in rare cases', () => {
     roof.book(8, 100, null).book(8, 100, buyer);
     expect([roof.parts(SELLER), roof.parts(buyer)]).to.deep.equal([[], []]);
   });
+
+  it('OWE-4 the seller’s payments of one bill share their limits, so the buyer’s order frees none of that money', () => {
+    const roof = byProposal().propose([0, 0, 100, 0]).book(10, 200, SELLER).book(10, 200, SELLER);
+    const buyer = roof.sell(8);
+    // The first payment now needs all its money for July, and leaves September to the buyer’s bill.
+    roof.setOurs(7, { rent: 200 }).refresh().order(9);
+    expect(roof.parts(buyer)).to.deep.equal([
+      '8 IN_ORDER 100',
+      '9 PAID_TO_OTHER_OWNER 100!',
+      '10 PAID_TO_OTHER_OWNER 100!',
+    ]);
+  });
 });
