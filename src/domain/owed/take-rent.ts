@@ -51,9 +51,11 @@ export function take(
     (source.kind === 'PAID' || source.kind === 'DEBT' || !isSameMonth(rent, source))
   )
     return;
-  for (const other of rent.covers.filter((one) =>
+  const giving = rent.covers.filter((one) =>
     weaker.includes(one.isForOtherOwner ? 'FOR_OTHER_OWNER' : one.source.kind),
-  )) {
+  );
+  // The last to come gives way first. It is of a later bill, which may find other rent.
+  for (const other of giving.reverse()) {
     const freed = lesserOf(other.amount, maxOfZeroAnd(most.minus(rent.uncovered)));
     other.amount = other.amount.minus(freed);
     other.source.left = other.source.left.plus(freed);

@@ -24,6 +24,12 @@ describe('which rent is covered, in rare cases', () => {
     expect(roof.parts()).to.deep.equal(['9 TO_PAY 100']);
   });
 
+  it('OWE-2 a payment displaces the newest proposal from August, because that one can cover September', () => {
+    const roof = byProposal().propose([100, 70, 100]).book(7, 130, SELLER);
+    expect(roof.payable()).to.deep.equal({ A8: 70, A9: 100 });
+    expect(roof.parts().filter((part) => !part.includes('TO_PAY'))).to.deep.equal([]);
+  });
+
   it('OWE-2 a debt of 50 displaces its own company’s proposal, before it takes the rent of the next company', () => {
     const roof = byProposal().receive(7, { preRent: 100 }).receive(8, { deduction: 150 }).receive(9);
     expect(roof.changeCompany(9).parts()).to.deep.equal(['7 BLOCKED 50', '9 NOT_PROPOSED 100']);
