@@ -6,7 +6,7 @@ import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import { type CoverSource, isMoney } from './cover-sources.ts';
 import { allowanceOf, isSameMonth, type RoofBooks, type StoredLimits } from './roof-books.ts';
-import { type CoveredRent, RESTS, type Rents, take } from './take-rent.ts';
+import { type CoveredRent, cover, RESTS, type Rents } from './take-rent.ts';
 
 const NOTHING = amount(null);
 
@@ -50,13 +50,14 @@ export class OtherOwnerLimits {
   coverOtherOwners(source: CoverSource, theirs: Rents): void {
     this.#waiting.delete(source);
     if (source.left.isZero() || !isMoney(source)) return;
-    const isNew = this.#isNew(source);
-    if (isNew && source.left.lessThanOrEqualTo(allowanceOf(this.#books, source))) return;
-    const released = sumOf(source.released.map((one) => one.amount));
-    const unreleased = ({ month }: CoveredRent) =>
-      releasedOf(source, month).isZero() ? source.left.minus(released) : NOTHING;
-    if (isNew) takeInTurn(source, theirs, unreleased);
-    else if (this.has(source)) this.#takeWithinLimits(source, theirs);
+    if (!this.#isNew(source)) {
+      if (this.has(source)) this.#takeWithinLimits(source, theirs);
+    } else if (source.left.greaterThan(allowanceOf(this.#books, source))) {
+      const released = sumOf(source.released.map((one) => one.amount));
+      const unreleased = ({ month }: CoveredRent) =>
+        releasedOf(source, month).isZero() ? source.left.minus(released) : NOTHING;
+      cover(source, theirs, unreleased, true);
+    }
   }
 
   #takeWithinLimits(source: CoverSource, theirs: Rents): void {
@@ -76,8 +77,8 @@ export class OtherOwnerLimits {
         isSameMonth(one, source) &&
         (one.left.isZero() || !this.#waiting.has(one)),
     );
-    takeInTurn(source, theirs, ({ month }) => lesserOf(unused([source], month), unused(alike, month)));
-    if (alike.length > 1) takeInTurn(source, theirs, ({ month }) => unused(alike, month));
+    cover(source, theirs, ({ month }) => lesserOf(unused([source], month), unused(alike, month)), true);
+    if (alike.length > 1) cover(source, theirs, ({ month }) => unused(alike, month), true);
   }
 
   /** @returns null if the station needs no limits */
@@ -102,12 +103,6 @@ function coveredForOthers(sourceId: string, month: string, rents: Rents): Amount
     .flatMap((rent) => (rent.month === month ? rent.covers : []))
     .filter((one) => one.isForOtherOwner && one.source.id === sourceId)
     .reduce((sum, one) => sum.plus(one.amount), NOTHING);
-}
-
-/** Months that no bill asks for come first, so that a bill of the right owner is held only if it must be. */
-function takeInTurn(source: CoverSource, theirs: Rents, mostOf: (rent: CoveredRent) => Amount): void {
-  for (const weaker of [[], RESTS])
-    for (const rent of theirs) take(source, rent, lesserOf(source.left, mostOf(rent)), weaker, true);
 }
 
 function releasedOf({ released }: CoverSource, month: string): Amount {

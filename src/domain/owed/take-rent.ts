@@ -24,13 +24,19 @@ export const RESTS: Weaker = ['REST', 'RAISE'];
 export const UNDER_WAY: Weaker = ['ORDERED', 'REPORTED'];
 
 /**
- * Takes uncovered rent in this order. Unless the source is a rest itself, it then displaces rests.
+ * Takes uncovered rent in this order. Only then does it displace rests, unless the source is a rest itself: so a bill
+ * is held only if it must be.
  * @param roomIn the most that the source may take of a rent
  */
-export function cover(source: CoverSource, rents: Rents, roomIn?: (rent: CoveredRent) => Amount): void {
+export function cover(
+  source: CoverSource,
+  rents: Rents,
+  roomIn?: (rent: CoveredRent) => Amount,
+  isForOtherOwner = false,
+): void {
   for (const weaker of RESTS.includes(source.kind) ? [[]] : [[], RESTS])
     for (const rent of rents)
-      take(source, rent, lesserOf(source.left, roomIn?.(rent) ?? source.left), weaker);
+      take(source, rent, lesserOf(source.left, roomIn?.(rent) ?? source.left), weaker, isForOtherOwner);
 }
 
 export function displace(source: CoverSource, rents: Rents, weaker: Weaker): void {
