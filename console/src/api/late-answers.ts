@@ -16,10 +16,12 @@ export const fetchPatiently: typeof fetch = async (input, init) => {
   request.headers.set('Prefer', RESPOND_ASYNC);
   const response = await fetch(request);
   if (response.headers.get('Preference-Applied') !== RESPOND_ASYNC) return response;
+  let late: LateAnswer = await response.clone().json();
+  // An inspection is answered early with itself, and its page shows its progress.
+  if (late.ended === undefined) return response;
   const { pathname } = new URL(request.url);
   const show = (share: number | null) =>
     queryClient.setQueryData<Shares>(PROGRESS_KEY, (before) => ({ ...before, [pathname]: share }));
-  let late: LateAnswer = await response.json();
   try {
     for (let failures = 0; late.ended === null; ) {
       if (failures === FAILURES_MAX) return new Response(null, { status: 504 });
