@@ -51,6 +51,7 @@ describe('console: people', () => {
         name: '用户名',
         password: '密码',
         clerk: /财务/,
+        clerkBox: /^\s*财务/,
         disable: '停用',
         reason: '原因',
         missing: '请填写原因。',
@@ -67,6 +68,7 @@ describe('console: people', () => {
         name: 'User name',
         password: 'Password',
         clerk: /Clerk/,
+        clerkBox: /^\s*Clerk/,
         disable: 'Disable',
         reason: 'Reason',
         missing: 'Please give a reason.',
@@ -93,7 +95,7 @@ describe('console: people', () => {
       // The first field has the focus.
       await page.keyboard.type(words.person);
       await dialog.getByLabel(words.password, { exact: true }).fill(PASSWORD);
-      await dialog.getByLabel(words.clerk).check();
+      await dialog.getByLabel(words.clerkBox).check();
       expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await dialog.getByRole('button', { name: words.add }).click();
       const row = page.getByRole('row', { name: new RegExp(words.person) });
@@ -139,7 +141,7 @@ describe('console: people', () => {
     await page.getByRole('button', { name: '新建令牌' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('程序名称').fill('计费系统');
-    await dialog.getByLabel(/财务/).check();
+    await dialog.getByLabel(/^\s*财务/).check();
     await clickTwice(dialog.getByRole('button', { name: '新建令牌' }));
     const token = await page.getByRole('region', { name: '令牌', exact: true }).locator('pre').textContent();
     const showMe = () =>
