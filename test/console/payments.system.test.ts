@@ -455,6 +455,13 @@ describe('console: payments', () => {
         await page.getByRole('dialog').getByRole('textbox').last().focus();
         await page.getByText(notice).waitFor();
       }
+      await day.fill('2026年11月27日');
+      await day.press('Enter');
+      await until(
+        'the typed day to be taken',
+        10_000,
+        async () => (await day.inputValue()) === '2026-11-27' || null,
+      );
       await day.fill('2026/11/28');
       const sent = page.waitForRequest(/payment-results/);
       await page
