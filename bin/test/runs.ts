@@ -56,7 +56,8 @@ export const SYSTEM: Run = {
 
 /** `npm run test:full`. A part with one lane measures time, or the memory of the tests' own process. */
 export const FULL_PARTS: Readonly<Record<string, Run>> = {
-  console: fullPart(3, ['console/*', '{imports,stations}/*console.full']),
+  // Two browsers keep two cores busy. A third only makes each test last longer.
+  console: fullPart(2, ['console/*', '{imports,stations}/*console.full']),
   faults: fullPart(3, [
     'faults/!(payment-kill-points.system)',
     'monitoring/*',
