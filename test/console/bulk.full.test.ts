@@ -12,6 +12,7 @@ import {
 } from '../support/browser/console-world.ts';
 import { openAllSteps } from '../support/browser/follow-figures.ts';
 import { openFromMenu } from '../support/browser/menu.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { Mappings } from '../support/database/tables.ts';
 import {
   type MadeMapping,
@@ -152,7 +153,7 @@ describe('console: bulk actions', () => {
           .click();
         await settle(page);
         await page.getByRole('combobox', { name: words.comparison }).click();
-        await page.locator('.ant-select-item-option').filter({ hasText: words.onlyPartner }).click();
+        await openOptions(page, words.onlyPartner).click();
         await page.getByRole('button', { name: words.verifyAll }).click();
         await page.getByRole('heading', { level: 1, name: words.question }).waitFor();
         await settle(page);
@@ -163,7 +164,7 @@ describe('console: bulk actions', () => {
         await page.getByText(words.done, { exact: true }).waitFor({ timeout: TEST_TIMEOUT_MS });
         await page.getByRole('alert').filter({ hasText: words.why }).waitFor();
         await page.getByRole('combobox').last().click();
-        await page.locator('.ant-select-item-option').filter({ hasText: words.leftOut }).click();
+        await openOptions(page, words.leftOut).click();
         const leftOutRow = page.getByRole('row').filter({ hasText: mappings[0]!.partnerStationNo });
         await leftOutRow.filter({ hasText: words.why }).waitFor();
         // The row was already visible in the unfiltered list, so wait until the other rows are gone.

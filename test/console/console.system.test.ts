@@ -20,6 +20,7 @@ import {
 } from '../support/browser/console-world.ts';
 import { expectFiguresEqualTheirPages, openAllSteps } from '../support/browser/follow-figures.ts';
 import { offerExport, openFromMenu } from '../support/browser/menu.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { noteFigure } from '../support/run/figures.ts';
 import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
 import { askControlOrThrow, until } from '../support/system/rooftally.ts';
@@ -123,7 +124,12 @@ describe('console', () => {
       async function searchFor(text: string): Promise<void> {
         await page.keyboard.press('/');
         await page.keyboard.type(text);
-        await page.getByRole('option').filter({ hasText: text }).or(optionWith(page, text)).first().waitFor();
+        await page
+          .getByRole('option')
+          .filter({ hasText: text })
+          .or(openOptions(page, text))
+          .first()
+          .waitFor();
         await page.keyboard.press('Enter');
         await page.getByRole('heading', { level: 1, name: text }).waitFor();
         await settle(page);
@@ -154,7 +160,7 @@ describe('console', () => {
       it('CON-7 CON-5 "Did the partner’s last push get through?": the search leads to the partner, whose page says it', async () => {
         await page.keyboard.press('/');
         await page.keyboard.type(PARTNER.slice(0, 4));
-        await optionWith(page, PARTNER).waitFor();
+        await openOptions(page, PARTNER).waitFor();
         await page.keyboard.press('Enter');
         await page.getByRole('heading', { level: 1, name: PARTNER }).waitFor();
         await page.locator('main').getByText(words.staleWord, { exact: true }).waitFor();
@@ -340,7 +346,7 @@ describe('console', () => {
           [orderNo, orderNo, '/payment-orders/1'],
         ]) {
           await page.getByRole('combobox', { name: /Search/ }).fill(text!);
-          await optionWith(page, option!).click();
+          await openOptions(page, option!).click();
           await page.waitForURL(`**/console${path}`);
           expect(addresses.join()).not.to.contain(text);
         }
@@ -354,7 +360,7 @@ describe('console', () => {
         await open('/today');
         const box = page.getByRole('combobox', { name: /Search/ });
         await box.fill(LOCKED_HOUSEHOLD);
-        await optionWith(page, LOCKED_HOUSEHOLD).waitFor();
+        await openOptions(page, LOCKED_HOUSEHOLD).waitFor();
         // While the clock stands still, the next search does not begin.
         await page.clock.pauseAt(Date.now() + 60_000);
         await box.fill(HOUSEHOLD);
@@ -373,7 +379,7 @@ describe('console', () => {
         const { page, context, open } = await world.visit({ locale: 'en-GB' });
         await open('/today');
         await page.getByRole('combobox', { name: /Search/ }).fill(PARTNER);
-        const moved = await optionWith(page, PARTNER)
+        const moved = await openOptions(page, PARTNER)
           .first()
           .evaluate((option) => {
             const root = option.ownerDocument.documentElement;
@@ -549,11 +555,6 @@ const FIND_COVERED_SCRIPT = `[...document.querySelectorAll('main :is(h1, h2, .se
   const shown = document.elementFromPoint(x, y);
   return !one.contains(shown) && !shown.contains(one);
 }).map((one) => one.textContent || one.getAttribute('aria-label'))`;
-
-/** Ant Design renders each option twice: one for screen readers, and this visible one. */
-function optionWith(page: Page, text: string): Locator {
-  return page.locator('.ant-select-item-option').filter({ hasText: text });
-}
 
 /** Returns the text in the clipboard. It is pasted into a field, because this works at every address. */
 async function readClipboard(page: Page, field: Locator): Promise<string> {

@@ -11,6 +11,7 @@ import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { approveOrder } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { until } from '../support/system/rooftally.ts';
 import { type StartedRooftally, startAsCompany } from '../support/system/started-rooftally.ts';
@@ -137,7 +138,7 @@ describe('console: the first months of a new company', () => {
 
   async function choose(field: string, option: string): Promise<void> {
     await page.getByRole('combobox', { name: field, exact: true }).fill(option);
-    await page.locator('.ant-select-item-option:visible').filter({ hasText: option }).click();
+    await openOptions(page, option).click();
   }
 
   async function untilStep(step: string): Promise<void> {

@@ -10,6 +10,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { makeMapping, makePartner, makePropStation } from '../support/rows/factory.ts';
 import { languagesOf } from '../support/run/full-run.ts';
 import { askControlOrThrow, billOf, push, until, untilDone } from '../support/system/rooftally.ts';
@@ -376,7 +377,7 @@ describe('console: partners', () => {
     const assign = async (heading: string, column: string) => {
       await page.getByRole('combobox', { name: `Read “${heading}” as` }).fill(column);
       const checked = page.waitForResponse(/\/checks$/);
-      await page.locator('.ant-select-item-option:visible').getByText(column, { exact: true }).click();
+      await openOptions(page).getByText(column, { exact: true }).click();
       await checked;
     };
     await upload();
@@ -473,5 +474,5 @@ async function choose(field: Locator, text: string): Promise<void> {
   await field.fill(text);
   // The typed text makes the list of options anew, and a click during that is lost.
   await settle(field.page());
-  await field.page().locator('.ant-select-item-option').filter({ hasText: text }).click();
+  await openOptions(field.page(), text).click();
 }

@@ -11,6 +11,7 @@ import {
   startConsoleWorld,
 } from '../support/browser/console-world.ts';
 import { openFromMenu } from '../support/browser/menu.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { makeMapping, makePartner } from '../support/rows/factory.ts';
 import { makeBillWithLock, makeSubmit } from '../support/rows/payment-factory.ts';
 import { FULL_RUN, languagesOf } from '../support/run/full-run.ts';
@@ -423,7 +424,7 @@ describe('console: payments', () => {
       await page.getByRole('button', { name: 'Hand over' }).click();
       await dialog.getByLabel('New person responsible').fill(DEFAULT_USER);
       await settle(page);
-      await page.locator('.ant-select-item-option').filter({ hasText: DEFAULT_USER }).click();
+      await openOptions(page, DEFAULT_USER).click();
       await dialog.getByRole('button', { name: 'Hand over' }).click();
       await page.locator('.ant-descriptions').getByText(DEFAULT_USER).waitFor();
       expect(browserErrors).to.deep.equal([]);

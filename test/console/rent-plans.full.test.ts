@@ -9,6 +9,7 @@ import { addUser } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { approveOrder } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { askControlOrThrow, startTestSystem, type TestSystem, until } from '../support/system/rooftally.ts';
@@ -134,7 +135,7 @@ describe('console: rent plans', () => {
     await sees('上传时也未选择合作方');
     await follow('上传其他文件');
     await page.getByRole('combobox', { name: '合作方', exact: true }).click();
-    await page.locator('.ant-select-item-option:visible').filter({ hasText: '晴耕' }).click();
+    await openOptions(page, '晴耕').click();
     await upload(LEDGER);
     await page.getByRole('radio', { name: '读作租金计划' }).click();
     await page.getByRole('radio', { name: '元/块/年' }).click();

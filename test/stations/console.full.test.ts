@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import type { Locator } from 'playwright-core';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -26,7 +27,7 @@ describe('stations: console', () => {
     const choose = async (label: string, typed: string, option = typed) => {
       await field(label).click();
       await field(label).fill(typed);
-      await page.locator('.ant-select-item-option:visible', { hasText: option }).click();
+      await openOptions(page, option).click();
     };
     const inDialog = async (
       name: string,
@@ -68,7 +69,8 @@ describe('stations: console', () => {
     await row('XY-1').getByRole('link', { name: '何秀英' }).click();
     await inDialog('更正', async () => {
       await field('付款周期').click();
-      await page.locator('.ant-select-item-option:visible', { hasText: '季初支付上季度' }).click();
+      await openOptions(page, '季初支付上季度').click();
+      await dialog.getByText('季初支付上季度').waitFor();
       await field('期初余额').fill('-120.5');
       await dialog.getByLabel('原因').fill('迁移前的余额');
     });
@@ -89,7 +91,7 @@ describe('stations: console', () => {
     const { page } = visit;
     await visit.open('/imports/new?kind=bills');
     await page.getByRole('combobox', { name: '合作方', exact: true }).click();
-    await page.locator('.ant-select-item-option:visible').first().click();
+    await openOptions(page).first().click();
     await page.locator('.drop button:enabled').waitFor();
     const buffer = Buffer.from('合作方站号,账期,租金,拟付租金\nXY-1,2026-01,100,0');
     await page.locator('input[type=file]').setInputFiles({ name: '账单.csv', mimeType: 'text/csv', buffer });

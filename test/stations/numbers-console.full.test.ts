@@ -7,6 +7,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { makeMapping } from '../support/rows/factory.ts';
 import { until } from '../support/system/rooftally.ts';
 import { listPushedBills } from '../support/worlds/payments.ts';
@@ -112,7 +113,7 @@ describe('stations: numbers and returns in the console', function () {
     await page.getByRole('link', { name: /LY-0018/ }).click();
     await page.getByRole('button', { name: '更正', exact: true }).click();
     await field('不属于该合作方的账期').click();
-    await page.locator('.ant-select-item-option:visible', { hasText: '2025年7月' }).click();
+    await openOptions(page, '2025年7月').click();
     await field('不属于该合作方的账期').blur();
     await confirm('更正');
     await row('LY-0018').getByText('2025年8月起').waitFor();

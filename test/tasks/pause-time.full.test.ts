@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import { type ConsoleWorld, startConsoleWorld } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { Slots } from '../support/database/tables.ts';
 import { countTasks } from '../support/engine/tasks.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
@@ -39,7 +40,7 @@ describe('a pause in the console', function () {
     await page.getByRole('button', { name: 'Pause a partner' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('combobox', { name: 'Partner' }).fill('Busy roofs');
-    await page.locator('.ant-select-item-option').filter({ hasText: 'Busy roofs' }).click();
+    await openOptions(page, 'Busy roofs').click();
     await dialog.getByRole('textbox', { name: /^Reason/ }).fill(REASON);
     const { pushId } = (await push(url, key, roofs.pushOf())).body;
     await until('tasks to run', 30_000, async () =>

@@ -1,0 +1,13 @@
+import type { Locator, Page } from 'playwright-core';
+
+/**
+ * The options of the open list, once it has unfolded. Before its animation the list stands still, so that Playwright
+ * would click, and the option could move away between the press and the release. Ant Design renders each option a
+ * second time for screen readers; these are the visible ones.
+ */
+export function openOptions(page: Page, text?: string): Locator {
+  const options = page.locator(
+    '.ant-select-dropdown:not([class*=ant-slide-]) .ant-select-item-option:visible',
+  );
+  return text === undefined ? options : options.filter({ hasText: text });
+}
