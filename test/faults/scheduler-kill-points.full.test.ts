@@ -23,6 +23,7 @@ import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { InspectionResult, InspectionRun } from '../../src/store/entities/inspection.ts';
 import { insertEvent, listNewEventIds } from '../../src/store/events/events.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
+import { AGED_STAGES } from '../../src/store/retention/retention.ts';
 import { AS, alias, pick, type Statement, sql } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { countRows } from '../support/checks/effects.ts';
@@ -126,6 +127,10 @@ const POINTS = [
   'remove old rows income-diff committed',
   'remove old rows account-shard before commit',
   'remove old rows account-shard committed',
+  'remove old rows import before commit',
+  'remove old rows import committed',
+  'remove old rows bulk-action before commit',
+  'remove old rows bulk-action committed',
   `UPDATE ${Leaders.text} written`,
 ] as const;
 
@@ -466,7 +471,7 @@ describe('kill -9 of a scheduler', function () {
       expect(await isRemoved(pushId)).to.equal(true);
       expect(await count(sql`${PartnerBills} WHERE ${PartnerBills.pushId} = ${pushId}`)).to.equal(bills);
       // The remaining points of this job. `killSchedulerAt` itself checks the consistency.
-      for (const stage of ['income-diff', 'account-shard'] as const)
+      for (const stage of AGED_STAGES)
         for (const moment of ['before commit', 'committed'] as const)
           await killSchedulerAt(`remove old rows ${stage} ${moment}`);
       await killSchedulerAt(`UPDATE ${Leaders.text} written`);
