@@ -42,6 +42,13 @@ export function listPaidInPeriod(
     source.kind !== 'REST' &&
     source.kind !== 'RAISE' &&
     !(isOwnBill(source) && ['ORDERED', 'DEBT'].includes(source.kind));
+  // Money counts in its bill's month, because an earlier bill can push it on. Not so onto rent that another owner has got.
+  const mayMoveOn = ({ month, reach }: CoverSource) =>
+    includes(month) &&
+    !rents.some(
+      (rent) =>
+        rent.ownerId === ownerId && rent.month <= reach && rent.covers.some((one) => one.isForOtherOwner),
+    );
   const paid: { month: string; amount: Amount }[] = [];
   let toTakeOver = maxOfZeroAnd(opening);
   for (const rent of rents) {
@@ -77,11 +84,11 @@ export function listPaidInPeriod(
         here = lesserOf(here, toTakeOver);
         toTakeOver = toTakeOver.minus(here);
       }
-      if (isCounted(source))
-        paid.push({
-          month: isForOtherOwner || !includes(source.month) ? earlier : source.month,
-          amount: here,
-        });
+      const countedIn = isForOtherOwner || !mayMoveOn(source) ? earlier : source.month;
+      // The check has the period's own order in its bill's month.
+      if (source.kind === 'ORDERED' && isOwnBill(source) && countedIn < source.month)
+        paid.push({ month: countedIn, amount: here }, { month: source.month, amount: here.negated() });
+      if (isCounted(source)) paid.push({ month: countedIn, amount: here });
       // The period's own deduction is subtracted in full, although a part of it may have been recovered elsewhere.
       // So is its own order, although the company that this has kept may pay its own rent of another period with it.
       else if (source.kind === 'DEBT' || (source.kind === 'ORDERED' && paysOwnCompany(source, rent, ownerId)))

@@ -304,3 +304,24 @@ describe('one book: a paid bill that is sent again', () => {
     expect(roof.payableOf(8)).to.equal(0);
   });
 });
+
+describe('one book: rent that the seller has got', () => {
+  it('OWE-4 AMT-10 an earlier bill of the buyer does not push a payment onto that rent', () => {
+    const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 80).plan(9, 100);
+    roof.receive(8, { preRent: 300 }).receive(10, { preRent: 100 }).order(10);
+    const buyer = roof.sell(8);
+    roof.decide('CUT', buyer, { month: monthOf(8) });
+    expect(roof.payableOf(8)).to.equal(100);
+    roof.book(9, 100, buyer);
+    expect(roof.parts(buyer)).to.include('9 PAID_TO_OTHER_OWNER 20');
+    expect(roof.payableOf(8)).to.equal(0);
+  });
+
+  it('OWE-4 AMT-10 the seller’s open order for October counts in the buyer’s August, which it covers', () => {
+    const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 80).plan(8, 100);
+    roof.receive(10, { preRent: 100 }).order(10);
+    roof.sell(8);
+    expect(roof.receive(9, { preRent: 200 }).payableOf(9)).to.equal(0);
+    expect(roof.receive(9, { preRent: 180 }).payableOf(9)).to.equal(180);
+  });
+});
