@@ -42,13 +42,12 @@ export function listPaidInPeriod(
     source.kind !== 'REST' &&
     source.kind !== 'RAISE' &&
     !(isOwnBill(source) && ['ORDERED', 'DEBT'].includes(source.kind));
+  const gotByOthers = rents.filter(
+    (rent) => rent.ownerId === ownerId && rent.covers.some((one) => one.isForOtherOwner),
+  );
   // Money counts in its bill's month, because an earlier bill can push it on. Not so onto rent that another owner has got.
   const mayMoveOn = ({ month, reach }: CoverSource) =>
-    includes(month) &&
-    !rents.some(
-      (rent) =>
-        rent.ownerId === ownerId && rent.month <= reach && rent.covers.some((one) => one.isForOtherOwner),
-    );
+    includes(month) && gotByOthers.every((rent) => rent.month > reach);
   const paid: { month: string; amount: Amount }[] = [];
   let toTakeOver = maxOfZeroAnd(opening);
   for (const rent of rents) {
