@@ -52,12 +52,13 @@ export class OtherOwnerLimits {
     if (source.left.isZero() || !isMoney(source)) return;
     if (!this.#isNew(source)) {
       if (this.has(source)) this.#takeWithinLimits(source, theirs);
-    } else if (source.left.greaterThan(allowanceOf(this.#books, source))) {
-      const released = sumOf(source.released.map((one) => one.amount));
-      const unreleased = ({ month }: CoveredRent) =>
-        releasedOf(source, month).isZero() ? source.left.minus(released) : NOTHING;
-      cover(source, theirs, unreleased, true);
+      return;
     }
+    if (source.left.lessThanOrEqualTo(allowanceOf(this.#books, source))) return;
+    const released = sumOf(source.released.map((one) => one.amount));
+    const unreleased = ({ month }: CoveredRent) =>
+      releasedOf(source, month).isZero() ? source.left.minus(released) : NOTHING;
+    cover(source, theirs, unreleased, true);
   }
 
   #takeWithinLimits(source: CoverSource, theirs: Rents): void {
