@@ -1,4 +1,4 @@
-import { assertAnyClerk } from './any-clerk.ts';
+import { assertAnyClerk, assertAnyClerkAfterLateSale } from './any-clerk.ts';
 import { assertPurses } from './purses.ts';
 
 describe('the owners’ accounts, over two years', () => {
@@ -7,4 +7,7 @@ describe('the owners’ accounts, over two years', () => {
 
   it('OWE-14 VER-20 STM-10 whatever a clerk does, no list exceeds the known rent', () =>
     assertAnyClerk(5_000)).timeout(900_000);
+
+  it('AMT-10 no list exceeds the known rent after a sale that was entered beside an open order', () =>
+    assertAnyClerkAfterLateSale(1_500)).timeout(900_000);
 });

@@ -42,6 +42,21 @@ export const anyActions = (countMax: number) =>
   });
 type Actions = ReturnType<typeof anyActions> extends fc.Arbitrary<infer Value> ? Value : never;
 
+/** A sale is entered while an order to the seller exceeds the seller's rent. Chance alone hardly ever leads here. */
+const afterLateSale = anyActions(8).map(
+  ({ first, actions, ...terms }): Actions => ({
+    ...terms,
+    basis: 'PROPOSAL',
+    first: [0, first[1]!, first[2]!, 37],
+    actions: [
+      { kind: 'plan', month: 7, choice: 0, paysAll: false },
+      { kind: 'order', month: 7, choice: 0, paysAll: false },
+      { kind: 'sell', month: 8, choice: 0, paysAll: false },
+      ...actions,
+    ],
+  }),
+);
+
 const PERCENTS_MIN = {
   'our amount': 10,
   'an entered bill': 3,
@@ -55,6 +70,14 @@ export function assertAnyClerk(runs: number): Promise<void> {
   return assertPromise(
     'actions of any clerk',
     { runs, cases: anyActions(20), percentsMin: PERCENTS_MIN },
+    (actions) => new AnyClerk(actions).act(),
+  );
+}
+
+export function assertAnyClerkAfterLateSale(runs: number): Promise<void> {
+  return assertPromise(
+    'actions after a late sale',
+    { runs, cases: afterLateSale, percentsMin: { 'a held PROPOSAL bill': 10, 'a debt': 20 } },
     (actions) => new AnyClerk(actions).act(),
   );
 }
