@@ -17,6 +17,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { Mappings } from '../support/database/tables.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { languagesOf } from '../support/run/full-run.ts';
@@ -116,10 +117,7 @@ describe('console: operations', function () {
         const dialog = page.getByRole('dialog');
         await dialog.getByRole('combobox', { name: words.partner }).click();
         await page.keyboard.type(`Roofs ${words.locale}`);
-        await page
-          .locator('.ant-select-item-option')
-          .filter({ hasText: `Roofs ${words.locale}` })
-          .waitFor();
+        await openOptions(page, `Roofs ${words.locale}`).waitFor();
         await page.keyboard.press('Enter');
         await dialog.getByRole('button', { name: buttonName(words.pause), exact: true }).click();
         await dialog.getByText(words.missing).waitFor();

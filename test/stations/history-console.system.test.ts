@@ -7,6 +7,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { givePayees } from '../support/rows/payees.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { askControlOrThrow, push, until, untilDone } from '../support/system/rooftally.ts';
@@ -140,7 +141,7 @@ describe('stations: changes of owner and company in the console', function () {
     await choose(/自某账期起变更/);
     await enterMonth(SEPTEMBER);
     await dialog().getByRole('combobox', { name: '项目公司' }).fill('临邑瓦屿');
-    const options = page.locator('.ant-select-item-option:visible');
+    const options = openOptions(page);
     // The first list has all companies. A click on it is lost if the search's answer shortens it just then.
     await options.filter({ hasText: '临邑瓦屿' }).waitFor();
     await options.nth(1).waitFor({ state: 'hidden' });

@@ -1,9 +1,9 @@
 import type { Locator, Page } from 'playwright-core';
 
 /**
- * The options of the open list, once it has unfolded. Before its animation the list stands still, so that Playwright
- * would click, and the option could move away between the press and the release. Ant Design renders each option a
- * second time for screen readers; these are the visible ones.
+ * The options of the open list, once it has unfolded. Playwright takes the list for stable before its animation has
+ * begun, so an earlier click may miss. Ant Design renders each option a second time for screen readers; these are the
+ * visible ones.
  */
 export function openOptions(page: Page, text?: string): Locator {
   const options = page.locator(
