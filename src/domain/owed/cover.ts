@@ -169,7 +169,7 @@ function earnSecondPayments({ rents }: Covering, sources: Sources): void {
     );
     if (earned.isZero()) continue;
     const owned = { partnerOrgId, month, ownerId, projectCompanyId, amount: earned };
-    const covers = [{ source, amount: earned, isForOtherOwner: false }];
+    const covers = [{ source, amount: earned, isForOtherOwner: false, displaced: NOTHING }];
     rents.push({ ...owned, kind: 'SECOND', covers, uncovered: NOTHING });
     source.left = source.left.minus(earned);
   }

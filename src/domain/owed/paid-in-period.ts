@@ -8,7 +8,7 @@ import type { Coverage } from './cover.ts';
 import { type CoverSource, isMoney } from './cover-sources.ts';
 import { listEarlierPartners } from './rents.ts';
 import { allowanceOf, billOf, type RoofBooks, type RoofMapping } from './roof-books.ts';
-import type { CoveredRent } from './take-rent.ts';
+import type { Cover, CoveredRent } from './take-rent.ts';
 
 const NOTHING = amount(null);
 
@@ -46,8 +46,10 @@ export function listPaidInPeriod(
     (rent) => rent.ownerId === ownerId && rent.covers.some((one) => one.isForOtherOwner),
   );
   // Money counts in its bill's month, because an earlier bill can push it on. Not so onto rent that another owner has got.
-  const mayMoveOn = ({ month, reach }: CoverSource) =>
-    includes(month) && gotByOthers.every((rent) => rent.month > reach);
+  const fixedPartOf = ({ source, isForOtherOwner, amount: covered, displaced }: Cover) => {
+    if (isForOtherOwner || !includes(source.month)) return covered;
+    return gotByOthers.some((rent) => rent.month <= source.reach) ? displaced : NOTHING;
+  };
   const paid: { month: string; amount: Amount }[] = [];
   let toTakeOver = maxOfZeroAnd(opening);
   for (const rent of rents) {
@@ -57,7 +59,8 @@ export function listPaidInPeriod(
       kind === 'PLAIN' || kind === 'FROZEN' ? period.hasOurRent(month) : rent.partnerOrgId === partnerOrgId;
     if (kind === 'GIVEN_BACK' && isHere && isChecked) paid.push({ month, amount: rent.amount.negated() });
     let approved = approvedThroughOthers(books, rent, partnerOrgId);
-    for (const { source, amount: covered, isForOtherOwner } of rent.covers) {
+    for (const cover of rent.covers) {
+      const { source, amount: covered, isForOtherOwner } = cover;
       // Every bill that may pay this month must find it paid, also one that pays in advance.
       const earlier = earlierMonth(month, source.month);
       if (source.partnerOrgId !== partnerOrgId || source.kind === 'GIVEN_UP') {
@@ -83,11 +86,12 @@ export function listPaidInPeriod(
         here = lesserOf(here, toTakeOver);
         toTakeOver = toTakeOver.minus(here);
       }
-      const countedIn = isForOtherOwner || !mayMoveOn(source) ? earlier : source.month;
+      const fixed = lesserOf(here, fixedPartOf(cover));
       // The check has the period's own order in its bill's month.
-      if (source.kind === 'ORDERED' && isOwnBill(source) && countedIn < source.month)
-        paid.push({ month: countedIn, amount: here }, { month: source.month, amount: here.negated() });
-      if (isCounted(source)) paid.push({ month: countedIn, amount: here });
+      if (source.kind === 'ORDERED' && isOwnBill(source) && earlier < source.month)
+        paid.push({ month: earlier, amount: fixed }, { month: source.month, amount: fixed.negated() });
+      if (isCounted(source))
+        paid.push({ month: earlier, amount: fixed }, { month: source.month, amount: here.minus(fixed) });
       // The period's own deduction is subtracted in full, although a part of it may have been recovered elsewhere.
       // So is its own order, although the company that this has kept may pay its own rent of another period with it.
       else if (source.kind === 'DEBT' || (source.kind === 'ORDERED' && paysOwnCompany(source, rent, ownerId)))

@@ -8,6 +8,8 @@ export interface Cover {
   readonly source: CoverSource;
   /** The source's money has gone to another owner than the rent's. */
   readonly isForOtherOwner: boolean;
+  /** The part that the source has taken from weaker sources, and not from uncovered rent. */
+  readonly displaced: Amount;
   amount: Amount;
 }
 
@@ -57,6 +59,7 @@ export function take(
     (source.kind === 'PAID' || source.kind === 'DEBT' || !isSameMonth(rent, source))
   )
     return;
+  const free = rent.uncovered;
   const giving = rent.covers.filter((one) =>
     weaker.includes(one.isForOtherOwner ? 'FOR_OTHER_OWNER' : one.source.kind),
   );
@@ -72,5 +75,5 @@ export function take(
   if (taken.isZero()) return;
   rent.uncovered = rent.uncovered.minus(taken);
   source.left = source.left.minus(taken);
-  rent.covers.push({ source, amount: taken, isForOtherOwner });
+  rent.covers.push({ source, amount: taken, isForOtherOwner, displaced: maxOfZeroAnd(taken.minus(free)) });
 }
