@@ -27,10 +27,12 @@ export class OtherOwnerLimits {
   }
 
   /** The part of this rent that the waiting payments leave to others. */
-  roomIn({ month, uncovered, covers, amount: whole }: CoveredRent): Amount {
+  roomIn({ month, ownerId, uncovered, covers, amount: whole }: CoveredRent): Amount {
     if (this.#waiting.size === 0) return whole;
     const rests = covers.filter(({ source }) => RESTS.includes(source.kind));
-    const awaited = sumOf([...this.#waiting].map(({ id }) => this.#stored![id]![month] ?? null));
+    // An order keeps its limits when it is paid by hand to the month's owner.
+    const toOthers = [...this.#waiting].filter((source) => source.ownerId !== ownerId);
+    const awaited = sumOf(toOthers.map(({ id }) => this.#stored![id]![month] ?? null));
     return rests.reduce((sum, one) => sum.plus(one.amount), uncovered).minus(awaited);
   }
 

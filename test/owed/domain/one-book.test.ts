@@ -336,4 +336,13 @@ describe('one book: rent that the seller has got', () => {
     roof.decide('CUT', buyer, { month: monthOf(9) });
     expect(roof.payableOf(9)).to.equal(90);
   });
+
+  it('OWE-4 an order to the seller that was paid by hand to the buyer leaves none of the buyer’s old rent unpaid', () => {
+    const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 80).plan(8, 100).plan(9, 100);
+    const order = roof.receive(10, { preRent: 100 }).order(10);
+    order.ownerId = roof.sell(8);
+    roof.settle(order, 100);
+    roof.receive(9, { preRent: 100 }).order(9);
+    expect(roof.parts(order.ownerId)).to.deep.equal(['8 IN_ORDER 100', '10 NOT_PROPOSED 100']);
+  });
 });
