@@ -139,10 +139,23 @@ function coverOwnMonths({ rents, limits }: Covering, sources: Sources): void {
 }
 
 function coverOldestMonths(covering: Covering, sources: Sources): void {
-  for (const source of sources) {
+  for (const [at, source] of sources.entries()) {
+    if (at > 0 && isElsewhere(sources[at - 1]!, source)) coverBefore(source, covering, sources.slice(0, at));
     if (source.kind === 'DEBT' && !isByRent(covering.books, source)) coverTakenOver(covering, source);
     coverInOrder(source, listOldestFirst(source, covering), covering.limits);
   }
+}
+
+/**
+ * Money that is ahead covers its later months before the next partner or company can. Otherwise that one would take
+ * whatever a cut leaves, and the bill would ask for too much again.
+ */
+function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): void {
+  const rents = covering.rents.filter((rent) => rent.month < next.month && isElsewhere(rent, next));
+  coverLaterMonths(
+    { ...covering, rents },
+    earlier.filter((one) => isElsewhere(one, next)),
+  );
 }
 
 /** The rent that a partner has taken over is its oldest, so its debts lower that first, as in the check of its proposals. */
@@ -286,7 +299,7 @@ function listOldestFirst(source: CoverSource, { books, rents }: Covering): Rents
   );
 }
 
-function isElsewhere({ partnerOrgId, projectCompanyId }: Rent, source: CoverSource): boolean {
+function isElsewhere({ partnerOrgId, projectCompanyId }: Rent | CoverSource, source: CoverSource): boolean {
   return partnerOrgId !== source.partnerOrgId || projectCompanyId !== source.projectCompanyId;
 }
 

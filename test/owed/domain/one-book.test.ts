@@ -346,3 +346,15 @@ describe('one book: rent that the seller has got', () => {
     expect(roof.parts(order.ownerId)).to.deep.equal(['8 IN_ORDER 100', '10 NOT_PROPOSED 100']);
   });
 });
+
+describe('one book: after a handover', () => {
+  it('OWE-2 OWE-6 the next partner’s money does not take what a cut has left for an earlier excess', () => {
+    const roof = new MemoryRoof({ cycle: null }, 13);
+    roof.receive(7, { preRent: 100 }).pay(7).plan(7, 90).receive(8, { preRent: 100 });
+    roof.receive(9, { preRent: 0 }).handOver({ from: 10 }).receive(10, { preRent: 0, deduction: 150 });
+    expect(roof.payableOf(8, 'A')).to.equal(0);
+    roof.decide('CUT', '0', { month: monthOf(8) });
+    expect(roof.decide('CUT', '0', { month: monthOf(8) })).to.equal('NOTHING_TO_CUT');
+    expect(roof.payableOf(8, 'A')).to.equal(90);
+  });
+});
