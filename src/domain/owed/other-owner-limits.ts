@@ -2,7 +2,7 @@
  * Money beyond its payee's rent belongs to the other owners' months that its bill may pay. The first calculation after a
  * change of the owners finds these parts. Later ones keep within them, so that they do not grow with later rents (OWE-4).
  */
-import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
+import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import { type CoverSource, isMoney } from './cover-sources.ts';
 import { allowanceOf, isSameMonth, type RoofBooks, type StoredLimits } from './roof-books.ts';
@@ -32,8 +32,13 @@ export class OtherOwnerLimits {
     const rests = covers.filter(({ source }) => RESTS.includes(source.kind));
     // An order keeps its limits when it is paid by hand to the month's owner.
     const toOthers = [...this.#waiting].filter((source) => source.ownerId !== ownerId);
-    const awaited = sumOf(toOthers.map(({ id }) => this.#stored![id]![month] ?? null));
+    const awaited = toOthers.reduce((sum, one) => sum.plus(maxOfZeroAnd(this.#limitOf(one, month))), NOTHING);
     return rests.reduce((sum, one) => sum.plus(one.amount), uncovered).minus(awaited);
+  }
+
+  /** Without the part that a decision has released. */
+  #limitOf(source: CoverSource, month: string): Amount {
+    return amount(this.#stored![source.id]![month]).minus(releasedOf(source, month));
   }
 
   has({ id }: CoverSource): boolean {
@@ -66,11 +71,7 @@ export class OtherOwnerLimits {
   #takeWithinLimits(source: CoverSource, theirs: Rents): void {
     const unused = (payments: readonly CoverSource[], month: string) =>
       payments.reduce(
-        (sum, one) =>
-          sum
-            .plus(amount(this.#stored![one.id]![month]))
-            .minus(coveredForOthers(one.id, month, theirs))
-            .minus(releasedOf(one, month)),
+        (sum, one) => sum.plus(this.#limitOf(one, month)).minus(coveredForOthers(one.id, month, theirs)),
         NOTHING,
       );
     // One bill's payments to one person are alike. So after its own limits, one may use those that another has left.

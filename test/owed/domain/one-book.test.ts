@@ -345,6 +345,20 @@ describe('one book: rent that the seller has got', () => {
     roof.receive(9, { preRent: 100 }).order(9);
     expect(roof.parts(order.ownerId)).to.deep.equal(['8 IN_ORDER 100', '10 NOT_PROPOSED 100']);
   });
+
+  it('OWE-4 OWE-6 the order for a part that the right owner is to get covers that part, and no other', () => {
+    const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 80).plan(8, 100);
+    roof.receive(9, { preRent: 100 }).pay(9).receive(10, { preRent: 100 }).pay(10);
+    const buyer = roof.sell(8);
+    roof.decide('GIVEN_UP', buyer, { partReason: 'NOT_PROPOSED' });
+    roof.decide('PAY_RIGHT_OWNER', buyer, { month: monthOf(9) });
+    roof.order(9);
+    expect(roof.parts(buyer)).to.deep.equal([
+      '8 PAID_TO_OTHER_OWNER 20!',
+      '8 PAID_TO_OTHER_OWNER 80!',
+      '9 IN_ORDER 20',
+    ]);
+  });
 });
 
 describe('one book: after a handover', () => {
