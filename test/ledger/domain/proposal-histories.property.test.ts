@@ -58,11 +58,18 @@ describe('the check of proposals, over any history', () => {
       (history, reach) => {
         const station = begin(history);
         let approvedExcess = 0;
+        const approvedMonths = new Set<number>();
         const onRelease = (month: number) => {
           if (!hasProposals(station)) return;
           const { ownerId, projectCompanyId } = station.partiesIn(month);
           const isApprovedNow = station.judgementOf(month)!.result === 'APPROVED';
-          const isDue = (one: number) => one <= cutOffIn(station, station.today);
+          if (isApprovedNow) approvedMonths.add(month);
+          // A month that another company pays early, by approval, takes no rent from this one (AMT-10).
+          const isDue = (one: number) =>
+            one <= cutOffIn(station, station.today) ||
+            (approvedMonths.has(one) &&
+              station.partiesIn(one).projectCompanyId !== projectCompanyId &&
+              station.orders.some((order) => order.month === one && (order.isLocked || order.paid > 0)));
           // Between companies, an order can lose its rent to other money. It is then held, and left off its list (AMT-6).
           const hasMoved = station.changes.some(({ subject }) => subject === 'COMPANY');
           const isCounted = (order: Order, isOwners: boolean) =>
