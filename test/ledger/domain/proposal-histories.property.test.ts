@@ -64,12 +64,7 @@ describe('the check of proposals, over any history', () => {
           const { ownerId, projectCompanyId } = station.partiesIn(month);
           const isApprovedNow = station.judgementOf(month)!.result === 'APPROVED';
           if (isApprovedNow) approvedMonths.add(month);
-          // A month that another company pays early, by approval, takes no rent from this one (AMT-10).
-          const isDue = (one: number) =>
-            one <= cutOffIn(station, station.today) ||
-            (approvedMonths.has(one) &&
-              station.partiesIn(one).projectCompanyId !== projectCompanyId &&
-              station.orders.some((order) => order.month === one && (order.isLocked || order.paid > 0)));
+          const isDue = (one: number) => one <= cutOffIn(station, station.today);
           // Between companies, an order can lose its rent to other money. It is then held, and left off its list (AMT-6).
           const hasMoved = station.changes.some(({ subject }) => subject === 'COMPANY');
           const isCounted = (order: Order, isOwners: boolean) =>
@@ -93,9 +88,20 @@ describe('the check of proposals, over any history', () => {
                 station.bills.get(one)!.isRejected &&
                 station.partiesIn(one).projectCompanyId !== projectCompanyId
               );
+            // What another company pays early, by approval, takes no rent from this one (AMT-10).
+            const early = [...approvedMonths]
+              .filter((one) => isOwn(one) && !counts(one))
+              .filter((one) => station.partiesIn(one).projectCompanyId !== projectCompanyId)
+              .map((one) =>
+                Math.min(
+                  station.ourRents.get(one) ?? 0,
+                  sumOfOrders(station.orders.filter((order) => order.month === one)),
+                ),
+              );
             const earned =
               (isOwn(0) ? history.opening : 0) +
-              ourRentOf(station, counts) -
+              ourRentOf(station, counts) +
+              total(early) -
               deductionsOf(station, isDeducted);
             const got = sumOfOrders(
               station.orders.filter(
