@@ -47,8 +47,10 @@ const afterLateSale = anyActions(8).map(
   ({ first, actions, ...terms }): Actions => ({
     ...terms,
     basis: 'PROPOSAL',
+    // The first month has no bill (0), and the fourth a verified one that proposes 100 (37).
     first: [0, first[1]!, first[2]!, 37],
     actions: [
+      // Choice 0 lowers July's rent to 80, and orders every payable month.
       { kind: 'plan', month: 7, choice: 0, paysAll: false },
       { kind: 'order', month: 7, choice: 0, paysAll: false },
       { kind: 'sell', month: 8, choice: 0, paysAll: false },

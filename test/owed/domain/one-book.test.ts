@@ -327,11 +327,11 @@ describe('one book: rent that the seller has got', () => {
 
   it('OWE-6 AMT-10 a bill that is cut by its excess passes, although a later payment fills what it leaves', () => {
     const roof = new MemoryRoof({ cycle: null }, 13);
-    roof.settle(roof.receive(7, { preRent: 100 }).order(7), 100);
+    roof.receive(7, { preRent: 100 }).pay(7);
     const buyer = roof.sell(7);
-    roof.settle(roof.receive(8, { preRent: 100 }).order(8), 100);
+    roof.receive(8, { preRent: 100 }).pay(8);
     roof.plan(8, 90).receive(9, { preRent: 100 });
-    roof.settle(roof.receive(10, { preRent: 100 }).order(10), 100);
+    roof.receive(10, { preRent: 100 }).pay(10);
     expect(roof.payableOf(9)).to.equal(0);
     roof.decide('CUT', buyer, { month: monthOf(9) });
     expect(roof.payableOf(9)).to.equal(90);
