@@ -1,5 +1,5 @@
 /** Lists the decisions that are possible for an account now, and describes their effects (OWE-6). */
-import { moneyText, sumOf } from '../money.ts';
+import { amount, moneyText, sumOf } from '../money.ts';
 import type { Language } from '../text.ts';
 import type { OwnerAccount } from './accounts.ts';
 import { totalOf } from './balances.ts';
@@ -7,6 +7,7 @@ import { DECISION_KINDS, type DecisionKind, OWED_REASON_WORDS, type OwedReason }
 import {
   type BillChange,
   DECIDED_REASONS,
+  excessAfter,
   hasRejectedRent,
   listCuttable,
   type Plan,
@@ -43,6 +44,15 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
       const others = plan.parts.filter((part) => !hasRejectedRent(books, part));
       if (others.length === 0) return [];
       plan = planFor(totalOf(others));
+    }
+    // A raise that the check holds would be offered for a cut, and after the cut for the same raise.
+    if (one.kind === 'PAY' && !('code' in plan)) {
+      const passing = plan.bills.reduce(
+        (left, raise) => left.minus(excessAfter(books, raise, currentMonth)),
+        amount(plan.amount),
+      );
+      if (!passing.greaterThan(0)) return [];
+      if (passing.lessThan(plan.amount)) plan = planFor(moneyText(passing));
     }
     return 'code' in plan ? [] : { ...one, ...plan };
   });

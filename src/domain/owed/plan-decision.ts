@@ -262,7 +262,7 @@ function planCut(books: RoofBooks, request: DecisionRequest, currentMonth: strin
   const taken = takeUpTo(others, cut);
   const raised = raiseBills(after, taken, currentMonth);
   // An owner's overpayment holds the bills of all that owner's periods. Dividing would only move the excess among them.
-  if (raised.some((one) => isHeldAfter(after, one, currentMonth))) return NOTHING_TO_DIVIDE;
+  if (raised.some((one) => !excessAfter(after, one, currentMonth).isZero())) return NOTHING_TO_DIVIDE;
   return { ...plan, parts: taken.map(asDecided), bills: [...plan.bills, ...raised] };
 }
 
@@ -318,17 +318,20 @@ function raiseBills(books: RoofBooks, parts: readonly Part[], currentMonth: stri
       return changeOf(bill, { raisedTo: moneyText(from.plus(sumOfParts(own))), cutTo: bill.cutTo });
     });
     const isOnly = raises.length === 1 || hasOwnBill(last);
-    const raise = raises.find((one) => isOnly || !isHeldAfter(books, one, currentMonth)) ?? raises[0]!;
+    const raise =
+      raises.find((one) => isOnly || excessAfter(books, one, currentMonth).isZero()) ?? raises[0]!;
     changes.set(raise.partnerBillId, raise);
   }
   return [...changes.values()];
 }
 
-function isHeldAfter(books: RoofBooks, raise: BillChange, currentMonth: string): boolean {
+/** The amount by which the check would hold the raised bill. */
+export function excessAfter(books: RoofBooks, raise: BillChange, currentMonth: string): Amount {
   const { ownerId } = ownerIn(books.owners, raise.month);
-  return listExcesses(withLimits(books, [raise]), ownerId, currentMonth).some(
+  const held = listExcesses(withLimits(books, [raise]), ownerId, currentMonth).find(
     ({ bill }) => bill.partnerBillId === raise.partnerBillId,
   );
+  return held?.excess ?? amount(null);
 }
 
 function changeOf(bill: RoofBill, limits: Limits): BillChange {

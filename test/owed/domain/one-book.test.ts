@@ -337,6 +337,18 @@ describe('one book: rent that the seller has got', () => {
     expect(roof.payableOf(9)).to.equal(90);
   });
 
+  it('OWE-6 no option raises a bill by what a cut would take back, because of a debt to the former partner', () => {
+    const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 100).book(7, 250, SELLER);
+    roof.handOver({ from: 8 }).receive(8).receive(9);
+    expect(roof.parts()).to.deep.equal(['7 PAID_TOO_MUCH -150!', '8 NOT_PROPOSED 100', '9 NOT_PROPOSED 100']);
+    expect(optionsOf(roof)).to.include('PAY 50');
+    roof.decide('PAY', SELLER, { amount: '50.00' });
+    const [bill, payable] = Object.entries(roof.payable())[0]!;
+    expect(payable).to.equal(50);
+    roof.pay(Number(bill.slice(1)));
+    expect(optionsOf(roof).join()).to.contain('OFFSET 150').and.not.contain('PAY');
+  });
+
   it('OWE-4 an order to the seller that was paid by hand to the buyer leaves none of the buyer’s old rent unpaid', () => {
     const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 80).plan(8, 100).plan(9, 100);
     const order = roof.receive(10, { preRent: 100 }).order(10);
