@@ -65,12 +65,18 @@ export function followTrueReports(
       Object.assign(back, { status: 'OPEN', mismatch, toBook: null, takesBack: false });
     } else if (back.status === 'OPEN' || back.takesBack !== (taken !== null)) bookAs(back, taken);
   }
+  // What is left of one payment may equal another payment, and is not booked for that reason.
+  const isBooked = ({ payment, left }: Standing) =>
+    standingPayments(of.history).some(
+      (one) =>
+        left.equals(one.amount) &&
+        (left.equals(payment.amount!) ||
+          !payments.some(({ bookedEventId }) => bookedEventId === one.eventId)),
+    );
   for (const back of believesReturns ? backs : []) {
     if (back.status !== 'OPEN' || back.doubt !== null || back.outcome === 'FAILED') continue;
     const whole = reachOf(back).findLast(
-      ({ payment, left }) =>
-        left.equals(back.amount ?? left) &&
-        (payment.toBook !== null || standingPayments(of.history).some((one) => left.equals(one.amount))),
+      (one) => one.left.equals(back.amount ?? one.left) && (one.payment.toBook !== null || isBooked(one)),
     );
     if (whole !== undefined) bookAs(back, take(back, [whole]));
   }

@@ -287,6 +287,15 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       paid: '0.00',
     },
     {
+      title: 'RES-2 RES-6 a return from before its payment still waits when its file comes again',
+      steps: [
+        file('PAID 70', 'PAID 40 day=3'),
+        ...[1, 2].map(() => file('RETURNED 70 day=3', 'RETURNED 40')),
+      ],
+      places: ['BOOKED', 'BOOKED', 'BOOKED', 'NO_SUCH_PAYMENT'],
+      paid: '40.00',
+    },
+    {
       title: 'RES-6 a waiting return is not booked with a payment that is entered by hand',
       steps: [call('E1', 'RETURNED 110 day=3 NO_SUCH_PAYMENT'), byHand('E2', 'PAID 110')],
       places: ['NO_SUCH_PAYMENT', 'BOOKED'],
