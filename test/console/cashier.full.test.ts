@@ -186,6 +186,11 @@ describe('console: a month with a cashier', function () {
     await drop(lin!, [
       statementFile('CCB', withBalances(transfers.map((one) => debitOf(one, today()))), accountNo),
     ]);
+    // The file names no period, so the days before its lines would be a gap (REC-3).
+    if (!today().endsWith('-01')) {
+      await button(lin!, '是整月的流水').click();
+      await button(lin!, '是整月的流水').waitFor({ state: 'detached' });
+    }
     await button(lin!, /^确认导入/).click();
     await lin!.getByText(/^已导入 /).waitFor();
     await lin!.goto('/console/bank/reconciliation');
