@@ -70,7 +70,7 @@ describe('stations: console', () => {
     await inDialog('更正', async () => {
       await field('付款周期').click();
       await openOptions(page, '季初支付上季度').click();
-      await dialog.getByText('季初支付上季度').waitFor();
+      await dialog.getByTitle('季初支付上季度').waitFor();
       await field('期初余额').fill('-120.5');
       await dialog.getByLabel('原因').fill('迁移前的余额');
     });
