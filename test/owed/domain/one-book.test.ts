@@ -343,9 +343,8 @@ describe('one book: rent that the seller has got', () => {
     expect(roof.parts()).to.deep.equal(['7 PAID_TOO_MUCH -150!', '8 NOT_PROPOSED 100', '9 NOT_PROPOSED 100']);
     expect(optionsOf(roof)).to.include('PAY 50');
     roof.decide('PAY', SELLER, { amount: '50.00' });
-    const [bill, payable] = Object.entries(roof.payable())[0]!;
-    expect(payable).to.equal(50);
-    roof.pay(Number(bill.slice(1)));
+    expect(roof.payable()).to.deep.equal({ B9: 50 });
+    roof.pay(9);
     expect(optionsOf(roof).join()).to.contain('OFFSET 150').and.not.contain('PAY');
   });
 
