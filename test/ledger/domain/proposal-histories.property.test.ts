@@ -88,7 +88,7 @@ describe('the check of proposals, over any history', () => {
                 station.bills.get(one)!.isRejected &&
                 station.partiesIn(one).projectCompanyId !== projectCompanyId
               );
-            // What another company pays early, by approval, takes no rent from this one (AMT-10).
+            // An approved early order of another company takes no rent from this company (AMT-10).
             const early = [...approvedMonths]
               .filter((one) => isOwn(one) && !counts(one))
               .filter((one) => station.partiesIn(one).projectCompanyId !== projectCompanyId)
