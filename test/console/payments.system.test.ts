@@ -448,6 +448,8 @@ describe('console: payments', () => {
       await page.getByRole('button', { name: 'Record payment results (1)' }).click();
       const day = page.getByRole('dialog').getByLabel('Payment date');
       expect(await day.inputValue()).to.equal('2026-11-30');
+      const untilShown = (text: string) =>
+        until(`the field to show ${text}`, 10_000, async () => (await day.inputValue()) === text || null);
       for (const [typed, notice] of [
         ['2026-12-01', 'cannot be chosen here'],
         ['yesterday', 'is no date'],
@@ -455,14 +457,19 @@ describe('console: payments', () => {
         await day.fill(typed);
         await page.getByRole('dialog').getByRole('textbox').last().focus();
         await page.getByText(notice).waitFor();
+        await untilShown('2026-11-30');
       }
+      await day.fill('2026-12-02');
+      await day.press('Tab');
+      await untilShown('2026-11-30');
+      await page
+        .getByRole('dialog')
+        .getByRole('radio', { name: 'Paid' })
+        .and(page.locator(':focus'))
+        .waitFor();
       await day.fill('2026年11月27日');
       await day.press('Enter');
-      await until(
-        'the typed day to be taken',
-        10_000,
-        async () => (await day.inputValue()) === '2026-11-27' || null,
-      );
+      await untilShown('2026-11-27');
       await day.fill('2026/11/28');
       const sent = page.waitForRequest(/payment-results/);
       await page
