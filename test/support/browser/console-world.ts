@@ -19,6 +19,7 @@ import { FULL_RUN } from '../run/full-run.ts';
 import { ADMIN_TOKEN, coverageOf, startTestSystem, type TestSystem, until } from '../system/rooftally.ts';
 import { startWorkerProcess } from '../system/worker-process.ts';
 import { removeNewerMethods } from './oldest-browser.ts';
+import { holdClicksWhileDialogsOpen } from './opening-dialogs.ts';
 import { closeContexts, getBrowser, HOST_NAME } from './shared-browser.ts';
 
 const PUSHES_DEADLINE_MS = 90_000;
@@ -149,6 +150,7 @@ async function visit(
   });
   context.setDefaultTimeout(ACTION_TIMEOUT_MS);
   await removeNewerMethods(context);
+  if (FULL_RUN) await holdClicksWhileDialogsOpen(context);
   const page = await context.newPage();
   const browserErrors = collectBrowserErrors(page);
   const cookies = signIns.get(`${base} ${name}`);
