@@ -29,7 +29,8 @@ import { startWorkerProcess, type WorkerProcess } from '../support/system/worker
 const ROWS = sizeOf({ short: 600, full: 200_000 });
 const DEADLINE_MS = sizeOf({ short: 180_000, full: 1_800_000 });
 const MADE_AT_ONCE = sizeOf({ short: 600, full: 2_000 });
-const MEMORY_MAX_MB = 400;
+/** The limit for a process, which the benchmark checks too (docs/performance.md). */
+const MEMORY_MAX_MB = 512;
 
 describe('imports: large files', function () {
   this.timeout(DEADLINE_MS);
