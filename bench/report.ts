@@ -29,7 +29,8 @@ export const COLUMNS = [
   'disk pages',
 ];
 export const PAGE_MS_MAX = 1_000;
-const MEMORY_MB_MAX = 512;
+/** The limit for any process. */
+export const MEMORY_MB_MAX = 512;
 /** A plan for a table that MySQL believes empty reads no more rows, so only time shows it. Short steps vary too much. */
 const FIRST_MONTH = { ratioMax: 3, processorMsMin: 1_000 };
 /** Jobs that read less than this share of all are shown as one line. */

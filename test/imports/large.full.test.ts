@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { expect } from 'chai';
+import { MEMORY_MB_MAX } from '../../bench/report.ts';
 import type { ImportView } from '../../src/api/imports/import-view.ts';
 import { writeXlsx } from '../../src/files/write/xlsx.ts';
 import type { Statement } from '../../src/store/statement.ts';
@@ -29,8 +30,6 @@ import { startWorkerProcess, type WorkerProcess } from '../support/system/worker
 const ROWS = sizeOf({ short: 600, full: 200_000 });
 const DEADLINE_MS = sizeOf({ short: 180_000, full: 1_800_000 });
 const MADE_AT_ONCE = sizeOf({ short: 600, full: 2_000 });
-/** The limit for a process, which the benchmark checks too (docs/performance.md). */
-const MEMORY_MAX_MB = 512;
 
 describe('imports: large files', function () {
   this.timeout(DEADLINE_MS);
@@ -84,7 +83,7 @@ describe('imports: large files', function () {
       `${what}: s, peak MB of the worker`,
       `${((performance.now() - fromMs) / 1000).toFixed(0)}, ${peakMb.toFixed(0)}`,
     );
-    expect(peakMb, what).to.be.below(MEMORY_MAX_MB);
+    expect(peakMb, what).to.be.below(MEMORY_MB_MAX);
   };
   /** Kills the worker while it waits to write the last row of a file. */
   const killAtLastRow = async (write: 'INSERT' | 'UPDATE', begin: () => Promise<string>) => {
