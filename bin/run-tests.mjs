@@ -5,32 +5,31 @@
 //   --full [part…]    `npm run test:full`; each part writes its section of test/test-full.md
 //   --quick           `npm run test:quick`: the types, and the cheap files of `npm test`
 //   test/…            only these files or folders
-//   --record-times    writes the seconds of each check and each passed file to test/times.json
+//   --record-times    writes the seconds of each passed file to test/times.json
 //
 // Other arguments are passed to mocha, which then runs without lanes: `npm test -- --grep ENG-9`.
 
-import { readFileSync, rmSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { launch, PROJECT_FOLDER } from './launch.mjs';
 import { dropWithoutBrowser } from './test/browser.ts';
 import { printSum, runInLanes } from './test/lanes.mjs';
-import { Meter } from './test/meter.ts';
 import { readCommit, writeSection } from './test/report.ts';
 import { CHECKS, FULL_PARTS, filesOf, MAIN, SYSTEM, suiteOf } from './test/runs.ts';
-import { addUp, cheapFiles, halfOf, readTimes, sectionOf, slowestFirst, writeTimes } from './test/times.ts';
+import { cheapFiles, halfOf, readTimes, slowestFirst, writeTimes } from './test/times.ts';
 
 /** The tests start many processes of the same code. This cache saves a third of the processor time of each start. */
 const COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
-/** Without these, the checks take as long as in a new clone. */
-const CACHES_OF_CHECKS = ['.stack/types.tsbuildinfo', 'console/dist/.fingerprint'];
 const areServersGiven = Boolean(process.env.DATABASE_URL || process.env.REDIS_URL);
 
 async function main(args) {
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
   const request = readArguments(args);
-  if (request.mode === '--full') return runFull(request);
-  const { code } = await runTests(chooseRun(request), request);
-  if (request.isRecording) printBudgets({ 'npm test': MAIN, 'npm run test:system': SYSTEM });
+  const { code } = await (request.mode === '--full'
+    ? runFull(request)
+    : runTests(chooseRun(request), request));
+  const seconds = Math.round(process.uptime());
+  console.log(`The run took ${Math.floor(seconds / 60)} min ${seconds % 60} s.`);
   return code;
 }
 
@@ -94,8 +93,7 @@ async function runFull(request) {
     codes.push(result.code);
     if (result.isInterrupted) break;
   }
-  if (request.isRecording) printBudgets(FULL_PARTS);
-  return Math.max(...codes);
+  return { code: Math.max(...codes) };
 }
 
 /** Mocha itself runs a single named file, and shows each of its tests. It also runs the tests on given servers. */
@@ -110,7 +108,7 @@ async function runTests(run, { mochaArgs, isRecording, paths }) {
   };
   const finding = dropWithoutBrowser(wanted, { log });
   finding.catch(() => {});
-  const checksCode = await runChecks(run.checks, isRecording && !run.isFull);
+  const checksCode = await runChecks(run.checks);
   const files = await finding;
   if (checksCode !== 0 || files.length === 0) return { code: checksCode };
   // The reason for a skip is repeated after the result.
@@ -119,10 +117,9 @@ async function runTests(run, { mochaArgs, isRecording, paths }) {
   const isOneNamed = files.length === 1 && paths.length > 0;
   if ((isOneNamed && !isRecording) || mochaArgs.length > 0 || areServersGiven)
     return { code: await launch('mocha', [...mochaArgs, ...files], { folder: PROJECT_FOLDER }) };
-  const options = { lanes: run.lanes, warmsUp: isRecording && paths.length > 0 };
-  const meter = isRecording ? new Meter() : null;
-  const { results, output, isInterrupted } = await runInLanes(files, { ...options, meter });
-  if (meter) record(sectionOf(run), meter, results, run.lanes);
+  const { results, output, isInterrupted } = await runInLanes(files, run.lanes);
+  const passed = results.filter(({ failed }) => failed === 0);
+  if (isRecording) writeTimes(run, passed);
   const sum = printSum(results);
   return {
     ...sum,
@@ -132,45 +129,21 @@ async function runTests(run, { mochaArgs, isRecording, paths }) {
   };
 }
 
-async function runChecks(lists, isRecording) {
-  if (lists.length === 0) return 0;
-  if (isRecording) for (const path of CACHES_OF_CHECKS) rmSync(join(PROJECT_FOLDER, path), { force: true });
-  const meter = isRecording ? new Meter() : null;
-  const results = [];
+async function runChecks(lists) {
+  const failed = [];
   const runList = async (names) => {
-    for (const name of names) results.push(await runCheck(name, meter));
+    for (const name of names) if ((await runCheck(name)) !== 0) failed.push(CHECKS[name]);
   };
   await Promise.all(lists.map(runList));
-  if (meter) record('checks', meter, results, lists.length);
-  const failed = results.filter((result) => result.failed).map(({ name }) => CHECKS[name]);
   if (failed.length > 0) console.error(`\n── FAILED: ${failed.join(', ')}. The tests were not run.`);
   return failed.length > 0 ? 1 : 0;
 }
 
-async function runCheck(name, meter) {
+function runCheck(name) {
   const { scripts } = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));
   console.log(`\n── ${CHECKS[name]} (npm run ${name})`);
   const [program, ...args] = scripts[name].split(' ');
-  const endMetering = meter?.begin(name);
-  const code = await launch(program, args, { folder: PROJECT_FOLDER });
-  endMetering?.();
-  return { name, failed: code !== 0 };
-}
-
-function record(section, meter, results, lanes) {
-  const passed = results.filter(({ failed }) => !failed).map(({ name }) => name);
-  const { scale, seconds } = meter.finish(passed, lanes);
-  writeTimes(section, seconds);
-  console.log(`\nRecorded. A second of this machine's processor counts as ${scale.toFixed(2)} s.`);
-}
-
-function printBudgets(runs) {
-  for (const [name, run] of Object.entries(runs)) {
-    const { seconds, unrecorded } = addUp(run, readTimes());
-    console.log(
-      `${name}: ${Math.ceil(seconds)} of ${run.budgetS} recorded seconds, ${unrecorded.length} without a record`,
-    );
-  }
+  return launch(program, args, { folder: PROJECT_FOLDER });
 }
 
 try {

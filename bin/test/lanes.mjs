@@ -22,17 +22,16 @@ const FEWER_COLLECTIONS = [
   '--no-flush-bytecode',
 ];
 
-/** It loads the product and makes the tables, which in a whole run only a lane's first file pays for. */
-const WARM_UP = 'test/support/run/warm-up.ts';
+const SLOWEST_FILES_SHOWN = 5;
 
 /**
  * @param files in the order in which they begin
  * @param lanes one lane runs with Node's usual garbage collection, so that its tests can measure memory
  * @returns the result of each file (`test/support/run/lane.ts`), and all that the lanes printed
  */
-export async function runInLanes(files, { lanes, warmsUp, meter }) {
+export async function runInLanes(files, lanes) {
   const folder = mkdtempSync(join(tmpdir(), 'rooftally-run-'));
-  const run = { folder, warmsUp, meter, waiting: [...files], total: files.length, results: [], output: [] };
+  const run = { folder, waiting: [...files], total: files.length, results: [], output: [] };
   const nodeOptions = lanes === 1 ? [] : FEWER_COLLECTIONS;
   const count = Math.min(lanes, files.length);
   await Promise.all(Array.from({ length: count }, (_, at) => runLane(run, at + 1, nodeOptions)));
@@ -60,12 +59,9 @@ async function runLane(run, lane, execArgv) {
     console.log(line);
   });
   let file;
-  let endMetering;
   child.on('message', (result) => {
-    endMetering?.();
-    if (file !== undefined && file !== WARM_UP) noteResult(run, file, result);
-    file = file === undefined && run.warmsUp ? WARM_UP : run.waiting.shift();
-    endMetering = file === undefined ? undefined : run.meter?.begin(file);
+    if (file !== undefined) noteResult(run, file, result);
+    file = run.waiting.shift();
     if (file === undefined) child.disconnect();
     else child.send(file);
   });
@@ -78,12 +74,12 @@ async function runLane(run, lane, execArgv) {
 }
 
 function failureOf(name) {
-  return { name, passed: 0, failed: 1 };
+  return { name, passed: 0, failed: 1, seconds: 0 };
 }
 
 function noteResult(run, file, result) {
   const { passed, failed, setUpS, testsS } = result;
-  run.results.push({ ...result, name: file });
+  run.results.push({ ...result, name: file, seconds: setUpS + testsS });
   const counts = `${passed} of ${passed + failed} tests`;
   const seconds = `set-up ${setUpS.toFixed(1)} s, tests ${testsS.toFixed(1)} s`;
   console.log(
@@ -91,10 +87,13 @@ function noteResult(run, file, result) {
   );
 }
 
-/** Prints the failed files and the sum of all. @returns the exit code and the numbers of tests */
+/** Prints the slowest files, the failed files and the sum of all. @returns the exit code and the numbers of tests */
 export function printSum(results) {
   const passed = results.reduce((total, result) => total + result.passed, 0);
   const failed = results.reduce((total, result) => total + result.failed, 0);
+  const slowest = results.toSorted((one, other) => other.seconds - one.seconds).slice(0, SLOWEST_FILES_SHOWN);
+  console.log('\nSlowest files:');
+  for (const { name, seconds } of slowest) console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`);
   console.log();
   for (const { name, firstFailure } of results.filter((result) => result.failed > 0))
     console.log(`Failed in ${name}${firstFailure === undefined ? '' : `\n  ${firstFailure}`}`);

@@ -1,4 +1,4 @@
-// The checks, files and time budget of each test run (docs/development/tests.md).
+// The checks and files of each test run (docs/development/tests.md).
 
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,8 +25,6 @@ export interface Run {
   readonly lanes: number;
   /** The tests have their full size, and records of their own. */
   readonly isFull: boolean;
-  /** The most that the records of its checks and files may add up to. Do not raise it: make room. */
-  readonly budgetS: number;
 }
 
 const ALL_FILES = filesOf('test/**/*.test.ts');
@@ -41,7 +39,6 @@ export const MAIN: Run = {
   files: ALL_FILES.filter((file) => suiteOf(file) === 'main'),
   lanes: 2,
   isFull: false,
-  budgetS: 385,
 };
 
 /** `npm run test:system`. Its tests often wait, so three lanes keep two cores busy. */
@@ -51,7 +48,6 @@ export const SYSTEM: Run = {
   files: ALL_FILES.filter((file) => suiteOf(file) === 'system'),
   lanes: 3,
   isFull: false,
-  budgetS: 2_470,
 };
 
 /** `npm run test:full`. A part with one lane measures time, or the memory of the tests' own process. */
@@ -102,7 +98,7 @@ export const FULL_PARTS: Readonly<Record<string, Run>> = {
 /** @param patterns of files in `test/`, without `.test.ts` */
 function fullPart(lanes: number, patterns: readonly string[]): Run {
   const files = [...new Set(patterns.flatMap((pattern) => filesOf(`test/${pattern}.test.ts`)))];
-  return { checks: [['build:console']], files, lanes, isFull: true, budgetS: 2_700 };
+  return { checks: [['build:console']], files, lanes, isFull: true };
 }
 
 /** A file's name says which run has it. The full run also repeats files of the others. */

@@ -1,5 +1,4 @@
-// The seconds that each check and test file adds to its run (test/times.json, measured by `meter.ts`). They order the
-// lanes, divide and select files, and are held against the budgets.
+// The seconds that each test file adds to its run (test/times.json). They only order the files.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,36 +8,26 @@ const FILE = join(PROJECT_FOLDER, 'test', 'times.json');
 /** The quick run has the files up to this time. */
 const CHEAP_MAX_S = 1;
 
-/** Seconds by the name of a check or file. `full` has the files at their full size. */
-export type Times = Record<'checks' | 'short' | 'full', Record<string, number>>;
+/** Seconds by the name of a file. `full` has the files at their full size. */
+export type Times = Record<'short' | 'full', Record<string, number>>;
 
 export function readTimes(): Times {
   return JSON.parse(readFileSync(FILE, 'utf8'));
 }
 
-export const sectionOf = ({ isFull }: Pick<Run, 'isFull'>) => (isFull ? 'full' : 'short');
+const sectionOf = ({ isFull }: Pick<Run, 'isFull'>) => (isFull ? 'full' : 'short');
 
 /** The other records stay, as long as their files exist. */
-export function writeTimes(section: keyof Times, seconds: Record<string, number>): void {
-  const times = readTimes();
+export function writeTimes(run: Run, results: readonly { name: string; seconds: number }[]): void {
+  const [times, section] = [readTimes(), sectionOf(run)];
+  const seconds = Object.fromEntries(results.map((result) => [result.name, result.seconds / run.lanes]));
   times[section] = Object.fromEntries(
     Object.entries({ ...times[section], ...seconds })
-      .filter(([name]) => section === 'checks' || existsSync(join(PROJECT_FOLDER, name)))
+      .filter(([name]) => existsSync(join(PROJECT_FOLDER, name)))
       .sort(([one], [other]) => (one < other ? -1 : 1))
       .map(([name, value]) => [name, Number(value.toFixed(2))]),
   );
   writeFileSync(FILE, `${JSON.stringify(times, null, 2)}\n`);
-}
-
-export function addUp(run: Run, times: Times): { seconds: number; unrecorded: string[] } {
-  const records = [
-    ...run.checks.flat().map((name) => ({ name, seconds: times.checks[name] })),
-    ...run.files.map((name) => ({ name, seconds: times[sectionOf(run)][name] })),
-  ];
-  return {
-    seconds: records.reduce((sum, { seconds = 0 }) => sum + seconds, 0),
-    unrecorded: records.filter(({ seconds }) => seconds === undefined).map(({ name }) => name),
-  };
 }
 
 /** The slowest first, so that the lanes end together. A file without a record may be slow, so it comes before all. */

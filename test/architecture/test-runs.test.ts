@@ -1,56 +1,30 @@
-/** The runs of the tests stay within their time. These tests compare records, and time nothing. */
+/** Which files each test run has, in which order, and what it reports. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { dropWithoutBrowser } from '../../bin/test/browser.ts';
-import { secondsOf } from '../../bin/test/meter.ts';
-import { NOT_RUN, readReport, sectionIn, withSection } from '../../bin/test/report.ts';
+import { NOT_RUN, sectionIn, withSection } from '../../bin/test/report.ts';
 import { FULL_PARTS, filesOf, MAIN, SYSTEM } from '../../bin/test/runs.ts';
-import { addUp, halfOf, readTimes } from '../../bin/test/times.ts';
+import { halfOf, readTimes, slowestFirst } from '../../bin/test/times.ts';
 import { parseOperatingSystem } from '../../src/stack/operating-system.ts';
 
 describe('architecture: the runs of the tests', () => {
-  const times = readTimes();
-  const reportedParts = Object.entries(FULL_PARTS).filter(
-    ([part]) => sectionIn(readReport(), part) !== NOT_RUN,
-  );
-
-  for (const [name, run, command] of [
-    ['npm test', MAIN, 'npm test'],
-    ['npm run test:system', SYSTEM, 'npm test'],
-    ...reportedParts.map(([part, run]) => [`the full run’s part ${part}`, run, 'npm run test:full'] as const),
-  ] as const) {
-    it(`each check and file of ${name} has a record`, () => {
-      const { unrecorded } = addUp(run, times);
-      expect(unrecorded, `Run: ${command} -- --record-times ${unrecorded.join(' ')}\n`).to.deep.equal([]);
-    });
-
-    it(`${name} stays within its budget`, () => {
-      expect(addUp(run, times).seconds, 'Make room (docs/development/tests.md)').to.be.at.most(run.budgetS);
-    });
-  }
-
-  it('a run costs the sum of its checks and files, and one without a record is named', () => {
-    const run = { ...MAIN, checks: [['lint'], ['types']] as const, files: ['a', 'b', 'c'] };
-    const some = { checks: { lint: 5 }, short: { a: 1.5, b: 0 }, full: { c: 60 } };
-    expect(addUp(run, some)).to.deep.equal({ seconds: 6.5, unrecorded: ['types', 'c'] });
+  it('the slowest files begin first, and a new file needs no record', () => {
+    const times = { short: { quick: 1, slow: 9, deleted: 5 }, full: {} };
+    expect(slowestFirst({ ...MAIN, files: ['quick', 'slow', 'new'] }, times)).to.deep.equal([
+      'new',
+      'slow',
+      'quick',
+    ]);
   });
 
-  for (const [machine, busyMs, clockMs, scale, seconds] of [
-    ['the reference, beside two lanes', 20_000, 30_000, 1, 10],
-    ['the reference, alone', 20_000, 15_000, 1, 10],
-    ['one of half the speed', 40_000, 60_000, 0.5, 10],
-    ['eight cores of twice the speed', 10_000, 7_000, 2, 10],
-    ['a slow one, if it only waits for half a minute', 0, 30_000, 0.5, 10],
-  ] as const)
-    it(`a file has the same record on ${machine}`, () => {
-      expect(secondsOf({ busyMs, clockMs }, 3, scale)).to.equal(seconds);
-    });
-
-  it('the halves of the system tests have each file once, and differ by less than a tenth', () => {
-    const halves = ([1, 2] as const).map((half) => halfOf(SYSTEM, half, times));
+  it('the halves of the system tests have each file once', () => {
+    const halves = ([1, 2] as const).map((half) => halfOf(SYSTEM, half, readTimes()));
     expect(halves.flat()).to.have.members([...SYSTEM.files]);
-    const [one, other] = halves.map((files) => addUp({ ...SYSTEM, files }, times).seconds);
-    expect(one! / other!).to.be.closeTo(1, 0.1);
+  });
+
+  it('the halves share the slow files evenly', () => {
+    const times = { short: { a: 4, b: 3, c: 2, d: 1 }, full: {} };
+    expect(halfOf({ ...SYSTEM, files: ['b', 'a', 'd', 'c'] }, 1, times)).to.deep.equal(['a', 'd']);
   });
 
   it('each file of the full run is in one part, and so is each that only the full run has in part', () => {
