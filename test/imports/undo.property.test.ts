@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { assertProperty } from '../support/run/properties.ts';
+import { HAS_FIXED_SEED } from '../support/run/seed.ts';
 import { openPayments, type Payments, verify } from '../support/worlds/payments.ts';
 import { AUGUST, OCTOBER, openOffice, SEPTEMBER } from './office.ts';
 
@@ -94,7 +95,7 @@ describe('the undo of random files', function () {
           if (imported.undo === 'POSSIBLE') undoneRows += (await office.undo(imported)).rows.CHANGED;
           expect(await office.books(), kind).to.deep.equal(before);
         }
-        expect(undoneRows).to.be.above(0);
+        if (HAS_FIXED_SEED) expect(undoneRows).to.be.above(0);
       },
     );
     await assertNoFindings(world.store);

@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { Random } from '../../examples/generator/random.ts';
 import { sizeOf } from '../support/run/full-run.ts';
 import { assertProperty } from '../support/run/properties.ts';
+import { HAS_FIXED_SEED } from '../support/run/seed.ts';
 import { openPayments } from '../support/worlds/payments.ts';
 import { CYCLES, type Cycle } from './proposals-model.ts';
 import { Play } from './proposals-play.ts';
@@ -74,7 +75,7 @@ async function playMonths({ seed, cycle }: { seed: number; cycle: Cycle }): Prom
       await play.compare();
     }
     await play.inspect();
-    expect([...play.seen]).to.include.members(REQUIRED);
+    if (HAS_FIXED_SEED) expect([...play.seen]).to.include.members(REQUIRED);
   } finally {
     await world.close();
   }

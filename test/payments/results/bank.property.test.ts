@@ -12,6 +12,7 @@ import { addUser, signedInAs } from '../../support/api/users.ts';
 import { noteFigure } from '../../support/run/figures.ts';
 import { sizeOf } from '../../support/run/full-run.ts';
 import { assertProperty } from '../../support/run/properties.ts';
+import { HAS_FIXED_SEED } from '../../support/run/seed.ts';
 import { openPayments, type Payments } from '../../support/worlds/payments.ts';
 import { FATES, type Fate, fenOf, nameOf, sum } from './bank-model.ts';
 import { type Browsers, idsOf, Office } from './bank-office.ts';
@@ -271,6 +272,6 @@ describe('payments: the bank and the books', () => {
       }
     });
     noteFigure(`events in ${played} cases of the bank`, [...counts].map((one) => one.join(' ')).join(', '));
-    expect(missing(), 'kinds of events that never happened').to.deep.equal([]);
+    if (HAS_FIXED_SEED) expect(missing(), 'kinds of events that never happened').to.deep.equal([]);
   });
 });

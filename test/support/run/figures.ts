@@ -1,4 +1,5 @@
-/** Figures that tests have measured. They are printed, and the full run writes them to `test/test-full.md`. */
+/** Figures that tests have measured. The full run prints them, and writes them to `test/test-full.md`. */
+import { FULL_RUN } from './full-run.ts';
 
 const figures: { readonly what: string; readonly figure: string }[] = [];
 
@@ -7,5 +8,6 @@ export function noteFigure(what: string, figure: string): void {
 }
 
 export function printFigures(): void {
+  if (!FULL_RUN && process.env.ROOFTALLY_TEST_FIGURES !== '1') return;
   for (const { what, figure } of figures) console.log(`Measured: ${what} → ${figure}`);
 }

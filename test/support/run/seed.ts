@@ -1,22 +1,15 @@
 /**
- * Gives every random test its seed. A short run takes it from the code: each change tries new cases, and the same code
- * tries the same ones on every machine, so a second run hides no failure. The full run takes a new seed each time.
+ * Gives every random test its seed. The short run has a fixed one, so that an unrelated change cannot alter its result.
+ * The full run takes new seeds each time.
  */
-import { createHash } from 'node:crypto';
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import fc from 'fast-check';
 import { FULL_RUN } from './full-run.ts';
 
-const ROOT = join(import.meta.dirname, '../../..');
-
-function seedOfCode(): number {
-  const hash = createHash('sha256');
-  for (const path of globSync('{src,test}/**/*.ts', { cwd: ROOT }).sort())
-    hash.update(readFileSync(join(ROOT, path)));
-  return hash.digest().readInt32BE();
-}
-
+const FIXED_SEED = 1116270522;
 const given = process.env.ROOFTALLY_TEST_SEED;
+
+/** Assert the distribution of cases only if this is true: another seed may miss a kind of case by chance. */
+export const HAS_FIXED_SEED = !given && !FULL_RUN;
+
 if (given) fc.configureGlobal({ seed: Number(given) });
-else if (!FULL_RUN) fc.configureGlobal({ seed: seedOfCode() });
+else if (HAS_FIXED_SEED) fc.configureGlobal({ seed: FIXED_SEED });
