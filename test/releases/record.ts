@@ -19,7 +19,9 @@ import { EXACT_VALUES, listInserts, rowsOf } from '../support/database/copied-ro
 import { Tasks } from '../support/database/tables.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { until } from '../support/system/rooftally.ts';
+import { clientOf } from './client.ts';
 import { offersOfAnswer, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
+import { openOffice } from './office.ts';
 import { ADMIN_PATH, DUMP, folderOf, OFFERS } from './releases.ts';
 import { enterStories } from './stories.ts';
 
@@ -45,10 +47,11 @@ demo.stderr.pipe(process.stderr);
 for await (const line of createInterface(demo.stdout)) if (line.includes('Ctrl-C')) break;
 demo.stdout.resume();
 const state = JSON.parse(readFileSync(join(checkout, '.stack/demo/state.json'), 'utf8'));
+const { send, read, ask } = clientOf(state);
 
 try {
   mkdirSync(folderOf(commit), { recursive: true });
-  await enterStories(askAsClerk);
+  await enterStories(ask);
   const offers = [...new Set(await listOffers())].sort();
   writeFileSync(join(folderOf(commit), OFFERS), `${offers.join('\n')}\n`);
   await leaveSubmitWaiting();
@@ -60,45 +63,13 @@ try {
   rmSync(checkout, { recursive: true });
 }
 
-function send(path: string, body?: unknown, headers: Record<string, string> = {}): Promise<Response> {
-  const token = 'cookie' in headers ? {} : { Authorization: `Bearer ${state.adminToken}` };
-  return fetch(state.url + path, {
-    headers: { ...token, 'Content-Type': 'application/json', ...headers },
-    ...(body === undefined
-      ? {}
-      : { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) }),
-  });
-}
-
-// biome-ignore lint/suspicious/noExplicitAny: the answers of another release
-async function ask(...request: Parameters<typeof send>): Promise<any> {
-  const response = await send(...request);
-  if (!response.ok) throw new Error(`${request[0]}: ${await response.text()}`);
-  return response.json();
-}
-
-async function askAsClerk(path: string, body?: unknown, name?: string) {
-  if (name === undefined) return ask(ADMIN_PATH + path, body);
-  const signedIn = await fetch(`${state.url}/admin/login`, {
-    method: 'POST',
-    redirect: 'manual',
-    headers: { origin: state.url },
-    body: new URLSearchParams({ name, password: state.userPassword }),
-  });
-  const cookie = signedIn.headers
-    .getSetCookie()
-    .map((one) => one.split(';')[0])
-    .join('; ');
-  return ask(ADMIN_PATH + path, body, { cookie, origin: state.url });
-}
-
 async function listOffers(): Promise<string[]> {
   const run = async (...args: string[]) =>
     (await promisify(execFile)(process.execPath, args, { cwd: checkout, env: ENVIRONMENT })).stdout;
-  const operatorsApi = await ask('/admin/openapi.json');
+  const operatorsApi = await read('/admin/openapi.json');
   const settings = execSync('cat config/*.ts', { cwd: checkout, encoding: 'utf8' });
   return [
-    ...offersOfApi(await ask('/openapi.json')),
+    ...offersOfApi(await read('/openapi.json')),
     ...offersOfApi(operatorsApi),
     ...(await listAnsweredFields(Object.keys(operatorsApi.paths))),
     ...(await offersOfCommands((names) => run('src/cli/main.ts', ...names, '--help'))),
@@ -132,37 +103,34 @@ async function listAnsweredFields(described: string[]): Promise<string[]> {
 
 /** Verifies a bill, and submits it while the stage is paused. */
 async function leaveSubmitWaiting(): Promise<void> {
-  const api = (path: string, body?: unknown) => ask(ADMIN_PATH + path, body);
-  await api('/stages/payment-submit/pause', {});
-  const partner = (await api('/partners')).items.find(
-    ({ orgCode }: { orgCode: string }) => orgCode === 'QINGGENG',
-  );
-  const { partnerOrgId, billYearMonth, partnerBillId, acceptNo } = (
-    await api(`/differences?partnerOrgId=${partner.partnerOrgId}&status=MATCHED&limit=100`)
-  ).items.find(
-    (one: Record<string, string>) =>
-      one.paymentStatus === 'NOT_VERIFIED' &&
-      [one.partnerDeduction, one.partnerFreeze, one.paidAmount].every((amount) => amount === '0.00'),
-  );
-  await api('/verifications', { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED' });
-  const { id } = await api('/payment-sessions', { partnerOrgId, months: [billYearMonth] });
+  const billYearMonth = '2026-07';
+  const { partnerOrgId, importFile, judge } = await openOffice(ask, 'KENAN', { name: '克南光伏' });
+  await importFile('kind=stations&partner=KENAN', [
+    '电站编号,户主姓名,项目公司,合作方站号,生效月份',
+    `KN-001,示例户未,示例县克南新能源有限公司,KN-001,${billYearMonth}`,
+  ]);
+  for (const kind of ['own-bills', 'bills'])
+    await importFile(`kind=${kind}&partner=KENAN`, ['合作方站号,账期,租金', `KN-001,${billYearMonth},100`]);
+  await judge();
+  const [{ partnerBillId }] = (await ask(`/differences?partnerOrgId=${partnerOrgId}`)).items;
+  await ask('/stages/payment-submit/pause', {});
+  const { id } = await ask('/payment-sessions', { partnerOrgId, months: [billYearMonth] });
   await until('the bill to be payable', 60_000, async () =>
     (await send(`${ADMIN_PATH}/payment-sessions/${id}/bills`, { partnerBillIds: [partnerBillId] })).ok
       ? true
       : null,
   );
-  await api(`/payment-sessions/${id}/submit`, {});
+  await ask(`/payment-sessions/${id}/submit`, {});
 }
 
 /** Pushes an example file again, and takes snapshots of the database until one has a running task. */
 async function dumpWhileTaskRuns(): Promise<string[]> {
   const database = await createConnection({ uri: state.databaseUrl, ...EXACT_VALUES });
   try {
-    // Not the partner of the submit: its push would replace the submitted bill.
     const file = '2-heguang.json';
     const { key } = state.partners.find(({ orgCode }: { orgCode: string }) => orgCode === state.files[file]);
     const body = JSON.parse(readFileSync(join(checkout, 'examples/pushes', file), 'utf8'));
-    await ask('/api/v1/pushes', body, { Authorization: `Bearer ${key}`, 'Idempotency-Key': 'in-flight' });
+    await read('/api/v1/pushes', body, { Authorization: `Bearer ${key}`, 'Idempotency-Key': 'in-flight' });
     const running = sql`SELECT 1 FROM ${Tasks} WHERE ${Tasks.status} = ${TaskStatus.RUNNING}`;
     await database.query('SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ');
     for (let attempt = 0; attempt < 10_000; attempt++) {

@@ -29,11 +29,26 @@ import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 import { spawnRooftally } from '../support/system/served.ts';
+import { askUntil, clientOf } from './client.ts';
 import { missingOffers, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
 import { RELEASES, readDump, readOffers } from './releases.ts';
-import { ROOFS, STORIES_PARTNER } from './stories.ts';
+import {
+  LEDGER_PARTNER,
+  ledgerOf,
+  PROPOSAL_PARTNER,
+  PROPOSAL_ROOFS,
+  ROOFS,
+  STORIES_COMPANY,
+  STORIES_PARTNER,
+} from './stories.ts';
 
 const DEADLINE_MS = 120_000;
+
+/** The stories have one overpaid bill. In 0.5.0, the running push also lowers bills that the demo's company has paid. */
+const OVERPAID: Readonly<Record<string, { findings: number; inbox: object }>> = {
+  '7dbc01f1': { findings: 1, inbox: { count: 1, amount: '40.00' } },
+  '4d4edf3c': { findings: 19, inbox: { count: 18, amount: '223.82' } },
+};
 
 for (const commit of RELEASES)
   describe(`the upgrade from the release ${commit}`, function () {
@@ -73,13 +88,12 @@ for (const commit of RELEASES)
     const dump = readDump(commit);
     const hasStories = dump.some((text) => text.includes(STORIES_PARTNER));
 
-    /** The stories have one overpaid bill on purpose. */
     async function verify(): Promise<void> {
       const process = spawnRooftally(['verify'], database.environment);
       expect(await process.exited, process.output()).to.equal(hasStories ? 1 : 0);
       if (hasStories)
-        expect(process.output())
-          .to.match(/^1 finding +OVERPAID /m)
+        expect(process.output(), process.output())
+          .to.match(new RegExp(`^${OVERPAID[commit]!.findings} findings? +OVERPAID `, 'm'))
           .and.to.contain('1 with findings, 0 that could not');
     }
 
@@ -167,7 +181,11 @@ for (const commit of RELEASES)
           overpaid: { paid, owed: ['BILL_OVERPAID -40.00'], prices: [] },
           planned: { paid, owed: [], prices: [1200] },
         });
-        const lines = (await get('/bank-lines')).items;
+        const account = alias(BankAccount, 'a');
+        const { id } = await store.one(
+          sql`SELECT ${pick(account, 'id')} FROM ${account} WHERE ${account.holder} = ${STORIES_COMPANY}`,
+        );
+        const lines = (await get(`/bank-lines?accountId=${id}`)).items;
         expect(lines.map(({ amount }) => amount)).to.have.members(['1000.00', '-800.00']);
       });
 
@@ -188,7 +206,62 @@ for (const commit of RELEASES)
         await askControlOrThrow(running.address, 'POST', '/verifications', verdict);
         expect(await readJuly()).to.include({ paymentStatus: 'PRE_RENT_FAILED', currentPayable: '0.00' });
         const line = (await get('/inbox')).lines.find(({ code }) => code === 'BILLS_OVERPAID');
-        expect(line).to.include({ count: 1, amount: '40.00' });
+        expect(line).to.include(OVERPAID[commit]!.inbox);
+      });
+
+    if (dump.some((text) => text.includes(PROPOSAL_PARTNER)))
+      it('RUN-15 proposals with deductions and raises read as they did, and no more is payable', async () => {
+        await finishWork();
+        const get = <Path extends string>(path: Path) => askControlOrThrow(running.address, 'GET', path);
+        const roofs: Record<string, string[]> = {};
+        for (const [story, number] of Object.entries(PROPOSAL_ROOFS)) {
+          const id = (await get(`/own-stations?search=${number}`)).items[0]!.platformStationId;
+          const { accounts } = await get(`/own-stations/${id}/accounts`);
+          const bills = (await get(`/partner-bills?platformStationId=${id}`)).items;
+          const decisions = (await get(`/owner-decisions?platformStationId=${id}`)).items;
+          roofs[story] = [
+            ...bills
+              .map(
+                (one) =>
+                  `${one.billYearMonth} ${one.paymentStatus}, paid ${one.paidAmount}${one.raisedTo ? `, raised to ${one.raisedTo}` : ''}`,
+              )
+              .sort(),
+            ...accounts.flatMap(({ parts }) => parts.map(({ reason, amount }) => `${reason} ${amount}`)),
+            ...decisions.map(({ kind, status }) => `${kind} ${status}`),
+          ];
+        }
+        const [forgotten, paid] = ['2026-07 SETTLED, paid 0.00', '2026-08 PAID, paid 100.00'];
+        expect(roofs).to.deep.equal({
+          deducted: ['2026-07 PAID, paid 70.00'],
+          resent: ['2026-07 PAID, paid 100.00', '2026-08 PAYABLE, paid 0.00', 'TO_PAY 10.00'],
+          rejected: ['2026-07 UNQUALIFIED, paid 0.00', paid, 'NOT_PROPOSED 100.00'],
+          requested: [forgotten, paid, 'NOT_PROPOSED 100.00', 'PAY PENDING'],
+          approved: [
+            forgotten,
+            '2026-08 PARTIALLY_PAID, paid 100.00, raised to 200.00',
+            'TO_PAY 100.00',
+            'PAY APPROVED',
+          ],
+          lapsed: [
+            forgotten,
+            paid,
+            '2026-09 PAYABLE, paid 0.00',
+            'TO_PAY 100.00',
+            'NOT_PROPOSED 100.00',
+            'PAY APPROVED',
+          ],
+        });
+      });
+
+    if (dump.some((text) => text.includes(LEDGER_PARTNER)))
+      it('IMP-3 IMP-15 the next ledger is read with the headings and answers that the release remembered', async () => {
+        const { ask } = clientOf({ url: running.address, adminToken: ADMIN_TOKEN });
+        const query = `kind=stations&partner=${LEDGER_PARTNER}&answers=likely`;
+        const { id } = await ask(`/imports?${query}`, ledgerOf('KX-002').join('\n'));
+        await askUntil(ask, `/imports/${id}`, ({ state }) => state !== 'CHECKING');
+        const [{ outcome, values, changes }] = (await ask(`/imports/${id}/rows`)).items;
+        expect([outcome, values.paymentCycle]).to.deep.equal(['CREATED', 'THIS_QUARTER']);
+        expect(changes.rentPlan[1]).to.match(/2024-12-31: 20 × 75.*2026-09-30: 20 × 60/s);
       });
 
     if (hasTable(tableName(StatementEntry).text))

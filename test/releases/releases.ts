@@ -1,7 +1,10 @@
-/** The files that `record.ts` has written for each release. */
-import { readdirSync, readFileSync } from 'node:fs';
+/** The code of each release, and the files that `record.ts` has written for it. */
+import { execSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
+import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 
 export const ADMIN_PATH = '/admin/api/v1';
 export const DUMP = 'dump.json.br';
@@ -20,4 +23,13 @@ export function readOffers(commit: string): string[] {
   return readFileSync(join(folderOf(commit), OFFERS), 'utf8')
     .trim()
     .split('\n');
+}
+
+/** Copies the release's code from the git history. @returns a temporary folder, which the caller removes */
+export function checkOut(commit: string): string {
+  const checkout = mkdtempSync(join(tmpdir(), 'rooftally-release-'));
+  execSync(`git archive ${commit} | tar -x -C "${checkout}"`, { cwd: PROJECT_FOLDER });
+  // Today's packages include those of the release.
+  symlinkSync(join(PROJECT_FOLDER, 'node_modules'), join(checkout, 'node_modules'));
+  return checkout;
 }

@@ -1,9 +1,8 @@
 /** The real code of an earlier release, taken from the git history, and today's code work on one database. */
 
-import { execSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { createConnection } from 'mysql2/promise';
@@ -45,6 +44,7 @@ import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, until } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT, type Served, untilStarted, watchProcess } from '../support/system/served.ts';
+import { checkOut } from './releases.ts';
 
 /** More than are done without parts (ENG-23). */
 const ROOFS = Array.from({ length: 1_200 }, (_, roof) => roof);
@@ -57,7 +57,11 @@ interface BalancePage {
   readonly nextCursor: string | null;
 }
 
-for (const [release, commit] of Object.entries({ '0.3.0': '8bb07892', '0.4.0': '7dbc01f1' }))
+for (const [release, commit] of Object.entries({
+  '0.3.0': '8bb07892',
+  '0.4.0': '7dbc01f1',
+  '0.5.0': '4d4edf3c',
+}))
   describe(`releases: a rolling upgrade from ${release}`, function () {
     upgradeFrom.call(this, commit);
   });
@@ -76,10 +80,7 @@ function upgradeFrom(this: Mocha.Suite, commit: string): void {
   }
 
   before(async () => {
-    checkout = mkdtempSync(join(tmpdir(), 'rooftally-release-'));
-    execSync(`git archive ${commit} | tar -x -C "${checkout}"`, { cwd: PROJECT_FOLDER });
-    // Today's packages include those of the release.
-    symlinkSync(join(PROJECT_FOLDER, 'node_modules'), join(checkout, 'node_modules'));
+    checkout = checkOut(commit);
     await onServer(`CREATE DATABASE ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
     const databaseUrl = Object.assign(new URL(getStack().databaseUrl), { pathname: `/${name}` }).href;
     environment = {
