@@ -1,23 +1,18 @@
 /**
- * Calculates which rent each payment, order and bill covers (OWE-2, OWE-4). Nothing of this is booked.
+ * Allocates each payment, order and bill to rent (OWE-2, OWE-4). The allocation is calculated, and never booked. In the
+ * code, an allocation is a `Cover`, and a bill's outstanding amount is its `REST`.
  *
- * A RENT bill covers its own month. Everything else covers its owner's oldest rent first. So with a rent of 100 a month
- * from July, a paid proposal of 300 for October covers July to September, and October's rent is still owed.
+ * A RENT bill is allocated to its own month, and everything else to its owner's oldest rent first. So with a rent of 100
+ * a month from July, a paid proposal of 300 for October is allocated to July to September, and October is still owed.
  *
- * Each pass lowers what its sources have `left` and what the rents have `uncovered`. `cover.test.ts` has an example for
- * each rule that only rare stations meet.
+ * Each pass lowers what its sources have `left` and what the rents have `uncovered`. `cover.test.ts` has examples of
+ * the rules that only rare stations meet.
  */
 
 import { amount, lesserOf } from '../money.ts';
 import { earlierMonth, laterMonth } from '../month.ts';
-import {
-  type CoverSource,
-  isMoney,
-  isOwnersDebt,
-  listSources,
-  raiseOf,
-  type SourceKind,
-} from './cover-sources.ts';
+import { frozenFirst, frozenLast, isElsewhere, preferredBy, sortByTurn } from './allocation-order.ts';
+import { type CoverSource, isMoney, isOwnersDebt, listSources, raiseOf } from './cover-sources.ts';
 import { OtherOwnerLimits } from './other-owner-limits.ts';
 import { type Earnings, listEarnings, ownedAmount, type Rent } from './rents.ts';
 import {
@@ -33,7 +28,7 @@ import { type CoveredRent, cover, displace, RESTS, type Rents, take, UNDER_WAY }
 
 export interface Coverage extends Pick<Earnings, 'months' | 'debts'> {
   readonly rents: Rents;
-  /** Each with the amount that covers no rent. */
+  /** Each with its unallocated amount. */
   readonly sources: readonly CoverSource[];
   /** The limits to store; null if the station needs none. */
   readonly otherOwnerLimits: StoredLimits | null;
@@ -49,8 +44,6 @@ interface Covering {
 
 type Sources = readonly CoverSource[];
 
-/** The order among the sources of one month. */
-const TURNS: readonly SourceKind[] = ['DEBT', 'PAID', 'REPORTED', 'ORDERED', 'REST'];
 const NOTHING = amount(null);
 
 export function coverRents(books: RoofBooks): Coverage {
@@ -96,34 +89,10 @@ function takeGivenBack(books: RoofBooks, sources: Sources): Rent[] {
     });
 }
 
-/**
- * Negative opening balances come first, and then the months. Among the payments of one bill, those to a former owner come
- * first, and of one owner's payments that which may cover other owners' months comes last.
- */
-function sortByTurn(all: Sources, limits: OtherOwnerLimits): CoverSource[] {
-  const turnOf = (source: CoverSource) =>
-    source.id.startsWith('opening')
-      ? ''
-      : [
-          source.month,
-          TURNS.indexOf(source.kind),
-          Number(!limits.isMisdirected(source)),
-          Number(source.earlierOwnerIds.length > 0 || limits.has(source)),
-        ].join(' ');
-  return all
-    .filter(({ kind }) => TURNS.includes(kind))
-    .map((source) => ({ source, turn: turnOf(source) }))
-    .sort((one, other) => one.turn.localeCompare(other.turn))
-    .map(({ source }) => source);
-}
-
 function coverGivenUp({ rents }: Covering, sources: Sources): void {
   for (const source of sources.filter(({ kind }) => kind === 'GIVEN_UP')) {
     const own = rents.filter(({ month, ownerId }) => month === source.month && ownerId === source.ownerId);
-    cover(
-      source,
-      sortedBy(own, ({ kind }) => Number((kind === 'FROZEN') !== source.isOfFrozen)),
-    );
+    cover(source, own.toSorted(source.isOfFrozen ? frozenFirst : frozenLast));
   }
 }
 
@@ -147,8 +116,8 @@ function coverOldestMonths(covering: Covering, sources: Sources): void {
 }
 
 /**
- * Money that is ahead covers its later months before the next partner or company can. Otherwise that one would take
- * whatever a cut leaves, and the bill would ask for too much again.
+ * A prepayment is allocated to its later months before the next partner or company has its turn. Otherwise the next
+ * bill would take the rent that a downward adjustment has freed, and the adjusted bill would ask for too much again.
  */
 function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): void {
   const rents = covering.rents.filter((rent) => rent.month < next.month && isElsewhere(rent, next));
@@ -197,7 +166,7 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
     const ahead = sources
       .filter((one) => one.kind !== 'REST' && isOwn(one))
       .reduce((sum, { left }) => sum.plus(left), NOTHING);
-    const own = sortedBy(rents.filter(isOwn), ({ kind }) => Number(kind === 'FROZEN'));
+    const own = rents.filter(isOwn).toSorted(frozenLast);
     const isBegun = ({ kind, covers }: CoveredRent) =>
       kind === 'OPENING' || covers.some((one) => one.source.kind === 'PAID');
     if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, RESTS);
@@ -229,7 +198,7 @@ function listLastToCover(sources: Sources, all: Sources): Sources {
   ];
 }
 
-/** Clerks recover a debt from a RENT bill by cutting it. */
+/** Clerks recover a debt by adjusting a RENT bill downward. The debt is allocated to the rent that this frees. */
 function coverCutRents({ books, rents }: Covering, sources: Sources): void {
   const isCut = (rent: Rent) =>
     rent.kind === 'PLAIN' && billOf(books, rent)?.cutTo != null && isByRent(books, rent);
@@ -260,7 +229,7 @@ function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimit
       (rent) => rent.partnerOrgId === source.partnerOrgId && isElsewhere(rent, source),
     );
     if (moved.length > 0 && !moved.some(({ month }) => month === source.month)) cover(source, near, roomIn);
-    // Money displaces a rest before it takes rent that another owner was paid for.
+    // A payment takes over the rent of an unpaid bill before it takes rent that another owner was paid for.
     cover(source, own, roomIn);
   }
   cover(source, own);
@@ -282,7 +251,7 @@ function listOwnMonth(source: CoverSource, rents: Rents): Rents {
   const usable = rents.filter(
     ({ month, kind }) => month === source.month && (kind !== 'FROZEN' || !actsAsProposal(source)),
   );
-  return sortedBy(usable, ({ kind }) => Number(kind === 'FROZEN'));
+  return usable.toSorted(frozenLast);
 }
 
 /**
@@ -292,17 +261,7 @@ function listOwnMonth(source: CoverSource, rents: Rents): Rents {
 function listOldestFirst(source: CoverSource, { books, rents }: Covering): Rents {
   const recoversDebt = (rent: Rent) =>
     !isByRent(books, rent) || rent.kind === 'OPENING' || rent.kind === 'GIVEN_BACK';
-  return sortedBy(
-    rents.filter((rent) => rent.month <= source.reach && (source.kind !== 'DEBT' || recoversDebt(rent))),
-    (rent) =>
-      2 * Number(isElsewhere(rent, source)) + (rent.kind === 'KEPT' ? -3 : Number(rent.kind === 'FROZEN')),
-  );
-}
-
-function isElsewhere({ partnerOrgId, projectCompanyId }: Rent | CoverSource, source: CoverSource): boolean {
-  return partnerOrgId !== source.partnerOrgId || projectCompanyId !== source.projectCompanyId;
-}
-
-function sortedBy<One>(all: readonly One[], rankOf: (one: One) => number): One[] {
-  return all.toSorted((one, other) => rankOf(one) - rankOf(other));
+  return rents
+    .filter((rent) => rent.month <= source.reach && (source.kind !== 'DEBT' || recoversDebt(rent)))
+    .toSorted(preferredBy(source));
 }
