@@ -61,6 +61,7 @@ import type { SlotRight } from '../src/store/tasks/slots.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 import { closeSegments } from './diff/close-segments.ts';
+import { askAboutDeductions } from './diff/follow-deductions.ts';
 import { followSides } from './diff/follow-sides.ts';
 import { lockPlatformStations, readPlatformSides } from './diff/read-platform-sides.ts';
 import { lockStations, readSides, type StationSides, type StationWithMapping } from './diff/read-sides.ts';
@@ -124,6 +125,7 @@ class DiffActor implements StageHandler {
     //    `src/domain/ledger/difference.ts`). If the partner's terms say so, bills that equal ours are verified first.
     const verified = await verifyByRule(tx, terms, sides);
     await followSides(tx, terms, verified);
+    await askAboutDeductions(tx, verified);
     const comparisons = await writeDifferences(tx, terms, verified, written);
 
     // Rare: bills that a later push has replaced were not compared, and end as SUPERSEDED.

@@ -9,6 +9,7 @@ import { amount } from '../../src/domain/money.ts';
 import type { PartnerTerms } from '../../src/store/ledger/difference-inputs.ts';
 import { verifyUntouchedBills } from '../../src/store/ledger/rule-verifications.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
+import { listChangesOfPaidRent } from './follow-deductions.ts';
 import type { StationSides } from './read-sides.ts';
 
 /** @returns the sides with the bills' new verification, which the differences then take over */
@@ -26,7 +27,11 @@ export async function verifyByRule(
         : [],
     ),
   );
-  const verified = await verifyUntouchedBills(tx, candidates);
+  const forClerks = new Set(await listChangesOfPaidRent(tx, sides));
+  const verified = await verifyUntouchedBills(
+    tx,
+    candidates.filter(({ partnerBillId }) => !forClerks.has(partnerBillId)),
+  );
   return sides.map((side) => ({
     ...side,
     months: side.months.map((month) =>

@@ -48,6 +48,10 @@ export function maxOfZeroAnd(value: Amount): Amount {
   return value.isNegative() ? ZERO : value;
 }
 
+export function greaterOf(one: Amount, other: Amount): Amount {
+  return one.greaterThan(other) ? one : other;
+}
+
 export function lesserOf(a: Amount, b: Amount): Amount {
   return a.lessThan(b) ? a : b;
 }

@@ -22,6 +22,9 @@ export interface Bill {
   rent: number;
   proposal: number | null;
   deduction: number;
+  freeze: number;
+  /** Of the last verified version before this one. */
+  accepted?: Pick<Bill, 'deduction' | 'freeze'> | null;
   verdict: 'NOT_VERIFIED' | 'VERIFIED' | 'UNQUALIFIED';
   paid: number;
   isInOrder: boolean;
@@ -43,6 +46,21 @@ export function cutOffIn({ cycle, ours }: Books, month: number): number {
   return month - (month % 12) - 1 + CUT_OFFS[cycle][month % 12]!;
 }
 
+/** Call it before a push changes the bill's amounts (OWE-16). */
+export function setVerdict(bill: Bill, verdict: Bill['verdict']): void {
+  const { deduction, freeze, accepted } = bill;
+  const wasVerified = bill.verdict === 'VERIFIED';
+  const isSame = accepted?.deduction === deduction && accepted.freeze === freeze;
+  if (verdict === 'NOT_VERIFIED' && wasVerified) bill.accepted = { deduction, freeze };
+  if (verdict === 'UNQUALIFIED' && isSame && (wasVerified || bill.paid <= 0)) bill.accepted = null;
+  bill.verdict = verdict;
+}
+
+function deductionOf({ verdict, deduction, accepted }: Bill): number {
+  const before = accepted?.deduction ?? 0;
+  return { VERIFIED: deduction, UNQUALIFIED: before, NOT_VERIFIED: Math.max(before, deduction) }[verdict];
+}
+
 export function restOf({ proposal, paid }: Bill): number {
   return Math.max(0, (proposal ?? 0) - paid);
 }
@@ -58,7 +76,7 @@ export function ourRentUpTo({ ours }: Books, last: number): number {
 /** All payments of the station together must not exceed this amount. */
 export function earnedBy(books: Books, today: number): number {
   const cutOff = cutOffIn(books, today);
-  const deductions = sum(books.bills.values(), (bill) => (bill.month <= cutOff ? bill.deduction : 0));
+  const deductions = sum(books.bills.values(), (bill) => (bill.month <= cutOff ? deductionOf(bill) : 0));
   return books.opening + ourRentUpTo(books, cutOff) - deductions;
 }
 
@@ -75,13 +93,17 @@ export function check(books: Books, today: number): Map<Bill, Result> {
     const byItsMonth =
       books.opening +
       ourRentUpTo(books, Math.max(bill.month, cutOffIn(books, bill.month))) -
-      sum(upToIt, ({ deduction, paid }) => deduction + paid) -
+      sum(upToIt, (one) => deductionOf(one) + one.paid) -
       claimed;
     const byToday =
       books.opening +
       ourRentUpTo(books, cutOff) -
-      sum(bills, ({ month, deduction, rent }) =>
-        month <= cutOff ? deduction : Math.max(0, deduction - Math.min(rent, books.ours.get(month) ?? rent)),
+      sum(
+        bills.map((one) => ({ ...one, deduction: deductionOf(one) })),
+        ({ month, deduction, rent }) =>
+          month <= cutOff
+            ? deduction
+            : Math.max(0, deduction - Math.min(rent, books.ours.get(month) ?? rent)),
       ) -
       sum(bills, ({ paid }) => paid) -
       claimed -

@@ -27,6 +27,7 @@ import {
   check,
   cutOffIn,
   earnedBy,
+  setVerdict,
   statusOf,
   sum,
 } from './proposals-model.ts';
@@ -158,7 +159,7 @@ export class Play {
     const change = ({ station, month }: Place, rent: number | null) => {
       const bill = station.bills.get(month);
       const isChanged = rent === null || rent !== (station.ours.get(month) ?? 0);
-      if (bill !== undefined && isChanged) bill.verdict = 'NOT_VERIFIED';
+      if (bill !== undefined && isChanged) setVerdict(bill, 'NOT_VERIFIED');
       if (rent === null) station.ours.delete(month);
       else station.ours.set(month, rent);
       this.#note(station, month, `our rent ${rent}`);
@@ -177,14 +178,14 @@ export class Play {
     const stations = [...Map.groupBy(places, ({ station }) => station)].map(([station, all]) => ({
       mapping: station.mapping,
       bills: all.map(({ month }) => {
-        const { rent, proposal, deduction } = this.#propose(station, month);
+        const { rent, proposal, deduction, freeze } = this.#propose(station, month);
         this.#note(station, month, `rent ${rent}, proposal ${proposal}, deduction ${deduction}`);
         return {
           bill_year_month: monthText(month),
           rent: yuan(rent),
           pre_rent: proposal === null ? null : yuan(proposal),
           deduction_amount: yuan(deduction),
-          freeze_amount: this.#random.pick(['0.00', '20.00']),
+          freeze_amount: yuan(freeze),
         };
       }),
     }));
@@ -218,7 +219,14 @@ export class Play {
       null,
     ]);
     const proposal = amount === null ? null : Math.max(0, amount);
-    const pushed = { rent, proposal, deduction, verdict: 'NOT_VERIFIED' } as const;
+    if (station.bills.has(month)) setVerdict(station.bills.get(month)!, 'NOT_VERIFIED');
+    const pushed = {
+      rent,
+      proposal,
+      deduction,
+      freeze: random.pick([0, 2_000]),
+      verdict: 'NOT_VERIFIED',
+    } as const;
     const bill = Object.assign(station.bills.get(month) ?? { month, paid: 0, isInOrder: false }, pushed);
     station.bills.set(month, bill);
     return bill;
@@ -234,7 +242,7 @@ export class Play {
         continue;
       const isRejected =
         bill.verdict === 'VERIFIED' || (bill.verdict === 'NOT_VERIFIED' && this.#random.chance(0.08));
-      bill.verdict = isRejected ? 'UNQUALIFIED' : 'VERIFIED';
+      setVerdict(bill, isRejected ? 'UNQUALIFIED' : 'VERIFIED');
       this.#note(station, bill.month, bill.verdict);
       verifications.push({ partnerBillId, acceptNo, partnerQueryStatus: bill.verdict, reason: 'Looked at' });
     }
@@ -287,7 +295,7 @@ export class Play {
       result: 'APPROVED',
       unqualifiedBills: excluded.map(({ orderBillId }) => ({ orderBillId, reason: 'Not as agreed' })),
     });
-    for (const { bill } of excluded) bill.verdict = 'UNQUALIFIED';
+    for (const { bill } of excluded) setVerdict(bill, 'UNQUALIFIED');
     await this.#release(order, excluded, 'excluded by the audit');
     const corrected = this.#random.chance(0.5) ? await this.#correctSome(0.5) : [];
     const passed = order.lines.filter(

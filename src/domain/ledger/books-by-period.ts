@@ -9,6 +9,7 @@ import { ownerIn } from '../overview/roof-periods.ts';
 import { coverRents } from '../owed/cover.ts';
 import { listPaidInPeriod, listTakenRent, usableOpeningOf } from '../owed/paid-in-period.ts';
 import { mappingOf, type RoofBooks } from '../owed/roof-books.ts';
+import { listDeductions, listEarnedRents } from './checked-earnings.ts';
 import { cutOffIn, isUpTo, type PeriodBooks, type StationBooks } from './earned-sums.ts';
 import { countedOf } from './worth.ts';
 
@@ -29,7 +30,8 @@ export function periodsOf(
   books: StationBooks,
   debts: 'in each period' | 'once' = 'in each period',
 ): PeriodBooks[] {
-  if (books.shared === null) return [unsplit(books)];
+  const whole = unsplit(books);
+  if (books.shared === null) return [whole];
   const { partnerOrgId } = books.shared;
   const roof = withBillsOf(books, books.shared.roof, partnerOrgId);
   const mapping = mappingOf(roof, partnerOrgId)!;
@@ -39,25 +41,26 @@ export function periodsOf(
   return starts.map((fromMonth, at) => {
     const next = starts[at + 1];
     const includes = (month: string) => month >= (fromMonth ?? '') && (next == null || month < next);
-    const hasOurRent = (month: string) => books.ourRents.some((one) => one.month === month);
+    const hasOurRent = (month: string) => whole.ourRents.some((one) => one.month === month);
     const { ownerId } = ownerIn(roof.owners, fromMonth ?? '');
     const isOwnersLast = next == null || ownerIn(roof.owners, next).ownerId !== ownerId;
     const hasDebtOf = (month: string) =>
       debts !== 'once' || (ownerIn(roof.owners, month).ownerId === ownerId ? includes(month) : isOwnersLast);
     const isAhead = (month: string) =>
-      debts !== 'once' && !isUpTo(month, cutOffIn(unsplit(books), books.currentMonth));
+      debts !== 'once' && !isUpTo(month, cutOffIn(whole, books.currentMonth));
     const period = { isAhead, mapping, includes, hasOurRent, hasDebtOf, ownerId };
-    const bills = books.bills.filter(({ month }) => includes(month)).map(countedOf);
+    const bills = whole.bills.filter(({ month }) => includes(month));
     const kept = sumOf(bills.map((bill) => bill.kept));
     const opening = includes(addMonths(mapping.activeFromMonth, -1))
       ? usableOpeningOf(roof, coverage, period)
       : amount(null);
     return {
-      ...unsplit(books),
+      ...whole,
       fromMonth,
       toMonth: next == null ? null : addMonths(next, -1),
       opening: moneyText(kept.plus(opening)),
-      ourRents: books.ourRents.filter(({ month }) => includes(month)),
+      ourRents: whole.ourRents.filter(({ month }) => includes(month)),
+      deductions: whole.deductions.filter(({ month }) => includes(month)),
       bills,
       payments: listPaidInPeriod(roof, coverage, period, opening),
       taken: listTakenRent(coverage, partnerOrgId),
@@ -66,13 +69,16 @@ export function periodsOf(
 }
 
 function unsplit(books: StationBooks): PeriodBooks {
+  const hasProposals =
+    books.carried?.hasProposals || books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL');
   return {
     ...books,
     bills: books.bills.map(countedOf),
     fromMonth: null,
     toMonth: null,
-    hasProposals:
-      books.carried?.hasProposals || books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL'),
+    hasProposals,
+    ourRents: hasProposals ? listEarnedRents(books) : books.ourRents,
+    deductions: listDeductions(books),
     ourLastMonth: books.ourRents.at(-1)?.month ?? null,
     taken: [],
   };

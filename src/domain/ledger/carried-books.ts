@@ -3,10 +3,18 @@
  * judgement (ACC-19). For example, June to August have 300 yuan of rent, 10 of deductions and 250 paid. From these three
  * sums, September's bill with a rent of 100 may propose 140.
  */
-import { amount, moneyText, sumOf } from '../money.ts';
+import { amount, moneyText } from '../money.ts';
 import { addMonths, earlierMonth } from '../month.ts';
 import { asOnePeriod } from './books-by-period.ts';
-import { type CarriedBills, cutOffIn, isOpen, type StationBooks, sumWhere } from './earned-sums.ts';
+import { listAcceptedDifferences, listDeductions, listUnbilledDeductions } from './checked-earnings.ts';
+import {
+  type CarriedBills,
+  cutOffIn,
+  isOpen,
+  type MonthAmount,
+  type StationBooks,
+  sumWhere,
+} from './earned-sums.ts';
 import { cutOffOf } from './payment-terms.ts';
 
 export interface CarriedBooks {
@@ -31,21 +39,25 @@ export function isWithinCutOff(
 
 /**
  * Adds up as many months as possible, but none after `lastMonth` or the cut-off. It stops before the first bill that the
- * check needs by itself: one with a rest, an order or a kept excess. Shared books are never carried.
+ * check needs by itself: one with an outstanding amount, an order or a kept excess, or ours with a deduction that the
+ * partner has not billed. Shared books are never carried.
  * @returns null if this would carry no further bill
  */
 export function carryBooks(books: StationBooks, lastMonth: string): CarriedBooks | null {
   const cutOff = books.shared === null ? cutOffIn(asOnePeriod(books), books.currentMonth) : null;
   if (cutOff === null) return null;
-  const toMonth = books.bills
-    .filter((bill) => isOpen(bill) || bill.isInOrder || !amount(bill.kept).isZero())
+  const needed = books.bills.filter((bill) => isOpen(bill) || bill.isInOrder || !amount(bill.kept).isZero());
+  const toMonth = [...needed, ...listUnbilledDeductions(books)]
     .map(({ month }) => addMonths(month, -1))
     .reduce(earlierMonth, earlierMonth(lastMonth, cutOff));
   const isCarried = (month: string) => month <= toMonth;
   const bills = books.bills.filter(({ month }) => isCarried(month));
   if (bills.length === 0) return null;
+  const addTo = (sum: string | undefined, amounts: readonly MonthAmount[]) =>
+    moneyText(sumWhere(amounts, isCarried).plus(amount(sum)));
   const sums = {
-    deductions: moneyText(sumOf([books.carried?.deductions, ...bills.map((bill) => bill.deduction)])),
+    deductions: addTo(books.carried?.deductions, listDeductions(books)),
+    acceptedDifferences: addTo(books.carried?.acceptedDifferences, listAcceptedDifferences(books)),
     hasProposals: asOnePeriod({ ...books, bills }).hasProposals,
     ourRent: moneyText(sumWhere(books.ourRents, isCarried)),
     ourLastMonth: books.ourRents.findLast(({ month }) => isCarried(month))?.month ?? null,

@@ -7,8 +7,9 @@ import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
 import { earlierMonth, laterMonth } from '../month.ts';
 import type { RoofBooks } from '../owed/roof-books.ts';
 import { isActive, type MappingPeriod } from '../stations/mapping-period.ts';
+import type { EarningBill } from './earnings.ts';
 import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
-import { lacksProposal, remainderOf, type ValuedBill } from './worth.ts';
+import { lacksProposal, remainderOf } from './worth.ts';
 
 /** The figures that an approval covers. It ends when one of the first three grows, or the excess does (AMT-5). */
 export interface ApprovedFigures {
@@ -36,9 +37,8 @@ export interface ProposalApproval extends ApprovedFigures {
   readonly reason: string;
 }
 
-export interface CheckedBill extends ValuedBill {
+export interface CheckedBill extends EarningBill {
   readonly month: string;
-  readonly isRejected: boolean;
   readonly isInOrder: boolean;
   readonly approval: ProposalApproval | null;
   /** The part of the opening balance that is a kept excess of this bill. */
@@ -52,9 +52,19 @@ export interface MonthAmount {
   readonly amount: string;
 }
 
+export interface OurRent extends MonthAmount {
+  readonly deduction?: string | null;
+}
+
+export interface Deduction extends MonthAmount {
+  /** The rent of the bill that has the deduction. */
+  readonly rent: string;
+}
+
 /** Replaces the oldest bills, which are due and have nothing left to pay (ACC-19). */
 export interface CarriedBills {
   readonly deductions: string;
+  readonly acceptedDifferences: string;
   readonly hasProposals: boolean;
 }
 
@@ -65,7 +75,7 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly currentMonth: string;
   readonly opening: string;
   /** The rents of our own bills, oldest first. */
-  readonly ourRents: readonly MonthAmount[];
+  readonly ourRents: readonly OurRent[];
   /** Oldest first. */
   readonly bills: readonly Bill[];
   readonly carried?: CarriedBills;
@@ -79,6 +89,9 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
 
 /** The part of a station's books that belongs to one owner and one project company (AMT-10). */
 export interface PeriodBooks extends Omit<StationBooks, 'shared'> {
+  /** In any order. At a station with proposals, they include the accepted differences of RENT bills. */
+  readonly ourRents: readonly MonthAmount[];
+  readonly deductions: readonly Deduction[];
   /** Null for the first period. */
   readonly fromMonth: string | null;
   /** Null for the last period. */
@@ -108,7 +121,9 @@ export interface EarnedSum {
 
 /** Whether the bill has a rest to judge. A rejected bill has one only while it is in an order. */
 export function isOpen(bill: CheckedBill): boolean {
-  return (!bill.isRejected || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero();
+  return (
+    (bill.verdict !== 'UNQUALIFIED' || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero()
+  );
 }
 
 export function sumOfRests(bills: readonly CheckedBill[]): Amount {
@@ -121,9 +136,7 @@ export function sumOfRests(bills: readonly CheckedBill[]): Amount {
  */
 export function sumByMonth(books: PeriodBooks, billMonth: string, claimed: Amount): EarnedSum {
   const upToMonth = laterMonth(billMonth, cutOffIn(books, billMonth) ?? billMonth);
-  const deductions = sumOf(
-    books.bills.filter(({ month }) => month <= billMonth).map((bill) => bill.deduction),
-  );
+  const deductions = sumWhere(books.deductions, (month) => month <= billMonth);
   const paid = sumWhere(books.payments, (month) => month <= billMonth);
   return sumOfParts(books, upToMonth, deductions, paid, claimed);
 }
@@ -134,9 +147,9 @@ export function sumByMonth(books: PeriodBooks, billMonth: string, claimed: Amoun
  */
 export function sumByToday(books: PeriodBooks, claimed: Amount = amount(null)): EarnedSum {
   const cutOff = cutOffIn(books, books.currentMonth);
-  const uncoveredOf = (bill: CheckedBill) => amount(bill.deduction).minus(coveredDeductionOf(books, bill));
-  const deductions = books.bills.reduce(
-    (sum, bill) => sum.plus(isUpTo(bill.month, cutOff) ? amount(bill.deduction) : uncoveredOf(bill)),
+  const uncoveredOf = (one: Deduction) => amount(one.amount).minus(coveredDeductionOf(books, one));
+  const deductions = books.deductions.reduce(
+    (sum, one) => sum.plus(isUpTo(one.month, cutOff) ? one.amount : uncoveredOf(one)),
     amount(null),
   );
   return sumOfParts(books, cutOff, deductions, sumOf(books.payments.map((one) => one.amount)), claimed);
@@ -146,7 +159,10 @@ export function sumByToday(books: PeriodBooks, claimed: Amount = amount(null)): 
  * A deduction after the cut-off is first taken from the rent of its own month, which does not count yet. Of the two
  * sides' rents, the lower one applies: with a deduction of 150 and rents of 100 and 200, 100 are covered.
  */
-function coveredDeductionOf({ ourRents }: PeriodBooks, { month, deduction, rent }: CheckedBill): Amount {
+function coveredDeductionOf(
+  { ourRents }: PeriodBooks,
+  { month, amount: deduction, rent }: Deduction,
+): Amount {
   const ours = ourRents.find((one) => one.month === month)?.amount ?? rent;
   return lesserOf(amount(deduction), lesserOf(amount(ours), amount(rent)));
 }
@@ -154,20 +170,21 @@ function coveredDeductionOf({ ourRents }: PeriodBooks, { month, deduction, rent 
 /** The amount that these months will add to the sum by today once they are due: 70 for a rent of 100 less 30 deducted. */
 export function netRentOf(books: PeriodBooks, includes: (month: string) => boolean): Amount {
   const rents = books.ourRents.filter(({ month }) => includes(month));
-  return books.bills
-    .filter((bill) => rents.some(({ month }) => month === bill.month))
-    .reduce((sum, bill) => sum.minus(coveredDeductionOf(books, bill)), sumOf(rents.map((one) => one.amount)));
+  return books.deductions
+    .filter((one) => rents.some(({ month }) => month === one.month))
+    .reduce((sum, one) => sum.minus(coveredDeductionOf(books, one)), sumOf(rents.map((one) => one.amount)));
 }
 
 function sumOfParts(
-  { opening, ourRents, fromMonth, toMonth, carried }: PeriodBooks,
+  { opening, ourRents, fromMonth, toMonth, carried, hasProposals }: PeriodBooks,
   upToMonth: string | null,
   deductionsOfBills: Amount,
   paid: Amount,
   claimed: Amount,
 ): EarnedSum {
   const deductions = deductionsOfBills.plus(amount(carried?.deductions));
-  const ourRent = sumWhere(ourRents, (month) => isUpTo(month, upToMonth));
+  const carriedDifferences = amount(hasProposals ? carried?.acceptedDifferences : null);
+  const ourRent = sumWhere(ourRents, (month) => isUpTo(month, upToMonth)).plus(carriedDifferences);
   return {
     fromMonth,
     upToMonth: upToMonth === null ? null : earlierMonth(upToMonth, toMonth ?? upToMonth),
@@ -198,10 +215,10 @@ export function sumWhere(amounts: readonly MonthAmount[], includes: (month: stri
  * rejected.
  */
 export function coveringRents(
-  ourRents: readonly MonthAmount[],
+  ourRents: readonly OurRent[],
   period: MappingPeriod,
   bills: readonly { readonly month: string; readonly partnerQueryStatus: string | null }[],
-): MonthAmount[] {
+): OurRent[] {
   return ourRents.filter(
     ({ month }) =>
       month < period.activeFromMonth ||

@@ -218,7 +218,7 @@ function hasUnclaimedRent(
   const bills = books.bills.filter((bill) => bill.month <= upToMonth);
   // If our bill is missing, the partner's rent counts instead. Otherwise that rent could be approved for another owner.
   const lackingOurs = bills.filter(
-    (bill) => !bill.isRejected && !books.ourRents.some(({ month }) => month === bill.month),
+    (bill) => bill.verdict !== 'UNQUALIFIED' && !books.ourRents.some(({ month }) => month === bill.month),
   );
   const claimed = sumOfRests(bills.filter(isClaiming)).minus(sumOf(lackingOurs.map(({ rent }) => rent)));
   return amount(sumByMonth({ ...books, cycle: null }, upToMonth, claimed).available).greaterThan(

@@ -1,5 +1,6 @@
 /** Turns a station's coverage into one account for each owner, with its open parts and their reasons (OWE-3). */
 
+import { isAgreed } from '../ledger/earnings.ts';
 import { isPayableStatus } from '../ledger/payment-status.ts';
 import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { countedOf, worthOf } from '../ledger/worth.ts';
@@ -18,7 +19,6 @@ import {
   billOf,
   companyIn,
   type DecidedPart,
-  isAgreed,
   isSameMonth,
   type LastPayment,
   mappingOf,

@@ -1,10 +1,11 @@
 /** Replaces the oldest months of a station by their sums once its account is even, so that they are not read again (OWE-9). */
 
-import { countedOf, remainderOf } from '../ledger/worth.ts';
+import { isAgreed } from '../ledger/earnings.ts';
+import { remainderOf } from '../ledger/worth.ts';
 import { amount, moneyText } from '../money.ts';
 import { FIRST_OWNER } from '../stations/periods.ts';
 import { advanceOf, calculateAccounts, type RoofAccounts } from './accounts.ts';
-import { billOf, type Carried, isAgreed, type RoofBooks } from './roof-books.ts';
+import type { Carried, RoofBooks } from './roof-books.ts';
 import { isOffset } from './settled-payments.ts';
 
 /** Between owners, companies and partners, money counts across months, so such a station is always read whole. */
@@ -33,15 +34,14 @@ export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carri
   if (last === undefined) return books.carried;
   const toMonth = last.month;
   const old = withMonths(books, (month) => month <= toMonth);
-  // A frozen amount is covered last, so its money may have to go to a later month first.
-  const counted = [
-    ...old.bills.map(countedOf),
-    ...old.ourBills.filter((one) => billOf(old, one) === undefined),
-  ];
-  if (counted.some(({ freeze }) => !amount(freeze).isZero())) return books.carried;
   // An offset against a later month may come from these.
   if (books.payments.some((one) => isOffset(one) && one.month > toMonth)) return books.carried;
-  const [account] = calculateAccounts(old).accounts;
+  const {
+    accounts: [account],
+    months,
+  } = calculateAccounts(old);
+  // A frozen amount is allocated last, so its money may have to go to a later month first.
+  if (months.some(({ freeze }) => !amount(freeze).isZero())) return books.carried;
   const isEven = account!.parts.every(({ reason }) => reason === 'ROUNDING' || reason === 'ADVANCE');
   if (!isEven || old.payments.some(({ state }) => state !== 'PAID')) return books.carried;
   const { balance, lastPayment } = account!;

@@ -1,4 +1,6 @@
 /** Says from which month a part of an account is open work for a clerk (OWE-5). */
+
+import { isAgreed } from '../ledger/earnings.ts';
 import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { addMonths, earlierMonth, laterMonth } from '../month.ts';
 import { spansOf } from '../stations/mapping-period.ts';
@@ -6,7 +8,6 @@ import type { OwedReason } from './owed-words.ts';
 import {
   awaitsVerdict,
   billOf,
-  isAgreed,
   isByRent,
   mappingOf,
   type PartnerMonth,

@@ -10,7 +10,7 @@ export function booksOfPartner(roof: RoofBooks, mapping: RoofMapping, currentMon
   const bills = roof.bills.filter(isOwn);
   const ourRents = roof.ourBills
     .filter(isOwn)
-    .map(({ month, rent }) => ({ month, amount: rent }))
+    .map(({ month, rent, deduction }) => ({ month, amount: rent, deduction }))
     .sort((one, other) => one.month.localeCompare(other.month));
   return {
     cycle: mapping.cycle,
@@ -22,7 +22,7 @@ export function booksOfPartner(roof: RoofBooks, mapping: RoofMapping, currentMon
       mapping,
       bills.map(({ month, verdict }) => ({ month, partnerQueryStatus: verdict })),
     ),
-    bills: bills.map((bill) => ({ ...bill, isRejected: bill.verdict === 'UNQUALIFIED', approval: null })),
+    bills: bills.map((bill) => ({ ...bill, approval: null })),
     payments: [],
     shared: { roof, partnerOrgId: mapping.partnerOrgId },
   };

@@ -1,4 +1,6 @@
 /** Lists the rent that the owners of a station have earned, and the deductions that exceed it (OWE-1). */
+
+import { earningsOf, isAgreed } from '../ledger/earnings.ts';
 import { countedOf, remainderOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, maxOfZeroAnd, sumOf } from '../money.ts';
 import { addMonths } from '../month.ts';
@@ -7,7 +9,6 @@ import { isActive } from '../stations/mapping-period.ts';
 import {
   billOf,
   companyIn,
-  isAgreed,
   isSameMonth,
   type PartnerMonth,
   type RoofBooks,
@@ -109,10 +110,8 @@ function listEarnedMonths(books: RoofBooks): EarnedMonth[] {
 
 function earnedIn(books: RoofBooks, of: PartnerMonth): EarnedMonth | null {
   const ours = books.ourBills.find((one) => isSameMonth(one, of));
-  const bill = billOf(books, of);
-  if (bill === undefined || !isAgreed(bill)) return ours ?? null;
-  const { rent, deduction, freeze } = countedOf(bill);
-  return { ...of, rent: bill.paymentBasis === 'RENT' ? rent : (ours?.rent ?? '0.00'), deduction, freeze };
+  const earned = earningsOf(billOf(books, of), ours);
+  return earned && { ...of, ...earned };
 }
 
 /** The mappings that began before this one, and have earned months. */

@@ -1,7 +1,9 @@
 /** The books of one of our stations, across its partners and owners. Its owners' accounts follow from them (OWE-1). */
+
+import { type EarningBill, isAgreed } from '../ledger/earnings.ts';
 import type { PaymentStatus } from '../ledger/payment-status.ts';
 import { type BasisChanges, basisOfMonth, cutOffOf, type PaymentCycle } from '../ledger/payment-terms.ts';
-import { remainderOf, type ValuedBill } from '../ledger/worth.ts';
+import type { ValuedBill } from '../ledger/worth.ts';
 import { type Amount, amount } from '../money.ts';
 import { laterMonth } from '../month.ts';
 import type { Owner } from '../overview/roof-periods.ts';
@@ -46,9 +48,8 @@ export interface PartnerMonth {
 
 export interface OurBill extends PartnerMonth, Pick<ValuedBill, 'rent' | 'deduction' | 'freeze'> {}
 
-export interface RoofBill extends PartnerMonth, ValuedBill {
+export interface RoofBill extends PartnerMonth, EarningBill {
   readonly partnerBillId: string;
-  readonly verdict: string | null;
   /** The month in which it first came. */
   readonly cameMonth: string;
   readonly paymentStatus: PaymentStatus;
@@ -174,12 +175,6 @@ export function isByRent(books: RoofBooks, of: PartnerMonth): boolean {
 export function awaitsVerdict(books: RoofBooks, of: PartnerMonth): boolean {
   const bill = billOf(books, of);
   return bill?.paymentBasis === 'RENT' && !isAgreed(bill) && bill.verdict !== 'UNQUALIFIED';
-}
-
-/** Whether the bill's figures count instead of our own bill's. A push ends a verification, but not a payment. */
-export function isAgreed(bill: RoofBill): boolean {
-  // The stored status is that from before the change which is being checked, so the figures decide.
-  return bill.verdict === 'VERIFIED' || (amount(bill.paid).greaterThan(0) && remainderOf(bill).isZero());
 }
 
 /** The last month that a proposal of this month may pay: its own, or the cut-off in that month if this is later. */

@@ -2,9 +2,11 @@
  * A forgotten proposal moves forward, so the rent that is left is always young. Its age is that of the *shortfall*: the
  * rent that was due when a bill came, and that the bills up to this one leave unproposed (OWE-12).
  */
+
+import { isAgreed } from '../ledger/earnings.ts';
 import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { type Amount, amount } from '../money.ts';
-import { allowanceOf, isAgreed, mappingOf, type RoofBill, type RoofBooks } from './roof-books.ts';
+import { allowanceOf, mappingOf, type RoofBill, type RoofBooks } from './roof-books.ts';
 import type { Rents } from './take-rent.ts';
 
 const IDLE_BILLS = 3;

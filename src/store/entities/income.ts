@@ -10,6 +10,7 @@
 import { p } from '@mikro-orm/core';
 import type { CarriedBooks } from '../../domain/ledger/carried-books.ts';
 import type { ProposalApproval } from '../../domain/ledger/earned-sums.ts';
+import type { AcceptedAmounts } from '../../domain/ledger/earnings.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
 import type { LostVerification, Rejecter, Verification } from '../../domain/ledger/verification.ts';
@@ -130,6 +131,8 @@ export const PartnerBill = defineTable({
     proposalApproval: p.json<ProposalApproval>().nullable(),
     /** The figures of our own bill, while a verdict has chosen our side. No push changes them (VER-20). */
     ourAmounts: p.json<OurAmounts>().nullable(),
+    /** They count while a proposal is not verified. Null: the bill has not changed since release 0.5.0 (OWE-16). */
+    acceptedAmounts: p.json<AcceptedAmounts>().nullable(),
     /** Clerks have decided that the bill is worth at least this. No push changes it (AMT-1). */
     raisedTo: money().nullable(),
     /** Clerks have decided that the bill is worth at most this, unless it is raised. No push changes it (AMT-1). */
@@ -241,7 +244,7 @@ export const CarriedBooksTable = defineTable({
   },
 });
 
-/** A paid bill whose verdict is asked again, because the side that does not count has changed (VER-21). */
+/** A bill that needs a verdict even if it is paid, because amounts that do not count have changed (VER-21, OWE-16). */
 export const AskedVerdict = defineTable({
   name: 'AskedVerdict',
   tableName: 'asked_verdict',

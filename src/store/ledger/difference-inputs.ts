@@ -9,7 +9,7 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { PartnerTable } from '../entities/partner.ts';
 import { AS, alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 import { hasBillsOfMonths } from './billed-months.ts';
-import { isEnteredByUs } from './chosen-sides.ts';
+import { isEnteredByUs, wasAsked } from './chosen-sides.ts';
 
 const partnerAccount = outerAlias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -43,9 +43,9 @@ const PARTNER_BILL_SIDE = sql`${partnerBill.id.as('billId')}, ${partnerAccount.i
     COALESCE(${partnerBill.preRent}, 0.00) ${AS.text('preRent')},
     COALESCE(${partnerBill.freezeAmount}, 0.00) ${AS.text('freeze')},
     COALESCE(${partnerBill.deductionAmount}, 0.00) ${AS.text('deduction')},
-    ${pick(partnerBill, 'paymentBasis', 'comparesDeductions', 'ourAmounts', 'raisedTo', 'cutTo')},
+    ${pick(partnerBill, 'paymentBasis', 'comparesDeductions', 'ourAmounts', 'acceptedAmounts', 'raisedTo', 'cutTo')},
     ${pick(partnerBill, 'partnerQueryStatus', 'paymentStatus', 'paidAmount', 'pushId', 'acceptNo', 'dataVersion')},
-    ${isEnteredByUs(partnerBill)} ${AS.numeric('isEnteredByUs')}`;
+    ${isEnteredByUs(partnerBill)} ${AS.numeric('isEnteredByUs')}, ${wasAsked(partnerBill)} ${AS.numeric('wasAsked')}`;
 
 export async function listPartnerBillSides(db: Db, billIds: readonly string[]): Promise<PartnerBillSide[]> {
   if (billIds.length === 0) return [];

@@ -13,6 +13,9 @@ import type { PartnerTerms } from './difference-inputs.ts';
 
 const orderBill = alias(OrderBill, 'o');
 
+/** Raise it when the sums change their meaning. Stored sums are then calculated again. */
+const SUMS_FORMAT = 2;
+
 /** The state of a station whose months can be carried forward. */
 export interface Carry {
   /** Null if no valid sums are stored. */
@@ -58,6 +61,7 @@ export async function readOpenMovements(
       return hash(
         'sha256',
         JSON.stringify([
+          SUMS_FORMAT,
           version,
           basisChanges,
           station.period,

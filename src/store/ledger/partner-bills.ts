@@ -38,6 +38,7 @@ import {
   sql,
   tableName,
 } from '../statement.ts';
+import { readAcceptedAmountsSql } from './accepted-amounts.ts';
 import { inGroups, listStationAccountsWithBills } from './carried-sums.ts';
 import { withPreRentLimit } from './counted-pre-rent.ts';
 import { isAnyImported, keepReplacedBills } from './former-bills.ts';
@@ -114,11 +115,13 @@ const NEW_VALUES = sql`${partnerBill.previousValues} = ${withPreRentLimit(PREVIO
 type TermsOfPushes = Awaited<ReturnType<typeof readTermsOfPushes>>;
 
 /** The partner is read before the bills are written, so that its row is not locked. */
-function readTermsOfPushes(db: Db, pushIds: readonly string[]) {
-  return db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'comparesDeductions', 'basisChanges')}, ${isAnyImported(pushIds)} ${AS.numeric('isImported')}
+async function readTermsOfPushes(db: Db, pushIds: readonly string[]) {
+  const terms =
+    await db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'comparesDeductions', 'basisChanges')}, ${isAnyImported(pushIds)} ${AS.numeric('isImported')}
       FROM ${push}
       JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
       WHERE ${push.pushId} IN (${pushIds}) LIMIT 1`);
+  return { ...terms, accepted: await readAcceptedAmountsSql(db) };
 }
 
 /**
@@ -129,7 +132,7 @@ async function updateExistingBills(
   db: Db,
   ranges: readonly RowRange[],
   pushIds: readonly string[],
-  { versioned, keepsVerdicts, comparesDeductions }: TermsOfPushes,
+  { versioned, keepsVerdicts, comparesDeductions, accepted }: TermsOfPushes,
 ): Promise<number> {
   // If the partner sends no `dataVersion` with its bills, all have the version 0.
   const version = versioned === 1 ? sql`COALESCE(${pushedRow.dataVersion}, 0)` : sql`0`;
@@ -142,7 +145,8 @@ async function updateExistingBills(
     setFlag(partnerBill.comparesDeductions, comparesDeductions),
   ];
   return db.change(
-    sql`${UPDATE} SET ${joined(flags, ', ')}, ${NEW_VALUES}, ${partnerBill.dataVersion} = ${version}
+    sql`${UPDATE} SET ${partnerBill.acceptedAmounts} = ${accepted.beforeChange(partnerBill)},
+      ${joined(flags, ', ')}, ${NEW_VALUES}, ${partnerBill.dataVersion} = ${version}
       WHERE ${push.pushId} IN (${pushIds}) AND ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
         AND ${isLaterInSql({ dataVersion: version, acceptNo: push.acceptNo }, partnerBill)}`,
   );
@@ -160,10 +164,10 @@ async function insertMissingBills(db: Db, ranges: readonly RowRange[], terms: Te
   await db.change(
     sql`INSERT INTO ${tableName(PartnerBill)}
   (${columnNames(PartnerBill, 'customerAccountId', 'partnerOrgId', 'billYearMonth', 'acceptNo', 'dataVersion')},
-   ${columnNames(PartnerBill, 'paymentBasis', 'comparesDeductions', ...WRITTEN.map(([name]) => name))},
+   ${columnNames(PartnerBill, 'paymentBasis', 'comparesDeductions', 'acceptedAmounts', ...WRITTEN.map(([name]) => name))},
          ${columnNames(PartnerBill, ...OF_WITHDRAWN, 'createTime')})
   SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
-         ${basis}, ${terms.comparesDeductions}, ${joined(SOURCES, ', ')},
+         ${basis}, ${terms.comparesDeductions}, ${terms.accepted.ofNewBill}, ${joined(SOURCES, ', ')},
          ${pick(withdrawn, ...OF_WITHDRAWN)}, COALESCE(${withdrawn.createTime}, NOW(3))
     FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}
        LEFT JOIN ${withdrawn.by('uk_withdrawn_bill')}
@@ -251,9 +255,15 @@ export async function resetVerification(
 ): Promise<void> {
   if (billIds.length === 0) return;
   const isMarked = why === 'PUSHED_AGAIN' ? sql`AND ${bills.reverifyFlag} = 1` : sql``;
+  // A push has kept the accepted amounts already, and those of another basis do not count.
+  const accepted =
+    why === 'PLATFORM_BILL_CHANGED'
+      ? (await readAcceptedAmountsSql(db)).beforeChange(bills)
+      : bills.acceptedAmounts;
   // `partnerQueryStatus` is the verification status. `AND NOT` skips bills that already have these values.
   await db.change(sql`UPDATE ${bills.by('PRIMARY')}
-      SET ${bills.lostVerification} = IF(${assign(bills, { partnerQueryStatus: 'VERIFIED' })}, ${why}, ${bills.lostVerification}),
+      SET ${bills.acceptedAmounts} = ${accepted},
+          ${bills.lostVerification} = IF(${assign(bills, { partnerQueryStatus: 'VERIFIED' })}, ${why}, ${bills.lostVerification}),
           ${assign(bills, { partnerQueryStatus: 'NOT_VERIFIED' })}, ${bills.unqualifiedFlag} = 0, ${bills.unqualifiedReason} = NULL,
           ${bills.lastUnqualifiedTime} = NULL, ${bills.reverifyFlag} = 1, ${bills.verifiedByRule} = 0
       WHERE ${bills.id} IN (${billIds}) ${isMarked}

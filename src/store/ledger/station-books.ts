@@ -136,7 +136,7 @@ function withPayments(
     hasOldRaise: raises?.has(row.partnerBillId) ?? false,
     paid: sums.get(row.month)?.paid ?? '0.00',
     isInOrder: sums.get(row.month)?.isInOrder ?? false,
-    isRejected: row.partnerQueryStatus === 'UNQUALIFIED',
+    verdict: row.partnerQueryStatus,
     isVerified: row.partnerQueryStatus === 'VERIFIED',
     isVerifiedByRule: row.verifiedByRule === 1,
     approval: row.proposalApproval ?? null,
@@ -173,7 +173,7 @@ function listBills(
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${bill.id.as('partnerBillId')},
                ${bill.billYearMonth.as('month')}, ${pick(bill, 'paymentBasis', 'rent', 'preRent', 'ourAmounts', 'raisedTo', 'cutTo')},
                ${bill.deductionAmount.as('deduction')}, ${bill.freezeAmount.as('freeze')},
-               ${pick(bill, 'partnerQueryStatus', 'verifiedByRule', 'proposalCheck', 'proposalApproval')}
+               ${pick(bill, 'partnerQueryStatus', 'verifiedByRule', 'acceptedAmounts', 'proposalCheck', 'proposalApproval')}
           FROM ${mapping.by('uk_mapping_partner_platform')}
           STRAIGHT_JOIN ${account.by('uk_partner_account')}
              ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
@@ -194,7 +194,7 @@ function listOurRents(
 ) {
   return db.many(
     sql`SELECT ${ourAccount.smallStationId.as('stationId')}, ${ourBill.billYearMonth.as('month')},
-               MIN(${ourBill.rent}) ${AS.text('amount')}
+               MIN(${ourBill.rent}) ${AS.text('amount')}, MAX(${ourBill.deductionAmount}) ${AS.textOrNull('deduction')}
           FROM ${ourAccount.by('idx_platform_account')}
           STRAIGHT_JOIN ${ourBill.by('uk_platform_bill')}
              ON ${ourBill.customerAccountId} = ${ourAccount.id} AND ${ourBill.delFlag} = 0

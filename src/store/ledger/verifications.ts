@@ -14,6 +14,7 @@ import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { AS, alias, assign, outerAlias, pick, type RowOf, sql, valueById } from '../statement.ts';
+import { readAcceptedAmountsSql } from './accepted-amounts.ts';
 import { isEnteredByUs, wasAsked } from './chosen-sides.ts';
 import { liftPreRentLimit } from './counted-pre-rent.ts';
 import { DIFFERENCE_AMOUNTS } from './difference-of-bill.ts';
@@ -142,6 +143,7 @@ export async function writeVerdicts(
   by: Rejecter,
 ): Promise<void> {
   await forgetStationTotals(db);
+  const accepted = await readAcceptedAmountsSql(db);
   for (const [verdict, equal] of Map.groupBy(verdicts, (one) => one.partnerQueryStatus)) {
     const rows = equal.map(({ partnerBillId, reason }) => ({ id: partnerBillId, reason }));
     const reason = valueById(bill.id, rows, (row) => row.reason);
@@ -161,7 +163,8 @@ export async function writeVerdicts(
       equal.length,
       'writing verdicts on bills',
       sql`UPDATE ${bill.by('PRIMARY')}
-        SET ${assign(bill, { partnerQueryStatus: verdict })}, ${ofRejection}, ${bill.verifiedByRule} = 0,
+        SET ${bill.acceptedAmounts} = ${accepted.atVerdict(bill, verdict)},
+            ${assign(bill, { partnerQueryStatus: verdict })}, ${ofRejection}, ${bill.verifiedByRule} = 0,
             ${bill.reverifyFlag} = 0, ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3)
         WHERE ${bill.id} IN (${rows.map((row) => row.id)})`,
     );

@@ -83,6 +83,7 @@ import { Migration20270301ListDownloads } from './20270301-list-downloads.ts';
 import { Migration20270302TemplatesOfBanks } from './20270302-templates-of-banks.ts';
 import { Migration20270310OneBook } from './20270310-one-book.ts';
 import { Migration20270320DutiesAndKeys } from './20270320-duties-and-keys.ts';
+import { Migration20270401AcceptedAmounts } from './20270401-accepted-amounts.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -168,4 +169,5 @@ export const migrations = [
   Migration20270302TemplatesOfBanks,
   Migration20270310OneBook,
   Migration20270320DutiesAndKeys,
+  Migration20270401AcceptedAmounts,
 ];

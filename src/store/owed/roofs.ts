@@ -215,7 +215,7 @@ async function listBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf) {
       sql`SELECT ${pick(account, 'partnerStationNo')}, ${bill.id.as('partnerBillId')}, ${bill.billYearMonth.as('month')},
                  ${pick(bill, 'paymentBasis', 'rent', 'preRent', 'ourAmounts', 'raisedTo', 'cutTo', 'paymentStatus')},
                  ${bill.deductionAmount.as('deduction')}, ${bill.freezeAmount.as('freeze')},
-                 ${bill.partnerQueryStatus.as('verdict')}, ${bill.proposalApproval.as('approval')}, ${pick(bill, 'createTime')},
+                 ${bill.partnerQueryStatus.as('verdict')}, ${bill.proposalApproval.as('approval')}, ${pick(bill, 'createTime', 'acceptedAmounts')},
                  ${second.amount.as('secondWorth')}, ${pick(second, 'paidToOthers')}
             FROM ${account.by('uk_partner_account')}
             STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0

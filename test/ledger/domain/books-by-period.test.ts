@@ -327,7 +327,8 @@ describe('the books by period: a change that is recorded after a payment', () =>
     // May's deduction takes 10 of the rent of April, whose order has been made already.
     station.receive({ 7: [50, 50] }).setOurRents({ 6: 150 });
     station.order(4).change('COMPANY', 5).order(6).approve(4).refresh();
-    expect(station.judgementOf(7)).to.include({ result: 'HELD', excess: '10.00' });
+    // June has earned the accepted 100, not our 150. So the orders of 200 exceed all earnings by 10, before July's 50.
+    expect(station.judgementOf(7)).to.include({ result: 'HELD', excess: '60.00' });
   });
 
   it('AMT-5 INV-1 one refresh takes back all of a kept excess that lapses, even if that divides an order anew', () => {

@@ -56,7 +56,13 @@ describe('carried months', () => {
   it('ACC-19 the sums stand for the months up to the given one, and further months are added to them', () => {
     const books = makeStation().books();
     const july = carryBooks(books, monthOf(7))!;
-    const sums = { ourRent: '200.00', deductions: '10.00', paid: '190.00', hasProposals: true };
+    const sums = {
+      ourRent: '200.00',
+      deductions: '10.00',
+      acceptedDifferences: '0.00',
+      paid: '190.00',
+      hasProposals: true,
+    };
     expect(july).to.deep.equal({ toMonth: monthOf(7), sums: { ...sums, ourLastMonth: monthOf(7) } });
     expect(carryBooks(withCarried(books, july), monthOf(7))).to.equal(null);
     expect(carryBooks(withCarried(books, july), monthOf(8))).to.deep.equal(carryBooks(books, monthOf(8)));
@@ -73,6 +79,25 @@ describe('carried months', () => {
       const { judgements } = checkProposals(withCarried(books, carryBooks(books, monthOf(8))!));
       expect(judgements.get(monthOf(9))).to.include({ result });
     });
+
+  it('ACC-19 AMT-4 the sums have an accepted difference of 30, and lack a rejected deduction', () => {
+    const station = new MemoryStation()
+      .setOurRents({ 7: 100 })
+      .push({ 7: [130, 'RENT'] })
+      .pay(7);
+    const books = station
+      .receive({ 8: [100, 10, 90], 9: [100, 201] })
+      .reject(8)
+      .books();
+    const { judgements } = checkProposals(withCarried(books, carryBooks(books, monthOf(8))!));
+    expect(judgements.get(monthOf(9))).to.include({ excess: '1.00' });
+  });
+
+  it('ACC-19 a month is not carried if only our own bill has its deduction', () => {
+    const books = makeStation().books();
+    const ourRents = [{ month: monthOf(5), amount: '100.00', deduction: '30.00' }, ...books.ourRents];
+    expect(carryBooks({ ...books, ourRents }, monthOf(8))).to.equal(null);
+  });
 
   it('ACC-19 a RENT bill is checked even if all proposals are carried', () => {
     const books = makeStation()

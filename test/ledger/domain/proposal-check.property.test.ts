@@ -12,11 +12,11 @@ import {
   assertStory,
   cutOffIn,
   deductionsOf,
+  earnedRentOf,
   FIRST_MONTH,
   hasProposals,
   lastMonthPaidBy,
   makeStation,
-  ourRentOf,
 } from './random-stations.ts';
 
 const NEVER_SOLD = { changesMax: 0 };
@@ -64,7 +64,7 @@ describe('the check of proposals, for any books', () => {
         const earnedBy = (rentUpTo: number, deductionsUpTo: number) =>
           rounded(
             station.opening +
-              ourRentOf(station, (one) => one <= rentUpTo) -
+              earnedRentOf(station, (one) => one <= rentUpTo) -
               deductionsOf(station, (one) => one <= deductionsUpTo),
           );
         for (const month of hasProposals(station) ? monthsWith(station, 'PASSED') : []) {

@@ -67,9 +67,9 @@ describe('the check of proposals: what a station has earned', () => {
     [(s) => s.push({ 8: [100, 0, 130] }), { results: { 7: 'HELD' }, shows: { 7: { excess: '30.00' } } }],
   );
 
-  itPlays('AMT-4 the deduction of a rejected bill counts', {}, [
+  itPlays('AMT-4 the deduction of a rejected bill does not count', {}, [
     (s) => s.receive({ 7: [100, 90, 10], 8: [100, 200] }).reject(7),
-    { shows: { 8: { result: 'HELD', excess: '10.00' } } },
+    { results: { 8: 200 } },
   ]);
 
   itPlays(

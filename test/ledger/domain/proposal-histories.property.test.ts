@@ -11,6 +11,7 @@ import {
   assertStory,
   cutOffIn,
   deductionsOf,
+  earnedRentOf,
   FIRST_MONTH,
   hasProposals,
   lastBillMonth,
@@ -81,13 +82,6 @@ describe('the check of proposals, over any history', () => {
           const figures = scopesOf(station, month).map((isOwn, at) => {
             const counts = (one: number) =>
               isOwn(one) && (isDue(one) || (isApprovedNow && station.ourRents.has(one)));
-            // A rejected bill's deduction is not one that the owner owes (OWE-1). Only its own period holds it back.
-            const isDeducted = (one: number) =>
-              counts(one) &&
-              !(
-                station.bills.get(one)!.isRejected &&
-                station.partiesIn(one).projectCompanyId !== projectCompanyId
-              );
             // An approved early order of another company takes no rent from this company (AMT-10).
             const early = [...approvedMonths]
               .filter((one) => isOwn(one) && !counts(one))
@@ -100,9 +94,9 @@ describe('the check of proposals, over any history', () => {
               );
             const earned =
               (isOwn(0) ? history.opening : 0) +
-              ourRentOf(station, counts) +
+              earnedRentOf(station, counts) +
               total(early) -
-              deductionsOf(station, isDeducted);
+              deductionsOf(station, counts);
             const got = sumOfOrders(
               station.orders.filter(
                 (one) => isOwn(one.month) && one.ownerId === ownerId && isCounted(one, at === 1),

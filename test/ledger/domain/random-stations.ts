@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { cutOffOf, lastBillMonthOf, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
 import { assertPromise } from '../../support/run/promises.ts';
-import { MemoryStation, monthOf, numberOf, rounded, total } from './memory-station.ts';
+import { type Bill, MemoryStation, monthOf, numberOf, rounded, total } from './memory-station.ts';
 
 /** Notes that a case has come to a situation that the property is about. */
 export type Reach<Situation> = (situation: Situation, isReached?: boolean) => void;
@@ -257,8 +257,28 @@ export function ourRentOf({ ourRents }: MemoryStation, includes: (month: number)
   return total([...ourRents].filter(([month]) => includes(month)).map(([, rent]) => rent));
 }
 
-export function deductionsOf({ bills }: MemoryStation, includes: (month: number) => boolean): number {
-  return total([...bills.values()].filter(({ month }) => includes(month)).map(({ deduction }) => deduction));
+/** A RENT bill that is paid in full counts although it is rejected. */
+function listCounting(station: MemoryStation, includes: (month: number) => boolean): Bill[] {
+  const isPaid = (month: number) => station.paidFor(month) > 0 && station.restOf(month) === 0;
+  return [...station.bills.values()].filter(
+    ({ month, isRejected, basis }) => includes(month) && (!isRejected || (basis === 'RENT' && isPaid(month))),
+  );
+}
+
+/** Our rent, and the differences of RENT bills. A higher rent counts as far as it is paid or deducted, and not kept. */
+export function earnedRentOf(station: MemoryStation, includes: (month: number) => boolean): number {
+  const differences = listCounting(station, includes)
+    .filter(({ basis }) => basis === 'RENT')
+    .map(({ month, rent, deduction, approval }) => {
+      const ours = station.ourRents.get(month) ?? 0;
+      const settled = Math.min(rent, station.paidFor(month) + deduction);
+      return rent < ours ? rent - ours : Math.max(0, settled - ours - Number(approval?.kept ?? 0));
+    });
+  return total([ourRentOf(station, includes), ...differences]);
+}
+
+export function deductionsOf(station: MemoryStation, includes: (month: number) => boolean): number {
+  return total(listCounting(station, includes).map(({ deduction }) => deduction));
 }
 
 export function hasProposals({ bills }: MemoryStation): boolean {

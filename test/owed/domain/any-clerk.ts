@@ -66,6 +66,7 @@ const PERCENTS_MIN = {
   'a held PROPOSAL bill': 10,
   'a held RENT bill': 3,
   'a debt': 20,
+  'a deduction from a paid month': 1,
 };
 
 export function assertAnyClerk(runs: number): Promise<void> {
@@ -97,6 +98,8 @@ export class AnyClerk {
   readonly #givenUp = new Map<string, number>();
   readonly #writtenOff = new Map<string, number>();
   readonly #ours = new Map<number, number | null>();
+  /** By month: the deduction of a proposal's last verified version before the present one. */
+  readonly #accepted = new Map<number, number>();
   readonly #paysOurs = new Set<number>();
 
   /** @param today is given if the steps are repeated through the API */
@@ -169,14 +172,34 @@ export class AnyClerk {
 
   #plan(month: number, rent: number | null): void {
     if (this.#ours.get(month) === rent) return;
+    this.#keepAccepted(month);
     this.#ours.set(month, rent);
     this.roof.plan(month, rent);
   }
 
   #push(month: number, choice: number): void {
-    const deduction = choice % 11 === 1 && !this.#isForApi ? 30 : 0;
+    const isProposal = this.#given.basis === 'PROPOSAL';
+    const deducts = isProposal ? choice % 11 < 3 : choice % 11 === 1 && !this.#isForApi;
+    const deduction = deducts ? 30 : 0;
+    const isPaid = Number(this.roof.billOf(month)?.paid) > 0;
+    const before = this.#balances();
+    this.#keepAccepted(month);
     const preRent = this.#given.basis === 'RENT' ? deduction : pick([100, 100, 0, 0, 200, 300], choice >> 1)!;
     this.roof.push(month, { rent: pick([100, 100, 130, 92.5], choice)!, preRent, deduction });
+    if (!isProposal) return;
+    // No money has moved, so a lower balance would be lower earnings.
+    for (const [at, balance] of this.#balances().entries())
+      expect(balance, 'a balance after a push alone').to.be.at.least(before[at]!);
+    if (isPaid && deducts) this.#seen.add('a deduction from a paid month');
+  }
+
+  #balances(): number[] {
+    return this.roof.accounts().map(({ balance }) => Number(balance));
+  }
+
+  #keepAccepted(month: number): void {
+    const bill = this.roof.billOf(month);
+    if (bill?.verdict === 'VERIFIED') this.#accepted.set(month, Number(bill.deduction));
   }
 
   #judge(month: number, verdict: Choice): void {
@@ -187,6 +210,9 @@ export class AnyClerk {
     if (verdict === 'PLATFORM') this.#seen.add('our amount');
     if (verdict === 'PLATFORM') this.#paysOurs.add(month);
     if (verdict === 'PARTNER' && !this.roof.entered.has(bill)) this.#paysOurs.delete(month);
+    const isPaidAndResent = Number(bill.paid) > 0 && bill.verdict !== 'VERIFIED';
+    if (verdict === 'UNQUALIFIED' && !isPaidAndResent && this.#accepted.get(month) === Number(bill.deduction))
+      this.#accepted.delete(month);
     this.roof.judge(month, verdict);
   }
 
@@ -294,6 +320,8 @@ export class AnyClerk {
   #rentOf(month: number): number {
     const bill = this.roof.billOf(month);
     const ours = this.#ours.get(month) ?? null;
+    if (bill?.paymentBasis === 'PROPOSAL' && bill.verdict !== 'VERIFIED')
+      return (ours ?? 0) - (this.#accepted.get(month) ?? 0);
     if (bill === undefined || (bill.verdict !== 'VERIFIED' && bill.paymentStatus !== 'PAID'))
       return ours ?? 0;
     if (this.#paysOurs.has(month) && ours === null) return 0;

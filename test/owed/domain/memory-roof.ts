@@ -175,7 +175,7 @@ export class MemoryRoof {
     if (rent !== null) this.ourBills.push({ ...of, rent: text(rent), deduction: null, freeze: null });
     else if (former !== undefined) this.#lost.add(`${partner}${month}`);
     const bill = this.billOf(month, partner);
-    if (bill !== undefined && Number(former?.rent ?? 0) !== (rent ?? 0)) bill.verdict = 'NOT_VERIFIED';
+    if (bill !== undefined && Number(former?.rent ?? 0) !== (rent ?? 0)) this.#endVerdict(bill);
     if (bill?.ourAmounts != null) bill.ourAmounts = this.#ourAmountsOf(bill);
     this.steps.push({ kind: 'plan', month, partner, rent });
     return this.refresh();
@@ -183,10 +183,36 @@ export class MemoryRoof {
 
   judge(month: number, verdict: Choice, partner = this.partner): this {
     const bill = this.billOf(month, partner)!;
+    const { deduction, freeze } = bill.acceptedAmounts ?? {};
+    const isWithdrawn =
+      verdict === 'UNQUALIFIED' &&
+      deduction === bill.deduction &&
+      freeze === bill.freeze &&
+      (bill.verdict === 'VERIFIED' || Number(bill.paid) <= 0);
+    if (isWithdrawn || bill.acceptedAmounts === null) bill.acceptedAmounts = {};
     bill.verdict = verdict === 'UNQUALIFIED' ? verdict : 'VERIFIED';
     if (verdict === 'PARTNER' && !this.entered.has(bill)) bill.ourAmounts = null;
     if (verdict === 'PLATFORM') bill.ourAmounts = this.#ourAmountsOf(bill);
     this.steps.push({ kind: 'judge', month, partner, verdict });
+    return this.refresh();
+  }
+
+  #endVerdict(bill: Stored<RoofBill>): void {
+    const { deduction, freeze, verdict, paymentBasis } = bill;
+    if (verdict === 'VERIFIED' && paymentBasis === 'PROPOSAL') bill.acceptedAmounts = { deduction, freeze };
+    bill.acceptedAmounts ??= {};
+    bill.verdict = 'NOT_VERIFIED';
+  }
+
+  /** Later bills have the basis PROPOSAL. */
+  beginProposals(from: number): this {
+    this.mappings.at(-1)!.basisChanges = [{ fromMonth: monthOf(from), basis: 'PROPOSAL' }];
+    return this;
+  }
+
+  /** The bills so far were written by release 0.5.0. */
+  asUpgraded(): this {
+    for (const bill of this.bills) bill.acceptedAmounts = null;
     return this.refresh();
   }
 
@@ -205,9 +231,11 @@ export class MemoryRoof {
       freeze: text(freeze),
     };
     const known = this.billOf(month, partner);
-    if (known !== undefined) this.entered.delete(known);
-    if (known !== undefined) Object.assign(known, amounts, { verdict: 'NOT_VERIFIED' });
-    else
+    if (known !== undefined) {
+      this.entered.delete(known);
+      this.#endVerdict(known);
+      Object.assign(known, amounts);
+    } else
       this.bills.push({
         ...amounts,
         partnerBillId: `${partner}${month}`,
@@ -220,6 +248,7 @@ export class MemoryRoof {
         verdict: 'NOT_VERIFIED',
         cameMonth: monthOf(this.today),
         ourAmounts: null,
+        acceptedAmounts: {},
         paymentStatus: 'NOT_VERIFIED',
         ...{
           paid: '0.00',

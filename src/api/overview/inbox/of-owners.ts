@@ -38,7 +38,7 @@ export const OWNER_SOURCES: readonly InboxSource[] = [
   {
     code: 'PAID_BILLS_CHANGED',
     actor: 'CLERK',
-    words: counted('paid bill', 'whose amounts now differ', '笔已付账单的双方金额现在不一致'),
+    words: counted('paid bill', 'with changed amounts to check', '笔已付账单的金额有变，待核对'),
     read: async ({ store }) => ({ count: await countAskedVerdicts(store), to: '/bills?askedAgain=true' }),
   },
   {

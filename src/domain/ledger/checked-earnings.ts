@@ -1,0 +1,69 @@
+/**
+ * Gives the proposal check the earnings of the owner's account (AMT-4). While a bill waits for its verdict, the check
+ * takes the higher of the accepted and the pushed deduction, because either may turn out to be true.
+ */
+import { amount, greaterOf, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
+import type { CheckedBill, Deduction, MonthAmount, OurRent, StationBooks } from './earned-sums.ts';
+import { earningsOf, isAgreed } from './earnings.ts';
+import { countedOf, type OurAmounts } from './worth.ts';
+
+type Bills = Pick<StationBooks, 'bills' | 'ourRents'>;
+
+export function listDeductions(books: Bills): Deduction[] {
+  const ofBills = books.bills.map((bill) => ({
+    month: bill.month,
+    rent: countedOf(bill).rent,
+    amount: checkedDeductionOf(bill, oursIn(books, bill.month)),
+  }));
+  // Release 0.5.0 ignored these, so they count only once a later bill has been pushed or judged.
+  const unbilled = listUnbilledDeductions(books)
+    .filter(({ month }) => books.bills.some((bill) => bill.month > month && bill.acceptedAmounts !== null))
+    .map(({ month, amount: rent, deduction }) => ({ month, rent, amount: deduction! }));
+  return [...ofBills, ...unbilled];
+}
+
+/** Our bills that have a deduction, in months for which the partner has sent no bill. */
+export function listUnbilledDeductions({ bills, ourRents }: Bills): OurRent[] {
+  return ourRents.filter(
+    ({ month, deduction }) => !amount(deduction).isZero() && !bills.some((bill) => bill.month === month),
+  );
+}
+
+function checkedDeductionOf(bill: CheckedBill, ours: OurAmounts | undefined): string {
+  const pushed = countedOf(bill).deduction ?? '0.00';
+  if (bill.acceptedAmounts === null) return pushed;
+  const earned = earningsOf(bill, ours)?.deduction ?? '0.00';
+  return bill.verdict === 'UNQUALIFIED' || amount(earned).greaterThan(pushed) ? earned : pushed;
+}
+
+/**
+ * By how much RENT bills have earned more or less than our own bills: 30 if their 130 was accepted for our 100. Rent
+ * above ours counts only as far as it is paid or deducted, so the check still holds that bill itself.
+ */
+export function listAcceptedDifferences(books: Bills): MonthAmount[] {
+  return books.bills
+    .filter((bill) => bill.paymentBasis === 'RENT' && bill.acceptedAmounts !== null && isAgreed(bill))
+    .map((bill) => {
+      const ours = amount(oursIn(books, bill.month)?.rent);
+      const { rent, deduction } = countedOf(bill);
+      const limit = greaterOf(ours, sumOf([bill.paid, deduction]));
+      const difference = lesserOf(amount(rent), limit).minus(ours);
+      // A kept excess has put this part into the opening balance already.
+      const kept = lesserOf(amount(bill.kept), maxOfZeroAnd(difference));
+      return { month: bill.month, amount: moneyText(difference.minus(kept)) };
+    });
+}
+
+/** Our rents with the accepted differences. */
+export function listEarnedRents(books: Bills): MonthAmount[] {
+  const byMonth = Map.groupBy([...books.ourRents, ...listAcceptedDifferences(books)], ({ month }) => month);
+  return [...byMonth].map(([month, same]) => ({
+    month,
+    amount: moneyText(sumOf(same.map((one) => one.amount))),
+  }));
+}
+
+function oursIn({ ourRents }: Bills, month: string): OurAmounts | undefined {
+  const ours = ourRents.find((one) => one.month === month);
+  return ours && { rent: ours.amount, deduction: ours.deduction ?? null, freeze: null };
+}
