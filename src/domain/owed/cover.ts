@@ -14,6 +14,7 @@ import { earlierMonth, laterMonth } from '../month.ts';
 import { frozenFirst, frozenLast, isElsewhere, preferredBy, sortByTurn } from './allocation-order.ts';
 import { type CoverSource, isMoney, isOwnersDebt, listSources, raiseOf } from './cover-sources.ts';
 import { OtherOwnerLimits } from './other-owner-limits.ts';
+import { comesBeforeProposals, takeOverRaises } from './raises.ts';
 import { type Earnings, listEarnings, ownedAmount, type Rent } from './rents.ts';
 import {
   allowanceOf,
@@ -54,7 +55,10 @@ export function coverRents(books: RoofBooks): Coverage {
     .sort((one, other) => one.month.localeCompare(other.month));
   const limits = new OtherOwnerLimits(books, all);
   const covering = { books, rents, limits };
-  const sources = sortByTurn(all, limits);
+  const sources = sortByTurn(
+    all.filter((one) => one.kind !== 'RAISE' || comesBeforeProposals(books, one)),
+    limits,
+  );
   // An approved second payment comes last, so that it does not take the rent that the first has paid.
   const { first = [], second = [] } = Object.groupBy(sources, ({ bill }) =>
     bill?.second == null ? 'first' : 'second',
@@ -68,7 +72,8 @@ export function coverRents(books: RoofBooks): Coverage {
   earnSecondPayments(covering, second);
   coverLaterMonths(covering, sources);
   displaceOtherOwnersMoney(covering, sources);
-  coverOldestMonths(covering, listLastToCover(sources, all));
+  coverUnpaidProposals(covering, sources);
+  coverRaises(covering, all);
   coverCutRents(covering, sources);
   return { ...earnings, rents, sources: all, otherOwnerLimits: limits.toStore(sources, rents) };
 }
@@ -108,10 +113,15 @@ function coverOwnMonths({ rents, limits }: Covering, sources: Sources): void {
 }
 
 function coverOldestMonths(covering: Covering, sources: Sources): void {
+  const raises: CoverSource[] = [];
   for (const [at, source] of sources.entries()) {
     if (at > 0 && isElsewhere(sources[at - 1]!, source)) coverBefore(source, covering, sources.slice(0, at));
+    if (source.kind === 'RAISE') coverBeforeRaise(source, covering, sources.slice(0, at));
     if (source.kind === 'DEBT' && !isByRent(covering.books, source)) coverTakenOver(covering, source);
     coverInOrder(source, listOldestFirst(source, covering), covering.limits);
+    // A raise that has just lost rent looks for other rent at once, before the next bill takes it.
+    if (source.kind === 'RAISE') raises.push(source);
+    else coverRaises(covering, raises);
   }
 }
 
@@ -125,6 +135,14 @@ function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): v
     { ...covering, rents },
     earlier.filter((one) => isElsewhere(one, next)),
   );
+}
+
+/** Prepayments are allocated now. Later they would take the raise's rent, when further bills have left it no other. */
+function coverBeforeRaise(raise: CoverSource, covering: Covering, earlier: Sources): void {
+  const rents = covering.rents.filter(({ month }) => month <= raise.reach);
+  coverLaterMonths({ ...covering, rents }, earlier);
+  coverUnpaidProposals(covering, earlier);
+  coverRaises(covering, earlier);
 }
 
 /** The rent that a partner has taken over is its oldest, so its debts lower that first, as in the check of its proposals. */
@@ -164,7 +182,7 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
     const isOwn = (one: CoverSource | Rent) =>
       one.ownerId === source.ownerId && one.partnerOrgId === source.partnerOrgId;
     const ahead = sources
-      .filter((one) => one.kind !== 'REST' && isOwn(one))
+      .filter((one) => !RESTS.includes(one.kind) && isOwn(one))
       .reduce((sum, { left }) => sum.plus(left), NOTHING);
     const own = rents.filter(isOwn).toSorted(frozenLast);
     const isBegun = ({ kind, covers }: CoveredRent) =>
@@ -180,7 +198,7 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
  */
 function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
   for (const source of [...sources, ...sources]) {
-    if (source.kind === 'REST' || source.left.isZero()) continue;
+    if (RESTS.includes(source.kind) || source.left.isZero()) continue;
     const payable = actsAsProposal(source)
       ? listOldestFirst(source, covering)
       : listOwnMonth(source, covering.rents);
@@ -190,12 +208,19 @@ function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
   }
 }
 
-/** A proposal that was displaced may find other rent. A raise takes only what nothing else covers. */
-function listLastToCover(sources: Sources, all: Sources): Sources {
-  return [
-    ...sources.filter((one) => one.kind === 'REST' && !one.isByRent),
-    ...all.filter(({ kind }) => kind === 'RAISE'),
-  ];
+/** An unpaid proposal that has lost its rent to a payment may find other rent, or else take that of a raise. */
+function coverUnpaidProposals(covering: Covering, sources: Sources): void {
+  for (const source of sources) {
+    if (source.kind !== 'REST' || source.isByRent || source.left.isZero()) continue;
+    const rents = listOwnersRents(source, covering);
+    cover(source, rents);
+    takeOverRaises(covering.books, source, rents);
+  }
+}
+
+function coverRaises(covering: Covering, sources: Sources): void {
+  for (const source of sources)
+    if (source.kind === 'RAISE' && !source.left.isZero()) cover(source, listOwnersRents(source, covering));
 }
 
 /** Clerks recover a debt by adjusting a RENT bill downward. The debt is allocated to the rent that this frees. */
@@ -264,4 +289,8 @@ function listOldestFirst(source: CoverSource, { books, rents }: Covering): Rents
   return rents
     .filter((rent) => rent.month <= source.reach && (source.kind !== 'DEBT' || recoversDebt(rent)))
     .toSorted(preferredBy(source));
+}
+
+function listOwnersRents(source: CoverSource, covering: Covering): Rents {
+  return listOldestFirst(source, covering).filter(({ ownerId }) => ownerId === source.ownerId);
 }

@@ -26,8 +26,8 @@ export const RESTS: Weaker = ['REST', 'RAISE'];
 export const UNDER_WAY: Weaker = ['ORDERED', 'REPORTED'];
 
 /**
- * Takes uncovered rent in this order. Only then does it displace rests, unless the source is a rest itself: so a bill
- * is held only if it must be.
+ * Takes unallocated rent in this order. If that is not enough, a payment or debt takes over the rent of raises, and
+ * then the rent of unpaid bills. So a bill is held only if it must be.
  * @param roomIn the most that the source may take of a rent
  */
 export function cover(
@@ -36,9 +36,12 @@ export function cover(
   roomIn?: (rent: CoveredRent) => Amount,
   isForOtherOwner = false,
 ): void {
-  for (const weaker of RESTS.includes(source.kind) ? [[]] : [[], RESTS])
-    for (const rent of rents)
+  const rounds: readonly Weaker[] = RESTS.includes(source.kind) ? [[]] : [[], ['RAISE'], RESTS];
+  for (const weaker of rounds)
+    for (const rent of rents) {
+      if (source.left.isZero()) return;
       take(source, rent, lesserOf(source.left, roomIn?.(rent) ?? source.left), weaker, isForOtherOwner);
+    }
 }
 
 export function displace(source: CoverSource, rents: Rents, weaker: Weaker): void {

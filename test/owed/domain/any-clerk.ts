@@ -18,6 +18,7 @@ import { assertPromise } from '../../support/run/promises.ts';
 import { type Choice, MemoryRoof, text } from './memory-roof.ts';
 
 const MONTHS = [7, 8, 9, 10];
+const FURTHER_MONTHS = [11, 12];
 const KINDS = [
   ...['plan', 'push', 'push', 'judge', 'judge', 'judge', 'judge', 'order', 'order', 'bank'],
   ...['decide', 'decide', 'decide', 'payIt', 'payIt', 'earlier', 'sell', 'company', 'refund', 'cameBack'],
@@ -66,6 +67,7 @@ const PERCENTS_MIN = {
   'a held PROPOSAL bill': 10,
   'a held RENT bill': 3,
   'a debt': 20,
+  'further bills after a raise': 3,
   'a deduction from a paid month': 1,
 };
 
@@ -73,7 +75,7 @@ export function assertAnyClerk(runs: number): Promise<void> {
   return assertPromise(
     'actions of any clerk',
     { runs, cases: anyActions(20), percentsMin: PERCENTS_MIN },
-    (actions) => new AnyClerk(actions).act(),
+    actAndPayIt,
   );
 }
 
@@ -81,8 +83,13 @@ export function assertAnyClerkAfterLateSale(runs: number): Promise<void> {
   return assertPromise(
     'actions after a late sale',
     { runs, cases: afterLateSale, percentsMin: { 'a held PROPOSAL bill': 10, 'a debt': 20 } },
-    (actions) => new AnyClerk(actions).act(),
+    actAndPayIt,
   );
+}
+
+function actAndPayIt(actions: Actions): (string | false)[] {
+  const clerk = new AnyClerk(actions);
+  return [...clerk.act(), actions.basis === 'PROPOSAL' && clerk.payItOnce() && 'further bills after a raise'];
 }
 
 const pick = <One>(all: readonly One[], choice: number): One | undefined => all[choice % all.length];
@@ -125,6 +132,42 @@ export class AnyClerk {
     }
     this.#assertBridge();
     return [...this.#seen];
+  }
+
+  /**
+   * Approves one "Pay it". Two correct bills come before the next order, and the purses must still get all of it.
+   * @returns false if the product offers none
+   */
+  payItOnce(): boolean {
+    const { roof } = this;
+    const payRuns = () => {
+      do this.#payAll();
+      while (Object.keys(roof.payable()).length > 0);
+    };
+    // A deduction that waits for its verdict holds payments, rightly.
+    for (const month of MONTHS) {
+      const bill = roof.billOf(month);
+      if (bill?.verdict === 'NOT_VERIFIED' && Number(bill.deduction) > 0) this.#judge(month, 'VERIFIED');
+    }
+    payRuns();
+    const offer = this.#listOptions().find(
+      ({ kind, partReason }) => kind === 'PAY' && partReason === 'NOT_PROPOSED',
+    );
+    if (offer === undefined) return false;
+    const { ownerId, amount } = offer;
+    const before = this.#purses.get(ownerId) ?? 0;
+    this.#move(ownerId, 'PAY', { amount });
+    for (const month of FURTHER_MONTHS)
+      roof.push(month, { preRent: 100 }).plan(month, 100).judge(month, 'VERIFIED');
+    payRuns();
+    const further = FURTHER_MONTHS.filter((month) => roof.ownerIn(month) === ownerId).map((month) =>
+      Number(roof.billOf(month)!.paid),
+    );
+    expect(
+      rounded((this.#purses.get(ownerId) ?? 0) - before - total(further)),
+      'paid beside the further bills',
+    ).to.be.at.least(Number(amount));
+    return true;
   }
 
   #take({ kind, month, choice }: Actions['actions'][number]): unknown {
@@ -217,7 +260,7 @@ export class AnyClerk {
   }
 
   #payAll(): void {
-    this.#order(MONTHS);
+    this.#order([...MONTHS, ...FURTHER_MONTHS]);
     this.#bank(2, '0');
   }
 
@@ -278,13 +321,17 @@ export class AnyClerk {
     roof.refund(payment, -Number(part!.amount));
   }
 
-  #decide(choice: number): void {
+  #listOptions() {
     const { roof } = this;
-    const options = roof.accounts().flatMap((account) =>
+    return roof.accounts().flatMap((account) =>
       listOptions(roof.books(), account, monthOf(roof.today))
         .filter(({ kind }) => kind !== 'WAIT')
         .map((option) => ({ ...option, ownerId: account.ownerId })),
     );
+  }
+
+  #decide(choice: number): void {
+    const options = this.#listOptions();
     if (options.length === 0) return;
     const { ownerId, kind, partReason, month } = pick(options, choice)!;
     this.#move(ownerId, kind, { partReason, month });

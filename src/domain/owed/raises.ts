@@ -1,0 +1,37 @@
+/**
+ * Keeps an approved upward adjustment (a raise) payable when further proposals come (OWE-17).
+ *
+ * A proposal is allocated to the oldest rent, which is the rent that the raise was approved for. So the raise is
+ * allocated first, in its bill's turn, and gives way only to a proposal that finds no other rent.
+ */
+import { amount } from '../money.ts';
+import type { CoverSource } from './cover-sources.ts';
+import { allowanceOf, isSameMonth, type RoofBooks } from './roof-books.ts';
+import { displace, type Rents } from './take-rent.ts';
+
+/** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
+export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): boolean {
+  return bills.some(
+    (bill) => bill.month > raise.month && bill.paymentBasis === 'PROPOSAL' && bill.acceptedAmounts !== null,
+  );
+}
+
+/**
+ * A partner that catches up takes the raise's place. The raise then shrinks for good, so it stays while the proposal
+ * may lack rent for another reason: our own bill has not come yet, or the proposal is unverified and too high anyway.
+ * @param rents the owner's rents that the proposal may pay
+ */
+export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
+  const raises = rents.flatMap(({ covers }) => covers).filter(({ source }) => source.kind === 'RAISE');
+  const waitsForOurBill = books.bills.some(
+    (bill) =>
+      bill.month <= proposal.month &&
+      bill.verdict !== 'UNQUALIFIED' &&
+      raises.some(({ source }) => source.month < bill.month) &&
+      !books.ourBills.some((ours) => isSameMonth(ours, bill)),
+  );
+  const raised = raises.reduce((sum, one) => sum.plus(one.amount), amount(null));
+  const fits = proposal.left.minus(raised).lessThanOrEqualTo(allowanceOf(books, proposal));
+  if (!waitsForOurBill && (fits || proposal.bill!.verdict === 'VERIFIED'))
+    displace(proposal, rents, ['RAISE']);
+}
