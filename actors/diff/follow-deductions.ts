@@ -1,8 +1,6 @@
 /** Makes sure that a clerk sees a proposal whose deduction or frozen amount would change a paid month (OWE-16). */
 import { listUnaccepted } from '../../src/domain/ledger/earnings.ts';
-import { coverRents } from '../../src/domain/owed/cover.ts';
-import { isMoney } from '../../src/domain/owed/cover-sources.ts';
-import { listCoveredMonths } from '../../src/domain/owed/covered-months.ts';
+import { isRentPaid } from '../../src/domain/owed/covered-months.ts';
 import { askVerdictsAgain, stopAsking } from '../../src/store/ledger/chosen-sides.ts';
 import type { PartnerBillSide } from '../../src/store/ledger/difference-inputs.ts';
 import { readRoofs } from '../../src/store/owed/roofs.ts';
@@ -40,15 +38,9 @@ export async function listChangesOfPaidRent(
     bills.map((bill) => bill.platformStationId),
     { openMonths: true },
   );
-  return bills.flatMap(({ billId, platformStationId, billYearMonth }) => {
-    const roof = roofs.get(platformStationId)!;
-    const paid = listCoveredMonths(
-      roof,
-      coverRents(roof),
-      (source, month) => isMoney(source) && month === billYearMonth,
-    );
-    return paid.length > 0 || billYearMonth <= (roof.carried?.toMonth ?? '') ? billId : [];
-  });
+  return bills
+    .filter((bill) => isRentPaid(roofs.get(bill.platformStationId)!, bill.billYearMonth))
+    .map(({ billId }) => billId);
 }
 
 interface Proposal extends PartnerBillSide {

@@ -32,6 +32,7 @@ import { showToday } from './overview/today.ts';
 import { OWNER_BALANCE_ROUTES } from './owed/owner-balances.ts';
 import { OWNER_DECISION_ROUTES } from './owed/owner-decisions.ts';
 import { showStationAccounts } from './owed/station-accounts.ts';
+import { WARNING_ROUTES } from './owed/warnings.ts';
 import { APPROVER_ROUTES } from './partners/approvers.ts';
 import { CREDENTIAL_ROUTES } from './partners/credentials.ts';
 import { PARTNER_ROUTES } from './partners/partners.ts';
@@ -126,6 +127,7 @@ const DECLARED = [
   ...OVERPAYMENT_ROUTES,
   showStationAccounts,
   ...OWNER_DECISION_ROUTES,
+  ...WARNING_ROUTES,
   ...STATEMENT_ROUTES,
   ...OWNER_BALANCE_ROUTES,
   ...RECONCILIATION_ROUTES,

@@ -49,17 +49,21 @@ describe('console: decisions about owners’ accounts', function () {
     await press(dialog, label);
   }
 
-  it('OWE-6 VER-20 one clerk pays our amount, asks from the bills and the household’s page, and another approves both at once', async () => {
+  it('OWE-6 OWE-18 VER-20 one clerk pays our amount, asks from the bills and the household’s page, and another approves both at once', async () => {
     const [sold, forgotten] = [await office.addHome(), await office.addHome()];
     await sold.sell(8);
     await sold.receive(proposing(0, 0, 300));
     await forgotten.receive(proposing(0, 0, 0, 0));
     const differing = await office.addHome({});
-    await differing.setOurRents({ 7: 100 });
+    await differing.setOurRents({ 6: 10, 7: 100 });
     await differing.push({ 7: [110, null] });
     const repaying = await office.addHome({});
     await repaying.receive({ 7: [100, null], 8: [100, null] });
     await repaying.pay();
+    const corrected = await office.addHome({});
+    await corrected.setOurRents({ 7: 100, 8: 100 });
+    await corrected.push({ 8: [200, null] });
+    await corrected.judge([8]);
     system = await startTestSystem({
       database: office.world.stages.testStore,
       skippedJobs: ['move-cut-offs'],
@@ -69,6 +73,7 @@ describe('console: decisions about owners’ accounts', function () {
 
     await lin.goto(`/console/bills?platformStationId=${differing.platformStationId}`);
     await press(lin, '核对');
+    await lin.getByRole('dialog').getByText('2025-06 还有 ¥10.00 租金未付').waitFor();
     await confirm(lin, '保存结论', /按我方金额付款/);
     await lin.getByRole('row', { name: /待付款.*按我方租金 ¥100\.00.*¥100\.00/ }).waitFor();
 
@@ -110,6 +115,17 @@ describe('console: decisions about owners’ accounts', function () {
     await lin.keyboard.press('Enter');
     await confirm(lin, '提交审批', undefined, '40');
     await accounts.getByRole('row', { name: /已退回.*2025-07.*40\.00.*待批准/ }).waitFor();
+
+    const warning = '2025-08 已核对通过的金额比我方多 ¥100.00';
+    await lin.goto(`/console/own-stations/${corrected.platformStationId}`);
+    await press(accounts, '处理…');
+    await lin.getByRole('radio', { name: /^补付/ }).check();
+    await lin.getByRole('dialog').getByText(warning).waitFor();
+    await confirm(lin, '提交审批');
+    await accounts.getByRole('row', { name: /补付.*待批准/ }).waitFor();
+    await wang.reload();
+    await press(wang.getByRole('row', { name: warning }), '批准');
+    await wang.getByRole('dialog').getByText(warning).waitFor();
     expect(browserErrors.flat()).to.deep.equal([]);
   });
 });

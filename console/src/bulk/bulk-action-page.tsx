@@ -15,6 +15,7 @@ import {
   resumeBulkRetry,
   resumeBulkVerification,
   showBulkActionOptions,
+  showBulkActionWarningsOptions,
   startBulkRetry,
   startBulkVerification,
   stopBulkRetry,
@@ -25,6 +26,7 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { pushPath, stationPath } from '../links.ts';
+import { BillWarnings } from '../owed/warnings.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
@@ -156,6 +158,12 @@ function Preview({ action }: { action: BulkAction }) {
   const { id, kind, pending, differing } = action;
   const { role, start } = CALLS_BY_KIND[kind];
   const isEmpty = pending.items === 0;
+  const warnings = useQuery({
+    ...showBulkActionWarningsOptions({ path: { id } }),
+    enabled: kind === 'VERIFY',
+    staleTime: 0,
+    refetchOnWindowFocus: false,
+  });
   return (
     <>
       <Alert
@@ -179,11 +187,13 @@ function Preview({ action }: { action: BulkAction }) {
           title={words.differing(formats.count(differing.items), formats.money(differing.amount))}
         />
       )}
+      <BillWarnings query={warnings} />
       {isEmpty ? null : (
         <Card size="small">
           <ConfirmButton
             role={role}
             label={words.start[kind]}
+            disabled={warnings.isLoading}
             about={words.startAbout[kind](formats.count(pending.items), formats.money(pending.amount))}
             reason={needsReason(action) ? 'required' : 'optional'}
             run={(reason) => start(id, reason)}

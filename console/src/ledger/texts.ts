@@ -135,6 +135,17 @@ export const verifying = (t: Say) => ({
     '该合作方按拟付租金付款，本就以我方租金为准；拟付超出的账单会待批准。',
   ),
   askedAgain: t('Paid, and the amounts have changed since', '已付款，之后金额有变'),
+  readingAccounts: t('Checking the owners’ accounts…', '正在检查户主账目…'),
+  warned: (count: string) =>
+    t(
+      `Read the warnings about ${counted(count, 'bill')} first. Your verdict will apply there too.`,
+      `请先查看以下 ${count} 张账单的提醒，本次结论同样适用于它们。`,
+    ),
+  firstWarned: (count: string) =>
+    t(
+      `More than ${count} bills have warnings. Narrow the filter to see the others.`,
+      `有提醒的账单超过 ${count} 张，请缩小筛选范围查看其余账单。`,
+    ),
   enteredByUs: t('Entered by us', '我方补录'),
   byOurRent: (amount: string) => t(`By our rent of ${amount}`, `按我方租金 ${amount}`),
   save: t('Save the verdict', '保存结论'),

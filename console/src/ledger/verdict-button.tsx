@@ -8,6 +8,7 @@ import { VERDICTS, type Verdict } from '../../../src/domain/ledger/verification.
 import { type PartnerBill, verifyBills } from '../api/client.ts';
 import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
 import { useFormats } from '../formats.ts';
+import { BillWarnings, useVerdictWarnings } from '../owed/warnings.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -27,7 +28,7 @@ export function householdOf(bill: PartnerBill): string {
 }
 
 function isPlain(bill: PartnerBill): boolean {
-  return bill.comparison?.status === 'MATCHED' && bill.rejectedBefore === null;
+  return bill.comparison?.status === 'MATCHED' && bill.rejectedBefore === null && !bill.askedAgain;
 }
 
 /** VERIFIED names no side. */
@@ -60,6 +61,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
   const [shown, setShown] = useState(bills);
   const [verdict, setVerdict] = useState<Choice | null>(null);
   const [partnerReason, setPartnerReason] = useState('');
+  const warnings = useVerdictWarnings(bills.map(({ id }) => id));
   const only = shown.length === 1 ? shown[0]! : null;
   const save = async (reason: string) => {
     const verifications = shown.map(({ id, acceptNo, comparison }) => ({
@@ -94,10 +96,11 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       width={DIALOG_WIDTH}
       button={button}
       reason={verdict !== 'UNQUALIFIED' && shown.every(isPlain) ? 'optional' : 'required'}
-      ready={verdict !== null}
+      ready={verdict !== null && !warnings.isFetching}
       successText={words.saved}
       onOpen={() => {
         setShown(bills);
+        void warnings.refetch();
         setPartnerReason('');
         setVerdict(bills.every(isPlain) ? choicesFor(bills)[0]! : null);
       }}
@@ -105,6 +108,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       about={
         <Flex vertical gap={12}>
           {only === null ? <ManyBills bills={shown} /> : <OneBill bill={only} />}
+          <BillWarnings query={warnings} isOfOne={only !== null} />
           <Radio.Group
             aria-label={labels.verification}
             value={verdict}

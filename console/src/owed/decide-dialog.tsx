@@ -17,6 +17,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { useTexts } from '../texts/language.ts';
 import { AT_ONCE_MAX, hintOf, useOutcomes } from './decisions/outcomes.tsx';
 import { isSettlement, useDecisions } from './decisions/use-decisions.ts';
+import { OwnerWarnings } from './warnings.tsx';
 
 const AMOUNT = /^\d{1,16}(\.\d{1,2})?$/;
 
@@ -181,6 +182,11 @@ function ChoicesOfOne({ account, reason, month, ...chosen }: OneProps) {
         return (
           <>
             <Choices choices={choices} {...chosen} />
+            <OwnerWarnings
+              warnings={
+                choices.find((one) => chosen.value && keyOf(one) === keyOf(chosen.value))?.warnings ?? []
+              }
+            />
             {choices.length === 0 && month === undefined ? (
               <Link to={`/own-stations/${path.id}`}>{words.toHousehold}</Link>
             ) : null}

@@ -14,12 +14,14 @@ import { maskCardNumbers } from '../../domain/masked.ts';
 import { describeEffects, worthsOf } from '../../domain/owed/decision-options.ts';
 import { DECISION_KIND_WORDS, DECISION_KINDS, OWED_REASONS } from '../../domain/owed/owed-words.ts';
 import type { Plan } from '../../domain/owed/plan-decision.ts';
+import { listDecisionWarnings } from '../../domain/owed/warnings.ts';
 import { SETTLEMENT_STATUSES } from '../../domain/payments/overpayments/overpayment.ts';
 import { SETTLEMENT_STATUS_WORDS } from '../../domain/payments/overpayments/overpayment-words.ts';
 import type { Language } from '../../domain/text.ts';
 import type { Db } from '../../store/db.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { findDecisionPage, listNamedDecisions } from '../../store/owed/decisions.ts';
+import { readRoofs } from '../../store/owed/roofs.ts';
 import { APPROVAL_COLUMNS } from '../approval-columns.ts';
 import * as fields from '../body-fields.ts';
 import { id, instant, money, month, namedSchema, text } from '../fields.ts';
@@ -28,6 +30,7 @@ import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { command, list } from '../route.ts';
 import { MUST_BE_ID, message } from '../schema-texts.ts';
+import { ownerWarnings, warningsIn } from './warnings.ts';
 
 const AT_ONCE_MAX = 500;
 const maskedReason = fields.reason.overwrite(maskCardNumbers);
@@ -75,6 +78,7 @@ const decision = namedSchema(
     billYearMonth: month.nullable(),
     untilMonth: month.nullable(),
     ...effectFields,
+    warnings: ownerWarnings.meta({ description: 'By the present books, while it waits for approval.' }),
     undoesDecisionId: id.nullable().meta({ description: 'If set, this undoes that one.' }),
     reason: text,
     status: z.enum(SETTLEMENT_STATUSES),
@@ -88,8 +92,19 @@ const decision = namedSchema(
 
 /** Newest first. */
 async function readDecisions(db: Db, ids: readonly string[], language: Language) {
-  return (await listNamedDecisions(db, ids)).map((one) => ({
+  const decisions = await listNamedDecisions(db, ids);
+  const waiting = decisions.filter((one) => one.status === 'PENDING' && one.undoesDecisionId === null);
+  const roofs = await readRoofs(
+    db,
+    waiting.map((one) => one.platformStationId),
+  );
+  const warningsOf = (one: (typeof decisions)[number]) => {
+    const roof = roofs.get(one.platformStationId);
+    return roof !== undefined && waiting.includes(one) ? listDecisionWarnings(roof, one) : [];
+  };
+  return decisions.map((one) => ({
     ...one,
+    warnings: warningsIn(language, warningsOf(one)),
     ...effectsOf(one, language),
     createTime: isoInstant(one.createTime),
     decidedTime: instantOrNull(one.decidedTime),

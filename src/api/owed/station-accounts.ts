@@ -6,6 +6,7 @@ import { listOptions } from '../../domain/owed/decision-options.ts';
 import { DECISION_KINDS, OWED_REASONS } from '../../domain/owed/owed-words.ts';
 import { hasRejectedRent } from '../../domain/owed/plan-decision.ts';
 import { billOf } from '../../domain/owed/roof-books.ts';
+import { listDecisionWarnings } from '../../domain/owed/warnings.ts';
 import { hasAgreedWorth } from '../../domain/payments/overpayments/overpayment.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
@@ -15,6 +16,7 @@ import { id, instant, money, month, namedSchema, text } from '../fields.ts';
 import { show } from '../route.ts';
 import { notFound } from '../stations/stations.ts';
 import { effectFields, effectsOf } from './owner-decisions.ts';
+import { ownerWarnings, warningsIn } from './warnings.ts';
 
 const part = z.strictObject({
   partnerOrgId: id,
@@ -38,6 +40,7 @@ const option = namedSchema(
     month: month.nullable().meta({ description: 'With CUT and DIVIDE: the month of the bill.' }),
     amount: money.meta({ description: 'The most that this decision can take.' }),
     ...effectFields,
+    warnings: ownerWarnings,
   }),
 );
 
@@ -95,6 +98,7 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
       options: (isFilling ? [] : listOptions(books, one, currentMonth)).map((possible) => ({
         ...possible,
         ...effectsOf(possible, language),
+        warnings: warningsIn(language, listDecisionWarnings(books, { ...possible, ownerId: one.ownerId })),
       })),
     }));
     return { currentMonth, isFilling, accounts };

@@ -2,7 +2,7 @@
 import { worthOf } from '../ledger/worth.ts';
 import { amount, moneyText } from '../money.ts';
 import { type Coverage, coverRents } from './cover.ts';
-import type { CoverSource } from './cover-sources.ts';
+import { type CoverSource, isMoney } from './cover-sources.ts';
 import type { PartnerMonth, RoofBooks } from './roof-books.ts';
 import { allowanceOf } from './roof-books.ts';
 
@@ -23,11 +23,24 @@ export function listCoveredMonths(
   });
 }
 
+/** Whether the payment or order of any bill is allocated to this month. */
+export function isRentPaid(books: RoofBooks, month: string): boolean {
+  if (month <= (books.carried?.toMonth ?? '')) return true;
+  return (
+    listCoveredMonths(books, coverRents(books), (source, paid) => isMoney(source) && paid === month).length >
+    0
+  );
+}
+
 /** The months that a partner's money covers through a bill of another month. No other partner may pay them (PAY-8). */
 export function listMonthsOfOtherBills(books: RoofBooks, coverage: Coverage) {
   if (books.mappings.length === 1) return [];
-  const isMoney = ({ kind }: CoverSource) => kind === 'PAID' || kind === 'ORDERED';
-  return listCoveredMonths(books, coverage, (source, month) => isMoney(source) && source.month !== month);
+  const isPaidOrOrdered = ({ kind }: CoverSource) => kind === 'PAID' || kind === 'ORDERED';
+  return listCoveredMonths(
+    books,
+    coverage,
+    (source, month) => isPaidOrOrdered(source) && source.month !== month,
+  );
 }
 
 /**

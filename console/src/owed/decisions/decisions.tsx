@@ -24,7 +24,7 @@ import { StationCell } from '../../parts/station-cell.tsx';
 import { SettlementActions, useKindText } from '../../payments/overpayments/settlements.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole, useMe } from '../../use-has-role.ts';
-import { AT_ONCE_MAX, hintOf, useOutcomes } from './outcomes.tsx';
+import { AT_ONCE_MAX, DecisionWarnings, hintOf, useOutcomes } from './outcomes.tsx';
 import { type DecisionFilters, type DecisionRow, isSettlement, useDecisions } from './use-decisions.ts';
 
 const TONES: Readonly<Record<Decision['status'], Tone>> = {
@@ -134,7 +134,11 @@ function Content({ row }: { row: DecisionRow }) {
         `${row.billYearMonth} ${words.reasons.BILL_OVERPAID}`,
         ...row.warnings.map((one) => overpayments.warnings[one]),
       ]
-    : [...(row.untilMonth === null ? [] : [words.until(formats.month(row.untilMonth))]), ...row.effects];
+    : [
+        ...(row.untilMonth === null ? [] : [words.until(formats.month(row.untilMonth))]),
+        ...row.effects,
+        ...row.warnings.map(({ message }) => message),
+      ];
   return (
     <div style={WRAPPED}>
       {isSettlement(row) ? kindOf(row) : <KindText decision={row} />}
@@ -215,6 +219,7 @@ function Verdicts({ decisions, isTicked = false }: { decisions: readonly Decisio
           </div>
         ),
       )}
+      <DecisionWarnings decisions={decisions} />
     </Flex>
   );
   const shared = { role: 'clerk', about, ready: ids.length <= AT_ONCE_MAX } as const;

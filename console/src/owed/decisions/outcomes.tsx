@@ -1,7 +1,9 @@
 /** Tells the clerk what a decision does, and which of many were refused and why. */
-import { App } from 'antd';
-import type { DecisionOption, OwnerDecisionOutcomes } from '../../api/client.ts';
+import { App, Flex } from 'antd';
+import type { ReactNode } from 'react';
+import type { DecisionOption, OwnerDecision, OwnerDecisionOutcomes } from '../../api/client.ts';
 import { useTexts } from '../../texts/language.ts';
+import { OwnerWarnings } from '../warnings.tsx';
 
 /** The API's limit for one request. */
 export const AT_ONCE_MAX = 500;
@@ -22,10 +24,15 @@ export function useOutcomes() {
         ? []
         : { why: refusal.message, name: householdName ?? platformStationNo ?? words.unnamed };
     });
-    if (refused.length === 0) return void message.success(successText);
+    // The dialog for one account has shown its warnings before the request.
+    const warned = items.flatMap(({ decision }) =>
+      items.length > 1 && decision?.warnings.length ? decision : [],
+    );
+    if (refused.length + warned.length === 0) return void message.success(successText);
     // A dialog of its own, because the reload may remove the button.
     modal.warning({
-      title: words.refused(items.length - refused.length, refused.length),
+      title:
+        refused.length === 0 ? words.warned : words.refused(items.length - refused.length, refused.length),
       okText: words.close,
       content: [
         refused.length < items.length && <p key="done">{successText}</p>,
@@ -36,9 +43,24 @@ export function useOutcomes() {
             {why}
           </p>
         )),
+        <DecisionWarnings key="warnings" decisions={warned} />,
       ],
     });
   };
+}
+
+export function DecisionWarnings({ decisions }: { decisions: readonly OwnerDecision[] }): ReactNode {
+  return (
+    <Flex vertical gap={8}>
+      {decisions.map(({ id, warnings, householdName, platformStationNo }) => (
+        <OwnerWarnings
+          key={id}
+          warnings={warnings}
+          subject={[householdName, platformStationNo].filter(Boolean).join(' · ')}
+        />
+      ))}
+    </Flex>
+  );
 }
 
 /** Two decisions do something else for another reason. */

@@ -47,6 +47,7 @@ export const decisions = (t: Say, language: Language) => ({
   ),
   kind: t('Decision', '处理方式'),
   kinds: wordsIn(language, DECISION_KIND_WORDS),
+  warned: t('Check these requests, and withdraw any that is wrong', '请检查以下申请，如有误请撤销申请'),
   kindHints: {
     PAY: t(
       'The owner gets this rent with one of their bills, although the partner has not proposed it.',

@@ -10,6 +10,7 @@ import {
   showOffsetMonthsOptions,
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
+import { OwnerWarnings } from '../../owed/warnings.tsx';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { TextField } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
@@ -35,6 +36,7 @@ export function SettleOverpayment({ partnerBillId, billYearMonth, household, ope
   const [month, setMonth] = useState<OffsetMonth | null>(null);
   // Null until the clerk types: the field then shows the highest possible amount.
   const [typed, setTyped] = useState<string | null>(null);
+  const present = useQuery({ ...showOffsetMonthsOptions({ path: { partnerBillId } }), enabled: false });
   const target = kind === 'OFFSET' ? month : null;
   const limit = target !== null && open.greaterThan(target.available) ? target.available : moneyText(open);
   const asked = typed ?? limit;
@@ -54,6 +56,7 @@ export function SettleOverpayment({ partnerBillId, billYearMonth, household, ope
       {kind === 'OFFSET' ? (
         <MonthChoice partnerBillId={partnerBillId} value={month} onChange={setMonth} />
       ) : null}
+      {kind === 'WRITTEN_OFF' ? null : <OwnerWarnings warnings={present.data?.warnings ?? []} />}
       <OffsetWarnings warnings={target?.warnings ?? []} />
       <TextField
         label={words.amount}
@@ -78,6 +81,7 @@ export function SettleOverpayment({ partnerBillId, billYearMonth, household, ope
       button={{ size: 'small' }}
       successText={words.requested}
       onOpen={() => {
+        void present.refetch();
         setKind(null);
         setMonth(null);
         setTyped(null);

@@ -11,6 +11,7 @@ import {
 } from '../../api/client.ts';
 import { optionalReason } from '../../api/optional-reason.ts';
 import { useFormats } from '../../formats.ts';
+import { OwnerWarnings } from '../../owed/warnings.tsx';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
@@ -80,7 +81,11 @@ function Approve({ settlement, summary }: { settlement: Settlement; summary: str
   const isOffset = offsetMonth !== null && settlement.undoesSettlementId === null;
   const months = useQuery({ ...showOffsetMonthsOptions({ path: { partnerBillId } }), enabled: false });
   const target = isOffset ? months.data?.months.find((one) => one.billYearMonth === offsetMonth) : undefined;
-  const warnings = target?.warnings ?? settlement.warnings;
+  const recovers = settlement.kind !== 'WRITTEN_OFF' && settlement.undoesSettlementId === null;
+  const ofAccount = (recovers && months.data?.warnings) || [];
+  const warnings = (target?.warnings ?? settlement.warnings).filter(
+    (one) => !ofAccount.some(({ code }) => code === one),
+  );
   return (
     <ActionButton
       role="clerk"
@@ -92,13 +97,14 @@ function Approve({ settlement, summary }: { settlement: Settlement; summary: str
       about={
         <Flex vertical gap={12}>
           {summary}
+          <OwnerWarnings warnings={ofAccount} />
           <OffsetWarnings warnings={warnings} />
         </Flex>
       }
       reason="optional"
       ready={!months.isFetching}
       button={{ size: 'small', type: 'primary' }}
-      onOpen={() => isOffset && months.refetch()}
+      onOpen={() => recovers && months.refetch()}
       run={(reason) =>
         approveOverpaymentSettlement({
           path: { id },

@@ -9,6 +9,8 @@ import { amount } from '../../../domain/money.ts';
 import { calculateAccounts } from '../../../domain/owed/accounts.ts';
 import { totalOf } from '../../../domain/owed/balances.ts';
 import { isSameMonth } from '../../../domain/owed/roof-books.ts';
+import type { Warning } from '../../../domain/owed/warning-words.ts';
+import { listRecoveryWarnings } from '../../../domain/owed/warnings.ts';
 import {
   entriesOf,
   type OffsetWarning,
@@ -26,6 +28,7 @@ import {
 import { assert, RefusedError } from '../../../errors/errors.ts';
 import { listAccessOf } from '../../../store/audit/account-access.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import type { Db } from '../../../store/db.ts';
 import { readRoofs } from '../../../store/owed/roofs.ts';
 import { reduceWriteOffs } from '../../../store/payments/overpayments/reduce-write-offs.ts';
 import {
@@ -138,8 +141,13 @@ export function approveSettlement(
     if (settlement.status === 'APPROVED') return settlement;
     requirePending(settlement);
     const { overpaid, target, warnings } = await check(tx, settlement, 'approval');
-    // Programs of earlier releases cannot accept OWNER_SHORT.
-    requireSeen(warnings, [...settlement.warnings, ...acceptedWarnings, 'OWNER_SHORT']);
+    // API clients of earlier releases do not know the last two warnings, so they need not accept them.
+    requireSeen(warnings, [
+      ...settlement.warnings,
+      ...acceptedWarnings,
+      'OWNER_SHORT',
+      'MAY_BE_CORRECTED_LATER',
+    ]);
 
     const undoneId = settlement.undoesSettlementId;
     const decidedBy = approver.name;
@@ -197,7 +205,22 @@ async function check(tx: Transaction, terms: Terms, step: SettlementStep): Promi
   if (refusal !== null) throw refuse(refusal.code, refusal.message);
   const warnings = isUndoing || target === null ? [] : warningsOf(overpaid, target);
   if (!isUndoing && target === null && (await leavesOwnerShort(tx, terms))) warnings.push('OWNER_SHORT');
+  const recovers = !isUndoing && terms.kind !== 'WRITTEN_OFF';
+  if (recovers && (await readRecoveryWarnings(tx, terms)).length > 0) warnings.push('MAY_BE_CORRECTED_LATER');
   return { overpaid, target, warnings };
+}
+
+/** A later bill may have recovered the overpayment already (OWE-18). */
+export async function readRecoveryWarnings(
+  db: Db,
+  {
+    platformStationId,
+    partnerOrgId,
+    billYearMonth,
+  }: Pick<Terms, 'platformStationId' | 'partnerOrgId' | 'billYearMonth'>,
+): Promise<Warning[]> {
+  const roof = (await readRoofs(db, [platformStationId])).get(platformStationId);
+  return roof === undefined ? [] : listRecoveryWarnings(roof, { partnerOrgId, month: billYearMonth });
 }
 
 /** An offset only moves the money within the account. */

@@ -5,6 +5,7 @@ import {
   approveSettlement,
   noSuchSettlement,
   noSuchSettlingBill,
+  readRecoveryWarnings,
   rejectSettlement,
   requestSettlement,
   requestUndoing,
@@ -41,6 +42,7 @@ import { billsAndAmount, id, instant, money, month, namedSchema, stationFields, 
 import { filter } from '../../filters.ts';
 import { amountColumn, column, STATION } from '../../headings.ts';
 import { readIdCursor } from '../../list-parameters.ts';
+import { ownerWarnings, warningsIn } from '../../owed/warnings.ts';
 import { command, list, show } from '../../route.ts';
 import { message } from '../../schema-texts.ts';
 
@@ -103,6 +105,9 @@ const offsetMonthsRoute = show('GET /overpayments/{partnerBillId}/offset-months'
   answer: namedSchema(
     'OffsetMonths',
     z.strictObject({
+      warnings: ownerWarnings.meta({
+        description: 'They apply to a refund, and to an offset against any month.',
+      }),
       months: z.array(
         z.strictObject({
           billYearMonth: month,
@@ -118,6 +123,7 @@ const offsetMonthsRoute = show('GET /overpayments/{partnerBillId}/offset-months'
     if (overpaid === null) throw noSuchSettlingBill(path.partnerBillId);
     const bills = await listPayableBillsBeside(store, path.partnerBillId);
     return {
+      warnings: warningsIn(language, await readRecoveryWarnings(store, overpaid)),
       months: bills.map((bill) => ({
         billYearMonth: bill.billYearMonth,
         available: moneyText(offsettableOf(bill, 'request')),

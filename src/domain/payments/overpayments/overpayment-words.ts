@@ -28,6 +28,10 @@ export const OFFSET_WARNING_WORDS: Words<OffsetWarning> = {
     en: 'The owner is then owed rent: this money covers it, or has come back already',
     zh: '处理后将欠付该户主租金：这笔款项已抵其他租金，或已登记过退回',
   },
+  MAY_BE_CORRECTED_LATER: {
+    en: 'A later bill was accepted below our amount: the partner may have recovered this money already',
+    zh: '之后有账单按低于我方的金额核对通过：合作方可能已扣回这笔钱',
+  },
   APPROVER_ACCOUNT: {
     en: 'The requester has set the approver’s password or identity',
     zh: '申请人设置过批准人的密码或企业账号',

@@ -17,7 +17,13 @@ export const SETTLEMENT_STATUSES = ['PENDING', 'APPROVED', 'REJECTED', 'UNDONE']
 export type SettlementStatus = (typeof SETTLEMENT_STATUSES)[number];
 
 /** The approval of any settlement may add `APPROVER_ACCOUNT` (USR-15). */
-export const OFFSET_WARNINGS = ['DEDUCTION', 'OTHER_NAME', 'APPROVER_ACCOUNT', 'OWNER_SHORT'] as const;
+export const OFFSET_WARNINGS = [
+  'DEDUCTION',
+  'OTHER_NAME',
+  'APPROVER_ACCOUNT',
+  'OWNER_SHORT',
+  'MAY_BE_CORRECTED_LATER',
+] as const;
 export type OffsetWarning = (typeof OFFSET_WARNINGS)[number];
 
 /** The state of a partner's bill, worked out from its payments and settlements. Amounts are CNY. */

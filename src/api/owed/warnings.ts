@@ -1,0 +1,112 @@
+/** Warnings that a verdict or a decision may lower an owner's rent, or settle the same money twice (OWE-16, OWE-18). */
+import { z } from 'zod';
+import { noSuchAction } from '../../actions/bulk/start-action.ts';
+import { inSteps } from '../../domain/in-steps.ts';
+import { ownerIn } from '../../domain/overview/roof-periods.ts';
+import { WARNING_CODES, type Warning } from '../../domain/owed/warning-words.ts';
+import { listVerdictWarnings } from '../../domain/owed/warnings.ts';
+import type { Language } from '../../domain/text.ts';
+import { findBulkAction } from '../../store/bulk/bulk-actions.ts';
+import { listDoubtfulBills } from '../../store/bulk/doubtful-bills.ts';
+import type { Db } from '../../store/db.ts';
+import { listVerifiableBills } from '../../store/ledger/verifications.ts';
+import { readRoofs } from '../../store/owed/roofs.ts';
+import { id, month, namedSchema, text } from '../fields.ts';
+import { filter } from '../filters.ts';
+import { show } from '../route.ts';
+
+const BILLS_MAX = 100;
+
+export const ownerWarnings = z.array(
+  namedSchema(
+    'OwnerWarning',
+    z.strictObject({
+      code: z.enum(WARNING_CODES),
+      message: text,
+      advice: text.meta({ description: 'The recommended way. A request need not follow or acknowledge it.' }),
+    }),
+  ),
+);
+
+export function warningsIn(language: Language, warnings: readonly Warning[]): z.infer<typeof ownerWarnings> {
+  return warnings.map(({ code, message, advice }) => ({
+    code,
+    message: message[language],
+    advice: advice[language],
+  }));
+}
+
+const warnedBill = z.strictObject({
+  partnerBillId: id,
+  platformStationId: id,
+  partnerStationNo: text,
+  householdName: text.nullable(),
+  billYearMonth: month,
+  warnings: ownerWarnings,
+});
+type WarnedBill = z.infer<typeof warnedBill>;
+
+const answer = namedSchema(
+  'VerificationWarnings',
+  z.strictObject({
+    bills: z.array(warnedBill).meta({ description: `Only bills with a warning, at most ${BILLS_MAX}.` }),
+    hasMore: z.boolean(),
+  }),
+);
+
+const ofBills = show('GET /verification-warnings', {
+  id: 'showVerificationWarnings',
+  summary: 'Show what the owners’ accounts say against verifying these bills as they are',
+  filters: { partnerBillIds: filter.ids('The bills.', BILLS_MAX) },
+  answer,
+  read: ({ store }, { language }, { partnerBillIds }) => readWarnings(store, partnerBillIds ?? [], language),
+});
+
+const ofPreview = show('GET /bulk-actions/{id}/warnings', {
+  id: 'showBulkActionWarnings',
+  summary: 'Show the warnings of the bills that a bulk verification has not verified yet',
+  takesLong: true,
+  ids: { id: noSuchAction },
+  answer,
+  async read({ store }, { path, language }) {
+    if ((await findBulkAction(store, path.id)) === null) throw noSuchAction(path.id);
+    return readWarnings(store, await listDoubtfulBills(store, path.id), language);
+  },
+});
+
+export const WARNING_ROUTES = [ofBills, ofPreview] as const;
+
+async function readWarnings(
+  db: Db,
+  billIds: readonly string[],
+  language: Language,
+): Promise<z.infer<typeof answer>> {
+  const bills: WarnedBill[] = [];
+  for (const some of inSteps(billIds, BILLS_MAX)) {
+    bills.push(...(await listWarnedBills(db, some, language)));
+    if (bills.length > BILLS_MAX) break;
+  }
+  return { bills: bills.slice(0, BILLS_MAX), hasMore: bills.length > BILLS_MAX };
+}
+
+async function listWarnedBills(
+  db: Db,
+  billIds: readonly string[],
+  language: Language,
+): Promise<WarnedBill[]> {
+  const rows = await listVerifiableBills(db, billIds);
+  const roofs = await readRoofs(
+    db,
+    rows.flatMap((row) => row.platformStationId ?? []),
+  );
+  return rows.flatMap(({ partnerBillId, platformStationId, partnerStationNo, billYearMonth }) => {
+    if (platformStationId === null) return [];
+    const roof = roofs.get(platformStationId);
+    const bill = roof?.bills.find((one) => one.partnerBillId === partnerBillId);
+    if (roof === undefined || bill === undefined) return [];
+    const warnings = warningsIn(language, listVerdictWarnings(roof, bill));
+    const { householdName } = ownerIn(roof.owners, billYearMonth);
+    const names = { partnerBillId, platformStationId, partnerStationNo, householdName, billYearMonth };
+    return warnings.length === 0 ? [] : { ...names, warnings };
+  });
+}

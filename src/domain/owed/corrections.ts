@@ -1,0 +1,60 @@
+/**
+ * Finds corrections that a partner may have made inside a later RENT bill (OWE-18). If it omits May and bills 200 for
+ * June, accepting June makes June's rent 200, and May stays owed. Only a clerk can tell whether this is the same money.
+ */
+import { isAgreed } from '../ledger/earnings.ts';
+import { countedOf, type OurAmounts } from '../ledger/worth.ts';
+import { type Amount, amount } from '../money.ts';
+import { ownerIn } from '../overview/roof-periods.ts';
+import type { OwedReason } from './owed-words.ts';
+import { allowanceOf, isSameMonth, type RoofBill, type RoofBooks } from './roof-books.ts';
+
+/** Whether a bill pays more or less than our own bill. */
+export type Direction = 'MORE' | 'LESS';
+
+/** The open items that a difference in each direction could settle. */
+export const CORRECTED_REASONS: Readonly<Record<Direction, readonly OwedReason[]>> = {
+  MORE: ['NO_BILL', 'NOT_PROPOSED'],
+  LESS: ['BILL_OVERPAID', 'PAID_TOO_MUCH'],
+};
+
+export interface BillDifference {
+  readonly bill: RoofBill;
+  readonly direction: Direction;
+  /** Positive. */
+  readonly amount: Amount;
+  /** False if it is a deduction that "our amount" would keep, because our bill states none (VER-20). */
+  readonly endsWithOurAmount: boolean;
+}
+
+/** @param figures the partner's, or those of the chosen side */
+export function findDifference(books: RoofBooks, bill: RoofBill, figures: OurAmounts): BillDifference | null {
+  const ours = books.ourBills.find((one) => isSameMonth(one, bill));
+  if (bill.paymentBasis !== 'RENT' || ours === undefined) return null;
+  const difference = netOf(figures).minus(netOf(ours));
+  if (difference.abs().lessThanOrEqualTo(allowanceOf(books, bill))) return null;
+  return {
+    bill,
+    direction: difference.isNegative() ? 'LESS' : 'MORE',
+    amount: difference.abs(),
+    endsWithOurAmount: difference.isPositive() || ours.deduction !== null || amount(bill.deduction).isZero(),
+  };
+}
+
+/** The accepted differences of the owner's bills after this month, oldest first. */
+export function listLaterDifferences(
+  books: RoofBooks,
+  { ownerId, month }: Readonly<Record<'ownerId' | 'month', string>>,
+  direction: Direction,
+): BillDifference[] {
+  return books.bills
+    .filter(
+      (bill) => bill.month > month && isAgreed(bill) && ownerIn(books.owners, bill.month).ownerId === ownerId,
+    )
+    .flatMap((bill) => findDifference(books, bill, countedOf(bill)) ?? [])
+    .filter((one) => one.direction === direction);
+}
+
+function netOf({ rent, deduction }: OurAmounts): Amount {
+  return amount(rent).minus(amount(deduction));
+}

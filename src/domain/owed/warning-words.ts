@@ -1,0 +1,152 @@
+/** The texts of the warnings before a verdict or a decision: the facts, and the way that settles the money once. */
+import type { Withheld } from '../ledger/earnings.ts';
+import { type Amount, amount, lesserOf, moneyText } from '../money.ts';
+import type { Text } from '../text.ts';
+import type { BillDifference } from './corrections.ts';
+import { DECISION_KIND_WORDS } from './owed-words.ts';
+
+export const WARNING_CODES = [
+  'DEDUCTION_CHANGED',
+  'MAY_CORRECT_EARLIER_MONTH',
+  'MAY_BE_CORRECTED_LATER',
+] as const;
+
+export interface Warning {
+  readonly code: (typeof WARNING_CODES)[number];
+  readonly message: Text;
+  readonly advice: Text;
+}
+
+type Items = readonly { readonly month: string; readonly amount: string | Amount }[];
+
+const { PAY, GIVEN_UP, OFFSET, WRITTEN_OFF } = DECISION_KIND_WORDS;
+const NAMED_MONTHS_MAX = 3;
+const WITHHELD_WORDS = {
+  deduction: { en: 'the deduction', zh: '抵扣' },
+  freeze: { en: 'the frozen amount', zh: '冻结金额' },
+};
+
+export function changedDeduction(
+  changed: readonly (keyof Withheld)[],
+  pushed: Withheld,
+  counted: Withheld,
+): Warning {
+  const changes = changed.map((name) => {
+    const [from, to] = [counted, pushed].map((one) => yuan(amount(one[name])));
+    const { en, zh } = WITHHELD_WORDS[name];
+    return { en: `${en} from ${from} to ${to}`, zh: `${zh}从 ${from} 改为 ${to}` };
+  });
+  return {
+    code: 'DEDUCTION_CHANGED',
+    message: {
+      en: `This bill changes ${changes.map(({ en }) => en).join(', and ')}.`,
+      zh: `这张账单把${changes.map(({ zh }) => zh).join('，')}。`,
+    },
+    advice: {
+      en: 'Verify it only if the change is right, because it changes what the owner gets. If you mark it as unqualified, the former amounts count, and its payments stand.',
+      zh: '这会改变户主可得的租金，请确认无误后再核对通过。判为不合格则仍按原金额计算，已付款项不受影响。',
+    },
+  };
+}
+
+export function explainedDifference(difference: BillDifference, open: Items): Warning {
+  const code = 'MAY_CORRECT_EARLIER_MONTH';
+  const [by, sum, months] = [yuan(difference.amount), yuan(totalOf(open)), monthsOf(open)];
+  if (difference.direction === 'MORE')
+    return {
+      code,
+      message: {
+        en: `This bill is ${by} above ours, and the owner is still owed ${sum} for ${months}. The partner may have added that rent here.`,
+        zh: `这张账单比我方多 ${by}，而该户主 ${months} 还有 ${sum} 租金未付，合作方可能把它并入了这张账单。`,
+      },
+      advice: {
+        en: `If so, pay our amount, and then choose “${PAY.en}” for the earlier rent on the household’s page. With the partner’s amount, that rent stays open and can be paid twice.`,
+        zh: `如属实，请按我方金额付款，再到农户页面“${PAY.zh}”之前的租金。若按合作方金额付款，那笔租金仍显示未付，可能重复支付。`,
+      },
+    };
+  const settled = yuan(lesserOf(difference.amount, totalOf(open)));
+  return {
+    code,
+    message: {
+      en: `This bill is ${by} below ours, and the owner was overpaid ${sum} for ${months}. The partner may be recovering that money here.`,
+      zh: `这张账单比我方少 ${by}，而该户主 ${months} 多付了 ${sum}，合作方可能在这张账单中扣回。`,
+    },
+    advice: difference.endsWithOurAmount
+      ? {
+          en: `If so, pay our amount, and recover the overpayment on the household’s page (“${OFFSET.en}”) before you order this bill. With the partner’s amount, the overpayment stays open and can be recovered twice.`,
+          zh: `如属实，请按我方金额付款，并在提交付款前到农户页面扣回多付款（“${OFFSET.zh}”）。若按合作方金额付款，多付款仍显示未结，可能重复扣回。`,
+        }
+      : {
+          en: `The deduction applies with either side’s amount. If it recovers that money, verify the bill, and mark ${settled} of the overpayment as “${WRITTEN_OFF.en}” on the household’s page. An offset would recover it twice.`,
+          zh: `无论按哪一方金额，这笔抵扣都会扣除。如属实，请核对通过，再到农户页面“${WRITTEN_OFF.zh}”多付款 ${settled}。再做抵减会重复扣回。`,
+        },
+  };
+}
+
+export function paidAlready(difference: BillDifference, paid: Items): Warning {
+  const [by, months] = [yuan(difference.amount), monthsOf(paid)];
+  return {
+    code: 'MAY_CORRECT_EARLIER_MONTH',
+    message: {
+      en: `This bill is ${by} above ours, and a supplementary payment of ${by} for ${months} is already approved.`,
+      zh: `这张账单比我方多 ${by}，而 ${months} 已批准补付 ${by}。`,
+    },
+    advice: {
+      en: 'If this is the same rent, pay our amount. The partner’s amount would pay it twice.',
+      zh: '如是同一笔租金，请按我方金额付款，否则会重复支付。',
+    },
+  };
+}
+
+export function billedLater(later: readonly BillDifference[]): Warning {
+  return {
+    ...acceptedDifference(later),
+    advice: {
+      en: `If so, mark this bill as unqualified, and choose “${GIVEN_UP.en}” for its rent on the household’s page. Otherwise it is paid twice.`,
+      zh: `如属实，请把这张账单判为不合格，再到农户页面对其租金选择“${GIVEN_UP.zh}”，否则会重复支付。`,
+    },
+  };
+}
+
+/** @param later at least one, all in the same direction */
+export function acceptedDifference(later: readonly BillDifference[]): Warning {
+  const code = 'MAY_BE_CORRECTED_LATER';
+  const items = later.map((one) => ({ month: one.bill.month, amount: one.amount }));
+  const [by, months] = [yuan(totalOf(items)), monthsOf(items)];
+  if (later[0]!.direction === 'MORE')
+    return {
+      code,
+      message: {
+        en: `For ${months}, ${by} more than our own amount was accepted. That may already include this rent.`,
+        zh: `${months} 已核对通过的金额比我方多 ${by}，其中可能已包含这笔租金。`,
+      },
+      advice: {
+        en: `If so, do not pay it again. Choose “${GIVEN_UP.en}” for the part that is included.`,
+        zh: `如属实，请勿再补付，已包含的部分请改选“${GIVEN_UP.zh}”。`,
+      },
+    };
+  return {
+    code,
+    message: {
+      en: `For ${months}, ${by} less than our own amount was accepted. That may already recover this overpayment.`,
+      zh: `${months} 已核对通过的金额比我方少 ${by}，可能已扣回这笔多付款。`,
+    },
+    advice: {
+      en: `If so, do not recover it again. Choose “${WRITTEN_OFF.en}” for the part that is recovered.`,
+      zh: `如属实，请勿再扣回，已扣回的部分请改选“${WRITTEN_OFF.zh}”。`,
+    },
+  };
+}
+
+function yuan(value: Amount): string {
+  return `¥${moneyText(value)}`;
+}
+
+function totalOf(items: Items): Amount {
+  return items.reduce((sum, one) => sum.plus(one.amount), amount(null)).abs();
+}
+
+function monthsOf(items: Items): string {
+  const months = [...new Set(items.map(({ month }) => month))].sort();
+  return months.length > NAMED_MONTHS_MAX ? `${months[0]} – ${months.at(-1)}` : months.join(', ');
+}
