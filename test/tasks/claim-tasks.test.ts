@@ -209,6 +209,17 @@ describe('tasks: claiming', () => {
     await held.release();
   });
 
+  for (const own of [[], ['own']])
+    it(`ENG-8 an open claim of ${own.length} tasks hides no task of the next partner`, async () => {
+      for (const code of own) await makeTask(store, code);
+      await makeTask(store, 'next partner', { partner_org_id: '8' });
+      await store.transaction('test', async (tx) => {
+        expect(codes(await claimTasks(made.engine, tx, right, 50))).to.deep.equal(own);
+        const due = await lockDueTasks(other, { stage: STAGE, partnerOrgId: '8', limit: 50 });
+        expect(codesOf(due)).to.deep.equal(['next partner']);
+      });
+    });
+
   it('ENG-8 if two slots claim at the same time, each task is claimed exactly once', async () => {
     await makeTasks(
       store,

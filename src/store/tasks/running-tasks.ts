@@ -33,6 +33,12 @@ const t = alias(Task);
 export type DueTask = TaskRow & { readonly waitedUs: string };
 
 const IS_DUE = sql`(${t.claimable} = 1 AND ${t.nextExecuteTime} <= NOW(3))`;
+/**
+ * MariaDB also locks the index entry after a range, which may be another partner's oldest task. That partner's claim
+ * would skip it. So MariaDB, which alone executes this comment, gets no range of times. It locks the partner's first
+ * tasks up to the limit, and `lockDueTasks` leaves out those that are not due yet.
+ */
+const MAY_BE_DUE = sql`(${t.claimable} = 1 AND (${t.nextExecuteTime} <= NOW(3) /*M! OR TRUE */))`;
 const isRenewed = (ids: readonly string[]) => sql`
   (${t.id} IN (${ids}) AND ${t.activation} = ${Activation.ACTIVE}
                        AND ${t.delFlag} = 0)`;
@@ -60,9 +66,9 @@ export async function lockDueTasks(
   const { among } = where;
   const isWanted =
     among === undefined
-      ? IS_DUE
+      ? MAY_BE_DUE
       : sql`${t.id} IN (${among.ids}) AND (${IS_DUE} OR ${isRenewed(among.renewed)})`;
-  return db.many<DueTask>(
+  const tasks = await db.many<DueTask>(
     sql`SELECT ${TASK_COLUMNS},
                  TIMESTAMPDIFF(MICROSECOND, ${t.nextExecuteTime}, NOW(3)) ${AS.text('waitedUs')}
        FROM ${t.by(among === undefined ? 'idx_task_claim' : 'PRIMARY')}
@@ -75,6 +81,7 @@ export async function lockDueTasks(
       ORDER BY ${among === undefined ? sql`${t.nextExecuteTime}, ${t.retryCount}, ${t.id}` : t.id}
       LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`,
   );
+  return among === undefined ? tasks.filter((task) => Number(task.waitedUs) >= 0) : tasks;
 }
 
 interface Holder {
