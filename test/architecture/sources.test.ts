@@ -116,12 +116,12 @@ describe('architecture: source files', () => {
     expect(sets.filter((codes, index) => sets.indexOf(codes) !== index)).to.deep.equal([]);
   });
 
-  // Only `npm run test:deploy` runs on MariaDB.
+  // CI runs on MySQL, but on Ubuntu both the product and its tests get MariaDB.
   it('no statement uses syntax that MariaDB 10.11.7 lacks', () => {
     const lacked =
       /FOR SHARE|FOR UPDATE OF|LATERAL|MEMBER OF|->>|->\s*'\$|\bAS \w+\s+ON DUPLICATE|@@server_uid/;
     expect(lacked.exec('SELECT 1 FOR SHARE')?.[0]).to.equal('FOR SHARE');
-    const files = list([...PRODUCTION, '{examples,bench}/**/*.ts']);
+    const files = list([...PRODUCTION, '{examples,bench}/**/*.ts', 'test/!(architecture)/**/*.ts']);
     expect(files).to.include('src/store/text-in-sql.ts');
     expect(files.filter((file) => lacked.test(withoutComments(file)))).to.deep.equal([]);
   });

@@ -60,7 +60,7 @@ describe('a pause in the console', function () {
     await until('all slots to be free', 30_000, async () => {
       const slots = await store.many(
         sql`SELECT ${pick(Slots, 'holder', 'fence')} FROM ${Slots}
-             WHERE ${Slots.partnerOrgId} = ${partnerOrgId} FOR SHARE`,
+             WHERE ${Slots.partnerOrgId} = ${partnerOrgId} LOCK IN SHARE MODE`,
       );
       return slots.every(({ holder }) => holder === null) ? true : null;
     });

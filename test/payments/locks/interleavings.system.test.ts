@@ -27,6 +27,7 @@ import { AS, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../../support/database/database.ts';
+import { FOR_SHARE } from '../../support/database/shared-lock.ts';
 import { Batches, Locks, Orders, Sessions, Slots, Tasks, Versions } from '../../support/database/tables.ts';
 import { WatchedStore } from '../../support/database/watched-store.ts';
 import {
@@ -502,7 +503,7 @@ describe('lock release: two transactions at the same time', () => {
       // A row that exists, but that SKIP LOCKED leaves out, is locked.
       const heldSlots = sql`SELECT * FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`;
       expect(await store.many(heldSlots)).to.have.length(1);
-      expect(await store.many(sql`${heldSlots} FOR SHARE SKIP LOCKED`)).to.have.length(0);
+      expect(await store.many(sql`${heldSlots} ${FOR_SHARE} SKIP LOCKED`)).to.have.length(0);
       expect([await countTasks(store), await countUnlockedTasks(store)]).to.deep.equal([1, 0]);
     } finally {
       await held.release();

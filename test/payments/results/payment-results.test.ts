@@ -16,6 +16,7 @@ import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { BillSnapshot, IncomeDifference } from '../../../src/store/entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformBill } from '../../../src/store/entities/income.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
+import { memberText } from '../../../src/store/text-in-sql.ts';
 import { listAudit } from '../../support/api/control-plane.ts';
 import {
   Differences,
@@ -252,7 +253,7 @@ describe('payment: results of payments', () => {
       await send([paid(0, '110.00', 'one'), paid(1, '110.00', 'two'), failed(2, 'three')]);
       const audited = await world.store.many(
         sql`SELECT SUBSTRING_INDEX(${OperationLogs.eventId}, ':', -1) ${AS.text('event')},
-                   ${OperationLogs.detail}->>'$.lockReleaseReason' ${AS.text('reason')}
+                   ${memberText(OperationLogs.detail, 'lockReleaseReason')} ${AS.text('reason')}
               FROM ${OperationLogs} WHERE ${OperationLogs.targetId} = ${submit.versionId} ORDER BY ${OperationLogs.id}`,
       );
       expect(audited).to.deep.equal([

@@ -8,6 +8,7 @@ import { Task } from '../../../src/store/entities/engine.ts';
 import type { SqlValue } from '../../../src/store/statement.ts';
 import { AS, columnNames, joined, pick, type Statement, sql, where } from '../../../src/store/statement.ts';
 import { TASK_COLUMNS, type TaskRow } from '../../../src/store/tasks/tasks.ts';
+import { FOR_SHARE } from '../database/shared-lock.ts';
 import { Handovers, Tasks } from '../database/tables.ts';
 
 type Property = keyof (typeof Task)['~entity'] & string;
@@ -83,7 +84,7 @@ export async function turnWhereTasksAre<Stage extends string>(
 
 /** Counts the tasks whose rows no transaction has locked. */
 export async function countUnlockedTasks(db: Db): Promise<number> {
-  return (await db.many(sql`SELECT * FROM ${Tasks} FOR SHARE SKIP LOCKED`)).length;
+  return (await db.many(sql`SELECT * FROM ${Tasks} ${FOR_SHARE} SKIP LOCKED`)).length;
 }
 
 /** Counts the tasks that run or can be claimed, and the handovers that have no task yet. */

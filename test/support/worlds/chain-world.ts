@@ -19,6 +19,7 @@ import { PartnerAccount, PartnerBill } from '../../../src/store/entities/income.
 import { PushedRow, PushedRowPlace } from '../../../src/store/entities/push.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
+import { memberText } from '../../../src/store/text-in-sql.ts';
 import type { Answer, PartnerApi } from '../api/partner-api.ts';
 import { PartnerAccounts, type PushedRows, Slots, Tasks } from '../database/tables.ts';
 import { countOpenWork, getTask } from '../engine/tasks.ts';
@@ -205,7 +206,7 @@ export class ChainWorld {
     if (taken === null) throw new Error('the slot is held');
     await releaseSlot(this.#stages.engine, taken.right);
     const rows = await this.#store.many(
-      sql`SELECT ${pick(Tasks, 'pushId')}, ${Tasks.taskData}->>'$.partnerStationNo' ${AS.text('stationNo')}
+      sql`SELECT ${pick(Tasks, 'pushId')}, ${memberText(Tasks.taskData, 'partnerStationNo')} ${AS.text('stationNo')}
             FROM ${Tasks}
            WHERE ${Tasks.claimable} = 1 AND ${Tasks.stage} = 'bill-station'
              AND ${Tasks.partnerOrgId} = ${this.#orgId(partner)}
@@ -250,7 +251,7 @@ export class ChainWorld {
     const { code } = await this.#store.one(
       sql`SELECT ${Tasks.taskCode.as('code')} FROM ${Tasks}
            WHERE ${Tasks.stage} = 'bill-station' AND ${Tasks.pushId} = ${this.#pushIds.get(push)!}
-             AND ${Tasks.taskData}->>'$.partnerStationNo' = ${this.#mappings[partner]![station]!.partnerStationNo}`,
+             AND ${memberText(Tasks.taskData, 'partnerStationNo')} = ${this.#mappings[partner]![station]!.partnerStationNo}`,
     );
     return code;
   }

@@ -19,6 +19,7 @@ import { SelectionSessionTable } from '../../../src/store/entities/selection.ts'
 import { takeOrderNo } from '../../../src/store/installation/short-numbers.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
+import { memberText } from '../../../src/store/text-in-sql.ts';
 import type { BodyOf } from '../api/answer-types.ts';
 import type { Answer } from '../api/control-plane.ts';
 import { type ControlPlane, startControlPlane } from '../api/control-plane.ts';
@@ -387,8 +388,8 @@ export async function stateOf(store: Store, submit: OpenSubmit): Promise<SubmitS
          WHERE ${Locks.paymentOrderId} = ${submit.orderId} GROUP BY ${Locks.lockStatus}`,
   );
   const releases = await store.many(
-    sql`SELECT ${Tasks.taskData}->>'$.lockReleaseReason' ${AS.text('reason')}, ${pick(Tasks, 'status')} FROM ${Tasks}
-         WHERE ${Tasks.stage} = 'lock-release' AND ${Tasks.taskData}->>'$.paymentOrderVersionId' = ${submit.versionId}`,
+    sql`SELECT ${memberText(Tasks.taskData, 'lockReleaseReason')} ${AS.text('reason')}, ${pick(Tasks, 'status')} FROM ${Tasks}
+         WHERE ${Tasks.stage} = 'lock-release' AND ${memberText(Tasks.taskData, 'paymentOrderVersionId')} = ${submit.versionId}`,
   );
   return {
     ...head,
