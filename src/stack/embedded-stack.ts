@@ -9,7 +9,13 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type FolderLock, lockOwner, tryLock } from './folder-lock.ts';
 import { connectGivenDatabase, connectGivenRedis } from './given-servers.ts';
-import { isDatabase, listSources, locatePrograms, type Program } from './locate.ts';
+import {
+  isDatabase,
+  listSources,
+  locatePrograms,
+  type Program,
+  withAdministrationFolders,
+} from './locate.ts';
 import { DATABASE, type MysqlOptions, startMysql } from './mysql.ts';
 import { findSeriesOfData } from './mysql-series.ts';
 import { pollUntil } from './poll.ts';
@@ -138,7 +144,7 @@ async function startFirstPrograms(
   const opensMysqlData = flavour === 'mysql' && !options.fresh && options.databaseUrl === undefined;
   const ofData = opensMysqlData ? findSeriesOfData(join(workspace.folder, flavour)) : null;
   await locatePrograms({
-    searchPath,
+    searchPath: withAdministrationFolders(searchPath),
     packagesFolder,
     sources: options.mayDownload === false ? [] : listSources(searchPath, packagesFolder),
     flavour,

@@ -47,7 +47,7 @@ export interface Programs {
 export type Program = Programs[keyof Programs];
 
 export interface LocateRequest {
-  /** Folders separated by colons, as in PATH. If empty, no folder is searched. */
+  /** Folders separated by colons, as in PATH. No other folder is searched. */
   searchPath: string;
   packagesFolder: string;
   /** Package sources in the order in which they are tried. If empty, nothing is downloaded. */
@@ -64,6 +64,11 @@ export interface LocateRequest {
   /** Whether the database has data. If a downloaded server fails on it, the cause is not the program. */
   hasData?: boolean;
   log: Log;
+}
+
+/** An empty search path stays empty. */
+export function withAdministrationFolders(searchPath: string): string {
+  return searchPath === '' ? '' : [searchPath, ...ADMINISTRATION_FOLDERS].join(':');
 }
 
 /** The sources of packages that suit this machine. */
@@ -154,10 +159,8 @@ interface Candidate {
 }
 
 async function listOnPath(kind: keyof Programs, search: Search): Promise<Candidate[]> {
-  if (search.searchPath === '') return [];
-  const folders = [search.searchPath, ...ADMINISTRATION_FOLDERS].join(':');
   const candidates: Candidate[] = [];
-  for (const executable of COMMANDS[kind].flatMap((command) => findOnPath(command, folders) ?? []))
+  for (const executable of COMMANDS[kind].flatMap((command) => findOnPath(command, search.searchPath) ?? []))
     candidates.push(...(await examine(executable, { executable, leadingArgs: [] }, null, search)));
   return candidates;
 }

@@ -21,7 +21,7 @@ import { mock } from 'node:test';
 import { expect } from 'chai';
 import { condaSource } from '../../src/stack/conda-packages.ts';
 import { startStack } from '../../src/stack/embedded-stack.ts';
-import { type LocateRequest, locatePrograms } from '../../src/stack/locate.ts';
+import { type LocateRequest, locatePrograms, withAdministrationFolders } from '../../src/stack/locate.ts';
 import { readOrMakePassword } from '../../src/stack/password.ts';
 import { isSupported, parseVersion } from '../../src/stack/programs.ts';
 import { tailOf } from '../../src/stack/server.ts';
@@ -69,6 +69,17 @@ describe('stack: finding the servers', () => {
     expect(found.database).to.deep.include({ flavour: 'mysql', version: '9.1.0', origin: 'path' });
     expect(found.redis).to.deep.include({ flavour: 'valkey', version: '8.1.1', origin: 'path' });
     expect(found.database?.executable).to.equal(join(bin, 'mysqld'));
+  });
+
+  it('only the given folders are searched, to which a stack adds the machine’s sbin folders', async () => {
+    const access = mock.method(fs, 'accessSync');
+    syncBuiltinESMExports();
+    await locatePrograms(request()).catch(String);
+    const folders = new Set(access.mock.calls.map((call) => dirname(String(call.arguments[0]))));
+    access.mock.restore();
+    syncBuiltinESMExports();
+    expect([...folders]).to.deep.equal([bin]);
+    expect(withAdministrationFolders('/bin')).to.equal('/bin:/usr/local/sbin:/usr/sbin');
   });
 
   it('BAK-8 data is opened by its own series of MySQL, and by the next ones only on request', async () => {
