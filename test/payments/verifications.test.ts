@@ -59,7 +59,7 @@ describe('payment: verification', () => {
         sql`SELECT ${partnerBill.partnerQueryStatus} bill, ${diff.partnerQueryStatus} difference,
                    ${diff.financialVersion} version,
                    ${partnerBill.unqualifiedFlag} flag, ${partnerBill.unqualifiedReason} reason,
-                   ${partnerBill.lastUnqualifiedTime} > NOW(3) - INTERVAL 1 HOUR timed,
+                   CAST(${partnerBill.lastUnqualifiedTime} > NOW(3) - INTERVAL 1 HOUR AS CHAR) timed,
                    ${partnerBill.reverifyFlag} reverify,
                    ${diff.paymentStatus} status, ${diff.currentPayable} payable
               FROM ${partnerBill} JOIN ${diff} ON ${diff.partnerBillId} = ${partnerBill.id}

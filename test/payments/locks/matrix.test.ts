@@ -170,12 +170,12 @@ describe('lock release: which reason releases which locks', () => {
       const { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion } =
         await readBatch(store, submit.versionId);
       const { batchBeats } = await store.one(
-        sql`SELECT ${phase.heartbeatTime} > ${longAgo} ${AS.text('batchBeats')} FROM ${phase}
+        sql`SELECT ${phase.heartbeatTime} > ${longAgo} ${AS.numeric('batchBeats')} FROM ${phase}
              WHERE ${phase.paymentOrderVersionId} = ${submit.versionId} AND ${phase.batchPhase} = 'LOCK_RELEASE'`,
       );
       const fresh = {
         taskTouched: await countTasks(store, { id, updateTime: sql`> ${longAgo}` }),
-        batchBeats,
+        batchBeats: Number(batchBeats),
       };
       const batch = { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion };
       seen.push({ result, batch, fresh });
@@ -202,7 +202,7 @@ describe('lock release: which reason releases which locks', () => {
         workerId: 'worker-a',
         leaseVersion: 1,
       },
-      fresh: { taskTouched: 1, batchBeats: '1' },
+      fresh: { taskTouched: 1, batchBeats: 1 },
     });
     expect(seen).to.deep.equal([stateAfter(1), stateAfter(2)]);
   });
