@@ -48,8 +48,8 @@ async function main([name = '', ...args]) {
   if (!node) {
     return fail(
       `Node ${NODE_MIN} or later is needed. This one is ${process.version}, and the one that comes with the packages\n` +
-        `(${OWN_NODE}) is missing or does not run here. Either npm was told to run no install\n` +
-        'scripts (npm config get ignore-scripts), or install Node 24 yourself.',
+        `(${OWN_NODE}) is missing or does not run here. An install script downloads it:\n` +
+        'if npm is set to ignore scripts, run `npm rebuild node --ignore-scripts=false`. Or install Node 24 yourself.',
     );
   }
   if (WITH_CONSOLE.includes(name)) {

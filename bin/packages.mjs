@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { PROJECT_FOLDER } from './launch.mjs';
+import { findNode, PROJECT_FOLDER } from './launch.mjs';
 
 /** Written after an installation: the hash of package-lock.json, followed by `MACHINE`. */
 const MARKER = join(PROJECT_FOLDER, 'node_modules', '.rooftally-installed');
@@ -48,10 +48,11 @@ function readPackages(name) {
 }
 
 export async function ensurePackages() {
-  if (arePackagesCurrent()) return;
+  if (arePackagesCurrent() && findNode()) return;
   const release = await takeLock();
   try {
     if (!arePackagesCurrent()) install();
+    else if (!findNode()) runInstallScripts();
   } finally {
     release();
   }
@@ -61,7 +62,17 @@ function install() {
   console.log('rooftally: installing packages with npm ci (only needed when package-lock.json has changed)');
   // Development packages are needed whatever NODE_ENV says: Node 24 itself is one of them. Warnings are hidden,
   // because they only say that packages need a newer Node than this one, and that Node is being installed.
-  const args = ['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'];
+  runNpm(['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error']);
+  writeFileSync(MARKER, fingerprint());
+}
+
+/** An install script downloads Node 24, so an installation with `ignore-scripts` lacks it. npm obeys that setting here too. */
+function runInstallScripts() {
+  console.log('rooftally: Node is missing from the installed packages; running npm rebuild');
+  runNpm(['rebuild', '--loglevel=error']);
+}
+
+function runNpm(args) {
   const npm = npmCommand();
   const result = spawnSync(npm.program, [...npm.leadingArgs, ...args], {
     cwd: PROJECT_FOLDER,
@@ -70,12 +81,11 @@ function install() {
   if (result.error || result.status !== 0) {
     const fault = result.error?.message ?? `it ended with code ${result.status ?? result.signal}`;
     throw new InstallError(
-      `npm ci failed: ${fault}.\n` +
+      `npm ${args[0]} failed: ${fault}.\n` +
         'Its own messages are above. Usual causes: no network or a proxy that npm does not know (npm config set\n' +
         `proxy …), a full disk, or no right to write in ${PROJECT_FOLDER}. Then start again; nothing else is needed.`,
     );
   }
-  writeFileSync(MARKER, fingerprint());
 }
 
 /** Prefers the npm that started this process, because npm may not be on the PATH. */
