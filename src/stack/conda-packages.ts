@@ -5,12 +5,20 @@ import { execFile } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
+import { countBytes, type DownloaderError, runDownloader } from './downloader.ts';
 import { waitForLock } from './folder-lock.ts';
 import type { Installation } from './programs.ts';
 import { type Log, StackError } from './stack-error.ts';
 
 const WAIT_TIMEOUT_MS = 15 * 60_000;
-const OUTPUT_BYTES_MAX = 16 * 1024 * 1024;
+/** More than an installer writes into its cache before it has received anything. */
+const EMPTY_CACHE_BYTES_MAX = 4_096;
+/** conda may keep a download in memory, so its cache shows no progress. Unlike mamba, it has a setting for silence. */
+const CONDA_TIMEOUTS = {
+  CONDA_REMOTE_READ_TIMEOUT_SECS: '8',
+  CONDA_REMOTE_MAX_RETRIES: '0',
+  CONDA_NUMBER_CHANNEL_NOTICES: '0',
+};
 const ERROR_LINES_MAX = 3;
 const PROGRESS_MS = 5_000;
 const PROGRESS_LENGTH_MAX = 60;
@@ -83,26 +91,36 @@ async function createEnvironment(
 ): Promise<void> {
   const channel = (await findMirrorAmongChannels(installer)) ?? 'conda-forge';
   const args = ['create', '--yes', '--prefix', prefix, '--override-channels', '--channel', channel];
-  const running = promisify(execFile)(installer, [...args, ...packages], { maxBuffer: OUTPUT_BYTES_MAX });
-  let [seconds, step] = [0, ''];
-  running.child.stdout?.on('data', (chunk) => {
-    step = linesOf(String(chunk)).at(-1)?.slice(0, PROGRESS_LENGTH_MAX) ?? step;
-  });
+  // The first bytes in an empty cache show that the mirror responds. Later, the installer may calculate for long.
+  const cache = `${prefix}.cache`;
+  rmSync(cache, { recursive: true, force: true });
+  const isConda = basename(installer) === 'conda';
+  let [seconds, step, hasResponded] = [0, '', false];
   const progress = setInterval(() => {
     seconds += PROGRESS_MS / 1_000;
     log(`${basename(installer)}, ${seconds} s: ${step}`);
   }, PROGRESS_MS);
   try {
-    await running;
+    await runDownloader(installer, [...args, ...packages], {
+      variables: isConda ? CONDA_TIMEOUTS : { CONDA_PKGS_DIRS: cache },
+      onLine: (line) => {
+        step = linesOf(line).at(-1)?.slice(0, PROGRESS_LENGTH_MAX) ?? step;
+      },
+      isProgressing: () => {
+        hasResponded ||= countBytes(cache) > EMPTY_CACHE_BYTES_MAX;
+        return hasResponded || isConda;
+      },
+    });
   } catch (error) {
-    const { code, stderr, message } = error as { code?: unknown; stderr?: string; message: string };
-    if (code === 'ENOENT') throw new StackError(`none of ${CONDA_INSTALLERS.join(', ')} is on the PATH`);
+    const { isProgramMissing, message } = error as DownloaderError;
+    if (isProgramMissing) throw new StackError(`none of ${CONDA_INSTALLERS.join(', ')} is on the PATH`);
     // General advice follows the cause.
-    const lines = linesOf(stderr || message).filter((line) => !/^warning/i.test(line));
+    const lines = linesOf(message).filter((line) => !/^warning/i.test(line));
     const cause = lines.slice(0, ERROR_LINES_MAX).join(' · ');
     throw new StackError(`${basename(installer)} create: ${cause}`, { cause: error });
   } finally {
     clearInterval(progress);
+    rmSync(cache, { recursive: true, force: true });
   }
 }
 

@@ -2,15 +2,12 @@
 // its own configuration and an empty list of installed packages. So it downloads all dependencies of a package, even
 // the C library. It never installs anything.
 
-import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { promisify } from 'node:util';
+import { countBytes, type DownloaderOptions, runDownloader } from './downloader.ts';
 import { type OperatingSystem, readOperatingSystem } from './operating-system.ts';
 import { StackError } from './stack-error.ts';
 
-const OUTPUT_BYTES_MAX = 16 * 1024 * 1024;
 const ERROR_LINES_MAX = 6;
 
 /** A mirror, one of its suites (a release such as `bookworm`), and components of that suite (such as `main`). */
@@ -75,20 +72,17 @@ async function openRepository(folder: string, repository: Repository): Promise<P
   writeFileSync(inFolder('status'), '');
   writeFileSync(inFolder('sources.list'), sourceLine(repository));
   writeFileSync(inFolder('apt.conf'), await configurationFor(folder));
-  // `env` sets these two variables and keeps the others, because they may configure a proxy.
-  const aptCommand = (...args: string[]) =>
-    ['env', [`APT_CONFIG=${inFolder('apt.conf')}`, 'LC_ALL=C', 'apt-get', ...args]] as const;
 
-  await run(...aptCommand('update'));
+  await runApt(folder, ['update']);
   return {
     listDownloads: async (packages) => {
-      const uris = await run(...aptCommand('--print-uris', '--download-only', 'install', ...packages));
+      const uris = await runApt(folder, ['--print-uris', '--download-only', 'install', ...packages]);
       // Each line has the form: 'address' file-name size checksum
       const sizes = [...uris.matchAll(/^'[^']+' \S+ (\d+) /gm)].map((match) => Number(match[1]));
       return { count: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0) };
     },
     download: async (packages, onPackage) => {
-      await runWithLineOutput(aptCommand('--download-only', 'install', ...packages), (line) => {
+      await runApt(folder, ['--download-only', 'install', ...packages], (line) => {
         if (line.startsWith('Get:')) onPackage();
       });
       return inFolder('archives');
@@ -142,43 +136,34 @@ async function configurationFor(folder: string): Promise<string> {
   );
 }
 
-async function run(command: string, args: readonly string[]): Promise<string> {
+/** A slow download goes on as long as bytes arrive. */
+function runApt(folder: string, args: readonly string[], onLine?: (line: string) => void): Promise<string> {
+  let bytes = countBytes(folder);
+  // Without a download, apt only calculates, which takes long on a busy machine.
+  let isDownloading = !args.includes('--print-uris');
+  return run('apt-get', args, {
+    variables: { APT_CONFIG: join(folder, 'apt.conf'), LC_ALL: 'C' },
+    onLine: (line) => {
+      if (line.startsWith('Fetched ')) isDownloading = false;
+      onLine?.(line);
+    },
+    isProgressing: () => {
+      const before = bytes;
+      bytes = countBytes(folder);
+      return bytes !== before || !isDownloading;
+    },
+  });
+}
+
+async function run(command: string, args: readonly string[], options?: DownloaderOptions): Promise<string> {
   try {
-    const { stdout } = await promisify(execFile)(command, args, { maxBuffer: OUTPUT_BYTES_MAX });
-    return stdout;
-  } catch (error) {
-    const output = String((error as { stderr?: unknown }).stderr ?? '');
-    throw commandFailed(command, args, output || (error as Error).message, error);
+    return await runDownloader(command, args, options);
+  } catch (cause) {
+    // The warnings of apt begin with "W:".
+    const lines = (cause as Error).message
+      .split('\n')
+      .filter((line) => line.trim() !== '' && !line.startsWith('W:'));
+    const step = args.find((arg) => arg === 'update' || arg === 'install') ?? '';
+    throw new StackError(`${command} ${step}: ${lines.slice(0, ERROR_LINES_MAX).join(' · ')}`, { cause });
   }
-}
-
-async function runWithLineOutput(
-  [command, args]: readonly [string, readonly string[]],
-  onLine: (line: string) => void,
-): Promise<void> {
-  const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'] });
-  let errorOutput = '';
-  child.stderr.on('data', (chunk) => {
-    errorOutput += String(chunk);
-  });
-  const lines = createInterface({ input: child.stdout }).on('line', onLine);
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.once('error', reject);
-    child.once('close', resolve);
-  });
-  lines.close();
-  if (code !== 0) throw commandFailed(command, args, errorOutput || `exit code ${code}`);
-}
-
-function commandFailed(
-  command: string,
-  args: readonly string[],
-  output: string,
-  cause?: unknown,
-): StackError {
-  // Only apt-get is called through `env`. Its warnings begin with "W:".
-  const name = command === 'env' ? 'apt-get' : command;
-  const errorOutput = output.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('W:'));
-  const step = args.find((arg) => arg === 'update' || arg === 'install') ?? '';
-  return new StackError(`${name} ${step}: ${errorOutput.slice(0, ERROR_LINES_MAX).join(' · ')}`, { cause });
 }

@@ -28,6 +28,7 @@ import { parseOperatingSystem } from '../../src/stack/operating-system.ts';
 import type { DatabaseProgram } from '../../src/stack/programs.ts';
 import { findBrowser, NoBrowserError } from '../support/browser/find-browser.ts';
 import { findPrometheus } from '../support/servers/prometheus-server.ts';
+import { controlSeconds } from './control-seconds.ts';
 
 const LIBRARIES = 'usr/lib/x86_64-linux-gnu';
 const LOADER = `${LIBRARIES}/ld-linux-x86-64.so.2`;
@@ -63,10 +64,13 @@ describe('stack: programs from packages', () => {
       touch "$(basename "$2")" usr/bin/redis-check-rdb usr/bin/perl`,
     );
     writeScript(
+      // The call in WAITING_CALL waits until the file `waiting` is deleted.
       // The call in FAILING_CALL fails. `update` copies apt's settings into the test's folder. Installing a and b
       // downloads five packages of 9.92 MB each.
       'bin/apt-get',
       `own=$(dirname "$APT_CONFIG")
+      echo "$http_proxy,$https_proxy,$no_proxy" > '${folder}/proxies'
+      [ "$*" != "$WAITING_CALL" ] || { : > '${folder}/waiting'; while [ -e '${folder}/waiting' ]; do sleep 0.02; done; }
       case "$*" in
         "$FAILING_CALL") printf 'W: warning\\n\\n1\\n2\\n3\\n4\\n5\\n6\\n7\\n' >&2; exit 100;;
         *"--print-uris update") for host in $OTHER_SOURCE mirror; do echo "'http://$host/dists/stable/main/binary-all/P'"; done;;
@@ -152,6 +156,40 @@ describe('stack: programs from packages', () => {
         })
         .and.not.have.property('Acquire::cdrom::mount');
       expect(read('status')).to.equal('');
+    });
+
+    it('RUN-13 apt gets upper-case proxy variables, unless a lower-case one is set', async () => {
+      Object.assign(process.env, {
+        HTTP_PROXY: 'upper',
+        HTTPS_PROXY: 'upper',
+        https_proxy: 'lower',
+        NO_PROXY: 'a, b',
+      });
+      await unpack();
+      expect(read('proxies')).to.equal('upper,lower,a, b\n');
+    });
+
+    const isWaiting = () => existsSync(pathOf('waiting'));
+
+    for (const call of ['update', '--download-only install a b'])
+      it(`RUN-13 a mirror that is silent during "${call}" is given up within 30 seconds`, async () => {
+        process.env.WAITING_CALL = call;
+        const passSeconds = controlSeconds();
+        const result = unpack().catch(String);
+        await passSeconds(isWaiting, 30);
+        expect(await result).to.contain('no response from the mirror');
+      });
+
+    it('RUN-13 a slow download goes on as long as bytes arrive', async () => {
+      process.env.WAITING_CALL = '--download-only install a b';
+      const passSeconds = controlSeconds();
+      const result = unpack().catch(String);
+      for (const received of ['a', 'ab', 'abc']) {
+        await passSeconds(isWaiting, 20);
+        writeFileSync(pathOf('set.unfinished/apt/archives/partial/a'), received);
+      }
+      rmSync(pathOf('waiting'));
+      expect(await result).to.equal(pathOf('set'));
     });
 
     it('if apt fails, its first six errors are shown without warnings, and the packages do not count as unpacked', async () => {

@@ -10,6 +10,7 @@ import { parseOperatingSystem } from '../../src/stack/operating-system.ts';
 import { pollUntil } from '../../src/stack/poll.ts';
 import { chooseSources } from '../../src/stack/server-sources.ts';
 import type { StackError } from '../../src/stack/stack-error.ts';
+import { controlSeconds } from './control-seconds.ts';
 
 const linux = (...lines: string[]) => parseOperatingSystem('linux', `${lines.join('\n')}\n`);
 const ubuntu = (version: string, codename: string) =>
@@ -44,7 +45,10 @@ describe('stack: sources of the servers', () => {
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'rooftally-sources-'));
   });
-  afterEach(() => rmSync(folder, { recursive: true }));
+  afterEach(() => {
+    mock.reset();
+    rmSync(folder, { recursive: true });
+  });
 
   const locate = (changes: Partial<LocateRequest>) =>
     locatePrograms({
@@ -154,6 +158,23 @@ describe('stack: sources of the servers', () => {
       await located;
     }
   });
+
+  for (const [what, bytes, seconds, outcome] of [
+    ['is stopped within 30 seconds if its mirror is silent', 0, 30, 'no response from the mirror'],
+    ['may take minutes once its mirror has responded', 10_000, 300, '8.4.2'],
+  ] as const)
+    it(`RUN-13 micromamba ${what}`, async () => {
+      const waiting = join(folder, 'waiting');
+      const conda =
+        plantMicromamba(`mkdir "$CONDA_PKGS_DIRS"; printf '%${bytes}s' '' > "$CONDA_PKGS_DIRS/index"
+        : > '${waiting}'; while [ -e '${waiting}' ]; do sleep 0.02; done`);
+      const passSeconds = controlSeconds();
+      const result = locate(conda).then(({ database }) => database?.version, String);
+      await passSeconds(() => existsSync(waiting), seconds);
+      rmSync(waiting);
+      expect(await result).to.contain(outcome);
+      expect(existsSync(join(folder, 'conda-forge.cache'))).to.equal(false);
+    });
 
   it('RUN-13 an installer that is gone is named with the others that would serve', async () => {
     expect(await locate({ sources: [condaSource(join(folder, 'gone'))] }).catch(String)).to.contain(
