@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findBrowser, NoBrowserError } from '../../test/support/browser/find-browser.ts';
-import { PROJECT_FOLDER } from './runs.ts';
+import { isCi, PROJECT_FOLDER } from './runs.ts';
 
 /** A test gets its browser from one of these functions. */
 const OPENS_BROWSER = /\b(getBrowser|startConsoleWorld)\(/;
@@ -23,7 +23,7 @@ export async function dropWithoutBrowser(
     return files;
   } catch (error) {
     if (!(error instanceof NoBrowserError)) throw error;
-    if (environment.CI && environment.CI !== 'false')
+    if (isCi(environment))
       throw new RangeError(`CI must run the tests in the browser, but ${error.message}.`);
     log(`The tests in the browser are skipped, because ${error.message}.`);
     return others;

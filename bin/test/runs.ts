@@ -5,6 +5,11 @@ import { join } from 'node:path';
 
 export const PROJECT_FOLDER = join(import.meta.dirname, '../..');
 
+/** CI refuses `.only` and a missing browser, because both leave tests out. */
+export function isCi({ CI }: Readonly<Record<string, string | undefined>> = process.env): boolean {
+  return Boolean(CI) && CI !== 'false';
+}
+
 /** The scripts of package.json that run before the tests, so that each can also run alone. */
 export const CHECKS = {
   'build:console': 'Web console',

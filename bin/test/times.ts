@@ -5,8 +5,6 @@ import { join } from 'node:path';
 import { PROJECT_FOLDER, type Run } from './runs.ts';
 
 const FILE = join(PROJECT_FOLDER, 'test', 'times.json');
-/** The quick run has the files up to this time. */
-const CHEAP_MAX_S = 1;
 
 /** Seconds by the name of a file. `full` has the files at their full size. */
 export type Times = Record<'short' | 'full', Record<string, number>>;
@@ -39,9 +37,4 @@ export function slowestFirst(run: Run, times: Times): string[] {
 /** The two halves have all files, and take about the same time. */
 export function halfOf(run: Run, half: 1 | 2, times: Times): string[] {
   return slowestFirst(run, times).filter((_, at) => [1, 2, 2, 1][at % 4] === half);
-}
-
-/** A file without a record counts as cheap: it is new, so it tests the work at hand. */
-export function cheapFiles(run: Run, times: Times): string[] {
-  return run.files.filter((file) => (times.short[file] ?? 0) <= CHEAP_MAX_S);
 }

@@ -22,6 +22,7 @@ import { pollUntil } from './poll.ts';
 import { type DatabaseFlavour, nameWithVersion } from './programs.ts';
 import { startRedis } from './redis.ts';
 import type { Server } from './server.ts';
+import type { ServerSource } from './server-sources.ts';
 import type { Log } from './stack-error.ts';
 import type { Origin, StackServer } from './stack-server.ts';
 
@@ -49,8 +50,8 @@ export interface StackOptions {
   redisUrl?: string | undefined;
   /** Folders to look for programs in, as in PATH. */
   searchPath?: string | undefined;
-  /** Whether packages may be downloaded; default yes. */
-  mayDownload?: boolean;
+  /** Package sources in the order in which they are tried. Default: those that suit this machine. */
+  sources?: readonly ServerSource[];
   /** Accept only this kind of database. */
   flavour?: DatabaseFlavour | undefined;
   /** Open the data with a later series of MySQL. Otherwise only its own series is accepted. */
@@ -146,7 +147,7 @@ async function startFirstPrograms(
   await locatePrograms({
     searchPath: withAdministrationFolders(searchPath),
     packagesFolder,
-    sources: options.mayDownload === false ? [] : listSources(searchPath, packagesFolder),
+    sources: options.sources ?? listSources(searchPath, packagesFolder),
     flavour,
     series: ofData === null ? undefined : { ofData, isUpgrade: options.upgradeMysql ?? false },
     needs: { database: options.databaseUrl === undefined, redis: options.redisUrl === undefined },

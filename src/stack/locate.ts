@@ -2,7 +2,7 @@
 // A program counts only when its server has started; otherwise the next one is tried (RUN-13).
 // The reason why each candidate was not usable is collected in `rejections`, for the error if nothing is found.
 
-import { accessSync, constants, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   CONDA_INSTALLERS,
@@ -78,6 +78,12 @@ export function listSources(searchPath: string, packagesFolder: string): ServerS
     installer: CONDA_INSTALLERS.flatMap((name) => findOnPath(name, searchPath) ?? [])[0] ?? null,
     hasCondaEnvironment: hasCondaEnvironment(packagesFolder),
   });
+}
+
+export function isDownloaded(source: ServerSource, packagesFolder: string): boolean {
+  return 'installer' in source
+    ? hasCondaEnvironment(packagesFolder)
+    : existsSync(join(packagesFolder, source.name));
 }
 
 interface Search extends LocateRequest {

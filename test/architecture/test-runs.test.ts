@@ -5,6 +5,7 @@ import { dropWithoutBrowser } from '../../bin/test/browser.ts';
 import { NOT_RUN, sectionIn, withSection } from '../../bin/test/report.ts';
 import { FULL_PARTS, filesOf, MAIN, SYSTEM } from '../../bin/test/runs.ts';
 import { halfOf, readTimes, slowestFirst } from '../../bin/test/times.ts';
+import { isUnitTest } from '../../bin/test/unit-tests.ts';
 import { parseOperatingSystem } from '../../src/stack/operating-system.ts';
 
 describe('architecture: the runs of the tests', () => {
@@ -25,6 +26,15 @@ describe('architecture: the runs of the tests', () => {
   it('the halves share the slow files evenly', () => {
     const times = { short: { a: 4, b: 3, c: 2, d: 1 }, full: {} };
     expect(halfOf({ ...SYSTEM, files: ['b', 'a', 'd', 'c'] }, 1, times)).to.deep.equal(['a', 'd']);
+  });
+
+  it('the tests of pure rules are unit tests, and no file that imports a server or the browser is one', () => {
+    expect(filesOf('test/domain/*.test.ts').filter((file) => !isUnitTest(file))).to.deep.equal([]);
+    const support = filesOf(
+      'test/support/*/{database,small-stack,redis-process,prometheus,shared-browser}.ts',
+    );
+    expect(support).to.have.length(5);
+    expect([...support, 'test/ledger/difference.test.ts'].filter(isUnitTest)).to.deep.equal([]);
   });
 
   it('each file of the full run is in one part, and so is each that only the full run has in part', () => {

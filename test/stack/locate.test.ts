@@ -196,7 +196,7 @@ describe('stack: finding the servers', () => {
 
   it('if nothing is found, the error lists where it was searched and what to do', async () => {
     const refusal = await refusalOf(
-      startStack({ purpose: 'test', root: folder, fresh: true, searchPath: '', mayDownload: false }),
+      startStack({ purpose: 'test', root: folder, fresh: true, searchPath: '', sources: [] }),
     );
     expect(refusal).to.include('No MySQL and no Redis was found');
     expect(refusal).to.include('DATABASE_URL and REDIS_URL');
@@ -249,7 +249,7 @@ describe('stack: finding the servers', () => {
         path.endsWith('templates') ? { dev: -1 } : real(path),
       );
       syncBuiltinESMExports();
-      const refusal = await start({ mayDownload: false });
+      const refusal = await start({ sources: [] });
       stat.mock.restore();
       syncBuiltinESMExports();
       expect(refusal).to.include('8.4.1 is denied');
@@ -258,7 +258,7 @@ describe('stack: finding the servers', () => {
 
     it('no package is tried if downloads are forbidden', async () => {
       plantFailingServers();
-      expect(await start({ mayDownload: false }))
+      expect(await start({ sources: [] }))
         .to.include('8.4.1 is denied')
         .and.not.to.include('8.4.2');
     });
@@ -305,7 +305,7 @@ describe('stack: finding the servers', () => {
       root: folder,
       fresh: true,
       searchPath: '',
-      mayDownload: false,
+      sources: [],
     } as const;
     await refusalOf(startStack(options));
     expect(await refusalOf(startStack(options))).to.include('No MySQL');

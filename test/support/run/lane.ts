@@ -6,6 +6,7 @@ import { on } from 'node:events';
 import { inspect } from 'node:util';
 import Mocha from 'mocha';
 import options from '../../../.mocharc.json' with { type: 'json' };
+import { isCi } from '../../../bin/test/runs.ts';
 import { mochaGlobalTeardown, shared, startServersIfWanted, witnesses } from './stack.ts';
 
 interface FileResult {
@@ -34,8 +35,14 @@ async function runFile(file: string): Promise<FileResult> {
   const result: FileResult = { passed: 0, failed: 0, setUpS: 0, testsS: 0 };
   let seen: Promise<string[]> | undefined;
   // The base reporter prints nothing.
-  const mocha = new Mocha({ ...options, reporter: Mocha.reporters.Base }).addFile(file);
-  const loadingS = await secondsOf(() => mocha.loadFilesAsync());
+  const mocha = new Mocha({ ...options, forbidOnly: isCi(), reporter: Mocha.reporters.Base }).addFile(file);
+  // A file that cannot be loaded fails like a test, so that the lane goes on.
+  const failToLoad = (error: unknown) => {
+    mocha.suite = mocha.suite
+      .clone()
+      .addTest(new Mocha.Test('loading the file', () => Promise.reject(error)));
+  };
+  const loadingS = await secondsOf(() => mocha.loadFilesAsync().catch(failToLoad));
   await startServersIfWanted();
   const runningS = await secondsOf(
     () =>

@@ -1,8 +1,6 @@
 // Mocha loads this file first (.mocharc.json). If a test file has imported `servers.ts`, a new MySQL and Redis start
 // before its first test, and stop after the last test of the run. If DATABASE_URL and REDIS_URL are set, those servers
 // are used instead.
-//
-// ROOFTALLY_TEST_DATABASE=mariadb (or mysql) requires one kind of database.
 
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -11,9 +9,9 @@ import { join } from 'node:path';
 import type { Context, RootHookObject } from 'mocha';
 import { type Stack, startStack } from '../../../src/stack/embedded-stack.ts';
 import type { MysqlOptions } from '../../../src/stack/mysql.ts';
-import type { DatabaseFlavour } from '../../../src/stack/programs.ts';
 import { printFigures } from './figures.ts';
 import { FULL_RUN } from './full-run.ts';
+import { noteServersFound, serverSearch } from './server-search.ts';
 import { exitIfStillOpen } from './still-open.ts';
 import './seed.ts';
 
@@ -49,15 +47,6 @@ process.on('unhandledRejection', (reason) => {
 
 /** Commands use the language of the terminal, and the tests expect English. */
 process.env.LC_ALL = 'C.UTF-8';
-
-const requiredDatabase = process.env.ROOFTALLY_TEST_DATABASE || undefined;
-
-/** The kind of database that ROOFTALLY_TEST_DATABASE requires, if any. */
-export function testDatabase(): DatabaseFlavour | undefined {
-  if (requiredDatabase === undefined || requiredDatabase === 'mysql' || requiredDatabase === 'mariadb')
-    return requiredDatabase;
-  throw new Error(`ROOFTALLY_TEST_DATABASE is "${requiredDatabase}"; it may be mysql or mariadb`);
-}
 
 /** Test runs at the same time have different lanes, each with its own servers (bin/test/lanes.mjs). */
 const lane = process.env.ROOFTALLY_TEST_LANE || '1';
@@ -105,11 +94,11 @@ export async function startServersIfWanted(): Promise<void> {
     fresh: true,
     databaseUrl: process.env.DATABASE_URL || undefined,
     redisUrl: process.env.REDIS_URL || undefined,
-    searchPath: process.env.PATH,
-    flavour: testDatabase(),
+    ...serverSearch(),
     mysqlOptions: FULL_RUN ? {} : { ...QUICK_MYSQL, ...CHEAP_TABLES },
     log: (line) => console.log(`  ${line}`),
   });
   shared.stack = stack;
+  noteServersFound();
   console.log(`  Tests run on ${stack.databaseVersion} (${stack.origin}) and ${stack.redisVersion}`);
 }

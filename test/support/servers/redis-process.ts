@@ -1,8 +1,8 @@
 /** A Redis server with its own settings, such as a cluster node or a sentinel. It ends with the test process. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { listSources, locatePrograms } from '../../../src/stack/locate.ts';
+import { join } from 'node:path';
+import { locatePrograms, withAdministrationFolders } from '../../../src/stack/locate.ts';
 import { pollUntil } from '../../../src/stack/poll.ts';
 import { askRedis } from '../../../src/stack/redis-protocol.ts';
 import {
@@ -11,8 +11,8 @@ import {
   startOnFreePort,
   startServer,
 } from '../../../src/stack/server.ts';
+import { PACKAGES_FOLDER, serverSearch } from '../run/server-search.ts';
 
-const PACKAGES = resolve(import.meta.dirname, '../../../.stack/packages');
 const ANSWER_TIMEOUT_MS = 2_000;
 
 export interface RedisProcess {
@@ -32,10 +32,11 @@ export async function startRedisProcess(
   flags: readonly string[] = [],
   fixedPort?: number,
 ): Promise<RedisProcess> {
+  const { searchPath, sources } = serverSearch();
   const { redis: program } = await locatePrograms({
-    searchPath: process.env.PATH ?? '',
-    packagesFolder: PACKAGES,
-    sources: listSources(process.env.PATH ?? '', PACKAGES),
+    searchPath: withAdministrationFolders(searchPath),
+    packagesFolder: PACKAGES_FOLDER,
+    sources,
     flavour: null,
     needs: { database: false, redis: true },
     log: () => {},

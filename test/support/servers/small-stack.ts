@@ -1,11 +1,10 @@
 // A separate MySQL and Redis (a "stack") with little memory, for tests that stop servers or change their settings.
 
 import { rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { type Stack, type StackOptions, startStack } from '../../../src/stack/embedded-stack.ts';
-import { QUICK_MYSQL, testDatabase } from '../run/stack.ts';
-
-const ROOT = resolve(import.meta.dirname, '../../../.stack');
+import { STACK_FOLDER, serverSearch } from '../run/server-search.ts';
+import { QUICK_MYSQL } from '../run/stack.ts';
 
 /** MySQL and MariaDB have different names for the size of the log. Each ignores an unknown `loose-` setting. */
 const SMALL = {
@@ -26,10 +25,8 @@ export function smallStackOptions(
   return {
     purpose: 'test',
     instance,
-    root: ROOT,
     fresh: true,
-    searchPath: process.env.PATH,
-    flavour: testDatabase(),
+    ...serverSearch(),
     ...options,
     mysqlOptions: { ...SMALL, ...(durable ? {} : QUICK_MYSQL), ...options.mysqlOptions },
   };
@@ -40,5 +37,5 @@ export function startSmallStack(instance: string, options: SmallStackOptions = {
 }
 
 export function removeSmallStack(instance: string): void {
-  rmSync(join(ROOT, `test-${instance}`), { recursive: true, force: true });
+  rmSync(join(STACK_FOLDER, `test-${instance}`), { recursive: true, force: true });
 }
