@@ -17,7 +17,8 @@ const sectionOf = ({ isFull }: Pick<Run, 'isFull'>) => (isFull ? 'full' : 'short
 
 /** The other records stay, as long as their files exist. */
 export function writeTimes(run: Run, results: readonly { name: string; seconds: number }[]): void {
-  const [times, section] = [readTimes(), sectionOf(run)];
+  const times = readTimes();
+  const section = sectionOf(run);
   const seconds = Object.fromEntries(results.map((result) => [result.name, result.seconds / run.lanes]));
   times[section] = Object.fromEntries(
     Object.entries({ ...times[section], ...seconds })
