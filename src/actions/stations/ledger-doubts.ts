@@ -68,7 +68,7 @@ async function askingAboutMentions(
   };
   return async (rows) =>
     rows.map(mentionsOf).map((own) => {
-      const { en, zh } = quoted(own.slice(0, NAMED_MAX).map(({ word }) => word));
+      const { en, zh } = quoted(own.slice(0, NAMED_MAX).map(textOf));
       const finding = { en: `The row says ${en}.`, zh: `此行写有${zh}。` };
       return own.length === 0 ? [] : [{ question, finding, isMild: !own.some((one) => one.isCertain) }];
     });
@@ -88,14 +88,15 @@ export const markedEnded: DoubtFinder = async (_store, _partnerOrgId, table) => 
   const hasLeases = (table.layout as LeaseLayout).leaseColumns !== undefined;
   const hasAccounts = table.layout.columns.some(({ name }) => name === 'accountNo');
   if (!hasLeases && !hasAccounts) return async () => [];
+  const headings = table.layout.columns.map(({ heading }) => heading);
   return askingAboutMentions(
     table,
     (heading, cell, { cells }) => {
       const ofLease =
-        hasLeases && !/[0-9]/.test(cells.endedOn ?? '') ? findEnd('lease', heading, cell) : null;
+        hasLeases && !/[0-9]/.test(cells.endedOn ?? '') ? findEnd('lease', heading, cell, headings) : null;
       // A row with its own last day may be right as it is, and so may a roof whose card is closed.
       if (ofLease !== null) return { ...ofLease, isCertain: ofLease.isCertain && cells.lastDay == null };
-      const ofAccount = hasAccounts ? findEnd('account', heading, cell) : null;
+      const ofAccount = hasAccounts ? findEnd('account', heading, cell, headings) : null;
       return ofAccount && { ...ofAccount, isCertain: ofAccount.isCertain && !('activeFromMonth' in cells) };
     },
     MARKED_ENDED,

@@ -1,5 +1,10 @@
 /** Finds what an unread cell of a ledger says about a lease or an account, and station numbers that are none (IMP-25). */
 
+interface End {
+  readonly word: string;
+  readonly isCertain: boolean;
+}
+
 const ENDS = {
   lease: /解约|解除|终止|退租|拆除|退出|作废|注销|销户|停租|拆迁|[无失]效/,
   account: /销户|注销|停用|作废|挂失|销卡|冻结|久悬|不再使用|[无失]效/,
@@ -7,12 +12,56 @@ const ENDS = {
 const IS_IN_FORCE = /是否(在[租用]|有效|启用|正常|继续|支付|付租)/;
 const NO = /^([否无不未×/-]|no?$|0$|正常)/i;
 
-/** `isCertain`: the cell says nothing else, as in 2025年已销户. */
+/** The words for the lease or the account that a row describes. */
+const SUBJECTS = {
+  lease:
+    '合同|合约|协议|租约|租赁|出租|[计付]租|签约|履[约行]|执行|光伏|电站|站点|项目|资产|屋顶|房屋|并网|发电|运[行营维]|[农客用]户|contract|lease|station',
+  account: '[账帐][户号]|银行|储蓄|借记|卡[号片]?|存折|[收付]款|结算|对公|开户|account|card|bank',
+};
+const STATUS =
+  '状态|状况|情况|现状|标[志记识]|结果|日期|时间|是否|有效性?|在[租用]|[使启]用|正常|异常|提前|审[核批]|记录|数据|业务|status|state';
+const REMARK = '备注|说明|附注|注释|注|其[他它]|信息|remarks?|notes?|comments?';
+const FILLER = '当前|目前|最新|已经|[现新本该的已是否或及栏]|current|\\([a-z]{1,2}\\)|y/n|[^\\p{L}]';
+const IS_REMARK = new RegExp(`^(${REMARK})`, 'i');
+
+/** A heading made of only these words is about the row itself. Any other word, as in 原卡状态 or 变更原因, may name something else. */
+const ownWords = (of: keyof typeof ENDS) =>
+  new RegExp([ENDS[of].source, SUBJECTS[of], STATUS, REMARK, FILLER].join('|'), 'giu');
+const OWN_WORDS = { lease: ownWords('lease'), account: ownWords('account') };
+const WHY_LEASE_ENDED = /(?<=解约|终止|退租|停租)(原因|类型|方式)/;
+
+function isOwnStatus(of: keyof typeof ENDS, heading: string): boolean {
+  return (
+    heading.normalize('NFKC').replace(/\s/g, '').replace(WHY_LEASE_ENDED, '').replace(OWN_WORDS[of], '') ===
+    ''
+  );
+}
+
+const PREDECESSOR = {
+  lease: /^([原旧老]|变更前).{0,2}(合同|协议|租约)/,
+  account: /^([原旧老]|变更前).{0,4}(卡|[账帐][户号])/,
+};
+
+/**
+ * `isCertain`: the column is the row's own status, and the cell says nothing else, as in 2025年已销户.
+ * @param headings all headings of the file
+ */
 export function findEnd(
   of: keyof typeof ENDS,
   heading: string,
   cell: string,
-): { word: string; isCertain: boolean } | null {
+  headings: readonly string[] = [],
+): End | null {
+  const end = findWordOfEnd(of, heading, cell);
+  if (!end?.isCertain) return end;
+  // A remark may say why the row replaces a former card or contract.
+  const mayBeReason =
+    IS_REMARK.test(heading) && (cell === '挂失' || headings.some((one) => PREDECESSOR[of].test(one)));
+  const isOfOther = cell.includes(of === 'lease' ? '账户' : '合同');
+  return { ...end, isCertain: isOwnStatus(of, heading) && !mayBeReason && !isOfOther };
+}
+
+function findWordOfEnd(of: keyof typeof ENDS, heading: string, cell: string): End | null {
   const found = ENDS[of].exec(cell);
   if (found === null) {
     if (IS_IN_FORCE.test(heading) && /^(否|×|no?)$/i.test(cell)) return { word: '否', isCertain: false };
@@ -51,7 +100,15 @@ export function findPriceInNote(text: string): string | null {
 export const isOdd = (stationNo: string): boolean =>
   !/[0-9]/.test(stationNo) || /\p{sc=Han}/u.test(stationNo);
 
+const HINT_WORD =
+  /编[号码]|[站户]号$|[必选请勿]填|填写|[示样举]例|^例|^如[:：]|说明|唯一|文本|重复|required|example|number|e\.g\./i;
+const SERIAL = /\p{Nd}|编[号码][-:：]?[〇零一二三四五六七八九十百甲乙丙丁A-Z]+号?$/u;
+const INSTRUCTION =
+  /[必选请勿]填|填写|输入|必须|不[能可得允超]|不重复|格式|文本|唯一(编|标识|值)|最[多长]|[0-9](位|个?字)|[,，;；。]|说明[0-9]?[:：]|required|e\.g\./i;
+/** 示例001 is an example, and 示例村001 a station in a village. */
+const EXAMPLE = /([例如]|[示样]例(编[号码]|站号|数据|行)|example)(?!\p{sc=Han})/iu;
+
+/** A text with a serial number is a hint only if it gives an instruction or an example. 齐河编号001 does neither. */
 export const saysHint = (stationNo: string): boolean =>
-  /编[号码]|[站户]号$|[必选请勿]填|填写|[示样举]例|^例|^如[:：]|说明|唯一|文本|重复|required|example|number|e\.g\./i.test(
-    stationNo,
-  );
+  HINT_WORD.test(stationNo) &&
+  (!SERIAL.test(stationNo) || INSTRUCTION.test(stationNo) || EXAMPLE.test(stationNo));
