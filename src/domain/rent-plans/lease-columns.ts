@@ -29,6 +29,9 @@ export interface WrittenColumn {
 /** No panel earns as much in a year, and no roof earns less. */
 export const ROOF_RENT_MIN = 200;
 const WHOLE_MOUNTING = new RegExp(`^(${MOUNTING.source})*[1-4]?$`, 'iu');
+/** A count and a price of these are a purchase, and no part of the roof. */
+const EQUIPMENT =
+  /逆变|电[表缆池]|线缆|(配电|并网|汇流)[箱柜]|采集|^(支架|设备|材料)$|采购|购[买置]|inverter|meter/;
 const byPosition = (one: LeaseColumn, other: LeaseColumn) => one.at - other.at;
 const isLeaseName = (name: unknown): name is LeaseName => LEASE_NAMES.includes(name as LeaseName);
 
@@ -46,7 +49,8 @@ export function findLeaseColumns(written: readonly WrittenColumn[]): LeaseColumn
     const { role, unit, follows, ...heading } = headings[at]!;
     const isMounting =
       WHOLE_MOUNTING.test(heading.mounting) ||
-      has('panels', heading.mounting) * has('amount', heading.mounting) > 0;
+      (!EQUIPMENT.test(heading.mounting) &&
+        has('panels', heading.mounting) * has('amount', heading.mounting) > 0);
     // A person has assigned this column beside other panels, so it has panels of its own.
     const mounting = isMounting || (chosen === 'panels' && read === null) ? heading.mounting : '';
     const isRoof =

@@ -18,6 +18,7 @@ import type { Db } from '../../../store/db.ts';
 import { findUsualFirstMonth } from '../../../store/rent-plans/rent-plans.ts';
 import type { ImportContext } from '../../imports/import-kind.ts';
 import { cellFaultsOf, refusalOf } from '../../stations/find-named.ts';
+import type { LeaseTableRow } from './extra-columns.ts';
 import { type LeaseLayout, PLAN_COLUMNS } from './lease-table.ts';
 import type { FilePlan } from './rent-plan-rows.ts';
 
@@ -140,10 +141,11 @@ export async function readPlans<Name extends string>(
   const withoutRent = new Map<string, TableRow>();
   const withGaps = new Map<string, TableRow>();
   const tooDear = new Map<string, TableRow>();
+  const withIgnored = new Map<string, LeaseTableRow>();
   for await (const rows of table.rows())
     for (const [at, key] of (await keysOf(rows)).entries()) {
       if (key === null) continue;
-      const row: TableRow = rows[at]!;
+      const row: LeaseTableRow = rows[at]!;
       const faults = row.faults.filter(({ column }) => column === null || column in PLAN_COLUMNS);
       const filled = amounts.filter(({ cell }) => row.cells[cell] != null);
       if (isOptional && !hasLease(row, leaseColumns)) {
@@ -168,6 +170,7 @@ export async function readPlans<Name extends string>(
       }
       if (lease.rows.some(({ panels, price }) => panels !== null && amount(price).greaterThan(ROOF_RENT_MIN)))
         tooDear.set(key, row);
+      if (row.ignoredHeadings) withIgnored.set(key, row);
       if (lease.lacksPrice) withGaps.set(key, row);
       const own = leases.get(plan) ?? new RoofLeases();
       leases.set(plan, own);
@@ -192,6 +195,7 @@ export async function readPlans<Name extends string>(
     ...warningOf(withoutRent, NO_RENT),
     ...warningOf(withGaps, SOME_RENT),
     ...warningOf(tooDear, HIGH_PRICE),
+    ...warningOfIgnored(withIgnored),
     ...warningOfNotes(table.margins),
   ];
   show?.({ billFromMonth, questions: [...questions], warnings });
@@ -218,6 +222,14 @@ function warningOf(roofs: ReadonlyMap<string, TableRow>, what: Text): Text[] {
   const [count, more] = [roofs.size, roofs.size > 5];
   const en = `${what.en}: ${count} (${some.en}${more ? ' and others' : ''}).`;
   return count === 0 ? [] : [{ en, zh: `${what.zh}：${count} 个（${some.zh}${more ? '等' : ''}）。` }];
+}
+
+function warningOfIgnored(roofs: ReadonlyMap<string, LeaseTableRow>): Text[] {
+  const { en, zh } = quoted([...new Set([...roofs.values()].flatMap((row) => row.ignoredHeadings ?? []))]);
+  return warningOf(roofs, {
+    en: `Check ${en}. Roofs whose plan ignores these cells, because they are unclear or do not fit the lease`,
+    zh: `请核对${zh}。这些单元格含义不明或与租约不符，租金计划未予采用的电站`,
+  });
 }
 
 function warningOfNotes(margins: FileTable['margins'] = []): Text[] {
