@@ -28,6 +28,17 @@ export function quoted(texts: readonly (Text | string)[]): Text {
   return { en: list('en').join(', '), zh: list('zh').join('、') };
 }
 
+const LISTED_ROWS_MAX = 5;
+
+/** Names the first rows, and counts all if there are more. */
+export function listedRows(rowNos: readonly number[]): Text {
+  const [first, count] = [rowNos.slice(0, LISTED_ROWS_MAX), rowNos.length];
+  const [en, zh] = [`${count === 1 ? 'row' : 'rows'} ${first.join(', ')}`, `第 ${first.join('、')} 行`];
+  return count > first.length
+    ? { en: `${en} and ${count - first.length} more`, zh: `${zh}等 ${count} 行` }
+    : { en, zh };
+}
+
 export function shortened(text: string, lengthMax = 60): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax).toWellFormed()}…` : text;
 }

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { checkAtOnce, importAtOnce } from '../../src/actions/imports/import-at-once.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { receiveImport } from '../../src/actions/imports/receive-import.ts';
-import { requestCheck } from '../../src/actions/imports/request-import.ts';
+import { requestCheck, startImport } from '../../src/actions/imports/request-import.ts';
 import { type ConsoleWorld, startConsoleWorld } from '../support/browser/console-world.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -63,6 +63,16 @@ describe('console: questions of an import', () => {
     await page.getByRole('radio', { name: '还没有最终结果' }).click();
     await page.getByText('不是最终结果').first().waitFor();
     expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('IMP-28 the page of a started import warns of a row that was taken despite a doubt', async () => {
+    const { store } = world.system;
+    const upload = uploadOf('000801,韩玉兰\n齐河编号001,孟庆林');
+    const importId = await checkAtOnce(store, upload);
+    await startImport(store, { importId, importer: upload.importer, reason: null });
+    const { page, open } = await world.visit({ locale: 'zh-CN' });
+    await open(`/imports/${importId}`);
+    await page.getByRole('alert').getByText('请核对第 3 行').waitFor();
   });
 
   it('IMP-11 the form warns of a similar number before the station is created', async () => {

@@ -1,4 +1,4 @@
-/** Warnings about a file, shown before its import is confirmed. */
+/** Warnings about a file and its import. */
 import { useQuery } from '@tanstack/react-query';
 import { Alert } from 'antd';
 import { Link } from 'react-router';
@@ -7,11 +7,15 @@ import { importPath } from '../links.ts';
 import { useTexts } from '../texts/language.ts';
 import { unreadMoneyOf } from './unread-money.ts';
 
-/** The import would do something else than the file suggests (AMT-9, PYE-4). */
+/**
+ * The import would do something else than the file suggests (AMT-9, PYE-4). The warnings stay after the start, because an
+ * API client may start an import that nobody has previewed (IMP-28).
+ */
 export function FirstWarnings({ one }: { one: Import }) {
   const { none } = useTexts().partners.unknown;
-  if (one.state !== 'CHECKED' && one.state !== 'REFUSED') return null;
+  if (one.state === 'CHECKING') return null;
   const namesNoPartner =
+    one.startedBy === null &&
     one.kind === 'stations' &&
     one.undoesImportId === null &&
     one.partnerOrgId === null &&

@@ -89,14 +89,19 @@ export function isBeingChecked(stored: StoredImport | null, checkNo: number): st
 async function checkTable(
   run: LongWork,
   stored: StoredImport,
-  table: ImportTable,
+  read: ImportTable,
   write: Write,
 ): Promise<void> {
   const kind = KINDS[stored.kind];
-  const { layout, basis, basisChanges = null } = table;
+  const prepare = 'prepareTable' in kind ? kind.prepareTable : undefined;
+  const prepared = await prepare?.(run.store, contextOf(stored).partnerOrgId, read);
+  const table = prepared?.table ?? read;
+  const { layout } = table;
+  const { basis, basisChanges = null } = read;
   const ofBasis = basis === undefined ? {} : { basis, basisChanges };
   const warnings = [
-    ...(table.warnings ?? []),
+    ...(read.warnings ?? []),
+    ...(prepared?.warnings ?? []),
     ...(kind.warningsOf?.(layout, basis) ?? []),
     ...(await warnOfOtherSide(run.store, stored)),
   ];
@@ -130,6 +135,7 @@ async function checkTable(
         await recordProgress(tx, stored.id, checkedCount);
       });
     }
+    if (doubted.warnings.length > 0) show({ warnings: doubted.warnings });
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.
     const questions = [...(layout.questions ?? []), ...doubted.questions, ...asked];

@@ -13,8 +13,10 @@ import {
   refusalOfDoubts,
 } from '../../domain/imports/doubt.ts';
 import type { Answers, Question } from '../../domain/imports/question.ts';
+import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { FileTable, Table, TableRow } from '../../files/table.ts';
+import { listedRows } from '../../files/table-refusals.ts';
 import type { Store } from '../../store/store.ts';
 import type { CheckedRow, DoubtedRow, ImportContext, ImportKind, RowVerdict } from './import-kind.ts';
 
@@ -54,7 +56,8 @@ export async function findDoubts(
 }
 
 function answered(doubt: Doubt, answers: Answers | undefined): AnsweredDoubt {
-  const answer = findAnswer(doubt.question, answers) ?? (doubt.isMild ? 'take' : null);
+  const answer = findAnswer(doubt.question, answers);
+  if (answer === null && doubt.isMild) return { ...doubt, answer: 'take', isPassedOver: true };
   return { ...doubt, answer: answer === 'same' && doubt.cellsOf === undefined ? null : answer };
 }
 
@@ -75,6 +78,7 @@ class DoubtedTable implements AsyncDisposable {
   readonly #withheld: ReadonlySet<number>;
   readonly #withheldRows: AsyncGenerator<TableRow>;
   readonly #rowCounts = new Map<Question, number>();
+  readonly #passedOver = new Map<Question, { readonly finding: Text; readonly rowNos: number[] }>();
   #position = 0;
 
   constructor(kind: ImportKind, whole: FileTable, doubts: Doubts) {
@@ -111,6 +115,17 @@ class DoubtedTable implements AsyncDisposable {
     return [...this.#rowCounts].map(([question, rows]) => ({ ...question, rows }));
   }
 
+  /** One for each unanswered question whose rows so far are not refused (IMP-28). */
+  get warnings(): Text[] {
+    return [...this.#passedOver.values()].map(({ finding, rowNos }) => {
+      const rows = listedRows(rowNos);
+      return {
+        en: `Check ${rows.en}, accepted despite an unanswered question. Row ${rowNos[0]}: ${finding.en}`,
+        zh: `请核对${rows.zh}：相关问题尚未回答，按照常导入处理。第 ${rowNos[0]} 行：${finding.zh}`,
+      };
+    });
+  }
+
   /** Yields a verdict for every row of the file. @throws RefusedError */
   async *check(store: Store, context: ImportContext): AsyncGenerator<Checked[]> {
     const open =
@@ -127,6 +142,7 @@ class DoubtedTable implements AsyncDisposable {
     for (let next = 0; next < checked.length || this.#withheld.has(this.#position); this.#position++) {
       const one = this.#withheld.has(this.#position) ? await this.#nextWithheld() : checked[next++]!;
       if (one.question !== undefined) this.#count([one.question]);
+      if (one.verdict.outcome !== 'REFUSED') this.#notePassedOver(one.row);
       if (group.push(withWrittenName(one)) === RECEIPTS_AT_ONCE) yield group.splice(0);
     }
     if (group.length > 0) yield group;
@@ -135,6 +151,16 @@ class DoubtedTable implements AsyncDisposable {
   async #nextWithheld(): Promise<Checked> {
     const { value: row } = await this.#withheldRows.next();
     return { row, verdict: verdictOfWithheld(row) };
+  }
+
+  #notePassedOver({ rowNo }: TableRow): void {
+    for (const { question, finding, isPassedOver } of this.#doubts.get(this.#position) ?? []) {
+      if (!isPassedOver) continue;
+      const noted = this.#passedOver.get(question) ?? { finding, rowNos: [] };
+      // The months of one row share its number.
+      if (noted.rowNos.at(-1) !== rowNo) noted.rowNos.push(rowNo);
+      this.#passedOver.set(question, noted);
+    }
   }
 
   #count(questions: readonly Question[]): void {

@@ -10,10 +10,14 @@ import type { Question } from '../../domain/imports/question.ts';
 import type { Text } from '../../domain/text.ts';
 import { normaliseHeading } from '../../files/read-table.ts';
 import type { FileColumn, FileTable, ReadOptions, TableLayout } from '../../files/table.ts';
+import type { TableInContext } from './import-kind.ts';
 
 const PLAIN_NUMBER = /^((电站|站点)(编号|编码|号)|站号|station(number|no\.?))$/u;
 const PLAIN_NAME = /^(户名|姓名|name)$/u;
 const PARTNERS_ID = /^合作方电站编号$/u;
+const GRID_NUMBER = /^发电户号$/u;
+/** In our own files, these may name a dealer, the user who exported the file, or a construction phase. */
+const VAGUE_NAME = /^(客户姓名|用户姓名|所属项目)$/u;
 
 /** Headings of ledgers that mean a column only with such values. An earlier release left them unread for programs. */
 const LIKELY_IN_LEDGERS = [
@@ -47,7 +51,7 @@ export async function readInContext(
   kind: ImportKindName,
   options: ReadOptions,
   read: (options: ReadOptions) => Promise<FileTable>,
-): Promise<FileTable & { readonly warnings?: readonly Text[] }> {
+): Promise<TableInContext & { readonly warnings?: readonly Text[] }> {
   let table = await read(options);
   const { meanings, isAsked } = findMeanings(kind, table.layout, options);
   if (meanings.size > 0) {
@@ -57,14 +61,38 @@ export async function readInContext(
       assignments: { ...options.assignments, ...Object.fromEntries(meanings) },
     });
   }
-  if (!isAsked) return table;
+  const uncertainHeadings = findUncertain(kind, table.layout, options);
+  const warnings = kind === 'stations' ? warnOfOverwriting(table.layout, uncertainHeadings) : [];
+  if (!isAsked) return { ...table, uncertainHeadings, warnings };
   const isOpen = findAnswer(PARTNER_NUMBER_HEADING, options.answers) === null;
   const questions = [...(table.layout.questions ?? []), PARTNER_NUMBER_HEADING];
   return {
     ...table,
+    uncertainHeadings,
     layout: { ...table.layout, questions },
-    warnings: isOpen && kind === 'stations' ? [OUR_NUMBER_STANDS_IN] : [],
+    warnings: isOpen && kind === 'stations' ? [OUR_NUMBER_STANDS_IN, ...warnings] : warnings,
   };
+}
+
+function findUncertain(kind: ImportKindName, { columns }: TableLayout, options: ReadOptions): string[] {
+  const chosen = { ...options.remembered, ...options.assignments };
+  const areNamesCertain = kind === 'bills' || takesLikely(options.answers);
+  return columns.flatMap(({ name, heading }) => {
+    const key = normaliseHeading(heading);
+    const isUncertain = GRID_NUMBER.test(key) || (VAGUE_NAME.test(key) && !areNamesCertain);
+    return isUncertain && name !== null && !Object.hasOwn(chosen, key) ? heading : [];
+  });
+}
+
+function warnOfOverwriting({ columns }: TableLayout, uncertainHeadings: readonly string[]): Text[] {
+  return columns.flatMap(({ name, heading }) => {
+    if (name === 'platformStationNo' || !uncertainHeadings.includes(heading)) return [];
+    const [en, zh] = name === 'householdName' ? ['household', '户主姓名'] : ['project company', '项目公司'];
+    return {
+      en: `“${heading}” is read as the ${en}, also for existing stations. If it means something else, leave the column unread.`,
+      zh: `“${heading}”被读作${zh}，已有电站也以此为准。如果该列另有含义，请将其设为不读取。`,
+    };
+  });
 }
 
 function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLayout, options: ReadOptions) {
@@ -78,11 +106,15 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
       .filter((key) => !Object.hasOwn(chosen, key) && pattern.test(key.replace(/\([^()]*\)$/, '')));
 
   const [id] = matching(PARTNERS_ID);
+  const isIdTheNumber = findAnswer(PARTNER_NUMBER_HEADING, options.answers) === 'number';
+  const gridColumn = columns.find(({ heading }) => matching(GRID_NUMBER, [heading]).length > 0);
+  // 发电户号 gives way to a column that an answer calls the station number.
+  const hasNumber = (name: string) => has(name) && !(isIdTheNumber && gridColumn?.name === name);
   const needsNumber =
-    has('partnerStationId') || !(has('platformStationNo') || kind === 'results' || kind === 'bank-lines');
-  const isAsked = id !== undefined && !has('partnerStationNo') && needsNumber;
-  if (isAsked && findAnswer(PARTNER_NUMBER_HEADING, options.answers) === 'number')
-    meanings.set(id, 'partnerStationNo');
+    has('partnerStationId') ||
+    !(hasNumber('platformStationNo') || kind === 'results' || kind === 'bank-lines');
+  const isAsked = id !== undefined && !hasNumber('partnerStationNo') && needsNumber;
+  if (isAsked && isIdTheNumber) meanings.set(id, 'partnerStationNo');
 
   if (kind === 'mappings' && has('partnerStationNo') && !has('platformStationNo'))
     for (const heading of matching(PLAIN_NUMBER)) meanings.set(heading, 'platformStationNo');
@@ -96,8 +128,7 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
         pattern,
         fitting.map((one) => one.heading),
       );
-      const isMeant =
-        takesLikely(options.answers) || (heading === '所属项目' && matching(/^发电户号$/u).length > 0);
+      const isMeant = takesLikely(options.answers) || (heading === '所属项目' && gridColumn !== undefined);
       if (heading !== undefined && isMeant && !has(name)) meanings.set(heading, name);
     }
 

@@ -113,11 +113,23 @@ export type DoubtedRow<Name extends string = string> = TableRow<Name> & {
   readonly doubts?: readonly AnsweredDoubt[];
 };
 
+export interface TableInContext extends FileTable {
+  /** Headings that are read, but may mean something else. Their cells must not refuse a row (IMP-28). */
+  readonly uncertainHeadings?: readonly string[];
+}
+
+/** The result shares the rows of the given table, and needs no disposal of its own. */
+export type TablePreparer = (
+  store: Store,
+  partnerOrgId: string | null,
+  table: TableInContext,
+) => Promise<{ readonly table: TableInContext; readonly warnings: readonly Text[] }>;
+
 /** Returns a function for the groups of a file's rows, in their order. It gives the doubts of each row, or an empty list. */
 export type DoubtFinder = (
   store: Store,
   partnerOrgId: string | null,
-  table: FileTable,
+  table: TableInContext,
 ) => Promise<(rows: readonly TableRow[]) => Promise<Doubt[][]>>;
 
 export type RowEnd =
@@ -202,6 +214,8 @@ interface KindBase<Name extends string, Request> {
 /** A kind whose rows are written in many small transactions. */
 export interface StepwiseKind<Name extends string = string, Request = unknown>
   extends KindBase<Name, Request> {
+  /** If the meaning of a column depends on the stored data. It is called before the doubts are looked for. */
+  readonly prepareTable?: TablePreparer;
   /** How many rows one transaction writes. Default: 100. */
   readonly rowsPerStep?: number;
   /**

@@ -8,6 +8,7 @@ import { unknownResults, unknownStates } from '../payments/results/unknown-resul
 import { unpaidRows } from '../payments/results/unpaid-rows.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
+import { ignoreOtherGridNumbers } from '../stations/grid-numbers.ts';
 import { mappingsKind } from '../stations/import-mappings.ts';
 import { ownBillsKind } from '../stations/import-own-bills.ts';
 import { payeesKind } from '../stations/import-payees.ts';
@@ -41,8 +42,12 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
       unknownCycles,
     ],
   },
-  'own-bills': { ...ownBillsKind, doubts: [otherHouseholds] },
-  'rent-plans': { ...rentPlansKind, doubts: [markedEnded, unreadTerms, otherHouseholds] },
+  'own-bills': { ...ownBillsKind, prepareTable: ignoreOtherGridNumbers, doubts: [otherHouseholds] },
+  'rent-plans': {
+    ...rentPlansKind,
+    prepareTable: ignoreOtherGridNumbers,
+    doubts: [markedEnded, unreadTerms, otherHouseholds],
+  },
   bills: { ...billsImport, doubts: [otherHouseholds] },
   'earlier-payments': {
     ...earlierPaymentsKind,
@@ -50,7 +55,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     unanswered: 'keep',
   },
   results: { ...resultsImport, doubts: [unknownResults, unpaidRows], unanswered: 'keep' },
-  payees: { ...payeesKind, doubts: [markedEnded, otherHouseholds] },
+  payees: { ...payeesKind, prepareTable: ignoreOtherGridNumbers, doubts: [markedEnded, otherHouseholds] },
   'paying-accounts': { ...payingAccountsKind, doubts: [markedEnded] },
   // A statement that lacks a line proves nothing.
   'bank-lines': { ...bankLinesKind, doubts: [unknownDirections], unanswered: 'refuse-file' },

@@ -11,12 +11,14 @@ export interface Doubt {
   readonly cellsOf?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** The code of the refusal while there is no answer, if it is not that of the question. */
   readonly refusalCode?: string;
-  /** The row may well be right, so it is not refused while there is no answer. */
+  /** The row may well be right, so without an answer it is taken with a warning (IMP-28). */
   readonly isMild?: boolean;
 }
 
 export interface AnsweredDoubt extends Doubt {
   readonly answer: string | null;
+  /** The doubt is mild, and nobody has answered its question. */
+  readonly isPassedOver?: boolean;
 }
 
 export interface AskedQuestion extends Question {
