@@ -1,0 +1,108 @@
+/** Starts the code of a release on an empty database, uploads each file, and describes what its import would write. */
+import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { createConnection } from 'mysql2/promise';
+import type { Stack } from '../../../src/stack/embedded-stack.ts';
+import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
+import { ADMIN_TOKEN } from '../../support/system/rooftally.ts';
+import { BARE_ENVIRONMENT, untilStarted, watchProcess } from '../../support/system/served.ts';
+import { type Answer, type Ask, askUntil, clientOf } from '../client.ts';
+import { reason } from '../office.ts';
+import { enterOffices, type Office } from './offices.ts';
+import { LIKELY, type Receipts } from './receipts-file.ts';
+import { listUploads, type Upload } from './uploads.ts';
+
+const FIXED_DATE = '2026-12-15';
+const UPLOADS_AT_ONCE = 3;
+/** These differ between installations. */
+const GENERATED = ['reference', 'orderBillId', 'platformStationId', 'projectCompanyId', 'orderNo'];
+/** `rentPlan` and `billedMonths` say what is written from these. */
+const PLAN_DETAIL =
+  /^(firstDay|lastDay|term|endedOn|firstRent|panels|panelPrice|yearlyRent|monthlyRent)[0-9]*$/;
+
+/** @param folder has the release's code and packages */
+export async function collectReceipts(folder: string, { databaseUrl, redisUrl }: Stack): Promise<Receipts> {
+  const name = `rooftally_test_${randomBytes(6).toString('hex')}`;
+  const server = await createConnection(databaseUrl);
+  await server.query(`CREATE DATABASE ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
+  const env = {
+    ...BARE_ENVIRONMENT,
+    FIXED_DATE,
+    DATABASE_URL: Object.assign(new URL(databaseUrl), { pathname: `/${name}` }).href,
+    REDIS_URL: redisUrl,
+    ROOFTALLY_REDIS_PREFIX: name.replaceAll('_', '-'),
+    ROOFTALLY_HOST: '127.0.0.1',
+    ROOFTALLY_PORT: '0',
+    ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+    ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+  };
+  const args = ['--import', import.meta.resolve('./fixed-date.ts'), join(folder, 'src/cli/main.ts'), 'serve'];
+  const served = watchProcess(spawn(process.execPath, args, { env }));
+  try {
+    return await uploadAll(await untilStarted(served));
+  } finally {
+    served.child.kill('SIGKILL');
+    await served.exited;
+    await server.query(`DROP DATABASE ${name}`).finally(() => server.end());
+  }
+}
+
+async function uploadAll(url: string): Promise<Receipts> {
+  const password = randomBytes(16).toString('hex');
+  const { ask, read } = clientOf({ url, adminToken: ADMIN_TOKEN, userPassword: password });
+  for (const name of ['lin', 'wang'])
+    await ask('/users', { name, password, roles: ['admin', 'clerk'], reason });
+  const offices = await enterOffices(ask);
+  const hasLikely = JSON.stringify(await read('/admin/openapi.json')).includes('"likely"');
+  const requests = listUploads().flatMap((upload) => [
+    { ...upload, query: '' },
+    ...(hasLikely && !upload.answers
+      ? [{ ...upload, name: upload.name + LIKELY, query: '&answers=likely' }]
+      : []),
+  ]);
+  const receipts = new Map(requests.map(({ name }) => [name, [] as string[]]));
+  const waiting = requests.values();
+  const work = async () => {
+    for (const one of waiting)
+      receipts.set(one.name, await check(ask, one, offices[one.partner ?? ''], one.query));
+  };
+  await Promise.all(Array.from({ length: UPLOADS_AT_ONCE }, work));
+  return receipts;
+}
+
+/** A check writes nothing, so no upload depends on another. @returns a line for each row */
+async function check(ask: Ask, upload: Upload, office: Office | undefined, query: string): Promise<string[]> {
+  const { kind, file, answers } = upload;
+  const sent = kind === 'results' ? filledIn(file, office!) : file;
+  const path = `/imports/${(await ask(`/imports?kind=${kind}${subjectOf(upload, office)}${query}`, sent)).id}`;
+  if (answers) await ask(`${path}/checks`, { answers });
+  const { state, refusal } = await askUntil(ask, path, (one) => one.state !== 'CHECKING');
+  if (state !== 'CHECKED') return [`FILE ${state} ${refusal?.code}`];
+  return (await ask(`${path}/rows?limit=200`)).items.map(describeRow);
+}
+
+function subjectOf({ kind, partner }: Upload, office: Office | undefined): string {
+  if (partner === null || kind === 'paying-accounts') return '';
+  if (kind === 'results') return `&order=${office!.orderNo}`;
+  return kind === 'bank-lines' ? `&account=${office!.accountId}` : `&partner=${partner}`;
+}
+
+/** In the samples, `RT000000000001` stands for the first reference, and `2099-12-31` for today. */
+function filledIn(file: Buffer, { references }: Office): Buffer {
+  const text = file
+    .toString('latin1')
+    .replace(/RT0{11}([1-4])/g, (_, no) => references[no - 1]!)
+    .replaceAll('2099-12-31', FIXED_DATE);
+  return Buffer.from(text, 'latin1');
+}
+
+/** Messages, questions and warnings are left out, because a release may add or reword them. */
+function describeRow({ outcome, code, amount, values, changes }: Answer): string {
+  if (outcome === 'REFUSED' || outcome === 'UNCHANGED') return `${outcome} ${code ?? ''}`.trim();
+  const changed = Object.entries<string[]>(changes ?? {}).map(([name, [, after]]) => [name, after]);
+  const fields = Object.entries({ ...values, ...Object.fromEntries(changed), ...(amount && { amount }) })
+    .filter(([name]) => !GENERATED.includes(name) && !PLAN_DETAIL.test(name))
+    .map(([name, value]) => `${name}=${value}`.replaceAll('\n', '; '));
+  return [outcome, ...fields.sort()].join(' ').trim();
+}
