@@ -14,7 +14,7 @@ export function findDifferences(
   return [...recorded.get(commit)!].flatMap(([name, before]) => {
     const after = present.get(name) ?? [];
     const isRecorded = (at: number) =>
-      recorded.values().some((one) => one.get(name.replace(LIKELY, ''))?.[at] === after[at]);
+      [...recorded.values()].some((one) => one.get(name.replace(LIKELY, ''))?.[at] === after[at]);
     return Array.from({ length: Math.max(before.length, after.length) }, (_, at) => at)
       .filter((at) => before[at] !== after[at])
       .map((at) => `${commit} ${name} [${at + 1}]: ${describeChange(before[at], after[at], isRecorded(at))}`);
