@@ -8,6 +8,7 @@
  * `turn` lets the real engine run all due tasks. `claim` and `workDirectly` run one transaction of the stage without
  * the engine, so that a test can watch its statements or catch its error.
  */
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { createSnapshots } from '../../src/actions/ledger/create-snapshots.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../../src/actions/ledger/request-snapshots.ts';
@@ -15,6 +16,7 @@ import { snapshotTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { cancelTask, resumeTask } from '../../src/engine/steer-task.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
+import { TaskFailure } from '../../src/errors/errors.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
 import { countMissingSnapshots } from '../../src/store/ledger/missing-snapshots.ts';
 import { resetRetriesIfRenewed } from '../../src/store/ledger/snapshot-requests.ts';
@@ -308,6 +310,24 @@ describe('actors: snapshot', () => {
         expect(await placesByRow(store, made.pushId)).to.deep.equal(['CURRENT']);
       });
     }
+
+    it('SNP-2 a permanent failure after a new request does not discard this request', async () => {
+      const world = await makeSnapshotWorld(['2026-01']);
+      const made = await pushAndRefresh(world, [bill('2026-01')]);
+      await changeTask(world, { retryCount: 7 });
+      const work = mock.method(stages.handlerOf(STAGE), 'work');
+      work.mock.mockImplementationOnce(async () => {
+        await requestSnapshots(world, ['2026-01']);
+        throw new TaskFailure('NO_ACCOUNT', { platformStationId: '1' }, { retryable: false });
+      });
+      await turn(world).finally(() => work.mock.restore());
+      expect(await taskOf(world)).to.include({
+        status: TaskStatus.SUCCESS,
+        runningAttempt: 2,
+        retryCount: 0,
+      });
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['CURRENT']);
+    });
 
     it('SNP-2 ENG-11 a third crash after a new request does not discard this request', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
