@@ -50,9 +50,10 @@ export function cutOffIn({ cycle, ours }: Books, month: number): number {
 export function setVerdict(bill: Bill, verdict: Bill['verdict']): void {
   const { deduction, freeze, accepted } = bill;
   const wasVerified = bill.verdict === 'VERIFIED';
-  const isSame = accepted?.deduction === deduction && accepted.freeze === freeze;
+  const above = accepted ? accepted.deduction - deduction || accepted.freeze - freeze : 0;
   if (verdict === 'NOT_VERIFIED' && wasVerified) bill.accepted = { deduction, freeze };
-  if (verdict === 'UNQUALIFIED' && isSame && (wasVerified || bill.paid <= 0)) bill.accepted = null;
+  if (verdict === 'UNQUALIFIED' && (wasVerified ? above >= 0 : above === 0 && bill.paid <= 0))
+    bill.accepted = null;
   bill.verdict = verdict;
 }
 

@@ -80,6 +80,21 @@ describe('owed: a partner cannot lower an owner’s rent unseen', () => {
     expect(await home.owed()).to.deep.equal(['']);
   });
 
+  it('OWE-16 a rejection does not bring back a higher deduction that a verification has replaced', async () => {
+    const home = await payJuly();
+    await home.receive(DEDUCTED);
+    await home.receive({ 7: [100, 100, 80] });
+    await home.judge([7], 'UNQUALIFIED');
+    expect(await home.owed()).to.deep.equal(['']);
+  });
+
+  it('OWE-16 a rejection ends an accepted deduction that our corrected bill disputes', async () => {
+    const home = await payJuly(30);
+    await home.setOurRents({ 7: 100 }, { 7: 10 });
+    await home.judge([7], 'UNQUALIFIED');
+    expect(await home.owed()).to.deep.equal(['NOT_PROPOSED 20']);
+  });
+
   it('OWE-16 a deduction that nobody has verified is asked about when an earlier payment pays its bill', async () => {
     const home = await office.addHome({ paymentBasis: 'PROPOSAL' });
     await home.setOurRents({ 7: 100 });

@@ -135,6 +135,10 @@ export const verifying = (t: Say) => ({
     '该合作方按拟付租金付款，本就以我方租金为准；拟付超出的账单会待批准。',
   ),
   askedAgain: t('Paid, and the amounts have changed since', '已付款，之后金额有变'),
+  deductionStays: t(
+    'This deduction was accepted before. It still counts, unless our own bill states a lower one. To withdraw it, verify the bill, and then mark it as unqualified.',
+    '这笔抵扣之前已核对通过，除非我方账单填了更低的抵扣，否则仍然有效。如需撤回，请先核对通过，再改判为不合格。',
+  ),
   readingAccounts: t('Checking the owners’ accounts…', '正在检查户主账目…'),
   warned: (count: string) =>
     t(

@@ -31,6 +31,12 @@ function isPlain(bill: PartnerBill): boolean {
   return bill.comparison?.status === 'MATCHED' && bill.rejectedBefore === null && !bill.askedAgain;
 }
 
+/** A paid proposal that has lost its verification, but still has its accepted deduction (OWE-16). */
+function mayKeepDeduction(bill: PartnerBill): boolean {
+  const isUnchanged = bill.paymentStatus === 'PAID' && bill.lostVerification !== null && !bill.askedAgain;
+  return bill.paymentBasis === 'PROPOSAL' && isUnchanged && (bill.deductionAmount ?? '0.00') !== '0.00';
+}
+
 /** VERIFIED names no side. */
 type Choice = Verdict | Side;
 
@@ -117,6 +123,9 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
           />
           {only !== null && only.paidAmount !== '0.00' ? (
             <span>{words.paidSoFar(formats.money(only.paidAmount))}</span>
+          ) : null}
+          {verdict === 'UNQUALIFIED' && shown.some(mayKeepDeduction) ? (
+            <span>{words.deductionStays}</span>
           ) : null}
           {verdict === 'PLATFORM' ? <span className="soft">{words.ourAmountAbout}</span> : null}
           {verdict === 'PLATFORM' ? <strong>{words.reasonIsShown}</strong> : null}

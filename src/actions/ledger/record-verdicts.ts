@@ -3,6 +3,7 @@
  * bills' accounts (DEC-8).
  */
 
+import { readOurBills } from '../../store/ledger/chosen-sides.ts';
 import { listBillsChangedByVerdict } from '../../store/ledger/counted-pre-rent.ts';
 import type { DifferenceOfBill } from '../../store/ledger/difference-of-bill.ts';
 import { type VerdictToWrite, writeVerdicts } from '../../store/ledger/verifications.ts';
@@ -23,9 +24,23 @@ export async function recordVerdicts(
   verdicts: readonly Verdict[],
 ): Promise<string[]> {
   const totals = await listStationsWithNewTotals(tx, verdicts);
-  await writeVerdicts(tx, verdicts, origin === 'AUDIT' ? 'AUDIT' : 'CLERK');
+  await writeVerdicts(tx, await withOurDeductions(tx, verdicts), origin === 'AUDIT' ? 'AUDIT' : 'CLERK');
   await announceRejections(tx, verdicts);
   return afterBillChange(tx, { origin, bills: verdicts, totals });
+}
+
+async function withOurDeductions(tx: Transaction, verdicts: readonly Verdict[]): Promise<Verdict[]> {
+  const monthOf = ({ partnerOrgId, stationId, shareMonth }: Verdict) => ({
+    partnerOrgId,
+    platformStationId: stationId,
+    billYearMonth: shareMonth,
+  });
+  const rejections = verdicts.filter((one) => one.partnerQueryStatus === 'UNQUALIFIED');
+  const ourBillOf = await readOurBills(tx, rejections.map(monthOf));
+  return verdicts.map((one) => {
+    const ours = ourBillOf(monthOf(one));
+    return { ...one, ourDeduction: ours?.delFlag === 0 ? ours.deduction : null };
+  });
 }
 
 /** A verdict can change how much of a bill's pre-rent counts, and so hold or free the station's other bills (VER-19). */

@@ -22,7 +22,8 @@ export interface AcceptedAmountsSql {
   readonly ofNewBill: Statement;
   /** Before a push, or a change of our own bill, ends the verdict. */
   beforeChange(bill: Bill): Statement;
-  atVerdict(bill: Bill, verdict: Verdict): Statement;
+  /** @param ourDeduction NULL if our own bill states none */
+  atVerdict(bill: Bill, verdict: Verdict, ourDeduction: Statement): Statement;
 }
 
 const NONE = sql`JSON_OBJECT()`;
@@ -43,15 +44,18 @@ function beforeChange(bill: Bill): Statement {
     COALESCE(${bill.acceptedAmounts}, ${NONE}))`;
 }
 
-/**
- * Rejected amounts stop counting, even if an earlier version had them too. The exception is a paid month that was sent
- * again: its rejection refuses only the new version, whose fault may be in another field.
- */
-function atVerdict(bill: Bill, verdict: Verdict): Statement {
+/** The rule OWE-16 has these cases as a table. */
+function atVerdict(bill: Bill, verdict: Verdict, ourDeduction: Statement): Statement {
   const kept = sql`COALESCE(${bill.acceptedAmounts}, ${NONE})`;
   if (verdict === 'VERIFIED') return kept;
-  const equals = (member: string, column: Statement) =>
-    sql`CAST(${memberText(bill.acceptedAmounts, member)} AS DECIMAL(18, 2)) = COALESCE(${column}, 0)`;
-  return sql`IF(${equals('deduction', bill.deductionAmount)} AND ${equals('freeze', bill.freezeAmount)}
-    AND (${is(bill.partnerQueryStatus, 'VERIFIED')} OR ${bill.paidAmount} <= 0), ${NONE}, ${kept})`;
+  const decimal = (value: Statement) => sql`CAST(${value} AS DECIMAL(18, 2))`;
+  const member = (name: string) => decimal(memberText(bill.acceptedAmounts, name));
+  const accepted = sql`(${member('deduction')}, ${member('freeze')})`;
+  const rejected = sql`(COALESCE(${bill.deductionAmount}, 0), COALESCE(${bill.freezeAmount}, 0))`;
+  // A paid month that was sent again may be rejected for another field, so it keeps a deduction that we do not dispute.
+  const isDisputed = sql`(${bill.paidAmount} <= 0 OR ${decimal(ourDeduction)} < ${bill.deductionAmount})`;
+  // Withdrawing a verification never brings back a higher deduction that it has replaced.
+  const isWithdrawn = sql`IF(${is(bill.partnerQueryStatus, 'VERIFIED')}, ${accepted} >= ${rejected},
+    ${accepted} = ${rejected} AND ${isDisputed})`;
+  return sql`IF(${isWithdrawn}, ${NONE}, ${kept})`;
 }

@@ -129,6 +129,8 @@ export interface VerdictToWrite {
   readonly reason: string | null;
   /** The reason of a rejection that the partner may read (EVT-9). */
   readonly partnerReason?: string | undefined;
+  /** With a rejection: the deduction that our own bill states (OWE-16). */
+  readonly ourDeduction?: string | null;
   /** The bill has this verdict already, and no new reason is given for the partner. */
   readonly isKnownToPartner?: boolean;
 }
@@ -145,7 +147,8 @@ export async function writeVerdicts(
   await forgetStationTotals(db);
   const accepted = await readAcceptedAmountsSql(db);
   for (const [verdict, equal] of Map.groupBy(verdicts, (one) => one.partnerQueryStatus)) {
-    const rows = equal.map(({ partnerBillId, reason }) => ({ id: partnerBillId, reason }));
+    const rows = equal.map((one) => ({ ...one, id: one.partnerBillId }));
+    const ourDeduction = valueById(bill.id, rows, (row) => row.ourDeduction ?? null);
     const reason = valueById(bill.id, rows, (row) => row.reason);
     const now = sql`NOW(3)`;
     const ofRejection =
@@ -163,7 +166,7 @@ export async function writeVerdicts(
       equal.length,
       'writing verdicts on bills',
       sql`UPDATE ${bill.by('PRIMARY')}
-        SET ${bill.acceptedAmounts} = ${accepted.atVerdict(bill, verdict)},
+        SET ${bill.acceptedAmounts} = ${accepted.atVerdict(bill, verdict, ourDeduction)},
             ${assign(bill, { partnerQueryStatus: verdict })}, ${ofRejection}, ${bill.verifiedByRule} = 0,
             ${bill.reverifyFlag} = 0, ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3)
         WHERE ${bill.id} IN (${rows.map((row) => row.id)})`,

@@ -253,8 +253,8 @@ export class AnyClerk {
     if (verdict === 'PLATFORM') this.#seen.add('our amount');
     if (verdict === 'PLATFORM') this.#paysOurs.add(month);
     if (verdict === 'PARTNER' && !this.roof.entered.has(bill)) this.#paysOurs.delete(month);
-    const isPaidAndResent = Number(bill.paid) > 0 && bill.verdict !== 'VERIFIED';
-    if (verdict === 'UNQUALIFIED' && !isPaidAndResent && this.#accepted.get(month) === Number(bill.deduction))
+    const isUnpaidRepeat = Number(bill.paid) <= 0 && this.#accepted.get(month) === Number(bill.deduction);
+    if (verdict === 'UNQUALIFIED' && (bill.verdict === 'VERIFIED' || isUnpaidRepeat))
       this.#accepted.delete(month);
     this.roof.judge(month, verdict);
   }

@@ -183,18 +183,21 @@ export class MemoryRoof {
 
   judge(month: number, verdict: Choice, partner = this.partner): this {
     const bill = this.billOf(month, partner)!;
-    const { deduction, freeze } = bill.acceptedAmounts ?? {};
-    const isWithdrawn =
-      verdict === 'UNQUALIFIED' &&
-      deduction === bill.deduction &&
-      freeze === bill.freeze &&
-      (bill.verdict === 'VERIFIED' || Number(bill.paid) <= 0);
+    const isWithdrawn = verdict === 'UNQUALIFIED' && this.#losesAccepted(bill);
     if (isWithdrawn || bill.acceptedAmounts === null) bill.acceptedAmounts = {};
     bill.verdict = verdict === 'UNQUALIFIED' ? verdict : 'VERIFIED';
     if (verdict === 'PARTNER' && !this.entered.has(bill)) bill.ourAmounts = null;
     if (verdict === 'PLATFORM') bill.ourAmounts = this.#ourAmountsOf(bill);
     this.steps.push({ kind: 'judge', month, partner, verdict });
     return this.refresh();
+  }
+
+  #losesAccepted(bill: RoofBill): boolean {
+    const { deduction, freeze } = bill.acceptedAmounts ?? {};
+    const above = Number(deduction) - Number(bill.deduction) || Number(freeze) - Number(bill.freeze);
+    const ours = this.ourBills.find((one) => isSameMonth(one, bill))?.deduction ?? bill.deduction;
+    const isDisputed = Number(bill.paid) <= 0 || Number(ours) < Number(bill.deduction);
+    return bill.verdict === 'VERIFIED' ? above >= 0 : above === 0 && isDisputed;
   }
 
   #endVerdict(bill: Stored<RoofBill>): void {
