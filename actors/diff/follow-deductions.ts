@@ -1,6 +1,6 @@
 /** Makes sure that a clerk sees a proposal whose deduction or frozen amount would change a paid month (OWE-16). */
 import { listUnaccepted } from '../../src/domain/ledger/earnings.ts';
-import { isRentPaid } from '../../src/domain/owed/covered-months.ts';
+import { isRentCommitted } from '../../src/domain/owed/covered-months.ts';
 import { askVerdictsAgain, stopAsking } from '../../src/store/ledger/chosen-sides.ts';
 import type { PartnerBillSide } from '../../src/store/ledger/difference-inputs.ts';
 import { readRoofs } from '../../src/store/owed/roofs.ts';
@@ -39,7 +39,7 @@ export async function listChangesOfPaidRent(
     { openMonths: true },
   );
   return bills
-    .filter((bill) => isRentPaid(roofs.get(bill.platformStationId)!, bill.billYearMonth))
+    .filter((bill) => isRentCommitted(roofs.get(bill.platformStationId)!, bill.billYearMonth))
     .map(({ billId }) => billId);
 }
 

@@ -23,12 +23,15 @@ export function listCoveredMonths(
   });
 }
 
-/** Whether the payment or order of any bill is allocated to this month. */
-export function isRentPaid(books: RoofBooks, month: string): boolean {
+/** Whether the payment, order or approved raise of any bill is allocated to this month. */
+export function isRentCommitted(books: RoofBooks, month: string): boolean {
   if (month <= (books.carried?.toMonth ?? '')) return true;
   return (
-    listCoveredMonths(books, coverRents(books), (source, paid) => isMoney(source) && paid === month).length >
-    0
+    listCoveredMonths(
+      books,
+      coverRents(books),
+      (source, paid) => (isMoney(source) || source.kind === 'RAISE') && paid === month,
+    ).length > 0
   );
 }
 

@@ -4,9 +4,8 @@
  * A proposal is allocated to the oldest rent, which is the rent that the raise was approved for. So the raise is
  * allocated first, in its bill's turn, and gives way only to a proposal that finds no other rent.
  */
-import { amount } from '../money.ts';
 import type { CoverSource } from './cover-sources.ts';
-import { allowanceOf, isSameMonth, type RoofBooks } from './roof-books.ts';
+import { isSameMonth, type RoofBooks } from './roof-books.ts';
 import { displace, type Rents } from './take-rent.ts';
 
 /** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
@@ -18,7 +17,7 @@ export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): 
 
 /**
  * A partner that catches up takes the raise's place. The raise then shrinks for good, so it stays while the proposal
- * may lack rent for another reason: our own bill has not come yet, or the proposal is unverified and too high anyway.
+ * may lack rent for another reason: our own bill has not come yet, or the proposal is not verified.
  * @param rents the owner's rents that the proposal may pay
  */
 export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
@@ -30,8 +29,5 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
       raises.some(({ source }) => source.month < bill.month) &&
       !books.ourBills.some((ours) => isSameMonth(ours, bill)),
   );
-  const raised = raises.reduce((sum, one) => sum.plus(one.amount), amount(null));
-  const fits = proposal.left.minus(raised).lessThanOrEqualTo(allowanceOf(books, proposal));
-  if (!waitsForOurBill && (fits || proposal.bill!.verdict === 'VERIFIED'))
-    displace(proposal, rents, ['RAISE']);
+  if (!waitsForOurBill && proposal.bill!.verdict === 'VERIFIED') displace(proposal, rents, ['RAISE']);
 }

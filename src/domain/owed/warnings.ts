@@ -5,7 +5,7 @@ import { amount, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import { calculateAccounts, type Part } from './accounts.ts';
 import { CORRECTED_REASONS, type Direction, findDifference, listLaterDifferences } from './corrections.ts';
-import { isRentPaid } from './covered-months.ts';
+import { isRentCommitted } from './covered-months.ts';
 import {
   type Decision,
   isSameMonth,
@@ -32,7 +32,8 @@ function warnOfDeduction(books: RoofBooks, bill: RoofBill): Warning[] {
   const ours = books.ourBills.find((one) => isSameMonth(one, bill));
   const changed = listUnaccepted(bill, ours);
   if (changed.length === 0) return [];
-  const isCorrection = hasAccepted(bill) || amount(bill.paid).greaterThan(0) || isRentPaid(books, bill.month);
+  const isCorrection =
+    hasAccepted(bill) || amount(bill.paid).greaterThan(0) || isRentCommitted(books, bill.month);
   return isCorrection ? [changedDeduction(changed, bill, withheldOf(bill, ours))] : [];
 }
 

@@ -1,5 +1,7 @@
 /** An approved supplementary payment gets paid. Our rent is 100 a month from July, and the partner has forgotten July. */
 import { expect } from 'chai';
+import { isRentCommitted } from '../../../src/domain/owed/covered-months.ts';
+import { monthOf } from '../../ledger/domain/memory-station.ts';
 import { MemoryRoof } from './memory-roof.ts';
 
 /** August's proposal is paid, and then raised by July's 100. */
@@ -24,8 +26,8 @@ const CASES: readonly Case[] = [
     { A8: 100, A9: 100 },
   ],
   [
-    'stays when a proposal of 1,000 is rejected',
-    (r) => r.plan(9, 100).push(9, { preRent: 1000 }).judge(9, 'UNQUALIFIED'),
+    'stays when a proposal of 200 is rejected',
+    (r) => r.plan(9, 100).push(9, { preRent: 200 }).judge(9, 'UNQUALIFIED'),
     { A8: 100 },
   ],
   [
@@ -45,9 +47,9 @@ const CASES: readonly Case[] = [
     { A8: 60, A9: 140 },
   ],
   [
-    'gives way to a bill that catches up and waits for its verdict',
-    (r) => r.plan(9, 100).push(9, { preRent: 200 }),
-    {},
+    'gives way to a bill that catches up, once that is verified',
+    (r) => r.plan(9, 100).push(9, { preRent: 200 }).judge(9, 'VERIFIED'),
+    { A9: 200 },
   ],
   [
     'gives way to a corrected July',
@@ -79,6 +81,15 @@ describe('an approved raise of a proposal', () => {
     const roof = new MemoryRoof({ cycle: null }).propose([0, 0, 0, 120]).pay(10);
     roof.decide('PAY', roof.sell(8), { amount: '180.00' });
     expect(roof.receive(11, { preRent: 100 }).payable()).to.deep.equal({ A9: 180, A11: 100 });
+  });
+
+  it('OWE-17 VER-14 protects its month from a deduction that no clerk has seen', () => {
+    const books = raised().receive(9, { preRent: 100 }).books();
+    expect([7, 8, 9].map((month) => isRentCommitted(books, monthOf(month)))).to.deep.equal([
+      true,
+      true,
+      false,
+    ]);
   });
 
   it('OWE-17 a payment takes over the rent of a raise before that of an older unpaid bill', () => {
