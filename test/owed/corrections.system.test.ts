@@ -66,6 +66,9 @@ describe('owed: a correction is made once', () => {
     ]);
     const approved = await office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
     expect(approved.body).to.deep.include({ status: 'APPROVED', warnings: [LATER] });
+    await home.setOurRents({ 10: 100 });
+    await home.push({ 10: [80, null] });
+    expect(await warningsAtVerdict(home, 10), 'once it is recovered').to.deep.equal([EARLIER]);
   });
 
   it('OWE-16 a changed deduction warns although the bill matches ours', async () => {

@@ -2,11 +2,13 @@
  * Finds corrections that a partner may have made inside a later RENT bill (OWE-18). If it omits May and bills 200 for
  * June, accepting June makes June's rent 200, and May stays owed. Only a clerk can tell whether this is the same money.
  */
+
+import type { MonthAmount } from '../ledger/earned-sums.ts';
 import { isAgreed } from '../ledger/earnings.ts';
 import { countedOf, type OurAmounts } from '../ledger/worth.ts';
-import { type Amount, amount } from '../money.ts';
+import { type Amount, amount, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
-import type { OwedReason } from './owed-words.ts';
+import type { DecisionKind, OwedReason } from './owed-words.ts';
 import { allowanceOf, isSameMonth, type RoofBill, type RoofBooks } from './roof-books.ts';
 
 /** Whether a bill pays more or less than our own bill. */
@@ -53,6 +55,24 @@ export function listLaterDifferences(
     )
     .flatMap((bill) => findDifference(books, bill, countedOf(bill)) ?? [])
     .filter((one) => one.direction === direction);
+}
+
+/** Finds an earlier month's supplementary payment or recovery that has exactly the amount of the difference. */
+export function findSettled(
+  books: RoofBooks,
+  difference: BillDifference,
+  ownerId: string,
+): readonly MonthAmount[] | undefined {
+  const { bill, direction } = difference;
+  const kinds: readonly DecisionKind[] = direction === 'MORE' ? ['PAY'] : ['OFFSET', 'REFUNDED'];
+  const decided = books.decisions
+    .filter((one) => one.ownerId === ownerId && kinds.includes(one.kind))
+    .map(({ parts }) => parts.filter(({ reason }) => CORRECTED_REASONS[direction].includes(reason)));
+  const recovered = (direction === 'LESS' && books.recoveries) || [];
+  return [...decided, recovered.filter(({ month }) => ownerIn(books.owners, month).ownerId === ownerId)]
+    .map((items: readonly MonthAmount[]) => items.filter(({ month }) => month < bill.month))
+    .flatMap((items) => [items, ...items.map((one) => [one])])
+    .findLast((items) => sumOf(items.map((one) => one.amount)).equals(difference.amount));
 }
 
 function netOf({ rent, deduction }: OurAmounts): Amount {

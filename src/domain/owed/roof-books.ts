@@ -20,6 +20,8 @@ export interface RoofBooks {
   /** Oldest first. */
   readonly bills: readonly RoofBill[];
   readonly payments: readonly RoofPayment[];
+  /** The refunds and offsets of overpaid bills. `payments` already include their effect. */
+  readonly recoveries?: readonly (PartnerMonth & { readonly amount: string })[];
   /** The approved decisions, oldest first. */
   readonly decisions: readonly Decision[];
   readonly otherOwnerLimits: StoredLimits | null;

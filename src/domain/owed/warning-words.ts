@@ -60,8 +60,8 @@ export function explainedDifference(difference: BillDifference, open: Items): Wa
         zh: `这张账单比我方多 ${by}，而该户主 ${months} 还有 ${sum} 租金未付，合作方可能把它并入了这张账单。`,
       },
       advice: {
-        en: `If so, pay our amount, and then choose “${PAY.en}” for the earlier rent on the household’s page. With the partner’s amount, that rent stays open and can be paid twice.`,
-        zh: `如属实，请按我方金额付款，再到农户页面“${PAY.zh}”之前的租金。若按合作方金额付款，那笔租金仍显示未付，可能重复支付。`,
+        en: `If so, pay our amount, and then choose “${PAY.en}” for the earlier rent on the household’s page (if its bill was rejected, verify that at our amount). With the partner’s amount, that rent stays open and can be paid twice.`,
+        zh: `如属实，请按我方金额付款，再到农户页面“${PAY.zh}”之前的租金（该账期的账单不合格时，请改为按我方金额核对通过）。若按合作方金额付款，那笔租金仍显示未付，可能重复支付。`,
       },
     };
   const settled = yuan(lesserOf(difference.amount, totalOf(open)));
@@ -73,27 +73,71 @@ export function explainedDifference(difference: BillDifference, open: Items): Wa
     },
     advice: difference.endsWithOurAmount
       ? {
-          en: `If so, pay our amount, and recover the overpayment on the household’s page (“${OFFSET.en}”) before you order this bill. With the partner’s amount, the overpayment stays open and can be recovered twice.`,
-          zh: `如属实，请按我方金额付款，并在提交付款前到农户页面扣回多付款（“${OFFSET.zh}”）。若按合作方金额付款，多付款仍显示未结，可能重复扣回。`,
+          en: `If so, pay our amount, make sure that the overpaid bill is verified, and recover the overpayment on the household’s page (“${OFFSET.en}”) before you order this bill. With the partner’s amount, the overpayment stays open and can be recovered twice.`,
+          zh: `如属实，请按我方金额付款，确认多付的账单已核对，并在提交付款前到农户页面扣回多付款（“${OFFSET.zh}”）。若按合作方金额付款，多付款仍显示未结，可能重复扣回。`,
         }
       : {
-          en: `The deduction applies with either side’s amount. If it recovers that money, verify the bill, and mark ${settled} of the overpayment as “${WRITTEN_OFF.en}” on the household’s page. An offset would recover it twice.`,
-          zh: `无论按哪一方金额，这笔抵扣都会扣除。如属实，请核对通过，再到农户页面“${WRITTEN_OFF.zh}”多付款 ${settled}。再做抵减会重复扣回。`,
+          en: `The deduction applies with either side’s amount. If it recovers that money, verify the bill, approve its deduction if it is held, and mark ${settled} of the overpayment as “${WRITTEN_OFF.en}” on the household’s page. An offset would recover it twice.`,
+          zh: `无论按哪一方金额，这笔抵扣都会扣除。如属实，请核对通过（抵扣待批准时一并批准），再到农户页面“${WRITTEN_OFF.zh}”多付款 ${settled}。再做抵减会重复扣回。`,
         },
   };
 }
 
-export function paidAlready(difference: BillDifference, paid: Items): Warning {
-  const [by, months] = [yuan(difference.amount), monthsOf(paid)];
-  return {
-    code: 'MAY_CORRECT_EARLIER_MONTH',
-    message: {
+export function settledAlready(difference: BillDifference, settled: Items): Warning {
+  const [by, months] = [yuan(difference.amount), monthsOf(settled)];
+  const message = {
+    MORE: {
       en: `This bill is ${by} above ours, and a supplementary payment of ${by} for ${months} is already approved.`,
       zh: `这张账单比我方多 ${by}，而 ${months} 已批准补付 ${by}。`,
     },
+    LESS: {
+      en: `This bill is ${by} below ours, and an overpayment of ${by} for ${months} is already recovered.`,
+      zh: `这张账单比我方少 ${by}，而 ${months} 多付的 ${by} 已经收回。`,
+    },
+  }[difference.direction];
+  const advice = difference.endsWithOurAmount
+    ? {
+        en: 'If this is the same money, pay our amount. The partner’s amount would settle it twice.',
+        zh: '如是同一笔钱，请按我方金额付款，否则会重复结算。',
+      }
+    : {
+        en: 'If this is the same money, mark the bill as unqualified, and ask the partner to remove the deduction.',
+        zh: '如是同一笔钱，请判为不合格，并请合作方去掉这笔抵扣。',
+      };
+  return { code: 'MAY_CORRECT_EARLIER_MONTH', message, advice };
+}
+
+export function billedBefore(difference: BillDifference, unpaid: Items): Warning {
+  return {
+    ...explainedDifference(difference, unpaid),
     advice: {
-      en: 'If this is the same rent, pay our amount. The partner’s amount would pay it twice.',
-      zh: '如是同一笔租金，请按我方金额付款，否则会重复支付。',
+      en: 'If so, pay our amount. The earlier rent has its own bill, so the partner’s amount would pay it twice.',
+      zh: '如属实，请按我方金额付款。之前的租金已有账单，按合作方金额付款会重复支付。',
+    },
+  };
+}
+
+export function balancedLater(later: readonly BillDifference[]): Warning {
+  return {
+    ...acceptedDifference(later),
+    advice: {
+      en: 'If that bill makes up for the difference here, choose the partner’s amount here too. Our amount would correct it twice.',
+      zh: '如果那张账单已抵平这里的差异，本账单也请按合作方金额付款，否则会重复更正。',
+    },
+  };
+}
+
+export function waivedBefore(waived: Items): Warning {
+  const [sum, months] = [yuan(totalOf(waived)), monthsOf(waived)];
+  return {
+    code: 'MAY_CORRECT_EARLIER_MONTH',
+    message: {
+      en: `Rent of ${sum} for ${months} was waived (“${GIVEN_UP.en}”).`,
+      zh: `${months} 的租金 ${sum} 已按“${GIVEN_UP.zh}”处理。`,
+    },
+    advice: {
+      en: 'If it was waived because this payment included it, undo that decision too. Otherwise the owner loses that rent.',
+      zh: '如果当时是因为这笔付款已包含该租金，请同时撤销该项处理，否则户主会少得这笔租金。',
     },
   };
 }

@@ -1,11 +1,18 @@
 /** Chooses the warnings that a clerk sees before a verdict or a decision. None of them refuses anything (OWE-16, OWE-18). */
 import { hasAccepted, listUnaccepted, withheldOf } from '../ledger/earnings.ts';
-import { remainderOf } from '../ledger/worth.ts';
-import { amount, sumOf } from '../money.ts';
+import { countedOf, remainderOf } from '../ledger/worth.ts';
+import { amount } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import { calculateAccounts, type Part } from './accounts.ts';
-import { CORRECTED_REASONS, type Direction, findDifference, listLaterDifferences } from './corrections.ts';
+import {
+  CORRECTED_REASONS,
+  type Direction,
+  findDifference,
+  findSettled,
+  listLaterDifferences,
+} from './corrections.ts';
 import { isRentCommitted } from './covered-months.ts';
+import type { OwedReason } from './owed-words.ts';
 import {
   type Decision,
   isSameMonth,
@@ -15,11 +22,14 @@ import {
 } from './roof-books.ts';
 import {
   acceptedDifference,
+  balancedLater,
+  billedBefore,
   billedLater,
   changedDeduction,
   explainedDifference,
-  paidAlready,
+  settledAlready,
   type Warning,
+  waivedBefore,
 } from './warning-words.ts';
 
 export function listVerdictWarnings(books: RoofBooks, bill: RoofBill): Warning[] {
@@ -40,28 +50,34 @@ function warnOfDeduction(books: RoofBooks, bill: RoofBill): Warning[] {
 function warnOfDifference(books: RoofBooks, bill: RoofBill, ownerId: string): Warning[] {
   const difference = findDifference(books, bill, bill);
   if (difference === null) return [];
-  const isEarlier = ({ month }: PartnerMonth) => month < bill.month;
-  const open = listOpenItems(books, difference.direction).filter(
-    (one) => one.ownerId === ownerId && isEarlier(one),
-  );
+  const listEarlier = (reasons: readonly OwedReason[]) =>
+    listOpenItems(books, reasons).filter((one) => one.ownerId === ownerId && one.month < bill.month);
+  const open = listEarlier(CORRECTED_REASONS[difference.direction]);
   if (open.length > 0) return [explainedDifference(difference, open)];
-  const paid = books.decisions.findLast(
-    ({ kind, parts, ...of }) =>
-      kind === 'PAY' &&
-      of.ownerId === ownerId &&
-      parts.every(isEarlier) &&
-      sumOf(parts.map((one) => one.amount)).equals(difference.amount),
+  const settled = findSettled(books, difference, ownerId);
+  if (settled !== undefined) return [settledAlready(difference, settled)];
+  // Unpaid earlier bills are common, so they explain only a difference that is large enough to include one.
+  const unpaid = listEarlier(['TO_CHECK', 'BLOCKED', 'TO_PAY', 'IN_ORDER']).filter((one) =>
+    difference.amount.greaterThanOrEqualTo(one.amount),
   );
-  return paid !== undefined && difference.direction === 'MORE' ? [paidAlready(difference, paid.parts)] : [];
+  return difference.direction === 'MORE' && unpaid.length > 0 ? [billedBefore(difference, unpaid)] : [];
 }
 
-/** The omitted bill may still come, after a later bill has paid its rent. */
+/** A later bill may have paid this bill's rent already, or have made up for its difference. */
 function warnOfLaterBills(books: RoofBooks, bill: RoofBill, ownerId: string): Warning[] {
-  const unpaid = remainderOf(bill);
-  const later = listLaterDifferences(books, { ownerId, month: bill.month }, 'MORE').filter((one) =>
-    one.amount.greaterThanOrEqualTo(unpaid),
-  );
-  return unpaid.isZero() || later.length === 0 ? [] : [billedLater(later)];
+  const listLater = (direction: Direction) =>
+    listLaterDifferences(books, { ownerId, month: bill.month }, direction);
+  const own = findDifference(books, bill, countedOf(bill));
+  const unpaid = remainderOf(bill).minus(own?.direction === 'MORE' ? own.amount : 0);
+  const including = listLater('MORE').filter((one) => one.amount.greaterThanOrEqualTo(unpaid));
+  if (unpaid.greaterThan(0) && including.length > 0) return [billedLater(including)];
+  const opposite =
+    own === null
+      ? []
+      : listLater(own.direction === 'MORE' ? 'LESS' : 'MORE').filter((one) =>
+          one.amount.greaterThanOrEqualTo(own.amount),
+        );
+  return opposite.length === 0 ? [] : [balancedLater(opposite)];
 }
 
 /** For a supplementary payment, and for each decision that recovers an owner's debt. */
@@ -73,15 +89,21 @@ export function listDecisionWarnings(
   const direction = kind === 'PAY' ? 'MORE' : 'LESS';
   // A cut names its bill, and not the debt that it recovers.
   const items =
-    kind === 'CUT' ? listOpenItems(books, direction).filter((one) => one.ownerId === ownerId) : parts;
+    kind === 'CUT'
+      ? listOpenItems(books, CORRECTED_REASONS.LESS).filter((one) => one.ownerId === ownerId)
+      : parts;
   const oldest = items.find(({ reason }) => CORRECTED_REASONS[direction].includes(reason));
   return oldest === undefined ? [] : warnOfAccepted(books, { ownerId, month: oldest.month }, direction);
 }
 
 /** For the offset or refund of this overpaid bill. */
 export function listRecoveryWarnings(books: RoofBooks, overpaid: PartnerMonth): Warning[] {
-  const debt = listOpenItems(books, 'LESS').find((one) => isSameMonth(one, overpaid));
-  return debt === undefined ? [] : warnOfAccepted(books, debt, 'LESS');
+  const debt = listOpenItems(books, CORRECTED_REASONS.LESS).find((one) => isSameMonth(one, overpaid));
+  if (debt === undefined) return [];
+  const waived = books.decisions
+    .filter(({ kind, ownerId }) => kind === 'GIVEN_UP' && ownerId === debt.ownerId)
+    .flatMap(({ parts }) => parts.filter(({ month }) => month < debt.month));
+  return [...warnOfAccepted(books, debt, 'LESS'), ...(waived.length === 0 ? [] : [waivedBefore(waived)])];
 }
 
 function warnOfAccepted(
@@ -93,8 +115,8 @@ function warnOfAccepted(
   return later.length === 0 ? [] : [acceptedDifference(later)];
 }
 
-function listOpenItems(books: RoofBooks, direction: Direction): Part[] {
+function listOpenItems(books: RoofBooks, reasons: readonly OwedReason[]): Part[] {
   return calculateAccounts(books)
     .accounts.flatMap(({ parts }) => parts)
-    .filter(({ reason }) => CORRECTED_REASONS[direction].includes(reason));
+    .filter(({ reason }) => reasons.includes(reason));
 }

@@ -137,7 +137,7 @@ function joinMoney(
   roof: Pick<RoofBooks, 'owners' | 'mappings' | 'carried'>,
   rows: Awaited<ReturnType<typeof listBills>>,
   money: RoofMoney & { readonly cards: readonly OwnersCard[]; readonly deleted: readonly PartnerMonth[] },
-): Pick<RoofBooks, 'mappings' | 'bills' | 'payments'> {
+): Pick<RoofBooks, 'mappings' | 'bills' | 'payments' | 'recoveries'> {
   const attributed = money.payments.map((one) => {
     const basis = basisOfMonth(mappingOf(roof, one.partnerOrgId)?.basisChanges ?? null, one.month);
     const hasLostOurBill = money.deleted.some((lost) => isSameMonth(lost, one));
@@ -165,7 +165,7 @@ function joinMoney(
     const kept = sumOf(bills.map((own) => (own.partnerOrgId === one.partnerOrgId ? own.kept : null)));
     return { ...one, opening: moneyText(amount(one.opening).minus(kept)) };
   });
-  return { mappings, bills, payments };
+  return { mappings, bills, payments, recoveries: money.settlements };
 }
 
 /** With their partners' terms, by their first month. */

@@ -34,6 +34,7 @@ describe('a correction inside a later bill', () => {
     expect(atVerdict(roof)).to.match(/¥100.00 for 2025-07 is already approved/);
     expect(atVerdict(roof, 7)).to.equal('');
     expect(roof.judge(7, 'VERIFIED').payable()).to.deep.equal({ A7: 100, A8: 100 });
+    roof.pay(7);
     for (const rent of [150, 0]) expect(atVerdict(roof.push(8, { rent }))).to.equal('');
   });
 
@@ -44,6 +45,10 @@ describe('a correction inside a later bill', () => {
     expect(atVerdict(roof.push(7), 7)).to.match(/For 2025-08, ¥100.00 more/);
     roof.judge(7, 'UNQUALIFIED').decide('GIVEN_UP', '0');
     expect(roof.parts()).to.deep.equal([]);
+    roof.receive(8);
+    expect(textOf(listRecoveryWarnings(roof.books(), roof.billOf(8)!))).to.match(
+      /¥100.00 for 2025-07 was waived/,
+    );
   });
 
   it('OWE-18 August’s 80 show July’s overpayment, and its offset warns only if the 80 are accepted', () => {
@@ -63,6 +68,39 @@ describe('a correction inside a later bill', () => {
   it('OWE-18 each decision that recovers a debt of the account warns too', () => {
     const roof = byRent({ opening: -20 }).plan(7, 100).push(7, { rent: 80 }).judge(7, 'PARTNER').plan(8, 100);
     expect(warnedOptions(roof)).to.deep.equal(['CUT', 'REFUNDED', 'OFFSET']);
+  });
+
+  it('OWE-18 August’s 200 warn of a July that is unpaid, in an order, failed or not verified, but its 110 do not', () => {
+    const roof = omittedJuly().receive(7);
+    const warning = /owed ¥100.00 for 2025-07.*has its own bill/;
+    expect(atVerdict(roof)).to.match(warning);
+    const order = roof.order(7);
+    expect(atVerdict(roof)).to.match(warning);
+    expect(atVerdict(roof.settle(order, 0).push(7, { rent: 130 }))).to.match(warning);
+    expect(atVerdict(roof.judge(8, 'PARTNER'), 7)).to.match(/¥100.00 more.*unqualified/);
+    for (const rent of [110, 0]) expect(atVerdict(roof.push(8, { rent }))).to.equal('');
+  });
+
+  it('OWE-18 a paid July whose plan has changed warns if August has made up for it', () => {
+    for (const rent of [120, 80]) {
+      const roof = byRent()
+        .receive(7)
+        .pay(7)
+        .plan(7, rent)
+        .plan(8, 100)
+        .push(8, { rent })
+        .judge(8, 'PARTNER');
+      expect(atVerdict(roof, 7)).to.match(/For 2025-08, ¥20.00.*the partner’s amount here too/);
+    }
+  });
+
+  it('OWE-18 a bill warns of one month of an approved "Pay it", and of a debt that is refunded', () => {
+    const omitted = byRent().plan(7, 100).plan(8, 100).plan(9, 100).push(9, { rent: 200 });
+    omitted.decide('PAY', '0', { partReason: 'NO_BILL' });
+    expect(atVerdict(omitted, 9)).to.match(/already approved/);
+    const refunded = byRent({ opening: -20 }).plan(7, 100).push(7, { rent: 80 });
+    refunded.decide('REFUNDED', '0');
+    expect(atVerdict(refunded, 7)).to.match(/already recovered.*pay our amount/);
   });
 
   it('OWE-18 nothing is said of the other direction, a rounding, a later month or another owner', () => {

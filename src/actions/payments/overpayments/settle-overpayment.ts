@@ -206,7 +206,8 @@ async function check(tx: Transaction, terms: Terms, step: SettlementStep): Promi
   const warnings = isUndoing || target === null ? [] : warningsOf(overpaid, target);
   if (!isUndoing && target === null && (await leavesOwnerShort(tx, terms))) warnings.push('OWNER_SHORT');
   const recovers = !isUndoing && terms.kind !== 'WRITTEN_OFF';
-  if (recovers && (await readRecoveryWarnings(tx, terms)).length > 0) warnings.push('MAY_BE_CORRECTED_LATER');
+  const ofAccount = recovers ? await readRecoveryWarnings(tx, terms) : [];
+  for (const { code } of ofAccount) if (code === 'MAY_BE_CORRECTED_LATER') warnings.push(code);
   return { overpaid, target, warnings };
 }
 
