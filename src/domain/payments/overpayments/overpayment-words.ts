@@ -29,7 +29,7 @@ export const OFFSET_WARNING_WORDS: Words<OffsetWarning> = {
     zh: '处理后将欠付该户主租金：这笔款项已抵其他租金，或已登记过退回',
   },
   MAY_BE_CORRECTED_LATER: {
-    en: 'A later bill was accepted below our amount: the partner may have recovered this money already',
+    en: 'The partner may have recovered this money already: a later bill was accepted below our amount',
     zh: '之后有账单按低于我方的金额核对通过：合作方可能已扣回这笔钱',
   },
   APPROVER_ACCOUNT: {
