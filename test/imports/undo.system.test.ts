@@ -178,7 +178,7 @@ describe('mistakes with imports', function () {
     ]);
   });
 
-  it('UND-5 AUD-1 the auditor sees that a proposal passes because a deduction was withdrawn', async () => {
+  it('UND-5 AMT-4 AUD-1 our deduction holds a proposal after the partner’s was withdrawn, and the auditor sees it too', async () => {
     const office = await openOffice(world, { paymentBasis: 'PROPOSAL' });
     await office.run(
       'own-bills',
@@ -192,6 +192,13 @@ describe('mistakes with imports', function () {
     expect((await office.undo(deducting)).consequences).to.deep.equal([
       { name: 'DEDUCTIONS_FALL', rows: 1, amount: '100.00' },
     ]);
+    const [held] = (await get(`/partner-bills?partnerOrgId=${office.partnerOrgId}`)).items;
+    expect(held!.proposalCheck).to.include({ result: 'HELD', excess: '100.00' });
+    await ask(world, '/proposal-approvals', {
+      bills: [{ partnerBillId: held!.id, excess: '100.00' }],
+      reason: 'Agreed',
+    });
+    await office.settle();
     const { orderId } = await submitAll(world, { ...office, months: [SEPTEMBER] });
     await office.settle();
     expect(JSON.stringify(await get(`/payment-orders/${orderId}`))).to.contain('DIFFERS_FROM_BOOKS');

@@ -92,10 +92,13 @@ export async function openDesk() {
         await giveAccount(`/project-companies/${projectCompanyId}/paying-accounts`, { holder }, approver);
         return [await givePayee(1, approver), await givePayee(2, approver), await givePayee(3, approver)];
       },
-      async submit(month: number) {
+      async verify(month: number) {
         const bills = await files.billsOf(monthOf(month));
         await verify(office.world, bills, 'VERIFIED', reason);
         await files.settle();
+      },
+      async submit(month: number) {
+        await this.verify(month);
         return office.submit(files, [month], { creatorUserId: 'Li' });
       },
       async pay(order: Order, auditor = 'Wang') {

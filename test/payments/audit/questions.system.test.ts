@@ -55,6 +55,8 @@ describe('the questions of an audit', function () {
     await company.receive(7, { 1: [100, 30, 70] });
     await company.pay(await company.submit(7));
     await company.theirs(7, { 1: [100, 0, 70] });
+    // Without this verdict, the accepted deduction would hold August (OWE-16).
+    await company.verify(7);
     await company.receive(8, { 1: [100, 0, 130] });
     expect(await (await company.submit(8)).texts()).to.deep.equal([
       'Deduction of 2025-07: the partner has 0.00, and we have 30.00',
