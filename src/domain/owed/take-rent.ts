@@ -26,8 +26,8 @@ export const RESTS: Weaker = ['REST', 'RAISE'];
 export const UNDER_WAY: Weaker = ['ORDERED', 'REPORTED'];
 
 /**
- * Takes unallocated rent in this order. If that is not enough, a payment or debt takes over the rent of raises, and
- * then the rent of unpaid bills. So a bill is held only if it must be.
+ * Takes unallocated rent in this order. If that is not enough, a payment or debt takes over rent that was allocated to
+ * unpaid bills. So a bill is held only if it must be.
  * @param roomIn the most that the source may take of a rent
  */
 export function cover(
@@ -36,7 +36,7 @@ export function cover(
   roomIn?: (rent: CoveredRent) => Amount,
   isForOtherOwner = false,
 ): void {
-  const rounds: readonly Weaker[] = RESTS.includes(source.kind) ? [[]] : [[], ['RAISE'], RESTS];
+  const rounds: readonly Weaker[] = RESTS.includes(source.kind) ? [[]] : [[], RESTS];
   for (const weaker of rounds)
     for (const rent of rents) {
       if (source.left.isZero()) return;

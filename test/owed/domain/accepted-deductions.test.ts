@@ -72,6 +72,8 @@ describe('only an accepted deduction counts', () => {
     const roof = new MemoryRoof({ cycle: null }).setOurs(7, { deduction: 30 }).receive(8, { preRent: 200 });
     expect(excessOfAugust(roof)).to.equal(30);
     expect(excessOfAugust(roof.asUpgraded())).to.equal(0);
+    expect(excessOfAugust(roof.receive(6, FULL)), 'after an earlier bill').to.equal(0);
+    expect(excessOfAugust(roof.receive(9)), 'after a later bill').to.equal(30);
     expect(excessOfAugust(roof.push(7, DEDUCTED).judge(7, 'UNQUALIFIED'))).to.equal(30);
   });
 
@@ -99,6 +101,7 @@ describe('only an accepted deduction counts', () => {
       [resent(), resent().push(7, DEDUCTED), resent().judge(7, 'UNQUALIFIED')].map(balanceOf),
     ).to.deep.equal([10, 100, 100]);
     expect(resent().judge(7, 'UNQUALIFIED').asUpgraded().payable()).to.deep.equal({});
+    expect(offeredOf(july(DEDUCTED).judge(7, 'UNQUALIFIED').receive(8, FULL).asUpgraded())).to.equal(10);
     expect(paidRent(130).receive(8, FULL).asUpgraded().payable()).to.deep.equal({});
   });
 });

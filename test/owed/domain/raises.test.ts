@@ -40,6 +40,27 @@ const CASES: readonly Case[] = [
     (r) => r.settle(r.receive(9, { preRent: 100 }).order(8), 0),
     { A8: 100, A9: 100 },
   ],
+  [
+    'gives way although our bill is missing for a still later month',
+    (r) => r.push(10).receive(9, { preRent: 200 }),
+    { A9: 200 },
+  ],
+  [
+    'gives way although our bill is missing for an earlier month',
+    (r) => r.push(6).receive(9, { preRent: 200 }),
+    { A9: 200 },
+  ],
+  [
+    'gives way although our bill is missing for a rejected month',
+    (r) => r.push(9).judge(9, 'UNQUALIFIED').receive(10, { preRent: 200 }),
+    { A10: 200 },
+  ],
+  [
+    'stays when the next bill is verified before ours has come',
+    (r) => r.push(9, { preRent: 100 }).judge(9, 'VERIFIED'),
+    { A8: 100 },
+  ],
+  ['gives way to any bill of release 0.5.0', (r) => r.receive(9, { preRent: 100 }).asUpgraded(), { A9: 100 }],
   ['gives way if the partner catches up', (r) => r.receive(9, { preRent: 200 }), { A9: 200 }],
   [
     'gives way by 40 if the partner catches up by 40',
@@ -92,9 +113,15 @@ describe('an approved raise of a proposal', () => {
     ]);
   });
 
-  it('OWE-17 a payment takes over the rent of a raise before that of an older unpaid bill', () => {
+  it('OWE-17 gives way to an older bill whose rent a payment has taken', () => {
     const roof = new MemoryRoof({ cycle: null }).propose([100, 0]);
     roof.decide('PAY', '0');
     expect(roof.receive(9).book(9, 200, '0').payable()).to.deep.equal({ A7: 100 });
+  });
+
+  it('OWE-17 stays whole although a prepayment moves an older proposal on', () => {
+    const roof = new MemoryRoof({ cycle: null }).propose([0, 0, 100, 0]).book(7, 150, '0');
+    roof.decide('PAY', '0');
+    expect(roof.receive(11, { preRent: 100 }).payable()).to.deep.equal({ A9: 100, A10: 150, A11: 100 });
   });
 });
