@@ -1,6 +1,7 @@
 /** Today's code keeps both promises to the users of each release: their data opens whole, and their programs work. */
 
 import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { createConnection } from 'mysql2/promise';
 import { readConfig } from '../../config/config.ts';
@@ -24,6 +25,7 @@ import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
@@ -251,6 +253,17 @@ for (const commit of RELEASES)
             'PAY APPROVED',
           ],
         });
+      });
+
+    if (dump.some((text) => text.includes(PROPOSAL_PARTNER)))
+      it('OWE-16 the manual’s statement lists the paid month whose deduction nobody has verified', async () => {
+        const manual = readFileSync(new URL('../../docs/operations/upgrade.md', import.meta.url), 'utf8');
+        const listed = JSON.stringify(
+          await store.many(plain(/```sql\n([^`]+accepted_amounts[^`]+)```/.exec(manual)![1]!)),
+        );
+        expect(Object.values(PROPOSAL_ROOFS).filter((roof) => listed.includes(roof))).to.deep.equal([
+          PROPOSAL_ROOFS.resent,
+        ]);
       });
 
     if (dump.some((text) => text.includes(LEDGER_PARTNER)))
