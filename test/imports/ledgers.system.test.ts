@@ -114,6 +114,7 @@ describe('imports: ledgers of leases', () => {
     expect(answersOf(open)).to.deep.equal({
       RENT_PLANS: 'take',
       ODD_NUMBER: null,
+      UNUSUAL_NUMBER: null,
       MARKED_ENDED: null,
       UNREAD_TERMS: null,
       ROWS_OF_ONE_ROOF: null,

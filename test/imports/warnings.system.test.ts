@@ -32,6 +32,21 @@ describe('imports: warnings instead of refusals', () => {
     expect(items.map(({ holder }) => holder)).to.deep.equal(['户主1']);
   });
 
+  it('IMP-25 a closed card and the replacement of a lost one are asked about separately', async () => {
+    const { id, questions } = await office.check('payees', ...CARDS);
+    expect(questions.map(({ code, text }) => `${code} ${/“.*\)/.exec(text)}`)).to.deep.equal([
+      'END_MENTIONED “变更原因: 挂失” (row 2)',
+      'MARKED_ENDED “账户状态: 销户” (row 3)',
+    ]);
+    const asReleased = await office.imports.checkAgain(id, { answers: { MARKED_ENDED: 'skip' } });
+    expect([await office.codesOf(asReleased), asReleased.questions[0]!.answer]).to.deep.equal([
+      ['LEFT_OUT', 'LEFT_OUT'],
+      null,
+    ]);
+    const answered = await office.imports.checkAgain(id, { answers: { END_MENTIONED: 'take' } });
+    expect(await office.codesOf(answered)).to.deep.equal([null, 'LEFT_OUT']);
+  });
+
   it('IMP-28 an answer ends the warning', async () => {
     const { id } = await office.check('payees', ...CARDS);
     const answered = await office.imports.checkAgain(id, { answers: { MARKED_ENDED: 'take' } });
@@ -43,6 +58,9 @@ describe('imports: warnings instead of refusals', () => {
     const checked = await office.check('stations', '电站编号,项目公司', ...rows);
     expect(await office.codesOf(checked)).to.deep.equal(['ODD_NUMBER', null, null, null]);
     expect(checked.warnings.join()).to.contain('Check row 3,');
+    const answers = { ODD_NUMBER: 'skip', UNUSUAL_NUMBER: 'take' };
+    const answered = await office.imports.checkAgain(checked.id, { answers });
+    expect(await office.codesOf(answered)).to.deep.equal(['LEFT_OUT', null, null, null]);
   });
 
   it('IMP-12 发电户号 names the station only in rows where no other column does', async () => {

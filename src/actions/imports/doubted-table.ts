@@ -56,7 +56,8 @@ export async function findDoubts(
 }
 
 function answered(doubt: Doubt, answers: Answers | undefined): AnsweredDoubt {
-  const answer = findAnswer(doubt.question, answers);
+  const answer =
+    findAnswer(doubt.question, answers) ?? findAnswer(doubt.formerQuestion ?? doubt.question, answers);
   if (answer === null && doubt.isMild) return { ...doubt, answer: 'take', isPassedOver: true };
   return { ...doubt, answer: answer === 'same' && doubt.cellsOf === undefined ? null : answer };
 }

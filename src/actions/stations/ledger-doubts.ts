@@ -20,12 +20,15 @@ interface Mention {
 
 const NAMED_MAX = 5;
 
-/** One question for all rows with a mention. It names the first columns, words and rows. */
+/**
+ * One question for all rows with a mention. It names the first columns, words and rows. If only some rows are certain,
+ * the others get a question of their own (`mildCode`), so that a clerk can take new cards and leave out closed ones.
+ */
 async function askingAboutMentions(
   table: FileTable,
   find: (heading: string, cell: string, row: TableRow) => Omit<Mention, 'heading'> | null,
   { text, ...rest }: Question,
-  readsTitles = false,
+  { readsTitles = false, mildCode = rest.code } = {},
 ): Promise<(rows: readonly TableRow[]) => Promise<Doubt[][]>> {
   const unread = [...table.layout.columns.entries()].filter(([, one]) => !one.name && one.samples.length > 0);
   /** For one pass through the rows. A title holds until the next one. */
@@ -49,28 +52,42 @@ async function askingAboutMentions(
   };
   let mentionsOf = reading();
   const textOf = ({ heading, word }: Mention) => (heading.includes(word) ? heading : `${heading}: ${word}`);
-  const [texts, rowNos] = [new Set<string>(), new Set<number>()];
+  const newGroup = () => ({ texts: new Set<string>(), rowNos: new Set<number>() });
+  const [certain, mild] = [newGroup(), newGroup()];
   for await (const rows of table.rows())
-    for (const row of rows)
-      for (const mention of mentionsOf(row)) {
+    for (const row of rows) {
+      const own = mentionsOf(row);
+      const deciding = own.filter((one) => one.isCertain);
+      const { texts, rowNos } = deciding.length > 0 ? certain : mild;
+      for (const mention of deciding.length > 0 ? deciding : own) {
         if (texts.size < NAMED_MAX) texts.add(textOf(mention));
         if (rowNos.size <= NAMED_MAX) rowNos.add(row.rowNo);
       }
-  if (rowNos.size === 0) return async () => [];
+    }
+  if (certain.rowNos.size + mild.rowNos.size === 0) return async () => [];
   mentionsOf = reading();
-  const [said, where] = [quoted([...texts]), [...rowNos].map((no, at) => (at < NAMED_MAX ? no : '…'))];
-  const question = {
-    ...rest,
-    text: {
-      en: `The file says ${said.en} (row ${where.join(', ')}). ${text.en}`,
-      zh: `文件中写有${said.zh}（第 ${where.join('、')} 行）。${text.zh}`,
-    },
+  const ask = (code: string, { texts, rowNos }: typeof mild): Question => {
+    const [said, where] = [quoted([...texts]), [...rowNos].map((no, at) => (at < NAMED_MAX ? no : '…'))];
+    const en = `The file says ${said.en} (row ${where.join(', ')}). ${text.en}`;
+    return {
+      ...rest,
+      code,
+      text: { en, zh: `文件中写有${said.zh}（第 ${where.join('、')} 行）。${text.zh}` },
+    };
+  };
+  const ofCertain = { question: ask(rest.code, certain) };
+  const ofMild = {
+    question: ask(certain.rowNos.size > 0 ? mildCode : rest.code, mild),
+    formerQuestion: ofCertain.question,
+    isMild: true,
   };
   return async (rows) =>
     rows.map(mentionsOf).map((own) => {
       const { en, zh } = quoted(own.slice(0, NAMED_MAX).map(textOf));
       const finding = { en: `The row says ${en}.`, zh: `此行写有${zh}。` };
-      return own.length === 0 ? [] : [{ question, finding, isMild: !own.some((one) => one.isCertain) }];
+      return own.length === 0
+        ? []
+        : [{ ...(own.some((one) => one.isCertain) ? ofCertain : ofMild), finding }];
     });
 }
 
@@ -100,7 +117,7 @@ export const markedEnded: DoubtFinder = async (_store, _partnerOrgId, table) => 
       return ofAccount && { ...ofAccount, isCertain: ofAccount.isCertain && !('activeFromMonth' in cells) };
     },
     MARKED_ENDED,
-    true,
+    { readsTitles: true, mildCode: 'END_MENTIONED' },
   );
 };
 
@@ -135,9 +152,28 @@ export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
   const asked = new Set([...odd].filter((one) => areFew || saysHint(one)));
   if (asked.size === 0) return async () => [];
   for (const stored of await findStoredNumbers(store, null, [...asked])) asked.delete(stored);
-  const shown = quoted([...asked].slice(0, NAMED_MAX).map(maskLongNumbers));
-  const question: Question = {
-    code: 'ODD_NUMBER',
+  const { hints = [], unusual = [] } = Object.groupBy(asked, (one) => (saysHint(one) ? 'hints' : 'unusual'));
+  const finding = { en: 'The row may be a hint or a heading.', zh: '此行可能是说明或标题。' };
+  const question = {
+    ...askAboutNumbers('ODD_NUMBER', hints),
+    ...(unusual.length === 0 && { likely: 'skip' }),
+  };
+  const ofUnusual: Doubt = {
+    question: askAboutNumbers(hints.length > 0 ? 'UNUSUAL_NUMBER' : 'ODD_NUMBER', unusual),
+    formerQuestion: question,
+    finding,
+    isMild: true,
+  };
+  return async (rows) =>
+    rows.map(({ cells: { platformStationNo: stationNo } }) =>
+      asked.has(stationNo!) ? [saysHint(stationNo!) ? { question, finding } : ofUnusual] : [],
+    );
+};
+
+function askAboutNumbers(code: string, stationNos: readonly string[]): Question {
+  const shown = quoted(stationNos.slice(0, NAMED_MAX).map(maskLongNumbers));
+  return {
+    code,
     text: {
       en: `${shown.en} does not look like the other station numbers. Is it a station?`,
       zh: `${shown.zh}与其他站号不像。它是电站吗？`,
@@ -146,14 +182,8 @@ export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
       option('skip', 'No, a hint or a heading: leave it out', '不是，是说明或标题，不导入'),
       option('take', 'Yes: import it', '是电站，照常导入'),
     ],
-    ...([...asked].every(saysHint) && { likely: 'skip' }),
   };
-  const finding = { en: 'The row may be a hint or a heading.', zh: '此行可能是说明或标题。' };
-  return async (rows) =>
-    rows.map(({ cells: { platformStationNo: stationNo } }) =>
-      asked.has(stationNo!) ? [{ question, finding, isMild: !saysHint(stationNo!) }] : [],
-    );
-};
+}
 
 /** 月付 does not say in which month it is paid. */
 export const unknownCycles: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }) => {

@@ -13,6 +13,8 @@ export interface Doubt {
   readonly refusalCode?: string;
   /** The row may well be right, so without an answer it is taken with a warning (IMP-28). */
   readonly isMild?: boolean;
+  /** The released question that included this row. Its answer counts while `question` has none. */
+  readonly formerQuestion?: Question;
 }
 
 export interface AnsweredDoubt extends Doubt {
