@@ -139,6 +139,10 @@ export const verifying = (t: Say) => ({
     'This deduction was accepted before. It still counts, unless our own bill states a lower one. To withdraw it, verify the bill, and then mark it as unqualified.',
     '这笔抵扣之前已核对通过，除非我方账单填了更低的抵扣，否则仍然有效。如需撤回，请先核对通过，再改判为不合格。',
   ),
+  deductionCounts: t(
+    'This bill’s deduction counts now. If you mark the bill as unqualified, it stops counting, and payments stand.',
+    '这张账单的抵扣目前有效。改判为不合格后不再计入，已付款项不受影响。',
+  ),
   readingAccounts: t('Checking the owners’ accounts…', '正在检查户主账目…'),
   warned: (count: string) =>
     t(

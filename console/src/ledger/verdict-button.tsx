@@ -34,7 +34,11 @@ function isPlain(bill: PartnerBill): boolean {
 /** A paid proposal that has lost its verification, but still has its accepted deduction (OWE-16). */
 function mayKeepDeduction(bill: PartnerBill): boolean {
   const isUnchanged = bill.paymentStatus === 'PAID' && bill.lostVerification !== null && !bill.askedAgain;
-  return bill.paymentBasis === 'PROPOSAL' && isUnchanged && (bill.deductionAmount ?? '0.00') !== '0.00';
+  return isUnchanged && proposesDeduction(bill);
+}
+
+function proposesDeduction(bill: PartnerBill): boolean {
+  return bill.paymentBasis === 'PROPOSAL' && (bill.deductionAmount ?? '0.00') !== '0.00';
 }
 
 /** VERIFIED names no side. */
@@ -126,6 +130,9 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
           ) : null}
           {verdict === 'UNQUALIFIED' && shown.some(mayKeepDeduction) ? (
             <span>{words.deductionStays}</span>
+          ) : null}
+          {only?.partnerQueryStatus === 'VERIFIED' && proposesDeduction(only) ? (
+            <span>{words.deductionCounts}</span>
           ) : null}
           {verdict === 'PLATFORM' ? <span className="soft">{words.ourAmountAbout}</span> : null}
           {verdict === 'PLATFORM' ? <strong>{words.reasonIsShown}</strong> : null}

@@ -43,8 +43,8 @@ export function changedDeduction(
       zh: `这张账单把${changes.map(({ zh }) => zh).join('，')}。`,
     },
     advice: {
-      en: 'Verify it only if the change is right, because it changes what the owner gets. If you mark it as unqualified, the former amounts count, and its payments stand.',
-      zh: '这会改变户主可得的租金，请确认无误后再核对通过。判为不合格则仍按原金额计算，已付款项不受影响。',
+      en: `Verify it only if the change is right, because it changes what the owner gets. If you mark it as unqualified, the former amounts count, and its payments stand. If the partner has already proposed less, then choose “${PAY.en}” on the household’s page.`,
+      zh: `这会改变户主可得的租金，请确认无误后再核对通过。判为不合格则仍按原金额计算，已付款项不受影响；合作方已少拟付的部分，请再到农户页面“${PAY.zh}”。`,
     },
   };
 }
@@ -165,8 +165,8 @@ export function acceptedDifference(later: readonly BillDifference[]): Warning {
         zh: `${months} 已核对通过的金额比我方多 ${by}，其中可能已包含这笔租金。`,
       },
       advice: {
-        en: `If so, do not pay it again. Choose “${GIVEN_UP.en}” for the part that is included.`,
-        zh: `如属实，请勿再补付，已包含的部分请改选“${GIVEN_UP.zh}”。`,
+        en: `If so, do not pay it again. The part that is included needs a request for “${GIVEN_UP.en}” instead.`,
+        zh: `如属实，请勿再补付，已包含的部分应改为申请“${GIVEN_UP.zh}”。`,
       },
     };
   return {
@@ -176,8 +176,8 @@ export function acceptedDifference(later: readonly BillDifference[]): Warning {
       zh: `${months} 已核对通过的金额比我方少 ${by}，可能已扣回这笔多付款。`,
     },
     advice: {
-      en: `If so, do not recover it again. Choose “${WRITTEN_OFF.en}” for the part that is recovered.`,
-      zh: `如属实，请勿再扣回，已扣回的部分请改选“${WRITTEN_OFF.zh}”。`,
+      en: `If so, do not recover it again. The part that is recovered needs a request for “${WRITTEN_OFF.en}” instead.`,
+      zh: `如属实，请勿再扣回，已扣回的部分应改为申请“${WRITTEN_OFF.zh}”。`,
     },
   };
 }

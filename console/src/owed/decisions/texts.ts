@@ -35,8 +35,8 @@ export const decisions = (t: Say, language: Language) => ({
     t(`Decide on the account of ${household ?? 'this owner'}`, `处理${household ?? '该户主'}的账目`),
   manyTitle: (count: number) => t(`Decide on ${count} accounts`, `处理 ${count} 位户主的账目`),
   manyAbout: t(
-    'A decision takes only the amounts whose reason fits it, and no rent that is not due. So it may be less than the balance. You see the sum after sending, and the approver sees each amount.',
-    '只处理原因适用于所选方式的款项，未到期的租金不在其中，所以金额可能少于余额。提交后显示合计，批准人能看到每位户主的金额。',
+    'A decision takes only the amounts whose reason fits it, and no rent that is not due. So it may be less than the balance. You see the sum after sending, and the approver sees each amount. To pay months without a bill, first filter the list by that reason.',
+    '只处理原因适用于所选方式的款项，未到期的租金不在其中，所以金额可能少于余额。提交后显示合计，批准人能看到每位户主的金额。如需补付未收到账单的账期，请先按该原因筛选列表。',
   ),
   accounts: (count: number) => t(`${count} accounts`, `${count} 位户主`),
   tooMany: (count: string) =>
