@@ -5,7 +5,7 @@
  * allocated first, in its bill's turn, and gives way only to a proposal that finds no other rent.
  */
 import type { CoverSource } from './cover-sources.ts';
-import { isSameMonth, type RoofBooks } from './roof-books.ts';
+import { allowanceOf, isSameMonth, type RoofBooks } from './roof-books.ts';
 import { displace, type Rents } from './take-rent.ts';
 
 /** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
@@ -17,7 +17,7 @@ export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): 
 
 /**
  * A partner that catches up takes the raise's place. The raise then shrinks for good, so it stays while the proposal
- * may lack rent for another reason: our own bill has not come yet, or the proposal is not verified.
+ * may lack rent for another reason: our own bill has not come yet, or the proposal is unverified, or too high anyway.
  * @param rents the owner's rents that the proposal may pay
  */
 export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
@@ -29,5 +29,7 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
       raises.some(({ source }) => source.month < bill.month) &&
       !books.ourBills.some((ours) => isSameMonth(ours, bill)),
   );
-  if (!waitsForOurBill && proposal.bill!.verdict === 'VERIFIED') displace(proposal, rents, ['RAISE']);
+  const excess = raises.reduce((left, one) => left.minus(one.amount), proposal.left);
+  const fits = excess.lessThanOrEqualTo(allowanceOf(books, proposal));
+  if (fits && !waitsForOurBill && proposal.bill!.verdict === 'VERIFIED') displace(proposal, rents, ['RAISE']);
 }

@@ -61,6 +61,11 @@ const CASES: readonly Case[] = [
     { A8: 100 },
   ],
   ['gives way to any bill of release 0.5.0', (r) => r.receive(9, { preRent: 100 }).asUpgraded(), { A9: 100 }],
+  [
+    'stays when a proposal of 1,000 is verified and held',
+    (r) => r.receive(9, { preRent: 1000 }),
+    { A8: 100 },
+  ],
   ['gives way if the partner catches up', (r) => r.receive(9, { preRent: 200 }), { A9: 200 }],
   [
     'gives way by 40 if the partner catches up by 40',
