@@ -59,6 +59,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   monthTo: ['2020-12'],
   orderBillId: ['1'],
   partnerBillId: ['1'],
+  partnerBillIds: ['1,2'],
   partnerOrgId: ['1', '2'],
   partnerStationNo: ['S1'],
   paymentOrderId: ['1'],
