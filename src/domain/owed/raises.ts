@@ -4,9 +4,12 @@
  * A proposal is allocated to the oldest rent, which is the rent that the raise was approved for. So the raise is
  * allocated first, in its bill's turn, and gives way only to a proposal that finds no other rent.
  */
+
+import { dueMonthOf } from '../ledger/payment-terms.ts';
+import { addMonths } from '../month.ts';
 import type { CoverSource } from './cover-sources.ts';
-import { allowanceOf, isSameMonth, type RoofBooks } from './roof-books.ts';
-import { displace, type Rents } from './take-rent.ts';
+import { allowanceOf, isSameMonth, mappingOf, type RoofBooks } from './roof-books.ts';
+import { displace, type Rents, release } from './take-rent.ts';
 
 /** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
 export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): boolean {
@@ -22,6 +25,7 @@ export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): 
  */
 export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
   const raises = rents.flatMap(({ covers }) => covers).filter(({ source }) => source.kind === 'RAISE');
+  if (proposal.left.isZero() || raises.length === 0) return;
   const waitsForOurBill = books.bills.some(
     (bill) =>
       bill.month <= proposal.month &&
@@ -31,5 +35,19 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
   );
   const excess = raises.reduce((left, one) => left.minus(one.amount), proposal.left);
   const fits = excess.lessThanOrEqualTo(allowanceOf(books, proposal));
-  if (fits && !waitsForOurBill && proposal.bill!.verdict === 'VERIFIED') displace(proposal, rents, ['RAISE']);
+  if (!fits || waitsForOurBill || proposal.bill!.verdict !== 'VERIFIED') return;
+  releaseRentNotDue(books, proposal, rents);
+  displace(proposal, rents, ['RAISE']);
+}
+
+/**
+ * A partner that catches up in the middle of a cycle means the rent that is due. If October's 300 kept October's own
+ * rent, the check would hold that bill until the quarter ends. A bill is expected in the month after its own.
+ */
+function releaseRentNotDue(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
+  const cycle = mappingOf(books, proposal.partnerOrgId)?.cycle ?? null;
+  for (const rent of rents.filter(
+    ({ month }) => (dueMonthOf(cycle, month) ?? month) > addMonths(proposal.month, 1),
+  ))
+    for (const own of rent.covers.filter(({ source }) => source === proposal)) release(own, rent, own.amount);
 }

@@ -67,16 +67,19 @@ export function take(
     weaker.includes(one.isForOtherOwner ? 'FOR_OTHER_OWNER' : one.source.kind),
   );
   // The last to come gives way first. It is of a later bill, which may find other rent.
-  for (const other of giving.reverse()) {
-    const freed = lesserOf(other.amount, maxOfZeroAnd(most.minus(rent.uncovered)));
-    other.amount = other.amount.minus(freed);
-    other.source.left = other.source.left.plus(freed);
-    rent.uncovered = rent.uncovered.plus(freed);
-    if (other.amount.isZero()) rent.covers.splice(rent.covers.indexOf(other), 1);
-  }
+  for (const other of giving.reverse())
+    release(other, rent, lesserOf(other.amount, maxOfZeroAnd(most.minus(rent.uncovered))));
   const taken = lesserOf(most, rent.uncovered);
   if (taken.isZero()) return;
   rent.uncovered = rent.uncovered.minus(taken);
   source.left = source.left.minus(taken);
   rent.covers.push({ source, amount: taken, isForOtherOwner, displaced: maxOfZeroAnd(taken.minus(free)) });
+}
+
+/** Takes back a part of an allocation. */
+export function release(allocation: Cover, rent: CoveredRent, freed: Amount): void {
+  allocation.amount = allocation.amount.minus(freed);
+  allocation.source.left = allocation.source.left.plus(freed);
+  rent.uncovered = rent.uncovered.plus(freed);
+  if (allocation.amount.isZero()) rent.covers.splice(rent.covers.indexOf(allocation), 1);
 }

@@ -109,6 +109,23 @@ describe('an approved raise of a proposal', () => {
     expect(roof.receive(11, { preRent: 100 }).payable()).to.deep.equal({ A9: 180, A11: 100 });
   });
 
+  for (const [preRent, payable] of [
+    [100, { A9: 300 }],
+    [120, { A9: 180, A10: 120 }],
+    [300, { A10: 300 }],
+  ] as const)
+    it(`OWE-17 a forgotten quarter of 300 is payable in November if October proposes ${preRent}`, () => {
+      const roof = new MemoryRoof({ cycle: 'LAST_QUARTER' }).propose([0, 0, 0]);
+      roof.decide('PAY', '0');
+      expect(roof.receive(10, { preRent }).payable()).to.deep.equal(payable);
+    });
+
+  it('OWE-17 with LAST_MONTH, a bill that catches up by 40 keeps its own month', () => {
+    const roof = new MemoryRoof({ cycle: 'LAST_MONTH' }).propose([0]);
+    roof.decide('PAY', '0');
+    expect(roof.receive(8, { preRent: 140 }).payable()).to.deep.equal({ A7: 60, A8: 140 });
+  });
+
   it('OWE-17 VER-14 protects its month from a deduction that no clerk has seen', () => {
     const books = raised().receive(9, { preRent: 100 }).books();
     expect([7, 8, 9].map((month) => isRentCommitted(books, monthOf(month)))).to.deep.equal([
