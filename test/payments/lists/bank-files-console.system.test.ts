@@ -196,6 +196,8 @@ describe('console: bank files', function () {
     await openAllSteps(page);
     await link(/待确认$/).click();
     await page.getByText('银行已退票，账上未登记').waitFor();
+    // The list can be ahead of the figures. New figures reset the list, and close its dialog.
+    await page.getByText('有 2 个未达项。').waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await page.getByLabel(`选择 ${day} -1.50`).check();
