@@ -167,7 +167,10 @@ describe('temporary states of the platform', () => {
       ['GET', '/api/v1/pushes/1'],
       ['GET', '/api/v1/pushes/1/bills'],
       ['GET', `/api/v1/completeness?month=${MONTH}`],
-      ...(await describedGets()).map((path): ApiRequest => ['GET', path]),
+      // Without bills, the warnings need no database.
+      ...(await describedGets()).map(
+        (path): ApiRequest => ['GET', path.replace(/verification-warnings$/, '$&?partnerBillIds=1')],
+      ),
       ...commands().map(([method, path, body]): ApiRequest => [method, `/admin/api/v1${path}`, body ?? {}]),
     ];
     expect(routes.length).to.be.greaterThan(35);
