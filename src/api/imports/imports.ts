@@ -7,7 +7,7 @@ import { KINDS } from '../../actions/imports/kinds.ts';
 import { receiveImport } from '../../actions/imports/receive-import.ts';
 import { requestCheck, startImport } from '../../actions/imports/request-import.ts';
 import { showColumns } from '../../actions/imports/samples.ts';
-import { LIKELY_ANSWERS } from '../../domain/imports/doubt.ts';
+import { LIKELY_ANSWERS, REVIEW_ANSWERS } from '../../domain/imports/doubt.ts';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { IMPORT_KIND_WORDS, IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
 import { isPriceName } from '../../domain/rent-plans/lease-columns.ts';
@@ -60,7 +60,10 @@ const uploadImport = upload('POST /imports', {
       'For the bank’s results: the number or id of the payment order. Rows with a reference need none.',
     ),
     account: accountName,
-    answers: filter.oneOf(['likely'], 'Preset the likely answers, and begin new mappings with the books.'),
+    answers: filter.oneOf(
+      ['likely', 'review'],
+      '`likely` presets the likely answers, and begins new mappings with the books. `review` is for interactive use: its presets are stricter, and any release may add questions.',
+    ),
     fileName: filter.text('The name under which the file is shown.'),
   },
   answer: fileImport,
@@ -75,7 +78,8 @@ const uploadImport = upload('POST /imports', {
       importer: operator,
       content: fileOf(request),
     });
-    const statements = { ...(account !== null && { account }), ...(answers && { answers: LIKELY_ANSWERS }) };
+    const presets = answers === 'review' ? REVIEW_ANSWERS : LIKELY_ANSWERS;
+    const statements = { ...(account !== null && { account }), ...(answers && { answers: presets }) };
     const isHandedOver = !operator.roles.includes(kind.role);
     await requestCheck(store, importId, { statements, isHandedOver });
     const stored = await getImport(store, importId);

@@ -31,6 +31,10 @@ export interface AskedQuestion extends Question {
 export const LIKELY_ANSWERS = { LIKELY_ANSWERS: 'take' } as const;
 export const takesLikely = (answers: Answers | undefined): boolean => answers?.LIKELY_ANSWERS === 'take';
 
+/** An interactive upload. It has presets too, and any release may ask it further questions. */
+export const REVIEW_ANSWERS = { ...LIKELY_ANSWERS, REVIEW: 'take' } as const;
+export const isReview = (answers: Answers | undefined): boolean => answers?.REVIEW === 'take';
+
 /** A value that the question does not offer is no answer. */
 export function findAnswer({ code, options, likely }: Question, answers: Answers = {}): string | null {
   const given = answers[code] ?? (takesLikely(answers) ? likely : undefined);
