@@ -120,7 +120,7 @@ async function checkTable(
     warned.push(...more);
     Object.assign(found, rest, { warnings: warned });
   };
-  const context = { ...contextOf(stored), show };
+  const context = { ...contextOf(stored), show, wholeTable: table };
   const toRow = rowNumbering(stored, table);
   const nameUnread = namingUnreadColumns(kind.columns, layout);
   let checkedCount = 0;

@@ -5,19 +5,18 @@
 import {
   type AnsweredDoubt,
   type AskedQuestion,
-  type Doubt,
   doubtsOfStrike,
-  findAnswer,
   joinTexts,
   leftOutNote,
   refusalOfDoubts,
 } from '../../domain/imports/doubt.ts';
-import type { Answers, Question } from '../../domain/imports/question.ts';
+import type { Question } from '../../domain/imports/question.ts';
 import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { FileTable, Table, TableRow } from '../../files/table.ts';
 import { listedRows } from '../../files/table-refusals.ts';
 import type { Store } from '../../store/store.ts';
+import { answered } from './answer-doubts.ts';
 import type { CheckedRow, DoubtedRow, ImportContext, ImportKind, RowVerdict } from './import-kind.ts';
 
 type Checked = CheckedRow<string, unknown>;
@@ -33,7 +32,7 @@ export async function findDoubts(
   table: FileTable,
 ): Promise<DoubtedTable> {
   const finders = await Promise.all(
-    (kind.doubts ?? []).map((open) => open(store, context.partnerOrgId, table)),
+    (kind.doubts ?? []).map((open) => open(store, context.partnerOrgId, table, context.statements.answers)),
   );
   const doubts = new Map<number, AnsweredDoubt[]>();
   let position = 0;
@@ -53,13 +52,6 @@ export async function findDoubts(
     position += rows.length;
   }
   return new DoubtedTable(kind, table, doubts);
-}
-
-function answered(doubt: Doubt, answers: Answers | undefined): AnsweredDoubt {
-  const answer =
-    findAnswer(doubt.question, answers) ?? findAnswer(doubt.formerQuestion ?? doubt.question, answers);
-  if (answer === null && doubt.isMild) return { ...doubt, answer: 'take', isPassedOver: true };
-  return { ...doubt, answer: answer === 'same' && doubt.cellsOf === undefined ? null : answer };
 }
 
 const isSkipped = ({ answer }: AnsweredDoubt) => answer === 'skip';

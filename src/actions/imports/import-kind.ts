@@ -13,7 +13,7 @@ import type {
   ShownChanges,
 } from '../../domain/imports/import.ts';
 import type { Consequences } from '../../domain/imports/outlook.ts';
-import type { Question } from '../../domain/imports/question.ts';
+import type { Answers, Question } from '../../domain/imports/question.ts';
 import type { KeptChange, UndoObstacle } from '../../domain/imports/undo.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Ties } from '../../domain/tasks/parts.ts';
@@ -61,7 +61,17 @@ export interface ImportContext extends ImportSubject {
   readonly isPart?: boolean;
   /** During the check: adds to the preview, and to its questions and warnings, also if the file is then refused. */
   readonly show?: (findings: Findings) => void;
+  /**
+   * During the check: asks about doubts that the kind finds itself. The kind carries out the answers, and refuses a row
+   * that has none. @returns in the same order
+   */
+  readonly ask?: (doubts: readonly PlacedDoubt[]) => Promise<AnsweredDoubt[]>;
+  /** During the check: the file with the rows that are left out or wait for an answer. */
+  readonly wholeTable?: Table;
 }
+
+/** `rowNo` is null for a roof that has no row in the file. */
+export type PlacedDoubt = Doubt & { readonly rowNo: number | null };
 
 export type Findings = Pick<
   StoredLayout,
@@ -130,7 +140,8 @@ export type DoubtFinder = (
   store: Store,
   partnerOrgId: string | null,
   table: TableInContext,
-) => Promise<(rows: readonly TableRow[]) => Promise<Doubt[][]>>;
+  answers?: Answers,
+) => Promise<(rows: readonly DoubtedRow[]) => Promise<Doubt[][]>>;
 
 export type RowEnd =
   | { readonly outcome: Exclude<RowOutcome, 'REFUSED'>; readonly note?: RowRefusal }
@@ -195,7 +206,8 @@ interface KindBase<Name extends string, Request> {
   admit?(store: Store, subject: ImportSubject): Promise<void>;
   /**
    * Yields a verdict for every row, in the order of the file, and writes nothing. A row with `faults` must be refused;
-   * its message names these and all further faults. After a crash the check begins again.
+   * its message names these and all further faults. Verdicts on an `absentRow` may follow the last row. After a crash
+   * the check begins again.
    * @throws RefusedError to refuse the whole file
    */
   check(

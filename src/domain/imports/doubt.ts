@@ -1,7 +1,8 @@
 /** The doubts that a row can raise, and the question that settles each (IMP-7). */
 import type { Text } from '../text.ts';
+import type { Difference } from './difference.ts';
 import type { RowRefusal } from './import.ts';
-import type { Answers, Question } from './question.ts';
+import type { Answers, Question, QuestionItem } from './question.ts';
 
 export interface Doubt {
   readonly question: Question;
@@ -13,12 +14,19 @@ export interface Doubt {
   readonly refusalCode?: string;
   /** The row may well be right, so without an answer it is taken with a warning (IMP-28). */
   readonly isMild?: boolean;
+  /** It needs an answer with `answers=review`, and is mild in other requests. */
+  readonly isMildOutsideReview?: boolean;
+  /** With `answers=review`, it is listed and can have its own answer. Other requests only get a warning (IMP-29). */
+  readonly difference?: Difference;
+  readonly item?: QuestionItem;
   /** The released question that included this row. Its answer counts while `question` has none. */
   readonly formerQuestion?: Question;
 }
 
 export interface AnsweredDoubt extends Doubt {
   readonly answer: string | null;
+  /** The month or date, if the chosen option takes one. */
+  readonly when?: string;
   /** The doubt is mild, and nobody has answered its question. */
   readonly isPassedOver?: boolean;
 }
@@ -36,8 +44,10 @@ export const REVIEW_ANSWERS = { ...LIKELY_ANSWERS, REVIEW: 'take' } as const;
 export const isReview = (answers: Answers | undefined): boolean => answers?.REVIEW === 'take';
 
 /** A value that the question does not offer is no answer. */
-export function findAnswer({ code, options, likely }: Question, answers: Answers = {}): string | null {
-  const given = answers[code] ?? (takesLikely(answers) ? likely : undefined);
+export function findAnswer(question: Question, answers: Answers = {}): string | null {
+  const { code, options, likely, hasNoPresetInReview } = question;
+  const isPreset = takesLikely(answers) && !(hasNoPresetInReview && isReview(answers));
+  const given = answers[code] ?? (isPreset ? likely : undefined);
   return options.find(({ value }) => value === given)?.value ?? null;
 }
 

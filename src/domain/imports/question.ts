@@ -1,15 +1,38 @@
-/** A doubt that a file cannot settle. One answer covers all rows with that doubt. */
+/** A doubt that a file cannot settle. Its answer covers all rows with that doubt that have no answer of their own. */
 
 import type { Text } from '../text.ts';
+
+export const OPTION_INPUTS = ['month', 'date'] as const;
+
+export interface QuestionOption {
+  readonly value: string;
+  readonly label: Text;
+  /** The answer needs a month or a date, and is written as `sale:2026-11` (IMP-30). */
+  readonly takes?: (typeof OPTION_INPUTS)[number];
+}
 
 export interface Question {
   /** Stable, so that a program can answer in advance. */
   readonly code: string;
   readonly text: Text;
-  readonly options: readonly { readonly value: string; readonly label: Text }[];
+  readonly options: readonly QuestionOption[];
   /** The option that counts without an answer, if the upload has asked for the likely answers (IMP-27). */
   readonly likely?: string | undefined;
+  /** With `answers=review`, `likely` does not count. */
+  readonly hasNoPresetInReview?: boolean;
+  /** Each difference needs its own answer. */
+  readonly isRowByRow?: boolean;
+  /** The columns that it asks about, as the file names them. */
+  readonly headings?: readonly string[];
 }
 
-/** The chosen values, by the codes of their questions. */
+/** A column, or one value in it, that is answered and remembered on its own (IMP-34). */
+export interface QuestionItem {
+  readonly code: string;
+  readonly heading: string;
+  /** Only a clerk sees it. Null: the whole column. */
+  readonly value: string | null;
+}
+
+/** The chosen values, by the codes of their questions, items or differences. */
 export type Answers = Readonly<Record<string, string>>;

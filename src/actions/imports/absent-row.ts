@@ -1,0 +1,12 @@
+/** Stands in for a roof that has no row in the file, so that its answer gets a receipt and is written (IMP-32). */
+import type { TableColumns, TableRow } from '../../files/table.ts';
+
+export const ABSENT_ROW_NO = 0;
+
+export function absentRow<Name extends string>(
+  columns: TableColumns<Name>,
+  given: Partial<Record<NoInfer<Name>, string | null>>,
+): TableRow<Name> {
+  const empty = Object.fromEntries(Object.keys(columns).map((name) => [name, null])) as Record<Name, null>;
+  return { sheet: null, rowNo: ABSENT_ROW_NO, cells: { ...empty, ...given }, written: [], faults: [] };
+}

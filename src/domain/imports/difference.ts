@@ -1,0 +1,62 @@
+/** A value in which a file differs from the books, and the answers that it takes (IMP-29, IMP-30). */
+import { z } from 'zod';
+import type { Text } from '../text.ts';
+import type { Question, QuestionOption } from './question.ts';
+
+/** What one option means for one difference. Months and dates have the form that the option takes. */
+export interface OptionDetails {
+  readonly effect?: string | null | undefined;
+  readonly suggested?: string | undefined;
+  readonly earliest?: string | undefined;
+  readonly latest?: string | undefined;
+  readonly isUnavailable?: boolean;
+}
+
+export interface Difference {
+  /** Null for a roof that is not in the books. */
+  readonly stationId: string | null;
+  readonly stationNo: string;
+  readonly householdName: string | null;
+  /** The name of a column, or `MISSING_ROOF`. */
+  readonly field: string;
+  /** In the books and in the file. Anybody may see them, so private values must be masked. */
+  readonly before: Text | string | null;
+  readonly after: Text | string | null;
+  /** The file's whole value, if `after` does not show all of it. Only a keyed digest of it is stored. */
+  readonly exactValue?: string | undefined;
+  /** The yuan that depend on the answer. */
+  readonly effect?: string | null | undefined;
+  /** By the value of the option. */
+  readonly options?: Readonly<Record<string, OptionDetails>>;
+}
+
+export const MISSING_ROOF = 'roof';
+
+/** Remembered for the station, the field and the file's value (IMP-31). */
+export const OUT_OF_DATE: QuestionOption = {
+  value: 'outdated',
+  label: { en: 'The file is out of date', zh: '文件已过时，以系统为准' },
+};
+
+export interface Choice {
+  readonly answer: string;
+  /** The month or date, if the option takes one. */
+  readonly when?: string;
+}
+
+const DAY = z.iso.date().regex(/^20/);
+
+/** @returns null unless the text is an option that is offered, with a month or date exactly if it takes one */
+export function readChoice(
+  { options }: Pick<Question, 'options'>,
+  text: string | undefined,
+  details: Difference['options'] = {},
+): Choice | null {
+  const chosen = options.find(({ value, takes }) => (takes ? text?.startsWith(`${value}:`) : text === value));
+  if (chosen === undefined || details[chosen.value]?.isUnavailable) return null;
+  if (chosen.takes === undefined) return { answer: chosen.value };
+  const when = text!.slice(chosen.value.length + 1);
+  const { earliest = when, latest = when } = details[chosen.value] ?? {};
+  const isValid = DAY.safeParse(chosen.takes === 'month' ? `${when}-01` : when).success;
+  return isValid && earliest <= when && when <= latest ? { answer: chosen.value, when } : null;
+}
