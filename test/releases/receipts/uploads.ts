@@ -19,6 +19,7 @@ const TESTS = join(import.meta.dirname, '../..');
 const SAMPLE_FOLDERS = {
   'imports/samples/*': 'XY',
   'imports/ledgers/*': 'XY',
+  'imports/reviews/*': 'XY',
   'imports/bank-samples/*': 'LX',
   'bank/samples': 'LX',
   'files/samples/{mappings,payments}': 'QG',
@@ -39,7 +40,7 @@ function listSamples(): Upload[] {
           partner,
           file: readFileSync(join(TESTS, name)),
         };
-        const isLedger = name.startsWith('imports/ledgers/stations/');
+        const isLedger = /^imports\/(ledgers|reviews)\/stations\//.test(name);
         return isLedger ? [upload, { ...upload, name: `${name} with plans`, answers: WITH_PLANS }] : upload;
       }),
   );
@@ -64,7 +65,13 @@ const TABLES: Readonly<Record<string, Table>> = {
     row: `合作方站号=XY-101 ${CARD}`,
     variants: [
       ...[OFFICE_COLUMNS, GRID_NO, '变更原因=挂失', '原卡状态=已销户', '原卡是否注销=是', '旧账户=已冻结'],
-      ...['备注=原卡已挂失', '原卡尾号=0017 备注=已销户', '账户状态=已销户', '是否注销=是'],
+      ...[
+        '备注=原卡已挂失',
+        '备注=此卡已注销',
+        '原卡尾号=0017 备注=已销户',
+        '账户状态=已销户',
+        '是否注销=是',
+      ],
     ],
   },
   'paying account': {
