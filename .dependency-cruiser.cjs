@@ -72,7 +72,7 @@ const actionsMayUse = {
   ledger: ['events', 'statements'],
   payments: ['ledger', 'stations', 'events', 'payees', 'users'],
   payees: ['users'],
-  stations: ['ledger', 'statements', 'payees', 'rent-plans'],
+  stations: ['register', 'ledger', 'statements', 'payees', 'rent-plans'],
   bank: ['payments', 'ledger', 'events', 'users'],
   bulk: ['ledger'],
   // A file of stations may bring plans, and a file of plans names its stations as that one does.
@@ -84,7 +84,7 @@ const actionsMayUse = {
   messages: ['inspection'],
   events: ['messages'],
   secrets: ['events', 'imports', 'payees'],
-  'household-events': ['owed', 'payees', 'payments', 'stations', 'users'],
+  'household-events': ['owed', 'payees', 'payments', 'register', 'stations', 'users'],
 };
 
 const layers = Object.entries(mayImport).map(([part, others]) => ({

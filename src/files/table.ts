@@ -32,6 +32,8 @@ export interface TableColumn {
   readonly required?: boolean;
   /** The column has account numbers. Its values are stored and shown only masked (SEC-2). */
   readonly isSecret?: boolean;
+  /** The column has personal details. It is masked like an unread column (REG-5). */
+  readonly isPrivate?: boolean;
   /** The column has a bank's free texts. Long numbers in them are masked (SEC-2). */
   readonly quotesAccounts?: boolean;
   /** `-`, `/` and 无 are values here, as they are in a bank's free texts (FIL-10). */

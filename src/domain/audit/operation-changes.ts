@@ -30,6 +30,7 @@ import {
   PAYMENT_FLOW_WORDS,
   SESSION_STATUS_WORDS,
 } from '../payments/payment-words.ts';
+import { byField, FIELD_NAMES, REGISTER_FIELDS } from '../register/fields.ts';
 import { STAGE_WORDS, TASK_STATUS_WORDS } from '../tasks/task-words.ts';
 import type { Language, Text } from '../text.ts';
 import { USER_ROLE_WORDS } from '../users/user-words.ts';
@@ -99,6 +100,8 @@ const YES: Text = { en: 'yes', zh: '是' };
 const NO: Text = { en: 'no', zh: '否' };
 
 export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
+  ...byField(REGISTER_FIELDS, (name) => ({ name: FIELD_NAMES[name] })),
+  registerFields: field('details', '档案项目', FIELD_NAMES),
   accountFromMonth: field('from month', '起始账期'),
   accountHolder: field('holder', '户名'),
   account: field('paying account', '付款账户'),

@@ -30,6 +30,7 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['PLATFORM_STATION_WITHDRAW', 'OTHER'],
   ['PLATFORM_STATION_', 'OWN_STATION'],
   ['HOUSEHOLD_EVENT_', 'OWN_STATION'],
+  ['REGISTER_', 'OWN_STATION'],
   ['PROJECT_COMPANY_', 'COMPANY'],
   ['PAYEE_', 'OWN_STATION'],
   ['PAYING_ACCOUNT_', 'COMPANY'],

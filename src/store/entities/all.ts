@@ -32,6 +32,7 @@ import * as paymentList from './payment-list.ts';
 import * as paymentResult from './payment-result.ts';
 import * as paymentStop from './payment-stop.ts';
 import * as push from './push.ts';
+import * as register from './register.ts';
 import * as rentPlan from './rent-plan.ts';
 import * as selection from './selection.ts';
 import * as selectionFigures from './selection-figures.ts';
@@ -49,6 +50,7 @@ export const entities = [
   ...Object.values(stationHistory),
   ...Object.values(bankAccount),
   ...Object.values(householdEvent),
+  ...Object.values(register),
   ...Object.values(rentPlan),
   ...Object.values(bank),
   ...Object.values(push),

@@ -1,0 +1,24 @@
+/** Keeps private cells in the request of an import row, from its check until it is written (REG-5). */
+import type { DetailChanges } from '../../domain/register/fields.ts';
+import { openNumber, sealNumber } from '../../store/payees/account-numbers.ts';
+import { isGivenUp, type SecretKey } from '../../store/secret-box.ts';
+
+/** Key rotation finds a field named `sealedNumber` anywhere in a request, and removing the file empties `privateCells`. */
+export interface SealedCells {
+  readonly privateCells: { readonly sealedNumber: string } | Pick<DetailChanges, 'address' | 'note'>;
+}
+
+/** Without a key, phone and ID number are left out. */
+export function sealCells(
+  [key]: readonly SecretKey[],
+  { phone, idNumber, address, note }: DetailChanges,
+): SealedCells {
+  if (key === undefined) return { privateCells: { address, note } };
+  const { sealedNumber } = sealNumber([key], JSON.stringify({ phone, idNumber, address, note }));
+  return { privateCells: { sealedNumber } };
+}
+
+export function openCells(keys: readonly SecretKey[], { privateCells }: SealedCells): DetailChanges {
+  if (!('sealedNumber' in privateCells)) return privateCells;
+  return isGivenUp(privateCells.sealedNumber) ? {} : JSON.parse(openNumber(keys, privateCells.sealedNumber));
+}

@@ -1,0 +1,149 @@
+/** Reads and writes the registers of some hundred stations at once. A writer holds their guards. */
+import { lastFourOf } from '../../domain/masked.ts';
+import {
+  byField,
+  type Details,
+  isOwnerField,
+  OWNER_FIELDS,
+  PUBLIC_FIELDS,
+  type PublicField,
+  readDetail,
+} from '../../domain/register/fields.ts';
+import { type DetailVersion, findVersion, personOf, type Register } from '../../domain/register/versions.ts';
+import type { Db } from '../db.ts';
+import { PrivateDetail, StationDetail } from '../entities/register.ts';
+import type { SecretKey } from '../secret-box.ts';
+import { alias, assign, insertInto, joined, pick, sql, valueById } from '../statement.ts';
+import { listHistories } from '../stations/history.ts';
+import { fingerprintsOf, openDetail, type SealedDetail, sealDetail } from './sealed-details.ts';
+
+const place = alias(StationDetail);
+const detail = alias(PrivateDetail);
+
+/** A store or a transaction. */
+export type DbWithKeys = Db & { readonly secretKeys: readonly SecretKey[] };
+
+/** @returns by platform station, decrypted; an unknown id has no entry @throws Failure `SECRET_KEY_MISSING` */
+export async function listRegisters(
+  db: DbWithKeys,
+  stationIds: readonly string[],
+): Promise<Map<string, Register>> {
+  if (stationIds.length === 0) return new Map();
+  const histories = await listHistories(db, [...new Set(stationIds)]);
+  const places = await db.many(
+    sql`SELECT ${pick(place, 'platformStationId', ...PUBLIC_FIELDS)} FROM ${place}
+         WHERE ${place.platformStationId} IN (${stationIds})`,
+  );
+  const rows = await db.many(
+    sql`SELECT ${pick(detail, 'id', 'platformStationId', 'field', 'ownerId', 'ownerName', 'sealedValue', 'lastFour')},
+               ${pick(detail, 'isErased', 'source', 'eventId', 'importId', 'enteredBy', 'createTime')}
+          FROM ${detail.by('idx_private_detail_station')}
+         WHERE ${detail.platformStationId} IN (${stationIds}) ORDER BY ${detail.platformStationId}, ${detail.id}`,
+  );
+  const placeOf = new Map(places.map((one) => [one.platformStationId, one]));
+  const rowsOf = Map.groupBy(rows, (one) => one.platformStationId);
+  return new Map(
+    [...histories].map(([platformStationId, { owners }]) => {
+      const all = (rowsOf.get(platformStationId) ?? []).map(({ sealedValue, isErased, ...row }) => ({
+        ...row,
+        isErased: isErased === 1,
+        value: openDetail(db.secretKeys, sealedValue),
+      }));
+      const register: Register = {
+        platformStationId,
+        owners: owners.map(personOf),
+        place: byField(PUBLIC_FIELDS, (field) => placeOf.get(platformStationId)?.[field] ?? null),
+        versions: all.filter(({ eventId }) => eventId === null),
+        waiting: all.filter(({ eventId }) => eventId !== null),
+      };
+      return [platformStationId, register];
+    }),
+  );
+}
+
+const MATCHES_MAX = 500;
+
+/** The stations of which a present or former owner has this whole phone or ID number, in any spelling. */
+export async function listStationsWithNumber(db: DbWithKeys, written: string): Promise<string[]> {
+  for (const field of OWNER_FIELDS) {
+    const read = readDetail(field, written);
+    if ('fault' in read || db.secretKeys.length === 0) continue;
+    const rows = await db.many(
+      sql`SELECT ${pick(detail, 'platformStationId')} FROM ${detail.by('idx_private_detail_fingerprint')}
+           WHERE ${detail.fingerprint} IN (${fingerprintsOf(db.secretKeys, field, read.value)}) LIMIT ${MATCHES_MAX}`,
+    );
+    const registers = await listRegisters(
+      db,
+      rows.map((one) => one.platformStationId),
+    );
+    return [...registers.values()]
+      .filter((one) => one.owners.some((owner) => findVersion(one, field, owner)?.value === read.value))
+      .map((one) => one.platformStationId);
+  }
+  return [];
+}
+
+export async function savePlaces(
+  db: Db,
+  rows: readonly (Details<PublicField> & { readonly platformStationId: string })[],
+): Promise<void> {
+  if (rows.length === 0) return;
+  const replaced = PUBLIC_FIELDS.map((field) => sql`${place[field]} = VALUES(${place[field]})`);
+  // Not counted: the database counts a replaced row twice.
+  await db.change(sql`${insertInto(StationDetail, rows)} ON DUPLICATE KEY UPDATE ${joined(replaced, ', ')}`);
+}
+
+export interface NewVersion extends Omit<DetailVersion, 'id' | 'lastFour' | 'isErased' | 'createTime'> {
+  readonly platformStationId: string;
+}
+
+export async function insertDetails(db: DbWithKeys, versions: readonly NewVersion[]): Promise<void> {
+  if (versions.length === 0) return;
+  const rows = versions.map(
+    ({ platformStationId, field, value, ownerId, ownerName, source, eventId, importId, enteredBy }) => ({
+      platformStationId,
+      field,
+      ...(isOwnerField(field)
+        ? { ownerId, ownerName, lastFour: lastFourOf(value ?? '') }
+        : { ownerId: '0', ownerName: '', lastFour: '' }),
+      ...sealDetail(db.secretKeys, field, value),
+      source,
+      eventId,
+      importId,
+      enteredBy,
+    }),
+  );
+  await db.changeExactly(rows.length, 'adding private details', insertInto(PrivateDetail, rows));
+}
+
+export async function deleteDetails(db: Db, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return;
+  await db.changeExactly(
+    ids.length,
+    'deleting private details',
+    sql`DELETE FROM ${detail} WHERE ${detail.id} IN (${ids})`,
+  );
+}
+
+export async function markDetailsErased(db: Db, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return;
+  const erased = assign(detail, { sealedValue: null, fingerprint: null, isErased: 1 });
+  await db.changeExactly(
+    ids.length,
+    'erasing private details',
+    sql`UPDATE ${detail} SET ${erased} WHERE ${detail.id} IN (${ids})`,
+  );
+}
+
+/** A version changes only by an erasure, which must not be reversed here. */
+export async function resealUnlessErased(
+  db: Db,
+  rows: readonly (SealedDetail & { readonly id: string })[],
+): Promise<void> {
+  if (rows.length === 0) return;
+  await db.change(
+    sql`UPDATE ${detail} SET ${detail.sealedValue} = ${valueById(detail.id, rows, (one) => one.sealedValue)},
+               ${detail.fingerprint} = ${valueById(detail.id, rows, (one) => one.fingerprint)}
+         WHERE ${detail.id} IN (${rows.map(({ id }) => id)}) AND ${detail.isErased} = 0`,
+  );
+}
