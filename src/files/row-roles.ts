@@ -1,6 +1,7 @@
 /** Tells totals and notes from the rows of a table (FIL-4, FIL-7). In doubt a row is data, so that it gets a receipt. */
 import { findUnitInNote } from '../domain/declared-units.ts';
 import { plainText } from '../domain/spellings.ts';
+import { saysNoValue } from './filler-words.ts';
 import type { PlacedColumn } from './row-reader.ts';
 import { mergedAs, ownText, ownTexts, type SheetRow } from './sheet.ts';
 import { readTotalLabel, type TotalLabel } from './total-labels.ts';
@@ -29,6 +30,7 @@ export function findTotalLabel(
         ? null
         : (readTotalLabel(written) ?? (position === 0 ? groupTotal(written, columns, values) : null));
     if (label === null) continue;
+    if (isUndated(row, columns, position)) return label;
     const isWhole = !label.isOfPart;
     const keys = columns.flatMap((column, at) => (isKey(column) ? [{ ...column, at }] : []));
     const filled = keys.filter((key) => key.position !== position && values[key.at] !== null);
@@ -41,6 +43,17 @@ export function findTotalLabel(
       return filled.length > 0 ? { isOfPart: true, level: 0 } : label;
   }
   return null;
+}
+
+/** Where each row needs a date, a row with neither a date nor a code is no row of data, wherever its label stands. */
+function isUndated({ cells }: SheetRow, columns: readonly PlacedColumn[], labelAt: number): boolean {
+  const dates = columns.filter(
+    ({ kind, isRequired, position }) => kind === 'time' && isRequired && position !== -1,
+  );
+  // A date that is merged with the cell above counts as a date.
+  const isEmpty = ({ position }: PlacedColumn) =>
+    position === labelAt || cells[position] == null || saysNoValue(ownText(cells[position]) ?? '0');
+  return dates.length > 0 && [...dates, ...columns.filter(isKey)].every(isEmpty);
 }
 
 /** The count of a group with an amount beside it, and with no other key. */

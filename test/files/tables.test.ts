@@ -271,6 +271,22 @@ describe('files: rows', () => {
     }
   });
 
+  it('FIL-7 in a table of dated rows, the label of a total may follow its amounts', async () => {
+    const columns = {
+      time: { ...COLUMNS.time, required: true },
+      amount: COLUMNS.amount,
+      remark: COLUMNS.remark,
+    };
+    const lines = '付款时间,金额,备注,其他\n2026-11-09,10,租金,\n2026-11-20,20,代发合计,\n';
+    for (const total of [',30,合计,', ',30,,Total', '-,30,本月合计,', ',30,共2笔,总计']) {
+      const { rows, notes } = await read(lines + total, {}, columns);
+      expect(rows, total).to.have.length(2);
+      expect(notes).to.contain('agrees with the rows: 30.00');
+    }
+    expect((await refusalOf(`${lines},31,合计,`, {}, columns)).code).to.equal('TOTAL_MISMATCH');
+    expect((await read(`${lines},30,租金,`, {}, columns)).lines[2]).to.equal('30.00 租金 !time');
+  });
+
   it('FIL-7 a total that differs in any amount column refuses the file, and names both sums', async () => {
     for (const [file, stated, summed] of [
       [`${HEAD}${BODY}合计,,30.51`, '30.51', '30.50'],
