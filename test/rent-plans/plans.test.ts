@@ -91,4 +91,52 @@ describe('rent plans: entering, and the job', () => {
     await plan([monthly(90)]);
     expect(await rents()).to.deep.equal([`${ago(1)} 90.00`, `${NOW} 90.00`]);
   });
+
+  it('PLN-10 a plan from a stale tab is refused; a repeated request and one without a version are not', async () => {
+    const { id, rents } = await addPlanner(desk);
+    const path = `/own-stations/${id}/rent-plan` as const;
+    const save = async (price: number, basedOn?: object) =>
+      codeOf(await desk.send('Lin', 'POST', path, { rows: [monthly(price)], basedOn, reason: 'Amended' }));
+    for (const price of [100, 120]) {
+      const opened = await desk.get(path);
+      expect([await save(price, opened), await save(price, opened), await save(90, opened)]).to.deep.equal([
+        200,
+        200,
+        'CHANGED_MEANWHILE',
+      ]);
+      expect(await rents()).to.include(`${NOW} ${price}.00`);
+    }
+    expect(await save(90)).to.equal(200);
+  });
+
+  it('PLN-9 PLN-3 in a review, only the edited row of our exported bills leaves its plan', async () => {
+    const { id, plan, bills, files, change } = await addPlanner(desk);
+    const { partnerOrgId, imports } = files;
+    await plan([monthly(100)], ago(3));
+    await change('POST', '/platform-bills', {
+      partnerOrgId,
+      deletions: [{ platformStationId: id, billYearMonth: ago(3) }],
+    });
+    await files.run('stations', '电站编号,户主姓名,变更起始账期', `W#1,买方,${NOW}`);
+    const download = async (query: string) =>
+      (await desk.send('Lin', 'GET', `/platform-bills?partnerOrgId=${partnerOrgId}&format=csv&${query}`))
+        .text;
+    const upload = async (answers: string, file: string) => {
+      const checked = await imports.check(`kind=own-bills&answers=${answers}`, file);
+      expect(checked.questions).to.deep.equal([]);
+      return { ...checked, outcomes: (await imports.rowsOf(checked.id)).map(({ outcome }) => outcome) };
+    };
+    for (const lang of ['en', 'zh'])
+      expect((await upload('review', await download(`deleted=all&lang=${lang}`))).outcomes).to.deep.equal(
+        Array(4).fill('UNCHANGED'),
+      );
+    const file = await download('lang=zh');
+    expect((await upload('likely', file)).outcomes).to.deep.equal(Array(3).fill('CHANGED'));
+    await files.start(await upload('review', file.replace('100.00', '90.00')));
+    expect((await bills()).map((bill) => `${bill.rent} ${bill.plan!.fromPlan}`)).to.deep.equal([
+      '100.00 true',
+      '100.00 true',
+      '90.00 false',
+    ]);
+  });
 });

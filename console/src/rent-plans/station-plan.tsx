@@ -58,13 +58,17 @@ const isComplete = ({ firstDay, lastDay, unit, price, panels }: RentPlanRow) =>
 function ChangePlan({ id, plan }: { id: string; plan: RentPlan }) {
   const { stationPlan: words } = useTexts();
   const [body, setBody] = useState(plan);
+  // `plan` may be reloaded while the dialog is open.
+  const [basedOn, setBasedOn] = useState(plan);
   const { rows } = body;
   const key = JSON.stringify(body);
-  const isReady = useDebounced(key) === key && rows.every(isComplete) && key !== JSON.stringify(plan);
+  const isReady = useDebounced(key) === key && rows.every(isComplete) && key !== JSON.stringify(basedOn);
   const preview = useQuery({
-    queryKey: ['rent plan preview', id, key],
+    queryKey: ['rent plan preview', id, key, basedOn],
     queryFn: isReady
-      ? async ({ signal }) => (await previewRentPlan({ path: { id }, body, signal, throwOnError: true })).data
+      ? async ({ signal }) =>
+          (await previewRentPlan({ path: { id }, body: { ...body, basedOn }, signal, throwOnError: true }))
+            .data
       : skipToken,
     staleTime: 'static',
     gcTime: 0,
@@ -115,14 +119,19 @@ function ChangePlan({ id, plan }: { id: string; plan: RentPlan }) {
       reason="required"
       ready={isReady && preview.data !== undefined}
       button={{ size: 'small' }}
-      onOpen={() => setBody(plan.rows.length === 0 ? { ...plan, rows: [FIRST_ROW] } : plan)}
+      onOpen={() => {
+        setBasedOn(plan);
+        setBody(plan.rows.length === 0 ? { ...plan, rows: [FIRST_ROW] } : plan);
+      }}
       run={async (reason) => {
         const { data } = await changeRentPlan({
           path: { id },
-          body: { ...body, reason },
+          body: { ...body, basedOn, reason },
           throwOnError: true,
         });
-        setBody({ rows: data.rows, billFromMonth: data.billFromMonth });
+        const saved = { rows: data.rows, billFromMonth: data.billFromMonth };
+        setBody(saved);
+        setBasedOn(saved);
       }}
     />
   );

@@ -40,6 +40,8 @@ export interface PlanRequest {
   readonly rows: readonly PlanRow[];
   /** Default: that of the station's plan, or else last month. */
   readonly billFromMonth?: string | null | undefined;
+  /** The version of the plan that the author has edited. If another is stored, the request is refused (PLN-10). */
+  readonly basedOn?: RentPlan | undefined;
 }
 
 export interface PlanChange {
@@ -127,6 +129,7 @@ export function changePlan(
 export function unlessRefused([change]: readonly PlanChange[]): PlanChange {
   const { fault } = change!;
   if (fault === null) return change!;
+  if (fault === STALE_PLAN) throw new RefusedError('conflict', fault.code, fault.message);
   throw new RefusedError(fault.code.startsWith('PLAN_') ? 'invalid' : 'not-found', fault.code, fault.message);
 }
 
@@ -150,14 +153,14 @@ async function judgeRequests(
 ) {
   const currentMonth = await readCurrentMonth(db);
   const existing = new Set(await listPlatformStationIds(db, idsOf(requests)));
-  const changes = requests.map(({ platformStationId, rows, billFromMonth }): PlanChange => {
+  const changes = requests.map(({ platformStationId, rows, billFromMonth, basedOn }): PlanChange => {
     const before = planIn(stored.get(platformStationId));
     const after = {
       rows: normalRows(rows),
       billFromMonth: billFromMonth ?? before?.billFromMonth ?? defaultBillFromMonth(currentMonth),
     };
     const fault = existing.has(platformStationId)
-      ? faultOfRows(after.rows)
+      ? (faultOfVersion(basedOn, before, after) ?? faultOfRows(after.rows))
       : noSuchStation(platformStationId);
     const outcome = fault === null ? outcomeOf(before, after) : 'REFUSED';
     return { platformStationId, outcome, fault, before, after, months: [] };
@@ -171,6 +174,26 @@ async function judgeRequests(
   });
   const replaced = changes.filter(({ outcome }) => outcome === 'CHANGED' || outcome === 'REMOVED');
   return { changes, toFollow, currentMonth, roofs: await readRoofs(db, idsOf(replaced)) };
+}
+
+const STALE_PLAN: PlanFault = {
+  code: 'CHANGED_MEANWHILE',
+  message: {
+    en: 'The rent plan has changed since you opened it. Reload the page, and make your change again.',
+    zh: '打开页面之后，租金计划已被更改。请刷新页面后重新修改。',
+  },
+};
+
+/** A repeated request changes nothing, so it is not stale. */
+function faultOfVersion(
+  basedOn: RentPlan | undefined,
+  before: RentPlan | null,
+  after: RentPlan,
+): PlanFault | null {
+  if (basedOn === undefined || outcomeOf(before, after) === 'UNCHANGED') return null;
+  return isDeepStrictEqual(before, planIn({ ...basedOn, rows: normalRows(basedOn.rows) }))
+    ? null
+    : STALE_PLAN;
 }
 
 function outcomeOf(before: RentPlan | null, after: RentPlan): PlanChange['outcome'] {

@@ -1,8 +1,9 @@
 /**
  * The import of our own bills, by the same rules as POST /platform-bills (STN-6). An amount whose column the file lacks
- * stays as it is stored; an empty cell removes it.
+ * stays as it is stored; an empty cell removes it. In a review, a row that repeats a plan's bill leaves it to the plan (PLN-9).
  */
 
+import { isReview } from '../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import type { Consequences } from '../../domain/imports/outlook.ts';
 import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
@@ -11,7 +12,7 @@ import {
   faultOfPlatformBill,
   type PlatformBillAmounts,
 } from '../../domain/ledger/platform-bill.ts';
-import { BILL_AMOUNTS } from '../../domain/money.ts';
+import { amount, BILL_AMOUNTS } from '../../domain/money.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { isActive } from '../../domain/stations/mapping-period.ts';
 import { fault, monthNotMapped } from '../../domain/stations/naming-faults.ts';
@@ -65,6 +66,9 @@ const OPTIONAL_AMOUNT = {
   zh: '单元格留空将清除已有账单的该项金额；文件没有此列时则保留原值。',
 };
 
+const DELETED_HEADING = /^(deleted|已删除)$/i;
+const YES = /^(yes|是)$/i;
+
 export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
   name: 'own-bills',
   role: 'clerk',
@@ -92,9 +96,16 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
     deductionAmount: OPTIONAL_AMOUNT,
   },
 
-  async *check(store, { partnerOrgId }, table) {
+  async *check(store, { partnerOrgId, statements }, table) {
     const inFile = BILL_AMOUNTS.filter((name) => table.layout.columns.some((column) => column.name === name));
-    const file = { partnerOrgId, inFile, firstRows: new FirstRows() };
+    const deletedAt = table.layout.columns.findIndex(({ heading }) => DELETED_HEADING.test(heading));
+    const file = {
+      partnerOrgId,
+      inFile,
+      deletedAt,
+      inReview: isReview(statements.answers),
+      firstRows: new FirstRows(),
+    };
     for await (const rows of table.rows())
       yield await addConsequences(store, await checkRows(store, file, rows), consequencesOf);
   },
@@ -141,12 +152,15 @@ interface FileState {
   readonly partnerOrgId: string | null;
   /** The amounts for which the file has a column. */
   readonly inFile: readonly AmountName[];
+  /** The position of an export's column "Deleted", or -1. */
+  readonly deletedAt: number;
+  readonly inReview: boolean;
   readonly firstRows: FirstRows;
 }
 
 async function checkRows(
   db: Db,
-  { partnerOrgId, inFile, firstRows }: FileState,
+  { partnerOrgId, inFile, deletedAt, inReview, firstRows }: FileState,
   tableRows: readonly TableRow<Column>[],
 ): Promise<CheckedRow<Column, OwnBillRequest>[]> {
   const rows = tableRows.map((row) => readRow(COLUMNS, row));
@@ -188,6 +202,8 @@ async function checkRows(
 
     const state = states.get(key.partnerOrgId)!;
     const seen = storedAmounts(key, state);
+    const unchanged = { row, verdict: { ...shown, outcome: 'UNCHANGED' } } as const;
+    if (inReview && seen === null && YES.test(row.written[deletedAt] ?? '')) return unchanged;
     // The partner cannot send a bill for such a month, so ours would never be matched.
     if (seen === null && !isActive(mapping!, key.billYearMonth))
       faults.push(monthNotMapped(mapping!.platformStationNo!, key.billYearMonth, [mapping!]));
@@ -200,10 +216,17 @@ async function checkRows(
       inFile.includes(name) ? cells[name] : (seen?.[name] ?? null),
     ]);
     const request = { ...key, amounts: Object.fromEntries(entries) as PlatformBillAmounts, seen };
+    const followsPlan = inReview && seen !== null && state.factsOf(request).bill!.fromPlan === true;
+    if (followsPlan && BILL_AMOUNTS.every((name) => amount(seen[name]).equals(amount(request.amounts[name]))))
+      return unchanged;
     const end = judgeBill(request, state);
     if (end.outcome === 'REFUSED') return refuse([end.refusal]);
-    if (end.outcome === 'UNCHANGED') return { row, verdict: { ...shown, outcome: end.outcome } };
-    return { row, verdict: { ...shown, outcome: end.outcome, request, changes: changesOf(request) } };
+    if (end.outcome === 'UNCHANGED') return unchanged;
+    const note = followsPlan && { note: LEAVES_PLAN };
+    return {
+      row,
+      verdict: { ...shown, ...note, outcome: end.outcome, request, changes: changesOf(request) },
+    };
   });
 }
 
@@ -265,6 +288,12 @@ const repeatedBill = (rowNo: number) =>
     `Row ${rowNo} has a bill for the same station and month already. Keep only one of the rows.`,
     `第 ${rowNo} 行已包含同一电站、同一账期的账单。请只保留其中一行。`,
   );
+
+const LEAVES_PLAN = fault(
+  'LEAVES_PLAN',
+  'This bill will no longer follow the rent plan.',
+  '此账单将不再随租金计划变动。',
+);
 
 const CHANGED_MEANWHILE = fault(
   'CHANGED_MEANWHILE',

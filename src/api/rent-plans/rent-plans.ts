@@ -29,17 +29,21 @@ const unit = z
 const panels = z.int().min(1).max(PANELS_MAX).nullable().meta({ description: 'Only with PANEL_YEAR.' });
 const rowFields = { firstDay: day, lastDay: day, unit, price: text, panels };
 
+const givenRows = z.array(
+  z.strictObject({
+    ...rowFields,
+    price: z.string().regex(PRICE_PATTERN, PRICE_NEEDED),
+    panels: panels.default(null),
+  }),
+);
+
 const planBody = z.strictObject({
-  rows: z
-    .array(
-      z.strictObject({
-        ...rowFields,
-        price: z.string().regex(PRICE_PATTERN, PRICE_NEEDED),
-        panels: panels.default(null),
-      }),
-    )
-    .meta({ description: 'They replace all rows. An empty list removes the plan.' }),
+  rows: givenRows.meta({ description: 'They replace all rows. An empty list removes the plan.' }),
   billFromMonth: billMonth.optional().meta({ description: 'Default: that of the plan, or else last month.' }),
+  basedOn: z.strictObject({ rows: givenRows, billFromMonth: billMonth }).optional().meta({
+    description:
+      'The version that was edited, as GET returned it. If the plan has changed since, the response is 409.',
+  }),
 });
 
 const planFields = {
