@@ -321,6 +321,43 @@ describe('bank: facts about reports', () => {
     expect([stations.length, new Set(stations).size]).to.deep.equal([3, 1]);
   });
 
+  it('RES-14 a payment that is dated before its order waits in a review, and is otherwise booked with a warning', async () => {
+    books = await openBooks(office, 4);
+    const { all } = await books.send(JANUARY);
+    const { imports } = office;
+    const check = (answers: string, at: number, day = '2026-01-04') =>
+      imports.check(
+        `kind=results&answers=${answers}`,
+        `付款参考号,金额,付款结果,付款时间,流水号\n${all[at]!.reference},110.00,成功,${day},S${at}`,
+      );
+    const warned = await check('likely', 0);
+    expect(warned.questions).to.deep.equal([]);
+    expect(warned.warnings.join()).to.contain('2026-01-04 is before the payment order');
+    const [open, confirmed, sameDay] = [
+      await check('review', 1),
+      await check('review', 2),
+      await check('review', 3, today()),
+    ];
+    expect([open, sameDay].map(({ questions }) => questions.map(({ code }) => code))).to.deep.equal([
+      ['BEFORE_ORDER'],
+      [],
+    ]);
+    await imports.checkAgain(confirmed.id, { answers: { BEFORE_ORDER: 'take' } });
+    for (const { id } of [warned, open, confirmed, sameDay]) await imports.start(id);
+    expect((await reports()).map(({ status }) => status)).to.deep.equal([
+      'BOOKED',
+      'OPEN',
+      'BOOKED',
+      'BOOKED',
+    ]);
+
+    await imports.start((await check('review', 1, today())).id);
+    await books.work();
+    expect(await office.waiting()).to.deep.equal([]);
+    const { items } = await office.get(`/payment-journal?month=${today().slice(0, 7)}&limit=200`);
+    expect(items.map(({ reference }) => reference)).to.include(all[1]!.reference);
+  });
+
   it('RES-1 a payment with a date in the future waits alone, in a file and in the API', async () => {
     books = await openBooks(office, 3);
     const { order, first, second, all } = await books.send(JANUARY);

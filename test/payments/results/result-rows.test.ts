@@ -81,6 +81,7 @@ function judgeRows(rows: ResultRow[], state: Partial<BillState> = {}, file: Part
     ...names,
     paymentOrderVersionId: '1',
     orderBillId: '1',
+    orderTime: '2026-01-01 00:00:00.000',
     amount: '100.00',
     paid,
   } as unknown as FoundOrderBill;

@@ -5,10 +5,11 @@
  * read, and bills with several rows. Only the rows of such bills stay in memory.
  */
 
-import { findAnswer, OTHER_HOUSEHOLD_IN_RESULTS } from '../../../domain/imports/doubt.ts';
+import { findAnswer, isReview, OTHER_HOUSEHOLD_IN_RESULTS } from '../../../domain/imports/doubt.ts';
 import type { ImportStatements } from '../../../domain/imports/import.ts';
 import { amount } from '../../../domain/money.ts';
 import { blamesAccount, HOLD_CARDS } from '../../../domain/payments/results/blamed-account.ts';
+import { BEFORE_ORDER } from '../../../domain/payments/results/early-date.ts';
 import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import { placeReports } from '../../../domain/payments/results/place-reports.ts';
 import { fileRowOf, type Report } from '../../../domain/payments/results/report.ts';
@@ -19,7 +20,9 @@ import {
   ROWS_CONTRADICT,
 } from '../../../domain/payments/results/result-refusals.ts';
 import { looksLikeResult } from '../../../domain/payments/results/result-words.ts';
+import type { Text } from '../../../domain/text.ts';
 import type { Table } from '../../../files/table.ts';
+import { listedRows } from '../../../files/table-refusals.ts';
 import { readClock } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
@@ -28,7 +31,7 @@ import { listBatches, listTransfers } from '../../../store/payments/lists/batche
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { findOrderOfFile } from '../../../store/payments/results/result-files.ts';
 import type { SecretKey } from '../../../store/secret-box.ts';
-import type { CheckedRow } from '../../imports/import-kind.ts';
+import type { CheckedRow, Findings, ImportContext } from '../../imports/import-kind.ts';
 import { noSuchBatch, refuse } from '../refusals.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import type { PublishedOrder } from './published-order.ts';
@@ -46,7 +49,7 @@ export type CheckedResult = CheckedRow<ResultColumn, ResultRequest>;
 export async function* checkResults(
   db: Db,
   order: PublishedOrder | null,
-  { fileDigest, statements }: { readonly fileDigest: string; readonly statements: ImportStatements },
+  { fileDigest, statements, show }: Pick<ImportContext, 'fileDigest' | 'statements' | 'show'>,
   table: Table<ResultColumn>,
   keys: readonly SecretKey[],
 ): AsyncIterable<CheckedResult[]> {
@@ -72,9 +75,12 @@ export async function* checkResults(
     arePaymentsOnHold: (await findPaymentHold(db)) !== null,
     isConfirmed: (statements.resultsConfirmedBecause ?? '').trim() !== '',
     takesOtherHouseholds: findAnswer(OTHER_HOUSEHOLD_IN_RESULTS, statements.answers) === 'take',
+    doubtsEarlyDates: isReview(statements.answers) && findAnswer(BEFORE_ORDER, statements.answers) !== 'take',
     now: isoInstant((await readClock(db)).now),
   };
   const ofRepeated = await judgeRepeated(db, check, table, repeated);
+  const earlyRowNos: number[] = [];
+  let firstEarly: Text | undefined;
   for await (const group of table.rows()) {
     const readings = await readRows(db, check, group);
     const single = await judgeReadings(
@@ -83,6 +89,11 @@ export async function* checkResults(
       readings.filter((one) => !ofRepeated.has(keyOf(one))),
     );
     const ofRows = Map.groupBy(readings, ({ fileRow }) => fileRow);
+    for (const row of group) {
+      const [early] = ofRows.get(fileRowOf(row))!.flatMap(({ earlyDate }) => earlyDate ?? []);
+      if (early !== undefined) earlyRowNos.push(row.rowNo);
+      firstEarly ??= early?.message;
+    }
     yield group.map((row) => ({
       row,
       ...questionOf(ofRows.get(fileRowOf(row))!),
@@ -94,6 +105,15 @@ export async function* checkResults(
       ),
     }));
   }
+  if (firstEarly !== undefined) show?.(findingsOfEarlyDates(statements, earlyRowNos, firstEarly));
+}
+
+/** Only a review asks; other requests book the rows with a warning (IMP-28). */
+function findingsOfEarlyDates({ answers }: ImportStatements, rowNos: number[], first: Text): Findings {
+  if (isReview(answers)) return { questions: [{ ...BEFORE_ORDER, rows: rowNos.length }] };
+  const rows = listedRows(rowNos);
+  const en = `Check the date in ${rows.en}. Row ${rowNos[0]}: ${first.en}`;
+  return { warnings: [{ en, zh: `请核对${rows.zh}的日期。第 ${rowNos[0]} 行：${first.zh}` }] };
 }
 
 function questionOf(readings: readonly Reading[]): Pick<CheckedResult, 'question'> {

@@ -6,6 +6,7 @@ import { amount } from '../../../domain/money.ts';
 import { NO_RESULT_YET } from '../../../domain/payments/hold/payment-hold.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
 import { findPurposeMonths } from '../../../domain/payments/lists/transfer.ts';
+import { findEarlyDate } from '../../../domain/payments/results/early-date.ts';
 import { amountIn, holderIn, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
 import { type NamedBill, namesOrder, unknownNameOf } from '../../../domain/payments/results/name-bill.ts';
 import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
@@ -34,6 +35,7 @@ import { isSameDay } from '../../../domain/payments/results/same-report.ts';
 import type { Mismatch } from '../../../domain/payments/results/unmatched-result.ts';
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
+import { instantOrNull } from '../../../store/instant.ts';
 import { compareWithStored } from '../../../store/payees/account-numbers.ts';
 import type { FoundOrderBill } from '../../../store/payments/results/named-order-bills.ts';
 import { listResultsOfBills } from '../../../store/payments/results/result-files.ts';
@@ -59,6 +61,8 @@ export interface Check extends RowSource {
   readonly isConfirmed: boolean;
   /** A person has answered that rows with another household's name belong to their stations (IMP-10). */
   readonly takesOtherHouseholds: boolean;
+  /** Rows that are dated before their order wait for a person (RES-14). */
+  readonly doubtsEarlyDates?: boolean;
   readonly now: string;
   /** See HLD-4. */
   readonly arePaymentsOnHold?: boolean;
@@ -73,6 +77,7 @@ export interface Reading {
   readonly bill: FoundOrderBill | null;
   readonly isPending: boolean;
   readonly hasOtherHousehold: boolean;
+  readonly earlyDate: RowRefusal | null;
   /** Null if the row is no report. Then it has a refusal. */
   readonly report: Report | null;
   /** Why the row is no report, or why its report is in doubt. */
@@ -174,6 +179,10 @@ export function readRow(
   // The bank's file for the new order may still have the return that has led to it. No confirmation covers that.
   if (isNamelessReturn(row) && earlier !== null && isSameDay(claim.time, earlier.time))
     doubts.push(['MAY_BE_OLD', why.returnMayBeOld(earlier.orderNo)]);
+  // A row that may be an earlier order's result has its own question about the date.
+  const isDateOpen = bill !== null && claim.outcome !== 'NONE' && !isOld && byAccount === 'FOUND';
+  const earlyDate = isDateOpen ? findEarlyDate(claim.time, instantOrNull(bill.orderTime)) : null;
+  if (earlyDate !== null && check.doubtsEarlyDates) doubts.push(['BEFORE_ORDER', earlyDate]);
   const refusals = [...faults, ...barriers, ...doubts.map(([, refusal]) => refusal)];
   const reading = {
     fileRow,
@@ -181,6 +190,7 @@ export function readRow(
     bill,
     isPending: claim.outcome === 'NONE',
     hasOtherHousehold: bill !== null && findOtherNames(row, bill).household !== null,
+    earlyDate,
     refusal: refusals.length === 0 ? null : why.joinRefusals(refusals),
     needsOrder,
     needsConfirmation: isOld || (bill !== null && byAccount !== 'FOUND'),

@@ -37,10 +37,15 @@ export async function takeResultFile(
   const { layout } = table;
   const fileDigest = createHash('sha256').update(bytes).digest('hex');
   const allPaid = statements.allPaid ?? isPlainList(table);
+  const notes = [...layout.notes];
   const checked = checkResults(
     store,
     order,
-    { fileDigest, statements: { ...statements, allPaid } },
+    {
+      fileDigest,
+      statements: { ...statements, allPaid },
+      show: ({ warnings = [] }) => notes.push(...warnings),
+    },
     withOpenDoubts(table),
     store.secretKeys,
   );
@@ -49,7 +54,7 @@ export async function takeResultFile(
   const rows: CheckedResult[] = [];
   for await (const group of checked)
     rows.push(...(onlyCheck ? group : await recordGroup(store, source, group)));
-  return { layout, rows };
+  return { layout: { ...layout, notes }, rows };
 }
 
 /**

@@ -86,7 +86,7 @@ export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly R
 
 /**
  * Adds an arrival as a new movement or as a repeat, unless the same row or event is stored already. If it repeats a
- * waiting row that could not be read, the arrival becomes the head.
+ * waiting row that could not be read or has a mistyped date, the arrival becomes the head.
  */
 function admit(places: ReportPlace[], report: Report): ReportPlace {
   let place = places.find((one) => isSameArrival(report, one));
@@ -94,7 +94,7 @@ function admit(places: ReportPlace[], report: Report): ReportPlace {
     const original = findOriginal(places, report);
     place = placeOf(report);
     places.push(place);
-    if (original?.outcome === 'UNCLEAR' && original.status === 'OPEN' && report.outcome !== 'UNCLEAR')
+    if (original?.status === 'OPEN' && corrects(report, original))
       makeRepeat(places, Object.assign(original, { mismatch: null }), place);
     else if (original !== undefined) makeRepeat(places, place, original);
   }
@@ -103,6 +103,11 @@ function admit(places: ReportPlace[], report: Report): ReportPlace {
   if (head.status === 'OPEN' && report.doubt === null && !isForPerson(head))
     Object.assign(head, { doubt: null, clearedBy: head.clearedBy ?? report });
   return place;
+}
+
+function corrects(report: Report, waiting: Report): boolean {
+  if (waiting.outcome === 'UNCLEAR') return report.outcome !== 'UNCLEAR';
+  return waiting.doubt === 'BEFORE_ORDER' && report.doubt === null;
 }
 
 /** Marks an arrival of the API for booking. A waiting report of the same movement becomes its repeat. */

@@ -64,6 +64,7 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   OTHER_HOUSEHOLD: { en: 'The row names another household', zh: '该行的户主与电站不符' },
   AWAITS_PAYMENT: { en: 'Confirmed before its payment was reported', zh: '已认定属实，须先有对应的付款' },
   IN_FUTURE: { en: 'Dated in the future', zh: '日期晚于今天' },
+  BEFORE_ORDER: { en: 'Dated before the payment order', zh: '日期早于付款单' },
   EXPLAINED: { en: 'The statement’s line is explained', zh: '该笔银行流水已有解释' },
   REOPENED: { en: 'Opened again by a person', zh: '已由人工重新打开' },
 };

@@ -51,6 +51,7 @@ export const MISMATCHES = [
   'AWAITS_PAYMENT',
   'IN_FUTURE',
   'EXPLAINED',
+  'BEFORE_ORDER',
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
 

@@ -33,7 +33,8 @@ const orderBill = alias(OrderBill, 'o');
 const ITS_ORDER = sql`LEFT JOIN ${order} ON ${order.id} = ${orderBill.paymentOrderId}`;
 
 const COLUMNS = sql`${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'billYearMonth', 'partnerBillId', 'amount')},
-  ${pick(orderBill, 'paymentOrderId', 'paymentOrderVersionId')}, ${pick(order, 'orderNo')}, ${pick(payee, 'holder', 'sealedNumber', 'lastFour')},
+  ${pick(orderBill, 'paymentOrderId', 'paymentOrderVersionId')}, ${pick(order, 'orderNo')},
+  ${order.createTime.as('orderTime')}, ${pick(payee, 'holder', 'sealedNumber', 'lastFour')},
   ${paidFor(orderBill)} ${AS.text('paid')}, ${pick(mapping, 'partnerStationNo')}, ${station.stationNo.as('platformStationNo')},
   ${keptOr(keptNames.householdName, householdOf(mapping, account, station.householdName))}
   ${AS.textOrNull('householdName')}`;
