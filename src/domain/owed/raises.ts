@@ -9,7 +9,7 @@ import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { addMonths } from '../month.ts';
 import type { CoverSource } from './cover-sources.ts';
 import { allowanceOf, isSameMonth, mappingOf, type RoofBooks } from './roof-books.ts';
-import { displace, type Rents, release } from './take-rent.ts';
+import { type Cover, cover, displace, type Rents, release } from './take-rent.ts';
 
 /** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
 export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): boolean {
@@ -26,6 +26,8 @@ export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): 
 export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
   const raises = rents.flatMap(({ covers }) => covers).filter(({ source }) => source.kind === 'RAISE');
   if (proposal.left.isZero() || raises.length === 0) return;
+  takeFromLaterProposals(proposal, rents);
+  if (proposal.left.isZero()) return;
   const waitsForOurBill = books.bills.some(
     (bill) =>
       bill.month <= proposal.month &&
@@ -38,6 +40,15 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
   if (!fits || waitsForOurBill || proposal.bill!.verdict !== 'VERIFIED') return;
   releaseRentNotDue(books, proposal, rents);
   displace(proposal, rents, ['RAISE']);
+}
+
+/** The newest proposal bears the shortage, so that its own state decides whether a raise gives way. */
+function takeFromLaterProposals(proposal: CoverSource, rents: Rents): void {
+  const isLater = ({ source }: Cover) =>
+    source.kind === 'REST' && !source.isByRent && source.month > proposal.month;
+  for (const rent of rents)
+    for (const later of rent.covers.filter(isLater)) release(later, rent, later.amount);
+  cover(proposal, rents);
 }
 
 /**

@@ -141,6 +141,13 @@ describe('an approved raise of a proposal', () => {
     expect(roof.receive(9).book(9, 200, '0').payable()).to.deep.equal({ A7: 100 });
   });
 
+  it('OWE-17 stays whole if a bill that comes before ours has taken the rent that an older proposal needs', () => {
+    const roof = new MemoryRoof({ cycle: null }).propose([0, 0, 100]).changeCompany(9).book(10, 40, '0');
+    roof.decide('PAY', '0', { amount: '160.00' });
+    roof.push(11, { preRent: 100 }).plan(11, 100).judge(11, 'VERIFIED');
+    expect(roof.payable()).to.include({ A8: 160, A9: 100 });
+  });
+
   it('OWE-17 stays whole although a prepayment moves an older proposal on', () => {
     const roof = new MemoryRoof({ cycle: null }).propose([0, 0, 100, 0]).book(7, 150, '0');
     roof.decide('PAY', '0');
