@@ -1,5 +1,6 @@
 /** Shows the check of proposals for some bills, and lets a clerk approve those that are held or not due (AMT-5). */
 import { withKept } from '../../domain/ledger/books-by-period.ts';
+import { amountToKeep } from '../../domain/ledger/checked-earnings.ts';
 import type { ApprovedFigures, ProposalApproval } from '../../domain/ledger/earned-sums.ts';
 import { dueMonthOf } from '../../domain/ledger/payment-terms.ts';
 import { judgeBills, needsApproval, type ProposalResult } from '../../domain/ledger/proposal-check.ts';
@@ -136,11 +137,12 @@ async function approve(
 ): Promise<void> {
   const { excess, rest } = bill.judgement!;
   const keepsExcess = request.keepsExcess && !amount(excess).isZero();
-  const books = keepsExcess ? withKept(bill.books, bill.month, amount(excess)) : bill.books;
+  const added = keepsExcess ? amountToKeep(bill.books, bill.month, excess) : '0.00';
+  const books = keepsExcess ? withKept(bill.books, bill.month, amount(added)) : bill.books;
   await takeBackLapsed(tx, partnerOrgId, bill);
-  if (keepsExcess) await addToOpeningBalance(tx, partnerOrgId, bill.platformStationId, excess);
+  if (keepsExcess) await addToOpeningBalance(tx, partnerOrgId, bill.platformStationId, added);
   // An ended approval of this bill may have left a kept excess.
-  const kept = moneyText(sumOf([stillKeptOf(bill), keepsExcess ? excess : null]));
+  const kept = moneyText(sumOf([stillKeptOf(bill), added]));
   const approved = ofStation.filter((one) => one === bill || one.judgement?.result === 'APPROVED');
   const judgements = judgeBills(books, ({ month }) => approved.some((one) => one.month === month));
   for (const one of approved) {

@@ -54,6 +54,15 @@ export function listAcceptedDifferences(books: Bills): MonthAmount[] {
     });
 }
 
+/**
+ * The amount that keeping a bill's excess adds to the opening balance. A kept amount replaces the bill's accepted
+ * difference, so the part that counts already moves with it, and the earnings grow by exactly the excess (AMT-5).
+ */
+export function amountToKeep(books: Bills, month: string, excess: string): string {
+  const accepted = listAcceptedDifferences(books).find((one) => one.month === month);
+  return moneyText(maxOfZeroAnd(amount(accepted?.amount)).plus(excess));
+}
+
 /** Our rents with the accepted differences. */
 export function listEarnedRents(books: Bills): MonthAmount[] {
   const byMonth = Map.groupBy([...books.ourRents, ...listAcceptedDifferences(books)], ({ month }) => month);

@@ -4,6 +4,7 @@
  */
 
 import { periodsOf, withKept } from '../../../src/domain/ledger/books-by-period.ts';
+import { amountToKeep } from '../../../src/domain/ledger/checked-earnings.ts';
 import {
   type CheckedBill,
   type ProposalApproval,
@@ -167,7 +168,8 @@ export class MemoryStation {
   approve(month: number, { keepsExcess = false } = {}): this {
     if (!this.refresh().canApprove(month)) throw new Error(`month ${month} cannot be approved`);
     const { excess } = this.judgementOf(month)!;
-    const kept = keepsExcess ? excess : '0.00';
+    const kept =
+      keepsExcess && Number(excess) > 0 ? amountToKeep(this.books(), monthOf(month), excess) : '0.00';
     const approved = [...this.bills.values()].filter(
       (bill) => bill.month === month || this.judgementOf(bill.month)?.result === 'APPROVED',
     );

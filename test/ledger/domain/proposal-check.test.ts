@@ -12,6 +12,20 @@ const KEEP = { keepsExcess: true };
 
 describe('the check of proposals: what a station has earned', () => {
   itPlays(
+    'AMT-5 the kept excess of a RENT bill is kept whole, although its deduction had counted as earned',
+    {},
+    [(s) => s.receive({ 7: [100, 0, 120] }).push({ 8: [100, 'RENT', 10] }), { results: { 8: 'HELD' } }],
+    [
+      (s) =>
+        s
+          .approve(8, KEEP)
+          .pay(8)
+          .receive({ 9: [100, 100] }),
+      { results: { 9: 100 } },
+    ],
+  );
+
+  itPlays(
     'AMT-1 the proposal is paid, not the rent',
     {},
     [(s) => s.receive({ 8: [100, 80] }), { results: { 8: 80 } }],

@@ -131,10 +131,13 @@ describe('the check of proposals, over any history', () => {
               ),
             );
           const before = excesses();
+          const rentBefore = earnedRentOf(station, () => true);
           playEvent(station, event, onRelease);
           // An approval also renews the figures of the station's other approvals (AMT-5).
           const given = unapproved.filter(isApproved).map(({ approval }) => Number(approval!.excess));
           if (given.length > 0) approvedExcess += Math.max(total(given), excesses() - before);
+          // Rent that a RENT bill had earned already is now a part of its kept amount.
+          if (given.length > 0) approvedExcess += Math.max(0, rentBefore - earnedRentOf(station, () => true));
           reach(
             'a crossing proposal',
             [...station.verdict.judgements.values()].some((one) => one.crossesPeriods),
