@@ -27,7 +27,9 @@ export async function verifyByRule(
         : [],
     ),
   );
-  const forClerks = new Set(await listChangesOfPaidRent(tx, sides));
+  const stationIds = new Set(candidates.map(({ platformStationId }) => platformStationId));
+  const withCandidates = sides.filter(({ platformStationId }) => stationIds.has(platformStationId));
+  const forClerks = new Set(await listChangesOfPaidRent(tx, withCandidates));
   const verified = await verifyUntouchedBills(
     tx,
     candidates.filter(({ partnerBillId }) => !forClerks.has(partnerBillId)),

@@ -70,7 +70,7 @@ async function changeBases(
     await setPaymentBasis(tx, idsOf(group), basis, terms.comparesDeductions);
   const differing = await listDifferingBills(tx, idsOf(byBasis.get('RENT') ?? []), terms.tolerance);
   const unverified = bills.filter(
-    (bill) => bill.isVerified && (bill.isVerifiedByRule || differing.has(bill.partnerBillId)),
+    (bill) => bill.verdict === 'VERIFIED' && (bill.isVerifiedByRule || differing.has(bill.partnerBillId)),
   );
   await resetVerification(tx, idsOf(unverified), 'BASIS_CHANGED');
 

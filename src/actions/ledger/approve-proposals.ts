@@ -109,7 +109,7 @@ export function approveProposals(store: Store, request: ProposalApprovals): Prom
 }
 
 function refuseApproval(bill: JudgedBill | undefined, shownExcess: string): RefusedError | null {
-  if (bill === undefined || !bill.isVerified || bill.hasOldBasis || !needsApproval(bill.judgement?.result))
+  if (bill?.verdict !== 'VERIFIED' || bill.hasOldBasis || !needsApproval(bill.judgement?.result))
     return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
       en: 'Only a verified bill that is held or not due can be approved.',
       zh: '只能批准已核对、且状态为待批准或未到付款期的账单。',

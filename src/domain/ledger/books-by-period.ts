@@ -68,9 +68,12 @@ export function periodsOf(
   });
 }
 
+export function includesProposals({ carried, bills }: StationBooks): boolean {
+  return carried?.hasProposals || bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL');
+}
+
 function unsplit(books: StationBooks): PeriodBooks {
-  const hasProposals =
-    books.carried?.hasProposals || books.bills.some(({ paymentBasis }) => paymentBasis === 'PROPOSAL');
+  const hasProposals = includesProposals(books);
   return {
     ...books,
     bills: books.bills.map(countedOf),

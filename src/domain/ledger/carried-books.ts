@@ -5,7 +5,7 @@
  */
 import { amount, moneyText } from '../money.ts';
 import { addMonths, earlierMonth } from '../month.ts';
-import { asOnePeriod } from './books-by-period.ts';
+import { asOnePeriod, includesProposals } from './books-by-period.ts';
 import { listAcceptedDifferences, listDeductions, listUnbilledDeductions } from './checked-earnings.ts';
 import {
   type CarriedBills,
@@ -58,7 +58,7 @@ export function carryBooks(books: StationBooks, lastMonth: string): CarriedBooks
   const sums = {
     deductions: addTo(books.carried?.deductions, listDeductions(books)),
     acceptedDifferences: addTo(books.carried?.acceptedDifferences, listAcceptedDifferences(books)),
-    hasProposals: asOnePeriod({ ...books, bills }).hasProposals,
+    hasProposals: includesProposals({ ...books, bills }),
     ourRent: moneyText(sumWhere(books.ourRents, isCarried)),
     ourLastMonth: books.ourRents.findLast(({ month }) => isCarried(month))?.month ?? null,
     paid: moneyText(sumWhere(books.payments, isCarried)),

@@ -9,7 +9,7 @@ import { countedOf, type OurAmounts } from '../ledger/worth.ts';
 import { type Amount, amount, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import type { DecisionKind, OwedReason } from './owed-words.ts';
-import { allowanceOf, isSameMonth, type RoofBill, type RoofBooks } from './roof-books.ts';
+import { allowanceOf, ourBillOf, type RoofBill, type RoofBooks } from './roof-books.ts';
 
 /** Whether a bill pays more or less than our own bill. */
 export type Direction = 'MORE' | 'LESS';
@@ -31,7 +31,7 @@ export interface BillDifference {
 
 /** @param figures the partner's, or those of the chosen side */
 export function findDifference(books: RoofBooks, bill: RoofBill, figures: OurAmounts): BillDifference | null {
-  const ours = books.ourBills.find((one) => isSameMonth(one, bill));
+  const ours = ourBillOf(books, bill);
   if (bill.paymentBasis !== 'RENT' || ours === undefined) return null;
   const difference = netOf(figures).minus(netOf(ours));
   if (difference.abs().lessThanOrEqualTo(allowanceOf(books, bill))) return null;

@@ -8,7 +8,7 @@
 import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { addMonths } from '../month.ts';
 import type { CoverSource } from './cover-sources.ts';
-import { allowanceOf, isSameMonth, mappingOf, type RoofBooks } from './roof-books.ts';
+import { allowanceOf, mappingOf, ourBillOf, type RoofBooks } from './roof-books.ts';
 import { type Cover, cover, displace, type Rents, release } from './take-rent.ts';
 
 /** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
@@ -33,7 +33,7 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
       bill.month <= proposal.month &&
       bill.verdict !== 'UNQUALIFIED' &&
       raises.some(({ source }) => source.month < bill.month) &&
-      !books.ourBills.some((ours) => isSameMonth(ours, bill)),
+      ourBillOf(books, bill) === undefined,
   );
   const excess = raises.reduce((left, one) => left.minus(one.amount), proposal.left);
   const fits = excess.lessThanOrEqualTo(allowanceOf(books, proposal));

@@ -10,6 +10,7 @@ import {
   billOf,
   companyIn,
   isSameMonth,
+  ourBillOf,
   type PartnerMonth,
   type RoofBooks,
   type RoofMapping,
@@ -65,7 +66,7 @@ export function listEarnings(books: RoofBooks): Earnings {
   }
   for (const bill of books.bills.filter(({ kept }) => !amount(kept).isZero())) {
     // The rent by which a RENT bill exceeds ours is earned already.
-    const ours = books.ourBills.find((one) => isSameMonth(one, bill));
+    const ours = ourBillOf(books, bill);
     const earned =
       bill.paymentBasis === 'RENT' && isAgreed(bill)
         ? amount(countedOf(bill).rent).minus(amount(ours?.rent))
@@ -109,7 +110,7 @@ function listEarnedMonths(books: RoofBooks): EarnedMonth[] {
 }
 
 function earnedIn(books: RoofBooks, of: PartnerMonth): EarnedMonth | null {
-  const ours = books.ourBills.find((one) => isSameMonth(one, of));
+  const ours = ourBillOf(books, of);
   const earned = earningsOf(billOf(books, of), ours);
   return earned && { ...of, ...earned };
 }

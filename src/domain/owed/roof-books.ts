@@ -168,6 +168,10 @@ export function billOf({ bills }: RoofBooks, of: PartnerMonth): RoofBill | undef
   return bills.find((bill) => isSameMonth(bill, of));
 }
 
+export function ourBillOf({ ourBills }: RoofBooks, of: PartnerMonth): OurBill | undefined {
+  return ourBills.find((bill) => isSameMonth(bill, of));
+}
+
 export function isByRent(books: RoofBooks, of: PartnerMonth): boolean {
   const changes = mappingOf(books, of.partnerOrgId)?.basisChanges ?? null;
   return (billOf(books, of)?.paymentBasis ?? basisOfMonth(changes, of.month)) === 'RENT';

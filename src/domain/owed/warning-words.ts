@@ -51,7 +51,7 @@ export function changedDeduction(
 
 export function explainedDifference(difference: BillDifference, open: Items): Warning {
   const code = 'MAY_CORRECT_EARLIER_MONTH';
-  const [by, sum, months] = [yuan(difference.amount), yuan(totalOf(open)), monthsOf(open)];
+  const [by, sum, months] = [yuan(difference.amount), yuan(unsignedTotalOf(open)), monthsOf(open)];
   if (difference.direction === 'MORE')
     return {
       code,
@@ -64,7 +64,7 @@ export function explainedDifference(difference: BillDifference, open: Items): Wa
         zh: `如属实，请按我方金额付款，再到农户页面“${PAY.zh}”之前的租金（该账期的账单不合格时，请改为按我方金额核对通过）。若按合作方金额付款，那笔租金仍显示未付，可能重复支付。`,
       },
     };
-  const settled = yuan(lesserOf(difference.amount, totalOf(open)));
+  const settled = yuan(lesserOf(difference.amount, unsignedTotalOf(open)));
   return {
     code,
     message: {
@@ -128,7 +128,7 @@ export function balancedLater(later: readonly BillDifference[]): Warning {
 }
 
 export function waivedBefore(waived: Items): Warning {
-  const [sum, months] = [yuan(totalOf(waived)), monthsOf(waived)];
+  const [sum, months] = [yuan(unsignedTotalOf(waived)), monthsOf(waived)];
   return {
     code: 'MAY_CORRECT_EARLIER_MONTH',
     message: {
@@ -156,7 +156,7 @@ export function billedLater(later: readonly BillDifference[]): Warning {
 export function acceptedDifference(later: readonly BillDifference[]): Warning {
   const code = 'MAY_BE_CORRECTED_LATER';
   const items = later.map((one) => ({ month: one.bill.month, amount: one.amount }));
-  const [by, months] = [yuan(totalOf(items)), monthsOf(items)];
+  const [by, months] = [yuan(unsignedTotalOf(items)), monthsOf(items)];
   if (later[0]!.direction === 'MORE')
     return {
       code,
@@ -186,7 +186,7 @@ function yuan(value: Amount): string {
   return `¥${moneyText(value)}`;
 }
 
-function totalOf(items: Items): Amount {
+function unsignedTotalOf(items: Items): Amount {
   return items.reduce((sum, one) => sum.plus(one.amount), amount(null)).abs();
 }
 

@@ -16,6 +16,7 @@ import type { OwedReason } from './owed-words.ts';
 import {
   type Decision,
   isSameMonth,
+  ourBillOf,
   type PartnerMonth,
   type RoofBill,
   type RoofBooks,
@@ -39,7 +40,7 @@ export function listVerdictWarnings(books: RoofBooks, bill: RoofBill): Warning[]
 }
 
 function warnOfDeduction(books: RoofBooks, bill: RoofBill): Warning[] {
-  const ours = books.ourBills.find((one) => isSameMonth(one, bill));
+  const ours = ourBillOf(books, bill);
   const changed = listUnaccepted(bill, ours);
   if (changed.length === 0) return [];
   const isCorrection =
@@ -50,8 +51,9 @@ function warnOfDeduction(books: RoofBooks, bill: RoofBill): Warning[] {
 function warnOfDifference(books: RoofBooks, bill: RoofBill, ownerId: string): Warning[] {
   const difference = findDifference(books, bill, bill);
   if (difference === null) return [];
+  const earlier = listOpenItems(books).filter((one) => one.ownerId === ownerId && one.month < bill.month);
   const listEarlier = (reasons: readonly OwedReason[]) =>
-    listOpenItems(books, reasons).filter((one) => one.ownerId === ownerId && one.month < bill.month);
+    earlier.filter(({ reason }) => reasons.includes(reason));
   const open = listEarlier(CORRECTED_REASONS[difference.direction]);
   if (open.length > 0) return [explainedDifference(difference, open)];
   const settled = findSettled(books, difference, ownerId);
@@ -88,17 +90,14 @@ export function listDecisionWarnings(
   if (!['PAY', 'OFFSET', 'REFUNDED', 'CUT'].includes(kind)) return [];
   const direction = kind === 'PAY' ? 'MORE' : 'LESS';
   // A cut names its bill, and not the debt that it recovers.
-  const items =
-    kind === 'CUT'
-      ? listOpenItems(books, CORRECTED_REASONS.LESS).filter((one) => one.ownerId === ownerId)
-      : parts;
+  const items = kind === 'CUT' ? listDebts(books).filter((one) => one.ownerId === ownerId) : parts;
   const oldest = items.find(({ reason }) => CORRECTED_REASONS[direction].includes(reason));
   return oldest === undefined ? [] : warnOfAccepted(books, { ownerId, month: oldest.month }, direction);
 }
 
 /** For the offset or refund of this overpaid bill. */
 export function listRecoveryWarnings(books: RoofBooks, overpaid: PartnerMonth): Warning[] {
-  const debt = listOpenItems(books, CORRECTED_REASONS.LESS).find((one) => isSameMonth(one, overpaid));
+  const debt = listDebts(books).find((one) => isSameMonth(one, overpaid));
   if (debt === undefined) return [];
   const waived = books.decisions
     .filter(({ kind, ownerId }) => kind === 'GIVEN_UP' && ownerId === debt.ownerId)
@@ -115,8 +114,10 @@ function warnOfAccepted(
   return later.length === 0 ? [] : [acceptedDifference(later)];
 }
 
-function listOpenItems(books: RoofBooks, reasons: readonly OwedReason[]): Part[] {
-  return calculateAccounts(books)
-    .accounts.flatMap(({ parts }) => parts)
-    .filter(({ reason }) => reasons.includes(reason));
+function listDebts(books: RoofBooks): Part[] {
+  return listOpenItems(books).filter(({ reason }) => CORRECTED_REASONS.LESS.includes(reason));
+}
+
+function listOpenItems(books: RoofBooks): Part[] {
+  return calculateAccounts(books).accounts.flatMap(({ parts }) => parts);
 }

@@ -32,7 +32,6 @@ const ourBill = alias(PlatformBill, 'our_bill');
 
 export interface BookedBill extends CheckedBill {
   readonly partnerBillId: string;
-  readonly isVerified: boolean;
   readonly isVerifiedByRule: boolean;
   /** Its stored raise is higher than `raisedTo`, because other bills have since asked for the rent (OWE-6). */
   readonly hasOldRaise: boolean;
@@ -137,7 +136,6 @@ function withPayments(
     paid: sums.get(row.month)?.paid ?? '0.00',
     isInOrder: sums.get(row.month)?.isInOrder ?? false,
     verdict: row.partnerQueryStatus,
-    isVerified: row.partnerQueryStatus === 'VERIFIED',
     isVerifiedByRule: row.verifiedByRule === 1,
     approval: row.proposalApproval ?? null,
     kept: row.proposalApproval?.kept ?? '0.00',
