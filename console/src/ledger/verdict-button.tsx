@@ -1,6 +1,6 @@
 /** Verifies or rejects one bill or the ticked bills, in a dialog that shows both sides (VER-2). */
 
-import { useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { App, type ButtonProps, Flex, Radio, Table } from 'antd';
 import { useState } from 'react';
 import { SIDES, type Side } from '../../../src/domain/ledger/difference.ts';
@@ -8,7 +8,7 @@ import { VERDICTS, type Verdict } from '../../../src/domain/ledger/verification.
 import { type PartnerBill, verifyBills } from '../api/client.ts';
 import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
 import { useFormats } from '../formats.ts';
-import { BillWarnings, useVerdictWarnings } from '../owed/warnings.tsx';
+import { BillWarnings, verdictWarningsOf } from '../owed/warnings.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -71,7 +71,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
   const [shown, setShown] = useState(bills);
   const [verdict, setVerdict] = useState<Choice | null>(null);
   const [partnerReason, setPartnerReason] = useState('');
-  const warnings = useVerdictWarnings(bills.map(({ id }) => id));
+  const warnings = useQuery(verdictWarningsOf(shown));
   const only = shown.length === 1 ? shown[0]! : null;
   const save = async (reason: string) => {
     const verifications = shown.map(({ id, acceptNo, comparison }) => ({
@@ -110,7 +110,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       successText={words.saved}
       onOpen={() => {
         setShown(bills);
-        void warnings.refetch();
+        void queries.prefetchQuery(verdictWarningsOf(bills));
         setPartnerReason('');
         setVerdict(bills.every(isPlain) ? choicesFor(bills)[0]! : null);
       }}

@@ -1,5 +1,5 @@
 /** Warns that a verdict or a decision may lower an owner's rent, or settle the same money twice (OWE-16, OWE-18). */
-import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { UseQueryOptions, UseQueryResult } from '@tanstack/react-query';
 import { Alert, Flex } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
@@ -38,8 +38,11 @@ export function OwnerWarnings({ warnings, subject }: WarningsProps): ReactNode {
   ));
 }
 
-/** Reads nothing until `refetch` is called, because each row of a list has its own dialog. */
-export function useVerdictWarnings(billIds: readonly string[]): WarningsQuery {
+/** Reads nothing until it is prefetched, because each row of a list has its own dialog. */
+export function verdictWarningsOf(
+  judged: readonly { readonly id: string }[],
+): UseQueryOptions<VerificationWarnings> {
+  const billIds = judged.map(({ id }) => id);
   const queryFn = async () => {
     const bills: VerificationWarnings['bills'] = [];
     for (const some of inSteps(billIds, BILLS_AT_ONCE)) {
@@ -48,7 +51,7 @@ export function useVerdictWarnings(billIds: readonly string[]): WarningsQuery {
     }
     return { bills, hasMore: false };
   };
-  return useQuery({ queryKey: ['verdict warnings', billIds], queryFn, enabled: false });
+  return { queryKey: ['verdict warnings', billIds], queryFn, enabled: false, staleTime: 0 };
 }
 
 export function BillWarnings({
