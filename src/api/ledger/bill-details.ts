@@ -88,7 +88,10 @@ export const billDetailFields = {
     }),
   askedAgain: z
     .boolean()
-    .meta({ description: 'The bill is paid, and the side that does not count has changed since.' }),
+    .meta({
+      description:
+        'The bill is paid, and the side that does not count has changed since, or a proposal’s deduction or frozen amount has.',
+    }),
   enteredByUs: z
     .boolean()
     .meta({ description: 'A decision has entered the bill, because the partner had sent none.' }),

@@ -44,7 +44,7 @@ export const partnerBillFilters = {
     'Only bills that compare with our own in this way. DIFFERING: MISMATCHED or PARTNER_ONLY.',
   ),
   askedAgain: filter.flag(
-    'True: only paid bills whose verdict is asked again, because the side that does not count has changed.',
+    'True: only paid bills whose verdict is asked again, because the side that does not count, or a proposal’s deduction or frozen amount, has changed.',
   ),
   lacksAccount: filter.flag('True: only bills that have an `accountGap`.'),
   state: filter.oneOf(BILL_STATES, 'Only bills in this state. For NO_BILL, see GET /missing-stations.'),
