@@ -10,6 +10,7 @@ import { BULK_COMMAND_ROUTES } from './bulk/bulk-commands.ts';
 import { CALLBACK_ROUTES } from './events/callbacks.ts';
 import { listEvents } from './events/events.ts';
 import { HOUSEHOLD_EVENT_ROUTES } from './household-events/household-events.ts';
+import { IMPORT_DIFFERENCE_ROUTES } from './imports/import-differences.ts';
 import { IMPORT_FILE_ROUTES } from './imports/import-files.ts';
 import { IMPORT_KIND_ROUTES } from './imports/import-kinds.ts';
 import { IMPORT_ROW_ROUTES } from './imports/import-rows.ts';
@@ -144,6 +145,7 @@ const DECLARED = [
   ...IMPORT_ROUTES,
   recogniseImport,
   ...IMPORT_ROW_ROUTES,
+  ...IMPORT_DIFFERENCE_ROUTES,
   ...UNDO_ROUTES,
   ...BACKUP_ROUTES,
   ...IMPORT_FILE_ROUTES,

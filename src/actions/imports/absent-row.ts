@@ -1,7 +1,6 @@
 /** Stands in for a roof that has no row in the file, so that its answer gets a receipt and is written (IMP-32). */
+import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
-
-export const ABSENT_ROW_NO = 0;
 
 export function absentRow<Name extends string>(
   columns: TableColumns<Name>,

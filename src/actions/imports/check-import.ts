@@ -3,12 +3,14 @@
  * other data changes. After a crash the check begins again (IMP-2).
  */
 
-import type { AskedQuestion } from '../../domain/imports/doubt.ts';
+import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
+import { type AskedQuestion, isReview } from '../../domain/imports/doubt.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import { OutlookSums } from '../../domain/imports/outlook.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
+import { deleteSomeDifferences, insertDifferences } from '../../store/imports/differences.ts';
 import { countKeptChanges } from '../../store/imports/import-changes.ts';
 import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../store/imports/import-rows.ts';
 import {
@@ -19,19 +21,24 @@ import {
   recordProgress,
   type StoredImport,
 } from '../../store/imports/imports.ts';
+import { reopenReplaced } from '../../store/imports/waiting-differences.ts';
 import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { NO_SECRET_KEY } from '../payees/refusals.ts';
 import { findDoubts } from './doubted-table.ts';
-import type { Findings } from './import-kind.ts';
+import type { Findings, PlacedDoubt } from './import-kind.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import { findMixUp, warnOfOtherSide } from './mix-ups.ts';
 import { removeImportFile } from './remove-file.ts';
+import { recallTableAnswers } from './review/remembered-answers.ts';
+import { replacingEarlier } from './review/waiting-rows.ts';
 import { sealSamples } from './samples.ts';
 import { previewUndo } from './undo-rows.ts';
 import { withBetterAdvice } from './unknown-stations.ts';
 import { namingUnreadColumns } from './unread-columns.ts';
+
+const DIFFERENCES_AT_ONCE = 500;
 
 /** A person has asked for another check. */
 class ReplacedError extends Error {}
@@ -54,6 +61,9 @@ export async function checkImport(
     });
   const removeRows = async () => {
     while (await write((tx) => deleteSomeImportRows(tx, stored.id)));
+    if (!isReview(stored.choices?.statements.answers)) return;
+    await write((tx) => reopenReplaced(tx, stored.id));
+    while (await write((tx) => deleteSomeDifferences(tx, stored.id, 'all')));
   };
   const end = (totals: RowGroup[], refusal: RowRefusal | null) =>
     write((tx) => endCheckIfChecking(tx, stored, { totals, refusal }));
@@ -105,14 +115,20 @@ async function checkTable(
     ...(kind.warningsOf?.(layout, basis) ?? []),
     ...(await warnOfOtherSide(run.store, stored)),
   ];
-  const toStore = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis, warnings });
-  await write((tx) => recordLayoutIfChecking(tx, stored, toStore, table.rowCount));
+  const recordLayout = (more: Findings) => {
+    const sealed = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis, warnings, ...more });
+    return write((tx) => recordLayoutIfChecking(tx, stored, sealed, table.rowCount));
+  };
+  await recordLayout({});
   const mixUp = await findMixUp(run.store, stored, table);
   const outlook = new OutlookSums();
   const recordOutlook = () => write((tx) => recordOutlookIfChecking(tx, stored, outlook.result(mixUp)));
   if (mixUp !== null) await recordOutlook();
   requireColumns(table, kind.columns);
-  await using doubted = await findDoubts(run.store, kind, contextOf(stored), table);
+  const answered = isReview(stored.choices?.statements.answers)
+    ? await write((tx) => recallTableAnswers(tx, stored.id))
+    : stored;
+  await using doubted = await findDoubts(run.store, kind, contextOf(answered), table);
   const found: Findings = {};
   const [asked, warned] = [[] as AskedQuestion[], [...warnings]];
   const show = ({ questions = [], warnings: more = [], ...rest }: Findings) => {
@@ -120,7 +136,16 @@ async function checkTable(
     warned.push(...more);
     Object.assign(found, rest, { warnings: warned });
   };
-  const context = { ...contextOf(stored), show, wholeTable: table };
+  const ask = (doubts: readonly PlacedDoubt[]) => doubted.asked.ask(doubts);
+  const context = { ...contextOf(answered), show, ask, wholeTable: doubted.wholeTable };
+  const { differences } = doubted.asked;
+  const saveDifferences = async () => {
+    while (differences.unsaved.length > 0) {
+      const lines = differences.unsaved.splice(0, DIFFERENCES_AT_ONCE);
+      await write((tx) => insertDifferences(tx, stored.id, lines));
+    }
+  };
+  const replacement = await replacingEarlier(run.store, stored);
   const toRow = rowNumbering(stored, table);
   const nameUnread = namingUnreadColumns(kind.columns, layout);
   let checkedCount = 0;
@@ -129,20 +154,22 @@ async function checkTable(
       const rows = await withBetterAdvice(run.store, stored, mixUp, checked.map(toRow).map(nameUnread));
       for (const [at, row] of rows.entries())
         outlook.add(row, checked[at]!.verdict.consequences, checked[at]!.verdict.months);
-      checkedCount += rows.length;
+      checkedCount += checked.filter(({ row }) => row.rowNo !== ABSENT_ROW_NO).length;
+      replacement?.see(checked);
+      await saveDifferences();
       await write(async (tx) => {
         await insertImportRows(tx, stored.id, rows);
         await recordProgress(tx, stored.id, checkedCount);
       });
     }
-    if (doubted.warnings.length > 0) show({ warnings: doubted.warnings });
+    await saveDifferences();
+    if (replacement !== null) await write((tx) => replacement.save(tx, differences));
+    if (doubted.asked.warnings.length > 0) show({ warnings: doubted.asked.warnings });
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.
-    const questions = [...(layout.questions ?? []), ...doubted.questions, ...asked];
-    if (doubted.questions.length + Object.keys(found).length > 0)
-      await write((tx) =>
-        recordLayoutIfChecking(tx, stored, { ...toStore, ...found, questions }, table.rowCount),
-      );
+    const questions = [...(layout.questions ?? []), ...doubted.asked.questions, ...asked];
+    if (doubted.asked.questions.length + Object.keys(found).length > 0)
+      await recordLayout({ ...found, questions });
   }
   assert(checkedCount === table.rowCount, `the kind ${kind.name} judges every row once`);
   await recordOutlook();

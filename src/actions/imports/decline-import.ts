@@ -1,6 +1,8 @@
 /** A person does not want a file that was checked. It leaves the inbox, until it is checked again (IMP-27). */
+
 import { listHandedOver } from '../../store/imports/import-lists.ts';
 import { lockImport, recordChoices, type StoredImport } from '../../store/imports/imports.ts';
+import { reopenReplaced, settleAllOf } from '../../store/imports/waiting-differences.ts';
 import type { Store } from '../../store/store.ts';
 import { noSuchImport, startedAlready } from './refusals.ts';
 
@@ -12,6 +14,8 @@ export async function declineImport(store: Store, importId: string, actor: strin
     if (stored.startedBy !== null) throw startedAlready(stored.startedBy);
     const choices = stored.choices ?? { assignments: {}, remembered: {}, statements: {} };
     await recordChoices(tx, importId, { ...choices, declinedBy: actor });
+    await reopenReplaced(tx, importId);
+    await settleAllOf(tx, importId);
   });
 }
 

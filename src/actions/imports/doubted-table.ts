@@ -4,20 +4,18 @@
  */
 import {
   type AnsweredDoubt,
-  type AskedQuestion,
   doubtsOfStrike,
   joinTexts,
   leftOutNote,
   refusalOfDoubts,
 } from '../../domain/imports/doubt.ts';
-import type { Question } from '../../domain/imports/question.ts';
-import type { Text } from '../../domain/text.ts';
+import type { Continuation } from '../../domain/imports/import.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { FileTable, Table, TableRow } from '../../files/table.ts';
-import { listedRows } from '../../files/table-refusals.ts';
 import type { Store } from '../../store/store.ts';
-import { answered } from './answer-doubts.ts';
+import { FileQuestions } from './file-questions.ts';
 import type { CheckedRow, DoubtedRow, ImportContext, ImportKind, RowVerdict } from './import-kind.ts';
+import { stationNoOf } from './review/waiting-rows.ts';
 
 type Checked = CheckedRow<string, unknown>;
 /** By the position of the row in the table. */
@@ -34,24 +32,52 @@ export async function findDoubts(
   const finders = await Promise.all(
     (kind.doubts ?? []).map((open) => open(store, context.partnerOrgId, table, context.statements.answers)),
   );
+  const asked = new FileQuestions(store, context);
+  const isWanted = await selectRows(table, context.continues);
   const doubts = new Map<number, AnsweredDoubt[]>();
   let position = 0;
   for await (const rows of table.rows()) {
-    const found = rows.map((row) =>
-      doubtsOfStrike(row).map((one) => answered(one, context.statements.answers)),
-    );
+    const found = await asked.answer(rows.map(doubtsOfStrike));
     // Shifted cells say nothing, and may have an account number in any column (SEC-2).
-    for (const find of finders)
-      for (const [at, own] of (await find(rows.map((row, at) => withAnswers(row, found[at])))).entries())
-        if (rows[at]!.faults.every(({ column }) => column !== null))
-          found[at]!.push(...own.map((one) => answered(one, context.statements.answers)));
+    const counts = rows.map((row) => isWanted(row) && row.faults.every(({ column }) => column !== null));
+    for (const find of finders) {
+      const raised = await find(rows.map((row, at) => withAnswers(row, found[at])));
+      const answered = await asked.answer(raised.map((own, at) => (counts[at] ? own : [])));
+      for (const [at, own] of answered.entries()) found[at]!.push(...own);
+    }
     for (const [at, own] of found.entries()) {
-      const skipped = own.find(isSkipped);
-      if (own.length > 0) doubts.set(position + at, skipped === undefined ? own : [skipped]);
+      const row = rows[at]!;
+      if (!isWanted(row)) doubts.set(position + at, [HANDLED_BEFORE]);
+      else if (own.length > 0) {
+        const skipped = own.find(isSkipped);
+        const deciding = skipped === undefined ? own : [skipped];
+        doubts.set(position + at, deciding);
+        asked.count(deciding, row.rowNo);
+      }
     }
     position += rows.length;
   }
-  return new DoubtedTable(kind, table, doubts);
+  return new DoubtedTable(kind, table, doubts, asked);
+}
+
+const HANDLED_TEXT = { en: 'The earlier import has handled this row.', zh: '此行已在上一次导入中处理。' };
+const HANDLED_BEFORE: AnsweredDoubt = {
+  question: { code: 'LEFT_OUT', text: HANDLED_TEXT, options: [] },
+  finding: HANDLED_TEXT,
+  answer: 'skip',
+};
+
+/** A continued import takes all rows of the roofs that wait. Its other rows would overwrite later changes (IMP-33). */
+async function selectRows(
+  table: Table,
+  continues: Continuation | undefined,
+): Promise<(row: TableRow) => boolean> {
+  if (continues === undefined) return () => true;
+  const rowNos = new Set(continues.rowNos);
+  const stationNos = new Set<string | null>();
+  for await (const rows of table.rows())
+    for (const row of rows) if (rowNos.has(row.rowNo)) stationNos.add(stationNoOf(row));
+  return (row) => stationNos.has(stationNoOf(row));
 }
 
 const isSkipped = ({ answer }: AnsweredDoubt) => answer === 'skip';
@@ -66,25 +92,27 @@ function withAnswers(row: TableRow, doubts: readonly AnsweredDoubt[] = []): Doub
 class DoubtedTable implements AsyncDisposable {
   /** The rows that the kind judges. */
   readonly table: Table;
+  /** All rows, with their doubts. */
+  readonly wholeTable: Table;
+  readonly asked: FileQuestions;
   readonly #kind: ImportKind;
   readonly #doubts: Doubts;
   readonly #withheld: ReadonlySet<number>;
   readonly #withheldRows: AsyncGenerator<TableRow>;
-  readonly #rowCounts = new Map<Question, number>();
-  readonly #passedOver = new Map<Question, { readonly finding: Text; readonly rowNos: number[] }>();
   #position = 0;
 
-  constructor(kind: ImportKind, whole: FileTable, doubts: Doubts) {
+  constructor(kind: ImportKind, whole: FileTable, doubts: Doubts, asked: FileQuestions) {
     const withheld = new Set<number>();
     for (const [position, own] of doubts) {
-      this.#count(own.map(({ question }) => question));
       if (own.some(isSkipped) || (kind.unanswered !== 'keep' && own.some(isOpen))) withheld.add(position);
     }
-    async function* select(areWithheld: boolean) {
+    async function* select(areWithheld?: boolean) {
       let start = 0;
       for await (const rows of whole.rows()) {
         const own = rows.flatMap((row, at) =>
-          withheld.has(start + at) === areWithheld ? withAnswers(row, doubts.get(start + at)) : [],
+          areWithheld === undefined || withheld.has(start + at) === areWithheld
+            ? withAnswers(row, doubts.get(start + at))
+            : [],
         );
         start += rows.length;
         if (own.length > 0) yield own;
@@ -97,26 +125,12 @@ class DoubtedTable implements AsyncDisposable {
       doubts.size === 0
         ? whole
         : { ...whole, rowCount: whole.rowCount - withheld.size, rows: () => select(false) };
+    this.wholeTable = { ...whole, rows: () => select() };
+    this.asked = asked;
     this.#kind = kind;
     this.#doubts = doubts;
     this.#withheld = withheld;
     this.#withheldRows = withheldRows();
-  }
-
-  /** The questions of the rows so far. */
-  get questions(): AskedQuestion[] {
-    return [...this.#rowCounts].map(([question, rows]) => ({ ...question, rows }));
-  }
-
-  /** One for each unanswered question whose rows so far are not refused (IMP-28). */
-  get warnings(): Text[] {
-    return [...this.#passedOver.values()].map(({ finding, rowNos }) => {
-      const rows = listedRows(rowNos);
-      return {
-        en: `Check ${rows.en}, accepted despite an unanswered question. Row ${rowNos[0]}: ${finding.en}`,
-        zh: `请核对${rows.zh}：相关问题尚未回答，按照常导入处理。第 ${rowNos[0]} 行：${finding.zh}`,
-      };
-    });
   }
 
   /** Yields a verdict for every row of the file. @throws RefusedError */
@@ -125,7 +139,11 @@ class DoubtedTable implements AsyncDisposable {
       this.#kind.unanswered === 'refuse-file' ? [...this.#doubts.values()].flat().find(isOpen) : undefined;
     if (open !== undefined)
       throw new RefusedError('invalid', open.refusalCode ?? open.question.code, open.question.text);
-    if (this.table.rowCount === 0 && this.#withheld.size > 0) return yield* this.complete([]);
+    if (this.table.rowCount === 0 && this.#withheld.size > 0) {
+      yield* this.complete([]);
+      // A roof that is missing from the file may still wait for its answer.
+      if (context.continues === undefined) return;
+    }
     for await (const checked of this.#kind.check(store, context, this.table)) yield* this.complete(checked);
   }
 
@@ -134,8 +152,9 @@ class DoubtedTable implements AsyncDisposable {
     const group: Checked[] = [];
     for (let next = 0; next < checked.length || this.#withheld.has(this.#position); this.#position++) {
       const one = this.#withheld.has(this.#position) ? await this.#nextWithheld() : checked[next++]!;
-      if (one.question !== undefined) this.#count([one.question]);
-      if (one.verdict.outcome !== 'REFUSED') this.#notePassedOver(one.row);
+      if (one.question !== undefined) this.asked.countQuestion(one.question);
+      if (one.verdict.outcome !== 'REFUSED')
+        this.asked.notePassedOver(this.#doubts.get(this.#position) ?? [], one.row.rowNo);
       if (group.push(withWrittenName(one)) === RECEIPTS_AT_ONCE) yield group.splice(0);
     }
     if (group.length > 0) yield group;
@@ -146,26 +165,14 @@ class DoubtedTable implements AsyncDisposable {
     return { row, verdict: verdictOfWithheld(row) };
   }
 
-  #notePassedOver({ rowNo }: TableRow): void {
-    for (const { question, finding, isPassedOver } of this.#doubts.get(this.#position) ?? []) {
-      if (!isPassedOver) continue;
-      const noted = this.#passedOver.get(question) ?? { finding, rowNos: [] };
-      // The months of one row share its number.
-      if (noted.rowNos.at(-1) !== rowNo) noted.rowNos.push(rowNo);
-      this.#passedOver.set(question, noted);
-    }
-  }
-
-  #count(questions: readonly Question[]): void {
-    for (const one of new Set(questions)) this.#rowCounts.set(one, (this.#rowCounts.get(one) ?? 0) + 1);
-  }
-
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#withheldRows.return(undefined);
   }
 }
 
 function verdictOfWithheld({ cells, faults, doubts = [] }: DoubtedRow): RowVerdict<never> {
+  if (doubts[0] === HANDLED_BEFORE)
+    return { outcome: 'UNCHANGED', note: { code: 'LEFT_OUT', message: HANDLED_TEXT } };
   const refusal = refusalOfDoubts(doubts);
   if (refusal === null) return { outcome: 'UNCHANGED', note: leftOutNote(doubts[0]!) };
   const message = joinTexts([...faults, refusal].map((one) => one.message));

@@ -6,6 +6,7 @@
 
 import type { AnsweredDoubt, Doubt } from '../../domain/imports/doubt.ts';
 import type {
+  Continuation,
   ImportKindName,
   ImportStatements,
   RowOutcome,
@@ -55,6 +56,7 @@ export interface ImportContext extends ImportSubject {
   /** The SHA-256 of the file. */
   readonly fileDigest: string;
   readonly statements: ImportStatements;
+  readonly continues?: Continuation | undefined;
   /** Why the import was started. Null before the start, or if no reason was given. */
   readonly reason: string | null;
   /** Other parts of the import are written at the same time (ENG-23). */
@@ -67,7 +69,7 @@ export interface ImportContext extends ImportSubject {
    */
   readonly ask?: (doubts: readonly PlacedDoubt[]) => Promise<AnsweredDoubt[]>;
   /** During the check: the file with the rows that are left out or wait for an answer. */
-  readonly wholeTable?: Table;
+  readonly wholeTable?: Omit<Table, 'rows'> & { rows(): AsyncIterable<readonly DoubtedRow[]> };
 }
 
 /** `rowNo` is null for a roof that has no row in the file. */

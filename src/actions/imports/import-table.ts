@@ -30,6 +30,7 @@ export function contextOf(stored: StoredImport): ImportContext {
     importer: { name: stored.startedBy ?? stored.createdBy, isAdminToken: stored.isAdminToken === 1 },
     fileDigest: stored.fileDigest ?? '',
     statements: stored.choices?.statements ?? {},
+    continues: stored.choices?.continues,
     reason: stored.reason,
   };
 }

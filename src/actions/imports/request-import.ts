@@ -2,9 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { NO_PARTNER } from '../../domain/ids.ts';
-import { findAnswer } from '../../domain/imports/doubt.ts';
+import { findAnswer, isReview } from '../../domain/imports/doubt.ts';
 import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
+import { answersAboutItems } from '../../domain/imports/question-items.ts';
 import { BILL_KINDS } from '../../domain/imports/recognition.ts';
 import { answersAboutWords } from '../../domain/imports/unknown-words.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
@@ -42,6 +43,8 @@ import {
   notChecked,
   startedAlready,
 } from './refusals.ts';
+import { requireValidAnswers } from './review/given-answers.ts';
+import { rememberAnswers } from './review/remembered-answers.ts';
 
 const HEADING_LENGTH_MAX = 190;
 
@@ -61,6 +64,7 @@ export async function requestCheck(
     if (stored.startedBy !== null) throw startedAlready(stored.startedBy);
     if (stored.undoesImportId === null) requireFile(stored);
     await requireSameBasis(tx, stored);
+    await requireValidAnswers(tx, stored, choices.statements?.answers);
     const checkNo = stored.checkNo + 1;
     await beginCheck(tx, importId, checkNo, await mergeChoices(tx, stored, choices));
     await acceptImportTask(tx, checkTaskOf(importId, checkNo), { importId, checkNo });
@@ -107,9 +111,15 @@ export async function mergeChoices(
   // A cashier's answers and headings are remembered when a clerk starts the import (USR-21).
   if (!isHandedOver) await rememberAssignments(db, stored, { ...Object.fromEntries(toRemember), ...words });
   const earlier = stored.choices?.statements ?? {};
-  const answers = { ...answersAboutWords(remembered), ...earlier.answers, ...statements?.answers };
+  const own = { ...earlier.answers, ...statements?.answers };
+  const answers = {
+    ...answersAboutWords(remembered),
+    ...(isReview(own) && answersAboutItems(remembered)),
+    ...own,
+  };
   return {
     ...(isHandedOver && { isHandedOver }),
+    ...(stored.choices?.continues && { continues: stored.choices.continues }),
     remembered,
     assignments: { ...stored.choices?.assignments, ...Object.fromEntries(given) },
     statements: { ...earlier, ...statements, ...(Object.keys(answers).length > 0 && { answers }) },
@@ -168,6 +178,7 @@ export async function startWith(
       reason,
     });
     await arrange(tx, stored);
+    await rememberAnswers(tx, stored);
     if (stored.choices?.isHandedOver)
       await mergeChoices(tx, stored, { ...stored.choices, isHandedOver: false });
     if (BILL_KINDS.includes(stored.kind) && stored.layout !== null) {

@@ -1,4 +1,5 @@
 /** Writes the rows of an import that was started: step by step, or all as one push (IMP-4). */
+
 import { isDeepStrictEqual } from 'node:util';
 import { type RowRefusal, type ShownChanges, WRITING_OUTCOMES } from '../../domain/imports/import.ts';
 import { exceeds, OutlookSums } from '../../domain/imports/outlook.ts';
@@ -22,6 +23,7 @@ import { findDoubts } from './doubted-table.ts';
 import type { CheckedRow, ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
 import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
 import { changedSinceCheck, paidSinceCheck } from './refusals.ts';
+import { keepUnanswered } from './review/waiting-rows.ts';
 import { withBetterAdvice } from './unknown-stations.ts';
 
 /** No lock is held for long, and after a crash the work goes on where it stopped. */
@@ -48,6 +50,7 @@ export async function writeNextRows(
 ): Promise<number | null> {
   const last = (await writeRows(tx, stored, kind)).at(-1);
   if (last !== undefined) return last.rowNo;
+  await keepUnanswered(tx, stored);
   await endIfRunning(tx, stored.id, { totals: await countImportRows(tx, stored.id), refusal: null }, null);
   return null;
 }

@@ -1,4 +1,5 @@
 /** The first values of each column of an import: how they are stored, and who sees which (SEC-2). */
+import type { AskedQuestion } from '../../domain/imports/doubt.ts';
 import { FileMask } from '../../domain/imports/file-mask.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
 import type { Text } from '../../domain/text.ts';
@@ -24,20 +25,25 @@ export function sealSamples(
   { id, kind }: Omit<Sampled, 'layout'>,
   layout: StoredLayout,
 ): StoredLayout {
-  const mask = maskOf({ kind, layout: openSamples(keys, id, layout) });
+  const opened = openSamples(keys, id, layout);
+  const mask = maskOf({ kind, layout: opened });
   const columns = mask.maskSamples('clerk');
   const [key] = keys;
   const notes = layout.notes.map(maskText);
   if (key === undefined || !mask.hasPrivateColumns) return { ...layout, notes, columns };
-  const samples = Buffer.from(JSON.stringify(columns.map((column) => column.samples)));
+  // The values of the questions' items follow the last column.
+  const values = (opened.questions ?? []).flatMap(({ items = [] }) =>
+    items.flatMap(({ value }) => value ?? []),
+  );
+  const samples = Buffer.from(JSON.stringify([...columns.map((column) => column.samples), values]));
   const sealedSamples = sealSecret([key], samples, contextOf(id));
-  return { ...layout, notes, columns: mask.maskSamples('anybody'), sealedSamples };
+  return { ...withItemValues(layout), notes, columns: mask.maskSamples('anybody'), sealedSamples };
 }
 
 /** The layout of an import whose file is removed. */
 export function withoutPrivateSamples(kind: StoredImport['kind'], layout: StoredLayout): StoredLayout {
   const { sealedSamples: _, ...rest } = layout;
-  return { ...rest, columns: maskOf({ kind, layout }).maskSamples('anybody') };
+  return { ...withItemValues(rest), columns: maskOf({ kind, layout }).maskSamples('anybody') };
 }
 
 /** @param clerkKeys null unless the reader is a clerk. Without the right key, a clerk sees what anybody sees. */
@@ -56,6 +62,32 @@ export function showColumns(
   return maskOf(stored).maskSamples('anybody');
 }
 
+/** @param clerkKeys as for `showColumns` */
+export function showQuestions(
+  { id, layout }: Sampled,
+  clerkKeys: readonly SecretKey[] | null,
+): readonly AskedQuestion[] {
+  if (!layout?.questions?.some(({ items }) => items)) return layout?.questions ?? [];
+  try {
+    if (clerkKeys !== null) return openSamples(clerkKeys, id, layout).questions!;
+  } catch (error) {
+    if (!isKeyFailure(error)) throw error;
+  }
+  return withItemValues(layout).questions!;
+}
+
+/** @param values in the order of the items that have one. Without them, the values are masked. */
+function withItemValues(layout: StoredLayout, values: readonly string[] = []): StoredLayout {
+  const rest = values.values();
+  const questions = layout.questions?.map((question) => {
+    const items = question.items?.map((item) =>
+      item.value === null ? item : { ...item, value: rest.next().value ?? '****' },
+    );
+    return { ...question, ...(items && { items }) };
+  });
+  return { ...layout, ...(questions && { questions }) };
+}
+
 /** A note or refusal about a whole file may quote a row that was taken for its headings. */
 export function maskText({ en, zh }: Text): Text {
   return { en: maskLongNumbers(en), zh: maskLongNumbers(zh) };
@@ -66,5 +98,8 @@ function openSamples(keys: readonly SecretKey[], importId: string, layout: Store
   const samples: string[][] = JSON.parse(
     openSecret(keys, layout.sealedSamples, contextOf(importId)).toString(),
   );
-  return { ...layout, columns: layout.columns.map((column, at) => ({ ...column, samples: samples[at]! })) };
+  return {
+    ...withItemValues(layout, samples[layout.columns.length]),
+    columns: layout.columns.map((column, at) => ({ ...column, samples: samples[at]! })),
+  };
 }

@@ -1,42 +1,147 @@
 /** The questions of an import and their answers, as the API shows and takes them (IMP-7). */
 import { z } from 'zod';
-import { findAnswer } from '../../domain/imports/doubt.ts';
+import { answersToRemember } from '../../actions/imports/review/remembered-answers.ts';
+import { showColumns, showQuestions } from '../../actions/imports/samples.ts';
+import { type AskedQuestion, answerOf, findAnswer, isReview } from '../../domain/imports/doubt.ts';
+import { OPTION_INPUTS, type QuestionOption } from '../../domain/imports/question.ts';
+import { findItemAnswer } from '../../domain/imports/question-items.ts';
+import { maskLongNumbers } from '../../domain/masked.ts';
 import type { Language } from '../../domain/text.ts';
-import type { StoredImport } from '../../store/imports/imports.ts';
-import { count, text } from '../fields.ts';
+import type { ShownImport } from '../../store/imports/import-lists.ts';
+import type { SecretKey } from '../../store/secret-box.ts';
+import { count, id, money, text } from '../fields.ts';
 
-export const questions = z
-  .array(
-    z.strictObject({
-      code: text,
-      text,
-      rows: count.nullable().meta({ description: 'The rows with this doubt. Null: the whole table.' }),
-      options: z.array(z.strictObject({ value: text, label: text })),
-      answer: text.nullable(),
-      isPreset: z.boolean().meta({ description: 'The answer is the likely one, and nobody has given it.' }),
-    }),
-  )
-  .meta({ description: 'Doubts that the file cannot settle, answered or not. A new check takes `answers`.' });
+export const questionOption = z.strictObject({
+  value: text,
+  label: text,
+  takes: z.enum(OPTION_INPUTS).optional().meta({
+    description: 'The answer is then `value:2026-11`, `value:2026-11-30`, or `value:suggested`.',
+  }),
+});
+
+const item = z.strictObject({
+  code: text
+    .nullable()
+    .meta({ description: 'The key of its answer. Null for a value, unless a clerk asks.' }),
+  heading: text,
+  value: text.nullable().meta({ description: 'Masked unless a clerk asks. Null: the whole column.' }),
+  samples: z.array(text),
+  rows: count,
+  answer: text.nullable(),
+  isRemembered: z.boolean(),
+});
+
+const question = z.strictObject({
+  code: text,
+  text,
+  rows: count.nullable().meta({ description: 'The rows with this doubt. Null: the whole table.' }),
+  options: z.array(questionOption),
+  answer: text
+    .nullable()
+    .meta({ description: '`each`: all its differences or items have their own answers.' }),
+  isPreset: z.boolean().meta({ description: 'The answer is the likely one, and nobody has given it.' }),
+  headings: z.array(text).optional().meta({ description: 'The columns that it asks about.' }),
+  items: z
+    .array(item)
+    .optional()
+    .meta({ description: 'Columns and values that can be answered one by one.' }),
+});
+
+const differenceGroup = question.pick({ code: true, text: true, options: true }).extend({
+  answer: text.nullable().meta({ description: 'For the differences without their own answer.' }),
+  isRowByRow: z.boolean().meta({ description: 'The group as a whole takes no answer.' }),
+  count,
+  unanswered: count,
+  remembered: count,
+  effect: money.nullable(),
+});
+
+export const questionFields = {
+  questions: z.array(question).meta({
+    description: 'Doubts that the file cannot settle, answered or not. A new check takes `answers`.',
+  }),
+  review: z
+    .strictObject({
+      groups: z.array(differenceGroup).meta({ description: 'The differences from the books, by question.' }),
+      hasNewAnswers: z.boolean().meta({ description: 'The start saves answers, even if it writes no row.' }),
+      waiting: count.meta({
+        description: 'After its end: the differences and rows that wait for an answer.',
+      }),
+      continuesImportId: id.nullable(),
+    })
+    .nullable()
+    .meta({ description: 'Null unless the file was uploaded with answers=review.' }),
+};
 
 export const givenAnswers = z
   .record(z.string().regex(/^[A-Z][A-Z0-9_]{0,63}$/), z.string().max(64))
   .optional()
   .meta({
     description:
-      'The value of an option, by the code of its question. Other answers stay; an empty value takes one back.',
+      'The value of an option, by the code of its question, item or difference. Other answers stay; an empty value takes one back.',
   });
 
-export function questionsView(
-  { layout, choices }: StoredImport,
+export function optionView(
+  { value, label, takes }: QuestionOption,
   language: Language,
-): z.output<typeof questions> {
-  const { answers = {} } = choices?.statements ?? {};
-  return (layout?.questions ?? []).map((question) => ({
-    code: question.code,
-    text: question.text[language],
-    rows: question.rows ?? null,
-    options: question.options.map(({ value, label }) => ({ value, label: label[language] })),
-    answer: findAnswer(question, answers),
-    isPreset: answers[question.code] === undefined && findAnswer(question, answers) !== null,
-  }));
+): z.output<typeof questionOption> {
+  return { value, label: label[language], ...(takes && { takes }) };
+}
+
+/** @param clerkKeys null unless the reader is a clerk */
+export function questionsView(
+  stored: ShownImport,
+  language: Language,
+  clerkKeys: readonly SecretKey[] | null,
+): z.output<z.ZodObject<typeof questionFields>> {
+  const { answers = {} } = stored.choices?.statements ?? {};
+  const all = showQuestions(stored, clerkKeys);
+  const columns = all.some(({ items }) => items) ? showColumns(stored, clerkKeys) : [];
+  const wordsOf = (one: AskedQuestion) => ({
+    code: one.code,
+    text: one.text[language],
+    options: one.options.map((option) => optionView(option, language)),
+  });
+  const itemsOf = (one: AskedQuestion) =>
+    one.items?.map((own) => {
+      const answer = findItemAnswer(one, own, answers);
+      const column = own.value === null ? columns.find(({ heading }) => heading === own.heading) : undefined;
+      return {
+        ...own,
+        // The code is a digest, with which a guessed value could be confirmed.
+        code: own.value === null || clerkKeys !== null ? own.code : null,
+        samples: [...(column?.samples ?? [])],
+        answer,
+        isRemembered: answer !== null && stored.choices?.remembered[own.code] === answer,
+      };
+    });
+  const questions = all
+    .filter(({ differences, rows }) => differences === undefined || differences.remembered !== rows)
+    .map((one) => ({
+      ...wordsOf(one),
+      rows: one.rows ?? null,
+      answer: answerOf(one, answers),
+      isPreset: !one.differences && answers[one.code] === undefined && findAnswer(one, answers) !== null,
+      headings: one.headings?.map(maskLongNumbers),
+      items: itemsOf(one),
+    }));
+  if (!isReview(answers)) return { questions, review: null };
+  const groups = all
+    .filter(({ differences }) => differences)
+    .map((one) => ({
+      ...wordsOf(one),
+      ...one.differences!,
+      answer: answers[one.code] || null,
+      isRowByRow: one.isRowByRow ?? false,
+      count: one.rows!,
+      unanswered: one.openRows!,
+    }));
+  const hasNewAnswers =
+    groups.some((one) => one.count > one.unanswered + one.remembered) ||
+    Object.keys(answersToRemember(stored)).length > 0;
+  const continuesImportId = stored.choices?.continues?.importId ?? null;
+  return {
+    questions,
+    review: { groups, hasNewAnswers, waiting: Number(stored.waitingCount), continuesImportId },
+  };
 }

@@ -58,7 +58,10 @@ const listRows = list('GET /imports/{id}/rows', {
     'ImportRow',
     z.strictObject({
       sheet: text.nullable().meta({ description: 'Null unless several sheets were read.' }),
-      rowNo: count.meta({ description: 'The row number in the file, from 1.' }),
+      rowNo: count.meta({
+        description:
+          'The row number in the file, from 1. With answers=review, 0 is a roof that the file lacks.',
+      }),
       partnerStationNo: text.nullable(),
       values: z.record(text, text.nullable()).meta({ description: 'As they were read, by column name.' }),
       amount: money.nullable(),

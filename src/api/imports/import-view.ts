@@ -29,7 +29,7 @@ import { paymentBasis } from '../ledger/fields.ts';
 import { readPathId } from '../refusals.ts';
 import type { Answer, Call } from '../route.ts';
 import { message } from '../schema-texts.ts';
-import { questions, questionsView } from './import-questions.ts';
+import { questionFields, questionsView } from './import-questions.ts';
 
 export const importKindName = namedSchema('ImportKindName', z.enum(IMPORT_KINDS));
 
@@ -139,7 +139,7 @@ export const fileImport = namedSchema(
     billFromMonth: text
       .nullable()
       .meta({ description: 'As chosen, or the default. Null: no rent plans are read.' }),
-    questions,
+    ...questionFields,
     bankStatement: bankStatement.meta({ description: 'As entered, or else as the file says.' }),
     wholeMonths: z.strictObject({ firstDay: z.iso.date(), lastDay: z.iso.date() }).nullable().meta({
       description: 'For an account statement without a period: the one to enter if it has whole months.',
@@ -246,7 +246,7 @@ export function importView(
       : null,
     unknownPartners: [...(layout?.unknownPartners ?? [])],
     billFromMonth: layout?.billFromMonth ?? null,
-    questions: questionsView(one, language),
+    ...questionsView(one, language, isClerk(call) ? store.secretKeys : null),
     batchNo: one.choices?.statements.batchNo ?? null,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),

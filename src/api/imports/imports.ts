@@ -15,6 +15,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { normaliseHeading, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import { asOneOf, malformed } from '../../http/query.ts';
 import { listImports, type ShownImport } from '../../store/imports/import-lists.ts';
+import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { checkReason } from '../access/require-reason.ts';
 import { checkRole } from '../access/require-role.ts';
 import { billMonth } from '../body-fields.ts';
@@ -72,6 +73,8 @@ const uploadImport = upload('POST /imports', {
     if (name === null) throw malformed('kind', asOneOf(IMPORT_KINDS));
     const kind = KINDS[name];
     checkPreparer(call, { kind: name, createdBy: operator.name });
+    const refused = answers === 'review' && (await findOlderReleaseRefusal(store, '0.6.0'));
+    if (refused) throw refused;
     const importId = await receiveImport(store, {
       ...named,
       kind,
@@ -168,6 +171,8 @@ const checkImport = command('POST /imports/{id}/checks', {
     checkPreparer(call, stored);
     if (stored.createdBy !== call.operator.name && revealsNumbers(stored, columns))
       checkRole(call.request, 'clerk');
+    // Only the upload chooses the mode (IMP-36).
+    const { REVIEW: _, ...given } = answers ?? {};
     await requestCheck(store, id, {
       assignments: Object.fromEntries(
         columns.map(({ heading, name, years }) => [
@@ -176,7 +181,7 @@ const checkImport = command('POST /imports/{id}/checks', {
         ]),
       ),
       statements: {
-        ...(answers && { answers }),
+        ...(answers && { answers: given }),
         ...(allPaid === undefined ? {} : { allPaid }),
         ...(billFromMonth && { billFromMonth }),
         ...(stated && statedValues({ account: stored.choices?.statements.account, ...stated })),

@@ -30,7 +30,23 @@ export interface Difference {
   readonly options?: Readonly<Record<string, OptionDetails>>;
 }
 
+/** The parts of a difference that are stored for people. */
+export interface ShownDifference {
+  readonly householdName: string | null;
+  readonly before: Text | null;
+  readonly after: Text | null;
+  readonly finding: Text;
+  readonly effect: string | null;
+  readonly options: Readonly<Record<string, OptionDetails>>;
+}
+
 export const MISSING_ROOF = 'roof';
+/** The field of a row that waits for the answer to a question without differences. */
+export const WHOLE_ROW = 'row';
+/** The row number of a roof that has no row in the file. */
+export const ABSENT_ROW_NO = 0;
+/** In place of a month or date: each difference takes its own suggestion. */
+export const SUGGESTED = 'suggested';
 
 /** Remembered for the station, the field and the file's value (IMP-31). */
 export const OUT_OF_DATE: QuestionOption = {
@@ -55,8 +71,13 @@ export function readChoice(
   const chosen = options.find(({ value, takes }) => (takes ? text?.startsWith(`${value}:`) : text === value));
   if (chosen === undefined || details[chosen.value]?.isUnavailable) return null;
   if (chosen.takes === undefined) return { answer: chosen.value };
-  const when = text!.slice(chosen.value.length + 1);
+  const given = text!.slice(chosen.value.length + 1);
+  const when = given === SUGGESTED ? (details[chosen.value]?.suggested ?? '') : given;
   const { earliest = when, latest = when } = details[chosen.value] ?? {};
   const isValid = DAY.safeParse(chosen.takes === 'month' ? `${when}-01` : when).success;
   return isValid && earliest <= when && when <= latest ? { answer: chosen.value, when } : null;
+}
+
+export function choiceText({ answer, when }: Choice): string {
+  return when === undefined ? answer : `${answer}:${when}`;
 }

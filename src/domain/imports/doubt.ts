@@ -9,12 +9,12 @@ export interface Doubt {
   /** A sentence about this row. */
   readonly finding: Text;
   /** The cells that each answer puts in. Without them, `same` is no answer: several stored values are similar. */
-  readonly cellsOf?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  readonly cellsOf?: Readonly<Record<string, Readonly<Record<string, string | null>>>>;
   /** The code of the refusal while there is no answer, if it is not that of the question. */
   readonly refusalCode?: string;
   /** The row may well be right, so without an answer it is taken with a warning (IMP-28). */
   readonly isMild?: boolean;
-  /** It needs an answer with `answers=review`, and is mild in other requests. */
+  /** It needs an answer with `answers=review`, and is only a warning in other requests. */
   readonly isMildOutsideReview?: boolean;
   /** With `answers=review`, it is listed and can have its own answer. Other requests only get a warning (IMP-29). */
   readonly difference?: Difference;
@@ -34,6 +34,12 @@ export interface AnsweredDoubt extends Doubt {
 export interface AskedQuestion extends Question {
   /** Absent for a question about the whole table. */
   readonly rows?: number;
+  /** For a question with differences or items: the rows without an answer. */
+  readonly openRows?: number;
+  readonly differences?: { readonly remembered: number; readonly effect: string | null };
+  readonly items?: readonly (QuestionItem & { readonly rows: number })[];
+  /** As in `Doubt`. */
+  readonly refusalCode?: string | undefined;
 }
 
 export const LIKELY_ANSWERS = { LIKELY_ANSWERS: 'take' } as const;
@@ -49,6 +55,15 @@ export function findAnswer(question: Question, answers: Answers = {}): string | 
   const isPreset = takesLikely(answers) && !(hasNoPresetInReview && isReview(answers));
   const given = answers[code] ?? (isPreset ? likely : undefined);
   return options.find(({ value }) => value === given)?.value ?? null;
+}
+
+/** Stands for the answers of a question whose differences or items are all answered one by one. */
+export const ANSWERED_EACH = 'each';
+
+/** Null while any of its rows has no answer. */
+export function answerOf(question: AskedQuestion, answers: Answers = {}): string | null {
+  if (question.openRows === undefined) return findAnswer(question, answers);
+  return question.openRows > 0 ? null : answers[question.code] || ANSWERED_EACH;
 }
 
 export const option = (value: string, en: string, zh: string) => ({ value, label: { en, zh } });

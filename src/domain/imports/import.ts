@@ -73,6 +73,14 @@ export interface ImportChoices {
   readonly declinedBy?: string;
   /** Its uploader may not start it, so it waits for a clerk (USR-21). */
   readonly isHandedOver?: boolean;
+  readonly continues?: Continuation;
+}
+
+/** The rows and roofs that an earlier import of the same file has left unanswered. Only they are checked (IMP-33). */
+export interface Continuation {
+  readonly importId: string;
+  readonly rowNos: readonly number[];
+  readonly stationIds: readonly string[];
 }
 
 /** The rows of an import that have the same outcome, code and progress. */

@@ -6,6 +6,8 @@ import type { Answers, Question, QuestionItem } from './question.ts';
 
 const SHOWN_LENGTH_MAX = 200;
 
+export const itemCodeOf = (digest: string): string => `ITEM_${digest.slice(0, 20).toUpperCase()}`;
+
 /** An item has the same code in every file. @param value null for the whole column */
 export function itemOf(heading: string, value: string | null = null): QuestionItem {
   const texts = [heading, value].map((text) => text && maskLongNumbers(text));
@@ -18,7 +20,7 @@ export function itemOf(heading: string, value: string | null = null): QuestionIt
     ),
   );
   return {
-    code: `ITEM_${sha256Hex(key).slice(0, 20).toUpperCase()}`,
+    code: itemCodeOf(sha256Hex(key)),
     heading: texts[0]!,
     value: texts[1]?.slice(0, SHOWN_LENGTH_MAX).toWellFormed() ?? null,
   };
@@ -33,4 +35,9 @@ export function findItemAnswer(
   return (
     question.options.find(({ value }) => value === answers[code])?.value ?? findAnswer(question, answers)
   );
+}
+
+export function answersAboutItems(all: Readonly<Record<string, string | null>> = {}): Answers {
+  const own = Object.entries(all).filter(([code]) => /^ITEM_[0-9A-F]{20}$/.test(code));
+  return Object.fromEntries(own.map(([code, answer]) => [code, answer ?? '']));
 }

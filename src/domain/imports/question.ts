@@ -22,6 +22,11 @@ export interface Question {
   readonly hasNoPresetInReview?: boolean;
   /** Each difference needs its own answer. */
   readonly isRowByRow?: boolean;
+  /**
+   * With `answers=review`, any answer holds for later files: that of a difference for the same station number and value,
+   * and that of a whole table for the same headings (IMP-34).
+   */
+  readonly isRemembered?: boolean;
   /** The columns that it asks about, as the file names them. */
   readonly headings?: readonly string[];
 }

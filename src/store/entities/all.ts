@@ -13,6 +13,7 @@ import * as event from './event.ts';
 import * as householdEvent from './household-event.ts';
 import * as fileImport from './import.ts';
 import * as importChange from './import-change.ts';
+import * as importDifference from './import-difference.ts';
 import * as income from './income.ts';
 import * as inspection from './inspection.ts';
 import * as installation from './installation.ts';
@@ -78,6 +79,7 @@ export const entities = [
   ...Object.values(monthCount),
   ...Object.values(fileImport),
   ...Object.values(importChange),
+  ...Object.values(importDifference),
   ...Object.values(user),
   ...Object.values(bulk),
 ].filter((value) => value instanceof EntitySchema);

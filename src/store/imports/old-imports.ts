@@ -1,8 +1,10 @@
 /** Removes imports (RET-1). */
+
 import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { FileImport, FileImportRow } from '../entities/import.ts';
 import { AS, alias, pick, sql } from '../statement.ts';
+import { deleteSomeDifferences } from './differences.ts';
 import { deleteKeptChanges } from './import-changes.ts';
 import { deletePieces } from './import-files.ts';
 import { deleteSomeImportRows } from './import-rows.ts';
@@ -35,6 +37,7 @@ export async function removeOldImports(db: Db): Promise<void> {
     if (old === null) return;
     if (Number(old.stays) === 0) await hideImport(db, old.id);
     await deleteKeptChanges(db, old.id);
+    while (await deleteSomeDifferences(db, old.id, Number(old.stays) === 0 ? 'all' : 'settled'));
     const mayHaveMore = await deleteSomeImportRows(db, old.id);
     if (!mayHaveMore && Number(old.stays) === 0) await deleteImport(db, old.id);
   }

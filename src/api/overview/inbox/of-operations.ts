@@ -1,4 +1,5 @@
 /** The inbox's sources about imports, mappings, tasks, the inspection and callbacks. */
+
 import { KINDS } from '../../../actions/imports/kinds.ts';
 import { WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
 import { isBrokenOff } from '../../../domain/imports/import-state.ts';
@@ -7,6 +8,7 @@ import { link } from '../../../domain/overview/today.ts';
 import { sameText } from '../../../domain/text.ts';
 import { listCallbacks } from '../../../store/events/callbacks.ts';
 import { listHandedOver, type ShownImport } from '../../../store/imports/import-lists.ts';
+import { countWaitingByImport } from '../../../store/imports/waiting-differences.ts';
 import { listLatestResults } from '../../../store/inspection/inspections.ts';
 import { instantOrNull, isoInstant } from '../../../store/instant.ts';
 import { countFailedTasks, countIncompleteMappings } from '../../../store/overview/waiting.ts';
@@ -42,6 +44,18 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     actor: 'CLERK',
     words: () => ({ en: 'Import to confirm', zh: '导入待确认' }),
     read: importsThat((one) => isUnconfirmed(one) && !one.choices?.isHandedOver),
+  },
+  {
+    code: 'IMPORT_UNANSWERED',
+    actor: 'CLERK',
+    words: counted('change', 'in a ledger to review', '项台账变动待确认'),
+    read: async ({ store }) =>
+      (await countWaitingByImport(store)).map(({ id, fileName, createTime, count }) => ({
+        count: Number(count),
+        since: isoInstant(createTime),
+        subject: subjectOf(fileName ?? IMPORT_KIND_WORDS.stations),
+        to: `/imports/${id}`,
+      })),
   },
   {
     code: 'RESULTS_HANDED_OVER',

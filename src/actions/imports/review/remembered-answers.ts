@@ -1,0 +1,61 @@
+/** Remembers the answers of a review when its import is started, so that the same ledger asks nothing again (IMP-31, IMP-34). */
+import { isReview } from '../../../domain/imports/doubt.ts';
+import type { Answers } from '../../../domain/imports/question.ts';
+import { answersAboutItems, findItemAnswer, itemCodeOf } from '../../../domain/imports/question-items.ts';
+import { sha256Hex } from '../../../domain/sha256.ts';
+import type { Db } from '../../../store/db.ts';
+import { listGivenAnswers, rememberOutdated } from '../../../store/imports/differences.ts';
+import { rememberAssignments } from '../../../store/imports/import-files.ts';
+import {
+  lockImport,
+  recordChoices,
+  type StoredImport,
+  type StoredLayout,
+} from '../../../store/imports/imports.ts';
+
+/** In the transaction that starts the import. */
+export async function rememberAnswers(db: Db, stored: StoredImport): Promise<void> {
+  if (!isReview(stored.choices?.statements.answers)) return;
+  await rememberOutdated(db, stored.id);
+  const codes = (stored.layout?.questions ?? []).flatMap((one) =>
+    one.isRemembered && one.differences ? one.code : [],
+  );
+  const given = codes.length === 0 ? [] : await listGivenAnswers(db, stored.id, codes);
+  const ofRows = Object.fromEntries(
+    given.map(({ valueDigest, answer }) => [itemCodeOf(valueDigest!), answer]),
+  );
+  await rememberAssignments(db, stored, { ...answersToRemember(stored), ...ofRows });
+}
+
+/** The answers about items and about the whole table that are not remembered yet. */
+export function answersToRemember({ layout, choices }: StoredImport): Answers {
+  const { answers = {} } = choices?.statements ?? {};
+  const all = { ...answersAboutItems(answers) };
+  for (const question of layout?.questions ?? []) {
+    const { code, items, differences, isRemembered } = question;
+    for (const item of items ?? []) all[item.code] = findItemAnswer(question, item, answers) ?? '';
+    if (isRemembered && !items && !differences) all[prefixOf(layout!) + code] = answers[code] ?? '';
+  }
+  return Object.fromEntries(
+    Object.entries(all).filter(([key, answer]) => answer !== (choices?.remembered[key] ?? '')),
+  );
+}
+
+/** Adds the answers of earlier files with the same headings, once the check has stored these. @returns the import with them */
+export async function recallTableAnswers(db: Db, importId: string): Promise<StoredImport> {
+  const stored = (await lockImport(db, importId))!;
+  const { remembered, statements } = stored.choices!;
+  const prefix = prefixOf(stored.layout!);
+  const recalled = Object.entries(remembered).flatMap(([key, answer]) =>
+    key.startsWith(prefix) && answer ? [[key.slice(prefix.length), answer] as const] : [],
+  );
+  if (recalled.length === 0) return stored;
+  const answers = { ...Object.fromEntries(recalled), ...statements.answers };
+  const choices = { ...stored.choices!, statements: { ...statements, answers } };
+  await recordChoices(db, importId, choices);
+  return { ...stored, choices };
+}
+
+function prefixOf({ columns }: StoredLayout): string {
+  return `TABLE_${sha256Hex(JSON.stringify(columns.map(({ heading }) => heading))).slice(0, 20)}_`;
+}

@@ -1,0 +1,103 @@
+/** Decides which differences and rows wait in the inbox: after a later upload's check, and after their import (IMP-33). */
+import { ABSENT_ROW_NO, MISSING_ROOF, WHOLE_ROW } from '../../../domain/imports/difference.ts';
+import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
+import type { ImportKindName } from '../../../domain/imports/import.ts';
+import type { TableRow } from '../../../files/table.ts';
+import type { Db } from '../../../store/db.ts';
+import { forgetExcusedRoofs, listExcusedRoofs } from '../../../store/imports/differences.ts';
+import type { StoredImport } from '../../../store/imports/imports.ts';
+import {
+  keepRefusedRows,
+  listHandledStationNos,
+  listReplaceable,
+  settleAnswered,
+  settleDifferences,
+} from '../../../store/imports/waiting-differences.ts';
+import type { CheckedRow } from '../import-kind.ts';
+import type { FileDifferences } from './file-differences.ts';
+
+const LEDGER_KINDS: readonly ImportKindName[] = ['stations', 'rent-plans'];
+const OWN_COLUMNS = ['householdName', 'projectCompanyName', 'accountNo', 'platformStationNo', 'endedOn'];
+
+export const stationNoOf = ({ cells }: TableRow): string | null =>
+  cells.platformStationNo ?? cells.partnerStationNo ?? null;
+
+interface Replacement {
+  /** Takes the verdicts of the check, group by group. */
+  see(checked: readonly CheckedRow<string, unknown>[]): void;
+  /** Called once, after the last row. */
+  save(db: Db, found: FileDifferences): Promise<void>;
+}
+
+/** An upload replaces an earlier difference if it differs there too, or if it has that value and agrees with the books. */
+export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Replacement | null> {
+  if (!isReview(stored.choices?.statements.answers)) return null;
+  const earlier = await listEarlier(db, stored);
+  const byStationNo = Map.groupBy(earlier, ({ stationNo }) => stationNo);
+  const excused = stored.kind === 'stations' && !stored.choices?.continues ? await listExcusedRoofs(db) : [];
+  const excusedIds = new Map(excused.map(({ id, stationNo }) => [stationNo, id]));
+  const agreeing = new Set<(typeof earlier)[number]>();
+  const returnedIds: string[] = [];
+  return {
+    see(checked) {
+      for (const { row, verdict } of checked) {
+        const stationNo = stationNoOf(row);
+        if (stationNo === null || row.rowNo === ABSENT_ROW_NO) continue;
+        if (excusedIds.has(stationNo)) returnedIds.push(excusedIds.get(stationNo)!);
+        const isCompared = verdict.outcome !== 'REFUSED' && verdict.note?.code !== 'LEFT_OUT';
+        for (const one of byStationNo.get(stationNo) ?? [])
+          if (one.field === MISSING_ROOF || (isCompared && hasValue(row, one.field))) agreeing.add(one);
+      }
+    },
+    async save(tx, found) {
+      // A row with another question waits until a later import has ended.
+      const replaced = earlier.filter(
+        (one) => one.field !== WHOLE_ROW && (agreeing.has(one) || found.has(one)),
+      );
+      await settleDifferences(tx, stored.id, replaced);
+      await forgetExcusedRoofs(tx, returnedIds);
+    },
+  };
+}
+
+function hasValue({ cells }: TableRow, field: string): boolean {
+  return (
+    (OWN_COLUMNS.includes(field) ? cells[field] : (cells[field] ?? cells.firstDay ?? cells.term)) != null
+  );
+}
+
+/** In the transaction that ends the import. */
+export async function keepUnanswered(db: Db, stored: StoredImport): Promise<void> {
+  const { id, kind, layout, choices } = stored;
+  const { answers } = choices?.statements ?? {};
+  if (!isReview(answers)) return;
+  await settleAnswered(db, id);
+  if (!LEDGER_KINDS.includes(kind)) return;
+  const { listed = [], others = [] } = Object.groupBy(layout?.questions ?? [], (one) =>
+    one.differences ? 'listed' : 'others',
+  );
+  const codes = others
+    .filter((one) => answerOf(one, answers) === null)
+    .map((one) => one.refusalCode ?? one.code);
+  await keepRefusedRows(
+    db,
+    id,
+    codes,
+    listed.reduce((sum, { rows = 0 }) => sum + rows, 0),
+  );
+  const earlier = (await listEarlier(db, stored)).filter(({ field }) => field === WHOLE_ROW);
+  if (earlier.length === 0) return;
+  const handled = await listHandledStationNos(db, id, [...codes, ...listed.map(({ code }) => code)]);
+  await settleDifferences(
+    db,
+    id,
+    earlier.filter(({ stationNo }) => handled.has(stationNo)),
+  );
+}
+
+/** A continued file is older than the uploads after it, so it replaces only the import that it continues. */
+async function listEarlier(db: Db, stored: StoredImport): ReturnType<typeof listReplaceable> {
+  const all = await listReplaceable(db, stored);
+  const continues = stored.choices?.continues;
+  return continues === undefined ? all : all.filter(({ importId }) => importId === continues.importId);
+}

@@ -1,0 +1,123 @@
+/** The differences between an upload and the books, and the rows that still wait for an answer (IMP-29, IMP-33). */
+import { z } from 'zod';
+import { KINDS } from '../../actions/imports/kinds.ts';
+import { continueImport } from '../../actions/imports/review/continue-import.ts';
+import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
+import { readRowCursor } from '../../http/query.ts';
+import { listDifferences } from '../../store/imports/differences.ts';
+import { checkRole } from '../access/require-role.ts';
+import { count, id, money, namedSchema, text } from '../fields.ts';
+import { filter } from '../filters.ts';
+import { column } from '../headings.ts';
+import { command, list } from '../route.ts';
+import { optionView, questionOption } from './import-questions.ts';
+import { ROW_NO_COLUMN } from './import-rows.ts';
+import { fileImport, getImport, importView } from './import-view.ts';
+import { BY_KIND } from './imports.ts';
+
+const importDifference = namedSchema(
+  'ImportDifference',
+  z.strictObject({
+    code: text.meta({
+      description: 'The key of its answer. It changes with the station and with either value.',
+    }),
+    question: text,
+    rowNo: count.nullable().meta({ description: 'Null: the roof has no row in the file.' }),
+    platformStationId: id.nullable(),
+    stationNo: text,
+    householdName: text.nullable(),
+    field: text,
+    before: text.nullable().meta({ description: 'In the books. Private values are masked.' }),
+    after: text.nullable().meta({ description: 'In the file.' }),
+    effect: money.nullable().meta({ description: 'The money that depends on the answer.' }),
+    finding: text,
+    options: z.array(
+      questionOption.extend({
+        effect: money.nullable(),
+        suggested: text.nullable(),
+        earliest: text.nullable(),
+        latest: text.nullable(),
+      }),
+    ),
+    answer: text.nullable(),
+    hasOwnAnswer: z
+      .boolean()
+      .meta({ description: 'The answer was given for this row, and not for its group.' }),
+    isRemembered: z.boolean().meta({ description: 'The answer is that of an earlier import.' }),
+  }),
+);
+
+const listAll = list('GET /imports/{id}/differences', {
+  id: 'listImportDifferences',
+  summary: 'List the differences between the books and an upload with answers=review',
+  filters: { question: filter.text('Only the differences with this question’s code.') },
+  item: importDifference,
+  pageName: 'ImportDifferences',
+  file: {
+    name: { en: 'import-differences', zh: '台账变动' },
+    columns: [
+      ROW_NO_COLUMN,
+      column('stationNo', 'Our station number', '我方站号'),
+      'householdName',
+      column('before', 'In the books', '系统中'),
+      column('after', 'In the file', '文件中'),
+      column('effect', 'Effect', '影响金额'),
+      column('finding', 'Details', '说明'),
+    ],
+  },
+  async read({ store }, { question }, { cursor, limit }, { path, language }) {
+    const { id: importId, layout, choices } = await getImport(store, path.id);
+    const page = { afterLineNo: readRowCursor(cursor), limit: limit + 1 };
+    const found = await listDifferences(store, { importId, question }, page);
+    const items = found.slice(0, limit).map(({ lineNo: _no, valueDigest: _digest, shown, ...line }) => {
+      const { householdName, before, after, finding, effect, options: details } = shown!;
+      const asked = layout?.questions?.find((one) => one.differences && one.code === line.question);
+      const options = (asked?.options ?? []).flatMap((option) => {
+        const {
+          isUnavailable,
+          effect = null,
+          suggested = null,
+          earliest = null,
+          latest = null,
+        } = details[option.value] ?? {};
+        return isUnavailable ? [] : { ...optionView(option, language), effect, suggested, earliest, latest };
+      });
+      return {
+        ...line,
+        code: line.code!,
+        rowNo: line.rowNo === ABSENT_ROW_NO ? null : line.rowNo,
+        householdName,
+        before: before?.[language] ?? null,
+        after: after?.[language] ?? null,
+        effect,
+        finding: finding[language],
+        options,
+        hasOwnAnswer: Boolean(choices?.statements.answers?.[line.code!]),
+        isRemembered: line.isRemembered === 1,
+      };
+    });
+    return { items, nextCursor: found.length > limit ? String(found[limit - 1]!.lineNo) : null };
+  },
+});
+
+const continueOne = command('POST /imports/{id}/continue', {
+  ...BY_KIND,
+  id: 'continueImport',
+  summary:
+    'Check the unanswered rows of an ended import again, from its stored file; the response is a new import',
+  status: 202,
+  answer: fileImport,
+  async run({ store }, _body, call) {
+    const stored = await getImport(store, call.path.id);
+    checkRole(call.request, KINDS[stored.kind].role);
+    // The uploader of a file may assign its private columns, and so read them (SEC-3).
+    if (stored.createdBy !== call.operator.name) checkRole(call.request, 'clerk');
+    return importView(
+      store,
+      await getImport(store, await continueImport(store, stored, call.operator)),
+      call,
+    );
+  },
+});
+
+export const IMPORT_DIFFERENCE_ROUTES = [listAll, continueOne] as const;

@@ -1,0 +1,167 @@
+/** A difference waits until its answer is written, a later upload replaces it, or the stored value changes (IMP-33). */
+import { MISSING_ROOF, OUT_OF_DATE, WHOLE_ROW } from '../../domain/imports/difference.ts';
+import type { Db } from '../db.ts';
+import { BankAccount } from '../entities/bank-account.ts';
+import { HouseholdEvent } from '../entities/household-event.ts';
+import { FileImport, FileImportRow } from '../entities/import.ts';
+import { ImportDifference } from '../entities/import-difference.ts';
+import { PropStation, StationMappingTable } from '../entities/partner.ts';
+import { RentPlanTable } from '../entities/rent-plan.ts';
+import { AS, alias, columnNames, is, isNot, pick, type Statement, sql, tableName } from '../statement.ts';
+import { memberText } from '../text-in-sql.ts';
+import type { StoredImport } from './imports.ts';
+
+const d = alias(ImportDifference, 'import_diff');
+const i = alias(FileImport, 'i');
+const r = alias(FileImportRow, 'r');
+const station = alias(PropStation, 'its_station');
+const mapping = alias(StationMappingTable, 'its_mapping');
+const plan = alias(RentPlanTable, 'its_plan');
+const card = alias(BankAccount, 'its_card');
+const event = alias(HouseholdEvent, 'its_event');
+
+const ofStation = (value: Statement) =>
+  sql`(SELECT ${value} FROM ${station} WHERE ${station.id} = ${d.platformStationId})`;
+const ofPlan = (value: Statement) =>
+  sql`(SELECT ${value} FROM ${plan} WHERE ${plan.platformStationId} = ${d.platformStationId})`;
+const ofMappings = (value: Statement) => sql`(SELECT GROUP_CONCAT(${value} ORDER BY ${mapping.id})
+  FROM ${mapping.by('idx_mapping_platform')} WHERE ${mapping.platformStationId} = ${d.platformStationId})`;
+
+const LAST_CHANGE_OF_OWNER = sql`(SELECT MAX(${event.id}) FROM ${event.by('idx_household_event_station')}
+  WHERE ${event.platformStationId} = ${d.platformStationId} AND ${isNot(event.status, 'REJECTED')}
+    AND ${memberText(event.happening, 'kind')} IN ('SOLD', 'DIED'))`;
+const LAST_CARD = sql`(SELECT MAX(${card.id}) FROM ${card.by('idx_bank_account_subject')}
+  WHERE ${is(card.kind, 'PAYEE')} AND ${card.subjectId} = ${d.platformStationId})`;
+const PLAN_OF_NUMBER = sql`(SELECT CONCAT_WS('/', ${station.id}, ${plan.planRows}) FROM ${station.by('idx_station_no')}
+  LEFT JOIN ${plan} ON ${plan.platformStationId} = ${station.id} WHERE ${station.stationNo} = ${d.stationNo} LIMIT 1)`;
+
+const digestOf = (values: Statement) => sql`SHA2(CONCAT_WS('/', ${values}), 256)`;
+
+/** Changes whenever the stored value of the difference's field does. All fields that are not named belong to the lease. */
+const BOOKS_DIGEST = sql`CASE
+  WHEN ${d.platformStationId} IS NULL THEN ${digestOf(PLAN_OF_NUMBER)}
+  WHEN ${is(d.field, 'householdName')}
+    THEN ${digestOf(sql`${ofStation(station.householdName)}, ${ofMappings(mapping.householdName)}, ${LAST_CHANGE_OF_OWNER}`)}
+  WHEN ${is(d.field, 'projectCompanyName')}
+    THEN ${digestOf(sql`${ofStation(station.projectCompanyId)}, ${ofMappings(mapping.projectCompanyId)}`)}
+  WHEN ${is(d.field, 'accountNo')} THEN ${digestOf(LAST_CARD)}
+  WHEN ${is(d.field, 'platformStationNo')} THEN ${digestOf(ofStation(station.stationNo))}
+  WHEN ${is(d.field, MISSING_ROOF)} THEN ${digestOf(sql`${ofPlan(plan.lastDay)}, ${ofMappings(mapping.activeToMonth)}`)}
+  ELSE ${digestOf(ofPlan(plan.planRows))} END`;
+
+/** A condition on the table `ImportDifference` with the alias `import_diff`. */
+export const IS_WAITING = sql`${d.settledBy} IS NULL AND ${d.booksDigest} = ${BOOKS_DIGEST}`;
+
+export async function recordBooks(db: Db, importId: string, fromLineNo: number): Promise<void> {
+  await db.change(
+    sql`UPDATE ${d} SET ${d.booksDigest} = ${BOOKS_DIGEST} WHERE ${d.importId} = ${importId} AND ${d.lineNo} >= ${fromLineNo}`,
+  );
+}
+
+/** Oldest first. */
+export function countWaitingByImport(db: Db) {
+  return db.many(
+    sql`SELECT ${pick(i, 'id', 'fileName', 'createTime')}, COUNT(*) ${AS.text('count')}
+          FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}
+         WHERE ${IS_WAITING} GROUP BY ${i.id}, ${i.fileName}, ${i.createTime} ORDER BY ${i.id}`,
+  );
+}
+
+export function countWaitingOf(importId: Statement): Statement {
+  return sql`(SELECT COUNT(*) FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId} AND ${IS_WAITING})`;
+}
+
+export function listWaitingOf(db: Db, importId: string) {
+  return db.many(
+    sql`SELECT ${pick(d, 'rowNo', 'platformStationId')} FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId} AND ${IS_WAITING}`,
+  );
+}
+
+/** The differences of earlier uploads that this one may replace. */
+export function listReplaceable(db: Db, { id, kind }: Pick<StoredImport, 'id' | 'kind'>) {
+  return db.many(
+    sql`SELECT ${pick(d, 'importId', 'lineNo', 'field')},
+               COALESCE(${ofStation(station.stationNo)}, ${d.stationNo}) ${AS.text('stationNo')}, ${pick(d, 'platformStationId')}
+          FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}
+         WHERE ${d.settledBy} IS NULL AND ${d.importId} < ${id} AND ${is(i.kind, kind)}`,
+  );
+}
+
+export async function settleDifferences(
+  db: Db,
+  settledBy: string,
+  lines: readonly { readonly importId: string; readonly lineNo: number }[],
+): Promise<void> {
+  for (const [importId, own] of Map.groupBy(lines, (line) => line.importId))
+    await db.change(
+      sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = ${settledBy}
+           WHERE ${d.importId} = ${importId} AND ${d.lineNo} IN (${own.map(({ lineNo }) => lineNo)}) AND ${d.settledBy} IS NULL`,
+    );
+}
+
+/** The differences of earlier uploads that this one has replaced wait again. */
+export async function reopenReplaced(db: Db, importId: string): Promise<void> {
+  await db.change(
+    sql`UPDATE ${d.by('idx_import_difference_settled')} SET ${d.settledBy} = NULL
+         WHERE ${d.settledBy} = ${importId} AND ${d.importId} <> ${importId}`,
+  );
+}
+
+export async function settleAllOf(db: Db, importId: string): Promise<void> {
+  await db.change(
+    sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = ${importId} WHERE ${d.importId} = ${importId} AND ${d.settledBy} IS NULL`,
+  );
+}
+
+const ROW_IN_SHEET = sql`COALESCE(${r.sheetRowNo}, ${r.rowNo})`;
+const STATION_NO = sql`LEFT(COALESCE(${memberText(r.cells, 'platformStationNo')}, ${r.partnerStationNo}), 64)`;
+const refusedRowsOf = (importId: string) =>
+  sql`FROM ${r.by('idx_import_row_outcome')} WHERE ${r.importId} = ${importId} AND ${is(r.outcome, 'REFUSED')}`;
+
+/** At the end of an import. An answer whose row was refused is not carried out, so its difference goes on waiting. */
+export async function settleAnswered(db: Db, importId: string): Promise<void> {
+  const isCarriedOut = sql`${is(d.answer, OUT_OF_DATE.value)}
+    OR ${d.answer} IS NOT NULL AND ${d.rowNo} NOT IN (SELECT ${ROW_IN_SHEET} ${refusedRowsOf(importId)})`;
+  await db.change(
+    sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = IF(${isCarriedOut}, ${d.importId}, NULL)
+         WHERE ${d.importId} = ${importId} AND COALESCE(${d.settledBy}, ${d.importId}) = ${d.importId}`,
+  );
+}
+
+/** Lets the rows wait that were refused with one of these codes. @param afterLineNo the import's last difference */
+export async function keepRefusedRows(
+  db: Db,
+  importId: string,
+  codes: readonly string[],
+  afterLineNo: number,
+): Promise<void> {
+  if (codes.length === 0) return;
+  const columns = columnNames(
+    ImportDifference,
+    'importId',
+    'lineNo',
+    'question',
+    'rowNo',
+    'stationNo',
+    'field',
+  );
+  await db.change(
+    sql`INSERT INTO ${tableName(ImportDifference)} (${columns})
+        SELECT ${r.importId}, ${afterLineNo} + ${r.rowNo}, ${r.code}, ${ROW_IN_SHEET}, ${STATION_NO}, ${WHOLE_ROW}
+        ${refusedRowsOf(importId)} AND ${r.code} IN (${codes}) AND ${STATION_NO} IS NOT NULL`,
+  );
+  await recordBooks(db, importId, afterLineNo + 1);
+}
+
+/** The stations whose rows an import has taken, left out as answered, or refused with one of these codes. */
+export async function listHandledStationNos(
+  db: Db,
+  importId: string,
+  codes: readonly string[],
+): Promise<Set<string | null>> {
+  const rows = await db.many(
+    sql`SELECT ${STATION_NO} ${AS.textOrNull('stationNo')} FROM ${r.by('PRIMARY')}
+         WHERE ${r.importId} = ${importId} AND (${isNot(r.outcome, 'REFUSED')} OR ${r.code} IN (${codes}))`,
+  );
+  return new Set(rows.map(({ stationNo }) => stationNo));
+}
