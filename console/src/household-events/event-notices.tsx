@@ -47,7 +47,9 @@ export function EventNotices({ platformStationId: id }: { platformStationId: str
 function Waiting({ event }: { event: HouseholdEvent }) {
   const { householdEvents: words, bankAccounts } = useTexts();
   const me = useMe();
-  const isOwn = me !== undefined && isSamePerson(event.requestedBy, me.name);
+  const isOwn =
+    me !== undefined &&
+    [event.requestedBy, event.uploadedBy].some((one) => one !== null && isSamePerson(one, me.name));
   return (
     <Alert
       type="warning"
@@ -87,7 +89,9 @@ function Facts({ event }: { event: HouseholdEvent }) {
           ? words.sold(happening.formerName ?? owner, happening.newOwner, formats.month(happening.fromMonth))
           : happening.kind === 'DIED'
             ? words.died(owner, happening.newOwner)
-            : words.closed(owner)}
+            : happening.kind === 'NAME_CORRECTED'
+              ? words.corrected(owner, happening.newOwner)
+              : words.closed(owner)}
       </div>
       <div>{card === null ? words.noCard : words.card(card.holder, card.lastFour, branchOf(card))}</div>
       <div>{words.filedBy(event.requestedBy, formats.time(event.createTime), event.reason)}</div>

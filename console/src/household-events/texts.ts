@@ -106,6 +106,11 @@ export const householdEvents = (t: Say, language: Language) => ({
     ),
   died: (owner: string, heir: string) =>
     t(`${owner} has died. All unpaid rent goes to ${heir}.`, `${owner}已去世，所有未付租金归${heir}。`),
+  corrected: (former: string, name: string) =>
+    t(
+      `The name ${former} is corrected to ${name}, who gets all unpaid rent. Approve only if this is the same person.`,
+      `姓名由${former}更正为${name}，所有未付租金归${name}。请核实确为同一人后再批准。`,
+    ),
   closed: (owner: string) => t(`The former card of ${owner} is held.`, `${owner}的原银行卡已止付。`),
   card: (holder: string, lastFour: string, bank: string) =>
     t(`New card: ${holder}, ending in ${lastFour}, ${bank}`, `新卡：${holder}，尾号 ${lastFour}，${bank}`),

@@ -102,7 +102,7 @@ export async function carryOut(
 function editOf(happening: Happening, owner: Period): PeriodEdit | null {
   if (happening.kind === 'CARD_CLOSED') return null;
   const value = happening.newOwner;
-  return happening.kind === 'DIED'
+  return happening.kind !== 'SOLD'
     ? { action: 'CORRECT', period: owner.fromMonth, value }
     : {
         action: 'NEW',
@@ -128,7 +128,12 @@ async function readMoney(
 }
 
 /** Of the owner concerned, and of the next one. */
-const ROLES = { SOLD: ['SELLER', 'BUYER'], DIED: ['HEIR'], CARD_CLOSED: ['OWNER'] } as const;
+const ROLES = {
+  SOLD: ['SELLER', 'BUYER'],
+  DIED: ['HEIR'],
+  CARD_CLOSED: ['OWNER'],
+  NAME_CORRECTED: ['OWNER'],
+} as const;
 
 async function nearestMonthOf(tx: Transaction, owners: Periods, owner: Period): Promise<string> {
   const month = laterMonth(shanghaiMonth(await readMonthTimeMs(tx)), owner.fromMonth ?? '');

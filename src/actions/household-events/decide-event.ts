@@ -22,6 +22,8 @@ import type { Author } from '../payees/account-audit.ts';
 import { type Approval, approveVersions } from '../payees/decide-accounts.ts';
 import { refuse } from '../payments/refusals.ts';
 import { setPaymentStop } from '../payments/stops/stop-payments.ts';
+import { settleEventNumbers } from '../register/event-numbers.ts';
+import { keepNumbersAfterRename } from '../register/write-details.ts';
 import { lockStations } from '../stations/change-history.ts';
 import { requireSecondPerson } from '../users/second-person.ts';
 import {
@@ -62,11 +64,17 @@ export function approveEvent(store: Store, id: string, approval: EventApproval):
   const { actor, reason } = approval;
   return store.transaction('approve household event', async (tx) => {
     const event = await lockEvent(tx, id);
-    requireSecondPerson('HOUSEHOLD_EVENT', [event.requestedBy], { name: actor });
+    for (const asker of [event.requestedBy, event.uploadedBy])
+      requireSecondPerson('HOUSEHOLD_EVENT', [asker], { name: actor });
     if (event.status === 'DONE') return event;
 
     const author = { actor, reason: reason ?? event.reason };
     const { payee, money, elsewhere } = await carryOutEvent(tx, event, author);
+    if (event.happening.kind === 'NAME_CORRECTED') {
+      const { platformStationId, ownerId, ownerName } = event;
+      await keepNumbersAfterRename(tx, [{ platformStationId, ownerId, ownerName: ownerName ?? '' }], author);
+    }
+    await settleEventNumbers(tx, event, 'DONE');
     const [refusal] = payee?.status === 'WAITING' ? await approveVersions(tx, [payee], approval) : [];
     if (refusal !== undefined) throw refusal;
     await carryOutElsewhere(tx, event, elsewhere, { ...approval, ...author });
@@ -154,15 +162,24 @@ export function revealCard(store: Store, id: string, author: Author): Promise<st
 
 /** The audit calls it a withdrawal if the author has filed the request. @throws RefusedError */
 export function rejectEvent(store: Store, id: string, author: Author): Promise<StoredEvent> {
-  const { actor, reason } = author;
   return store.transaction('reject household event', async (tx) => {
     const event = await lockEvent(tx, id);
-    if (event.status === 'REJECTED') return event;
     if (event.status === 'DONE') throw refusals.decided();
-    await decideEventIfWaiting(tx, id, { status: 'REJECTED', decidedBy: actor, decisionReason: reason });
-    const isOwn = isSamePerson(event.requestedBy, actor);
-    return recordEvent(tx, id, isOwn ? 'HOUSEHOLD_EVENT_WITHDRAW' : 'HOUSEHOLD_EVENT_REJECT', author);
+    return event.status === 'REJECTED' ? event : rejectWaitingEvent(tx, event, author);
   });
+}
+
+/** The caller has read the event under its station's guard. */
+export async function rejectWaitingEvent(
+  tx: Transaction,
+  event: StoredEvent,
+  author: Author,
+): Promise<StoredEvent> {
+  const [{ id }, { actor, reason }] = [event, author];
+  await settleEventNumbers(tx, event, 'REJECTED');
+  await decideEventIfWaiting(tx, id, { status: 'REJECTED', decidedBy: actor, decisionReason: reason });
+  const isOwn = isSamePerson(event.requestedBy, actor);
+  return recordEvent(tx, id, isOwn ? 'HOUSEHOLD_EVENT_WITHDRAW' : 'HOUSEHOLD_EVENT_REJECT', author);
 }
 
 async function lockEvent(tx: Transaction, id: string): Promise<StoredEvent> {

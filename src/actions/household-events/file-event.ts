@@ -7,7 +7,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Happening, ShownCard } from '../../domain/household-events/household-event.ts';
-import { alsoAtOf } from '../../domain/household-events/household-event.ts';
+import { alsoAtOf, makesCardUnusable } from '../../domain/household-events/household-event.ts';
 import { lastFourOf, maskedAccount } from '../../domain/masked.ts';
 import { faultsOfDetails, readDetails } from '../../domain/payees/account-checks.ts';
 import type { AccountDetails } from '../../domain/payees/bank-account.ts';
@@ -36,47 +36,53 @@ import { listPayeesOf, lockCardsElsewhere } from './other-roofs.ts';
 import * as refusals from './refusals.ts';
 
 type Filer = Author & { readonly reason: string };
+type Filed = { readonly isNew: boolean; readonly event: StoredEvent };
 
 /** @returns with `isNew` false, the event that this request repeats @throws RefusedError; then nothing was changed */
-export function fileEvent(
-  store: Store,
-  written: ReportedEvent,
-  filer: Filer,
-): Promise<{ readonly isNew: boolean; readonly event: StoredEvent }> {
+export function fileEvent(store: Store, written: ReportedEvent, filer: Filer): Promise<Filed> {
   const report = { ...written, card: written.card && checkCard(written.card) };
-  const { platformStationId, happening, card } = report;
-  return store.transaction('file household event', async (tx) => {
-    await lockStations(tx, [report]);
-    const owner = getOwnerConcerned(await getOwners(tx, platformStationId), happening);
-    const payees = await listPayeesOf(tx, platformStationId, owner.id!);
-    const earlier = await listEventsOfStation(tx, platformStationId);
-    const [last] = earlier;
-    if (last !== undefined && isRepeat(tx, report, last, owner, payees)) return { isNew: false, event: last };
-    if (last?.status === 'WAITING') throw refusals.anotherWaits();
-    if (happening.kind === 'CARD_CLOSED' && payees.every(({ status }) => status === 'WAITING'))
-      throw refusals.noCard();
+  return store.transaction('file household event', (tx) => fileReport(tx, report, filer, null));
+}
 
-    const stopTime = happening.kind === 'CARD_CLOSED' ? null : await placeStop(tx, report, earlier, filer);
-    const elsewhere = await lockCardsElsewhere(tx, happening, owner, payees);
-    if (alsoAtOf(happening).some((id) => !elsewhere.some(({ subjectId }) => subjectId === id)))
-      throw refusals.otherCard();
-    await holdCards(tx, happening, [...payees, ...elsewhere], filer);
-    await tryOut(tx, (trial) => carryOut(trial, report, filer, filer.actor));
-    const id = await insertEvent(tx, {
-      platformStationId,
-      happening,
-      ownerId: owner.id!,
-      ownerName: owner.value,
-      card: card && shownCardOf(card),
-      sealedNumber: card && sealNumber(requireKeys(tx), card.accountNo).sealedNumber,
-      stopTime,
-      reason: filer.reason,
-      // A hold alone leaves nothing to approve.
-      status: happening.kind === 'CARD_CLOSED' && card === null ? 'DONE' : 'WAITING',
-      requestedBy: filer.actor,
-    });
-    return { isNew: true, event: await recordEvent(tx, id, 'HOUSEHOLD_EVENT_FILE', filer) };
+/** @param uploadedBy of the ledger, if the report comes from one @throws RefusedError */
+export async function fileReport(
+  tx: Transaction,
+  report: ReportedEvent,
+  filer: Filer,
+  uploadedBy: string | null,
+): Promise<Filed> {
+  const { platformStationId, happening, card } = report;
+  await lockStations(tx, [report]);
+  const owner = getOwnerConcerned(await getOwners(tx, platformStationId), happening);
+  const payees = await listPayeesOf(tx, platformStationId, owner.id!);
+  const earlier = await listEventsOfStation(tx, platformStationId);
+  const [last] = earlier;
+  if (last !== undefined && isRepeat(tx, report, last, owner, payees)) return { isNew: false, event: last };
+  if (last?.status === 'WAITING') throw refusals.anotherWaits();
+  if (happening.kind === 'CARD_CLOSED' && payees.every(({ status }) => status === 'WAITING'))
+    throw refusals.noCard();
+
+  const stopTime = happening.kind === 'CARD_CLOSED' ? null : await placeStop(tx, report, earlier, filer);
+  const elsewhere = await lockCardsElsewhere(tx, happening, owner, payees);
+  if (alsoAtOf(happening).some((id) => !elsewhere.some(({ subjectId }) => subjectId === id)))
+    throw refusals.otherCard();
+  await holdCards(tx, happening, [...payees, ...elsewhere], filer);
+  await tryOut(tx, (trial) => carryOut(trial, report, filer, filer.actor));
+  const id = await insertEvent(tx, {
+    platformStationId,
+    happening,
+    ownerId: owner.id!,
+    ownerName: owner.value,
+    card: card && shownCardOf(card),
+    sealedNumber: card && sealNumber(requireKeys(tx), card.accountNo).sealedNumber,
+    stopTime,
+    reason: filer.reason,
+    // A hold alone leaves nothing to approve.
+    status: happening.kind === 'CARD_CLOSED' && card === null ? 'DONE' : 'WAITING',
+    requestedBy: filer.actor,
+    uploadedBy,
   });
+  return { isNew: true, event: await recordEvent(tx, id, 'HOUSEHOLD_EVENT_FILE', filer) };
 }
 
 function checkCard(written: AccountDetails): AccountDetails {
@@ -129,7 +135,7 @@ export async function holdCards(
   payees: readonly StoredVersion[],
   author: Author,
 ): Promise<void> {
-  if (happening.kind === 'SOLD') return;
+  if (!makesCardUnusable(happening)) return;
   const unusable = payees.filter(({ holder }) => happening.kind !== 'DIED' || holder !== happening.newOwner);
   await holdPayees(
     tx,

@@ -1,6 +1,6 @@
 /** A closed card, or that of a dead holder, is unusable at every roof that has it (HAP-10). */
 
-import type { Happening } from '../../domain/household-events/household-event.ts';
+import { type Happening, makesCardUnusable } from '../../domain/household-events/household-event.ts';
 import { isSameName } from '../../domain/payments/results/row-doubts.ts';
 import type { Period } from '../../domain/stations/edit-periods.ts';
 import type { Db } from '../../store/db.ts';
@@ -25,7 +25,7 @@ export async function lockCardsElsewhere(
   owner: Period,
   payees: readonly StoredVersion[],
 ): Promise<StoredVersion[]> {
-  if (happening.kind === 'SOLD') return [];
+  if (!makesCardUnusable(happening)) return [];
   const unusable = payees.filter(
     (one) =>
       isInForce(one) && (happening.kind === 'CARD_CLOSED' || isSameName(one.holder, owner.value ?? '')),

@@ -6,7 +6,7 @@
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
 import type { Db } from '../../store/db.ts';
-import { listDoneEvents } from '../../store/household-events/household-events.ts';
+import { listEventsOfStations } from '../../store/household-events/household-events.ts';
 import type { NamedMapping } from '../../store/stations/named.ts';
 import { listCompanyChanges, listOwnerChanges } from '../../store/stations/periods.ts';
 
@@ -27,7 +27,9 @@ export async function refuseOutdatedRows(db: Db, rows: readonly CorrectingRow[])
   );
   const renamedIds = renaming.map(({ station }) => station!.id);
   const owners = await listOwnerChanges(db, renamedIds);
-  const deaths = (await listDoneEvents(db, renamedIds)).filter(({ happening }) => happening.kind === 'DIED');
+  const deaths = (await listEventsOfStations(db, renamedIds, ['DONE'])).filter(
+    ({ happening }) => happening.kind === 'DIED',
+  );
   for (const { station, householdName, faults } of renaming) {
     const sale = owners.get(station!.id)?.findLast(({ formerName }) => formerName === householdName);
     if (sale !== undefined) faults.push(outdated({ en: 'owner', zh: '户主' }, sale.fromMonth));

@@ -69,12 +69,16 @@ const happening = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('CARD_CLOSED'), ownerId, alsoAt }),
 ]);
 
+const nameCorrection = z
+  .strictObject({ kind: z.literal('NAME_CORRECTED'), ownerId, newOwner: name })
+  .meta({ description: 'From a ledger that corrects a name, and has another card or ID number too.' });
+
 const event = namedSchema(
   'HouseholdEvent',
   z.strictObject({
     id,
     platformStationId: id,
-    happening,
+    happening: z.discriminatedUnion('kind', [...happening.options, nameCorrection]),
     ownerName: text.nullable().meta({ description: 'The owner concerned, as named at the filing.' }),
     card: z
       .strictObject({ holder: text, lastFour: text, bankName: text, bankCode: text.nullable() })
@@ -84,6 +88,7 @@ const event = namedSchema(
     reason: text,
     status: z.enum(HOUSEHOLD_EVENT_STATUSES),
     requestedBy: text,
+    uploadedBy: text.nullable().meta({ description: 'Of the ledger, if the request comes from one.' }),
     createTime: instant,
     decidedBy: text.nullable(),
     decidedTime: instant.nullable(),

@@ -16,7 +16,7 @@ export const HOUSEHOLD_EVENTS_WAITING = {
         count: 1,
         subject: { en: owner + en, zh: owner + zh },
         since: isoInstant(event.createTime),
-        except: [event.requestedBy],
+        except: [...new Set([event.requestedBy, event.uploadedBy ?? event.requestedBy])],
         to: `/own-stations/${platformStationId}`,
       };
     }),

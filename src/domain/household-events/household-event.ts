@@ -5,10 +5,11 @@ import type { Words } from '../words.ts';
 export const HOUSEHOLD_EVENT_KINDS = ['SOLD', 'DIED', 'CARD_CLOSED'] as const;
 export type HouseholdEventKind = (typeof HOUSEHOLD_EVENT_KINDS)[number];
 
-export const HOUSEHOLD_EVENT_WORDS: Words<HouseholdEventKind> = {
+export const HOUSEHOLD_EVENT_WORDS: Words<Happening['kind']> = {
   SOLD: { en: 'The house was sold', zh: '房屋已出售' },
   DIED: { en: 'The owner has died', zh: '户主已去世' },
   CARD_CLOSED: { en: 'The card is closed or replaced', zh: '银行卡注销或更换' },
+  NAME_CORRECTED: { en: 'Name corrected, with another card or ID', zh: '更正姓名并更换银行卡或身份证号' },
 };
 
 /** A withdrawn request is `REJECTED` too. */
@@ -36,10 +37,17 @@ interface OfOwner {
   readonly alsoAt?: string[] | undefined;
 }
 
-export type Happening =
+/** Only the review of a ledger files `NAME_CORRECTED` (CHG-3). */
+export type OwnerHappening =
   | Sale
   | (OfOwner & { readonly kind: 'DIED'; readonly newOwner: string })
-  | (OfOwner & { readonly kind: 'CARD_CLOSED' });
+  | (OfOwner & { readonly kind: 'NAME_CORRECTED'; readonly newOwner: string });
+
+export type Happening = OwnerHappening | (OfOwner & { readonly kind: 'CARD_CLOSED' });
+
+export function makesCardUnusable({ kind }: Happening): boolean {
+  return kind === 'DIED' || kind === 'CARD_CLOSED';
+}
 
 /** A card without its whole number. */
 export type ShownCard = Omit<AccountDetails, 'accountNo'> & { readonly lastFour: string };

@@ -33,5 +33,7 @@ export const HouseholdEvent = defineTable({
     decidedBy: text(80).nullable(),
     decidedTime: instant().nullable(),
     decisionReason: text(500).nullable(),
+    /** Of the ledger, if the request comes from one. */
+    uploadedBy: text(80).nullable(),
   },
 });

@@ -6,7 +6,7 @@ import { jsonOrNull } from '../text-in-sql.ts';
 
 const e = alias(HouseholdEvent, 'e');
 
-const EVENT = sql`${pick(e, 'id', 'platformStationId', 'happening', 'ownerId', 'ownerName', 'card', 'sealedNumber')},
+const EVENT = sql`${pick(e, 'id', 'platformStationId', 'happening', 'ownerId', 'ownerName', 'card', 'sealedNumber', 'uploadedBy')},
   ${pick(e, 'stopTime', 'reason', 'status', 'requestedBy', 'createTime', 'decidedBy', 'decidedTime', 'decisionReason')}`;
 export type StoredEvent = RowOf<typeof EVENT>;
 
@@ -32,11 +32,15 @@ export function listWaitingEvents(db: Db): Promise<StoredEvent[]> {
   );
 }
 
-export async function listDoneEvents(db: Db, stationIds: readonly string[]): Promise<StoredEvent[]> {
+export async function listEventsOfStations(
+  db: Db,
+  stationIds: readonly string[],
+  statuses: readonly StoredEvent['status'][],
+): Promise<StoredEvent[]> {
   if (stationIds.length === 0) return [];
   return db.many(
     sql`SELECT ${EVENT} FROM ${e.by('idx_household_event_station')}
-         WHERE ${e.platformStationId} IN (${stationIds}) AND ${is(e.status, 'DONE')}`,
+         WHERE ${e.platformStationId} IN (${stationIds}) AND ${is(e.status, statuses)}`,
   );
 }
 

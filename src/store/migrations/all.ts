@@ -86,6 +86,7 @@ import { Migration20270320DutiesAndKeys } from './20270320-duties-and-keys.ts';
 import { Migration20270401AcceptedAmounts } from './20270401-accepted-amounts.ts';
 import { Migration20270405HouseholdRegister } from './20270405-household-register.ts';
 import { Migration20270410ImportDifferences } from './20270410-import-differences.ts';
+import { Migration20270415EventUploaders } from './20270415-event-uploaders.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -174,4 +175,5 @@ export const migrations = [
   Migration20270401AcceptedAmounts,
   Migration20270405HouseholdRegister,
   Migration20270410ImportDifferences,
+  Migration20270415EventUploaders,
 ];
