@@ -72,7 +72,8 @@ const actionsMayUse = {
   ledger: ['events', 'statements'],
   payments: ['ledger', 'stations', 'events', 'payees', 'users'],
   payees: ['users'],
-  stations: ['register', 'ledger', 'statements', 'payees', 'rent-plans'],
+  // The review of a ledger files household events.
+  stations: ['household-events', 'register', 'ledger', 'statements', 'payees', 'rent-plans'],
   bank: ['payments', 'ledger', 'events', 'users'],
   bulk: ['ledger'],
   // A file of stations may bring plans, and a file of plans names its stations as that one does.

@@ -215,7 +215,8 @@ async function findNamed(
 /** With the month of a change, household and company correct nothing. Only a new mapping takes its company as usual. */
 function takeChange(row: Row): Row {
   const { cells, station, partner, mapping, company } = row;
-  const { changeFromMonth: fromMonth, householdName } = cells;
+  const fromMonth = cells.changeFromMonth ?? (row.row as StationRow).movesFromMonth ?? null;
+  const householdName = cells.changeFromMonth === null ? null : cells.householdName;
   if (fromMonth === null || row.faults.length > 0) return row;
   if (station === null || (householdName ?? company) === null) return { ...row, faults: [NOTHING_TO_CHANGE] };
   const isNewMapping = partner !== null && mapping === null;
@@ -230,7 +231,7 @@ function takeChange(row: Row): Row {
   };
   return {
     ...row,
-    cells: { ...cells, householdName: null },
+    cells: householdName === null ? cells : { ...cells, householdName: null },
     company: isNewMapping ? company : null,
     change,
   };

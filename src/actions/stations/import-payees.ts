@@ -4,7 +4,7 @@ import type { AccountKind } from '../../domain/payees/bank-account.ts';
 import { fault, NO_STATION_NAMED } from '../../domain/stations/naming-faults.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import type { Store } from '../../store/store.ts';
-import type { CheckedRow, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
+import type { CheckedRow, ImportContext, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
 import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts.ts';
 import {
   changesOfPayee,
@@ -20,6 +20,7 @@ import {
 } from '../payees/payee-rows.ts';
 import { findMappings, findStations, type Named, type NamingCells, refusalOf } from './find-named.ts';
 import { readRow } from './mapping-rows.ts';
+import { reviewPayeeRows } from './review/cards.ts';
 import {
   COMPARED_HOUSEHOLD_COLUMN,
   COMPARED_HOUSEHOLD_HINT,
@@ -69,9 +70,9 @@ export const payeesKind: StepwiseKind<Column, AccountRequest> = {
 
   admit: async (store) => void requireKeys(store),
 
-  async *check(store, { partnerOrgId }, table) {
+  async *check(store, context, table) {
     const inFile = new PayeesInFile(store);
-    for await (const rows of table.rows()) yield await checkRows(store, partnerOrgId, rows, inFile);
+    for await (const rows of table.rows()) yield await checkRows(store, context, rows, inFile);
   },
 
   write: writePayees,
@@ -79,14 +80,14 @@ export const payeesKind: StepwiseKind<Column, AccountRequest> = {
 
 async function checkRows(
   store: Store,
-  partnerOrgId: string | null,
+  context: ImportContext,
   tableRows: readonly TableRow<Column>[],
   inFile: PayeesInFile,
 ): Promise<CheckedRow<Column, AccountRequest>[]> {
   const read = tableRows.map((row) => readRow(COLUMNS, row));
   const stations = await findStationIds(
     store,
-    partnerOrgId,
+    context.partnerOrgId,
     read.map(({ cells }) => cells),
   );
   const rows = read.map(({ row, faults }, at) => {
@@ -94,7 +95,18 @@ async function checkRows(
     const { found: subjectId, faults: ofStation } = stations[at]!;
     return { row, faults: [...faults, ...ofStation, ...ofPayee], payee, subjectId };
   });
-  return judgeAccountRows(store, 'PAYEE', rows, inFile);
+  const withheld = await reviewPayeeRows(
+    store,
+    context,
+    rows.filter(({ faults }) => faults.length === 0),
+  );
+  const judged = await judgeAccountRows(
+    store,
+    'PAYEE',
+    rows.filter(({ row }) => !withheld.has(row)),
+    inFile,
+  );
+  return rows.map(({ row }) => ({ row, verdict: withheld.get(row) ?? judged.shift()!.verdict }));
 }
 
 /** @param read a row without faults has its account and its subject */

@@ -22,6 +22,16 @@ import { checkStationRows } from './check-station-rows.ts';
 import { findStations } from './find-named.ts';
 import { writeRowChanges } from './history-rows.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
+import { warningsOfEnds } from './review/end-columns.ts';
+import { checkWithReview, withDecisions } from './review/review-ledger.ts';
+import {
+  EVENT_WAITS,
+  fileRowEvents,
+  isEventChange,
+  listRowsOfChangedOwners,
+  OWNER_CHANGED,
+  undoEvents,
+} from './review/row-events.ts';
 import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './station-row-payees.ts';
 import { checkWithPlans, readStationTable } from './station-row-plans.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
@@ -38,7 +48,11 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS },
   readTable: readStationTable,
   needsKey: hasPayees,
-  warningsOf: (layout) => [...warningsOfPayees(layout), ...warningsOfStart(layout)],
+  warningsOf: (layout) => [
+    ...warningsOfPayees(layout),
+    ...warningsOfStart(layout),
+    ...warningsOfEnds(layout),
+  ],
   hints: {
     ...MAPPING_HINTS,
     ...PAYEE_HINTS,
@@ -74,15 +88,22 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   },
 
   check: (store, context, table) =>
-    checkWithPlans(store, context, table, (withoutPlans) =>
-      checkWithPayees(store, context, withoutPlans, (rows) => checkStationRows(store, context, rows)),
+    withDecisions(
+      checkWithPlans(store, context, table, (withoutPlans) =>
+        checkWithPayees(store, context, withoutPlans, (withPayees) =>
+          checkWithReview(store, context, withPayees, (rows) => checkStationRows(store, context, rows)),
+        ),
+      ),
     ),
 
   async undo(tx, context, changes) {
-    const roofs = changes.filter((one) => !isPlanChange(one)) as RoofChange[];
+    const roofs = changes.filter((one) => !isPlanChange(one) && !isEventChange(one)) as RoofChange[];
     const ends = roofs.length === 0 ? [] : await undoRoofs(tx, context, roofs);
     const ofPlans = await undoPlans(tx, context, changes.filter(isPlanChange));
-    return changes.map((one) => (isPlanChange(one) ? ofPlans : ends).shift()!);
+    const ofEvents = await undoEvents(tx, context, changes.filter(isEventChange));
+    return changes.map(
+      (one) => (isPlanChange(one) ? ofPlans : isEventChange(one) ? ofEvents : ends).shift()!,
+    );
   },
 
   write(tx, context, rows) {
@@ -156,6 +177,8 @@ async function writeRows(
         : [{ key: partnerStationGuard(mapping.partnerOrgId, mapping.partnerStationNo) }]),
     ]),
   );
+
+  for (const row of await listRowsOfChangedOwners(tx, all)) refuse(row, OWNER_CHANGED);
 
   const idOf = await ensureCompanies(
     tx,
@@ -238,4 +261,12 @@ async function writeRows(
     return found === null ? [] : { ...row.plan!, platformStationId: found.id };
   });
   await writePlans(tx, context, plans);
+
+  const withEvent = open().filter(({ event }) => event !== undefined);
+  await fileRowEvents(tx, context, withEvent);
+  for (const row of withEvent)
+    ends.set(row, {
+      outcome: ends.get(row)?.outcome === 'CREATED' ? 'CREATED' : 'CHANGED',
+      note: EVENT_WAITS,
+    });
 }

@@ -1,5 +1,5 @@
 /** The optional rent plans in a file of stations. They are read only if a person asks for it (IMP-19). */
-import { findAnswer, option, takesLikely } from '../../domain/imports/doubt.ts';
+import { findAnswer, isReview, option, takesLikely } from '../../domain/imports/doubt.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import type { PaymentCycle } from '../../domain/ledger/payment-terms.ts';
 import { dayOf, laterMonth } from '../../domain/month.ts';
@@ -18,6 +18,7 @@ import {
 import { type FilePlan, judgePlans, refusalOfPlan } from '../rent-plans/import/rent-plan-rows.ts';
 import { beginWithPeriods, findStoredStarts } from './books-begin.ts';
 import { findStations } from './find-named.ts';
+import { END_COLUMNS } from './review/end-columns.ts';
 import { mapRows } from './station-row-payees.ts';
 import {
   STATION_COLUMNS,
@@ -57,7 +58,8 @@ export async function readStationTable(read: ReadColumns, options: ReadOptions):
     layout: { ...table.layout, questions: [...(table.layout.questions ?? []), question] },
   });
   if (options.answers?.RENT_PLANS !== 'take') {
-    const table = await read(STATION_COLUMNS, options);
+    const readsEnds = isReview(options.answers) && options.answers?.RENT_PLANS !== 'skip';
+    const table = await read({ ...STATION_COLUMNS, ...(readsEnds && END_COLUMNS) }, options);
     const { columns } = table.layout;
     const hasAmounts = leaseColumnsOf(table.layout, options).some(
       ({ name, at }) => name !== 'panels' && columns[at]!.samples.length > 0,
@@ -106,7 +108,7 @@ export async function* checkWithPlans(
     const isOpen =
       questions?.some(({ code }) => code === RENT_PLANS.code) && findAnswer(RENT_PLANS, answers) === null;
     for await (const checked of checkStations(table as Table<StationColumn>))
-      yield isOpen ? checked.map(asPossibleStep) : checked;
+      yield await addPlans(store, context, isOpen ? checked.map(asPossibleStep) : checked);
     return;
   }
   const { plans, billFromMonth } = await readPlans(
@@ -122,9 +124,9 @@ export async function* checkWithPlans(
   const currentMonth = await readCurrentMonth(store);
   const mayMove = takesLikely(answers) && context.statements.billFromMonth !== undefined;
   const storedStarts = await findStoredStarts(store, mayMove ? [...plans.values()] : []);
-  const forStations = (row: TableRow): StationRow<string> => {
-    const { cells, faults, rowNo } = row;
-    const plan = planOf(row);
+  const forStations = (given: TableRow): StationRow<string> => {
+    const row = { ...given, plan: planOf(given) };
+    const { cells, faults, rowNo, plan } = row;
     if (plan && (refusalOfPlan(plan, rowNo) || isStep(row, plan)))
       return { ...row, faults: [...faults, LEFT_OUT] };
     if (hasStart || (context.partnerOrgId ?? cells.partnerName) === null) return row;
@@ -141,15 +143,16 @@ export async function* checkWithPlans(
     };
   };
   for await (const checked of checkStations(mapRows(table, forStations) as Table<StationColumn>))
-    yield await addPlans(store, context, checked, planOf);
+    yield await addPlans(store, context, checked);
 }
 
 async function addPlans(
   store: Store,
   context: ImportContext,
   checked: readonly Checked[],
-  planOf: (row: TableRow) => FilePlan | undefined,
-): Promise<Checked[]> {
+): Promise<readonly Checked[]> {
+  const planOf = (row: StationRow) => row.plan;
+  if (!checked.some(({ row }) => planOf(row))) return checked;
   const names = checked.map(({ row: { cells } }) =>
     cells.platformStationId === null ? cells : { ...cells, platformStationNo: null },
   );

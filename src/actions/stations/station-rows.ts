@@ -4,10 +4,11 @@ import type { StationRequest } from '../../domain/stations/station.ts';
 import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import { PAYEE_COLUMNS, type PayeeRequest } from '../payees/payee-rows.ts';
-import type { RowPlan } from '../rent-plans/import/rent-plan-rows.ts';
+import type { FilePlan, RowPlan } from '../rent-plans/import/rent-plan-rows.ts';
 import type { WantedCompany } from './change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from './history-rows.ts';
 import { MAPPING_COLUMNS } from './mapping-rows.ts';
+import type { ReviewedRequest } from './review/row-events.ts';
 import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
 
 const { projectCompanyName, activeFromMonth, activeToMonth, ...rareMappingColumns } = MAPPING_COLUMNS;
@@ -39,9 +40,13 @@ export type StationRow<Name extends string = StationColumn> = TableRow<Name> & {
     readonly activeToMonth: string | undefined;
     readonly beganIn: string | undefined;
   };
+  /** The plan to which the row belongs. */
+  readonly plan?: FilePlan | undefined;
+  /** Like "New from", but only for the project company (CHG-7). */
+  readonly movesFromMonth?: string | undefined;
 };
 
-export interface StationRowRequest {
+export interface StationRowRequest extends ReviewedRequest {
   /** The id is null if the station did not exist at the check. */
   readonly named: { readonly platformStationId: string | null; readonly platformStationNo: string };
   /** Null if the row names none. It is created if it does not exist. */

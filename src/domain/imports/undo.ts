@@ -75,6 +75,10 @@ const OBSTACLES = {
     en: 'A payee from this import was approved. Correct station and payee on the station’s page.',
     zh: '此次导入的收款账户已获批准。请在电站页面上更正电站和收款账户。',
   },
+  EVENT_APPROVED: {
+    en: 'A second clerk has approved this change of owner. Correct it or take it back on the station’s page.',
+    zh: '此项户主变更已获另一位财务批准。请在电站页面上更正或撤销。',
+  },
   HAS_PLAN: {
     en: 'The station has a rent plan. If this undo removes the plan, undo the import once more afterwards.',
     zh: '该电站有租金计划。如果本次撤销会删除该计划，请在完成后再撤销一次。',

@@ -50,7 +50,9 @@ export function judgeEntry<Stored extends Version>(
   const ownerId = ownerIdIn(changes, fromMonth);
   const inForce = [...new Map(live.map((one) => [one.ownerId, one])).values()].find(
     (one) =>
-      (entry.fromMonth === null || one.ownerId === ownerId) && isOwners(one, changes) && isSame(one, entry),
+      (entry.fromMonth === null || one.ownerId === ownerId) &&
+      isOwners(one, changes) &&
+      isSameAccount(one, entry),
   );
   if (inForce !== undefined) return { outcome: 'UNCHANGED', inForce };
   if (entry.fromMonth === null && changes.length > 0) return { outcome: 'MONTH_NEEDED' };
@@ -81,7 +83,7 @@ export function namesLaterOwner({ ownerId, holder }: Version, owners: Periods): 
   return at >= 0 && owners.slice(at).findIndex(({ value }) => value === holder) > 0;
 }
 
-function isSame(version: Version, entry: Entry): boolean {
+export function isSameAccount(version: Version, entry: Entry): boolean {
   return (
     !version.isGivenUp &&
     entry.fingerprints.includes(version.fingerprint) &&

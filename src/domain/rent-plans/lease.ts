@@ -89,7 +89,7 @@ export function readLease(row: LeaseRow, terms: LeaseTerms): Lease | RowRefusal 
 }
 
 /** Words such as 未解约 are no end. */
-function readEnd(text: string): string | null {
+export function readEnd(text: string): string | null {
   return /[0-9]/.test(text) ? readDay(text, true) : NO_END;
 }
 
@@ -240,7 +240,7 @@ const TWO_FIRST_DAYS = fault(
   '“Lease from” is not the first day of the “Term”. Correct the row, or leave one of the columns unread.',
   '“起租日期”与“租期”的起始日不同。请更正此行，或将其中一列设为不读取。',
 );
-const NO_LAST_DAY = fault(
+export const NO_LAST_DAY = fault(
   'INVALID_FIELD',
   '“Ended on” must be a date such as 2026-02-28.',
   '“解约日期”必须是日期，例如 2026-02-28。',

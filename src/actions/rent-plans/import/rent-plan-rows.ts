@@ -4,7 +4,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { findAnswer, leftOutNote, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import { findAnswer, isReview, leftOutNote, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import type { KeptChange } from '../../../domain/imports/undo.ts';
@@ -26,12 +26,14 @@ import { readCurrentMonth } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
 import { keepChanges } from '../../../store/imports/import-changes.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
+import { listStationsNamed } from '../../../store/stations/named.ts';
 import { listOrderedSince } from '../../../store/stations/withdrawals.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import type { ImportContext, RowVerdict, UndoContext, UndoEnd } from '../../imports/import-kind.ts';
 import { authorOf } from '../../stations/mapping-rows.ts';
 import { changePlans, previewPlans } from '../change-plans.ts';
+import { type ReviewedPlan, reviewPlans } from './review-plans.ts';
 
 export interface RowPlan {
   readonly after: RentPlan;
@@ -50,6 +52,8 @@ export interface FilePlan {
   /** The rows after the first that have added to the plan. */
   furtherRowNos?: readonly number[];
   namesMountings?: boolean;
+  /** With `answers=review`, for a station that exists. */
+  reviewed?: ReviewedPlan;
   /** For the station's further rows, once the first is judged. */
   verdict?: PlanVerdict;
 }
@@ -73,39 +77,44 @@ export interface PlannedStation {
 /** Only the first row of a station shows its change and its money. */
 export async function judgePlans(
   db: Db,
-  { statements: { billFromMonth: chosen, answers } }: ImportContext,
+  context: ImportContext,
   stations: readonly PlannedStation[],
 ): Promise<PlanVerdict[]> {
+  const { billFromMonth: chosen, answers } = context.statements;
   const currentMonth = await readCurrentMonth(db);
   const existing = new Map(stations.flatMap(({ id, plan }) => (id === null ? [] : [[id, plan]])));
-  const stored = await listPlans(db, [...existing.keys()]);
-  const requestOf = (id: string | null, { rows, billFromMonth }: FilePlan): RowPlan => {
-    const seen = planIn(stored.get(id ?? ''));
-    const dayBefore = addDays(rows[0]!.firstDay, -1);
-    const earlier = (seen?.rows ?? [])
-      .filter(({ firstDay }) => firstDay <= dayBefore)
-      .map((row) => (row.lastDay > dayBefore ? { ...row, lastDay: dayBefore } : row));
+  const unreviewed = () => [...existing].flatMap(([id, { reviewed }]) => (reviewed ? [] : id));
+  if (isReview(answers)) {
+    const named = await listStationsNamed(db, [], unreviewed());
+    await reviewPlans(db, context, currentMonth, new Map(named.map((one) => [existing.get(one.id)!, one])));
+  }
+  const stored = await listPlans(db, unreviewed());
+  const requestOf = (id: string | null, { rows, billFromMonth, reviewed }: FilePlan): RowPlan => {
+    const seen = reviewed?.seen ?? planIn(stored.get(id ?? ''));
     return {
       seen,
       after: {
-        rows: [...earlier, ...rows],
+        rows: reviewed?.rows ?? [...rowsBefore(seen, rows[0]!.firstDay), ...rows],
         billFromMonth:
           seen === null ? billFromMonth : earlierMonth(chosen ?? seen.billFromMonth, seen.billFromMonth),
       },
     };
   };
-  const requests = [...existing].map(([id, plan]) => ({
-    platformStationId: id,
-    ...requestOf(id, plan).after,
-  }));
-  const previews = existing.size === 0 ? [] : await previewPlans(db, requests);
+  const requests = [...existing].flatMap(([id, plan]) => {
+    const { seen, after } = requestOf(id, plan);
+    return isDeepStrictEqual(seen, after) ? [] : { platformStationId: id, ...after };
+  });
+  const previews = requests.length === 0 ? [] : await previewPlans(db, requests);
   return stations.map(({ plan, id, cycle = null }) => {
     if (plan.verdict !== undefined) return plan.verdict;
+    const unanswered = refusalOfDoubts(plan.reviewed?.doubts);
+    if (unanswered !== null) return { outcome: 'REFUSED', refusal: unanswered };
     const request = requestOf(id, plan);
     const preview = previews.find((one) => one.platformStationId === id);
     if (preview?.fault) return { outcome: 'REFUSED', refusal: preview.fault };
-    if (preview?.outcome === 'UNCHANGED') return { outcome: 'UNCHANGED' };
-    const doubt = doubtOf(request, plan, currentMonth);
+    if (id !== null && (preview === undefined || preview.outcome === 'UNCHANGED'))
+      return { outcome: 'UNCHANGED' };
+    const doubt = plan.reviewed ? null : doubtOf(request, plan, currentMonth);
     const asked = doubt && { question: REPLACES_PLAN };
     const answer = findAnswer(REPLACES_PLAN, answers);
     const refusal = doubt && refusalOfDoubts([{ ...doubt, answer }]);
@@ -121,6 +130,12 @@ export async function judgePlans(
       months: Object.fromEntries([...byMonth].map(([month, own]) => [month, addedRent(own)])),
     };
   });
+}
+
+function rowsBefore(plan: RentPlan | null, day: string): PlanRow[] {
+  return (plan?.rows ?? [])
+    .filter(({ firstDay }) => firstDay < day)
+    .map((row) => (row.lastDay < day ? row : { ...row, lastDay: addDays(day, -1) }));
 }
 
 const REPLACES_PLAN: Question = {
@@ -236,7 +251,7 @@ export async function undoPlans(
   );
 }
 
-const ENDED_BEFORE_START = fault(
+export const ENDED_BEFORE_START = fault(
   'PLAN_ENDS_BEFORE_START',
   'The lease was ended before it began.',
   '解约日期早于起租日期。',

@@ -1,0 +1,105 @@
+/** A roof whose number is not in the file: it has a new number there, or it is missing (CHG-9, CHG-10). */
+import { MISSING_ROOF } from '../../imports/difference.ts';
+import type { Doubt } from '../../imports/doubt.ts';
+import { maskCardNumbers } from '../../masked.ts';
+import { addMonths, daysOf } from '../../month.ts';
+import { type PlanRow, type RentPlan, rentOfMonth, rowText } from '../../rent-plans/rent-plan.ts';
+import { type BookedRoof, doubtAbout, type NamedStation } from './booked-roof.ts';
+import { hasNumberInForce, type WrittenCard } from './cards.ts';
+import { addedRentOf, isSameLease } from './leases.ts';
+import { NEW_NUMBER, ROOF_MISSING } from './questions.ts';
+
+interface NewRoof {
+  readonly lease: readonly PlanRow[];
+  readonly card: WrittenCard | null;
+  readonly partnerStationNo: string | null;
+}
+
+/**
+ * @param roof has the same owner as the new roof
+ * @returns 0 for a different roof, and more for a closer match
+ */
+export function resemblanceOf(
+  roof: BookedRoof,
+  stored: RentPlan | null,
+  { lease: written, card, partnerStationNo }: NewRoof,
+  currentMonth: string,
+): number {
+  const marks =
+    Number(card !== null && hasNumberInForce(roof, card)) +
+    Number(roof.mappings.some((one) => one.partnerStationNo === partnerStationNo));
+  if (stored === null || written.length === 0) return marks;
+  if (isSameLease({ stored, written, currentMonth })) return marks + 2;
+  // The price may have been edited together with the number.
+  const [was, now] = [stored.rows[0]!, written[0]!];
+  return was.firstDay === now.firstDay ? marks + Number(now.panels !== null && now.panels === was.panels) : 0;
+}
+
+export function doubtOfNumber(
+  station: NamedStation,
+  stationNo: string,
+  plan: RentPlan | null,
+  currentMonth: string,
+): Doubt {
+  const after = maskCardNumbers(stationNo);
+  const effect = plan && addedRentOf({ ...plan, rows: [] }, plan.rows, currentMonth);
+  const finding = {
+    en: `The file lacks this number, and has the same owner under the new number ${after}. As a second roof, it earns the rent a second time.`,
+    zh: `文件中没有此站号，而同一户主出现在新站号 ${after} 下。如作为另一个屋顶，将再计一份租金。`,
+  };
+  return doubtAbout(station, NEW_NUMBER, finding, {
+    field: 'platformStationNo',
+    before: station.stationNo,
+    after,
+    exactValue: stationNo,
+    effect,
+    options: { renumber: { effect: '0.00' }, second: { effect } },
+  });
+}
+
+/** A lease that ends by this day is not missed, so a roof is not asked about again after its lease was ended. */
+export const lastNoticeDayOf = (currentMonth: string): string => daysOf(addMonths(currentMonth, 2)).lastDay;
+
+export interface RunningRoof {
+  readonly id: string;
+  readonly partnerOrgId: string;
+  readonly projectCompanyId: string;
+}
+
+/**
+ * A file counts as the ledger of a partner or a project company if it has two thirds of their roofs. A file with several
+ * partners may also be the ledger of all roofs.
+ * @returns the ids of the other roofs
+ */
+export function findMissingRoofs<Roof extends RunningRoof>(
+  running: readonly Roof[],
+  isInFile: (roof: Roof) => boolean,
+): string[] {
+  const partners = new Set(running.filter(isInFile).map(({ partnerOrgId }) => partnerOrgId));
+  const inScope = partners.size > 1 ? running : running.filter((one) => partners.has(one.partnerOrgId));
+  const groups = [
+    inScope,
+    ...Map.groupBy(inScope, (one) => one.partnerOrgId).values(),
+    ...Map.groupBy(inScope, (one) => one.projectCompanyId).values(),
+  ];
+  const missing = groups.flatMap((group) => {
+    const absent = group.filter((one) => !isInFile(one));
+    return absent.length * 3 <= group.length ? absent : [];
+  });
+  return [...new Set(missing.map(({ id }) => id))];
+}
+
+export function doubtOfMissing(station: NamedStation, { rows }: RentPlan, currentMonth: string): Doubt {
+  const effect = rentOfMonth(rows, currentMonth) ?? '0.00';
+  const finding = {
+    en: `The roof is not in the file. Its rent goes on until the lease is ended, with ${effect} yuan in ${currentMonth}.`,
+    zh: `文件中没有此电站。租约终止前将继续计租，${currentMonth} 的租金为 ${effect} 元。`,
+  };
+  return doubtAbout(station, ROOF_MISSING, finding, {
+    field: MISSING_ROOF,
+    before: rows.map(rowText).join('; '),
+    after: null,
+    effect,
+    options: { end: { earliest: rows[0]!.firstDay, latest: lastNoticeDayOf(currentMonth) } },
+  });
+}

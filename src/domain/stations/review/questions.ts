@@ -1,0 +1,111 @@
+/** The questions about a file that differs from the books. None has a preset answer (CHG-1). */
+import { OUT_OF_DATE } from '../../imports/difference.ts';
+import { option } from '../../imports/doubt.ts';
+import type { Question } from '../../imports/question.ts';
+
+/** A change further ahead is a typing error, or a price step that the ledger must state itself. */
+export const CHANGE_MONTHS_AHEAD_MAX = 12;
+
+const CORRECTION = option('correct', 'A correction: the books were wrong', '更正：系统中原来录错了');
+
+export const OTHER_OWNER: Question = {
+  code: 'OTHER_OWNER',
+  text: { en: 'The file names another owner. What happened?', zh: '文件中的户主与系统不同，是什么原因？' },
+  options: [
+    option('spelling', 'The same person: correct the name', '是同一个人，更正姓名'),
+    { ...option('sale', 'A sale, from this month', '房屋已出售，自该账期起归买方'), takes: 'month' },
+    option('death', 'A death: this is the heir', '原户主已去世，此人是继承人'),
+    OUT_OF_DATE,
+  ],
+  isRowByRow: true,
+};
+
+export const OTHER_TERMS: Question = {
+  code: 'OTHER_TERMS',
+  text: {
+    en: 'The file has another price or panel count. Since when does it apply?',
+    zh: '文件中的单价或组件块数与系统不同，从何时起适用？',
+  },
+  options: [
+    CORRECTION,
+    { ...option('from', 'A change, from this date', '变更：自该日起适用'), takes: 'date' },
+    OUT_OF_DATE,
+  ],
+};
+
+export const OTHER_START: Question = {
+  code: 'OTHER_START',
+  text: {
+    en: 'The lease begins on another date in the file. Which date is right?',
+    zh: '文件中的起租日期与系统不同，以哪个为准？',
+  },
+  options: [CORRECTION, OUT_OF_DATE],
+};
+
+export const LEASE_ENDS: Question = {
+  code: 'LEASE_ENDS',
+  text: {
+    en: 'The file has an earlier end date. Does the lease end then?',
+    zh: '文件中的解约日期或到期日期早于系统中的到期日期，租约是否在该日终止？',
+  },
+  options: [option('take', 'End the lease on the file’s date', '按文件中的日期终止租约'), OUT_OF_DATE],
+};
+
+export const LEASE_RUNS_ON: Question = {
+  code: 'LEASE_RUNS_ON',
+  text: {
+    en: 'The lease runs longer in the file than in the books. Is rent owed for that time?',
+    zh: '文件中的租期比系统中的长，多出的时间是否计租？',
+  },
+  options: [option('take', 'Extend the lease to the file’s date', '按文件中的日期延长租约'), OUT_OF_DATE],
+};
+
+export const OTHER_COMPANY: Question = {
+  code: 'OTHER_COMPANY',
+  text: {
+    en: 'The file names another project company. Since when does it pay?',
+    zh: '文件中的项目公司与系统不同，从何时起由它付款？',
+  },
+  options: [
+    CORRECTION,
+    { ...option('from', 'A move, from this month', '划转：自该账期起'), takes: 'month' },
+    OUT_OF_DATE,
+  ],
+};
+
+export const FORMER_CARD: Question = {
+  code: 'FORMER_CARD',
+  text: {
+    en: 'The file has a card that was replaced or rejected in Rooftally. Should it be used again?',
+    zh: '文件中的银行卡已在系统中被更换或驳回，是否重新使用？',
+  },
+  options: [
+    option('take', 'Enter it again, for a second clerk to approve', '重新录入，由另一位财务批准'),
+    OUT_OF_DATE,
+  ],
+};
+
+export const NEW_NUMBER: Question = {
+  code: 'NEW_NUMBER',
+  text: {
+    en: 'A new station number has the owner and lease of an existing station. Is it the same roof?',
+    zh: '新站号的户主和租约与已有电站相同，是同一个屋顶吗？',
+  },
+  options: [
+    option('renumber', 'The same roof: change its number', '是同一屋顶，更改站号'),
+    option('second', 'A second roof, with its own rent', '是另一个屋顶，另计租金'),
+    OUT_OF_DATE,
+  ],
+};
+
+export const ROOF_MISSING: Question = {
+  code: 'ROOF_MISSING',
+  text: {
+    en: 'The ledger lacks roofs that still earn rent. Have their leases ended?',
+    zh: '台账中缺少仍在计租的电站，它们的租约是否已终止？',
+  },
+  options: [
+    { ...option('end', 'End the lease, with this last day', '终止租约，计租至该日'), takes: 'date' },
+    OUT_OF_DATE,
+  ],
+};
