@@ -1,14 +1,14 @@
 /** The reason that a person gives for a change, and the body of commands that take only a reason. */
 
 import { z } from 'zod';
-import { maskCardNumbers } from '../domain/masked.ts';
+import { maskPersonalNumbers } from '../domain/masked.ts';
 import { REASON_LENGTH_MAX } from '../domain/text-lengths.ts';
 import type { Operator } from './access/signed-in.ts';
 import { visibleText } from './body-fields.ts';
 
-/** Every viewer can read the audit, and a person may quote a card number (SEC-5). */
+/** Every viewer can read the audit, and a person may quote a card or phone number (SEC-5). */
 export const reasonForAudit = visibleText(REASON_LENGTH_MAX)
-  .overwrite(maskCardNumbers)
+  .overwrite(maskPersonalNumbers)
   .meta({ description: 'Why; kept in the audit.' });
 
 export const reasonBody = z.strictObject({ reason: reasonForAudit.optional() });

@@ -51,6 +51,8 @@ import { APPROVAL_ROUTES } from './payments/selection/double-payment-approvals.t
 import { SESSION_ROUTES } from './payments/selection/payment-sessions.ts';
 import { PAYMENT_STOP_ROUTES } from './payments/stops/payment-stops.ts';
 import { PUSH_ROUTES } from './pushes/pushes.ts';
+import { PHONE_ROUTES } from './register/phones.ts';
+import { REGISTER_ROUTES } from './register/register.ts';
 import { listDoubtful } from './released/doubtful-bills.ts';
 import { showErrands } from './released/errands.ts';
 import { MAPPING_IMPORT_ROUTES } from './released/mapping-imports.ts';
@@ -90,6 +92,8 @@ const DECLARED = [
   listMissingStationsRoute,
   ...STATION_LIST_ROUTES,
   ...NOTE_ROUTES,
+  ...REGISTER_ROUTES,
+  ...PHONE_ROUTES,
   ...TASK_ROUTES,
   ...MANUAL_RUN_ROUTES,
   ...STAGE_ROUTES,

@@ -29,6 +29,13 @@ export function maskCardNumbers(text: string): string {
   return maskNumbers(text, (digits) => ID_NUMBER.test(digits) || isCardNumber(digits));
 }
 
+const MOBILE_NUMBER = /(?<![\dA-Za-z])(?:\+?86)?1[3-9]\d[ -]?\d{4}[ -]?\d{4}(?!\.?\d)/g;
+
+/** Masks card, ID and mobile numbers. */
+export function maskPersonalNumbers(text: string): string {
+  return maskCardNumbers(text).replace(MOBILE_NUMBER, maskedAccount);
+}
+
 /** Masks the long numbers that `isSecret` chooses. It gets their plain digits. */
 export function maskNumbers(text: string, isSecret: (digits: string) => boolean): string {
   if (text.length < LONG_DIGITS || !MAY_HAVE_NUMBER.test(text)) return text;

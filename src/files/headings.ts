@@ -41,14 +41,14 @@ export class HeadingMatcher {
     { assignments = {}, remembered = {} }: Pick<ReadOptions, 'assignments' | 'remembered'> = {},
   ) {
     this.columns = columns;
-    const entries = Object.entries(columns);
+    const entries = Object.entries(columns).filter(([, { isReadByKind }]) => !isReadByKind);
     // A column's own headings are set last, so that they win over the further headings of another column.
     for (const [name, { otherHeadings = [] }] of entries)
       for (const heading of otherHeadings) this.#known.set(normaliseHeading(heading), name);
     for (const [name, { heading }] of entries)
       for (const text of [name, heading.en, heading.zh]) this.#known.set(normaliseHeading(text), name);
     const assign = (heading: string, name: string | null, isAssigned: boolean) => {
-      if (name === null || Object.hasOwn(columns, name))
+      if (name === null || entries.some(([known]) => known === name))
         this.#assigned.set(normaliseHeading(heading), { name, isAssigned });
     };
     // A choice between two known headings stays valid. Any other earlier choice must not silently beat a known heading.

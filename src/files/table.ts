@@ -34,6 +34,8 @@ export interface TableColumn {
   readonly isSecret?: boolean;
   /** The column has personal details. It is masked like an unread column (REG-5). */
   readonly isPrivate?: boolean;
+  /** No heading means this column for the reader. The kind of import takes it from the unread columns (REG-3). */
+  readonly isReadByKind?: boolean;
   /** The column has a bank's free texts. Long numbers in them are masked (SEC-2). */
   readonly quotesAccounts?: boolean;
   /** `-`, `/` and 无 are values here, as they are in a bank's free texts (FIL-10). */

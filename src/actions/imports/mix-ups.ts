@@ -50,7 +50,11 @@ function findOtherKind(chosen: ImportKindName, { columns, missing }: TableLayout
   const own = new HeadingMatcher(KINDS[chosen].columns);
   if (
     most < 3 ||
-    most <= columns.filter(({ name, heading }) => (name ?? own.findKnown(heading)) !== null).length
+    most <=
+      columns.filter(
+        ({ name, heading }) =>
+          (name ?? own.findKnown(heading)) !== null && !own.columns[name ?? '']?.isReadByKind,
+      ).length
   )
     return null;
   const words = fitting.filter(({ read }) => read === most).map(({ name }) => IMPORT_KIND_WORDS[name]);

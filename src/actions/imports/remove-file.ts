@@ -1,4 +1,5 @@
 /** Removes the stored file of an import for good. Its totals and masked receipts stay (SEC-4). */
+
 import { maskCardNumbers } from '../../domain/masked.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { deletePieces } from '../../store/imports/import-files.ts';
@@ -10,6 +11,7 @@ import type { Transaction } from '../../store/transaction.ts';
 import { KINDS } from './kinds.ts';
 import { maskOlderImport } from './mask-older-import.ts';
 import { fileInUse, fileNotKept, noSuchImport } from './refusals.ts';
+import { removePrivateCells } from './reseal-import.ts';
 import { withoutPrivateSamples } from './samples.ts';
 
 /** A second request changes nothing. @throws RefusedError */
@@ -38,6 +40,7 @@ export async function removeImportFile(
   });
   // The receipts of an earlier release repeat every cell of the file.
   await maskOlderImport(store, importId);
+  await removePrivateCells(store, importId);
 }
 
 /** A check reads the file. A push reads it again, also when its stopped task is resumed. */

@@ -47,13 +47,29 @@ export async function giveUpImport(store: Store, importId: string, isLost: IsLos
   await markLostPieces(store, importId, isLost);
 }
 
-async function rewriteNumbers(
+/** A row that was never written still has the personal details of its file (REG-7). */
+export async function removePrivateCells(store: Store, importId: string): Promise<void> {
+  const stored = await lockImport(store, importId);
+  if (stored !== null)
+    await rewriteRequests(store, stored, (name, value) => (name === 'privateCells' ? {} : value));
+}
+
+/** A kind keeps an encrypted value in a field `sealedNumber`, anywhere in the request of its row. */
+function rewriteNumbers(
   store: Store,
   stored: StoredImport,
   rewrite: (text: string) => string,
 ): Promise<boolean> {
+  return rewriteRequests(store, stored, (name, value) =>
+    name === 'sealedNumber' ? rewrite(value as string) : value,
+  );
+}
+
+type Replacer = (name: string, value: unknown) => unknown;
+
+async function rewriteRequests(store: Store, stored: StoredImport, rewrite: Replacer): Promise<boolean> {
   let hasChanged = false;
-  for (let after: number | null = maskOf(stored).hasAccounts ? 0 : null; after !== null; ) {
+  for (let after: number | null = maskOf(stored).hasSealedCells ? 0 : null; after !== null; ) {
     const afterRowNo: number = after;
     const step = await store.transaction('encrypt import rows', (tx) =>
       rewriteNextRows(tx, stored.id, afterRowNo, rewrite),
@@ -73,19 +89,16 @@ async function resealSamples(tx: Transaction, importId: string, key: SecretKey):
   return true;
 }
 
-/** A kind keeps an account number in a field `sealedNumber`, anywhere in the request of its row. */
 async function rewriteNextRows(
   tx: Transaction,
   importId: string,
   afterRowNo: number,
-  rewrite: (text: string) => string,
+  rewrite: Replacer,
 ): Promise<{ readonly lastRowNo: number | null; readonly hasChanged: boolean }> {
   await lockImport(tx, importId);
   const rows = await listRequests(tx, importId, { afterRowNo, limit: ROWS_PER_STEP });
   const changed = rows.flatMap(({ rowNo, requested }) => {
-    const resealed = JSON.stringify(requested, (name, value) =>
-      name === 'sealedNumber' ? rewrite(value) : value,
-    );
+    const resealed = JSON.stringify(requested, rewrite);
     return resealed === JSON.stringify(requested) ? [] : [{ rowNo, requested: JSON.parse(resealed) }];
   });
   await replaceRequests(tx, importId, changed);

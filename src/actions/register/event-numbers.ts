@@ -4,7 +4,7 @@
  * Protected by: the guard of the platform station, which the caller holds.
  */
 import { OWNER_FIELDS } from '../../domain/register/fields.ts';
-import { hasName, judgeCell } from '../../domain/register/versions.ts';
+import { findOwnerNamed, judgeCell } from '../../domain/register/versions.ts';
 import { deleteDetails, insertDetails, listRegisters } from '../../store/register/registers.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { openCells, type SealedCells } from './sealed-cells.ts';
@@ -45,14 +45,14 @@ export async function settleEventNumbers(
   status: 'DONE' | 'REJECTED',
 ): Promise<void> {
   const register = (await listRegisters(tx, [platformStationId])).get(platformStationId);
-  const waiting = register?.waiting.filter(({ eventId }) => eventId === id) ?? [];
+  const waiting = register?.waiting.filter(({ eventId, isErased }) => eventId === id && !isErased) ?? [];
   if (register === undefined || waiting.length === 0) return;
   await deleteDetails(
     tx,
     waiting.map((one) => one.id),
   );
   const { ownerName, enteredBy: actor, importId } = waiting[0]!;
-  const owner = register.owners.findLast((one) => hasName(one, ownerName));
+  const owner = findOwnerNamed(register, ownerName);
   if (status === 'REJECTED' || owner === undefined) return;
   const values = Object.fromEntries(waiting.map(({ field, value }) => [field, value ?? undefined]));
   await writeDetails(tx, [{ register, owner, values }], 'IMPORT', { actor, importId, reason: null });

@@ -53,17 +53,22 @@ const OTHER_HEADINGS: Readonly<Record<RegisterField, readonly string[]>> = {
   note: ['备注说明', '备注信息', 'Notes', 'Remark', 'Remarks'],
 };
 
-export const REGISTER_COLUMNS: TableColumns<RegisterField> = byField(REGISTER_FIELDS, (field) => ({
+const COLUMNS: TableColumns<RegisterField> = byField(REGISTER_FIELDS, (field) => ({
   kind: 'text',
   heading: FIELD_NAMES[field],
   otherHeadings: OTHER_HEADINGS[field],
   isPrivate: isPrivateField(field),
 }));
 
+export const REGISTER_COLUMNS: TableColumns<RegisterField> = byField(REGISTER_FIELDS, (field) => ({
+  ...COLUMNS[field],
+  isReadByKind: true,
+}));
+
 /** Without `answers=review`, only a column that a person has assigned for this file is read. */
 export function withRegisterColumns<Read extends FileTable>(table: Read, options: ReadOptions): Read {
   const matcher = new HeadingMatcher(
-    REGISTER_COLUMNS,
+    COLUMNS,
     isReview(options.answers) ? options : { ...options, remembered: {} },
   );
   const candidates = table.layout.columns.flatMap(({ name, heading, samples }, at) =>

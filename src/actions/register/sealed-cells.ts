@@ -1,11 +1,24 @@
 /** Keeps private cells in the request of an import row, from its check until it is written (REG-5). */
+
 import type { DetailChanges } from '../../domain/register/fields.ts';
+import type { Text } from '../../domain/text.ts';
 import { openNumber, sealNumber } from '../../store/payees/account-numbers.ts';
 import { isGivenUp, type SecretKey } from '../../store/secret-box.ts';
 
 /** Key rotation finds a field named `sealedNumber` anywhere in a request, and removing the file empties `privateCells`. */
 export interface SealedCells {
   readonly privateCells: { readonly sealedNumber: string } | Pick<DetailChanges, 'address' | 'note'>;
+}
+
+/** The details that a row of a ledger changes. */
+export interface RowDetails extends SealedCells {
+  readonly place: DetailChanges;
+  /** The owner of the numbers, as named once the row is written. */
+  readonly ownerName: string;
+  /** How many private versions the station had at the check. */
+  readonly seenVersions: number;
+  /** Why other cells of the row are left out. */
+  readonly faults: readonly Text[];
 }
 
 /** Without a key, phone and ID number are left out. */

@@ -13,6 +13,7 @@ import {
   ACCOUNT_NUMBERS,
   CALLBACK_TARGETS,
   listEndsPerKey,
+  PRIVATE_DETAILS,
   SIGNING_SECRETS,
   WAITING_CARDS,
 } from '../../store/secrets/stored-texts.ts';
@@ -21,6 +22,7 @@ import { contextOfTarget } from '../events/callback-target.ts';
 export const SEALED_COLUMNS = [
   { column: ACCOUNT_NUMBERS, contextOf: () => NUMBER_CONTEXT },
   { column: WAITING_CARDS, contextOf: () => NUMBER_CONTEXT },
+  { column: PRIVATE_DETAILS, contextOf: () => NUMBER_CONTEXT },
   { column: SIGNING_SECRETS, contextOf: (keyHash: string) => keyHash },
   { column: CALLBACK_TARGETS, contextOf: contextOfTarget },
 ];

@@ -4,6 +4,7 @@
  * Each step is a short statement or transaction, so Rooftally keeps running. No position is stored: every value names
  * its key, so a run after an interruption changes only what is left. Without a key, it only masks.
  */
+
 import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
 import { HELD_FOR_KEY } from '../../domain/payees/bank-account.ts';
 import type { Text } from '../../domain/text.ts';
@@ -15,6 +16,8 @@ import {
   type SealedNumber,
 } from '../../store/payees/account-numbers.ts';
 import { addWarning, listNewlyShared, renewFingerprints } from '../../store/payees/warnings.ts';
+import { resealUnlessErased } from '../../store/register/registers.ts';
+import { resealDetail, type SealedDetail } from '../../store/register/sealed-details.ts';
 import { isKeyFailure, isSealedWith, openSecret, sealSecret, unlessGivenUp } from '../../store/secret-box.ts';
 import {
   ACCOUNT_NUMBERS,
@@ -24,6 +27,7 @@ import {
   countTexts,
   HELD_BY,
   IMPORTS,
+  PRIVATE_DETAILS,
   pagesOfTexts,
   replaceSealedNumbers,
   replaceTextIfSame,
@@ -41,7 +45,7 @@ const ROWS_PER_STEP = 500;
 /** A process that still has the old key first adds old values without end. */
 const PASSES_MAX = 3;
 
-export type RotationPart = 'imports' | 'accounts' | 'signingSecrets' | 'callbacks' | 'texts';
+export type RotationPart = 'imports' | 'accounts' | 'register' | 'signingSecrets' | 'callbacks' | 'texts';
 
 export interface PartProgress {
   readonly part: RotationPart;
@@ -79,6 +83,7 @@ const SECRET_WALKS: readonly Walk[] = [
     step: async (store, _column, [row], attempt) => Number(await attempt(() => resealImport(store, row!.id))),
   },
   { part: 'accounts', columns: [WAITING_CARDS, ACCOUNT_NUMBERS], step: resealAccounts },
+  { part: 'register', columns: [PRIVATE_DETAILS], step: resealDetails },
   {
     part: 'signingSecrets',
     columns: [SIGNING_SECRETS],
@@ -194,6 +199,21 @@ async function resealAccounts(
     // A process that lacked a key could not see that two of these numbers are equal.
     await addWarning(tx, await listNewlyShared(tx, fingerprints), 'SHARED');
   });
+  return resealed.length;
+}
+
+async function resealDetails(
+  store: Store,
+  _column: TextColumn,
+  rows: readonly StoredText[],
+  attempt: Attempt,
+): Promise<number> {
+  const resealed: (SealedDetail & { id: string })[] = [];
+  for (const { id, text } of rows) {
+    const sealed = text === null ? null : await attempt(() => resealDetail(store.secretKeys, text));
+    if (sealed !== null) resealed.push({ id, ...sealed });
+  }
+  await resealUnlessErased(store, resealed);
   return resealed.length;
 }
 

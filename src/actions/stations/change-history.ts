@@ -6,6 +6,7 @@
  */
 
 import { paidToOtherOwnerWith } from '../../domain/owed/changed-owners.ts';
+import { isRespelling, personOf } from '../../domain/register/versions.ts';
 import type { Periods } from '../../domain/stations/edit-periods.ts';
 import type { Station } from '../../domain/stations/station.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -24,6 +25,7 @@ import type { Store } from '../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { afterHistoryChange, type HistoryChange } from '../ledger/after-change.ts';
+import { keepNumbersAfterRename } from '../register/write-details.ts';
 import { type Author, noSuchCompany, registerCompanies } from './change-companies.ts';
 import { findCompanies } from './find-companies.ts';
 import { payeesToHold, stopPayees } from './money-of-owners.ts';
@@ -51,8 +53,18 @@ export function saveHistory(store: Store, request: HistoryRequest, author: Autho
     await requireCompany(tx, request);
     const plan = planOrThrow(await planHistory(tx, [request]));
     await writeHistory(tx, [plan], author);
+    await keepNumbersAfterRename(tx, respelledOwnersOf(plan), author);
     return plan;
   });
+}
+
+/** A correction to a quite different name may mean another person, who must not get the numbers (REG-2). */
+function respelledOwnersOf({ request: { subject, edit, platformStationId }, edits }: HistoryPlan) {
+  return (subject === 'OWNER' && edit.action === 'CORRECT' ? edits : []).flatMap(({ before, after }) =>
+    before
+      .filter(({ value }, at) => isRespelling(value ?? '', after[at]!.value ?? ''))
+      .map((period) => ({ ...personOf(period), platformStationId })),
+  );
 }
 
 export function lockStations(

@@ -4,6 +4,7 @@ import type { StationRequest } from '../../domain/stations/station.ts';
 import type { MappingRequest } from '../../domain/stations/station-mapping.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import { PAYEE_COLUMNS, type PayeeRequest } from '../payees/payee-rows.ts';
+import type { RowDetails } from '../register/sealed-cells.ts';
 import type { FilePlan, RowPlan } from '../rent-plans/import/rent-plan-rows.ts';
 import type { WantedCompany } from './change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from './history-rows.ts';
@@ -57,6 +58,7 @@ export interface StationRowRequest extends ReviewedRequest {
   readonly change?: RowChange | undefined;
   /** Null if no mapping changes. It gets the row's station and company. */
   readonly mapping: (MappingRequest & { readonly partnerOrgId: string }) | null;
+  readonly details?: RowDetails;
   readonly payee?: PayeeRequest;
   readonly plan?: RowPlan;
 }

@@ -4,6 +4,7 @@
  *
  * Protected by: the guards of the partners' stations and of ours.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { ShownChanges } from '../../domain/imports/import.ts';
 import { changesBack, type UndoObstacle } from '../../domain/imports/undo.ts';
@@ -16,6 +17,7 @@ import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { COMPANY_SUBJECT, listChangesOf } from '../../store/imports/import-changes.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
 import { readMonthsInProgress } from '../../store/pushes/work-under-way.ts';
+import { listRegisters } from '../../store/register/registers.ts';
 import { listPlans, recheckPlans } from '../../store/rent-plans/rent-plans.ts';
 import { updateMappings } from '../../store/stations/station-mapping-changes.ts';
 import {
@@ -131,6 +133,10 @@ async function findObstacles(
   const payees = Map.groupBy(await listPayeesOfStations(tx, stationIds), (one) => one.subjectId);
   const stopped = await listStoppedAmong(tx, stationIds);
   const plans = await listPlans(tx, stationIds);
+  const registers = await listRegisters(
+    tx,
+    changes.flatMap(newStationOf).map(({ id }) => id),
+  );
   const mappingsOf = Map.groupBy(present.mappings.values(), (one) => one.platformStationId);
   const cutOff = changes
     .flatMap(pairsOf)
@@ -165,6 +171,7 @@ async function findObstacles(
     )
       return 'CHANGED_SINCE';
     if (isNew && (mappingsOf.get(id)?.length ?? 0) > mappings.length) return 'CHANGED_SINCE';
+    if (registers.get(id)?.versions.some(({ source }) => source === 'EDIT')) return 'CHANGED_SINCE';
     if (ordered.has(id)) return 'ORDERED_SINCE';
     if (isNew && stopped.has(id)) return 'PAYMENT_STOPPED';
     if (isNew && plans.get(id)?.rows.length) return 'HAS_PLAN';

@@ -17,7 +17,7 @@ import {
   PAID_TO_SELLER_CHOICES,
   UNPROPOSED_CHOICES,
 } from '../../domain/household-events/household-event.ts';
-import { maskCardNumbers } from '../../domain/masked.ts';
+import { maskPersonalNumbers } from '../../domain/masked.ts';
 import { warningsOf } from '../../domain/payees/bank-account.ts';
 import { HOUSEHOLD_NAME_LENGTH_MAX } from '../../domain/stations/station.ts';
 import type { Db } from '../../store/db.ts';
@@ -36,7 +36,7 @@ import { notFound } from '../stations/stations.ts';
 
 const name = fields.visibleText(HOUSEHOLD_NAME_LENGTH_MAX);
 /** A decision about money keeps it too, in a short column. */
-const shortReason = fields.reason.overwrite(maskCardNumbers);
+const shortReason = fields.reason.overwrite(maskPersonalNumbers);
 const ownerId = id.nullable().default(null).meta({ description: 'Default: the present owner.' });
 
 const alsoAt = z.array(id).max(100).optional().meta({

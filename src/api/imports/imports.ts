@@ -205,6 +205,7 @@ function revealsNumbers(
     ({ heading, name }) =>
       name !== null &&
       KINDS[stored.kind].columns[name]?.isSecret !== true &&
+      KINDS[stored.kind].columns[name]?.isPrivate !== true &&
       withNumbers.some((column) => normaliseHeading(column.heading) === normaliseHeading(heading)),
   );
 }

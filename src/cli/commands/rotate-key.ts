@@ -31,6 +31,7 @@ import { say } from '../output/say.ts';
 const PARTS: Readonly<Record<RotationPart, Text>> = {
   imports: { en: 'imports', zh: '导入记录' },
   accounts: { en: 'account numbers', zh: '账号' },
+  register: { en: 'personal details', zh: '个人信息' },
   signingSecrets: { en: 'API keys', zh: '合作方密钥' },
   callbacks: { en: 'callbacks', zh: '回调' },
   texts: { en: 'payment results and audit entries', zh: '付款结果和操作记录' },

@@ -3,19 +3,29 @@
  *
  * | cell | masked |
  * |---|---|
- * | of a column of accounts, or of an unread column | the whole value |
+ * | of a column of accounts or personal details, or of an unread column | the whole value |
  * | a text of a shifted row, to the right of such a column | the whole value |
  * | any other cell of a shifted row | long numbers |
+ * | a place or contract number | card, ID and mobile numbers |
  * | a text in a file with accounts, or from a bank | long numbers |
  * | any other text | card and ID numbers |
  * | a code or number of a doubtful row, in a file with private columns | card and ID numbers; beside accounts, also 15 digits or more |
  */
-import { maskCardNumbers, maskedValue, maskLongNumbers, maskNumbers, plainDigits } from '../masked.ts';
+import {
+  maskCardNumbers,
+  maskedValue,
+  maskLongNumbers,
+  maskNumbers,
+  maskPersonalNumbers,
+  plainDigits,
+} from '../masked.ts';
 import type { ShownChanges } from './import.ts';
 
 interface KindColumn {
   readonly kind: string;
   readonly isSecret?: boolean;
+  readonly isPrivate?: boolean;
+  readonly isReadByKind?: boolean;
   readonly quotesAccounts?: boolean;
 }
 
@@ -46,22 +56,27 @@ const ACCOUNT_DIGITS = 15;
 const QUOTED_WORD = /^[\p{Script=Han}]{1,4}$|^[a-z]{1,10}$/iu;
 
 export class FileMask {
-  /** Whether an unread column, or a column of accounts, has values. */
+  /** Whether an unread column, or a column of accounts or personal details, has values. */
   readonly hasPrivateColumns: boolean;
   /** Whether a column of accounts is read. */
   readonly hasAccounts: boolean;
+  /** Whether the requests of its rows may have encrypted values. */
+  readonly hasSealedCells: boolean;
   readonly #ofKind: Readonly<Record<string, KindColumn>>;
   readonly #columns: readonly SampledColumn[];
   readonly #firstPrivate: number;
+  readonly #hasDetails: boolean;
 
   constructor(ofKind: Readonly<Record<string, KindColumn>>, columns: readonly SampledColumn[]) {
     this.#ofKind = ofKind;
     this.#columns = columns;
+    this.#hasDetails = columns.some(({ name }) => ofKind[name ?? '']?.isPrivate);
     this.#firstPrivate = columns.findIndex(
       ({ name, samples }) => samples.length > 0 && this.#isPrivate(name),
     );
     this.hasPrivateColumns = this.#firstPrivate !== -1;
-    this.hasAccounts = columns.some(({ name }) => name !== null && this.#isPrivate(name));
+    this.hasAccounts = columns.some(({ name }) => ofKind[name ?? '']?.isSecret);
+    this.hasSealedCells = columns.some(({ name }) => name !== null && this.#isPrivate(name));
   }
 
   maskWritten(written: readonly (string | null)[], trust: RowTrust): (string | null)[] {
@@ -126,7 +141,7 @@ export class FileMask {
   }
 
   #isPrivate(name: string | null): boolean {
-    return name === null || this.#ofKind[name]?.isSecret === true;
+    return name === null || this.#ofKind[name]?.isSecret === true || this.#ofKind[name]?.isPrivate === true;
   }
 
   #isAccountAsAmount(amount: string): boolean {
@@ -138,10 +153,11 @@ export class FileMask {
     if (this.#isPrivate(name)) return maskedValue(value);
     const column = this.#ofKind[name!];
     const isText = column?.kind === 'text';
+    if (column?.isReadByKind && trust !== 'shifted') return maskPersonalNumbers(value);
     if (trust === 'shifted')
       return isText && this.hasPrivateColumns && position > this.#firstPrivate
         ? maskedValue(value)
-        : maskLongNumbers(value);
+        : maskLongNumbers(this.#hasDetails ? maskPersonalNumbers(value) : value);
     if (isText)
       return this.hasAccounts || column.quotesAccounts ? maskLongNumbers(value) : maskCardNumbers(value);
     if (trust === 'sound' || !this.hasPrivateColumns)

@@ -7,6 +7,7 @@ import type { Text } from '../text.ts';
 export const OWNER_FIELDS = ['phone', 'idNumber'] as const;
 export const PRIVATE_FIELDS = [...OWNER_FIELDS, 'address', 'note'] as const;
 export const PUBLIC_FIELDS = ['county', 'township', 'village', 'contractNo'] as const;
+export const STATION_FIELDS = [...PUBLIC_FIELDS, 'address', 'note'] as const;
 export const REGISTER_FIELDS = [...PUBLIC_FIELDS, ...PRIVATE_FIELDS] as const;
 
 export type OwnerField = (typeof OWNER_FIELDS)[number];
@@ -39,6 +40,13 @@ export const FIELD_NAMES: Readonly<Record<RegisterField, Text>> = {
   contractNo: { en: 'Contract number', zh: '合同编号' },
   note: { en: 'Note', zh: '备注' },
 };
+
+/** The code of the note on an accepted row of which a cell was not stored. */
+export const DETAILS_LEFT_OUT = 'DETAILS_LEFT_OUT';
+
+export function sentenceOf(field: RegisterField, { en, zh }: Text): Text {
+  return { en: `“${FIELD_NAMES[field].en}” ${en}.`, zh: `“${FIELD_NAMES[field].zh}”${zh}。` };
+}
 
 export function maskDetail(field: RegisterField, value: string | null): string | null {
   return value === null || !isPrivateField(field) ? value : maskedAccount(isOwnerField(field) ? value : '');

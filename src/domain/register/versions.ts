@@ -15,6 +15,7 @@ import {
   mayBeRounded,
   PRIVATE_FIELDS,
   type PrivateField,
+  PUBLIC_FIELDS,
   type PublicField,
   type RegisterField,
   ROUNDED,
@@ -57,6 +58,15 @@ export interface Register {
   readonly waiting: readonly DetailVersion[];
 }
 
+/** Of a station that is not stored yet. */
+export const EMPTY_REGISTER: Register = {
+  platformStationId: '0',
+  owners: [{ ownerId: '0', ownerName: '' }],
+  place: byField(PUBLIC_FIELDS, () => null),
+  versions: [],
+  waiting: [],
+};
+
 export const personOf = ({ id, value }: Period): Person => ({ ownerId: id!, ownerName: value ?? '' });
 export const presentOwnerOf = ({ owners }: Register): Person => owners.at(-1)!;
 
@@ -70,6 +80,10 @@ export const hasName = ({ ownerName }: Person, name: string): boolean =>
   ownerName === name || lettersOf(ownerName) === lettersOf(name);
 export const isSameOwner = (one: Person, other: Person): boolean =>
   one.ownerId === other.ownerId && hasName(one, other.ownerName);
+
+export function findOwnerNamed({ owners }: Register, name: string | null): Person | undefined {
+  return name === null ? undefined : owners.findLast((one) => hasName(one, name));
+}
 
 /** Whether the name was missing, or one character is replaced, added or left out. */
 export function isRespelling(former: string, corrected: string): boolean {
@@ -138,4 +152,47 @@ export function judgeCell(
   const wasUndone = later.find((one) => isSameOwner(one, earlier))?.source === 'UNDO';
   if (isOwnerField(field) && !hasName(earlier, owner.ownerName) && !wasUndone) return OTHER_OWNERS;
   return later.some(({ source }) => source === 'EDIT') ? REPLACED : read;
+}
+
+/** The owners, newest first, and then everybody else for whom a number was stored. A former spelling is left out. */
+export function listPeople(register: Register): Person[] {
+  const people = register.owners.toReversed();
+  for (const version of [...register.versions, ...register.waiting].toReversed()) {
+    const isListed = people.some((one) =>
+      spellingsOf(register, one).some((name) => isSameOwner(name, version)),
+    );
+    if (isOwnerField(version.field) && !isListed)
+      people.push({ ownerId: version.ownerId, ownerName: version.ownerName });
+  }
+  return people;
+}
+
+/** The person, and the names from which corrections have copied the person's numbers. */
+function spellingsOf({ versions }: Register, person: Person): Person[] {
+  const names = [person];
+  for (const [at, copy] of [...versions.entries()].reverse()) {
+    if (copy.source !== 'RENAME' || !names.some((one) => isSameOwner(one, copy))) continue;
+    const isOriginal = ({ field, ownerId, lastFour }: DetailVersion) =>
+      field === copy.field && ownerId === copy.ownerId && lastFour === copy.lastFour;
+    names.push(versions.slice(0, at).findLast(isOriginal) ?? copy);
+  }
+  return names;
+}
+
+/** Includes former values, former spellings, other periods of the same name, and numbers that wait with an event. */
+export function listVersionsToErase(
+  register: Register,
+  person: Person,
+  fields: readonly PrivateField[],
+): DetailVersion[] {
+  const names = spellingsOf(register, person);
+  const isOwn = (one: DetailVersion) =>
+    one.lastFour !== '' && names.some(({ ownerName }) => hasName(one, ownerName));
+  return [...register.versions, ...register.waiting].filter(
+    (one) =>
+      fields.includes(one.field) &&
+      !one.isErased &&
+      one.source !== 'ERASURE' &&
+      (!isOwnerField(one.field) || isOwn(one)),
+  );
 }

@@ -1,6 +1,7 @@
 /** The changes that an import keeps for its undo (UND-1). */
 
 import type { KeptChange } from '../../domain/imports/undo.ts';
+import { DETAILS_LEFT_OUT } from '../../domain/register/fields.ts';
 import type { Db } from '../db.ts';
 import { FileImport, FileImportRow } from '../entities/import.ts';
 import { FormerVerdict, ImportChange } from '../entities/import-change.ts';
@@ -106,7 +107,8 @@ export async function listRowsOfLaterImports(db: Db, undone: StoredImport): Prom
           FROM ${later} STRAIGHT_JOIN ${row.by('PRIMARY')} ON ${row.importId} = ${later.id}
          WHERE ${is(later.kind, undone.kind)} AND ${later.startTime} > ${undone.startTime} AND ${later.undoesImportId} IS NULL
            AND (SELECT COUNT(${undo.startTime}) FROM ${undo} WHERE ${undo.undoesImportId} = ${later.id}) = 0
-           AND ${row.code} IS NULL AND (${isNot(row.outcome, 'UNCHANGED')} OR ${later.fileDigest} <> ${undone.fileDigest})
+           AND (${row.code} IS NULL OR ${row.code} = ${DETAILS_LEFT_OUT})
+           AND (${isNot(row.outcome, 'UNCHANGED')} OR ${later.fileDigest} <> ${undone.fileDigest})
            AND ${month} IN (${['', ...(undone.outlook?.months ?? []).map(({ name }) => name)]})`,
   );
   return new Set(rows.map(({ name }) => name));

@@ -1,4 +1,5 @@
 /** Reads and writes the registers of some hundred stations at once. A writer holds their guards. */
+
 import { lastFourOf } from '../../domain/masked.ts';
 import {
   byField,
@@ -12,9 +13,11 @@ import {
 import { type DetailVersion, findVersion, personOf, type Register } from '../../domain/register/versions.ts';
 import type { Db } from '../db.ts';
 import { PrivateDetail, StationDetail } from '../entities/register.ts';
+import { lockSubjects } from '../payees/versions.ts';
 import type { SecretKey } from '../secret-box.ts';
 import { alias, assign, insertInto, joined, pick, sql, valueById } from '../statement.ts';
 import { listHistories } from '../stations/history.ts';
+import { listStationsNamed } from '../stations/named.ts';
 import { fingerprintsOf, openDetail, type SealedDetail, sealDetail } from './sealed-details.ts';
 
 const place = alias(StationDetail);
@@ -59,6 +62,17 @@ export async function listRegisters(
       return [platformStationId, register];
     }),
   );
+}
+
+/** Locks only stations that exist, because the guard of an unknown station is a finding of the consistency check. */
+export async function lockRegisters(
+  db: DbWithKeys,
+  stationIds: readonly string[],
+): Promise<Map<string, Register>> {
+  if (stationIds.length === 0) return new Map();
+  const ids = (await listStationsNamed(db, [], stationIds)).map(({ id }) => id);
+  await lockSubjects(db, 'PAYEE', ids);
+  return listRegisters(db, ids);
 }
 
 const MATCHES_MAX = 500;

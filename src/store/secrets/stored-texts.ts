@@ -9,6 +9,7 @@ import { HouseholdEvent } from '../entities/household-event.ts';
 import { FileImport } from '../entities/import.ts';
 import { PartnerCredentialTable } from '../entities/partner.ts';
 import { EarlierPayment, PaymentFailure } from '../entities/payment-result.ts';
+import { PrivateDetail } from '../entities/register.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import type { SealedNumber } from '../payees/account-numbers.ts';
 import { IS_GIVEN_UP } from '../payees/versions.ts';
@@ -19,6 +20,7 @@ const account = alias(BankAccount, 'v');
 const audit = alias(OperationAudit);
 const callback = alias(Callback);
 const credential = alias(PartnerCredentialTable);
+const detail = alias(PrivateDetail);
 const earlier = alias(EarlierPayment);
 const failure = alias(PaymentFailure);
 const happened = alias(HouseholdEvent);
@@ -37,6 +39,7 @@ export interface TextColumn {
 export const ACCOUNT_NUMBERS: TextColumn = { table: account, id: account.id, text: account.sealedNumber };
 export const HELD_BY: TextColumn = { table: account, id: account.id, text: account.heldBy };
 export const WAITING_CARDS: TextColumn = { table: happened, id: happened.id, text: happened.sealedNumber };
+export const PRIVATE_DETAILS: TextColumn = { table: detail, id: detail.id, text: detail.sealedValue };
 export const CALLBACK_TARGETS: TextColumn = {
   table: callback,
   id: callback.id,

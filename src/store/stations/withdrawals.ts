@@ -20,6 +20,7 @@ import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entiti
 import { OrderBill } from '../entities/payment.ts';
 import { EarlierPayment } from '../entities/payment-result.ts';
 import { PaymentStop } from '../entities/payment-stop.ts';
+import { PrivateDetail, StationDetail } from '../entities/register.ts';
 import { RentPlanTable } from '../entities/rent-plan.ts';
 import { CompanyChange, MappingCompany, OwnerChange } from '../entities/station-history.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
@@ -199,6 +200,8 @@ export async function deleteStations(db: Db, ids: readonly string[]): Promise<vo
   assert((await deleteRows(db, PropStation, { id: ids })) === ids.length, 'each withdrawn station exists');
   await deleteAccounts(db, ids);
   await deleteRows(db, RentPlanTable, { platformStationId: ids });
+  await deleteRows(db, StationDetail, { platformStationId: ids });
+  await deleteRows(db, PrivateDetail, { platformStationId: ids });
   await deleteRows(db, OwnerChange, { platformStationId: ids });
   await deleteRows(db, BankAccount, { kind: 'PAYEE', subjectId: ids, status: 'REJECTED' });
   await deleteRows(db, StationGuard, { ...platformStationGuard(ids[0]!), platformStationId: ids });

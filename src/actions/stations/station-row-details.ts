@@ -1,0 +1,263 @@
+/** The register's cells in a row of a ledger. A cell that cannot be stored is reported, and never refuses its row (REG-3). */
+import { isReview, joinTexts } from '../../domain/imports/doubt.ts';
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import {
+  byField,
+  DETAILS_LEFT_OUT,
+  type DetailChanges,
+  FIELD_NAMES,
+  isOwnerField,
+  maskDetail,
+  PUBLIC_FIELDS,
+  REGISTER_FIELDS,
+  type RegisterField,
+  sentenceOf,
+} from '../../domain/register/fields.ts';
+import {
+  detailsOf,
+  EMPTY_REGISTER,
+  findOwnerNamed,
+  judgeCell,
+  type Person,
+  presentOwnerOf,
+  type Register,
+} from '../../domain/register/versions.ts';
+import type { Text } from '../../domain/text.ts';
+import type { TableLayout, TableRow } from '../../files/table.ts';
+import { listedRows, quoted } from '../../files/table-refusals.ts';
+import { listRegisters } from '../../store/register/registers.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import type { CheckedRow, ImportContext, RowEnd } from '../imports/import-kind.ts';
+import { openCells, type RowDetails, sealCells } from '../register/sealed-cells.ts';
+import { keepDetailChanges } from '../register/undo-details.ts';
+import {
+  type DetailEdit,
+  findUnavailableFields,
+  keepNumbersAfterRename,
+  writeDetails,
+} from '../register/write-details.ts';
+import { findStations } from './find-named.ts';
+import { authorOf } from './mapping-rows.ts';
+import type { StationColumn, StationRowRequest } from './station-rows.ts';
+
+type Checked = CheckedRow<StationColumn, StationRowRequest>;
+
+/** Adds the details to the verdicts. Of several rows of one roof, the first with any details counts. */
+export async function* checkWithDetails(
+  store: Store,
+  context: ImportContext,
+  layout: TableLayout,
+  groups: AsyncIterable<readonly Checked[]>,
+): AsyncGenerator<readonly Checked[]> {
+  const fields = await chooseFields(store, context, layout);
+  if (fields.length === 0) return yield* groups;
+  const seen = new Set<string | null>();
+  const reported = new Map<string, { readonly fault: Text; readonly rowNos: number[] }>();
+  const hasDetails = ({ cells }: TableRow) => fields.some((field) => cells[field] != null);
+  for await (const group of groups) {
+    const own = group.filter(({ row, verdict }) => verdict.outcome !== 'REFUSED' && hasDetails(row));
+    const registers = await findRegisters(
+      store,
+      own.map(({ row }) => row.cells),
+    );
+    const verdicts = new Map<Checked, Checked['verdict']>();
+    for (const [at, one] of own.entries()) {
+      const key = registers[at]?.platformStationId ?? `new ${one.row.cells.platformStationNo}`;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      const { verdict, faults } = addDetails(store, one, registers[at], fields);
+      verdicts.set(one, verdict);
+      for (const fault of faults) {
+        if (!reported.has(fault.en)) reported.set(fault.en, { fault, rowNos: [] });
+        reported.get(fault.en)!.rowNos.push(one.row.rowNo);
+      }
+    }
+    yield group.map((one) => ({ ...one, verdict: verdicts.get(one) ?? one.verdict }));
+  }
+  for (const { fault, rowNos } of reported.values()) {
+    const { en, zh } = listedRows(rowNos);
+    const leftOut = {
+      en: `A value in ${en} is left out; the rent is not affected.`,
+      zh: `${zh}有一项内容不导入，不影响租金。`,
+    };
+    context.show?.({ warnings: [joinTexts([leftOut, fault])] });
+  }
+}
+
+/** The fields that the file has. Warns of those that cannot be stored now. */
+async function chooseFields(
+  store: Store,
+  { show }: ImportContext,
+  { columns }: TableLayout,
+): Promise<RegisterField[]> {
+  const filled = REGISTER_FIELDS.filter((field) =>
+    columns.some(({ name, samples }) => name === field && samples.length > 0),
+  );
+  const unavailable = filled.length === 0 ? null : await findUnavailableFields(store);
+  const skipped = filled.filter((field) => unavailable?.fields.includes(field));
+  if (skipped.length > 0) {
+    const { en, zh } = quoted(skipped.map((field) => FIELD_NAMES[field]));
+    show?.({
+      warnings: [
+        joinTexts([{ en: `Not imported: ${en}.`, zh: `${zh}不导入。` }, unavailable!.refusal.detail]),
+      ],
+    });
+  }
+  return filled.filter((field) => !skipped.includes(field));
+}
+
+/** A row with an id may give its station another number. @returns undefined for a station that does not exist */
+async function findRegisters(
+  db: Store | Transaction,
+  names: readonly Record<'platformStationId' | 'platformStationNo', string | null>[],
+): Promise<(Register | undefined)[]> {
+  if (names.length === 0) return [];
+  const stations = await findStations(
+    db,
+    names.map(({ platformStationId, platformStationNo }) =>
+      platformStationId === null ? { platformStationNo } : { platformStationId },
+    ),
+  );
+  const registers = await listRegisters(
+    db,
+    stations.flatMap(({ found }) => found?.id ?? []),
+  );
+  return stations.map(({ found }) => registers.get(found?.id ?? ''));
+}
+
+function addDetails(
+  store: Store,
+  { row, verdict }: Checked,
+  stored: Register | undefined,
+  fields: readonly RegisterField[],
+): { readonly verdict: Checked['verdict']; readonly faults: readonly Text[] } {
+  const register = stored ?? EMPTY_REGISTER;
+  const named = {
+    platformStationId: stored?.platformStationId ?? null,
+    platformStationNo: row.cells.platformStationNo!,
+  };
+  const request: StationRowRequest =
+    'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
+  const changes = { ...('changes' in verdict && verdict.changes) };
+  const buyer = request.change?.householdName;
+  const owner: Person = buyer
+    ? { ownerId: 'new', ownerName: buyer }
+    : (findOwnerNamed(register, row.cells.householdName) ?? presentOwnerOf(register));
+  const { values, faults } = judgeCells(
+    register,
+    owner,
+    byField(fields, (field) => (row as TableRow).cells[field]),
+  );
+  const note = noteOf(faults);
+  if (Object.keys(values).length === 0 && (note === undefined || !('request' in verdict)))
+    return { verdict: { ...note, ...verdict }, faults };
+
+  const before = detailsOf(register, owner);
+  for (const field of fields.filter((one) => one in values))
+    changes[field] = [maskDetail(field, before[field]), maskDetail(field, values[field]!)];
+  const details: RowDetails = {
+    ...sealCells(store.secretKeys, values),
+    place: byField(PUBLIC_FIELDS, (field) => values[field]),
+    ownerName: changes.householdName?.[1] ?? owner.ownerName,
+    seenVersions: register.versions.length,
+    faults,
+  };
+  const outcome = verdict.outcome === 'CREATED' ? 'CREATED' : 'CHANGED';
+  return { verdict: { ...note, ...verdict, outcome, changes, request: { ...request, details } }, faults };
+}
+
+function judgeCells(register: Register, owner: Person, cells: DetailChanges) {
+  const values: DetailChanges = {};
+  const faults: Text[] = [];
+  for (const field of REGISTER_FIELDS) {
+    const judged = cells[field] == null ? null : judgeCell(register, owner, field, cells[field]);
+    if (judged === null) continue;
+    if ('fault' in judged) faults.push(sentenceOf(field, judged.fault));
+    else values[field] = judged.value;
+  }
+  return { values, faults };
+}
+
+function noteOf(faults: readonly Text[]): { readonly note: RowRefusal } | undefined {
+  return faults.length === 0 ? undefined : { note: { code: DETAILS_LEFT_OUT, message: joinTexts(faults) } };
+}
+
+/** Writes the details after the rest of their rows. The caller holds the guards of the existing stations. */
+export async function writeWithDetails(
+  tx: Transaction,
+  context: ImportContext,
+  rows: readonly StationRowRequest[],
+  writeRest: () => Promise<RowEnd[]>,
+): Promise<RowEnd[]> {
+  const author = { ...authorOf(context), importId: context.importId };
+  // In a review, a name changes only after a clerk has called it a spelling correction.
+  const reviewed = isReview(context.statements.answers) ? rows : [];
+  const before = await listRegisters(
+    tx,
+    reviewed.flatMap(({ named }) => named.platformStationId ?? []),
+  );
+  const ends = await writeRest();
+  const owners = [...before.values()].map((one) => ({
+    ...presentOwnerOf(one),
+    platformStationId: one.platformStationId,
+  }));
+  await keepNumbersAfterRename(tx, owners, author);
+
+  const own = rows.flatMap(({ named, details }, at) => {
+    const end = ends[at]!;
+    return details === undefined || end.outcome === 'REFUSED' ? [] : { named, details, end, at };
+  });
+  const registers = await findRegisters(
+    tx,
+    own.map(({ named }) => named),
+  );
+  const edits = own.flatMap(({ named, details, end, at }, position) => {
+    const register = registers[position];
+    if (register === undefined) return [];
+    const { faults, ...edit } = judgeAgain(tx, register, details);
+    const isChanged = Object.keys(edit.values).length > 0;
+    ends[at] = {
+      ...noteOf(faults),
+      ...end,
+      ...(isChanged && end.outcome === 'UNCHANGED' && { outcome: 'CHANGED' }),
+    };
+    return isChanged ? { ...edit, isNew: named.platformStationId === null } : [];
+  });
+  await writeDetails(tx, edits, 'IMPORT', author);
+  // The details of a new station are withdrawn with it.
+  await keepDetailChanges(
+    tx,
+    context.importId,
+    edits.filter(({ isNew }) => !isNew),
+  );
+  return ends;
+}
+
+const CHANGED_SINCE: Text = {
+  en: 'is left out, because the value or the owner has changed since the check. Upload the file again',
+  zh: '未导入：该项内容或户主在检查之后已有更改。请重新上传文件',
+};
+
+function judgeAgain(
+  tx: Transaction,
+  register: Register,
+  details: RowDetails,
+): DetailEdit & { readonly faults: Text[] } {
+  const named = findOwnerNamed(register, details.ownerName);
+  const owner = named ?? presentOwnerOf(register);
+  const cells = { ...details.place, ...openCells(tx.secretKeys, details) };
+  const edited = register.versions.slice(details.seenVersions).filter(({ source }) => source === 'EDIT');
+  const stale = REGISTER_FIELDS.filter(
+    (field) =>
+      cells[field] != null &&
+      ((isOwnerField(field) && named === undefined) || edited.some((one) => one.field === field)),
+  );
+  const { values, faults } = judgeCells(register, owner, { ...cells, ...byField(stale, () => null) });
+  return {
+    register,
+    owner,
+    values,
+    faults: [...details.faults, ...faults, ...stale.map((field) => sentenceOf(field, CHANGED_SINCE))],
+  };
+}
