@@ -11,6 +11,7 @@ import {
   type HouseholdEventPreview,
   previewHouseholdEvent,
   rejectHouseholdEvent,
+  revealEventPhones,
   revealNewCard,
   showHouseholdEventsOptions,
 } from '../api/client.ts';
@@ -19,6 +20,7 @@ import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { LoadingFailed } from '../parts/loaded.tsx';
 import { useWholeNumber } from '../payees/account-actions.tsx';
+import { Phones, usePhones } from '../register/owner-phones.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 import { EventPreview } from './event-preview.tsx';
@@ -115,6 +117,7 @@ function Approve({ event }: { event: HouseholdEvent }) {
   const warnings = preview.data?.warnings ?? [];
   const isAccepted = warnings.every((warning) => accepted.includes(warning));
   const number = useWholeNumber(() => revealNewCard({ path: { id }, body: {}, throwOnError: true }));
+  const phones = usePhones();
   const lookAgain = () => setOpening(opening + 1);
   return (
     <ActionButton
@@ -130,6 +133,7 @@ function Approve({ event }: { event: HouseholdEvent }) {
               {bankAccounts.accountNo} {number.shown}
             </div>
           )}
+          <Phones phones={phones} />
           <EventPreview query={preview} decisions={happening.kind === 'SOLD' ? happening : null} />
           <OtherRoofs
             roofs={preview.data?.otherRoofs ?? []}
@@ -151,12 +155,13 @@ function Approve({ event }: { event: HouseholdEvent }) {
         </Flex>
       }
       reason="optional"
-      ready={preview.data !== undefined && isAccepted && number.isShown}
+      ready={preview.data !== undefined && isAccepted && number.isShown && phones.isShown}
       successText={words.done}
       button={{ size: 'small', type: 'primary' }}
       onOpen={() => {
         setAccepted([]);
         number.read();
+        phones.read(() => revealEventPhones({ path: { id }, body: {}, throwOnError: true }));
         lookAgain();
       }}
       run={(reason) => {

@@ -11,6 +11,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { StationPayees } from '../payees/station-payees.tsx';
 import { StopNotice } from '../payments/stops/payment-stops.tsx';
+import { HouseholdDetails } from '../register/household-details.tsx';
 import { StationPlan } from '../rent-plans/station-plan.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CreateMapping } from '../stations/create-mapping.tsx';
@@ -44,6 +45,7 @@ export function OwnStationPage() {
             <Alert type="warning" showIcon title={roofWords.notMapped} action={<CreateMapping />} />
             <EventNotices platformStationId={id} />
             <StopNotice platformStationId={id} />
+            <HouseholdDetails platformStationId={id} />
             <StationPayees platformStationId={id} />
             <StationPlan platformStationId={id} />
             <Transfers roof={loaded} />

@@ -21,6 +21,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { StationPayees } from '../payees/station-payees.tsx';
 import { StopButton, StopNotice } from '../payments/stops/payment-stops.tsx';
+import { HouseholdDetails } from '../register/household-details.tsx';
 import { StationPlan } from '../rent-plans/station-plan.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CompleteMapping } from '../stations/change-mapping.tsx';
@@ -104,6 +105,7 @@ function Parts({ answer }: { answer: StationMonths }) {
         <PartnerChoice stationId={stationId} roof={roof.data} />
         <MappingLine partnerOrgId={station.partnerOrgId} partnerStationNo={station.partnerStationNo} />
       </Card>
+      {isMapped ? <HouseholdDetails platformStationId={platformStationId} /> : null}
       <WaitingBills stationId={stationId} isMapped={isMapped} />
       {isMapped ? (
         <Tabs

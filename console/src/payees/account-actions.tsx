@@ -12,11 +12,13 @@ import {
   holdBankAccount,
   rejectBankAccount,
   revealAccountNumber,
+  revealPayeePhones,
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { BankTemplateButton } from '../payments/lists/bank-template.tsx';
+import { Phones, usePhones } from '../register/owner-phones.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 
@@ -100,6 +102,7 @@ function Approve({ account }: { account: BankAccount }) {
   const { id, warnings, replaces } = account;
   const isAccepted = warnings.every((warning) => accepted.includes(warning));
   const number = useWholeNumber(() => revealAccountNumber({ path: { id }, body: {}, throwOnError: true }));
+  const phones = usePhones();
   const subject = account.projectCompanyName ?? `${account.platformStationNo} ${account.householdName ?? ''}`;
   const facts: [string, ReactNode][] = [
     [words.subject, subject],
@@ -126,6 +129,7 @@ function Approve({ account }: { account: BankAccount }) {
           {replaces === null
             ? null
             : words.before(`${replaces.holder} ${replaces.accountNo} ${replaces.bankName}`)}
+          <Phones phones={phones} />
           {warnings.map((warning) => (
             <Alert key={warning} type="warning" showIcon title={words.warningsAbout[warning]} />
           ))}
@@ -141,11 +145,12 @@ function Approve({ account }: { account: BankAccount }) {
         </Flex>
       }
       reason="optional"
-      ready={isAccepted && number.isShown}
+      ready={isAccepted && number.isShown && phones.isShown}
       button={{ size: 'small', type: 'primary' }}
       onOpen={() => {
         setAccepted([]);
         number.read();
+        phones.read(() => revealPayeePhones({ body: { accountIds: [id] }, throwOnError: true }));
       }}
       run={(reason) =>
         reloadIfRefused(

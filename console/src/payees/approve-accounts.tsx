@@ -1,4 +1,5 @@
 /** The buttons that decide on the waiting accounts of a list, or of a whole import, together (PYE-7, PYE-11). */
+
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { App, Checkbox, Flex, Table, type TableProps } from 'antd';
 import { type ReactNode, useState } from 'react';
@@ -17,8 +18,10 @@ import {
   type ImportedPayees,
   type ListBankAccountsData,
   listBankAccountsOptions,
+  type OwnerPhone,
   rejectImportedPayees,
   revealAccountNumber,
+  revealPayeePhones,
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
@@ -26,6 +29,7 @@ import { importPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
+import { Phone, Phones, usePhones } from '../register/owner-phones.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 import { useReloadIfRefused } from './account-actions.tsx';
@@ -79,6 +83,7 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
   const [seen, setSeen] = useState({ accounts, ofImport });
   const [accepted, setAccepted] = useState<AccountWarning[]>([]);
   const numbers = useMutation({ mutationFn: revealNumbers, gcTime: 0 });
+  const phones = usePhones();
   if (data === undefined) return null;
   if (ofImport === undefined && accounts.length < atLeast) return otherwise;
 
@@ -108,7 +113,8 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
       about={
         <Flex vertical gap={12}>
           <span>{words.ofImport.approveAbout}</span>
-          <Whose accounts={seen.accounts} numbers={numbers.data} />
+          <Phones phones={phones} onlyChanged />
+          <Whose accounts={seen.accounts} numbers={numbers.data} phones={phones.all} />
           <Refusal error={numbers.error} />
           {data.nextCursor === null ? null : (
             <span className="soft">
@@ -137,12 +143,17 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
         </Flex>
       }
       reason="optional"
-      ready={count > 0 && numbers.isSuccess}
+      ready={count > 0 && numbers.isSuccess && phones.isShown}
       button={{ type: 'primary' }}
       onOpen={() => {
         setSeen({ accounts, ofImport });
         setAccepted([]);
         numbers.mutate(accounts);
+        const body = {
+          accountIds: accounts.map(({ id }) => id),
+          ...(ofImport && { importId: filters!.importId! }),
+        };
+        phones.read(() => revealPayeePhones({ body, throwOnError: true }));
       }}
       run={(reason) => reloadIfRefused(approve(reason))}
     />
@@ -150,7 +161,15 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
 }
 
 /** Paying accounts come first, and then those with warnings. */
-function Whose({ accounts, numbers }: { accounts: BankAccount[]; numbers: Map<string, string> | undefined }) {
+function Whose({
+  accounts,
+  numbers,
+  phones,
+}: {
+  accounts: BankAccount[];
+  phones: readonly OwnerPhone[];
+  numbers: Map<string, string> | undefined;
+}) {
   const { bankAccounts: words } = useTexts();
   const rank = ({ kind, warnings }: BankAccount) => (kind === 'PAYING' ? 0 : warnings.length > 0 ? 1 : 2);
   const columns: TableProps<BankAccount>['columns'] = [
@@ -175,6 +194,11 @@ function Whose({ accounts, numbers }: { accounts: BankAccount[]; numbers: Map<st
           <div className="soft">
             {[one.bankName, one.bankCode, ...Object.values(extraDetailsOf(one))].join(' ')}
           </div>
+          {phones
+            .filter(({ accountId, phone }) => accountId === one.id && phone !== null)
+            .map((phone) => (
+              <Phone key={one.id} one={phone} />
+            ))}
           {old && (
             <div className="soft">{words.before(`${old.holder} ${old.accountNo} ${old.bankName}`)}</div>
           )}

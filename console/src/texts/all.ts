@@ -24,6 +24,7 @@ import * as overpayments from '../payments/overpayments/texts.ts';
 import * as results from '../payments/results/texts.ts';
 import * as payments from '../payments/texts.ts';
 import * as pushes from '../pushes/texts.ts';
+import * as register from '../register/texts.ts';
 import * as rentPlans from '../rent-plans/texts.ts';
 import * as statements from '../statements/texts.ts';
 import * as stations from '../stations/texts.ts';
@@ -59,6 +60,7 @@ const SUBJECTS = {
   ...statements,
   ...balances,
   ...bank,
+  ...register,
   ...rentPlans,
   ...stations,
   ...tasks,

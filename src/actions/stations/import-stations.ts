@@ -13,6 +13,8 @@ import { lockGuards, partnerStationGuard, platformStationGuard } from '../../sto
 import type { Transaction } from '../../store/transaction.ts';
 import type { ImportContext, RowEnd, StepwiseKind } from '../imports/import-kind.ts';
 import { PAYEE_HINTS } from '../payees/payee-rows.ts';
+import { REGISTER_COLUMNS, withRegisterColumns } from '../register/register-columns.ts';
+import { undoWithDetails } from '../register/undo-details.ts';
 import { PLAN_COLUMNS, PLAN_HINTS } from '../rent-plans/import/lease-table.ts';
 import { isPlanChange, undoPlans, writePlans } from '../rent-plans/import/rent-plan-rows.ts';
 import { ensureCompanies } from './change-companies.ts';
@@ -32,6 +34,7 @@ import {
   OWNER_CHANGED,
   undoEvents,
 } from './review/row-events.ts';
+import { checkWithDetails, writeWithDetails } from './station-row-details.ts';
 import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './station-row-payees.ts';
 import { checkWithPlans, readStationTable } from './station-row-plans.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
@@ -45,8 +48,8 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   role: 'operator',
   needs: 'partner-or-column',
   needsReason: true,
-  columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS },
-  readTable: readStationTable,
+  columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS, ...REGISTER_COLUMNS },
+  readTable: async (read, options) => withRegisterColumns(await readStationTable(read, options), options),
   needsKey: hasPayees,
   warningsOf: (layout) => [
     ...warningsOfPayees(layout),
@@ -90,21 +93,27 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   check: (store, context, table) =>
     withDecisions(
       checkWithPlans(store, context, table, (withoutPlans) =>
-        checkWithPayees(store, context, withoutPlans, (withPayees) =>
-          checkWithReview(store, context, withPayees, (rows) => checkStationRows(store, context, rows)),
+        checkWithDetails(
+          store,
+          context,
+          table.layout,
+          checkWithPayees(store, context, withoutPlans, (withPayees) =>
+            checkWithReview(store, context, withPayees, (rows) => checkStationRows(store, context, rows)),
+          ),
         ),
       ),
     ),
 
-  async undo(tx, context, changes) {
-    const roofs = changes.filter((one) => !isPlanChange(one) && !isEventChange(one)) as RoofChange[];
-    const ends = roofs.length === 0 ? [] : await undoRoofs(tx, context, roofs);
-    const ofPlans = await undoPlans(tx, context, changes.filter(isPlanChange));
-    const ofEvents = await undoEvents(tx, context, changes.filter(isEventChange));
-    return changes.map(
-      (one) => (isPlanChange(one) ? ofPlans : isEventChange(one) ? ofEvents : ends).shift()!,
-    );
-  },
+  undo: (tx, context, all) =>
+    undoWithDetails(tx, context, all, async (changes) => {
+      const roofs = changes.filter((one) => !isPlanChange(one) && !isEventChange(one)) as RoofChange[];
+      const ends = roofs.length === 0 ? [] : await undoRoofs(tx, context, roofs);
+      const ofPlans = await undoPlans(tx, context, changes.filter(isPlanChange));
+      const ofEvents = await undoEvents(tx, context, changes.filter(isEventChange));
+      return changes.map(
+        (one) => (isPlanChange(one) ? ofPlans : isEventChange(one) ? ofEvents : ends).shift()!,
+      );
+    }),
 
   write(tx, context, rows) {
     const names = {
@@ -113,7 +122,9 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
       mappings: rows.flatMap(({ mapping }) => mapping ?? []),
     };
     const companies = rows.flatMap(({ company }) => company?.name ?? []);
-    return keepingRoofs(tx, context.importId, names, companies, () => writeStations(tx, context, rows));
+    return keepingRoofs(tx, context.importId, names, companies, () =>
+      writeWithDetails(tx, context, rows, () => writeStations(tx, context, rows)),
+    );
   },
 };
 
@@ -269,4 +280,6 @@ async function writeRows(
       outcome: ends.get(row)?.outcome === 'CREATED' ? 'CREATED' : 'CHANGED',
       note: EVENT_WAITS,
     });
+  // A row may have nothing but details, which are written afterwards.
+  for (const row of open()) end(row, 'UNCHANGED');
 }

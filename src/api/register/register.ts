@@ -34,20 +34,20 @@ const householdRegister = namedSchema(
         z.strictObject({
           ownerId: id,
           ownerName: text,
-          isOwner: z
-            .boolean()
-            .meta({
-              description: 'False if the station’s history no longer has this name, as after a death.',
-            }),
+          isOwner: z.boolean().meta({
+            description: 'False if the station’s history no longer has this name, as after a death.',
+          }),
           ...byField(OWNER_FIELDS, () => text.nullable()),
         }),
       )
       .meta({ description: 'The present owner first.' }),
+    hasPrivateValues: z.boolean().meta({ description: 'Former values count too.' }),
     hasErased: z.boolean(),
   }),
 );
 
 function viewOf(register: Register, shown = maskDetail): Answer<typeof householdRegister> {
+  const versions = [...register.versions, ...register.waiting];
   return {
     ...byField(STATION_FIELDS, (field) => shown(field, detailsOf(register)[field])),
     people: listPeople(register).map((person) => ({
@@ -55,7 +55,8 @@ function viewOf(register: Register, shown = maskDetail): Answer<typeof household
       isOwner: register.owners.includes(person),
       ...byField(OWNER_FIELDS, (field) => shown(field, detailsOf(register, person)[field])),
     })),
-    hasErased: [...register.versions, ...register.waiting].some(({ isErased }) => isErased),
+    hasPrivateValues: versions.some(({ value }) => value !== null),
+    hasErased: versions.some(({ isErased }) => isErased),
   };
 }
 

@@ -6,7 +6,7 @@
  * | of a column of accounts or personal details, or of an unread column | the whole value |
  * | a text of a shifted row, to the right of such a column | the whole value |
  * | any other cell of a shifted row | long numbers |
- * | a place or contract number | card, ID and mobile numbers |
+ * | a place or contract number | card, ID and mobile numbers; in a doubtful or shifted row, the whole value |
  * | a text in a file with accounts, or from a bank | long numbers |
  * | any other text | card and ID numbers |
  * | a code or number of a doubtful row, in a file with private columns | card and ID numbers; beside accounts, also 15 digits or more |
@@ -92,7 +92,7 @@ export class FileMask {
       name,
       ...(years && { years }),
       samples: samples.map((sample) =>
-        reader === 'clerk' && name === null
+        reader === 'clerk' && (name === null || (this.#ofKind[name]?.isReadByKind && !this.#isPrivate(name)))
           ? maskLongNumbers(sample)
           : this.#maskCell(this.hasPrivateColumns ? maskLongNumbers(sample) : sample, name, 'doubtful', at),
       ),
@@ -153,7 +153,8 @@ export class FileMask {
     if (this.#isPrivate(name)) return maskedValue(value);
     const column = this.#ofKind[name!];
     const isText = column?.kind === 'text';
-    if (column?.isReadByKind && trust !== 'shifted') return maskPersonalNumbers(value);
+    // An address or a note may have slipped into its neighbour.
+    if (column?.isReadByKind) return trust === 'sound' ? maskPersonalNumbers(value) : maskedValue(value);
     if (trust === 'shifted')
       return isText && this.hasPrivateColumns && position > this.#firstPrivate
         ? maskedValue(value)

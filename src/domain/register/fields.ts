@@ -92,6 +92,8 @@ export function readDetail(field: RegisterField, written: string): Reading {
   if (text === '') return { value: '' };
   const max = lengthMaxOf(field);
   if (text.length > max) return fault(`is longer than ${max} characters`, `超过 ${max} 个字符`);
+  if (/^(=|#N\/A|#[A-Z/0]+[!?])$/.test(text))
+    return fault('has a formula error. Write the value itself', '包含公式错误，请直接填写内容');
   if (isOwnerField(field)) return readNumber(field, text);
   if (/^\*{4}[\dX]{0,4}$/.test(text)) return MASKED;
   if (isPrivateField(field)) return { value: text };

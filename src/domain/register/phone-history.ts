@@ -44,7 +44,8 @@ export function phoneHistoryOf(register: Register, owner: Person, approvedTime: 
     const { source, importId, enteredBy, createTime } = version;
     const former = versions[at - 1];
     const [before, after] = [shown(former), shown(version)];
-    if (createTime < (approvedTime ?? '') || (source === 'RENAME' && before === after)) return [];
+    if (createTime < (approvedTime ?? '') || (before === after && (source === 'RENAME' || after === null)))
+      return [];
     const formerName = former === undefined || hasName(former, owner.ownerName) ? null : former.ownerName;
     return { before, formerName, after, source, importId, enteredBy, createTime };
   });

@@ -144,7 +144,7 @@ export function judgeCell(
   const versions = register.versions.filter((one) => one.field === field);
   const isErased = (one: DetailVersion) =>
     one.isErased && (!isOwnerField(field) || one.lastFour === lastFourOf(value));
-  if (versions.some(isErased)) return ERASED;
+  if ([...versions, ...register.waiting].some((one) => one.field === field && isErased(one))) return ERASED;
   const at = versions.findLastIndex((one) => one.value === value);
   if (at === -1) return read;
   const earlier = versions[at]!;

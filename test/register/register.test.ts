@@ -1,0 +1,203 @@
+/** The household register through the operators' API: import, edit, changes of owner, undo and card approval. */
+import { expect } from 'chai';
+import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
+import { cardNo } from '../support/rows/payees.ts';
+import {
+  ADDRESS,
+  ID,
+  NEW_ID,
+  NEW_PHONE,
+  NOTE,
+  PHONE,
+  type RegisterWorld,
+  startRegisterWorld,
+  THIRD_PHONE,
+} from './register-set-up.ts';
+
+const FIRST = `孙庆梅 ${PHONE} ${ID}`;
+
+describe('register: households', () => {
+  let world: RegisterWorld;
+  before(async () => {
+    world = await startRegisterWorld();
+  });
+  after(() => world?.stop());
+
+  it('REG-1 a ledger brings all details; a repeat and empty cells change nothing, and one cell changes one detail', async () => {
+    const house = await world.makeHouse();
+    expect(await house.reveal()).to.include({
+      county: '青禾县',
+      township: '城关镇',
+      village: '东沟村',
+      contractNo: 'HT-1',
+      address: ADDRESS,
+      note: NOTE,
+    });
+    expect(await house.people()).to.deep.equal([FIRST]);
+    for (const cells of [{}, { 联系电话: '无', 村: '', 身份证号: '****6749', 地址: '****' }]) {
+      const { rows, warnings } = await house.check(cells);
+      expect([rows.UNCHANGED, warnings]).to.deep.equal([1, []]);
+    }
+    const { id, rows } = await house.upload({ 联系电话: NEW_PHONE });
+    expect(rows.CHANGED).to.equal(1);
+    expect((await world.imports.rowsOf(id))[0]!.changes).to.deep.equal({ phone: ['****1111', '****2222'] });
+  });
+
+  it('REG-1 a clerk edits and empties details; a wrong value or a stale owner changes nothing', async () => {
+    const house = await world.makeHouse();
+    await house.edit({ village: '西沟村', note: null, idNumber: '' });
+    const refused = async (body: object) =>
+      (await world.post('li', `${house.path}/register`, { village: '南村', ...body })).body.code;
+    expect(await refused({ phone: '123' })).to.equal('INVALID_FIELD');
+    expect(await refused({ owner: { ownerId: '0', ownerName: '黄志生' } })).to.equal('OWNER_CHANGED');
+    expect(await house.reveal()).to.include({ village: '西沟村', note: null, address: ADDRESS });
+    expect(await house.people()).to.deep.equal([`孙庆梅 ${PHONE}`]);
+    expect((await world.post('li', '/own-stations/999/register', { village: '南村' })).status).to.equal(404);
+  });
+
+  it('REG-3 malformed values are reported, and the rest of their row is written', async () => {
+    const house = await world.makeHouse({
+      联系电话: `${PHONE}/${NEW_PHONE}`,
+      身份证号: '9.90101E+17',
+      手机: PHONE,
+    });
+    expect(house.imported.warnings.join())
+      .to.contain('row 2')
+      .and.contain('several numbers')
+      .and.contain('rounded by Excel');
+    expect((await world.imports.rowsOf(house.imported.id))[0]).to.include({
+      outcome: 'CREATED',
+      code: 'DETAILS_LEFT_OUT',
+    });
+    expect([await house.people(), (await house.reveal()).village]).to.deep.equal([['孙庆梅'], '东沟村']);
+  });
+
+  it('REG-3 without answers=review the columns stay unread, unless a person assigns one', async () => {
+    const house = await world.makeHouse({ 身份证号: 'wrong', 备注: '' }, 'likely');
+    expect(house.imported.columns.flatMap(({ name }) => name ?? [])).to.deep.equal([
+      'platformStationNo',
+      'householdName',
+    ]);
+    expect([house.imported.warnings, await house.people()]).to.deep.equal([[], ['孙庆梅']]);
+    const { id } = await house.check({ 机主号码: NEW_PHONE }, {}, 'likely');
+    await world.imports.checkAgain(id, { columns: [{ heading: '机主号码', name: 'phone' }] });
+    await world.imports.start(id);
+    expect(await house.people()).to.deep.equal([`孙庆梅 ${NEW_PHONE}`]);
+  });
+
+  it('REG-2 a buyer gets the row’s new numbers, but not the seller’s that were left in it', async () => {
+    const house = await world.makeHouse();
+    const { id, warnings } = await house.upload({
+      户主姓名: '黄志生',
+      变更起始账期: '2026-05',
+      身份证号: NEW_ID,
+    });
+    expect(warnings.join()).to.contain('another owner');
+    expect(await house.people()).to.deep.equal([`黄志生 ${NEW_ID}`, FIRST]);
+    await world.undo(id);
+    expect(await house.people()).to.deep.equal([FIRST, '黄志生']);
+  });
+
+  it('REG-2 an heir does not get the numbers, although the ownership period continues', async () => {
+    const house = await world.makeHouse();
+    const { body } = await world.send('li', `${house.path}/household-events`, {
+      happening: { kind: 'DIED', newOwner: '孙小梅' },
+    });
+    await world.send('wang', `/household-events/${body.id}/approve`);
+    expect(await house.people()).to.deep.equal(['孙小梅', FIRST]);
+    expect((await house.reveal()).address).to.equal(ADDRESS);
+  });
+
+  it('REG-2 a name that is typed over has no numbers, and the seller has them again once the sale is recorded', async () => {
+    const house = await world.makeHouse();
+    await house.upload({ 户主姓名: '黄志生' }, {}, 'likely');
+    expect(await house.people()).to.deep.equal(['黄志生', FIRST]);
+    await house.changeOwner({
+      action: 'NEW',
+      fromMonth: '2026-05',
+      householdName: '黄志生',
+      formerName: '孙庆梅',
+    });
+    await house.edit({ phone: NEW_PHONE });
+    expect(await house.people()).to.deep.equal([`黄志生 ${NEW_PHONE}`, FIRST]);
+    await house.changeOwner({ action: 'TAKE_BACK', period: '2026-05' });
+    expect((await house.people())[0]).to.equal(FIRST);
+  });
+
+  it('REG-2 a corrected spelling keeps the numbers, and a correction to another name does not', async () => {
+    const house = await world.makeHouse();
+    await house.changeOwner({ action: 'CORRECT', householdName: '孙庆美' });
+    expect(await house.people()).to.deep.equal([`孙庆美 ${PHONE} ${ID}`]);
+    await house.changeOwner({ action: 'CORRECT', householdName: '黄志生' });
+    expect((await house.people())[0]).to.equal('黄志生');
+  });
+
+  it('REG-4 neither an old ledger nor an old preview replaces the number that a clerk has entered', async () => {
+    const house = await world.makeHouse();
+    const preview = await house.check({ 联系电话: THIRD_PHONE });
+    await house.edit({ phone: NEW_PHONE });
+    expect((await house.upload()).warnings.join()).to.contain('a clerk has replaced');
+    await world.imports.start(preview.id);
+    expect((await world.imports.rowsOf(preview.id))[0]!.message).to.contain('changed since the check');
+    expect(await house.people()).to.deep.equal([`孙庆梅 ${NEW_PHONE} ${ID}`]);
+  });
+
+  it('REG-6 imports are undone newest first, and a new station is withdrawn with its details', async () => {
+    const house = await world.makeHouse();
+    const before = await house.reveal();
+    const second = await house.upload({ 联系电话: NEW_PHONE, 村: '西沟村', 地址: '河边' });
+    const third = await house.upload({ 联系电话: THIRD_PHONE, 村: '西沟村', 地址: '河边' });
+    expect((await world.previewUndo(second.id)).rows.REFUSED).to.equal(1);
+    await world.undo(third.id);
+    await world.undo(second.id);
+    expect(await house.reveal()).to.deep.equal(before);
+    await world.undo(house.imported.id);
+    const again = await world.makeHouse({ 我方电站ID: house.id }, 'likely');
+    expect(await again.reveal()).to.include({ village: null, hasPrivateValues: false });
+  });
+
+  it('REG-8 the approver of a card, an import or an event sees each change since the last approved card', async () => {
+    const house = await world.makeHouse();
+    const card = (serial: number) => ({ holder: '孙庆梅', accountNo: cardNo(serial), bankName: '农业银行' });
+    const shown = async (path: string, body: object = {}) => {
+      const [{ phone, isChanged, changes }] = (await world.send('wang', path, body)).body.phones;
+      return [
+        phone,
+        isChanged,
+        ...changes.map((one: Record<string, string>) => `${one.before} ${one.after} ${one.enteredBy}`),
+      ];
+    };
+    const { id } = (await world.send('li', `${house.path}/payees`, card(1))).body;
+    expect((await shown('/payee-phone-reveals', { accountIds: [id] })).slice(0, 2)).to.deep.equal([
+      PHONE,
+      false,
+    ]);
+    await world.send('wang', `/bank-accounts/${id}/approve`, { acceptedWarnings: ACCOUNT_WARNINGS });
+    await house.edit({ phone: NEW_PHONE });
+    await house.changeOwner({ action: 'CORRECT', householdName: '孙庆美' });
+    await world.send('zhao', `${house.path}/register`, { phone: THIRD_PHONE });
+    const expected = [THIRD_PHONE, true, `${PHONE} ${NEW_PHONE} li`, `${NEW_PHONE} ${THIRD_PHONE} zhao`];
+
+    const imported = await house.upload({
+      户主姓名: '孙庆美',
+      收款户名: '孙庆美',
+      收款账号: cardNo(2),
+      开户行: '农业银行',
+    });
+    expect(await shown('/payee-phone-reveals', { importId: imported.id })).to.deep.equal(expected);
+    const event = await world.send('li', `${house.path}/household-events`, {
+      happening: { kind: 'CARD_CLOSED' },
+      card: card(3),
+    });
+    const ofEvent = `/household-events/${event.body.id}/phone-reveals`;
+    expect(await shown(ofEvent)).to.deep.equal(expected);
+    await house.erase();
+    expect(await shown(ofEvent)).to.deep.equal([
+      null,
+      true,
+      '****1111 ****2222 li',
+      '****2222 ****3333 zhao',
+      '****3333 null li',
+    ]);
+  });
+});
