@@ -104,6 +104,9 @@ describe('register: private values', () => {
     const [house, other] = [await world.makeHouse(), await world.makeHouse()];
     const before = await house.reveal();
     world.store.secretKeys = [NEW_KEY];
+    expect(await world.get(`${house.path}/register`), 'SEC-7').to.nested.include({
+      'people[0].phone': '****1111',
+    });
     await giveUpKeys(world.store, null);
     expect(await house.people()).to.deep.equal(['孙庆梅']);
     await house.upload();
@@ -129,8 +132,10 @@ describe('register: private values', () => {
 
   it('REG-9 RUN-56 nothing private is stored while release 0.5.0 may run', async () => {
     await world.store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
-    const house = await world.makeHouse();
-    expect(house.imported.warnings.join()).to.contain('0.5.0');
+    const house = await world.makeHouse({}, 'likely');
+    const { id } = await house.check({ 电站名称: '东屋' }, {}, 'likely');
+    await world.imports.checkAgain(id, { columns: [{ heading: '联系电话', name: 'phone' }] });
+    expect((await world.imports.start(id)).warnings.join()).to.contain('0.5.0');
     expect((await world.post('li', `${house.path}/register`, { phone: PHONE })).body.code).to.equal(
       'OLDER_RELEASE_RUNS',
     );

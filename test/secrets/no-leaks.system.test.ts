@@ -1,4 +1,5 @@
 /** A month with known account numbers on the real `rooftally start`, and then a new key for its data folder. */
+
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,6 +18,7 @@ import { openNumber } from '../../src/store/payees/account-numbers.ts';
 import { ACCOUNT_NUMBERS } from '../../src/store/secrets/stored-texts.ts';
 import type { Store } from '../../src/store/store.ts';
 import { xlsxOf } from '../files/write-files.ts';
+import { ADDRESS, NEW_ID, NEW_PHONE, NOTE, PHONE } from '../register/register-set-up.ts';
 import type { UnknownBody } from '../support/api/answer-types.ts';
 import { listPaths } from '../support/api/routes.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
@@ -38,7 +40,7 @@ const [FIRST, SECOND, THIRD, REFUSED, PAYING] = [1, 2, 3, 4, 5].map(cardNo) as [
   string,
 ];
 const ID = '371425196503125678';
-const NUMBERS = [FIRST, SECOND, THIRD, REFUSED, PAYING, ID];
+const NUMBERS = [FIRST, SECOND, THIRD, REFUSED, PAYING, ID, NEW_ID, PHONE, NEW_PHONE, ADDRESS, NOTE];
 const ENVIRONMENT = { ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN, ROOFTALLY_LOG_LEVEL: 'debug' };
 const AS_ADMIN_TOKEN = { authorization: `Bearer ${ADMIN_TOKEN}` };
 const DEADLINE_MS = 120_000;
@@ -137,6 +139,15 @@ describe('secrets: a month with known account numbers', function () {
     await ask(`/bank-accounts/${id}/approve`, { acceptedWarnings: ACCOUNT_WARNINGS }, users.get('clerk'));
   }
 
+  async function enterDetails(): Promise<void> {
+    const ledger = `电站编号,身份证号,联系电话,地址\nWY-1,${NEW_ID},${PHONE},${ADDRESS}\nWY-2,${ID},${PHONE}/${NEW_PHONE},${ADDRESS}`;
+    expect((await runImport('kind=stations&answers=review', ledger)).rows.CHANGED).to.equal(2);
+    const [{ platformStationId }] = (await ask('/bank-accounts?kind=PAYEE')).items;
+    const path = `/own-stations/${platformStationId}/register`;
+    await ask(path, { phone: NEW_PHONE, note: NOTE, reason: `原号码 ${PHONE}` });
+    expect((await ask(`${path}/reveal`, {})).note).to.equal(NOTE);
+  }
+
   async function payMonth(): Promise<void> {
     const bills = [
       '合作方站号,账期,租金,卡号',
@@ -173,6 +184,7 @@ describe('secrets: a month with known account numbers', function () {
     for (const role of ['viewer', 'clerk'] as const)
       users.set(role, signedInAs(ADMIN_TOKEN, await inDatabase((store) => addUser(store, role, [role]))));
     await enterAccounts();
+    await enterDetails();
     await payMonth();
   });
   after(async () => {
@@ -180,7 +192,7 @@ describe('secrets: a month with known account numbers', function () {
     rmSync(dataFolder, { recursive: true, force: true });
   });
 
-  it('SEC-1 SEC-2 SEC-3 SEC-5 no number is in an answer to a viewer, in the database or in the log', async () => {
+  it('SEC-1 SEC-2 SEC-3 SEC-5 REG-5 no number is in an answer to a viewer, in the database or in the log', async () => {
     const list = await get(`/api/v1/payment-orders/${orderId}/payment-list`, users.get('clerk')!);
     expect(await findNumbers(list.bytes, NUMBERS), 'the clerk’s payment list').to.include.members([
       FIRST,

@@ -17,7 +17,7 @@ import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { COMPANY_SUBJECT, listChangesOf } from '../../store/imports/import-changes.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
 import { readMonthsInProgress } from '../../store/pushes/work-under-way.ts';
-import { listRegisters } from '../../store/register/registers.ts';
+import { listMaskedRegisters } from '../../store/register/registers.ts';
 import { listPlans, recheckPlans } from '../../store/rent-plans/rent-plans.ts';
 import { updateMappings } from '../../store/stations/station-mapping-changes.ts';
 import {
@@ -133,7 +133,7 @@ async function findObstacles(
   const payees = Map.groupBy(await listPayeesOfStations(tx, stationIds), (one) => one.subjectId);
   const stopped = await listStoppedAmong(tx, stationIds);
   const plans = await listPlans(tx, stationIds);
-  const registers = await listRegisters(
+  const registers = await listMaskedRegisters(
     tx,
     changes.flatMap(newStationOf).map(({ id }) => id),
   );

@@ -18,6 +18,7 @@ import {
 import { detailsOf, listPeople, type Register } from '../../domain/register/versions.ts';
 import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
+import { listMaskedRegisters } from '../../store/register/registers.ts';
 import { listUploadsWithErased } from '../../store/register/uploads.ts';
 import { id as givenId } from '../body-fields.ts';
 import { id, instant, namedSchema, text } from '../fields.ts';
@@ -65,7 +66,7 @@ const showRegister = show('GET /own-stations/{id}/register', {
   summary: 'Show the details of a station and its owners; phone, ID number, address and note are masked',
   ids: { id: notFound },
   answer: householdRegister,
-  read: async ({ store }, { path }) => viewOf(await getRegister(store, path.id)),
+  read: async ({ store }, { path }) => viewOf(await getRegister(store, path.id, listMaskedRegisters)),
 });
 
 const BY_CLERK = { role: 'clerk', ids: { id: notFound }, answer: householdRegister } as const;
@@ -135,7 +136,8 @@ const showUploads = show('GET /own-stations/{id}/register/uploads', {
   summary: 'Name the uploads that still hold erased details of a household',
   ids: { id: notFound },
   answer: holdingUploads,
-  read: async ({ store }, { path }) => uploadsOf(store, await getRegister(store, path.id)),
+  read: async ({ store }, { path }) =>
+    uploadsOf(store, await getRegister(store, path.id, listMaskedRegisters)),
 });
 
 export const REGISTER_ROUTES = [showRegister, edit, reveal, erase, showUploads] as const;

@@ -1,6 +1,6 @@
 /** Reads and writes the registers of some hundred stations at once. A writer holds their guards. */
 
-import { lastFourOf } from '../../domain/masked.ts';
+import { lastFourOf, maskedAccount } from '../../domain/masked.ts';
 import {
   byField,
   type Details,
@@ -14,7 +14,7 @@ import { type DetailVersion, findVersion, personOf, type Register } from '../../
 import type { Db } from '../db.ts';
 import { PrivateDetail, StationDetail } from '../entities/register.ts';
 import { lockSubjects } from '../payees/versions.ts';
-import type { SecretKey } from '../secret-box.ts';
+import { isGivenUp, type SecretKey } from '../secret-box.ts';
 import { alias, assign, insertInto, joined, pick, sql, valueById } from '../statement.ts';
 import { listHistories } from '../stations/history.ts';
 import { listStationsNamed } from '../stations/named.ts';
@@ -27,9 +27,19 @@ const detail = alias(PrivateDetail);
 export type DbWithKeys = Db & { readonly secretKeys: readonly SecretKey[] };
 
 /** @returns by platform station, decrypted; an unknown id has no entry @throws Failure `SECRET_KEY_MISSING` */
-export async function listRegisters(
-  db: DbWithKeys,
+export function listRegisters(db: DbWithKeys, stationIds: readonly string[]): Promise<Map<string, Register>> {
+  return readRegisters(db, stationIds, (sealed) => openDetail(db.secretKeys, sealed));
+}
+
+/** Decrypts nothing, so it also works while a key is missing (SEC-7). */
+export function listMaskedRegisters(db: Db, stationIds: readonly string[]): Promise<Map<string, Register>> {
+  return readRegisters(db, stationIds, (_, lastFour) => maskedAccount(lastFour));
+}
+
+async function readRegisters(
+  db: Db,
   stationIds: readonly string[],
+  open: (sealed: string, lastFour: string) => string,
 ): Promise<Map<string, Register>> {
   if (stationIds.length === 0) return new Map();
   const histories = await listHistories(db, [...new Set(stationIds)]);
@@ -50,7 +60,7 @@ export async function listRegisters(
       const all = (rowsOf.get(platformStationId) ?? []).map(({ sealedValue, isErased, ...row }) => ({
         ...row,
         isErased: isErased === 1,
-        value: openDetail(db.secretKeys, sealedValue),
+        value: sealedValue === null || isGivenUp(sealedValue) ? null : open(sealedValue, row.lastFour),
       }));
       const register: Register = {
         platformStationId,

@@ -5,7 +5,7 @@
 import { isOwnerField, type PrivateField } from '../../domain/register/fields.ts';
 import { assert } from '../../errors/errors.ts';
 import { fingerprintOf, openNumber, sealNumber } from '../payees/account-numbers.ts';
-import { isGivenUp, isSealedWith, type SecretKey } from '../secret-box.ts';
+import { isSealedWith, type SecretKey } from '../secret-box.ts';
 
 export interface SealedDetail {
   readonly sealedValue: string | null;
@@ -31,9 +31,9 @@ function open(keys: readonly SecretKey[], sealed: string): [PrivateField, string
   return [field as PrivateField, value.join(':')];
 }
 
-/** @returns null if its key was given up @throws Failure `SECRET_KEY_MISSING` */
-export function openDetail(keys: readonly SecretKey[], sealed: string | null): string | null {
-  return sealed === null || isGivenUp(sealed) ? null : open(keys, sealed)[1];
+/** @throws Failure `SECRET_KEY_MISSING` */
+export function openDetail(keys: readonly SecretKey[], sealed: string): string {
+  return open(keys, sealed)[1];
 }
 
 /** @returns the value under the first key; null if nothing changes @throws Failure `SECRET_KEY_MISSING` */
