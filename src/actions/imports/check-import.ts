@@ -7,6 +7,7 @@ import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import { type AskedQuestion, isReview } from '../../domain/imports/doubt.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import { OutlookSums } from '../../domain/imports/outlook.ts';
+import { warningsOfGuesses } from '../../domain/imports/presets.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
@@ -164,6 +165,8 @@ async function checkTable(
     }
     await saveDifferences();
     if (replacement !== null) await write((tx) => replacement.save(tx, differences));
+    const guesses = warningsOfGuesses([...doubted.asked.questions, ...asked], context.statements.answers);
+    if (guesses.length > 0) show({ warnings: guesses });
     if (doubted.asked.warnings.length > 0) show({ warnings: doubted.asked.warnings });
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.

@@ -4,7 +4,7 @@
  */
 
 import { readDirection } from '../../domain/bank/direction.ts';
-import { findAnswer, takesLikely } from '../../domain/imports/doubt.ts';
+import { findAnswer, isReview, takesLikely } from '../../domain/imports/doubt.ts';
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import type { Text } from '../../domain/text.ts';
@@ -25,6 +25,23 @@ const LIKELY_IN_LEDGERS = [
   ['accountNo', /^(卡号|[账帐]号|银行卡|银行账户)$/u, /[0-9]{4}/],
   ['paymentCycle', /^(付款|支付|结算|付租)(方式|周期|频率)$/u, /[月季年]/],
   ['partnerName', /^(代理商|经销商|渠道商)(名称)?$/u, /./],
+] as const;
+
+/** Released requests leave these unread, and warn of them (IMP-39). */
+const KNOWN_IN_REVIEWS = [
+  [
+    'holder',
+    /^((开户人|持卡人|卡主|领款人)(姓名)?|开户(姓名|名称)|(银行卡?|账户)(户名|姓名)|账户名称)$/u,
+    /./,
+  ],
+  [
+    'lastDay',
+    /^((合同|协议|租赁|租约|租期)(有效期至|至|止|(到期|截止|结束|届满)(日期?|时间)?))$/u,
+    /[0-9]{4}/,
+  ],
+  ['term', /^((合同|协议|租赁|合作|签约)(有效期|期限?|年限)|年限)$/u, /./],
+  ['priceUnit', /^(计价|计费|计租|单价|价格|租金)?单位$/u, /元|[块片户].*[年月]/],
+  ['paidUntil', /^(租金)?(已经?(支?付|结清?|发放?)|付清|付讫)(租金)?[至到](日期|月份)?$/u, /./],
 ] as const;
 
 const PARTNER_NUMBER_HEADING: Question = {
@@ -130,6 +147,18 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
       );
       const isMeant = takesLikely(options.answers) || (heading === '所属项目' && gridColumn !== undefined);
       if (heading !== undefined && isMeant && !has(name)) meanings.set(heading, name);
+    }
+
+  if ((kind === 'stations' || kind === 'rent-plans') && isReview(options.answers))
+    for (const [name, pattern, value] of KNOWN_IN_REVIEWS) {
+      const fitting = columns.filter(
+        (one) => one.name === null && one.samples.some((text) => value.test(text)),
+      );
+      // An addition in brackets may change the meaning, as in 合同期(月). So may a second end beside the first.
+      const headings = fitting.map((one) => one.heading).filter((one) => !/[(（](?!年[)）])/.test(one));
+      const [heading, rival] = matching(pattern, headings);
+      const isTaken = name === 'lastDay' || name === 'term' ? has('lastDay') || has('term') : has(name);
+      if (heading !== undefined && rival === undefined && !isTaken) meanings.set(heading, name);
     }
 
   // Banks have many headings for the direction, and few words.

@@ -16,7 +16,9 @@ import { payingAccountsKind } from '../stations/import-paying-accounts.ts';
 import { stationsKind } from '../stations/import-stations.ts';
 import { markedEnded, oddNumbers, unknownCycles, unreadTerms } from '../stations/ledger-doubts.ts';
 import { otherHouseholds } from '../stations/other-households.ts';
+import { projectsAsCompanies } from '../stations/projects-as-companies.ts';
 import { similarCompanies, similarNumbers } from '../stations/similar-rows.ts';
+import { unexplainedCells } from '../stations/unexplained-cells.ts';
 import type { ImportKind } from './import-kind.ts';
 
 export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
@@ -26,6 +28,8 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
       oddNumbers,
       markedEnded,
       unreadTerms,
+      unexplainedCells,
+      projectsAsCompanies,
       unknownCycles,
       similarNumbers('platformStationNo'),
       similarNumbers('partnerStationNo'),
@@ -46,7 +50,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   'rent-plans': {
     ...rentPlansKind,
     prepareTable: ignoreOtherGridNumbers,
-    doubts: [markedEnded, unreadTerms, otherHouseholds],
+    doubts: [markedEnded, unreadTerms, unexplainedCells, otherHouseholds],
   },
   bills: { ...billsImport, doubts: [otherHouseholds] },
   'earlier-payments': {
@@ -55,8 +59,12 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     unanswered: 'keep',
   },
   results: { ...resultsImport, doubts: [unknownResults, unpaidRows], unanswered: 'keep' },
-  payees: { ...payeesKind, prepareTable: ignoreOtherGridNumbers, doubts: [markedEnded, otherHouseholds] },
-  'paying-accounts': { ...payingAccountsKind, doubts: [markedEnded] },
+  payees: {
+    ...payeesKind,
+    prepareTable: ignoreOtherGridNumbers,
+    doubts: [markedEnded, unexplainedCells, otherHouseholds],
+  },
+  'paying-accounts': { ...payingAccountsKind, doubts: [markedEnded, unexplainedCells] },
   // A statement that lacks a line proves nothing.
   'bank-lines': { ...bankLinesKind, doubts: [unknownDirections], unanswered: 'refuse-file' },
 };

@@ -1,5 +1,6 @@
 /** The doubts of a ledger's rows: what it says beside the columns that are read, and rows that are no roof (IMP-25). */
-import { type Doubt, option } from '../../domain/imports/doubt.ts';
+import { type Doubt, isReview, option } from '../../domain/imports/doubt.ts';
+import { cycleOfWord } from '../../domain/imports/presets.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import { findEnd, findTerm, isOdd, saysHint } from '../../domain/imports/remarks.ts';
 import { askingAboutWords } from '../../domain/imports/unknown-words.ts';
@@ -52,26 +53,32 @@ async function askingAboutMentions(
   };
   let mentionsOf = reading();
   const textOf = ({ heading, word }: Mention) => (heading.includes(word) ? heading : `${heading}: ${word}`);
-  const newGroup = () => ({ texts: new Set<string>(), rowNos: new Set<number>() });
+  const newGroup = () => ({
+    headings: new Set<string>(),
+    texts: new Set<string>(),
+    rowNos: new Set<number>(),
+  });
   const [certain, mild] = [newGroup(), newGroup()];
   for await (const rows of table.rows())
     for (const row of rows) {
       const own = mentionsOf(row);
       const deciding = own.filter((one) => one.isCertain);
-      const { texts, rowNos } = deciding.length > 0 ? certain : mild;
+      const { headings, texts, rowNos } = deciding.length > 0 ? certain : mild;
       for (const mention of deciding.length > 0 ? deciding : own) {
+        headings.add(mention.heading);
         if (texts.size < NAMED_MAX) texts.add(textOf(mention));
         if (rowNos.size <= NAMED_MAX) rowNos.add(row.rowNo);
       }
     }
   if (certain.rowNos.size + mild.rowNos.size === 0) return async () => [];
   mentionsOf = reading();
-  const ask = (code: string, { texts, rowNos }: typeof mild): Question => {
+  const ask = (code: string, { headings, texts, rowNos }: typeof mild): Question => {
     const [said, where] = [quoted([...texts]), [...rowNos].map((no, at) => (at < NAMED_MAX ? no : '…'))];
     const en = `The file says ${said.en} (row ${where.join(', ')}). ${text.en}`;
     return {
       ...rest,
       code,
+      headings: unread.map(([, one]) => one.heading).filter((one) => headings.has(shortened(one))),
       text: { en, zh: `文件中写有${said.zh}（第 ${where.join('、')} 行）。${text.zh}` },
     };
   };
@@ -100,11 +107,11 @@ const MARKED_ENDED: Question = {
   ],
 };
 
-/** A lease or an account that the file marks as ended, without a last day. */
-export const markedEnded: DoubtFinder = async (_store, _partnerOrgId, table) => {
+/** A lease or an account that the file marks as ended, without a last day. A review asks `unexplainedCells` instead. */
+export const markedEnded: DoubtFinder = async (_store, _partnerOrgId, table, answers) => {
   const hasLeases = (table.layout as LeaseLayout).leaseColumns !== undefined;
   const hasAccounts = table.layout.columns.some(({ name }) => name === 'accountNo');
-  if (!hasLeases && !hasAccounts) return async () => [];
+  if (isReview(answers) || (!hasLeases && !hasAccounts)) return async () => [];
   const headings = table.layout.columns.map(({ heading }) => heading);
   return askingAboutMentions(
     table,
@@ -133,8 +140,8 @@ const UNREAD_TERMS: Question = {
   ],
 };
 
-export const unreadTerms: DoubtFinder = async (_store, _partnerOrgId, table) =>
-  (table.layout as LeaseLayout).leaseColumns === undefined
+export const unreadTerms: DoubtFinder = async (_store, _partnerOrgId, table, answers) =>
+  isReview(answers) || (table.layout as LeaseLayout).leaseColumns === undefined
     ? async () => []
     : askingAboutMentions(table, findTerm, UNREAD_TERMS);
 
@@ -186,9 +193,12 @@ function askAboutNumbers(code: string, stationNos: readonly string[]): Question 
 }
 
 /** 月付 does not say in which month it is paid. */
-export const unknownCycles: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }) => {
+export const unknownCycles: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }, answers) => {
   const at = columns.findIndex(({ name }) => name === 'paymentCycle');
-  const ask = askingAboutWords(columns, CYCLE_OPTIONS, 'INVALID_FIELD', likelyCycle);
+  const ask = askingAboutWords(columns, CYCLE_OPTIONS, 'INVALID_FIELD', (word) => {
+    const likely = isReview(answers) ? cycleOfWord(word) : likelyCycle(word);
+    return { likely, hasNoPresetInReview: likely !== cycleOfWord(word) };
+  });
   const cellsOf = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
   return async (rows) =>
     rows.map(({ cells: { paymentCycle: word } }) =>

@@ -1,5 +1,6 @@
 /** The optional payee in a row of a file of stations. A row is written with its payee, or not at all (PYE-4). */
 import { findAnswer, option } from '../../domain/imports/doubt.ts';
+import { mayBeContradicted } from '../../domain/imports/presets.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
 import type { Text } from '../../domain/text.ts';
@@ -57,6 +58,7 @@ const OWNERS_HOLD_CARDS: Question = {
     option('take', 'Yes: enter them, for a second clerk to approve', '是，录入为收款账户，由另一位财务批准'),
     option('skip', 'No, or not all: do not enter them', '不是或不全是，不录入这些卡'),
   ],
+  isRemembered: true,
 };
 
 const lacksHolder = ({ cells }: TableRow<StationColumn>) => cells.accountNo !== null && cells.holder === null;
@@ -70,7 +72,11 @@ async function askAboutHolders(
   const { columns } = table.layout;
   if (!hasNumbers(columns) || missingIn(columns).includes('bankName')) return null;
   // Without a key, the likely answer would refuse the whole file.
-  const question = { ...OWNERS_HOLD_CARDS, ...(store.secretKeys.length > 0 && { likely: 'take' }) };
+  const question = {
+    ...OWNERS_HOLD_CARDS,
+    ...(store.secretKeys.length > 0 && { likely: 'take' }),
+    hasNoPresetInReview: mayBeContradicted('holder', columns, statements.answers),
+  };
   for await (const rows of table.rows())
     if (rows.some(lacksHolder)) {
       show?.({ questions: [question] });

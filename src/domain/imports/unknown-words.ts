@@ -25,7 +25,7 @@ export function askingAboutWords(
   columns: readonly { readonly heading: string }[],
   options: Question['options'],
   refusalCode: string,
-  likelyOf?: (word: string) => string | undefined,
+  presetOf?: (word: string) => Pick<Question, 'likely' | 'hasNoPresetInReview'>,
 ): (columnAt: number, value: string) => Doubt {
   const headings = columns.map(({ heading }) => heading);
   const asked = new Map<string, Question>();
@@ -42,7 +42,7 @@ export function askingAboutWords(
         code: `WORD_${sha256Hex(key).slice(0, 12).toUpperCase()}`,
         text,
         options,
-        likely: likelyOf?.(word),
+        ...presetOf?.(word),
       });
     const finding = { en: `The meaning of “${shown}” is not known.`, zh: `无法识别“${shown}”。` };
     return { question: asked.get(key) ?? TOO_MANY, finding, refusalCode };

@@ -121,6 +121,7 @@ export function panelsOf(price: LeaseColumn, columns: readonly LeaseColumn[]): L
   const own = all.filter((one) => isPanels(one) && one.mounting !== '' && one.mounting === price.mounting);
   if (own.length > 0) return own;
   const inOrder = all.filter((one) => isPanels(one) || one.name === 'panelPrice');
+  if (inOrder.length === 0) return [];
   const outwards = isPanels(inOrder[0]!)
     ? inOrder.filter(({ at }) => at < price.at).reverse()
     : inOrder.filter(({ at }) => at > price.at);

@@ -5,7 +5,7 @@ import { addDays, addMonths, dayOf, daysOf } from '../month.ts';
 import { plainText, readDay } from '../spellings.ts';
 import { fault } from '../stations/naming-faults.ts';
 import { countPanels, type LeaseColumn, panelsOf } from './lease-columns.ts';
-import { LEASE_YEARS_MAX, type LeaseYears, readUnit, withDigits } from './lease-headings.ts';
+import { LEASE_YEARS_MAX, type LeaseYears, type RentUnit, readUnit, withDigits } from './lease-headings.ts';
 import { addUp, PANELS_MAX, type PlanRow, yearlyRentOf } from './rent-plan.ts';
 
 export interface LeaseRow {
@@ -22,6 +22,8 @@ export interface LeaseTerms {
   readonly term: string | null;
   /** The answer to `PANELS_TOTAL`. */
   readonly isCountAPart?: boolean;
+  /** The answer to `IMPLAUSIBLE_RENT`. It beats every unit in the file. */
+  readonly answeredUnit?: RentUnit | undefined;
 }
 
 export interface Lease {
@@ -44,6 +46,7 @@ interface Price extends Omit<PlanRow, keyof Days> {
 /** As a term. */
 export const NO_END = '9999-12-31';
 const YEARLY_RENT_MAX = 10_000_000;
+const KNOWN_UNIT = /^(人民币|[元每按计块片户年月/·.*() ]|yuan|cny|per|panel|year|month)*$/i;
 const TERM = /^([1-9][0-9]{0,2})(?:\.0+)? ?(?:年|years?|(个?月|months?))?$/i;
 const RANGE = /^自?([0-9]{4}.*?)起? *(?:[-~〜至到]+|to) *([0-9]{4}.*?)止?$/i;
 
@@ -141,22 +144,34 @@ export function monthsOf({ written }: LeaseRow, { at, months }: LeaseColumn): 1 
   return readUnit(written[at] ?? '').months ?? months;
 }
 
+export const namesPeriod = ({ cells }: LeaseRow): boolean => readUnit(cells.priceUnit ?? '').months !== null;
+
 /** The most detailed come first: those for panels, for a mounting or a step, for a year, for a month. */
 function readPrices(
   row: LeaseRow,
-  { columns, unit, isCountAPart = false }: LeaseTerms,
+  { columns, unit, isCountAPart = false, answeredUnit }: LeaseTerms,
 ): Price[] | RowRefusal {
+  if (!KNOWN_UNIT.test(plainText(row.cells.priceUnit ?? ''))) return UNKNOWN_UNIT;
+  const ofRow = answeredUnit ?? readUnit(row.cells.priceUnit ?? '');
+  const hasPanelPrice = columns.some(({ name, cell }) => name === 'panelPrice' && row.cells[cell] != null);
   const prices: Price[] = [];
   // Several sheets may have other headings for one cell.
   for (const column of columns.filter(({ name, at }) => name !== 'panels' && row.written[at] != null)) {
     const value = row.cells[column.cell];
     if (value == null) continue;
-    const months = monthsOf(row, column) ?? (unit === 'month' ? 1 : unit === 'year' ? 12 : null);
+    // The unit of a row is that of its price, and not of a sum beside it.
+    const given = column.name === 'panelPrice' || !hasPanelPrice ? ofRow : undefined;
+    const written = monthsOf(row, column);
+    if (!answeredUnit && given?.months && written && given.months !== written) return TWO_UNITS;
+    const months = given?.months ?? written ?? (unit === 'month' ? 1 : unit === 'year' ? 12 : null);
     if (months === null && unit === null) return NO_UNIT;
     if (months === null || (unit === 'other' && column.name === 'panelPrice' && column.months !== 12))
       continue;
     if (amount(value).isNegative()) return OUT_OF_RANGE;
-    const per = readUnit(row.written[column.at]!).per ?? (column.name === 'panelPrice' ? 'panel' : 'roof');
+    const per =
+      given?.per ??
+      readUnit(row.written[column.at]!).per ??
+      (column.name === 'panelPrice' ? 'panel' : 'roof');
     if (per === 'roof') {
       prices.push({ column, counted: [], unit: months === 1 ? 'MONTH' : 'YEAR', price: value, panels: null });
       continue;
@@ -247,6 +262,16 @@ export const NO_LAST_DAY = fault(
 );
 /** Its code and message are also those of the question. */
 export const NO_UNIT = fault('PRICE_UNIT', 'What is the unit of the price?', '单价的单位是什么？');
+const UNKNOWN_UNIT = fault(
+  'INVALID_FIELD',
+  'The unit of the price must be yuan per panel or roof, and per year or month. For another unit, give the yearly rent instead.',
+  '单价的单位须为元/块/年、元/块/月、元/户/年或元/户/月。其他单位请改填年租金。',
+);
+const TWO_UNITS = fault(
+  'INVALID_FIELD',
+  'The price and the column of its unit disagree: one is for a year, and the other for a month.',
+  '单价与单位列不一致：一处按年，一处按月。',
+);
 const NO_AMOUNT = fault(
   'FIELDS_MISSING',
   'Fill in the yearly rent, or the panels and their price, or the monthly rent.',

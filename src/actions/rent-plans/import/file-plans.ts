@@ -1,26 +1,34 @@
 /** Reads the leases of a whole file into one plan for each station, with its questions and warnings (IMP-17, IMP-24). */
-import { findAnswer, option, takesLikely } from '../../../domain/imports/doubt.ts';
+import { findAnswer, isReview, option, refusalOfDoubts, takesLikely } from '../../../domain/imports/doubt.ts';
+import { isUnread, mayBeContradicted } from '../../../domain/imports/presets.ts';
 import type { Question } from '../../../domain/imports/question.ts';
-import { findPriceInNote } from '../../../domain/imports/remarks.ts';
-import { maskCardNumbers } from '../../../domain/masked.ts';
-import { amount } from '../../../domain/money.ts';
-import { type LeaseTerms, monthsOf, NO_END, NO_UNIT, readLease } from '../../../domain/rent-plans/lease.ts';
-import { type LeaseColumn, numberIn, ROOF_RENT_MIN } from '../../../domain/rent-plans/lease-columns.ts';
-import { MOUNTING } from '../../../domain/rent-plans/lease-headings.ts';
+import { earlierMonth } from '../../../domain/month.ts';
+import {
+  type LeaseTerms,
+  monthsOf,
+  NO_END,
+  NO_UNIT,
+  namesPeriod,
+  readLease,
+} from '../../../domain/rent-plans/lease.ts';
+import { type LeaseColumn, numberIn } from '../../../domain/rent-plans/lease-columns.ts';
+import { MOUNTING, type RentUnit } from '../../../domain/rent-plans/lease-headings.ts';
 import { defaultBillFromMonth, yearlyRentOf } from '../../../domain/rent-plans/rent-plan.ts';
 import { RoofLeases } from '../../../domain/rent-plans/roof-leases.ts';
-import type { Text } from '../../../domain/text.ts';
 import { saysNoEnd } from '../../../files/filler-words.ts';
 import type { FileColumn, FileTable, Table, TableRow } from '../../../files/table.ts';
-import { quoted } from '../../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
 import { findUsualFirstMonth } from '../../../store/rent-plans/rent-plans.ts';
-import type { ImportContext } from '../../imports/import-kind.ts';
+import type { DoubtedRow, ImportContext } from '../../imports/import-kind.ts';
 import { cellFaultsOf, refusalOf } from '../../stations/find-named.ts';
 import type { LeaseTableRow } from './extra-columns.ts';
+import { readPlausibleLeases } from './implausible-rents.ts';
 import { type LeaseLayout, PLAN_COLUMNS } from './lease-table.ts';
+import { beginAfterPaidDays } from './paid-until.ts';
+import { NO_RENT, SOME_RENT, warningOf, warningOfIgnored, warningOfNotes } from './plan-warnings.ts';
 import type { FilePlan } from './rent-plan-rows.ts';
+import { type RoofPart, settleSecondRows } from './second-rows.ts';
 
 const ROWS_OF_ONE_ROOF: Question = {
   code: 'ROWS_OF_ONE_ROOF',
@@ -43,12 +51,14 @@ const PANELS_TOTAL: Question = {
     option('total', 'Yes, it is the total', '是，它是总数'),
     option('part', 'No, they add up', '否，须相加'),
   ],
+  isRemembered: true,
 };
 const LEASE_TERM: Question = {
   code: 'LEASE_TERM',
   text: { en: 'The file has no term. How long do the leases run?', zh: '文件中没有租期。租期是多少年？' },
   options: ['10', '15', '20', '25', '30'].map((years) => option(years, `${years} years`, `${years} 年`)),
   likely: '25',
+  isRemembered: true,
 };
 /** In yuan. Another amount may as well be for a month, a watt or the purchase. */
 const USUAL_YEAR = { panel: [10, 100], roof: [1_000, 100_000] } as const;
@@ -56,6 +66,9 @@ const MOUNTING_HEADING =
   /安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|坡[向面]|朝向|部位|组件(型号|规格)|mounting/i;
 const namesMounting = (cell: string, heading: string) =>
   MOUNTING_HEADING.test(heading) || (cell.length < 8 && MOUNTING.test(cell));
+/** A remark such as 南坡调价 names no further mounting, and panels of another model may replace the former ones. */
+const namesOnlyMounting = (cell: string, heading: string) =>
+  !/型号|规格|功率/.test(heading) && (MOUNTING_HEADING.test(heading) || MOUNTING.exec(cell)?.[0] === cell);
 const ROOF_CELLS = ['householdName', 'partnerName', 'partnerStationNo', 'changeFromMonth'];
 
 function priceUnitOf(unclear: readonly LeaseColumn[], columns: readonly FileColumn[]): Question {
@@ -81,6 +94,7 @@ function priceUnitOf(unclear: readonly LeaseColumn[], columns: readonly FileColu
       ),
     ],
     ...(isUsual && { likely: 'year' }),
+    isRemembered: true,
   };
 }
 
@@ -98,17 +112,25 @@ export function hasLease({ cells, faults }: TableRow, columns: readonly LeaseCol
  */
 export async function readPlans<Name extends string>(
   db: Db,
-  { statements: { answers, billFromMonth: chosen }, show }: ImportContext,
+  context: ImportContext,
   table: Table<Name> & Partial<Pick<FileTable, 'margins'>>,
   keysOf: (rows: readonly TableRow<Name>[]) => Promise<(string | null)[]>,
   isOptional = false,
 ): Promise<{ plans: Map<string | null, FilePlan>; billFromMonth: string }> {
+  const { answers } = context.statements;
   const { columns, leaseColumns = [] } = table.layout as LeaseLayout;
   const amounts = leaseColumns.filter(({ name }) => name !== 'panels');
-  const priceUnit = priceUnitOf(
-    amounts.filter(({ months }) => months === null),
-    columns,
-  );
+  const priceUnit = {
+    ...priceUnitOf(
+      amounts.filter(({ months }) => months === null),
+      columns,
+    ),
+    hasNoPresetInReview: mayBeContradicted('unit', columns, answers, table.margins),
+  };
+  const leaseTerm = {
+    ...LEASE_TERM,
+    hasNoPresetInReview: mayBeContradicted('term', columns, answers, table.margins),
+  };
   const ends = columns.flatMap(({ name }, at) => (name === 'lastDay' || name === 'term' ? at : []));
   const lastYears = amounts.map(({ years }) => years?.last ?? Number.POSITIVE_INFINITY);
   const stepsEnd = lastYears.length > 1 ? Math.max(...lastYears.filter(Number.isFinite), 0) : 0;
@@ -118,35 +140,38 @@ export async function readPlans<Name extends string>(
     columns: leaseColumns,
     unit: findAnswer(priceUnit, answers),
     isCountAPart: findAnswer(PANELS_TOTAL, answers) === 'part',
-    term: asksTerm ? findAnswer(LEASE_TERM, answers) : lacksTerm ? String(stepsEnd) : null,
+    term: asksTerm ? findAnswer(leaseTerm, answers) : lacksTerm ? String(stepsEnd) : null,
   };
-  const unread = [...columns.entries()].filter(
-    ([, { name, samples }]) => name === null && samples.length > 0,
-  );
+  const unread = [...columns.entries()].filter(([, column]) => isUnread(column));
   const unreadIn = ({ written }: TableRow, isMeant: (cell: string, heading: string) => boolean) =>
     unread
       .flatMap(([at, { heading }]) =>
         written[at] != null && isMeant(written[at], heading) ? written[at] : [],
       )
       .join();
-  const billFromMonth =
-    chosen ??
-    (takesLikely(answers) ? await findUsualFirstMonth(db) : null) ??
-    defaultBillFromMonth(await readCurrentMonth(db));
+  const billFromMonth = await findFirstMonth(db, context);
+  const read = (row: TableRow, answeredUnit?: RentUnit) => {
+    const faults = row.faults.filter(({ column }) => column === null || column in PLAN_COLUMNS);
+    if (faults.length > 0) return refusalOf(cellFaultsOf({ ...row, faults }));
+    const isOpen = ends.some((no) => saysNoEnd(row.written[no] ?? null));
+    return readLease(row, { ...terms, answeredUnit, ...(isOpen && { term: NO_END }) });
+  };
   const adds = findAnswer(ROWS_OF_ONE_ROOF, answers) === 'add';
 
   const plans = new Map<string | null, FilePlan>();
   const leases = new Map<FilePlan, RoofLeases>();
+  const parts = new Map<FilePlan, RoofPart[]>();
   const questions = new Set<Question>();
   const withoutRent = new Map<string, TableRow>();
   const withGaps = new Map<string, TableRow>();
-  const tooDear = new Map<string, TableRow>();
   const withIgnored = new Map<string, LeaseTableRow>();
-  for await (const rows of table.rows())
-    for (const [at, key] of (await keysOf(rows)).entries()) {
+  for await (const rows of table.rows()) {
+    const keys = await keysOf(rows);
+    const named = rows.filter((_, at) => keys[at] !== null);
+    const leasesOfRows = await readPlausibleLeases(db, context, named, leaseColumns, read);
+    for (const [at, key] of keys.entries()) {
       if (key === null) continue;
       const row: LeaseTableRow = rows[at]!;
-      const faults = row.faults.filter(({ column }) => column === null || column in PLAN_COLUMNS);
       const filled = amounts.filter(({ cell }) => row.cells[cell] != null);
       if (isOptional && !hasLease(row, leaseColumns)) {
         withoutRent.set(key, row);
@@ -157,35 +182,41 @@ export async function readPlans<Name extends string>(
       plans.set(key, plan);
       // The subtotal below the parts of a roof.
       if (leases.has(plan) && unreadIn(row, (cell) => /^[小合总共]\s*计$/.test(cell)) !== '') continue;
-      if (filled.some((one) => monthsOf(row, one) === null)) questions.add(priceUnit);
-      if (asksTerm) questions.add(LEASE_TERM);
-      const isOpen = ends.some((no) => saysNoEnd(row.written[no] ?? null));
-      const lease =
-        faults.length > 0
-          ? refusalOf(cellFaultsOf({ ...row, faults }))
-          : readLease(row, isOpen ? { ...terms, term: NO_END } : terms);
+      if (filled.some((one) => monthsOf(row, one) === null && !namesPeriod(row))) questions.add(priceUnit);
+      if (asksTerm) questions.add(leaseTerm);
+      const lease = leasesOfRows.get(row)!;
       if ('code' in lease) {
         plan.faults.set(row.rowNo, lease);
         continue;
       }
-      if (lease.rows.some(({ panels, price }) => panels !== null && amount(price).greaterThan(ROOF_RENT_MIN)))
-        tooDear.set(key, row);
       if (row.ignoredHeadings) withIgnored.set(key, row);
       if (lease.lacksPrice) withGaps.set(key, row);
       const own = leases.get(plan) ?? new RoofLeases();
       leases.set(plan, own);
-      const mounting = unreadIn(row, namesMounting);
+      const mounting = unreadIn(row, isReview(answers) ? namesOnlyMounting : namesMounting);
       plan.namesMountings ||= mounting !== '';
       const isOfSameLease = ROOF_CELLS.every((name) =>
         [null, plan.first.cells[name]].includes(row.cells[name]),
       );
-      if (own.add({ rows: lease.rows, mounting, isOfSameLease }, adds) && row !== plan.first)
+      const part = { row, rows: lease.rows, mounting, isOfSameLease };
+      parts.set(plan, [...(parts.get(plan) ?? []), part]);
+      if (own.add(part, adds) && row !== plan.first)
         plan.furtherRowNos = [...(plan.furtherRowNos ?? []), row.rowNo];
       if (lease.isCountInDoubt) questions.add(PANELS_TOTAL);
-      if (own.isInDoubt) questions.add(ROWS_OF_ONE_ROOF);
+      if (lease.isCountInDoubt && isReview(answers) && findAnswer(PANELS_TOTAL, answers) === null)
+        plan.faults.set(row.rowNo, { code: PANELS_TOTAL.code, message: PANELS_TOTAL.text });
+      if (own.isInDoubt && !isReview(answers)) questions.add(ROWS_OF_ONE_ROOF);
     }
+  }
+  for (const [plan, own] of leases) plan.rows = own.rows;
+  if (isReview(answers)) await refuseIncompletePlans(context, table, keysOf, plans);
+  // Other requests have their released question about some of these roofs.
+  await settleSecondRows(
+    context,
+    [...parts].filter(([plan]) => isReview(answers) || !leases.get(plan)!.isInDoubt),
+  );
+  await beginAfterPaidDays(db, context, parts);
   for (const [key, plan] of plans) {
-    plan.rows = leases.get(plan)?.rows ?? [];
     withoutRent.delete(key!);
     if (plan.faults.size > 0 || plan.rows.some((row) => !yearlyRentOf(row).isZero())) continue;
     withoutRent.set(key!, plan.first);
@@ -194,48 +225,36 @@ export async function readPlans<Name extends string>(
   const warnings = [
     ...warningOf(withoutRent, NO_RENT),
     ...warningOf(withGaps, SOME_RENT),
-    ...warningOf(tooDear, HIGH_PRICE),
     ...warningOfIgnored(withIgnored),
-    ...warningOfNotes(table.margins),
+    ...(isReview(answers) ? [] : warningOfNotes(table.margins)),
   ];
-  show?.({ billFromMonth, questions: [...questions], warnings });
+  context.show?.({ billFromMonth, questions: [...questions], warnings });
   return { plans, billFromMonth };
 }
 
-const NO_RENT = {
-  en: 'Roofs that get no rent from this file, because their price is empty or 0',
-  zh: '单价或租金为空或为 0、不会产生租金的电站',
-};
-const HIGH_PRICE = {
-  en: `Check the unit. Roofs with more than ${ROOF_RENT_MIN} yuan a year for each panel`,
-  zh: `请核对单位。每块每年超过 ${ROOF_RENT_MIN} 元的电站`,
-};
-const SOME_RENT = {
-  en: 'Roofs that have no price for some of their panels or years',
-  zh: '部分组件或部分年份没有单价的电站',
-};
-
-function warningOf(roofs: ReadonlyMap<string, TableRow>, what: Text): Text[] {
-  const numberOf = ({ cells, rowNo }: TableRow) =>
-    maskCardNumbers(cells.platformStationNo ?? cells.partnerStationNo ?? String(rowNo));
-  const some = quoted([...roofs.values()].slice(0, 5).map(numberOf));
-  const [count, more] = [roofs.size, roofs.size > 5];
-  const en = `${what.en}: ${count} (${some.en}${more ? ' and others' : ''}).`;
-  return count === 0 ? [] : [{ en, zh: `${what.zh}：${count} 个（${some.zh}${more ? '等' : ''}）。` }];
+async function findFirstMonth(
+  db: Db,
+  { statements: { answers, billFromMonth } }: ImportContext,
+): Promise<string> {
+  if (billFromMonth != null) return billFromMonth;
+  const currentMonth = await readCurrentMonth(db);
+  const usual = takesLikely(answers) ? await findUsualFirstMonth(db) : null;
+  if (usual === null) return defaultBillFromMonth(currentMonth);
+  // Most roofs may be paid ahead, which says nothing about a new one.
+  return isReview(answers) ? earlierMonth(usual, currentMonth) : usual;
 }
 
-function warningOfIgnored(roofs: ReadonlyMap<string, LeaseTableRow>): Text[] {
-  const { en, zh } = quoted([...new Set([...roofs.values()].flatMap((row) => row.ignoredHeadings ?? []))]);
-  return warningOf(roofs, {
-    en: `Check ${en}. Roofs whose plan ignores these cells, because they are unclear or do not fit the lease`,
-    zh: `请核对${zh}。这些单元格含义不明或与租约不符，租金计划未予采用的电站`,
-  });
-}
-
-function warningOfNotes(margins: FileTable['margins'] = []): Text[] {
-  const [word] = margins.flatMap((cells) => findPriceInNote(cells.join(' ')) ?? []);
-  const en = `A note above or below the table speaks of the price (“${word}”), and is not read. Compare it with the plans.`;
-  return word
-    ? [{ en, zh: `表格上方或下方的说明涉及价格（“${word}”），但不会被读取。请对照检查租金计划。` }]
-    : [];
+/** While one row of a roof waits for an answer, its other rows would make a wrong plan. */
+async function refuseIncompletePlans<Name extends string>(
+  { wholeTable }: ImportContext,
+  table: Table<Name>,
+  keysOf: (rows: readonly TableRow<Name>[]) => Promise<(string | null)[]>,
+  plans: ReadonlyMap<string | null, FilePlan>,
+): Promise<void> {
+  if (wholeTable === undefined || wholeTable.rowCount === table.rowCount) return;
+  for await (const rows of wholeTable.rows()) {
+    const waiting = (rows as readonly DoubtedRow<Name>[]).filter(({ doubts }) => refusalOfDoubts(doubts));
+    for (const [at, key] of (await keysOf(waiting)).entries())
+      plans.get(key)?.faults.set(waiting[at]!.rowNo, refusalOfDoubts(waiting[at]!.doubts)!);
+  }
 }

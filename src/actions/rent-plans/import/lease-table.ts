@@ -71,6 +71,14 @@ export const PLAN_COLUMNS = {
     takesMonth: true,
     isEnd: true,
   },
+  // The usual headings of these two are read only in a review (`headings-in-context.ts`).
+  priceUnit: { kind: 'text', heading: { en: 'Unit of the price', zh: '单价的单位' } },
+  paidUntil: {
+    kind: 'text',
+    heading: { en: 'Rent paid until', zh: '已付租金截止日' },
+    takesMonth: true,
+    isEnd: true,
+  },
 } as const satisfies TableColumns;
 
 export const PLAN_HINTS = {
@@ -93,6 +101,14 @@ export const PLAN_HINTS = {
   endedOn: {
     en: 'Only for a lease that was ended early: its last day.',
     zh: '仅提前解约时填写：计租的最后一天。',
+  },
+  priceUnit: {
+    en: 'Only if the rows have different units, such as “per panel per month”.',
+    zh: '仅当各行单位不同时填写，例如“元/块/月”。',
+  },
+  paidUntil: {
+    en: 'Only for rent that was paid outside Rooftally. A new plan begins after this day.',
+    zh: '仅用于在本系统之外已付的租金。新的租金计划从这一天之后开始生成账单。',
   },
 } as const;
 

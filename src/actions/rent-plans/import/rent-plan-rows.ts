@@ -49,6 +49,8 @@ export interface FilePlan {
   readonly faults: Map<number, RowRefusal>;
   /** The first month to bill, if the station has no plan yet. */
   billFromMonth: string;
+  /** The file says that the months before it are paid (IMP-39). */
+  unpaidFromMonth?: string;
   /** The rows after the first that have added to the plan. */
   furtherRowNos?: readonly number[];
   namesMountings?: boolean;
@@ -89,14 +91,18 @@ export async function judgePlans(
     await reviewPlans(db, context, currentMonth, new Map(named.map((one) => [existing.get(one.id)!, one])));
   }
   const stored = await listPlans(db, unreviewed());
-  const requestOf = (id: string | null, { rows, billFromMonth, reviewed }: FilePlan): RowPlan => {
+  const requestOf = (
+    id: string | null,
+    { rows, billFromMonth, unpaidFromMonth, reviewed }: FilePlan,
+  ): RowPlan => {
+    const wanted = chosen && (isReview(answers) || unpaidFromMonth) ? billFromMonth : chosen;
     const seen = reviewed?.seen ?? planIn(stored.get(id ?? ''));
     return {
       seen,
       after: {
         rows: reviewed?.rows ?? [...rowsBefore(seen, rows[0]!.firstDay), ...rows],
         billFromMonth:
-          seen === null ? billFromMonth : earlierMonth(chosen ?? seen.billFromMonth, seen.billFromMonth),
+          seen === null ? billFromMonth : earlierMonth(wanted ?? seen.billFromMonth, seen.billFromMonth),
       },
     };
   };

@@ -1,0 +1,96 @@
+/**
+ * The headings and remarks of a ledger that are known to change neither a rent nor its payee (IMP-37). Each pattern must
+ * match a whole text, so that 运维人员 is harmless and 运维扣款 is not.
+ */
+import { MOUNTING } from '../rent-plans/lease-headings.ts';
+
+/** `remarks` also has the status columns. Each of their values has its own meaning. */
+export type ColumnClass = 'ignored' | 'harmless' | 'remarks' | 'unknown';
+
+const whole = (patterns: readonly string[]) => new RegExp(`^(${patterns.join('|')})$`, 'iu');
+const plain = (text: string) =>
+  text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/[\s\p{Cf}*]/gu, '');
+
+const PERSON = '(户主|农户|业主|客户|用户|联系人?)?';
+const EQUIPMENT = '(组件|光伏板|逆变器|电表|采集器|并网箱|配电箱|支架)';
+const HARMLESS_HEADING = whole([
+  '序号?|行号|编号|no\\.?|#',
+  // Places
+  '(所[属在])?(省份?|[地城]?市|区?县区?|区域?|地区|片区|乡镇?|镇|街道|乡?镇?/街道|(行政|自然)?村[庄名组]?|组别?|社区|省市[区县]+)(名称)?',
+  `(详细|家庭|安装|电站|项目|房屋|通讯)?${PERSON}(地址|住址|地点)|门牌号?|邮编|经纬?度|纬度|坐标`,
+  'province|city|county|township|village|address',
+  // People
+  `${PERSON}((联系)?(电话|手机)(号码?)?[12]?|联系方式|(身份证件?|证件)(号码?|类型)?)|联系人|性别|年龄|民族|出生(日期|年月)|微信号?|邮箱`,
+  '(业务|经办|录入|登记|审核|复核|制表|运维|开发|安装|勘察|创建|更新)(人员?|员)(电话)?|(客户|项目|区域)经理|负责人',
+  'phone(number)?|mobile|idnumber|e-?mail',
+  // Papers
+  '(租赁)?(合同|协议|档案|订单|进件|备案|保单|房产证)(编号|号码?|文号)|contract(no\\.?|number)',
+  '(合同)?(签约|签订|签署|并网|并网发电|安装|验收|备案|开工|完工|竣工|勘察|录入|登记|创建|更新)(日期|时间)',
+  // Equipment and the grid
+  `${EQUIPMENT}(品牌|厂家|型号|规格|规格型号|类型|功率|编号|序列号|sn[号码]?|号)|逆变器(数量|台数)`,
+  '(装机|并网|备案|电站|安装|单块)?(容量|功率)(k?wp?)?|装机规模|capacity|(屋顶|安装|房屋)(面积|结构)|倾角',
+  '安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|坡[向面]|朝向|部位|mounting',
+  '[发用]电户号|(所属)?(供电所|供电局|台区|变压器)(名称)?|并网(电压|方式)|上网(模式|方式)|(施工|安装|运维)(单位|队|商)',
+  '(累计|年|月|本月|本年)?发电量',
+]);
+const MEASURE = /\(([km]?wp?|kwh|千瓦时?|瓦|度|m2|平方米|台|[必选]填|街道|市?、?区|[a-z]{1,2})\)$/;
+const REMARKS_HEADING =
+  /备注|说明|附注|^注|状态|状况|情况|现状|标[志记识签]|原因|事由|是否|remark|note|comment|status|state/;
+
+export function classOfColumn(heading: string): ColumnClass {
+  const text = plain(heading);
+  if (/\((不导入|notimported)\)$/.test(text)) return 'ignored';
+  if (HARMLESS_HEADING.test(text.replace(MEASURE, ''))) return 'harmless';
+  return REMARKS_HEADING.test(text) ? 'remarks' : 'unknown';
+}
+
+const HARMLESS_REMARK = whole([
+  '[-/\\\\_—]*|无|暂无|无异常|无备注|n/a|none|ok|active|normal|[小合总共]计',
+  '(合同|电站|账户)?(正常|有效|在租|在用|启用|已?生效|已签[约订署])',
+  '(正常)?(履[行约]|执行|合作|运[行营]|发电|使用|租赁)(中|正常)?|已(并网(发电)?|验收|备案|安装|完工|投运|投保)|验收(合格|通过)',
+  '(合同|资料|档案|信息|手续|原件)?(已(归档|存档|核对|核实|审核|盖章|扫描|回访)|齐全|无误)',
+  '本人卡?|银行(转账|代发)|转账',
+  `(${MOUNTING.source})+`,
+]);
+/** Under such a heading, 正常 or 生效 may say that something is paid or deducted. */
+const ABOUT_MONEY = /[付租扣免款费税欠]|结[算清]|发放|抵|贷|回购|解约|终止|转让|过户|补充|变更/;
+const GOOD_IF_YES = /^是否已?(并网|验收|备案|归档|签约|投保|在租|在用|有效|正常|启用|本人卡?)$/;
+const GOOD_IF_NO = /^是否已?(解约|终止|退租|停租|拆除|拆迁|回购|过户|注销|销户|作废|代收)$/;
+const OTHER_HOLDER = /^由?(子女|儿子|女儿|配偶|妻子|丈夫|家属|亲属)代[收领]$/;
+
+/** @param namesOtherHolder the row's card has a holder who is not the owner */
+export function isHarmlessRemark(heading: string, cell: string, namesOtherHolder = false): boolean {
+  const [subject, text] = [plain(heading), plain(cell)];
+  if (GOOD_IF_YES.test(subject) && /^(是|√|y|yes)$/.test(text)) return true;
+  if (GOOD_IF_NO.test(subject) && /^(否|×|n|no)$/.test(text)) return true;
+  if (ABOUT_MONEY.test(subject.replace(/租赁|租约|(付款|支付|结算)方式/, '')))
+    return /^([-/—]+|无)$/.test(text);
+  return text
+    .split(/[,;.。、]/)
+    .every((part) => HARMLESS_REMARK.test(part) || (namesOtherHolder && OTHER_HOLDER.test(part)));
+}
+
+const PLACE_OR_COMPANY = /^.{1,30}([省市县区乡镇村庄组]|街道|公司|集团|能源|科技|光伏)/;
+const WORDS_OF_NAME =
+  /户用|分布式|屋顶|电站|项目|[农客用]户|租[金赁]|合同|收款人?|银行卡?|账户|[台总][账帐]|明细|汇总|信息|数据|一览|登记|统计|基[本础]|[清名]单|花名册|[总列]?表|导[入出]|模板|截至|更新|我方|计划|[年月][度份]?|日|ledger|stations?|households?|payees|our|rent|plans|[^\p{L}]/gu;
+const PLAIN_TITLE = whole([
+  '(sheet|工作表)?[^\\p{L}]*',
+  '第?[0-9一二三四五六七八九十]+[批期页]',
+  '[小合总共]计.*',
+  '(截至)?[0-9年月日./-]+',
+  '(金额)?单位:(人民币)?元',
+  '(制表|填[表报]|编制|审核|复核|审批|负责|经办|导出|打印|统计|更新)(人|单位|日期|时间)?:.*|日期:.*',
+]);
+/** A sentence may begin like a name, or end with one. */
+const STATEMENT =
+  /^(备?注|说明)|[已未不待停免]|回购|买断|解约|终止|退[租出]|拆|作废|到期|纠纷|[付卖给转]|元[/每]/;
+
+/** A sheet's name, or a cell above, between or below the rows, that only names the table, a place or an author. */
+export function isHarmlessTitle(title: string): boolean {
+  const text = plain(title);
+  if (STATEMENT.test(text)) return false;
+  return PLAIN_TITLE.test(text) || text.replace(PLACE_OR_COMPANY, '').replace(WORDS_OF_NAME, '') === '';
+}

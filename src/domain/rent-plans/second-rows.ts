@@ -1,0 +1,54 @@
+/** Joins the rows of one roof as a person has answered for each row that overlaps an earlier one (IMP-40). */
+import type { Choice } from '../imports/difference.ts';
+import { addDays } from '../month.ts';
+import { addUp, normalRows, type PlanRow } from './rent-plan.ts';
+import type { RoofRow } from './roof-leases.ts';
+
+type Part = Pick<RoofRow, 'rows' | 'mounting'>;
+
+/** A part without a name may be any other part. */
+const mayBeSame = (one: Part, other: Part) =>
+  one.mounting === other.mounting || one.mounting === '' || other.mounting === '';
+
+/** The earlier parts that `part` may amend, repeat or enlarge. */
+export function rivalsOf<Earlier extends Part>(part: Part, earlier: readonly Earlier[]): Earlier[] {
+  const overlaps = (row: PlanRow) =>
+    part.rows.some(({ firstDay, lastDay }) => firstDay <= row.lastDay && row.firstDay <= lastDay);
+  return earlier.filter((one) => mayBeSame(one, part) && one.rows.some(overlaps));
+}
+
+const before = (rows: readonly PlanRow[], day: string) =>
+  rows
+    .filter(({ firstDay }) => firstDay < day)
+    .map((row) => (row.lastDay < day ? row : { ...row, lastDay: addDays(day, -1) }));
+
+const from = (rows: readonly PlanRow[], day: string) =>
+  rows
+    .filter(({ lastDay }) => lastDay >= day)
+    .map((row) => (row.firstDay < day ? { ...row, firstDay: day } : row));
+
+/**
+ * | answer | the part |
+ * |---|---|
+ * | `add`, or none | adds to the others |
+ * | `replace` | ends its rivals on the day before its first day |
+ * | `add-from`, `replace-from` | the same, from the given day |
+ * | `interrupt` | replaces its rivals on its own days only |
+ * | `ignore` | does not count |
+ *
+ * @param parts in the order of their first days
+ */
+export function joinParts(parts: readonly (Part & { readonly choice?: Choice | undefined })[]): PlanRow[] {
+  const joined: { readonly mounting: string; rows: PlanRow[] }[] = [];
+  for (const { mounting, rows, choice } of parts) {
+    const { answer = 'add', when: firstDay = rows[0]!.firstDay } = choice ?? {};
+    if (answer === 'ignore') continue;
+    const part = { mounting, rows: from(rows, firstDay) };
+    for (const rival of answer.startsWith('add') ? [] : rivalsOf(part, joined)) {
+      const resumed = answer === 'interrupt' ? from(rival.rows, addDays(rows.at(-1)!.lastDay, 1)) : [];
+      rival.rows = [...before(rival.rows, firstDay), ...resumed];
+    }
+    joined.push(part);
+  }
+  return normalRows(addUp(joined.flatMap(({ rows }) => rows)));
+}
