@@ -7,6 +7,7 @@ import {
   findMissingRoofs,
   lastNoticeDayOf,
   resemblanceOf,
+  warningOfMissing,
 } from '../../../domain/stations/review/absent-roofs.ts';
 import type { BookedRoof, NamedStation } from '../../../domain/stations/review/booked-roof.ts';
 import { endingOn } from '../../../domain/stations/review/leases.ts';
@@ -133,6 +134,7 @@ export class AbsentRoofs {
       .filter(({ id }) => this.#doubledIds.has(id))
       .map((one) => ({ ...one, id: 'new' }));
     const isInFile = ({ id }: Numbered) => !absent.has(id) && !this.#doubledIds.has(id);
+    const unanswered: string[] = [];
     for (const ids of inSteps(findMissingRoofs([...running, ...seconds], isInFile), STEP_SIZE)) {
       const plans = await listPlans(store, ids);
       const missing = (await listStationsNamed(store, [], ids)).flatMap((station) => {
@@ -142,11 +144,14 @@ export class AbsentRoofs {
       const answered = await context.ask!(
         missing.map(({ station, plan }) => ({ ...doubtOfMissing(station, plan, currentMonth), rowNo: null })),
       );
+      for (const { answer, difference } of answered)
+        if (answer === null) unanswered.push(difference!.stationNo);
       const rows = missing.flatMap(({ station, plan }, at) =>
         answered[at]!.answer === 'end' ? endingRowOf(station, plan, answered[at]!.when!) : [],
       );
       if (rows.length > 0) yield rows.map((row) => ({ row, verdict: { outcome: 'UNCHANGED' } }));
     }
+    if (unanswered.length > 0) context.show?.({ warnings: [warningOfMissing(unanswered)] });
   }
 }
 

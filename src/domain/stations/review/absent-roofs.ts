@@ -4,6 +4,7 @@ import type { Doubt } from '../../imports/doubt.ts';
 import { maskCardNumbers } from '../../masked.ts';
 import { addMonths, daysOf } from '../../month.ts';
 import { type PlanRow, type RentPlan, rentOfMonth, rowText } from '../../rent-plans/rent-plan.ts';
+import type { Text } from '../../text.ts';
 import { type BookedRoof, doubtAbout, type NamedStation } from './booked-roof.ts';
 import { hasNumberInForce, type WrittenCard } from './cards.ts';
 import { addedRentOf, isSameLease } from './leases.ts';
@@ -102,4 +103,15 @@ export function doubtOfMissing(station: NamedStation, { rows }: RentPlan, curren
     effect,
     options: { end: { earliest: rows[0]!.firstDay, latest: lastNoticeDayOf(currentMonth) } },
   });
+}
+
+const NAMED_MAX = 5;
+
+/** These roofs have no row, so no receipt names them. */
+export function warningOfMissing(stationNos: readonly string[]): Text {
+  const named = [...stationNos.slice(0, NAMED_MAX), ...(stationNos.length > NAMED_MAX ? ['…'] : [])];
+  return {
+    en: `Roofs that are not in the file, and earn rent until you answer: ${stationNos.length} (${named.join(', ')}).`,
+    zh: `文件中没有、回答之前仍继续计租的电站：${stationNos.length} 个（${named.join('、')}）。`,
+  };
 }

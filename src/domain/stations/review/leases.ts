@@ -22,6 +22,8 @@ export interface Leases {
   readonly stored: RentPlan;
   readonly written: Rows;
   readonly currentMonth: string;
+  /** Of the column that ends the lease early, as the file names it. */
+  readonly endHeading?: string | undefined;
 }
 
 const startOf = (rows: Rows): string => rows[0]!.firstDay;
@@ -190,9 +192,10 @@ function doubtsOfEnd(station: NamedStation, leases: Leases): Doubt[] {
   if (before === after) return [];
   const question = after < before ? LEASE_ENDS : LEASE_RUNS_ON;
   const { effect, en, zh } = effectOf(leases, question);
+  const source = leases.endHeading === undefined ? '' : ` (${leases.endHeading})`;
   const finding = {
-    en: `The last day of rent is ${after} instead of ${before}. This ${en}`,
-    zh: `计租的最后一天由 ${before} 变为 ${after}，${zh}`,
+    en: `The last day of rent is ${after}${source} instead of ${before}. This ${en}`,
+    zh: `计租的最后一天由 ${before} 变为 ${after}${source}，${zh}`,
   };
   return [doubtAbout(station, question, finding, { field: 'lastDay', before, after, effect })];
 }
