@@ -105,7 +105,10 @@ const layers = Object.entries(mayImport).map(([part, others]) => ({
 }));
 
 /** Every subject may use these files of another one. */
-const sharedByActions = ['^src/actions/[^/]+/refusals\\.ts$', '^src/actions/imports/import-kind\\.ts$'];
+const sharedByActions = [
+  '^src/actions/[^/]+/refusals\\.ts$',
+  '^src/actions/imports/(import-kind|absent-row)\\.ts$',
+];
 
 const subjects = readdirSync(join(__dirname, 'src/actions')).map((subject) => ({
   name: 'actions-use-named-subjects',
