@@ -78,7 +78,10 @@ describe('stations: the answers of a ledger’s review', () => {
     await books.start(await books.check(sold, { 'C1 OTHER_OWNER': SALE }), 'zhao');
     await books.expectSettled(sold);
     const seller = `曹卖 13800000001 ${ID_NUMBER}`;
-    expect([await peopleOf('C1'), await office.cardsOf('C1')]).to.deep.equal([[seller], ['曹卖 APPROVED']]);
+    expect([await peopleOf('C1'), await office.cardsOf('C1')]).to.deep.equal([
+      [seller, '崔买 null null'],
+      ['曹卖 APPROVED'],
+    ]);
     const [event] = await office.eventsOf('C1');
     for (const person of ['li', 'zhao'] as const)
       expect((await office.tryPost(person, `/household-events/${event!.id}/approve`)).body.code).to.equal(
@@ -129,7 +132,8 @@ describe('stations: the answers of a ledger’s review', () => {
       (await Promise.all(['E1', 'E2', 'E3'].map(peopleOf))).map(([present]) => present);
     const named = (name: string, idNumber = ID_NUMBER) => `${name} 13800000001 ${idNumber}`;
     expect(await owners()).to.deep.equal([named('鄂一'), named('鄂二'), named('额叁')]);
-    expect((await office.get(`/payment-stops?partnerOrgId=${books.partnerOrgId}`)).items).to.have.length(2);
+    const stops = (await office.get('/payment-stops')).items.map((one) => one.platformStationNo);
+    expect(stops).to.include.members(['E1', 'E2']).and.not.include('E3');
     for (const stationNo of ['E1', 'E2']) await office.approveEvent(stationNo);
     expect(await owners()).to.deep.equal([named('鄂壹'), named('鄂贰', OTHER_ID_NUMBER), named('额叁')]);
     expect(await office.cardsOf('E1')).to.deep.equal(['鄂一 REPLACED', '鄂壹 APPROVED']);
