@@ -33,7 +33,9 @@ const MOBILE_NUMBER = /(?<![\dA-Za-z])(?:\+?86)?1[3-9]\d[ -]?\d{4}[ -]?\d{4}(?!\
 
 /** Masks card, ID and mobile numbers. */
 export function maskPersonalNumbers(text: string): string {
-  return maskCardNumbers(text).replace(MOBILE_NUMBER, maskedAccount);
+  // The ID number of a foreign permanent resident begins with 9.
+  const isPersonal = (digits: string) => ID_NUMBER.test(digits.replace(/^9/, '1')) || isCardNumber(digits);
+  return maskNumbers(text, isPersonal).replace(MOBILE_NUMBER, maskedAccount);
 }
 
 /** Masks the long numbers that `isSecret` chooses. It gets their plain digits. */

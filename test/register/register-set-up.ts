@@ -43,7 +43,11 @@ export async function startRegisterWorld() {
       );
       const open = checked.questions.filter(({ answer }) => answer === null);
       if (open.length === 0) return checked;
-      const chosen = open.map(({ code }) => [code, answers[code] ?? 'take']);
+      const { items } = await world.get(`/imports/${checked.id}/differences`);
+      const chosen = [
+        ...open.filter(({ code }) => !(code in answers)).map(({ code }) => [code, 'take']),
+        ...items.map(({ code, question }: Cells) => [code, answers[question!]]),
+      ];
       return imports.checkAgain(checked.id, { answers: Object.fromEntries(chosen) });
     };
     const upload: typeof check = async (...file) => {

@@ -108,6 +108,37 @@ describe('register: households', () => {
     expect((await house.reveal()).address).to.equal(ADDRESS);
   });
 
+  for (const [answer, decision, people] of [
+    ['sale:2026-05', 'approve', [`黄志生 ${NEW_PHONE}`, FIRST]],
+    ['death', 'approve', [`黄志生 ${NEW_PHONE}`, FIRST]],
+    ['death', 'reject', [FIRST]],
+  ] as const)
+    it(`REG-2 REG-8 the numbers of a reviewed row wait with its event: ${answer}, ${decision}`, async () => {
+      const house = await world.makeHouse();
+      const { warnings } = await house.upload(
+        { 户主姓名: '黄志生', 联系电话: NEW_PHONE },
+        { OTHER_OWNER: answer },
+      );
+      expect(warnings.join()).to.contain('“ID number” is stored for another owner');
+      expect((await house.people())[0]).to.equal(FIRST);
+      const [{ id }] = (await world.get(`${house.path}/household-events`)).events;
+      const { phones } = (await world.send('wang', `/household-events/${id}/phone-reveals`)).body;
+      expect(phones.map(({ phone }: { phone: string }) => phone)).to.deep.equal([PHONE, NEW_PHONE]);
+      await world.send('wang', `/household-events/${id}/${decision}`);
+      expect(await house.people()).to.deep.equal(people);
+    });
+
+  it('REG-2 REG-6 a spelling correction in a reviewed ledger keeps the numbers, and can be undone', async () => {
+    const house = await world.makeHouse();
+    const { id, warnings } = await house.upload(
+      { 户主姓名: '孙青美', 联系电话: NEW_PHONE },
+      { OTHER_OWNER: 'spelling' },
+    );
+    expect([warnings, await house.people()]).to.deep.equal([[], [`孙青美 ${NEW_PHONE} ${ID}`]]);
+    await world.undo(id);
+    expect(await house.people()).to.deep.equal([FIRST]);
+  });
+
   it('REG-2 a name that is typed over has no numbers, and the seller has them again once the sale is recorded', async () => {
     const house = await world.makeHouse();
     await house.upload({ 户主姓名: '黄志生' }, {}, 'likely');

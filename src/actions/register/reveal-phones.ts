@@ -1,7 +1,7 @@
 /** Shows the approver of new cards the owners' phone numbers and their changes, and audits each number (REG-8). */
 import { type PhoneHistory, phoneHistoryOf } from '../../domain/register/phone-history.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
-import { findEvent } from '../../store/household-events/household-events.ts';
+import { findEvent, type StoredEvent } from '../../store/household-events/household-events.ts';
 import { listVersions } from '../../store/payees/versions.ts';
 import { listCardsWithPhoneHistory, listLastApprovals } from '../../store/register/card-phones.ts';
 import { listRegisters } from '../../store/register/registers.ts';
@@ -51,13 +51,13 @@ export async function revealEventPhones(
   const event = await findEvent(store, eventId);
   if (event === null) throw noSuchEvent();
   const card = { id: null, subjectId: event.platformStationId, ownerId: event.ownerId };
-  return audited(store, await listPhones(store, [card], event.id), author);
+  return audited(store, await listPhones(store, [card], event), author);
 }
 
 async function listPhones(
   store: Store,
   cards: readonly { readonly id: string | null; readonly subjectId: string; readonly ownerId: string }[],
-  eventId: string | null,
+  event: StoredEvent | null,
 ): Promise<OwnerPhone[]> {
   if (cards.length === 0) return [];
   const stationIds = cards.map(({ subjectId }) => subjectId);
@@ -71,10 +71,15 @@ async function listPhones(
     const owner = register?.owners.find((one) => one.ownerId === ownerId);
     if (register === undefined || owner === undefined) return [];
     const approval = approvals.find((one) => one.subjectId === subjectId && one.ownerId === ownerId);
-    const waiting = register.waiting.filter((one) => one.eventId === eventId && one.field === 'phone');
+    const waiting = register.waiting.filter((one) => one.eventId === event?.id && one.field === 'phone');
+    // With a corrected name, the waiting number replaces a number of the same person.
+    const isChanged = event?.happening.kind === 'NAME_CORRECTED';
     return [
       phoneHistoryOf(register, owner, approval?.time ?? null),
-      ...waiting.map((one) => phoneHistoryOf({ ...register, versions: [one] }, one, null)),
+      ...waiting.map((one) => ({
+        ...phoneHistoryOf({ ...register, versions: [one] }, one, null),
+        isChanged,
+      })),
     ].map((history) => ({
       ...history,
       accountId,

@@ -26,6 +26,7 @@ export function sealCells(
   [key]: readonly SecretKey[],
   { phone, idNumber, address, note }: DetailChanges,
 ): SealedCells {
+  if ((phone ?? idNumber ?? address ?? note) == null) return { privateCells: {} };
   if (key === undefined) return { privateCells: { address, note } };
   const { sealedNumber } = sealNumber([key], JSON.stringify({ phone, idNumber, address, note }));
   return { privateCells: { sealedNumber } };

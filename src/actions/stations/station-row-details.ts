@@ -1,4 +1,5 @@
 /** The register's cells in a row of a ledger. A cell that cannot be stored is reported, and never refuses its row (REG-3). */
+
 import { isReview, joinTexts } from '../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import {
@@ -39,9 +40,12 @@ import {
 } from '../register/write-details.ts';
 import { findStations } from './find-named.ts';
 import { authorOf } from './mapping-rows.ts';
+import type { RowDecision } from './review/compared-row.ts';
 import type { StationColumn, StationRowRequest } from './station-rows.ts';
 
 type Checked = CheckedRow<StationColumn, StationRowRequest>;
+
+const eventOf = (row: TableRow & { readonly decision?: RowDecision }) => row.decision?.event;
 
 /** Adds the details to the verdicts. Of several rows of one roof, the first with any details counts. */
 export async function* checkWithDetails(
@@ -56,7 +60,9 @@ export async function* checkWithDetails(
   const reported = new Map<string, { readonly fault: Text; readonly rowNos: number[] }>();
   const hasDetails = ({ cells }: TableRow) => fields.some((field) => cells[field] != null);
   for await (const group of groups) {
-    const own = group.filter(({ row, verdict }) => verdict.outcome !== 'REFUSED' && hasDetails(row));
+    const own = group.filter(
+      ({ row, verdict }) => verdict.outcome !== 'REFUSED' && (hasDetails(row) || eventOf(row)),
+    );
     const registers = await findRegisters(
       store,
       own.map(({ row }) => row.cells),
@@ -149,6 +155,7 @@ function addDetails(
     owner,
     byField(fields, (field) => (row as TableRow).cells[field]),
   );
+  faults.push(...listFaultsOfEvent(store, register, row));
   const note = noteOf(faults);
   if (Object.keys(values).length === 0 && (note === undefined || !('request' in verdict)))
     return { verdict: { ...note, ...verdict }, faults };
@@ -165,6 +172,15 @@ function addDetails(
   };
   const outcome = verdict.outcome === 'CREATED' ? 'CREATED' : 'CHANGED';
   return { verdict: { ...note, ...verdict, outcome, changes, request: { ...request, details } }, faults };
+}
+
+/** The review has moved the numbers of a buyer or heir from the row into its household event. */
+function listFaultsOfEvent(store: Store, register: Register, row: TableRow): Text[] {
+  const event = eventOf(row);
+  if (event === undefined) return [];
+  const { kind, newOwner: ownerName } = event.happening;
+  const owner = kind === 'NAME_CORRECTED' ? presentOwnerOf(register) : { ownerId: 'new', ownerName };
+  return judgeCells(register, owner, openCells(store.secretKeys, event.numbers)).faults;
 }
 
 function judgeCells(register: Register, owner: Person, cells: DetailChanges) {

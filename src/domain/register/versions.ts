@@ -167,16 +167,19 @@ export function listPeople(register: Register): Person[] {
   return people;
 }
 
-/** The person, and the names from which corrections have copied the person's numbers. */
+/** The person, and all names to or from which corrections have copied the person's numbers. */
 function spellingsOf({ versions }: Register, person: Person): Person[] {
-  const names = [person];
-  for (const [at, copy] of [...versions.entries()].reverse()) {
-    if (copy.source !== 'RENAME' || !names.some((one) => isSameOwner(one, copy))) continue;
+  const pairs = versions.flatMap((copy, at) => {
     const isOriginal = ({ field, ownerId, lastFour }: DetailVersion) =>
       field === copy.field && ownerId === copy.ownerId && lastFour === copy.lastFour;
-    names.push(versions.slice(0, at).findLast(isOriginal) ?? copy);
-  }
-  return names;
+    return copy.source === 'RENAME' ? [[copy, versions.slice(0, at).findLast(isOriginal) ?? copy]] : [];
+  });
+  // The loop also visits the names that it adds.
+  const names = new Set([person]);
+  for (const name of names)
+    for (const one of pairs.filter((pair) => pair.some((side) => isSameOwner(side, name))).flat())
+      names.add(one);
+  return [...names];
 }
 
 /** Includes former values, former spellings, other periods of the same name, and numbers that wait with an event. */
