@@ -92,9 +92,13 @@ function readDate(date: string, cell: RichCell, kind: ColumnKind): Reading {
   return READERS[kind](date);
 }
 
+export function hasLostDigits(cell: SheetCell): boolean {
+  return typeof cell !== 'string' && Math.abs(cell?.number ?? 0) >= 10 ** DIGITS_MAX;
+}
+
 function readNumber(number: number, cell: RichCell, kind: ColumnKind): Reading {
   const { shown, isPadded } = cell;
-  if (Math.abs(number) >= 10 ** DIGITS_MAX) return DIGITS_LOST;
+  if (hasLostDigits(cell)) return DIGITS_LOST;
   // Spreadsheets store 0.1 + 0.2 as 0.30000000000000004 and show 0.3.
   const rounded = Number.isInteger(number) ? number : Number(number.toPrecision(DIGITS_MAX));
   const digits = Math.abs(rounded) < 1e-6 ? new Decimal(rounded).toFixed() : String(rounded);

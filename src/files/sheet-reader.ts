@@ -3,7 +3,7 @@ import { findUnitInNote, findUnitInTitle } from '../domain/declared-units.ts';
 import { maskLongNumbers } from '../domain/masked.ts';
 import { findOtherUnit, readAmount } from '../domain/spellings.ts';
 import type { Text } from '../domain/text.ts';
-import { isRounded } from './cell-values.ts';
+import { hasLostDigits, isRounded } from './cell-values.ts';
 import { ControlTotals } from './control-totals.ts';
 import { fillDittos } from './filler-words.ts';
 import {
@@ -32,7 +32,7 @@ import { type TotalLabel, totalAt } from './total-labels.ts';
 
 /** A row as it is kept: its number, its values, its cells by their position in the sheet, its faults, and its rare properties. */
 export type StoredRow = [number, (string | null)[], (string | null)[], RowFault[], RareProperties?];
-type RareProperties = Pick<TableRow, 'isStruck' | 'titles'>;
+type RareProperties = Pick<TableRow, 'isStruck' | 'hasLostDigits' | 'titles'>;
 
 export interface SheetContext {
   readonly matcher: HeadingMatcher;
@@ -385,6 +385,7 @@ export class SheetReader {
       this.rowCount++;
       const stored: StoredRow = [row.rowNo, values, written, faults];
       if (struck.length > 0) stored[4] = { isStruck: true };
+      if (row.cells.some(hasLostDigits)) stored[4] = { ...stored[4], hasLostDigits: true };
       if (this.#newTitles.length > 0) stored[4] = { ...stored[4], titles: this.#newTitles.splice(0) };
       this.#context.store(this.parts.at(-1)!, stored);
     }

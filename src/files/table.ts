@@ -128,6 +128,8 @@ export interface TableRow<Name extends string = string> {
   readonly written: readonly (string | null)[];
   /** A value that is read is struck through. */
   readonly isStruck?: true;
+  /** A cell, read or not, is a number with more digits than a spreadsheet keeps. */
+  readonly hasLostDigits?: true;
   /** The titles and notes between the row before and this one. They may hold for the following rows too. */
   readonly titles?: readonly string[];
   /** All faults of the row. */

@@ -1,6 +1,9 @@
 /** The household register through the operators' API: import, edit, changes of owner, undo and card approval. */
+
 import { expect } from 'chai';
 import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
+import { readDetail } from '../../src/domain/register/fields.ts';
+import { xlsxOf } from '../files/write-files.ts';
 import { cardNo } from '../support/rows/payees.ts';
 import {
   ADDRESS,
@@ -70,6 +73,23 @@ describe('register: households', () => {
       code: 'DETAILS_LEFT_OUT',
     });
     expect([await house.people(), (await house.reveal()).village]).to.deep.equal([['孙庆梅'], '东沟村']);
+  });
+
+  it('REG-3 a valid ID number that ends in 000 is taken from a text cell, but not from a number or a rounded column', async () => {
+    const endings = Array.from({ length: 90 }, (_, at) => `99010119${at + 10}10166000`);
+    const [valid, invalid] = ['value', 'fault'].map((kind) =>
+      endings.find((one) => kind in readDetail('idNumber', one)),
+    ) as [string, string];
+    const codesOf = async (name: string, ...cells: (string | number)[]) => {
+      const rows = [...cells, ID, ID, NEW_ID].map((cell, at) => [`${name}-${at}`, cell]);
+      const { id } = await world.imports.run(
+        'kind=stations&answers=review',
+        await xlsxOf([{ rows: [['电站编号', '身份证号'], ...rows] }]),
+      );
+      return (await world.imports.rowsOf(id)).slice(0, cells.length).map(({ code }) => code);
+    };
+    expect(await codesOf('A', valid, Number(valid))).to.deep.equal([null, 'DETAILS_LEFT_OUT']);
+    expect(await codesOf('B', valid, invalid)).to.deep.equal(['DETAILS_LEFT_OUT', 'DETAILS_LEFT_OUT']);
   });
 
   it('REG-3 without answers=review the columns stay unread, unless a person assigns one', async () => {

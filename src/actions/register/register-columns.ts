@@ -7,12 +7,15 @@ import {
   byField,
   FIELD_NAMES,
   isPrivateField,
+  mayBeRounded,
   REGISTER_FIELDS,
   type RegisterField,
+  ROUNDED,
+  readDetail,
 } from '../../domain/register/fields.ts';
 import { saysDitto, saysNotKnown, saysNoValue } from '../../files/filler-words.ts';
 import { HeadingMatcher } from '../../files/headings.ts';
-import type { FileTable, ReadOptions, TableColumns } from '../../files/table.ts';
+import type { FileTable, ReadOptions, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
 
 const OTHER_HEADINGS: Readonly<Record<RegisterField, readonly string[]>> = {
   phone: [
@@ -86,13 +89,35 @@ export function withRegisterColumns<Read extends FileTable>(table: Read, options
   const columns = table.layout.columns.map((one, at) => ({ ...one, name: fields.get(at) ?? one.name }));
   async function* rows() {
     for await (const group of table.rows())
-      yield group.map((row) => {
-        const cells = { ...row.cells };
-        for (const [at, field] of fields) cells[field] = valueIn(row.written[at] ?? null);
-        return { ...row, cells };
-      });
+      yield markTextIds(
+        table.layout,
+        group.map((row) => {
+          const cells = { ...row.cells };
+          for (const [at, field] of fields) cells[field] = valueIn(row.written[at] ?? null);
+          return { ...row, cells };
+        }),
+      );
   }
   return { ...table, layout: { ...table.layout, columns }, rows };
+}
+
+/**
+ * About one real ID number in a thousand ends in 000. It is believed in a workbook's text cell, unless its neighbours
+ * show that the column was rounded before it became text. It then gets the apostrophe with which Excel marks a text.
+ */
+function markTextIds({ format }: TableLayout, rows: TableRow[]): TableRow[] {
+  const suspects = rows.filter(({ cells }) => mayBeRounded(cells.idNumber ?? ''));
+  const isColumnSound =
+    format.startsWith('xls') &&
+    suspects.length * 2 < rows.filter(({ cells }) => cells.idNumber != null).length &&
+    suspects.every(
+      ({ cells, hasLostDigits }) => hasLostDigits || readDetail('idNumber', cells.idNumber!) !== ROUNDED,
+    );
+  return rows.map((row) =>
+    isColumnSound && suspects.includes(row) && !row.hasLostDigits
+      ? { ...row, cells: { ...row.cells, idNumber: row.cells.idNumber!.replace(/^(?=\d)/, "'") } }
+      : row,
+  );
 }
 
 function valueIn(cell: string | null): string | null {

@@ -161,10 +161,15 @@ function addDetails(
     return { verdict: { ...note, ...verdict }, faults };
 
   const before = detailsOf(register, owner);
-  for (const field of fields.filter((one) => one in values))
+  const changed = fields.filter((field) => field in values);
+  for (const field of changed)
     changes[field] = [maskDetail(field, before[field]), maskDetail(field, values[field]!)];
   const details: RowDetails = {
-    ...sealCells(store.secretKeys, values),
+    // The cells are judged again when they are written.
+    ...sealCells(
+      store.secretKeys,
+      byField(changed, (field) => (row as TableRow).cells[field]),
+    ),
     place: byField(PUBLIC_FIELDS, (field) => values[field]),
     ownerName: changes.householdName?.[1] ?? owner.ownerName,
     seenVersions: register.versions.length,

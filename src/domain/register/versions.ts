@@ -139,7 +139,7 @@ export function judgeCell(
   if ('fault' in read) return cell === maskDetail(field, stored) ? null : read;
   const { value } = read;
   if (value === '' || value === stored) return null;
-  if (field === 'idNumber' && mayBeRounded(value)) return ROUNDED;
+  if (field === 'idNumber' && mayBeRounded(value) && !cell.startsWith("'")) return ROUNDED;
 
   const versions = register.versions.filter((one) => one.field === field);
   const isErased = (one: DetailVersion) =>
