@@ -6,7 +6,7 @@ import { openPayments, type Payments } from '../support/worlds/payments.ts';
 import { openOffice } from './office.ts';
 
 /** It earns 120.00 a month. `#` stands for a text that is one partner's alone. */
-const ROOF = '电站编号=#9 户主姓名=秦桂枝 项目公司=#公司 起租日期=2022-05-01 租期=25 组件块数=40 单价=36';
+const ROOF = '电站编号=#9 户主姓名=#秦桂枝 项目公司=#公司 起租日期=2022-05-01 租期=25 组件块数=40 单价=36';
 const CARD = `银行卡号=${cardNo(1)} 开户行=示例农村商业银行`;
 
 /** Rows are separated by `|`, and name the cells in which they differ from `ROOF`. A row without `=` is a title or a note. */
