@@ -50,6 +50,17 @@ describe('the details of an account', () => {
     expect(roof.settle(roof.payments[1]!, 0).openItems()).to.deep.equal(['', '']);
   });
 
+  it('OWE-1 of two partners’ rents for one month, the paid one counts, unless its payment comes back', () => {
+    const roof = station().propose([100, 100]).pay(7).pay(8).handOver({ from: 8 }).plan(8, 60);
+    expect(roof.parts()).to.deep.equal([]);
+    expect(roof.settle(roof.payments[1]!, 0).accounts()[0]!.balance).to.equal('60.00');
+  });
+
+  it('OWE-2 OWE-7 a prepaid 0.50 is allocated to a later opening balance', () => {
+    const roof = station({ allowance: 1, opening: 50 }).payByHand(5, 0.5);
+    expect(roof.parts()).to.deep.equal(['6 NOT_PROPOSED 49.5']);
+  });
+
   it('PAY-8 a second payment is earned only up to the approved amount', () => {
     const roof = station()
       .receive(8, { preRent: 100 })

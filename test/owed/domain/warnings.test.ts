@@ -113,6 +113,35 @@ describe('a correction inside a later bill', () => {
     }
   });
 
+  it('OWE-18 a recovered 20 explains only a lower, later bill of the same owner', () => {
+    const isWarned = (rent: number, recoveredMonth: number, isSold = false) => {
+      const roof = byRent().plan(8, 100).push(8, { rent });
+      if (isSold) roof.sell(8);
+      const recoveries = [{ partnerOrgId: 'A', month: monthOf(recoveredMonth), amount: '20.00' }];
+      return listVerdictWarnings({ ...roof.books(), recoveries }, roof.billOf(8)!).length > 0;
+    };
+    expect([isWarned(80, 7), isWarned(120, 7), isWarned(80, 8), isWarned(80, 7, true)]).to.deep.equal([
+      true,
+      false,
+      false,
+      false,
+    ]);
+  });
+
+  it('OWE-18 a waiver, the seller’s supplementary payment and a later bill that is only 30 higher explain nothing', () => {
+    const [waived, sold] = [omittedJuly(), omittedJuly()];
+    waived.decide('GIVEN_UP', '0');
+    sold.decide('PAY', '0', { partReason: 'NO_BILL' });
+    sold.sell(8);
+    const lateJuly = omittedJuly(130).judge(8, 'PARTNER').push(7, { rent: 60 });
+    expect([atVerdict(waived), atVerdict(sold), atVerdict(lateJuly, 7), atOffset(lateJuly)]).to.deep.equal([
+      '',
+      '',
+      '',
+      '',
+    ]);
+  });
+
   it('OWE-16 a proposal warns of a deduction that changes an accepted or paid month', () => {
     const roof = new MemoryRoof({ cycle: null }).plan(7, 100).push(7, { deduction: 30 });
     expect(atVerdict(roof, 7)).to.equal('');
