@@ -17,8 +17,8 @@ import { alias, insertInto, pick, sql, tableName } from '../../src/store/stateme
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
-import { openPayments, type Payments } from '../support/worlds/payments.ts';
-import { openOffice } from './office.ts';
+import { openPayments, type Payments, ask as post, submitAll } from '../support/worlds/payments.ts';
+import { AUGUST, openOffice } from './office.ts';
 
 const station = alias(PropStation);
 const text = sameText('Which is right?');
@@ -239,6 +239,29 @@ describe('imports: differences and their answers', () => {
     expect(await waitingIn(first, later)).to.deep.equal([0, 1]);
     await world.plane.ask('POST', `/imports/${later.id}/decline`, {});
     expect(await waitingIn(first, later)).to.deep.equal([2, 0]);
+  });
+
+  it('IMP-33 the approver is warned of an unanswered change of owner, which an API client need not name', async () => {
+    const { partnerOrgId } = office;
+    await office.bill(AUGUST);
+    await office.start(await answerRows(await upload('甲', '乙'), 'outdated'));
+    const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, {
+      partnerOrgId,
+      months: [AUGUST],
+    });
+    await world.settle(partnerOrgId);
+    const { concerns } = (await world.plane.ask('GET', `/payment-orders/${orderId}`)).body;
+    expect(concerns!.reasons).to.deep.equal([{ reason: 'OWNER_IN_DOUBT', bills: 1, amount: '100.00' }]);
+    expect((await world.plane.ask('GET', `/payment-orders/${orderId}/bills`)).text).to.contain(
+      'The books have 户主2; the uploaded ledger has 乙',
+    );
+    const confirmed = { factCount: concerns!.factCount, reasons: [] };
+    await post(world, `/payment-orders/${orderId}/audit-results`, {
+      paymentOrderVersionId,
+      eventId: orderId,
+      result: 'APPROVED',
+      confirmed,
+    });
   });
 
   it('IMP-33 IMP-34 each value of a column is answered and remembered on its own', async () => {

@@ -46,6 +46,10 @@ export const CAUSE_WORDS = {
     zh: '{subject} 抵扣：合作方为 {now}，我方为 {was}',
   },
   NAME: { en: 'Pays {now}; the last audited order paid {was}', zh: '付给 {now}，上次审核时为 {was}' },
+  LEDGER_OWNER: {
+    en: 'The books have {was}; the uploaded ledger has {now}',
+    zh: '系统中为 {was}，上传的台账中为 {now}',
+  },
   HELD_PAYEE: {
     en: 'The account of {subject}, ending in {now}, is held',
     zh: '{subject} 尾号 {now} 的账户已止付',
