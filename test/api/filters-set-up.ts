@@ -21,6 +21,7 @@ import { NO_FIGURES } from '../../src/domain/statements/figures.ts';
 import { BankLine, JournalLine } from '../../src/store/entities/bank.ts';
 import { OwedPart } from '../../src/store/entities/owed.ts';
 import { PaymentStop } from '../../src/store/entities/payment-stop.ts';
+import { insertDifferences } from '../../src/store/imports/differences.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import { saveEntries } from '../../src/store/statements/entries.ts';
 import type { Store } from '../../src/store/store.ts';
@@ -144,6 +145,13 @@ async function makeActionAndImport(store: Store, id: number, { partnerOrgId }: R
       outcome,
     })),
   );
+  const finding = { en: 'Differs', zh: '不同' };
+  const differences = ['OTHER_OWNER', 'OTHER_TERMS'].map((question, at) => ({
+    ...{ lineNo: at + 1, rowNo: at + 2, code: `ROW_${at}`, question, field: 'householdName' },
+    ...{ platformStationId: null, stationNo: STATION_NO, valueDigest: null, answer: null, isRemembered: 0 },
+    shown: { householdName: null, before: null, after: null, effect: null, options: {}, finding },
+  }));
+  await insertDifferences(store, String(id), differences);
 }
 
 /** Makes the bill a candidate of its selection, and pays its month to the other partner. */

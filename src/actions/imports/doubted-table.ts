@@ -13,7 +13,7 @@ import type { Continuation } from '../../domain/imports/import.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { FileTable, Table, TableRow } from '../../files/table.ts';
 import type { Store } from '../../store/store.ts';
-import { FileQuestions } from './file-questions.ts';
+import { AskedQuestions } from './asked-questions.ts';
 import type { CheckedRow, DoubtedRow, ImportContext, ImportKind, RowVerdict } from './import-kind.ts';
 import { stationNoOf } from './review/waiting-rows.ts';
 
@@ -32,7 +32,7 @@ export async function findDoubts(
   const finders = await Promise.all(
     (kind.doubts ?? []).map((open) => open(store, context.partnerOrgId, table, context.statements.answers)),
   );
-  const asked = new FileQuestions(store, context);
+  const asked = new AskedQuestions(store, context);
   const isWanted = await selectRows(table, context.continues);
   const doubts = new Map<number, AnsweredDoubt[]>();
   let position = 0;
@@ -94,14 +94,14 @@ class DoubtedTable implements AsyncDisposable {
   readonly table: Table;
   /** All rows, with their doubts. */
   readonly wholeTable: Table;
-  readonly asked: FileQuestions;
+  readonly asked: AskedQuestions;
   readonly #kind: ImportKind;
   readonly #doubts: Doubts;
   readonly #withheld: ReadonlySet<number>;
   readonly #withheldRows: AsyncGenerator<TableRow>;
   #position = 0;
 
-  constructor(kind: ImportKind, whole: FileTable, doubts: Doubts, asked: FileQuestions) {
+  constructor(kind: ImportKind, whole: FileTable, doubts: Doubts, asked: AskedQuestions) {
     const withheld = new Set<number>();
     for (const [position, own] of doubts) {
       if (own.some(isSkipped) || (kind.unanswered !== 'keep' && own.some(isOpen))) withheld.add(position);

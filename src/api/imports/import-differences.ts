@@ -50,7 +50,10 @@ const importDifference = namedSchema(
 const listAll = list('GET /imports/{id}/differences', {
   id: 'listImportDifferences',
   summary: 'List the differences between the books and an upload with answers=review',
-  filters: { question: filter.text('Only the differences with this question’s code.') },
+  filters: {
+    question: filter.text('Only the differences with this question’s code.'),
+    stationSelection: filter.stationSelection,
+  },
   item: importDifference,
   pageName: 'ImportDifferences',
   file: {
@@ -59,16 +62,16 @@ const listAll = list('GET /imports/{id}/differences', {
       ROW_NO_COLUMN,
       column('stationNo', 'Our station number', '我方站号'),
       'householdName',
-      column('before', 'In the books', '系统中'),
-      column('after', 'In the file', '文件中'),
+      column('before', 'Old value', '原值'),
+      column('after', 'New value', '新值'),
       column('effect', 'Effect', '影响金额'),
       column('finding', 'Details', '说明'),
     ],
   },
-  async read({ store }, { question }, { cursor, limit }, { path, language }) {
+  async read({ store }, given, { cursor, limit }, { path, language }) {
     const { id: importId, layout, choices } = await getImport(store, path.id);
     const page = { afterLineNo: readRowCursor(cursor), limit: limit + 1 };
-    const found = await listDifferences(store, { importId, question }, page);
+    const found = await listDifferences(store, importId, given, page);
     const items = found.slice(0, limit).map(({ lineNo: _no, valueDigest: _digest, shown, ...line }) => {
       const { householdName, before, after, finding, effect, options: details } = shown!;
       const asked = layout?.questions?.find((one) => one.differences && one.code === line.question);

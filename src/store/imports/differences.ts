@@ -1,8 +1,11 @@
 /** The differences that the check of an import has found (IMP-29), and the remembered answers (IMP-31). */
+
 import { MISSING_ROOF, OUT_OF_DATE } from '../../domain/imports/difference.ts';
 import type { Db } from '../db.ts';
 import { ImportDifference, OutdatedValue } from '../entities/import-difference.ts';
 import { PropStation } from '../entities/partner.ts';
+import { wanted } from '../ledger/bill-page.ts';
+import { stationsOfSelection } from '../lists/of-stations.ts';
 import {
   alias,
   columnNames,
@@ -68,7 +71,8 @@ export async function deleteSomeDifferences(
 
 export function listDifferences(
   db: Db,
-  { importId, question }: { readonly importId: string; readonly question: string | null },
+  importId: string,
+  { question, stationSelection }: Readonly<Record<'question' | 'stationSelection', string | null>>,
   page: { readonly afterLineNo: number; readonly limit: number },
 ): Promise<StoredDifference[]> {
   return db.many(
@@ -76,6 +80,9 @@ export function listDifferences(
         ${where([
           sql`${d.importId} = ${importId} AND ${d.lineNo} > ${page.afterLineNo} AND ${d.code} IS NOT NULL`,
           question === null ? null : is(d.question, question),
+          stationSelection === null
+            ? null
+            : sql`${d.platformStationId} IN (SELECT ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`,
         ])} ORDER BY ${d.lineNo} LIMIT ${page.limit}`,
   );
 }

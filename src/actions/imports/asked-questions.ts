@@ -29,7 +29,7 @@ interface Tally {
   readonly items: Map<string, QuestionItem & { readonly rows: number }>;
 }
 
-export class FileQuestions {
+export class AskedQuestions {
   readonly differences: FileDifferences;
   readonly #context: ImportContext;
   readonly #isReview: boolean;
