@@ -72,8 +72,8 @@ export function importCommand(): Command {
     .option(
       '--answer <code=value>',
       say({
-        en: 'answer a question of the check, for all its rows',
-        zh: '回答检查提出的问题，适用于所有相关的行',
+        en: 'answer a question of the check, for all its rows. Answers for single rows (answers=review) are interactive: use the console',
+        zh: '回答检查提出的问题，适用于所有相关的行。逐行回答（answers=review）是交互式的，请使用控制台',
       }),
       (value: string, before: readonly string[] = []) => [...before, value],
     )
