@@ -191,7 +191,8 @@ describe('console: rent plans', () => {
     await page.goto(`/console/imports/new?kind=rent-plans&partner=${partnerOrgId}`);
     await upload(LEDGER);
     await page.getByRole('radio', { name: '元/块/年' }).click();
-    await page.getByRole('radio', { name: '以文件为准，替换现有计划' }).click();
+    await page.getByRole('radio', { name: '更正：系统中原来录错了' }).click();
+    await press('应用回答');
     await sees('调价请另起一行');
   });
 

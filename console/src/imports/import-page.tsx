@@ -13,6 +13,7 @@ import { ImportedPayees } from '../payees/imported-payees.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
+import { useHasUnsentAnswers } from './drafts.ts';
 import { settleImport } from './drop/dropped-files.ts';
 import { HandedOverNotice, useMayPrepare } from './handed-over.tsx';
 import { Headings } from './headings.tsx';
@@ -20,6 +21,8 @@ import { WaitingFiles } from './import-button.tsx';
 import { OutlookLines } from './outlook.tsx';
 import { onlyAsks, refreshOf } from './preview.ts';
 import { Questions } from './questions.tsx';
+import { Differences } from './review/differences.tsx';
+import { UnsentAnswers, WaitingRows } from './review/notices.tsx';
 import { Rows } from './rows.tsx';
 import { SampleRoofs } from './sample-roofs.tsx';
 import { Statements } from './statements.tsx';
@@ -98,6 +101,7 @@ function useForgetOtherPages(hasStarted: boolean): void {
 
 function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const check = useCheckAgain(one.id);
+  const hasUnsent = useHasUnsentAnswers([one.id]);
   const [isEdited, setEdited] = useState(false);
   const hasRole = useMayPrepare(one, kind);
   const isOpen = one.startedBy === null && one.fileBytes !== null;
@@ -108,6 +112,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const isLedger = one.billFromMonth !== null;
   return (
     <>
+      <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
       {isLedger ? null : <OutlookLines one={one} />}
       <UndoneNotice one={one} />
@@ -117,6 +122,8 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
       />
       <Questions one={one} mayCheck={mayCheck} check={check} />
+      <Differences one={one} mayCheck={mayCheck} />
+      <UnsentAnswers one={one} mayCheck={mayCheck} check={check} />
       <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       {mayCheck ? <WholeMonths all={[one]} /> : null}
       {one.kind === 'bank-lines' && isOpen ? (
@@ -132,10 +139,15 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
       {isLedger ? <OutlookLines one={one} /> : null}
       <SampleRoofs one={one} />
       <HandedOverNotice one={one} kind={kind} />
-      <Summary one={one} kind={kind} hasRole={hasRole} isChanging={check.isPending || isEdited} />
+      <Summary
+        one={one}
+        kind={kind}
+        hasRole={hasRole}
+        isChanging={check.isPending || isEdited || hasUnsent}
+      />
       <StoredTwice one={one} check={check} />
       <ImportedPayees one={one} />
-      <Refusal error={check.error} />
+      <Refusal error={hasUnsent ? null : check.error} />
       {one.columns.length === 0 ? null : (
         <Headings
           one={one}

@@ -1,16 +1,11 @@
 /** Takes any files, and shows one preview for them. If a kind is named, it explains the columns of that kind. */
+
 import { InboxOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { Button, Card, Flex, Radio, Table } from 'antd';
 import { useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
-import {
-  type Import,
-  type ImportKind,
-  type ImportKinds,
-  showPartnerOptions,
-  uploadImport,
-} from '../api/client.ts';
+import { type Import, type ImportKind, type ImportKinds, showPartnerOptions } from '../api/client.ts';
 import { readFilters, useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { importPath } from '../links.ts';
@@ -28,6 +23,7 @@ import { addFiles, useDrop } from './drop/dropped-files.ts';
 import { FileList } from './drop/file-list.tsx';
 import { useHandedOverFiles } from './handed-over.tsx';
 import { type Subject, SubjectField, useMegabytes, useTooLarge } from './subject-field.tsx';
+import { uploadFile } from './upload-file.ts';
 import { queryOfBasis, useImportKinds } from './use-import-kinds.ts';
 
 export function NewImportPage() {
@@ -135,8 +131,7 @@ function FileDrop({ kinds, onList }: FileDropProps) {
     }: Subject & { file: File; kind: ImportKind }) => {
       if (file.size > kinds.bytesMax) throw new Error(tooLarge);
       const subject = needs === 'order' ? { order } : needs === 'account' ? { account } : { partner };
-      const query = { kind: name, fileName: file.name, answers: 'likely', ...subject } as const;
-      return (await uploadImport({ query, body: file, throwOnError: true })).data;
+      return uploadFile(file, { kind: name, ...subject });
     },
   });
   const send = (chosen: FileList | null) => {

@@ -35,17 +35,31 @@ export const repeatsOf = ({ kind, rows, startedBy, pendingRows, questions }: Imp
     ? questions.reduce((left, one) => left - (one.answer === 'skip' ? (one.rows ?? 0) : 0), rows.UNCHANGED)
     : 0;
 
+export const groupsOf = ({ review }: Import) => review?.groups ?? [];
+
+export const hasOpenDifferences = (one: Import) => groupsOf(one).some(({ unanswered }) => unanswered > 0);
+
+/** The questions that the table of differences does not ask. */
+export const plainQuestionsOf = (one: Import) =>
+  one.questions.filter(({ code }) => !groupsOf(one).some((group) => group.code === code));
+
+/** No row is written, but the start remembers answers. It is offered once the file's other questions are settled. */
+export const savesOnlyAnswers = (one: Import) =>
+  one.review?.hasNewAnswers === true &&
+  rowsToWrite(one) + one.unknownPartners.length === 0 &&
+  plainQuestionsOf(one).every(({ answer }) => answer !== null);
+
 /** Whether there is a preview that can be confirmed. */
 export const hasWork = (one: Import) =>
   one.state === 'CHECKED' &&
   one.fileRemovedBy === null &&
-  rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0;
+  (rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0 || savesOnlyAnswers(one));
 
 /** Every row is refused only because a question is open, so the refusals would say nothing more. */
 export const onlyAsks = (one: Import) =>
   one.state === 'CHECKED' &&
   !hasWork(one) &&
-  one.rows.REFUSED > 0 &&
+  (one.rows.REFUSED > 0 || hasOpenDifferences(one)) &&
   (one.unknownPartners.length > 0 ||
     one.refusals.every(({ code }) =>
       one.questions.some((asked) => asked.answer === null && asked.code === code),
@@ -54,14 +68,15 @@ export const onlyAsks = (one: Import) =>
 /** A person's statement answers these. */
 const ASKING = ['BATCH_NOT_NAMED', 'ALL_PAID_NOT_STATED', 'RESULT_MAY_BE_OLD'];
 
-/** Among many files, an open question is easily missed. So such a file waits. */
+/** Among many files, an open question is easily missed. So such a file waits. Open differences go to the inbox. */
 export const isReady = (one: Import) =>
   hasWork(one) &&
   one.declinedBy === null &&
-  one.questions.every(({ answer }) => answer !== null) &&
+  plainQuestionsOf(one).every(({ answer }) => answer !== null) &&
   !one.refusals.some(({ code }) => ASKING.includes(code));
 
 export const hasWarning = (one: Import) =>
+  hasOpenDifferences(one) ||
   one.warnings.length + one.consequences.length + unreadMoneyOf(one).length + repeatsOf(one) > 0;
 
 export const needsReason = ({ consequences, rows }: Import, kind: ImportKind) =>

@@ -1,4 +1,5 @@
 /** One list of all that a file cannot settle, with the likely answers preset. An answer has it checked again (IMP-7). */
+
 import { Card, Radio } from 'antd';
 import type { Import } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
@@ -6,6 +7,8 @@ import { UnknownPartners } from '../partners/unknown-partners.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { MonthInput } from '../stations/month-fields.tsx';
 import { useTexts } from '../texts/language.ts';
+import { plainQuestionsOf } from './preview.ts';
+import { QuestionItems } from './review/question-items.tsx';
 import type { CheckAgain } from './use-check-again.ts';
 
 interface QuestionsProps {
@@ -21,27 +24,34 @@ export function Questions({ one, mayCheck, check }: QuestionsProps) {
   const isOpen = one.startedBy === null;
   const asksPartners = isOpen && one.unknownPartners.length > 0;
   const asksMonth = isOpen && one.billFromMonth !== null;
-  if (one.questions.length === 0 && !asksPartners && !asksMonth) return null;
-  const asked = one.questions.map(({ code, text, rows, options, answer }) => (
+  const questions = plainQuestionsOf(one);
+  if (questions.length === 0 && !asksPartners && !asksMonth) return null;
+  const asked = questions.map(({ code, text, rows, options, answer, items }, at) => (
     <li key={code} className="question">
       <span>
         <strong>{text}</strong>{' '}
-        {rows === null ? null : <span className="soft">{words.answerCovers(formats.count(rows))}</span>}{' '}
+        {rows === null || items ? null : (
+          <span className="soft">{words.answerCovers(formats.count(rows))}</span>
+        )}{' '}
         {answer === null && isOpen ? <StateTag tone="warn">{words.toAnswer}</StateTag> : null}
       </span>
-      <Radio.Group
-        name={`${one.id} ${code}`}
-        aria-label={text}
-        options={options}
-        value={sent?.[code] ?? answer}
-        disabled={!mayCheck}
-        onChange={({ target }) => check.mutate({ answers: { [code]: target.value } })}
-      />
+      {items !== undefined ? (
+        <QuestionItems one={one} question={questions[at]!} mayCheck={mayCheck} check={check} />
+      ) : (
+        <Radio.Group
+          name={`${one.id} ${code}`}
+          aria-label={text}
+          options={options}
+          value={sent?.[code] ?? answer}
+          disabled={!mayCheck}
+          onChange={({ target }) => check.mutate({ answers: { [code]: target.value } })}
+        />
+      )}
     </li>
   ));
   if (asksMonth) {
     // The question about a period that the month cuts follows the month.
-    const at = one.questions.findIndex(({ code }) => code === 'PERIOD_IS_CUT');
+    const at = questions.findIndex(({ code }) => code === 'PERIOD_IS_CUT');
     asked.splice(
       at === -1 ? asked.length : at,
       0,

@@ -73,11 +73,13 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
         query={query}
         label={words.rows}
         emptyText={words.noRows}
-        rowKey={({ sheet, rowNo, values }) => `${sheet} ${rowNo} ${values.billYearMonth}`}
+        rowKey={({ sheet, rowNo, values }) =>
+          `${sheet} ${rowNo} ${values.billYearMonth} ${values.platformStationNo}`
+        }
         columns={[
           {
             title: one.undoesImportId === null ? words.row : undo.position,
-            render: (_, { sheet, rowNo }) => (sheet === null ? rowNo : `${sheet} ${rowNo}`),
+            render: (_, { sheet, rowNo }) => (sheet === null ? rowNo || '–' : `${sheet} ${rowNo}`),
           },
           {
             title: words.result,

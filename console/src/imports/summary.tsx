@@ -24,7 +24,15 @@ import { useHasRole } from '../use-has-role.ts';
 import { countRows } from './count-rows.ts';
 import { downloadPath } from './download-path.ts';
 import { removeFiles } from './drop/dropped-files.ts';
-import { hasWork, needsReason, onlyAsks, repeatsOf, rowsToWrite } from './preview.ts';
+import {
+  hasOpenDifferences,
+  hasWork,
+  needsReason,
+  onlyAsks,
+  repeatsOf,
+  rowsToWrite,
+  savesOnlyAnswers,
+} from './preview.ts';
 import { ResumeButton, StopButton, UndoButton } from './undo/buttons.tsx';
 import { UndoSummary } from './undo/summary.tsx';
 
@@ -88,7 +96,11 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
             </LinkButton>
           ) : null}
           {mayStart ? <UndoButton one={one} /> : null}
-          {hasRole && hasWork(one) && one.declinedBy === null ? <Decline one={one} /> : null}
+          {hasRole &&
+          (hasWork(one) || (state === 'CHECKED' && hasOpenDifferences(one))) &&
+          one.declinedBy === null ? (
+            <Decline one={one} />
+          ) : null}
         </Flex>
         {one.startTime === null ? null : (
           <span className="soft">
@@ -156,7 +168,7 @@ function useExtent(one: Import): string {
 }
 
 function Verdict({ one }: { one: Import }) {
-  const { imports: words, undo } = useTexts();
+  const { imports: words, undo, review } = useTexts();
   const formats = useFormats();
   const extent = useExtent(one);
   const { state } = one;
@@ -184,18 +196,21 @@ function Verdict({ one }: { one: Import }) {
       />
     );
   }
-  if (onlyAsks(one)) return <Alert type="info" showIcon title={words.answerFirst} />;
+  if (onlyAsks(one) && one.declinedBy === null)
+    return <Alert type="info" showIcon title={words.answerFirst} />;
   if (one.declinedBy !== null) return <Alert type="info" showIcon title={words.declined(one.declinedBy)} />;
   const isEmpty = rowsToWrite(one) === 0;
   const leftOut = rowsLeftOut(one);
   if (isEmpty && one.keptRows + repeatsOf(one) > 0 && leftOut === 0) return null;
   const sentence = state === 'DONE' ? words.done : words.checked;
+  const ofAnswers = state === 'DONE' ? review.answersSaved : review.onlyAnswers;
+  const withoutRows = savesOnlyAnswers(one) ? ofAnswers : words.nothingToDo;
   const withoutRefusals = state === 'DONE' ? 'success' : one.consequences.length > 0 ? 'warning' : 'info';
   return (
     <Alert
       type={rows.REFUSED > 0 ? 'warning' : withoutRefusals}
       showIcon
-      title={isEmpty && one.keptRows === 0 ? words.nothingToDo : sentence(extent)}
+      title={isEmpty && one.keptRows === 0 ? withoutRows : sentence(extent)}
       description={leftOut === 0 ? null : words.refusedToo(formats.count(leftOut))}
     />
   );

@@ -12,18 +12,16 @@ export function unreadMoneyOf({
   columns,
   questions,
 }: Pick<Import, 'columns'> & Partial<Pick<Import, 'questions'>>): string[] {
-  const asked = questions?.find(({ code }) => code === 'UNREAD_TERMS')?.text ?? '';
+  const asked = (questions ?? []).flatMap(({ headings = [], items = [] }) => [
+    ...headings,
+    ...items.map(({ heading }) => heading),
+  ]);
   return columns
     .filter(({ name, heading, samples }) => {
       const numbers = samples
         .map((sample) => sample.replace(/\s/g, ''))
         .filter((sample) => NUMBER.test(sample));
-      if (
-        name !== null ||
-        asked.includes(`“${heading}”`) ||
-        numbers.length === 0 ||
-        NAMED_AS_OTHER.test(heading)
-      )
+      if (name !== null || asked.includes(heading) || numbers.length === 0 || NAMED_AS_OTHER.test(heading))
         return false;
       return NAMED_AS_MONEY.test(heading) || numbers.some((sample) => WRITTEN_AS_MONEY.test(sample));
     })

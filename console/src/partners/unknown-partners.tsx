@@ -1,8 +1,8 @@
 /** Among the questions of a file of stations: the partners that do not exist yet, and their terms (STN-7). */
 import { Checkbox, Radio } from 'antd';
-import { useState } from 'react';
 import { PAYMENT_BASES, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
 import { createPartner, type Import } from '../api/client.ts';
+import { changeDrafts, useDrafts } from '../imports/drafts.ts';
 import type { CheckAgain } from '../imports/use-check-again.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -21,13 +21,13 @@ interface Props {
   readonly check: CheckAgain;
 }
 
-export function UnknownPartners({ one: { unknownPartners: names, columns }, mayCheck, check }: Props) {
+export function UnknownPartners({ one: { id, unknownPartners: names, columns }, mayCheck, check }: Props) {
   const { partners, paymentCycles } = useTexts();
   const words = partners.unknown;
-  const [given, setGiven] = useState(new Map<string, typeof PRESET>());
-  const termsOf = (name: string) => given.get(name) ?? PRESET;
+  const given = new Map(Object.entries(useDrafts('partners', id)));
+  const termsOf = (name: string): typeof PRESET => ({ ...PRESET, ...JSON.parse(given.get(name) ?? '{}') });
   const set = (name: string, terms: Partial<typeof PRESET>) =>
-    setGiven(new Map(given).set(name, { ...termsOf(name), ...terms }));
+    changeDrafts('partners', id, { [name]: JSON.stringify({ ...termsOf(name), ...terms }) });
   const chosen = names.filter((name) => termsOf(name).isNew);
   const create = async () => {
     for (const name of chosen) {

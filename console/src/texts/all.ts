@@ -1,4 +1,5 @@
 /** All texts of the console: the shared ones, and those of each subject. Words are those of docs/glossary.md. */
+
 import type { Language } from '../../../src/domain/text.ts';
 import * as audit from '../audit/texts.ts';
 import * as backups from '../backups/texts.ts';
@@ -6,6 +7,7 @@ import * as bank from '../bank/texts.ts';
 import * as bulk from '../bulk/texts.ts';
 import * as events from '../events/texts.ts';
 import * as householdEvents from '../household-events/texts.ts';
+import * as review from '../imports/review/texts.ts';
 import * as imports from '../imports/texts.ts';
 import * as undo from '../imports/undo/texts.ts';
 import * as inspection from '../inspection/texts.ts';
@@ -41,6 +43,7 @@ const SUBJECTS = {
   ...householdEvents,
   ...imports,
   ...undo,
+  ...review,
   ...inspection,
   ...ledger,
   ...overpayments,

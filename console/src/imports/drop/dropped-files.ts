@@ -2,6 +2,7 @@
  * The files that a person has dropped, on their way to ordinary imports (IMP-22). They outlive the page. The browser
  * also notes the names and imports of waiting files, so that a reload loses none of them unnoticed.
  */
+
 import { useSyncExternalStore } from 'react';
 import { maskCardNumbers } from '../../../../src/domain/masked.ts';
 import {
@@ -12,9 +13,9 @@ import {
   listImportKindsOptions,
   type Recognition,
   recogniseImport,
-  uploadImport,
 } from '../../api/client.ts';
 import { queryClient } from '../../api/query-client.ts';
+import { uploadFile } from '../upload-file.ts';
 
 export interface Choice {
   readonly kind?: ImportKindName | undefined;
@@ -164,8 +165,7 @@ async function send({ file, choice, dropNo, pagePartner }: DroppedFile): Promise
   // A person drops a waiting file again to have it checked again.
   if (drop.run === null) removeFiles((one) => one.identity === identity && one.dropNo !== dropNo);
   if (drop.files.some((one) => one.identity === identity)) return { found, note: 'twice', isSettled: true };
-  const query = { kind, fileName: body.name, answers: 'likely', ...subject } as const;
-  const { id } = (await uploadImport({ query, body, throwOnError: true })).data;
+  const { id } = await uploadFile(body, { kind, ...subject });
   if (batchNo !== null) await checkImport({ path: { id }, body: { batchNo }, throwOnError: true });
   return { found, identity, importId: id };
 }

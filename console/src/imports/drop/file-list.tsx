@@ -12,13 +12,23 @@ import { useFormats } from '../../formats.ts';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
-import { hasWarning, hasWork, isReady, needsReason, refreshOf, rowsToWrite } from '../preview.ts';
+import { useHasUnsentAnswers } from '../drafts.ts';
+import {
+  hasOpenDifferences,
+  hasWarning,
+  hasWork,
+  isReady,
+  needsReason,
+  refreshOf,
+  rowsToWrite,
+} from '../preview.ts';
 import { applyFiles, stopApplying } from './apply-files.ts';
 import { changeFile, removeFiles, useDrop } from './dropped-files.ts';
 import { FileChoice, FilePreview } from './file-rows.tsx';
 
 const isOver = (one: Import) =>
-  one.state === 'DONE' || (one.state === 'CHECKED' && !hasWork(one) && one.rows.REFUSED === 0);
+  one.state === 'DONE' ||
+  (one.state === 'CHECKED' && !hasWork(one) && one.rows.REFUSED === 0 && !hasOpenDifferences(one));
 
 export function FileList({ kinds }: { kinds: ImportKinds }) {
   const { drop: words, imports } = useTexts();
@@ -58,6 +68,7 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   const open = previews.filter(
     ({ one, kind }) => one.startedBy === null && one.fileBytes !== null && roles.includes(kind.role),
   );
+  const hasUnsent = useHasUnsentAnswers(open.map(({ one }) => one.id));
   const ready = open.filter(({ one }) => isReady(one));
   const warned = ready.filter(({ one }) => hasWarning(one)).map(({ file }) => file.name);
   const waiting = files.filter(({ isSettled }) => !isSettled).length;
@@ -131,7 +142,7 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
                   label={words.confirm(ready.length)}
                   about={<Sums all={ready.map(({ one }) => one)} />}
                   reason={ready.some(({ one, kind }) => needsReason(one, kind)) ? 'required' : 'none'}
-                  disabled={working > 0 || isChanging}
+                  disabled={working > 0 || isChanging || hasUnsent}
                   run={async (reason) =>
                     void applyFiles(
                       open.map(({ file, one, kind }) => ({

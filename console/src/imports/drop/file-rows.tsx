@@ -1,4 +1,5 @@
 /** A dropped file in the list: the choices that it needs, and the short form of its preview. */
+
 import { Alert, Button, Flex, Radio, Select } from 'antd';
 import { memo } from 'react';
 import { Link } from 'react-router';
@@ -8,10 +9,13 @@ import { importPath } from '../../links.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
+import { useHasUnsentAnswers } from '../drafts.ts';
 import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
 import { hasWork, STATE_TONES } from '../preview.ts';
 import { Questions } from '../questions.tsx';
+import { Differences } from '../review/differences.tsx';
+import { UnsentAnswers, WaitingRows } from '../review/notices.tsx';
 import { SampleRoofs } from '../sample-roofs.tsx';
 import { Statements } from '../statements.tsx';
 import { SubjectField, useTooLarge } from '../subject-field.tsx';
@@ -114,6 +118,7 @@ interface PreviewProps extends RowProps {
 export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: PreviewProps) => {
   const { drop: words, imports, batches } = useTexts();
   const check = useCheckAgain(one.id);
+  const hasUnsent = useHasUnsentAnswers([one.id]);
   const isOpen = one.startedBy === null;
   const hasRole = useMayPrepare(one, kind);
   const mayCheck = hasRole && isOpen && !isFixed && one.state !== 'CHECKING' && !check.isPending;
@@ -154,11 +159,14 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       {isOpen && note !== null && note !== 'twice' && note !== 'tooLarge' ? (
         <Alert type={note === 'changed' ? 'warning' : 'info'} showIcon title={words[note]} />
       ) : null}
+      <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
       <OutlookLines one={one} />
       {isOpen ? (
         <>
           <Questions one={one} mayCheck={mayCheck} check={check} />
+          <Differences one={one} mayCheck={mayCheck} />
+          <UnsentAnswers one={one} mayCheck={mayCheck} check={check} />
           {isRecognised ? null : <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />}
           <Warnings one={one} />
           <SampleRoofs one={one} />
@@ -171,7 +179,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
         <Link to={importPath(one.id)}>{words.details}</Link>
       ) : null}
       <HandedOverNotice one={one} kind={kind} />
-      <Refusal error={check.error ?? file.error} />
+      <Refusal error={(hasUnsent ? null : check.error) ?? file.error} />
     </li>
   );
 });

@@ -1,0 +1,170 @@
+/** The differences between a file and the books, grouped by kind. Answers are collected, and sent together (IMP-35). */
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { Button, Card, Flex } from 'antd';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import {
+  type Import,
+  type ImportDifference,
+  listImportDifferencesInfiniteOptions,
+} from '../../api/client.ts';
+import { PAGED } from '../../api/paged.ts';
+import { useFormats } from '../../formats.ts';
+import { Amount } from '../../parts/amount.tsx';
+import { ExportButtons } from '../../parts/export-buttons.tsx';
+import { RecordTable } from '../../parts/record-table.tsx';
+import { StateTag } from '../../parts/state-tag.tsx';
+import { useTexts } from '../../texts/language.ts';
+import { changeDrafts, useDrafts } from '../drafts.ts';
+import { groupsOf } from '../preview.ts';
+import { AnswerField } from './answer-field.tsx';
+
+interface Props {
+  readonly one: Import;
+  readonly mayCheck: boolean;
+}
+
+interface GroupProps extends Props {
+  readonly group: ReturnType<typeof groupsOf>[number];
+}
+
+const PAGE_SIZE = 30;
+
+export function Differences({ one, mayCheck }: Props) {
+  const { review: words } = useTexts();
+  const groups = groupsOf(one);
+  if (groups.length === 0 || one.state === 'CHECKING' || one.state === 'REFUSED') return null;
+  return (
+    <Card size="small" role="region" aria-label={words.title}>
+      <Flex justify="space-between" gap={8} wrap>
+        <h2 className="subtitle">{words.title}</h2>
+        <ExportButtons list={`imports/${one.id}/differences`} filters={{}} />
+      </Flex>
+      <span className="soft">{words.about}</span>
+      {groups.map((group) => (
+        <Group key={`${one.checkNo} ${group.code}`} one={one} group={group} mayCheck={mayCheck} />
+      ))}
+    </Card>
+  );
+}
+
+function Group({ one, group, mayCheck }: GroupProps) {
+  const { review: words } = useTexts();
+  const formats = useFormats();
+  const answer = useDrafts('answers', one.id)[group.code] ?? group.answer;
+  const asked = group.count - group.remembered;
+  const [isShown, setShown] = useState(asked > 0);
+  return (
+    <Flex vertical gap={8} className="difference-group">
+      <Flex gap="2px 12px" align="baseline" wrap>
+        <strong>{group.text}</strong>
+        <span className="soft">{words.count(formats.count(group.count))}</span>
+        {group.effect === null ? null : (
+          <span>
+            <span className="soft">{words.effect}</span> <Amount value={group.effect} />
+          </span>
+        )}
+        {group.unanswered === 0 ? null : (
+          <StateTag tone="warn">{words.unanswered(formats.count(group.unanswered))}</StateTag>
+        )}
+        {isShown ? null : (
+          <Button size="small" onClick={() => setShown(true)}>
+            {words.showRemembered(formats.count(group.count))}
+          </Button>
+        )}
+      </Flex>
+      {one.startedBy !== null || (asked < 2 && !answer) ? null : (
+        <Flex gap="2px 12px" align="center" wrap>
+          <span className="soft">{group.isRowByRow ? words.rowByRow : words.wholeGroup}</span>
+          {group.isRowByRow ? null : (
+            <AnswerField
+              isGroup
+              label={group.text}
+              options={group.options}
+              answer={answer}
+              mayClear={Boolean(answer)}
+              disabled={!mayCheck}
+              onChange={(given) => changeDrafts('answers', one.id, { [group.code]: given })}
+            />
+          )}
+        </Flex>
+      )}
+      {isShown ? <GroupRows one={one} group={group} mayCheck={mayCheck} /> : null}
+    </Flex>
+  );
+}
+
+function GroupRows({ one, group, mayCheck }: GroupProps) {
+  const { review: words } = useTexts();
+  const path = { id: one.id };
+  const query = useInfiniteQuery({
+    ...listImportDifferencesInfiniteOptions({ path, query: { question: group.code, limit: PAGE_SIZE } }),
+    ...PAGED,
+    initialPageParam: { path },
+    // The differences of a former check must not be shown again.
+    gcTime: 0,
+  });
+  return (
+    <RecordTable<ImportDifference>
+      query={query}
+      label={group.text}
+      emptyText={words.none}
+      rowKey="code"
+      columns={[
+        { title: words.roof, width: '12%', render: (_, row) => <Roof row={row} /> },
+        { title: words.before, width: '16%', render: (_, { before }) => before ?? '–' },
+        { title: words.after, width: '16%', render: (_, { after }) => <strong>{after ?? '–'}</strong> },
+        {
+          title: words.effect,
+          width: '26%',
+          render: (_, { effect, finding }) => (
+            <div>
+              {effect === null ? null : <Amount value={effect} strong />}
+              <div className="soft">{finding}</div>
+            </div>
+          ),
+        },
+        {
+          title: words.answer,
+          render: (_, row) => <RowAnswer one={one} group={group} mayCheck={mayCheck} row={row} />,
+        },
+      ]}
+    />
+  );
+}
+
+function Roof({ row: { platformStationId, stationNo, householdName, rowNo } }: { row: ImportDifference }) {
+  const { review: words } = useTexts();
+  return (
+    <div>
+      {platformStationId === null ? (
+        stationNo
+      ) : (
+        <Link to={`/own-stations/${platformStationId}`}>{stationNo}</Link>
+      )}
+      <div>{householdName}</div>
+      <div className="soft">{rowNo === null ? words.noRow : words.row(rowNo)}</div>
+    </div>
+  );
+}
+
+function RowAnswer({ one, group, mayCheck, row }: GroupProps & { row: ImportDifference }) {
+  const { review: words } = useTexts();
+  const unsent = useDrafts('answers', one.id);
+  const drafts = one.startedBy === null ? unsent : {};
+  const own = drafts[row.code] ?? (row.hasOwnAnswer ? row.answer : null);
+  const ofGroup = drafts[group.code] ?? (row.hasOwnAnswer ? group.answer : row.answer);
+  return (
+    <div>
+      <AnswerField
+        label={row.stationNo}
+        options={row.options}
+        answer={own || (row.isRemembered ? row.answer : ofGroup)}
+        mayClear={Boolean(own)}
+        disabled={!mayCheck}
+        onChange={(given) => changeDrafts('answers', one.id, { [row.code]: given })}
+      />
+      {row.isRemembered && !own ? <span className="soft">{words.remembered}</span> : null}
+    </div>
+  );
+}

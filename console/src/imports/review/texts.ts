@@ -1,0 +1,48 @@
+/** Texts for the review of a ledger's changes. */
+import { counted } from '../../texts/counted.ts';
+import type { Say } from '../../texts/say.ts';
+
+export const review = (t: Say) => ({
+  title: t('Differences from the books', '台账变动'),
+  about: t(
+    'Rows without an answer are not imported, and wait under “Today”. They do not block the other rows.',
+    '未回答的行不会导入，将留在待办中，不影响其他行。',
+  ),
+  roof: t('Station', '电站'),
+  row: (rowNo: number) => t(`Row ${rowNo}`, `第 ${rowNo} 行`),
+  noRow: t('Not in the file', '文件中没有'),
+  before: t('Old value', '原值'),
+  after: t('New value', '新值'),
+  effect: t('Effect', '影响金额'),
+  answer: t('Answer', '处理方式'),
+  none: t('No differences.', '没有变动。'),
+  count: (count: string) => t(counted(count, 'difference'), `共 ${count} 项`),
+  unanswered: (count: string) => t(`${count} unanswered`, `${count} 项待回答`),
+  rowByRow: t('Answer each row separately.', '请逐行回答。'),
+  wholeGroup: t('All rows without their own answer', '未单独回答的行'),
+  inputs: { month: t('Month', '月份'), date: t('Date', '日期') },
+  takeBack: t('Clear', '清除'),
+  remembered: t('As answered before', '沿用以前的回答'),
+  showRemembered: (count: string) =>
+    t(`Show ${counted(count, 'earlier answer')}`, `查看 ${count} 项以前的回答`),
+  wholeColumn: (samples: readonly string[]) =>
+    t(`for example ${samples.join(', ')}`, `例如：${samples.join('、')}`),
+  rows: (count: string) => t(counted(count, 'row'), `${count} 行`),
+  onlyClerks: t('Only a clerk can see and answer this.', '仅财务人员可以查看和回答。'),
+  allItems: t('All of these', '以下全部'),
+  unsent: (count: string) =>
+    t(`The preview does not include ${counted(count, 'answer')} yet.`, `有 ${count} 个回答尚未计入预览。`),
+  apply: t('Apply answers', '应用回答'),
+  discard: t('Discard', '放弃修改'),
+  onlyAnswers: t('No row changes. Confirm to save your answers.', '没有要更改的行。确认后将保存您的回答。'),
+  answersSaved: t('Your answers are saved. No row has changed.', '您的回答已保存，没有更改任何行。'),
+  waiting: (count: string) =>
+    t(`Still to review: ${counted(count, 'change')}.`, `还有 ${count} 项变动待确认。`),
+  continue: t('Answer now', '继续回答'),
+  uploadAgain: t('The file was removed. Upload the ledger again.', '文件已删除，请重新上传台账。'),
+  continues: t(
+    'Only the rows that an earlier import left unanswered are checked.',
+    '本次只检查上一次导入中未回答的行。',
+  ),
+  seeEarlier: t('Open the earlier import', '查看上一次导入'),
+});
