@@ -17,7 +17,7 @@ import type { CheckedRow } from '../import-kind.ts';
 import type { FileDifferences } from './file-differences.ts';
 
 const LEDGER_KINDS: readonly ImportKindName[] = ['stations', 'rent-plans'];
-const OWN_COLUMNS = ['householdName', 'projectCompanyName', 'accountNo', 'platformStationNo', 'endedOn'];
+const OWN_COLUMNS = ['householdName', 'projectCompanyName', 'accountNo', 'platformStationNo'];
 
 export const stationNoOf = ({ cells }: TableRow): string | null =>
   cells.platformStationNo ?? cells.partnerStationNo ?? null;
@@ -44,23 +44,25 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
         const stationNo = stationNoOf(row);
         if (stationNo === null || row.rowNo === ABSENT_ROW_NO) continue;
         if (excusedIds.has(stationNo)) returnedIds.push(excusedIds.get(stationNo)!);
-        const isCompared = verdict.outcome !== 'REFUSED' && verdict.note?.code !== 'LEFT_OUT';
         for (const one of byStationNo.get(stationNo) ?? [])
-          if (one.field === MISSING_ROOF || (isCompared && hasValue(row, one.field))) agreeing.add(one);
+          if (agreesIn(one.field, { row, verdict })) agreeing.add(one);
       }
     },
     async save(tx, found) {
-      // A row with another question waits until a later import has ended.
-      const replaced = earlier.filter(
-        (one) => one.field !== WHOLE_ROW && (agreeing.has(one) || found.has(one)),
-      );
+      // The same file has been searched for its missing roofs again.
+      const isRepeated = (field: string) => field === MISSING_ROOF && stored.choices?.continues !== undefined;
+      const replaced = earlier.filter((one) => agreeing.has(one) || found.has(one) || isRepeated(one.field));
       await settleDifferences(tx, stored.id, replaced);
       await forgetExcusedRoofs(tx, returnedIds);
     },
   };
 }
 
-function hasValue({ cells }: TableRow, field: string): boolean {
+function agreesIn(field: string, { row: { cells }, verdict }: CheckedRow<string, unknown>): boolean {
+  if (field === MISSING_ROOF) return true;
+  // A row that has something to write waits until the later import has ended.
+  if (field === WHOLE_ROW) return verdict.outcome === 'UNCHANGED';
+  if (verdict.outcome === 'REFUSED' || verdict.note?.code === 'LEFT_OUT') return false;
   return (
     (OWN_COLUMNS.includes(field) ? cells[field] : (cells[field] ?? cells.firstDay ?? cells.term)) != null
   );
