@@ -8,14 +8,16 @@
  * A small CSV file is read on the spot. Every other file is read in a worker with limits on time and memory, so
  * that no file can block or crash the server; its rows wait in a temporary file (FIL-9).
  */
+
 import { type FileHandle, open } from 'node:fs/promises';
 import { bytesInMemory, bytesOnDisk, openTemporaryFile } from './file-bytes.ts';
 import type { FormSheet } from './form-builder.ts';
+import { HeadingMatcher } from './headings.ts';
 import { findFormat, findWorkbookFormat, type ParseRequest, parseTable } from './parse-table.ts';
 import { runWorker } from './run-worker.ts';
 import type { StoredRow } from './sheet-reader.ts';
 import type { FileTable, ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
-import type { TableIndex } from './table-builder.ts';
+import { TableBuilder, type TableIndex } from './table-builder.ts';
 import { headingsMissing, headingTwice, noFile, TABLE_LIMITS, tooManyBytes } from './table-refusals.ts';
 import { Turns } from './turns.ts';
 import type { UpperRows } from './upper-rows.ts';
@@ -85,6 +87,32 @@ export async function readUpperRows(
     {},
   );
   return JSON.parse(await readGroup(0).finally(close));
+}
+
+/** Shows how a file's headings would be read. The format in its layout says nothing. @throws RefusedError */
+export async function tableOfUpperRows(
+  { sheets }: UpperRows,
+  columns: TableColumns,
+  { assignments = {}, remembered = {}, answers = {} }: ReadOptions,
+): Promise<FileTable> {
+  const groups: string[] = [];
+  const builder = new TableBuilder({
+    ...PLAIN,
+    matcher: new HeadingMatcher(columns, { assignments, remembered }),
+    limits: TABLE_LIMITS,
+    answers,
+    textLengthMax: Infinity,
+    storeGroup: (json) => groups.push(json),
+  });
+  for (const [at, rows] of sheets.entries()) {
+    builder.beginSheet({ name: `Sheet${at + 1}` });
+    for (const row of rows) builder.addRow(row);
+  }
+  const index = builder.finish({ format: 'xlsx', encoding: null });
+  return tableOf(
+    { index, readGroup: async (no) => groups[no]!, close: async () => {} },
+    Object.keys(columns),
+  );
 }
 
 /** Reads the upper rows of an empty form. @throws RefusedError */

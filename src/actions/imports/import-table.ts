@@ -1,12 +1,14 @@
 /** Translates between a stored import and its kind: the table of its file, and the rows that are kept. */
 
 import { NO_PARTNER } from '../../domain/ids.ts';
+import { isReview } from '../../domain/imports/doubt.ts';
 import type { RowTrust } from '../../domain/imports/file-mask.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Text } from '../../domain/text.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
+import { readOnce } from '../../files/read-once.ts';
 import { readTable } from '../../files/read-table.ts';
 import type { FileTable, ReadOptions, Table, TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
@@ -79,11 +81,19 @@ export async function readImportTable(
   const options = { ...given, answers: stored.choices?.statements.answers, acceptNoRows: mayBeEmpty };
   const { columns } = kind;
   const terms = await findTermsOfBills(db, stored);
-  const readColumns: ReadColumns = (wanted, own) =>
-    readInContext(stored.kind, own, (all) => readTable({ file }, wanted, all));
+  const readWhole: ReadColumns = (wanted, all) => readTable({ file }, wanted, all);
+  const inContext =
+    (readWith: ReadColumns): ReadColumns =>
+    (wanted, own) =>
+      readInContext(stored.kind, own, (all) => readWith(wanted, all));
   const read = (wanted: typeof columns, earlier: typeof remembered) =>
-    readColumns(wanted, { ...options, assignments, remembered: earlier });
-  if (kind.readTable) return await kind.readTable(readColumns, { ...options, assignments, remembered });
+    inContext(readWhole)(wanted, { ...options, assignments, remembered: earlier });
+  if (kind.readTable) {
+    const choose = (readWith: ReadColumns) =>
+      kind.readTable!(inContext(readWith), { ...options, assignments, remembered });
+    // A trial with the wrong columns can refuse a whole file, and released requests keep their results (IMP-28).
+    return await (isReview(options.answers) ? readOnce({ file }, columns, choose) : choose(readWhole));
+  }
   if (mayBeEmpty) return withOneRow(await read(columns, remembered), Object.keys(columns));
   if (terms === null) return await read(columns, remembered);
   const { basisChanges } = terms;
