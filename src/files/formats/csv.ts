@@ -8,6 +8,8 @@ import { COLUMNS_MAX, cellTooLong, lineTooLong, malformedCsv, tooManyColumns } f
 /** In order of preference. */
 const DELIMITERS = [',', '\t', ';', '|', '，'];
 const LINE_END = /\r\n|\r|\n/g;
+/** The tab that our own exports put before a sign within a cell (`write/csv.ts`). It is no part of the value. */
+const FORMULA_GUARD = /(;[ "]*)\t(?=[=+\-@＝＋－＠])/g;
 const SAMPLE_LINES = 200;
 const RECORD_LENGTH_MAX = 2 ** 20;
 
@@ -54,6 +56,9 @@ function findDelimiter(start: string, countHeadings: (cells: readonly string[]) 
   return rated[0]!.delimiter;
 }
 
+const withoutGuards = (value: string): string =>
+  value.includes('\t') ? value.replace(FORMULA_GUARD, '$1') : value;
+
 class Records {
   readonly #delimiter: string;
   readonly #cellLengthMax: number;
@@ -87,7 +92,7 @@ class Records {
       const quoted = this.#readQuoted(text, at, line);
       if (quoted === 'unfinished') return null;
       const end = quoted?.end ?? this.#endOfPlain(text, at);
-      const value = quoted?.value ?? text.slice(at, end);
+      const value = withoutGuards(quoted?.value ?? text.slice(at, end));
       if (value.length > this.#cellLengthMax) throw cellTooLong(this.#cellLengthMax);
       // One more character shows whether a carriage return is followed by a line feed.
       if (end + 1 >= text.length) return null;
