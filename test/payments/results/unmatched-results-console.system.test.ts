@@ -1,6 +1,7 @@
 /** A clerk records a return, reverses a payment, and decides the bank's reports in the console. */
 
 import { expect } from 'chai';
+import { dayOf } from '../../../src/domain/month.ts';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
@@ -19,7 +20,8 @@ const STEP_TIMEOUT_MS = 60_000;
 /** A partner of the example data. */
 const PARTNER = '860101';
 const MONTH = '2026-10';
-const PAID_TIME = '2026-11-05T02:00:00.000Z';
+/** The console asks about a result that is dated before its order (RES-14). */
+const paidTime = () => new Date().toISOString();
 
 describe('console: returns and unmatched results', function () {
   this.timeout(TEST_TIMEOUT_MS);
@@ -79,7 +81,7 @@ describe('console: returns and unmatched results', function () {
       outcome: 'PAID',
       orderBillId,
       amount,
-      paidTime: PAID_TIME,
+      paidTime: paidTime(),
     }));
     await ask('POST', `${path}/payment-results`, { paymentOrderVersionId, results });
 
@@ -121,7 +123,9 @@ describe('console: returns and unmatched results', function () {
 
     await open(path);
     await page.getByRole('link', { name: '导入付款结果' }).click();
-    const lines = bills.map(({ orderBillId, amount }) => `${orderBillId},${amount},成功,2026-11-05`);
+    const lines = bills.map(
+      ({ orderBillId, amount }) => `${orderBillId},${amount},成功,${dayOf(paidTime())}`,
+    );
     const buffer = Buffer.from(['付款单明细编号,金额,付款结果,付款时间', ...lines].join('\n'));
     await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
     await page.getByText('2 行与账面不符，确认导入后').waitFor();
@@ -144,7 +148,7 @@ describe('console: returns and unmatched results', function () {
     expect((await ask('GET', path)).paidAmount).to.equal(bills[0]!.amount);
 
     const { orderBillId, amount } = bills[0]!;
-    const second = { eventId: 'second', outcome: 'PAID', orderBillId, amount: '1.00', paidTime: PAID_TIME };
+    const second = { eventId: 'second', outcome: 'PAID', orderBillId, amount: '1.00', paidTime: paidTime() };
     const refused = await ask('POST', `${path}/payment-results`, {
       paymentOrderVersionId,
       results: [second],
@@ -193,7 +197,7 @@ describe('console: returns and unmatched results', function () {
       await dialog.getByRole('button', { name: /保\s?存/ }).click();
       await dialog.waitFor({ state: 'hidden' });
     };
-    const paidLine = `${paid.orderBillId},${paid.amount},成功,2026-11-05`;
+    const paidLine = `${paid.orderBillId},${paid.amount},成功,${dayOf(paidTime())}`;
 
     await upload(paidLine, `${pending.orderBillId},${pending.amount},处理中,`);
     await page.getByRole('cell', { name: /^(结果\s*)?银行处理中$/ }).waitFor();
