@@ -9,7 +9,7 @@ import { useNavigate } from 'react-router';
 import type { Found } from '../api/client.ts';
 import { findMonth } from '../find-month.ts';
 import { useFormats } from '../formats.ts';
-import { orderPath, partnerPath, pushPath, stationPath } from '../links.ts';
+import { orderPath, partnerPath, pushPath, roofPath, stationPath } from '../links.ts';
 import { usePushStateText } from '../pushes/push-state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useFound } from './use-found.ts';
@@ -85,7 +85,7 @@ function useOptions(found: Found | undefined, searchText: string): { label: stri
   // If the search text names a month, the link to a station opens this month.
   const month = findMonth(searchText);
   const matchedText = ({ matchedBy, matched }: Found['stations'][number]) =>
-    matched === undefined ? null : `${words.matchedBy[matchedBy]} ${matched}`;
+    [words.matchedBy[matchedBy], matched].filter(Boolean).join(' ');
   const groups = [
     {
       label: found.moreStations ? `${words.stations} · ${words.more}` : words.stations,
@@ -100,6 +100,15 @@ function useOptions(found: Found | undefined, searchText: string): { label: stri
           />
         ),
       })),
+    },
+    {
+      label: words.unmapped,
+      options: (found.unmappedStations ?? []).map(
+        ({ platformStationId, platformStationNo, householdName }) => ({
+          value: roofPath(platformStationId),
+          label: <OptionLabel main={householdName ?? platformStationNo} side={platformStationNo} />,
+        }),
+      ),
     },
     {
       label: words.partners,

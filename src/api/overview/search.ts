@@ -36,7 +36,7 @@ export const searchBody = z.strictObject({
     .max(TEXT_LENGTH_MAX)
     .meta({
       description:
-        'A household’s name (whole, its beginning or its end; other words may stand beside it), the partner’s or our station number or its beginning, a part of a partner’s name or code, a push’s number or id, a trace id, a payment order’s number, or a payment reference. Former names and numbers are found too.',
+        'A household’s name (whole, its beginning or its end; other words may stand beside it), a cardholder, a whole phone, ID or card number, the partner’s or our station number or its beginning, a part of a partner’s name or code, a push’s number or id, a trace id, a payment order’s number, or a payment reference. Former names and numbers are found too.',
       examples: ['杨桂英'],
     }),
 });
@@ -56,13 +56,19 @@ const searchResults = namedSchema(
           matchedBy: z.enum(MATCHED_BY),
           matched: text
             .optional()
-            .meta({ description: 'The former name or number, or the payment reference.' }),
+            .meta({ description: 'The former name or number, the cardholder, or the payment reference.' }),
         }),
       ),
     ),
     moreStations: z
       .boolean()
       .meta({ description: 'More stations were found than are listed. Refine the search.' }),
+    unmappedStations: z
+      .array(
+        z.strictObject({ platformStationId: id, platformStationNo: text, householdName: text.nullable() }),
+      )
+      .optional()
+      .meta({ description: 'Our stations without a partner, if any were found.' }),
     partners: z.array(z.strictObject({ partnerOrgId: id, orgCode: text, name: text })),
     pushes: z.array(
       z.strictObject({
@@ -97,15 +103,14 @@ export const searchRoute = command('POST /search', {
   answer: searchResults,
   async run({ store }, { text }) {
     const terms = searchTerms(text);
-    const { stations, moreStations } = await searchStations(store, terms, STATIONS_MAX);
+    const found = await searchStations(store, terms, STATIONS_MAX);
     // `numbers` has the words of the text, because any word could be a station number.
     const partnerTexts = terms.numbers.filter((word) => word.length >= PARTNER_TEXT_LENGTH_MIN);
     const partners = await searchPartners(store, partnerTexts, PARTNERS_MAX);
     const pushes = await loadPushes(store, await searchPushIds(store, terms));
     const paymentOrders = await searchOrders(store, terms);
     return {
-      stations,
-      moreStations,
+      ...found,
       partners,
       pushes: pushes.map((push) => ({
         pushId: push.pushId,

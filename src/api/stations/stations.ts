@@ -15,7 +15,7 @@ import type { Language } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import { findSimilarNumbers } from '../../store/stations/similar-numbers.ts';
-import { listStations, loadHouseholds } from '../../store/stations/station-lists.ts';
+import { listPlaceNames, listStations, loadHouseholds } from '../../store/stations/station-lists.ts';
 import { id, listOf, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { column } from '../headings.ts';
@@ -37,6 +37,8 @@ const station = namedSchema(
     householdName: text.nullable(),
     projectCompanyId: id.nullable().meta({ description: 'The default for new mappings.' }),
     projectCompanyName: text.nullable(),
+    township: text.nullable(),
+    village: text.nullable(),
     mappings: z.array(
       z.strictObject({
         stationId: id.meta({ description: 'The id of the mapping, for /stations/{stationId}/months.' }),
@@ -81,19 +83,25 @@ const only = filter.oneOf(
   'Only stations without a mapping, by their `payee`, or with a `stop`.',
 );
 
+export const STATION_FILTERS = {
+  projectCompanyId: filter.id('Only stations with this default company.'),
+  stationSelection: filter.stationSelection,
+  partnerOrgId: filter.partnerOrgId,
+  only,
+  rentPlan: filter.oneOf(
+    ['ENDING', 'NO_PARTNER'],
+    'Its plan ends within three months, or has months without a partner.',
+  ),
+  township: filter.text('Only stations in exactly this township.'),
+  village: filter.text('Only stations in exactly this village.'),
+};
+
 const listOwnStations = list('GET /own-stations', {
   id: 'listOwnStations',
   summary: 'List our stations',
   filters: {
     search: filter.text('Only stations with this text in their number, or with this id.'),
-    projectCompanyId: filter.id('Only stations with this default company.'),
-    stationSelection: filter.stationSelection,
-    partnerOrgId: filter.partnerOrgId,
-    only,
-    rentPlan: filter.oneOf(
-      ['ENDING', 'NO_PARTNER'],
-      'Its plan ends within three months, or has months without a partner.',
-    ),
+    ...STATION_FILTERS,
   },
   item: station,
   pageName: 'OwnStations',
@@ -127,7 +135,8 @@ const listOwnStations = list('GET /own-stations', {
 /** The text is in the body, because a household's name must not appear in a URL. */
 const searchOwnStations = command('POST /own-station-searches', {
   id: 'searchOwnStations',
-  summary: 'Search our stations by number, household, name or id',
+  summary:
+    'Search our stations by number, household, cardholder, name, id, or a whole phone, ID or card number',
   role: 'viewer',
   body: z.strictObject({
     text: shortText(NAME_LENGTH_MAX),
@@ -135,18 +144,42 @@ const searchOwnStations = command('POST /own-station-searches', {
     partnerOrgId: plainId.optional(),
     stationSelection: plainId.optional(),
     only: only.optional(),
+    township: shortText(NAME_LENGTH_MAX).optional(),
+    village: shortText(NAME_LENGTH_MAX).optional(),
     cursor: plainId.optional().meta({ description: 'The `nextCursor` of the page before.' }),
   }),
   answer: listOf('FoundOwnStations', station),
   run: async ({ store }, { text: search, cursor = null, ...chosen }) => {
     const { projectCompanyId = null, partnerOrgId = null, stationSelection = null, only = null } = chosen;
-    const given = { search, inNames: true, projectCompanyId, partnerOrgId, stationSelection, only };
+    const given = {
+      ...chosen,
+      search,
+      inNames: true,
+      projectCompanyId,
+      partnerOrgId,
+      stationSelection,
+      only,
+    };
     const { items, nextCursor } = await listStations(store, given, {
       beforeId: cursor,
       limit: FOUND_AT_ONCE,
     });
     return { items: items.map(stationView), nextCursor };
   },
+});
+
+const showPlaces = show('GET /household-places', {
+  id: 'showHouseholdPlaces',
+  summary: 'Show the townships and villages of our stations',
+  filters: { township: filter.text('Only the villages of this township.') },
+  answer: namedSchema(
+    'HouseholdPlaces',
+    z.strictObject({ townships: z.array(text), villages: z.array(text) }),
+  ),
+  read: async ({ store }, _call, { township }) => ({
+    townships: await listPlaceNames(store, 'township', null),
+    villages: await listPlaceNames(store, 'village', township),
+  }),
 });
 
 const warnings = z
@@ -217,6 +250,7 @@ export const OWN_STATION_ROUTES = [
   checkOwnStationNumber,
   createOwnStation,
   searchOwnStations,
+  showPlaces,
   showOwnStation,
   changeOwnStation,
 ] as const;

@@ -1,5 +1,6 @@
 /** Splits a text from the search box into the numbers, names and ids that it may contain. */
 import { isId } from '../ids.ts';
+import { plainDigits } from '../masked.ts';
 
 /** The fields by which a search finds a station. */
 export const MATCHED_BY = [
@@ -11,10 +12,14 @@ export const MATCHED_BY = [
   'FORMER_HOUSEHOLD_NAME',
   'FORMER_STATION_NO',
   'PAYMENT_REFERENCE',
+  'PHONE_OR_ID_NUMBER',
+  'CARD_NUMBER',
+  'CARDHOLDER',
 ] as const;
 export type MatchedBy = (typeof MATCHED_BY)[number];
 
 export interface SearchTerms {
+  readonly text: string;
   /** Words that may be a number (such as the station number `A-17`) or its beginning, in all their spellings. */
   readonly numbers: readonly string[];
   /** Words that may be the beginning or the end of a name, in their usual spellings. */
@@ -36,6 +41,7 @@ export function searchTerms(typed: string): SearchTerms {
   const text = typed.trim();
   const words = unique([text, ...splitNumbers(text)]).slice(0, WORDS_MAX);
   return {
+    text,
     numbers: unique(words.flatMap(spellingsOf)),
     words: unique(words.flatMap(nameSpellingsOf)),
     names: unique([text, ...substringsOf(text)].flatMap(nameSpellingsOf)),
@@ -65,6 +71,34 @@ function nameSpellingsOf(name: string): string[] {
   const lowerCase = normalise(name).toLowerCase();
   const capitalise = (initials: RegExp) => lowerCase.replace(initials, (letter) => letter.toUpperCase());
   return [...spellingsOf(name), capitalise(LETTER_AFTER_NON_LETTER), capitalise(FIRST_LETTER_OF_WORD)];
+}
+
+/** The spaces and dots that people write within a name. */
+export const NAME_SEPARATORS = [...' \u00a0\u3000·.．•・･‧∙⋅●。'];
+const PREFIX_LENGTH_MAX = 5;
+
+/**
+ * A name without spaces, dots and case, and the prefixes by which an ordinary index finds all its spellings. A stored
+ * name either begins with the same letters, or has a separator after one of them (REG-12).
+ */
+export function plainNameOf(typed: string): { letters: string; prefixes: string[] } {
+  const letters = [...normalise(typed).toLowerCase()].filter((one) => !NAME_SEPARATORS.includes(one));
+  const first = letters.slice(0, PREFIX_LENGTH_MAX);
+  const separated = first
+    .slice(1)
+    .flatMap((_, at) =>
+      unique(nameSpellingsOf(first.slice(0, at + 1).join(''))).flatMap((start) =>
+        NAME_SEPARATORS.map((one) => start + one),
+      ),
+    );
+  return { letters: letters.join(''), prefixes: [...unique(nameSpellingsOf(first.join(''))), ...separated] };
+}
+
+/** The parts of a text that may be a whole phone, ID or card number, also if it is typed in groups. */
+export function longNumbersIn(typed: string): string[] {
+  const text = normalise(typed);
+  const found = [text, ...(text.match(/\d[\d -]+[\dx]/gi) ?? []), ...(text.match(/\d+x?/gi) ?? [])];
+  return unique(found.map(plainDigits)).filter((one) => /\d{7}/.test(one));
 }
 
 function normalise(text: string): string {

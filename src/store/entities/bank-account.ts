@@ -12,6 +12,7 @@ export const BankAccount = defineTable({
   indexes: [
     { name: 'idx_bank_account_subject', properties: ['kind', 'subjectId', 'ownerId', 'id'] },
     { name: 'idx_bank_account_fingerprint', properties: ['fingerprint', 'warnings', 'status'] },
+    { name: 'idx_bank_account_holder', properties: ['holder'] },
     { name: 'idx_bank_account_last_four', properties: ['lastFour'] },
     { name: 'idx_bank_account_status', properties: ['status', 'id', 'kind', 'warnings'] },
     { name: 'idx_bank_account_import', properties: ['importId', 'id', 'status', 'warnings'] },

@@ -87,6 +87,7 @@ import { Migration20270401AcceptedAmounts } from './20270401-accepted-amounts.ts
 import { Migration20270405HouseholdRegister } from './20270405-household-register.ts';
 import { Migration20270410ImportDifferences } from './20270410-import-differences.ts';
 import { Migration20270415EventUploaders } from './20270415-event-uploaders.ts';
+import { Migration20270420CardholderSearch } from './20270420-cardholder-search.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -176,4 +177,5 @@ export const migrations = [
   Migration20270405HouseholdRegister,
   Migration20270410ImportDifferences,
   Migration20270415EventUploaders,
+  Migration20270420CardholderSearch,
 ];

@@ -15,6 +15,7 @@ import { OwnerChange } from '../entities/station-history.ts';
 import { listPushIdsByNumber } from '../installation/short-numbers.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByStationNo, joinPartner, namesOfMapping, partnerName } from '../lists/names.ts';
+import type { DbWithKeys } from '../register/registers.ts';
 import {
   AS,
   alias,
@@ -27,7 +28,14 @@ import {
   sql,
 } from '../statement.ts';
 import { numberChange } from '../stations/number-changes.ts';
-import { beginningWith } from '../text-in-sql.ts';
+import {
+  beginsWith,
+  type HouseholdLookup,
+  type HouseholdLookups,
+  type Lookup,
+  listFoundStationIds,
+  prepareLookups,
+} from './household-lookups.ts';
 
 const mapping = alias(StationMappingTable, 'm');
 const searchedAccount = alias(PartnerAccount, 'a');
@@ -38,15 +46,6 @@ const orderBill = alias(OrderBill, 'ob');
 const line = alias(PaymentListLine, 'line');
 const ownerChange = alias(OwnerChange, 'former');
 const order = alias(PaymentOrderTable, 'o');
-
-/** A search for stations in one index. */
-interface Lookup {
-  readonly by: MatchedBy;
-  readonly from: Statement;
-  readonly where: Statement;
-  /** The text that was found, if the station does not show it. */
-  readonly matched?: Statement;
-}
 
 const byStation = sql`${platformStation} JOIN ${mapping} ON ${mapping.platformStationId} = ${platformStation.id}`;
 /** If the mapping has a household name, the account's name is not searched. */
@@ -66,7 +65,8 @@ const byLine = sql`${billOfLine} STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOr
   AND ${mapping.platformStationId} = ${orderBill.platformStationId}`;
 
 /** The ways to find a station, in the order of the results. For each column, exact matches come before partial ones. */
-function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
+function lookupsFor(terms: SearchTerms): Lookup[] {
+  const { numbers, words, names, ids } = terms;
   // An index finds only beginnings. So the end of a name is searched as the beginning of the reversed name.
   const backwards = words.map((word) => [...word].reverse().join(''));
   const byNumber = (by: MatchedBy, from: Statement, column: Column<string>): Lookup[] => [
@@ -92,7 +92,7 @@ function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
       from: mapping,
       where: sql`${mapping.platformStationId} IN (${ids})`,
     });
-  return [...lookups, ...historyLookupsFor({ numbers, words, names, ids })];
+  return [...lookups, ...historyLookupsFor(terms)];
 }
 
 /** Former owners, former numbers and payment references (NUM-8). */
@@ -113,14 +113,35 @@ function historyLookupsFor({ numbers, words, names }: SearchTerms): Lookup[] {
   ];
 }
 
-function beginsWith(column: Statement, texts: readonly string[]): Statement {
-  const conditions = texts.map((text) => sql`${column} LIKE ${beginningWith(text)}`);
-  return sql`(${joined(conditions, ' OR ')})`;
+function withMappings({ from, platformStationId, ofMapping, ...lookup }: HouseholdLookup): Lookup {
+  return {
+    ...lookup,
+    from: sql`${from} STRAIGHT_JOIN ${mapping.by('idx_mapping_platform')}
+      ON ${mapping.platformStationId} = ${platformStationId} AND ${ofMapping?.(mapping) ?? sql`TRUE`}`,
+  };
+}
+
+/** Our stations that have no mapping. */
+async function searchUnmappedStations(
+  db: Db,
+  { numbers }: SearchTerms,
+  households: HouseholdLookups,
+  limit: number,
+) {
+  const ids = await listFoundStationIds(db, households, limit);
+  const select = (condition: Statement) =>
+    sql`SELECT ${platformStation.id.as('platformStationId')}, ${platformStation.stationNo.as('platformStationNo')},
+               ${pick(platformStation, 'householdName')} FROM ${platformStation}
+         WHERE ${condition} AND (SELECT 1 FROM ${mapping.by('idx_mapping_platform')}
+                WHERE ${mapping.platformStationId} = ${platformStation.id} LIMIT 1) IS NULL`;
+  return db.many(sql`${select(sql`${platformStation.stationNo} IN (${numbers})`)}
+    UNION ${select(sql`${platformStation.id} IN (${ids})`)} LIMIT ${limit}`);
 }
 
 /** Runs all lookups in one statement. A station that several of them find is ranked by the first one. */
-export async function searchStations(db: Db, terms: SearchTerms, limit: number) {
-  const lookups = lookupsFor(terms);
+export async function searchStations(db: DbWithKeys, terms: SearchTerms, limit: number) {
+  const { whole, partial } = await prepareLookups(db, terms.text);
+  const lookups = [...whole.map(withMappings), ...lookupsFor(terms), ...partial.map(withMappings)];
   const found = await db.many(
     joined(
       lookups.map(
@@ -154,7 +175,11 @@ export async function searchStations(db: Db, terms: SearchTerms, limit: number) 
     const { lookupNo, matched } = firstLookupById.get(id)!;
     return { ...station, matchedBy: lookups[lookupNo]!.by, ...(matched === null ? {} : { matched }) };
   });
-  return { stations, moreStations: firstLookupById.size > limit };
+  const moreStations = firstLookupById.size > limit;
+  const unmappedStations = moreStations
+    ? []
+    : await searchUnmappedStations(db, terms, { whole, partial }, limit);
+  return { stations, moreStations, ...(unmappedStations.length > 0 && { unmappedStations }) };
 }
 
 /** Finds pushes by number, id or trace id. */

@@ -6,12 +6,15 @@ import { BankAccount } from '../entities/bank-account.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { PaymentStop } from '../entities/payment-stop.ts';
+import { StationDetail } from '../entities/register.ts';
 import { OwnerChange } from '../entities/station-history.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
+import { listFoundStationIds, prepareLookups } from '../overview/household-lookups.ts';
 import { payeeIdOf, payeeStatusOf } from '../payees/in-force.ts';
+import type { DbWithKeys } from '../register/registers.ts';
 import { type PlanNotice, stationsWith } from '../rent-plans/rent-plans.ts';
-import { AS, alias, is, joined, outerAlias, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, is, joined, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 import { listMappingsNamed, listStationsNamed } from './named.ts';
 
@@ -22,12 +25,18 @@ const selected = alias(StationSelectionItem, 'i');
 const account = outerAlias(BankAccount, 'a');
 const ownerChange = alias(OwnerChange, 'sale');
 const stop = outerAlias(PaymentStop, 'stop');
+const place = outerAlias(StationDetail, 'place');
+
+const FOUND_BY_LOOKUP_MAX = 1_000;
 
 /** The list shows the payee of a station's last owner. */
 const LAST_MONTH = sql`'9999-12'`;
 const PAYEE_STATUS = payeeStatusOf(station.id, LAST_MONTH);
 const hasMapping = (condition: Statement) =>
   sql`${station.id} IN (SELECT ${mapping.platformStationId} FROM ${mapping} WHERE ${condition})`;
+/** Inside an OR, MySQL would look up each station's mappings, which costs several times as much as one scan of them all. */
+const hasMatchingMapping = (condition: Statement) =>
+  sql`${station.id} IN (SELECT /*+ SUBQUERY(MATERIALIZATION) */ ${mapping.platformStationId} FROM ${mapping} WHERE ${condition})`;
 const stationsWithVersion = (status: 'WAITING' | 'HELD' | 'REJECTED') =>
   sql`SELECT ${account.subjectId} FROM ${account.by('idx_bank_account_status')}
        WHERE ${is(account.status, status)} AND ${is(account.kind, 'PAYEE')}`;
@@ -50,16 +59,57 @@ const CASES: Readonly<Record<HouseholdCase, Statement>> = {
 /** Properties that are null do not filter. */
 export interface StationFilter {
   readonly search: string | null;
-  /** Whether `search` also finds households, names and the partners' numbers. */
+  /** Whether `search` also finds households, cardholders, private numbers, names and the partners' numbers. */
   readonly inNames: boolean;
   readonly projectCompanyId: string | null;
   readonly stationSelection: string | null;
   readonly partnerOrgId: string | null;
   readonly only: HouseholdCase | null;
   readonly rentPlan?: PlanNotice | null;
+  readonly township?: string | null | undefined;
+  readonly village?: string | null | undefined;
 }
 
-export async function listStations(db: Db, filter: StationFilter, page: IdPageRequest) {
+export async function listStations(db: DbWithKeys, filter: StationFilter, page: IdPageRequest) {
+  const { ids, nextCursor } = await findIdPage(
+    db,
+    { from: station, id: station.id },
+    await conditionsOf(db, filter),
+    page,
+  );
+  return { items: await loadHouseholds(db, ids), nextCursor };
+}
+
+/** Oldest first, which is the order of the ledger that they came from. */
+export async function listStationIdsAfter(
+  db: DbWithKeys,
+  filter: StationFilter,
+  afterId: string | null,
+  limit: number,
+): Promise<string[]> {
+  const conditions = [sql`${station.id} > ${afterId ?? '0'}`, ...(await conditionsOf(db, filter))];
+  const rows = await db.many(
+    sql`SELECT ${pick(station, 'id')} FROM ${station} ${where(conditions)} ORDER BY ${station.id} LIMIT ${limit}`,
+  );
+  return rows.map(({ id }) => id);
+}
+
+export async function listPlaceNames(
+  db: Db,
+  level: 'township' | 'village',
+  township: string | null,
+): Promise<string[]> {
+  const conditions = [
+    sql`${place[level]} IS NOT NULL`,
+    township === null ? null : sql`${place.township} = ${township}`,
+  ];
+  const rows = await db.many(
+    sql`SELECT DISTINCT ${place[level]} ${AS.text('name')} FROM ${place} ${where(conditions)}`,
+  );
+  return rows.map(({ name }) => name).sort(new Intl.Collator('zh').compare);
+}
+
+async function conditionsOf(db: DbWithKeys, filter: StationFilter): Promise<(Statement | null)[]> {
   const { search, inNames, projectCompanyId, stationSelection, rentPlan, partnerOrgId, only } = filter;
   const found = matching(search, station.id, [
     station.stationNo,
@@ -69,8 +119,20 @@ export async function listStations(db: Db, filter: StationFilter, page: IdPageRe
     mapping.partnerStationNo,
     mapping.householdName,
   ]);
-  const filters = [
-    inNames && inMapping ? sql`(${found!} OR ${hasMapping(inMapping)})` : found,
+  const foundIds =
+    inNames && search
+      ? await listFoundStationIds(db, await prepareLookups(db, search), FOUND_BY_LOOKUP_MAX)
+      : [];
+  const inPlace = (['township', 'village'] as const).flatMap((level) =>
+    filter[level] == null ? [] : sql`${place[level]} = ${filter[level]}`,
+  );
+  return [
+    inPlace.length === 0
+      ? null
+      : sql`${station.id} IN (SELECT ${place.platformStationId} FROM ${place} ${where(inPlace)})`,
+    inNames && inMapping
+      ? sql`(${station.id} IN (${foundIds}) OR ${found!} OR ${hasMatchingMapping(inMapping)})`
+      : found,
     partnerOrgId === null ? null : hasMapping(sql`${mapping.partnerOrgId} = ${partnerOrgId}`),
     only === null ? null : CASES[only],
     projectCompanyId === null ? null : sql`${station.projectCompanyId} = ${projectCompanyId}`,
@@ -81,8 +143,6 @@ export async function listStations(db: Db, filter: StationFilter, page: IdPageRe
               JOIN ${mapping} ON ${mapping.id} = ${selected.stationMappingId}
              WHERE ${selected.selectionId} = ${stationSelection})`,
   ];
-  const { ids, nextCursor } = await findIdPage(db, { from: station, id: station.id }, filters, page);
-  return { items: await loadHouseholds(db, ids), nextCursor };
 }
 
 /** The stations with their mappings, their payee and their payment stop. */
@@ -90,8 +150,10 @@ export async function loadHouseholds(db: Db, ids: readonly string[]) {
   const rows = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(station, 'id')}, ${pick(account, 'holder', 'lastFour', 'status')}, ${pick(stop, 'reason', 'stoppedBy')}
+    sql`SELECT ${pick(station, 'id')}, ${pick(account, 'holder', 'lastFour', 'status')}, ${pick(stop, 'reason', 'stoppedBy')},
+               ${pick(place, 'township', 'village')}
           FROM ${station} LEFT JOIN ${stop} ON ${stop.platformStationId} = ${station.id}
+          LEFT JOIN ${place} ON ${place.platformStationId} = ${station.id}
           LEFT JOIN ${account.by('PRIMARY')} ON ${account.id} = ${payeeIdOf(station.id, LAST_MONTH)}
          WHERE ${station.id} IN (${ids})`,
   );
@@ -152,6 +214,11 @@ function matching(search: string | null, id: Statement, columns: readonly Statem
   const text = search?.trim() ?? '';
   if (text === '') return null;
   const pattern = `%${beginningWith(text.toLowerCase())}`;
-  const conditions = columns.map((column) => sql`LOWER(${column}) LIKE ${pattern}`);
+  // Every row is compared. Bytes are much cheaper than LOWER(), so the longest part without case is looked for first.
+  const [caseless] = text.split(/[\p{Cased}\p{M}]/u).sort((one, other) => other.length - one.length);
+  const conditions = columns.map(
+    (column) =>
+      sql`(INSTR(CAST(${column} AS BINARY), ${caseless!}) > 0 AND LOWER(${column}) LIKE ${pattern})`,
+  );
   return sql`(${joined(isId(text) ? [...conditions, sql`${id} = ${text}`] : conditions, ' OR ')})`;
 }
