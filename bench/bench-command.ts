@@ -5,8 +5,9 @@ import { STACK_FOLDER } from '../src/cli/folders.ts';
 import { say } from '../src/cli/output/say.ts';
 import { table } from '../src/cli/output/table.ts';
 import { startStack } from '../src/stack/embedded-stack.ts';
+import type { RegisterSizes } from './register.ts';
 
-interface CommandOptions {
+interface CommandOptions extends RegisterSizes {
   readonly quick?: boolean;
   readonly roofs?: readonly number[];
   readonly months: number;
@@ -99,6 +100,24 @@ export function benchCommand(): Command {
       numberBetween(0, PUSH_ROUNDS_MAX),
       3,
     )
+    .addOption(
+      registerOption(
+        '--ledger <roofs>',
+        say({
+          en: 'instead of a month, compare an unchanged ledger with its first import',
+          zh: '不测量整月，而是比较重复上传未修改的台账与首次导入',
+        }),
+      ),
+    )
+    .addOption(
+      registerOption(
+        '--search <roofs>',
+        say({
+          en: 'instead of a month, measure searches among so many roofs',
+          zh: '不测量整月，而是测量在这么多个电站中的搜索',
+        }),
+      ),
+    )
     .option('--inspection', say({ en: 'also measure each inspection rule', zh: '同时测量每条巡检规则' }))
     .option(
       '--digests',
@@ -110,6 +129,12 @@ export function benchCommand(): Command {
       say({ en: 'also write the results into this document', zh: '同时将结果写入该文档' }),
     )
     .action(bench);
+}
+
+function registerOption(flags: string, description: string): Option {
+  return new Option(flags, description)
+    .argParser(numberBetween(1, ROOFS_MAX))
+    .conflicts(['quick', 'roofs', 'history', 'workers', 'inspection', 'digests', 'report']);
 }
 
 function numberBetween(min: number, max: number): (text: string) => number {
@@ -161,6 +186,12 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
     log,
   });
   try {
+    if (options.ledger !== undefined || options.search !== undefined) {
+      const { measureRegister } = await import('./register.ts');
+      const result = await measureRegister(stack, options, log);
+      if (options.json === true) console.log(JSON.stringify(result, null, 2));
+      return;
+    }
     if (workers !== undefined) {
       const { databaseUrl, redisUrl, databaseVersion } = stack;
       const roofs = Math.max(...(options.roofs ?? [SCALING.roofs]));

@@ -125,7 +125,7 @@ export function isRight(transfer: Transfer): boolean {
   return transfer.账号 === cardOf(roofOf(transfer)) && transfer.金额 === rentOf(roofOf(transfer));
 }
 
-function fileOf<Row>(
+export function fileOf<Row>(
   headings: string,
   rows: readonly Row[],
   cellsOf: (row: Row) => readonly string[],
@@ -133,7 +133,7 @@ function fileOf<Row>(
   return [headings, ...rows.map((row) => cellsOf(row).join(','))].join('\n');
 }
 
-const ownNo = (roof: number) => `WY-${String(roof + 1).padStart(7, '0')}`;
+export const ownNo = (roof: number) => `WY-${String(roof + 1).padStart(7, '0')}`;
 const partnerNo = (roof: number) => `XY-${String(roof + 1).padStart(7, '0')}`;
 const companyNo = (roof: number) =>
   1 + (roof % PROJECT_COMPANIES) + PROJECT_COMPANIES * Math.floor(roof / ROOFS_OF_BLOCK);
@@ -141,7 +141,7 @@ const placeOf = (roof: number) => Math.floor(roof / PROJECT_COMPANIES) % ONE_IN;
 const holderOf = (roof: number) => `户主${roof}`;
 const roofOf = (transfer: Transfer) => Number(transfer.户名.replace('户主', ''));
 
-function cardOf(roof: number): string {
+export function cardOf(roof: number): string {
   return [...'0123456789']
     .map((last) => `621799${String(roof).padStart(9, '0')}123${last}`)
     .find(passesLuhn)!;

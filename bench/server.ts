@@ -2,6 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { readSecretKeys } from '../config/config.ts';
 import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
 import { AdminClient } from '../examples/errands/client.ts';
 import type { Role } from '../src/process/options.ts';
@@ -90,6 +91,7 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
   };
   await alignCalendars();
   const store = await open(databaseUrl);
+  store.secretKeys = readSecretKeys(env.ROOFTALLY_SECRET_KEYS);
   const owned = cleanups.move();
   return {
     ...main,
