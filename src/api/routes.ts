@@ -61,6 +61,7 @@ import { RETENTION_ROUTES } from './retention/retention.ts';
 import type { Route } from './route.ts';
 import { STATEMENT_ROUTES } from './statements/statements.ts';
 import { HISTORY_ROUTES } from './stations/history.ts';
+import { exportLedger } from './stations/ledger-export.ts';
 import { previewMappingEnd } from './stations/mapping-end.ts';
 import { MAPPING_ROUTES } from './stations/mappings.ts';
 import { NOTE_ROUTES } from './stations/notes.ts';
@@ -139,6 +140,7 @@ const DECLARED = [
   ...BANK_LINE_ROUTES,
   ...JOURNAL_ROUTES,
   ...OWN_STATION_ROUTES,
+  exportLedger,
   ...HISTORY_ROUTES,
   ...RENT_PLAN_ROUTES,
   ...HOUSEHOLD_EVENT_ROUTES,

@@ -122,7 +122,7 @@ describe('console: the menu', function () {
     await clerk.open('/today');
     await openFromMenu(page, '农户');
     await heading('农户');
-    await page.getByLabel('站号、户主或名称').fill(partnerStationNo);
+    await page.getByLabel('姓名/站号/电话/身份证/卡号').fill(partnerStationNo);
     await page.keyboard.press('Enter');
     await page.getByText('共 1 条').waitFor();
     const row = await page.getByRole('row').last().textContent();

@@ -4,6 +4,7 @@
  */
 import { expect } from 'chai';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
+import { savePlaces } from '../../src/store/register/registers.ts';
 import { insertInto } from '../../src/store/statement.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
@@ -92,10 +93,28 @@ describe('a roof in the console', function () {
     expect(visit.browserErrors).to.deep.equal([]);
   }
 
+  it('REG-10 REG-13 the households are filtered by village, and the ledger is exported with that filter', async () => {
+    const { page, open } = visit;
+    await savePlaces(world.system.store, [
+      { platformStationId, county: null, township: '杏花镇', village: '东村', contractNo: null },
+    ]);
+    await open('/households');
+    await page.getByRole('combobox', { name: '村', exact: true }).click();
+    await page.getByTitle('东村').click();
+    await page.waitForURL(/village=/);
+    await page.getByRole('row', { name: /杏花镇 东村/ }).waitFor();
+    await expectAccessible();
+    await page.getByRole('button', { name: '导出' }).click();
+    const link = page.getByRole('link', { name: '脱敏台账 · Excel' });
+    expect(decodeURI((await link.getAttribute('href'))!)).to.contain('village=东村&masked=true');
+    const [download] = await Promise.all([page.waitForEvent('download'), link.click()]);
+    expect(await download.failure()).to.equal(null);
+  });
+
   it('ROF-1 our stations lead to one page with the periods, and with the months of both partners', async () => {
     const { page, open } = visit;
     await open('/own-stations');
-    await page.getByLabel('站号、户主或名称').fill(`P${platformStationId}`);
+    await page.getByLabel('姓名/站号/电话/身份证/卡号').fill(`P${platformStationId}`);
     await page.keyboard.press('Enter');
     await page
       .getByRole('row')

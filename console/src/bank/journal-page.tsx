@@ -3,6 +3,7 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Card, Flex, Tabs } from 'antd';
 import { Link } from 'react-router';
+import { longNumbersIn } from '../../../src/domain/overview/search-terms.ts';
 import {
   type JournalDay,
   type JournalHolder,
@@ -24,12 +25,16 @@ import { nowInShanghai } from '../shanghai-time.ts';
 import { statementPath } from '../statements/scope.tsx';
 import { CompanyFilter } from '../stations/company-filter.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useMe } from '../use-has-role.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { JournalTable } from './line-tables.tsx';
 
 const VIEWS = ['lines', 'days', 'holders'] as const;
 const REFRESH_MS = 2_000;
 type Within = { readonly month: string; readonly projectCompanyId: string | undefined };
+
+/** The holder goes into the URL, where a phone, ID or card number must not appear (REG-12). */
+const withoutNumbers = (typed: string): string => (longNumbersIn(typed).length > 0 ? '****' : typed);
 
 export function JournalPage() {
   const { reconciliation: words } = useTexts();
@@ -44,6 +49,8 @@ export function JournalPage() {
   });
   useReloadOnChange(totals.data === undefined ? null : `${totals.data.isComplete}`);
   const ofHolder = { ...scope, holder };
+  const isClerk = useMe()?.roles.includes('clerk');
+  const taxList = { name: words.withIdNumbers, list: 'payment-journal/tax-list', filters: ofHolder };
   const ofLines = {
     ...ofHolder,
     ...(only === 'ofOtherMonths' && { month: undefined, bookedMonth: month }),
@@ -55,12 +62,18 @@ export function JournalPage() {
     <Page
       title={words.journal}
       about={words.journalAbout}
-      actions={<ExportButtons list={`payment-journal${list}`} filters={filters} />}
+      actions={
+        <ExportButtons
+          list={`payment-journal${list}`}
+          filters={filters}
+          also={view === 'holders' && isClerk ? [taxList] : []}
+        />
+      }
     >
       <div className="filters">
         <MonthField label={words.month} value={month} onChange={(next) => change({ month: next })} />
         <CompanyFilter />
-        <SearchField label={words.holder} onSearch={(name) => change({ holder: name })} />
+        <SearchField label={words.holder} onSearch={(name) => change({ holder: withoutNumbers(name) })} />
       </div>
       <Loaded query={totals}>{(answer) => <Comparison totals={answer} scope={scope} />}</Loaded>
       <Tabs

@@ -186,6 +186,7 @@ export const reconciliation = (t: Say, language: Language) => ({
   wholeMonths: t('Yes, whole months', '是整月的流水'),
   checkAgain: t('Save and check again', '保存并重新检查'),
   journal: t('Payment journal', '付款日记账'),
+  withIdNumbers: t('With ID numbers', '含身份证号'),
   journalAbout: t(
     'Each payment, return and refund by the bank’s date, for vouchers and tax lists.',
     '按银行日期列出每笔付款、退票和退款，用于制作凭证和税务清单。',

@@ -11,19 +11,19 @@ export interface ExportedList {
 
 interface ExportProps extends ExportedList {
   readonly label?: string;
-  /** A second list that the same button offers. */
-  readonly also?: ExportedList & { readonly name: string };
+  /** Further lists that the same button offers. */
+  readonly also?: readonly (ExportedList & { readonly name: string })[];
 }
 
 /** One button that downloads the whole filtered list in either format, in the language of the page. */
-export function ExportButtons({ label, also, ...first }: ExportProps) {
+export function ExportButtons({ label, also = [], ...first }: ExportProps) {
   const { language: lang, texts } = useLanguage();
   const itemsOf = ({ list, filters }: ExportedList, prefix = '') =>
     Object.entries({ xlsx: 'Excel', csv: 'CSV' }).map(([format, name]) => ({
-      key: `${list} ${format}`,
+      key: `${prefix}${format}`,
       label: <a href={withQuery(`/admin/api/v1/${list}`, { ...filters, format, lang })}>{prefix + name}</a>,
     }));
-  const items = [...itemsOf(first), ...(also ? itemsOf(also, `${also.name} · `) : [])];
+  const items = [...itemsOf(first), ...also.flatMap((one) => itemsOf(one, `${one.name} · `))];
   // Enter on an item of the menu does not follow the link within it.
   const onClick = ({ domEvent }: { domEvent: React.SyntheticEvent }) =>
     domEvent.type === 'keydown' && domEvent.currentTarget.querySelector('a')!.click();

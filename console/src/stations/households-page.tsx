@@ -28,11 +28,13 @@ import { ApproveAccounts } from '../payees/approve-accounts.tsx';
 import { ChangeStop } from '../payments/stops/payment-stops.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useMe } from '../use-has-role.ts';
 import { CompleteMapping } from './change-mapping.tsx';
 import { CompanyFilter } from './company-filter.tsx';
 import { CreateMapping } from './create-mapping.tsx';
 import { MappingMonths } from './mapping-months.tsx';
 import { PartnerCell } from './partner-cell.tsx';
+import { PLACE_LEVELS, PlaceFilter } from './place-filter.tsx';
 import { ChangeStation, CreateStation } from './station-dialogs.tsx';
 import { WaitingBills } from './waiting-bills.tsx';
 
@@ -41,6 +43,8 @@ export function HouseholdsPage() {
   const [shown, change] = useFilters(['only', 'incomplete', 'rentPlan']);
   const [ofBoth, choose] = useFilters(['partnerOrgId', 'stationSelection']);
   const [{ projectCompanyId }] = useFilters(['projectCompanyId']);
+  const [place] = useFilters(PLACE_LEVELS);
+  const isClerk = useMe()?.roles.includes('clerk');
   const [search, setSearch] = useState('');
   // The mapping that the user has just saved. A notice offers to retry the bills that waited for it.
   const [saved, setSaved] = useState<WrittenStationMapping | null>(null);
@@ -53,7 +57,7 @@ export function HouseholdsPage() {
   });
   const only = HOUSEHOLD_CASES.find((one) => one === shown.only);
   const rentPlan = (['ENDING', 'NO_PARTNER'] as const).find((one) => one === shown.rentPlan && search === '');
-  const filters = { ...ofBoth, projectCompanyId, only };
+  const filters = { ...ofBoth, ...place, projectCompanyId, only };
   const query = useInfiniteQuery({
     ...PAGED,
     queryKey: ['households', search, filters, rentPlan],
@@ -70,6 +74,12 @@ export function HouseholdsPage() {
   });
   const show = (chosen: string | null) =>
     change(chosen === 'INCOMPLETE' ? { only: null, incomplete: 'true' } : { only: chosen, incomplete: null });
+  const ledger = { list: 'household-ledger', filters: { ...filters, rentPlan } };
+  const maskedLedger = {
+    ...ledger,
+    name: words.maskedLedger,
+    filters: { ...ledger.filters, masked: 'true' },
+  };
   const isFiltered = [search, rentPlan, ...Object.values(filters)].some(Boolean);
   return (
     <Page
@@ -87,7 +97,11 @@ export function HouseholdsPage() {
             <ExportButtons
               list="own-stations"
               filters={{ ...filters, rentPlan }}
-              also={{ name: words.mappings, list: 'station-mappings', filters: ofBoth }}
+              also={[
+                ...(isClerk ? [{ ...ledger, name: words.ledger }] : []),
+                maskedLedger,
+                { name: words.mappings, list: 'station-mappings', filters: ofBoth },
+              ]}
             />
           ) : null}
         </>
@@ -120,6 +134,7 @@ export function HouseholdsPage() {
         />
         <span style={{ display: isIncomplete ? 'none' : 'contents' }}>
           <CompanyFilter />
+          <PlaceFilter />
           <SearchField label={words.search} onSearch={setSearch} />
           {rentPlan && (
             <Tag closable onClose={() => change({ rentPlan: null })}>
@@ -186,6 +201,7 @@ function Household({ station }: { station: OwnStation }) {
       <div className="soft">
         {name === null ? null : platformStationNo} {platformStationName}
       </div>
+      <div className="soft">{[station.township, station.village].filter(Boolean).join(' ')}</div>
     </div>
   );
 }

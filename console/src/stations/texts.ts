@@ -26,7 +26,9 @@ export const ownStations = (t: Say) => ({
     '有些合作方的电站还没有对应的我方电站，其账单无法比对和付款。',
   ),
   showThem: t('Show them', '查看'),
-  search: t('Number, household or name', '站号、户主或名称'),
+  search: t('Name, station, phone, ID or card', '姓名/站号/电话/身份证/卡号'),
+  ledger: t('Ledger', '台账'),
+  maskedLedger: t('Masked ledger', '脱敏台账'),
   empty: t(
     'There are no stations yet. Import a file, or create them one by one.',
     '还没有电站。可以从文件导入，也可以逐个新建。',

@@ -1,6 +1,7 @@
 /** The payment journal: its lines, its sums, and its comparison with the monthly statements (JRN). */
 
 import { z } from 'zod';
+import { readTaxListPage } from '../../actions/bank/read-tax-list.ts';
 import { openStatementMonth } from '../../actions/statements/read-statements.ts';
 import { JOURNAL_KIND_WORDS } from '../../domain/bank/bank-words.ts';
 import { maskedAccount } from '../../domain/masked.ts';
@@ -11,11 +12,13 @@ import { isJournalComplete } from '../../store/bank/journal-sources.ts';
 import { readToday } from '../../store/clock.ts';
 import { hasAccountRefunds } from '../../store/owed/decisions.ts';
 import { sumEntries } from '../../store/statements/statement-lists.ts';
+import { EXPORT_FILTERS, sendAuditedTable } from '../audited-export.ts';
+import { readCell } from '../cells.ts';
 import { count, id, money, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
-import { column } from '../headings.ts';
+import { column, columnOf } from '../headings.ts';
 import { pageOf, readIdCursor } from '../list-parameters.ts';
-import { list, show } from '../route.ts';
+import { download, list, show } from '../route.ts';
 import { ACCOUNT_AND_MONTH, BANK_COLUMNS, codesOf, day, dayCursor, dayPage } from './fields.ts';
 
 const isComplete = z.boolean().meta({ description: 'False while the journal lacks the newest bookings.' });
@@ -142,27 +145,23 @@ const listDays = list('GET /payment-journal/days', {
   },
 });
 
+const YEAR_COLUMN = column('year', 'Year', '年度');
+const YEAR_FILTERS = {
+  month: filter.month('Any month of the year. Default: the current one.'),
+  projectCompanyId: filter.projectCompanyId,
+  stationSelection: filter.stationSelection,
+  holder: holderFilter,
+};
+
 const listHolders = list('GET /payment-journal/holders', {
   id: 'listJournalHolders',
   summary: 'Add up a year of the journal by holder and station',
-  filters: {
-    month: filter.month('Any month of the year. Default: the current one.'),
-    projectCompanyId: filter.projectCompanyId,
-    stationSelection: filter.stationSelection,
-    holder: holderFilter,
-  },
+  filters: YEAR_FILTERS,
   item: namedSchema('JournalHolder', z.strictObject({ id, year: text, ...payee, ...sums })),
   pageName: 'JournalHolders',
   file: {
     name: { en: 'payments-by-holder', zh: '付款按户年度汇总' },
-    columns: [
-      column('year', 'Year', '年度'),
-      BANK_COLUMNS.holder,
-      'platformStationNo',
-      COUNT_COLUMN,
-      'amount',
-      COMPLETE_COLUMN,
-    ],
+    columns: [YEAR_COLUMN, BANK_COLUMNS.holder, 'platformStationNo', COUNT_COLUMN, 'amount', COMPLETE_COLUMN],
   },
   async read({ store }, { month: named, ...given }, { cursor, limit }) {
     const state = {
@@ -176,6 +175,38 @@ const listHolders = list('GET /payment-journal/holders', {
       (last) => last.id,
       (row) => ({ ...row, ...state, lineCount: Number(row.lineCount) }),
     );
+  },
+});
+
+const exportTaxList = download('GET /payment-journal/tax-list', {
+  id: 'exportTaxList',
+  summary: 'Export a year of the journal by holder, with the owners’ ID numbers; the export is audited',
+  role: 'clerk',
+  filters: { ...YEAR_FILTERS, ...EXPORT_FILTERS },
+  async send({ store }, call, { month: named, ...given }) {
+    const year = (named ?? (await readToday(store))).slice(0, 4);
+    const state = { isComplete: await isJournalComplete(store) };
+    const { projectCompanyId, stationSelection } = given;
+    await sendAuditedTable(store, call, given, {
+      name: { en: `tax-list-${year}`, zh: `年度报税清单-${year}` },
+      headings: {
+        year: YEAR_COLUMN.heading,
+        holder: BANK_COLUMNS.holder.heading,
+        platformStationNo: columnOf('platformStationNo').heading,
+        ownerName: { en: 'Owner', zh: '户主姓名' },
+        idNumber: { en: 'Owner’s ID number', zh: '户主身份证号' },
+        lineCount: COUNT_COLUMN.heading,
+        amount: columnOf('amount').heading,
+        isComplete: COMPLETE_COLUMN.heading,
+      },
+      amounts: ['amount'],
+      audit: { action: 'TAX_LIST_EXPORT', target: year, after: { projectCompanyId, stationSelection } },
+      async read(cursor, language) {
+        const { items, nextCursor } = await readTaxListPage(store, year, given, cursor);
+        const shared = { year, isComplete: readCell(state, 'isComplete', language) };
+        return { items: items.map((row) => ({ ...row, ...shared })), nextCursor };
+      },
+    });
   },
 });
 
@@ -227,4 +258,4 @@ const showTotals = show('GET /payment-journal/totals', {
   },
 });
 
-export const JOURNAL_ROUTES = [listLines, listDays, listHolders, showTotals] as const;
+export const JOURNAL_ROUTES = [listLines, listDays, listHolders, exportTaxList, showTotals] as const;

@@ -130,6 +130,8 @@ const WORDS = {
   REGISTER_CHANGE: { en: 'Change a household’s details', zh: '修改农户档案' },
   REGISTER_ERASE: { en: 'Erase personal details', zh: '清除个人信息' },
   REGISTER_REVEAL: { en: 'Show personal details', zh: '查看完整个人信息' },
+  LEDGER_EXPORT: { en: 'Export the ledger', zh: '导出农户台账' },
+  TAX_LIST_EXPORT: { en: 'Export the yearly list with ID numbers', zh: '导出含身份证号的年度汇总' },
   SECRET_KEY_GIVE_UP: { en: 'Give up a lost key', zh: '放弃丢失的加密密钥' },
   SECRET_KEY_ROTATE: { en: 'Move the data to a new key', zh: '更换加密密钥' },
   SECRET_KEY_SAVED: { en: 'Confirm that the key is saved', zh: '确认已另存加密密钥' },

@@ -45,8 +45,8 @@ interface Price extends Omit<PlanRow, keyof Days> {
 
 /** As a term. */
 export const NO_END = '9999-12-31';
-const YEARLY_RENT_MAX = 10_000_000;
 const KNOWN_UNIT = /^(人民币|[元每按计块片户年月/·.*() ]|yuan|cny|per|panel|year|month)*$/i;
+export const YEARLY_RENT_MAX = 10_000_000;
 const TERM = /^([1-9][0-9]{0,2})(?:\.0+)? ?(?:年|years?|(个?月|months?))?$/i;
 const RANGE = /^自?([0-9]{4}.*?)起? *(?:[-~〜至到]+|to) *([0-9]{4}.*?)止?$/i;
 

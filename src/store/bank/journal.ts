@@ -6,7 +6,7 @@ import { BankAccount } from '../entities/bank-account.ts';
 import { ProjectCompanyTable, PropStation } from '../entities/partner.ts';
 import { PaymentOrderTable } from '../entities/payment.ts';
 import { byPlatformStations } from '../lists/of-stations.ts';
-import { AS, alias, pick, type RowOf, type Statement, sql, where } from '../statement.ts';
+import { AS, alias, is, isNot, pick, type RowOf, type Statement, sql, where } from '../statement.ts';
 import { type DayPage, equalIfGiven, isAfter, isInMonth } from './lines.ts';
 
 const entry = alias(JournalLine, 'j');
@@ -123,6 +123,8 @@ export function sumJournalDays(db: Db, given: JournalFilter, page: DayPage): Pro
   );
 }
 
+const isInYear = (year: string) => sql`${entry.day} BETWEEN ${`${year}-01-01`} AND ${`${year}-12-31`}`;
+
 const OF_HOLDER = sql`MIN(${entry.id}) ${AS.text('id')}, ${pick(entry, 'holder', 'platformStationId')}, ${STATION_NO}, ${SUMS}`;
 
 /** Many people have the same name, so each station has its own row. @param afterId a line of the last row before */
@@ -139,8 +141,22 @@ export async function sumJournalHolders(
     sql`(${entry.holder} > ${last.holder} OR (${entry.holder} = ${last.holder} AND ${entry.platformStationId} > ${last.platformStationId}))`;
   return db.many(
     sql`SELECT ${OF_HOLDER} FROM ${given.stationSelection ? tableFor(given) : entry.by('idx_journal_holder')}
-         ${where([sql`${entry.day} BETWEEN ${`${year}-01-01`} AND ${`${year}-12-31`}`, ...conditionsOf(given), isLater ?? null])}
+         ${where([isInYear(year), ...conditionsOf(given), isLater ?? null])}
          GROUP BY ${entry.holder}, ${entry.platformStationId} ORDER BY ${entry.holder}, ${entry.platformStationId} LIMIT ${limit}`,
+  );
+}
+
+export function listLinesOfYear(db: Db, year: string, given: JournalFilter, stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${pick(entry, 'platformStationId', 'holder', 'months', 'day', 'amount')} FROM ${entry.by('idx_journal_station')}
+         ${where([sql`${entry.platformStationId} IN (${stationIds})`, isInYear(year), ...conditionsOf(given)])} ORDER BY ${entry.id}`,
+  );
+}
+
+export function listCardholders(db: Db, stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${pick(account, 'subjectId', 'ownerId')}, ${account.holder.as('ownerName')} FROM ${account.by('idx_bank_account_subject')}
+         WHERE ${is(account.kind, 'PAYEE')} AND ${account.subjectId} IN (${stationIds}) AND ${isNot(account.status, ['REJECTED', 'WAITING'])}`,
   );
 }
 

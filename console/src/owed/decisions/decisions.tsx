@@ -49,7 +49,7 @@ export function DecisionsPage() {
         <ExportButtons
           list="owner-decisions"
           filters={filters}
-          also={{ list: 'overpayment-settlements', filters, name: overpayments.settlements }}
+          also={[{ list: 'overpayment-settlements', filters, name: overpayments.settlements }]}
         />
       }
     >

@@ -60,7 +60,9 @@ export const PLAN_COLUMNS = {
   panelPrice: {
     ...AMOUNT,
     heading: { en: 'Price per panel', zh: '每块单价' },
-    otherHeadings: ['单价', '租金单价', '每块年租金', 'Price'].flatMap((word) => UNITS.map((u) => word + u)),
+    otherHeadings: ['单价', '租金单价', '每块年租金', 'Price', 'Price per panel per year'].flatMap((word) =>
+      UNITS.map((u) => word + u),
+    ),
     isRate: true,
   },
   monthlyRent: { ...AMOUNT, heading: { en: 'Monthly rent', zh: '月租金' } },

@@ -1,0 +1,53 @@
+/** Sends a table with personal details as a file, and records its export in the audit log (REG-10, REG-14). */
+import { LANGUAGES, type Language, type Text } from '../domain/text.ts';
+import type { Cell } from '../files/write/csv.ts';
+import { setLanguage } from '../http/language.ts';
+import { type Operation, recordOperation } from '../store/audit/operation-audit.ts';
+import type { Db } from '../store/db.ts';
+import { type FilterValues, filter } from './filters.ts';
+import { requireStationList } from './refusals.ts';
+import type { Call } from './route.ts';
+import { sendTable } from './serve-list.ts';
+
+export const EXPORT_FILTERS = {
+  format: filter.oneOf(['xlsx', 'csv'], 'Default: xlsx.'),
+  lang: filter.oneOf(LANGUAGES, 'The language of the headings.'),
+  stationSelection: filter.stationSelection,
+};
+
+interface AuditedTable<Name extends string> {
+  readonly name: Text;
+  readonly headings: Readonly<Record<Name, Text>>;
+  readonly amounts: readonly NoInfer<Name>[];
+  readonly audit: Pick<Operation, 'action' | 'target' | 'after'>;
+  read(
+    cursor: string | null,
+    language: Language,
+  ): Promise<{ items: Partial<Record<NoInfer<Name>, Cell>>[]; nextCursor: string | null }>;
+}
+
+export async function sendAuditedTable<Name extends string>(
+  db: Db,
+  call: Call,
+  { format, lang, stationSelection }: FilterValues<typeof EXPORT_FILTERS>,
+  { name, headings, amounts, audit, read }: AuditedTable<Name>,
+): Promise<void> {
+  if (stationSelection !== null) await requireStationList(db, stationSelection);
+  const language = setLanguage(call.response, lang ?? call.language);
+  const columns = Object.keys(headings) as Name[];
+  await sendTable<Partial<Record<Name, Cell>>>(call.response, {
+    name,
+    language,
+    format: format ?? 'xlsx',
+    headings: columns.map((column) => headings[column][language]),
+    hasAmounts: columns.map((column) => amounts.includes(column)),
+    async read(cursor) {
+      const page = await read(cursor, language);
+      // Before the first byte, so that an interrupted download is recorded too.
+      if (cursor === null)
+        await recordOperation(db, { ...audit, actor: call.operator.name, before: null, reason: null });
+      return page;
+    },
+    cellsOf: (row) => columns.map((column) => row[column] ?? null),
+  });
+}
