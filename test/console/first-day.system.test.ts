@@ -71,10 +71,12 @@ describe('console: the first day with a company’s own ledger', function () {
     await terms.getByRole('radio', { name: '写，按拟付租金付' }).click();
     await terms.getByRole('radio', { name: '季初支付上季度' }).click();
     await button(clerk, '新建这些合作方').click();
-    await sees(clerk, '确认后将导入 40 行');
+    await sees(clerk, '确认后将导入');
     await type(clerk.getByLabel('首个出账账期'), month);
     await clerk.keyboard.press('Enter');
     await sees(clerk, `${month} 在一个付款期的中间`);
+    await clerk.getByRole('radio', { name: '整期都未付' }).click();
+    await sees(clerk, '确认后将导入 40 行');
     await sees(clerk.getByRole('row').filter({ hasText: ROOFS[0]!.owner }), `¥${ROOFS[0]!.rent}.00`);
     await office.expectAccessible(clerk);
     await type(clerk.getByLabel('原因', { exact: true }), '首次建账');
