@@ -85,8 +85,12 @@ const isOpen = ({ answer }: AnsweredDoubt) => answer === null;
 
 function withAnswers(row: TableRow, doubts: readonly AnsweredDoubt[] = []): DoubtedRow {
   if (doubts.length === 0) return row;
-  const replaced = doubts.map(({ answer, cellsOf }) => cellsOf?.[answer ?? '']);
-  return { ...row, doubts, cells: Object.assign({}, row.cells, ...replaced) };
+  let { cells } = row;
+  for (const { answer, cellsOf } of doubts) {
+    const replaced = cellsOf?.[answer ?? ''];
+    if (replaced !== undefined) cells = { ...cells, ...replaced };
+  }
+  return { ...row, doubts, cells };
 }
 
 class DoubtedTable implements AsyncDisposable {
