@@ -266,6 +266,7 @@ describe('imports: differences and their answers', () => {
 
   it('IMP-33 IMP-34 each value of a column is answered and remembered on its own', async () => {
     const one = await upload('户主1,已回访', '户主2,屋顶待修', '户主3,已回访');
+    expect((await world.plane.ask('GET', '/inbox')).text).to.contain(`/imports/${one.id}"`);
     const first = await office.start(await answer(one, { [one.questions[0]!.items![0]!.code!]: 'take' }));
     expect([await office.codesOf(first), first.review!.waiting]).to.deep.equal([[null, 'REMARK', null], 1]);
     const second = await office.start(await answer(await continueWith(first), { REMARK: 'take' }));

@@ -59,7 +59,8 @@ describe('console: the review of a ledger', () => {
     expect(await quarterly.isChecked()).to.equal(true);
   });
 
-  it('IMP-33 IMP-35 rows and groups are answered with one check, and the rest later from the inbox', async () => {
+  it('IMP-33 IMP-35 rows and groups are answered with one check, and the rest later from the inbox', async function () {
+    this.timeout(START_TIMEOUT_MS);
     const { page, browserErrors } = visit;
     const ledger = Array.from({ length: 20 }, (_, at) => roof(101 + at));
     await upload(ledger);

@@ -29,7 +29,7 @@ const ofMappings = (value: Statement) => sql`(SELECT GROUP_CONCAT(${value} ORDER
 
 const LAST_CHANGE_OF_OWNER = sql`(SELECT MAX(${event.id}) FROM ${event.by('idx_household_event_station')}
   WHERE ${event.platformStationId} = ${d.platformStationId} AND ${isNot(event.status, 'REJECTED')}
-    AND ${memberText(event.happening, 'kind')} IN ('SOLD', 'DIED'))`;
+    AND ${memberText(event.happening, 'kind')} <> 'CARD_CLOSED')`;
 const LAST_CARD = sql`(SELECT MAX(${card.id}) FROM ${card.by('idx_bank_account_subject')}
   WHERE ${is(card.kind, 'PAYEE')} AND ${card.subjectId} = ${d.platformStationId})`;
 const PLAN_OF_NUMBER = sql`(SELECT CONCAT_WS('/', ${station.id}, ${plan.planRows}) FROM ${station.by('idx_station_no')}

@@ -1,6 +1,7 @@
 /** The inbox's sources about imports, mappings, tasks, the inspection and callbacks. */
 
 import { KINDS } from '../../../actions/imports/kinds.ts';
+import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
 import { WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
 import { isBrokenOff } from '../../../domain/imports/import-state.ts';
 import { IMPORT_KIND_WORDS } from '../../../domain/imports/import-words.ts';
@@ -38,12 +39,20 @@ const isUnconfirmed = ({ state, groups, choices }: ShownImport): boolean =>
   choices?.declinedBy === undefined &&
   groups.some(({ outcome, isKept }) => isKept || WRITING_OUTCOMES.includes(outcome));
 
+/** A review may have nothing to confirm only because a question is open. Differences have their own line (IMP-33). */
+function hasOpenQuestion({ state, layout, choices, groups }: ShownImport): boolean {
+  const { answers } = choices?.statements ?? {};
+  if (state !== 'CHECKED' || choices?.declinedBy !== undefined || !isReview(answers)) return false;
+  const open = (layout?.questions ?? []).filter((one) => !one.differences && answerOf(one, answers) === null);
+  return open.length > 0 && groups.some(({ outcome }) => outcome === 'REFUSED');
+}
+
 export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNCONFIRMED',
     actor: 'CLERK',
     words: () => ({ en: 'Import to confirm', zh: '导入待确认' }),
-    read: importsThat((one) => isUnconfirmed(one) && !one.choices?.isHandedOver),
+    read: importsThat((one) => (isUnconfirmed(one) || hasOpenQuestion(one)) && !one.choices?.isHandedOver),
   },
   {
     code: 'IMPORT_UNANSWERED',
