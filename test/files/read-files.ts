@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { RefusedError } from '../../src/errors/errors.ts';
 import { readTable, requireColumns } from '../../src/files/read-table.ts';
-import type { ReadOptions, TableColumns, TableRow } from '../../src/files/table.ts';
+import type { ReadOptions, Table, TableColumns, TableRow } from '../../src/files/table.ts';
 
 export const COLUMNS = {
   station: {
@@ -19,14 +19,19 @@ export const COLUMNS = {
   deduction: { kind: 'amount', heading: { en: 'Deduction', zh: '扣款' } },
 } as const satisfies TableColumns;
 
+export async function allRows(table: Table): Promise<TableRow[]> {
+  const rows: TableRow[] = [];
+  for await (const group of table.rows()) rows.push(...group);
+  return rows;
+}
+
 export async function read(
   file: string | Buffer,
   options: ReadOptions = {},
   columns: TableColumns = COLUMNS,
 ) {
   await using table = await readTable({ bytes: Buffer.from(file) }, columns, options);
-  const rows: TableRow[] = [];
-  for await (const group of table.rows()) rows.push(...group);
+  const rows = await allRows(table);
   expect(rows).to.have.length(table.rowCount);
   return {
     layout: table.layout,

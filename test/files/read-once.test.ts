@@ -1,7 +1,7 @@
 /** A caller that chooses its columns by the file's samples. */
 import { expect } from 'chai';
 import { readOnce } from '../../src/files/read-once.ts';
-import { COLUMNS, read } from './read-files.ts';
+import { allRows, COLUMNS, read } from './read-files.ts';
 
 const { amount: _, ...WITHOUT_AMOUNT } = COLUMNS;
 
@@ -21,7 +21,7 @@ async function countReadings(file: string): Promise<number> {
     return readWith(COLUMNS, options);
   });
   const { layout, rows } = await read(file);
-  expect([table.layout, (await Array.fromAsync(table.rows())).flat()]).to.deep.equal([layout, rows]);
+  expect([table.layout, await allRows(table)]).to.deep.equal([layout, rows]);
   return readings;
 }
 

@@ -14,6 +14,7 @@ import { PropStation } from '../../src/store/entities/partner.ts';
 import { findImport } from '../../src/store/imports/imports.ts';
 import { countWaitingByImport } from '../../src/store/imports/waiting-differences.ts';
 import { alias, insertInto, pick, sql, tableName } from '../../src/store/statement.ts';
+import { allRows } from '../files/read-files.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
@@ -74,7 +75,7 @@ function askingKind(prefix: string, written: unknown[]): StepwiseKind {
         if (answer === OUT_OF_DATE.value) return { outcome: 'UNCHANGED' } as const;
         return { outcome: 'CHANGED', request: [roof.householdName, answer, when] } as const;
       };
-      for (const row of (await Array.fromAsync(table.rows())).flat()) {
+      for (const row of await allRows(table)) {
         const { platformStationNo, householdName = null } = row.cells;
         const roof = roofs.find(({ stationNo }) => stationNo === platformStationNo)!;
         const isSame = householdName === null || householdName === roof.householdName;
@@ -85,9 +86,7 @@ function askingKind(prefix: string, written: unknown[]): StepwiseKind {
           },
         ];
       }
-      const inFile = (await Array.fromAsync(wholeTable!.rows()))
-        .flat()
-        .map(({ cells }) => cells.platformStationNo);
+      const inFile = (await allRows(wholeTable!)).map(({ cells }) => cells.platformStationNo);
       for (const roof of roofs.filter(({ stationNo }) => !inFile.includes(stationNo))) {
         const verdict = await askAbout(GONE, roof, null, null);
         if (verdict.outcome === 'CHANGED')
