@@ -40,7 +40,7 @@ function listSamples(): Upload[] {
           partner,
           file: readFileSync(join(TESTS, name)),
         };
-        const isLedger = /^imports\/(ledgers|reviews)\/stations\//.test(name);
+        const isLedger = name.startsWith('imports/ledgers/stations/');
         return isLedger ? [upload, { ...upload, name: `${name} with plans`, answers: WITH_PLANS }] : upload;
       }),
   );
