@@ -161,10 +161,11 @@ async function readingTitles(table: FileTable): Promise<(row: TableRow) => strin
     .map((cells) => cells.join(' '));
   const ofAll = unknown([...above, ...below]);
   let current: { sheet: string | null; titles: string[] } | undefined;
-  return ({ sheet, titles }) => {
+  return ({ sheet, titles, written }) => {
     if (titles || current?.sheet !== sheet)
       current = { sheet, titles: [...ofAll, ...unknown([sheet ?? firstSheet, ...(titles ?? [])])] };
-    return current.titles;
+    // A download of refused rows has lost its titles, but has the reason (IMP-5).
+    return [...current.titles, ...written.flatMap((cell) => (cell?.includes(TITLE) ? cell : []))];
   };
 }
 

@@ -3,6 +3,7 @@
  * match a whole text, so that 运维人员 is harmless and 运维扣款 is not.
  */
 import { MOUNTING } from '../rent-plans/lease-headings.ts';
+import { REFUSAL_HEADING } from './import-words.ts';
 
 /** `remarks` also has the status columns. Each of their values has its own meaning. */
 export type ColumnClass = 'ignored' | 'harmless' | 'remarks' | 'unknown';
@@ -17,7 +18,7 @@ const plain = (text: string) =>
 const PERSON = '(户主|农户|业主|客户|用户|联系人?)?';
 const EQUIPMENT = '(组件|光伏板|逆变器|电表|采集器|并网箱|配电箱|支架)';
 const HARMLESS_HEADING = whole([
-  '序号?|行号|编号|no\\.?|#',
+  '原文件行号|rowintheuploadedfile|序号?|行号|编号|no\\.?|#',
   // Places
   '(所[属在])?(省份?|[地城]?市|区?县区?|区域?|地区|片区|乡镇?|镇|街道|乡?镇?/街道|(行政|自然)?村[庄名组]?|组别?|社区|省市[区县]+)(名称)?',
   `(详细|家庭|安装|电站|项目|房屋|通讯)?${PERSON}(地址|住址|地点)|门牌号?|邮编|经纬?度|纬度|坐标`,
@@ -43,6 +44,7 @@ const REMARKS_HEADING =
 export function classOfColumn(heading: string): ColumnClass {
   const text = plain(heading);
   if (/\((不导入|notimported)\)$/.test(text)) return 'ignored';
+  if (Object.values<string>(REFUSAL_HEADING).includes(heading)) return 'ignored';
   if (HARMLESS_HEADING.test(text.replace(MEASURE, ''))) return 'harmless';
   return REMARKS_HEADING.test(text) ? 'remarks' : 'unknown';
 }
@@ -75,18 +77,20 @@ export function isHarmlessRemark(heading: string, cell: string, namesOtherHolder
 
 const PLACE_OR_COMPANY = /^.{1,30}([省市县区乡镇村庄组]|街道|公司|集团|能源|科技|光伏)/;
 const WORDS_OF_NAME =
-  /户用|分布式|屋顶|电站|项目|[农客用]户|租[金赁]|合同|收款人?|银行卡?|账户|[台总][账帐]|明细|汇总|信息|数据|一览|登记|统计|基[本础]|[清名]单|花名册|[总列]?表|导[入出]|模板|截至|更新|我方|计划|[年月][度份]?|日|ledger|stations?|households?|payees|our|rent|plans|[^\p{L}]/gu;
+  /户用|分布式|屋顶|电站|项目|[农客用]户|租[金赁]|合同|[收付]款人?|银行卡?|账户|[台总][账帐]|明细|汇总|信息|数据|一览|登记|统计|基[本础]|[清名]单|花名册|[总列]?表|导[入出]|模板|截至|更新|我方|计划|[年月][度份]?|日|ledger|stations?|households?|payees|bank|accounts|our|rent|plans|[^\p{L}]/gu;
 const PLAIN_TITLE = whole([
   '(sheet|工作表)?[^\\p{L}]*',
   '第?[0-9一二三四五六七八九十]+[批期页]',
-  '[小合总共]计.*',
+  '(金额|本页|本表)?([小合总共]计|汇总|总金?额|(grand|sub-?)?total|sum).*',
+  '共[0-9]+[户条行个座].?',
+  '(被拒绝的行|refused-rows)-[0-9]+|.*-template',
   '(截至)?[0-9年月日./-]+',
   '(金额)?单位:(人民币)?元',
   '(制表|填[表报]|编制|审核|复核|审批|负责|经办|导出|打印|统计|更新)(人|单位|日期|时间)?:.*|日期:.*',
 ]);
 /** A sentence may begin like a name, or end with one. */
 const STATEMENT =
-  /^(备?注|说明)|[已未不待停免]|回购|买断|解约|终止|退[租出]|拆|作废|到期|纠纷|[付卖给转]|元[/每]/;
+  /^(备?注|说明)|[已未不待停免]|回购|买断|解约|终止|退[租出]|拆|作废|到期|纠纷|付(?!款账户)|[卖给转]|元[/每]/;
 
 /** A sheet's name, or a cell above, between or below the rows, that only names the table, a place or an author. */
 export function isHarmlessTitle(title: string): boolean {

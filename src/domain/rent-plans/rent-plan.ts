@@ -45,6 +45,12 @@ export function normalRows(rows: readonly PlanRow[]): PlanRow[] {
     .sort((one, other) => one.firstDay.localeCompare(other.firstDay));
 }
 
+export function rowsBefore(rows: readonly PlanRow[], day: string): PlanRow[] {
+  return rows
+    .filter(({ firstDay }) => firstDay < day)
+    .map((row) => (row.lastDay < day ? row : { ...row, lastDay: addDays(day, -1) }));
+}
+
 export function yearlyRentOf({ unit, price, panels }: Pick<PlanRow, 'unit' | 'price' | 'panels'>): Amount {
   return amount(price).times(unit === 'MONTH' ? 12 : (panels ?? 1));
 }

@@ -1,7 +1,7 @@
 /** Joins the rows of one roof as a person has answered for each row that overlaps an earlier one (IMP-40). */
 import type { Choice } from '../imports/difference.ts';
 import { addDays } from '../month.ts';
-import { addUp, normalRows, type PlanRow } from './rent-plan.ts';
+import { addUp, normalRows, type PlanRow, rowsBefore } from './rent-plan.ts';
 import type { RoofRow } from './roof-leases.ts';
 
 type Part = Pick<RoofRow, 'rows' | 'mounting'>;
@@ -16,11 +16,6 @@ export function rivalsOf<Earlier extends Part>(part: Part, earlier: readonly Ear
     part.rows.some(({ firstDay, lastDay }) => firstDay <= row.lastDay && row.firstDay <= lastDay);
   return earlier.filter((one) => mayBeSame(one, part) && one.rows.some(overlaps));
 }
-
-const before = (rows: readonly PlanRow[], day: string) =>
-  rows
-    .filter(({ firstDay }) => firstDay < day)
-    .map((row) => (row.lastDay < day ? row : { ...row, lastDay: addDays(day, -1) }));
 
 const from = (rows: readonly PlanRow[], day: string) =>
   rows
@@ -46,7 +41,7 @@ export function joinParts(parts: readonly (Part & { readonly choice?: Choice | u
     const part = { mounting, rows: from(rows, firstDay) };
     for (const rival of answer.startsWith('add') ? [] : rivalsOf(part, joined)) {
       const resumed = answer === 'interrupt' ? from(rival.rows, addDays(rows.at(-1)!.lastDay, 1)) : [];
-      rival.rows = [...before(rival.rows, firstDay), ...resumed];
+      rival.rows = [...rowsBefore(rival.rows, firstDay), ...resumed];
     }
     joined.push(part);
   }

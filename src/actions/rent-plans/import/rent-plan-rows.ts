@@ -9,7 +9,7 @@ import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts
 import type { Question } from '../../../domain/imports/question.ts';
 import type { KeptChange } from '../../../domain/imports/undo.ts';
 import { lastBillMonthOf, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
-import { addDays, addMonths, earlierMonth } from '../../../domain/month.ts';
+import { addMonths, earlierMonth } from '../../../domain/month.ts';
 import { addedRent, type PlannedMonth } from '../../../domain/rent-plans/planned-month.ts';
 import {
   faultOfRows,
@@ -17,6 +17,7 @@ import {
   planIn,
   type RentPlan,
   rentOfMonth,
+  rowsBefore,
   rowText,
 } from '../../../domain/rent-plans/rent-plan.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
@@ -100,7 +101,7 @@ export async function judgePlans(
     return {
       seen,
       after: {
-        rows: reviewed?.rows ?? [...rowsBefore(seen, rows[0]!.firstDay), ...rows],
+        rows: reviewed?.rows ?? [...rowsBefore(seen?.rows ?? [], rows[0]!.firstDay), ...rows],
         billFromMonth:
           seen === null ? billFromMonth : earlierMonth(wanted ?? seen.billFromMonth, seen.billFromMonth),
       },
@@ -136,12 +137,6 @@ export async function judgePlans(
       months: Object.fromEntries([...byMonth].map(([month, own]) => [month, addedRent(own)])),
     };
   });
-}
-
-function rowsBefore(plan: RentPlan | null, day: string): PlanRow[] {
-  return (plan?.rows ?? [])
-    .filter(({ firstDay }) => firstDay < day)
-    .map((row) => (row.lastDay < day ? row : { ...row, lastDay: addDays(day, -1) }));
 }
 
 const REPLACES_PLAN: Question = {
