@@ -13,7 +13,7 @@ describe('imports: harmless words', () => {
 
   it('IMP-37 a title is harmless if it only names the table, a place, an author or a total', () => {
     const names =
-      'Sheet1 双河镇 晖禾新能源2026年12月租金台账 付款账户模板 stations-template 被拒绝的行-17 Total,120 共3户';
+      'Sheet1 双河镇 晖禾新能源2026年12月租金台账 付款账户模板 stations-template 被拒绝的行-17 Total,120 共3户 东沟村小计120';
     expect(names.split(' ').filter((title) => !isHarmlessTitle(title))).to.deep.equal([]);
     const statements = '已回购 双河镇全款户 租金付清名单 以下转给二号公司 合计（不含停租） 自购电站';
     expect(statements.split(' ').filter(isHarmlessTitle)).to.deep.equal([]);

@@ -194,7 +194,7 @@ describe('imports: presets in a review', () => {
     );
     expect(await refusalsOf(checked)).to.deep.equal(['UNEXPLAINED', 'UNEXPLAINED', null]);
     const [closed, replaced] = checked.questions[0]!.items!;
-    const answers = { [closed!.code]: 'skip', [replaced!.code]: 'take' };
+    const answers = { [closed!.code!]: 'skip', [replaced!.code!]: 'take' };
     expect(await refusalsOf(await imports.checkAgain(checked.id, { answers }))).to.deep.equal([
       'LEFT_OUT',
       null,
