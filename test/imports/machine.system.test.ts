@@ -1,7 +1,10 @@
 /** The import machine, through the operators' API, mostly with the kind `stations`. */
+
 import { expect } from 'chai';
 import { importActor } from '../../actors/import.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
+import { withRegisterColumns } from '../../src/actions/register/register-columns.ts';
+import { REVIEW_ANSWERS } from '../../src/domain/imports/doubt.ts';
 import { IMPORT_KINDS } from '../../src/domain/imports/import.ts';
 import { checkTaskOf } from '../../src/domain/imports/import-state.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -260,8 +263,10 @@ describe('imports: the machine', () => {
         const names = Object.keys(KINDS[kind].columns);
         const bytes = Buffer.concat([template, Buffer.from(names.map(() => '1').join())]);
         await using table = await readTable({ bytes }, KINDS[kind].columns);
+        const { layout } =
+          kind === 'stations' ? withRegisterColumns(table, { answers: REVIEW_ANSWERS }) : table;
         expect(
-          table.layout.columns.map(({ name }) => name),
+          layout.columns.map(({ name }) => name),
           `${kind} ${language}`,
         ).to.deep.equal(names);
       }
