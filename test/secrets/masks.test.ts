@@ -61,6 +61,25 @@ describe('secrets: masks', () => {
     });
   });
 
+  it('SEC-2 REG-5 a phone number or an address that has slipped under a date or an amount is masked', () => {
+    const kinds = {
+      day: { kind: 'text' },
+      rent: { kind: 'amount' },
+      address: { kind: 'text', isPrivate: true },
+    };
+    const ofLedger = new FileMask(
+      kinds,
+      Object.keys(kinds).map((name) => ({ heading: name, name, samples: ['x'] })),
+    );
+    expect(ofLedger.maskWritten(['13955559995', '槐花巷8号', null], 'doubtful')).to.deep.equal([
+      '****9995',
+      '****',
+      null,
+    ]);
+    const ordinary = ['2024年1月1日', '40元每块每年', null];
+    expect(ofLedger.maskWritten(ordinary, 'doubtful')).to.deep.equal(ordinary);
+  });
+
   it('SEC-2 a value in the wrong column is masked, also in the message that quotes it', () => {
     expect(maskRow([CARD, '东街 5 号', '邮储银行', 'x'], 'doubtful', `No station ${CARD}.`)).to.deep.include({
       written: ['****1234', '****', '****', 'x'],

@@ -7,6 +7,7 @@
  * | a text of a shifted row, to the right of such a column | the whole value |
  * | any other cell of a shifted row | long numbers |
  * | a place or contract number | card, ID and mobile numbers; in a doubtful or shifted row, the whole value |
+ * | in a doubtful row beside personal details: a mobile number, or words under a date or an amount | the whole value |
  * | a text in a file with accounts, or from a bank | long numbers |
  * | any other text | card and ID numbers |
  * | a code or number of a doubtful row, in a file with private columns | card and ID numbers; beside accounts, also 15 digits or more |
@@ -54,6 +55,8 @@ export interface RowTexts {
 const ACCOUNT_DIGITS = 15;
 /** A message may quote a word as short as 退票 or 处理中 from an unread column, because the word is its reason. */
 const QUOTED_WORD = /^[\p{Script=Han}]{1,4}$|^[a-z]{1,10}$/iu;
+/** Three Chinese characters in a row that are no part of a date or a unit. */
+const PROSE = /(?:(?![元块片户年月日每])\p{Script=Han}){3}/u;
 
 export class FileMask {
   /** Whether an unread column, or a column of accounts or personal details, has values. */
@@ -155,6 +158,10 @@ export class FileMask {
     const isText = column?.kind === 'text';
     // An address or a note may have slipped into its neighbour.
     if (column?.isReadByKind) return trust === 'sound' ? maskPersonalNumbers(value) : maskedValue(value);
+    if (this.#hasDetails && trust !== 'sound' && column?.kind !== 'code') {
+      if (!isText && PROSE.test(value)) return maskedValue(value);
+      if (maskPersonalNumbers(value) !== maskCardNumbers(value)) return maskedValue(value);
+    }
     if (trust === 'shifted')
       return isText && this.hasPrivateColumns && position > this.#firstPrivate
         ? maskedValue(value)
