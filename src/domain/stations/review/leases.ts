@@ -132,6 +132,7 @@ export function addedRentOf(stored: RentPlan, rows: Rows, currentMonth: string):
 }
 
 export function compareLeases(station: NamedStation, leases: Leases): Doubt[] {
+  if (textOf(leases.stored.rows) === textOf(leases.written)) return [];
   return [
     ...(hasOtherStart(leases) ? [doubtOfStart(station, leases)] : doubtsOfTerms(station, leases)),
     ...(movesWhole(leases) ? [] : doubtsOfEnd(station, leases)),
