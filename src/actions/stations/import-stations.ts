@@ -7,6 +7,7 @@ import type { RowOutcome, RowRefusal } from '../../domain/imports/import.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import { companyNotUnique } from '../../domain/stations/naming-faults.ts';
 import type { StationRequest } from '../../domain/stations/station.ts';
+import { keepingRows } from '../../files/kept-rows.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { ignoreRollback, Rollback } from '../../store/rollback.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../store/tasks/guards.ts';
@@ -49,7 +50,8 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   needs: 'partner-or-column',
   needsReason: true,
   columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS, ...REGISTER_COLUMNS },
-  readTable: async (read, options) => withRegisterColumns(await readStationTable(read, options), options),
+  readTable: async (read, options) =>
+    keepingRows(withRegisterColumns(await readStationTable(read, options), options)),
   needsKey: hasPayees,
   warningsOf: (layout) => [
     ...warningsOfPayees(layout),
