@@ -69,10 +69,32 @@ describe('stations: a lease that differs from the books', () => {
       const answering = (at: number) =>
         applyLeaseAnswers(
           leases,
-          doubts.map(({ question }) => ({ question, answer: question.options.at(at)!.value })),
+          doubts.map((one) => ({ ...one, answer: one.question.options.at(at)!.value })),
         );
       expect(answering(0)).to.deep.equal(rowsOf(result));
       expect(answering(-1)).to.deep.equal(rowsOf(stored));
+    });
+
+  for (const [stored, price, asked, rents] of [
+    ['2022-05 36 2026-12 48 2047-05', 36, 'panelPrice,panels', '160.00,200.00,200.00'],
+    ['2022-05 36 2027-06 48 2047-05', 48, 'panels', '120.00,150.00,200.00'],
+  ] as const)
+    it(`CHG-5 keeps the stored prices when only the panels change, and the file says ${price}`, () => {
+      const before = rowsOf(`2022-05 ${price} 2047-05`);
+      const leases = leasesOf(
+        rowsOf(stored),
+        before.map((row) => ({ ...row, panels: 50 })),
+      );
+      const doubts = compareLeases(STATION, leases);
+      expect(doubts.map((one) => one.difference!.field).join()).to.equal(asked);
+      const rows = applyLeaseAnswers(leases, [{ ...doubts.at(-1)!, answer: 'from', when: '2027-01-01' }]);
+      expect(['2026-12', '2027-01', '2027-06'].map((month) => rentOfMonth(rows, month)).join()).to.equal(
+        rents,
+      );
+      const valuesOf = (own: Leases) => compareLeases(STATION, own).map((one) => one.difference!.after);
+      expect(valuesOf(leasesOf(rows, leases.written))).to.deep.equal(
+        valuesOf(leasesOf(rowsOf(stored), before)),
+      );
     });
 
   it('CHG-5 keeps the rent before each change from a date, and does not ask about that change again', () => {

@@ -11,11 +11,15 @@ import {
   rowText,
   yearlyRentOf,
 } from '../../rent-plans/rent-plan.ts';
+import type { Text } from '../../text.ts';
 import { doubtAbout, type NamedStation } from './booked-roof.ts';
 import { CHANGE_MONTHS_AHEAD_MAX, LEASE_ENDS, LEASE_RUNS_ON, OTHER_START, OTHER_TERMS } from './questions.ts';
 
 /** Sorted, and without overlaps. */
 type Rows = readonly PlanRow[];
+
+/** The part of a lease that one question is about. */
+type Term = 'price' | 'panels' | 'all';
 
 /** Neither side is empty. */
 export interface Leases {
@@ -49,32 +53,55 @@ export function endingOn(rows: Rows, lastDay: string): PlanRow[] {
 }
 
 /** A yearly rent equals the panels and the price that give it. */
-function haveSameTerms(one: PlanRow | undefined, other: PlanRow | undefined): boolean {
+function haveSameTerms(one: PlanRow | undefined, other: PlanRow | undefined, term: Term = 'all'): boolean {
   if (one === undefined || other === undefined) return one === other;
+  if (term !== 'all') return one[term] === other[term];
   const haveSamePanels = one.panels === null || other.panels === null || one.panels === other.panels;
   return haveSamePanels && yearlyRentOf(one).equals(yearlyRentOf(other));
 }
 
 /** The first day on which the two have different terms; null if there is none up to their common end. */
-function findDifferingDay(leases: Leases, from: string): string | null {
+function findDifferingDay(leases: Leases, term: Term): string | null {
+  const from = comparedFrom(leases, term);
   const [{ stored, written }, to] = [leases, commonEndOf(leases)];
   const days = [...stored.rows, ...written]
     .flatMap(({ firstDay, lastDay }) => (lastDay < to ? [firstDay, addDays(lastDay, 1)] : firstDay))
     .filter((day) => from <= day && day <= to);
-  return days.sort().find((day) => !haveSameTerms(rowOn(stored.rows, day), rowOn(written, day))) ?? null;
+  return (
+    days.sort().find((day) => !haveSameTerms(rowOn(stored.rows, day), rowOn(written, day), term)) ?? null
+  );
 }
 
 /**
  * A ledger has one cell for the present price, and the books also keep the prices before each change. So the file is
  * compared from the last change that it does not state. A file with a step of its own states the whole history.
  */
-function comparedFrom(leases: Leases): string {
-  const { stored, written } = leases;
-  if (!written.every(({ firstDay }) => hasStepOn(stored.rows, firstDay) || firstDay > endOf(stored.rows)))
-    return startOf(written);
+function comparedFrom(leases: Leases, term: Term): string {
+  const {
+    stored: { rows },
+    written,
+  } = leases;
+  if (hasOwnStep(leases)) return startOf(written);
   const latest = earlier(horizonOf(leases), endOf(written));
-  const change = stored.rows.findLast(({ firstDay }) => firstDay <= latest && !hasStepOn(written, firstDay));
+  const changes = rows.filter((row, at) => term === 'all' || row[term] !== rows[at - 1]?.[term]);
+  const change = changes.findLast(({ firstDay }) => firstDay <= latest && !hasStepOn(written, firstDay));
   return later(change?.firstDay ?? '', startOf(written));
+}
+
+function hasOwnStep({ stored: { rows }, written }: Leases): boolean {
+  return written.some(({ firstDay }) => !hasStepOn(rows, firstDay) && firstDay <= endOf(rows));
+}
+
+/** Price and panel count have separate histories, so a change of one must not bring in the file's value of the other. */
+function termsOf(leases: Leases): Term[] {
+  const { stored, written } = leases;
+  const shared = between(stored.rows, startOf(written), commonEndOf(leases));
+  const hasGap = written.some((row, at) => at > 0 && addDays(row.firstDay, -1) !== written[at - 1]!.lastDay);
+  const isPerPanel = [...shared, ...written].every(({ panels }) => panels !== null);
+  const isUnbroken = shared.every(
+    ({ lastDay }) => lastDay === commonEndOf(leases) || hasStepOn(shared, addDays(lastDay, 1)),
+  );
+  return isPerPanel && isUnbroken && !hasGap && !hasOwnStep(leases) ? ['price', 'panels'] : ['all'];
 }
 
 /** A later start with other terms is a price step, which keeps the earlier days. */
@@ -90,7 +117,7 @@ const movesWhole = (leases: Leases): boolean =>
 /** The ends may differ. */
 export function isSameLease(leases: Leases): boolean {
   const isSameStart = startOf(leases.written) === startOf(leases.stored.rows);
-  return isSameStart && findDifferingDay(leases, comparedFrom(leases)) === null;
+  return isSameStart && termsOf(leases).every((term) => findDifferingDay(leases, term) === null);
 }
 
 /** Joins two parts of a plan, without leaving a step where nothing changes. */
@@ -102,7 +129,9 @@ function joined(head: Rows, tail: Rows): Rows {
     : [...head, ...tail];
 }
 
-type LeaseAnswer = Pick<AnsweredDoubt, 'question' | 'answer' | 'when'>;
+type LeaseAnswer = Pick<AnsweredDoubt, 'question' | 'answer' | 'when'> & {
+  readonly difference?: { readonly field: string };
+};
 
 /** @param answers to the doubts of `compareLeases`, in their order */
 export function applyLeaseAnswers(leases: Leases, answers: readonly LeaseAnswer[]): Rows {
@@ -113,11 +142,23 @@ export function applyLeaseAnswers(leases: Leases, answers: readonly LeaseAnswer[
   const join = (head: Rows, tail: Rows) =>
     hasStepOn(written, tail[0]?.firstDay ?? '') ? [...head, ...tail] : joined(head, tail);
   let rows = stored.rows;
-  for (const { question, answer, when = comparedFrom(leases) } of answers) {
+  for (const { question, answer, difference, when: given } of answers) {
     if (answer === null || answer === OUT_OF_DATE.value) continue;
+    const term = termsOf(leases).at(difference?.field === 'panels' ? -1 : 0)!;
+    const when = given ?? comparedFrom(leases, term);
     if (question === OTHER_START) rows = movesWhole(leases) ? written : writtenFrom('');
-    else if (question === OTHER_TERMS) rows = join(between(rows, '', addDays(when, -1)), writtenFrom(when));
-    else if (question === LEASE_ENDS) rows = between(rows, '', end);
+    else if (question === OTHER_TERMS) {
+      const parts =
+        term === 'all'
+          ? [writtenFrom(when)]
+          : [
+              ...between(rows, when, end).map((row) => [
+                { ...row, [term]: rowOn(written, row.firstDay)![term] },
+              ]),
+              afterEnd(rows),
+            ];
+      rows = parts.reduce<Rows>(join, between(rows, '', addDays(when, -1)));
+    } else if (question === LEASE_ENDS) rows = between(rows, '', end);
     else rows = join(rows, afterEnd(written));
   }
   return rows;
@@ -134,13 +175,17 @@ export function addedRentOf(stored: RentPlan, rows: Rows, currentMonth: string):
 export function compareLeases(station: NamedStation, leases: Leases): Doubt[] {
   if (textOf(leases.stored.rows) === textOf(leases.written)) return [];
   return [
-    ...(hasOtherStart(leases) ? [doubtOfStart(station, leases)] : doubtsOfTerms(station, leases)),
+    ...(hasOtherStart(leases)
+      ? [doubtOfStart(station, leases)]
+      : termsOf(leases).flatMap((term) => doubtsOfTerm(station, leases, term))),
     ...(movesWhole(leases) ? [] : doubtsOfEnd(station, leases)),
   ];
 }
 
-function effectOf(leases: Leases, question: Doubt['question']) {
-  const rows = applyLeaseAnswers(leases, [{ question, answer: question.options[0]!.value }]);
+function effectOf(leases: Leases, question: Doubt['question'], field = '') {
+  const rows = applyLeaseAnswers(leases, [
+    { question, answer: question.options[0]!.value, difference: { field } },
+  ]);
   const effect = addedRentOf(leases.stored, rows, leases.currentMonth);
   return {
     effect,
@@ -160,14 +205,27 @@ function doubtOfStart(station: NamedStation, leases: Leases): Doubt {
   return doubtAbout(station, OTHER_START, finding, { field: 'firstDay', ...values, effect });
 }
 
-function doubtsOfTerms(station: NamedStation, leases: Leases): Doubt[] {
-  const day = findDifferingDay(leases, comparedFrom(leases));
+function doubtsOfTerm(station: NamedStation, leases: Leases, term: Term): Doubt[] {
+  const day = findDifferingDay(leases, term);
   if (day === null) return [];
   const { stored, written } = leases;
   const end = commonEndOf(leases);
-  const [was, now] = [rowOn(stored.rows, day), rowOn(written, day)];
+  const [was, inFile] = [rowOn(stored.rows, day), rowOn(written, day)];
+  const now = term === 'all' ? inFile : { ...was!, [term]: inFile![term] };
+  const field = now?.panels == null ? 'yearlyRent' : now.panels === was?.panels ? 'panelPrice' : 'panels';
+  const values =
+    term === 'all'
+      ? {
+          before: textOf(between(stored.rows, day, end)),
+          after: textOf(between(written, day, end)),
+          exactValue: textOf(endingOn(written, NO_END)),
+        }
+      : {
+          before: termText(between(stored.rows, comparedFrom(leases, term), end), term),
+          after: termText(written, term),
+        };
   const monthly = (row?: PlanRow) => (row ? moneyText(yearlyRentOf(row).dividedBy(12)) : '0.00');
-  const { effect, en, zh } = effectOf(leases, OTHER_TERMS);
+  const { effect, en, zh } = effectOf(leases, OTHER_TERMS, field);
   const finding = {
     en: `A month’s rent is ${monthly(now)} instead of ${monthly(was)}. A correction applies from ${day}, and ${en}`,
     zh: `月租金由 ${monthly(was)} 元变为 ${monthly(now)} 元。如为更正，则自 ${day} 起适用，${zh}`,
@@ -175,10 +233,8 @@ function doubtsOfTerms(station: NamedStation, leases: Leases): Doubt[] {
   const latest = earlier(end, horizonOf(leases));
   return [
     doubtAbout(station, OTHER_TERMS, finding, {
-      field: now?.panels == null ? 'yearlyRent' : now.panels === was?.panels ? 'panelPrice' : 'panels',
-      before: textOf(between(stored.rows, day, end)),
-      after: textOf(between(written, day, end)),
-      exactValue: textOf(endingOn(written, NO_END)),
+      field,
+      ...values,
       effect,
       options: {
         correct: { effect },
@@ -186,6 +242,16 @@ function doubtsOfTerms(station: NamedStation, leases: Leases): Doubt[] {
       },
     }),
   ];
+}
+
+/** Without the other term, so that an answer about the price is still remembered when the panels change. */
+function termText(rows: Rows, term: 'price' | 'panels'): Text {
+  const steps = rows.filter((row, at) => row[term] !== rows[at - 1]?.[term]);
+  const text = (unit: string) =>
+    steps.map((row, at) => `${at === 0 ? '' : `${row.firstDay}: `}${row[term]} ${unit}`).join('; ');
+  return term === 'price'
+    ? { en: text('yuan per panel'), zh: text('元/块') }
+    : { en: text('panels'), zh: text('块') };
 }
 
 function doubtsOfEnd(station: NamedStation, leases: Leases): Doubt[] {
