@@ -3,13 +3,15 @@ import type { BookedRoof } from '../../domain/stations/review/booked-roof.ts';
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
+import { PrivateDetail } from '../entities/register.ts';
 import { RentPlanTable } from '../entities/rent-plan.ts';
 import { listEventsOfStations } from '../household-events/household-events.ts';
 import { VERSION } from '../payees/versions.ts';
-import { alias, is, pick, sql, where } from '../statement.ts';
+import { AS, alias, is, pick, sql, where } from '../statement.ts';
 import { listHistories } from './history.ts';
 
 const card = alias(BankAccount, 'v');
+const detail = alias(PrivateDetail, 'detail');
 const mapping = alias(StationMappingTable, 'm');
 const plan = alias(RentPlanTable, 'rent_plan');
 const station = alias(PropStation, 's');
@@ -45,12 +47,29 @@ function listAllCards(db: Db, ids: readonly string[]) {
   );
 }
 
-export async function listStationsOfHouseholds(db: Db, names: readonly string[]) {
+/** Names, and fingerprints of cards and of ID numbers. */
+export type OwnerKeys = Readonly<Record<'names' | 'cards' | 'idNumbers', readonly string[]>>;
+
+/** Each station with the name or fingerprint by which it was found. */
+export async function listStationsOfOwners(db: Db, { names, cards, idNumbers }: OwnerKeys) {
   if (names.length === 0) return [];
-  return db.many(
-    sql`SELECT ${pick(station, 'id', 'stationNo')} FROM ${station.by('idx_station_household')}
-         WHERE ${station.householdName} IN (${names})`,
-  );
+  const numbered = pick(station, 'id', 'stationNo');
+  return [
+    ...(await db.many(
+      sql`SELECT ${numbered}, ${station.householdName} ${AS.text('foundBy')} FROM ${station.by('idx_station_household')}
+           WHERE ${station.householdName} IN (${names})`,
+    )),
+    ...(await db.many(
+      sql`SELECT ${numbered}, ${card.fingerprint} ${AS.text('foundBy')} FROM ${card.by('idx_bank_account_fingerprint')}
+            STRAIGHT_JOIN ${station.by('PRIMARY')} ON ${station.id} = ${card.subjectId}
+           WHERE ${card.fingerprint} IN (${cards}) AND ${is(card.kind, 'PAYEE')}`,
+    )),
+    ...(await db.many(
+      sql`SELECT ${numbered}, ${detail.fingerprint} ${AS.text('foundBy')} FROM ${detail.by('idx_private_detail_fingerprint')}
+            STRAIGHT_JOIN ${station.by('PRIMARY')} ON ${station.id} = ${detail.platformStationId}
+           WHERE ${detail.fingerprint} IN (${idNumbers})`,
+    )),
+  ];
 }
 
 /** The roofs whose plan runs beyond the day, once for each mapping that does too. */

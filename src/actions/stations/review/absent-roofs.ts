@@ -1,5 +1,6 @@
 /** Reviews the roofs whose numbers are not in the file: first for a new number, then as missing (CHG-9, CHG-10). */
 import { inSteps } from '../../../domain/in-steps.ts';
+import { readDetail } from '../../../domain/register/fields.ts';
 import { planIn, type RentPlan } from '../../../domain/rent-plans/rent-plan.ts';
 import {
   doubtOfMissing,
@@ -12,11 +13,13 @@ import {
 import type { BookedRoof, NamedStation } from '../../../domain/stations/review/booked-roof.ts';
 import { endingOn } from '../../../domain/stations/review/leases.ts';
 import type { Table } from '../../../files/table.ts';
+import { fingerprintsOf } from '../../../store/register/sealed-details.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
 import {
   listBookedRoofs,
   listRunningRoofs,
-  listStationsOfHouseholds,
+  listStationsOfOwners,
+  type OwnerKeys,
 } from '../../../store/stations/compared-roofs.ts';
 import { listStationsNamed } from '../../../store/stations/named.ts';
 import { absentRow } from '../../imports/absent-row.ts';
@@ -75,12 +78,26 @@ export class AbsentRoofs {
     const named = fresh.filter(
       ({ row, cells }) => cells.householdName != null && row.faults.every(({ column }) => column !== null),
     );
-    const candidates = await this.#findCandidates(named.map(({ cells }) => cells.householdName!));
-    const pairs = named.flatMap((one) => {
+    const keys = named.map((one) => this.#keysOf(one));
+    const candidates = await this.#findCandidates(keys);
+    const foundBy = (some: readonly string[]) => new Set(some.flatMap((key) => candidates.get(key) ?? []));
+    const pairs = named.flatMap((one, at) => {
       const { row, card, cells } = one;
-      const written = { lease: row.plan?.rows ?? [], card, partnerStationNo: cells.partnerStationNo ?? null };
-      return (candidates.get(cells.householdName!) ?? []).flatMap(({ roof, plan }) => {
-        const resemblance = resemblanceOf(roof, plan, written, this.#review.currentMonth);
+      const written = {
+        name: cells.householdName!,
+        lease: row.plan?.rows ?? [],
+        card,
+        partnerStationNo: cells.partnerStationNo ?? null,
+      };
+      const withIdNumber = foundBy(keys[at]!.idNumbers);
+      return [...foundBy(Object.values(keys[at]!).flat())].flatMap((candidate) => {
+        const [{ roof, plan }, hasSameIdNumber] = [candidate, withIdNumber.has(candidate)];
+        const resemblance = resemblanceOf(
+          roof,
+          plan,
+          { ...written, hasSameIdNumber },
+          this.#review.currentMonth,
+        );
         return resemblance === 0 ? [] : { ...one, roof, plan, resemblance };
       });
     });
@@ -95,17 +112,34 @@ export class AbsentRoofs {
     return matched;
   }
 
-  /** @returns by the owner's name */
-  async #findCandidates(names: readonly string[]): Promise<Map<string | null, Candidate[]>> {
+  #keysOf({ cells, card }: ComparedRow): OwnerKeys {
+    const read = readDetail('idNumber', cells.idNumber ?? '');
+    const { secretKeys } = this.#review.store;
+    return {
+      names: [cells.householdName!],
+      cards: card?.fingerprints ?? [],
+      idNumbers:
+        'value' in read && read.value !== '' ? fingerprintsOf(secretKeys, 'idNumber', read.value) : [],
+    };
+  }
+
+  /** @returns by name or fingerprint */
+  async #findCandidates(keys: readonly OwnerKeys[]): Promise<Map<string, Candidate[]>> {
     const { store } = this.#review;
-    const absent = await this.#absentAmong(await listStationsOfHouseholds(store, [...new Set(names)]));
-    const candidates: Candidate[] = [];
-    for (const ids of inSteps([...absent], STEP_SIZE)) {
+    const all = (kind: keyof OwnerKeys) => [...new Set(keys.flatMap((one) => one[kind]))];
+    const found = await listStationsOfOwners(store, {
+      names: all('names'),
+      cards: all('cards'),
+      idNumbers: all('idNumbers'),
+    });
+    const candidates = new Map<string, Candidate>();
+    for (const ids of inSteps([...(await this.#absentAmong(found))], STEP_SIZE)) {
       const plans = await listPlans(store, ids);
       for (const [id, roof] of await listBookedRoofs(store, ids))
-        candidates.push({ roof, plan: planIn(plans.get(id)) });
+        candidates.set(id, { roof, plan: planIn(plans.get(id)) });
     }
-    return Map.groupBy(candidates, ({ roof }) => roof.station.householdName);
+    const groups = [...Map.groupBy(found, ({ foundBy }) => foundBy)];
+    return new Map(groups.map(([key, own]) => [key, own.flatMap(({ id }) => candidates.get(id) ?? [])]));
   }
 
   /** A row that is left out, or that waits for another answer, still names its roof. @returns ids */

@@ -3,37 +3,53 @@ import { MISSING_ROOF } from '../../imports/difference.ts';
 import type { Doubt } from '../../imports/doubt.ts';
 import { maskCardNumbers } from '../../masked.ts';
 import { addMonths, daysOf } from '../../month.ts';
-import { type PlanRow, type RentPlan, rentOfMonth, rowText } from '../../rent-plans/rent-plan.ts';
+import { isRespelling } from '../../register/versions.ts';
+import {
+  type PlanRow,
+  type RentPlan,
+  rentOfMonth,
+  rowText,
+  yearlyRentOf,
+} from '../../rent-plans/rent-plan.ts';
 import type { Text } from '../../text.ts';
 import { type BookedRoof, doubtAbout, type NamedStation } from './booked-roof.ts';
-import { hasNumberInForce, type WrittenCard } from './cards.ts';
+import { isNewNumber, type WrittenCard } from './cards.ts';
 import { addedRentOf, isSameLease } from './leases.ts';
 import { NEW_NUMBER, ROOF_MISSING } from './questions.ts';
 
 interface NewRoof {
+  readonly name: string;
   readonly lease: readonly PlanRow[];
   readonly card: WrittenCard | null;
   readonly partnerStationNo: string | null;
+  /** The row's ID number is stored for the compared roof. */
+  readonly hasSameIdNumber: boolean;
 }
 
 /**
- * @param roof has the same owner as the new roof
+ * Other cells may have been edited together with the number, so a card or ID number makes up for one that differs.
  * @returns 0 for a different roof, and more for a closer match
  */
 export function resemblanceOf(
   roof: BookedRoof,
   stored: RentPlan | null,
-  { lease: written, card, partnerStationNo }: NewRoof,
+  { name, lease: written, card, partnerStationNo, hasSameIdNumber }: NewRoof,
   currentMonth: string,
 ): number {
   const marks =
-    Number(card !== null && hasNumberInForce(roof, card)) +
+    Number(hasSameIdNumber) +
+    Number(card !== null && !isNewNumber(roof, card)) +
     Number(roof.mappings.some((one) => one.partnerStationNo === partnerStationNo));
+  const owner = roof.station.householdName ?? '';
+  const marksNeeded = name === owner ? 0 : isRespelling(owner, name) ? 1 : 2;
+  if (marks < marksNeeded) return 0;
   if (stored === null || written.length === 0) return marks;
-  if (isSameLease({ stored, written, currentMonth })) return marks + 2;
-  // The price may have been edited together with the number.
-  const [was, now] = [stored.rows[0]!, written[0]!];
-  return was.firstDay === now.firstDay ? marks + Number(now.panels !== null && now.panels === was.panels) : 0;
+  if (isSameLease({ stored, written, currentMonth })) return marks + 3;
+  const now = written[0]!;
+  const hasSameSize = (was: PlanRow) =>
+    (now.panels !== null && now.panels === was.panels) || yearlyRentOf(was).equals(yearlyRentOf(now));
+  const agreeing = Number(stored.rows[0]!.firstDay === now.firstDay) + Number(stored.rows.some(hasSameSize));
+  return agreeing > 0 && agreeing + marks > 1 ? agreeing + marks : 0;
 }
 
 export function doubtOfNumber(

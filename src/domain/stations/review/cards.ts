@@ -20,6 +20,9 @@ function cardInForce({ cards, owners }: BookedRoof, ownerId = owners.at(-1)!.id)
   return cards.findLast((one) => one.ownerId === ownerId && LIVE_STATUSES.includes(one.status));
 }
 
+export const isNewNumber = (roof: BookedRoof, card: WrittenCard): boolean =>
+  withNumber(roof, card).length === 0;
+
 export function hasNumberInForce(roof: BookedRoof, card: WrittenCard): boolean {
   return card.fingerprints.includes(cardInForce(roof)?.fingerprint ?? '');
 }
