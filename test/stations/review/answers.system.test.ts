@@ -265,6 +265,63 @@ describe('stations: the answers of a ledger’s review', () => {
     await books.run([...rows, edited[0]!, { ...rows[1], 电站编号: 'M7' }]);
   });
 
+  it('CHG-9 finds the roof by its card or ID number if the name or the start is edited too', async () => {
+    const rows = [
+      roofOf('S1', '宋长一'),
+      roofOf('S2', '苏长二'),
+      roofOf('S3', '石长三', { ...NUMBERS, 银行卡号: '' }),
+    ];
+    const books = await office.begin(rows);
+    const shown = await office.differencesOf(
+      await books.check([
+        { ...rows[0], 电站编号: 'S7', 户主姓名: '宋长壹' },
+        { ...rows[1], 电站编号: 'S8', 起租日期: '2022-06-01' },
+        { ...rows[2], 电站编号: 'S9', 户主姓名: '石长叁' },
+      ]),
+    );
+    expect(
+      shown.flatMap((one) => (one.question === 'NEW_NUMBER' ? `${one.before} ${one.after}` : [])),
+    ).to.have.members(['S1 S7', 'S2 S8', 'S3 S9']);
+  });
+
+  it('CHG-8 asks about a replaced card beside a corrected name', async () => {
+    const row = roofOf('T1', '唐三');
+    const books = await office.begin([row]);
+    await books.run([{ ...row, 银行卡号: newCard() }]);
+    await office.approveCards();
+    const edited = [{ ...row, 户主姓名: '唐叁' }];
+    const spelling = { 'T1 OTHER_OWNER': 'spelling' };
+    expect(await office.endsOf(await books.check(edited, spelling))).to.deep.equal(['FORMER_CARD']);
+    await books.run(edited, { ...spelling, 'T1 FORMER_CARD': 'outdated' });
+    await books.expectSettled(edited);
+    expect([await office.eventsOf('T1'), await office.cardsOf('T1')]).to.deep.equal([
+      [],
+      ['唐三 REPLACED', '唐三 APPROVED'],
+    ]);
+  });
+
+  it('CHG-4 asks again, and then warns, if a new card stands beside an outdated name', async () => {
+    const row = roofOf('U1', '尤三');
+    const books = await office.begin([row]);
+    const outdated = { 'U1 OTHER_OWNER': 'outdated' };
+    await books.run([{ ...row, 户主姓名: '尤叁' }], outdated);
+    const edited = [{ ...row, 户主姓名: '尤叁', 银行卡号: newCard() }];
+    expect(await office.endsOf(await books.check(edited))).to.deep.equal(['OTHER_OWNER']);
+    expect((await books.run(edited, outdated)).warnings.join()).to.include('The new card is not entered');
+  });
+
+  it('CHG-2 refuses a sale in two rows before any question, with advice', async () => {
+    const row = roofOf('V1', '万卖');
+    const books = await office.begin([row]);
+    const checked = await books.check([
+      { ...row, 解约日期: END },
+      roofOf('V1', '文买', { 起租日期: `${THIS_MONTH}-01` }),
+    ]);
+    expect(await office.differencesOf(checked)).to.deep.equal([]);
+    expect(await office.endsOf(checked)).to.deep.equal(['REPEATED_IN_FILE', 'REPEATED_IN_FILE']);
+    expect((await office.imports.rowsOf(checked.id))[0]!.message).to.include('type the new owner over');
+  });
+
   it('CHG-10 asks about a missing roof only once, also if its lease ends next month', async () => {
     const rows = [1, 2, 3, 4, 5, 6].map((no) => roofOf(`N${no}`, `牛${no}`));
     const books = await office.begin(rows);

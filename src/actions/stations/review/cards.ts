@@ -26,8 +26,18 @@ export const CARD_LEFT_OUT = fault(
   '银行卡仍是原户主的，未予录入。请改填新户主的银行卡，或在农户页面录入。',
 );
 
+export const CARD_OF_OUTDATED_NAME = fault(
+  'CARD_OF_OUTDATED_NAME',
+  'The new card is not entered, because the name beside it is out of date. Correct the name in the file, or enter the card on the household’s page.',
+  '此行的户主姓名已过时，因此新卡未予录入。请更正文件中的姓名，或在农户页面录入银行卡。',
+);
+
 export async function reviewCards(review: Review, rows: readonly KnownRow[]): Promise<void> {
   if (review.isInteractive) for (const one of rows) assignCard(review, one);
+  await reviewReplacedCards(review, rows);
+}
+
+export async function reviewReplacedCards(review: Review, rows: readonly KnownRow[]): Promise<void> {
   for (const [one, doubt] of await askAboutReplacedCards(review, rows)) {
     one.decision.doubts.push(doubt);
     if (doubt.answer !== 'take') leaveOutCard(one);

@@ -1,5 +1,6 @@
 /** Reviews the rows that name another owner. Their card, phone and ID number follow the answer (CHG-2 to CHG-4). */
 import type { OwnerHappening } from '../../../domain/household-events/household-event.ts';
+import { OUT_OF_DATE } from '../../../domain/imports/difference.ts';
 import { lastFourOf } from '../../../domain/masked.ts';
 import { hasOtherIdNumber } from '../../../domain/register/versions.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
@@ -7,6 +8,7 @@ import {
   hasNumberInForce,
   isFormerOwnersCard,
   isLeftInRow,
+  isNewNumber,
   isRelativesCard,
 } from '../../../domain/stations/review/cards.ts';
 import { doubtOfOwner, happeningOf, identifyOwner } from '../../../domain/stations/review/owners.ts';
@@ -14,8 +16,15 @@ import { listRegisters } from '../../../store/register/registers.ts';
 import { anotherWaits } from '../../household-events/refusals.ts';
 import { readPayee, requestOfPayee } from '../../payees/payee-rows.ts';
 import { sealCells } from '../../register/sealed-cells.ts';
-import { CARD_LEFT_OUT } from './cards.ts';
-import { askAbout, type KnownRow, leaveOutCard, type Review, readUnpaidRent } from './compared-row.ts';
+import { CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME, reviewReplacedCards } from './cards.ts';
+import {
+  askAbout,
+  type ComparedRow,
+  type KnownRow,
+  leaveOutCard,
+  type Review,
+  readUnpaidRent,
+} from './compared-row.ts';
 import { EVENT_WAITS } from './row-events.ts';
 
 /** @param withheldNames by station: the name in an earlier row that is not written. This call adds to them. */
@@ -53,6 +62,8 @@ export async function reviewOwners(
       const { code, detail: message } = anotherWaits();
       one.decision.refusal = { code, message };
     }
+    if (answer === OUT_OF_DATE.value && one.card !== null && isNewNumber(one.roof, one.card))
+      one.decision.note = CARD_OF_OUTDATED_NAME;
     if (happening !== null) prepareEvent(review, one, happening);
     if (happening !== null || answer !== 'spelling') withhold(one);
   }
@@ -66,6 +77,14 @@ export async function reviewOwners(
   }
 }
 
+/** No answer could be carried out for such rows, so they are refused before any question. */
+export function refuseTwoOwners(rows: readonly ComparedRow[]): void {
+  for (const [roof, own] of Map.groupBy(rows, (one) => one.roof)) {
+    const names = new Set(own.flatMap(({ cells }) => cells.householdName ?? []));
+    if (roof !== null && names.size > 1) for (const { decision } of own) decision.refusal = TWO_OWNERS;
+  }
+}
+
 async function askAboutOwners(review: Review, rows: readonly KnownRow[]) {
   if (rows.length === 0) return [];
   const { store, currentMonth } = review;
@@ -74,12 +93,22 @@ async function askAboutOwners(review: Review, rows: readonly KnownRow[]) {
     store,
     rows.flatMap(({ roof, cells }) => (cells.idNumber == null ? [] : roof.station.id)),
   );
-  const answered = await askAbout(review, rows, ({ roof, cells }) =>
+  const answered = await askAbout(review, rows, ({ roof, cells, card }) =>
     doubtOfOwner(roof, {
+      newAccountNo: card !== null && isNewNumber(roof, card) ? card.accountNo : undefined,
       name: cells.householdName!,
       unpaid: unpaidOf(roof, roof.owners.slice(-1)),
       currentMonth,
     }),
+  );
+  // An event would enter its card without the usual question.
+  const withCards = answered.filter(([{ roof, card, cells }, { answer }]) => {
+    if (card === null || answer === OUT_OF_DATE.value || !review.isInteractive) return false;
+    return answer === null || answer === 'spelling' || !isLeftInRow(roof, card, cells.householdName!);
+  });
+  await reviewReplacedCards(
+    review,
+    withCards.map(([one]) => one),
   );
   return answered.map(([one, doubt]) => {
     const { roof, cells, card } = one;
@@ -127,6 +156,6 @@ function prepareEvent({ store }: Review, one: KnownRow, happening: OwnerHappenin
 
 const TWO_OWNERS = fault(
   'REPEATED_IN_FILE',
-  'The rows of this station name different owners. Write the present owner in all of them.',
-  '该电站的各行填写了不同的户主。请在各行都填写现在的户主。',
+  'The rows of this station name different owners. For a sale or a death, keep only the original lease, without “Ended on”, and type the new owner over the former one. You are then asked what happened.',
+  '该电站的各行填写了不同的户主。如为过户或继承，请只保留原租约（不填“解约日期”），把户主改为新户主，上传后系统会询问变更原因。',
 );

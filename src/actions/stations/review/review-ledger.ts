@@ -23,7 +23,7 @@ import {
   type StationRowRequest,
 } from '../station-rows.ts';
 import { AbsentRoofs } from './absent-roofs.ts';
-import { CARD_LEFT_OUT, reviewCards } from './cards.ts';
+import { CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME, reviewCards } from './cards.ts';
 import { reviewCompanies } from './companies.ts';
 import {
   type ComparedRow,
@@ -33,7 +33,7 @@ import {
   writtenCardOf,
 } from './compared-row.ts';
 import { reviewLeases } from './leases.ts';
-import { reviewOwners } from './owners.ts';
+import { refuseTwoOwners, reviewOwners } from './owners.ts';
 import { changesOfEvent } from './row-events.ts';
 
 type Checked = CheckedRow<StationColumn, StationRowRequest>;
@@ -66,13 +66,16 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
   const decisions = new Map<string, RowDecision>();
   const refusals = new Map<string, RowRefusal>();
   const owners = new Map<string, string>();
-  const withoutCard: number[] = [];
+  const withoutCard = new Map([CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME].map((note) => [note, [] as number[]]));
   for await (const tableRows of table.rows()) {
     const rows = await findRoofs(review.store, table.layout, tableRows);
     await absent.reviewNumbers(rows);
+    if (review.isInteractive) refuseTwoOwners(rows);
     // A price step has only its plan. Shifted cells say nothing, and may have a card number in any column (SEC-2).
-    const sound = rows.filter(({ row }) =>
-      row.faults.every(({ column }) => review.isInteractive && column !== null),
+    const sound = rows.filter(
+      ({ row, decision }) =>
+        decision.refusal === undefined &&
+        row.faults.every(({ column }) => review.isInteractive && column !== null),
     );
     const known = sound.filter((one): one is KnownRow => one.roof !== null);
     await reviewOwners(review, known, owners);
@@ -83,12 +86,13 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
     for (const { row, decision } of rows) {
       const refusal = decision.refusal ?? refusalOfDoubts(decision.doubts);
       if (refusal !== null) refusals.set(roofOf(row), refusal);
-      if (decision.note === CARD_LEFT_OUT) withoutCard.push(row.rowNo);
+      if (decision.note !== undefined) withoutCard.get(decision.note)?.push(row.rowNo);
       decisions.set(placeOf(row), decision);
     }
   }
-  if (withoutCard.length > 0) {
-    const [rows, { en, zh }] = [listedRows(withoutCard), CARD_LEFT_OUT.message];
+  for (const [{ message }, rowNos] of withoutCard) {
+    if (rowNos.length === 0) continue;
+    const [rows, { en, zh }] = [listedRows(rowNos), message];
     review.context.show?.({ warnings: [{ en: `Check ${rows.en}. ${en}`, zh: `请核对${rows.zh}：${zh}` }] });
   }
   return (row: StationRow): DecidedRow => {

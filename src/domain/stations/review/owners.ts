@@ -36,13 +36,18 @@ export function monthsAfter(periods: Periods, currentMonth: string): { earliest:
 
 interface OwnerFacts {
   readonly name: string;
+  /** The row's card, if the books do not know it. A remembered answer does not cover another one. */
+  readonly newAccountNo: string | undefined;
   /** The present owner's unpaid rent. */
   readonly unpaid: string;
   readonly currentMonth: string;
 }
 
 /** A former owner can only buy the house back. As a correction, the name would give the buyer's months to the seller. */
-export function doubtOfOwner(roof: BookedRoof, { name, unpaid, currentMonth }: OwnerFacts): Doubt {
+export function doubtOfOwner(
+  roof: BookedRoof,
+  { name, newAccountNo, unpaid, currentMonth }: OwnerFacts,
+): Doubt {
   const [before, after] = [roof.owners.at(-1)!.value, maskLongNumbers(name)];
   const isFormer = isFormerOwner(roof, name);
   const finding = isFormer
@@ -59,6 +64,7 @@ export function doubtOfOwner(roof: BookedRoof, { name, unpaid, currentMonth }: O
     field: 'householdName',
     before,
     after,
+    exactValue: newAccountNo,
     effect: unpaid,
     options: { spelling: takesAll, death: takesAll, sale: monthsAfter(roof.owners, currentMonth) },
   });
