@@ -274,6 +274,14 @@ describe('imports: differences and their answers', () => {
     expect(await office.codesOf(later)).to.deep.equal(['REMARK', null, null]);
   });
 
+  it('IMP-33 a row with an open question is settled only by a file that has all its columns', async () => {
+    const first = await office.start(await upload('户主1,已回购', '户主2', '户主3'));
+    await office.run('stations&answers=review', '电站编号,户主姓名', 'W#1,户主1', 'W#2,户主2', 'W#3,户主3');
+    expect(await waitingIn(first)).to.deep.equal([1]);
+    await upload('户主1,', '户主2,', '户主3,');
+    expect(await waitingIn(first)).to.deep.equal([0]);
+  });
+
   it('IMP-34 SEC-2 only a clerk sees the values, and they are stored encrypted', async () => {
     const { id, questions } = await upload('户主1,户主长期在外地住院', '户主2', '户主3');
     expect(questions[0]!.items![0]!.value).to.equal('户主长期在外地住院');

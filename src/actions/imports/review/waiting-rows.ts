@@ -1,11 +1,13 @@
 /** Decides which differences and rows wait in the inbox: after a later upload's check, and after their import (IMP-33). */
+
 import { ABSENT_ROW_NO, MISSING_ROOF, WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
 import type { ImportKindName } from '../../../domain/imports/import.ts';
+import { isPriceName } from '../../../domain/rent-plans/lease-columns.ts';
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
 import { forgetExcusedRoofs, listExcusedRoofs } from '../../../store/imports/differences.ts';
-import type { StoredImport } from '../../../store/imports/imports.ts';
+import { findImport, type StoredImport } from '../../../store/imports/imports.ts';
 import {
   keepRefusedRows,
   listHandledStationNos,
@@ -63,8 +65,15 @@ function agreesIn(field: string, { row: { cells }, verdict }: CheckedRow<string,
   // A row that has something to write waits until the later import has ended.
   if (field === WHOLE_ROW) return verdict.outcome === 'UNCHANGED';
   if (verdict.outcome === 'REFUSED' || verdict.note?.code === 'LEFT_OUT') return false;
-  return (
-    (OWN_COLUMNS.includes(field) ? cells[field] : (cells[field] ?? cells.firstDay ?? cells.term)) != null
+  return statesField(cells, field);
+}
+
+/** A lease is compared with the books only if its row has a price. */
+export function statesField(cells: TableRow['cells'], field: string): boolean {
+  if (OWN_COLUMNS.includes(field)) return cells[field] != null;
+  // The cell of a price step has its column's position after its name.
+  return Object.entries(cells).some(
+    ([cell, value]) => value !== null && isPriceName(cell.replace(/\d+$/, '')),
   );
 }
 
@@ -97,9 +106,17 @@ export async function keepUnanswered(db: Db, stored: StoredImport): Promise<void
   );
 }
 
-/** A continued file is older than the uploads after it, so it replaces only the import that it continues. */
 async function listEarlier(db: Db, stored: StoredImport): ReturnType<typeof listReplaceable> {
   const all = await listReplaceable(db, stored);
   const continues = stored.choices?.continues;
-  return continues === undefined ? all : all.filter(({ importId }) => importId === continues.importId);
+  // A continued file is older than the uploads after it, so it replaces only the import that it continues.
+  if (continues !== undefined) return all.filter(({ importId }) => importId === continues.importId);
+  // Any column may have raised the question about a whole row, so a file with fewer columns does not settle it.
+  const headingsOf = async (id: string) =>
+    (await findImport(db, id))?.layout?.columns.map(({ heading }) => heading) ?? [];
+  const own = await headingsOf(stored.id);
+  const coveredIds = new Set<string>();
+  for (const id of new Set(all.flatMap(({ field, importId }) => (field === WHOLE_ROW ? importId : []))))
+    if ((await headingsOf(id)).every((heading) => own.includes(heading))) coveredIds.add(id);
+  return all.filter(({ field, importId }) => field !== WHOLE_ROW || coveredIds.has(importId));
 }
