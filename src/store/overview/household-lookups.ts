@@ -55,7 +55,11 @@ export async function prepareLookups(db: DbWithKeys, text: string): Promise<Hous
       prefixes.filter((one) => !isWhole(one)),
     )})`;
   return {
-    whole: nameLookups((name) => sql`${inIndex(name)} AND ${lettersOf(name)} = ${letters}`),
+    // A pushed name that is spelled as typed ranks below our own names (CON-5). `partial` finds it too.
+    whole: nameLookups(
+      (name) => sql`${inIndex(name)} AND ${lettersOf(name)} = ${letters}`,
+      sql`${pushed.householdName} <> ${text}`,
+    ),
     partial: nameLookups(
       (name) => sql`${beginsWith(name, prefixes)} AND ${lettersOf(name)} LIKE ${beginningWith(letters)}`,
     ),
@@ -88,7 +92,10 @@ async function numberLookups(db: DbWithKeys, numbers: readonly string[]): Promis
   ];
 }
 
-function nameLookups(matches: (name: Statement) => Statement): HouseholdLookup[] {
+function nameLookups(
+  matches: (name: Statement) => Statement,
+  ofPushed: Statement = sql`TRUE`,
+): HouseholdLookup[] {
   const inMapping = {
     by: 'HOUSEHOLD_NAME',
     platformStationId: named.platformStationId,
@@ -100,7 +107,7 @@ function nameLookups(matches: (name: Statement) => Statement): HouseholdLookup[]
       ...inMapping,
       from: sql`${pushed.by('idx_account_household')} STRAIGHT_JOIN ${named.by('uk_mapping_partner_station')}
         ON ${named.partnerOrgId} = ${pushed.partnerOrgId} AND ${named.partnerStationNo} = ${pushed.partnerStationNo}`,
-      where: sql`${matches(pushed.householdName)} AND ${named.householdName} IS NULL`,
+      where: sql`${matches(pushed.householdName)} AND ${ofPushed} AND ${named.householdName} IS NULL`,
     },
     {
       by: 'HOUSEHOLD_NAME',
