@@ -139,4 +139,18 @@ describe('rent plans: entering, and the job', () => {
       '90.00 false',
     ]);
   });
+
+  it('PLN-9 an export from before a change of the plan restores its bills only after a question', async () => {
+    const { plan, files } = await addPlanner(desk);
+    const { partnerOrgId, imports } = files;
+    await plan([monthly(100)]);
+    const { text } = await desk.send('Lin', 'GET', `/platform-bills?partnerOrgId=${partnerOrgId}&format=csv`);
+    await plan([monthly(120, `${NOW}-01`)]);
+    const checked = await imports.check('kind=own-bills&answers=review', text);
+    expect(await files.codesOf(checked)).to.deep.equal(['PLAN_WAS_CHANGED', 'PLAN_WAS_CHANGED']);
+    const rowsAfter = async (answer: string) =>
+      (await imports.checkAgain(checked.id, { answers: { PLAN_WAS_CHANGED: answer } })).rows;
+    expect(await rowsAfter('skip')).to.include({ UNCHANGED: 2 });
+    expect(await rowsAfter('take')).to.include({ CHANGED: 1, CREATED: 1 });
+  });
 });

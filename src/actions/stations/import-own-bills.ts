@@ -3,9 +3,17 @@
  * stays as it is stored; an empty cell removes it. In a review, a row that repeats a plan's bill leaves it to the plan (PLN-9).
  */
 
-import { isReview } from '../../domain/imports/doubt.ts';
+import {
+  type Doubt,
+  findAnswer,
+  isReview,
+  leftOutNote,
+  option,
+  refusalOfDoubts,
+} from '../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import type { Consequences } from '../../domain/imports/outlook.ts';
+import type { Answers } from '../../domain/imports/question.ts';
 import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
 import {
   effectOf,
@@ -17,6 +25,7 @@ import { shanghaiMonth } from '../../domain/month.ts';
 import { isActive } from '../../domain/stations/mapping-period.ts';
 import { fault, monthNotMapped } from '../../domain/stations/naming-faults.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
+import { listChangedTargets } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import type { StandingBill } from '../../store/ledger/former-bills.ts';
@@ -103,7 +112,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
       partnerOrgId,
       inFile,
       deletedAt,
-      inReview: isReview(statements.answers),
+      answers: statements.answers,
       firstRows: new FirstRows(),
     };
     for await (const rows of table.rows())
@@ -154,13 +163,13 @@ interface FileState {
   readonly inFile: readonly AmountName[];
   /** The position of an export's column "Deleted", or -1. */
   readonly deletedAt: number;
-  readonly inReview: boolean;
+  readonly answers: Answers | undefined;
   readonly firstRows: FirstRows;
 }
 
 async function checkRows(
   db: Db,
-  { partnerOrgId, inFile, deletedAt, inReview, firstRows }: FileState,
+  { partnerOrgId, inFile, deletedAt, answers, firstRows }: FileState,
   tableRows: readonly TableRow<Column>[],
 ): Promise<CheckedRow<Column, OwnBillRequest>[]> {
   const rows = tableRows.map((row) => readRow(COLUMNS, row));
@@ -182,6 +191,9 @@ async function checkRows(
     (key) => key.partnerOrgId,
   ))
     states.set(partnerOrgId, await readPlatformBillState(db, { partnerOrgId, requests }, currentMonth));
+  const inReview = isReview(answers);
+  const stationIds = inReview ? keys.flatMap((key) => key?.platformStationId ?? []) : [];
+  const withChangedPlan = await listChangedTargets(db, 'PLATFORM_STATION_PLAN', stationIds);
 
   return rows.map((read, at) => {
     const { row, cells, faults } = read;
@@ -223,10 +235,14 @@ async function checkRows(
     if (end.outcome === 'REFUSED') return refuse([end.refusal]);
     if (end.outcome === 'UNCHANGED') return unchanged;
     const note = followsPlan && { note: LEAVES_PLAN };
-    return {
-      row,
-      verdict: { ...shown, ...note, outcome: end.outcome, request, changes: changesOf(request) },
-    };
+    const verdict = { ...shown, ...note, outcome: end.outcome, request, changes: changesOf(request) };
+    const overridesPlan = state.factsOf(request).bill?.fromPlan && seen?.rent !== request.amounts.rent;
+    if (!overridesPlan || !withChangedPlan.has(key.platformStationId)) return { row, verdict };
+    const { question } = MAY_BE_STALE;
+    const answer = findAnswer(question, answers);
+    if (answer === null) return { ...refuse([refusalOfDoubts([{ ...MAY_BE_STALE, answer }])!]), question };
+    const leftOut = { ...unchanged.verdict, note: leftOutNote(MAY_BE_STALE) };
+    return { row, question, verdict: answer === 'take' ? verdict : leftOut };
   });
 }
 
@@ -288,6 +304,21 @@ const repeatedBill = (rowNo: number) =>
     `Row ${rowNo} has a bill for the same station and month already. Keep only one of the rows.`,
     `第 ${rowNo} 行已包含同一电站、同一账期的账单。请只保留其中一行。`,
   );
+
+const MAY_BE_STALE: Doubt = {
+  question: {
+    code: 'PLAN_WAS_CHANGED',
+    text: {
+      en: 'Shall the file replace bills whose rent plan has been changed? It may have been exported before that change.',
+      zh: '是否用文件替换租金计划更改过的账单？文件可能是在更改之前导出的。',
+    },
+    options: [
+      option('skip', 'The file is out of date: keep the plans’ bills', '文件已过时，保留按计划生成的账单'),
+      option('take', 'The file is right: replace them', '以文件为准，替换这些账单'),
+    ],
+  },
+  finding: { en: 'The rent differs from the present plan.', zh: '租金与现行计划不符。' },
+};
 
 const LEAVES_PLAN = fault(
   'LEAVES_PLAN',

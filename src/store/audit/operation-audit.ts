@@ -68,3 +68,17 @@ export function listAccountChanges(
         AND ${a.createTime} BETWEEN ${end} - INTERVAL ${days} DAY AND ${end} ORDER BY ${a.id}`,
   );
 }
+
+/** The targets of which this action has replaced an earlier state. */
+export async function listChangedTargets(
+  db: Db,
+  action: OperationAction,
+  targets: readonly string[],
+): Promise<Set<string>> {
+  if (targets.length === 0) return new Set();
+  const rows = await db.many(
+    sql`SELECT DISTINCT ${pick(a, 'target')} FROM ${a.by('idx_audit_target')}
+      WHERE ${a.target} IN (${targets}) AND ${a.action} = ${action} AND ${a.beforeState} IS NOT NULL`,
+  );
+  return new Set(rows.map(({ target }) => target));
+}
