@@ -43,7 +43,8 @@ export function resemblanceOf(
   const owner = roof.station.householdName ?? '';
   const marksNeeded = name === owner ? 0 : isRespelling(owner, name) ? 1 : 2;
   if (marks < marksNeeded) return 0;
-  if (stored === null || written.length === 0) return marks;
+  // Without a lease to compare, an ID number says no more than the name.
+  if (stored === null || written.length === 0) return marks - Number(hasSameIdNumber);
   if (isSameLease({ stored, written, currentMonth })) return marks + 3;
   const now = written[0]!;
   const hasSameSize = (was: PlanRow) =>
