@@ -199,11 +199,14 @@ export const unknownCycles: DoubtFinder = async (_store, _partnerOrgId, { layout
     const likely = isReview(answers) ? cycleOfWord(word) : likelyCycle(word);
     return { likely, hasNoPresetInReview: likely !== cycleOfWord(word) };
   });
+  // Under 付款周期（预付）, 季付 has another meaning, and so needs its own answer.
+  const [qualifier = ''] =
+    (isReview(answers) && /[(（](?![必选]填).+/.exec(columns[at]?.heading ?? '')) || [];
   const cellsOf = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
   return async (rows) =>
     rows.map(({ cells: { paymentCycle: word } }) =>
       word != null && readCycle(word) === undefined && /[月季年]|month|quarter|year|annual/i.test(word)
-        ? [{ ...ask(at, word), cellsOf }]
+        ? [{ ...ask(at, word + qualifier), cellsOf }]
         : [],
     );
 };

@@ -4,8 +4,8 @@ import { classOfColumn, isHarmlessRemark, isHarmlessTitle } from '../../domain/i
 import { isUnread, UNEXPLAINED_CODE } from '../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem } from '../../domain/imports/question.ts';
 import { findItemAnswer, itemOf } from '../../domain/imports/question-items.ts';
-import { findEnd, findTerm } from '../../domain/imports/remarks.ts';
-import { maskCardNumbers } from '../../domain/masked.ts';
+import { findEnd, findTerm, hasStopBesideValue } from '../../domain/imports/remarks.ts';
+import { maskCardNumbers, maskPersonalNumbers } from '../../domain/masked.ts';
 import { maskDetail } from '../../domain/register/fields.ts';
 import { detailsOf } from '../../domain/register/versions.ts';
 import type { FileTable, TableRow } from '../../files/table.ts';
@@ -22,6 +22,8 @@ import { findStations } from './find-named.ts';
 const STATUS_WORDS_MAX = 8;
 const NAMED_MAX = 8;
 const NOT_ENDED = /^(否|未(解约|终止|退租|拆除))$/;
+/** Notes and end dates are asked about as remarks, and words in an account number refuse their row. */
+const NOT_SEARCHED: readonly string[] = ['note', 'endedOn', 'accountNo'];
 /** Stands in for the heading of a text outside the table. */
 const TITLE = '标题或附注 / Title or note';
 
@@ -91,6 +93,9 @@ async function findItems(store: Store, table: FileTable, answers: Answers) {
         : [],
     )
     .filter(({ at, is }) => (skipsLeases ? is === 'remarks' : is !== 'ignored' && !counts.includes(at)));
+  const read = [...columns.entries()].filter(
+    ([, { name }]) => isReview(answers) && name !== null && !NOT_SEARCHED.includes(name),
+  );
   const endHeading = columns.find(({ name }) => name === 'endedOn')?.heading;
   const withFewWords = await findColumnsOfWords(
     table,
@@ -121,6 +126,12 @@ async function findItems(store: Store, table: FileTable, answers: Answers) {
       const isStored = name === 'note' && cell === storedNote;
       return isStored && (answers[item.code] || 'take') === 'take' ? [] : item;
     });
+  const itemsOfReadCells = ({ written }: TableRow) =>
+    read.flatMap(([at, { heading }]) =>
+      written[at] != null && hasStopBesideValue(written[at])
+        ? shared(heading, maskPersonalNumbers(written[at]))
+        : [],
+    );
   const titlesOf = isReview(answers) ? await readingTitles(table) : () => [];
   const found = new Map<string, QuestionItem[]>();
   for await (const rows of table.rows()) {
@@ -129,6 +140,7 @@ async function findItems(store: Store, table: FileTable, answers: Answers) {
       const own = [
         ...titlesOf(row).map((title) => shared(TITLE, title)),
         ...itemsOfCells(row, notes.get(row)),
+        ...itemsOfReadCells(row),
       ];
       if (own.length > 0) found.set(placeOf(row), [...new Set(own)]);
     }

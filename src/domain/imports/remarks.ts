@@ -73,6 +73,14 @@ function findWordOfEnd(of: keyof typeof ENDS, heading: string, cell: string): En
   return { word, isCertain: /^(合同|账户|[已于经0-9年月日./ -])*。?$/.test(cell.replace(word, '')) };
 }
 
+const STOPS = `${ENDS.lease.source}|${ENDS.account.source}|回购|买断|过户|转让|出售`;
+const STOP_BESIDE_VALUE = new RegExp(
+  `已经?(${STOPS}|[故卖售拆])|(${STOPS})([)），,]|$)|[停止勿][付发]|暂停|[去过离]世|[死身][亡故]`,
+);
+
+/** Clerks write a status into any cell, as in HT-009（已解约）. The place 拆迁安置小区 has none. */
+export const hasStopBesideValue = (cell: string): boolean => STOP_BESIDE_VALUE.test(cell);
+
 const TERM_HEADING =
   /单价|租金|租价|元\/[年块]|[块片]数|组件总?数|[付计]租|递[增减]|[调涨降]价|涨幅|免租|[起止]租|到期|期限|租期|年限|结束|截止|(?<![0-9])[0-9]{1,2}年/;
 const OTHER_MONEY = /电价|造价|累计|已[付发]|采购|[wW瓦]/;

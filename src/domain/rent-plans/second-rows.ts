@@ -6,9 +6,19 @@ import type { RoofRow } from './roof-leases.ts';
 
 type Part = Pick<RoofRow, 'rows' | 'mounting'>;
 
-/** A part without a name may be any other part. */
-const mayBeSame = (one: Part, other: Part) =>
-  one.mounting === other.mounting || one.mounting === '' || other.mounting === '';
+/** Each has the spellings of one property that tells a mounting from the others. */
+const FEATURES: readonly RegExp[] = [
+  ...[/东|east/i, /南|前坡|south/i, /西|west/i, /北|后坡|north/i],
+  ...[/[斜坡]/, /平(屋?[顶面]|房)/, /阳光[房棚]/, /院/, /车棚/, /彩钢/, /地面/, /门楼/],
+  ...[/主坡/, /副坡/, /[主正]房/, /[厢偏配]房/, /一期/, /二期/, /三期/],
+];
+
+/** Two parts certainly differ only if each has a feature that the other lacks. 南坡（调价） may be 南坡, and 补充协议 any part. */
+function mayBeSame({ mounting: one }: Part, { mounting: other }: Part): boolean {
+  const hasOwn = (name: string, rival: string) =>
+    FEATURES.some((word) => word.test(name) && !word.test(rival));
+  return !hasOwn(one, other) || !hasOwn(other, one);
+}
 
 /** The earlier parts that `part` may amend, repeat or enlarge. */
 export function rivalsOf<Earlier extends Part>(part: Part, earlier: readonly Earlier[]): Earlier[] {
