@@ -138,7 +138,8 @@ describe('imports: presets in a review', () => {
       let checked = await imports.checkAgain((await upload(ledger)).id, { billFromMonth: '2026-11' });
       for (const [question, answer] of answers.match(/\S+/g)?.map((pair) => pair.split('=')) ?? []) {
         expect(codesOf(checked), ledger).to.include(question);
-        if (question !== 'OWNERS_HOLD_CARDS') expect(checked.rows.REFUSED, 'waiting rows').to.be.above(0);
+        if (!['OWNERS_HOLD_CARDS', 'PARTNER_NUMBER_HEADING'].includes(question!))
+          expect(checked.rows.REFUSED, 'waiting rows').to.be.above(0);
         const asked = openOf(checked)[codesOf(checked).indexOf(question!)]!;
         checked = await imports.checkAgain(checked.id, { answers: { [asked.code]: answer } });
       }
@@ -176,6 +177,7 @@ describe('imports: presets in a review', () => {
     ['单价=3 租期= 约定=20年', 'UNEXPLAINED=take PRICE_UNIT=month LEASE_TERM=20'],
     [`${CARD} 备注=此卡已注销`, 'UNEXPLAINED=without-card'],
     ['付款方式=年付 已付至=2026-12-31', ''],
+    ['合作方电站编号=P-1', 'PARTNER_NUMBER_HEADING=number'],
   ] as const)
     it(`IMP-38 IMP-39 IMP-40 IMP-41 uploaded again, it asks and changes nothing: ${ledger.replace(CARD, 'card')}`, async () => {
       const clerk = await openClerk();
@@ -193,6 +195,24 @@ describe('imports: presets in a review', () => {
     await clerk.review('类别=已回购 | 电站编号=#7 户主姓名=路长顺', 'STILL_BILLED=skip');
     const ended = await clerk.upload('类别=已回购 解约日期=2026-11-30');
     expect(codesOf(ended), 'with its last day, the row is no longer left out').to.include('UNEXPLAINED');
+  });
+
+  it('IMP-33 IMP-37 a remark hides no new owner, and its answer does not cover a row that still has the seller', async () => {
+    const clerk = await openClerk();
+    const other = '电站编号=#7 户主姓名=#路长顺';
+    await clerk.start(await clerk.review(`| ${other}`, ''));
+    const sold = await clerk.upload(`户主姓名=#冯秋实 备注=已过户 | ${other}`);
+    expect(codesOf(sold)).to.have.members(['UNEXPLAINED', 'OTHER_OWNER']);
+    const { code } = (await world.plane.ask('GET', `/imports/${sold.id}/differences`)).body.items[0]!;
+    const answer = (answers: object) => clerk.imports.checkAgain(sold.id, { answers });
+    const leftOut = await answer({ [code]: 'sale:2026-12', UNEXPLAINED: 'skip' });
+    expect(codesOf(leftOut)).to.have.members(['STILL_BILLED', 'OTHER_OWNER']);
+    expect(leftOut.questions.find((one) => one.code === 'UNEXPLAINED')!.items).to.have.length(1);
+    expect((await clerk.start(await answer({ UNEXPLAINED: 'take' }))).rows).to.include({
+      CHANGED: 1,
+      REFUSED: 0,
+    });
+    expect(codesOf(await clerk.upload(`${other} 备注=已过户`))).to.deep.equal(['UNEXPLAINED']);
   });
 
   it('IMP-37 a closed card waits, and has an answer apart from a card that replaces a lost one', async () => {

@@ -50,7 +50,10 @@ export async function findDoubts(
       if (!isWanted(row)) doubts.set(position + at, [HANDLED_BEFORE]);
       else if (own.length > 0) {
         const skipped = own.find(isSkipped);
-        const deciding = skipped === undefined ? own : [skipped];
+        const deciding =
+          skipped === undefined
+            ? own
+            : [skipped, ...own.filter((one) => one.isAskedIfLeftOut && one !== skipped)];
         doubts.set(position + at, deciding);
         asked.count(deciding, row.rowNo);
       }

@@ -17,6 +17,7 @@ import { stationsKind } from '../stations/import-stations.ts';
 import { markedEnded, oddNumbers, unknownCycles, unreadTerms } from '../stations/ledger-doubts.ts';
 import { otherHouseholds } from '../stations/other-households.ts';
 import { projectsAsCompanies } from '../stations/projects-as-companies.ts';
+import { ownersOfWithheldRows } from '../stations/review/withheld-owners.ts';
 import { similarCompanies, similarNumbers } from '../stations/similar-rows.ts';
 import { unexplainedCells } from '../stations/unexplained-cells.ts';
 import type { ImportKind } from './import-kind.ts';
@@ -34,6 +35,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
       similarNumbers('platformStationNo'),
       similarNumbers('partnerStationNo'),
       similarCompanies,
+      ownersOfWithheldRows,
     ],
   },
   mappings: {

@@ -4,7 +4,7 @@ import { classOfColumn, isHarmlessRemark, isHarmlessTitle } from '../../domain/i
 import { isUnread, UNEXPLAINED_CODE } from '../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem } from '../../domain/imports/question.ts';
 import { findItemAnswer, itemOf } from '../../domain/imports/question-items.ts';
-import { findEnd, findTerm, hasStopBesideValue } from '../../domain/imports/remarks.ts';
+import { findEnd, findTerm, hasStopBesideValue, speaksOfNewOwner } from '../../domain/imports/remarks.ts';
 import { maskCardNumbers, maskPersonalNumbers } from '../../domain/masked.ts';
 import { maskDetail } from '../../domain/register/fields.ts';
 import { detailsOf } from '../../domain/register/versions.ts';
@@ -17,6 +17,7 @@ import type { DoubtFinder } from '../imports/import-kind.ts';
 import { type LeaseLayout, leaseColumnsOf } from '../rent-plans/import/lease-table.ts';
 import { findStoredPlans } from '../rent-plans/import/stored-plans.ts';
 import { findStations } from './find-named.ts';
+import { findBookedRoofs } from './review/compared-row.ts';
 
 /** An unknown column with at most this many different words may be a status, so each word is asked about. */
 const STATUS_WORDS_MAX = 8;
@@ -28,7 +29,7 @@ const NOT_SEARCHED: readonly string[] = ['note', 'endedOn', 'accountNo'];
 const TITLE = '标题或附注 / Title or note';
 
 const OPTIONS = [
-  option('take', 'No: import the rows as they are read', '不影响，照常导入'),
+  option('take', 'No, or the row already has the change: import', '不影响，或本行已相应修改：照常导入'),
   option('skip', 'Yes: leave these rows out', '有影响，不导入这些行'),
 ];
 const WITHOUT_CARD = option(
@@ -36,15 +37,6 @@ const WITHOUT_CARD = option(
   'Only the card: import the rows without it',
   '只影响银行卡：导入这些行，但不录入卡',
 );
-
-const STILL_BILLED: Question = {
-  code: 'STILL_BILLED',
-  text: {
-    en: 'Some rows that are left out belong to roofs in the books, whose rent goes on. To stop it, add the last day under “Ended on”, or end the lease on the household’s page.',
-    zh: '不导入的行中，有的电站已在系统中，其租金仍会照常生成。如需停止，请在“解约日期”列填写计租的最后一天，或在农户页面办理解约。',
-  },
-  options: [option('skip', 'Leave the rows out, and let the rent go on', '不导入这些行，租金照常生成')],
-};
 
 const roofOf = ({ cells, sheet, rowNo }: TableRow) =>
   cells.platformStationNo ?? cells.platformStationId ?? cells.partnerStationNo ?? `${sheet}/${rowNo}`;
@@ -65,12 +57,12 @@ export const unexplainedCells: DoubtFinder = async (store, _partnerOrgId, table,
   const isLeftOut = (row: TableRow) =>
     isReview(answers) && itemsOf(row).some((item) => findItemAnswer(question, item, answers) === 'skip');
   const billed = await findBilledRoofs(store, table, isLeftOut);
+  const stillBilled = askAboutBilled([...billed]);
   return async (rows) =>
-    rows.map((row) =>
-      billed.has(roofOf(row)) && answers[STILL_BILLED.code] !== 'skip'
-        ? [doubtOfBilled(row)]
-        : itemsOf(row).map((item) => doubts.get(item)!),
-    );
+    rows.map((row) => [
+      ...itemsOf(row).map((item) => doubts.get(item)!),
+      ...(billed.has(roofOf(row)) ? [doubtOfBilled(stillBilled, row)] : []),
+    ]);
 };
 
 /** @returns by the place of the row; equal items are the same object */
@@ -96,12 +88,18 @@ async function findItems(store: Store, table: FileTable, answers: Answers) {
   const read = [...columns.entries()].filter(
     ([, { name }]) => isReview(answers) && name !== null && !NOT_SEARCHED.includes(name),
   );
-  const endHeading = columns.find(({ name }) => name === 'endedOn')?.heading;
+  const [endHeading, ownerHeading] = ['endedOn', 'householdName'].map(
+    (wanted) => columns.find(({ name }) => name === wanted)?.heading,
+  );
   const withFewWords = await findColumnsOfWords(
     table,
     unread.flatMap(({ at, is, heading }) => (is === 'unknown' && !answers[itemOf(heading).code] ? at : [])),
   );
-  const itemsOfCells = ({ cells, written }: TableRow, storedNote: string | null | undefined) =>
+  const itemsOfCells = (
+    { cells, written }: TableRow,
+    storedNote: string | null | undefined,
+    hasNewOwner: boolean,
+  ) =>
     unread.flatMap(({ at, heading, name, is }) => {
       const cell = written[at];
       if (cell == null || (name === 'note' && cell === maskDetail('note', cell))) return [];
@@ -120,10 +118,11 @@ async function findItems(store: Store, table: FileTable, answers: Answers) {
       if (!isReview(answers) && (endWordOf(heading, cell) || findTerm(heading, cell))) return [];
       const isOwnItem = is === 'remarks' || hasEnd || (withFewWords.has(at) && isWord(cell));
       const item = shared(heading, isOwnItem ? cell : null);
-      // 已回购 may have been left out only for lack of a last day.
-      if (hasLastDay && isOwnItem && answers[item.code] !== 'take' && cell !== storedNote)
-        return shared(heading, `${cell} + ${endHeading}`);
       const isStored = name === 'note' && cell === storedNote;
+      // 已回购 beside a last day, or 已过户 beside a new name, has another answer than the remark alone.
+      const shownIn = hasNewOwner && speaksOfNewOwner(cell) ? ownerHeading : hasLastDay && endHeading;
+      if (shownIn && isOwnItem && answers[item.code] !== 'take')
+        return isStored ? [] : shared(heading, `${cell} + ${shownIn}`);
       return isStored && (answers[item.code] || 'take') === 'take' ? [] : item;
     });
   const itemsOfReadCells = ({ written }: TableRow) =>
@@ -136,10 +135,11 @@ async function findItems(store: Store, table: FileTable, answers: Answers) {
   const found = new Map<string, QuestionItem[]>();
   for await (const rows of table.rows()) {
     const notes = await findStoredNotes(store, rows);
+    const withNewOwner = await findNewOwners(store, isReview(answers) ? rows : []);
     for (const row of rows) {
       const own = [
         ...titlesOf(row).map((title) => shared(TITLE, title)),
-        ...itemsOfCells(row, notes.get(row)),
+        ...itemsOfCells(row, notes.get(row), withNewOwner.has(row)),
         ...itemsOfReadCells(row),
       ];
       if (own.length > 0) found.set(placeOf(row), [...new Set(own)]);
@@ -203,6 +203,22 @@ async function findStoredNotes(
   );
 }
 
+/** The rows that speak of a change of owner, and whose name or stored history shows one. */
+async function findNewOwners(store: Store, all: readonly TableRow[]): Promise<Set<TableRow>> {
+  const rows = all.filter(({ written }) => written.some((cell) => cell !== null && speaksOfNewOwner(cell)));
+  const roofs = await findBookedRoofs(
+    store,
+    rows.map(({ cells }) => cells),
+  );
+  return new Set(
+    rows.filter(({ cells: { householdName } }, at) => {
+      const roof = roofs[at];
+      if (!roof || !householdName) return false;
+      return roof.owners.length + roof.deadOwners.length > 1 || householdName !== roof.owners[0]!.value;
+    }),
+  );
+}
+
 /** The roofs whose rows are all left out, although their stored lease goes on. A remembered answer must not hide them. */
 async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: TableRow) => boolean) {
   const [billed, imported] = [new Set<string>(), new Set<string>()];
@@ -221,7 +237,7 @@ async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: 
 
 /** A value may be private, so only a known word of it is quoted (SEC-2). */
 function nameOf({ heading, value }: QuestionItem): string {
-  const word = endWordOf('', value ?? '');
+  const word = endWordOf('', value?.split(' + ')[0] ?? '');
   return word === undefined ? shortened(heading) : `${shortened(heading)}: ${word}`;
 }
 
@@ -254,10 +270,24 @@ function doubtOf(question: Question, item: QuestionItem): Doubt {
   };
 }
 
-function doubtOfBilled(row: TableRow): Doubt {
+function askAboutBilled(stationNos: readonly string[]): Question {
+  const { en, zh } = quoted(stationNos.slice(0, NAMED_MAX).map(maskCardNumbers));
+  const hasMore = stationNos.length > NAMED_MAX;
+  return {
+    code: 'STILL_BILLED',
+    text: {
+      en: `The rent of ${en}${hasMore ? ' and more' : ''} goes on, although the rows are left out. To stop it, add the last day under “Ended on”, or end the lease on the household’s page.`,
+      zh: `电站${zh}${hasMore ? '等' : ''}的行虽不导入，其租金仍会照常生成。如需停止，请在“解约日期”列填写计租的最后一天，或在农户页面办理解约。`,
+    },
+    options: [option('skip', 'Leave the rows out, and let the rent go on', '不导入这些行，租金照常生成')],
+  };
+}
+
+function doubtOfBilled(question: Question, row: TableRow): Doubt {
   const stationNo = maskCardNumbers(roofOf(row));
   return {
-    question: STILL_BILLED,
+    question,
+    isAskedIfLeftOut: true,
     finding: { en: `The station “${stationNo}” is still billed.`, zh: `电站“${stationNo}”仍在计租。` },
   };
 }

@@ -19,6 +19,8 @@ export interface Doubt {
   /** With `answers=review`, it is listed and can have its own answer. Other requests only get a warning (IMP-29). */
   readonly difference?: Difference;
   readonly item?: QuestionItem;
+  /** It is asked although another answer leaves the row out. */
+  readonly isAskedIfLeftOut?: boolean;
   /** The released question that included this row. Its answer counts while `question` has none. */
   readonly formerQuestion?: Question;
 }

@@ -81,6 +81,9 @@ const STOP_BESIDE_VALUE = new RegExp(
 /** Clerks write a status into any cell, as in HT-009（已解约）. The place 拆迁安置小区 has none. */
 export const hasStopBesideValue = (cell: string): boolean => STOP_BESIDE_VALUE.test(cell);
 
+export const speaksOfNewOwner = (cell: string): boolean =>
+  /过户|转让|[售卖]|[去过离]世|死亡|[已身病]故|继承/.test(cell);
+
 const TERM_HEADING =
   /单价|租金|租价|元\/[年块]|[块片]数|组件总?数|[付计]租|递[增减]|[调涨降]价|涨幅|免租|[起止]租|到期|期限|租期|年限|结束|截止|(?<![0-9])[0-9]{1,2}年/;
 const OTHER_MONEY = /电价|造价|累计|已[付发]|采购|[wW瓦]/;

@@ -9,10 +9,12 @@ import type { WrittenCard } from '../../../domain/stations/review/cards.ts';
 import type { TableRow } from '../../../files/table.ts';
 import { readRoofs } from '../../../store/owed/roofs.ts';
 import { fingerprintOf } from '../../../store/payees/account-numbers.ts';
+import { listBookedRoofs } from '../../../store/stations/compared-roofs.ts';
 import type { Store } from '../../../store/store.ts';
 import type { ImportContext } from '../../imports/import-kind.ts';
 import type { RowPayee } from '../../payees/payee-rows.ts';
 import type { FilePlan } from '../../rent-plans/import/rent-plan-rows.ts';
+import { findStations } from '../find-named.ts';
 import type { StationRow } from '../station-rows.ts';
 import type { RowEvent, SeenOwner } from './row-events.ts';
 
@@ -49,6 +51,22 @@ export interface ComparedRow {
 }
 
 export type KnownRow = ComparedRow & { readonly roof: BookedRoof };
+
+/** @returns for each row, the stored roof that it names */
+export async function findBookedRoofs(
+  store: Store,
+  rows: readonly TableRow['cells'][],
+): Promise<(BookedRoof | null)[]> {
+  if (rows.length === 0) return [];
+  const stations = await findStations(
+    store,
+    rows.map(({ platformStationId, platformStationNo = null }) =>
+      platformStationId == null ? { platformStationNo } : { platformStationId },
+    ),
+  );
+  const roofs = await listBookedRoofs(store, [...new Set(stations.flatMap(({ found }) => found?.id ?? []))]);
+  return stations.map(({ found }) => roofs.get(found?.id ?? '') ?? null);
+}
 
 export function writtenCardOf({ secretKeys }: Store, payee: RowPayee): WrittenCard {
   return { ...payee, fingerprints: secretKeys.map((key) => fingerprintOf(key, payee.accountNo)) };

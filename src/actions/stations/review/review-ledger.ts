@@ -9,11 +9,10 @@ import type { RowRefusal } from '../../../domain/imports/import.ts';
 import type { Table, TableLayout, TableRow } from '../../../files/table.ts';
 import { listedRows } from '../../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../../store/clock.ts';
-import { listBookedRoofs } from '../../../store/stations/compared-roofs.ts';
 import type { Store } from '../../../store/store.ts';
 import type { CheckedRow, ImportContext } from '../../imports/import-kind.ts';
 import { readPayee } from '../../payees/payee-rows.ts';
-import { cellFaultsOf, findStations, refusalOf } from '../find-named.ts';
+import { cellFaultsOf, refusalOf } from '../find-named.ts';
 import { readRow } from '../mapping-rows.ts';
 import { mapRows } from '../station-row-payees.ts';
 import {
@@ -27,6 +26,7 @@ import { CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME, reviewCards } from './cards.ts';
 import { reviewCompanies } from './companies.ts';
 import {
   type ComparedRow,
+  findBookedRoofs,
   type KnownRow,
   type Review,
   type RowDecision,
@@ -111,13 +111,7 @@ async function findRoofs(
   rows: readonly StationRow[],
 ): Promise<ComparedRow[]> {
   const read = rows.map((row) => readRow(STATION_COLUMNS, row).cells);
-  const stations = await findStations(
-    store,
-    read.map(({ platformStationId, platformStationNo }) =>
-      platformStationId === null ? { platformStationNo } : { platformStationId },
-    ),
-  );
-  const roofs = await listBookedRoofs(store, [...new Set(stations.flatMap(({ found }) => found?.id ?? []))]);
+  const roofs = await findBookedRoofs(store, read);
   const holders = columns.flatMap(({ name }, at) => (name === 'holder' ? at : []));
   return rows.map((row, at) => {
     const { payee } = readPayee(row);
@@ -125,7 +119,7 @@ async function findRoofs(
     return {
       row,
       cells: read[at]!,
-      roof: roofs.get(stations[at]!.found?.id ?? '') ?? null,
+      roof: roofs[at] ?? null,
       card: payee && { ...writtenCardOf(store, payee), isHolderAssumed },
       decision: { cells: {}, doubts: [] },
     };

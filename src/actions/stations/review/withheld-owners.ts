@@ -1,0 +1,65 @@
+/** Compares the owners of the rows that another question holds back, so that a remark hides no change of owner (IMP-33). */
+import { type Doubt, isReview, joinTexts } from '../../../domain/imports/doubt.ts';
+import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
+import { doubtOfOwner, identifyOwner } from '../../../domain/stations/review/owners.ts';
+import { readCurrentMonth } from '../../../store/clock.ts';
+import type { DoubtedRow, DoubtFinder } from '../../imports/import-kind.ts';
+import { findBookedRoofs, readUnpaidRent } from './compared-row.ts';
+
+const LEFT_OUT = {
+  en: 'To record this change, answer the row’s remark so that the row is imported.',
+  zh: '如需登记此变动，请把此行备注的回答改为照常导入。',
+};
+
+/** It must be the kind's last finder. The review compares the other rows. */
+export const ownersOfWithheldRows: DoubtFinder = async (store, _partnerOrgId, _table, answers) => {
+  if (!isReview(answers)) return async () => [];
+  const currentMonth = await readCurrentMonth(store);
+  return async (rows: readonly DoubtedRow[]) => {
+    const withheld = rows.filter((row) => isWithheld(row) && row.cells.changeFromMonth == null);
+    const roofs = await findBookedRoofs(
+      store,
+      withheld.map(({ cells }) => cells),
+    );
+    const differing = withheld.flatMap((row, at) => {
+      const [roof, name] = [roofs[at], row.cells.householdName];
+      return roof && name && identifyOwner(roof, name) === 'OTHER' ? { row, roof, name } : [];
+    });
+    if (differing.length === 0) return [];
+    const unpaidOf = await readUnpaidRent({ store, currentMonth }, differing);
+    const doubts = new Map(
+      differing.map(({ row, roof, name }) => {
+        const doubt = doubtOfOwner(roof, {
+          name,
+          unpaid: unpaidOf(roof, roof.owners.slice(-1)),
+          currentMonth,
+        });
+        return [row, [skippedIn(row) === undefined ? doubt : ofLeftOutRow(doubt)]];
+      }),
+    );
+    return rows.map((row) => doubts.get(row) ?? []);
+  };
+};
+
+const skippedIn = ({ doubts }: DoubtedRow) => doubts?.find(({ answer }) => answer === 'skip');
+
+/** A row that is left out for another cause, such as a line through it, says nothing about its roof. */
+function isWithheld(row: DoubtedRow): boolean {
+  const skipped = skippedIn(row);
+  if (skipped !== undefined) return skipped.question.code === UNEXPLAINED_CODE;
+  return row.doubts?.some(({ answer }) => answer === null) ?? false;
+}
+
+/** Such a row writes nothing, so only "the file is out of date" can settle it. */
+function ofLeftOutRow(doubt: Doubt): Doubt {
+  const unavailable = { isUnavailable: true };
+  return {
+    ...doubt,
+    isAskedIfLeftOut: true,
+    finding: joinTexts([doubt.finding, LEFT_OUT]),
+    difference: {
+      ...doubt.difference!,
+      options: { spelling: unavailable, sale: unavailable, death: unavailable },
+    },
+  };
+}
