@@ -46,6 +46,7 @@ const KNOWN_IN_REVIEWS = [
 
 const PARTNER_NUMBER_HEADING: Question = {
   code: 'PARTNER_NUMBER_HEADING',
+  isAboutHeading: true,
   text: { en: 'What does the column “合作方电站编号” hold?', zh: '“合作方电站编号”列填写的是什么？' },
   options: [
     {

@@ -5,7 +5,6 @@ import { NO_PARTNER } from '../../domain/ids.ts';
 import { findAnswer, isReview } from '../../domain/imports/doubt.ts';
 import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
-import { answersAboutItems } from '../../domain/imports/question-items.ts';
 import { BILL_KINDS } from '../../domain/imports/recognition.ts';
 import { answersAboutWords } from '../../domain/imports/unknown-words.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
@@ -44,7 +43,7 @@ import {
   startedAlready,
 } from './refusals.ts';
 import { requireValidAnswers } from './review/given-answers.ts';
-import { rememberAnswers } from './review/remembered-answers.ts';
+import { recallAnswers, rememberAnswers } from './review/remembered-answers.ts';
 
 const HEADING_LENGTH_MAX = 190;
 
@@ -114,7 +113,7 @@ export async function mergeChoices(
   const own = { ...earlier.answers, ...statements?.answers };
   const answers = {
     ...answersAboutWords(remembered),
-    ...(isReview(own) && answersAboutItems(remembered)),
+    ...(isReview(own) && recallAnswers(remembered)),
     ...own,
   };
   return {

@@ -16,6 +16,8 @@ export interface Question {
   readonly code: string;
   readonly text: Text;
   readonly options: readonly QuestionOption[];
+  /** The answer says how a column is read. A review remembers it for all files with that heading. */
+  readonly isAboutHeading?: boolean;
   /** The option that counts without an answer, if the upload has asked for the likely answers (IMP-27). */
   readonly likely?: string | undefined;
   /** With `answers=review`, `likely` does not count. */

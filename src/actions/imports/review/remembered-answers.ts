@@ -1,5 +1,6 @@
 /** Remembers the answers of a review when its import is started, so that the same ledger asks nothing again (IMP-31, IMP-34). */
 import { isReview } from '../../../domain/imports/doubt.ts';
+import type { ImportChoices } from '../../../domain/imports/import.ts';
 import type { Answers } from '../../../domain/imports/question.ts';
 import { answersAboutItems, findItemAnswer, itemCodeOf } from '../../../domain/imports/question-items.ts';
 import { sha256Hex } from '../../../domain/sha256.ts';
@@ -12,6 +13,8 @@ import {
   type StoredImport,
   type StoredLayout,
 } from '../../../store/imports/imports.ts';
+
+const HEADING_PREFIX = 'HEADING_';
 
 /** In the transaction that starts the import. */
 export async function rememberAnswers(db: Db, stored: StoredImport): Promise<void> {
@@ -34,6 +37,7 @@ export function answersToRemember({ layout, choices }: StoredImport): Answers {
   for (const question of layout?.questions ?? []) {
     const { code, items, differences, isRemembered } = question;
     for (const item of items ?? []) all[item.code] = findItemAnswer(question, item, answers) ?? '';
+    if (question.isAboutHeading) all[HEADING_PREFIX + code] = answers[code] ?? '';
     if (isRemembered && !items && !differences) all[prefixOf(layout!) + code] = answers[code] ?? '';
   }
   return Object.fromEntries(
@@ -45,15 +49,25 @@ export function answersToRemember({ layout, choices }: StoredImport): Answers {
 export async function recallTableAnswers(db: Db, importId: string): Promise<StoredImport> {
   const stored = (await lockImport(db, importId))!;
   const { remembered, statements } = stored.choices!;
-  const prefix = prefixOf(stored.layout!);
-  const recalled = Object.entries(remembered).flatMap(([key, answer]) =>
-    key.startsWith(prefix) && answer ? [[key.slice(prefix.length), answer] as const] : [],
-  );
-  if (recalled.length === 0) return stored;
-  const answers = { ...Object.fromEntries(recalled), ...statements.answers };
+  const recalled = answersUnder(prefixOf(stored.layout!), remembered);
+  if (Object.keys(recalled).length === 0) return stored;
+  const answers = { ...recalled, ...statements.answers };
   const choices = { ...stored.choices!, statements: { ...statements, answers } };
   await recordChoices(db, importId, choices);
   return { ...stored, choices };
+}
+
+/** The remembered answers that apply before the file is read. */
+export function recallAnswers(remembered: ImportChoices['remembered']): Answers {
+  return { ...answersAboutItems(remembered), ...answersUnder(HEADING_PREFIX, remembered) };
+}
+
+function answersUnder(prefix: string, remembered: ImportChoices['remembered']): Answers {
+  return Object.fromEntries(
+    Object.entries(remembered).flatMap(([key, answer]) =>
+      key.startsWith(prefix) && answer ? [[key.slice(prefix.length), answer]] : [],
+    ),
+  );
 }
 
 function prefixOf({ columns }: StoredLayout): string {
