@@ -1,6 +1,7 @@
 /** One list of all that a file cannot settle, with the likely answers preset. An answer has it checked again (IMP-7). */
 
-import { Card, Radio } from 'antd';
+import { Button, Card, Radio } from 'antd';
+import { useState } from 'react';
 import type { Import } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { UnknownPartners } from '../partners/unknown-partners.tsx';
@@ -18,14 +19,29 @@ interface QuestionsProps {
 }
 
 export function Questions({ one, mayCheck, check }: QuestionsProps) {
-  const { imports: words } = useTexts();
+  const { imports: words, review } = useTexts();
   const formats = useFormats();
   const sent = check.isPending ? check.variables?.answers : undefined;
   const isOpen = one.startedBy === null;
   const asksPartners = isOpen && one.unknownPartners.length > 0;
   const asksMonth = isOpen && one.billFromMonth !== null;
   const questions = plainQuestionsOf(one);
+  const [isUnfolded, setUnfolded] = useState(false);
   if (questions.length === 0 && !asksPartners && !asksMonth) return null;
+  // A repeated ledger must not push its differences off the screen with questions that are settled.
+  const isRepeated =
+    asksMonth &&
+    one.checkNo === 1 &&
+    one.rows.CREATED === 0 &&
+    one.rows.UNCHANGED > one.rows.CHANGED + one.rows.REFUSED;
+  if (isRepeated && !isUnfolded && !asksPartners && questions.every(({ answer }) => answer !== null))
+    return (
+      <div>
+        <Button size="small" onClick={() => setUnfolded(true)}>
+          {review.nothingToAsk}
+        </Button>
+      </div>
+    );
   const asked = questions.map(({ code, text, rows, options, answer, items }, at) => (
     <li key={code} className="question">
       <span>

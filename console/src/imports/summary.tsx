@@ -205,13 +205,14 @@ function Verdict({ one }: { one: Import }) {
   const sentence = state === 'DONE' ? words.done : words.checked;
   const ofAnswers = state === 'DONE' ? review.answersSaved : review.onlyAnswers;
   const withoutRows = savesOnlyAnswers(one) ? ofAnswers : words.nothingToDo;
+  const ofLeftOut = hasOpenDifferences(one) ? review.notImported : words.refusedToo;
   const withoutRefusals = state === 'DONE' ? 'success' : one.consequences.length > 0 ? 'warning' : 'info';
   return (
     <Alert
       type={rows.REFUSED > 0 ? 'warning' : withoutRefusals}
       showIcon
       title={isEmpty && one.keptRows === 0 ? withoutRows : sentence(extent)}
-      description={leftOut === 0 ? null : words.refusedToo(formats.count(leftOut))}
+      description={leftOut === 0 ? null : ofLeftOut(formats.count(leftOut))}
     />
   );
 }

@@ -1,4 +1,6 @@
 /** Finds columns that are not read although they seem to hold money, such as a deduction under an unknown heading. */
+
+import { classOfColumn } from '../../../src/domain/imports/harmless-words.ts';
 import type { Import } from '../api/client.ts';
 
 const NUMBER = /^[-+(]?[¥￥]?-?\d[\d,]*(\.\d+)?\)?元?$/;
@@ -23,6 +25,7 @@ export function unreadMoneyOf({
         .filter((sample) => NUMBER.test(sample));
       if (name !== null || asked.includes(heading) || numbers.length === 0 || NAMED_AS_OTHER.test(heading))
         return false;
+      if (['harmless', 'ignored'].includes(classOfColumn(heading))) return false;
       return NAMED_AS_MONEY.test(heading) || numbers.some((sample) => WRITTEN_AS_MONEY.test(sample));
     })
     .map(({ heading }) => heading);

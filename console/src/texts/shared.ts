@@ -100,7 +100,10 @@ export const shared = (t: Say) => ({
     ),
     matchedBy: {
       FORMER_HOUSEHOLD_NAME: t('Former owner', '原户主'),
-      PHONE_OR_ID_NUMBER: t('Phone or ID number', '电话或身份证号相符'),
+      PHONE_OR_ID_NUMBER: t(
+        'Phone or ID number of a present or former owner',
+        '现户主或原户主的电话或身份证号相符',
+      ),
       CARD_NUMBER: t('Card number', '卡号相符'),
       CARDHOLDER: t('Cardholder', '持卡人'),
       FORMER_STATION_NO: t('Former number', '曾用站号'),

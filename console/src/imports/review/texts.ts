@@ -38,6 +38,12 @@ export const review = (t: Say) => ({
   answersSaved: t('Your answers are saved. No row has changed.', '您的回答已保存，没有更改任何行。'),
   waiting: (count: string) =>
     t(`Still to review: ${counted(count, 'change')}.`, `还有 ${count} 项变动待确认。`),
+  notImported: (rows: string) =>
+    t(
+      `Not imported: ${counted(rows, 'row')}. Rows that only lack an answer wait under “Today”, and need no new upload.`,
+      `有 ${rows} 行暂不导入。其中只差回答的行会留在待办中，无需重新上传。`,
+    ),
+  nothingToAsk: t('No open questions. Show how the file is read', '没有待回答的问题，查看读取设置'),
   continue: t('Answer now', '继续回答'),
   uploadAgain: t('The file was removed. Upload the ledger again.', '文件已删除，请重新上传台账。'),
   continues: t(

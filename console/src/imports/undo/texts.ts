@@ -15,8 +15,8 @@ export const undo = (t: Say, language: Language) => ({
   consequences: wordsIn(language, CONSEQUENCE_WORDS),
   checkTheMonth: t('Check that the file has the right month.', '请检查文件中的账期是否写对。'),
   stepIsRow: t(
-    'An overwritten price applies to paid months too. A price step needs a further row.',
-    '改写单价会连已付账期一起改价。调价请另起一行，并填写新价格的起租日期。',
+    'An overwritten price applies to paid months too. For a price step, choose the change from a date, or add a further row.',
+    '改写单价会连已付账期一起改价。调价请另起一行并填写新价格的起租日期，或在“台账变动”中选择“变更”。',
   ),
   rentChange: t('rent changes by ', '租金增减 '),
   stop: t('Stop', '停止'),
