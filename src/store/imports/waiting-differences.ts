@@ -46,7 +46,7 @@ const BOOKS_DIGEST = sql`CASE
     THEN ${digestOf(sql`${ofStation(station.projectCompanyId)}, ${ofMappings(mapping.projectCompanyId)}`)}
   WHEN ${is(d.field, 'accountNo')} THEN ${digestOf(LAST_CARD)}
   WHEN ${is(d.field, 'platformStationNo')} THEN ${digestOf(ofStation(station.stationNo))}
-  WHEN ${is(d.field, MISSING_ROOF)} THEN ${digestOf(sql`${ofPlan(plan.lastDay)}, ${ofMappings(mapping.activeToMonth)}`)}
+  WHEN ${is(d.field, [MISSING_ROOF, 'activeToMonth'])} THEN ${digestOf(sql`${ofPlan(plan.lastDay)}, ${ofMappings(mapping.activeToMonth)}`)}
   ELSE ${digestOf(ofPlan(plan.planRows))} END`;
 
 /** A condition on the table `ImportDifference` with the alias `import_diff`. */

@@ -44,6 +44,22 @@ describe('stations: the answers of a ledger’s review', () => {
     expect(await office.balancesOf('A1')).to.deep.equal(['安一 360.00']);
   });
 
+  it('CHG-6 ends a mapping only after an answer', async () => {
+    const rows = [roofOf('AE1', '艾一'), roofOf('AE2', '艾二')];
+    const books = await office.begin(rows);
+    const ended = rows.map((row) => ({ ...row, 止租月份: LAST_MONTH }));
+    expect(await office.endsOf(await books.check(ended))).to.deep.equal([
+      'OTHER_LAST_MONTH',
+      'OTHER_LAST_MONTH',
+    ]);
+    const done = await books.run(ended, {
+      'AE1 OTHER_LAST_MONTH': 'take',
+      'AE2 OTHER_LAST_MONTH': 'outdated',
+    });
+    expect(await office.endsOf(done)).to.deep.equal(['CHANGED', 'UNCHANGED']);
+    await books.expectSettled(ended);
+  });
+
   it('CHG-1 only warns another request, and writes its corrections', async () => {
     const rows = [1, 2, 3, 4].map((no) => roofOf(`B${no}`, `白${no}`));
     const books = await office.begin(rows);

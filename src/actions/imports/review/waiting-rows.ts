@@ -19,7 +19,13 @@ import type { CheckedRow } from '../import-kind.ts';
 import type { FileDifferences } from './file-differences.ts';
 
 const LEDGER_KINDS: readonly ImportKindName[] = ['stations', 'rent-plans'];
-const OWN_COLUMNS = ['householdName', 'projectCompanyName', 'accountNo', 'platformStationNo'];
+const OWN_COLUMNS = [
+  'householdName',
+  'projectCompanyName',
+  'accountNo',
+  'platformStationNo',
+  'activeToMonth',
+];
 
 export const stationNoOf = ({ cells }: TableRow): string | null =>
   cells.platformStationNo ?? cells.partnerStationNo ?? null;

@@ -32,6 +32,7 @@ import {
   type RowDecision,
   writtenCardOf,
 } from './compared-row.ts';
+import { reviewLastMonths } from './last-months.ts';
 import { reviewLeases } from './leases.ts';
 import { refuseTwoOwners, reviewOwners } from './owners.ts';
 import { changesOfEvent } from './row-events.ts';
@@ -82,6 +83,7 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
     await reviewCards(review, known);
     await reviewCompanies(review, known);
     if (!review.isInteractive) continue;
+    await reviewLastMonths(review, known);
     await reviewLeases(review, table.layout, sound);
     for (const { row, decision } of rows) {
       const refusal = decision.refusal ?? refusalOfDoubts(decision.doubts);

@@ -14,6 +14,7 @@ export interface BookedMapping {
   readonly partnerOrgId: string;
   readonly partnerStationNo: string;
   readonly projectCompanyName: string;
+  readonly activeToMonth: string | null;
   readonly companies: Periods;
 }
 

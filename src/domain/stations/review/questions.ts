@@ -60,6 +60,15 @@ export const LEASE_RUNS_ON: Question = {
   options: [option('take', 'Extend the lease to the file’s date', '按文件中的日期延长租约'), OUT_OF_DATE],
 };
 
+export const OTHER_LAST_MONTH: Question = {
+  code: 'OTHER_LAST_MONTH',
+  text: {
+    en: 'The file has another month under “Active to”. Is it the roof’s last month with this partner?',
+    zh: '文件中的失效月份与系统不同，它是该电站在此合作方的最后一个账期吗？',
+  },
+  options: [option('take', 'Use the file’s last month', '以文件中的失效月份为准'), OUT_OF_DATE],
+};
+
 export const OTHER_COMPANY: Question = {
   code: 'OTHER_COMPANY',
   text: {
