@@ -86,12 +86,10 @@ export const billDetailFields = {
       description:
         'Set while a verdict has chosen our amount. For a figure that is null, the partner’s counts.',
     }),
-  askedAgain: z
-    .boolean()
-    .meta({
-      description:
-        'The bill is paid, and the side that does not count has changed since, or a proposal’s deduction or frozen amount has.',
-    }),
+  askedAgain: z.boolean().meta({
+    description:
+      'The bill is paid, and the side that does not count has changed since, or a proposal’s deduction or frozen amount has.',
+  }),
   enteredByUs: z
     .boolean()
     .meta({ description: 'A decision has entered the bill, because the partner had sent none.' }),
