@@ -1,7 +1,7 @@
 /** The answer to one difference or to a group, with its month or date (IMP-30). */
 import { Button, Flex, Radio } from 'antd';
 import dayjs from 'dayjs';
-import { useId } from 'react';
+import { Fragment, useId } from 'react';
 import { SUGGESTED } from '../../../../src/domain/imports/difference.ts';
 import type { ImportDifference } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
@@ -37,44 +37,46 @@ export function AnswerField({
   const when = given === SUGGESTED ? chosen?.suggested : given;
   const choose = (option: Props['options'][number]) =>
     onChange(option.takes ? `${option.value}:${option.suggested ?? ''}` : option.value);
-  return (
-    <Flex vertical={!isGroup} wrap gap={4} align={isGroup ? 'center' : 'start'}>
-      <Radio.Group
-        name={name}
-        aria-label={label}
-        vertical={!isGroup}
+  const dateInput =
+    chosen?.takes === undefined ? null : (
+      <DateInput
+        key={chosen.value}
+        aria-label={`${label} ${words.inputs[chosen.takes]}`}
+        picker={chosen.takes}
+        placeholder={words.inputs[chosen.takes]}
+        status={when ? '' : 'error'}
+        allowClear={false}
         disabled={disabled}
-        value={chosen?.value ?? null}
-        options={options.map((option) => ({
-          value: option.value,
-          label: option.effect == null ? option.label : `${option.label} (${formats.money(option.effect)})`,
-        }))}
-        onChange={({ target }) => choose(options.find((option) => option.value === target.value)!)}
+        value={when ? dayjs(when) : null}
+        {...(chosen.earliest && { minDate: dayjs(chosen.earliest) })}
+        {...(chosen.latest && { maxDate: dayjs(chosen.latest) })}
+        onChange={(date) =>
+          date && onChange(`${value}:${date.format(chosen.takes === 'month' ? 'YYYY-MM' : 'YYYY-MM-DD')}`)
+        }
       />
-      <Flex gap={4} align="center">
-        {chosen?.takes === undefined ? null : (
-          <DateInput
-            key={chosen.value}
-            aria-label={`${label} ${words.inputs[chosen.takes]}`}
-            picker={chosen.takes}
-            placeholder={words.inputs[chosen.takes]}
-            status={when ? '' : 'error'}
-            allowClear={false}
-            disabled={disabled}
-            value={when ? dayjs(when) : null}
-            {...(chosen.earliest && { minDate: dayjs(chosen.earliest) })}
-            {...(chosen.latest && { maxDate: dayjs(chosen.latest) })}
-            onChange={(date) =>
-              date && onChange(`${value}:${date.format(chosen.takes === 'month' ? 'YYYY-MM' : 'YYYY-MM-DD')}`)
-            }
-          />
-        )}
-        {mayClear && !disabled ? (
-          <Button size="small" type="link" onClick={() => onChange('')}>
-            {words.takeBack}
-          </Button>
-        ) : null}
-      </Flex>
+    );
+  return (
+    <Flex
+      role="radiogroup"
+      aria-label={label}
+      vertical={!isGroup}
+      wrap
+      gap={4}
+      align={isGroup ? 'center' : 'start'}
+    >
+      {options.map((option) => (
+        <Fragment key={option.value}>
+          <Radio name={name} disabled={disabled} checked={option === chosen} onChange={() => choose(option)}>
+            {option.effect == null ? option.label : `${option.label} (${formats.money(option.effect)})`}
+          </Radio>
+          {option === chosen ? dateInput : null}
+        </Fragment>
+      ))}
+      {mayClear && !disabled ? (
+        <Button size="small" type="link" onClick={() => onChange('')}>
+          {words.takeBack}
+        </Button>
+      ) : null}
     </Flex>
   );
 }
