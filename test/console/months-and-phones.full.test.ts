@@ -1,6 +1,7 @@
 /** All months on the start page, project companies, the words of a paid month, lists on a phone, and the manual. */
 
 import { expect } from 'chai';
+import { dayOf } from '../../src/domain/month.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
@@ -243,7 +244,7 @@ describe('console: months, companies and phones', function () {
     await open(order.path);
     await page.getByRole('link', { name: '导入付款结果' }).click();
     const buffer = Buffer.from(
-      `付款单明细编号,金额,付款结果,付款时间\n${order.bills[1]!.orderBillId},7.00,成功,2026-11-05`,
+      `付款单明细编号,金额,付款结果,付款时间\n${order.bills[1]!.orderBillId},7.00,成功,${dayOf(new Date().toISOString())}`,
     );
     await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
     await page.getByText('1 行与账面不符，确认导入后').waitFor();
