@@ -78,7 +78,9 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   stationSelection: ['1'],
   target: ['1'],
   to: ['2026-10'],
+  township: ['杏花镇'],
   type: ['PARTNER_STATION_BILL'],
+  village: ['东村'],
 };
 /** The value for the parameter in each path. Other paths get the id 1. */
 const IN_PATHS: Readonly<Record<string, string>> = {
