@@ -83,6 +83,7 @@ describe('control: roles', () => {
       ],
       [/ \/(bank-accounts\/.*|imports\/.*\/payees)\/reject$/, 'clerk', 'operator'],
       [/\/rent-plan\b/, 'clerk'],
+      [/\/(register|payee-phone-reveals)\b/, 'clerk'],
       [/\/(bank-accounts|bank-account-approvals|payees|paying-accounts)\b/, 'clerk'],
       [/ \/(reconciliation|bank-lines|bank-rules|bank-statements)\b/, 'clerk'],
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
@@ -100,7 +101,9 @@ describe('control: roles', () => {
   it('USR-4 each operation is refused without its role and allowed with it', async () => {
     for (const [route, needed] of rolesOfRoutes()) {
       const [method, template] = route.split(' ') as [string, string];
-      const path = `/admin/api/v1${template.replaceAll(/\{\w+\}/g, '0')}`;
+      // These exports are audited, so they get a format that they do not accept.
+      const query = /\/(household-ledger|tax-list)$/.test(template) ? '?format=none' : '';
+      const path = `/admin/api/v1${template.replaceAll(/\{\w+\}/g, '0')}${query}`;
       for (const [role, userId] of ids) {
         const headers = { ...signedInAs(ADMIN_TOKEN, userId), 'content-type': 'application/json' };
         // No command accepts this body, so a request with the right role changes nothing either.
