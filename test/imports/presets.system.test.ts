@@ -201,7 +201,7 @@ describe('imports: presets in a review', () => {
     const clerk = await openClerk();
     const other = '电站编号=#7 户主姓名=#路长顺';
     await clerk.start(await clerk.review(`| ${other}`, ''));
-    const sold = await clerk.upload(`户主姓名=#冯秋实 备注=已过户 | ${other}`);
+    const sold = await clerk.upload(`户主姓名=#冯秋实 ${CARD} 备注=已过户 | ${other}`);
     expect(codesOf(sold)).to.have.members(['UNEXPLAINED', 'OTHER_OWNER']);
     const { code } = (await world.plane.ask('GET', `/imports/${sold.id}/differences`)).body.items[0]!;
     const answer = (answers: object) => clerk.imports.checkAgain(sold.id, { answers });

@@ -1,10 +1,12 @@
 /** Compares the owners of the rows that another question holds back, so that a remark hides no change of owner (IMP-33). */
 import { type Doubt, isReview, joinTexts } from '../../../domain/imports/doubt.ts';
 import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
+import { isNewNumber } from '../../../domain/stations/review/cards.ts';
 import { doubtOfOwner, identifyOwner } from '../../../domain/stations/review/owners.ts';
 import { readCurrentMonth } from '../../../store/clock.ts';
 import type { DoubtedRow, DoubtFinder } from '../../imports/import-kind.ts';
-import { findBookedRoofs, readUnpaidRent } from './compared-row.ts';
+import { readPayee } from '../../payees/payee-rows.ts';
+import { findBookedRoofs, readUnpaidRent, writtenCardOf } from './compared-row.ts';
 
 const LEFT_OUT = {
   en: 'To record this change, answer the row’s remark so that the row is imported.',
@@ -29,7 +31,11 @@ export const ownersOfWithheldRows: DoubtFinder = async (store, _partnerOrgId, _t
     const unpaidOf = await readUnpaidRent({ store, currentMonth }, differing);
     const doubts = new Map(
       differing.map(({ row, roof, name }) => {
+        // The review must find the same difference, so that the answer still holds when the row is released.
+        const { payee } = readPayee({ ...row, cells: { ...row.cells, holder: row.cells.holder ?? name } });
         const doubt = doubtOfOwner(roof, {
+          newAccountNo:
+            payee !== null && isNewNumber(roof, writtenCardOf(store, payee)) ? payee.accountNo : undefined,
           name,
           unpaid: unpaidOf(roof, roof.owners.slice(-1)),
           currentMonth,
