@@ -198,12 +198,20 @@ describe('the OpenAPI descriptions', () => {
     const paths = Object.entries(documents[1]!.paths).filter(
       ([path, { get: one }]) => one && !path.includes('{'),
     );
-    for (const [path] of paths) {
+    for (const [path, operations] of paths) {
       const answer = await get(path);
       // This download has no JSON, and needs the batches to be named (TRF-12).
       const isZip = path.endsWith('/bank-files');
       expect(answer.status, path).to.equal(isZip ? 400 : 200);
       if (isZip) continue;
+      // These two are only files, so their media type is compared.
+      if (/\/(household-ledger|tax-list)$/.test(path)) {
+        expect(JSON.stringify(operations), path).to.contain(
+          `"${answer.headers.get('content-type')!.split(';')[0]}"`,
+        );
+        expect((await answer.arrayBuffer()).byteLength, path).to.be.greaterThan(0);
+        continue;
+      }
       // `findAnswer` returns the zod schema from which the route's response is described.
       const parsed = findAnswer('GET', path.replace('/admin/api/v1', ''))!.safeParse(await answer.json());
       expect(parsed.error?.issues, path).to.equal(undefined);
