@@ -69,7 +69,7 @@ describe('control: roles', () => {
     const subjects: readonly [RegExp, ...UserRole[]][] = [
       [/\/bank-files$|^POST .*\/payment-list$/, 'clerk', 'cashier'],
       [/^POST \/import(s|s\/\{id\}\/(checks|decline)|-recognitions)$/, 'clerk', 'operator', 'cashier'],
-      [/\/(bank-template-checks|payment-stop)$/, 'clerk'],
+      [/\/(bank-template-checks|payment-stop|tax-list)$/, 'clerk'],
       [/^POST .*\/due-payment$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [/ \/payment-hold\/explanations/, 'clerk'],
