@@ -33,6 +33,13 @@ export const LOST_DATA: Readonly<Record<string, Record<'what' | 'todo', Text>>> 
       zh: '重新登记并批准，否则会付给原户主。',
     },
   },
+  register: {
+    what: { en: 'Household details, and their erasures', zh: '农户资料及其删除记录' },
+    todo: {
+      en: 'Import or enter them again. Details that were erased since the backup are back, so erase them again.',
+      zh: '重新导入或录入。备份之后删除的资料已被恢复，须再次删除。',
+    },
+  },
   payees: {
     what: { en: 'Payees, paying accounts, and their holds', zh: '收款账户、付款账户及其止付' },
     todo: { en: 'Enter, approve or hold them again.', zh: '重新录入、批准或止付。' },
