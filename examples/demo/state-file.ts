@@ -6,6 +6,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { DEMO_FOLDER, DEMO_STATE, type DemoState } from '../../src/cli/client/running-demo.ts';
+import { shanghaiMonth } from '../../src/domain/month.ts';
 import { EXAMPLE_USERS } from './example-users.ts';
 
 const ENVIRONMENT_FILE = 'env';
@@ -46,6 +47,8 @@ function environmentOf(
     '# Files of bills that fit the scene: of that partner, and of another.',
     `DEMO_BILLS='${paths[0]}'`,
     `DEMO_OTHER_BILLS='${paths[1]}'`,
+    '# The current month. Its rent is not due yet, so a push for it changes no paid bill.',
+    `DEMO_MONTH='${shanghaiMonth(Date.now())}'`,
     '',
   ].join('\n');
 }
