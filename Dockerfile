@@ -27,6 +27,7 @@ RUN node bin/fetch-client.ts && mkdir /backups
 
 FROM node:24-slim
 ENV NODE_ENV=production \
+    ROOFTALLY_BACKUP_DIR=/backups \
     ROOFTALLY_HOST=0.0.0.0 \
     ROOFTALLY_PORT=8080
 WORKDIR /app

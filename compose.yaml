@@ -91,7 +91,7 @@ x-rooftally: &rooftally # The service "migrate" builds it. Parallel builds of on
   init: true
   # Keep it longer than ROOFTALLY_DRAIN_MS and ROOFTALLY_SHUTDOWN_TIMEOUT_MS together, so that open work is finished.
   stop_grace_period: 30s
-  environment:
+  environment: &environment
     <<: *settings
     DATABASE_URL: mysql://rooftally:rooftally@mysql:3306/rooftally
     REDIS_URL: redis://redis:6379/0
@@ -105,6 +105,7 @@ x-rooftally: &rooftally # The service "migrate" builds it. Parallel builds of on
 services:
   mysql:
     image: mysql:8.4
+    restart: unless-stopped
     command:
       - --character-set-server=utf8mb4
       - --collation-server=utf8mb4_bin
@@ -142,6 +143,7 @@ services:
 
   redis:
     image: redis:8
+    restart: unless-stopped
     command:
       ["redis-server", "--maxmemory-policy", "noeviction", "--appendonly", "yes", "--appendfsync", "everysec"]
     ports: ["127.0.0.1:6379:6379"]
@@ -179,11 +181,16 @@ services:
     <<: *rooftally
     entrypoint: ["sh", "-c"]
     command: ["while :; do node src/cli/main.ts backup --daily --to /backups; sleep 900; done"]
+    environment:
+      <<: *environment
+      # A restore saves the present data here. Without a value, Compose would unset the image's variable.
+      ROOFTALLY_BACKUP_DIR: ${ROOFTALLY_BACKUP_DIR:-/backups}
     healthcheck: { disable: true }
     volumes: ["backups:/backups"]
 
   prometheus:
     image: prom/prometheus:v3.5.0
+    restart: unless-stopped
     command: ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"]
     ports: ["127.0.0.1:9090:9090"]
     volumes: ["./deploy/prometheus:/etc/prometheus:ro", "prometheus-data:/prometheus"]
@@ -191,6 +198,7 @@ services:
   # Dashboards "Money", "Engine" and "Platform", without a login: it is bound to loopback like everything here.
   grafana:
     image: grafana/grafana:12.2.0
+    restart: unless-stopped
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer

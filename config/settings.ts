@@ -244,7 +244,7 @@ const backups = {
     .string()
     .optional()
     .describe(
-      'Folder for [backups](backup.md#back-up), best on another disk. Without it, `backups` in the data folder.',
+      'Folder for [backups](backup.md#back-up), best on another disk. Without it, `backups` in the data folder. The container image sets `/backups`.',
     ),
   ROOFTALLY_BACKUPS_KEPT: between(0, 3_650)
     .default(14)

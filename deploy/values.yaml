@@ -79,6 +79,8 @@ migration:
 backup:
   # The name of a PersistentVolumeClaim, on other storage than the database.
   existingClaim: ""
+  # A backup is stopped after this time, because a hanging one would block all later ones.
+  deadlineSeconds: 21600
   resources:
     requests: { cpu: 100m, memory: 256Mi }
     limits: { memory: 1Gi }

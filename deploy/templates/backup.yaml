@@ -12,6 +12,8 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 0
+      # The default is for "helm upgrade --reuse-values", which does not read new values.
+      activeDeadlineSeconds: {{ .Values.backup.deadlineSeconds | default 21600 | int }}
       template:
         metadata:
           labels:

@@ -215,17 +215,6 @@ describe('the Helm chart', () => {
       expect(pods.flatMap((pod) => warningsIn(pod.output()))).to.deep.equal([]);
     });
 
-    it('RUN-31 BAK-5 the CronJob backs up the database, over TLS', async () => {
-      type CronJob = Pick<Workload, 'metadata'> & { spec: { jobTemplate: Pick<Workload, 'spec'> } };
-      const [cronJob] = await cluster.list<CronJob>('cronjobs');
-      const pod = await startPod(cluster, {
-        metadata: cronJob!.metadata,
-        spec: cronJob!.spec.jobTemplate.spec,
-      });
-      expect(await pod.exited, pod.output()).to.equal(0);
-      expect(pod.output()).to.match(/The backup is in \/backups\/rooftally-.*-daily-/);
-    });
-
     it('RUN-31 the ingress leads to the API alone, and Prometheus to the metrics of every pod', async () => {
       type Service = { spec: { selector: Labels; ports: [{ name: string; targetPort: string }] } };
       const targetsOf = ({ spec: { selector, ports } }: Service, portName: string) => {
@@ -321,6 +310,30 @@ describe('the Helm chart', () => {
       );
       expect((await askControl(api, 'GET', '/partners')).status).to.equal(200);
       expect(await Promise.all(ends)).to.deep.equal(pods.map(() => 0));
+    });
+
+    it('RUN-31 BAK-5 the CronJob backs up the database over TLS, and the manual’s job restores it', async () => {
+      type CronJob = Pick<Workload, 'metadata'> & { spec: { jobTemplate: Pick<Workload, 'spec'> } };
+      const [cronJob] = await cluster.list<CronJob>('cronjobs');
+      const { spec } = cronJob!.spec.jobTemplate;
+      expect(spec.activeDeadlineSeconds).to.equal(6 * 3_600);
+      const backup = await startPod(cluster, { metadata: cronJob!.metadata, spec });
+      expect(await backup.exited, backup.output()).to.equal(0);
+      const [, file] = /The backup is in \/backups\/(rooftally-\S+-daily-\S+)/.exec(backup.output())!;
+
+      const page = 'docs/operations/backup.md';
+      await cluster.shell(getBlock(page, 'kubectl scale'));
+      for (const deployment of await cluster.list<Workload>('deployments'))
+        expect(deployment.spec.replicas).to.equal(0);
+      await Promise.all(pods.map((pod) => pod.stop('SIGTERM')));
+      await cluster.shell(getBlock(page, 'kubectl create job', { '<file>': file! }));
+      const jobs = await cluster.list<Workload>('jobs');
+      const restore = await startPod(
+        cluster,
+        jobs.find(({ metadata }) => metadata.name === 'rooftally-restore')!,
+      );
+      expect(await restore.exited, restore.output()).to.equal(0);
+      expect(restore.output()).to.contain('The former data is kept in /backups/');
     });
   });
 });

@@ -22,7 +22,8 @@ export interface ContainerOptions {
   /** Default: the image's entry point. */
   readonly command?: readonly string[];
   readonly args: readonly string[];
-  readonly environment: Readonly<Record<string, string>>;
+  /** As in Compose, null also unsets a variable of the image. */
+  readonly environment: Readonly<Record<string, string | null>>;
   /** Default: the image's user. */
   readonly user?: { readonly uid: number; readonly gid: number };
   /** A mount without a folder is empty and writable; the others are read-only, unless they say otherwise. */
@@ -46,7 +47,11 @@ export async function startContainer(image: Image, options: ContainerOptions): P
   lastHost += 1;
   const host = `${NETWORK}.${lastHost}`;
   const ofImage = Object.fromEntries(image.config.Env.map((line) => line.split(/=(.*)/s, 2)));
-  const env = { ...ofImage, ...options.environment };
+  const env = Object.fromEntries(
+    Object.entries<string | null>({ ...ofImage, ...options.environment }).flatMap(([name, value]) =>
+      value === null ? [] : [[name, value]],
+    ),
+  );
   if (env.ROOFTALLY_HOST !== '0.0.0.0') throw new Error('The container would not be reachable from outside');
   const child = spawn(image.bwrap, argumentsOf(image, options), {
     env: { ...env, ROOFTALLY_HOST: host },

@@ -1,10 +1,11 @@
 /** The image, started with the commands and variables that Docker Compose makes of `compose.yaml`. */
 import { randomBytes } from 'node:crypto';
-import { chownSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { withStore } from '../../src/cli/database.ts';
+import { getBlock } from '../support/checks/pages.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { makeMappings, makePartner } from '../support/rows/factory.ts';
 import { composeConfig } from '../support/servers/docker-compose.ts';
@@ -35,10 +36,9 @@ describe('the image, with the services of compose.yaml', () => {
     const { services } = await composeConfig(PROJECT_FOLDER, SHELL);
     const start = async (name: string) => {
       const { command, environment } = services[name]!;
-      const given = Object.entries(environment).filter(([, value]) => value !== null);
       const container = await startContainer(image, {
         args: command,
-        environment: { ...Object.fromEntries(given), ...servers.addresses },
+        environment: { ...environment, ...servers.addresses },
         mounts: [{ path: '/tmp' }],
       });
       containers.push(container);
@@ -76,19 +76,18 @@ describe('the image, with the services of compose.yaml', () => {
     expect((await untilDone(url, key, body.pushId, 120_000)).state).to.equal('COMPLETE');
   });
 
-  it('RUN-33 BAK-5 the service "backup" writes a daily backup, which the image restores', async () => {
+  it('RUN-33 BAK-5 the service "backup" writes a daily backup, which the manual’s command restores', async () => {
     const { entrypoint, command, environment } = (await composeConfig(PROJECT_FOLDER, SHELL)).services
       .backup!;
     // Docker gives a new volume the owner of its mount point.
     const folder = mkdtempSync(join(tmpdir(), 'rooftally-volume-'));
     const { uid, gid } = statSync(join(image.root, 'backups'));
     chownSync(folder, uid, gid);
-    const given = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== null));
     const mounts = [{ path: '/tmp' }, { path: '/backups', folder, isWritable: true } as const];
     const service = await startContainer(image, {
       command: entrypoint!,
       args: command,
-      environment: { ...given, ...servers.addresses },
+      environment: { ...environment, ...servers.addresses },
       mounts,
     });
     containers.push(service);
@@ -100,12 +99,21 @@ describe('the image, with the services of compose.yaml', () => {
     );
     const other = await startServers(await mysql('8.4'), {}, 'restored-servers');
     try {
-      const restore = await startContainer(image, {
-        args: ['restore', file],
-        environment: { ...given, ...other.addresses },
-        mounts,
-      });
-      expect(await restore.exited, restore.output()).to.equal(0);
+      const manual = getBlock('docs/operations/backup.md', 'docker compose run', { '/backups/<file>': file });
+      const [, program, args] = /run --rm --no-deps --entrypoint (\S+) backup (.+)/.exec(manual)!;
+      // The first restore finds an empty database, and the second one data that it must save.
+      for (const safetyCopies of [0, 1]) {
+        const restore = await startContainer(image, {
+          command: [program!],
+          args: args!.split(' '),
+          environment: { ...environment, ...other.addresses },
+          mounts,
+        });
+        expect(await restore.exited, restore.output()).to.equal(0);
+        expect(readdirSync(folder).filter((name) => name.includes('before-restore'))).to.have.length(
+          safetyCopies,
+        );
+      }
       const database = { databaseUrl: other.addresses.DATABASE_URL, databaseTls: null };
       expect(
         await withStore(database, (store) => listTasks(store, { stage: 'bill-station' })),

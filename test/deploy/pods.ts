@@ -2,7 +2,7 @@
  * Does the part of controllers and nodes: makes pods from the templates that the API server holds, and runs them in
  * the image, with their Secrets and volumes.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../support/system/rooftally.ts';
 import type { Cluster } from './cluster.ts';
@@ -21,14 +21,23 @@ export interface Workload {
   readonly metadata: { readonly name: string };
   readonly spec: {
     readonly replicas?: number;
+    readonly activeDeadlineSeconds?: number;
     readonly template: { readonly metadata: { readonly labels: Labels }; readonly spec: PodSpec };
   };
 }
 
 interface PodSpec {
   readonly terminationGracePeriodSeconds: number;
-  readonly securityContext: { readonly runAsUser: number; readonly runAsGroup: number };
-  readonly volumes: readonly { name: string; secret?: { secretName: string } }[];
+  readonly securityContext: {
+    readonly runAsUser: number;
+    readonly runAsGroup: number;
+    readonly fsGroup?: number;
+  };
+  readonly volumes: readonly {
+    name: string;
+    secret?: { secretName: string };
+    persistentVolumeClaim?: { claimName: string };
+  }[];
   readonly containers: readonly [
     {
       readonly args: readonly string[];
@@ -76,7 +85,9 @@ export async function startPod(cluster: Cluster, { metadata, spec: { template } 
     environment[variable.name] =
       variable.valueFrom?.fieldRef.fieldPath === 'metadata.name' ? name : variable.value!;
   const mounts = container.volumeMounts.map(async ({ name: volume, mountPath: path }) => {
-    const { secret } = spec.volumes.find((one) => one.name === volume)!;
+    const { secret, persistentVolumeClaim: claim } = spec.volumes.find((one) => one.name === volume)!;
+    if (claim !== undefined)
+      return { path, folder: prepareClaim(claim.claimName, spec), isWritable: true as const };
     return secret === undefined ? { path } : { path, folder: await writeSecret(cluster, secret.secretName) };
   });
   const started = await startContainer(await getImage(), {
@@ -122,6 +133,15 @@ export async function runHook(cluster: Cluster, helm: Promise<unknown>): Promise
   const patch = ['--subresource=status', '--type=merge', `--patch=${JSON.stringify({ status })}`];
   await cluster.kubectl(['patch', 'job', job.metadata.name, ...patch]);
   return pod.output();
+}
+
+/** @returns a folder that outlasts the pod, and that its `fsGroup` can write */
+function prepareClaim(name: string, { securityContext }: PodSpec): string {
+  const folder = join(DEPLOY_FOLDER, 'cluster', `claim-${name}`);
+  mkdirSync(folder, { recursive: true });
+  chownSync(folder, 0, securityContext.fsGroup ?? 0);
+  chmodSync(folder, 0o770);
+  return folder;
 }
 
 async function readSecret(cluster: Cluster, name: string): Promise<Record<string, string>> {

@@ -172,6 +172,11 @@ describe('deployment of the monitoring', () => {
     }
   });
 
+  it('RUN-33 every service except the migration starts again after a reboot', () => {
+    for (const [name, service] of Object.entries(services))
+      expect(service, name).to.include({ restart: name === 'migrate' ? 'no' : 'unless-stopped' });
+  });
+
   it('RUN-31 the Helm chart has the version of the package, which is the default tag of its image', () => {
     const { version } = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));
     expect(readYaml('deploy/Chart.yaml')).to.include({ version, appVersion: version });
