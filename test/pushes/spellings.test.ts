@@ -1,7 +1,7 @@
 /** The spellings of ordinary programs in a JSON push, and repeated requests that an earlier release accepted. */
 import { expect } from 'chai';
-import { PushIdentity } from '../../src/store/entities/push.ts';
-import { alias, sql } from '../../src/store/statement.ts';
+import { PushedRow, PushIdentity } from '../../src/store/entities/push.ts';
+import { alias, pick, sql } from '../../src/store/statement.ts';
 import {
   type PartnerApi,
   type PartnerClient,
@@ -12,6 +12,9 @@ import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { makeMapping, makePartner } from '../support/rows/factory.ts';
 
 const identities = alias(PushIdentity);
+const rows = alias(PushedRow);
+const WITH_JAVA_FIELDS =
+  '{"stations":[{"partnerStationNo":"OLD","bills":[{"billYearMonth":"2026-05","rent":7.0000},{"billYearMonth":202606,"rent":8,"rentPayMethod":"M"}]},{"partnerStationNo":17,"partnerOrgId":1,"bills":[{"billYearMonth":"2026-05","rent":1}]}]}';
 /** Above 2^53, where a binary floating-point number would change the last digit. */
 const LONG_ID = '9007199254740993';
 
@@ -19,12 +22,14 @@ describe('the spellings of a push', () => {
   let database: TestStore;
   let api: PartnerApi;
   let client: PartnerClient;
+  let partnerOrgId: string;
 
   before(async () => {
     database = await openTestStore();
     api = await startPartnerApi(database.store);
     const partner = await makePartner(database.store);
     client = api.as(partner);
+    partnerOrgId = partner.partnerOrgId;
     await makeMapping(database.store, partner.partnerOrgId, {
       partner_station_no: LONG_ID,
       partner_station_id: LONG_ID,
@@ -65,8 +70,75 @@ describe('the spellings of a push', () => {
       expect(again.body).to.deep.equal({ ...java.body, code: 'IDEMPOTENCY' });
   });
 
-  /** The digests were computed by the last release that knew only one spelling of each field. */
+  /** One bill for each method, from January on. */
+  const billsWith = (...methods: unknown[]) =>
+    methods.map((rentPayMethod, at) => ({ billYearMonth: `2026-0${at + 1}`, rent: 7, rentPayMethod }));
+  const pushJson = (body: unknown, options: Parameters<PartnerClient['push']>[1] = {}) =>
+    client.push(JSON.stringify(body), options);
+  const methodsOf = async (pushId: string) =>
+    (
+      await database.store.many(
+        sql`SELECT ${pick(rows, 'rentPayMethod')} FROM ${rows} WHERE ${rows.pushId} = ${pushId} AND ${rows.accepted} = 1 ORDER BY ${rows.receiptIndex}`,
+      )
+    ).map(({ rentPayMethod }) => rentPayMethod);
+
+  it('ING-14 ING-2 a list with the partner’s id and a method on each bill is the same push as its table', async () => {
+    const request = { identity: 'list', query: '?totalCount=3' };
+    const bills = JSON.stringify(billsWith('CARD', 'CASH', null));
+    const list = `\ufeff${' '.repeat(70_000)}\n[{"bills":${bills},"partnerOrgId":${partnerOrgId},"partnerStationNo":"OLD"}]`;
+    const { body } = await client.push(list, request);
+    expect(body.code).to.equal('ACCEPTED');
+    expect(await methodsOf(body.pushId)).to.deep.equal(['CARD', 'CASH', null]);
+    const table =
+      'partnerStationNo,billYearMonth,rent,rentPayMethod\nOLD,2026-01,7,CARD\nOLD,2026-02,7,CASH\nOLD,2026-03,7,';
+    const again = await client.push(table, { ...request, headers: { 'content-type': 'text/csv' } });
+    expect(again.body).to.deep.equal({ ...body, code: 'IDEMPOTENCY' });
+    expect((await client.push(list.replace('CASH', 'CARD'), request)).body.code).to.equal('IDENTITY_REUSED');
+    expect((await client.push('[]')).body.code).to.equal('SKIPPED');
+    for (const broken of ['[', '[1]', '[{}]', '[][]'])
+      expect((await client.push(broken)).status, broken).to.equal(400);
+  });
+
+  it('ING-14 a contradiction refuses only its own bills, and the receipt points into the body as it was sent', async () => {
+    const stations = [
+      { partnerStationNo: 'OLD', bills: billsWith('CARD', '', 'CASH', true), rentPayMethod: 'CARD' },
+      { partnerStationNo: LONG_ID, partnerOrgId: `${partnerOrgId}0`, bills: billsWith('CARD', null) },
+      { partnerStationNo: LONG_ID, partnerOrgId: null, bills: billsWith(null) },
+    ];
+    const refused = ['/0/rentPayMethod', '/0/bills/3/rentPayMethod', '/1/partnerOrgId', '/1/partnerOrgId'];
+    for (const [sent, query, prefix] of [
+      [stations, '', ''],
+      [stations, '?strict=false', ''],
+      [{ stations, partnerOrgId }, '', '/stations'],
+    ] as const) {
+      const { body } = await pushJson(sent, { query });
+      expect(
+        body.receipts.flatMap((receipt) => ('pointer' in receipt && receipt.pointer) || []),
+      ).to.deep.equal(refused.map((pointer) => prefix + pointer));
+      expect(await methodsOf(body.pushId)).to.deep.equal(['CARD', 'CARD', null]);
+    }
+    const ofOther = await pushJson({ stations, partnerOrgId: `${partnerOrgId}0` });
+    expect(ofOther.body).to.include({ code: 'MALFORMED_BODY', pointer: '/partnerOrgId' });
+  });
+
+  it('ING-14 with strict=false, an object has the rows and the digest that release 0.5.0 gave it', async () => {
+    const { pushId } = (await client.push(WITH_JAVA_FIELDS, { query: '?strict=false' })).body;
+    expect(await methodsOf(pushId)).to.deep.equal([null, null]);
+    expect(
+      await database.store.many(
+        sql`SELECT ${pick(identities, 'contentDigest')} FROM ${identities} WHERE ${identities.pushId} = ${pushId}`,
+      ),
+    ).to.deep.equal([{ contentDigest: '205106d367ee5c3c20eed3510f7efbf4b9d79988b22553a57eb9395373ca5a6a' }]);
+  });
+
+  /** The first digest was computed by 0.5.0, the others by the last release that knew only one spelling of each field. */
   const earlier: [what: string, type: string, body: string, digest: string][] = [
+    [
+      'JSON with rows that it refused for the Java system’s fields',
+      'application/json',
+      WITH_JAVA_FIELDS,
+      'd330e80a9e5d2989cb365657d7d3609a71315c9cd210c57b12879b43e9df42b7',
+    ],
     [
       'plain JSON',
       'application/json',

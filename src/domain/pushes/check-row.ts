@@ -35,6 +35,8 @@ export interface RowRules {
   readonly cycles?: { readonly ofPartner: PaymentCycle | null };
   /** If true, the other spellings of ING-11 are invalid, as they were in earlier releases. */
   readonly exactSpellings?: boolean;
+  /** The partner of the API key. Without it, the fields of `java-fields.ts` are unknown, as they were in 0.5.0. */
+  readonly keyPartnerId?: string | undefined;
 }
 
 export type MonthRules = Pick<RowRules, 'currentMonth' | 'cycles'>;

@@ -186,11 +186,14 @@ function objectOf(fields: Record<string, FieldSpec>, more: Record<string, z.ZodT
   return z.strictObject({ ...(Object.fromEntries(shape) as Record<string, z.ZodType>), ...more });
 }
 
-const stationSchema = objectOf(STATION_FIELDS, { bills: z.array(objectOf(BILL_FIELDS)) });
+const partnerOrgId = z.string().nullish().meta({ description: 'Must be the partner of the API key.' });
+const billSchema = objectOf({ ...BILL_FIELDS, rentPayMethod: STATION_FIELDS.rentPayMethod });
+const stationSchema = objectOf(STATION_FIELDS, { partnerOrgId, bills: z.array(billSchema) });
 
 /** The body of a push, for the API description. The endpoint checks the same schemas row by row (ING-7). */
 export const pushSchema = z.strictObject({
   stations: z.array(stationSchema),
+  partnerOrgId,
   totalCount: TOTAL_FIELDS.totalCount.schema.nullish(),
   totalAmount: TOTAL_FIELDS.totalAmount.schema.nullish(),
 });

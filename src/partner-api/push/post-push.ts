@@ -45,8 +45,9 @@ import { findPush, type PushRow } from '../../store/pushes/pushes.ts';
 import type { Store } from '../../store/store.ts';
 import type { CountedPush } from '../../telemetry/metrics/pushes.ts';
 import { reauthenticatePartner } from '../authenticate.ts';
-import { earlierDigest } from '../released/earlier-digest.ts';
+import { isEarlierDigest } from '../released/earlier-digest.ts';
 import { AcceptGate } from './accept-gate.ts';
+import { isStationList, jsonStationList, jsonStations } from './json-station-source.ts';
 import { type PushOptions, readPushOptions } from './push-options.ts';
 import { replyAccepted, replyDryRun, replyRejected } from './push-reply.ts';
 import { receiveBody } from './receive-body.ts';
@@ -115,7 +116,7 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
     ...partner,
     key: options.identityKey,
     hasContent: async (stored) =>
-      stored === contentDigest || stored === (await earlierDigest(body, options, ingest.limits)),
+      stored === contentDigest || (await isEarlierDigest(stored, body, options, ingest.limits)),
   });
   let read: ReadPush;
   try {
@@ -163,14 +164,17 @@ function countedPush(push: ReadPush, rowResults: AcceptanceResults): CountedPush
 }
 
 /** Checks all bills before any of them is judged. */
-function readPush(
+async function readPush(
   body: SpoolFile,
   { format, strict, totals }: PushOptions,
   partner: CredentialOwner,
   { store, limits }: Ingest,
 ): Promise<ReadPush> {
+  const isList = format.kind === 'json' && format.source === jsonStations && (await isStationList(body));
   const rules = {
     strict,
+    // With `strict=false`, 0.5.0 accepted any value in the Java system's fields, but it accepted no list (ING-14).
+    keyPartnerId: strict || isList ? partner.partnerOrgId : undefined,
     versioned: partner.versioned,
     // `nowMs` is the database's time. If the process's clock disagrees, `monthTimeMs` takes the earlier of the two.
     ...monthRulesOf(partner, shanghaiMonth(monthTimeMs(partner.nowMs))),
@@ -178,7 +182,7 @@ function readPush(
   const events =
     format.kind === 'table'
       ? tableBodyEvents(body, { ...format, strict, limits, db: store, partner })
-      : eventsOf(format.source, body);
+      : eventsOf(isList ? jsonStationList : format.source, body);
   return checkRows(events, totals, rules, limits);
 }
 

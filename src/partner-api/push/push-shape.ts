@@ -22,7 +22,8 @@ const FIELDS_MAX = 200;
 type Level = 'document' | 'push' | 'stations' | 'station' | 'bills' | 'bill' | 'skipped';
 
 /**
- * Reads one body: a whole push if it starts at `document`, or one station after the other if it starts at `stations`.
+ * Reads one body: a whole push if it starts at `document`, only its array of stations if it starts at `list`, or one
+ * station after the other if it starts at `stations`.
  */
 export class PushShape {
   readonly #pointers: PointerScheme;
@@ -42,9 +43,11 @@ export class PushShape {
   #hasBills = false;
   #events: SourceEvent[] = [];
 
-  constructor(pointers: PointerScheme, from: 'document' | 'stations') {
+  constructor(pointers: PointerScheme, from: 'document' | 'list' | 'stations') {
     this.#pointers = pointers;
-    this.#level = from;
+    // A bare list is read as the value of the field "stations".
+    this.#level = from === 'list' ? 'push' : from;
+    if (from === 'list') this.#key = 'stations';
   }
 
   /** Sets the number that the next station's pointer contains. Without this call the stations are counted from 0. */

@@ -22,15 +22,30 @@ import type { PushOptions } from '../push/push-options.ts';
 
 const NUMBER_COLUMNS = ['period', 'sharingBlockCount', 'dataVersion'];
 
+export async function isEarlierDigest(
+  digest: string,
+  body: SpoolFile,
+  options: PushOptions,
+  limits: IngestLimits,
+): Promise<boolean> {
+  if (digest === (await earlierDigest(body, options, limits, { exactSpellings: true }))) return true;
+  // Release 0.5.0 knew all spellings, but hashed the fields of ING-14 as unknown ones.
+  return (
+    options.format.kind === 'json' &&
+    digest === (await earlierDigest(body, options, limits, { exactSpellings: false }))
+  );
+}
+
 /** @returns null if earlier releases could not read the body */
-export async function earlierDigest(
+async function earlierDigest(
   body: SpoolFile,
   { format, strict, totals }: PushOptions,
   limits: IngestLimits,
+  { exactSpellings }: { readonly exactSpellings: boolean },
 ): Promise<string | null> {
   const source = format.kind === 'table' ? plainCsv : format.source;
   // The partner's settings and the current month decide about refusals, but are not part of the content.
-  const rules = { strict, exactSpellings: true, versioned: false, currentMonth: '' };
+  const rules = { strict, exactSpellings, versioned: false, currentMonth: '' };
   try {
     await using push = await checkRows(eventsOf(source, body), totals, rules, limits);
     return push.contentDigest;

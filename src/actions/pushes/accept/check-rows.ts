@@ -10,7 +10,12 @@
  */
 import { hash } from 'node:crypto';
 import { toCents } from '../../../domain/decimal-text.ts';
-import { checkBill, checkStationFields, type RowRules } from '../../../domain/pushes/check-row.ts';
+import type { CheckedStation, RowRules } from '../../../domain/pushes/check-row.ts';
+import {
+  checkBillWithMethod,
+  checkStationOfPartner,
+  checkStationWithMethod,
+} from '../../../domain/pushes/java-fields.ts';
 import type { ControlTotals } from '../../../domain/pushes/push-outcome.ts';
 import type { StationValues } from '../../../domain/pushes/pushed-fields.ts';
 import { writeRowLine } from '../../../domain/pushes/row-line.ts';
@@ -19,7 +24,7 @@ import type { RowLimits } from './limits.ts';
 import { LineSpool } from './line-spool.ts';
 import { PushLimits } from './push-limits.ts';
 import { ReadRows } from './read-rows.ts';
-import { ReadStations } from './read-stations.ts';
+import { detached, ReadStations } from './read-stations.ts';
 import type { BillEvent, PointerScheme, PushEvents, SourceEvent, StationEvent } from './station-source.ts';
 import { TopFields } from './top-fields.ts';
 
@@ -50,7 +55,7 @@ export async function checkRows(
 ): Promise<ReadPush> {
   const lines = await LineSpool.open(limits.spoolDir);
   try {
-    const reader = new PushReader(lines, events.pointers, new TopFields(rules.strict, totals), {
+    const reader = new PushReader(lines, events.pointers, new TopFields(rules, totals), {
       rules,
       limits,
     });
@@ -96,6 +101,8 @@ class PushReader {
   #ignoredCount = 0;
   /** The index of the first row of the station that is being read. */
   #firstRowOfStation = 0;
+  /** The payment methods that this station's bills name themselves, by row index. */
+  readonly #methods = new Map<number, string>();
 
   constructor(
     lines: LineSpool,
@@ -137,7 +144,8 @@ class PushReader {
   #takeBill(event: BillEvent): void {
     this.#limits.countRow();
     const pointer = this.#pointers.bill(event.stationStep, event.step);
-    const bill = checkBill(event.fields, pointer, this.#rules);
+    const bill = checkBillWithMethod(event.fields, pointer, this.#rules);
+    if (bill.method !== undefined) this.#methods.set(this.#rows.length, detached(bill.method)!);
     const rentCents = bill.rentReadable ? toCents(bill.values.rent as string) : null;
     this.#rows.push({
       line: this.#lines.append(writeRowLine(bill)),
@@ -155,18 +163,34 @@ class PushReader {
   }
 
   #closeStation(event: StationEvent): void {
-    // The pointer is empty, because equal stations share one result. `ReadStations` adds the pointer of each.
-    const station = checkStationFields(event.fields, '', this.#rules);
+    // Its pointers are relative, because equal stations share one result. `ReadStations` adds the pointer of each.
+    const station = checkStationOfPartner(event.fields, this.#rules);
     this.#limits.countStation(station.shownStationNo);
+    this.#addStation(event.step, station);
     for (let index = this.#firstRowOfStation; index < this.#rows.length; index++) {
-      const contentHash = hash('sha256', `${station.content}\n${this.#rows.contentHash(index)}`);
+      const { content } = this.#addStationOfBill(event, index) ?? station;
+      const contentHash = hash('sha256', `${content}\n${this.#rows.contentHash(index)}`);
       this.#rows.setContentHash(index, contentHash);
       this.#digest.add(contentHash);
     }
     this.#firstRowOfStation = this.#rows.length;
     this.#ignoredCount += station.ignoredCount;
+    this.#methods.clear();
+  }
+
+  /** A bill with its own payment method gets its own station entry, like a row of a table. Others return null. */
+  #addStationOfBill({ fields, step }: StationEvent, index: number): CheckedStation | null {
+    const method = this.#methods.get(index);
+    if (method === undefined) return null;
+    const station = checkStationWithMethod(fields, method, this.#rules);
+    this.#rows.setStationIndex(index, this.#stations.length);
+    this.#addStation(step, station);
+    return station;
+  }
+
+  #addStation(step: number, station: CheckedStation): void {
     // The callback writes the fields to the spool file. It is not called if an equal station is stored already.
-    this.#stations.push(event.step, station, () => this.#lines.append(JSON.stringify(station.values)));
+    this.#stations.push(step, station, () => this.#lines.append(JSON.stringify(station.values)));
   }
 
   #listUnreadable(pointer: string): void {

@@ -31,6 +31,10 @@ export class GrowingColumn<Column extends Numbers> {
     return this.#values[index] as ValueOf<Column>;
   }
 
+  set(index: number, value: ValueOf<Column>): void {
+    this.#values[index] = value;
+  }
+
   #grow(): void {
     const grown = this.#make(this.#values.length * 2);
     grown.set(this.#values as never);

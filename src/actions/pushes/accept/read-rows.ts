@@ -57,6 +57,10 @@ export class ReadRows {
     return this.#stationIndex.at(index);
   }
 
+  setStationIndex(index: number, stationIndex: number): void {
+    this.#stationIndex.set(index, stationIndex);
+  }
+
   billStep(index: number): number {
     return this.#billStep.at(index);
   }

@@ -105,6 +105,6 @@ export class ReadStations {
 }
 
 /** Returns a copy. A string that was cut out of the body's text would keep that whole piece of the body in memory. */
-function detached(text: string | null): string | null {
+export function detached(text: string | null): string | null {
   return text === null ? null : Buffer.from(text, 'utf16le').toString('utf16le');
 }

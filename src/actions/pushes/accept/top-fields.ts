@@ -1,7 +1,9 @@
 /**
- * Reads the top-level fields of a JSON push other than `stations`. Only the control totals are allowed there: the
- * number of bills and the sum of their rent. A total that was not sent is null (ING-9, DEC-17).
+ * Reads the top-level fields of a JSON push other than `stations`. These are `partnerOrgId` and the control totals:
+ * the number of bills and the sum of their rent. A total that was not sent is null (ING-9, DEC-17).
  */
+import type { RowRules } from '../../../domain/pushes/check-row.ts';
+import { whyOtherPartner } from '../../../domain/pushes/java-fields.ts';
 import type { ControlTotals } from '../../../domain/pushes/push-outcome.ts';
 import { TOTAL_FIELDS } from '../../../domain/pushes/pushed-fields.ts';
 import { type RawValue, RepeatedValue, showRaw } from '../../../domain/pushes/raw-value.ts';
@@ -10,18 +12,15 @@ import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 
 export class TopFields {
-  readonly #strict: boolean;
+  readonly #rules: RowRules;
   readonly #query: ControlTotals;
   #count: number | null = null;
   #amount: string | null = null;
   #ignoredCount = 0;
 
-  /**
-   * @param strict if true, an unknown field is refused; otherwise it is ignored and counted
-   * @param query the totals in the request's query
-   */
-  constructor(strict: boolean, query: ControlTotals) {
-    this.#strict = strict;
+  /** @param query the totals in the request's query */
+  constructor(rules: RowRules, query: ControlTotals) {
+    this.#rules = rules;
     this.#query = query;
   }
 
@@ -37,7 +36,7 @@ export class TopFields {
     return this.#ignoredCount;
   }
 
-  /** @throws RefusedError 400 if a total is not valid, a field is sent twice, or, in strict mode, a field is unknown */
+  /** @throws RefusedError 400 if a value is not valid, a field is sent twice, or, in strict mode, a field is unknown */
   take(name: string, value: RawValue): void {
     if (value instanceof RepeatedValue)
       throw malformed(name, {
@@ -46,7 +45,10 @@ export class TopFields {
       });
     if (name === 'totalCount') this.#count = readTotal('totalCount', value) as number | null;
     else if (name === 'totalAmount') this.#amount = readTotal('totalAmount', value) as string | null;
-    else if (this.#strict) throw unknownField(name);
+    else if (name === 'partnerOrgId' && this.#rules.keyPartnerId !== undefined) {
+      const why = whyOtherPartner(value, this.#rules.keyPartnerId);
+      if (why !== null) throw malformed(name, why);
+    } else if (this.#rules.strict) throw unknownField(name);
     else this.#ignoredCount += 1;
   }
 }
