@@ -1,13 +1,18 @@
 /** The demo's company: its past from an empty database, and a visitor's way to the sign-off, in Chinese in a real browser. */
 import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import { readConfig } from '../../config/config.ts';
 import { makeCompany } from '../../examples/demo/company/company-scene.ts';
-import { CASES } from '../../examples/demo/company/ledger.ts';
+import { CASES, PARTNERS } from '../../examples/demo/company/ledger.ts';
 import { readOffers } from '../../examples/demo/company/offers.ts';
 import { prepareExampleUsers } from '../../examples/demo/example-users.ts';
+import { writeDemoState } from '../../examples/demo/state-file.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
+import { untilIdle } from '../../examples/errands/wait.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
 import type { Store } from '../../src/store/store.ts';
@@ -15,13 +20,21 @@ import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { collectBrowserErrors, settle } from '../support/browser/console-world.ts';
 import { expectFiguresEqualTheirPages } from '../support/browser/follow-figures.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
+import { blocksOf, getBlock, PAGES } from '../support/checks/pages.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { createDatabase, onServer } from '../support/database/kept-databases.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
+import { runShell } from '../support/servers/shell.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 
 const STEP_TIMEOUT_MS = 60_000;
+/** Recognises the request bodies that the manual shows without a command. */
+const BODY_TYPES = [
+  [/^\{\s*"stations"/, 'application/json'],
+  [/^\{"partnerStationNo"/, 'application/x-ndjson'],
+  [/^partnerStationNo,/, 'text/csv'],
+] as const;
 
 describe('the demo’s company', function () {
   this.timeout(10 * 60_000);
@@ -226,5 +239,38 @@ describe('the demo’s company', function () {
       '租金 ¥160.42（合作方账单为 ¥166.25，经核对按我方金额支付：多算了两块组件）；',
     );
     expect(await copy(CASES.isNew, 4)).to.match(/租金 ¥[\d.]+（本月 \d+ 天中，租期只有 1[3-6] 天）；/);
+  });
+
+  it('DEM-1 ING-14 the manual’s pushes match our own bills, and the books agree', async () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'rooftally-manual-'));
+    const partners = PARTNERS.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey }));
+    const state = { pid: process.pid, url: running.address, databaseUrl: '', adminToken: ADMIN_TOKEN };
+    writeDemoState({ ...state, userPassword: password, partners, files: {} }, [], join(cwd, '.stack/demo'));
+    const scripts = PAGES.filter((name) => name.startsWith('docs/partners/'))
+      .flatMap(blocksOf)
+      .flatMap(({ language, text }, index) => {
+        if (language === 'sh') return text;
+        const type = BODY_TYPES.find(([begin]) => begin.test(text))?.[1];
+        if (type === undefined) return [];
+        return `. .stack/demo/env
+          curl -sS "$DEMO_URL/api/v1/pushes" -H "Authorization: Bearer $DEMO_KEY" -H 'Idempotency-Key: ${index}' \\
+            -H 'Content-Type: ${type}' --data-binary @- <<BODY\n${text}BODY`;
+      });
+    try {
+      for (const script of [
+        ...scripts,
+        getBlock('docs/operations/from-java.md', 'X-Request-Id'),
+        getBlock('docs/operations/admin-api.md', 'DEMO_MONTH'),
+      ]) {
+        expect(await runShell(script, { cwd }), script).not.to.match(/urn:rooftally:problem|"REFUSED"/);
+        await untilIdle(store);
+      }
+    } finally {
+      rmSync(cwd, { recursive: true });
+    }
+    const { items } = await get(`/differences?billYearMonth=${thisMonth}&status=MATCHED`);
+    expect(items).to.have.length(2);
+    expect((await get('/today')).month).to.equal(addMonths(thisMonth, -1));
+    await assertNoFindings(store);
   });
 });

@@ -16,6 +16,7 @@ import { type LoadedExample, loadExample } from '../../examples/demo/load-exampl
 import { writeDemoState } from '../../examples/demo/state-file.ts';
 import { CLUSTER_SCENE } from '../../examples/demo/world.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
+import { shanghaiMonth } from '../../src/domain/month.ts';
 import { areWorkersBusy } from '../../src/store/tasks/busy-workers.ts';
 import { LOOPBACK } from '../events/receiver.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
@@ -174,7 +175,7 @@ describe('the examples in the documents', () => {
   it('ING-7 the demo accepts the request bodies that the partners’ pages show', async () => {
     const shown = ['docs/partners/push.md', 'docs/partners/files.md']
       .flatMap(blocksOf)
-      .map(({ text }) => text);
+      .map(({ text }) => text.replaceAll('$DEMO_MONTH', shanghaiMonth(Date.now())));
     for (const [begin, type] of [
       [/^\{\s*"stations"/, 'application/json'],
       [/^\{"partnerStationNo"/, 'application/x-ndjson'],

@@ -1,6 +1,6 @@
 /** The invented company of the demo: its partners, roofs and leases, and the files that they make. */
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
-import { addMonths, earlierMonth, monthsUpTo } from '../../../src/domain/month.ts';
+import { addMonths, monthsUpTo } from '../../../src/domain/month.ts';
 import { passesLuhn } from '../../../src/domain/payees/account-checks.ts';
 import { type PlanRow, rentOfMonth } from '../../../src/domain/rent-plans/rent-plan.ts';
 import { JIANGSU } from '../../generator/counties.ts';
@@ -62,10 +62,6 @@ export const CASES = {
   isNew: ROOFS[99]!,
 };
 
-/** The manual's examples push these roofs from August 2026 on, whichever month it is. */
-const IN_MANUAL = ['QG371425-0001', 'QG371721-0003', 'QG131126-0005', 'QG371721-0018', 'QG371522-0052'];
-const FIRST_MONTH_OF_MANUAL = '2026-08';
-
 function leaseOf(roof: Roof, firstMonth: string): PlanRow {
   return {
     firstDay: roof === CASES.isNew ? `${firstMonth}-16` : `${roof.activeFromMonth}-01`,
@@ -88,11 +84,10 @@ export function ledgerFile(firstMonth: string): string {
     `${headings} 起租日期 到期日期 组件块数 单价 收款户名 银行卡号 开户行`.split(' '),
     ...ROOFS.map((roof) => {
       const { firstDay, lastDay, panels, price } = leaseOf(roof, firstMonth);
-      const isInManual = IN_MANUAL.includes(roof.partnerStationNo);
       return [
         ...[roof.platformStationNo, roof.platformStationId, roof.platformStationName, roof.householdName],
         ...[roof.partner.company.name, roof.partner.orgCode, roof.partnerStationNo, roof.partnerStationId],
-        isInManual ? earlierMonth(firstMonth, FIRST_MONTH_OF_MANUAL) : firstMonth,
+        firstMonth,
         ...[firstDay, lastDay, panels, price, roof.householdName, roof.card, BANK_NAME],
       ];
     }),
