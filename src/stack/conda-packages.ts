@@ -26,6 +26,8 @@ const PROGRESS_LENGTH_MAX = 60;
 const COMPLETE = '.complete';
 
 const CONDA_FOLDER = 'conda-forge';
+/** For new data: a fixed series with long-term support. An older MySQL cannot open the data of a newer one. */
+export const CONDA_SERIES = '8.4';
 /** The quickest comes first. */
 export const CONDA_INSTALLERS = ['micromamba', 'mamba', 'conda'];
 
@@ -44,19 +46,19 @@ export interface CondaSource extends CondaPackages {
   database: 'mysql';
 }
 
-export function condaSource(installer: string): CondaSource {
+/** @param version of MySQL, as conda writes it */
+export function condaSource(installer: string, version = `=${CONDA_SERIES}`): CondaSource {
   return {
     name: CONDA_FOLDER,
     label: 'MySQL and Redis from conda-forge',
     database: 'mysql',
-    // A fixed series with long-term support: an older MySQL cannot open the data of a newer one.
-    packages: ['mysql-server=8.4', 'redis-server>=7'],
+    packages: [`mysql-server${version}`, 'redis-server>=7'],
     installer,
   };
 }
 
-export function hasCondaEnvironment(packagesFolder: string): boolean {
-  return existsSync(join(packagesFolder, CONDA_FOLDER, COMPLETE));
+export function hasCondaEnvironment(packagesFolder: string, name = CONDA_FOLDER): boolean {
+  return existsSync(join(packagesFolder, name, COMPLETE));
 }
 
 /** Returns the folder of the environment. Creates it first if necessary. */

@@ -21,6 +21,7 @@ import { findSeriesOfData } from './mysql-series.ts';
 import { pollUntil } from './poll.ts';
 import { type DatabaseFlavour, nameWithVersion } from './programs.ts';
 import { startRedis } from './redis.ts';
+import { sourcesForSeries } from './series-sources.ts';
 import type { Server } from './server.ts';
 import type { ServerSource } from './server-sources.ts';
 import type { Log } from './stack-error.ts';
@@ -144,12 +145,14 @@ async function startFirstPrograms(
   const flavour = options.flavour ?? flavourOfData;
   const opensMysqlData = flavour === 'mysql' && !options.fresh && options.databaseUrl === undefined;
   const ofData = opensMysqlData ? findSeriesOfData(join(workspace.folder, flavour)) : null;
+  const series = ofData === null ? undefined : { ofData, isUpgrade: options.upgradeMysql ?? false };
+  const usual = listSources(searchPath, packagesFolder);
   await locatePrograms({
     searchPath: withAdministrationFolders(searchPath),
     packagesFolder,
-    sources: options.sources ?? listSources(searchPath, packagesFolder),
+    sources: options.sources ?? (series ? sourcesForSeries(usual, series, packagesFolder) : usual),
     flavour,
-    series: ofData === null ? undefined : { ofData, isUpgrade: options.upgradeMysql ?? false },
+    series,
     needs: { database: options.databaseUrl === undefined, redis: options.redisUrl === undefined },
     start,
     hasData: flavourOfData !== null,

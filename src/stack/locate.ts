@@ -82,7 +82,7 @@ export function listSources(searchPath: string, packagesFolder: string): ServerS
 
 export function isDownloaded(source: ServerSource, packagesFolder: string): boolean {
   return 'installer' in source
-    ? hasCondaEnvironment(packagesFolder)
+    ? hasCondaEnvironment(packagesFolder, source.name)
     : existsSync(join(packagesFolder, source.name));
 }
 

@@ -7,7 +7,7 @@ import { compareVersions } from './programs.ts';
 import type { StackText } from './stack-error.ts';
 
 /** Later series open no data from before this one. */
-const REQUIRED_STEP = '9.7';
+export const REQUIRED_STEP = '9.7';
 
 export interface WantedSeries {
   readonly ofData: string;

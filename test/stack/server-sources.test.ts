@@ -1,13 +1,15 @@
 /** The choice of packages on systems that the tests do not run on. `micromamba` is a script that records its call. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import { condaSource } from '../../src/stack/conda-packages.ts';
+import { DEBIAN_SID } from '../../src/stack/debian-packages.ts';
 import { type LocateRequest, listSources, locatePrograms } from '../../src/stack/locate.ts';
 import { parseOperatingSystem } from '../../src/stack/operating-system.ts';
 import { pollUntil } from '../../src/stack/poll.ts';
+import { sourcesForSeries } from '../../src/stack/series-sources.ts';
 import { chooseSources } from '../../src/stack/server-sources.ts';
 import type { StackError } from '../../src/stack/stack-error.ts';
 import { controlSeconds } from './control-seconds.ts';
@@ -124,6 +126,33 @@ describe('stack: sources of the servers', () => {
     );
     rmSync(join(folder, 'micromamba'));
     expect(await locate({ sources: listSources('', folder) })).to.deep.equal(found);
+  });
+
+  for (const [ofData, isUpgrade, asked, given] of [
+    ['9.7', false, '=9.7', '9.7'],
+    ['8.4', true, '=9.7', '9.7'],
+    ['9.7', true, '>=9.8', '26.7'],
+  ] as const)
+    it(`BAK-8 to ${isUpgrade ? 'upgrade' : 'open'} data of ${ofData}, conda is asked for ${asked}, and later starts find both versions`, async () => {
+      await locate(plantMicromamba());
+      const { sources } = plantMicromamba(`printf '#!/bin/sh\\necho Ver ${given}.1' > mysqld`);
+      const versionFor = async (series: { ofData: string; isUpgrade: boolean }) =>
+        (await locate({ series, sources: sourcesForSeries(sources, series, folder) })).database?.version;
+      expect(await versionFor({ ofData, isUpgrade })).to.equal(`${given}.1`);
+      expect(readFileSync(join(folder, 'calls'), 'utf8')).to.contain(` mysql-server${asked} `);
+      rmSync(join(folder, 'micromamba'));
+      expect(await versionFor({ ofData: given, isUpgrade: false })).to.equal(`${given}.1`);
+      expect(await versionFor({ ofData: '8.4', isUpgrade: false })).to.equal('8.4.2');
+    });
+
+  it('BAK-8 only an upgrade downloads from Debian sid again, after it has tried the finished downloads', () => {
+    const namesFor = (isUpgrade: boolean) =>
+      sourcesForSeries([DEBIAN_SID], { ofData: '8.4', isUpgrade }, folder).map(({ name }) => name);
+    expect(namesFor(true)).to.deep.equal(['debian-sid']);
+    const finished = ['debian-sid', 'debian-sid-mysql-2020-01-01'];
+    for (const name of [...finished, 'debian-sid-mysql-2020-01-02.unfinished']) mkdirSync(join(folder, name));
+    expect(namesFor(false)).to.deep.equal(finished);
+    expect(namesFor(true).join()).to.match(new RegExp(`^${finished},debian-sid-mysql-[\\d-]+$`));
   });
 
   for (const name of ['micromamba', 'mamba', 'conda'])
