@@ -76,7 +76,7 @@ describe('bank: the reconciliation', () => {
     // Until a clerk has confirmed the file, its answer does not count for other files.
     expect((await uploadUnusual('Lin')).questions[0]!.answer).to.equal(null);
     // The cashier's second upload of the same file takes its place.
-    await office.imports.settle(await upload(ofOrder, resultFile([transfers[1]!])));
+    const replaced = await office.imports.settle(await upload(ofOrder, resultFile([transfers[1]!])));
     for (const [one, who] of [
       [transfers[1]!, 'Xu'],
       [transfers[1]!, 'Lin'],
@@ -88,7 +88,17 @@ describe('bank: the reconciliation', () => {
       expect(codeOf(await office.post('Xu', path, { reason: undefined })), path).to.equal('ROLE_MISSING');
     for (const kind of ['bank-lines', 'earlier-payments', 'payees', 'stations'])
       expect(codeOf(await upload(`kind=${kind}`, 'a,b')), kind).to.equal('ROLE_MISSING');
+    for (const who of ['Xu', 'Lin'] as const) await office.post(who, `${own}/decline`, { reason: undefined });
     await office.imports.settle(await office.post('Xu', `${own}/checks`, { reason: undefined }));
+    const auditOf = async (action: string) =>
+      (await office.get(`/operations?action=${action}`)).items.map(
+        ({ actor, target }) => `${actor} ${target}`,
+      );
+    const entriesOf = (...ids: string[]) => ids.map((id) => `Xu ${id}`);
+    expect(await auditOf('IMPORT_HAND_OVER')).to.deep.equal(
+      entriesOf(answeredId, files[1]!.id, replaced.id, answeredId),
+    );
+    expect(await auditOf('IMPORT_DECLINE')).to.deep.equal(entriesOf(answeredId, replaced.id));
     const countWaiting = async () =>
       (await office.get('/inbox')).lines.find(({ code }) => code === 'RESULTS_HANDED_OVER')?.count;
     expect([await countWaiting(), (await books.company.paid()).flat().join('')]).to.deep.equal([2, '000000']);

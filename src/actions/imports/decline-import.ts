@@ -4,6 +4,7 @@ import { listHandedOver } from '../../store/imports/import-lists.ts';
 import { lockImport, recordChoices, type StoredImport } from '../../store/imports/imports.ts';
 import { reopenReplaced, settleAllOf } from '../../store/imports/waiting-differences.ts';
 import type { Store } from '../../store/store.ts';
+import { auditHandOver } from './audit-hand-over.ts';
 import { noSuchImport, startedAlready } from './refusals.ts';
 
 /** @throws RefusedError */
@@ -16,6 +17,8 @@ export async function declineImport(store: Store, importId: string, actor: strin
     await recordChoices(tx, importId, { ...choices, declinedBy: actor });
     await reopenReplaced(tx, importId);
     await settleAllOf(tx, importId);
+    if (choices.isHandedOver && choices.declinedBy === undefined)
+      await auditHandOver(tx, 'IMPORT_DECLINE', stored, actor);
   });
 }
 

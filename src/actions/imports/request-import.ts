@@ -29,6 +29,7 @@ import type { Store } from '../../store/store.ts';
 import { findTaskByCode } from '../../store/tasks/tasks.ts';
 import { resumeIfStopped } from '../../store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { auditHandOver } from './audit-hand-over.ts';
 import type { Importer } from './import-kind.ts';
 import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT, requireFile } from './import-table.ts';
 import { KINDS } from './kinds.ts';
@@ -50,12 +51,14 @@ const HEADING_LENGTH_MAX = 190;
 /**
  * Asks a worker to check the file. A check that is still running ends without a result.
  * @param choices headings that it leaves out keep their assignment, and statements their value
+ * @param actor who asks for the check; default: the uploader
  * @throws RefusedError
  */
 export async function requestCheck(
   store: Store,
   importId: string,
   choices: Partial<ImportChoices> = {},
+  actor?: string,
 ): Promise<void> {
   await store.transaction('request import check', async (tx) => {
     const stored = await lockImport(tx, importId);
@@ -67,6 +70,10 @@ export async function requestCheck(
     const checkNo = stored.checkNo + 1;
     await beginCheck(tx, importId, checkNo, await mergeChoices(tx, stored, choices));
     await acceptImportTask(tx, checkTaskOf(importId, checkNo), { importId, checkNo });
+    // A new check also returns a withdrawn file to the clerks' inbox.
+    const isReturned = stored.choices?.isHandedOver && stored.choices.declinedBy !== undefined;
+    if (choices.isHandedOver || isReturned)
+      await auditHandOver(tx, 'IMPORT_HAND_OVER', stored, actor ?? stored.createdBy);
   });
 }
 

@@ -173,7 +173,7 @@ const checkImport = command('POST /imports/{id}/checks', {
       checkRole(call.request, 'clerk');
     // Only the upload chooses the mode (IMP-36).
     const { REVIEW: _, ...given } = answers ?? {};
-    await requestCheck(store, id, {
+    const choices = {
       assignments: Object.fromEntries(
         columns.map(({ heading, name, years }) => [
           heading,
@@ -188,7 +188,8 @@ const checkImport = command('POST /imports/{id}/checks', {
         ...(batchNo === undefined ? {} : { batchNo }),
         ...(because === undefined ? {} : { resultsConfirmedBecause: because ?? undefined }),
       },
-    });
+    };
+    await requestCheck(store, id, choices, call.operator.name);
     return importView(store, await getImport(store, id), call);
   },
 });

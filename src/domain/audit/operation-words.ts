@@ -43,6 +43,8 @@ const WORDS = {
   HOUSEHOLD_EVENT_REJECT: { en: 'Reject a household event', zh: '驳回农户变动' },
   HOUSEHOLD_EVENT_REVEAL: { en: 'Show the whole number of a new card', zh: '查看新卡的完整账号' },
   HOUSEHOLD_EVENT_WITHDRAW: { en: 'Withdraw a household event', zh: '撤销农户变动' },
+  IMPORT_HAND_OVER: { en: 'Upload bank results for confirmation', zh: '上传回盘待财务确认' },
+  IMPORT_DECLINE: { en: 'Withdraw or decline uploaded bank results', zh: '撤回或退回上传的回盘' },
   IMPORT_FILE_DOWNLOAD: { en: 'Download an uploaded file', zh: '下载上传的文件' },
   IMPORT_UNDO: { en: 'Undo an import', zh: '撤销导入' },
   PARTNER_BILL_WITHDRAW: { en: 'Withdraw a partner’s bill', zh: '撤销合作方账单' },
