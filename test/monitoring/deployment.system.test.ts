@@ -318,6 +318,19 @@ describe('deployment of the monitoring', () => {
       }
     });
 
+    it('MON-6 a single bar has its name, yuan are not abbreviated, and only times are shown in seconds', () => {
+      for (const panel of Object.values(dashboards).flatMap(({ panels = [] }) => panels)) {
+        if (!('targets' in panel)) continue;
+        const shown = panel.fieldConfig!.defaults;
+        if (panel.type === 'bargauge')
+          expect(JSON.stringify(panel.fieldConfig), panel.title).to.contain('displayName');
+        for (const { expr } of panel.targets as unknown as { expr: string }[]) {
+          if (expr.includes('_yuan')) expect(shown, expr).to.include({ unit: 'locale', decimals: 2 });
+          if (shown.unit === 's') expect(expr).to.contain('_seconds');
+        }
+      }
+    });
+
     it('MON-6 each panel has a query, whose series are those that its legend names', () => {
       for (const panel of Object.values(dashboards).flatMap(({ panels = [] }) => panels)) {
         if (panel.type === 'row') continue;

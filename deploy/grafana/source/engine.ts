@@ -35,12 +35,13 @@ export const engine = dashboard({
           queries: [['sort_desc(max by (partner) (rooftally_partner_waiting_tasks))', '{{partner}}']],
         }),
         linesPanel({
-          title: 'Paused partners, and the waiting time of their oldest task',
+          title: 'Paused partners',
+          queries: [['max(rooftally_partners_paused)', 'partners']],
+        }),
+        linesPanel({
+          title: 'Waiting time of the oldest task of a paused partner',
           unit: 's',
-          queries: [
-            ['max by (stage) (rooftally_paused_partner_oldest_waiting_seconds)', '{{stage}}'],
-            ['max(rooftally_partners_paused)', 'paused partners (number)'],
-          ],
+          queries: [['max by (stage) (rooftally_paused_partner_oldest_waiting_seconds)', '{{stage}}']],
         }),
       ],
     },

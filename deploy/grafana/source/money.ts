@@ -10,9 +10,7 @@ import { RECEIVED_PART_WORDS } from '../../../src/domain/ledger/bill-words.ts';
 import { STAGE_WORDS } from '../../../src/domain/tasks/task-words.ts';
 import type { Words } from '../../../src/domain/words.ts';
 import type { PushResult } from '../../../src/telemetry/metrics/pushes.ts';
-import { barsPanel, dashboard, linesPanel, numberPanel } from './panels.ts';
-
-const YUAN = 'currency:¥';
+import { barsPanel, dashboard, linesPanel, numberPanel, YUAN } from './panels.ts';
 
 const RECEIPT_WORDS: Words<'accepted' | 'refused'> = {
   accepted: { en: 'Accepted', zh: '已接收' },

@@ -37,7 +37,7 @@ export type Query = readonly [expression: string, legend?: string];
 export interface PanelOptions {
   readonly title: string;
   readonly description?: string;
-  /** A unit of Grafana, such as `s`, `bytes` or `currency:¥`. Default: a plain number. */
+  /** A unit of Grafana, such as `s`, `bytes` or `YUAN`. Default: a plain number. */
   readonly unit?: string;
   readonly queries: readonly Query[];
   /** Words for series whose legend is a code. */
@@ -52,6 +52,8 @@ export interface Section {
 }
 
 const DATASOURCE = { type: 'prometheus', uid: '$datasource' };
+/** Grafana's currency units abbreviate, as in ¥1.23M. This unit shows all digits, and the title names the currency. */
+export const YUAN = 'locale';
 const TAG = 'rooftally';
 const HEIGHT = 8;
 const NUMBER_HEIGHT = 4;
@@ -67,11 +69,12 @@ const withCommonOptions = <Builder extends Panel>(
   height: number,
 ) => {
   builder
-    .title(options.title)
+    .title(options.unit === YUAN ? `${options.title} (¥)` : options.title)
     .datasource(DATASOURCE)
     .unit(options.unit ?? 'short')
     .span(width)
     .height(height);
+  if (options.unit === YUAN) builder.decimals(2);
   if (options.description !== undefined) builder.description(options.description);
   for (const [code, words] of Object.entries(options.words ?? {}))
     builder.overrideByName(code, [{ id: 'displayName', value: inBothLanguages(words) }]);
@@ -144,6 +147,11 @@ export function barsPanel(options: PanelOptions): Panel {
     .orientation(VizOrientation.Horizontal)
     .colorScheme(oneColor('blue'))
     .reduceOptions(new ReduceDataOptionsBuilder().calcs(['lastNotNull']));
+  // Grafana hides the name of a single bar, unless it has a display name. `words` sets one for each bar.
+  if (options.words === undefined) {
+    const [, legend = ''] = options.queries[0]!;
+    builder.displayName(legend.replace(/\{\{(\w+)\}\}/g, (_, label) => `\${__field.labels.${label}}`));
+  }
   for (const query of targetsOf(options)) builder.withTarget(query.instant());
   return builder;
 }
