@@ -103,4 +103,11 @@ describe('architecture: the sources of the console', () => {
       /dayjs\(\)(?!\.tz)|new Date\(\)|\.toLocale(Date|Time)String|\.get(FullYear|Month|Date)\(/;
     expect(sources.filter(({ text }) => browserTime.test(text)).map(({ file }) => file)).to.deep.equal([]);
   });
+
+  it('the console and the sign-in pages use no colour function that Chrome 109 lacks', () => {
+    const files = globSync(['**/*.{css,tsx}', '../../src/control/**/*.ts'], { cwd: FOLDER });
+    const newer = /\b(color-mix|light-dark|oklch|oklab)\(/;
+    expect(files).to.include('../../src/control/sign-in/page.ts');
+    expect(files.filter((file) => newer.test(readFileSync(join(FOLDER, file), 'utf8')))).to.deep.equal([]);
+  });
 });

@@ -92,7 +92,7 @@ p { margin: 0 0 1.2rem; color: var(--mutedText); }
 label { display: block; font-size: .875rem; font-weight: 600; margin: 1rem 0 .35rem; }
 label small { font-weight: 400; color: var(--mutedText); }
 input { width: 100%; font: inherit; color: inherit; background: var(--field); border: 1px solid var(--border); border-radius: 10px; padding: .65rem .8rem; }
-input:focus-visible, button:focus-visible { outline: 3px solid color-mix(in srgb, var(--accent) 45%, transparent); outline-offset: 1px; border-color: var(--accent); }
+input:focus-visible, button:focus-visible { outline: 2px solid var(--accent); outline-offset: 1px; border-color: var(--accent); }
 button, .button { width: 100%; margin-top: 1.5rem; font: inherit; font-weight: 650; color: var(--accentText); background: var(--accent); border: 0; border-radius: 10px;
   padding: .75rem; cursor: pointer; }
 button:hover, .button:hover { filter: brightness(1.07); }
