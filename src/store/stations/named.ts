@@ -64,7 +64,7 @@ const PUSHED_NAME = sql`(SELECT ${account.householdName} FROM ${account.by('uk_p
 export type NamedMapping = Omit<RowOf<typeof MAPPING>, 'partnerName'> & { readonly partnerName: string };
 const MAPPING = sql`${pick(mapping, 'partnerOrgId', 'platformStationId', 'activeFromMonth', 'activeToMonth')},
   ${pick(mapping, 'projectCompanyId', 'projectCompanyName', 'partnerStationNo', 'absentMonths', 'paymentCycle')},
-  ${mapping.id.as('stationId')}, ${partnerName}, ${partnerCycle},
+  ${pick(mapping, 'openingBalance')}, ${mapping.id.as('stationId')}, ${partnerName}, ${partnerCycle},
   ${householdOf(mapping, { householdName: PUSHED_NAME }, mappedStation.householdName)} ${AS.textOrNull('householdName')},
   ${mappedStation.stationNo.as('platformStationNo')}, ${mappedStation.name.as('platformStationName')}`;
 

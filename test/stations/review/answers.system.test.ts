@@ -60,6 +60,24 @@ describe('stations: the answers of a ledger’s review', () => {
     await books.expectSettled(ended);
   });
 
+  it('CHG-12 changes a first month, a payment cycle or an opening balance only after an answer', async () => {
+    const terms = { 生效月份: '2024-01', 付款周期: 'LAST_MONTH', 期初余额: '10' };
+    const rows = [roofOf('AF1', '敖一'), roofOf('AF2', '敖二')].map((row) => ({ ...row, ...terms }));
+    const books = await office.begin(rows);
+    await books.expectSettled(rows);
+    for (const [code, cell] of [
+      ['OTHER_FIRST_MONTH', { 生效月份: '2024-03' }],
+      ['OTHER_CYCLE', { 付款周期: 'LAST_YEAR' }],
+      ['OTHER_OPENING_BALANCE', { 期初余额: '500' }],
+    ] as const) {
+      for (const row of rows) Object.assign(row, cell);
+      expect(await office.endsOf(await books.check(rows))).to.deep.equal([code, code]);
+      const done = await books.run(rows, { [`AF1 ${code}`]: 'take', [`AF2 ${code}`]: 'outdated' });
+      expect(await office.endsOf(done)).to.deep.equal(['CHANGED', 'UNCHANGED']);
+    }
+    await books.expectSettled(rows);
+  });
+
   it('CHG-1 only warns another request, and writes its corrections', async () => {
     const rows = [1, 2, 3, 4].map((no) => roofOf(`B${no}`, `白${no}`));
     const books = await office.begin(rows);

@@ -32,8 +32,8 @@ import {
   type RowDecision,
   writtenCardOf,
 } from './compared-row.ts';
-import { reviewLastMonths } from './last-months.ts';
 import { reviewLeases } from './leases.ts';
+import { reviewMappingTerms } from './mapping-terms.ts';
 import { refuseTwoOwners, reviewOwners } from './owners.ts';
 import { changesOfEvent } from './row-events.ts';
 
@@ -83,7 +83,7 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
     await reviewCards(review, known);
     await reviewCompanies(review, known);
     if (!review.isInteractive) continue;
-    await reviewLastMonths(review, known);
+    await reviewMappingTerms(review, known);
     await reviewLeases(review, table.layout, sound);
     for (const { row, decision } of rows) {
       const refusal = decision.refusal ?? refusalOfDoubts(decision.doubts);

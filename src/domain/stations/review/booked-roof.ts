@@ -3,6 +3,7 @@ import type { Happening } from '../../household-events/household-event.ts';
 import type { Difference } from '../../imports/difference.ts';
 import type { Doubt } from '../../imports/doubt.ts';
 import type { Question } from '../../imports/question.ts';
+import type { PaymentCycle } from '../../ledger/payment-terms.ts';
 import type { Version } from '../../payees/judge-entry.ts';
 import type { Text } from '../../text.ts';
 import type { Periods } from '../edit-periods.ts';
@@ -14,7 +15,11 @@ export interface BookedMapping {
   readonly partnerOrgId: string;
   readonly partnerStationNo: string;
   readonly projectCompanyName: string;
+  readonly activeFromMonth: string;
   readonly activeToMonth: string | null;
+  readonly paymentCycle: PaymentCycle | null;
+  readonly partnerCycle: PaymentCycle | null;
+  readonly openingBalance: string;
   readonly companies: Periods;
 }
 

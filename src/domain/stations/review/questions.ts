@@ -69,6 +69,33 @@ export const OTHER_LAST_MONTH: Question = {
   options: [option('take', 'Use the file’s last month', '以文件中的失效月份为准'), OUT_OF_DATE],
 };
 
+export const OTHER_FIRST_MONTH: Question = {
+  code: 'OTHER_FIRST_MONTH',
+  text: {
+    en: 'The file has another month under “Active from”. Is it the roof’s first month with this partner?',
+    zh: '文件中的生效月份与系统不同，它是该电站在此合作方的第一个账期吗？',
+  },
+  options: [option('take', 'Use the file’s first month', '以文件中的生效月份为准'), OUT_OF_DATE],
+};
+
+export const OTHER_CYCLE: Question = {
+  code: 'OTHER_CYCLE',
+  text: {
+    en: 'The file has another payment cycle. Which cycle is right?',
+    zh: '文件中的付款周期与系统不同，以哪个为准？',
+  },
+  options: [option('take', 'Use the file’s payment cycle', '以文件中的付款周期为准'), OUT_OF_DATE],
+};
+
+export const OTHER_OPENING_BALANCE: Question = {
+  code: 'OTHER_OPENING_BALANCE',
+  text: {
+    en: 'The file has another opening balance. Which amount is right?',
+    zh: '文件中的期初余额与系统不同，以哪个为准？',
+  },
+  options: [option('take', 'Use the file’s opening balance', '以文件中的期初余额为准'), OUT_OF_DATE],
+};
+
 export const OTHER_COMPANY: Question = {
   code: 'OTHER_COMPANY',
   text: {
