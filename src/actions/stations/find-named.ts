@@ -83,6 +83,26 @@ export async function findStations(db: Db, rows: readonly NamingCells[]): Promis
 }
 
 /**
+ * Reads something about the stations of a ledger's rows. The id alone decides, because its row may change the number.
+ * @returns for each row; undefined for a station that does not exist
+ */
+export async function readForRows<Reader extends Db, Value>(
+  db: Reader,
+  rows: readonly NamingCells[],
+  listByStation: (db: Reader, ids: readonly string[]) => Promise<ReadonlyMap<string, Value>>,
+): Promise<(Value | undefined)[]> {
+  if (rows.length === 0) return [];
+  const stations = await findStations(
+    db,
+    rows.map(({ platformStationId, platformStationNo = null }) =>
+      platformStationId == null ? { platformStationNo } : { platformStationId },
+    ),
+  );
+  const values = await listByStation(db, distinct(stations.map(({ found }) => found?.id)));
+  return stations.map(({ found }) => values.get(found?.id ?? ''));
+}
+
+/**
  * Finds mappings by our station or by the partner's station number. If a row has both, they must agree.
  *
  * If neither the upload nor the row names a partner, the mapping that covers the row's month is taken. A named

@@ -35,12 +35,13 @@ import {
   OWNER_CHANGED,
   undoEvents,
 } from './review/row-events.ts';
-import { checkWithDetails, writeWithDetails } from './station-row-details.ts';
+import { checkWithDetails } from './station-row-details.ts';
 import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './station-row-payees.ts';
 import { checkWithPlans, readStationTable } from './station-row-plans.ts';
 import { inRounds, STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 import { keepingRoofs, type RoofChange } from './station-states.ts';
 import { undoRoofs } from './undo-stations.ts';
+import { writeWithDetails } from './write-row-details.ts';
 
 type Ends = Map<StationRowRequest, RowEnd>;
 

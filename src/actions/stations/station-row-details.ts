@@ -1,13 +1,12 @@
-/** The register's cells in a row of a ledger. A cell that cannot be stored is reported, and never refuses its row (REG-3). */
+/** Checks the register's cells in a row of a ledger. A cell that cannot be stored is reported, and never refuses its row (REG-3). */
 
-import { isReview, joinTexts } from '../../domain/imports/doubt.ts';
+import { joinTexts } from '../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import {
   byField,
   DETAILS_LEFT_OUT,
   type DetailChanges,
   FIELD_NAMES,
-  isOwnerField,
   maskDetail,
   PUBLIC_FIELDS,
   REGISTER_FIELDS,
@@ -28,18 +27,10 @@ import type { TableLayout, TableRow } from '../../files/table.ts';
 import { listedRows, quoted } from '../../files/table-refusals.ts';
 import { listRegisters } from '../../store/register/registers.ts';
 import type { Store } from '../../store/store.ts';
-import type { Transaction } from '../../store/transaction.ts';
-import type { CheckedRow, ImportContext, RowEnd } from '../imports/import-kind.ts';
+import type { CheckedRow, ImportContext } from '../imports/import-kind.ts';
 import { openCells, type RowDetails, sealCells } from '../register/sealed-cells.ts';
-import { keepDetailChanges } from '../register/undo-details.ts';
-import {
-  type DetailEdit,
-  findUnavailableFields,
-  keepNumbersAfterRename,
-  writeDetails,
-} from '../register/write-details.ts';
-import { findStations } from './find-named.ts';
-import { authorOf } from './mapping-rows.ts';
+import { findUnavailableFields } from '../register/write-details.ts';
+import { readForRows } from './find-named.ts';
 import type { RowDecision } from './review/compared-row.ts';
 import type { StationColumn, StationRowRequest } from './station-rows.ts';
 
@@ -63,9 +54,10 @@ export async function* checkWithDetails(
     const own = group.filter(
       ({ row, verdict }) => verdict.outcome !== 'REFUSED' && (hasDetails(row) || eventOf(row)),
     );
-    const registers = await findRegisters(
+    const registers = await readForRows(
       store,
       own.map(({ row }) => row.cells),
+      listRegisters,
     );
     const verdicts = new Map<Checked, Checked['verdict']>();
     for (const [at, one] of own.entries()) {
@@ -111,25 +103,6 @@ async function chooseFields(
     });
   }
   return filled.filter((field) => !skipped.includes(field));
-}
-
-/** A row with an id may give its station another number. @returns undefined for a station that does not exist */
-async function findRegisters(
-  db: Store | Transaction,
-  names: readonly Record<'platformStationId' | 'platformStationNo', string | null>[],
-): Promise<(Register | undefined)[]> {
-  if (names.length === 0) return [];
-  const stations = await findStations(
-    db,
-    names.map(({ platformStationId, platformStationNo }) =>
-      platformStationId === null ? { platformStationNo } : { platformStationId },
-    ),
-  );
-  const registers = await listRegisters(
-    db,
-    stations.flatMap(({ found }) => found?.id ?? []),
-  );
-  return stations.map(({ found }) => registers.get(found?.id ?? ''));
 }
 
 function addDetails(
@@ -188,7 +161,11 @@ function listFaultsOfEvent(store: Store, register: Register, row: TableRow): Tex
   return judgeCells(register, owner, openCells(store.secretKeys, event.numbers)).faults;
 }
 
-function judgeCells(register: Register, owner: Person, cells: DetailChanges) {
+export function judgeCells(
+  register: Register,
+  owner: Person,
+  cells: DetailChanges,
+): { readonly values: DetailChanges; readonly faults: Text[] } {
   const values: DetailChanges = {};
   const faults: Text[] = [];
   for (const field of REGISTER_FIELDS) {
@@ -200,85 +177,6 @@ function judgeCells(register: Register, owner: Person, cells: DetailChanges) {
   return { values, faults };
 }
 
-function noteOf(faults: readonly Text[]): { readonly note: RowRefusal } | undefined {
+export function noteOf(faults: readonly Text[]): { readonly note: RowRefusal } | undefined {
   return faults.length === 0 ? undefined : { note: { code: DETAILS_LEFT_OUT, message: joinTexts(faults) } };
-}
-
-/** Writes the details after the rest of their rows. The caller holds the guards of the existing stations. */
-export async function writeWithDetails(
-  tx: Transaction,
-  context: ImportContext,
-  rows: readonly StationRowRequest[],
-  writeRest: () => Promise<RowEnd[]>,
-): Promise<RowEnd[]> {
-  const author = { ...authorOf(context), importId: context.importId };
-  // In a review, a name changes only after a clerk has called it a spelling correction.
-  const reviewed = isReview(context.statements.answers) ? rows : [];
-  const before = await listRegisters(
-    tx,
-    reviewed.flatMap(({ named }) => named.platformStationId ?? []),
-  );
-  const ends = await writeRest();
-  const owners = [...before.values()].map((one) => ({
-    ...presentOwnerOf(one),
-    platformStationId: one.platformStationId,
-  }));
-  await keepNumbersAfterRename(tx, owners, author);
-
-  const own = rows.flatMap(({ named, details }, at) => {
-    const end = ends[at]!;
-    return details === undefined || end.outcome === 'REFUSED' ? [] : { named, details, end, at };
-  });
-  const registers = await findRegisters(
-    tx,
-    own.map(({ named }) => named),
-  );
-  const edits = own.flatMap(({ named, details, end, at }, position) => {
-    const register = registers[position];
-    if (register === undefined) return [];
-    const { faults, ...edit } = judgeAgain(tx, register, details);
-    const isChanged = Object.keys(edit.values).length > 0;
-    ends[at] = {
-      ...noteOf(faults),
-      ...end,
-      ...(isChanged && end.outcome === 'UNCHANGED' && { outcome: 'CHANGED' }),
-    };
-    return isChanged ? { ...edit, isNew: named.platformStationId === null } : [];
-  });
-  await writeDetails(tx, edits, 'IMPORT', author);
-  // The details of a new station are withdrawn with it.
-  await keepDetailChanges(
-    tx,
-    context.importId,
-    edits.filter(({ isNew }) => !isNew),
-  );
-  return ends;
-}
-
-const CHANGED_SINCE: Text = {
-  en: 'is left out, because the value or the owner has changed since the check. Upload the file again',
-  zh: '未导入：该项内容或户主在检查之后已有更改。请重新上传文件',
-};
-
-function judgeAgain(
-  tx: Transaction,
-  register: Register,
-  details: RowDetails,
-): DetailEdit & { readonly faults: Text[] } {
-  const named = findOwnerNamed(register, details.ownerName);
-  const owner = named ?? presentOwnerOf(register);
-  const cells = { ...details.place, ...openCells(tx.secretKeys, details) };
-  const edited = register.versions.slice(details.seenVersions).filter(({ source }) => source === 'EDIT');
-  const stale = REGISTER_FIELDS.filter(
-    (field) =>
-      cells[field] != null &&
-      ((isOwnerField(field) && named === undefined) || edited.some((one) => one.field === field)),
-  );
-  const { values, faults } = judgeCells(register, owner, { ...cells, ...byField(stale, () => null) });
-  return {
-    register,
-    owner,
-    values,
-    faults: [...details.faults, ...faults, ...stale.map((field) => sentenceOf(field, CHANGED_SINCE))],
-  };
 }

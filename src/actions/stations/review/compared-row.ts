@@ -14,7 +14,7 @@ import type { Store } from '../../../store/store.ts';
 import type { ImportContext } from '../../imports/import-kind.ts';
 import type { RowPayee } from '../../payees/payee-rows.ts';
 import type { FilePlan } from '../../rent-plans/import/rent-plan-rows.ts';
-import { findStations } from '../find-named.ts';
+import { readForRows } from '../find-named.ts';
 import type { StationRow } from '../station-rows.ts';
 import type { RowEvent, SeenOwner } from './row-events.ts';
 
@@ -57,15 +57,7 @@ export async function findBookedRoofs(
   store: Store,
   rows: readonly TableRow['cells'][],
 ): Promise<(BookedRoof | null)[]> {
-  if (rows.length === 0) return [];
-  const stations = await findStations(
-    store,
-    rows.map(({ platformStationId, platformStationNo = null }) =>
-      platformStationId == null ? { platformStationNo } : { platformStationId },
-    ),
-  );
-  const roofs = await listBookedRoofs(store, [...new Set(stations.flatMap(({ found }) => found?.id ?? []))]);
-  return stations.map(({ found }) => roofs.get(found?.id ?? '') ?? null);
+  return (await readForRows(store, rows, listBookedRoofs)).map((roof) => roof ?? null);
 }
 
 export function writtenCardOf({ secretKeys }: Store, payee: RowPayee): WrittenCard {
