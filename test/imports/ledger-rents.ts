@@ -1,4 +1,4 @@
-/** What the writers of the files in `ledgers/stations/` meant. */
+/** The correct rents of the files in `ledgers/stations/`. */
 
 /** Our rent by station and month; null for no bill. */
 export const RENTS: Record<string, Record<string, Record<string, string | null>>> = {

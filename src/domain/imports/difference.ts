@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Text } from '../text.ts';
 import type { Question, QuestionOption } from './question.ts';
 
-/** What one option means for one difference. Months and dates have the form that the option takes. */
+/** The effect and limits of one option for one difference. Months and dates have the form that the option takes. */
 export interface OptionDetails {
   readonly effect?: string | null | undefined;
   readonly suggested?: string | undefined;
