@@ -240,6 +240,32 @@ describe('imports: differences and their answers', () => {
     expect(await waitingIn(first, later)).to.deep.equal([2, 0]);
   });
 
+  it('AUD-8 the approver must look again if the roof is sold after the submit', async () => {
+    const { partnerOrgId } = office;
+    await office.bill(AUGUST);
+    const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, {
+      partnerOrgId,
+      months: [AUGUST],
+    });
+    await world.settle(partnerOrgId);
+    Object.assign(KINDS, { stations: realKind });
+    await office.run('stations', '电站编号,户主姓名,变更起始账期', `W#1,买方,${AUGUST}`);
+    const path = `/payment-orders/${orderId}` as const;
+    const approval = {
+      paymentOrderVersionId,
+      eventId: orderId,
+      result: 'APPROVED',
+      confirmed: { factCount: 0, reasons: [] },
+    };
+    expect((await world.plane.ask('POST', `${path}/audit-results`, approval)).status).to.equal(409);
+    expect((await world.plane.ask('GET', path)).body.concerns!.reasons).to.deep.equal([
+      { reason: 'OWNER_IN_DOUBT', bills: 1, amount: '100.00' },
+    ]);
+    expect((await world.plane.ask('GET', `${path}/bills`)).text).to.contain(
+      'The order pays 户主1, but this month',
+    );
+  });
+
   it('IMP-33 the approver is warned of an unanswered change of owner, which an API client need not name', async () => {
     const { partnerOrgId } = office;
     await office.bill(AUGUST);
@@ -252,7 +278,7 @@ describe('imports: differences and their answers', () => {
     const { concerns } = (await world.plane.ask('GET', `/payment-orders/${orderId}`)).body;
     expect(concerns!.reasons).to.deep.equal([{ reason: 'OWNER_IN_DOUBT', bills: 1, amount: '100.00' }]);
     expect((await world.plane.ask('GET', `/payment-orders/${orderId}/bills`)).text).to.contain(
-      'The books have 户主2; the uploaded ledger has 乙',
+      'The books had 户主2; the uploaded ledger has 乙',
     );
     const confirmed = { factCount: concerns!.factCount, reasons: [] };
     await post(world, `/payment-orders/${orderId}/audit-results`, {

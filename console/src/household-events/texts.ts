@@ -47,8 +47,8 @@ export const householdEvents = (t: Say, language: Language) => ({
     paidTooMuch: t('Paid too much', '多付'),
   },
   inOrder: t(
-    'A payment list that is made already does not change, so check whether the bank has paid it.',
-    '已生成的付款清单不会改变，请确认银行是否已付款。',
+    'A payment order keeps its recipients. If it has not gone to the bank, revise it or exclude the bill. Otherwise check whether the bank has paid it.',
+    '付款单的收款人不会随之改变。如尚未送银行，请修改付款单或排除该账单；如已送银行，请确认银行是否已付款。',
   ),
   orderedForSeller: (amount: string) =>
     t(

@@ -44,7 +44,7 @@ import {
 } from '../../../store/payments/audit/standings.ts';
 import { HELD_PAYEE, UNCONFIRMED_ACCOUNTS } from '../../../store/payments/audit/unconfirmed-accounts.ts';
 import { listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
-import { UNREVIEWED_OWNER } from '../../../store/payments/audit/unreviewed-owners.ts';
+import { SOLD_SINCE_SUBMIT, UNREVIEWED_OWNER } from '../../../store/payments/audit/unreviewed-owners.ts';
 import type { BillToList } from '../../../store/payments/lists/payment-list-lines.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
@@ -142,7 +142,7 @@ async function findNewConcerns(
     [[HELD_PAYEE], asked.filter(({ payeeId }) => payeeId === null)],
     [[MISSING_DEDUCTIONS], asked.filter(isProposal)],
     // Lifting a stop lets an approved order go on (AUD-5), and a mere upload must not change one (IMP-33).
-    [[STOP_LIFTED, UNREVIEWED_OWNER], when === 'late' ? [] : bills],
+    [[STOP_LIFTED, UNREVIEWED_OWNER, SOLD_SINCE_SUBMIT], when === 'late' ? [] : bills],
   ];
   const found = await findHighRents(db, bills);
   for (const [finders, some] of searches)

@@ -47,8 +47,12 @@ export const CAUSE_WORDS = {
   },
   NAME: { en: 'Pays {now}; the last audited order paid {was}', zh: '付给 {now}，上次审核时为 {was}' },
   LEDGER_OWNER: {
-    en: 'The books have {was}; the uploaded ledger has {now}',
-    zh: '系统中为 {was}，上传的台账中为 {now}',
+    en: 'The books had {was}; the uploaded ledger has {now}',
+    zh: '系统中原为 {was}，上传的台账中为 {now}',
+  },
+  SOLD_SINCE_SUBMIT: {
+    en: 'The order pays {was}, but this month now belongs to another owner. Exclude the bill',
+    zh: '本单付给 {was}，但该账期现已归另一位户主，请排除该账单',
   },
   HELD_PAYEE: {
     en: 'The account of {subject}, ending in {now}, is held',

@@ -21,7 +21,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   EXCLUDED_BEFORE: { en: 'Excluded by an earlier audit', zh: '曾被审核人排除' },
   STOP_LIFTED: { en: 'Payment stop lifted', zh: '止付已解除' },
   OTHER_RECIPIENT: { en: 'Another name, or a held payee', zh: '户主姓名有变或收款账户已止付' },
-  OWNER_IN_DOUBT: { en: 'The ledger names another owner', zh: '台账中的户主变动尚未确认' },
+  OWNER_IN_DOUBT: { en: 'The rent may belong to another owner', zh: '租金可能归另一位户主' },
   SHARED_ACCOUNT: { en: 'Shared account', zh: '多个电站共用账户' },
   OTHER_HOLDER: { en: 'The holder is not the household', zh: '户名不是户主' },
   NEW_ACCOUNT: { en: 'New payee', zh: '新的收款账户' },
@@ -91,8 +91,8 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
     zh: '付款清单不含收款账户，仅凭姓名付款。请对照户主提供的资料。',
   },
   OWNER_IN_DOUBT: {
-    en: 'Nobody has said whether this is a misspelling, a sale or a death. The order pays the owner in the books. Check that the rent is theirs, or exclude the bill.',
-    zh: '尚未确认这是错别字、过户还是去世。本付款单仍付给系统中的户主，请确认租金归其所有，否则请排除该账单。',
+    en: 'The order still pays the owner it was submitted for, even if the change has been recorded since. Exclude the bill unless the rent belongs to that person.',
+    zh: '即使此后已登记户主变动，本付款单仍付给提交时的户主。除非租金确实归其所有，否则请排除该账单。',
   },
   SHARED_ACCOUNT: {
     en: 'Another station or a company has the same account. Check that the household has named it.',
