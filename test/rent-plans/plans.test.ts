@@ -147,10 +147,24 @@ describe('rent plans: entering, and the job', () => {
     const { text } = await desk.send('Lin', 'GET', `/platform-bills?partnerOrgId=${partnerOrgId}&format=csv`);
     await plan([monthly(120, `${NOW}-01`)]);
     const checked = await imports.check('kind=own-bills&answers=review', text);
-    expect(await files.codesOf(checked)).to.deep.equal(['PLAN_WAS_CHANGED', 'PLAN_WAS_CHANGED']);
+    expect(await files.codesOf(checked)).to.deep.equal(['EXPORT_MAY_BE_OLD', 'EXPORT_MAY_BE_OLD']);
     const rowsAfter = async (answer: string) =>
-      (await imports.checkAgain(checked.id, { answers: { PLAN_WAS_CHANGED: answer } })).rows;
+      (await imports.checkAgain(checked.id, { answers: { EXPORT_MAY_BE_OLD: answer } })).rows;
     expect(await rowsAfter('skip')).to.include({ UNCHANGED: 2 });
     expect(await rowsAfter('take')).to.include({ CHANGED: 1, CREATED: 1 });
+  });
+
+  it('PLN-9 an old export reverses the edit or deletion of a bill only after a question', async () => {
+    const { id, plan, files, change } = await addPlanner(desk);
+    const { partnerOrgId, imports } = files;
+    await plan([monthly(100)], ago(2));
+    const { text } = await desk.send('Lin', 'GET', `/platform-bills?partnerOrgId=${partnerOrgId}&format=csv`);
+    await files.start(await imports.check('kind=own-bills&answers=review', text.replace('100.00', '60.00')));
+    await change('POST', '/platform-bills', {
+      partnerOrgId,
+      deletions: [{ platformStationId: id, billYearMonth: ago(1) }],
+    });
+    const checked = await imports.check('kind=own-bills&answers=review', text);
+    expect(await files.codesOf(checked)).to.deep.equal(['EXPORT_MAY_BE_OLD', 'EXPORT_MAY_BE_OLD', null]);
   });
 });

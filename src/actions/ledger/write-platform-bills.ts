@@ -256,6 +256,12 @@ function stationsOf(written: readonly ToCompare[]): PlatformRequestedStation[] {
   );
 }
 
+export function auditTargetOf(
+  bill: Record<'partnerOrgId' | 'platformStationId' | 'billYearMonth', string>,
+): string {
+  return `${bill.partnerOrgId}:${bill.platformStationId}:${bill.billYearMonth}`;
+}
+
 async function audit(
   tx: Transaction,
   { partnerOrgId, actor, reason = null }: PlatformBillCommand,
@@ -274,7 +280,7 @@ async function audit(
     return {
       actor,
       action: `PLATFORM_BILL_${outcome}` as const,
-      target: `${partnerOrgId}:${requested.platformStationId}:${requested.billYearMonth}`,
+      target: auditTargetOf({ ...requested, partnerOrgId }),
       before: before === null || before.deleted === 1 ? null : amountsOf(before),
       after: { ...requested.amounts, verdictReset: verdicts.get(keyOf(requested)) ?? null },
       reason,

@@ -41,7 +41,7 @@ import {
   readPlatformBillState,
 } from '../ledger/platform-bill-state.ts';
 import { addConsequences } from '../ledger/row-consequences.ts';
-import { applyPlatformBills } from '../ledger/write-platform-bills.ts';
+import { applyPlatformBills, auditTargetOf } from '../ledger/write-platform-bills.ts';
 import { findMappings, refusalOf } from './find-named.ts';
 import { FirstRows, type ReadRow, readRow } from './mapping-rows.ts';
 import { COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
@@ -193,7 +193,14 @@ async function checkRows(
     states.set(partnerOrgId, await readPlatformBillState(db, { partnerOrgId, requests }, currentMonth));
   const inReview = isReview(answers);
   const stationIds = inReview ? keys.flatMap((key) => key?.platformStationId ?? []) : [];
-  const withChangedPlan = await listChangedTargets(db, 'PLATFORM_STATION_PLAN', stationIds);
+  const withChangedPlan = await listChangedTargets(db, ['PLATFORM_STATION_PLAN'], stationIds);
+  const isExport = inReview && deletedAt !== -1;
+  const targets = isExport ? keys.flatMap((key) => (key === null ? [] : auditTargetOf(key))) : [];
+  const editedBills = await listChangedTargets(
+    db,
+    ['PLATFORM_BILL_CHANGED', 'PLATFORM_BILL_DELETED'],
+    targets,
+  );
 
   return rows.map((read, at) => {
     const { row, cells, faults } = read;
@@ -237,7 +244,9 @@ async function checkRows(
     const note = followsPlan && { note: LEAVES_PLAN };
     const verdict = { ...shown, ...note, outcome: end.outcome, request, changes: changesOf(request) };
     const overridesPlan = state.factsOf(request).bill?.fromPlan && seen?.rent !== request.amounts.rent;
-    if (!overridesPlan || !withChangedPlan.has(key.platformStationId)) return { row, verdict };
+    const mayBeStale =
+      (overridesPlan && withChangedPlan.has(key.platformStationId)) || editedBills.has(auditTargetOf(key));
+    if (!mayBeStale) return { row, verdict };
     const { question } = MAY_BE_STALE;
     const answer = findAnswer(question, answers);
     if (answer === null) return { ...refuse([refusalOfDoubts([{ ...MAY_BE_STALE, answer }])!]), question };
@@ -307,17 +316,17 @@ const repeatedBill = (rowNo: number) =>
 
 const MAY_BE_STALE: Doubt = {
   question: {
-    code: 'PLAN_WAS_CHANGED',
+    code: 'EXPORT_MAY_BE_OLD',
     text: {
-      en: 'Shall the file replace bills whose rent plan has been changed? It may have been exported before that change.',
-      zh: '是否用文件替换租金计划更改过的账单？文件可能是在更改之前导出的。',
+      en: 'Shall the file replace bills that were changed in Rooftally, directly or through their rent plan? It may have been exported before that change.',
+      zh: '是否用文件替换已在系统中更改过（或租金计划更改过）的账单？文件可能是在更改之前导出的。',
     },
     options: [
-      option('skip', 'The file is out of date: keep the plans’ bills', '文件已过时，保留按计划生成的账单'),
+      option('skip', 'The file is out of date: keep the stored bills', '文件已过时，保留系统中的账单'),
       option('take', 'The file is right: replace them', '以文件为准，替换这些账单'),
     ],
   },
-  finding: { en: 'The rent differs from the present plan.', zh: '租金与现行计划不符。' },
+  finding: { en: 'The row differs from the stored bill.', zh: '此行与系统中的账单不符。' },
 };
 
 const LEAVES_PLAN = fault(

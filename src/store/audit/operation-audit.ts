@@ -72,13 +72,13 @@ export function listAccountChanges(
 /** The targets of which this action has replaced an earlier state. */
 export async function listChangedTargets(
   db: Db,
-  action: OperationAction,
+  actions: readonly OperationAction[],
   targets: readonly string[],
 ): Promise<Set<string>> {
   if (targets.length === 0) return new Set();
   const rows = await db.many(
     sql`SELECT DISTINCT ${pick(a, 'target')} FROM ${a.by('idx_audit_target')}
-      WHERE ${a.target} IN (${targets}) AND ${a.action} = ${action} AND ${a.beforeState} IS NOT NULL`,
+      WHERE ${a.target} IN (${targets}) AND ${a.action} IN (${actions}) AND ${a.beforeState} IS NOT NULL`,
   );
   return new Set(rows.map(({ target }) => target));
 }
