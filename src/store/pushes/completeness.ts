@@ -6,9 +6,10 @@ import { Place, WAITING_FOR_STATION } from '../../domain/pushes/place.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import { PartnerAccount, PartnerBill } from '../entities/income.ts';
+import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
+import { RentPlanTable } from '../entities/rent-plan.ts';
 import { isoInstant } from '../instant.ts';
 import { AS, alias, is, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
 import { isActiveIn } from '../stations/mapped-months.ts';
@@ -18,6 +19,9 @@ const bill = alias(PartnerBill, 'bill');
 const completion = alias(PushCompletion, 'done');
 const place = alias(PushedRowPlace, 'row_place');
 const pushMonth = alias(PushMonth, 'its_month');
+const plan = alias(RentPlanTable, 'ended_plan');
+const ownAccount = alias(PlatformAccount, 'ended_account');
+const ownBill = alias(PlatformBill, 'ended_bill');
 const mapping = alias(StationMappingTable, 'mapping');
 const openPushes = alias(OpenPush);
 const push = alias(Push, 'push');
@@ -102,8 +106,17 @@ export function expectedStations(
         LEFT JOIN unwritten ON ${unwritten.partnerOrgId} = ${mapping.partnerOrgId}
               AND ${unwritten.partnerStationNo} = ${mapping.partnerStationNo}
        WHERE ${ofPartner(mapping.partnerOrgId)} AND ${isActiveIn(mapping, sql`${month}`)}
+         AND (COALESCE(${bill.rent}, unwritten.rent) IS NOT NULL OR NOT ${isLeaseOverIn(month)})
          ${seeksMissing ? sql`AND NOT (${account.lastBillMonth} <=> ${month})` : sql``})`;
 }
+
+/** The plan has ended before the month, and nobody has entered our bill for it by hand. */
+const isLeaseOverIn = (month: string): Statement => sql`EXISTS (SELECT 1 FROM ${plan.by('PRIMARY')}
+  WHERE ${plan.platformStationId} = ${mapping.platformStationId} AND ${plan.lastDay} < ${`${month}-01`}
+    AND NOT EXISTS (SELECT 1 FROM ${ownAccount}
+      JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id} AND ${ownBill.billYearMonth} = ${month}
+      WHERE ${ownAccount.partnerOrgId} = ${mapping.partnerOrgId} AND ${ownAccount.smallStationId} = ${plan.platformStationId}
+        AND ${ownBill.delFlag} = 0))`;
 
 /** Pushes that are in progress or ended with exceptions. These are few among all pushes. */
 const mayBeUnwritten = (month: string): Statement => sql`
