@@ -16,6 +16,10 @@ async function kindOf(file: string | Buffer) {
 describe('imports: the kind of a file', () => {
   const CASES: [headings: string, kind: string | null, choices?: string[]][] = [
     ['电站编号,户主姓名,项目公司,合作方,合作方站号,生效月份,收款户名,收款账号,开户行', 'stations'],
+    [
+      '序号,电站编号,合作方站号,户主姓名,联系电话,身份证号,乡镇,村,项目公司,组件块数,租金单价(元/块/年),付款周期,起租日期,到期日期,银行卡号,开户行,备注,片区经理,屋顶朝向,押金',
+      'stations',
+    ],
     ['合作方站号,新站号,变更起始账期', 'mappings'],
     ['合作方站号,账期,交易金额,交易状态', 'results'],
     ['收款户名,收款账号,开户行,金额,交易状态', 'results'],

@@ -1,4 +1,6 @@
 /** Decides what a file contains, and whose it is. A doubt always leaves the choice to a person (IMP-20, IMP-21). */
+
+import { classOfColumn } from './harmless-words.ts';
 import type { ImportKindName } from './import.ts';
 
 /** How one kind would read the headings of a file. */
@@ -34,12 +36,14 @@ export function chooseKind(fits: readonly Fit[]): { kind: ImportKindName | null;
     .sort((one, other) => other.read.length - one.read.length);
   const choices = [...new Set(left.flatMap(({ kind }) => (BILL_KINDS.includes(kind) ? BILL_KINDS : kind)))];
   const [best] = left;
+  const mayMatter = (heading: string) => best!.read.includes(heading) || classOfColumn(heading) === 'unknown';
   const isCertain =
     choices.length === 1 &&
     // A list of months and amounts may as well be bills, which would then never be paid.
     best!.kind !== 'earlier-payments' &&
     explains(best!) &&
-    best!.read.length >= Math.max(READ_MIN, telling.length > 0 ? 0 : best!.headings.length * SHARE_MIN) &&
+    best!.read.length >=
+      Math.max(READ_MIN, telling.length > 0 ? 0 : best!.headings.filter(mayMatter).length * SHARE_MIN) &&
     plausible.every(({ read }) => read.length <= best!.read.length + 1);
   return { kind: isCertain ? best!.kind : null, choices };
 }
