@@ -25,6 +25,8 @@ const BILLS = sizeOf({ short: 6_000, full: 500_000 });
  * more rows for each row that is shown.
  */
 const READS_MAX = 8_000 + BILLS * 1.2;
+/** The ledger's export has no pages: it is one file with all roofs. */
+const LEDGER_READS_PER_ROOF = 30;
 
 const PAGE_MS_MAX = 1_000;
 /** A page that is followed by another must be full. */
@@ -132,7 +134,7 @@ describe('control: lists of a large company', function () {
         const { ms, reads, isList } = await measure(`${path}?${query}`);
         if (ms > longest.ms) longest = { ms, query };
         if (
-          reads > READS_MAX ||
+          reads > (path === '/household-ledger' ? world.stations * LEDGER_READS_PER_ROOF : READS_MAX) ||
           (FULL_RUN && (isList || ['/today', '/inbox'].includes(path)) && ms >= PAGE_MS_MAX)
         )
           slow.push(`${query}: ${reads} rows, ${Math.round(ms)} ms`);
