@@ -156,7 +156,9 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
         (one) => one.name === null && one.samples.some((text) => value.test(text)),
       );
       // An addition in brackets may change the meaning, as in 合同期(月). So may a second end beside the first.
-      const headings = fitting.map((one) => one.heading).filter((one) => !/[(（](?!年[)）])/.test(one));
+      const headings = fitting
+        .map((one) => one.heading)
+        .filter((one) => !/\((?!年\))/.test(normaliseHeading(one)));
       const [heading, rival] = matching(pattern, headings);
       const isTaken = name === 'lastDay' || name === 'term' ? has('lastDay') || has('term') : has(name);
       if (heading !== undefined && rival === undefined && !isTaken) meanings.set(heading, name);

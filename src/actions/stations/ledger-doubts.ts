@@ -148,7 +148,7 @@ export const unreadTerms: DoubtFinder = async (_store, _partnerOrgId, table, ans
 /** More numbers of another kind are a habit of the company, and no stray rows. */
 const ODD_NUMBERS_MAX = 20;
 
-export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
+export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table, answers) => {
   const odd = new Set<string>();
   let usualCount = 0;
   for await (const rows of table.rows())
@@ -169,7 +169,7 @@ export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
     question: askAboutNumbers(hints.length > 0 ? 'UNUSUAL_NUMBER' : 'ODD_NUMBER', unusual),
     formerQuestion: question,
     finding,
-    isMild: true,
+    isMild: !isReview(answers),
   };
   return async (rows) =>
     rows.map(({ cells: { platformStationNo: stationNo } }) =>
@@ -201,7 +201,7 @@ export const unknownCycles: DoubtFinder = async (_store, _partnerOrgId, { layout
   });
   // Under 付款周期（预付）, 季付 has another meaning, and so needs its own answer.
   const [qualifier = ''] =
-    (isReview(answers) && /[(（](?![必选]填).+/.exec(columns[at]?.heading ?? '')) || [];
+    (isReview(answers) && /[(（[［【](?![必选]填).+/.exec(columns[at]?.heading ?? '')) || [];
   const cellsOf = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
   return async (rows) =>
     rows.map(({ cells: { paymentCycle: word } }) =>

@@ -11,13 +11,13 @@ import type { Store } from '../../store/store.ts';
 import type { DoubtFinder } from '../imports/import-kind.ts';
 import type { LeaseLayout } from '../rent-plans/import/lease-table.ts';
 import { findStoredPlans } from '../rent-plans/import/stored-plans.ts';
-import { endWordOf, findItems, placeOf, TITLE } from './unexplained-items.ts';
+import { endWordOf, findItems, placeOf, SHOWN_IN, TITLE } from './unexplained-items.ts';
 
 const NAMED_MAX = 8;
 
 const OPTIONS = [
   option('take', 'No, or the row already has the change: import', '不影响，或本行已相应修改：照常导入'),
-  option('skip', 'Yes: leave these rows out', '有影响，不导入这些行'),
+  option('skip', 'Yes, and the row lacks the change: leave it out', '有影响且本行尚未修改：不导入'),
 ];
 const WITHOUT_CARD = option(
   'without-card',
@@ -67,7 +67,7 @@ async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: 
 
 /** A value may be private, so only a known word of it is quoted (SEC-2). */
 function nameOf({ heading, value }: QuestionItem): string {
-  const word = endWordOf('', value?.split(' + ')[0] ?? '');
+  const word = endWordOf('', value?.split(SHOWN_IN)[0] ?? '');
   return word === undefined ? shortened(heading) : `${shortened(heading)}: ${word}`;
 }
 

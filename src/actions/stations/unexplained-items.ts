@@ -5,7 +5,13 @@ import { classOfColumn, isHarmlessRemark, isHarmlessTitle } from '../../domain/i
 import { isUnread } from '../../domain/imports/presets.ts';
 import type { Answers, QuestionItem } from '../../domain/imports/question.ts';
 import { itemOf } from '../../domain/imports/question-items.ts';
-import { findEnd, findTerm, hasStopBesideValue, speaksOfNewOwner } from '../../domain/imports/remarks.ts';
+import {
+  findEnd,
+  findTerm,
+  hasRemarkBesideName,
+  hasStopBesideValue,
+  speaksOfNewOwner,
+} from '../../domain/imports/remarks.ts';
 import { maskPersonalNumbers } from '../../domain/masked.ts';
 import { maskDetail } from '../../domain/register/fields.ts';
 import { detailsOf } from '../../domain/register/versions.ts';
@@ -21,6 +27,9 @@ const STATUS_WORDS_MAX = 8;
 const NOT_ENDED = /^(否|未(解约|终止|退租|拆除))$/;
 /** Notes and end dates are asked about as remarks, and words in an account number refuse their row. */
 const NOT_SEARCHED: readonly string[] = ['note', 'endedOn', 'accountNo'];
+const PERSON_COLUMNS: readonly string[] = ['householdName', 'holder'];
+/** Follows a remark whose row has the change already, before the heading of that cell. */
+export const SHOWN_IN = ' (本行已更新 / updated in the row: ';
 /** Stands in for the heading of a text outside the table. */
 export const TITLE = '标题或附注 / Title or note';
 
@@ -89,12 +98,14 @@ export async function findItems(
       // 已回购 beside a last day, or 已过户 beside a new name, has another answer than the remark alone.
       const shownIn = hasNewOwner && speaksOfNewOwner(cell) ? ownerHeading : hasLastDay && endHeading;
       if (shownIn && isOwnItem && answers[item.code] !== 'take')
-        return isStored ? [] : shared(heading, `${cell} + ${shownIn}`);
+        return isStored ? [] : shared(heading, `${cell}${SHOWN_IN}${shownIn})`);
       return isStored && (answers[item.code] || 'take') === 'take' ? [] : item;
     });
   const itemsOfReadCells = ({ written }: TableRow) =>
-    read.flatMap(([at, { heading }]) =>
-      written[at] != null && hasStopBesideValue(written[at])
+    read.flatMap(([at, { heading, name }]) =>
+      written[at] != null &&
+      (hasStopBesideValue(written[at]) ||
+        (PERSON_COLUMNS.includes(name!) && hasRemarkBesideName(written[at])))
         ? shared(heading, maskPersonalNumbers(written[at]))
         : [],
     );

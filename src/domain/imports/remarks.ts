@@ -75,11 +75,17 @@ function findWordOfEnd(of: keyof typeof ENDS, heading: string, cell: string): En
 
 const STOPS = `${ENDS.lease.source}|${ENDS.account.source}|回购|买断|过户|转让|出售`;
 const STOP_BESIDE_VALUE = new RegExp(
-  `已经?(${STOPS}|[故卖售拆])|(${STOPS})([)），,]|$)|[停止勿][付发]|暂停|[去过离]世|[死身][亡故]`,
+  `已经?(${STOPS}|[故卖售拆])|(${STOPS})([)），,]|$)|([停止勿缓]|不再?支?)[付发]|暂[停缓不]|[去过离]世|[死身][亡故]`,
 );
 
 /** Clerks write a status into any cell, as in HT-009（已解约）. The place 拆迁安置小区 has none. */
 export const hasStopBesideValue = (cell: string): boolean => STOP_BESIDE_VALUE.test(cell);
+
+/** Villages tell namesakes apart as 张三（大） or 张三（二组）. Any other addition may say who is paid. */
+export const hasRemarkBesideName = (name: string): boolean =>
+  /[([【](?!([大小老东西南北前后男女甲乙A-Z]|[0-9一二三四五六七八九十]+[组队]?)[)\]】]$)[^)\]】]+[)\]】]?$/.test(
+    name.normalize('NFKC'),
+  );
 
 export const speaksOfNewOwner = (cell: string): boolean =>
   /过户|转让|[售卖]|[去过离]世|死亡|[已身病]故|继承/.test(cell);
