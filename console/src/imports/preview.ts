@@ -35,7 +35,9 @@ export const repeatsOf = ({ kind, rows, startedBy, pendingRows, questions }: Imp
     ? questions.reduce((left, one) => left - (one.answer === 'skip' ? (one.rows ?? 0) : 0), rows.UNCHANGED)
     : 0;
 
-export const groupsOf = ({ review }: Import) => review?.groups ?? [];
+/** Sorted, because a new check may find the groups in another order. */
+export const groupsOf = ({ review }: Import) =>
+  [...(review?.groups ?? [])].sort((one, other) => one.code.localeCompare(other.code));
 
 export const hasOpenDifferences = (one: Import) => groupsOf(one).some(({ unanswered }) => unanswered > 0);
 

@@ -230,6 +230,7 @@ export const imports = (t: Say, language: Language) => ({
   unbookedAmount: t('Amount not booked', '未入账的金额'),
   atBank: t('At the bank', '银行处理中'),
   notReached: t('Not reached', '未导入'),
+  notImported: t('Not imported', '暂不导入'),
   refusedOrAtBank: t('Refused or at the bank', '拒绝或银行处理中'),
   rowsAtBank: (rows: string) => t(`${counted(rows, 'row')} at the bank`, `${rows} 行银行处理中`),
   repeats: (rows: string) =>

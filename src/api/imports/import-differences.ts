@@ -29,7 +29,9 @@ const importDifference = namedSchema(
     field: text,
     before: text.nullable().meta({ description: 'In the books. Private values are masked.' }),
     after: text.nullable().meta({ description: 'In the file.' }),
-    effect: money.nullable().meta({ description: 'The money that depends on the answer.' }),
+    effect: money.nullable().meta({
+      description: 'The effect of the given answer; before an answer, the money that depends on it.',
+    }),
     finding: text,
     options: z.array(
       questionOption.extend({

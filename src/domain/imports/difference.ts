@@ -26,6 +26,8 @@ export interface Difference {
   readonly exactValue?: string | undefined;
   /** The yuan that depend on the answer. */
   readonly effect?: string | null | undefined;
+  /** The effect of the option that takes a month or date. */
+  readonly effectOn?: (when: string) => string;
   /** By the value of the option. */
   readonly options?: Readonly<Record<string, OptionDetails>>;
 }
@@ -80,4 +82,16 @@ export function readChoice(
 
 export function choiceText({ answer, when }: Choice): string {
   return when === undefined ? answer : `${answer}:${when}`;
+}
+
+/** The effect of the answer, or without one the yuan that depend on it. */
+export function effectOfChoice(
+  { effect, effectOn, options }: Difference,
+  choice: Choice | null,
+): string | null {
+  if (effect == null || choice === null) return effect ?? null;
+  if (choice.answer === OUT_OF_DATE.value) return '0.00';
+  return choice.when !== undefined && effectOn
+    ? effectOn(choice.when)
+    : (options?.[choice.answer]?.effect ?? effect);
 }

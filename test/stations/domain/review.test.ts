@@ -26,6 +26,14 @@ describe('stations: a lease that differs from the books', () => {
   const PLAIN = '2022-05 36 2047-05';
   const RAISED = '2022-05 36 2026-12 39 2047-05';
   const STEPPED = '2022-05 36 2032-05 30 2047-05';
+
+  it('CHG-5 says that a ledger with one price would remove a future step', () => {
+    const findingOf = (stored: string) =>
+      compareLeases(STATION, leasesOf(rowsOf(stored), rowsOf('2022-05 44 2047-05')))[0]!.finding.en;
+    expect(findingOf(STEPPED)).to.include('lacks the stored step of 2032-05-01');
+    expect(findingOf(RAISED)).not.to.include('step');
+  });
+
   // The books, the file, the questions with their effects, and the plan if the file is right (default: the file's).
   for (const [what, stored, written, asked, result = written] of [
     ['the same lease', STEPPED, STEPPED, ''],

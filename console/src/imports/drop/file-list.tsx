@@ -202,7 +202,9 @@ function Sums({ all }: { all: readonly Import[] }) {
     const parts = [
       words.extent(some.length, formats.count(count(rowsToWrite))),
       amounts.length === 0 ? [] : `${imports.kinds[kind].amount} ${formats.money(moneyText(sumOf(amounts)))}`,
-      refused === 0 ? [] : `${imports.refusedOrAtBank} ${formats.count(refused)}`,
+      refused === 0
+        ? []
+        : `${kind === 'results' ? imports.refusedOrAtBank : imports.notImported} ${formats.count(refused)}`,
     ];
     return (
       <div key={kind}>

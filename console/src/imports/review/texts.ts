@@ -43,7 +43,7 @@ export const review = (t: Say) => ({
       `Not imported: ${counted(rows, 'row')}. Rows that only lack an answer wait under “Today”, and need no new upload.`,
       `有 ${rows} 行暂不导入。其中只差回答的行会留在待办中，无需重新上传。`,
     ),
-  nothingToAsk: t('No open questions. Show how the file is read', '没有待回答的问题，查看读取设置'),
+  nothingToAsk: t('Show how the file is read', '查看文件的读取设置'),
   continue: t('Answer now', '继续回答'),
   uploadAgain: t('The file was removed. Upload the ledger again.', '文件已删除，请重新上传台账。'),
   continues: t(

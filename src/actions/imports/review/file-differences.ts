@@ -5,13 +5,14 @@ import {
   ABSENT_ROW_NO,
   choiceText,
   type Difference,
+  effectOfChoice,
   OUT_OF_DATE,
   readChoice,
 } from '../../../domain/imports/difference.ts';
 import type { AnsweredDoubt, AskedQuestion, Doubt } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { itemCodeOf } from '../../../domain/imports/question-items.ts';
-import { maskCardNumbers } from '../../../domain/masked.ts';
+import { maskCardNumbers, maskPersonalNumbers } from '../../../domain/masked.ts';
 import { amount, moneyText } from '../../../domain/money.ts';
 import { sha256Hex } from '../../../domain/sha256.ts';
 import { sameText, type Text } from '../../../domain/text.ts';
@@ -62,16 +63,10 @@ export class FileDifferences {
     const { code, valueDigest, choice, isRemembered } = this.#decide(question, difference);
     if (this.#codes.has(code)) return;
     this.#codes.add(code);
-    const {
-      stationId,
-      stationNo,
-      householdName,
-      field,
-      before,
-      after,
-      effect = null,
-      options = {},
-    } = difference;
+    const { stationId, stationNo, householdName, field, before, after, options = {} } = difference;
+    const effect = effectOfChoice(difference, choice);
+    // People type card and ID numbers into any cell, and phone numbers beside a name (SEC-2).
+    const mask = field === 'householdName' ? maskPersonalNumbers : maskCardNumbers;
     const line = {
       lineNo: this.#codes.size,
       code,
@@ -83,9 +78,9 @@ export class FileDifferences {
       valueDigest,
       shown: {
         householdName: householdName && maskCardNumbers(householdName),
-        before: before === null ? null : masked(before),
-        after: after === null ? null : masked(after),
-        finding: masked(finding),
+        before: before === null ? null : masked(before, mask),
+        after: after === null ? null : masked(after, mask),
+        finding: masked(finding, mask),
         effect,
         options,
       },
@@ -141,8 +136,7 @@ function keyOf({ platformStationId, stationNo, field }: Subject): string {
   return `${field} ${platformStationId ?? `no. ${stationNo}`}`;
 }
 
-/** People type card and ID numbers into any cell, also beside a name (SEC-2). */
-function masked(value: Text | string): Text {
+function masked(value: Text | string, mask: (text: string) => string): Text {
   const { en, zh } = typeof value === 'string' ? sameText(value) : value;
-  return { en: maskCardNumbers(en), zh: maskCardNumbers(zh) };
+  return { en: mask(en), zh: mask(zh) };
 }

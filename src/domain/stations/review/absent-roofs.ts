@@ -2,7 +2,7 @@
 import { MISSING_ROOF } from '../../imports/difference.ts';
 import type { Doubt } from '../../imports/doubt.ts';
 import { maskCardNumbers } from '../../masked.ts';
-import { addMonths, daysOf } from '../../month.ts';
+import { addDays, addMonths, daysOf } from '../../month.ts';
 import { isRespelling } from '../../register/versions.ts';
 import {
   type PlanRow,
@@ -14,8 +14,12 @@ import {
 import type { Text } from '../../text.ts';
 import { type BookedRoof, doubtAbout, type NamedStation } from './booked-roof.ts';
 import { isNewNumber, type WrittenCard } from './cards.ts';
-import { addedRentOf, isSameLease } from './leases.ts';
+import { addedRentOf, endingOn, isSameLease } from './leases.ts';
 import { NEW_NUMBER, ROOF_MISSING } from './questions.ts';
+
+/** A start or a panel count that differs by so little may have been corrected. */
+const CORRECTED_DAYS_MAX = 31;
+const CORRECTED_PANELS_MAX = 2;
 
 interface NewRoof {
   readonly name: string;
@@ -48,8 +52,13 @@ export function resemblanceOf(
   if (isSameLease({ stored, written, currentMonth })) return marks + 3;
   const now = written[0]!;
   const hasSameSize = (was: PlanRow) =>
-    (now.panels !== null && now.panels === was.panels) || yearlyRentOf(was).equals(yearlyRentOf(now));
-  const agreeing = Number(stored.rows[0]!.firstDay === now.firstDay) + Number(stored.rows.some(hasSameSize));
+    (now.panels !== null &&
+      was.panels !== null &&
+      Math.abs(now.panels - was.panels) <= CORRECTED_PANELS_MAX) ||
+    yearlyRentOf(was).equals(yearlyRentOf(now));
+  const [first, second] = [stored.rows[0]!.firstDay, now.firstDay].sort();
+  const agreeing =
+    Number(second! <= addDays(first!, CORRECTED_DAYS_MAX)) + Number(stored.rows.some(hasSameSize));
   return agreeing > 0 && agreeing + marks > 1 ? agreeing + marks : 0;
 }
 
@@ -107,7 +116,8 @@ export function findMissingRoofs<Roof extends RunningRoof>(
   return [...new Set(missing.map(({ id }) => id))];
 }
 
-export function doubtOfMissing(station: NamedStation, { rows }: RentPlan, currentMonth: string): Doubt {
+export function doubtOfMissing(station: NamedStation, plan: RentPlan, currentMonth: string): Doubt {
+  const { rows } = plan;
   const effect = rentOfMonth(rows, currentMonth) ?? '0.00';
   const finding = {
     en: `The roof is not in the file. Its rent goes on until the lease is ended, with ${effect} yuan in ${currentMonth}.`,
@@ -118,6 +128,7 @@ export function doubtOfMissing(station: NamedStation, { rows }: RentPlan, curren
     before: rows.map(rowText).join('; '),
     after: null,
     effect,
+    effectOn: (lastDay) => addedRentOf(plan, endingOn(rows, lastDay), currentMonth),
     options: { end: { earliest: rows[0]!.firstDay, latest: lastNoticeDayOf(currentMonth) } },
   });
 }

@@ -1,6 +1,6 @@
 /** Compares a file's lease with the stored plan, and makes the plan that the answers ask for (CHG-5, CHG-6). */
 import { OUT_OF_DATE } from '../../imports/difference.ts';
-import type { AnsweredDoubt, Doubt } from '../../imports/doubt.ts';
+import { type AnsweredDoubt, type Doubt, joinTexts } from '../../imports/doubt.ts';
 import { amount, moneyText } from '../../money.ts';
 import { addDays, addMonths, daysOf } from '../../month.ts';
 import { NO_END } from '../../rent-plans/lease.ts';
@@ -231,11 +231,34 @@ function doubtsOfTerm(station: NamedStation, leases: Leases, term: Term): Doubt[
     zh: `月租金由 ${monthly(was)} 元变为 ${monthly(now)} 元。如为更正，则自 ${day} 起适用，${zh}`,
   };
   const latest = earlier(end, horizonOf(leases));
+  const lostStep = stored.rows.find(
+    (row, at) =>
+      at > 0 &&
+      row.firstDay > later(day, latest) &&
+      row.firstDay <= end &&
+      !haveSameTerms(row, stored.rows[at - 1], term) &&
+      !hasStepOn(written, row.firstDay),
+  );
+  const warnings =
+    lostStep === undefined
+      ? []
+      : [
+          {
+            en: `The file lacks the stored step of ${lostStep.firstDay}, so a correction or a change removes that step. To keep it, edit the rent plan on the household’s page instead.`,
+            zh: `文件中没有系统里 ${lostStep.firstDay} 起的那一档，更正或变更都会去掉该档。如需保留，请改在农户页面修改租金计划。`,
+          },
+        ];
   return [
-    doubtAbout(station, OTHER_TERMS, finding, {
+    doubtAbout(station, OTHER_TERMS, joinTexts([finding, ...warnings]), {
       field,
       ...values,
       effect,
+      effectOn(when) {
+        const rows = applyLeaseAnswers(leases, [
+          { question: OTHER_TERMS, answer: 'from', when, difference: { field } },
+        ]);
+        return addedRentOf(stored, rows, leases.currentMonth);
+      },
       options: {
         correct: { effect },
         from: { earliest: startOf(written), latest, isUnavailable: day > latest },
