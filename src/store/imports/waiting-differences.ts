@@ -47,6 +47,10 @@ const BOOKS_DIGEST = sql`CASE
   WHEN ${is(d.field, 'accountNo')} THEN ${digestOf(LAST_CARD)}
   WHEN ${is(d.field, 'platformStationNo')} THEN ${digestOf(ofStation(station.stationNo))}
   WHEN ${is(d.field, [MISSING_ROOF, 'activeToMonth'])} THEN ${digestOf(sql`${ofPlan(plan.lastDay)}, ${ofMappings(mapping.activeToMonth)}`)}
+  WHEN ${is(d.field, 'activeFromMonth')} THEN ${digestOf(ofMappings(mapping.activeFromMonth))}
+  WHEN ${is(d.field, 'paymentCycle')} THEN ${digestOf(ofMappings(mapping.paymentCycle))}
+  WHEN ${is(d.field, 'openingBalance')} THEN ${digestOf(ofMappings(mapping.openingBalance))}
+  WHEN ${is(d.field, 'paidUntil')} THEN ${digestOf(ofPlan(plan.billFromMonth))}
   ELSE ${digestOf(ofPlan(plan.planRows))} END`;
 
 /** A condition on the table `ImportDifference` with the alias `import_diff`. */

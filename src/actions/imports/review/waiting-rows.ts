@@ -4,6 +4,7 @@ import { ABSENT_ROW_NO, MISSING_ROOF, WHOLE_ROW } from '../../../domain/imports/
 import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
 import type { ImportKindName } from '../../../domain/imports/import.ts';
 import { isPriceName } from '../../../domain/rent-plans/lease-columns.ts';
+import { TERM_FIELDS } from '../../../domain/stations/review/mapping-terms.ts';
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
 import { forgetExcusedRoofs, listExcusedRoofs } from '../../../store/imports/differences.ts';
@@ -24,7 +25,8 @@ const OWN_COLUMNS = [
   'projectCompanyName',
   'accountNo',
   'platformStationNo',
-  'activeToMonth',
+  'paidUntil',
+  ...TERM_FIELDS,
 ];
 
 export const stationNoOf = ({ cells }: TableRow): string | null =>
@@ -59,6 +61,9 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
     async save(tx, found) {
       // The same file has been searched for its missing roofs again.
       const isRepeated = (field: string) => field === MISSING_ROOF && stored.choices?.continues !== undefined;
+      const withUnreadEnds = await listImportsWithUnreadEnds(tx, stored.id, [...agreeing]);
+      for (const one of agreeing)
+        if (one.field === 'lastDay' && withUnreadEnds.has(one.importId)) agreeing.delete(one);
       const replaced = earlier.filter((one) => agreeing.has(one) || found.has(one) || isRepeated(one.field));
       await settleDifferences(tx, stored.id, replaced);
       await forgetExcusedRoofs(tx, returnedIds);
@@ -66,8 +71,23 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
   };
 }
 
+/** A file without the column "Ended on" does not take back an end date that an earlier file had there. */
+async function listImportsWithUnreadEnds(
+  db: Db,
+  laterId: string,
+  earlier: readonly { readonly importId: string }[],
+): Promise<Set<string>> {
+  const hasEnds = async (id: string) =>
+    (await findImport(db, id))?.layout?.columns.some(({ name }) => name === 'endedOn');
+  const ids = new Set<string>();
+  if (earlier.length === 0 || (await hasEnds(laterId))) return ids;
+  for (const id of new Set(earlier.map(({ importId }) => importId))) if (await hasEnds(id)) ids.add(id);
+  return ids;
+}
+
 function agreesIn(field: string, { row: { cells }, verdict }: CheckedRow<string, unknown>): boolean {
-  if (field === MISSING_ROOF) return true;
+  // A list of phone numbers does not say that a lease goes on.
+  if (field === MISSING_ROOF) return statesField(cells, field);
   // A row that has something to write waits until the later import has ended.
   if (field === WHOLE_ROW) return verdict.outcome === 'UNCHANGED';
   if (verdict.outcome === 'REFUSED' || verdict.note?.code === 'LEFT_OUT') return false;
@@ -75,7 +95,7 @@ function agreesIn(field: string, { row: { cells }, verdict }: CheckedRow<string,
 }
 
 /** A lease is compared with the books only if its row has a price. */
-export function statesField(cells: TableRow['cells'], field: string): boolean {
+function statesField(cells: TableRow['cells'], field: string): boolean {
   if (OWN_COLUMNS.includes(field)) return cells[field] != null;
   // The cell of a price step has its column's position after its name.
   return Object.entries(cells).some(
