@@ -31,6 +31,10 @@ export function maskCardNumbers(text: string): string {
 
 const MOBILE_NUMBER = /(?<![\dA-Za-z])(?:\+?86)?1[3-9]\d[ -]?\d{4}[ -]?\d{4}(?!\.?\d)/g;
 
+/** Also finds a mobile number that was read as an amount. */
+export const hasPhoneNumber = (text: string): boolean =>
+  text.replace(/\.0+$/, '').search(MOBILE_NUMBER) !== -1;
+
 /** Masks card, ID and mobile numbers. */
 export function maskPersonalNumbers(text: string): string {
   // The ID number of a foreign permanent resident begins with 9.

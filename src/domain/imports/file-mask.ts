@@ -13,6 +13,7 @@
  * | a code or number of a doubtful row, in a file with private columns | card and ID numbers; beside accounts, also 15 digits or more |
  */
 import {
+  hasPhoneNumber,
   maskCardNumbers,
   maskedValue,
   maskLongNumbers,
@@ -160,7 +161,8 @@ export class FileMask {
     if (column?.isReadByKind) return trust === 'sound' ? maskPersonalNumbers(value) : maskedValue(value);
     if (this.#hasDetails && trust !== 'sound' && column?.kind !== 'code') {
       if (!isText && PROSE.test(value)) return maskedValue(value);
-      if (maskPersonalNumbers(value) !== maskCardNumbers(value)) return maskedValue(value);
+      if (hasPhoneNumber(value) || maskPersonalNumbers(value) !== maskCardNumbers(value))
+        return maskedValue(value);
     }
     if (trust === 'shifted')
       return isText && this.hasPrivateColumns && position > this.#firstPrivate

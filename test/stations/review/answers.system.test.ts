@@ -344,14 +344,14 @@ describe('stations: the answers of a ledger’s review', () => {
     expect((await books.run(edited, outdated)).warnings.join()).to.include('The new card is not entered');
   });
 
-  it('CHG-2 refuses a sale in two rows before any question, with advice', async () => {
+  it('CHG-2 refuses a sale in two rows with advice, and lets the buyer wait in the inbox', async () => {
     const row = roofOf('V1', '万卖');
     const books = await office.begin([row]);
     const checked = await books.check([
       { ...row, 解约日期: END },
       roofOf('V1', '文买', { 起租日期: `${THIS_MONTH}-01` }),
     ]);
-    expect(await office.differencesOf(checked)).to.deep.equal([]);
+    expect((await office.differencesOf(checked)).map((one) => one.after)).to.deep.equal(['文买']);
     expect(await office.endsOf(checked)).to.deep.equal(['REPEATED_IN_FILE', 'REPEATED_IN_FILE']);
     expect((await office.imports.rowsOf(checked.id))[0]!.message).to.include('type the new owner over');
   });

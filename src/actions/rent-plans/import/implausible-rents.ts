@@ -1,13 +1,15 @@
 /** Asks about each rent that is far from the usual ones, and reads its row again in the answered unit (IMP-41). */
-import { option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import { isReview, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
+import { hasPhoneNumber } from '../../../domain/masked.ts';
 import { moneyText } from '../../../domain/money.ts';
 import type { Lease } from '../../../domain/rent-plans/lease.ts';
 import { countPanels, type LeaseColumn } from '../../../domain/rent-plans/lease-columns.ts';
 import type { RentUnit } from '../../../domain/rent-plans/lease-headings.ts';
 import { isImplausible } from '../../../domain/rent-plans/plausible-rent.ts';
 import { normalRows, type PlanRow, rowText, yearlyRentOf } from '../../../domain/rent-plans/rent-plan.ts';
+import { fault } from '../../../domain/stations/naming-faults.ts';
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
 import type { ImportContext, PlacedDoubt } from '../../imports/import-kind.ts';
@@ -39,17 +41,27 @@ const IMPLAUSIBLE_RENT: Question = {
   isRemembered: true,
 };
 
+const PHONE_AS_RENT = fault(
+  'INVALID_FIELD',
+  'The price or rent looks like a phone number. Move the number to its own column.',
+  '单价或租金像是电话号码。请把号码填到对应的列。',
+);
+
 const textOf = ({ rows }: Lease) => normalRows(rows).map(rowText).join('; ');
 
 /** A rent that the roof's stored plan has already is not asked about. */
 export async function readPlausibleLeases(
   db: Db,
-  { ask, partnerOrgId }: ImportContext,
+  { ask, partnerOrgId, statements }: ImportContext,
   rows: readonly TableRow[],
   columns: readonly LeaseColumn[],
   read: ReadLease,
 ): Promise<Map<TableRow, Lease | RowRefusal>> {
   const leases = new Map(rows.map((row) => [row, read(row)]));
+  // The question would show the number to everybody (CHG-15).
+  for (const [row, lease] of isReview(statements.answers) ? leases : [])
+    if ('rows' in lease && lease.rows.some(({ price }) => hasPhoneNumber(price)))
+      leases.set(row, PHONE_AS_RENT);
   const counts = columns.filter(
     ({ name, cell }, at) => name === 'panels' && at === columns.findIndex((one) => one.cell === cell),
   );

@@ -1,7 +1,7 @@
 /** A plan begins after the day up to which the ledger says that its rent is paid (IMP-39). */
 import { findAnswer, option } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
-import { addDays, addMonths, laterMonth } from '../../../domain/month.ts';
+import { addDays, addMonths, earlierMonth, laterMonth } from '../../../domain/month.ts';
 import { readDay } from '../../../domain/spellings.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
 import type { TableRow } from '../../../files/table.ts';
@@ -76,7 +76,11 @@ export async function beginAfterPaidDays(
         code: MONTH_IS_PARTLY_PAID.code,
         message: MONTH_IS_PARTLY_PAID.text,
       });
-    if (month < plan.billFromMonth && isNew && !isOver) inArrears.push(plan.first);
+    const booksBegin = earlierMonth(
+      stored.get(plan.first)?.billFromMonth ?? plan.billFromMonth,
+      plan.billFromMonth,
+    );
+    if ((isNew ? month : plan.unpaidFromMonth) < booksBegin && !isOver) inArrears.push(plan.first);
     plan.billFromMonth = laterMonth(plan.billFromMonth, plan.unpaidFromMonth);
   }
   show?.({ questions: isAsked ? [MONTH_IS_PARTLY_PAID] : [], warnings: warningOf(inArrears, ARREARS) });

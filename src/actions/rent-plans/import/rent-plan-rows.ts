@@ -109,7 +109,8 @@ export async function judgePlans(
   };
   const requests = [...existing].flatMap(([id, plan]) => {
     const { seen, after } = requestOf(id, plan);
-    return isDeepStrictEqual(seen, after) ? [] : { platformStationId: id, ...after };
+    const staysRemoved = seen === null && after.rows.length === 0;
+    return staysRemoved || isDeepStrictEqual(seen, after) ? [] : { platformStationId: id, ...after };
   });
   const previews = requests.length === 0 ? [] : await previewPlans(db, requests);
   return stations.map(({ plan, id, cycle = null }) => {

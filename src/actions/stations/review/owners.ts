@@ -77,7 +77,7 @@ export async function reviewOwners(
   }
 }
 
-/** No answer could be carried out for such rows, so they are refused before any question. */
+/** No answer could be carried out for such rows, so they are refused. */
 export function refuseTwoOwners(rows: readonly ComparedRow[]): void {
   for (const [roof, own] of Map.groupBy(rows, (one) => one.roof)) {
     const names = new Set(own.flatMap(({ cells }) => cells.householdName ?? []));

@@ -12,6 +12,7 @@ import { readCurrentMonth } from '../../../store/clock.ts';
 import type { Store } from '../../../store/store.ts';
 import type { CheckedRow, ImportContext } from '../../imports/import-kind.ts';
 import { readPayee } from '../../payees/payee-rows.ts';
+import { refusalOfPlan } from '../../rent-plans/import/rent-plan-rows.ts';
 import { cellFaultsOf, refusalOf } from '../find-named.ts';
 import { readRow } from '../mapping-rows.ts';
 import { mapRows } from '../station-row-payees.ts';
@@ -34,8 +35,10 @@ import {
 } from './compared-row.ts';
 import { reviewLeases } from './leases.ts';
 import { reviewMappingTerms } from './mapping-terms.ts';
+import { refuseMisplacedNumbers } from './misplaced-numbers.ts';
 import { refuseTwoOwners, reviewOwners } from './owners.ts';
 import { changesOfEvent } from './row-events.ts';
+import { reviewOwnersOfRefusedRows } from './withheld-owners.ts';
 
 type Checked = CheckedRow<StationColumn, StationRowRequest>;
 type DecidedRow = StationRow & { readonly decision?: RowDecision };
@@ -71,7 +74,11 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
   for await (const tableRows of table.rows()) {
     const rows = await findRoofs(review.store, table.layout, tableRows);
     await absent.reviewNumbers(rows);
-    if (review.isInteractive) refuseTwoOwners(rows);
+    if (review.isInteractive) {
+      refuseTwoOwners(rows);
+      refuseMisplacedNumbers(rows);
+      await reviewOwnersOfRefusedRows(review, rows.filter(isRefusedButReadable));
+    }
     // A price step has only its plan. Shifted cells say nothing, and may have a card number in any column (SEC-2).
     const sound = rows.filter(
       ({ row, decision }) =>
@@ -105,6 +112,13 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
     const { cells, movesFromMonth, plan = row.plan } = decision;
     return { ...row, decision, movesFromMonth, plan, cells: { ...row.cells, ...cells } };
   };
+}
+
+/** A refused lease adds one fault without a column. Any further such fault means that the cells have shifted. */
+function isRefusedButReadable({ row, decision }: ComparedRow): boolean {
+  const isLeaseRefused = row.plan !== undefined && refusalOfPlan(row.plan, row.rowNo) !== null;
+  const wholeRowFaults = row.faults.filter(({ column }) => column === null).length;
+  return (isLeaseRefused || decision.refusal !== undefined) && wholeRowFaults <= Number(isLeaseRefused);
 }
 
 async function findRoofs(

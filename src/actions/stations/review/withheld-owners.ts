@@ -1,16 +1,29 @@
-/** Compares the owners of the rows that another question holds back, so that a remark hides no change of owner (IMP-33). */
+/** Compares the owners of the rows that are held back or refused, so that a remark or a wrong cell hides no change of owner (IMP-33). */
 import { type Doubt, isReview, joinTexts } from '../../../domain/imports/doubt.ts';
 import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
 import { isNewNumber } from '../../../domain/stations/review/cards.ts';
 import { doubtOfOwner, identifyOwner } from '../../../domain/stations/review/owners.ts';
+import type { Text } from '../../../domain/text.ts';
 import { readCurrentMonth } from '../../../store/clock.ts';
 import type { DoubtedRow, DoubtFinder } from '../../imports/import-kind.ts';
 import { readPayee } from '../../payees/payee-rows.ts';
-import { findBookedRoofs, readUnpaidRent, writtenCardOf } from './compared-row.ts';
+import {
+  type ComparedRow,
+  findBookedRoofs,
+  type KnownRow,
+  type Review,
+  readUnpaidRent,
+  writtenCardOf,
+} from './compared-row.ts';
 
 const LEFT_OUT = {
   en: 'To record this change, answer the row’s remark so that the row is imported.',
   zh: '如需登记此变动，请把此行备注的回答改为照常导入。',
+};
+
+const REFUSED = {
+  en: 'To record this change, correct the refused row and upload the file again.',
+  zh: '如需登记此变动，请更正被拒绝的行后重新上传。',
 };
 
 /** It must be the kind's last finder. The review compares the other rows. */
@@ -40,12 +53,33 @@ export const ownersOfWithheldRows: DoubtFinder = async (store, _partnerOrgId, _t
           unpaid: unpaidOf(roof, roof.owners.slice(-1)),
           currentMonth,
         });
-        return [row, [skippedIn(row) === undefined ? doubt : ofLeftOutRow(doubt)]];
+        return [row, [skippedIn(row) === undefined ? doubt : ofUnwrittenRow(doubt, LEFT_OUT)]];
       }),
     );
     return rows.map((row) => doubts.get(row) ?? []);
   };
 };
+
+/** The rows keep their own refusals. */
+export async function reviewOwnersOfRefusedRows(review: Review, rows: readonly ComparedRow[]): Promise<void> {
+  const differing = rows.filter(
+    (one): one is KnownRow =>
+      one.roof !== null && identifyOwner(one.roof, one.cells.householdName ?? null) === 'OTHER',
+  );
+  if (differing.length === 0) return;
+  const unpaidOf = await readUnpaidRent(review, differing);
+  await review.context.ask!(
+    differing.map(({ row, roof, cells }) => {
+      const doubt = doubtOfOwner(roof, {
+        newAccountNo: undefined,
+        name: cells.householdName!,
+        unpaid: unpaidOf(roof, roof.owners.slice(-1)),
+        currentMonth: review.currentMonth,
+      });
+      return { ...ofUnwrittenRow(doubt, REFUSED), rowNo: row.rowNo };
+    }),
+  );
+}
 
 const skippedIn = ({ doubts }: DoubtedRow) => doubts?.find(({ answer }) => answer === 'skip');
 
@@ -57,12 +91,12 @@ function isWithheld(row: DoubtedRow): boolean {
 }
 
 /** Such a row writes nothing, so only "the file is out of date" can settle it. */
-function ofLeftOutRow(doubt: Doubt): Doubt {
+function ofUnwrittenRow(doubt: Doubt, advice: Text): Doubt {
   const unavailable = { isUnavailable: true };
   return {
     ...doubt,
     isAskedIfLeftOut: true,
-    finding: joinTexts([doubt.finding, LEFT_OUT]),
+    finding: joinTexts([doubt.finding, advice]),
     difference: {
       ...doubt.difference!,
       options: { spelling: unavailable, sale: unavailable, death: unavailable },

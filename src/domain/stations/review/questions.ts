@@ -145,3 +145,21 @@ export const ROOF_MISSING: Question = {
     OUT_OF_DATE,
   ],
 };
+
+export const PAID_IN_LEDGER: Question = {
+  code: 'PAID_IN_LEDGER',
+  text: {
+    en: 'The file shows rent as paid that Rooftally would still pay. If it was paid outside Rooftally, import these earlier payments before the next payment order, and then upload the ledger again.',
+    zh: '文件显示已付的租金，在系统中仍待支付。如已在系统外支付，请在生成下一张付款单之前导入这些历史付款，再重新上传台账。',
+  },
+  options: [option(OUT_OF_DATE.value, 'The file is wrong: the rent is unpaid', '文件有误，租金尚未支付')],
+};
+
+export const PLAN_WAS_REMOVED: Question = {
+  code: 'PLAN_WAS_REMOVED',
+  text: {
+    en: 'The file has a lease whose rent plan was removed in Rooftally. Should the roof earn rent again?',
+    zh: '文件中的租约，其租金计划已在系统中删除。是否恢复计租？',
+  },
+  options: [option('take', 'Create the rent plan from the file', '按文件重新建立租金计划'), OUT_OF_DATE],
+};

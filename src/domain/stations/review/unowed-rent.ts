@@ -1,0 +1,43 @@
+/** The file and the books disagree on whether a lease's rent is owed at all (CHG-13, CHG-14). */
+import type { Doubt } from '../../imports/doubt.ts';
+import { amount, moneyText, sumOf } from '../../money.ts';
+import { addMonths, earlierMonth } from '../../month.ts';
+import type { Part } from '../../owed/accounts.ts';
+import { type RentPlan, rowText } from '../../rent-plans/rent-plan.ts';
+import { doubtAbout, type NamedStation } from './booked-roof.ts';
+import { addedRentOf } from './leases.ts';
+import { PAID_IN_LEDGER, PLAN_WAS_REMOVED } from './questions.ts';
+
+/** Clerks mark a month as paid when they order it, so rent in a payment order raises no doubt. */
+export function doubtsOfPaidMonths(
+  station: NamedStation,
+  parts: readonly Part[],
+  unpaidFromMonth: string,
+): Doubt[] {
+  const unpaid = parts.filter(
+    (one) => one.month < unpaidFromMonth && one.reason !== 'IN_ORDER' && amount(one.amount).greaterThan(0),
+  );
+  if (unpaid.length === 0) return [];
+  const firstMonth = unpaid.map(({ month }) => month).reduce(earlierMonth);
+  const [before, after] = [addMonths(firstMonth, -1), addMonths(unpaidFromMonth, -1)];
+  const effect = moneyText(sumOf(unpaid.map((one) => one.amount)));
+  const finding = {
+    en: `The file says that the rent is paid up to ${after}. In the books, ${effect} yuan of it are unpaid, from ${firstMonth} on.`,
+    zh: `文件显示租金已付至 ${after}，但系统中自 ${firstMonth} 起尚有 ${effect} 元未付。`,
+  };
+  return [doubtAbout(station, PAID_IN_LEDGER, finding, { field: 'paidUntil', before, after, effect })];
+}
+
+export function doubtOfRemovedPlan(
+  station: NamedStation,
+  { rows, billFromMonth }: RentPlan,
+  currentMonth: string,
+): Doubt {
+  const effect = addedRentOf({ rows: [], billFromMonth }, rows, currentMonth);
+  const finding = {
+    en: `The rent plan was removed. The file’s lease earns ${effect} yuan up to ${currentMonth}.`,
+    zh: `租金计划已被删除。按文件中的租约，截至 ${currentMonth} 的租金为 ${effect} 元。`,
+  };
+  const after = rows.map(rowText).join('; ');
+  return doubtAbout(station, PLAN_WAS_REMOVED, finding, { field: 'firstDay', before: null, after, effect });
+}
