@@ -25,7 +25,7 @@ import { assertNoFindings } from '../support/checks/verify.ts';
 import { createDatabase, onServer } from '../support/database/kept-databases.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
-import { runShell } from '../support/servers/shell.ts';
+import { HAS_CURL, runShell } from '../support/servers/shell.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 
 const STEP_TIMEOUT_MS = 60_000;
@@ -241,36 +241,37 @@ describe('the demo’s company', function () {
     expect(await copy(CASES.isNew, 4)).to.match(/租金 ¥[\d.]+（本月 \d+ 天中，租期只有 1[3-6] 天）；/);
   });
 
-  it('DEM-1 ING-14 the manual’s pushes match our own bills, and the books agree', async () => {
-    const cwd = mkdtempSync(join(tmpdir(), 'rooftally-manual-'));
-    const partners = PARTNERS.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey }));
-    const state = { pid: process.pid, url: running.address, databaseUrl: '', adminToken: ADMIN_TOKEN };
-    writeDemoState({ ...state, userPassword: password, partners, files: {} }, [], join(cwd, '.stack/demo'));
-    const scripts = PAGES.filter((name) => name.startsWith('docs/partners/'))
-      .flatMap(blocksOf)
-      .flatMap(({ language, text }, index) => {
-        if (language === 'sh') return text;
-        const type = BODY_TYPES.find(([begin]) => begin.test(text))?.[1];
-        if (type === undefined) return [];
-        return `. .stack/demo/env
+  if (HAS_CURL)
+    it('DEM-1 ING-14 the manual’s pushes match our own bills, and the books agree', async () => {
+      const cwd = mkdtempSync(join(tmpdir(), 'rooftally-manual-'));
+      const partners = PARTNERS.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey }));
+      const state = { pid: process.pid, url: running.address, databaseUrl: '', adminToken: ADMIN_TOKEN };
+      writeDemoState({ ...state, userPassword: password, partners, files: {} }, [], join(cwd, '.stack/demo'));
+      const scripts = PAGES.filter((name) => name.startsWith('docs/partners/'))
+        .flatMap(blocksOf)
+        .flatMap(({ language, text }, index) => {
+          if (language === 'sh') return text;
+          const type = BODY_TYPES.find(([begin]) => begin.test(text))?.[1];
+          if (type === undefined) return [];
+          return `. .stack/demo/env
           curl -sS "$DEMO_URL/api/v1/pushes" -H "Authorization: Bearer $DEMO_KEY" -H 'Idempotency-Key: ${index}' \\
             -H 'Content-Type: ${type}' --data-binary @- <<BODY\n${text}BODY`;
-      });
-    try {
-      for (const script of [
-        ...scripts,
-        getBlock('docs/operations/from-java.md', 'X-Request-Id'),
-        getBlock('docs/operations/admin-api.md', 'DEMO_MONTH'),
-      ]) {
-        expect(await runShell(script, { cwd }), script).not.to.match(/urn:rooftally:problem|"REFUSED"/);
-        await untilIdle(store);
+        });
+      try {
+        for (const script of [
+          ...scripts,
+          getBlock('docs/operations/from-java.md', 'X-Request-Id'),
+          getBlock('docs/operations/admin-api.md', 'DEMO_MONTH'),
+        ]) {
+          expect(await runShell(script, { cwd }), script).not.to.match(/urn:rooftally:problem|"REFUSED"/);
+          await untilIdle(store);
+        }
+      } finally {
+        rmSync(cwd, { recursive: true });
       }
-    } finally {
-      rmSync(cwd, { recursive: true });
-    }
-    const { items } = await get(`/differences?billYearMonth=${thisMonth}&status=MATCHED`);
-    expect(items).to.have.length(2);
-    expect((await get('/today')).month).to.equal(addMonths(thisMonth, -1));
-    await assertNoFindings(store);
-  });
+      const { items } = await get(`/differences?billYearMonth=${thisMonth}&status=MATCHED`);
+      expect(items).to.have.length(2);
+      expect((await get('/today')).month).to.equal(addMonths(thisMonth, -1));
+      await assertNoFindings(store);
+    });
 });

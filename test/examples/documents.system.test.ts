@@ -2,7 +2,6 @@
  * The examples in the documentation work without changes: the blocks of all pages run against a running demo, in a copy
  * of the project. `other-blocks.ts` names the exceptions.
  */
-import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -23,7 +22,7 @@ import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
 import { type Block, blocksOf, getBlock, PAGES, readPage } from '../support/checks/pages.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { startReceiver } from '../support/servers/receivers.ts';
-import { runShell, writeProgram } from '../support/servers/shell.ts';
+import { HAS_CURL, runShell, writeProgram } from '../support/servers/shell.ts';
 import {
   ADMIN_TOKEN,
   askControlOrThrow,
@@ -39,7 +38,6 @@ const RUNBOOKS = 'docs/operations/runbooks/';
 /** The shell block that sets the variables which the commands of all runbooks use. */
 const PREPARATION = getBlock(`${RUNBOOKS}README.md`, 'TOKEN=');
 const COPIED = ['bin', 'src', 'config', 'queues', 'actors', 'examples', 'package.json'];
-const HAS_CURL = spawnSync('curl', ['--version']).status === 0;
 
 function isForTheDemo({ page, language, text }: Block): boolean {
   const isNamed = [...RUN_BY_A_TEST, ...NOT_RUN].some(

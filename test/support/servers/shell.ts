@@ -1,8 +1,10 @@
 /** Runs the shell blocks of the manual. */
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { BARE_ENVIRONMENT } from '../system/served.ts';
+
+export const HAS_CURL = spawnSync('curl', ['--version']).status === 0;
 
 export interface ShellOptions {
   readonly cwd: string;
