@@ -17,6 +17,8 @@ interface ShownQueue {
   readonly jobs: readonly { readonly id: string; readonly data: object }[];
 }
 
+const MAIN_STAGES = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot', 'lock-release'];
+const SHOWN_STAGES = [...MAIN_STAGES, ...STAGES.filter((stage) => !MAIN_STAGES.includes(stage))];
 const WAKES = 'BullMQ.bill-station';
 const WAKE = { stage: 'bill-station', partnerOrgId: '7', slotNo: 1 } as const;
 
@@ -49,9 +51,9 @@ describe('control: BullMQ in Bull Board', () => {
     (await ask(`/queues?activeQueue=${WAKES}&status=waiting`)).body.queues;
   const readWakes = async () => (await readQueues()).find(({ name }) => name === WAKES)!;
 
-  it('CON-61 the queues of BullMQ follow the stages, and show their wakes', async () => {
+  it('CON-61 the five main actors come first; the queues of BullMQ come last, and show their wakes', async () => {
     expect((await readQueues()).map(({ name }) => name)).to.deep.equal([
-      ...STAGES,
+      ...SHOWN_STAGES,
       ...STAGES.map((stage) => `BullMQ.${stage}`),
     ]);
     const { counts, jobs } = await readWakes();
@@ -79,7 +81,7 @@ describe('control: BullMQ in Bull Board', () => {
   it('CON-61 without Redis the tasks are still shown, and the queues of BullMQ return with it', async () => {
     proxy.cut();
     const queues = await readQueues();
-    expect(queues.map(({ name }) => name)).to.deep.equal(STAGES);
+    expect(queues.map(({ name }) => name)).to.deep.equal(SHOWN_STAGES);
     expect(queues[0]!.counts).to.include({ waiting: 1 });
     proxy.restore();
     await until('the queues of BullMQ', 30_000, async () => (await readWakes()) ?? null);

@@ -76,12 +76,13 @@ describe('control: Bull Board', () => {
     error_message: 'No station',
   } satisfies Columns<typeof Tasks>;
 
-  it('CON-61 a stage has the console’s name, in the browser’s language', async () => {
-    expect(await readQueue('waiting')).to.include({ displayName: 'Store bills' });
+  it('CON-61 a stage has one name, and the console’s words as its description, in the browser’s language', async () => {
+    expect(await readQueue('waiting')).not.to.have.property('displayName');
+    expect(await readQueue('waiting')).to.include({ description: 'Store bills' });
     const { body } = await plane.askBare('/admin/board/api/queues', {
       headers: { ...bearer, 'accept-language': 'zh-CN' },
     });
-    expect(body.queues[0]).to.include({ name: 'bill-station', displayName: '保存账单' });
+    expect(body.queues[0]).to.include({ name: 'bill-station', description: '保存账单' });
   });
 
   it('CON-10 a browser without a session is sent to the sign-in page, and then back to the requested page', async () => {

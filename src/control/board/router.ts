@@ -14,6 +14,7 @@ import { getOperator } from '../../api/access/authenticate.ts';
 import type { SessionKeys } from '../../api/access/session.ts';
 import { findSignedIn } from '../../api/access/signed-in.ts';
 import { ROUTED_STAGES } from '../../api/refusals.ts';
+import type { StageName } from '../../domain/tasks/stage.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { textOf } from '../../errors/error-text.ts';
 import { languageOf } from '../../http/language.ts';
@@ -39,6 +40,16 @@ const PAUSE_OR_RESUME_ROUTE = /\/(pause|resume)$/;
 const ALLOWED_CHANGES: ReadonlySet<string> = new Set([
   'put /api/queues/:queueName/:jobId/retry',
   'put /api/queues/:queueName/:jobId/promote',
+]);
+
+/** The stages of the five main actors come first. */
+const STAGE_ORDER: ReadonlySet<StageName> = new Set([
+  'bill-station',
+  'income-diff',
+  'account-shard',
+  'bill-snapshot',
+  'lock-release',
+  ...ROUTED_STAGES,
 ]);
 
 export interface BoardDependencies {
@@ -78,7 +89,7 @@ function retryFailed(queues: readonly TaskQueue[]): RequestHandler<{ name: strin
 }
 
 function queuesOf(engine: Engine, options: { readonly readOnly: boolean }): TaskQueue[] {
-  return ROUTED_STAGES.map((stage) => new TaskQueue(engine, stage, options));
+  return [...STAGE_ORDER].map((stage) => new TaskQueue(engine, stage, options));
 }
 
 /**
@@ -106,6 +117,8 @@ function bullBoard(queues: readonly BaseAdapter[]): RequestHandler {
         showMetrics: false,
         showWorkers: false,
         sortQueues: false,
+        // Only the grouped overview keeps the order of the queues. The other one is alphabetical.
+        overview: { groupByDelimiter: true },
       },
     },
   });

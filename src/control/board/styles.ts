@@ -24,7 +24,11 @@ const HIDDEN_SELECTORS = [
   // The first entry of the menu for all stages, which pauses them.
   "[class*='dropdown-N5QNV'] > [class*='item-Uubn']:first-child:not([class*='subTrigger'], [class*='subItem'])",
 ];
-const STYLES = `\n${HIDDEN_SELECTORS.join(',\n')} { display: none !important }\n`;
+/** The overview draws groups before single queues. This moves the stages above the group of BullMQ's queues. */
+const STAGES_FIRST = `
+[class^='tree-'] { display: flex; flex-direction: column }
+[class^='tree-'] > ul { order: -1 }`;
+const STYLES = `${STAGES_FIRST}\n${HIDDEN_SELECTORS.join(',\n')} { display: none !important }\n`;
 
 /** Serves Bull Board's own styles together with these, at `/static/css/:file`. */
 export function sendStyles(): RequestHandler<{ file: string }> {

@@ -68,8 +68,8 @@ export class TaskQueue extends BaseAdapter {
     return this.#stage;
   }
 
-  /** As in the console. */
-  override getDisplayName(): string {
+  /** The console's words. They are no display name, because Bull Board's menu and search always use `getName`. */
+  override getDescription(): string {
     return STAGE_WORDS[this.#stage][currentBoardUser().language];
   }
 
