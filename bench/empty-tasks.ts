@@ -15,6 +15,7 @@ import { TaskStatus } from '../src/domain/tasks/task-status.ts';
 import { acceptTasks } from '../src/engine/accept-tasks.ts';
 import type { Engine } from '../src/engine/engine.ts';
 import type { StageHandler, TaskResult } from '../src/engine/stage-handler.ts';
+import { TurnGate } from '../src/engine/turn-gate.ts';
 import { Task } from '../src/store/entities/engine.ts';
 import { alias, is, isNot, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/store.ts';
@@ -62,6 +63,7 @@ export async function measureEngine(stage: StageName, work: EmptyWork): Promise<
     observer: silentObserver,
     limits: LIMITS,
     worker: 'bench',
+    turns: new TurnGate(),
     stopping: stopping.signal,
   };
   for (const partnerOrgId of partnerOrgIds) await acceptEmptyTasks(store, stage, partnerOrgId, tasks);

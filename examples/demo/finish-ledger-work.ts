@@ -5,6 +5,7 @@ import { diffActor } from '../../actors/diff.ts';
 import { snapshotActor } from '../../actors/snapshot.ts';
 import type { Engine } from '../../src/engine/engine.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
+import { TurnGate } from '../../src/engine/turn-gate.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import type { Store } from '../../src/store/store.ts';
 import { countRunningTasks, listWaitingWork } from '../../src/store/tasks/task-figures.ts';
@@ -54,6 +55,7 @@ function ledgerEngine(store: Store): Engine {
     observer: silentObserver,
     limits: { slotLeaseMs: 30_000, sliceMs: TURN_MS, sliceContendedMs: TURN_MS, combineStages: true },
     worker: `example-${process.pid}`,
+    turns: new TurnGate(),
     stopping: new AbortController().signal,
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Claims due tasks for a slot, in batches (ENG-8). Claiming sets a task to RUNNING and counts the attempt. A task whose
- * process has died before is claimed alone: it may crash this process too, and other tasks with it (ENG-11).
+ * Claims due tasks for a slot, in batches (ENG-8). Claiming sets a task to RUNNING and counts the attempt. Tasks whose
+ * process has died are tried again together. After a second crash, each is claimed alone (ENG-11).
  *
  * A batch of small tasks is filled up with more tasks (`lockDue`). A task whose row the database refuses to change is
  * postponed, so that it does not block the others (`setAside`). `claimInline` is for tasks that begin and end in one
@@ -21,10 +21,15 @@ import type { Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
 import type { ClaimedTask } from './stage-handler.ts';
 
+/** A task whose process died this often fails and waits for a person (ENG-11). */
+export const CRASHES_MAX = 3;
+
 export interface Claim {
   readonly tasks: readonly ClaimedTask[];
   /** More tasks may be due than were claimed. Another slot may help, and this slot must be woken again. */
   readonly moreMayBeDue: boolean;
+  /** Nothing was claimed, because the first due task must run alone in the process (`turn-gate.ts`). */
+  readonly needsExclusiveTurn?: true;
 }
 
 /** No claim was made. More tasks may be due, so the slot must be woken again. */
@@ -60,12 +65,13 @@ export async function claimTasks(
   // tasks behind them.
   do {
     due = await lockDue(tx, { stage, partnerOrgId, limit, except: unclaimableIds });
-    candidates = untilFirstCrashed(due.tasks);
+    candidates = chooseBatch(engine, due.tasks);
     claimed = await markAllRunning(engine, tx, right, candidates, unclaimableIds);
   } while (claimed.length === 0 && candidates.length > 0);
   reportClaim(engine, tx, right, claimed);
   const ids = claimed.map((task) => task.id);
   await extendSlotIfHeld(tx, right, engine.limits.slotLeaseMs, ids);
+  if (candidates.length === 0 && due.tasks.length > 0) return { ...NO_CLAIM_MADE, needsExclusiveTurn: true };
   return {
     tasks: claimed.map((task) => asClaimed(task, right)),
     moreMayBeDue: due.more || candidates.length < due.tasks.length,
@@ -199,13 +205,14 @@ async function setAside(
 }
 
 /**
- * A task that was in a crash is claimed alone if it is the first one. Otherwise only the tasks before it are claimed
- * (ENG-11).
+ * The first due tasks with the same number of crashes, so that a repeated crash involves no new tasks. A task that the
+ * next crash would fail is claimed alone, and only while the process runs no other turn (ENG-11).
  */
-function untilFirstCrashed(due: readonly DueTask[]): readonly DueTask[] {
-  const crashedAt = due.findIndex((task) => task.crashCount > 0);
-  if (crashedAt === 0) return due.slice(0, 1);
-  return crashedAt > 0 ? due.slice(0, crashedAt) : due;
+function chooseBatch({ turns }: Engine, due: readonly DueTask[]): readonly DueTask[] {
+  const crashes = due[0]?.crashCount ?? 0;
+  if (crashes + 1 >= CRASHES_MAX) return turns.hasSharedTurns ? [] : due.slice(0, 1);
+  const end = due.findIndex((task) => task.crashCount !== crashes);
+  return end < 0 ? due : due.slice(0, end);
 }
 
 /** The task as it is after the claim, without reading its row again. */

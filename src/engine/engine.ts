@@ -3,6 +3,7 @@
 import type { Store } from '../store/store.ts';
 import type { Observer } from '../telemetry/metrics/observer.ts';
 import type { HandlerRegistry } from './stage-handler.ts';
+import type { TurnGate } from './turn-gate.ts';
 import type { Wake } from './wake.ts';
 
 export interface EngineLimits {
@@ -22,6 +23,8 @@ export interface Engine {
   readonly handlers: HandlerRegistry;
   readonly observer: Observer;
   readonly limits: EngineLimits;
+  /** All turns of the process pass this gate. */
+  readonly turns: TurnGate;
   /** The name of this process, as it is written to slots and tasks. */
   readonly worker: string;
   /** Aborted when the process shuts down: nothing new is begun (ENG-11). */

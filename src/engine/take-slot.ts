@@ -18,12 +18,9 @@ import {
 } from '../store/tasks/slots.ts';
 import { listTasksById, type TaskRow } from '../store/tasks/tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
-import { type Claim, claimTasks } from './claim-tasks.ts';
+import { type Claim, CRASHES_MAX, claimTasks } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
 import { releaseSlotWithRetry } from './release-slot.ts';
-
-/** A task whose process died this often fails and waits for a person (ENG-11). */
-export const CRASHES_MAX = 3;
 
 export interface TakenSlot {
   readonly right: SlotRight;

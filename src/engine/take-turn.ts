@@ -22,7 +22,7 @@ import type { StageHandler } from './stage-handler.ts';
 import { takeSlot } from './take-slot.ts';
 
 export type TurnOutcome =
-  /** The slot is held by another worker, or does not exist. */
+  /** The slot is held by another worker or does not exist, or this process cannot work in it now. */
   | 'NOT_TAKEN'
   /** No due task is left. */
   | 'IDLE'
@@ -31,6 +31,9 @@ export type TurnOutcome =
   /** The slot was lost during the turn. */
   | 'FENCED';
 
+/** The slot is released, and its next task must run alone in the process (ENG-11). */
+type SlotOutcome = TurnOutcome | 'NEEDS_EXCLUSIVE_TURN';
+
 /** @param options.contended other wakes wait in the stage's queue, so the time slice is shorter */
 export async function takeTurn(
   engine: Engine,
@@ -38,6 +41,22 @@ export async function takeTurn(
   slot: SlotKey,
   options: { contended: boolean },
 ): Promise<TurnOutcome> {
+  // A turn waits at the gate before it takes its slot, so no lease can expire meanwhile.
+  const work = () => workInSlot(engine, handler, slot, options.contended);
+  const outcome = await engine.turns.runShared(work);
+  if (outcome !== 'NEEDS_EXCLUSIVE_TURN') return outcome;
+
+  // Rare: the next task was in two crashes. If this process has long work, the scan finds the task later.
+  const alone = await engine.turns.runExclusive(work);
+  return alone === null || alone === 'NEEDS_EXCLUSIVE_TURN' ? 'NOT_TAKEN' : alone;
+}
+
+async function workInSlot(
+  engine: Engine,
+  handler: StageHandler,
+  slot: SlotKey,
+  contended: boolean,
+): Promise<SlotOutcome> {
   if (engine.stopping.aborted) return 'NOT_TAKEN';
   const taken = await takeSlot(engine, slot);
   if (taken === null) return 'NOT_TAKEN';
@@ -45,7 +64,7 @@ export async function takeTurn(
     engine,
     handler,
     right: taken.right,
-    limits: sliceLimits(engine, options.contended),
+    limits: sliceLimits(engine, contended),
     // Database errors in a row. Too many end the turn early (`infrastructure-fault.ts`).
     faults: { outages: 0, unknownErrors: 0 },
   };
@@ -61,18 +80,23 @@ export async function takeTurn(
 }
 
 /** @param first the batch that was claimed when the slot was taken */
-async function workWhileHeld(turn: Turn, first: Claim): Promise<TurnOutcome> {
+async function workWhileHeld(turn: Turn, first: Claim): Promise<SlotOutcome> {
   // `right` is this worker's right to use the slot: the slot's key, its holder and its fence.
   const { engine, right } = turn;
 
   // 1. If more than one batch is due, ask another worker to help.
-  if (first.moreMayBeDue) void wakeNextSlot(turn);
+  if (first.moreMayBeDue && !first.needsExclusiveTurn) void wakeNextSlot(turn);
 
   // Special case: only the comparison stage has a preparation, which turns waiting hand-overs into tasks.
   let claim = turn.handler.prepare === undefined ? first : await prepareAndClaim(turn, first);
 
   // 2. Run batches. Each one claims the next; it claims none if nothing is due or the time slice is over.
   while (claim.tasks.length > 0 && !engine.stopping.aborted) claim = await runBatch(turn, claim.tasks);
+
+  if (claim.needsExclusiveTurn) {
+    await releaseSlot(engine, right);
+    return 'NEEDS_EXCLUSIVE_TURN';
+  }
 
   // 3. Queue the successor if work is left, and release the slot.
   const isWorkLeft = claim.moreMayBeDue || claim.tasks.length > 0;

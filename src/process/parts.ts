@@ -8,6 +8,7 @@ import { createMonitoring, type Monitoring } from '../actions/monitoring/monitor
 import { requireKeysOfData } from '../actions/secrets/key-samples.ts';
 import type { Engine } from '../engine/engine.ts';
 import { checkRedis, checkRedisNowOrLater, openRedis } from '../engine/leases/redis.ts';
+import { TurnGate } from '../engine/turn-gate.ts';
 import { claimInstallation } from '../store/installation/claim-installation.ts';
 import { noteRelease } from '../store/installation/releases.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from '../store/open-store.ts';
@@ -130,6 +131,7 @@ export async function openParts(
     observer,
     limits: config.tasks,
     worker: config.workerName,
+    turns: new TurnGate(),
     stopping,
   };
   return { store, redis, waker, monitoring, engine, readDisk };

@@ -377,17 +377,17 @@ describe('tasks: claiming', () => {
     expect((await readSlot(store, slotOf(2)))!.holder).to.equal(null);
   });
 
-  it('ENG-11 a task that was in a crash is claimed alone', async () => {
-    await makeTasks(store, ['suspect'], { crash_count: 1, due_in_s: -9_000 });
+  it('ENG-11 tasks that were in one crash are claimed together, without other tasks', async () => {
+    await makeTasks(store, ['x', 'y'], { crash_count: 1, due_in_s: -9_000 });
     await makeTasks(store, ['a', 'b']);
     const first = await claim();
-    expect([codes(first), first.moreMayBeDue]).to.deep.equal([['suspect'], true]);
+    expect([codes(first), first.moreMayBeDue]).to.deep.equal([['x', 'y'], true]);
     expect(codes(await claim())).to.deep.equal(['a', 'b']);
   });
 
-  it('ENG-11 tasks before it are claimed without it, and two such tasks are never in the same batch', async () => {
+  it('ENG-11 a task that was in two crashes is claimed alone', async () => {
     await makeTask(store, 'a', { due_in_s: -90 });
-    await makeTask(store, 'suspect 1', { due_in_s: -80, crash_count: 1 });
+    await makeTask(store, 'suspect 1', { due_in_s: -80, crash_count: 2 });
     await makeTask(store, 'suspect 2', { due_in_s: -70, crash_count: 2 });
     await makeTask(store, 'b', { due_in_s: -60 });
     const batches: string[][] = [];

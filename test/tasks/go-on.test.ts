@@ -203,7 +203,7 @@ describe('tasks: continuing at the next stages', () => {
     expect(third.calls).to.deep.equal([]);
   });
 
-  it('ENG-11 ENG-20 a task whose process crashed is processed alone, and only at its own stage', async () => {
+  it('ENG-11 ENG-20 a task whose process crashed is processed only at its own stage', async () => {
     await changeTasks(store, { taskCode: 'first' }, { crashCount: 1 });
     await turn();
     expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'PENDING', third: 'NOT_THERE' });

@@ -102,12 +102,31 @@ describe('tasks: killed and frozen processes', () => {
     expect((await effectKeys(store)).toSorted()).to.deep.equal(neighbours);
     for (const code of neighbours)
       expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
-    // The other tasks shared a batch with the crashing one only once, so none was claimed more than twice.
+    // The other tasks shared a batch with the crashing one twice, and then ran alone.
     expect(
       Math.max(
         ...(await Promise.all(neighbours.map(async (code) => (await readTask(store, code)).runningAttempt))),
       ),
-    ).to.equal(2);
+    ).to.equal(3);
+  });
+
+  it('ENG-11 the third crash fails no task in another slot of the same process', async () => {
+    await clearTasks(store);
+    await makeSlots(store, 4);
+    const slots = [1, 2, 3, 4].map((slotNo) => slotOf(slotNo));
+    const neighbours = Array.from({ length: 40 }, (_, index) => `n${index}`);
+    await makeTasks(store, neighbours.slice(0, 20), { crash_count: 2 });
+    await makeTask(store, 'killer', { crash_count: 2, task_data: '{"do": "kill"}', due_in_s: -600 });
+    await makeTasks(store, neighbours.slice(20), { crash_count: 2, due_in_s: -300 });
+    expect(await start({ otherSlots: slots.slice(1) }).ended()).to.equal('SIGKILL');
+
+    const last = makeEngine(store, { worker: 'survivor' });
+    for (const slot of slots) {
+      if ((await readSlot(store, slot))?.holder !== null) await endLease(store, slot);
+      await takeTurn(last.engine, last.toy, slot, { contended: false });
+    }
+    expect(last.toy.statusChanges).to.deep.equal(['killer FAILED CRASHED']);
+    expect(await effectKeys(store)).to.have.members(neighbours);
   });
 
   it('ENG-12 the locks of a frozen process end when its session was silent for too long, and it writes nothing when it continues', async () => {

@@ -1,6 +1,6 @@
 /**
  * The next holder of a slot recovers the tasks of a crashed worker, and counts the crash (ENG-11). A task with a crash
- * is a "suspect": it is claimed alone, and fails permanently after its third crash.
+ * is a "suspect": it runs alone after its second crash, and fails permanently after its third.
  *
  * `dead` and `next` are two workers for one slot. `takeSlot` recovers and claims tasks; `turn()` also runs them. The
  * stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row (the
@@ -28,6 +28,7 @@ import {
   clearTasks,
   dueInMs,
   endLease,
+  eventually,
   makeEngine,
   makeSlots,
   makeTask,
@@ -101,17 +102,29 @@ describe('tasks: recovery after a crash', () => {
     await makeTasks(store, ['a', 'b']);
     const lost = await dieInTurn();
     const taken = await takeSlot(next.engine, slotOf());
-    expect(
-      taken?.claim.tasks.map((task) => task.taskCode),
-      'a suspect is claimed alone',
-    ).to.deep.equal(['a']);
+    const tasks = taken!.claim.tasks;
+    expect(tasks.map((task) => task.taskCode)).to.deep.equal(['a', 'b']);
     expect(BigInt(taken!.right.fence)).to.equal(BigInt(lost.right.fence) + 1n);
-    expect(await readTask(store, 'b')).to.include({
-      status: TaskStatus.PENDING,
-      crashCount: 1,
-      claimable: 1,
+    expect(await readTask(store, 'b')).to.include({ status: TaskStatus.RUNNING, crashCount: 1 });
+    expect((await readSlot(store, slotOf()))?.taskIds).to.deep.equal(tasks.map((task) => task.id));
+  });
+
+  it('ENG-11 after two crashes a task is not claimed while its process runs a task of another partner', async () => {
+    await makeSlots(store, 1, '8');
+    await makeTask(store, 'other', { partner_org_id: '8' });
+    await makeTask(store, 'suspect', { crash_count: 2 });
+    const mayEnd = Promise.withResolvers<undefined>();
+    next.toy.script('other', () => mayEnd.promise);
+    const turns = [takeTurn(next.engine, next.toy, slotOf(1, '8'), { contended: false }), turn()];
+    await eventually('the slot to be taken and released', async () => {
+      const slot = await readSlot(store, slotOf());
+      return slot?.fence !== '0' && slot?.holder === null;
     });
-    expect((await readSlot(store, slotOf()))?.taskIds).to.deep.equal([(await readTask(store, 'a')).id]);
+    const meanwhile = await readTask(store, 'suspect');
+    mayEnd.resolve(undefined);
+    await Promise.all(turns);
+    expect(meanwhile).to.include({ status: TaskStatus.PENDING, runningAttempt: 0 });
+    expect(await readTask(store, 'suspect')).to.include({ status: TaskStatus.SUCCESS, runningAttempt: 1 });
   });
 
   it('ENG-11 after the third crash a task is FAILED with CRASHED and is not claimed again, and the handler is informed', async () => {
@@ -188,8 +201,7 @@ describe('tasks: recovery after a crash', () => {
     });
     next.toy.effectKey = (task) => `${task.taskCode} ${task.runningAttempt}`;
     const oneEach = { ...next.engine, limits: { ...next.engine.limits, sliceMs: 0 } };
-    for (let suspects = 0; suspects < 2; suspects++)
-      await takeTurn(oneEach, next.toy, slotOf(), { contended: false });
+    await takeTurn(oneEach, next.toy, slotOf(), { contended: false });
     expect(await readTask(store, 'again')).to.include({ status: TaskStatus.SUCCESS, crashCount: 0 });
     expect(await readTask(store, 'renewed')).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
   });

@@ -7,6 +7,8 @@ export interface ChildOptions {
   readonly databaseUrl: string;
   readonly worker: string;
   readonly slot: SlotKey;
+  /** The process takes turns in these slots at the same time. */
+  readonly otherSlots?: readonly SlotKey[];
   readonly slotLeaseMs?: number;
   /** Seconds after which MySQL closes an idle connection, such as that of a frozen process. */
   readonly waitTimeoutS?: number;

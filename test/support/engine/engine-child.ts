@@ -35,9 +35,9 @@ toy.always(async (_tx, task) => {
   }
 });
 
-const outcome = await takeTurn(engine, toy, options.slot, { contended: false }).catch(
-  (error: Error) => error.message,
-);
+const turnIn = (slot: ChildOptions['slot']) =>
+  takeTurn(engine, toy, slot, { contended: false }).catch((error: Error) => error.message);
+const [outcome] = await Promise.all([turnIn(options.slot), ...(options.otherSlots ?? []).map(turnIn)]);
 report({ at: 'end', outcome, warnings: observed.of('warn').map(([where, error]) => `${where}: ${error}`) });
 await orm.close(true);
 process.disconnect?.();

@@ -7,6 +7,7 @@ import { randomBytes } from 'node:crypto';
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import type { Engine, EngineLimits } from '../../../src/engine/engine.ts';
+import { TurnGate } from '../../../src/engine/turn-gate.ts';
 import type { Wake } from '../../../src/engine/wake.ts';
 import type { Db } from '../../../src/store/db.ts';
 import { AS, joined, pick, type Statement, sql } from '../../../src/store/statement.ts';
@@ -105,6 +106,7 @@ export function makeEngine(store: Store, parts: EngineParts = {}): TestEngine {
     observer: observed.observer,
     limits: { ...LIMITS, ...parts.limits },
     worker: parts.worker ?? 'worker-a',
+    turns: new TurnGate(),
     stopping: stopping.signal,
   };
   return { engine, toy, wake, observed, stopping };

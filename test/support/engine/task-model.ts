@@ -99,14 +99,13 @@ export class TaskModel {
     }
   }
 
-  /** Claims due tasks in their order, up to the first that has crashed before. Such a task is claimed alone. */
+  /** Claims due tasks in their order, while their crash counts are equal. After two crashes, a task is claimed alone. */
   claim(slotNo: number): void {
     const due = this.tasks
       .filter((task) => !this.paused && isClaimable(task) && task.due !== null)
       .sort(byDue);
-    const firstCrashedAt = due.findIndex((task) => task.crashes > 0);
-    const chosen =
-      firstCrashedAt === 0 ? due.slice(0, 1) : due.slice(0, firstCrashedAt < 0 ? due.length : firstCrashedAt);
+    const end = due.findIndex((task, at) => at > 0 && (task.crashes !== due[0]!.crashes || task.crashes > 1));
+    const chosen = end < 0 ? due : due.slice(0, end);
     for (const task of chosen)
       Object.assign(task, { status: 'RUNNING', attempt: task.attempt + 1, error: null });
     this.slot(slotNo).tasks = chosen;

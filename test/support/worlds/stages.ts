@@ -21,6 +21,7 @@ import type { LeaseOptions } from '../../../src/engine/leases/lease.ts';
 import type { ClaimedTask, StageHandler, TaskResults } from '../../../src/engine/stage-handler.ts';
 import { takeSlot } from '../../../src/engine/take-slot.ts';
 import { type TurnOutcome, takeTurn } from '../../../src/engine/take-turn.ts';
+import { TurnGate } from '../../../src/engine/turn-gate.ts';
 import type { Db } from '../../../src/store/db.ts';
 import { Push, PushedRowPlace } from '../../../src/store/entities/push.ts';
 import { openPushes } from '../../../src/store/pushes/open-pushes.ts';
@@ -116,6 +117,7 @@ export async function openStages(options: StagesOptions = {}): Promise<Stages> {
       combineStages: options.combineStages === true,
     },
     worker: 'worker-a',
+    turns: new TurnGate(),
     stopping: new AbortController().signal,
   };
   const turn = (stage: StageName, partnerOrgId: string, slotNo = 1) =>
