@@ -13,6 +13,7 @@ interface CommandOptions extends RegisterSizes {
   readonly months: number;
   readonly history?: number;
   readonly workers?: readonly number[];
+  readonly crash?: number;
   readonly partners: number;
   readonly stretch: number;
   readonly pushRounds: number;
@@ -101,7 +102,7 @@ export function benchCommand(): Command {
       3,
     )
     .addOption(
-      registerOption(
+      scenarioOption(
         '--ledger <roofs>',
         say({
           en: 'instead of a month, compare an unchanged ledger with its first import',
@@ -110,13 +111,22 @@ export function benchCommand(): Command {
       ),
     )
     .addOption(
-      registerOption(
+      scenarioOption(
         '--search <roofs>',
         say({
           en: 'instead of a month, measure searches among so many roofs',
           zh: '不测量整月，而是测量在这么多个电站中的搜索',
         }),
       ),
+    )
+    .addOption(
+      scenarioOption(
+        '--crash <roofs>',
+        say({
+          en: 'instead of a month, compare a push whose worker is killed with an undisturbed push',
+          zh: '不测量整月，而是比较工作进程被强制终止时与正常情况下的报送耗时',
+        }),
+      ).conflicts(['ledger', 'search']),
     )
     .option('--inspection', say({ en: 'also measure each inspection rule', zh: '同时测量每条巡检规则' }))
     .option(
@@ -131,7 +141,7 @@ export function benchCommand(): Command {
     .action(bench);
 }
 
-function registerOption(flags: string, description: string): Option {
+function scenarioOption(flags: string, description: string): Option {
   return new Option(flags, description)
     .argParser(numberBetween(1, ROOFS_MAX))
     .conflicts(['quick', 'roofs', 'history', 'workers', 'inspection', 'digests', 'report']);
@@ -186,6 +196,12 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
     log,
   });
   try {
+    if (options.crash !== undefined) {
+      const { measureCrash } = await import('./crash.ts');
+      const result = await measureCrash(stack, options.crash, log);
+      if (options.json === true) console.log(JSON.stringify(result, null, 2));
+      return;
+    }
     if (options.ledger !== undefined || options.search !== undefined) {
       const { measureRegister } = await import('./register.ts');
       const result = await measureRegister(stack, options, log);

@@ -21,6 +21,10 @@ export interface Servers {
   readonly startTime?: string;
   /** With it, separate processes are the workers, and each process stands for one core (`simulation.ts`). */
   readonly cluster?: { readonly workers: number; readonly stretch: number };
+  /** The roles of a server that is no cluster. Default: all. */
+  readonly roles?: readonly Role[];
+  /** These override the environment. */
+  readonly settings?: NodeJS.ProcessEnv;
 }
 
 export interface BenchServer extends BenchProcess, AsyncDisposable {
@@ -32,6 +36,8 @@ export interface BenchServer extends BenchProcess, AsyncDisposable {
   readonly workers: readonly BenchProcess[];
   /** In a cluster, the scheduler has a process of its own. */
   readonly processes: readonly BenchProcess[];
+  /** Adds a worker process. Its processor time is not measured. */
+  startWorker(): Promise<BenchProcess>;
 }
 
 interface BenchProcess {
@@ -70,6 +76,7 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
     ROOFTALLY_LOG_LEVEL: 'warn',
     ...(cluster && clusterSettings(cluster)),
     ...process.env,
+    ...servers.settings,
     DATABASE_URL: databaseUrl,
     REDIS_URL: servers.redisUrl,
     ROOFTALLY_REDIS_PREFIX: name.replaceAll('_', '-'),
@@ -79,7 +86,7 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
   };
   const start = (roles: ProcessOptions['roles']) =>
     startProcess({ roles, startTime, isCore: cluster !== undefined }, env, cleanups);
-  const main = await start(cluster ? ['scheduler'] : ['api', 'worker', 'scheduler']);
+  const main = await start(cluster ? ['scheduler'] : (servers.roles ?? ['api', 'worker', 'scheduler']));
   const startEach = (role: Role) =>
     Promise.all(Array.from({ length: cluster?.workers ?? 0 }, () => start([role])));
   const [fronts, workers] = [await startEach('api'), await startEach('worker')];
@@ -101,6 +108,7 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
     url: urls[0]!,
     api: apis[0]!,
     apis,
+    startWorker: () => startProcess({ roles: ['worker'], startTime, isCore: false }, env, owned),
     call: (name, ...values) =>
       main.call(name, ...values).finally(() => (name === 'goTo' || name === 'skip') && alignCalendars()),
     crashed: Promise.race([main, ...others].map(({ crashed }) => crashed)),
