@@ -10,6 +10,7 @@ import type { Engine } from '../engine/engine.ts';
 import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { jsonIn, languageOf } from '../http/language.ts';
 import { problemHead, toProblem } from '../http/problem.ts';
+import { finishBeforeClose } from '../http/server.ts';
 import { traceIdOf } from '../http/trace.ts';
 import { getOperator } from './access/authenticate.ts';
 
@@ -54,7 +55,7 @@ export async function answerLate(
   if (!(await keep(running()))) return false;
 
   const renewal = setInterval(() => keep(running()), RENEW_EVERY_MS).unref();
-  void work
+  const stored = work
     .then(
       (body) => ({ status, body }),
       (error: unknown) => {
@@ -68,6 +69,7 @@ export async function answerLate(
       clearInterval(renewal);
       return keep({ ...running(), ended });
     });
+  finishBeforeClose(response, stored);
   response.status(202).set('Preference-Applied', RESPOND_ASYNC).json(running());
   return true;
 }

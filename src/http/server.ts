@@ -21,7 +21,7 @@ export interface HttpServer {
   readonly url: string;
   /** Keeps serving, but closes each connection after its next answer, so that clients connect to another process. */
   drain(): void;
-  /** Accepts no new connections, lets running answers end, and closes the remaining connections after `graceMs`. */
+  /** Accepts no new connections, lets running requests end, and closes the remaining connections after `graceMs`. */
   close(graceMs?: number): Promise<void>;
 }
 
@@ -82,17 +82,35 @@ function endUnreadAnswers(server: Server, timeoutMs: number): void {
   });
 }
 
+const answersByResponse = new WeakMap<ServerResponse, OpenAnswers>();
+
+/** For work that continues after its response was sent. A closing server waits for it as for an open request (RUN-7). */
+export function finishBeforeClose(response: ServerResponse, work: Promise<unknown>): void {
+  answersByResponse.get(response)?.addWork(work);
+}
+
 /** Keeps track of the answers that have not ended. */
 class OpenAnswers {
   readonly #open = new Set<ServerResponse>();
+  readonly #work = new Set<Promise<unknown>>();
   #isClosing = false;
 
   constructor(server: Server) {
     server.prependListener('request', (_request, response) => {
       if (this.#isClosing) closeConnectionAfter(response);
       this.#open.add(response);
+      answersByResponse.set(response, this);
       response.once('close', () => this.#open.delete(response));
     });
+  }
+
+  addWork(work: Promise<unknown>): void {
+    this.#work.add(work);
+    void Promise.allSettled([work]).then(() => this.#work.delete(work));
+  }
+
+  async untilWorkHasEnded(): Promise<void> {
+    await Promise.allSettled(this.#work);
   }
 
   /** From now on the server closes each connection after its answer. */
@@ -111,7 +129,10 @@ async function closeServer(server: Server, answers: OpenAnswers, graceMs: number
   const closed = new Promise<void>((resolve) => server.close(() => resolve()));
   answers.closeAfterAnswers();
   server.closeIdleConnections();
-  const timer = setTimeout(() => server.closeAllConnections(), graceMs);
-  await closed;
+  const timeout = Promise.withResolvers<void>();
+  const timer = setTimeout(timeout.resolve, graceMs);
+  await Promise.race([closed.then(() => answers.untilWorkHasEnded()), timeout.promise]);
   clearTimeout(timer);
+  server.closeAllConnections();
+  await closed;
 }

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { expect } from 'chai';
-import { listen } from '../../src/http/server.ts';
+import { finishBeforeClose, listen } from '../../src/http/server.ts';
 import { delaysOf } from '../support/engine/clock.ts';
 import { signal } from '../support/engine/engine.ts';
 
@@ -23,6 +23,16 @@ describe('stopping the server', () => {
     const idle = await listen(() => {}, options);
     // `delaysOf` returns the delays of the timers that the call starts.
     expect(delaysOf('setTimeout', () => idle.close())).to.deep.equal([5_000]);
+  });
+
+  it('RUN-7 work that continues after its response is waited for only until the grace time ends', async () => {
+    const server = await listen(
+      (_request, response) => finishBeforeClose(response.end(), new Promise(() => {})),
+      { host: '127.0.0.1', port: 0, requestTimeoutMs: GRACE_MS },
+    );
+    await fetch(server.url);
+    await server.close(1);
+    expect(server.server.listening).to.equal(false);
   });
 
   it('ING-6 ENG-11 RUN-7 a connection ends after its current response, and then the server is closed', async () => {

@@ -4,11 +4,13 @@
  */
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { sql } from '../../src/store/statement.ts';
+import { Store } from '../../src/store/store.ts';
 import { Pushes } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
@@ -96,6 +98,41 @@ describe('stopping an API process', () => {
     response.resume();
     expect([response.statusCode, response.headers.connection]).to.deep.equal([202, 'close']);
     await stopped;
+  });
+
+  async function ask(url: string, method: string, path: string) {
+    const authorization = `Bearer ${system.environment.ROOFTALLY_ADMIN_TOKEN}`;
+    const headers = { authorization, prefer: 'respond-async' };
+    const response = await fetch(`${url}/admin/api/v1${path}`, { method, headers });
+    return { status: response.status, body: (await response.json()) as Record<string, unknown> };
+  }
+
+  it('RUN-7 CON-67 a request that got 202 is finished, and another process has its result', async () => {
+    const running = await startRooftally({ config: readConfig(system.environment), roles: ['api'] });
+    const mayRead = Promise.withResolvers<void>();
+    const { many } = Store.prototype;
+    const slow = mock.method(
+      Store.prototype,
+      'many',
+      function (this: Store, ...args: Parameters<Store['many']>) {
+        return mayRead.promise.then(() => many.apply(this, args));
+      },
+    );
+    const { status, body } = await ask(running.address, 'GET', '/inbox').finally(() => slow.mock.restore());
+    const stopped = running.stop();
+    await eventually('the port to be closed', async () => (await readiness(running.address)) === null);
+    mayRead.resolve();
+    await stopped;
+    expect(status).to.equal(202);
+    expect((await ask(system.url, 'GET', `/late-answers/${body.id}`)).body.ended).to.include({ status: 200 });
+  });
+
+  it('RUN-7 an inspection that got 202 is finished', async () => {
+    const running = await startRooftally({ config: readConfig(system.environment), roles: ['api'] });
+    const { status, body } = await ask(running.address, 'POST', '/inspections');
+    await running.stop();
+    expect(status).to.equal(202);
+    expect((await ask(system.url, 'GET', `/inspections/${body.runId}`)).body.endedTime).to.be.a('string');
   });
 
   it('RUN-7 an upload that takes too long is cut off at the time limit, and nothing is stored', async () => {

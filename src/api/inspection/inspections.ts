@@ -11,6 +11,7 @@ import {
 import type { Language } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { asOneOf, malformed } from '../../http/query.ts';
+import { finishBeforeClose } from '../../http/server.ts';
 import type { Db } from '../../store/db.ts';
 import { nameFindings } from '../../store/inspection/finding-subjects.ts';
 import {
@@ -109,6 +110,7 @@ export const inspectNow = command('POST /inspections', {
   answer: inspection,
   async run({ store, observer, inspection: inspector }, _body, { operator, language, request, response }) {
     const { begun, ended } = startInspection(store, inspector, operator.name);
+    finishBeforeClose(response, ended);
     const isAsync = (request.get('Prefer') ?? '').split(/[,;]\s*/).includes('respond-async');
     // After an early answer, a failure can only be logged.
     if (isAsync) ended.catch((error: unknown) => observer.warn('an inspection by hand', error));
