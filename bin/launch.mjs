@@ -36,6 +36,11 @@ export function findNode() {
   return isAtLeast(process.versions.node, NODE_MIN) ? process.execPath : null;
 }
 
+/** Child processes keep their compiled code for the next start. If the folder is not writable, Node works without it. */
+export function useCompileCache() {
+  process.env.NODE_COMPILE_CACHE ||= join(PROJECT_FOLDER, '.stack', 'compile-cache');
+}
+
 /** Runs the program until it ends and resolves to its exit code. */
 export function launch(program, args, options = {}) {
   const child = spawn(program, args, {
