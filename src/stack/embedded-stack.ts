@@ -36,6 +36,12 @@ const USUAL_FOLDERS = '/usr/local/bin:/usr/bin:/bin:/opt/homebrew/bin';
 
 export type Purpose = 'start' | 'demo' | 'test' | 'bench';
 
+/** The performance schema takes about 200 MB. Only tests and the benchmark read its statistics. */
+const MYSQL_OPTIONS_BY_PURPOSE: Partial<Record<Purpose, MysqlOptions>> = {
+  start: { 'performance-schema': 'OFF' },
+  demo: { 'performance-schema': 'OFF' },
+};
+
 export interface StackOptions {
   purpose: Purpose;
   /** Start without data. Servers that were given by their address are never emptied. */
@@ -179,7 +185,7 @@ async function startProgram(
         folder: join(folder, program.flavour),
         templatesFolder: join(root, 'templates'),
         fresh,
-        options: options.mysqlOptions ?? {},
+        options: { ...MYSQL_OPTIONS_BY_PURPOSE[options.purpose], ...options.mysqlOptions },
         log,
       })
     : startRedis({ program, folder: join(folder, 'redis'), fresh, log }));
