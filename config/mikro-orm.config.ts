@@ -174,11 +174,10 @@ async function prepareConnection(connection: RawConnection, options: DatabaseOpt
     'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED',
     // A server may ignore the character set that the driver requests. In a character set such as GBK, an escaping
     // backslash can become part of the preceding character.
-    'SET NAMES utf8mb4 COLLATE utf8mb4_unicode_ci',
-    `SET SESSION sql_mode = '${SQL_MODE}'`,
     // A statement waits no longer for a locked table than for a locked row. That includes migrations: while one waits
     // for its table, all later statements on the table wait behind it.
-    `SET SESSION time_zone = '+00:00', SESSION wait_timeout = ${waitTimeoutS},
+    `SET NAMES utf8mb4 COLLATE utf8mb4_unicode_ci, SESSION sql_mode = '${SQL_MODE}',
+         SESSION time_zone = '+00:00', SESSION wait_timeout = ${waitTimeoutS},
          SESSION lock_wait_timeout = ${lockWaitTimeoutS}, SESSION innodb_lock_wait_timeout = ${lockWaitTimeoutS},
          ${OWN_DEFAULTS}`,
   ];

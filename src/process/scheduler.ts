@@ -26,6 +26,7 @@ import { writePlannedBills } from '../actions/rent-plans/jobs/write-planned-bill
 import { removeOldRows } from '../actions/retention/jobs/remove-old-rows.ts';
 import { closeStatementMonths } from '../actions/statements/jobs/close-statement-months.ts';
 import { forgetWrongPasswords } from '../actions/users/jobs/forget-wrong-passwords.ts';
+import { forgetStopRequests } from '../engine/scheduler/forget-stop-requests.ts';
 import { keepSlots } from '../engine/scheduler/keep-slots.ts';
 import { mendDueTimes } from '../engine/scheduler/mend-due-times.ts';
 import { scanDueWork } from '../engine/scheduler/scan-due-work.ts';
@@ -93,6 +94,7 @@ export function buildJobs(
       secretKeys: config.signing.secretKeys,
       networks: config.callbackNetworks,
     }),
+    forgetStopRequests(scanIntervalMs),
     findInvalidSessions(),
     forgetNonces(),
     forgetWrongPasswords(),

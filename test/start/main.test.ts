@@ -64,6 +64,7 @@ describe('the jobs of a scheduler process', () => {
     const scanMs = Number(intervals.ROOFTALLY_SCAN_INTERVAL_MS);
     expect(intervalsOf(allTurnedOn)).to.include({
       'scan-due-work': scanMs,
+      'forget-stop-requests': scanMs,
       'number-completions': scanMs,
       'publish-events': scanMs,
       'send-callbacks': scanMs,

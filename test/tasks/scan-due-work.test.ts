@@ -8,6 +8,7 @@
 
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
+import { forgetStopRequests } from '../../src/engine/scheduler/forget-stop-requests.ts';
 import {
   chooseWakes,
   type ScanMemory,
@@ -182,7 +183,7 @@ describe('scheduler: the scan for due work', () => {
     const ended = await makeTask(store, 'ended', { status: TaskStatus.SUCCESS });
     const running = await makeTask(store, 'running', { status: TaskStatus.RUNNING });
     for (const id of [ended, running]) await requestStop(store, id, 'ops');
-    await scanOnce(made.engine);
+    await forgetStopRequests(1_000).runOnce(made.engine);
     expect(await store.many(sql`SELECT ${StopRequests.taskId} id FROM ${StopRequests}`)).to.deep.equal([
       { id: running },
     ]);

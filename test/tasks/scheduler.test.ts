@@ -108,6 +108,24 @@ describe('scheduler: election', () => {
     expect(await holder()).to.equal('other');
   });
 
+  it('RUN-37 a job without work is skipped, unless an earlier job may have created its work', async () => {
+    const jobs = [
+      { ...job('idle'), onlyIf: sql`FALSE` },
+      job('always'),
+      { ...job('busy'), onlyIf: sql`TRUE` },
+      { ...job('follower'), onlyIf: sql`FALSE` },
+    ];
+    start('a', jobs);
+    await eventually('the jobs run', () => ran.length >= 3);
+    expect(ran.slice(0, 3)).to.deep.equal(['always by a', 'busy by a', 'follower by a']);
+  });
+
+  it('RUN-37 if the conditions cannot be checked, this is reported and the jobs run', async () => {
+    const { observed } = start('a', [{ ...job(), onlyIf: sql`no_such_column` }]);
+    await eventually('the job runs', () => ran.length > 0);
+    expect(observed.of('warn')[0]![0]).to.equal('scheduler: checking for work');
+  });
+
   it('ENG-7 a failed job is reported and tried again, and the others continue', async () => {
     const bad: SchedulerJob = {
       name: 'bad',

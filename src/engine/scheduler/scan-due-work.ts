@@ -9,12 +9,9 @@
  *
  * A slot whose holder died is woken at its fence. The free slots of a partner and stage get plain wakes in turn, one
  * slot in each scan. A slot that is still free ten seconds later is woken at its fence too.
- *
- * The scan also removes stop requests that are no longer needed.
  */
 
 import { listWakeCandidates, type SlotKey, type WakeCandidate } from '../../store/tasks/slots.ts';
-import { removeStaleStopRequests } from '../../store/tasks/stage-control.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
 import type { Engine } from '../engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
@@ -40,7 +37,6 @@ export async function scanOnce(engine: Engine, memory: ScanMemory = new Map()): 
   const wakes = chooseWakes(candidates, memory, startedMs);
   remember(memory, candidates, wakes, startedMs);
   await wakeAll(engine, wakes);
-  await removeStaleStopRequests(engine.store);
   const dead = candidates.filter((slot) => slot.dead).length;
   engine.observer.scanned(wakes.length, dead, monotonicMs() - startedMs);
 }

@@ -4,7 +4,9 @@
  * two leaders overlap for a moment: the leader's row only saves work, while slots and guards protect the data.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { stepDown, tryLead } from '../../store/tasks/leaders.ts';
+import type { Statement } from '../../store/statement.ts';
+import { findFirstTrue } from '../../store/tasks/job-conditions.ts';
+import { renewLeadership, stepDown, tryLead } from '../../store/tasks/leaders.ts';
 import type { Engine } from '../engine.ts';
 
 /** Name of the scheduler's row in `scheduler_leader`. */
@@ -13,13 +15,15 @@ export const LEADER_NAME = 'scheduler';
 export interface SchedulerJob {
   readonly name: string;
   readonly everyMs: number;
+  /** An SQL condition without which the job has no work. One statement checks the conditions of all due jobs. */
+  readonly onlyIf?: Statement;
   runOnce(engine: Engine): Promise<void>;
   /** Resolves when the work that `runOnce` has left running has ended. */
   settled?(): Promise<void>;
 }
 
 /** A job whose `runOnce` only starts the work, so that it does not delay the other jobs. */
-export type BackgroundJob = Required<SchedulerJob>;
+export type BackgroundJob = SchedulerJob & Required<Pick<SchedulerJob, 'settled'>>;
 
 export interface RunningScheduler {
   stop(): Promise<void>;
@@ -47,9 +51,14 @@ async function lead(
   const nextRunAtMs = new Map<string, number>();
   // Each tick renews the leader's lease, so there are at least three ticks in a lease.
   const tickMs = Math.min(...options.jobs.map((job) => job.everyMs), options.leaseMs / 3);
+  let leads: boolean | null = false;
   while (!stopped.aborted) {
-    const leads = await runAndReportError(engine, 'leading', () =>
-      tryLead(engine.store, LEADER_NAME, engine.worker, options.leaseMs),
+    const lease = [engine.store, LEADER_NAME, engine.worker, options.leaseMs] as const;
+    leads = await runAndReportError(
+      engine,
+      'leading',
+      async (): Promise<boolean> =>
+        (leads === true && (await renewLeadership(...lease))) || tryLead(...lease),
     );
     if (leads === true) await runDueJobs(engine, options.jobs, nextRunAtMs);
     await sleepUnlessStopped(leads === true ? tickMs : options.leaseMs, stopped);
@@ -62,12 +71,26 @@ async function runDueJobs(
   jobs: readonly SchedulerJob[],
   nextRunAtMs: Map<string, number>,
 ): Promise<void> {
+  const isDue = (job: SchedulerJob) => performance.now() >= (nextRunAtMs.get(job.name) ?? 0);
+  let idle: readonly SchedulerJob[] | undefined;
   for (const job of jobs) {
-    const nowMs = performance.now();
-    if (nowMs < (nextRunAtMs.get(job.name) ?? 0)) continue;
-    nextRunAtMs.set(job.name, nowMs + job.everyMs);
-    await runAndReportError(engine, job.name, () => job.runOnce(engine));
+    if (!isDue(job)) continue;
+    if (job.onlyIf !== undefined) idle ??= await listIdleJobs(engine, jobs.filter(isDue));
+    nextRunAtMs.set(job.name, performance.now() + job.everyMs);
+    if (!idle?.includes(job)) await runAndReportError(engine, job.name, () => job.runOnce(engine));
   }
+}
+
+/**
+ * The jobs before the first one whose condition holds. All later jobs run, because one job may create the work of the
+ * next: a completed push has an event, and the event has a callback. If the check fails, all jobs run.
+ */
+async function listIdleJobs(engine: Engine, jobs: readonly SchedulerJob[]): Promise<SchedulerJob[]> {
+  const conditions = jobs.flatMap(({ onlyIf }) => onlyIf ?? []);
+  const first = await runAndReportError(engine, 'checking for work', () =>
+    findFirstTrue(engine.store, conditions),
+  );
+  return jobs.filter(({ onlyIf }) => onlyIf !== undefined).slice(0, first ?? 0);
 }
 
 /** Reports the error of a failed job. The job runs again at its next time, and the others continue. */

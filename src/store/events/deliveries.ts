@@ -45,12 +45,13 @@ async function isNotOnHold(db: Db): Promise<Statement> {
   return sql`(SELECT ${e.type} FROM ${e} WHERE ${e.id} = ${d.publishedEventId}) IN (${NOT_ABOUT_PAYMENTS})`;
 }
 
+const DUE_CALLBACKS = sql`SELECT ${pick(c, 'id')} FROM ${c}
+  WHERE (SELECT 1 FROM ${d.by('idx_delivery_due')}
+          WHERE ${d.callbackId} = ${c.id} AND ${IS_DUE} LIMIT 1) IS NOT NULL`;
+export const HAS_DUE_DELIVERIES = sql`EXISTS (${DUE_CALLBACKS})`;
+
 export async function listCallbacksWithDueDeliveries(db: Db): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT ${pick(c, 'id')} FROM ${c}
-         WHERE (SELECT 1 FROM ${d.by('idx_delivery_due')}
-                 WHERE ${d.callbackId} = ${c.id} AND ${IS_DUE} LIMIT 1) IS NOT NULL`,
-  );
+  const rows = await db.many(DUE_CALLBACKS);
   return rows.map(({ id }) => id);
 }
 

@@ -107,3 +107,5 @@ export async function removeEvents(tx: Db, events: readonly OldEvent[]): Promise
     sql`DELETE FROM ${event} WHERE ${event.id} IN (${events.map(({ id }) => id)})`,
   );
 }
+
+export const HAS_NEW_EVENTS = sql`EXISTS (SELECT 1 FROM ${fresh})`;

@@ -173,3 +173,6 @@ export async function readAccountsState(db: Db): Promise<AccountsState> {
     isBehind: walks.length > 0 || (await listStaleStations(db, 1)).length > 0,
   };
 }
+
+export const HAS_STALE_STATIONS_OR_WALKS = sql`(EXISTS (SELECT 1 FROM ${walk})
+  OR EXISTS (SELECT 1 FROM ${guard.by('idx_guard_owed')} WHERE ${guard.owedFromMonth} IS NOT NULL))`;

@@ -146,3 +146,5 @@ export async function lockOpenPush(db: Db, pushId: string): Promise<boolean> {
 export async function closePush(db: Db, pushId: string): Promise<void> {
   await db.changeExactly(1, 'closing a push', sql`DELETE FROM ${opened} WHERE ${opened.pushId} = ${pushId}`);
 }
+
+export const HAS_OPEN_PUSHES = sql`EXISTS (SELECT 1 FROM ${opened})`;

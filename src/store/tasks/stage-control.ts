@@ -50,9 +50,11 @@ export async function removeStopRequests(db: Db, taskIds: readonly string[]): Pr
   return db.change(sql`DELETE FROM ${requests} WHERE ${requests.taskId} IN (${taskIds})`);
 }
 
+export const HAS_STOP_REQUESTS = sql`EXISTS (SELECT 1 FROM ${r})`;
+
 const STALE_REQUESTS_MAX = 100;
 
-/** Removes requests that came too late, because their task had already ended. The scheduler's scan calls this. */
+/** Removes requests that came too late, because their task had already ended. */
 export async function removeStaleStopRequests(db: Db): Promise<number> {
   const stale = await db.many(
     sql`SELECT ${pick(r, 'taskId')} FROM ${r} JOIN ${t} ON ${t.id} = ${r.taskId}

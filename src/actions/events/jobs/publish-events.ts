@@ -6,13 +6,18 @@
  */
 import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
 import { insertDeliveries } from '../../../store/events/deliveries.ts';
-import { listNewEventIds, lockFeeds, moveToFeeds } from '../../../store/events/events.ts';
+import { HAS_NEW_EVENTS, listNewEventIds, lockFeeds, moveToFeeds } from '../../../store/events/events.ts';
 import type { Store } from '../../../store/store.ts';
 
 const EVENTS_PER_RUN_MAX = 500;
 
 export function publishEvents(everyMs: number): SchedulerJob {
-  return { name: 'publish-events', everyMs, runOnce: ({ store }) => publishNewEvents(store) };
+  return {
+    name: 'publish-events',
+    everyMs,
+    onlyIf: HAS_NEW_EVENTS,
+    runOnce: ({ store }) => publishNewEvents(store),
+  };
 }
 
 export async function publishNewEvents(store: Store): Promise<void> {

@@ -13,6 +13,7 @@ import { findCallback } from '../../../store/events/callbacks.ts';
 import {
   beginAttempt,
   endAttemptIfLatest,
+  HAS_DUE_DELIVERIES,
   listCallbacksWithDueDeliveries,
   postponeDeliveries,
 } from '../../../store/events/deliveries.ts';
@@ -34,6 +35,7 @@ export function sendCallbacks(everyMs: number, settings: CallbackSettings): Back
   return {
     name: 'send-callbacks',
     everyMs,
+    onlyIf: HAS_DUE_DELIVERIES,
     runOnce: async (engine) => {
       for (const id of await listCallbacksWithDueDeliveries(engine.store))
         if (!sending.has(id) && !engine.stopping.aborted) sending.set(id, serve(engine, id));

@@ -9,6 +9,7 @@ import { inSteps } from '../../../domain/in-steps.ts';
 import { inBackground } from '../../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
 import {
+  HAS_STALE_STATIONS_OR_WALKS,
   listStaleStations,
   listStationsLockedAfter,
   listStationsOfWalk,
@@ -32,13 +33,15 @@ const STATIONS_AT_ONCE = 250;
 const CATCH_UP_DAYS = 7;
 
 export function renewStaleAccounts(): BackgroundJob {
-  let ranMs = monotonicMs();
-  return inBackground('renew-accounts', RUN_EVERY_MS, async ({ store, stopping, observer }) => {
-    if (monotonicMs() - ranMs < WAIT_MAX_MS && (await areWorkersBusy(store))) return;
+  let waitingSinceMs: number | null = null;
+  const job = inBackground('renew-accounts', RUN_EVERY_MS, async ({ store, stopping, observer }) => {
+    waitingSinceMs ??= monotonicMs();
+    if (monotonicMs() - waitingSinceMs < WAIT_MAX_MS && (await areWorkersBusy(store))) return;
     await renewByWorkers(store, stopping);
     await renewAllStale(store, { stopping, warn: (what, error) => observer.warn(what, error) });
-    ranMs = monotonicMs();
+    waitingSinceMs = null;
   });
+  return { ...job, onlyIf: HAS_STALE_STATIONS_OR_WALKS };
 }
 
 interface Run {

@@ -16,6 +16,7 @@ import { countStationTasks, readPlaces } from '../../../store/pushes/coverage.ts
 import {
   closePush,
   findWaitingRow,
+  HAS_OPEN_PUSHES,
   listOpenPushes,
   lockOpenPush,
   rememberWaitingRow,
@@ -46,6 +47,7 @@ export function numberCompletions(options: CompletionOptions): SchedulerJob {
   return {
     name: 'number-completions',
     everyMs: options.everyMs,
+    onlyIf: HAS_OPEN_PUSHES,
     runOnce: async ({ store }) => {
       const open = await listOpenPushes(store, after, PUSHES_PER_RUN_MAX);
       // `waitsForRow` is the number of the remembered row, and `waits` says that this row is still in progress.
