@@ -70,6 +70,18 @@ describe('stack: a private stack', () => {
     });
   });
 
+  it('IDS-1 the database of `start` has no performance schema, but a binary log and its start time', async () => {
+    const folder = join(stack.folder!, 'start');
+    const own = await startSmallStack(INSTANCE, { purpose: 'start', folder, redisUrl: stack.redisUrl });
+    const rows = await query(
+      own,
+      `SELECT @@performance_schema statistics, @@log_bin logBin
+         FROM /*!80000 performance_schema.global_status *//*M! information_schema.global_status */
+        WHERE variable_name = 'Uptime'`,
+    ).finally(() => own.stop());
+    expect(rows).to.deep.equal([{ statistics: 0, logBin: 1 }]);
+  });
+
   it('RUN-13 the database makes no socket file, which some file systems cannot have', () => {
     const entries = readdirSync(stack.folder!, { recursive: true, withFileTypes: true });
     expect(entries.filter((entry) => entry.isSocket())).to.deep.equal([]);
