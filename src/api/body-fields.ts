@@ -37,7 +37,7 @@ export const visibleText = (lengthMax: number) =>
 export const reason = visibleText(255);
 export const partnerReason = visibleText(PARTNER_REASON_LENGTH_MAX)
   .optional()
-  .meta({ description: 'Visible to the partner, unlike `reason`.' });
+  .meta({ description: 'An explanation that the partner can read. The partner cannot read `reason`.' });
 /** The sender gives each audit result or payment result such an id, so that a repeated result is recorded only once. */
 export const eventId = z.string().regex(
   /^[\x21-\x7e]{1,64}$/,

@@ -80,7 +80,7 @@ export const holder = namedSchema(
   }),
 )
   .nullable()
-  .meta({ description: 'The payment order that holds this month of the station now; null: none.' });
+  .meta({ description: 'The payment order that currently locks this month of the station; null: none.' });
 
 export const note = namedSchema(
   'Note',

@@ -59,9 +59,9 @@ const flag = (description: string) =>
     .meta({ description });
 
 // Filters that several lists share. A cast such as `as [Name]` only tells Zod that a list of values is not empty.
-const stage = oneOf(ROUTED_STAGES as [(typeof ROUTED_STAGES)[number]], 'Only of this stage.');
-const partnerOrgId = id('Only of this partner.');
-const projectCompanyId = id('Only of this project company.');
+const stage = oneOf(ROUTED_STAGES as [(typeof ROUTED_STAGES)[number]], 'Only for this stage.');
+const partnerOrgId = id('Only for this partner.');
+const projectCompanyId = id('Only for this project company.');
 const stationSelection = id('Only the stations of this selection; see POST /station-selections.');
 const months = {
   billYearMonth: month('Only this month.'),

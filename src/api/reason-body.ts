@@ -9,7 +9,7 @@ import { visibleText } from './body-fields.ts';
 /** Every viewer can read the audit, and a person may quote a card or phone number (SEC-5). */
 export const reasonForAudit = visibleText(REASON_LENGTH_MAX)
   .overwrite(maskPersonalNumbers)
-  .meta({ description: 'Why; kept in the audit.' });
+  .meta({ description: 'The reason, which is kept in the audit log.' });
 
 export const reasonBody = z.strictObject({ reason: reasonForAudit.optional() });
 

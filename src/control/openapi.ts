@@ -33,7 +33,7 @@ export function adminOpenApiDocument(): Json {
     paths,
     components: {
       securitySchemes: {
-        adminToken: { type: 'http', scheme: 'bearer', description: 'The admin token, or a program token.' },
+        adminToken: { type: 'http', scheme: 'bearer', description: 'The admin token, or an API token.' },
         session: { type: 'apiKey', in: 'cookie', name: COOKIE_NAME },
       },
       schemas: { ...answerSchemas(), Problem: jsonSchema(problemSchema) },
@@ -58,7 +58,7 @@ function describe(path: string, route: Route): Json {
   return {
     operationId: id,
     summary,
-    description: `Needs the role \`${rolesOf(route).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}${route.takesLong ? LATE : ''}${successor ? ` New programs use \`${successor}\`.` : ''}`,
+    description: `Needs the role \`${rolesOf(route).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}${route.takesLong ? LATE : ''}${successor ? ` New API clients should use \`${successor}\`.` : ''}`,
     ...(successor === undefined ? {} : { deprecated: true }),
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
@@ -82,7 +82,8 @@ function describe(path: string, route: Route): Json {
   };
 }
 
-const LATE = ' With `Prefer: respond-async`, long work gets 202 and a `LateAnswer` at once.';
+const LATE =
+  ' With `Prefer: respond-async`, a long-running request returns 202 at once, with a `LateAnswer` to poll for the response.';
 
 function describeReason(body: Route['body']): string {
   const required = body === undefined ? [] : jsonSchema(body).required;

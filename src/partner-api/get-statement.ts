@@ -39,12 +39,12 @@ export const statementBillsSchema = z.strictObject({
 });
 
 const STATEMENT_MONTH = query('month', 'The month of booking, YYYY-MM. Default: the current month.');
-const STATEMENT_PROBLEMS = { 404: 'The month is before the first statement, or in the future.' };
+const STATEMENT_PROBLEMS = { 404: 'The month is before the first monthly statement, or in the future.' };
 
 export const getStatement = show('GET /statement', {
   id: 'getStatement',
   tag: 'statements',
-  summary: 'Show your statement of a month',
+  summary: 'Show your monthly statement',
   query: [STATEMENT_MONTH],
   answer: { name: 'Statement', description: 'The figures of the month.', schema: statementSchema },
   problems: STATEMENT_PROBLEMS,
@@ -58,7 +58,7 @@ export const getStatement = show('GET /statement', {
 export const listBillsOfStatement = show('GET /statement/bills', {
   id: 'listBillsOfStatement',
   tag: 'statements',
-  summary: 'List the bills behind the figures of your statement',
+  summary: 'List the bills behind the figures of your monthly statement',
   query: [
     STATEMENT_MONTH,
     query('figure', 'Only bills for which this figure is not 0.', { type: 'string', enum: FIGURES }),

@@ -30,7 +30,7 @@ export const billResultsSchema = z.strictObject({
       rent: money,
       verdict: z
         .enum(VERIFICATIONS)
-        .meta({ description: 'UNQUALIFIED: rejected; correct it and push it again.' }),
+        .meta({ description: 'UNQUALIFIED: the bill was rejected. Correct it and push it again.' }),
       rejection: z.strictObject({ time: instant.nullable(), reason: partnerReason }).nullable(),
       paidAmount: z
         .string()
@@ -38,7 +38,7 @@ export const billResultsSchema = z.strictObject({
         .meta({ description: 'CNY, after returns, reversals, refunds and offsets.' }),
       paidTime: instant
         .nullable()
-        .meta({ description: 'Of the last payment or offset that was not taken back.' }),
+        .meta({ description: 'The time of the last payment or offset that was not reversed.' }),
       returns: z.array(
         z.strictObject({
           amount: money.nullable().meta({ description: 'Null: the payment itself was never recorded.' }),
@@ -48,7 +48,8 @@ export const billResultsSchema = z.strictObject({
       ),
       state: z.enum(BILL_STATES),
       obstacles: z.array(z.enum(PARTNER_OBSTACLES)).meta({
-        description: 'The reasons that you can mend. A bill that is BLOCKED without any waits for us.',
+        description:
+          'The obstacles to payment that you can resolve. If a BLOCKED bill lists none, we must act, not you.',
       }),
     }),
   ),
@@ -60,7 +61,10 @@ export const listOwnBillResults = show('GET /bills', {
   tag: 'results',
   summary: 'List your bills with verdict, paid amount and returned payments',
   query: [
-    query('month', 'YYYY-MM. Required with `returned`, and without `partnerStationNo` and `eventId`.'),
+    query(
+      'month',
+      'YYYY-MM. Required if `returned` is sent, or if neither `partnerStationNo` nor `eventId` is sent.',
+    ),
     query('partnerStationNo', 'Only bills of this station.'),
     query('eventId', 'Only the bills that this event names.'),
     query('verdict', 'Only bills with this verdict.', { type: 'string', enum: VERIFICATIONS }),

@@ -17,11 +17,11 @@ const PAGE_SIZE_MAX = 500;
 export const listBills = show('GET /pushes/{pushId}/bills', {
   id: 'listBills',
   tag: 'pushes',
-  summary: 'List the bills of a push with their state',
-  query: [query('place', 'Only bills in this state.'), ...paging()],
+  summary: 'List the bills of a push with their processing status',
+  query: [query('place', 'Only bills with this processing status.'), ...paging()],
   answer: {
     name: 'RowTraces',
-    description: 'A page of bills. Their order can differ from that of the request.',
+    description: 'A page of bills. Their order can differ from their order in the push.',
     schema: rowTracesSchema,
   },
   problems: {

@@ -15,7 +15,7 @@ const PAGE_SIZE_MAX = 500;
 export const unproposedRentSchema = z.strictObject({
   isComplete: z
     .boolean()
-    .meta({ description: 'False for a while after an upgrade of ours: stations may be missing.' }),
+    .meta({ description: 'False for a while after Rooftally was upgraded: stations may be missing.' }),
   items: z.array(unproposedStation),
   nextCursor: cursor,
 });

@@ -16,7 +16,7 @@ export const id = z
   .regex(POSITIVE_ID_PATTERN)
   .meta({ description: 'A 64-bit id, as a decimal string.' });
 export const pushNo = id.meta({
-  description: 'A short, ascending number for people. Programs use `pushId`.',
+  description: 'A short, ascending number for people. API clients use `pushId`.',
 });
 export const money = z
   .string()
@@ -57,7 +57,7 @@ export const receiptSchema = z.strictObject({
   receipt: z.enum(RECEIPT_KINDS),
   reason: z.enum(REFUSAL_REASONS).nullable(),
   pointer: nullableText.meta({ description: 'JSON Pointer (RFC 6901) to the field in the request body.' }),
-  message: nullableText.meta({ description: 'What to correct, in the language of the answer.' }),
+  message: nullableText.meta({ description: 'What to correct, in the language of the response.' }),
   contentHash: z.string().regex(/^[0-9a-f]{64}$/),
 });
 
@@ -95,8 +95,8 @@ export const problemSchema = z
     type: z.string(),
     title: z.string(),
     status: z.int(),
-    code: z.string().meta({ description: 'Stable code for programs.' }),
-    detail: z.string().meta({ description: 'What to correct, in the language of the answer.' }),
+    code: z.string().meta({ description: 'A stable error code for API clients.' }),
+    detail: z.string().meta({ description: 'What to correct, in the language of the response.' }),
     traceId,
   })
   .meta({ description: 'RFC 9457. `REJECTED` also has counts, amounts and receipts.' });

@@ -17,14 +17,14 @@ import { list } from '../route.ts';
 
 export const listAudit = list('GET /operations', {
   id: 'listOperations',
-  summary: 'List changes by operators',
+  summary: 'List the entries of the audit log',
   filters: {
-    actor: filter.text('Only by this person.'),
+    actor: filter.text('Only changes by this person.'),
     action: filter.text('Only this action.'),
-    target: filter.text('Only on this target.'),
+    target: filter.text('Only changes to this target.'),
     subjectKind: filter.oneOf(
       SUBJECT_KINDS,
-      'Of which kind the target is, since different things can have the same number. The changes of a payment order include those of its selections and bill locks.',
+      'Only targets of this kind, because different things can have the same number. The changes of a payment order include those of its selections and bill locks.',
     ),
     stationSelection: filter.id('Only changes of the mappings and bills of the stations of this selection.'),
     from: filter.time('Only from this time on.'),
@@ -47,7 +47,7 @@ export const listAudit = list('GET /operations', {
           id: id.nullable(),
           name: text.nullable(),
         })
-        .meta({ description: 'What the target is, with the id of its page and its name.' }),
+        .meta({ description: 'The object that was changed, with its name and the id of its page.' }),
       /** `before` and `after` are JSON whose shape depends on the action. */
       before: z.unknown(),
       after: z.unknown(),

@@ -19,10 +19,10 @@ const backupStatus = namedSchema(
       })
       .nullable()
       .meta({ description: 'Null unless the caller is an admin, and the process is `rooftally start`.' }),
-    unsavedKey: z
-      .strictObject({ name: text, id: text, file: text })
-      .nullable()
-      .meta({ description: 'The generated key, until an admin has confirmed that it has a copy elsewhere.' }),
+    unsavedKey: z.strictObject({ name: text, id: text, file: text }).nullable().meta({
+      description:
+        'The generated encryption key. It is reported until an admin confirms that a copy is stored elsewhere.',
+    }),
   }),
 );
 

@@ -53,7 +53,9 @@ const bankLine = namedSchema(
     reference: text.nullable(),
     state: z.enum(codesOf(LINE_STATE_WORDS)),
     issue: z.enum(codesOf(LINE_ISSUE_WORDS)).nullable(),
-    paymentOrderId: id.nullable().meta({ description: 'The order that an open line is about.' }),
+    paymentOrderId: id
+      .nullable()
+      .meta({ description: 'The payment order to which an unreconciled line refers.' }),
     orderNo: text.nullable(),
     batchNo: count.nullable(),
     hasReports: z.boolean(),
@@ -109,14 +111,14 @@ export async function readLinePage(
 
 const listLines = list('GET /bank-lines', {
   id: 'listBankLines',
-  summary: 'List the lines of account statements, oldest first',
+  summary: 'List the lines of bank statements, oldest first',
   filters: {
     ...ACCOUNT_AND_MONTH,
     state: filter.oneOf(codesOf(LINE_STATE_WORDS), 'Only lines in this state.'),
-    issue: filter.oneOf(codesOf(LINE_ISSUE_WORDS), 'Only lines that are open for this reason.'),
+    issue: filter.oneOf(codesOf(LINE_ISSUE_WORDS), 'Only lines that are unreconciled for this reason.'),
     direction: filter.oneOf(['IN', 'OUT'], 'Only money in, or money out.'),
     matchId: filter.id('Only the lines of this match.'),
-    acrossMonths: filter.flag('Whether its match has a line in another month.'),
+    acrossMonths: filter.flag('Whether the line belongs to a match that includes a line of another month.'),
   },
   item: bankLine,
   pageName: 'BankLines',
@@ -144,18 +146,16 @@ const CHOSEN_MAX = 1000;
 
 const decide = command('POST /bank-lines/decisions', {
   id: 'decideBankLines',
-  summary: 'Match lines with the journal, mark them as other business, or undo either',
+  summary: 'Match bank statement lines with the payment journal, mark them as other business, or undo either',
   role: 'clerk',
   body: z.strictObject({
     accountId: id,
     decision: z.enum(LINE_DECISIONS),
     lineIds: z.array(id).min(1).max(CHOSEN_MAX),
     journalIds: z.array(id).max(CHOSEN_MAX).default([]),
-    sumKeys: z
-      .array(z.string().regex(SUM_KEY))
-      .max(CHOSEN_MAX)
-      .default([])
-      .meta({ description: 'All open payments of the journal with these keys.' }),
+    sumKeys: z.array(z.string().regex(SUM_KEY)).max(CHOSEN_MAX).default([]).meta({
+      description: 'Selects all unreconciled payments of the journal that have one of these `sumKey` values.',
+    }),
     reason: reasonForAudit,
   }),
   answer: bankChange,
@@ -165,14 +165,17 @@ const decide = command('POST /bank-lines/decisions', {
 
 const add = command('POST /bank-rules', {
   id: 'addBankRule',
-  summary: 'Mark present and future lines that contain a phrase as other business',
+  summary: 'Mark present and future bank statement lines that contain a phrase as other business',
   role: 'clerk',
   status: 201,
   body: z.strictObject({
     accountId: id,
     field: z.enum(codesOf(RULE_FIELD_WORDS)),
     phrase: visibleText(120).overwrite(maskLongNumbers),
-    allAccounts: z.boolean().default(false).meta({ description: 'The rule holds for every paying account.' }),
+    allAccounts: z
+      .boolean()
+      .default(false)
+      .meta({ description: 'The rule applies to every paying account.' }),
   }),
   answer: bankChange,
   run: async ({ store }, { accountId, ...rule }, call) =>
@@ -181,7 +184,7 @@ const add = command('POST /bank-rules', {
 
 const remove = command('DELETE /bank-rules/{id}', {
   id: 'removeBankRule',
-  summary: 'Remove a rule; the lines that it has marked are open again',
+  summary: 'Remove an other-business rule; the lines that it marked become unreconciled again',
   role: 'clerk',
   ids: { id: noSuchRule },
   answer: bankChange,
@@ -190,7 +193,7 @@ const remove = command('DELETE /bank-rules/{id}', {
 
 const removeFile = command('POST /bank-statements/{id}/removal', {
   id: 'removeBankStatement',
-  summary: 'Remove the lines of an import, with their matches and waiting reports',
+  summary: 'Remove the bank statement lines of an import, with their matches and pending bank results',
   role: 'clerk',
   ids: { id: noSuchStatement },
   body: z.strictObject({ reason: reasonForAudit }),
@@ -201,7 +204,8 @@ const removeFile = command('POST /bank-statements/{id}/removal', {
 
 const removeTwice = command('POST /bank-statements/{id}/doubles-removal', {
   id: 'removeBankDoubles',
-  summary: 'Remove the stored lines that the check of an import has found twice; then check it again',
+  summary:
+    'Remove the stored bank statement lines that an import check found to be duplicates; then check the import again',
   role: 'clerk',
   ids: { id: noSuchStatement },
   body: z.strictObject({ reason: reasonForAudit }),

@@ -15,8 +15,8 @@ export const codesOf = <Code extends string>(words: Words<Code>): [Code, ...Code
   Object.keys(words) as [Code];
 
 export const ACCOUNT_AND_MONTH = {
-  accountId: filter.id('Only of this paying account; see GET /bank-months.'),
-  month: filter.month('Only this month of the bank’s days.'),
+  accountId: filter.id('Only for this paying account; see GET /bank-months.'),
+  month: filter.month('Only this month, by the bank’s transaction date.'),
 };
 
 export const BANK_COLUMNS = {

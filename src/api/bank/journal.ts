@@ -30,7 +30,7 @@ const SCOPE = {
   projectCompanyId: filter.projectCompanyId,
   stationSelection: filter.stationSelection,
 };
-const holderFilter = filter.text('Only of the holder with exactly this name.');
+const holderFilter = filter.text('Only the account holder with exactly this name.');
 const company = { projectCompanyId: id, projectCompanyName: text.nullable() };
 const payee = { holder: text, platformStationId: id, platformStationNo: text.nullable() };
 const sums = { lineCount: count, amount: money, isComplete };
@@ -42,9 +42,9 @@ const listLines = list('GET /payment-journal', {
     ...SCOPE,
     holder: holderFilter,
     kind: filter.oneOf(codesOf(JOURNAL_KIND_WORDS), 'Only lines of this kind.'),
-    bookedMonth: filter.month('Only what was booked in this month.'),
-    acrossMonths: filter.flag('Whether it was booked in another month than that of the bank’s date.'),
-    isOpen: filter.flag('Whether it still lacks its line in an account statement.'),
+    bookedMonth: filter.month('Only lines that were booked in this month.'),
+    acrossMonths: filter.flag('Whether the line’s booking month differs from the month of the bank’s date.'),
+    isOpen: filter.flag('Whether the journal line is not matched with a bank statement line yet.'),
     matchId: filter.id('Only the lines of this match.'),
   },
   item: namedSchema(
@@ -63,9 +63,10 @@ const listLines = list('GET /payment-journal', {
       paymentOrderId: id.nullable(),
       orderNo: text.nullable(),
       batchNo: count.nullable(),
-      sumKey: text
-        .nullable()
-        .meta({ description: 'Equal within a batch, or within a company’s part of an order.' }),
+      sumKey: text.nullable().meta({
+        description:
+          'A grouping key, shared by the payments of one batch, or of one project company within an order.',
+      }),
       reference: text.nullable(),
       serialNo: text.nullable(),
       recordedBy: text.nullable(),
@@ -155,7 +156,7 @@ const YEAR_FILTERS = {
 
 const listHolders = list('GET /payment-journal/holders', {
   id: 'listJournalHolders',
-  summary: 'Add up a year of the journal by holder and station',
+  summary: 'Add up a year of the payment journal by account holder and station',
   filters: YEAR_FILTERS,
   item: namedSchema('JournalHolder', z.strictObject({ id, year: text, ...payee, ...sums })),
   pageName: 'JournalHolders',
@@ -180,7 +181,8 @@ const listHolders = list('GET /payment-journal/holders', {
 
 const exportTaxList = download('GET /payment-journal/tax-list', {
   id: 'exportTaxList',
-  summary: 'Export a year of the journal by holder, with the owners’ ID numbers; the export is audited',
+  summary:
+    'Export a year of the journal by holder, with the owners’ ID numbers; the export is recorded in the audit log',
   role: 'clerk',
   filters: { ...YEAR_FILTERS, ...EXPORT_FILTERS },
   async send({ store }, call, { month: named, ...given }) {
@@ -220,14 +222,19 @@ const showTotals = show('GET /payment-journal/totals', {
     z.strictObject({
       month,
       byBankDay: money,
-      bookedElsewhere: money.meta({ description: 'Of these, booked in another month.' }),
-      ofOtherMonths: money.meta({ description: 'Booked in this month, with a bank’s date in another.' }),
+      bookedElsewhere: money.meta({
+        description: 'The part of this month’s journal total that was booked in another month.',
+      }),
+      ofOtherMonths: money.meta({
+        description: 'The amount that was booked in this month, but whose bank date is in another month.',
+      }),
       accountRefunds: money.meta({
         description: 'Refunds of this month that changed only an owner’s account.',
       }),
-      inStatements: money
-        .nullable()
-        .meta({ description: 'Paid and earlier payments, less returns and refunds.' }),
+      inStatements: money.nullable().meta({
+        description:
+          'The total in the monthly statements: payments and earlier payments, less returns and refunds.',
+      }),
       difference: money.nullable(),
       isComplete,
     }),

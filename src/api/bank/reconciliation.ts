@@ -59,12 +59,17 @@ const monthFields = {
   state: z.enum(codesOf(MONTH_STATE_WORDS)),
   reopenedBecause: z.enum(codesOf(REOPEN_WORDS)).nullable(),
   signedBy: text.nullable(),
-  signerPart: part.nullable().meta({ description: 'Null: not signed off, or by release 0.4.0 or earlier.' }),
+  signerPart: part.nullable().meta({
+    description:
+      'How the signer was involved in the month’s payments. Null: the month is not signed off, or was signed off with release 0.4.0 or earlier.',
+  }),
   signedTime: instant.nullable(),
   reason: text.nullable(),
 };
 
-const isAwaited = z.boolean().meta({ description: 'It has the account’s last payment, but no statement.' });
+const isAwaited = z.boolean().meta({
+  description: 'The paying account’s last payment is in this month, but the month has no bank statement yet.',
+});
 
 const listMonths = list('GET /bank-months', {
   id: 'listBankMonths',
@@ -102,7 +107,9 @@ const summary = namedSchema(
   'Reconciliation',
   z.strictObject({
     ...monthFields,
-    upToDay: day.nullable().meta({ description: 'Null: no statement reaches this month.' }),
+    upToDay: day.nullable().meta({
+      description: 'The last day that the bank statements cover. Null: no bank statement reaches this month.',
+    }),
     figures: z.strictObject(
       Object.fromEntries(codesOf(BANK_FIGURE_WORDS).map((name) => [name, money])) as Record<
         BankFigure,
@@ -110,9 +117,9 @@ const summary = namedSchema(
       >,
     ),
     gaps: z.array(z.strictObject({ ...period, amount: money })),
-    differences: z
-      .array(z.strictObject({ ...period, amount: money }))
-      .meta({ description: 'Periods whose stored lines do not lead to the balance of their statement.' }),
+    differences: z.array(z.strictObject({ ...period, amount: money })).meta({
+      description: 'Periods whose stored lines do not add up to the balance on their bank statement.',
+    }),
     statements: z.array(z.strictObject({ importId: id, ...period, closing: money })),
     rules: z.array(
       z.strictObject({
@@ -126,16 +133,18 @@ const summary = namedSchema(
     ),
     openItems: count,
     newLines: count,
-    isCurrent: z.boolean().meta({ description: 'False while lines or bookings are still being taken in.' }),
+    isCurrent: z.boolean().meta({ description: 'False while lines or bookings are still being processed.' }),
     results: count,
     ownResults: count.meta({
-      description: 'Recorded by the clerk who has signed off, or else by the reader.',
+      description:
+        'How many payment results were recorded by the clerk who signed off, or by the caller if nobody has signed off.',
     }),
     yourPart: part,
-    otherSigners: z
-      .array(text)
-      .meta({ description: 'If there are any, the reader may not sign off, but they may.' }),
-    version: text.meta({ description: 'Send it with the sign-off.' }),
+    otherSigners: z.array(text).meta({
+      description:
+        'If this list is not empty, the caller may not sign off the month, and one of these clerks must do so.',
+    }),
+    version: text.meta({ description: 'Identifies the figures that are shown. Send it with the sign-off.' }),
   }),
 );
 
@@ -144,7 +153,7 @@ const sheetRow = namedSchema(
   z.strictObject({
     figure: z.enum(codesOf(BANK_FIGURE_WORDS)),
     total: money.optional(),
-    amount: money.optional().meta({ description: 'Of an open item.' }),
+    amount: money.optional().meta({ description: 'The amount of an unreconciled item.' }),
     day: text.optional(),
     issue: z.enum(codesOf(LINE_ISSUE_WORDS)).nullish(),
     holder: text.nullish(),
@@ -239,14 +248,18 @@ async function inTurn(
 
 const showSheet = list('GET /reconciliation', {
   id: 'showReconciliation',
-  summary: 'Show the reconciliation of an account and month: its figures, then each open item',
+  summary: 'Show the reconciliation of an account and month: its figures, then each unreconciled item',
   filters: {
     accountId: filter.id('The paying account. Default: the first.'),
     month: filter.month('Default: the current month.'),
   },
   item: sheetRow,
   pageName: 'ReconciliationSheet',
-  extra: { summary: summary.nullable().meta({ description: 'Only on pages with figures.' }) },
+  extra: {
+    summary: summary
+      .nullable()
+      .meta({ description: 'Set only on pages that contain the reconciliation’s figures.' }),
+  },
   file: {
     name: { en: 'reconciliation', zh: '银行余额调节表' },
     columns: [
@@ -299,7 +312,7 @@ const showSheet = list('GET /reconciliation', {
 
 const signOff = command('POST /reconciliation/sign-offs', {
   id: 'signOffMonth',
-  summary: 'Sign off the month of a paying account; open items need a reason',
+  summary: 'Sign off the month of a paying account; unreconciled items need a reason',
   role: 'clerk',
   body: z.strictObject({
     accountId: id,
@@ -322,14 +335,14 @@ const signOffRule = namedSchema('SignOffRule', z.strictObject({ needsOtherPerson
 
 const showRule = show('GET /sign-off-rule', {
   id: 'showSignOffRule',
-  summary: 'Show whether only the clerks with the least part in a month’s payments may sign it off',
+  summary: 'Show whether a month may be signed off only by the clerks least involved in its payments',
   answer: signOffRule,
   read: async ({ store }) => ({ needsOtherPerson: await needsOtherSigner(store) }),
 });
 
 const changeRule = command('PUT /sign-off-rule', {
   id: 'changeSignOffRule',
-  summary: 'Require another person for sign-offs, or end this',
+  summary: 'Turn on or off the rule that a month is signed off by a clerk least involved in its payments',
   role: 'admin',
   needsReason: true,
   body: reasonBody.extend({ needsOtherPerson: z.boolean() }),

@@ -53,7 +53,7 @@ const bulkActionFields = {
   }),
   chosenBy: z.record(z.string(), z.string()).meta({ description: 'The filter that chose the items.' }),
   total: itemsAndAmount,
-  pending: itemsAndAmount.meta({ description: 'Still to be changed.' }),
+  pending: itemsAndAmount.meta({ description: 'Items that are still to be changed.' }),
   done: itemsAndAmount,
   leftOut: itemsAndAmount.meta({
     description: 'Items that were not changed, because they could not be, or had changed since the preview.',
@@ -82,7 +82,7 @@ export const bulkAction = namedSchema(
       .array(
         z.strictObject({ place: z.enum(Object.keys(Place) as [PlaceName]), items: count, amount: money }),
       )
-      .meta({ description: 'Where the retried bills are now; empty for a verification.' }),
+      .meta({ description: 'The current processing status of the retried bills; empty for a verification.' }),
   }),
 );
 
@@ -91,7 +91,7 @@ const listAll = list('GET /bulk-actions', {
   summary: 'List bulk actions that were started, newest first',
   filters: {
     kind: filter.oneOf(BULK_ACTION_KINDS, 'Only bulk actions of this kind.'),
-    startedBy: filter.text('Only those that this person has started.'),
+    startedBy: filter.text('Only bulk actions that this person has started.'),
   },
   pageName: 'BulkActions',
   item: z.strictObject(bulkActionFields),
@@ -143,13 +143,13 @@ const listAllItems = list('GET /bulk-actions/{id}/items', {
   item: z.strictObject({
     itemNo: count,
     state: z.enum(ITEM_STATES),
-    reason: text.nullable().meta({ description: 'Why it was left out.' }),
+    reason: text.nullable().meta({ description: 'Why the item was left out.' }),
     ...stationFields,
     billYearMonth: month.nullable(),
     amount: money.meta({ description: 'The rent at the time of the preview.' }),
     lacksProposal: z
       .boolean()
-      .meta({ description: 'The bill should have a proposal, but has none; `amount` is then 0.00.' }),
+      .meta({ description: 'The bill should have a proposed amount, but has none; `amount` is then 0.00.' }),
     differenceStatus: differenceStatus.nullable().meta({
       description: 'How the bill compared with ours at the time of the preview; null for a retry.',
     }),

@@ -37,10 +37,13 @@ import { bulkAction, viewAction } from './bulk-actions.ts';
 
 const FAILED_WORK_FILTERS = {
   partnerOrgId: filter.partnerOrgId,
-  pushId: filter.id('Only what failed of this push.'),
+  pushId: filter.id('Only the failed work of this push.'),
   stationId: filter.id('Only bills of this station; see `stationId` in lists.'),
-  reason: filter.text('Only what failed for this reason, for example NO_PLATFORM_STATION.'),
-  stage: filter.oneOf(ROUTED_STAGES as [(typeof ROUTED_STAGES)[number]], 'Only what failed at this stage.'),
+  reason: filter.text('Only work that failed for this reason, for example NO_PLATFORM_STATION.'),
+  stage: filter.oneOf(
+    ROUTED_STAGES as [(typeof ROUTED_STAGES)[number]],
+    'Only work that failed at this stage.',
+  ),
 };
 const ON_ACTION = { ids: { id: noSuchAction }, answer: bulkAction };
 
@@ -57,7 +60,7 @@ const VERIFICATION_CHOICES = {
   ...partnerBillFilters,
   side: filter.oneOf(
     SIDES,
-    'Whose amount is paid: the partner’s, or ours (PLATFORM). Without it, each bill keeps its side.',
+    'Whose amount is paid: the partner’s, or ours (PLATFORM). If omitted, each bill keeps its current choice.',
   ),
 };
 
@@ -120,7 +123,7 @@ const startVerification = command('POST /bulk-verifications/{id}/start', {
 
 const stopVerification = command('POST /bulk-verifications/{id}/stop', {
   id: 'stopBulkVerification',
-  summary: 'Stop a bulk verification; bills that are verified stay so',
+  summary: 'Stop a bulk verification; bills that are verified stay verified',
   role: 'clerk',
   ...steering('VERIFY', stopTask),
 });

@@ -38,11 +38,13 @@ const answer = text.meta({
 
 const callbackFields = {
   id,
-  partnerOrgId: id.nullable().meta({ description: 'Null: it gets the company’s events.' }),
+  partnerOrgId: id
+    .nullable()
+    .meta({ description: 'Null: the callback receives the company’s events instead of a partner’s.' }),
   partnerName: text.nullable(),
   origin,
   pending: count.meta({ description: 'Deliveries that wait for an attempt.' }),
-  failed: count.meta({ description: 'Deliveries that were given up.' }),
+  failed: count.meta({ description: 'Deliveries that failed and are no longer retried.' }),
   createdBy: text,
   createTime: instant,
 };
@@ -163,7 +165,7 @@ const test = command('POST /callbacks/{id}/test', {
 
 const replayAll = command('POST /callbacks/{id}/replay', {
   id: 'replayCallback',
-  summary: 'Send all waiting and given-up deliveries of a callback now',
+  summary: 'Send all pending and failed deliveries of a callback now',
   role: 'admin',
   ids: { id: noSuchCallback },
   body: reasonBody,
@@ -177,8 +179,8 @@ const listAllDeliveries = list('GET /callback-deliveries', {
   id: 'listCallbackDeliveries',
   summary: 'List the deliveries of events to callbacks, newest first',
   filters: {
-    callbackId: filter.id('Only to this callback.'),
-    state: filter.oneOf(DELIVERY_STATES, 'Only in this state.'),
+    callbackId: filter.id('Only deliveries to this callback.'),
+    state: filter.oneOf(DELIVERY_STATES, 'Only deliveries in this state.'),
   },
   pageName: 'CallbackDeliveries',
   item: delivery,

@@ -40,7 +40,7 @@ const shortReason = fields.reason.overwrite(maskPersonalNumbers);
 const ownerId = id.nullable().default(null).meta({ description: 'Default: the present owner.' });
 
 const alsoAt = z.array(id).max(100).optional().meta({
-  description: 'Of the preview’s `otherRoofs`, those that pass to the heir or get the new card too.',
+  description: 'The stations from the preview’s `otherRoofs` that also pass to the heir or get the new card.',
 });
 
 const happening = z.discriminatedUnion('kind', [
@@ -53,11 +53,11 @@ const happening = z.discriminatedUnion('kind', [
       .default(null)
       .meta({ description: 'The seller, if lists show another name.' }),
     paidToSeller: z.enum(PAID_TO_SELLER_CHOICES).default('LATER').meta({
-      description: 'The decision on the buyer’s rent that the seller has got.',
+      description: 'How to settle rent that belongs to the buyer but was paid to the seller.',
     }),
     unproposed: z.enum(UNPROPOSED_CHOICES).default('LATER').meta({
       description:
-        'PAY pays the seller’s rent that is not proposed, and divides a proposal that includes it.',
+        'PAY makes a supplementary payment of the seller’s rent that the partner has not proposed, and splits a proposal that includes the seller’s rent.',
     }),
   }),
   z.strictObject({
@@ -69,9 +69,10 @@ const happening = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('CARD_CLOSED'), ownerId, alsoAt }),
 ]);
 
-const nameCorrection = z
-  .strictObject({ kind: z.literal('NAME_CORRECTED'), ownerId, newOwner: name })
-  .meta({ description: 'From a ledger that corrects a name, and has another card or ID number too.' });
+const nameCorrection = z.strictObject({ kind: z.literal('NAME_CORRECTED'), ownerId, newOwner: name }).meta({
+  description:
+    'Set by an uploaded household ledger that corrects a name and also has a different card or ID number.',
+});
 
 const event = namedSchema(
   'HouseholdEvent',
@@ -79,16 +80,23 @@ const event = namedSchema(
     id,
     platformStationId: id,
     happening: z.discriminatedUnion('kind', [...happening.options, nameCorrection]),
-    ownerName: text.nullable().meta({ description: 'The owner concerned, as named at the filing.' }),
+    ownerName: text
+      .nullable()
+      .meta({ description: 'The owner’s name at the time when the event was reported.' }),
     card: z
       .strictObject({ holder: text, lastFour: text, bankName: text, bankCode: text.nullable() })
       .extend({ province: text.nullish(), city: text.nullish() })
       .nullable(),
-    liftsStop: z.boolean().meta({ description: 'Whether the approval lifts the stop found at the filing.' }),
+    liftsStop: z.boolean().meta({
+      description:
+        'Whether the approval lifts the payment stop that already existed when the event was reported.',
+    }),
     reason: text,
     status: z.enum(HOUSEHOLD_EVENT_STATUSES),
     requestedBy: text,
-    uploadedBy: text.nullable().meta({ description: 'Of the ledger, if the request comes from one.' }),
+    uploadedBy: text
+      .nullable()
+      .meta({ description: 'Who uploaded the household ledger, if the request comes from a ledger.' }),
     createTime: instant,
     decidedBy: text.nullable(),
     decidedTime: instant.nullable(),
@@ -104,10 +112,11 @@ function viewOf({ sealedNumber: _, ownerId: _owner, stopTime, ...own }: StoredEv
 const preview = namedSchema(
   'HouseholdEventPreview',
   z.strictObject({
-    otherRoofs: z
-      .array(z.strictObject({ platformStationId: id, name: text }))
-      .meta({ description: 'The other stations with this card. The filing holds it there too.' }),
-    change: historyChange.nullable().meta({ description: 'Null if the owner stays.' }),
+    otherRoofs: z.array(z.strictObject({ platformStationId: id, name: text })).meta({
+      description:
+        'The other stations that use this card. Reporting the event puts the card on hold there too.',
+    }),
+    change: historyChange.nullable().meta({ description: 'Null if the owner does not change.' }),
     money: z
       .strictObject({
         owners: z.array(
@@ -116,20 +125,30 @@ const preview = namedSchema(
             householdName: text.nullable(),
             unpaid: money.meta({ description: 'Rent that will go to this person, also if it is not due.' }),
             inOrder: money.meta({ description: 'The part of `unpaid` that is in an order or at the bank.' }),
-            advanced: money.meta({ description: 'Pre-rent that is not deducted yet.' }),
+            advanced: money.meta({ description: 'Advances that have not been deducted yet.' }),
             paidTooMuch: money,
           }),
         ),
-        paidToSeller: money.meta({ description: 'The buyer’s rent that the seller has got.' }),
-        orderedForSeller: money.meta({ description: 'The buyer’s rent in an order for the seller.' }),
-        toDivide: money.meta({ description: 'One owner’s rent in held proposals of the other.' }),
-        toPay: money.meta({ description: 'The seller’s other due rent that is not proposed.' }),
+        paidToSeller: money.meta({
+          description: 'Rent that belongs to the buyer but was paid to the seller.',
+        }),
+        orderedForSeller: money.meta({
+          description: 'Rent that belongs to the buyer but is in a payment order for the seller.',
+        }),
+        toDivide: money.meta({
+          description: 'Rent of one owner that is included in held proposals of the other owner.',
+        }),
+        toPay: money.meta({
+          description: 'The seller’s remaining due rent, which the partner has not proposed.',
+        }),
       })
-      .meta({ description: 'Before the decisions.' }),
-    shown: text.meta({ description: 'Stands for the amounts that the decisions concern.' }),
+      .meta({ description: 'The amounts before the request’s decisions are applied.' }),
+    shown: text.meta({
+      description: 'Identifies the amounts that the decisions affect. Send it with the approval.',
+    }),
     warnings: z
       .array(accountWarning)
-      .meta({ description: 'Of the new card. The approval must accept them.' }),
+      .meta({ description: 'Warnings about the new card. The approval must accept them.' }),
   }),
 );
 
@@ -182,7 +201,8 @@ const previewNew = command('POST /own-stations/{id}/household-event-previews', {
 const file = command('POST /own-stations/{id}/household-events', {
   ...ON_STATION,
   id: 'fileHouseholdEvent',
-  summary: 'Report a sale, a death or a closed card, and stop payments at once; 200 for a repeat',
+  summary:
+    'Report a sale, a death or a closed card, and stop payments at once; a repeated request returns 200',
   status: 201,
   body: z.strictObject({
     happening,
@@ -215,11 +235,10 @@ const approve = command('POST /household-events/{id}/approve', {
   body: z.strictObject({
     reason: shortReason.optional(),
     acceptedWarnings,
-    shown: z
-      .string()
-      .max(200)
-      .optional()
-      .meta({ description: 'From the preview. Needed if the request decides about money.' }),
+    shown: z.string().max(200).optional().meta({
+      description:
+        'The value of `shown` in the preview. Required if the request includes a decision about money.',
+    }),
   }),
   answer: event,
   run: async ({ store }, { reason, ...seen }, call) =>
@@ -229,7 +248,7 @@ const approve = command('POST /household-events/{id}/approve', {
 const reject = command('POST /household-events/{id}/reject', {
   ...ON_EVENT,
   id: 'rejectHouseholdEvent',
-  summary: 'Reject or withdraw a waiting request; its stop and its hold stay',
+  summary: 'Reject or withdraw a pending request; the payment stop and the hold on the card remain',
   body: z.strictObject({ reason: shortReason }),
   answer: event,
   run: async ({ store }, { reason }, call) =>
@@ -239,7 +258,7 @@ const reject = command('POST /household-events/{id}/reject', {
 const reveal = command('POST /household-events/{id}/reveal', {
   ...ON_EVENT,
   id: 'revealNewCard',
-  summary: 'Show the whole number of a waiting request’s card, or null; the audit records it',
+  summary: 'Show the full number of a waiting request’s card, or null; the audit log records it',
   body: z.strictObject({}),
   answer: namedSchema('NewCardNumber', z.strictObject({ accountNo: z.string().nullable() })),
   async run({ store }, _body, call) {

@@ -19,7 +19,8 @@ const importDifference = namedSchema(
   'ImportDifference',
   z.strictObject({
     code: text.meta({
-      description: 'The key of its answer. It changes with the station and with either value.',
+      description:
+        'The key under which this difference is answered. It changes if the station or either value changes.',
     }),
     question: text,
     rowNo: count.nullable().meta({ description: 'Null: the roof has no row in the file.' }),
@@ -27,8 +28,8 @@ const importDifference = namedSchema(
     stationNo: text,
     householdName: text.nullable(),
     field: text,
-    before: text.nullable().meta({ description: 'In the books. Private values are masked.' }),
-    after: text.nullable().meta({ description: 'In the file.' }),
+    before: text.nullable().meta({ description: 'The stored value. Private values are masked.' }),
+    after: text.nullable().meta({ description: 'The value in the file.' }),
     effect: money.nullable().meta({
       description: 'The effect of the given answer; before an answer, the money that depends on it.',
     }),
@@ -45,7 +46,7 @@ const importDifference = namedSchema(
     hasOwnAnswer: z
       .boolean()
       .meta({ description: 'The answer was given for this row, and not for its group.' }),
-    isRemembered: z.boolean().meta({ description: 'The answer is that of an earlier import.' }),
+    isRemembered: z.boolean().meta({ description: 'The answer was remembered from an earlier import.' }),
   }),
 );
 

@@ -33,7 +33,7 @@ const ADDED_HEADINGS: readonly Text[] = [
 const refusedRows = download('GET /imports/{id}/refused-rows', {
   id: 'downloadRefusedRows',
   summary:
-    'Download the refused rows with their reasons, to correct and upload them again; unread columns and accounts are masked unless a clerk asks',
+    'Download the refused rows with their reasons, to correct and upload them again; unread columns and accounts are masked unless the caller is a clerk',
   filters: FILE_FILTERS,
   async send({ store }, call, { format, lang }) {
     const language = lang ?? call.language;
@@ -73,7 +73,7 @@ const refusedRows = download('GET /imports/{id}/refused-rows', {
 const uploadedFile = download('GET /imports/{id}/file', {
   id: 'downloadImportFile',
   summary:
-    'Download the file as it was uploaded; of a file with unread parts or accounts, anybody but a clerk gets a masked copy',
+    'Download the file as it was uploaded; if it has unread parts or account numbers, only clerks get it unmasked',
   async send({ store }, call) {
     const stored = await getImport(store, call.path.id);
     requireFile(stored);
@@ -135,7 +135,7 @@ function sendCopy(
 
 const removeFile = command('POST /imports/{id}/file/removal', {
   id: 'removeImportFile',
-  summary: 'Remove the stored file of an import for good; its totals and receipts stay',
+  summary: 'Remove the stored file of an import permanently; its totals and receipts stay',
   role: 'admin',
   needsReason: true,
   ids: { id: noSuchImport },

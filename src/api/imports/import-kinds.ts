@@ -25,7 +25,7 @@ export const FILE_FILTERS = {
 const BASIS_FILTER = {
   paymentBasis: filter.oneOf(
     PAYMENT_BASES,
-    'The partner’s basis, which decides the heading of preRent. Default: RENT.',
+    'The partner’s payment basis, which decides the heading of preRent. Default: RENT.',
   ),
 };
 
@@ -34,7 +34,9 @@ const importKind = namedSchema(
   z.strictObject({
     name: importKindName,
     role: z.enum(USER_ROLES),
-    uploadRole: z.enum(USER_ROLES).meta({ description: 'Is enough to upload a file, but not to start it.' }),
+    uploadRole: z
+      .enum(USER_ROLES)
+      .meta({ description: 'This role may upload a file, but is not enough to start the import.' }),
     needs: z.enum(['partner', 'partner-or-column', 'order', 'account']).meta({
       description:
         'What must be named with the file. With partner-or-column, the rows may name their partners. Rows with a payment reference need no order.',
@@ -42,7 +44,7 @@ const importKind = namedSchema(
     needsReason: z.boolean(),
     needsReasonToChange: z
       .boolean()
-      .meta({ description: 'People give a reason if a row changes stored data.' }),
+      .meta({ description: 'Signed-in users must give a reason if a row changes stored data.' }),
     columns: z.array(
       z.strictObject({
         name: text,

@@ -15,16 +15,20 @@ export const questionOption = z.strictObject({
   value: text,
   label: text,
   takes: z.enum(OPTION_INPUTS).optional().meta({
-    description: 'The answer is then `value:2026-11`, `value:2026-11-30`, or `value:suggested`.',
+    description:
+      'The kind of value that this option takes. The answer then has the form `value:2026-11`, `value:2026-11-30`, or `value:suggested`.',
   }),
 });
 
 const item = z.strictObject({
-  code: text
-    .nullable()
-    .meta({ description: 'The key of its answer. Null for a value, unless a clerk asks.' }),
+  code: text.nullable().meta({
+    description:
+      'The key under which this item is answered. If the item is a cell value, only clerks get the key; others get null.',
+  }),
   heading: text,
-  value: text.nullable().meta({ description: 'Masked unless a clerk asks. Null: the whole column.' }),
+  value: text
+    .nullable()
+    .meta({ description: 'Masked unless the caller is a clerk. Null: the whole column.' }),
   samples: z.array(text),
   rows: count,
   answer: text.nullable(),
@@ -34,13 +38,17 @@ const item = z.strictObject({
 const question = z.strictObject({
   code: text,
   text,
-  rows: count.nullable().meta({ description: 'The rows with this doubt. Null: the whole table.' }),
+  rows: count
+    .nullable()
+    .meta({ description: 'The rows to which the question applies. Null: the whole table.' }),
   options: z.array(questionOption),
   answer: text
     .nullable()
-    .meta({ description: '`each`: all its differences or items have their own answers.' }),
-  isPreset: z.boolean().meta({ description: 'The answer is the likely one, and nobody has given it.' }),
-  headings: z.array(text).optional().meta({ description: 'The columns that it asks about.' }),
+    .meta({ description: '`each`: all differences or items of the question have their own answers.' }),
+  isPreset: z
+    .boolean()
+    .meta({ description: 'The likely answer was filled in automatically; no person has given it.' }),
+  headings: z.array(text).optional().meta({ description: 'The columns that the question asks about.' }),
   items: z
     .array(item)
     .optional()
@@ -48,8 +56,12 @@ const question = z.strictObject({
 });
 
 const differenceGroup = question.pick({ code: true, text: true, options: true }).extend({
-  answer: text.nullable().meta({ description: 'For the differences without their own answer.' }),
-  isRowByRow: z.boolean().meta({ description: 'The group as a whole takes no answer.' }),
+  answer: text
+    .nullable()
+    .meta({ description: 'The answer for all differences of the group that have no answer of their own.' }),
+  isRowByRow: z
+    .boolean()
+    .meta({ description: 'Each row must be answered separately; the group cannot be answered as a whole.' }),
   count,
   unanswered: count,
   remembered: count,
@@ -58,14 +70,17 @@ const differenceGroup = question.pick({ code: true, text: true, options: true })
 
 export const questionFields = {
   questions: z.array(question).meta({
-    description: 'Doubts that the file cannot settle, answered or not. A new check takes `answers`.',
+    description:
+      'Questions about ambiguous content of the file, answered or not. To answer them, check the import again with `answers`.',
   }),
   review: z
     .strictObject({
       groups: z.array(differenceGroup).meta({ description: 'The differences from the books, by question.' }),
-      hasNewAnswers: z.boolean().meta({ description: 'The start saves answers, even if it writes no row.' }),
+      hasNewAnswers: z
+        .boolean()
+        .meta({ description: 'Starting the import saves new answers, even if no row is written.' }),
       waiting: count.meta({
-        description: 'After its end: the differences and rows that wait for an answer.',
+        description: 'After the import has ended: the differences and rows that wait for an answer.',
       }),
       continuesImportId: id.nullable(),
     })
@@ -78,7 +93,7 @@ export const givenAnswers = z
   .optional()
   .meta({
     description:
-      'The value of an option, by the code of its question, item or difference. Other answers stay; an empty value takes one back.',
+      'The chosen option’s value, keyed by the code of its question, item or difference. Omitted answers are kept; an empty value clears an answer.',
   });
 
 export function optionView(

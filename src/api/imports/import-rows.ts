@@ -63,7 +63,9 @@ const listRows = list('GET /imports/{id}/rows', {
           'The row number in the file, from 1. With answers=review, 0 is a roof that the file lacks.',
       }),
       partnerStationNo: text.nullable(),
-      values: z.record(text, text.nullable()).meta({ description: 'As they were read, by column name.' }),
+      values: z
+        .record(text, text.nullable())
+        .meta({ description: 'The row’s values as they were read, by column name.' }),
       amount: money.nullable(),
       outcome: z.enum(ROW_OUTCOMES),
       isDone: z

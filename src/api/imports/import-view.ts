@@ -38,7 +38,7 @@ export const sharedFields = {
   rows: z.strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count }).meta({
     description: 'The number of rows by outcome: expected before the import, and actual after it.',
   }),
-  pendingRows: count.meta({ description: 'Rows that are still to be carried out.' }),
+  pendingRows: count.meta({ description: 'Rows that are still to be processed.' }),
   ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that are not imported.' }),
   createdBy: text,
   createTime: instant,
@@ -59,7 +59,7 @@ export const accountName = z
     (value) => /^\d{1,19}$/.test(value) && maskCardNumbers(value) === value,
     message({ en: 'as an id, or as the last four digits', zh: '编号或账号后四位' }),
   )
-  .meta({ description: 'For an account statement: the id or the last four digits of the paying account.' });
+  .meta({ description: 'For a bank statement: the id or the last four digits of the paying account.' });
 
 export const bankStatement = z
   .strictObject({
@@ -99,11 +99,12 @@ export const fileImport = namedSchema(
       description:
         'CHECKED: nothing has been changed yet. REFUSED: the whole file is refused; `refusal` says why.',
     }),
-    checkNo: count.meta({ description: 'Counts the checks. Send it with the start.' }),
-    progress: z
-      .strictObject({ done: count, total: count })
-      .nullable()
-      .meta({ description: 'In rows, of the running check or import. Null while the file is being read.' }),
+    checkNo: count.meta({
+      description: 'The number of the latest check of the file. Send it when you start the import.',
+    }),
+    progress: z.strictObject({ done: count, total: count }).nullable().meta({
+      description: 'The progress of the running check or import, in rows. Null while the file is being read.',
+    }),
     refusal: z.strictObject({ code: text, message: text }).nullable(),
     format: text.nullable(),
     encoding: text.nullable(),
@@ -118,31 +119,38 @@ export const fileImport = namedSchema(
       )
       .meta({
         description:
-          'The columns of the file. `name` says as what each is read; null: not at all. Samples of unread columns are masked unless a clerk asks; long numbers in them always are.',
+          'The columns of the file. `name` is the field that a column is read into, or null if the column is not read. Samples of unread columns are masked unless the caller is a clerk; long numbers in them always are.',
       }),
     missingColumns: z
       .array(text)
-      .meta({ description: 'Required columns that no heading, or several, mean.' }),
+      .meta({ description: 'Required columns that match no heading, or more than one heading.' }),
     notes: z.array(text),
-    paymentBasis: paymentBasis
-      .nullable()
-      .meta({ description: 'For the bills of one partner: the basis by which the headings were read.' }),
-    warnings: z
-      .array(text)
-      .meta({ description: 'The import would do something else than the file suggests. Show them first.' }),
+    paymentBasis: paymentBasis.nullable().meta({
+      description: 'For the bills of one partner: the payment basis by which the headings were read.',
+    }),
+    warnings: z.array(text).meta({
+      description:
+        'Warnings that the import would do something other than the file suggests. Show them before the other results.',
+    }),
     allPaid: z.boolean(),
     resultsConfirmedBecause: text.nullable(),
     batchNo: count.nullable(),
     unknownPartners: z.array(text).meta({
-      description: 'In a file of stations: up to 50 names that no partner has. Create them, and check again.',
+      description:
+        'In a file of stations: up to 50 names that no partner has. Create these partners, and check again.',
     }),
-    billFromMonth: text
-      .nullable()
-      .meta({ description: 'As chosen, or the default. Null: no rent plans are read.' }),
+    billFromMonth: text.nullable().meta({
+      description:
+        'The first month to bill from the file’s rent plans, as chosen or by default. Null: no rent plans are read.',
+    }),
     ...questionFields,
-    bankStatement: bankStatement.meta({ description: 'As entered, or else as the file says.' }),
+    bankStatement: bankStatement.meta({
+      description:
+        'The details of the bank statement as a user entered them, or else as the file states them.',
+    }),
     wholeMonths: z.strictObject({ firstDay: z.iso.date(), lastDay: z.iso.date() }).nullable().meta({
-      description: 'For an account statement without a period: the one to enter if it has whole months.',
+      description:
+        'For a bank statement that states no period: the period to enter if the file covers whole months.',
     }),
     doubles: z
       .strictObject({
@@ -151,43 +159,49 @@ export const fileImport = namedSchema(
         firstLines: z.array(z.strictObject({ day: text, amount: money, counterparty: text.nullable() })),
       })
       .nullable()
-      .meta({ description: 'Stored lines that this account statement shows to be there twice.' }),
+      .meta({ description: 'Stored lines that this bank statement shows to be duplicates.' }),
     ...sharedFields,
-    amount: money.nullable().meta({ description: 'Of the new and changed rows. Null: they have no money.' }),
-    proposedAmount: money
-      .nullable()
-      .meta({ description: 'The proposals of the new and changed bills. Null: they have none.' }),
+    amount: money.nullable().meta({
+      description: 'The total amount of the new and changed rows. Null: the rows contain no amounts.',
+    }),
+    proposedAmount: money.nullable().meta({
+      description:
+        'The total proposed amount of the new and changed bills. Null: they have no proposed amounts.',
+    }),
     refusedAmount: money.nullable(),
     keptRows: count.meta({ description: 'Refused rows that the import keeps as unmatched results.' }),
     refusals: z.array(z.strictObject({ code: text, rows: count })),
     equalRows: z.strictObject({ all: count, losingVerdict: count }).meta({
       description:
-        'The CHANGED bills of a partner that have the stored figures, and those of them whose verdict ends.',
+        'The partner bills that count as CHANGED although their figures equal the stored figures, and how many of them lose their verdict.',
     }),
     isHandedOver: z
       .boolean()
-      .meta({ description: 'A cashier has uploaded it, and only a clerk can start it.' }),
+      .meta({ description: 'A cashier uploaded the file, and only a clerk can start the import.' }),
     declinedBy: text
       .nullable()
-      .meta({ description: 'Who does not want this file. A new check takes that back.' }),
+      .meta({ description: 'Who declined to import this file. Checking the file again clears this field.' }),
     sameFileAs: id.nullable().meta({ description: 'An earlier import of the same file.' }),
-    pushId: id.nullable().meta({ description: 'The push that a partner’s file has become.' }),
+    pushId: id.nullable().meta({ description: 'The push that was created from a partner’s file.' }),
     pushNo: id.nullable(),
     endTime: instant.nullable(),
     partners: sumsBy(text).meta({
-      description: 'The new and changed rows of the check, if they name partners.',
+      description: 'The new and changed rows by partner, if the rows name partners.',
     }),
-    months: sumsBy(text).meta({ description: 'The same rows by month.' }),
+    months: sumsBy(text).meta({ description: 'The new and changed rows by month.' }),
     consequences: sumsBy(z.enum(CONSEQUENCES)).meta({
-      description: 'What follows for money. With any, a signed-in person must give a reason.',
+      description:
+        'The financial consequences of the import. If there are any, a signed-in user must give a reason.',
     }),
-    undo: z
-      .enum(UNDO_STATES)
-      .meta({ description: 'Whether it can be undone. NOT_KEPT: an earlier release has made it.' }),
-    undoId: id.nullable().meta({ description: 'Its latest undo that was started.' }),
-    undoesImportId: id
-      .nullable()
-      .meta({ description: 'If this is an undo: CHANGED rows are taken back, and REFUSED ones stay.' }),
+    undo: z.enum(UNDO_STATES).meta({
+      description:
+        'Whether the import can be undone. NOT_KEPT: an earlier release made the import and kept no former values.',
+    }),
+    undoId: id.nullable().meta({ description: 'The most recently started undo of this import.' }),
+    undoesImportId: id.nullable().meta({
+      description:
+        'Set if this import undoes another import. CHANGED rows are then reverted, and REFUSED rows stay as they are.',
+    }),
   }),
 );
 export type ImportView = Answer<typeof fileImport>;

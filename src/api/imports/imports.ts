@@ -63,7 +63,7 @@ const uploadImport = upload('POST /imports', {
     account: accountName,
     answers: filter.oneOf(
       ['likely', 'review'],
-      '`likely` presets the likely answers, and begins new mappings with the books. `review` is for interactive use: its presets are stricter, and any release may add questions.',
+      '`likely` presets the likely answers, and starts new mappings in the first month of the books. `review` is for interactive use: its presets are stricter, and any release may add questions.',
     ),
     fileName: filter.text('The name under which the file is shown.'),
   },
@@ -115,7 +115,7 @@ const checkImport = command('POST /imports/{id}/checks', {
   ...BEFORE_START,
   id: 'checkImport',
   summary:
-    'Check the file again, with assigned headings, answers or a statement; what is left out stays as it was',
+    'Check the file again with column assignments, answers or declarations; omitted settings keep their values',
   status: 202,
   body: z.strictObject({
     columns: z
@@ -129,7 +129,8 @@ const checkImport = command('POST /imports/{id}/checks', {
       .max(HEADINGS_MAX)
       .default([])
       .meta({
-        description: 'As what to read headings; null: not at all. Remembered for the partner and kind.',
+        description:
+          'The field that each heading is read into, or null to ignore the column. Remembered for the partner and the kind of import.',
       }),
     answers: givenAnswers,
     allPaid: z
@@ -140,10 +141,10 @@ const checkImport = command('POST /imports/{id}/checks', {
       .int()
       .min(1)
       .optional()
-      .meta({ description: 'The batch of the order that rows without a reference answer.' }),
+      .meta({ description: 'The batch of the order to which rows without a payment reference belong.' }),
     bankStatement: bankStatement
       .optional()
-      .meta({ description: 'Replaces the period and the closing balance.' }),
+      .meta({ description: 'Replaces the period and the closing balance of the bank statement.' }),
     billFromMonth: billMonth.optional().meta({
       description:
         'The first month to bill by the rent plans of the file. Default: the month before the present one.',
@@ -218,11 +219,10 @@ const start = command('POST /imports/{id}/start', {
   status: 202,
   body: z.strictObject({
     reason: reasonForAudit.optional(),
-    checkNo: z
-      .int()
-      .min(0)
-      .optional()
-      .meta({ description: 'The start is refused if there is a later check.' }),
+    checkNo: z.int().min(0).optional().meta({
+      description:
+        'The number of the check that you reviewed. The import does not start if the file was checked again since.',
+    }),
   }),
   answer: fileImport,
   async run({ store }, { reason, checkNo }, call) {
@@ -246,7 +246,7 @@ const start = command('POST /imports/{id}/start', {
 const decline = command('POST /imports/{id}/decline', {
   ...BEFORE_START,
   id: 'declineImport',
-  summary: 'Say that a file will not be imported, so that it leaves the inbox',
+  summary: 'Decline to import a file, which removes it from the inbox',
   answer: fileImport,
   async run({ store }, _body, call) {
     const { id, ...stored } = await getImport(store, call.path.id);

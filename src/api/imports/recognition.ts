@@ -12,22 +12,24 @@ import { BEFORE_START, fileOf } from './imports.ts';
 export const recogniseImport = upload('POST /import-recognitions', {
   ...BEFORE_START,
   id: 'recogniseImport',
-  summary: 'Say as what a file would be imported, and for which partner or order; nothing is stored',
+  summary: 'Detect a file’s kind of import, and its partner or order; nothing is stored',
   filters: { kind: filter.oneOf(IMPORT_KINDS, 'The kind, if a person has chosen it.') },
   answer: namedSchema(
     'Recognition',
     z.strictObject({
-      kind: importKindName
-        .nullable()
-        .meta({ description: 'Null unless it is certain, and always for bills.' }),
+      kind: importKindName.nullable().meta({
+        description: 'The detected kind of import. Null if the kind is uncertain, and always null for bills.',
+      }),
       choices: z.array(importKindName).meta({ description: 'The kinds that fit the headings.' }),
       partnerOrgId: id.nullable(),
       paymentOrderId: id.nullable(),
-      batchNo: count.nullable().meta({ description: 'Send it with a check of the import.' }),
+      batchNo: count
+        .nullable()
+        .meta({ description: 'The detected batch. Send it when you check the import.' }),
       lacks: z
         .enum(['kind', 'partner', 'order'])
         .nullable()
-        .meta({ description: 'A person must name this.' }),
+        .meta({ description: 'The information that could not be detected, and that the user must supply.' }),
       digest: text.meta({ description: 'The SHA-256 of the file.' }),
     }),
   ),

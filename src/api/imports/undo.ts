@@ -16,7 +16,7 @@ const undo = command('POST /imports/{id}/undo', {
   ...BY_KIND,
   id: 'undoImport',
   summary:
-    'Preview the undo of an import; the answer is a new import, which changes nothing until it is started with a reason',
+    'Preview the undo of an import; the response is a new import, which changes nothing until it is started with a reason',
   status: 202,
   answer: fileImport,
   async run({ store }, _body, call) {
@@ -39,7 +39,7 @@ const stop = command('POST /imports/{id}/stop', {
 const resume = command('POST /imports/{id}/resume', {
   ...BY_KIND,
   id: 'resumeImport',
-  summary: 'Let a stopped import go on',
+  summary: 'Resume a stopped import',
   status: 202,
   answer: fileImport,
   run: (engine, _body, call) =>

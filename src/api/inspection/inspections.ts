@@ -49,12 +49,14 @@ const runFields = {
   endedTime: instant.nullable(),
   scope: z.enum(INSPECTION_SCOPES).meta({
     description:
-      'What was inspected. A scheduled inspection checks what has changed and the earlier findings, and at night a share of the rest.',
+      'Which data was checked. A scheduled consistency check covers changed data and earlier findings, and at night also a share of the remaining data.',
   }),
-  everythingTime: instant.nullable().meta({ description: 'Everything has been inspected since this time.' }),
+  everythingTime: instant
+    .nullable()
+    .meta({ description: 'All data has been checked at least once since this time.' }),
   roundPercent: count.nullable().meta({
     description:
-      'The share of the rules that have checked all data in the current round of 28 nights. Null unless this is an ended inspection of changes.',
+      'The share of the rules that have checked all data in the current round of 28 nights. Null unless this is a finished consistency check of changed data.',
   }),
 };
 
@@ -74,7 +76,8 @@ const findingSubject = namedSchema(
       projectCompanyName: text.nullable(),
     })
     .meta({
-      description: 'What the finding is about, with today’s names. Null: the finding has no such part.',
+      description:
+        'The objects that the finding concerns, with their current names. Null: the finding concerns no such object.',
     }),
 );
 
@@ -103,7 +106,7 @@ const inspection = namedSchema(
 export const inspectNow = command('POST /inspections', {
   id: 'startInspection',
   summary:
-    'Run an inspection now; it does not change any data. With `Prefer: respond-async` the answer comes at once (202)',
+    'Run a consistency check now; it does not change any data. With `Prefer: respond-async` the response comes at once (202)',
   role: 'operator',
   status: 201,
   needs: 'inspection',
@@ -123,7 +126,7 @@ export const inspectNow = command('POST /inspections', {
 
 export const showInspection = show('GET /inspections/{runId}', {
   id: 'showInspection',
-  summary: 'Show an inspection with the result of each rule',
+  summary: 'Show a consistency check with the result of each rule',
   needs: 'inspection',
   ids: { runId: noSuchRun },
   answer: inspection,
@@ -134,10 +137,10 @@ export const showInspection = show('GET /inspections/{runId}', {
 /** Newest first. Each finding comes with the text of its rule, so that the reader knows what to do. */
 export const listRunFindings = list('GET /findings', {
   id: 'listFindings',
-  summary: 'List the findings of an inspection',
+  summary: 'List the findings of a consistency check',
   needs: 'inspection',
   filters: {
-    runId: filter.id('Only findings of this inspection. Default: the latest.'),
+    runId: filter.id('Only findings of this consistency check. Default: the latest.'),
     rule: filter.text('Only findings of this rule.'),
     stationSelection: filter.id('Only findings that name the stations of this selection.'),
   },

@@ -30,7 +30,10 @@ export const verifiedDespite = namedSchema(
   z
     .strictObject({
       ...differenceFields,
-      verifiedBy: text.nullable().meta({ description: 'Null: not known, like the time and the reason.' }),
+      verifiedBy: text.nullable().meta({
+        description:
+          'Who verified the bill. Null if this is unknown; the time and the reason are then unknown too.',
+      }),
       verifiedTime: instant.nullable(),
       reason: text.nullable(),
     })
@@ -44,7 +47,10 @@ export const VERIFIED_DESPITE_COLUMNS = [
 ] as const;
 
 export const billDetailFields = {
-  reason: text.nullable().meta({ description: 'As the partner has pushed it, like the next seven fields.' }),
+  reason: text.nullable().meta({
+    description:
+      'The value that the partner pushed. The other descriptive fields, such as `remark`, are also shown as pushed.',
+  }),
   remark: text.nullable(),
   unitPrice: text.nullable().meta({ examples: ['0.350000'] }),
   shareRatio: text.nullable().meta({ examples: ['0.850000'] }),
@@ -75,7 +81,9 @@ export const billDetailFields = {
           description: 'Send it with a verification, to name the figures that were checked.',
         }),
       })
-      .meta({ description: 'Both sides. A bill has none until its last push is compared.' }),
+      .meta({
+        description: 'The partner’s figures and ours. Null until the bill’s last push has been compared.',
+      }),
   ).nullable(),
   paymentBasis,
   comparesDeductions,
@@ -84,21 +92,22 @@ export const billDetailFields = {
     .nullable()
     .meta({
       description:
-        'Set while a verdict has chosen our amount. For a figure that is null, the partner’s counts.',
+        'Set while a verdict has chosen our amount. For a figure that is null, the partner’s figure applies.',
     }),
   askedAgain: z.boolean().meta({
     description:
-      'The bill is paid, and the side that does not count has changed since, or a proposal’s deduction or frozen amount has.',
+      'The bill is paid but needs a new verdict: the figures of the side that was not chosen for payment have changed, or a proposal’s deduction or frozen amount has changed.',
   }),
-  enteredByUs: z
-    .boolean()
-    .meta({ description: 'A decision has entered the bill, because the partner had sent none.' }),
+  enteredByUs: z.boolean().meta({
+    description: 'A supplementary payment decision created the bill, because the partner had sent none.',
+  }),
   raisedTo: money
     .nullable()
-    .meta({ description: 'Clerks have decided that the bill is worth at least this.' }),
-  cutTo: money
-    .nullable()
-    .meta({ description: 'Clerks have decided that it is worth at most this, unless it is raised.' }),
+    .meta({ description: 'An approved upward adjustment: the bill’s amount due is at least this amount.' }),
+  cutTo: money.nullable().meta({
+    description:
+      'An approved downward adjustment: the bill’s amount due is at most this amount, unless `raisedTo` is higher.',
+  }),
   proposalCheck,
   verifiedDespite,
   partnerReason: text.nullable().meta({ description: 'The reason of a rejection, as the partner reads it.' }),

@@ -27,13 +27,13 @@ export const billFilters = {
 export const partnerBillFilters = {
   ...billFilters,
   projectCompanyId: filter.projectCompanyId,
-  verification: filter.oneOf(VERIFICATIONS, 'Only bills with this verification.'),
+  verification: filter.oneOf(VERIFICATIONS, 'Only bills with this verification status.'),
   paymentStatus: filter.oneOf(PAYMENT_STATUSES, 'Only bills in this payment status.'),
   // The start page divides a month's money into parts, such as paid, payable and not verified, and links to this
   // list.
   part: filter.oneOf(
     BILL_PARTS,
-    'Only bills that this part of the month’s money counts; see GET /today. Held bills are in IN_PAYMENT, not in PAYABLE.',
+    'Only bills that count in this entry of `parts` in GET /today. Bills that an order has locked are in IN_PAYMENT, not in PAYABLE.',
   ),
   lostVerification: filter.oneOf(
     LOST_VERIFICATIONS,
@@ -44,13 +44,13 @@ export const partnerBillFilters = {
     'Only bills that compare with our own in this way. DIFFERING: MISMATCHED or PARTNER_ONLY.',
   ),
   askedAgain: filter.flag(
-    'True: only paid bills whose verdict is asked again, because the side that does not count, or a proposal’s deduction or frozen amount, has changed.',
+    'True: only paid bills that need a new verdict, because the figures of the side that was not chosen for payment, or a proposal’s deduction or frozen amount, have changed.',
   ),
   lacksAccount: filter.flag('True: only bills that have an `accountGap`.'),
   state: filter.oneOf(BILL_STATES, 'Only bills in this state. For NO_BILL, see GET /missing-stations.'),
   obstacle: filter.oneOf(
     OBSTACLE_CODES,
-    'Only bills whose first obstacle is this one; with BEING_PAID, the first after the lock.',
+    'Only bills with this first obstacle. In the state BEING_PAID, the order’s own lock is skipped.',
   ),
 };
 

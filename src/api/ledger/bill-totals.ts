@@ -20,8 +20,8 @@ export const billTotalsRoute = show('GET /partner-bill-totals', {
     z.strictObject({
       bills: count,
       isComplete: z.boolean().meta({ description: 'False: the list has more bills than were added up.' }),
-      rent: money.meta({ description: 'As the partner has billed it.' }),
-      unpaid: money.meta({ description: 'What the bills ask us to pay and is not paid, in any state.' }),
+      rent: money.meta({ description: 'The rent as the partner billed it.' }),
+      unpaid: money.meta({ description: 'The outstanding amount of the bills, whatever their state.' }),
       paid: money,
     }),
   ),

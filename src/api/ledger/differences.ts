@@ -75,9 +75,9 @@ const difference = namedSchema(
     status: differenceStatus,
     paymentBasis,
     comparesDeductions,
-    lacksProposal: z
-      .boolean()
-      .meta({ description: 'The bill should have a proposal, but has none; `partnerPreRent` is then 0.00.' }),
+    lacksProposal: z.boolean().meta({
+      description: 'The bill should have a proposed amount, but has none; `partnerPreRent` is then 0.00.',
+    }),
     /** Whether both the partner's bill and ours exist. */
     bothSidesReady: z.boolean(),
     partnerQueryStatus: verification.nullable(),

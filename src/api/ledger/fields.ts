@@ -33,7 +33,7 @@ export const paymentBasis = namedSchema(
   'PaymentBasis',
   z.enum(PAYMENT_BASES).meta({
     description:
-      'RENT: a bill is worth its rent less deduction and frozen amount. PROPOSAL: it is worth its `preRent`.',
+      'RENT: a bill’s amount due is its rent less deduction and frozen amount. PROPOSAL: the amount due is the partner’s proposed amount, `preRent`.',
   }),
 );
 export const paymentCycle = namedSchema('PaymentCycle', z.enum(PAYMENT_CYCLES));
@@ -52,12 +52,12 @@ export const verdictMarks = {
   preRentApproval: z
     .strictObject({ by: text, at: instant, reason: text })
     .nullable()
-    .meta({ description: 'A clerk has approved the bill although deductions exceed the pre-rent.' }),
+    .meta({ description: 'A clerk has approved the bill although deductions exceed advances.' }),
   proposalApproval: z
     .strictObject({ by: text, at: instant, reason: text, excess: money, keepsExcess: z.boolean() })
     .nullable()
     .meta({
-      description: 'A clerk has approved the bill although it was held or not due by the check of proposals.',
+      description: 'A clerk approved the bill although the proposal check held it or found it not due.',
     }),
 };
 export const VERDICT_MARK_COLUMNS = [
@@ -84,7 +84,7 @@ export const PAYMENT = [
 
 export const comparesDeductions = z.boolean().meta({
   description:
-    'False: a difference of deduction or frozen amount does not count, because the bill has the basis PROPOSAL and was pushed while the partner’s `comparesDeductions` was off.',
+    'False: a difference of deduction or frozen amount does not count, because the bill has the payment basis PROPOSAL and was pushed while the partner’s `comparesDeductions` was off.',
 });
 
 /** The amounts of a bill. Only the rent is required; null means that the bill does not state the amount. */

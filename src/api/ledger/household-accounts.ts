@@ -12,7 +12,8 @@ import { list } from '../route.ts';
 
 export const listHouseholdAccountsRoute = list('GET /household-accounts', {
   id: 'listHouseholdAccounts',
-  summary: 'List the accounts of households: our rent to the cut-off, deductions, paid and withheld',
+  summary:
+    'List the accounts of households: our rent up to the cut-off month, deductions, paid amount and withheld rent',
   filters: {
     partnerOrgId: filter.partnerOrgId,
     projectCompanyId: filter.projectCompanyId,
@@ -32,7 +33,7 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
       }),
       toMonth: month.nullable().meta({ description: 'Null: the present period.' }),
       paymentCycle: z.enum(PAYMENT_CYCLES).nullable().meta({
-        description: 'The cycle of the mapping, or else of the partner. Null: there is none.',
+        description: 'The payment cycle of the mapping, or else of the partner. Null: there is none.',
       }),
       cutOffMonth: month
         .nullable()
@@ -40,10 +41,12 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
       openingBalance: money,
       ourRent: money.meta({ description: 'The rent of our own bills up to the cut-off month.' }),
       deductions: money,
-      paid: money.meta({ description: 'For all months, with open unmatched payments.' }),
+      paid: money.meta({
+        description: 'The amount paid for all months, including unmatched payments that await a decision.',
+      }),
       isPaidSplit: z.boolean().meta({
         description:
-          'The station’s accounts count money by the months that it covers, so `paid` may differ from what each owner got.',
+          'The station’s accounts count each payment in the months to which it is allocated, so `paid` may differ from the amount that each owner received.',
       }),
       withheld: money.meta({
         description:

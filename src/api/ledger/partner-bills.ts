@@ -57,7 +57,7 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
   filters: {
     ...partnerBillFilters,
     wait: filter.flag(
-      'False: in a large company, blocked payable bills are searched only among those that Today has counted. Default: true.',
+      'False: in a large company, blocked payable bills are searched only among the bills that the last count for GET /today found. Default: true.',
     ),
   },
   item: namedSchema(
@@ -161,10 +161,14 @@ export const verificationTotalsRoute = show('GET /verification-totals', {
   answer: namedSchema(
     'VerificationTotals',
     z.strictObject({
-      matching: billsAndAmount.meta({ description: 'They match our own bills, and were never rejected.' }),
-      differing: billsAndAmount.meta({ description: 'They differ from our own bills, or we have none.' }),
+      matching: billsAndAmount.meta({
+        description: 'Bills that match our own bills and were never rejected.',
+      }),
+      differing: billsAndAmount.meta({
+        description: 'Bills that differ from our own bills, or for which we have no bill.',
+      }),
       rejectedBefore: billsAndAmount.meta({
-        description: 'They match our own bills, but were rejected before.',
+        description: 'Bills that match our own bills but were rejected before.',
       }),
     }),
   ),
@@ -192,13 +196,13 @@ const verdict = z
     partnerQueryStatus: z.enum(VERDICTS),
     side: z.enum(SIDES).optional().meta({
       description:
-        'With VERIFIED and the basis RENT: whose amount is paid, the partner’s or ours (PLATFORM). Without it, the bill keeps its side.',
+        'With VERIFIED and the payment basis RENT: whose amount is paid, the partner’s or ours (PLATFORM). If omitted, the bill keeps its current choice.',
     }),
     reason: fields.reason.nullable().default(null),
     partnerReason: fields.partnerReason,
     shown: z.string().max(64).optional().meta({
       description:
-        '`comparison.shown` of the bill. If our own bill or the verdict has changed since, the answer is 409.',
+        '`comparison.shown` of the bill. If our own bill or the verdict has changed since, the response is 409.',
     }),
   })
   .refine((one) => one.partnerReason === undefined || one.partnerQueryStatus === 'UNQUALIFIED', {

@@ -117,7 +117,9 @@ const namesStation = (entry: {
 
 const stationMonth = {
   platformStationId: fields.id.optional(),
-  platformStationNo: shortText(STATION_NO_LENGTH_MAX).optional().meta({ description: 'Instead of the id.' }),
+  platformStationNo: shortText(STATION_NO_LENGTH_MAX)
+    .optional()
+    .meta({ description: 'Our station number, as an alternative to the station’s id.' }),
   billYearMonth: z.string().refine(
     (text) => isMonth(text) && text >= FIRST_BILL_MONTH,
     message({

@@ -13,11 +13,12 @@ const preRentCheck = namedSchema(
   z.strictObject({
     partnerBillId: id,
     result: z.enum(PRE_RENT_RESULTS).nullable().meta({
-      description: 'By the present totals. A bill without a deduction passes. Null: not checked.',
+      description:
+        'The result of the advance check with the current totals. A bill without a deduction passes. Null: not checked.',
     }),
     deductionAmount: money.meta({ description: 'The deduction of this bill.' }),
     totalDeduction: money.meta({
-      description: 'Of the station, over all partners and all months of the bill’s owner.',
+      description: 'The station’s total deduction, over all partners and all months of the bill’s owner.',
     }),
     totalPreRent: money,
     excess: money.meta({ description: 'By how much `totalDeduction` exceeds `totalPreRent`.' }),
@@ -26,7 +27,7 @@ const preRentCheck = namedSchema(
 
 export const showPreRentCheckRoute = show('GET /partner-bills/{id}/pre-rent-check', {
   id: 'showPreRentCheck',
-  summary: 'Compare the deductions of a bill’s station with its pre-rent',
+  summary: 'Compare the deductions of a bill’s station with the station’s advances',
   ids: { id: noSuchBill },
   answer: preRentCheck,
   read: ({ store }, { path }) => readPreRentCheck(store, path.id),
@@ -34,7 +35,7 @@ export const showPreRentCheckRoute = show('GET /partner-bills/{id}/pre-rent-chec
 
 export const approveDeductionRoute = command('POST /partner-bills/{id}/pre-rent-approval', {
   id: 'approveDeduction',
-  summary: 'Approve a bill that the pre-rent check holds',
+  summary: 'Approve a bill that the advance check holds',
   role: 'clerk',
   ids: { id: noSuchBill },
   body: z.strictObject({

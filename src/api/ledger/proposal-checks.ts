@@ -14,7 +14,9 @@ export const proposalCheck = namedSchema(
   z
     .strictObject({
       result: z.enum(PROPOSAL_RESULTS),
-      rest: money.meta({ description: 'What the bill is worth, less what is paid.' }),
+      rest: money.meta({
+        description: 'The bill’s outstanding amount: its amount due less its paid amount.',
+      }),
       fromMonth: month.nullable().meta({
         description:
           'The sums begin with this month, in which owner or project company changed. Null: with the first month.',
@@ -26,28 +28,36 @@ export const proposalCheck = namedSchema(
       ourRent: money,
       deductions: money,
       paid: money,
-      claimed: money.meta({ description: 'The rests of the station’s other bills that come first.' }),
+      claimed: money.meta({
+        description:
+          'The outstanding amounts of the station’s other bills that take priority over this bill.',
+      }),
       available: money.meta({ description: 'opening + ourRent − deductions − paid − claimed' }),
       excess: money.meta({
-        description: 'The part of `rest` that our books do not cover, even once the bill is due.',
+        description:
+          'The part of the outstanding amount (`rest`) that exceeds the rent available by our books, even once the bill is due.',
       }),
       early: money.meta({
-        description: 'The part of `rest` that is not due yet. An approval pays it early.',
+        description:
+          'The part of the outstanding amount (`rest`) that is not due yet. An approval pays it early.',
       }),
       crossesPeriods: z.boolean().meta({
         description: 'The bill asks for rent of another owner or project company. It cannot be approved.',
       }),
       dueMonth: month.nullable().meta({
         description:
-          'The month in which `early` becomes due. Null without such a part, or if it waits for our own bill.',
+          'The month in which `early` becomes due. Null if there is no early amount, or if the due month depends on our own bill, which is still missing.',
       }),
     })
-    .meta({ description: 'By the present books. Only a bill that is held, not due or approved has one.' }),
+    .meta({
+      description:
+        'The proposal check with the current books. Set only for a bill that is held, not due or approved.',
+    }),
 ).nullable();
 
 export const approveProposalsRoute = command('POST /proposal-approvals', {
   id: 'approveProposals',
-  summary: 'Approve bills that the check of proposals holds, or that are not due',
+  summary: 'Approve bills that the proposal check holds, or that are not due',
   role: 'clerk',
   body: z.strictObject({
     bills: z
@@ -67,7 +77,7 @@ export const approveProposalsRoute = command('POST /proposal-approvals', {
       .max(APPROVALS_MAX),
     keepsExcess: z.boolean().default(false).meta({
       description:
-        'The household keeps the excess: it is added to the opening balance. Otherwise it lowers later months.',
+        'The household keeps the excess: it is added to the opening balance. Otherwise the excess reduces the amount available for later months.',
     }),
     reason: fields.reason,
   }),

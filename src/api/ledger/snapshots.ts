@@ -36,7 +36,7 @@ import {
 
 export const listSnapshotsRoute = list('GET /snapshots', {
   id: 'listSnapshots',
-  summary: 'List the bill snapshots that payment selects from, newest month first',
+  summary: 'List the snapshots from which bills are selected for payment, newest month first',
   filters: { ...billFilters, paymentStatus: partnerBillFilters.paymentStatus },
   item: namedSchema(
     'Snapshot',

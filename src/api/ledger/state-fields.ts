@@ -12,7 +12,7 @@ export const stateFields = {
   state: billState,
   obstacles: z.array(obstacle).meta({
     description:
-      'Why a new order would not take the bill. The first gives `state`; without any, that is TO_PAY.',
+      'The reasons why a new order would not include the bill. The first obstacle determines `state`; without obstacles, the state is TO_PAY.',
   }),
 };
 

@@ -11,7 +11,7 @@ import { plainId } from '../stations/fields.ts';
 export const withdrawBillRoute = command('POST /bill-withdrawals', {
   id: 'withdrawBill',
   summary:
-    'Withdraw an unpaid bill of either side; the partner gets an event about its own, and can push it again',
+    'Withdraw an unpaid bill, ours or a partner’s; a partner gets an event about its withdrawn bill and can push it again',
   role: 'clerk',
   body: z.strictObject({
     side: z.enum(SIDES),

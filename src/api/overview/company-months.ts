@@ -28,7 +28,7 @@ export const listCompanyMonths = list('GET /project-company-months', {
       projectCompanyName: text.nullable(),
       billYearMonth: month,
       differenceCount: count.meta({
-        description: 'Stations with a bill on either side: the next four counts.',
+        description: 'Stations with a bill on either side. This is the sum of the next four counts.',
       }),
       matchedCount: count,
       mismatchedCount: count,

@@ -14,7 +14,7 @@ export const showDemo = show('GET /demo', {
       offers: z
         .strictObject({ bills: files, bank: files })
         .nullable()
-        .meta({ description: 'Null outside the demo, and without the role clerk.' }),
+        .meta({ description: 'Null outside the demo, and for callers without the role `clerk`.' }),
     }),
   ),
   // The bank's files have whole account numbers.

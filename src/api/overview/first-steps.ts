@@ -41,20 +41,22 @@ const firstSteps = namedSchema(
   z.strictObject({
     steps: z.array(z.strictObject({ code: z.enum(STEPS), done: z.boolean() })).meta({
       description:
-        'In their usual order. Empty after the first sign-off, or without paying accounts after the first payment.',
+        'The steps in their usual order. Empty after the first sign-off of a bank reconciliation or, if there are no paying accounts, after the first payment.',
     }),
     partnerOrgId: id
       .nullable()
       .meta({ description: 'The partner to begin with: if possible, one whose households we pay.' }),
     month: month.nullable().meta({ description: 'The latest month for which a partner has sent bills.' }),
-    paymentOrderId: id.nullable().meta({ description: 'An order that waits for its audit or its results.' }),
+    paymentOrderId: id
+      .nullable()
+      .meta({ description: 'An order that is awaiting approval or payment results.' }),
     payingAccountId: id.nullable().meta({ description: 'A paying account that has no bank template.' }),
   }),
 );
 
 export const showFirstSteps = show('GET /first-steps', {
   id: 'showFirstSteps',
-  summary: 'Show the steps to the first signed month',
+  summary: 'Show the set-up steps up to the first signed-off month',
   answer: firstSteps,
   read: async ({ store }) => {
     if (await hasSignOff(store)) return ENDED;

@@ -26,11 +26,16 @@ const entry = z.strictObject({
   month: month.nullable(),
   since: instant.nullable(),
   actor: z.enum(INBOX_ACTORS),
-  people: z.array(text).meta({ description: 'Who may act. Empty: any such actor who is not in `except`.' }),
+  people: z.array(text).meta({
+    description:
+      'The people who may act. Empty: anybody of the kind named in `actor` who is not listed in `except`.',
+  }),
   except: z.array(text),
   isYours: z.boolean(),
   page,
-  cure: z.strictObject({ words, page }).nullable().meta({ description: 'Null: the cure is on `page`.' }),
+  cure: z.strictObject({ words, page }).nullable().meta({
+    description: 'The action that resolves the case, and its page. Null: the case is resolved on `page`.',
+  }),
 });
 
 export const inboxLines = z
@@ -38,9 +43,10 @@ export const inboxLines = z
     namedSchema(
       'InboxLine',
       entry.extend({
-        details: z
-          .array(entry)
-          .meta({ description: 'Other facts about the same things. They do not add up.' }),
+        details: z.array(entry).meta({
+          description:
+            'Further facts about the items of this line. The details may overlap, so do not add them up.',
+        }),
       }),
     ),
   )
@@ -48,10 +54,11 @@ export const inboxLines = z
 
 export const inboxCauses = z
   .array(entry.pick({ code: true, words: true, count: true, amount: true }))
-  .meta({ description: 'For each code that has several lines with a month in `inbox`: their sum.' });
+  .meta({ description: 'The total for each code that has several monthly lines in `inbox`.' });
 
 export const uncountedMonths = z.array(month).meta({
-  description: 'These months are being counted for the first time. The figures of other months lack them.',
+  description:
+    'These months are being counted for the first time. Figures that span other months do not include them yet.',
 });
 
 export const showInbox = show('GET /inbox', {

@@ -8,17 +8,17 @@ import { show } from '../route.ts';
 
 export const showLateAnswer = show('GET /late-answers/{id}', {
   id: 'showLateAnswer',
-  summary: 'Show the progress or the answer of your request with `Prefer: respond-async`',
+  summary: 'Show the progress or the response of a request that you sent with `Prefer: respond-async`',
   needs: 'leases',
   answer: namedSchema(
     'LateAnswer',
     z.strictObject({
       id: text,
       progress: z.number().nullable().meta({ description: 'From 0 to 1. Null: unknown.' }),
-      ended: z
-        .strictObject({ status: z.int(), body: z.unknown() })
-        .nullable()
-        .meta({ description: 'What the request would have got. It is kept for a minute. Null: ask again.' }),
+      ended: z.strictObject({ status: z.int(), body: z.unknown() }).nullable().meta({
+        description:
+          'The response that the request would have received synchronously. It is kept for a minute. Null: the request is still running, so ask again.',
+      }),
     }),
   ),
   async read({ leases: { redis, prefix } }, { path, operator }) {

@@ -37,7 +37,8 @@ const transfer = namedSchema(
       description: 'RETURN: the bank has sent a payment back. REFUND: the household has paid money back.',
     }),
     time: instant.nullable().meta({
-      description: 'Of a refund, the time of its approval. An earlier payment may have none.',
+      description:
+        'When the money moved; for a refund, when it was approved. A payment made before Rooftally may have no time.',
     }),
     year,
     amount: money.meta({ description: 'Negative: the money came back.' }),
@@ -45,12 +46,16 @@ const transfer = namedSchema(
     months: z.array(month).meta({ description: 'All months of the transfer. `billYearMonth` is the first.' }),
     coveredMonths: z.array(month).meta({
       description:
-        'The months whose rent it covers today, also those of another owner who is paid again. A transfer that covers none has its `months`.',
+        'The months to whose rent the transfer is currently allocated, including months of another owner who is paid again. If it is allocated to no rent, this equals `months`.',
     }),
     partnerOrgId: id,
     ownerId,
-    householdName: text.nullable().meta({ description: 'The name that the order has kept.' }),
-    projectCompanyName: text.nullable().meta({ description: 'The company whose list has paid.' }),
+    householdName: text
+      .nullable()
+      .meta({ description: 'The household name that was saved with the payment order.' }),
+    projectCompanyName: text
+      .nullable()
+      .meta({ description: 'The project company whose payment list contained the transfer.' }),
     paymentOrderId: id.nullable(),
     orderNo: text.nullable(),
     reference: text.nullable().meta({ description: 'Null if there was no payment list.' }),

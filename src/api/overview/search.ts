@@ -54,9 +54,10 @@ const searchResults = namedSchema(
           projectCompanyName: text,
           lastMonth: month.nullable(),
           matchedBy: z.enum(MATCHED_BY),
-          matched: text
-            .optional()
-            .meta({ description: 'The former name or number, the cardholder, or the payment reference.' }),
+          matched: text.optional().meta({
+            description:
+              'The text that matched the search: a former name or number, the cardholder, or the payment reference.',
+          }),
         }),
       ),
     ),

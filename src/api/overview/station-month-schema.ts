@@ -34,12 +34,12 @@ const outcome = namedSchema(
           partnerName: text.optional(),
           amount: money.optional().meta({
             description:
-              'What the bank has sent, without refunds and offsets; or what is payable, or was pushed.',
+              'The amount that the bank paid, without refunds and offsets; or else the payable or the pushed amount.',
           }),
           /** The amount that is still payable after a partial payment. */
           remaining: money.optional(),
           at: instant.optional().meta({
-            description: 'When it was paid, refused, pushed, or locked, or when its payment failed.',
+            description: 'When the bill was paid, refused, pushed, or locked, or when its payment failed.',
           }),
           orderNo: text.optional(),
           orderCreatorUserId: text.optional(),
@@ -87,21 +87,28 @@ const passbookEntry = namedSchema(
   z.strictObject({
     kind: z.enum(ENTRY_KINDS).meta({
       description:
-        'OPENING_DEBT, DEDUCTED, OFFSET: covered by a negative opening balance, another month’s deduction, or an overpayment. SETTLED: paid to another owner, and settled between them. From PAID_TO_OTHER_OWNER on, the amount is owed.',
+        'OPENING_DEBT, DEDUCTED and OFFSET: the rent is settled by a negative opening balance, another month’s deduction, or an overpayment, respectively. SETTLED: it was paid to another owner, and the owners settled it between themselves. PAID_TO_OTHER_OWNER and all values listed after it: the amount is still owed.',
     }),
     amount: money,
     billMonth: month
       .nullable()
-      .meta({ description: 'Of the bill that has paid or deducted it, or asks for it.' }),
-    obstacles: stateFields.obstacles.meta({ description: 'Of the bill that asks for it.' }),
-    payeeName: text.nullable().meta({ description: 'The name that the payment has kept.' }),
+      .meta({ description: 'The month of the bill that paid, deducted or requests this amount.' }),
+    obstacles: stateFields.obstacles.meta({
+      description: 'The obstacles of the bill that requests this amount.',
+    }),
+    payeeName: text.nullable().meta({ description: 'The payee name that was saved with the payment.' }),
     sent: z
       .strictObject({
-        time: instant
-          .nullable()
-          .meta({ description: 'Of the last transfer. An earlier payment may have none.' }),
-        lastFour: text.nullable().meta({ description: 'Null if the order has kept no payee.' }),
-        amount: money.meta({ description: 'Of the whole transfers, which may have paid other months too.' }),
+        time: instant.nullable().meta({
+          description: 'The time of the last transfer. A payment made before Rooftally may have no time.',
+        }),
+        lastFour: text.nullable().meta({
+          description:
+            'The last four digits of the payee’s account. Null if no payee was saved with the order.',
+        }),
+        amount: money.meta({
+          description: 'The full amount of the transfers, which may also have paid other months.',
+        }),
         transfers: count,
       })
       .nullable(),
@@ -110,21 +117,27 @@ const passbookEntry = namedSchema(
 
 const passbook = z.strictObject({
   householdName: text.nullable().meta({ description: 'The month’s owner, whoever was paid.' }),
-  opening: money.meta({ description: 'An opening balance stands in the month before the first.' }),
-  rent: money.meta({ description: 'With an approved excess that the household keeps.' }),
+  opening: money.meta({
+    description: 'The opening balance. It is shown in the month before the first month.',
+  }),
+  rent: money.meta({
+    description: 'The month’s rent, including any approved excess that the household keeps.',
+  }),
   deduction: money,
   frozen: money,
   partnerReason: text.nullable().meta({ description: 'The field `reason` of the partner’s bill.' }),
   billedDays: z
     .strictObject({ days: count, of: count })
     .nullable()
-    .meta({ description: 'Set if our bill is from a rent plan that has only a part of the month.' }),
+    .meta({ description: 'Set if our bill is from a rent plan that covers only a part of the month.' }),
   ourAmount: z
     .strictObject({ billed: money, reason: text.nullable() })
     .nullable()
     .meta({ description: 'Set if a verdict pays our amount: the partner’s rent, and the verdict’s reason.' }),
   dueMonth: month,
-  entries: z.array(passbookEntry).meta({ description: 'They divide the rent less its deduction.' }),
+  entries: z
+    .array(passbookEntry)
+    .meta({ description: 'A breakdown of the month’s rent less its deduction.' }),
 });
 
 /** A part that does not exist is null. */
@@ -140,7 +153,7 @@ export const stationMonth = namedSchema(
     outcome,
     passbook: passbook.nullable().meta({
       description:
-        'The month’s rent, whichever bill pays it; the other fields are about the month’s own bill. Null if no rent of this partner counts, or the partner pays it itself.',
+        'The month’s rent and how it is paid, through any bill. The other fields describe the month’s own bill. Null if no rent of this partner counts for the month, or if the partner pays the household itself.',
     }),
     transferred: money.meta({
       description: 'The payments less returns and reversals, without `settlements`.',
@@ -170,12 +183,12 @@ export const stationMonth = namedSchema(
         /** The id with which the payment result was reported. */
         eventId: text,
         amount: money.meta({ description: 'Negative: a payment was reversed.' }),
-        reversedEventId: text.nullable().meta({ description: 'The payment that this one takes back.' }),
+        reversedEventId: text.nullable().meta({ description: 'The payment that this entry reverses.' }),
         paidTime: instant,
         paymentOrderId: id,
         paymentOrderVersionId: id,
         orderBillId: id,
-        payeeId: id.nullable().meta({ description: 'The version of the payee that the order has kept.' }),
+        payeeId: id.nullable().meta({ description: 'The payee version that was saved with the order.' }),
         orderNo: text.nullable(),
       }),
     ),
@@ -196,7 +209,7 @@ export const stationMonth = namedSchema(
         z.strictObject({
           eventId: text,
           orderBillId: id,
-          reason: text.nullable().meta({ description: 'What the bank said.' }),
+          reason: text.nullable().meta({ description: 'The reason that the bank gave.' }),
           failedTime: instant,
           isReturn: z.boolean().meta({ description: 'The money left the bank and came back.' }),
           paymentOrderId: id,

@@ -62,12 +62,12 @@ const today = namedSchema(
     }),
     missing: billsAndAmount,
     received: billsAndAmount.meta({
-      description: 'The sum of `parts`, less what was paid beyond the rent of a bill.',
+      description: 'The sum of `parts`, less any amount paid beyond the rent of a bill.',
     }),
     ...releasedFields,
     otherMonths: z.array(z.strictObject({ month, asOf: countedAt, attention: z.array(attentionItem) })).meta({
       description:
-        'All other months with open work, newest first. A differing bill is open work there only until it has a verdict, so it counts as BILLS_NOT_VERIFIED.',
+        'All other months that need action, newest first. In these months, a differing bill needs action only until it has a verdict, so it counts as BILLS_NOT_VERIFIED.',
     }),
     months: z
       .array(
@@ -115,10 +115,12 @@ const today = namedSchema(
     pausedStages: z.array(z.strictObject({ stage: stageName, updatedBy: text.nullable(), since: instant })),
     states: z.array(withReasons.extend({ state: billState })).meta({
       description:
-        'The month in all seven states; BLOCKED and DONE with reasons. NO_BILL includes bills that are not stored yet. All that was paid is in DONE.',
+        'The month’s totals for each of the seven bill states, with reasons for BLOCKED and DONE. NO_BILL includes bills that are not stored yet. All paid amounts are in DONE.',
     }),
-    deducted: money.meta({ description: 'The rent of the month that is in no state: deducted or frozen.' }),
-    toPay: linkedBills.meta({ description: 'What a new selection of all months would pay.' }),
+    deducted: money.meta({
+      description: 'The month’s deducted or frozen rent, which counts in none of the `states`.',
+    }),
+    toPay: linkedBills.meta({ description: 'The amount that a new selection of all months would pay.' }),
     blocked: withReasons.meta({ description: 'The blocked bills of all months.' }),
     inbox: inboxLines,
     causes: inboxCauses,
@@ -127,13 +129,16 @@ const today = namedSchema(
         step: z.enum(MONTH_STEPS),
         state: z.enum(STEP_STATES),
         isNext: z.boolean(),
-        amount: money
-          .nullable()
-          .meta({ description: 'OPEN: what waits, in all months. DONE: what has passed, in `month`.' }),
-        awaitedMonths: z.array(month).meta({ description: 'Their bills or statements have not come.' }),
-        readyMonths: z
+        amount: money.nullable().meta({
+          description:
+            'If the step is OPEN: the amount waiting at this step, in all months. If it is DONE: the amount that has passed the step, in `month`.',
+        }),
+        awaitedMonths: z
           .array(month)
-          .meta({ description: 'They have matching bills to verify, or statements to sign off.' }),
+          .meta({ description: 'The months whose bills or bank statements have not arrived.' }),
+        readyMonths: z.array(month).meta({
+          description: 'The months that have matching bills to verify, or bank statements to sign off.',
+        }),
       }),
     ),
     isWorking: z

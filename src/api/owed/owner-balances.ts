@@ -24,9 +24,10 @@ const SCOPE = { partnerOrgId: filter.partnerOrgId, projectCompanyId: filter.proj
 
 /** Handlers read these before the parts, so that an answer that is not behind has the latest parts. */
 const stateFields = {
-  isFilling: z
-    .boolean()
-    .meta({ description: 'The accounts are being filled after an upgrade. Stations are missing.' }),
+  isFilling: z.boolean().meta({
+    description:
+      'The owners’ accounts are still being calculated after an upgrade, so some stations are missing.',
+  }),
   isBehind: z
     .boolean()
     .meta({ description: 'Recent changes are not included yet. Ask again in a few seconds.' }),
@@ -46,7 +47,7 @@ const dueFields = {
 
 const showSums = show('GET /owner-balance-sums', {
   id: 'showOwnerBalanceSums',
-  summary: 'Show the rent that we owe: in all, and by reason, age, partner and paying account',
+  summary: 'Show the rent that we owe: in total, and by reason, ageing bucket, partner and paying account',
   filters: SCOPE,
   answer: namedSchema(
     'OwnerBalanceSums',
@@ -55,11 +56,14 @@ const showSums = show('GET /owner-balance-sums', {
       ...dueFields,
       unasked: money.meta({ description: 'The part of `dueNow` that no bill asks for.' }),
       billed: money.meta({ description: 'The part of `owed` that verified bills ask for, due or not.' }),
-      ownersOwe: money.meta({ description: 'Paid to owners beyond their rent; negative. Without advances.' }),
+      ownersOwe: money.meta({
+        description:
+          'The amount paid to owners beyond their rent, as a negative number. Advances are not included.',
+      }),
       byReason,
       byAge: z
         .array(z.strictObject({ age: z.enum(AGES), amount: money }))
-        .meta({ description: 'Adds up to `dueNow`.' }),
+        .meta({ description: 'The ageing of the due rent. The buckets add up to `dueNow`.' }),
       byPartner: z.array(z.strictObject({ partnerOrgId: id, partnerName, ...dueFields })),
       byPayingAccount: z.array(
         z.strictObject({
@@ -69,7 +73,8 @@ const showSums = show('GET /owner-balance-sums', {
             .strictObject({ bankName: text, accountNo: text, status: z.enum(ACCOUNT_STATUSES) })
             .nullable()
             .meta({
-              description: 'The company’s account in force, with a masked number. Null: it has none.',
+              description:
+                'The project company’s current paying account, with a masked number. Null: the company has none.',
             }),
           ...dueFields,
         }),
@@ -111,19 +116,22 @@ const showSums = show('GET /owner-balance-sums', {
 
 const listBalances = list('GET /owner-balances', {
   id: 'listOwnerBalances',
-  summary: 'List the owners whose accounts have an open part that fits all filters',
+  summary: 'List the owners whose accounts have an open item that matches all filters',
   filters: {
     ...SCOPE,
     direction: filter.oneOf(
       DIRECTIONS,
       'Only rent that we owe, or only the owners’ debts. Advances and rounding are neither.',
     ),
-    reason: filter.oneOf(OWED_REASONS, 'Only parts with this reason.'),
-    age: filter.oneOf(AGES, 'Only rent that we owe, by the months since its due month.'),
+    reason: filter.oneOf(OWED_REASONS, 'Only open items with this reason.'),
+    age: filter.oneOf(
+      AGES,
+      'Only rent that we owe in this ageing bucket, counted in months since the due month.',
+    ),
     due: filter.oneOf(DUES, 'Only rent that we owe, by its due month.'),
-    unasked: filter.flag('Whether the part is due rent that no bill asks for.'),
-    openWork: filter.flag('Whether the part is in the inbox.'),
-    platformStationId: filter.id('Only of this station of ours.'),
+    unasked: filter.flag('Whether the open item is due rent that no bill asks for.'),
+    openWork: filter.flag('Whether the open item needs action, and so is in the inbox.'),
+    platformStationId: filter.id('Only for this station of ours.'),
     stationSelection: filter.stationSelection,
   },
   item: namedSchema(
@@ -131,18 +139,22 @@ const listBalances = list('GET /owner-balances', {
     z.strictObject({
       ...stationFields,
       platformStationId: id,
-      ownerId: id.meta({ description: 'The change of owner that began the ownership. 0: the first owner.' }),
+      ownerId: id.meta({
+        description: 'The id of the change of owner with which this ownership began. 0: the first owner.',
+      }),
       isFormerOwner: z.boolean(),
       hasPendingDecision: z.boolean(),
       balance: money.meta({
-        description: 'The whole account, without advances. Negative: the owner owes us.',
+        description: 'The balance of the whole account, without advances. Negative: the owner owes us.',
       }),
       amount: money.meta({
-        description: 'The parts that fit the filters. Advances count only with reason=ADVANCE.',
+        description:
+          'The sum of the open items that match the filters. Advances count only with reason=ADVANCE.',
       }),
-      byReason: byReason.meta({ description: 'The parts that fit the filters.' }),
+      byReason: byReason.meta({ description: 'The open items that match the filters, by reason.' }),
       oldestMonth: month.meta({
-        description: 'Of the oldest such part, as are `dueMonth`, `reason` and the partner.',
+        description:
+          'The month of the oldest matching open item. `dueMonth`, `reason` and the partner also refer to that item.',
       }),
       dueMonth: month,
       reason: z.enum(OWED_REASONS),
@@ -181,7 +193,7 @@ const STATIONS_IN_TEXT_MAX = 500;
 
 const showUnproposedRent = show('GET /partners/{partnerOrgId}/unproposed-rent', {
   id: 'showUnproposedRent',
-  summary: `Show the due rent that no bill of a partner asks for, as its own API does; at most ${STATIONS_IN_TEXT_MAX} stations`,
+  summary: `Show the due rent that no bill of a partner asks for, as the partner API does; at most ${STATIONS_IN_TEXT_MAX} stations`,
   ids: { partnerOrgId: noSuchPartner },
   answer: namedSchema(
     'UnproposedRent',

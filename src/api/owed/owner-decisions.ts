@@ -40,7 +40,7 @@ export const effectFields = {
     .array(
       z.strictObject({ partnerOrgId: id, billYearMonth: month, reason: z.enum(OWED_REASONS), amount: money }),
     )
-    .meta({ description: 'The parts to which it applies. Their amounts are positive.' }),
+    .meta({ description: 'The open items to which the decision applies. Their amounts are positive.' }),
   bills: z
     .array(
       z.strictObject({
@@ -48,10 +48,12 @@ export const effectFields = {
         partnerOrgId: id,
         billYearMonth: month,
         from: money,
-        to: money.nullable().meta({ description: 'Null: the amount that the partner asks for.' }),
+        to: money
+          .nullable()
+          .meta({ description: 'The adjusted amount. Null: the amount that the partner asks for applies.' }),
       }),
     )
-    .meta({ description: 'The bills whose worth it raises or cuts.' }),
+    .meta({ description: 'The bills whose amount due the decision adjusts upward or downward.' }),
   effects: z.array(text).meta({ description: '`parts` and `bills` in words.' }),
 };
 
@@ -69,17 +71,23 @@ const decision = namedSchema(
     id,
     platformStationId: id,
     platformStationNo: text.nullable(),
-    stationId: id.nullable().meta({ description: 'Its newest mapping, for /stations/{stationId}/months.' }),
+    stationId: id
+      .nullable()
+      .meta({ description: 'The station’s newest mapping, for /stations/{stationId}/months.' }),
     ownerId: id,
-    householdName: text.nullable().meta({ description: 'The owner’s name at the request.' }),
+    householdName: text.nullable().meta({ description: 'The owner’s name at the time of the request.' }),
     kind: z.enum(DECISION_KINDS),
     amount: money,
     partReason: z.enum(OWED_REASONS).nullable(),
     billYearMonth: month.nullable(),
     untilMonth: month.nullable(),
     ...effectFields,
-    warnings: ownerWarnings.meta({ description: 'By the present books, while it waits for approval.' }),
-    undoesDecisionId: id.nullable().meta({ description: 'If set, this undoes that one.' }),
+    warnings: ownerWarnings.meta({
+      description: 'Warnings based on the current books, while the decision is awaiting approval.',
+    }),
+    undoesDecisionId: id.nullable().meta({
+      description: 'Set if this decision undoes an earlier decision: the id of the earlier decision.',
+    }),
     reason: text,
     status: z.enum(SETTLEMENT_STATUSES),
     requestedBy: text,
@@ -117,11 +125,14 @@ const outcomes = namedSchema(
     items: z
       .array(
         z.strictObject({
-          decision: decision.nullable().meta({ description: 'Null: it was refused.' }),
+          decision: decision.nullable().meta({ description: 'Null: this item of the request was refused.' }),
           refusal: z.strictObject({ code: text, message: text }).nullable(),
         }),
       )
-      .meta({ description: 'In the order of the request. Each is made or refused by itself.' }),
+      .meta({
+        description:
+          'The outcomes in the order of the request. Each item succeeds or is refused independently.',
+      }),
   }),
 );
 
@@ -141,7 +152,7 @@ const listRoute = list('GET /owner-decisions', {
   summary: 'List the decisions about owners’ accounts',
   filters: {
     status: filter.oneOf(SETTLEMENT_STATUSES, 'Only decisions in this status.'),
-    platformStationId: filter.id('Only of this one of our stations.'),
+    platformStationId: filter.id('Only decisions about this station of ours.'),
     stationSelection: filter.stationSelection,
   },
   item: decision,
@@ -179,21 +190,29 @@ const ids = z.array(anyId).min(1).max(AT_ONCE_MAX);
 
 const requestRoute = command('POST /owner-decisions', {
   id: 'requestOwnerDecisions',
-  summary: 'Ask for one kind of decision for many accounts; a second person must approve all but WAIT',
+  summary:
+    'Request one kind of decision for many owners’ accounts; every kind except WAIT needs a second approval',
   role: 'clerk',
   body: z
     .strictObject({
       kind: z.enum(DECISION_KINDS),
       reason: maskedReason,
-      partReason: z.enum(OWED_REASONS).optional().meta({ description: 'Only the parts with this reason.' }),
+      partReason: z
+        .enum(OWED_REASONS)
+        .optional()
+        .meta({ description: 'Only the open items with this reason.' }),
       untilMonth: fields.billMonth.optional().meta({ description: 'With WAIT: 1 to 24 months ahead.' }),
       accounts: z
         .array(
           z.strictObject({
             platformStationId: anyId,
             ownerId: anyId,
-            amount: fields.positiveAmount.optional().meta({ description: 'Default: all that it can take.' }),
-            month: fields.billMonth.optional().meta({ description: 'Only this month’s parts, or its bill.' }),
+            amount: fields.positiveAmount
+              .optional()
+              .meta({ description: 'Default: the largest amount to which the decision can apply.' }),
+            month: fields.billMonth
+              .optional()
+              .meta({ description: 'Only the open items or the bill of this month.' }),
           }),
         )
         .min(1)
@@ -230,7 +249,7 @@ const approveRoute = command('POST /owner-decisions/approve', {
 
 const rejectRoute = command('POST /owner-decisions/reject', {
   id: 'rejectOwnerDecisions',
-  summary: 'Reject or withdraw decisions that wait for approval',
+  summary: 'Reject or withdraw decisions that are awaiting approval',
   role: 'clerk',
   body: z.strictObject({ ids, reason: maskedReason }),
   answer: outcomes,
@@ -242,7 +261,7 @@ const rejectRoute = command('POST /owner-decisions/reject', {
 const undoRoute = command('POST /owner-decisions/{id}/undo', {
   id: 'undoOwnerDecision',
   summary:
-    'Ask to undo an approved decision; the answer is a new one, which needs approval unless it ends a WAIT',
+    'Request to undo an approved decision; the response is a new decision, which needs a second approval unless it ends a WAIT',
   role: 'clerk',
   ids: { id: noSuchDecision },
   body: z.strictObject({ reason: maskedReason }),

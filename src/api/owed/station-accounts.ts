@@ -24,12 +24,20 @@ const part = z.strictObject({
   billYearMonth: month,
   dueMonth: month,
   reason: z.enum(OWED_REASONS),
-  amount: money.meta({ description: 'Positive if we owe it, negative if the owner does.' }),
-  partnerBillId: id.nullable().meta({ description: 'The bill of its month.' }),
-  isRejectedRent: z.boolean().meta({ description: 'That bill has the basis RENT, and is rejected.' }),
-  canBeSettled: z.boolean().meta({ description: 'That bill has the verdict that a settlement needs.' }),
+  amount: money.meta({
+    description: 'Positive if we owe the amount to the owner, negative if the owner owes it to us.',
+  }),
+  partnerBillId: id.nullable().meta({ description: 'The partner’s bill for the month of the open item.' }),
+  isRejectedRent: z
+    .boolean()
+    .meta({ description: 'The bill `partnerBillId` has the payment basis RENT, and is rejected.' }),
+  canBeSettled: z.boolean().meta({
+    description: 'The bill `partnerBillId` has the verdict that is required to settle an overpayment.',
+  }),
   isOpenWork: z.boolean(),
-  waitsUntil: month.nullable().meta({ description: 'The later month in which it becomes open work.' }),
+  waitsUntil: month
+    .nullable()
+    .meta({ description: 'The future month in which the open item will need action.' }),
 });
 
 const option = namedSchema(
@@ -38,7 +46,7 @@ const option = namedSchema(
     kind: z.enum(DECISION_KINDS),
     partReason: z.enum(OWED_REASONS).nullable(),
     month: month.nullable().meta({ description: 'With CUT and DIVIDE: the month of the bill.' }),
-    amount: money.meta({ description: 'The most that this decision can take.' }),
+    amount: money.meta({ description: 'The largest amount to which this decision can apply.' }),
     ...effectFields,
     warnings: ownerWarnings,
   }),
@@ -49,10 +57,14 @@ const account = namedSchema(
   z.strictObject({
     ownerId: id.meta({ description: 'The first owner has the id 0.' }),
     householdName: text.nullable(),
-    balance: money.meta({ description: 'Earned less received. Advances are not in it.' }),
+    balance: money.meta({
+      description: 'The rent earned less the payments received. Advances are not included.',
+    }),
     parts: z.array(part).meta({ description: 'Oldest first.' }),
     lastPayment: z.strictObject({ time: instant.nullable(), amount: money }).nullable(),
-    options: z.array(option).meta({ description: 'The decisions that POST /owner-decisions can take now.' }),
+    options: z
+      .array(option)
+      .meta({ description: 'The decisions that POST /owner-decisions currently accepts for this account.' }),
   }),
 );
 
@@ -64,7 +76,10 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
     'StationAccounts',
     z.strictObject({
       currentMonth: month,
-      isFilling: z.boolean().meta({ description: 'After an upgrade, decisions wait until this is false.' }),
+      isFilling: z.boolean().meta({
+        description:
+          'The owners’ accounts are still being calculated after an upgrade. No decision is possible until this is false.',
+      }),
       accounts: z.array(account).meta({ description: 'Oldest owner first. Empty without a mapping.' }),
     }),
   ),

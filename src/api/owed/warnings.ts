@@ -23,7 +23,9 @@ export const ownerWarnings = z.array(
     z.strictObject({
       code: z.enum(WARNING_CODES),
       message: text,
-      advice: text.meta({ description: 'The recommended way. A request need not follow or acknowledge it.' }),
+      advice: text.meta({
+        description: 'The recommended action. A request need not follow or acknowledge it.',
+      }),
     }),
   ),
 );
@@ -56,7 +58,7 @@ const answer = namedSchema(
 
 const ofBills = show('GET /verification-warnings', {
   id: 'showVerificationWarnings',
-  summary: 'Show what the owners’ accounts say against verifying these bills as they are',
+  summary: 'Show warnings from the owners’ accounts against verifying these bills as they are',
   filters: { partnerBillIds: filter.ids('The bills.', BILLS_MAX) },
   answer,
   read: ({ store }, { language }, { partnerBillIds }) => readWarnings(store, partnerBillIds ?? [], language),

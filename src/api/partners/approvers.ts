@@ -16,9 +16,9 @@ import { message } from '../schema-texts.ts';
 const approvers = namedSchema(
   'Approvers',
   z.strictObject({
-    approvers: z
-      .array(text)
-      .meta({ description: 'Each must approve an order. Empty: any second person approves.' }),
+    approvers: z.array(text).meta({
+      description: 'Each of these people must approve an order. Empty: any second clerk may approve it.',
+    }),
   }),
 );
 

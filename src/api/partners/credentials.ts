@@ -49,8 +49,8 @@ const newCredential = namedSchema(
     partnerOrgId: id,
     label: text,
     signing,
-    key: text.meta({ description: 'Shown only in this answer.' }),
-    signingSecret: text.optional().meta({ description: 'Shown only in this answer.' }),
+    key: text.meta({ description: 'The API key. It is shown only in this response.' }),
+    signingSecret: text.optional().meta({ description: 'The API key. It is shown only in this response.' }),
   }),
 );
 

@@ -55,7 +55,7 @@ const partnerFields = {
   name: text,
   paymentFlow: z.enum(PAYMENT_FLOWS).nullable().meta({
     description:
-      'Whether we pay this partner’s households. Null: not decided yet; its bills wait until it is.',
+      'Whether we pay this partner’s households. Null: not decided yet; the partner’s bills wait for the decision.',
   }),
   versioned: z.boolean().meta({ description: 'Whether each pushed bill must carry a `dataVersion`.' }),
   tolerance: money.meta({ description: 'Bills that differ by this much or less count as equal.' }),
@@ -64,23 +64,25 @@ const partnerFields = {
     .meta({ description: 'Whether a bill that is pushed again unchanged keeps its verdict.' }),
   autoVerifyUpTo: money.nullable().meta({
     description:
-      'Bills that equal ours exactly are verified automatically up to this rent or proposal. Null: none is.',
+      'Bills that equal ours exactly are verified automatically up to this rent or proposal. Null: automatic verification is off.',
   }),
   paymentBasis,
-  paymentBasisFrom: month
-    .nullable()
-    .meta({ description: 'Earlier bills keep the former basis. Null: all months.' }),
+  paymentBasisFrom: month.nullable().meta({
+    description:
+      'The first month of the payment basis. Earlier bills keep the former basis. Null: the basis applies to all months.',
+  }),
   paymentCycle: paymentCycle.nullable(),
   roundingAllowance: money.meta({
-    description: 'The sum by which an owner’s account may be ahead or behind, in all. At most 10.00.',
+    description:
+      'The total by which an owner may be overpaid or underpaid because of rounding. At most 10.00.',
   }),
   comparesDeductions: z.boolean().meta({
     description:
-      'With the basis PROPOSAL: whether deduction and frozen amount are compared, beside the rent.',
+      'With the payment basis PROPOSAL: whether deduction and frozen amount are compared, beside the rent.',
   }),
   paysToPayees: z.boolean().meta({
     description:
-      'Whether a bill needs an approved payee and paying account, which the payment list then has.',
+      'Whether a bill can be paid only with an approved payee and paying account. The payment list then includes both accounts.',
   }),
   paused: z.boolean(),
   pause: pause.nullable(),
@@ -248,7 +250,7 @@ const change = command('PUT /partners/{partnerOrgId}', {
       }),
       withheldRent: tolerance.optional().meta({
         description:
-          'With `paymentBasis`: confirms `withheld.amount` of `previewBasisChange`, unless it is 0.',
+          'With `paymentBasis`: repeat `withheld.amount` from `previewBasisChange` to confirm it. Not needed if that amount is 0.',
       }),
       paymentCycle: z.enum(PAYMENT_CYCLES).nullable().optional(),
       roundingAllowance: roundingAllowance.optional(),
@@ -286,7 +288,8 @@ const change = command('PUT /partners/{partnerOrgId}', {
 
 const basisChange = show('GET /partners/{partnerOrgId}/basis-change', {
   id: 'previewBasisChange',
-  summary: 'Show from when the other basis of payment can apply, and the withheld rent that it would leave',
+  summary:
+    'Show from which month the payment basis can change, and the withheld rent that the change would leave unpaid',
   takesLong: true,
   ids: { partnerOrgId: noSuchPartner },
   filters: { fromMonth: filter.month('The first month of the new basis. Default: the earliest.') },
@@ -294,9 +297,10 @@ const basisChange = show('GET /partners/{partnerOrgId}/basis-change', {
     'BasisChange',
     z.strictObject({
       paymentBasis,
-      earliestMonth: month
-        .nullable()
-        .meta({ description: 'Null: nothing is paid or ordered, so any month.' }),
+      earliestMonth: month.nullable().meta({
+        description:
+          'The earliest month from which the basis can change. Null: any month, because no bill is paid or in an order.',
+      }),
       fromMonth: month.nullable(),
       withheld: z.strictObject({ stations: count, amount: money }).meta({
         description:

@@ -23,7 +23,7 @@ export const bankAccount = namedSchema(
     kind: z.enum(ACCOUNT_KINDS),
     status: z.enum(ACCOUNT_STATUSES).meta({
       description:
-        'A withdrawn version is `REJECTED` too. An `APPROVED` one is paid nothing while a newer one waits.',
+        'A withdrawn version is `REJECTED` too. An `APPROVED` version is not used for payments while a newer version is awaiting approval.',
     }),
     holder: text,
     accountNo: text.meta({ examples: ['****1234'] }),
@@ -44,13 +44,16 @@ export const bankAccount = namedSchema(
     householdName: text.nullable().meta({ description: 'The owner for whom the payee was entered.' }),
     isOwnerUnclear: z.boolean().meta({
       description:
-        '`fromMonth` has passed to another owner since the version was entered, and the holder is not its own owner, so it counts for nobody.',
+        'Since this version was entered, `fromMonth` has passed to another owner, and the account holder is not the owner for whom it was entered. The version is therefore used for no owner.',
     }),
     projectCompanyId: id.nullable().meta({ description: 'Only for a paying account.' }),
     projectCompanyName: text.nullable(),
     enteredBy: text,
     importId: id.nullable(),
-    uploadedBy: text.nullable().meta({ description: 'Counts as having entered it too.' }),
+    uploadedBy: text.nullable().meta({
+      description:
+        'Who uploaded the file with this version. For maker-checker rules, this person also counts as having entered it.',
+    }),
     createTime: instant,
     decidedBy: text.nullable(),
     decidedTime: instant.nullable(),

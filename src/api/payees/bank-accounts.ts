@@ -116,12 +116,14 @@ const showPayees = show('GET /own-stations/{id}/payees', {
             toMonth: month.nullable().meta({ description: 'Null for the last owner.' }),
             inForceId: id
               .nullable()
-              .meta({ description: 'The version that takes the owner’s unpaid months.' }),
+              .meta({ description: 'The payee version to which the owner’s unpaid months are paid.' }),
             versions: z.array(bankAccount).meta({ description: 'Newest first.' }),
           }),
         )
         .meta({ description: 'Newest first.' }),
-      ofNobody: z.array(bankAccount).meta({ description: 'The versions of owners whose change was undone.' }),
+      ofNobody: z
+        .array(bankAccount)
+        .meta({ description: 'The payee versions of owners whose change of owner was undone.' }),
     }),
   ),
   async read({ store }, { path }) {
@@ -154,25 +156,30 @@ const showPayees = show('GET /own-stations/{id}/payees', {
 /** The action checks the values, with the same texts as for a file. */
 const written = z.string().max(1000);
 export const accountFields = {
-  holder: written.meta({ description: 'Exactly as the bank writes it.', examples: ['杨桂英'] }),
+  holder: written.meta({
+    description: 'The account holder’s name, exactly as the bank writes it.',
+    examples: ['杨桂英'],
+  }),
   accountNo: written.meta({ description: '8 to 32 digits, as a string. Spaces and hyphens are ignored.' }),
   bankName: written,
   bankCode: written.nullable().default(null).meta({ description: 'The 12 digits of the branch (联行号).' }),
-  province: written.nullish().meta({ description: 'Of the branch, like `city`.' }),
+  province: written
+    .nullish()
+    .meta({ description: 'The province of the bank branch. `city` also refers to the branch.' }),
   city: written.nullish(),
 };
 const accountBody = reasonBody.extend(accountFields);
 
 const enterPayee = command('POST /own-stations/{id}/payees', {
   id: 'enterPayee',
-  summary: 'Enter a payee, which another person must approve; 200 if it equals the version in force',
+  summary: 'Enter a payee, which another person must approve; returns 200 if it equals the version in force',
   role: 'clerk',
   status: 201,
   ids: { id: noSuchStation },
   body: accountBody.extend({
     fromMonth: billMonth.nullable().default(null).meta({
       description:
-        'The payee takes all unpaid months of this month’s owner. Default: the current month, but only if the station has had one owner.',
+        'The payee receives the rent for all unpaid months of this month’s owner. Default: the current month, but only if the station has had one owner.',
     }),
   }),
   answer: bankAccount,
@@ -189,7 +196,8 @@ const enterPayee = command('POST /own-stations/{id}/payees', {
 
 const enterPayingAccount = command('POST /project-companies/{id}/paying-accounts', {
   id: 'enterPayingAccount',
-  summary: 'Enter a paying account, which another person must approve; 200 if it equals the version in force',
+  summary:
+    'Enter a paying account, which another person must approve; returns 200 if it equals the version in force',
   role: 'clerk',
   status: 201,
   ids: { id: noSuchCompany },
@@ -212,7 +220,7 @@ const ON_VERSION = { role: 'clerk', ids: { id: noSuchAccount }, answer: bankAcco
 
 export const acceptedWarnings = z.array(accountWarning).max(ACCOUNT_WARNINGS.length).default([]).meta({
   description:
-    'The warnings that you have checked. A version with any other warning is not approved. A program need not name DOUBTFUL_NAME and OTHER_BANK.',
+    'The warnings that you have checked. A version with any other warning is not approved. API clients need not acknowledge DOUBTFUL_NAME and OTHER_BANK.',
 });
 
 export function acceptedBy({ operator }: Pick<Call, 'operator'>, named: readonly AccountWarning[]) {
@@ -222,7 +230,7 @@ export function acceptedBy({ operator }: Pick<Call, 'operator'>, named: readonly
 const approve = command('POST /bank-accounts/{id}/approve', {
   ...ON_VERSION,
   id: 'approveBankAccount',
-  summary: 'Approve a version that another person has entered; not with the admin token',
+  summary: 'Approve a bank account version that another person has entered; not with the admin token',
   body: reasonBody.extend({ acceptedWarnings }),
   async run({ store }, { reason, acceptedWarnings: named }, call) {
     const acceptedWarnings = acceptedBy(call, named);
@@ -233,7 +241,8 @@ const approve = command('POST /bank-accounts/{id}/approve', {
 
 const approveMany = command('POST /bank-account-approvals', {
   id: 'approveBankAccounts',
-  summary: 'Approve several versions, each by the rules of a single one; the others stay as they are',
+  summary:
+    'Approve several bank account versions, each checked separately; versions that cannot be approved stay unchanged',
   role: 'clerk',
   body: reasonBody.extend({
     versions: z
@@ -258,7 +267,7 @@ const reject = command('POST /bank-accounts/{id}/reject', {
   ...ON_VERSION,
   ...TO_REJECT,
   id: 'rejectBankAccount',
-  summary: 'Reject a waiting version, or withdraw your own',
+  summary: 'Reject a bank account version that is awaiting approval, or withdraw your own',
   body: reasonBody,
   async run({ store }, { reason }, call) {
     const isClerk = call.operator.roles.includes('clerk');
@@ -270,7 +279,7 @@ const reject = command('POST /bank-accounts/{id}/reject', {
 const hold = command('POST /bank-accounts/{id}/hold', {
   ...ON_VERSION,
   id: 'holdBankAccount',
-  summary: 'Hold an approved version, so that no money moves with it',
+  summary: 'Put an approved bank account version on hold, so that no payment uses it',
   needsReason: true,
   body: reasonBody,
   async run({ store }, { reason }, call) {
@@ -282,13 +291,13 @@ const hold = command('POST /bank-accounts/{id}/hold', {
 const free = command('POST /bank-accounts/{id}/free', {
   ...ON_VERSION,
   id: 'freeBankAccount',
-  summary: 'Free a version that another person has held; not with the admin token',
+  summary: 'Lift a hold that another person put on a bank account version; not with the admin token',
   needsReason: true,
   body: reasonBody.extend({
     everywhere: z
       .boolean()
       .optional()
-      .meta({ description: 'Also where the same person has held this card at other stations.' }),
+      .meta({ description: 'Also lifts the holds that the same person put on this card at other stations.' }),
   }),
   async run({ store }, { reason, everywhere }, call) {
     await freeAccount(store, call.path.id, authorOf(call, reason), everywhere);
@@ -299,7 +308,7 @@ const free = command('POST /bank-accounts/{id}/free', {
 const reveal = command('POST /bank-accounts/{id}/reveal', {
   ...ON_VERSION,
   id: 'revealAccountNumber',
-  summary: 'Show the whole number of a version; the audit records it',
+  summary: 'Show the full account number of a bank account version; the audit log records it',
   body: reasonBody,
   answer: namedSchema('AccountNumber', z.strictObject({ accountNo: text })),
   async run({ store }, { reason }, call) {

@@ -27,7 +27,9 @@ const showPayees = show('GET /imports/{id}/payees', {
         }),
       ),
       waiting: count,
-      shown: text.meta({ description: 'Send it with the approval or rejection.' }),
+      shown: text.meta({
+        description: 'Identifies the payees that were counted. Send it with the approval or rejection.',
+      }),
     }),
   ),
   async read({ store }, { path }) {
@@ -53,10 +55,11 @@ const progress = namedSchema(
         state: z.enum(CHECKED_STATES),
         startedBy: text,
         taskCode: text,
-        versions: count.meta({ description: 'How many were waiting at the start.' }),
+        versions: count.meta({ description: 'How many payee versions were awaiting approval at the start.' }),
         decided: count,
         leftOut: count.meta({
-          description: 'They have a warning that was not accepted, or an unclear owner.',
+          description:
+            'Versions that were skipped because a warning was not accepted or the owner is unclear.',
         }),
       })
       .nullable(),
@@ -71,10 +74,10 @@ const showProgress = show('GET /imports/{id}/payees/progress', {
 });
 
 const decisionBody = reasonBody.extend({
-  shown: z
-    .string()
-    .max(64)
-    .meta({ description: 'From GET /imports/{id}/payees. A change since then refuses the request.' }),
+  shown: z.string().max(64).meta({
+    description:
+      'The value of `shown` in GET /imports/{id}/payees. The request is refused if the payees have changed since.',
+  }),
 });
 
 const approve = command('POST /imports/{id}/payees/approve', {
@@ -100,7 +103,7 @@ const approve = command('POST /imports/{id}/payees/approve', {
 const reject = command('POST /imports/{id}/payees/reject', {
   ...TO_REJECT,
   id: 'rejectImportedPayees',
-  summary: 'Reject the waiting payees of an import, or withdraw those of your own',
+  summary: 'Reject the waiting payees of an import, or withdraw the payees of your own import',
   status: 202,
   body: decisionBody,
   answer: progress,

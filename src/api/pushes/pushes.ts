@@ -58,9 +58,9 @@ const remedy = namedSchema(
   z.strictObject({ code: z.enum(REMEDY_CODES), actor }).meta({ description: 'What to do, and who does it.' }),
 );
 
-export const isStale = z
-  .boolean()
-  .meta({ description: 'All its bills were older than the stored ones, so it changed nothing.' });
+export const isStale = z.boolean().meta({
+  description: 'All bills of the push were older than the stored bills, so the push changed nothing.',
+});
 
 const attention = namedSchema(
   'PushAttention',
@@ -85,7 +85,7 @@ export const listAnyPushesRoute = list('GET /pushes', {
     partnerOrgId: filter.partnerOrgId,
     month: filter.month('Only pushes with bills of this month.'),
     needsAttention: filter.flag('True: only pushes with rows that were refused or failed.'),
-    code: filter.oneOf(STORED_PUSH_CODES, 'Only pushes that were answered with this code.'),
+    code: filter.oneOf(STORED_PUSH_CODES, 'Only pushes whose response had this code.'),
     idempotencyKey: filter.text('Only pushes that were sent under this key.'),
     stationSelection: filter.id('Only pushes with bills of the stations of this selection.'),
   },
@@ -189,7 +189,7 @@ export const listPushRowsRoute = list('GET /pushes/{pushId}/bills', {
   summary: 'List the bills of a push with state, reason and remedy',
   ids: { pushId: noSuchPush },
   filters: {
-    place: filter.oneOf(PLACE_NAMES, 'Only rows in this place.'),
+    place: filter.oneOf(PLACE_NAMES, 'Only rows with this processing status.'),
     needsAttention: filter.flag('True: only rows that were refused or failed.'),
     reason: filter.text('Only rows with this reason.'),
     reached: filter.oneOf(FUNNEL_STAGES, 'Only rows that have reached this step of the funnel.'),

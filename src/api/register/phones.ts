@@ -32,8 +32,13 @@ const ownerPhone = namedSchema(
     platformStationNo: text,
     householdName: text,
     phone: text.nullable(),
-    isChanged: z.boolean().meta({ description: 'A first number with a first card is no change.' }),
-    changes: z.array(change).meta({ description: 'Since the owner’s last approved card, oldest first.' }),
+    isChanged: z.boolean().meta({
+      description:
+        'Whether the phone number has changed. A first phone number that comes with a first card does not count as a change.',
+    }),
+    changes: z.array(change).meta({
+      description: 'The changes of the phone number since the owner’s last approved card, oldest first.',
+    }),
   }),
 );
 const ownerPhones = namedSchema('OwnerPhones', z.strictObject({ phones: z.array(ownerPhone) }));
@@ -57,9 +62,10 @@ const ofCards = command('POST /payee-phone-reveals', {
   role: 'clerk',
   body: reasonBody.extend({
     accountIds: z.array(givenId).max(APPROVED_TOGETHER_MAX).default([]),
-    importId: givenId
-      .optional()
-      .meta({ description: 'Adds all its waiting payees with a changed phone number.' }),
+    importId: givenId.optional().meta({
+      description:
+        'Also includes all payees of this import that are awaiting approval and have a changed phone number.',
+    }),
   }),
   answer: ownerPhones,
   run: async ({ store }, { accountIds, importId, reason }, call) =>

@@ -42,7 +42,9 @@ const householdRegister = namedSchema(
         }),
       )
       .meta({ description: 'The present owner first.' }),
-    hasPrivateValues: z.boolean().meta({ description: 'Former values count too.' }),
+    hasPrivateValues: z
+      .boolean()
+      .meta({ description: 'Whether any private details are stored, including former values.' }),
     hasErased: z.boolean(),
   }),
 );
@@ -82,7 +84,7 @@ const ownerBody = reasonBody.extend({
 const edit = command('POST /own-stations/{id}/register', {
   ...BY_CLERK,
   id: 'editRegister',
-  summary: 'Change the details of a station and one owner; an absent field stays, and null empties it',
+  summary: 'Change the details of a station and one owner; omitted fields are kept, and null clears a field',
   body: ownerBody.extend(byField(REGISTER_FIELDS, () => z.string().max(1000).nullish())),
   run: async ({ store }, { reason, owner, ...values }, call) =>
     viewOf(await editDetails(store, call.path.id, owner, values, authorOf(call, reason))),
@@ -117,7 +119,7 @@ const erase = command('POST /own-stations/{id}/register/erase', {
   ...BY_CLERK,
   id: 'eraseRegister',
   summary:
-    'Erase private details with their former values for good, and name the uploads that still hold them',
+    'Erase private details with their former values permanently, and name the uploads that still hold them',
   needsReason: true,
   body: ownerBody.extend({
     fields: z

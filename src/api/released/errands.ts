@@ -29,10 +29,12 @@ export const showErrands = show('GET /errands', {
           }),
         )
         .meta({ description: `The newest ${WAITING_ORDERS_MAX} that wait for a person.` }),
-      hasAccounts: z.boolean().meta({ description: 'Bank accounts wait that the caller may approve.' }),
-      hasSettlements: z
+      hasAccounts: z
         .boolean()
-        .meta({ description: 'Settlements of overpayments wait that the caller may approve.' }),
+        .meta({ description: 'There are bank accounts awaiting approval that the caller may approve.' }),
+      hasSettlements: z.boolean().meta({
+        description: 'There are overpayment settlements awaiting approval that the caller may approve.',
+      }),
     }),
   ),
   async read({ store }, { operator: { name, roles } }) {

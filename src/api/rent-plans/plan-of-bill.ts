@@ -8,8 +8,12 @@ import { money, namedSchema, text } from '../fields.ts';
 export const billPlan = namedSchema(
   'BillPlan',
   z.strictObject({
-    fromPlan: z.boolean().meta({ description: 'False: the bill was sent or imported, and wins.' }),
-    rent: money.meta({ description: 'By the present plan; 0.00 in a gap and after its end.' }),
+    fromPlan: z.boolean().meta({
+      description: 'False: the bill was sent or imported, and takes precedence over the rent plan.',
+    }),
+    rent: money.meta({
+      description: 'The rent according to the current plan; 0.00 in a gap of the plan and after its end.',
+    }),
     calculation: text.nullable().meta({ examples: ['62 块 × 35 元 ÷ 12 = 180.83'] }),
     difference: money.meta({ description: 'The bill’s rent minus the plan’s.' }),
   }),

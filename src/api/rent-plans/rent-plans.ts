@@ -25,7 +25,7 @@ import { notFound } from '../stations/stations.ts';
 const PRICE_NEEDED = message({ en: 'must be a price, such as "35.50"', zh: '必须是价格，例如 "35.50"' });
 const unit = z
   .enum(PRICE_UNITS)
-  .meta({ description: 'The price is for a year, a panel and a year, or a month.' });
+  .meta({ description: 'Whether the price is per year, per panel and year, or per month.' });
 const panels = z.int().min(1).max(PANELS_MAX).nullable().meta({ description: 'Only with PANEL_YEAR.' });
 const rowFields = { firstDay: day, lastDay: day, unit, price: text, panels };
 
@@ -38,8 +38,13 @@ const givenRows = z.array(
 );
 
 const planBody = z.strictObject({
-  rows: givenRows.meta({ description: 'They replace all rows. An empty list removes the plan.' }),
-  billFromMonth: billMonth.optional().meta({ description: 'Default: that of the plan, or else last month.' }),
+  rows: givenRows.meta({
+    description: 'These rows replace all rows of the plan. An empty list removes the plan.',
+  }),
+  billFromMonth: billMonth.optional().meta({
+    description:
+      'The first month to bill. Default: the existing plan’s first month to bill, or else last month.',
+  }),
   basedOn: z.strictObject({ rows: givenRows, billFromMonth: billMonth }).optional().meta({
     description:
       'The version that was edited, as GET returned it. If the plan has changed since, the response is 409.',
@@ -63,7 +68,7 @@ const planChange = namedSchema(
         billYearMonth: month,
         state: z.enum(PLANNED_STATES).meta({
           description:
-            'UNPAID and PAID change at once, IN_ORDER and NO_PARTNER later. KEPT: another bill wins.',
+            'UNPAID and PAID months change at once; IN_ORDER and NO_PARTNER months change later. KEPT: a bill that was sent or imported takes precedence over the plan.',
         }),
         before: money.nullable().meta({ description: 'The rent of our bill. Null: no bill.' }),
         after: money.nullable(),
@@ -95,7 +100,7 @@ const showPlan = show('GET /own-stations/{id}/rent-plan', {
 
 const previewChange = command('POST /own-stations/{id}/rent-plan-previews', {
   id: 'previewRentPlan',
-  summary: 'Show which of our bills a rent plan would create, change or take back',
+  summary: 'Show which of our bills a rent plan would create, change or remove',
   role: 'clerk',
   ids: { id: notFound },
   body: planBody,

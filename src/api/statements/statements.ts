@@ -22,7 +22,7 @@ import { list } from '../route.ts';
 const SCOPE_FILTERS = {
   month: filter.month('The month of booking, in Asia/Shanghai. Default: the current month.'),
   partnerOrgId: filter.partnerOrgId,
-  projectCompanyId: filter.id('Only of this project company.'),
+  projectCompanyId: filter.id('Only for this project company.'),
 };
 
 const figureFields = figuresFrom((name) => money.meta({ description: `${FIGURE_WORDS[name].en}. CNY.` }));
@@ -33,7 +33,7 @@ const stateFields = {
 };
 const monthFields = {
   ...stateFields,
-  firstMonth: month.meta({ description: 'Months before this one have no statement.' }),
+  firstMonth: month.meta({ description: 'Months before this one have no monthly statement.' }),
 };
 const ownerFields = {
   partnerOrgId: id.nullable().meta({ description: 'Null: all partners.' }),
@@ -51,10 +51,13 @@ const FIGURE_COLUMNS = FIGURES.map((name) =>
 
 const listStatements = list('GET /statements', {
   id: 'listStatements',
-  summary: 'List the statements of a month, for each partner or each project company',
+  summary: 'List the monthly statements of one month, for each partner or each project company',
   filters: {
     ...SCOPE_FILTERS,
-    by: filter.oneOf(['PARTNER', 'PROJECT_COMPANY'], 'Whose statements are listed. Default: PARTNER.'),
+    by: filter.oneOf(
+      ['PARTNER', 'PROJECT_COMPANY'],
+      'Whose monthly statements are listed. Default: PARTNER.',
+    ),
   },
   item: namedSchema('MonthlyStatement', z.strictObject({ ...stateFields, ...ownerFields, ...figureFields })),
   pageName: 'MonthlyStatements',
@@ -88,7 +91,7 @@ const listStatements = list('GET /statements', {
 
 const listLines = list('GET /statement-lines', {
   id: 'listStatementLines',
-  summary: 'Show one statement line by line: of a partner, of a project company, or of all',
+  summary: 'Show one monthly statement line by line: of a partner, of a project company, or of all',
   filters: SCOPE_FILTERS,
   item: namedSchema(
     'StatementLine',
@@ -133,7 +136,7 @@ const listLines = list('GET /statement-lines', {
 
 const listBills = list('GET /statement-bills', {
   id: 'listStatementBills',
-  summary: 'List the bills behind the figures of a statement',
+  summary: 'List the bills behind the figures of a monthly statement',
   filters: {
     ...SCOPE_FILTERS,
     figure: filter.oneOf(FIGURES, 'Only bills for which this figure is not 0.'),

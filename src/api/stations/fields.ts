@@ -9,10 +9,9 @@ import { IS_BLANK } from '../schema-texts.ts';
 
 export const PROJECT_COMPANY_ID_COLUMN = column('projectCompanyId', 'Project company id', '项目公司编号');
 
-export const absentMonths = z
-  .array(month)
-  .optional()
-  .meta({ description: 'Only after a return: the months in which the station was not with this partner.' });
+export const absentMonths = z.array(month).optional().meta({
+  description: 'Set only if the station left this partner and later returned: the months in between.',
+});
 
 /** A stored mapping as the API shows it. */
 export function withAbsentMonths<Mapping extends MappingPeriod>({

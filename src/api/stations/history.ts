@@ -69,11 +69,12 @@ const name = fields.visibleText(HOUSEHOLD_NAME_LENGTH_MAX);
 const editFields = z.strictObject({
   subject: z.enum(HISTORY_SUBJECTS),
   action: z.enum(HISTORY_ACTIONS).meta({
-    description: 'NEW begins a period. CORRECT changes the value or the month of one. TAKE_BACK removes one.',
+    description:
+      'NEW begins a period. CORRECT changes a period’s value or first month. TAKE_BACK removes a period.',
   }),
   period: fields.billMonth.nullable().optional().meta({
     description:
-      'The first month of the period to correct or take back. Null: the first period. Left out: the last.',
+      'The first month of the period to correct or remove. Null: the first period. Omitted: the last period.',
   }),
   fromMonth: fields.billMonth
     .optional()
@@ -119,13 +120,13 @@ const payees = z.array(z.strictObject({ holder: text, lastFour: text }));
 export const historyChange = namedSchema(
   'StationHistoryChange',
   z.strictObject({
-    isChanged: z.boolean().meta({ description: 'False: the history says this already.' }),
+    isChanged: z.boolean().meta({ description: 'False: the history already contains this change.' }),
     stoppedPayees: payees.meta({
       description:
-        'Payees of a former owner in the name of a later one. They get the warning LATER_OWNER, and approved ones are held.',
+        'Payee accounts that were entered for a former owner but are in the name of a later owner. They get the warning LATER_OWNER, and approved accounts are put on hold.',
     }),
     unclearPayees: payees.meta({
-      description: 'Payees that count for no owner after the change. They must be entered again.',
+      description: 'Payees that belong to no owner after the change. They must be entered again.',
     }),
     months: z.array(
       z.strictObject({
@@ -135,12 +136,14 @@ export const historyChange = namedSchema(
         rent: money,
         state: z.enum(MONTH_STATES).meta({
           description:
-            'Only UNPAID months move. The rest of a PARTLY_PAID month goes to a new owner, but keeps its company.',
+            'Only UNPAID months move. The outstanding amount of a PARTLY_PAID month goes to a new owner, but keeps its company.',
         }),
         before: text
           .nullable()
           .meta({ description: 'The household or company that the month has had so far.' }),
-        after: text.nullable().meta({ description: 'That of its period after the change.' }),
+        after: text
+          .nullable()
+          .meta({ description: 'The household or company of the month’s period after the change.' }),
       }),
     ),
   }),
@@ -170,7 +173,7 @@ const previewChange = command('POST /own-stations/{id}/history-previews', {
 
 const changeHistory = command('POST /own-stations/{id}/history', {
   id: 'changeStationHistory',
-  summary: 'Record, correct or take back a change of owner or project company',
+  summary: 'Record, correct or undo a change of owner or project company',
   role: 'operator',
   needsReason: true,
   ids: { id: notFound },

@@ -7,7 +7,8 @@ import { STATION_FILTERS } from './stations.ts';
 
 export const exportLedger = download('GET /household-ledger', {
   id: 'exportHouseholdLedger',
-  summary: 'Export our stations with owners, contact details and lease terms; the export is audited',
+  summary:
+    'Export our stations with owners, contact details and lease terms; the export is recorded in the audit log',
   filters: {
     ...STATION_FILTERS,
     ...EXPORT_FILTERS,

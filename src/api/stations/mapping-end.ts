@@ -21,9 +21,13 @@ export const previewMappingEnd = command('POST /station-mapping-end-previews', {
   answer: namedSchema(
     'MappingEnd',
     z.strictObject({
-      unpaid: money.meta({ description: 'Up to the last month, also if it is not due.' }),
+      unpaid: money.meta({
+        description: 'The unpaid rent up to the mapping’s last month, including rent that is not due.',
+      }),
       months: z.array(month),
-      unasked: money.meta({ description: 'The part that is frozen, not proposed, or has no bill.' }),
+      unasked: money.meta({
+        description: 'The part of `unpaid` that is frozen, not proposed, or has no bill.',
+      }),
     }),
   ),
   async run({ store }, { partnerOrgId, partnerStationNo, activeToMonth }) {

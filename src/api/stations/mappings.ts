@@ -31,7 +31,7 @@ import { absentMonths, PROJECT_COMPANY_ID_COLUMN, plainId, shortText, withAbsent
 const STATIONS_SHOWN_MAX = 20;
 
 const mappingFields = {
-  id: id.meta({ description: 'The `stationId` of other answers.' }),
+  id: id.meta({ description: 'The `stationId` of other responses.' }),
   partnerOrgId: id,
   partnerStationNo: text,
   partnerStationId: text,
@@ -46,7 +46,7 @@ const mappingFields = {
   householdName: text.nullable(),
   /** Why another partner may have the same platform station in the same months. Null: this is not allowed. */
   overlapReason: text.nullable(),
-  paymentCycle: paymentCycle.nullable().meta({ description: 'Null: the cycle of the partner.' }),
+  paymentCycle: paymentCycle.nullable().meta({ description: 'Null: the partner’s payment cycle applies.' }),
   openingBalance: money.meta({
     description: 'Rent, less payments and deductions, that is not stored here. It may be negative.',
   }),
@@ -101,12 +101,12 @@ const mappingBody = z
     platformStationId: plainId.nullable().optional(),
     platformStationNo: shortText(STATION_NO_LENGTH_MAX)
       .optional()
-      .meta({ description: 'Instead of the id.' }),
+      .meta({ description: 'Our station number, as an alternative to the station’s id.' }),
     // An existing mapping keeps the fields that are left out.
     partnerStationId: shortText(STATION_NO_LENGTH_MAX).optional(),
     projectCompanyId: plainId.optional().meta({
       description:
-        'The id or the name is enough. Without both, a new mapping gets the company of our station.',
+        'Send the project company’s id or its name. If neither is sent, a new mapping gets the company of our station.',
     }),
     projectCompanyName: shortText(NAME_LENGTH_MAX).optional(),
     /** A new mapping needs it. */
@@ -115,10 +115,10 @@ const mappingBody = z
     activeToMonth: fields.billMonth.nullable().optional(),
     returnFromMonth: fields.billMonth.optional().meta({
       description:
-        'The station returns to this partner in this month. Its ended mapping keeps its months, and has no end again.',
+        'The station returns to this partner in this month. The ended mapping keeps its earlier months, and becomes open-ended again.',
     }),
     absentMonths: z.array(fields.billMonth).max(ABSENT_MONTHS_MAX).optional().meta({
-      description: 'Corrects the months between a hand-over and a return.',
+      description: 'Corrects the months between the station’s move to another partner and its return.',
     }),
     /** Replaces the name that the partner pushes. Null shows the pushed name again. */
     householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
@@ -128,12 +128,13 @@ const mappingBody = z
       .enum(PAYMENT_CYCLES)
       .nullable()
       .optional()
-      .meta({ description: 'Null: the cycle of the partner. A change needs a reason.' }),
+      .meta({ description: 'Null: the partner’s payment cycle applies. A change needs a reason.' }),
     openingBalance: fields.signedAmount
       .optional()
-      .meta({ description: 'It may be negative. A change needs a reason.' }),
+      .meta({ description: 'The opening balance may be negative. A change needs a reason.' }),
     seenOpeningBalance: fields.signedAmount.optional().meta({
-      description: 'Refuses the change if the stored balance is another one, as after an approval.',
+      description:
+        'The opening balance that you last read. The change is refused if the stored balance differs, for example after an approval raised it.',
     }),
     reason: reasonForAudit.optional(),
   })
@@ -192,10 +193,12 @@ const platformStationsRoute = show('GET /platform-stations', {
           name: text,
           mappings: z
             .array(z.strictObject({ partnerOrgId: id, partnerName: text, partnerStationNo: text }))
-            .meta({ description: 'The partners’ stations that are mapped to it.' }),
+            .meta({ description: 'The partners’ stations that are mapped to this station of ours.' }),
         }),
       ),
-      more: z.boolean().meta({ description: 'True: there are more; search with more of the number.' }),
+      more: z
+        .boolean()
+        .meta({ description: 'True: more stations match. Search with a longer part of the number.' }),
     }),
   ),
   async read({ store }, _call, { search }) {

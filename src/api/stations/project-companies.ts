@@ -17,7 +17,9 @@ const company = namedSchema(
   z.strictObject({
     projectCompanyId: id,
     projectCompanyName: text,
-    stationCount: count.meta({ description: 'Our stations that have it as their default.' }),
+    stationCount: count.meta({
+      description: 'How many of our stations have this project company as their default.',
+    }),
     mappingCount: count,
   }),
 );

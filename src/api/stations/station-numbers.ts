@@ -17,7 +17,7 @@ const numberFields = {
   newStationNo: shortText(STATION_NO_LENGTH_MAX),
   fromMonth: fields.billMonth.nullable().meta({
     description:
-      'The first month of the new number. Null corrects a mistake; a correction to the previous number takes the last change back.',
+      'The first month of the new number. Null corrects a mistake; a correction to the previous number undoes the last change.',
   }),
 };
 
@@ -25,7 +25,9 @@ const numberChange = namedSchema(
   'StationNumberChange',
   z.strictObject({
     stationId: id,
-    isTakenBack: z.boolean().meta({ description: 'The last change from a month is taken back.' }),
+    isTakenBack: z
+      .boolean()
+      .meta({ description: 'The request undoes the last renumbering that applied from a given month.' }),
     unpaidMonths: z.array(month).meta({ description: 'Unpaid months that get the new number.' }),
     keptMonths: z.array(month).meta({
       description:

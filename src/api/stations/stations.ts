@@ -55,7 +55,7 @@ const station = namedSchema(
     payee: bankAccount
       .pick({ holder: true, accountNo: true, status: true })
       .nullable()
-      .meta({ description: 'The newest version of its last owner that was not rejected.' }),
+      .meta({ description: 'The newest payee version of the station’s latest owner that was not rejected.' }),
     stop: z.strictObject({ reason: text, stoppedBy: text }).nullable(),
   }),
 );
@@ -74,13 +74,13 @@ const changeBody = z.strictObject({
   projectCompanyId: plainId.nullable().optional().meta({ description: 'Null removes the default company.' }),
   projectCompanyName: shortText(NAME_LENGTH_MAX)
     .optional()
-    .meta({ description: 'Instead of the id. A new name creates a company.' }),
+    .meta({ description: 'An alternative to the project company’s id. A new name creates a company.' }),
   reason: reasonForAudit.optional(),
 });
 
 const only = filter.oneOf(
   HOUSEHOLD_CASES,
-  'Only stations without a mapping, by their `payee`, or with a `stop`.',
+  'Only stations that have no mapping, whose `payee` is in the given state, or that have a payment `stop`.',
 );
 
 export const STATION_FILTERS = {
@@ -90,7 +90,7 @@ export const STATION_FILTERS = {
   only,
   rentPlan: filter.oneOf(
     ['ENDING', 'NO_PARTNER'],
-    'Its plan ends within three months, or has months without a partner.',
+    'Only stations whose rent plan ends within three months, or has months without a partner.',
   ),
   township: filter.text('Only stations in exactly this township.'),
   village: filter.text('Only stations in exactly this village.'),

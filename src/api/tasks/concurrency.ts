@@ -112,7 +112,7 @@ const listGuards = list('GET /guards', {
   filters: {
     kind: filter.oneOf(GUARD_KINDS, 'Only guards of this kind.'),
     partnerOrgId: filter.partnerOrgId,
-    platformStationId: filter.id('Only of this station of ours.'),
+    platformStationId: filter.id('Only for this station of ours.'),
     stationSelection: filter.stationSelection,
   },
   pageName: 'Guards',

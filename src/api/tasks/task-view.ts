@@ -57,9 +57,10 @@ export const taskFields = {
   updateTime: instant,
   canResume: z
     .boolean()
-    .meta({ description: 'Whether it is stopped, or cancelled while other work still needs it.' }),
+    .meta({ description: 'Whether the task is stopped, or cancelled while other work still needs it.' }),
   cannotCancel: text.nullable().meta({
-    description: 'Why it cannot be cancelled, and what to do instead; null: nothing else depends on it.',
+    description:
+      'Why the task cannot be cancelled, and what to do instead; null: nothing else depends on it.',
   }),
 };
 

@@ -27,10 +27,13 @@ import { userName } from './users.ts';
 const identity = namedSchema(
   'Identity',
   z.strictObject({
-    id: id.meta({ description: 'The person sees this number while waiting.' }),
+    id: id.meta({ description: 'The person sees this number while waiting to be admitted.' }),
     issuer: text,
     subject: text,
-    name: text.nullable().meta({ description: 'From the provider, like `email`. Neither proves who it is.' }),
+    name: text.nullable().meta({
+      description:
+        'The name from the identity provider. Neither the name nor `email` proves who the person is.',
+    }),
     email: text.nullable(),
     state: z.enum(IDENTITY_STATES),
     userId: id.nullable(),
@@ -41,11 +44,11 @@ const identity = namedSchema(
 
 const showSetUp = show('GET /company-login', {
   id: 'showCompanyLogin',
-  summary: 'Show how the company login is set up',
+  summary: 'Show how single sign-on is set up',
   answer: namedSchema(
     'CompanyLogin',
     z.strictObject({
-      issuer: text.nullable().meta({ description: 'Null: there is no company login.' }),
+      issuer: text.nullable().meta({ description: 'Null: single sign-on is not set up.' }),
       emergencyAdmin: z
         .strictObject({
           name: text,
@@ -69,7 +72,7 @@ const showSetUp = show('GET /company-login', {
 
 const listAll = list('GET /identities', {
   id: 'listIdentities',
-  summary: 'List the identities that have used the company login, newest first',
+  summary: 'List the identities that have used single sign-on, newest first',
   pageName: 'Identities',
   filters: { state: z.enum(IDENTITY_STATES).meta({ description: 'Only identities in this state.' }) },
   item: identity,
@@ -130,7 +133,7 @@ const reject = command('POST /identities/{id}/reject', {
 const unbind = command('POST /identities/{id}/unbind', {
   ...DECISION,
   id: 'unbindIdentity',
-  summary: 'Take an identity from its user, which signs the user out everywhere',
+  summary: 'Unlink an identity from its user, which signs the user out everywhere',
   needsReason: true,
   body: reasonBody,
   run: async ({ store }, { reason }, call) =>

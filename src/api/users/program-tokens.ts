@@ -25,10 +25,10 @@ const tokenFields = {
   name: text,
   actor: text.meta({ description: 'The name under which the token’s changes are recorded.' }),
   roles: z.array(userRole),
-  createdBy: text.meta({ description: 'In rules about a second person, the token counts as this user.' }),
+  createdBy: text.meta({ description: 'In maker-checker rules, the token counts as this user.' }),
   state: z
     .enum(PROGRAM_TOKEN_STATES)
-    .meta({ description: 'SUSPENDED: its creator is disabled or is no admin any more.' }),
+    .meta({ description: 'SUSPENDED: the token’s creator is disabled or is no longer an admin.' }),
   createTime: instant,
   revokedTime: instant.nullable(),
 };
@@ -44,7 +44,7 @@ const name = z.string().refine(
 
 const listAll = list('GET /program-tokens', {
   id: 'listProgramTokens',
-  summary: 'List the tokens for programs, newest first',
+  summary: 'List API tokens, newest first',
   pageName: 'ProgramTokens',
   item: programToken,
   file: {
@@ -67,7 +67,7 @@ const listAll = list('GET /program-tokens', {
 
 const create = command('POST /program-tokens', {
   id: 'createProgramToken',
-  summary: 'Create a token for a program; only a signed-in user can',
+  summary: 'Create an API token; only a signed-in user can do this',
   role: 'admin',
   status: 201,
   body: z.strictObject({ name, roles: z.array(z.enum(USER_ROLES)), reason: reasonForAudit.optional() }),
@@ -86,7 +86,7 @@ const create = command('POST /program-tokens', {
 
 const revoke = command('POST /program-tokens/{id}/revoke', {
   id: 'revokeProgramToken',
-  summary: 'Revoke a token for a program, at once',
+  summary: 'Revoke an API token immediately',
   role: 'admin',
   needsReason: true,
   ids: { id: noSuchToken },

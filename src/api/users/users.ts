@@ -36,9 +36,9 @@ const user = namedSchema(
     id,
     name: text,
     roles: z.array(userRole),
-    signInMethods: z
-      .array(z.enum(SIGN_IN_METHODS))
-      .meta({ description: 'Those that work with the present settings, unless the user is disabled.' }),
+    signInMethods: z.array(z.enum(SIGN_IN_METHODS)).meta({
+      description: 'The sign-in methods that work with the present settings, unless the user is disabled.',
+    }),
     disabledTime: instant.nullable().meta({ description: 'Null: the user can sign in.' }),
     /** Null: the user has never signed in. */
     lastSignInTime: instant.nullable(),
@@ -71,7 +71,7 @@ const showMe = show('GET /me', {
       roles: z.array(userRole),
       userId: id
         .nullable()
-        .meta({ description: 'Null: you use the admin token. For a program token, its creator.' }),
+        .meta({ description: 'Null: you use the admin token. For an API token, its creator.' }),
     }),
   ),
   read: async (_context, { operator: { name, roles, userId } }) => ({ name, roles, userId }),

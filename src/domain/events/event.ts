@@ -25,7 +25,7 @@ function eventOf<const Type extends string, Data extends z.ZodRawShape>(
     .strictObject({
       id: id.meta({ description: 'Ascending, but not consecutive. Send the last one as `cursor`.' }),
       type: z.literal(type),
-      timestamp: z.iso.datetime({ precision: 3 }).meta({ description: 'When it happened, in UTC.' }),
+      timestamp: z.iso.datetime({ precision: 3 }).meta({ description: 'When the event happened, in UTC.' }),
       data: z.strictObject(data),
     })
     .meta({ description });
@@ -39,25 +39,25 @@ export const partnerEventSchema = z.discriminatedUnion('type', [
     bills: count,
     exceptions: count,
   }),
-  eventOf('bills.rejected', 'The bills are not paid as they are.', bills),
+  eventOf('bills.rejected', 'The bills were rejected, and will not be paid as they are.', bills),
   eventOf('bills.paid', 'Payments or offsets were recorded for the bills, in full or in part.', bills),
   eventOf('bills.returned', 'The bank has returned payments of the bills.', bills),
-  eventOf('bills.reversed', 'Payments of the bills were recorded by mistake, and were taken back.', bills),
+  eventOf('bills.reversed', 'Payments of the bills were recorded by mistake, and were reversed.', bills),
   eventOf('bills.payment_failed', 'Payments of the bills have failed at the bank.', bills),
   eventOf('bills.refunded', 'Households have paid back overpayments of the bills.', bills),
   eventOf('bills.refund_undone', 'Refunds of the bills were recorded by mistake, and were undone.', bills),
   eventOf('bills.withdrawn', 'A clerk has withdrawn the bills. They can be pushed again.', {
     ...bills,
-    months: z
-      .array(z.strictObject({ partnerStationNo: z.string(), billYearMonth: z.string() }))
-      .meta({ description: 'In the order of `billIds`, which find no bills any more.' }),
+    months: z.array(z.strictObject({ partnerStationNo: z.string(), billYearMonth: z.string() })).meta({
+      description: 'The withdrawn bills, in the order of `billIds`. These ids can no longer be looked up.',
+    }),
   }),
 ]);
 
 export const companyEventSchema = z.discriminatedUnion('type', [
-  eventOf('order.awaiting_audit', 'A version of a payment order waits for its audit.', version),
+  eventOf('order.awaiting_audit', 'A version of a payment order is awaiting approval.', version),
   eventOf('payment_list.ready', 'The payment list of an order can be downloaded.', version),
-  eventOf('results.unmatched', 'Payment results do not fit, and wait for a person.', {
+  eventOf('results.unmatched', 'Bank results do not match the books, and await a clerk’s decision.', {
     ...order,
     results: count,
   }),

@@ -25,21 +25,21 @@ const paymentHold = namedSchema(
     hold: z
       .strictObject({
         cause: z.enum(HOLD_CAUSES),
-        missingSince: instant
-          .nullable()
-          .meta({ description: 'Later changes may be lost. Null: no loss of data was named.' }),
+        missingSince: instant.nullable().meta({
+          description: 'Changes made after this time may be lost. Null: no data loss was reported.',
+        }),
         heldTime: instant,
         heldBy: text,
         reason: text.nullable(),
       })
       .nullable()
-      .meta({ description: 'Null: payments are not held.' }),
+      .meta({ description: 'Null: payments are not on hold.' }),
   }),
 );
 
 const showHold = show('GET /payment-hold', {
   id: 'showPaymentHold',
-  summary: 'Show whether all payments are held',
+  summary: 'Show whether all payments are on hold',
   answer: paymentHold,
   read: async ({ store }) => ({ hold: await findPaymentHold(store) }),
 });
@@ -76,15 +76,19 @@ const bankEvidence = namedSchema(
   'BankEvidence',
   z.strictObject({
     ...{ firstDay: text, lastDay: text, isProved: z.boolean(), openDebits: count, openAmount: money },
-    missingSince: text.meta({ description: 'Only statements that were uploaded after this time count.' }),
+    missingSince: text.meta({
+      description: 'Only bank statements that were uploaded after this time count.',
+    }),
     lastLineId: id,
-    version: text.meta({ description: 'Changes with the open debits.' }),
+    version: text.meta({ description: 'Changes whenever the unreconciled debits change.' }),
     explained: z.strictObject({ actor: text, reason: text.nullable() }).nullable(),
     accounts: z.array(
       z.strictObject({
         ...{ accountId: id, holder: text, accountNo: text, openDebits: count, openAmount: money },
         firstOpenDay: text.nullable(),
-        missingFromDay: text.nullable().meta({ description: 'The first day that its statements lack.' }),
+        missingFromDay: text
+          .nullable()
+          .meta({ description: 'The first day that the account’s bank statements do not cover.' }),
       }),
     ),
   }),
@@ -92,7 +96,8 @@ const bankEvidence = namedSchema(
 
 const explain = command('POST /payment-hold/explanations', {
   id: 'explainOpenDebits',
-  summary: 'Say why payments may resume despite open debits, so that another person can resume them',
+  summary:
+    'Explain why payments may resume despite unreconciled debits, so that another person can resume them',
   role: 'clerk',
   body: z.strictObject({ version: z.string().max(64), reason: reasonForAudit }),
   answer: paymentHold,
@@ -106,14 +111,17 @@ const names = z.array(text);
 
 const showOpenItems = show('GET /payment-hold/open-items', {
   id: 'showHoldItems',
-  summary: 'Show unanswered orders, the number of unknown payments, the bank’s evidence, and who has access',
+  summary:
+    'Show orders without bank results, the number of unknown payments, the evidence from bank statements, and who has access',
   answer: namedSchema(
     'HoldItems',
     z.strictObject({
       orders: z.array(z.strictObject({ id, orderNo: text, partnerName: text })),
       unknownReports: count,
-      importedFiles: count.meta({ description: 'Result files and account statements since the hold began.' }),
-      evidence: bankEvidence.nullable().meta({ description: 'Null: no lost days wait for the bank.' }),
+      importedFiles: count.meta({ description: 'Result files and bank statements since the hold began.' }),
+      evidence: bankEvidence
+        .nullable()
+        .meta({ description: 'Null: no period of lost data remains to be checked against bank statements.' }),
       access: z.strictObject({ users: names, tokens: names, keys: names, callbacks: names }),
     }),
   ),
@@ -128,7 +136,7 @@ const showOpenItems = show('GET /payment-hold/open-items', {
 
 const listUnknown = list('GET /unknown-payments', {
   id: 'listUnknownPayments',
-  summary: 'List the waiting reports of unknown payments, with the months that they fit',
+  summary: 'List the pending bank results of unknown payments, with the bill months that they match',
   filters: { stationSelection: filter.stationSelection },
   item: namedSchema(
     'UnknownPayment',
@@ -174,15 +182,16 @@ const listUnknown = list('GET /unknown-payments', {
 
 const bookUnknown = command('POST /unknown-payments/bookings', {
   id: 'bookUnknownPayments',
-  summary: 'While payments are held, book those of the next 100 unknown payments that fit',
+  summary:
+    'While payments are on hold, examine the next 100 unknown payments and book those that match bill months',
   role: 'clerk',
   body: z.strictObject({
     reason: reasonForAudit,
     takesOldest: z
       .boolean()
       .optional()
-      .meta({ description: 'True: also those with the verdict OLDEST_FITS.' }),
-    cursor: fields.id.optional().meta({ description: '`nextCursor` of the last answer.' }),
+      .meta({ description: 'True: also book payments with the verdict OLDEST_FITS.' }),
+    cursor: fields.id.optional().meta({ description: '`nextCursor` of the previous response.' }),
   }),
   answer: namedSchema(
     'UnknownPaymentBookings',

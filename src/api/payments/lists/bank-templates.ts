@@ -27,14 +27,23 @@ const cell = z.string().max(TEMPLATE_LIMITS.textLength);
 const column = z.strictObject({
   heading: cell,
   content: z.enum(COLUMN_CONTENTS),
-  text: cell.default('').meta({ description: 'The CONSTANT, SAME_BANK’s word, or a default place.' }),
-  otherText: cell.default('').meta({ description: 'The word of SAME_BANK for another bank.' }),
-  lengthMax: z.int().min(1).optional().meta({ description: 'In characters. Only PURPOSE is cut to it.' }),
+  text: cell.default('').meta({
+    description:
+      'The text of a CONSTANT column, the text of a SAME_BANK column for a payee at the same bank, or a default location.',
+  }),
+  otherText: cell
+    .default('')
+    .meta({ description: 'The text of a SAME_BANK column for a payee at another bank.' }),
+  lengthMax: z.int().min(1).optional().meta({
+    description: 'The maximum length in characters. Only a PURPOSE column is truncated to this length.',
+  }),
 });
 const rows = z
   .array(z.array(cell).max(TEMPLATE_LIMITS.columns))
   .max(TEMPLATE_LIMITS.titleRows)
-  .meta({ description: `Each file fills in these marks: ${Object.values(MARKS).join(', ')}.` });
+  .meta({
+    description: `These placeholders are filled in for each file: ${Object.values(MARKS).join(', ')}.`,
+  });
 const layoutFields = {
   format: z.enum(BANK_FILE_FORMATS),
   encoding: z
@@ -46,18 +55,17 @@ const layoutFields = {
     .string()
     .max(SHEET_NAME_LENGTH_MAX)
     .default('')
-    .meta({ description: 'Empty: named after the batch.' }),
+    .meta({ description: 'Empty: the sheet is named after the batch.' }),
   titleRows: rows.default([]),
   hasHeadings: z.boolean().optional().meta({ description: 'Default: true.' }),
   footerRows: rows.optional(),
-  splitsByBank: z.boolean().optional().meta({ description: 'Own bank and others get separate batches.' }),
+  splitsByBank: z.boolean().optional().meta({
+    description: 'Payees at the paying account’s bank and payees at other banks get separate batches.',
+  }),
   columns: z.array(column).max(TEMPLATE_LIMITS.columns),
-  transfersMax: z
-    .int()
-    .min(1)
-    .max(BATCH_TRANSFERS_MAX)
-    .default(BATCH_TRANSFERS_MAX)
-    .meta({ description: 'For lists that are made from now on.' }),
+  transfersMax: z.int().min(1).max(BATCH_TRANSFERS_MAX).default(BATCH_TRANSFERS_MAX).meta({
+    description: 'Maximum transfers per batch. It applies to payment lists that are made from now on.',
+  }),
 };
 const layout = namedSchema('BankLayout', z.strictObject(layoutFields));
 
@@ -73,7 +81,7 @@ const showRoute = show('GET /bank-accounts/{id}/template', {
       payer: bankAccount,
       presets: z
         .strictObject({ CCB: layout, ICBC: layout, ABC: layout })
-        .meta({ description: 'No bank has tried them.' }),
+        .meta({ description: 'Predefined layouts. They have not been tested with any bank.' }),
     }),
   ),
   async read({ store }, { path }) {
@@ -86,13 +94,14 @@ const showRoute = show('GET /bank-accounts/{id}/template', {
 
 const saveRoute = command('PUT /bank-accounts/{id}/template', {
   id: 'saveBankTemplate',
-  summary: 'Save the bank template of a paying account; downloaded batches keep theirs',
+  summary: 'Save the bank template of a paying account; downloaded batches keep their former template',
   role: 'clerk',
   ids: { id: noSuchAccount },
   body: z.strictObject({
     ...layoutFields,
     isOfBank: z.boolean().default(false).meta({
-      description: 'Also for all present and later accounts at this bank that have no template of their own.',
+      description:
+        'Also use the template for all present and later accounts at this bank that have no template of their own.',
     }),
   }),
   answer: layout,

@@ -44,18 +44,23 @@ const batch = namedSchema(
     projectCompanyId: id,
     projectCompanyName: text,
     payingAccount: z.strictObject({ id, holder: text, bankName: text, lastFour: text }),
-    payeeBanks: z.enum(['OWN', 'OTHER']).nullable().meta({ description: 'Null: they are not separated.' }),
+    payeeBanks: z
+      .enum(['OWN', 'OTHER'])
+      .nullable()
+      .meta({ description: 'Null: the batches are not split by the payees’ banks.' }),
     transferCount: count,
     amount: money,
     hasTemplate: z.boolean(),
     hasNewerTemplate: z
       .boolean()
       .meta({ description: 'The template was changed after the file was written.' }),
-    inFenBy: text
-      .nullable()
-      .meta({ description: 'Who has saved its template, if that writes amounts in fen.' }),
+    inFenBy: text.nullable().meta({
+      description: 'If the batch’s template writes amounts in fen instead of yuan: who saved that template.',
+    }),
     downloads: count,
-    downloadedBy: text.nullable().meta({ description: 'Of the first download, like `downloadTime`.' }),
+    downloadedBy: text.nullable().meta({
+      description: 'Who first downloaded the file. `downloadTime` also refers to the first download.',
+    }),
     downloadTime: instant.nullable(),
     withdrawnBy: text.nullable(),
     withdrawalReason: text.nullable(),
@@ -96,7 +101,7 @@ const again = filter.flag(
 
 const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
   id: 'downloadBankFiles',
-  summary: 'Download the bank file of a batch, or all as a ZIP; each download is audited',
+  summary: 'Download the bank file of a batch, or all as a ZIP; each download is recorded in the audit log',
   role: 'clerk',
   orRoles: ['cashier'],
   ids: { id: noSuchOrder },
@@ -157,7 +162,7 @@ const AS_BATCHES = {
 const zipRoute = download('GET /bank-files', {
   id: 'downloadBatches',
   summary:
-    'Download batches of any orders as one ZIP, in folders by paying account; each download is audited',
+    'Download batches of any orders as one ZIP, in folders by paying account; each download is recorded in the audit log',
   role: 'clerk',
   orRoles: ['cashier'],
   filters: {
@@ -276,6 +281,6 @@ export const BATCH_ROUTES = [
   }),
   changeRoute('POST /payment-orders/{id}/batches/{batchNo}/release', releaseBatch, {
     id: 'releaseBatch',
-    summary: 'Release the unanswered bills of a batch that another person has withdrawn',
+    summary: 'Release the bills without a bank result from a batch that another person has withdrawn',
   }),
 ] as const;

@@ -35,13 +35,13 @@ export const paymentList = namedSchema(
     ),
     language: z.enum(LANGUAGES),
     hasAccounts: z.boolean().meta({
-      description: 'The file has payees and paying accounts. Only the role `clerk` gets their whole numbers.',
+      description: 'The file has payees and paying accounts. Only the role `clerk` gets their full numbers.',
     }),
     madeBy: text,
     createTime: instant,
     withdrawals: z
       .array(z.strictObject({ statedBy: text, reason: text, createTime: instant }))
-      .meta({ description: 'The statements that the bank has not paid.' }),
+      .meta({ description: 'The users’ declarations that the bank has not paid the list.' }),
   }),
 );
 
@@ -60,11 +60,11 @@ const makeRoute = command('POST /payment-orders/{id}/payment-list', {
       .meta({ description: 'The language of the file. Default: that of the request.' }),
     billsMax: z.number().int().min(1_000).optional().meta({
       description:
-        'Answer after about this many bills, with status 200 and an UNFINISHED list; repeat the request to continue. Default: no limit.',
+        'Respond after about this many bills, with status 200 and an UNFINISHED list; repeat the request to continue. Default: no limit.',
     }),
     byWorker: z.boolean().optional().meta({
       description:
-        'Answer after the first 1,000 bills, and let a worker finish an UNFINISHED list. Repeat the request, or read the order, to follow it. billsMax is then ignored.',
+        'Respond after the first 1,000 bills, and let a worker finish an UNFINISHED list. Repeat the request, or read the order, to follow it. billsMax is then ignored.',
     }),
   }),
   answer: paymentList,
@@ -83,13 +83,13 @@ const makeRoute = command('POST /payment-orders/{id}/payment-list', {
 
 const downloadRoute = download('GET /payment-orders/{id}/payment-list', {
   id: 'downloadPaymentList',
-  summary: 'Download the payment list of an order; each download is audited',
+  summary: 'Download the payment list of an order; each download is recorded in the audit log',
   ids: { id: noSuchOrder },
   filters: {
     format: filter.oneOf(Object.keys(EXPORT_TYPES) as [ExportFormat], 'Default: xlsx.'),
     projectCompanyId: filter.id('Only the lines that this project company pays.'),
     again: filter.flag(
-      'False: refuse with the warnings of a bank file, such as MAY_BE_AT_BANK. Default: true.',
+      'False: refuse the download if there is a warning such as MAY_BE_AT_BANK, as for a bank file. Default: true.',
     ),
   },
   async send({ store }, { path, operator, response }, { format, projectCompanyId, again }) {

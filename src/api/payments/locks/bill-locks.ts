@@ -93,7 +93,7 @@ export const listLockReleasesRoute = show('GET /lock-releases', {
   id: 'listLockReleases',
   summary: 'List the latest released bill locks, with who released them and why',
   filters: {
-    orderBillId: filter.id('Of this bill of a payment order.'),
+    orderBillId: filter.id('Only the locks of this bill of a payment order.'),
     platformStationId: billFilters.platformStationId,
     billYearMonth: filter.billYearMonth,
   },

@@ -36,38 +36,44 @@ export const nextErrand = namedSchema(
   'NextErrand',
   z.strictObject({
     errand: z.enum(ORDER_ERRANDS),
-    people: z.array(text).meta({ description: 'Who can do it. Empty: any clerk who is not in `except`.' }),
+    people: z.array(text).meta({
+      description: 'The people who can take the next step. Empty: any clerk who is not in `except`.',
+    }),
     except: z.array(text),
   }),
 );
 
 export const auditFields = {
   submittedBy: z.array(text).meta({
-    description: 'Who submitted the published versions. These people cannot record the audit result.',
+    description: 'Who submitted the published versions. These people cannot approve or reject the order.',
   }),
   audited: z
     .strictObject({ actor: text, reason: text.nullable(), time: instant })
     .nullable()
-    .meta({ description: 'Who recorded the audit result of the published version; null: nobody yet.' }),
+    .meta({ description: 'Who approved or rejected the published version; null: nobody yet.' }),
   auditorAccountChanges: z
     .array(z.strictObject({ change: z.enum(ACCOUNT_CHANGES), actor: text, time: instant }))
     .meta({
-      description: `A submitter created the auditor’s user, reset its password or bound an identity to it, in the ${ACCOUNT_CHANGE_DAYS} days before the audit; also through another user.`,
+      description: `A submitter created the approver’s user, reset its password or bound an identity to it, in the ${ACCOUNT_CHANGE_DAYS} days before the approval decision, directly or through another user.`,
     }),
   concerns: z
     .strictObject({
       factCount: count,
       reasons: concernSums.meta({
         description:
-          'As of the submit or the last audit. They are those of the caller, or of the person who has decided.',
+          'The concerns by reason, as of the submit or the last approval decision. They are the concerns that apply to the caller, or to the person who has decided.',
       }),
-      changedTerms: z.array(text).meta({ description: 'The facts of PARTNER_TERMS_CHANGED.' }),
+      changedTerms: z
+        .array(text)
+        .meta({ description: 'The changes behind the concern PARTNER_TERMS_CHANGED.' }),
       leftOff: concernSums.meta({
-        description: 'These arose after the audit, and kept their bills off the payment list.',
+        description: 'Concerns that arose after the approval, and kept their bills off the payment list.',
       }),
     })
     .nullable()
-    .meta({ description: 'What the auditor should look at. Null: not gathered yet.' }),
+    .meta({
+      description: 'The facts that the approver should review. Null: they have not been collected yet.',
+    }),
   approvers: z.array(text).meta({ description: 'The partner’s named approvers now.' }),
   audits: z
     .array(
@@ -80,7 +86,8 @@ export const auditFields = {
       }),
     )
     .meta({
-      description: 'Each result for the published version, with the reasons of that moment. Oldest first.',
+      description:
+        'Each approval or rejection of the published version, with the concerns at that time. Oldest first.',
     }),
 };
 

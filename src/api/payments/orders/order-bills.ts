@@ -35,14 +35,16 @@ const orderBill = namedSchema(
     orderBillId: id,
     partnerBillId: id,
     ...stationFields,
-    householdName: text.nullable().meta({ description: 'As it was when the version was submitted.' }),
+    householdName: text
+      .nullable()
+      .meta({ description: 'The household’s name when the order version was submitted.' }),
     partnerHouseholdName: text
       .nullable()
       .meta({ description: 'The name that the partner had pushed then, if it differs.' }),
     projectCompanyName: text.nullable(),
     ...keptAccountFields,
     ...concernFields,
-    paymentStopped: z.boolean().meta({ description: 'Its station has a payment stop now.' }),
+    paymentStopped: z.boolean().meta({ description: 'The bill’s station has a payment stop now.' }),
     reference: text.nullable().meta({ description: 'Null: the bill is on no payment list.' }),
     billYearMonth: month,
     amount: money,
@@ -56,15 +58,15 @@ const orderBill = namedSchema(
     paymentResult: z
       .enum(PAYMENT_OUTCOMES)
       .nullable()
-      .meta({ description: 'PAID: also if it was paid in part. Null: no result was recorded.' }),
+      .meta({ description: 'PAID includes bills that were paid in part. Null: no result was recorded.' }),
     paidTime: instant.nullable(),
     failureReason: text.nullable().meta({
-      description: 'Why the bank could not pay it, if its payment failed and a reason was given.',
+      description: 'Why the bank could not pay the bill, if its payment failed and a reason was given.',
     }),
     paidAmount: money,
     obstacles: z
       .array(obstacle)
-      .meta({ description: 'The obstacles that have arisen while this order has the bill.' }),
+      .meta({ description: 'The obstacles that have arisen since the bill entered this order.' }),
   }),
 );
 

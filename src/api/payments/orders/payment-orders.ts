@@ -69,18 +69,20 @@ const orderFields = {
   auditStatus: text.nullable(),
   billCount: count.nullable().meta({
     description:
-      'The number of bills in the published version. Null until the submit has prepared its audit.',
+      'The number of bills in the published version. Null until the submit has prepared the version for approval.',
   }),
   amount: money.nullable(),
   submittedAmount: money.nullable().meta({ description: 'The same as `amount`: all bills of the version.' }),
   approvedBillCount: count.nullable(),
   approvedAmount: money.nullable().meta({
-    description: 'Without the bills that the audit has excluded. Null unless the order is approved.',
+    description:
+      'The order’s amount without the bills that the approver excluded. Null unless the order is approved.',
   }),
   sentToBank: z.boolean().meta({ description: 'The order has a payment list that was not withdrawn.' }),
-  downloaded: z
-    .enum(PAID_SHARES)
-    .meta({ description: 'How many of its batches or, without any, of its list’s companies.' }),
+  downloaded: z.enum(PAID_SHARES).meta({
+    description:
+      'How many of the order’s batches have been downloaded. For an order without batches, the project companies of its payment list are counted.',
+  }),
   step: namedSchema('OrderStep', z.enum(ORDER_STEPS)),
   months: z.array(month).meta({ description: 'The bill months of the published version.' }),
   paidAmount: money,
@@ -91,7 +93,9 @@ const order = namedSchema(
   'PaymentOrderDetail',
   z.strictObject({
     ...orderFields,
-    next: nextErrand.nullable().meta({ description: 'Null: the order has ended, or is being submitted.' }),
+    next: nextErrand
+      .nullable()
+      .meta({ description: 'The order’s next step. Null: the order has ended, or is being submitted.' }),
     companies: z
       .array(
         z.strictObject({
@@ -101,9 +105,11 @@ const order = namedSchema(
           amount: money,
         }),
       )
-      .meta({ description: 'The submitted bills of the published version.' }),
+      .meta({ description: 'The submitted bills of the published version, by project company.' }),
     paymentList: paymentList.nullable(),
-    otherNameCount: count.meta({ description: 'How many of its bills have a `partnerHouseholdName`.' }),
+    otherNameCount: count.meta({
+      description: 'How many of the order’s bills have a `partnerHouseholdName`.',
+    }),
     accountNotices: z.array(z.strictObject({ accountNotice, bills: count })).meta({
       description:
         'The bills of the published version that were left off its payment list because of their accounts, or whose accounts a revision has changed.',
@@ -150,7 +156,7 @@ const listRoute = list('GET /payment-orders', {
     status: filter.oneOf(ORDER_STATUSES, 'Only orders in this status.'),
     step: filter.oneOf(ORDER_STEPS, 'Only orders at this step.'),
     billYearMonth: filter.month('Only orders whose published version has bills of this month.'),
-    paid: filter.oneOf(PAID_SHARES, 'Only orders of whose approved amount this much is paid.'),
+    paid: filter.oneOf(PAID_SHARES, 'Only orders whose approved amount is paid to this extent.'),
     stationSelection: filter.id('Only orders that have had bills of the stations of this selection.'),
   },
   item: namedSchema('PaymentOrder', z.strictObject({ ...orderFields, projectCompanyNames: z.array(text) })),

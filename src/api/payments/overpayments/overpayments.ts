@@ -48,14 +48,14 @@ import { message } from '../../schema-texts.ts';
 
 const filters = {
   partnerOrgId: filter.partnerOrgId,
-  stationId: filter.id('Only of this station mapping.'),
+  stationId: filter.id('Only for this station mapping.'),
   stationSelection: filter.stationSelection,
 };
 const warnings = z.array(z.enum(OFFSET_WARNINGS));
 
 const listRoute = list('GET /overpayments', {
   id: 'listOverpayments',
-  summary: 'List the months that were paid more than their bill is worth, and are not settled',
+  summary: 'List the months that were paid more than their bill’s amount due, and are not settled',
   filters,
   item: namedSchema(
     'Overpayment',
@@ -64,15 +64,22 @@ const listRoute = list('GET /overpayments', {
       partnerBillId: id,
       billYearMonth: month,
       paidAmount: money.meta({ description: 'Payments minus reversals, after refunds and offsets.' }),
-      billAmount: money.meta({ description: 'Rent minus deduction and frozen amount.' }),
+      billAmount: money.meta({
+        description:
+          'The bill’s amount due. With the payment basis RENT and no adjustment: rent minus deduction and frozen amount.',
+      }),
       writtenOff: money,
       overpaid: money.meta({ description: '`paidAmount` minus `billAmount` and `writtenOff`.' }),
-      pending: money.meta({ description: 'The sum of its settlements that wait for approval.' }),
+      pending: money.meta({
+        description: 'The sum of the overpayment’s settlements that are awaiting approval.',
+      }),
     }),
   ),
   pageName: 'Overpayments',
   extra: {
-    total: billsAndAmount.nullable().meta({ description: 'Of all pages. Only the first page has it.' }),
+    total: billsAndAmount
+      .nullable()
+      .meta({ description: 'The total over all pages. Only the first page includes it.' }),
   },
   file: {
     name: { en: 'overpayments', zh: '多付款' },
@@ -106,14 +113,18 @@ const offsetMonthsRoute = show('GET /overpayments/{partnerBillId}/offset-months'
     'OffsetMonths',
     z.strictObject({
       warnings: ownerWarnings.meta({
-        description: 'They apply to a refund, and to an offset against any month.',
+        description: 'Warnings that apply to a refund, and to an offset against any month.',
       }),
       months: z.array(
         z.strictObject({
           billYearMonth: month,
-          available: money.meta({ description: 'The payable amount minus offsets that wait for approval.' }),
+          available: money.meta({
+            description: 'The payable amount minus offsets that are awaiting approval.',
+          }),
           warnings,
-          obstacle: text.nullable().meta({ description: 'Why no offset is possible now; null: it is.' }),
+          obstacle: text
+            .nullable()
+            .meta({ description: 'Why no offset is possible now; null: an offset is possible.' }),
         }),
       ),
     }),
@@ -144,8 +155,12 @@ const settlement = namedSchema(
     kind: z.enum(SETTLEMENT_KINDS),
     amount: money,
     offsetMonth: month.nullable(),
-    undoesSettlementId: id.nullable().meta({ description: 'If set, this books the opposite of that one.' }),
-    warnings: warnings.meta({ description: 'As they were at the request, and then at the approval.' }),
+    undoesSettlementId: id.nullable().meta({
+      description: 'Set if this settlement reverses an earlier settlement: the id of the earlier settlement.',
+    }),
+    warnings: warnings.meta({
+      description: 'The warnings at the time of the request or, once approved, at the time of the approval.',
+    }),
     reason: text,
     status: z.enum(SETTLEMENT_STATUSES),
     requestedBy: text,
@@ -161,7 +176,7 @@ const listSettlementsRoute = list('GET /overpayment-settlements', {
   summary: 'List the settlements of overpayments',
   filters: {
     ...filters,
-    platformStationId: filter.id('Only of this station of ours.'),
+    platformStationId: filter.id('Only for this station of ours.'),
     status: filter.oneOf(SETTLEMENT_STATUSES, 'Only settlements in this status.'),
   },
   item: settlement,
@@ -195,7 +210,8 @@ const positiveAmount = z.string().regex(
 
 const requestRoute = command('POST /overpayment-settlements', {
   id: 'requestOverpaymentSettlement',
-  summary: 'Ask to settle an overpayment as refunded, offset or written off; a second person must approve',
+  summary:
+    'Request to settle an overpayment by a refund, an offset or a write-off; this needs a second approval',
   role: 'clerk',
   status: 201,
   body: z
@@ -238,7 +254,7 @@ const approveRoute = command('POST /overpayment-settlements/{id}/approve', {
 
 const rejectRoute = command('POST /overpayment-settlements/{id}/reject', {
   id: 'rejectOverpaymentSettlement',
-  summary: 'Reject or withdraw a settlement that waits for approval',
+  summary: 'Reject or withdraw a settlement that is awaiting approval',
   role: 'clerk',
   ids: { id: noSuchSettlement },
   body: z.strictObject({ reason: fields.reason }),
@@ -248,7 +264,8 @@ const rejectRoute = command('POST /overpayment-settlements/{id}/reject', {
 
 const undoRoute = command('POST /overpayment-settlements/{id}/undo', {
   id: 'undoOverpaymentSettlement',
-  summary: 'Ask to undo an approved settlement; the answer is a new one, which a second person must approve',
+  summary:
+    'Request to undo an approved settlement; the response is a new settlement, which needs a second approval',
   role: 'clerk',
   status: 201,
   ids: { id: noSuchSettlement },

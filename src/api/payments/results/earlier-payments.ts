@@ -29,7 +29,7 @@ export const earlierPayment = namedSchema(
       remark: text.nullable(),
       status: z.enum(EARLIER_PAYMENT_STATUSES).meta({ description: 'Only a VALID payment counts as paid.' }),
       importId: id.meta({
-        description: 'The import that has recorded it; 0 if a person has booked it from a report.',
+        description: 'The import that recorded the payment; 0 if a person booked it from a bank result.',
       }),
       recordedBy: text,
       createTime: instant,

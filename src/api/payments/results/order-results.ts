@@ -27,7 +27,7 @@ const version = { paymentOrderId: id, paymentOrderVersionId: id };
 
 export const auditResultRoute = command('POST /payment-orders/{id}/audit-results', {
   id: 'takeAuditResult',
-  summary: 'Record the audit result of a payment order',
+  summary: 'Approve or reject a payment order',
   takesLong: true,
   role: 'clerk',
   ids: { id: noSuchOrder },
@@ -56,11 +56,13 @@ export const auditResultRoute = command('POST /payment-orders/{id}/audit-results
       })
       .optional()
       .meta({
-        description: 'From the order’s `concerns`. With it, an approval is refused if there are others now.',
+        description:
+          'The concerns that you reviewed, from the order’s `concerns`. If this field is sent, an approval is refused when the order now has other concerns.',
       }),
-    reason: reasonForAudit
-      .optional()
-      .meta({ description: 'Why; kept in the audit. People who are signed in must say why they reject.' }),
+    reason: reasonForAudit.optional().meta({
+      description:
+        'The reason, which is kept in the audit log. Signed-in users must give a reason for a rejection.',
+    }),
   }),
   answer: namedSchema(
     'AuditAnswer',
@@ -96,7 +98,8 @@ const namesBill = {
 };
 
 const blamesAccount = z.boolean().optional().meta({
-  description: 'True: holds the payee that the order has kept for the bill, if it has kept one.',
+  description:
+    'True: put the payee account on hold that was saved with the order for this bill, if there is one.',
 });
 
 /** The sender chooses the `eventId`, so that a repeated result counts once. A reversal names the payment's event. */
@@ -113,8 +116,8 @@ const resultSchema = z
       eventId: fields.eventId,
       outcome: z.literal('FAILED'),
       ...namesBill,
-      reason: fields.reason.optional().meta({ description: 'Why, in the bank’s words.' }),
-      failedTime: paidTime.optional().meta({ description: 'Now unless given.' }),
+      reason: fields.reason.optional().meta({ description: 'The reason, in the bank’s words.' }),
+      failedTime: paidTime.optional().meta({ description: 'Default: now.' }),
       blamesAccount,
     }),
     z.strictObject({
@@ -122,16 +125,20 @@ const resultSchema = z
       outcome: z.literal('REVERSED'),
       reversedEventId: fields.eventId,
       paidTime,
-      reason: reasonForAudit.optional().meta({ description: 'Why. People who are signed in must give one.' }),
+      reason: reasonForAudit
+        .optional()
+        .meta({ description: 'The reason. It is required from signed-in users.' }),
     }),
     z.strictObject({
       eventId: fields.eventId,
       outcome: z.literal('RETURNED'),
       ...namesBill,
-      amount: fields.positiveAmount.optional().meta({ description: 'The whole payment unless given.' }),
+      amount: fields.positiveAmount
+        .optional()
+        .meta({ description: 'Default: the full amount of the payment.' }),
       reason: fields.reason
         .optional()
-        .meta({ description: 'Why, in the bank’s words. People who are signed in must give one.' }),
+        .meta({ description: 'The reason, in the bank’s words. It is required from signed-in users.' }),
       partnerReason: fields.partnerReason,
       returnedTime: paidTime,
       blamesAccount,
@@ -157,7 +164,7 @@ export const paymentResultsBody = z.strictObject({
 
 export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-results', {
   id: 'takePaymentResults',
-  summary: 'Record payment results; a payment that is dated after today is answered with `waits`',
+  summary: 'Record payment results; for a payment that is dated after today, the response has `waits`',
   role: 'clerk',
   ids: { id: noSuchOrder },
   body: paymentResultsBody,
@@ -172,7 +179,8 @@ export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-re
 
 export const payeeHoldsRoute = command('POST /payment-orders/{id}/payee-holds', {
   id: 'holdPayeesOfOrder',
-  summary: 'Blame the accounts for failed or returned payments, and hold the payees that the order has kept',
+  summary:
+    'Attribute failed or returned payments to the payee accounts saved with the order, and put these accounts on hold',
   role: 'clerk',
   needsReason: true,
   ids: { id: noSuchOrder },
@@ -180,7 +188,10 @@ export const payeeHoldsRoute = command('POST /payment-orders/{id}/payee-holds', 
   answer: namedSchema(
     'HeldPayees',
     z.strictObject({
-      payeeIds: z.array(id).meta({ description: 'Without the versions that were held or replaced already.' }),
+      payeeIds: z.array(id).meta({
+        description:
+          'The payee versions that were put on hold. Versions that were already on hold or replaced are not included.',
+      }),
     }),
   ),
   async run({ store }, { orderBillIds, reason }, call) {

@@ -23,7 +23,7 @@ const receipt = namedSchema(
     sheet: text.nullable().meta({ description: 'The name of the sheet, if several were read.' }),
     /** PAID, FAILED and RETURNED: the result was recorded, or would be if the file is only checked. */
     status: z.enum(['PAID', 'FAILED', 'ALREADY_RECORDED', 'REFUSED', 'RETURNED']).meta({
-      description: 'RETURNED: a recorded payment came back. A return without one is FAILED.',
+      description: 'RETURNED: a recorded payment came back. A return without a recorded payment is FAILED.',
     }),
     isKept: z
       .boolean()
@@ -34,8 +34,10 @@ const receipt = namedSchema(
     orderBillId: id.nullable(),
     partnerStationNo: text.nullable(),
     householdName: text.nullable(),
-    billYearMonth: month.nullable().meta({ description: 'Of a transfer, its first month.' }),
-    note: text.nullable().meta({ description: 'Which report the row repeats.' }),
+    billYearMonth: month
+      .nullable()
+      .meta({ description: 'The bill month. For a transfer that pays several months, the first month.' }),
+    note: text.nullable().meta({ description: 'Which earlier bank result the row repeats.' }),
     code: text.nullable().meta({ description: 'The code of the refusal.', examples: ['RESULT_MAY_BE_OLD'] }),
     message: text.nullable().meta({ description: 'Why the row was refused.' }),
   }),
@@ -60,11 +62,11 @@ const receipts = namedSchema(
 );
 
 const statements = {
-  batchNo: filter.id('The batch that rows without a reference answer.'),
+  batchNo: filter.id('The batch to which rows without a payment reference belong.'),
   allPaid: filter.flag('True: the file has no result column, and lists only payments that succeeded.'),
   resultsConfirmedBecause: reasonForAudit.meta({
     description:
-      'Why rows that would be refused with RESULT_MAY_BE_OLD belong to this order; kept in the audit.',
+      'Why rows that would be refused with RESULT_MAY_BE_OLD belong to this order; kept in the audit log.',
   }),
 };
 

@@ -26,7 +26,7 @@ const facts = z
       reportId: fields.id,
       says: z.enum(REPORT_FACTS).meta({
         description:
-          'TRUE: the bank did this. FALSE: it did not. REPEATS: it tells of the same as `repeatsId`. OPEN: not known yet.',
+          'TRUE: the bank result is correct. FALSE: the bank did not do what the result says. REPEATS: it describes the same event as the result `repeatsId`. OPEN: not known yet.',
       }),
       repeatsId: fields.id.optional(),
     }),
@@ -36,15 +36,19 @@ const facts = z
 const report = z.strictObject({
   id,
   outcome: z.enum(RESULT_OUTCOMES),
-  amount: money.nullable().meta({ description: 'For all months of its row or event.' }),
+  amount: money
+    .nullable()
+    .meta({ description: 'The total for all months in the file row or event of this bank result.' }),
   resultTime: instant.nullable(),
   source: z.enum(REPORT_SOURCES).nullable(),
   serialNo: text.nullable(),
   bankReason: text.nullable(),
   mismatch: z.enum(MISMATCHES).nullable(),
   repeatOfId: id.nullable(),
-  isConfirmed: z.boolean().meta({ description: 'A person has said that it is true.' }),
-  isOfTransfer: z.boolean().meta({ description: 'False: it belongs to another payment of the same month.' }),
+  isConfirmed: z.boolean().meta({ description: 'A person has confirmed that the bank result is correct.' }),
+  isOfTransfer: z
+    .boolean()
+    .meta({ description: 'False: the bank result belongs to another payment of the same month.' }),
   status: z.enum(REPORT_STATUSES),
   statusAfter: z.enum(REPORT_STATUSES),
 });
@@ -61,13 +65,14 @@ const transfer = namedSchema(
         }),
       )
       .meta({
-        description:
-          'The lines of account statements about the transfer or its batch. Money out is negative.',
+        description: 'The lines of bank statements about the transfer or its batch. Money out is negative.',
       }),
     months: z.array(
       z.strictObject({
         ...{ billYearMonth: month, billAmount: money, paidAmount: money, paidAfter: money },
-        isHeldAfter: z.boolean().meta({ description: 'A report of it still waits.' }),
+        isHeldAfter: z.boolean().meta({
+          description: 'With the given facts, a bank result of this payment would still await a decision.',
+        }),
       }),
     ),
     refusal: text.nullable().meta({ description: 'Why the facts would be refused.' }),
@@ -96,7 +101,8 @@ async function show(
 
 const checkRoute = command('POST /payment-reports/{id}/fact-checks', {
   id: 'checkReportFacts',
-  summary: 'Show the transfer of a report, and what the books would say with these facts; nothing is stored',
+  summary:
+    'Show the transfer of a bank result, and preview the books with the given facts; nothing is stored',
   role: 'clerk',
   ids: { id: noSuchReport },
   body: z.strictObject({ facts }),
@@ -106,7 +112,7 @@ const checkRoute = command('POST /payment-reports/{id}/fact-checks', {
 
 const stateRoute = command('POST /payment-reports/{id}/facts', {
   id: 'stateReportFacts',
-  summary: 'Say which reports of a report’s transfer are true, false or repeats',
+  summary: 'State which bank results of a transfer are correct, incorrect or duplicates',
   role: 'clerk',
   ids: { id: noSuchReport },
   body: z.strictObject({ facts: facts.min(1), reason: reasonForAudit }),

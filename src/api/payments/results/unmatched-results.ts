@@ -45,7 +45,10 @@ const unmatchedResult = namedSchema(
       orderBillId: id.nullable().meta({
         description: 'Null: the bill is unknown, or the payment of a reversal has not been reported.',
       }),
-      namedAs: text.nullable().meta({ description: 'How a payment named its unknown bill; otherwise null.' }),
+      namedAs: text.nullable().meta({
+        description:
+          'For a payment whose bill is unknown: how the bank result identified the bill. Otherwise null.',
+      }),
       billAmount: money.nullable(),
       paidAmount: money.meta({ description: 'The amount that is booked for this order bill now.' }),
       outcome: z.enum(RESULT_OUTCOMES),
@@ -57,16 +60,24 @@ const unmatchedResult = namedSchema(
       bankReason: text.nullable(),
       eventId: text.nullable().meta({ description: 'Null: the result came in a file.' }),
       reversedEventId: text.nullable(),
-      mismatch: z.enum(MISMATCHES).meta({ description: 'Why it did not fit when it arrived.' }),
+      mismatch: z
+        .enum(MISMATCHES)
+        .meta({ description: 'Why the bank result did not match the books when it arrived.' }),
       receivedFrom: text,
       createTime: instant,
-      status: z.enum(UNMATCHED_STATUSES).meta({ description: 'While it is OPEN, its month is not paid.' }),
+      status: z
+        .enum(UNMATCHED_STATUSES)
+        .meta({ description: 'While the bank result is OPEN, its month cannot be paid.' }),
       decidedBy: text.nullable(),
       decidedTime: instant.nullable(),
-      decisionReason: text.nullable().meta({ description: 'Null if it was sent again and then fitted.' }),
+      decisionReason: text
+        .nullable()
+        .meta({ description: 'Null if the bank result was sent again and then matched the books.' }),
       bookedEventId: text.nullable(),
     })
-    .meta({ description: 'A payment result that did not fit the books, and was kept for a person.' }),
+    .meta({
+      description: 'A bank result that did not match the books, and was kept for a clerk’s decision.',
+    }),
 );
 
 const COLUMNS = [
@@ -98,7 +109,7 @@ const FILTERS = {
 
 const listResults = list('GET /unmatched-results', {
   id: 'listUnmatchedResults',
-  summary: 'List payment results that did not fit the books',
+  summary: 'List bank results that did not match the books',
   filters: {
     status: filter.oneOf(UNMATCHED_STATUSES, 'Only results in this status.'),
     ...FILTERS,
@@ -145,34 +156,41 @@ const listResults = list('GET /unmatched-results', {
 
 const listAllReports = list('GET /payment-reports', {
   id: 'listPaymentReports',
-  summary: 'List all reports of payments, failures and returns, each with its place',
-  filters: { status: filter.oneOf(REPORT_STATUSES, 'Only reports in this place.'), ...FILTERS },
+  summary: 'List all bank results (payments, failures and returns), each with its status',
+  filters: { status: filter.oneOf(REPORT_STATUSES, 'Only bank results in this status.'), ...FILTERS },
   item: namedSchema(
     'PaymentReport',
     z.strictObject({
       ...unmatchedResult.shape,
       paymentOrderId: id.nullable().meta({
-        description: 'Null for an earlier payment, and for an unknown one in a file without an order.',
+        description:
+          'Null for a payment made before Rooftally, and for an unknown payment in a file that belongs to no order.',
       }),
       orderNo: text.nullable(),
-      mismatch: z.enum(MISMATCHES).nullable().meta({ description: 'Why it waits or has waited.' }),
-      status: z.enum(REPORT_STATUSES).meta({ description: 'While it is OPEN, its month is not paid.' }),
+      mismatch: z
+        .enum(MISMATCHES)
+        .nullable()
+        .meta({ description: 'Why the bank result needs or needed a decision.' }),
+      status: z
+        .enum(REPORT_STATUSES)
+        .meta({ description: 'While the bank result is OPEN, its month cannot be paid.' }),
       source: z
         .enum(REPORT_SOURCES)
         .nullable()
-        .meta({ description: 'Null: an earlier release has recorded it.' }),
+        .meta({ description: 'Null: an earlier release has recorded the bank result.' }),
       serialNo: text.nullable(),
       fileRow: text.nullable(),
       holder: text.nullable().meta({ description: 'The person whom the row names.' }),
       repeatOfId: id.nullable(),
       accountLastFour: text.nullable(),
-      wholeAmount: money
-        .nullable()
-        .meta({ description: 'The amount as it came, if `amount` is one month’s share of it.' }),
+      wholeAmount: money.nullable().meta({
+        description: 'The full amount that the bank reported, if `amount` is one month’s share of it.',
+      }),
       fittingStations: z
         .array(z.strictObject({ platformStationId: id, platformStationNo: text.nullable() }))
         .meta({
-          description: 'For an unknown payment. While it is OPEN, no month of these stations is paid.',
+          description:
+            'The stations that an unknown payment may belong to. While the bank result is OPEN, no month of these stations can be paid.',
         }),
     }),
   ),
@@ -204,17 +222,17 @@ const listAllReports = list('GET /payment-reports', {
 
 const decideResults = command('POST /unmatched-results/decisions', {
   id: 'decideUnmatchedResults',
-  summary: 'Book, dismiss, take back or reopen reports',
+  summary: 'Book, dismiss or reopen bank results, or reverse their booking',
   role: 'clerk',
   body: z.strictObject({
     ids: z.array(fields.id).min(1).max(DECIDED_MAX),
     withTransfer: z
       .boolean()
       .optional()
-      .meta({ description: 'True: also for the other months of the same row or event.' }),
+      .meta({ description: 'True: also apply the decision to the other months of the same row or event.' }),
     decision: z.enum(REPORT_DECISIONS).meta({
       description:
-        'BOOK: the bank did what the result says. DISMISS: it did not, and the books stay as they are. TAKE_BACK: undoes the booking of a report. REOPEN: a repeat or a dismissed report waits again.',
+        'BOOK: the bank did what the result says. DISMISS: it did not, and the books stay as they are. TAKE_BACK: reverses the booking of a bank result. REOPEN: a duplicate or dismissed bank result awaits a decision again.',
     }),
     reason: reasonForAudit,
   }),
@@ -224,7 +242,7 @@ const decideResults = command('POST /unmatched-results/decisions', {
       decided: count,
       refused: z.array(z.strictObject({ id, code: text, message: text })).meta({
         description:
-          'These results have not got their place. With NO_SUCH_PAYMENT, a return is booked once its payment is.',
+          'The bank results to which the decision could not be applied. With NO_SUCH_PAYMENT, a return is booked as soon as its payment is booked.',
         examples: [
           [{ id: '7', code: 'ALREADY_DECIDED', message: 'This result was booked or dismissed already.' }],
         ],
@@ -243,7 +261,7 @@ const decideResults = command('POST /unmatched-results/decisions', {
 
 const assign = command('POST /payment-reports/{id}/months', {
   id: 'assignReport',
-  summary: 'Book a waiting report to months of a station',
+  summary: 'Book a pending bank result to months of a station',
   role: 'clerk',
   ids: { id: noSuchReport },
   body: z.strictObject({
@@ -257,7 +275,9 @@ const assign = command('POST /payment-reports/{id}/months', {
         (all) => new Set(all.map((one) => one.billYearMonth)).size === all.length,
         message({ en: 'must name each month only once', zh: '账期不能重复' }),
       )
-      .meta({ description: 'If the report has an amount, theirs must add up to it.' }),
+      .meta({
+        description: 'If the bank result has an amount, the amounts of these months must add up to it.',
+      }),
     reason: reasonForAudit,
   }),
   answer: namedSchema('AssignedReports', z.strictObject({ reportIds: z.array(id) })),

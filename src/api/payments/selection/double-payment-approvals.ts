@@ -57,7 +57,7 @@ const paidToAnotherRoute = list('GET /held-back-bills', {
       billYearMonth: month,
       amount: money,
       paidToOthers: money.meta({
-        description: 'What other partners were paid for the same station and month.',
+        description: 'The amount that other partners were paid for the same station and month.',
       }),
     }),
   ),

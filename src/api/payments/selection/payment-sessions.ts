@@ -81,7 +81,9 @@ const sessionFields = {
   projectCompanies: z
     .array(z.strictObject({ projectCompanyId: id, projectCompanyName: text.nullable() }))
     .nullable()
-    .meta({ description: 'Only bills of these project companies can be selected. Null: of all.' }),
+    .meta({
+      description: 'Only bills of these project companies can be selected. Null: all project companies.',
+    }),
   /** The version that the submit builds. Null: the session was not submitted. */
   paymentOrderVersionId: id.nullable(),
   /** True: the selection is no longer valid and cannot be submitted. */
@@ -99,7 +101,7 @@ const sessionDetailFields = {
   selection: z.strictObject({
     /** The number of selected bills. */
     chosen: count,
-    amount: money.meta({ description: 'What is payable of the selected bills now, CNY.' }),
+    amount: money.meta({ description: 'The amount of the selected bills that is payable now, in CNY.' }),
     /** How many of them were selected by id, and not by a filter. */
     named: count,
     /** The bills that the last submit left out, by reason. */
@@ -107,7 +109,7 @@ const sessionDetailFields = {
   }),
   toSubmit: z.strictObject({ billCount: count, amount: money }).meta({
     description:
-      'The selected bills, with those that the last submit left out. A submit can name it as `expected`.',
+      'The selected bills, including bills that the last submit left out. Send this value as `expected` when you submit.',
   }),
   outdated,
   /** How many of the snapshots that were requested for the session's months are not created yet. */
@@ -198,7 +200,9 @@ const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
       leftOut: z
         .array(z.strictObject({ obstacle, ...billsAndAmount.shape }))
         .meta({ description: 'The other unpaid bills that are in no order, by their first obstacle.' }),
-      submittingOrderIds: z.array(id).meta({ description: 'These submits must end first.' }),
+      submittingOrderIds: z
+        .array(id)
+        .meta({ description: 'The orders that are still being submitted. Their submits must finish first.' }),
       approvers: z.array(text).meta({ description: 'The named approvers, who cannot submit.' }),
       fingerprint: text,
     }),
@@ -211,7 +215,7 @@ const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
 
 const payDueRoute = command('POST /partners/{partnerOrgId}/due-payment', {
   id: 'payDue',
-  summary: 'Submit an order of all due bills of a partner, if they are still those of the preview',
+  summary: 'Submit an order of all due bills of a partner, if they have not changed since the preview',
   takesLong: true,
   role: 'clerk',
   status: 202,
@@ -249,7 +253,8 @@ const openRoute = command('POST /payment-sessions', {
       .transform((ids) => [...new Set(ids.map((one) => String(BigInt(one))))])
       .optional()
       .meta({
-        description: 'With mode NEW: only bills of these project companies can be selected. Default: of all.',
+        description:
+          'With mode NEW: only bills of these project companies can be selected. Default: all project companies.',
       }),
     /** The person who is responsible for the session. Default: the signed-in user. */
     creatorUserId: fields.userId.optional(),
@@ -298,7 +303,7 @@ const change = z.enum(SELECTION_CHANGES).default('REPLACE').meta({
 
 const selectRoute = command('POST /payment-sessions/{id}/bills', {
   id: 'selectBills',
-  summary: 'Select bills by month, station or id, or those of the order to revise',
+  summary: 'Select bills by month, station or id, or select the bills of the order that is being revised',
   takesLong: true,
   role: 'clerk',
   ids: { id: noSuchSession },
@@ -306,7 +311,9 @@ const selectRoute = command('POST /payment-sessions/{id}/bills', {
     z.strictObject({ change, partnerBillIds: z.array(fields.id).min(1).max(BILL_IDS_MAX) }),
     z.strictObject({
       change,
-      orderBills: z.literal(true).meta({ description: 'The bills that the order to revise holds now.' }),
+      orderBills: z
+        .literal(true)
+        .meta({ description: 'The bills that are currently locked by the order that is being revised.' }),
     }),
     z.strictObject({
       change,

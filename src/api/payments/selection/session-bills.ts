@@ -82,12 +82,14 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       rent: money,
       proposal: money.nullable().meta({
         description:
-          'The amount that the partner proposes to pay. Null: there is none, or the basis is RENT.',
+          'The amount that the partner proposes to pay. Null: there is none, or the payment basis is RENT.',
       }),
       currentPayable: money,
       paidAmount: money,
       chosen: z.boolean(),
-      reason: reason.nullable().meta({ description: 'Why it cannot be selected; null: it can.' }),
+      reason: reason
+        .nullable()
+        .meta({ description: 'Why the bill cannot be selected; null: it can be selected.' }),
       overpaidAtStation,
       verifiedDespite,
       heldBy: holder,
@@ -167,8 +169,7 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
         description: 'The bills of `notPayable` and `nothingDue`. The amounts are their rents.',
       }),
       notPayable: byReasons.meta({
-        description:
-          'Bills that something keeps from being paid. The amounts are their worth less what is paid.',
+        description: 'Bills that an obstacle keeps from being paid, with their outstanding amounts.',
       }),
       nothingDue: byReasons.meta({
         description:
@@ -178,7 +179,7 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
         description: 'All selected bills that were verified despite a difference, whatever the filters.',
       }),
       blockedChosen: count.meta({
-        description: 'How many of the bills that cannot be selected are selected.',
+        description: 'How many selected bills are no longer selectable.',
       }),
       outdated,
       known: z.boolean().meta({
@@ -244,8 +245,10 @@ export const listChosenRoute = list('GET /payment-sessions/{id}/bills', {
       ...stationFields,
       rent: money.nullable(),
       currentPayable: money.nullable(),
-      named: z.boolean().meta({ description: 'Selected by its id: the submit fails if it cannot be paid.' }),
-      reason: reason.nullable().meta({ description: 'Why the last submit left it out.' }),
+      named: z.boolean().meta({
+        description: 'The bill was selected by its id, so the submit fails if the bill cannot be paid.',
+      }),
+      reason: reason.nullable().meta({ description: 'Why the last submit left the bill out.' }),
       overpaidAtStation,
       verifiedDespite,
       heldBy: holder,
