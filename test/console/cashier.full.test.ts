@@ -172,7 +172,7 @@ describe('console: a month with a cashier', function () {
     await cashier!.goto('/console/today');
     await settle(cashier!);
     const steps = cashier!.getByRole('list', { name: '每月步骤' });
-    expect(await steps.getByText(/^导入/).allTextContents()).to.deep.equal(['导入付款结果']);
+    expect(await steps.getByText(/^导入/).allTextContents()).to.deep.equal(['导入银行结果']);
 
     await lin!.goto('/console/today');
     await lin!.getByRole('link', { name: '确认回盘' }).click();

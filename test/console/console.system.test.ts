@@ -88,13 +88,13 @@ const LANGUAGES = [
     hundred: '≥ ¥100',
     september: 'September 2026',
     april: 'April 2026',
-    rent: '徐长河, September 2026: ¥130.76 received; waits for our verification.',
+    rent: '徐长河, September 2026: ¥130.76 received; awaiting our verification.',
     staleWord: 'Older than what is there',
     stale: /4 bills.*¥655\.45.*older than what is there/,
     exceptions: /26 bills with errors, ¥4,316\.36 in total/,
     whyNot: ['no platform station mapped', 'snapshot task was cancelled', 'sent twice', 'not registered'],
     locked:
-      /cannot be pushed again now: payment order EXAMPLE-860101 \(example\) has held this bill since \d+ \w+ \d+/,
+      /cannot be pushed again now: payment order EXAMPLE-860101 \(example\) has included this bill since \d+ \w+ \d+/,
   },
 ] as const;
 

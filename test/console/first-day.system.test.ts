@@ -149,7 +149,7 @@ describe('console: the first day with a company’s own ledger', function () {
     await office.payAtBank(month, sum, FAILED.owner);
 
     await button(stepOf(clerk, '银行对账'), '全部确认对账').click();
-    await sees(clerk.getByRole('dialog'), '有 1 个未达项');
+    await sees(clerk.getByRole('dialog'), '有 1 个未达账项');
     await clerk.getByRole('dialog').getByRole('link', { name: companies[0]!.name }).click();
     await office.inDialog(button(clerk, '这类流水不是租金'), '这类流水不是租金');
     await sees(clerk, '“白杨坡供电公司” · 林会计 · 适用于所有账户');

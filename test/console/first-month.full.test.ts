@@ -298,7 +298,7 @@ describe('console: the first months of a new company', () => {
     await submitOrder('¥40,987.50');
     await auditOrder();
 
-    await link('导入付款结果').click();
+    await link('导入银行结果').click();
     await upload(gbkCsv('代发成功清单.csv', [BANK_HEADINGS, ...STATIONS.map((one) => bankRow(one, AUGUST))]));
     await sees('有 300 行被拒绝');
     await expectAccessible();
@@ -339,7 +339,7 @@ describe('console: the first months of a new company', () => {
     await submitOrder('¥43,987.50');
     await auditOrder();
 
-    await link('导入付款结果').click();
+    await link('导入银行结果').click();
     // The seventh household has 111.75.
     const results = STATIONS.map((one) => [
       ...bankRow(one, SEPTEMBER),

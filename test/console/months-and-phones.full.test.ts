@@ -242,7 +242,7 @@ describe('console: months, companies and phones', function () {
   it('CON-7 the dialog for a file whose only row does not fit says that the row is kept', async () => {
     const { page, open } = visit;
     await open(order.path);
-    await page.getByRole('link', { name: '导入付款结果' }).click();
+    await page.getByRole('link', { name: '导入银行结果' }).click();
     const buffer = Buffer.from(
       `付款单明细编号,金额,付款结果,付款时间\n${order.bills[1]!.orderBillId},7.00,成功,${dayOf(new Date().toISOString())}`,
     );

@@ -67,7 +67,7 @@ const LANGUAGES = [
     label: 'Used for',
     key: 'Key',
     example: 'Try it',
-    close: 'I have kept it safe, close',
+    close: 'I have saved the key',
     revoke: 'Revoke',
     reason: 'Reason',
     tolerance: 'Change tolerance',
@@ -75,7 +75,7 @@ const LANGUAGES = [
     complete: 'Complete',
     correct: 'Correct',
     household: 'Household',
-    platformStation: 'Platform station',
+    platformStation: 'Our station',
     retry: 'Retry these bills',
     waiting: '2 bills (¥240.00) wait for this mapping.',
     retried: '2 bills are being processed again.',
@@ -83,7 +83,7 @@ const LANGUAGES = [
     startImport: 'Confirm import',
     imported: 'Imported 1 row.',
     refused: 'Refused',
-    endOther: /End the mapping of .* with July 2026/,
+    endOther: /End the mapping of .* after July 2026/,
     twoPaid: /Two partners could be paid/,
   },
 ] as const;
@@ -381,7 +381,7 @@ describe('console: partners', () => {
       await checked;
     };
     await upload();
-    await page.getByText('Say what the columns mean.').waitFor();
+    await page.getByText('Specify what each column contains.').waitFor();
     await page.getByRole('row').filter({ hasText: 'Roof' }).getByText('DOUBLED-1').waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
@@ -396,7 +396,7 @@ describe('console: partners', () => {
     await page.getByText('This file was imported before.').waitFor();
     await page.getByText('There is nothing new to import.').waitFor();
     await assign('Roof', 'Not read');
-    await page.getByText('Say what the columns mean.').waitFor();
+    await page.getByText('Specify what each column contains.').waitFor();
     await context.close();
   });
 

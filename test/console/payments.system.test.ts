@@ -65,7 +65,7 @@ const LANGUAGES = [
     paid: '已付',
     stations: '按站号筛选',
     filter: '筛选',
-    file: '导入付款结果',
+    file: '导入银行结果',
     allPaid: '文件中的付款全部成功',
     record: '确认导入',
     recorded: /已导入 4 行，其中已付 ¥/,
@@ -93,7 +93,7 @@ const LANGUAGES = [
     sum: /5 bills selected, ¥/,
     submit: 'Submit for payment',
     done: /Payment order RIPO-\d+ is ready/,
-    holds: /holds 5 bills/,
+    holds: /contains 5 bills/,
     open: 'Open the payment order',
     select: 'Select',
     failed: 'The order could not be submitted. Nothing was paid',
@@ -115,12 +115,12 @@ const LANGUAGES = [
     revise: 'Revise',
     void: 'Void',
     reason: 'Reason',
-    toPay: /audit was passed/,
+    toPay: /order is approved/,
     unfinished: 'has not ended or has failed: 1',
     passes: 'Approve',
     rejects: 'Reject',
     noReason: 'Please give a reason.',
-    byOther: /another clerk must audit/,
+    byOther: /another clerk must approve/,
     voided: 'The payment order is void. Its bills can be paid with a new order.',
   },
 ] as const;
@@ -452,7 +452,7 @@ describe('console: payments', () => {
         until(`the field to show ${text}`, 10_000, async () => (await day.inputValue()) === text || null);
       for (const [typed, notice] of [
         ['2026-12-01', 'cannot be chosen here'],
-        ['yesterday', 'is no date'],
+        ['yesterday', 'is not a valid date'],
       ] as const) {
         await day.fill(typed);
         await page.getByRole('dialog').getByRole('textbox').last().focus();

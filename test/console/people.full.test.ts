@@ -246,12 +246,12 @@ describe('console: people', () => {
           file: 'operations.xlsx',
           change: 'Not void → Void',
           locale: 'en-GB',
-          question: 'Who released it, and why?',
-          who: /Released by 王芳 on/,
+          question: 'Who removed the bill from the order, and why?',
+          who: /Removed from the order by 王芳 on/,
           why: 'Reason given: 开户行有误',
           history: /All changes of this payment order/,
           voided: 'Void a payment order',
-          person: 'Who',
+          person: 'User',
         },
       ] as const,
       'zh-CN',
@@ -295,13 +295,13 @@ describe('console: people', () => {
       expect(await rows.count()).to.equal(1);
       await open(`/audit?${days}`);
       expect(await rows.count()).to.be.greaterThan(1);
-      await page.getByRole('combobox', { name: 'Who' }).fill('王芳');
+      await page.getByRole('combobox', { name: 'User' }).fill('王芳');
       await page.keyboard.press('Enter');
       await page.waitForURL(/actor=/);
       await settle(page);
       expect(await rows.count()).to.equal(1);
       await open(`/audit?to=2026-01-01`);
-      await page.getByText('No change fits these filters.').waitFor();
+      await page.getByText('No change matches these filters.').waitFor();
       expect(await rows.count()).to.equal(0);
       await context.close();
     });

@@ -121,7 +121,7 @@ describe('console: rent plans', () => {
     await auditor.goto(page.url());
     await approveOrder(auditor);
     await page.reload();
-    await follow('导入付款结果');
+    await follow('导入银行结果');
     await upload([['合作方站号', '账期', '交易金额', '交易状态'], ...bills.map((bill) => [...bill, '成功'])]);
     await confirmImport();
     await follow('查看付款单');

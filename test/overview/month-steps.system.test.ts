@@ -272,7 +272,7 @@ describe('the steps of the month', function () {
     const page = await openToday();
     await press(page, '全部确认对账');
     const dialog = page.getByRole('dialog');
-    await dialog.getByText('有 1 个未达项。').waitFor();
+    await dialog.getByText('有 1 个未达账项。').waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await press(page, '确认 1 项');

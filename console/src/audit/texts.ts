@@ -7,39 +7,40 @@ import type { Say } from '../texts/say.ts';
 const ACTIONS: Words = OPERATION_WORDS;
 
 export const audit = (t: Say, language: Language) => ({
-  title: t('Audit', '操作记录'),
+  title: t('Audit log', '操作记录'),
   about: t('Who changed what, when and why. Newest first.', '谁在什么时候改了什么，为什么。最新的在前。'),
-  empty: t('No change fits these filters.', '没有符合条件的操作。'),
+  empty: t('No change matches these filters.', '没有符合条件的操作。'),
   time: t('Time', '时间'),
-  who: t('Who', '操作人'),
+  who: t('User', '操作人'),
   action: t('Action', '操作'),
-  subject: t('About', '涉及'),
+  subject: t('Subject', '涉及'),
   reason: t('Reason', '原因'),
   noReason: t('none given', '未填写'),
   change: t('Change', '更改内容'),
   anyTime: t('Time', '时间'),
   onlyAbout: (name: string) => t(`Only ${name}`, `仅看：${name}`),
   console: t('Console', '控制台'),
-  showHistory: t('its changes', '相关操作'),
+  showHistory: t('related changes', '相关操作'),
   actions: wordsIn(language, ACTIONS),
   actionName: (code: string) => ACTIONS[code]?.[language] ?? code,
   actorName: (name: string) =>
     t(
-      name === 'admin-token' ? 'a program (admin token)' : name,
+      name === 'admin-token' ? 'an API client (admin token)' : name,
       name === 'admin-token' ? '程序（管理令牌）' : name,
     ),
-  releaseEarlier: t('Earlier locks', '以前所在的付款单'),
-  releaseQuestion: t('Who released it, and why?', '谁移出的？为什么？'),
-  releasedBy: (who: string, time: string) => t(`Released by ${who} on ${time}`, `${who}于${time}移出付款单`),
+  releaseEarlier: t('Earlier payment orders', '以前所在的付款单'),
+  releaseQuestion: t('Who removed the bill from the order, and why?', '谁移出的？为什么？'),
+  releasedBy: (who: string, time: string) =>
+    t(`Removed from the order by ${who} on ${time}`, `${who}于${time}移出付款单`),
   releasedAfterSubmit: (who: string, time: string) =>
     t(
-      `Released automatically on ${time}, after a submit by ${who}`,
+      `Removed from the order automatically on ${time}, after ${who} submitted a payment order`,
       `${who}提交付款后，系统于${time}自动移出`,
     ),
   releasedUnknown: (time: string) =>
-    t(`Released on ${time}; nobody is on record`, `${time}移出付款单，没有操作人记录`),
-  releaseReason: (why: string) => t(`Because: ${why}`, `移出原因：${why}`),
+    t(`Removed from the order on ${time}; no user was recorded`, `${time}移出付款单，没有操作人记录`),
+  releaseReason: (why: string) => t(`Reason for removal: ${why}`, `移出原因：${why}`),
   releaseNote: (note: string) => t(`Reason given: ${note}`, `说明：${note}`),
   orderHistory: t('All changes of this payment order', '这张付款单的全部操作'),
-  notReleased: t('No lock of this bill was ever released.', '这张账单从未移出付款单。'),
+  notReleased: t('This bill has never been removed from a payment order.', '这张账单从未移出付款单。'),
 });

@@ -17,7 +17,7 @@ const these = (count: string) => (count === '1' ? 'this bill' : `these ${count} 
 export const bulk = (t: Say, language: Language) => ({
   title: t('Bulk actions', '批量操作'),
   about: t(
-    'Verify many bills at once, or retry all that failed. Newest first.',
+    'Verify many bills at once, or retry all bills whose processing failed. Newest first.',
     '一次核对许多账单，或重试所有失败的账单。最新的在前。',
   ),
   empty: t('There are no bulk actions yet.', '还没有批量操作。'),
@@ -27,7 +27,7 @@ export const bulk = (t: Say, language: Language) => ({
   lostVerifications: wordsIn(language, LOST_VERIFICATION_WORDS),
   leftOutReason: (code: string) => OBSTACLE_WORDS[code]?.[language] ?? code,
   kind: t('Action', '操作'),
-  person: t('Person', '操作人'),
+  person: t('User', '操作人'),
   time: t('Time', '时间'),
   why: t('Reason', '原因'),
   total: t('Total', '总计'),
@@ -39,7 +39,7 @@ export const bulk = (t: Say, language: Language) => ({
     'Listing the bills. A large month can take up to a minute; keep this page open.',
     '正在列出账单。账单很多时最多需要一分钟左右，请不要关闭本页。',
   ),
-  listed: (count: string) => t(`So far: ${count}.`, `已列出 ${count} 张。`),
+  listed: (count: string) => t(`Bills listed so far: ${count}.`, `已列出 ${count} 张。`),
   retryAll: t('Retry all that failed…', '重试所有失败的…'),
   retryThese: t('Retry these…', '重试这些…'),
   retryReason: t('Retry all that failed for this reason…', '重试所有因此失败的…'),
@@ -68,33 +68,33 @@ export const bulk = (t: Say, language: Language) => ({
       `${bills(count)} of these differ from our bills or have none on our side, ${amount} in total. Check them before you verify.`,
       `其中 ${count} 张账单与我方账单不一致，或我方没有对应账单，共 ${amount}。请确认后再核对。`,
     ),
-  chosenFrom: t('Show the list they were chosen from', '查看所选的列表'),
+  chosenFrom: t('Show the source list', '查看所选的列表'),
   compared: t('Comparison', '比对'),
   start: { VERIFY: t('Verify all', '全部核对'), RETRY: t('Retry all', '全部重试') },
   startAbout: {
     VERIFY: t(
       (count, amount) =>
-        `${bills(count)} will be marked as verified, ${amount} in total. You can close the page; the work goes on.`,
+        `${bills(count)} will be marked as verified, ${amount} in total. You can close the page; processing continues.`,
       (count: string, amount: string) =>
         `${count} 张账单将标为已核对，共 ${amount}。可以关闭页面，核对会继续。`,
     ),
     RETRY: t(
       (count, amount) =>
-        `${bills(count)} will be processed again, ${amount} in total. You can close the page; the work goes on.`,
+        `${bills(count)} will be processed again, ${amount} in total. You can close the page; processing continues.`,
       (count: string, amount: string) =>
         `${count} 张账单将重新处理，共 ${amount}。可以关闭页面，处理会继续。`,
     ),
   },
   stop: t('Stop', '停止'),
   stopAbout: t(
-    'Bills that are done stay as they are. You can resume later.',
+    'Bills that were already processed stay as they are. You can resume later.',
     '已处理的保持不变。以后可以继续。',
   ),
   resume: t('Resume', '继续'),
-  resumeAbout: t('The work goes on where it stopped.', '从停止的地方继续。'),
+  resumeAbout: t('Processing continues from where it stopped.', '从停止的地方继续。'),
   progress: t('Progress', '进度'),
   startedBy: (person: string, time: string) => t(`${person}, ${time}`, `${person}，${time}`),
-  places: t('Where the retried bills are now', '重试的账单现在在哪里'),
+  places: t('Processing status of the retried bills', '重试的账单现在在哪里'),
   items: t('Bills', '账单'),
   noItems: t('There are no such bills.', '没有这样的账单。'),
   result: t('Result', '结果'),

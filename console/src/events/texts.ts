@@ -11,11 +11,11 @@ import type { Say } from '../texts/say.ts';
 export const callbacks = (t: Say, language: Language) => ({
   title: t('Callbacks', '回调'),
   about: t(
-    'Addresses of partners and of the company’s systems to which events are sent. An undelivered event is retried for three days.',
+    'A callback sends events to the URL of a partner or of another company system. An undelivered event is retried for three days.',
     '把事件发送到合作方或公司其他系统的地址。未送达的事件会重试三天。',
   ),
   empty: t(
-    'There is no callback yet. Programs can also read events from the API.',
+    'There is no callback yet. API clients can also read events from the API.',
     '还没有回调。没有回调时，程序也可以通过接口读取事件。',
   ),
   audience: t('For', '对象'),
@@ -26,8 +26,8 @@ export const callbacks = (t: Say, language: Language) => ({
   actions: t('Actions', '操作'),
   create: t('New callback', '新建回调'),
   createAbout: t(
-    'A partner gets only the events of its own pushes and bills. The company’s systems get those of orders, payment lists and unmatched results.',
-    '合作方只收到自己的报送和账单事件。公司系统收到付款单、付款清单和不符的付款结果事件。',
+    'A partner receives only events about the bills that it has pushed. The company’s systems receive events about payment orders, payment lists and unmatched bank results.',
+    '合作方只收到自己的报送和账单事件。公司系统收到付款单、付款清单和不符的银行结果事件。',
   ),
   url: t('Address', '地址'),
   urlHint: t(
@@ -43,13 +43,13 @@ export const callbacks = (t: Say, language: Language) => ({
   close: t('I have saved it', '我已保存'),
   change: t('Change address', '更改地址'),
   changeAbout: t(
-    'The signing secret stays. Waiting events go to the new address.',
+    'The signing secret does not change. Undelivered events are sent to the new address.',
     '签名密钥不变，待送达的事件将发送到新地址。',
   ),
   remove: t('Delete', '删除'),
   removeTitle: (origin: string) => t(`Delete the callback to ${origin}`, `删除到 ${origin} 的回调`),
   removeAbout: t(
-    'Waiting events are not sent, and its deliveries are no longer shown. The API still has the events.',
+    'Undelivered events will not be sent, and the callback’s delivery history will no longer be shown. The events can still be read from the API.',
     '待送达的事件不再发送，发送记录不再显示。事件仍可通过接口读取。',
   ),
   test: t('Test', '测试'),
@@ -64,12 +64,12 @@ export const callbacks = (t: Say, language: Language) => ({
     t(`The test event was not delivered: ${answer}`, `测试事件未送达：${answer}`),
   replayAll: t('Replay undelivered', '重发未送达'),
   replayAllAbout: t(
-    'Sends all waiting and given-up events now, and retries them for another three days.',
+    'Sends all pending and abandoned events now, and retries them for another three days.',
     '立即发送所有待送达和已放弃的事件，并重新重试三天。',
   ),
   replay: t('Replay', '重发'),
   replayAbout: t(
-    'Sends the event again. It keeps its id, so the receiver can recognise a repeat.',
+    'Sends the event again. It keeps its id, so the receiver can recognise a duplicate.',
     '再次发送该事件。事件编号不变，接收方可据此识别重复。',
   ),
   deliveries: t('Deliveries', '发送记录'),

@@ -10,15 +10,15 @@ export const householdEvents = (t: Say, language: Language) => ({
   kinds: wordsIn(language, HOUSEHOLD_EVENT_WORDS),
   about: {
     SOLD: t(
-      'The station’s payments stop at once. When another clerk approves, the buyer gets the rent from the first month on. Earlier months stay the seller’s.',
+      'Payments for the station stop immediately. After another clerk approves, the rent belongs to the buyer, starting with the buyer’s first month. The rent for earlier months still belongs to the seller.',
       '提交后电站立即止付。另一位财务批准后，自起始账期起的租金归买方，之前的仍归卖方。',
     ),
     DIED: t(
-      'The station’s payments stop at once, and the card is held. When another clerk approves, the heir gets all unpaid rent. Paid months stay as they are.',
+      'Payments for the station stop immediately, and the owner’s bank card is put on hold. After another clerk approves, the heir receives all unpaid rent. Months that are already paid do not change.',
       '提交后电站和原银行卡立即止付。另一位财务批准后，所有未付租金归继承人，已付的账期不变。',
     ),
     CARD_CLOSED: t(
-      'The card is held at once. When another clerk approves a new card, it takes all unpaid rent of this owner.',
+      'The old bank card is put on hold immediately. After another clerk approves a new card, all of this owner’s unpaid rent is paid to the new card.',
       '提交后原银行卡立即止付。新卡经另一位财务批准后，接收该户主所有未付的租金。',
     ),
   },
@@ -42,30 +42,30 @@ export const householdEvents = (t: Say, language: Language) => ({
   },
   figures: {
     unpaid: t('Unpaid rent', '未付租金'),
-    inOrder: t('Of that, in an order', '其中已在付款单中'),
+    inOrder: t('Of which in a payment order', '其中已在付款单中'),
     advanced: t('Advance not yet deducted', '尚未抵扣的预付租金'),
-    paidTooMuch: t('Paid too much', '多付'),
+    paidTooMuch: t('Overpaid', '多付'),
   },
   inOrder: t(
-    'A payment order keeps its recipients. If it has not gone to the bank, revise it or exclude the bill. Otherwise check whether the bank has paid it.',
+    'This change does not update the payees of an existing payment order. If the order has not been sent to the bank, revise it or exclude the bill. Otherwise check whether the bank has paid it.',
     '付款单的收款人不会随之改变。如尚未送银行，请修改付款单或排除该账单；如已送银行，请确认银行是否已付款。',
   ),
   orderedForSeller: (amount: string) =>
     t(
-      `An order for the seller has ${amount} of the buyer’s rent.`,
+      `${amount} of the buyer’s rent is in a payment order that pays the seller.`,
       `买方的租金中有 ${amount} 在付给卖方的付款单中。`,
     ),
   otherRoofs: t(
-    'Other roofs have the same card, and it is held there too.',
+    'Other stations use the same bank card. The card is put on hold for those stations too.',
     '还有其他电站使用同一张卡，这些电站也会止付。',
   ),
   alsoToHeir: t(
-    'Tick the roofs that pass to the heir. The others need a card of their own.',
+    'Tick the stations that the heir also inherits. For the other stations, enter a bank card separately.',
     '请勾选同样由继承人继承的电站，其余电站须另行录入银行卡。',
   ),
-  alsoNewCard: t('Tick the roofs that get the new card.', '请勾选同样改用新卡的电站。'),
+  alsoNewCard: t('Tick the stations that will also use the new card.', '请勾选同样改用新卡的电站。'),
   assumedSeller: t(
-    'An earlier payment that names nobody is assumed to be the seller’s. If the buyer got it, it is settled between them.',
+    'If a payment made before Rooftally names no payee, it is assumed to have gone to the seller. If the buyer actually received it, record it as settled between the owners.',
     '未注明收款人的历史付款，推定为付给了卖方；如实为买方所收，请按双方已结清处理。',
   ),
   paidToSeller: (amount: string) =>
@@ -80,25 +80,28 @@ export const householdEvents = (t: Say, language: Language) => ({
     ),
   paidToSellerChoices: {
     SETTLED: t('They have settled it between them', '双方已自行结清'),
-    PAY_RIGHT_OWNER: t('Pay the buyer; the seller was paid too much', '补付给买方，卖方记为多付'),
+    PAY_RIGHT_OWNER: t('Pay the buyer; record the seller as overpaid', '补付给买方，卖方记为多付'),
     LATER: t('Decide later', '以后再定'),
   },
   toDivide: (amount: string) =>
     t(
-      `One owner’s proposal includes ${amount} of the other’s rent.`,
+      `The amount that the partner proposes to pay to one owner includes ${amount} of the other owner’s rent.`,
       `一方的拟付租金中含有另一方的 ${amount}。`,
     ),
   toPay: (amount: string) =>
     t(
-      `The partner has not proposed ${amount} of the seller’s due rent.`,
+      `${amount} of the seller’s rent is due, but the partner has not proposed paying it.`,
       `卖方有 ${amount} 到期租金，合作方尚未拟付。`,
     ),
-  unproposedChoices: { PAY: t('Pay it to the seller', '补付给卖方'), LATER: t('Decide later', '以后再定') },
-  divideChoices: {
-    PAY: t('Divide it between the owners', '拆分，各付各的'),
+  unproposedChoices: {
+    PAY: t('Make a supplementary payment to the seller', '补付给卖方'),
     LATER: t('Decide later', '以后再定'),
   },
-  waiting: (kind: string) => t(`To approve: ${kind}`, `待批准：${kind}`),
+  divideChoices: {
+    PAY: t('Split the payment between the owners', '拆分，各付各的'),
+    LATER: t('Decide later', '以后再定'),
+  },
+  waiting: (kind: string) => t(`Awaiting approval: ${kind}`, `待批准：${kind}`),
   sold: (seller: string, buyer: string, month: string) =>
     t(
       `From ${month}, ${buyer} is the owner instead of ${seller}.`,
@@ -111,22 +114,22 @@ export const householdEvents = (t: Say, language: Language) => ({
       `The name ${former} is corrected to ${name}, who gets all unpaid rent. Approve only if this is the same person.`,
       `姓名由${former}更正为${name}，所有未付租金归${name}。请核实确为同一人后再批准。`,
     ),
-  closed: (owner: string) => t(`The former card of ${owner} is held.`, `${owner}的原银行卡已止付。`),
+  closed: (owner: string) => t(`The old bank card of ${owner} is on hold.`, `${owner}的原银行卡已止付。`),
   card: (holder: string, lastFour: string, bank: string) =>
     t(`New card: ${holder}, ending in ${lastFour}, ${bank}`, `新卡：${holder}，尾号 ${lastFour}，${bank}`),
   noCard: t(
-    'No card is entered. If you pay to payees, enter one under Payees afterwards.',
+    'No bank card was entered. If this partner’s rent is paid to accounts stored in Rooftally, enter a card under “Payees” afterwards.',
     '未录入银行卡。如果按收款账户付款，请随后在“收款账户”中录入。',
   ),
   filedBy: (name: string, time: string, reason: string) =>
-    t(`Filed by ${name}, ${time}: ${reason}`, `${name} 申请于 ${time}：${reason}`),
+    t(`Requested by ${name}, ${time}: ${reason}`, `${name} 申请于 ${time}：${reason}`),
   inherited: (owner: string, heir: string, time: string) =>
     t(
       `${owner} has died, and ${heir} is the heir (approved ${time}).`,
       `${owner}已去世，由${heir}继承（${time} 批准）。`,
     ),
   liftsStop: t(
-    'The approval lifts the payment stop of this request.',
+    'Approving this request also lifts the payment stop that the request caused.',
     '批准后，因此项申请而设的止付随即解除。',
   ),
   keepsStop: t(
@@ -136,7 +139,7 @@ export const householdEvents = (t: Say, language: Language) => ({
   reject: { label: t('Reject', '驳回'), title: t('Reject this request?', '驳回此项申请？') },
   withdraw: { label: t('Withdraw', '撤销'), title: t('Withdraw your request?', '撤销您的申请？') },
   staysStopped: t(
-    'The payment stop and the hold of the card stay. If payments may go on as before, end them yourself.',
+    'The station’s payment stop and the hold on the bank card remain in place. If payments can continue as before, lift them separately.',
     '电站和银行卡的止付不会因此解除。如果确实可以照常付款，请另行解除止付。',
   ),
 });

@@ -30,16 +30,16 @@ export const imports = (t: Say, language: Language) => ({
     stations: {
       action: t('Import our stations', '导入我方电站'),
       about: t(
-        'Our stations with their households and project companies, one in each row. If a partner is named, the station mappings are created too.',
+        'Our stations with their households and project companies, one row per station. If a partner is named, its station numbers are also mapped to our stations.',
         '我方的电站、户主和项目公司，每个电站一行。指明合作方后，会同时建立站号对照。',
       ),
       see: t('Show our stations', '查看我方电站'),
-      amount: t('Change of our rent so far', '我方租金增减'),
+      amount: t('Change in our rent to date', '我方租金增减'),
     },
     mappings: {
       action: t('Import station mappings', '导入站号对照'),
       about: t(
-        'Which of our stations a partner’s number means. You can export the list of mappings, correct it and upload it. An empty cell changes nothing.',
+        'A mapping links a partner’s station number to one of our stations. You can export the list of mappings, correct it and upload it. An empty cell changes nothing.',
         '合作方的站号对应我方哪个电站。可以导出站号对照列表，修改后上传；空单元格不会更改原值。',
       ),
       see: t('Show the mappings', '查看站号对照'),
@@ -57,7 +57,7 @@ export const imports = (t: Say, language: Language) => ({
     bills: {
       action: t('Import partner’s bills', '导入合作方账单'),
       about: t(
-        'The bills that a partner has sent, one row for each station and month. The file becomes a push of this partner.',
+        'The bills that a partner has sent, one row for each station and month. The file is recorded as one push (a delivery of bills) from this partner.',
         '合作方发来的账单，每个电站每个账期一行。导入后成为该合作方的一次报送。',
       ),
       see: t('Show the push', '查看报送'),
@@ -66,7 +66,7 @@ export const imports = (t: Say, language: Language) => ({
     'earlier-payments': {
       action: t('Import earlier payments', '导入历史付款'),
       about: t(
-        'Rent that was paid before Rooftally. These amounts are not paid again.',
+        'Rent that was paid before you started using Rooftally. These amounts are not paid again.',
         '使用本系统之前已经付过的租金。导入后，这些金额不会再次支付。',
       ),
       see: t('Show the earlier payments', '查看历史付款'),
@@ -75,7 +75,7 @@ export const imports = (t: Say, language: Language) => ({
     payees: {
       action: t('Import payees', '导入收款账户'),
       about: t(
-        'Holder, account number and bank, one row for each station. They count once another person has approved them.',
+        'The owner’s bank account (holder, number and bank), one row per station. The accounts take effect after another person approves them.',
         '户主的户名、账号和开户行，每个电站一行。导入后须由另一人批准才生效。',
       ),
       see: t('Show the payees', '查看收款账户'),
@@ -84,35 +84,35 @@ export const imports = (t: Say, language: Language) => ({
     'paying-accounts': {
       action: t('Import paying accounts', '导入付款账户'),
       about: t(
-        'The account number and bank of each project company. They count after another person has approved them.',
+        'The account number and bank of each project company. The accounts take effect after another person has approved them.',
         '项目公司的账号和开户行，每个公司一行。导入后须由另一人批准才生效。',
       ),
       see: t('See the paying accounts', '查看付款账户'),
       amount: t('Total', '合计'),
     },
     'bank-lines': {
-      action: t('Import an account statement', '导入银行流水'),
+      action: t('Import a bank statement', '导入银行流水'),
       about: t(
-        'The lines of a paying account as the bank gives them, without a filter or changes. The import books nothing.',
+        'The transactions of a paying account, as downloaded from online banking. Do not filter or edit the file. Importing it does not book any payment.',
         '从网上银行下载的付款账户明细，不要筛选或修改。导入不会入账。',
       ),
       see: t('Show the reconciliation', '查看银行对账'),
-      amount: t('Movement', '收支净额'),
+      amount: t('Net movement', '收支净额'),
     },
     'rent-plans': {
       action: t('Import rent plans', '导入租金计划'),
       about: t(
-        'The rent that each lease states, with a further row for each price step. Rooftally writes our monthly bills from it.',
+        'The rent that each lease states, with one row per station and an extra row for each price change. Rooftally generates our monthly bills from these plans.',
         '合同约定的租金，每个电站一行，调价另起一行。系统据此按月生成我方账单。',
       ),
       see: t('Show our stations', '查看我方电站'),
-      amount: t('Change of our rent so far', '我方租金增减'),
+      amount: t('Change in our rent to date', '我方租金增减'),
     },
     results: {
-      action: t('Import the bank’s results', '导入付款结果'),
+      action: t('Import the bank’s results', '导入银行结果'),
       about: t(
-        'What the bank has paid, one row for each bill. You can also export the order’s bills, fill in “Payment result” and “Paid at”, and upload that file.',
-        '银行返回的付款结果，每张账单一行。也可以导出付款单的账单，填写“付款结果”和“付款时间”后上传。',
+        'The bank’s result for each payment, one row for each bill. You can also export the order’s bills, fill in “Payment result” and “Paid at”, and upload that file.',
+        '银行结果（回盘），每张账单一行。也可以导出付款单的账单，填写“付款结果”和“付款时间”后上传。',
       ),
       see: t('Show the payment order', '查看付款单'),
       amount: t('Total paid', '已付合计'),
@@ -122,7 +122,7 @@ export const imports = (t: Say, language: Language) => ({
   needs: {
     account: t('Needed only if the file does not name its account.', '文件中没有本方账号时才须选择。'),
     partner: t(
-      'The partner to which the file belongs. If empty, the station numbers tell.',
+      'The partner to which the file belongs. If you leave this empty, the partner is identified from the station numbers.',
       '文件属于哪个合作方。不选则按站号识别。',
     ),
     'partner-or-column': t(
@@ -148,7 +148,7 @@ export const imports = (t: Say, language: Language) => ({
       `The file is larger than ${megabytes} MB. Split it and upload the parts.`,
       `文件超过 ${megabytes} MB，请拆分后分别上传。`,
     ),
-  columns: t('The columns that a file can have', '文件可以有哪些列'),
+  columns: t('Supported columns', '文件可以有哪些列'),
   columnsAbout: t(
     'The template is optional. Columns can be in any order, and you can assign unknown headings after the upload.',
     '不必使用模板：列的顺序不限，未识别的列名可以在上传后指定。',
@@ -206,7 +206,7 @@ export const imports = (t: Say, language: Language) => ({
   nothingToDo: t('There is nothing new to import.', '没有可以导入的新内容。'),
   keptUnanswered: (rows: string) =>
     t(
-      `Answer the questions above first. If you confirm now, ${counted(rows, 'row')} will count as refused, and wait under “Bank reports”.`,
+      `Answer the questions above first. If you confirm now, ${counted(rows, 'row')} will not be booked, but counted as refused and kept for review under “Bank results”.`,
       `请先回答上方的问题。现在确认的话，有 ${rows} 行不会入账（计入“拒绝”），而是在“银行结果”中等待处理。`,
     ),
   refusedToo: (rows: string) =>
@@ -215,7 +215,7 @@ export const imports = (t: Say, language: Language) => ({
       `有 ${rows} 行被拒绝，不会导入。可以下载这些行，按说明更正后重新上传。`,
     ),
   refused: t('This file cannot be imported. Nothing was saved.', '无法导入此文件，没有写入任何内容。'),
-  needsHeadings: t('Say what the columns mean.', '请指定各列的含义。'),
+  needsHeadings: t('Specify what each column contains.', '请指定各列的含义。'),
   stopped: t(
     'The import is stopped. Resume its task on the page “Tasks”.',
     '导入已停止。在“任务”页面恢复后，会从中断处继续。',
@@ -225,22 +225,22 @@ export const imports = (t: Say, language: Language) => ({
     '导入未能完成，原因见“任务”页面。重试后会从中断处继续。',
   ),
   seeTasks: t('Show the tasks', '查看任务'),
-  proposedAmount: t('Total of the proposals', '拟付租金合计'),
+  proposedAmount: t('Total proposed amount', '拟付租金合计'),
   refusedAmount: t('Refused amount', '被拒绝的金额'),
   unbookedAmount: t('Amount not booked', '未入账的金额'),
   atBank: t('At the bank', '银行处理中'),
-  notReached: t('Not reached', '未导入'),
+  notReached: t('Not processed', '未导入'),
   notImported: t('Not imported', '暂不导入'),
   refusedOrAtBank: t('Refused or at the bank', '拒绝或银行处理中'),
   rowsAtBank: (rows: string) => t(`${counted(rows, 'row')} at the bank`, `${rows} 行银行处理中`),
   repeats: (rows: string) =>
     t(
-      `Rows that repeat an earlier report: ${rows}. They are not booked again. If the bank did pay twice, confirm the import, and book the second payment under “Bank reports”.`,
+      `Rows that duplicate an earlier bank result: ${rows}. They are not booked again. If the bank did pay twice, confirm the import, and book the second payment under “Bank results”.`,
       `有 ${rows} 行与已有的银行结果重复，不会再次入账。如果银行确实付了两次，请确认导入，再到“银行结果”中记为第二笔付款。`,
     ),
   repeatsStored: (rows: string) =>
     t(
-      `Rows that repeat an earlier report: ${rows}. They were not booked again.`,
+      `Rows that duplicate an earlier bank result: ${rows}. They were not booked again.`,
       `有 ${rows} 行与已有的银行结果重复，没有再次入账。`,
     ),
   refusedRows: t('Download the refused rows', '下载被拒绝的行'),
@@ -250,8 +250,8 @@ export const imports = (t: Say, language: Language) => ({
   proposalsArePaid: (amount: string | null) =>
     t(
       amount === null
-        ? 'Proposals are paid, but these rows have none.'
-        : `The proposals are paid: ${amount} in total.`,
+        ? 'Payment is based on the partner’s proposed amounts, but these rows have no proposed amount.'
+        : `Payment is based on the partner’s proposed amounts: ${amount} in total.`,
       amount === null ? '付款按拟付租金，但这些行都没有填写。' : `付款按拟付租金，合计 ${amount}。`,
     ),
   billsReplaced: t(
@@ -260,18 +260,18 @@ export const imports = (t: Say, language: Language) => ({
   ),
   unreadMoney: (headings: readonly string[]) =>
     t(
-      `Not read, but it looks like money: ${headings.map((heading) => `“${heading}”`).join(', ')}.`,
+      `These columns appear to contain amounts, but will not be imported: ${headings.map((heading) => `“${heading}”`).join(', ')}.`,
       `${headings.map((heading) => `“${heading}”`).join('')}看起来是金额，但不会被读取。`,
     ),
   unreadMoneyAbout: t(
-    'If it changes what is payable, as a deduction does, say below what it means before you confirm.',
+    'If such a column affects the payable amount (a deduction, for example), specify its meaning below before you confirm.',
     '如果它影响应付金额（例如抵扣），请先在下方指定它的含义，再确认导入。',
   ),
   sameFile: t('This file was imported before.', '这个文件之前已经导入过。'),
   seeSameFile: t('Show that import', '查看那次导入'),
   questions: t('Questions', '请确认'),
   presetAbout: t(
-    'The usual answers are chosen. Change those that are wrong.',
+    'The most common answers are preselected. Change any answer that does not apply.',
     '已按常见情况选好答案。如有不对，请改选。',
   ),
   toAnswer: t('Not answered', '待回答'),
@@ -281,31 +281,31 @@ export const imports = (t: Say, language: Language) => ({
   ),
   booksBegin: t('From which month is the rent paid through Rooftally?', '从哪个账期开始用本系统付租金？'),
   booksBeginAbout: t(
-    'Choose the first month that is still unpaid. Earlier rent counts as settled, and gets no bill. A stored plan can begin earlier, but not later.',
+    'Choose the first month that is still unpaid. Earlier rent is treated as settled, and no bills are generated for it. For an existing rent plan, this choice can only move the first month earlier, never later.',
     '请选最早一个还没付的账期。更早的租金视为已结清，不生成账单。已有的计划只会提前，不会推后。',
   ),
   firstMonth: t('First month to bill', '首个出账账期'),
   isDeclined: t('Left out', '不导入'),
   declined: (by: string) =>
     t(
-      `${by} has decided not to import this file, so it has left the inbox. It can still be confirmed.`,
+      `${by} has decided not to import this file, so it is no longer listed in the inbox. The import can still be confirmed.`,
       `${by} 已决定不导入此文件，它不再列入待办。如果改变主意，仍可确认导入。`,
     ),
   equalRows: (rows: string) =>
     t(
-      `Rows with the figures of the stored bill, whose verdict stays: ${rows}.`,
+      `Rows with the same amounts as the existing bill: ${rows}. These bills keep their verification result.`,
       `有 ${rows} 行金额与现有账单相同，核对结果不变。`,
     ),
   equalRowsLose: (rows: string) =>
     t(
-      `Rows with the figures of the stored bill, which would only lose their verdict: ${rows}. To keep it, upload only the corrected rows, or ask an admin to change the partner’s terms for verdicts.`,
+      `Rows with the same amounts as the existing bill: ${rows}. After the import, these bills must be verified again. To avoid this, upload only the corrected rows, or ask an admin to change the partner’s verification terms.`,
       `有 ${rows} 行金额与现有账单相同，导入后却须重新核对。要保留核对结果，请只上传更正的行，或请管理员更改该合作方的核对条款。`,
     ),
   years: t('Years of the lease', '租期的第几年'),
   yearsOf: (heading: string) => t(`Years of the lease for “${heading}”`, `“${heading}”适用于租期的第几年`),
-  allYears: t('All, or such as 1-10', '全部；或如 1-10'),
+  allYears: t('All, or e.g. 1-10', '全部；或如 1-10'),
   sample: {
-    title: t('The first roofs, as they will be stored', '前几个电站将这样保存'),
+    title: t('Preview of the first stations', '前几个电站将这样保存'),
     roof: t('Station and household', '电站和户主'),
     company: t('Company and partner', '项目公司和合作方'),
     card: t('Payee', '收款账户'),
@@ -321,7 +321,7 @@ export const imports = (t: Say, language: Language) => ({
   allPaid: t('All payments in this file succeeded', '文件中的付款全部成功'),
   mayBeOld: (rows: string) =>
     t(
-      `Nothing ties ${counted(rows, 'row')} to this payment order. This may be an old file.`,
+      `Rooftally cannot confirm that this payment order is the right one for ${counted(rows, 'row')}. This may be an old file.`,
       `有 ${rows} 行无法确定属于本付款单，这可能是旧的银行文件。`,
     ),
   confirmResults: t('Confirm for this order', '确认属于本付款单'),
@@ -332,12 +332,12 @@ export const imports = (t: Say, language: Language) => ({
   resultsConfirmed: (reason: string) =>
     t(`Confirmed as results of this order: ${reason}`, `已确认这些结果属于本付款单：${reason}`),
   masked: t(
-    'Unread columns and account numbers are masked, also in the downloaded file and refused rows. Only a clerk can download them whole.',
+    'Account numbers and columns that are not imported are masked, both here and in downloads of the file or its refused rows. Only a clerk can download the unmasked data.',
     '未读取的列和账号已脱敏，下载的文件和被拒绝的行中也是如此。只有财务角色可以下载完整内容。',
   ),
   maskedCopy: t('Download a masked copy', '下载脱敏副本'),
   removeFile: t('Remove the file', '删除文件'),
-  removeFileTitle: t('Remove the uploaded file for good?', '永久删除上传的文件？'),
+  removeFileTitle: t('Permanently remove the uploaded file?', '永久删除上传的文件？'),
   removeFileAbout: t(
     'Nobody can then download the file or its refused rows, check it again or confirm its import. Imported data, totals and the result of each row stay. This cannot be undone.',
     '删除后，任何人都无法再下载该文件或被拒绝的行，也无法重新检查或确认此导入。已导入的数据、合计和逐行结果会保留。此操作无法撤销。',
@@ -350,7 +350,7 @@ export const imports = (t: Say, language: Language) => ({
   ),
   headings: t('What the columns mean', '各列的含义'),
   headingsAbout: t(
-    'Correct what is wrong. The file is checked again, and your choice for a heading is kept for the partner’s next file of this kind.',
+    'Correct any column that was recognised wrongly. The file is checked again, and your choice for a heading is remembered for the partner’s next file of this kind.',
     '如有不对，请在这里更改。系统会重新检查；有列名的列，下次导入该合作方的同类文件时会沿用。',
   ),
   headingInFile: t('Heading in the file', '文件中的列名'),
@@ -373,13 +373,13 @@ export const imports = (t: Say, language: Language) => ({
     billedMonths: t('Months whose rent changes', '租金变动的账期'),
     paidMonths: t('Paid months among them', '其中已付款的账期'),
     partnerQueryStatus: t('Verification', '核对状态'),
-    movedMonths: t('Unpaid months that move', '随之变更的未付账期'),
+    movedMonths: t('Unpaid months that are reassigned', '随之变更的未付账期'),
     stoppedPayees: t(
-      'Former owner’s payees in a later owner’s name, stopped until a clerk has checked them',
+      'Former owner’s bank accounts in a later owner’s name (on hold until a clerk checks them)',
       '户名是后任户主、核实前止付的原户主收款账户',
     ),
     keptMonths: t(
-      'Months that stay, because they are in an order or paid',
+      'Months not reassigned (already paid or in a payment order)',
       '已在付款单中或已付、保持不变的账期',
     ),
     newProjectCompany: t('New project company', '新建项目公司'),
@@ -387,30 +387,30 @@ export const imports = (t: Say, language: Language) => ({
     partnerStationId: t('Partner’s station id', '合作方电站编号'),
     projectCompanyId: t('Project company’s id', '项目公司编号'),
     projectCompanyName: t('Project company', '项目公司'),
-    absentMonths: t('Months away from the partner', '不属于该合作方的账期'),
+    absentMonths: t('Months not with this partner', '不属于该合作方的账期'),
     overlapReason: t('Reason for overlap', '重叠原因'),
   } as Readonly<Record<string, string>>,
 });
 
 export const drop = (t: Say) => ({
-  anyKind: t('Recognise it', '自动识别'),
+  anyKind: t('Detect automatically', '自动识别'),
   kindAbout: t(
-    'You rarely need to say. A choice shows its columns and its template. Several files are always recognised one by one.',
+    'The type of file is usually detected automatically. Choose a type to see its columns and its template. If you upload several files, the type of each file is always detected automatically.',
     '一般不必选择。选择后可查看各列说明和模板；一次多个文件时，总是逐个识别。',
   ),
-  choices: t('Files that need you', '需要您说明的文件'),
+  choices: t('Files that need more information', '需要您说明的文件'),
   asks: {
     kind: t('What is in it?', '文件里是什么？'),
     partner: t('Which partner is it for?', '属于哪个合作方？'),
-    order: t('Which payment order does it answer?', '是哪张付款单的结果？'),
+    order: t('Which payment order are these results for?', '是哪张付款单的结果？'),
   },
   unknown: t(
-    'Its headings are not known. Say what is in it, and then what its columns mean.',
+    'The column headings were not recognised. Choose what the file contains, then specify what each column means.',
     '无法从列名识别。请选择文件的内容，再指定各列的含义。',
   ),
   otherKind: t('Something else', '其他内容'),
   twice: t(
-    'It is the same as another file, and is imported only once.',
+    'This file is identical to another file, and is imported only once.',
     '与另一个文件完全相同，只导入一次。',
   ),
   lost: t(
@@ -419,19 +419,19 @@ export const drop = (t: Say) => ({
   ),
   previews: t('Preview', '预览'),
   previewsAbout: t(
-    'The files are imported in this order. Each is checked once more, and waits for you if its result changes. A file’s name opens its rows and columns.',
+    'The files are imported in the order shown. Each file is checked again just before its import; if the result differs from this preview, the import pauses for your confirmation. Click a file name to see its rows and columns.',
     '按以下顺序导入。每个文件导入前会再检查一次，结果有变化就停下，等您确认。点文件名可查看各行和各列。',
   ),
   changed: t(
-    'The second check had another result, so this file is not imported yet. Look at it, and confirm again.',
+    'This file was checked again and the result differs from the preview, so it has not been imported. Review it and confirm again.',
     '再次检查的结果有变化，此文件尚未导入。请查看后再次确认。',
   ),
   heldBack: t(
-    'An earlier file has stopped, so this one is not imported yet.',
+    'This file has not been imported yet, because the import of an earlier file stopped.',
     '前面有文件停下了，此文件尚未导入。',
   ),
   later: t(
-    'This file is checked again after the earlier ones. Its refused rows may then be fine.',
+    'This file is checked again after the files above it are imported. Its refused rows may then be accepted.',
     '前面的文件导入后会再检查此文件，届时被拒绝的行可能可以导入。',
   ),
   details: t('Open this file for details', '打开此文件，查看并处理'),
@@ -461,7 +461,7 @@ export const drop = (t: Say) => ({
   applied: (files: number) => t(`Imported ${filesOf(files)}.`, `已导入 ${files} 个文件。`),
   waiting: (files: number) => t(`${filesOf(files)} not imported yet`, `${files} 个文件尚未导入`),
   handedOver: t(
-    'Uploaded. A clerk now finds this file on Today, and confirms it. Until then nothing is booked.',
+    'Uploaded. A clerk will see this file on the “Today” page. Nothing is booked until the clerk confirms it.',
     '已上传。财务人员会在“今日”页看到此文件并确认，确认后才入账。',
   ),
   uploadedBy: (name: string) => t(`Uploaded by the cashier ${name}`, `由出纳 ${name} 上传`),

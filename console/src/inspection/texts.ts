@@ -2,10 +2,10 @@
 import type { Say } from '../texts/say.ts';
 
 export const findings = (t: Say) => ({
-  title: t('Inspection findings', '巡检发现'),
-  empty: t('The last inspection found nothing.', '最近一次巡检没有发现问题。'),
+  title: t('Consistency check findings', '巡检发现'),
+  empty: t('The last consistency check found no problems.', '最近一次巡检没有发现问题。'),
   finding: t('Finding', '发现'),
-  subject: t('Concerns', '涉及'),
+  subject: t('Subject', '涉及'),
   push: (pushNo: string) => t(`Push ${pushNo}`, `报送 ${pushNo}`),
   record: t('Record', '记录'),
   records: {
@@ -18,38 +18,44 @@ export const findings = (t: Say) => ({
   approve: t('Approve the second payment', '批准再次付款'),
   approveTitle: t('Are both payments right?', '两笔付款都应支付？'),
   approveAbout: t(
-    'Neither is taken back, and the inspection no longer reports this month.',
+    'If you approve, neither payment is recovered, and the consistency check no longer reports this month.',
     '批准后不再追回任何一笔，巡检也不再报告此账期。',
   ),
-  approved: t('Approved. The next inspection does not report it.', '已批准。下次巡检不再报告。'),
+  approved: t(
+    'Approved. The next consistency check will not report this payment.',
+    '已批准。下次巡检不再报告。',
+  ),
   remedy: t('What to do', '怎么办'),
 });
 
 export const inspection = (t: Say) => ({
-  start: t('Inspect now', '立即巡检'),
-  startTitle: t('Start an inspection now?', '现在开始巡检？'),
+  start: t('Check now', '立即巡检'),
+  startTitle: t('Start a consistency check now?', '现在开始巡检？'),
   startAbout: t(
-    'It looks at all data, only reads, and changes nothing. With very many bills it takes some minutes.',
+    'The check reads all data and changes nothing. With a large number of bills it takes a few minutes.',
     '巡检会检查全部数据，只读取，不更改任何内容。账单很多时需要几分钟。',
   ),
-  wasWhole: t('This run has inspected all data.', '本次巡检检查了全部数据。'),
+  wasWhole: t('This run checked all data.', '本次巡检检查了全部数据。'),
   everything: (time: string) =>
-    t(`Everything has been inspected since ${time}.`, `自 ${time} 起，全部数据都已检查过。`),
+    t(`All data has been checked at least once since ${time}.`, `自 ${time} 起，全部数据都已检查过。`),
   round: (percent: number, nights: number) =>
     t(
-      `Each run inspects the changes. The rest is inspected in a round of ${nights} nights, which is ${percent}% done.`,
+      `Each run checks the data that has changed. All other data is checked in portions over a cycle of ${nights} nights. The current cycle is ${percent}% complete.`,
       `每次巡检检查有变动的数据；其余数据在夜间分批检查，每 ${nights} 天一轮，本轮已完成 ${percent}%。`,
     ),
   progress: (checked: number, all: number) =>
-    t(`Inspecting: ${checked} of ${all} rules checked`, `正在巡检：已检查 ${checked} 条规则，共 ${all} 条`),
+    t(`In progress: ${checked} of ${all} rules checked`, `正在巡检：已检查 ${checked} 条规则，共 ${all} 条`),
   where: t('Go there', '去处理'),
 });
 
 export const refreshPartner = (t: Say) => ({
   label: t('Refresh payable', '刷新应付'),
-  title: t('Calculate anew what is payable to this partner?', '重新计算该合作方所有账单的应付？'),
+  title: t(
+    'Recalculate the payable amounts of all this partner’s bills?',
+    '重新计算该合作方所有账单的应付？',
+  ),
   about: t(
-    'It follows from bills, verifications and payments; no bill is changed. With many stations it takes some minutes.',
+    'The payable amounts are recalculated from the bills, verification results and payments. No bill is changed. With many stations this takes a few minutes.',
     '会根据账单、核对和付款记录重新计算，不会更改账单。电站较多时需要几分钟。',
   ),
 });

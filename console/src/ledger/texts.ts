@@ -5,16 +5,16 @@ import type { Say } from '../texts/say.ts';
 export const differences = (t: Say) => ({
   title: t('Differences', '差异'),
   about: t(
-    'The partner’s bill and ours for the same station and month.',
+    'Compares the partner’s bill with our own bill for the same station and month.',
     '同一电站同一账期，合作方账单与我方账单的比对。',
   ),
-  empty: t('No difference fits these filters.', '没有符合条件的差异。'),
+  empty: t('No difference matches these filters.', '没有符合条件的差异。'),
   station: t('Station', '电站'),
   month: t('Month', '账期'),
   partnerRent: t('Partner’s rent', '合作方租金'),
   ourRent: t('Our rent', '我方租金'),
   difference: t('Difference', '差额'),
-  rentDifference: t('Difference of rent', '租金差额'),
+  rentDifference: t('Rent difference', '租金差额'),
   sameRent: t('Same rent', '租金一致'),
   onlyOthersDiffer: t('Same rent, but another amount differs', '租金一致，其他金额不一致'),
   notes: t('Notes', '备注'),
@@ -33,13 +33,19 @@ export const differences = (t: Say) => ({
         `This month is before the first month to bill (${month}). Check that it was not paid already.`,
         `该账期早于首个出账账期（${month}）。请确认此前是否已经付过。`,
       ),
-    differs: t('Our bill was sent or imported, and differs by', '我方账单为录入或导入，与计划相差'),
-    follows: t('Our bill will follow the plan; it still differs by', '我方账单将随计划更新，目前相差'),
+    differs: t(
+      'Our bill was entered or imported, and differs from the rent plan by',
+      '我方账单为录入或导入，与计划相差',
+    ),
+    follows: t(
+      'Our bill will be updated from the rent plan; it currently differs by',
+      '我方账单将随计划更新，目前相差',
+    ),
   },
   rows: {
     Settlement: t('Settlement', '结算金额'),
     Rent: t('Rent', '租金'),
-    PreRent: t('Pre-rent', '预付租金'),
+    PreRent: t('Advance', '预付租金'),
     Freeze: t('Frozen', '冻结金额'),
     Deduction: t('Deduction', '抵扣'),
   },
@@ -47,18 +53,21 @@ export const differences = (t: Say) => ({
 
 export const bills = (t: Say) => ({
   title: t('Bills', '账单'),
-  about: t('The partners’ bills, and the state of each.', '合作方账单，以及它们是否已核对、应付和已付。'),
-  empty: t('No bill fits these filters.', '没有符合条件的账单。'),
+  about: t(
+    'The partners’ bills, and whether each bill is verified, payable or paid.',
+    '合作方账单，以及它们是否已核对、应付和已付。',
+  ),
+  empty: t('No bill matches these filters.', '没有符合条件的账单。'),
   station: t('Station', '电站'),
   month: t('Month', '账期'),
   rent: t('Rent', '租金'),
-  rentOrProposal: t('Rent or proposal', '租金或拟付租金'),
+  rentOrProposal: t('Rent or proposed amount', '租金或拟付租金'),
   verification: t('Verification', '核对'),
   state: t('State', '状态'),
   reason: t('Reason', '原因'),
   ofLink: t('Filtered by the link', '按链接筛选'),
   blockedLate: t(
-    'With many stations, a blocked bill joins this list when Today has counted it. The export is always complete.',
+    'If there are many stations, a newly blocked bill appears in this list only after the totals on the “Today” page have been updated. The export is always complete.',
     '电站较多时，暂不能付的账单经“今日”统计后才会列入本列表；导出的文件始终完整。',
   ),
   payable: t('Payable', '应付'),
@@ -72,7 +81,7 @@ export const verifying = (t: Say) => ({
   again: t('Verify again', '重新核对'),
   matching: (count: string) =>
     t(`Verify the ${count} that ${count === '1' ? 'matches' : 'match'}…`, `核对 ${count} 张一致的账单…`),
-  counting: t('Counting the bills that wait for a verdict.', '正在统计等待核对的账单。'),
+  counting: t('Counting the bills awaiting verification.', '正在统计等待核对的账单。'),
   allMatching: t('Verify those that match…', '核对一致的账单…'),
   withoutOurs: t('Verify those that only the partner has…', '核对仅合作方有的账单…'),
   chosen: (count: string) => t(`Verify the ${count} selected…`, `核对所选的 ${count} 张…`),
@@ -89,18 +98,18 @@ export const verifying = (t: Say) => ({
     PARTNER_ONLY: t('Only the partner', '仅合作方有'),
   },
   differing: (count: string) =>
-    t(`${counted(count, 'bill')} with a difference to decide`, `${count} 张账单有差异，等待核对`),
+    t(`${counted(count, 'bill')} with a difference to review`, `${count} 张账单有差异，等待核对`),
   differingHint: t(
-    'Decide them one by one, select several, or take our amount for all. If we have no bills of our own, filter by “Only the partner” to verify them in bulk.',
+    'Verify these bills one by one, select several, or use our amount for all of them. To verify in bulk the bills for which we have no bill of our own, filter by “Only the partner”.',
     '请逐张核对、勾选后一起核对，或全部按我方金额。我方没有账单的，可按“仅合作方有”筛选后批量核对。',
   ),
   rejected: (count: string) =>
     t(
-      `${counted(count, 'matching bill')} rejected before, to decide separately`,
+      `${counted(count, 'matching bill')} rejected before, to verify individually`,
       `${count} 张一致的账单曾不合格，需要单独核对`,
     ),
   rejectedHint: t(
-    'They are marked in the column “Verification”. A bulk verification leaves them out.',
+    'These bills are marked in the “Verification” column. Bulk verification skips them.',
     '这些账单在“核对”一栏有标记，批量核对不会处理它们。',
   ),
   show: t('Show', '查看'),
@@ -111,7 +120,7 @@ export const verifying = (t: Say) => ({
     VERIFIED: t('Verified: pay the partner’s amount', '核对通过，按合作方的金额付款'),
     PARTNER: t('Verified: pay the partner’s amount', '核对通过，按合作方的金额付款'),
     PLATFORM: t('Verified: pay our amount', '核对通过，按我方金额付款'),
-    UNQUALIFIED: t('Unqualified: do not pay', '不合格，不付款'),
+    UNQUALIFIED: t('Rejected: do not pay', '不合格，不付款'),
   },
   allBySide: {
     PARTNER: t('Take the partner’s amount for all…', '全部按合作方金额…'),
@@ -119,34 +128,34 @@ export const verifying = (t: Say) => ({
   },
   paidSoFar: (amount: string) =>
     t(
-      `${amount} is paid. If the bill is then worth more, the rest is payable; if less, it is overpaid.`,
+      `${amount} has already been paid. If the verified amount is higher, the difference becomes payable. If it is lower, the difference is recorded as an overpayment.`,
       `已付 ${amount}。核定金额更高则补付差额，更低则记为多付。`,
     ),
   ourAmountAbout: t(
-    'Our rent is paid. The deduction and the frozen amount are ours if our bill states them, and otherwise the partner’s. Our amount also holds if the partner sends the month again.',
+    'We pay the rent stated in our own bill. The deduction and the frozen amount come from our bill if it states them, and otherwise from the partner’s bill. Our amount still applies if the partner sends this month’s bill again.',
     '按我方租金付款。抵扣和冻结金额，我方账单填了的按我方，没填的按合作方。合作方重发该账期后，仍按我方金额。',
   ),
   reasonIsShown: t(
-    'The household may read your reason: it becomes part of the sentence that clerks copy.',
+    'The household may see your reason: it is included in the explanation that clerks copy and send to the household.',
     '农户可能看到您填写的原因：它会写入复制给农户的那句话。',
   ),
   oursCounts: t(
-    'This partner proposes its payments, so our rent counts anyway. A proposal above it is held.',
+    'For this partner we pay the amounts that it proposes, and always check them against the rent in our own bills. A bill that proposes more needs a clerk’s approval.',
     '该合作方按拟付租金付款，本就以我方租金为准；拟付超出的账单会待批准。',
   ),
   askedAgain: t('Paid, and the amounts have changed since', '已付款，之后金额有变'),
   deductionStays: t(
-    'This deduction was accepted before. It still counts, unless our own bill states a lower one. To withdraw it, verify the bill, and then mark it as unqualified.',
-    '这笔抵扣之前已核对通过，除非我方账单填了更低的抵扣，否则仍然有效。如需撤回，请先核对通过，再改判为不合格。',
+    'This deduction was accepted in an earlier verification. It still applies, unless our own bill states a lower deduction. To cancel the deduction, verify the bill first and then reject it.',
+    '这笔抵扣之前已核对通过，除非我方账单填了更低的抵扣，否则仍然有效。如需撤销，请先核对通过，再改判为不合格。',
   ),
   deductionCounts: t(
-    'This bill’s deduction counts now. If you mark the bill as unqualified, it stops counting, and payments stand.',
+    'This bill’s deduction currently applies. If you reject the bill, the deduction no longer applies. Payments already made are not affected.',
     '这张账单的抵扣目前有效。改判为不合格后不再计入，已付款项不受影响。',
   ),
   readingAccounts: t('Checking the owners’ accounts…', '正在检查户主账目…'),
   warned: (count: string) =>
     t(
-      `Read the warnings about ${counted(count, 'bill')} first. Your verdict will apply there too.`,
+      `Read the warnings about ${counted(count, 'bill')} first. Your verdict also applies to the bills with warnings.`,
       `请先查看以下 ${count} 张账单的提醒，本次结论同样适用于它们。`,
     ),
   firstWarned: (count: string) =>
@@ -155,20 +164,20 @@ export const verifying = (t: Say) => ({
       `有提醒的账单超过 ${count} 张，请缩小筛选范围查看其余账单。`,
     ),
   enteredByUs: t('Entered by us', '我方补录'),
-  byOurRent: (amount: string) => t(`By our rent of ${amount}`, `按我方租金 ${amount}`),
+  byOurRent: (amount: string) => t(`Based on our rent of ${amount}`, `按我方租金 ${amount}`),
   save: t('Save the verdict', '保存结论'),
   saved: t('The verdict is saved', '已保存核对结论'),
   explanation: t('Partner’s explanation and changes', '合作方的说明和变更'),
   notCompared: t('Not compared with our bill yet.', '还没有与我方账单比对。'),
   lastPush: (time: string) => t(`Last push: ${time}`, `最近一次报送：${time}`),
-  nothingChanged: t('It changed no amount and no detail.', '金额和明细都没有变化。'),
-  byRule: t('Verified by the rule', '按规则自动核对'),
+  nothingChanged: t('That push changed no amounts or details.', '金额和明细都没有变化。'),
+  byRule: t('Verified automatically', '按规则自动核对'),
   rejectedBy: {
     CLERK: t('Rejected before', '曾被判为不合格'),
-    AUDIT: t('Rejected before by an audit', '曾在审核中被判为不合格'),
+    AUDIT: t('Rejected before by an order’s approver', '曾在审核中被判为不合格'),
   },
-  raisedTo: (amount: string) => t(`Raised to ${amount} by clerks`, `财务已调增至 ${amount}`),
-  cutTo: (amount: string) => t(`Cut to ${amount} by clerks`, `财务已调减至 ${amount}`),
+  raisedTo: (amount: string) => t(`Adjusted upward to ${amount} by clerks`, `财务已调增至 ${amount}`),
+  cutTo: (amount: string) => t(`Adjusted downward to ${amount} by clerks`, `财务已调减至 ${amount}`),
   deductionApproved: (person: string, reason: string) =>
     t(`Deduction approved by ${person}: ${reason}`, `${person} 已批准抵扣：${reason}`),
   despite: t('Verified despite a difference', '带差异核对'),
@@ -186,64 +195,64 @@ export const verifying = (t: Say) => ({
 });
 
 export const deductions = (t: Say) => ({
-  exceedPreRent: t('Held: deductions exceed the pre-rent', '待批准：抵扣超过预付租金'),
+  exceedPreRent: t('Held: deductions exceed advances', '待批准：抵扣超过预付租金'),
   approve: t('Approve deduction', '批准抵扣'),
-  title: t('Approve a deduction beyond the pre-rent', '批准超过预付租金的抵扣'),
+  title: t('Approve a deduction that exceeds the advances', '批准超过预付租金的抵扣'),
   about: t(
-    'This owner’s deductions exceed the pre-rent. If you approve, this bill is paid less its deduction. If the excess grows, the bill is held again.',
+    'This owner’s total deductions exceed the total rent paid in advance. If you approve, this bill is paid with its deduction subtracted. If the excess grows later, the bill needs approval again.',
     '该户主的累计抵扣超过累计预付租金。批准后，这张账单按抵扣后的金额付款；如果超出的金额变大，账单须重新批准。',
   ),
   deductionAmount: t('Deduction of this bill', '本账单抵扣'),
-  totalDeduction: t('All deductions', '累计抵扣'),
-  totalPreRent: t('All pre-rent', '累计预付租金'),
+  totalDeduction: t('Total deductions', '累计抵扣'),
+  totalPreRent: t('Total advances', '累计预付租金'),
   excess: t('Excess', '超出'),
   approved: t('Approved. The bill will be payable in a moment.', '已批准，账单即将变为应付。'),
 });
 
 export const proposals = (t: Say) => ({
-  proposal: t('Proposal', '拟付租金'),
+  proposal: t('Proposed amount', '拟付租金'),
   none: t('None', '未填写'),
-  inOtherBill: t('Rent in another bill', '租金随其他账单支付'),
+  inOtherBill: t('Rent paid with another bill', '租金随其他账单支付'),
   paidAsProposed: t(
-    'Deduction and frozen amount are not taken off the proposal.',
+    'The deduction and the frozen amount are not subtracted from the proposed amount.',
     '抵扣和冻结金额不从拟付租金中扣除。',
   ),
   onlyRentCompared: t(
-    'By the partner’s terms at its last push, only this bill’s rent is compared with ours.',
+    'Only the rent of this bill is compared with our bill, under the partner’s terms that applied when the bill was last sent.',
     '按报送时的合作方条款，该账单只有租金与我方比对。',
   ),
   notTakenOff: t(
-    'The partner’s other amounts, which are not taken off the proposal:',
+    'Other amounts stated by the partner (not subtracted from the proposed amount):',
     '合作方另填的金额，不从拟付租金中扣除：',
   ),
-  sum: t('By our own books', '按我方账面计算'),
+  sum: t('According to our books', '按我方账面计算'),
   opening: t('Opening balance', '期初余额'),
   ourRent: (month: string) => t(`Plus: our rent up to ${month}`, `加：截至${month}的我方租金`),
   noRentDue: t('Plus: our rent (no month is due)', '加：我方租金（还没有到期的账期）'),
   deductions: t('Less: deductions', '减：累计抵扣'),
   paid: t('Less: paid', '减：已付'),
-  claimed: t('Less: claimed by other bills', '减：其他账单待付'),
-  available: t('Covered by our books', '账面可付'),
-  rest: t('This bill asks for', '本账单待付'),
+  claimed: t('Less: outstanding on other bills', '减：其他账单待付'),
+  available: t('Payable according to our books', '账面可付'),
+  rest: t('Outstanding on this bill', '本账单待付'),
   excess: t('Excess', '超出我方账面'),
   sinceChange: (month: string) =>
     t(
-      `Only the months from ${month} count. Earlier ones had another owner or project company.`,
+      `Only the months from ${month} onwards are included. Earlier months had another owner or project company.`,
       `只计算${month}起的账期。此前是另一位户主或另一个项目公司。`,
     ),
-  untilDivided: t('Held until divided', '待分开支付'),
+  untilDivided: t('Held until the payment is split', '待分开支付'),
   cutInstead: t(
-    'To pay no more than is owed, cut the bill instead: “Cut or divide” in the list of bills, or “Decide” on the household’s page.',
-    '如只付应付的金额，请改用核减：在账单列表点“核减或分开支付”，或在户主页面点“处理”。',
+    'To pay only the amount owed, make a downward adjustment instead: choose “Adjust or split” in the list of bills, or “Decide” on the household’s page.',
+    '如只付应付的金额，请改用调减：在账单列表点“调减或分开支付”，或在户主页面点“处理”。',
   ),
   crossesPeriods: (amount: string) =>
     t(
-      `${amount} of it concerns another owner or project company. Divide it, or let the partner propose the months apart`,
+      `${amount} of this bill is rent of another owner or project company. Split the payment, or ask the partner to propose a separate amount for each month`,
       `其中 ${amount} 涉及其他户主或项目公司的租金，请分开支付，或请合作方按账期分开填写拟付租金`,
     ),
   early: t('Not due yet', '尚未到期'),
   comingRent: t(
-    'Our rent after the cut-off covers the amount that is not due yet. It needs no approval once it is due; an approval now pays it early.',
+    'The amount that is not due yet is rent for later months of the payment cycle. Once those months are due, it needs no approval. If you approve now, it is paid early.',
     '尚未到期的金额要用截止账期之后的我方租金支付，到期后不必批准。现在批准，就是提前支付。',
   ),
   exceedsAndEarly: (excess: string, early: string) =>
@@ -261,7 +270,7 @@ export const proposals = (t: Say) => ({
   manyTitle: (count: string) =>
     t(`Approve ${count} bills that are held or not due`, `批准 ${count} 张超额或未到付款期的账单`),
   about: t(
-    'An approved bill is payable at once. The auditor of its order sees who approved it, and why. The approval ends if the bill or its excess grows.',
+    'An approved bill is payable immediately. The approver of the payment order sees who approved the bill, and why. Your approval lapses if the bill’s amount, or the amount by which it exceeds our books, increases.',
     '批准后即可付款，付款单的审核人会看到批准人和原因。如果账单金额或超出的金额变大，批准即失效。',
   ),
   tooMany: (count: string) =>
@@ -271,11 +280,11 @@ export const proposals = (t: Say) => ({
     ),
   keepsExcess: t('The household keeps the excess', '超出的金额归农户，以后不扣回'),
   keptEffect: t(
-    'The excess is added to the opening balance, and does not affect other months.',
+    'The excess is added to the station’s opening balance as rent owed, so it does not reduce the payments for other months.',
     '超出的金额会加入期初余额，不影响其他账期。',
   ),
   notKeptEffect: t(
-    'Otherwise another unpaid bill of the station, even an earlier one, is held unless it asks for that much less.',
+    'If you leave this unticked, the excess is recovered from the station’s other unpaid bills, including earlier ones. Those bills must request that much less, or they also need approval.',
     '不勾选时，该电站的其他未付账单（包括更早的）要少付这笔钱，否则也须批准。',
   ),
   approved: (count: string) => t(`${counted(count, 'bill')} approved`, `已批准 ${count} 张账单`),

@@ -34,11 +34,11 @@ export const today = (t: Say) => ({
     t(`As of ${shown}; other months as of ${others} or later`, `截至 ${shown}；其他账期最早截至 ${others}`),
   twelveMonths: t('Twelve months', '近十二个月'),
   chart: t(
-    'Bar chart of each month’s billed rent and paid amount. The table below has the figures.',
+    'Bar chart of each month’s billed rent and paid amount. The figures are in the table below.',
     '各账期账单租金和已付金额的柱状图。数字见下表。',
   ),
   paidTogether: t(
-    'A bill that proposes a whole quarter pays more than its own month’s rent.',
+    'A quarterly bill pays the rent for several months at once, so the amount paid can exceed that month’s rent.',
     '按季度拟付的账单会一次支付多个月的租金，所以已付可能大于该账期的租金。',
   ),
   differing: t('Different from ours', '与我方不一致'),
@@ -55,21 +55,21 @@ export const moneyNow = (t: Say) => ({
   title: t('Key figures', '资金概况'),
   due: {
     name: t('Owed and due', '到期应付'),
-    about: t('Rent that owners should have by now', '已到付款期、户主尚未收到的租金'),
+    about: t('Rent that is due but has not reached the owners', '已到付款期、户主尚未收到的租金'),
   },
   toPay: {
     name: t('To pay now', '现在可付'),
-    about: t('Verified and ready for an order', '已核对，可以提交付款单'),
+    about: t('Verified and ready for a payment order', '已核对，可以提交付款单'),
   },
   atBank: {
     name: t('At the bank', '银行在途'),
     about: t('Including orders not yet sent', '付款中，含尚未送银行的付款单'),
   },
   paid: t('Paid this month', '本月已付'),
-  paidIn: (month: string) => t(`${month}, by the bank’s date`, `${month}，按银行日期`),
+  paidIn: (month: string) => t(`${month}, by bank date`, `${month}，按银行日期`),
   whereIsIt: t('Where the money is', '钱在哪里'),
   byOurBooks: t(
-    'Rent by our books. The steps count what bills ask for.',
+    'These figures show the rent owed according to our books. The monthly steps show the amounts that the bills request.',
     '按我方账面统计的户主租金；各步骤显示的是账单要求支付的金额。',
   ),
   nothingOwed: t('We owe no rent at the moment.', '目前没有应付的租金。'),
@@ -83,62 +83,62 @@ export const demoGuide = (t: Say) => ({
       '有合作方把账单做成文件发来了。请先导入。',
     ),
     check: t(
-      'Under Check, verify the matching bills. Then decide on any that differ.',
+      'In the “Verify” step, verify the bills that match ours. Then review any bills that differ.',
       '在“核对”一步，先核对一致的账单，再处理有差异的账单。',
     ),
     sale: t(
-      'A house was sold. Open it in the inbox and approve it, so that the buyer gets the rent.',
+      'A house was sold. Open the sale in the inbox and approve it, so that the buyer gets the rent.',
       '有一处房屋已经卖出。请在“待办”中打开它并批准，租金才会付给新户主。',
     ),
     order: t(
-      'Click Pay what is due. The transfer that failed is paid again with the others.',
+      'Click “Pay what is due”. The transfer that failed last time is included in the new payment.',
       '点击“去付款”。上次付款失败的那一笔也会一起重付。',
     ),
     revise: t(
-      'An order was rejected. Open it under the step Order, void it, and pay again.',
+      'An order was rejected. Open it in the “Order” step, void it, and pay again.',
       '有付款单未通过审核。请在“付款单”一步中打开它，作废后重新付款。',
     ),
     inbox: t(
-      'The steps are done, but something still waits in the inbox.',
+      'The steps are done, but there are still items in the inbox.',
       '各步骤已完成，但“待办”中还有事项。',
     ),
     otherClerk: t(
-      `A second person must audit. Sign out at the top right, and sign in as ${other} with the same password.`,
+      `A second clerk must approve the payment orders. Sign out at the top right, and sign in as ${other} with the same password.`,
       `付款单须由另一人审核。请点右上角退出，再用 ${other} 和同一个密码登录。`,
     ),
     audit: t(
-      'Click Audit orders, and check what your colleague has submitted.',
+      'Click “Approve orders”, and review the orders that your colleague has submitted.',
       '点击“去审核”，审核同事提交的付款单。',
     ),
     files: t(
-      'Click Get bank files. The pretend bank pays them as soon as you have downloaded them.',
+      'Click “Get bank files”. The simulated bank pays them as soon as you have downloaded them.',
       '点击“下载银行文件”。文件一经下载，模拟银行就会付款。',
     ),
     bank: t(
-      'The pretend bank has sent its results and account statements.',
-      '模拟银行发来了付款结果和银行流水。',
+      'The simulated bank has sent its results and bank statements.',
+      '模拟银行发来了银行结果和银行流水。',
     ),
     signOff: t(
-      'The books agree with the bank’s statements. Click Sign off all.',
+      'The books agree with the bank’s statements. Click “Sign off all”.',
       '账面与银行流水已经对上。点击“全部确认对账”。',
     ),
     done: t(
-      'The month is finished. Look at the reconciliation under Bank, or search for a household.',
+      'The month is finished. Look at the reconciliation under “Bank”, or search for a household.',
       '本月的工作已全部完成。可以再看看“银行”里的对账结果，或搜索一位农户。',
     ),
   }),
   save: (no: number | null) => t(`Save file ${no ?? ''}`, `保存文件${no ?? ''}`),
   importBills: t('Import the partner’s file', '导入这份账单'),
-  importAnswer: t('Import the bank’s answer', '导入银行的答复'),
+  importAnswer: t('Import the bank’s response', '导入银行的答复'),
 });
 
 export const monthSteps = (t: Say) => ({
   title: t('Steps of the month', '每月步骤'),
   names: {
     BILLS: t('Bills', '账单'),
-    CHECK: t('Check', '核对'),
+    CHECK: t('Verify', '核对'),
     ORDER: t('Order', '付款单'),
-    AUDIT: t('Audit', '审核'),
+    AUDIT: t('Approval', '审核'),
     BANK: t('Bank', '银行'),
     RESULTS: t('Results', '付款结果'),
     RECONCILE: t('Reconcile', '银行对账'),
@@ -147,7 +147,7 @@ export const monthSteps = (t: Say) => ({
     BILLS: t('Import bills', '导入账单'),
     CHECK: t('Verify matching', '核对一致的账单'),
     ORDER: t('Pay what is due', '去付款'),
-    AUDIT: t('Audit orders', '去审核'),
+    AUDIT: t('Approve orders', '去审核'),
     BANK: t('Get bank files', '下载银行文件'),
     RESULTS: t('Import results', '导入结果和流水'),
     RECONCILE: t('Import statements', '导入银行流水'),
@@ -161,14 +161,14 @@ export const monthSteps = (t: Say) => ({
   comparing: t('Comparing…', '正在比对…'),
   details: (step: string) => t(`Details of the step ${step}`, `“${step}”的明细`),
   noBills: (month: string) => t(`No bills for ${month} yet`, `还没有${month}的账单`),
-  noStatements: (month: string) => t(`No statements for ${month} yet`, `还缺${month}的银行流水`),
+  noStatements: (month: string) => t(`No bank statements for ${month} yet`, `还缺${month}的银行流水`),
 });
 
 export const missing = (t: Say) => ({
   title: t('Missing', '缺报'),
   about: (month: string) =>
     t(
-      `Stations whose bill for ${month} we do not have: not pushed yet, or refused and not corrected yet. To pay without it, choose “Pay it” on the household’s page.`,
+      `Stations with no bill for ${month}: the partner has not sent the bill, or it was refused and has not been corrected. To pay without waiting for the bill, choose “Supplementary payment” on the household’s page.`,
       `还没有${month}账单的电站：尚未报送，或报送后被拒收、尚未更正。如需先行付款，请在农户页面选择“补付”。`,
     ),
   empty: t('All bills for this month have arrived.', '这个账期的账单都已收到。'),
@@ -202,7 +202,7 @@ export const firstSteps = (t: Say) => ({
     SECOND_CLERK: {
       name: t('Add a second clerk', '添加第二位财务'),
       about: t(
-        'A payment needs two people: one submits it, the other audits it. Add a colleague as a user with the role “Clerk”, who should then change the password. Since you have set it, the first audit asks for one confirmation.',
+        'Each payment order needs two people (maker-checker): one submits it and the other approves it. Add a colleague as a user with the role “Clerk”, and ask them to change their password. Because you set the initial password, their first approval asks for an extra confirmation.',
         '付款需要两个人：一人提交，另一人审核。请为同事添加一个有“财务”角色的用户，并请其登录后修改密码。因为密码是您设的，同事第一次审核时须确认一次。',
       ),
     },
@@ -216,49 +216,49 @@ export const firstSteps = (t: Say) => ({
     STATIONS: {
       name: t('Import stations', '导入电站'),
       about: t(
-        'One table brings our stations, their project companies, and the partner’s number for each station (its mapping). It may have several partners, and can bring the payees and the rent too.',
+        'Import one spreadsheet with our stations, their project companies, and the partner’s number for each station (the station mapping). The spreadsheet can cover several partners, and can also include the payees’ bank accounts and the rent.',
         '用一张表导入我方的电站和项目公司，以及每个电站在合作方那里的站号（站号对照）。表中可以有多个合作方，收款账户和租金也可一并导入。',
       ),
     },
     OWN_BILLS: {
       name: t('Import rent plans', '导入租金计划'),
       about: t(
-        'Enter the rent of each lease once. Rooftally then writes our bill for each month, and compares the partner’s with it.',
+        'Enter the rent of each lease once. Rooftally then generates our bill for each month, and compares the partner’s bill with it.',
         '合同约定的租金只需录入一次。系统每月据此生成我方账单，并与合作方账单逐张比对。',
       ),
     },
     PAYEES: {
       name: t('Import payees', '导入收款账户'),
       about: t(
-        'The rent goes to each household’s account. Import the holder, number and bank for each station.',
+        'Rent is paid into each household’s bank account. Import the account holder, account number and bank for each station.',
         '租金付至户主的银行卡。请导入每个电站的户名、账号和开户行。',
       ),
     },
     PAYING_ACCOUNTS: {
       name: t('Import paying accounts', '导入付款账户'),
       about: t(
-        'Each project company pays from its own account, and some have none yet. One table brings company, account number and bank.',
+        'Each project company pays from its own bank account, and some companies have no account yet. Import a spreadsheet with the company, account number and bank.',
         '每个项目公司从自己的账户付款，目前还有公司没有账户。请用一张表导入项目公司、账号和开户行。',
       ),
     },
     TEMPLATES: {
       name: t('Set up the bank’s template', '设置银行模板'),
       about: t(
-        'Rooftally writes the bank’s files in its template for batch payments. This step comes once for each bank.',
+        'Rooftally generates payment files in the format of your bank’s batch payment template. Set up the template once for each bank.',
         '系统按银行的批量转账模板生成付款文件。每家银行设置一次；有多家银行时，这一步会再次出现。',
       ),
     },
     ACCOUNT_APPROVAL: {
       name: t('Approve the accounts', '批准账户'),
       about: t(
-        'Payees and paying accounts are used only after a clerk has approved them who did not enter them.',
-        '收款账户和付款账户须由录入人以外的财务批准，之后才能用于付款。',
+        'Payees and paying accounts can be used only after a second approval, by a clerk other than the person who entered them.',
+        '收款账户和付款账户须由经办人以外的财务复核并批准，之后才能用于付款。',
       ),
     },
     MONTH: {
       name: t('Complete the first month', '完成第一个月'),
       about: t(
-        'The set-up is done. Follow the steps below, from the bills to the reconciliation. This guide ends with the first sign-off.',
+        'The set-up is done. Follow the steps below, from the bills to the reconciliation. This guide ends when you sign off the first bank reconciliation.',
         '设置已完成。请按本页下方的步骤依次办理，从导入账单到银行对账。第一次确认对账后，本向导即结束。',
       ),
     },
@@ -284,7 +284,7 @@ export const firstSteps = (t: Say) => ({
     'Our ledger has a column for the partner: import it now',
     '台账里有“合作方”一列：直接导入台账',
   ),
-  accountsByHand: t('No table: enter them company by company', '没有表格：逐个公司录入'),
+  accountsByHand: t('No spreadsheet: enter each company’s account', '没有表格：逐个公司录入'),
   otherClerk: t(
     'Ask the other clerk to sign in and approve them here. You cannot approve your own entries.',
     '请另一位财务登录，在这里批准。您录入的账户不能由您本人批准。',
@@ -294,13 +294,13 @@ export const firstSteps = (t: Say) => ({
 });
 
 export const companyMonths = (t: Say) => ({
-  title: t('Months of project companies', '项目公司汇总'),
+  title: t('Project company summary', '项目公司汇总'),
   about: t(
-    'For each project company and month: the rent of both sides, the difference, and what is payable and paid.',
+    'For each project company and month: the rent in the partners’ bills and in our own, the difference, and the amounts payable and paid.',
     '每个项目公司每个账期的双方租金、差额、应付和已付。',
   ),
   empty: t(
-    'There are no such bills yet. A month appears with the first bill of either side.',
+    'There are no such bills yet. A month appears once it has a partner’s bill or one of our own.',
     '还没有符合条件的账单。导入任何一方的账单后，这里会显示汇总。',
   ),
   stations: t('Stations', '电站数'),

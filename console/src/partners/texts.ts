@@ -5,10 +5,10 @@ import type { Say } from '../texts/say.ts';
 export const partners = (t: Say) => ({
   title: t('Partners', '合作方'),
   about: t(
-    'The companies that push bills, and what was agreed with them.',
+    'The companies that send us bills, and the terms agreed with them.',
     '报送账单的公司，以及与其约定的条款。',
   ),
-  empty: t('No partner fits these filters.', '没有符合条件的合作方。'),
+  empty: t('No partner matches these filters.', '没有符合条件的合作方。'),
   search: t('Name, code or id', '名称、代码或编号'),
   onlyPaused: t('Only paused', '仅看已暂停'),
   name: t('Partner', '合作方'),
@@ -24,7 +24,7 @@ export const partners = (t: Say) => ({
   neverPushed: t('Never', '从未报送'),
   create: t('Create partner', '新建合作方'),
   createAbout: t(
-    'Only the name is needed, as your file of stations has it. By default we pay the rent of its bills, to the households’ accounts.',
+    'Only the name is required. Spell it as in your file of stations. By default, we pay the rent in the partner’s bills into the households’ bank accounts.',
     '只需填写名称，写法与电站台账一致。默认由我方按账单租金付款，付至户主的收款账户。',
   ),
   moreTerms: t('Code and other terms', '代码和其他条款'),
@@ -42,14 +42,14 @@ export const partners = (t: Say) => ({
       '文件中没有“合作方”一列，上传时也未选择合作方。这样导入的电站还收不到账单；如需收账单，请选择合作方后重新上传。',
     ),
     create: t('Create these partners', '新建这些合作方'),
-    basis: t('Does its file say how much to pay this time?', '它的账单写不写本次付多少（拟付租金）？'),
+    basis: t('Do the partner’s bills propose an amount to pay?', '它的账单写不写本次付多少（拟付租金）？'),
     bases: {
       RENT: t('No: pay the rent', '不写，按租金付'),
-      PROPOSAL: t('Yes: pay what it proposes', '写，按拟付租金付'),
+      PROPOSAL: t('Yes: pay the proposed amount', '写，按拟付租金付'),
     },
     cycle: t('How often is the rent paid?', '多久付一次？'),
     rowsFirst: t(
-      'A station with a cycle in the file keeps it. The one chosen here is for all others.',
+      'If the file states a payment cycle for a station, that cycle is used. The cycle chosen here applies to all other stations.',
       '文件中写明付款周期的电站，以文件为准；这里的周期用于其他电站。',
     ),
     monthly: t('Each month', '每月'),
@@ -94,7 +94,7 @@ export const partners = (t: Say) => ({
       '该合作方的账单不再由我方付款，应付金额变为 0。已经付出的款项不变。系统会在后台重新计算全部电站。',
     ),
     NONE: t(
-      'Bills that are pushed from now on wait before they are compared, until it is decided who pays. The payable amounts of existing bills stay as they are.',
+      'New bills are not compared with ours until it is decided who pays. The payable amounts of existing bills do not change.',
       '新报送的账单会停在比对之前，直到确定由谁付款。已有账单的应付金额不变。',
     ),
   },
@@ -118,11 +118,11 @@ export const partners = (t: Say) => ({
   changeVerdicts: t('Change verification', '更改核对方式'),
   verdictsByHand: t('A clerk verifies each bill after each push', '每次报送后都由财务核对'),
   verdictsEffect: t(
-    'This applies from the next push or change of our own bill. Existing verdicts stay. A person still audits every payment order.',
+    'This applies the next time that the partner pushes a bill or our own bill changes. Existing verification results do not change. Every payment order still needs a person’s approval.',
     '从下一次报送或我方账单变更起生效，已有的核对结果不变。付款单仍须人工审核。',
   ),
   keepsVerdicts: t(
-    'A bill that is pushed again unchanged keeps its verdict',
+    'A bill that is pushed again unchanged keeps its verification result',
     '重新报送但内容未变的账单保留核对结果',
   ),
   autoVerify: t(
@@ -136,26 +136,26 @@ export const partners = (t: Say) => ({
     ),
     PROPOSAL: t(
       (amount) =>
-        `Bills with exactly our rent, deduction and frozen amount are verified automatically, up to a proposal of ${amount}`,
+        `Bills with exactly our rent, deduction and frozen amount are verified automatically, up to a proposed amount of ${amount}`,
       (amount: string) => `租金、抵扣和冻结金额与我方完全一致、拟付租金不超过 ${amount} 的账单自动核对`,
     ),
   },
   autoVerifyLimit: {
-    RENT: t('Highest rent that is verified automatically (¥)', '自动核对的租金上限 (¥)'),
-    PROPOSAL: t('Highest proposal that is verified automatically (¥)', '自动核对的拟付租金上限 (¥)'),
+    RENT: t('Maximum rent for automatic verification (¥)', '自动核对的租金上限 (¥)'),
+    PROPOSAL: t('Maximum proposed amount for automatic verification (¥)', '自动核对的拟付租金上限 (¥)'),
   },
   autoVerifyAbout: t(
-    'For each bill. A bill that was rejected or paid before is never verified automatically.',
+    'The limit applies to each bill. A bill that was rejected or paid before is never verified automatically.',
     '按每张账单计。曾不合格或曾付款的账单不会自动核对。',
   ),
   autoVerifyWrong: t('Enter an amount such as 500', '请输入金额，例如 500'),
   caps: t('Concurrency', '并发数'),
   capsAbout: t(
-    'How much work for this partner runs at the same time, by stage.',
+    'How many of this partner’s jobs can run at the same time in each processing stage.',
     '同时处理该合作方多少项工作，按处理阶段设置。',
   ),
   capsEffect: t(
-    'With a higher number large pushes are done sooner, but they use more of the capacity for all partners. If you lower a number, the work that is running is finished first. An empty field means the default.',
+    'With a higher number large pushes are done sooner, but they use more of the processing capacity shared by all partners. If you lower a number, the work that is running is finished first. An empty field means the default.',
     '数值越大，大批报送完成得越快，但占用的处理能力也越多。减少时，正在进行的工作会先完成。留空则使用默认值。',
   ),
   capsDefault: t('Default', '默认'),
@@ -169,7 +169,7 @@ export const partners = (t: Say) => ({
     '该合作方已有两个有效密钥。请先吊销其中一个。',
   ),
   noKeys: t(
-    'This partner has no key yet. Files of bills need none; a system that pushes them does.',
+    'This partner has no key yet. A key is needed only if the partner’s system sends bills through the API, not for importing files.',
     '该合作方还没有密钥。用文件导入账单不需要密钥，只有合作方的系统直接报送时才需要。',
   ),
   key: t('Key', '密钥'),
@@ -234,23 +234,23 @@ export const partners = (t: Say) => ({
   ),
   copy: t('Copy', '复制'),
   copied: t('Copied', '已复制'),
-  close: t('I have kept it safe, close', '已安全保存，关闭'),
+  close: t('I have saved the key', '已安全保存，关闭'),
 });
 
 export const paymentTerms = (t: Say) => ({
-  basis: t('Basis of payment', '付款依据'),
+  basis: t('Payment basis', '付款依据'),
   allowance: t('Rounding allowance', '允许尾差'),
   changeAllowance: t('Change allowance', '更改允许尾差'),
   allowanceAbout: t(
-    'An owner may be paid this much more or less than earned, in all. Such a difference blocks no bill, and needs no decision.',
+    'If an owner’s total overpayment or underpayment is within this amount, bills are paid as usual and no clerk has to act on the difference.',
     '每位户主累计多付或少付不超过该金额时，账单照常支付，也不列入待办。',
   ),
   allowanceEffect: t(
-    'All stations of this partner are checked again. Bills can become payable, or be held.',
+    'All stations of this partner are checked again. Bills can become payable, or be held for approval.',
     '该合作方的所有电站都会重新检查，账单可能变为待付款或待批准。',
   ),
   comparing: {
-    term: t('Comparison of proposals', '拟付账单的比对范围'),
+    term: t('Amounts compared in proposals', '拟付账单的比对范围'),
     termOn: t('Rent, deduction and frozen amount', '租金、抵扣和冻结金额'),
     termOff: t('Only the rent', '仅租金'),
     switchTerm: {
@@ -259,11 +259,11 @@ export const paymentTerms = (t: Say) => ({
     },
     termEffects: {
       on: t(
-        'Our own bills then need their deductions and frozen amounts. This applies to each bill from its next push.',
+        'Our own bills must then also state their deductions and frozen amounts. The change applies to each bill the next time that the partner pushes it.',
         '此后我方账单也须填写抵扣和冻结金额。每张账单从下次报送起适用。',
       ),
       off: t(
-        'A bill then matches whatever the partner deducts or freezes. This applies to each bill from its next push.',
+        'A bill then matches ours if the rent is the same, regardless of its deduction or frozen amount. The change applies to each bill the next time that the partner pushes it.',
         '此后无论合作方抵扣或冻结多少，只要租金相同即为一致。每张账单从下次报送起适用。',
       ),
     },
@@ -272,11 +272,11 @@ export const paymentTerms = (t: Say) => ({
     t(`Enter an amount from 0 to ${max}, such as 1.00`, `请输入 0 至 ${max} 的金额，例如 1.00`),
   basisExamples: {
     RENT: t(
-      'We pay the rent less deduction and frozen amount. A rent of 100 with a deduction of 10 pays 90.',
+      'We pay the rent less the deduction and the frozen amount. For example, if the rent is ¥100 and the deduction is ¥10, we pay ¥90.',
       '支付租金减去抵扣和冻结金额。例如租金 100 元、抵扣 10 元，支付 90 元。',
     ),
     PROPOSAL: t(
-      'We pay the amount that the partner proposes. Three rents of 100 with the proposals 0, 0 and 300 pay 300 in the third month.',
+      'We pay the amount that the partner proposes. For example, if the rent is ¥100 a month and the partner proposes ¥0, ¥0 and ¥300, we pay ¥300 in the third month.',
       '支付合作方填写的拟付租金。例如三个月的租金各 100 元，拟付 0、0、300 元，只在第三个月支付 300 元。',
     ),
   },
@@ -284,28 +284,31 @@ export const paymentTerms = (t: Say) => ({
   changeBasis: t('Change basis', '更改付款依据'),
   changesBasis: (from: string, to: string) => t(`From “${from}” to “${to}”`, `从“${from}”改为“${to}”`),
   basisEffect: t(
-    'Earlier bills keep their basis. The others are compared and calculated again in the background, and some must be verified again.',
+    'Bills before the chosen month keep their payment basis. Bills from that month on are compared and calculated again in the background, and some must be verified again.',
     '更早的账单保留原来的付款依据。此后的账单会在后台重新比对和计算，有些需要再次核对。',
   ),
   fromMonth: t('First month', '起始账期'),
   allMonths: t('All months', '全部账期'),
   anyMonth: t(
-    'The partner has no payment or order yet, so the basis can apply from any month.',
+    'The partner has no payment or order yet, so the payment basis can apply from any month.',
     '该合作方还没有付款或付款单，可以从任何账期起适用。',
   ),
   earliest: (month: string) =>
     t(
-      `${month} at the earliest, because the month before has a payment or an order.`,
+      `The new payment basis can start in ${month} at the earliest, because the previous month already has a payment or a payment order.`,
       `最早可从${month}起适用，因为上一个账期已有付款或付款单。`,
     ),
-  nothingWithheld: t('This change leaves no withheld rent.', '此次更改不会留下累计未付租金。'),
+  nothingWithheld: t(
+    'This change leaves no unpaid rent without a bill to pay it.',
+    '此次更改不会留下累计未付租金。',
+  ),
   withheld: (stations: string, amount: string) =>
     t(
-      `Withheld rent of ${amount} at ${counted(stations, 'station')} would be left without a bill`,
+      `Unpaid rent of ${amount} at ${counted(stations, 'station')} would be left without a bill to pay it`,
       `${stations} 个电站的累计未付租金 ${amount} 将没有账单可以支付`,
     ),
   withheldAbout: t(
-    'With the basis “Rent”, no later bill pays it. First ask the partner to propose it in a bill before the first month.',
+    'With the payment basis “Rent”, each bill pays only its own month, so later bills will not pay this rent. First ask the partner to include it in the proposed amount of a bill for a month before the change.',
     '按租金付款后，以后的账单不会补付这些租金。请先让合作方将其列入起始账期之前的拟付租金。',
   ),
   onlyLargest: (count: string) =>
@@ -332,22 +335,22 @@ export const paymentTerms = (t: Say) => ({
       '例如 7 至 9 月的租金从 9 月起支付。',
     ),
     QUARTER_AHEAD: t(
-      'The rent for July to September is due in July. Both sides’ bills may come that early.',
+      'The rent for July to September is due in July. The partner’s bills and our own can be sent in advance.',
       '例如 7 至 9 月的租金从 7 月起支付，双方的账单可以提前送来。',
     ),
     HALF_YEAR: t(
-      'The rent for January to June is due in June, and that for July to December in December.',
+      'The rent for January to June is due in June, and the rent for July to December in December.',
       '1 至 6 月的租金从 6 月起支付，7 至 12 月的从 12 月起支付。',
     ),
     LAST_YEAR: t('The rent of a year is due in the next January.', '全年的租金从次年 1 月起支付。'),
     LAST_BILL: t(
-      'If our own bills of a station reach to August, its rent up to August is due.',
+      'For example, if our latest bill for a station is for August, the station’s rent up to August is due.',
       '例如某电站的我方账单到 8 月为止，就支付到 8 月的租金。',
     ),
   },
   changeCycle: t('Change cycle', '更改付款周期'),
   cycleEffect: t(
-    'This applies to all unpaid bills; which of them are due is calculated again in the background. A station with a cycle of its own keeps it.',
+    'The new cycle applies to all unpaid bills, and their due dates are recalculated in the background. Stations that have their own payment cycle are not affected.',
     '适用于所有未付的账单，系统会在后台重新计算哪些已到付款期。单独设有付款周期的电站不受影响。',
   ),
 });

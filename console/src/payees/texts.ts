@@ -14,42 +14,42 @@ export const bankAccounts = (t: Say, language: Language) => ({
   warnings: wordsIn(language, ACCOUNT_WARNING_WORDS),
   warningsAbout: {
     CHANGED: t(
-      'The station or company has had another account. Ask the owner, by a contact that you already have; after a sale, see the contract.',
+      'This station or company previously had a different account. Confirm the change with the owner, using contact details that you already have. After a sale, check the contract.',
       '该电站或项目公司原有其他账户。请通过已知的联系方式向本人确认；过户的请检查合同。',
     ),
     SHARED: t(
-      'Another station or company has this number too. That can be normal, and is also the usual fraud.',
+      'Another station or company uses the same account number. This can be legitimate, but it is also a common sign of fraud.',
       '其他电站或项目公司也使用此账号。这可能正常，也是常见的冒领手法。',
     ),
     OTHER_HOLDER: t(
-      'The holder is not the owner or the company, or the household has no name. Check the papers.',
+      'The account holder is not the owner or the project company, or no owner’s name is recorded. Check the authorisation or inheritance documents.',
       '户名不是该户主或项目公司，或尚未登记户主。请检查授权或继承材料。',
     ),
     DOUBTFUL_NUMBER: t(
-      'The number looks like a mobile number, fails the check for cards, or ends in many zeros. Some real accounts do too, so compare it with the card.',
+      'The number looks like a mobile number, fails the card number checksum, or ends in many zeros. Some real accounts do too, so compare it with the card.',
       '账号像手机号、未通过校验，或以多个 0 结尾。少数真实账号也会如此，请对照银行卡检查。',
     ),
     LATER_OWNER: t(
-      'The account gets a former owner’s rent, but its holder is a later owner. Check that this is meant, as for an heir.',
+      'This account receives a former owner’s rent, but its holder is a later owner. Check that this is intended, for example because the holder is the heir.',
       '该账户收取的是原户主的租金，户名却是后任户主。请核实是否确应如此（例如继承）。',
     ),
     DOUBTFUL_NAME: t(
-      'The name has a space, an unusual dot, or a character that other computers do not show. The bank compares it exactly, so ask how it is spelled there.',
+      'The account holder’s name contains a space, an unusual dot, or a character that other computers cannot display. The bank requires an exact match, so check the spelling in the bank’s records.',
       '户名中有空格、不常见的间隔号，或其他电脑无法显示的字符。银行逐字比对户名，请核实银行登记的写法。',
     ),
     OTHER_BANK: t(
-      'The bank code belongs to another bank than the branch’s name. Correct one of the two, or leave the code out.',
+      'The bank code and the branch name belong to different banks. Correct one of them, or leave the bank code empty.',
       '联行号所属的银行与开户行不一致。请更正其中一项，或不填联行号。',
     ),
     APPROVER_ACCOUNT: t(
-      'The person who entered it could have signed in as the approver.',
+      'The person who entered this account could have signed in as the approver.',
       '录入人有可能以批准人的身份登录。',
     ),
   },
   title: t('Bank accounts', '银行账户'),
   about: t(
-    'The households’ payees and the project companies’ paying accounts. Each change is a new version, which another person approves.',
-    '户主的收款账户和项目公司的付款账户。每次变更都是一条新记录，经另一人批准后生效。',
+    'The households’ bank accounts (payees) and the project companies’ paying accounts. Each change is a new version, which takes effect after a second person approves it.',
+    '户主的收款账户和项目公司的付款账户。每次变更都是一条新记录，经另一人复核批准后生效。',
   ),
   empty: t(
     'There are no accounts yet. Import payees, or enter one on a station’s page.',
@@ -66,7 +66,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
     sameNumberAs: t('Same number', '相同账号'),
   },
   subject: t('Station or company', '电站或项目公司'),
-  holder: t('Holder', '户名'),
+  holder: t('Account holder', '户名'),
   accountNo: t('Account number', '账号'),
   bankName: t('Bank', '开户行'),
   bankCode: t('Bank code', '联行号'),
@@ -74,7 +74,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
   city: t('Bank’s city', '开户城市'),
   customerNo: t('Customer number', '客户号'),
   status: t('Status', '状态'),
-  history: t('Entered and decided', '录入与审批'),
+  history: t('Entry and approval', '经办与复核'),
   since: (month: string) => t(`from ${month}`, `自${month}起`),
   until: (month: string) => t(`until ${month}`, `至${month}`),
   before: (account: string) => t(`Before: ${account}`, `原账户：${account}`),
@@ -84,15 +84,15 @@ export const bankAccounts = (t: Say, language: Language) => ({
   heldBy: (name: string) => t(`Held by ${name}`, `由 ${name} 止付`),
   ownerUnclear: t('owner unclear', '户主不明'),
   ownerUnclearAbout: t(
-    'The month of this version has passed to another owner since it was entered, and its holder is not this owner, so it does not count. Enter the account again for the right owner.',
+    'This bank account is no longer used: its first month now belongs to a later owner, and its holder is not the owner for whom it was entered. Enter the account again for the correct owner.',
     '该记录的起始账期在录入后已归属另一位户主，户名也不是本户主，因此不再生效。请为正确的户主重新录入。',
   ),
   sameNumber: t('Show who has this number', '查看相同账号'),
   needsOther: t('Another clerk must decide', '须由其他财务人员处理'),
   reveal: {
-    label: t('Show the whole number', '显示完整账号'),
+    label: t('Show the full number', '显示完整账号'),
     about: t(
-      'The audit records that you have seen the whole number.',
+      'The audit log records that you viewed the full account number.',
       '查看完整账号会与您的用户名一起记入操作记录。',
     ),
     hide: t('Hide', '隐藏'),
@@ -119,15 +119,15 @@ export const bankAccounts = (t: Say, language: Language) => ({
     label: t('Hold', '止付'),
     title: t('Hold this account?', '止付此账户？'),
     about: t(
-      'No payment uses it, until a new version is approved or another person frees it.',
+      'The account is not used for payments until a new account is approved or another person lifts the hold.',
       '止付后不再用此账户付款，直到批准了新账户，或由另一人解除止付。',
     ),
   },
   free: {
-    label: t('Free', '解除止付'),
-    title: t('Free this account?', '解除此账户的止付？'),
+    label: t('Lift the hold', '解除止付'),
+    title: t('Lift the hold on this account?', '解除此账户的止付？'),
     about: t(
-      'Make sure first that the account works. Payments can then use it again, also at the other roofs where the same person has held it.',
+      'First make sure that the account works. It can then be used for payments again. Holds that the same person placed on this card at other stations are also lifted.',
       '请先确认账户可以正常使用。解除后即可再次付款；同一人在其他电站对此卡的止付也一并解除。',
     ),
   },
@@ -139,7 +139,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
     },
     title: (label: string, name: string) => t(`${label}: ${name}`, `${label}：${name}`),
     about: t(
-      'Another person must approve it. While it waits, no payment uses the earlier account either.',
+      'Another person must approve the new account. While it is awaiting approval, the previous account is not used for payments either.',
       '提交后须由另一人批准。等待批准期间，原账户也不会用于付款。',
     ),
     confirm: t('Submit', '提交'),
@@ -148,10 +148,10 @@ export const bankAccounts = (t: Say, language: Language) => ({
     bankCodeHint: t('Optional: the 12 digits of the branch.', '可不填。开户支行的 12 位联行号。'),
     month: t('From month', '起始账期'),
     monthHint: t(
-      'The month says whose account this is. It takes all unpaid months of that owner. After a sale, record the new owner first.',
+      'The month identifies the owner to whom this account belongs. All of that owner’s unpaid rent is paid into this account. After a sale, record the new owner first.',
       '用于确定账户属于哪位户主。该户主所有未付的账期都将付至此账户。如已过户，请先登记过户。',
     ),
-    monthOutside: t('Choose a month of this owner.', '请选择该户主期间内的账期。'),
+    monthOutside: t('Choose a month in which this person was the owner.', '请选择该户主期间内的账期。'),
     done: t('Submitted. Another person must approve it.', '已提交，等待另一人批准。'),
     unchanged: t('This is the present account, so nothing has changed.', '与现有账户相同，未作更改。'),
   },
@@ -160,15 +160,15 @@ export const bankAccounts = (t: Say, language: Language) => ({
     unnamed: t('Owner without a name', '未登记姓名的户主'),
     none: t('There is no payee yet.', '还没有收款账户。'),
     waits: t(
-      'An account waits for approval. Until it is approved or rejected, no account of this owner is paid.',
+      'An account is awaiting approval. Until it is approved or rejected, nothing is paid into any of this owner’s accounts.',
       '有账户等待批准。批准或驳回之前，不向该户主的账户付款。',
     ),
     suspended: t(
-      'The account is held. Change it, or let another person free it.',
+      'The account is on hold. Change the account, or ask another person to lift the hold.',
       '账户已止付。请变更账户，或由另一人解除止付。',
     ),
     ofNobody: t(
-      'These versions do not count, because their change of owner was undone',
+      'These accounts are no longer used, because the change of owner was undone',
       '过户已撤销，以下记录不再生效',
     ),
   },
@@ -176,19 +176,19 @@ export const bankAccounts = (t: Say, language: Language) => ({
     title: (count: string) => t(`Approve these accounts (${count})?`, `批准这 ${count} 个账户？`),
     onlyNewest: (count: string) =>
       t(`Only the newest ${count} are listed.`, `这里只列出最新的 ${count} 个。`),
-    wholeImport: t('Approve a whole file on the page of its import', '在导入页面可一次批准整个文件'),
+    wholeImport: t('To approve all accounts in a file, open its import page', '在导入页面可一次批准整个文件'),
     done: (count: string, rest: string) =>
       t(`Approved: ${count}. Not approved: ${rest}.`, `已批准 ${count} 个，${rest} 个未批准。`),
   },
   ofImport: {
     title: t('Approve the accounts', '批准账户'),
     waiting: (count: string) =>
-      t(`Accounts of this import that wait for approval: ${count}`, `此导入有 ${count} 个账户等待批准。`),
-    noneWaits: t('No account of this import waits for approval.', '此导入没有等待批准的账户。'),
+      t(`Accounts in this import awaiting approval: ${count}`, `此导入有 ${count} 个账户等待批准。`),
+    noneWaits: t('No account in this import is awaiting approval.', '此导入没有等待批准的账户。'),
     showAll: t('Show all', '查看全部'),
     approve: t('Approve in bulk', '批量批准'),
     approveAbout: t(
-      'Accounts without a warning are approved. Any other is approved only if you tick all its warnings, and otherwise keeps waiting.',
+      'Accounts without warnings are approved. An account with warnings is approved only if you tick all of its warnings; otherwise it continues to await approval.',
       '无提醒的账户将被批准。有提醒的账户，仅在您勾选了它的全部提醒后才会批准，其余继续等待。',
     ),
     accept: (warning: string, count: string) =>
@@ -202,7 +202,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
     withdraw: t('Withdraw all', '全部撤销'),
     rejectAbout: (count: string) =>
       t(
-        `The waiting accounts (${count}) will not count. Earlier accounts are used again.`,
+        `The accounts awaiting approval (${count}) will not take effect. Any previous accounts are used again.`,
         `${count} 个等待批准的账户将不再生效。如有原账户，原账户将继续使用。`,
       ),
     running: (done: string, all: string) => t(`In progress: ${done} of ${all}`, `正在处理：${done} / ${all}`),
@@ -218,7 +218,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
     },
     leftOut: (count: string) =>
       t(
-        `Left out for a warning that was not accepted, or an unclear owner: ${count}`,
+        `Skipped because a warning was not confirmed or the owner is unclear: ${count}`,
         `${count} 个未处理：有未确认的提醒，或户主不明。`,
       ),
     interrupted: t(

@@ -11,10 +11,10 @@ const bills = (count: string) => counted(count, 'bill');
 export const orders = (t: Say, language: Language) => ({
   title: t('Payment orders', '付款单'),
   about: t(
-    'Bills that are paid together, newest first. Their numbers may have gaps.',
+    'A payment order is a group of bills that are paid together. The newest orders are first. Order numbers may have gaps.',
     '一起付款的账单，最新的在前。单号可能不连续。',
   ),
-  empty: t('No payment order fits these filters.', '没有符合条件的付款单。'),
+  empty: t('No payment order matches these filters.', '没有符合条件的付款单。'),
   order: t('Payment order', '付款单'),
   creator: t('Responsible', '负责人'),
   created: t('Created', '创建时间'),
@@ -27,9 +27,9 @@ export const orders = (t: Say, language: Language) => ({
   partlyPaid: t('Partially paid', '部分付款'),
   failed: t('Payment failed', '付款失败'),
   reversed: t('Reversed', '已冲销'),
-  returned: t('The payment came back', '已退票'),
+  returned: t('Returned by the bank', '已退票'),
   step: t('Step', '环节'),
-  leftOrder: t('Left the order', '已移出付款单'),
+  leftOrder: t('Removed from the order', '已移出付款单'),
   notAllPaid: t('Not all paid', '未全部付清'),
   paidShares: {
     NOTHING: t('Nothing paid', '未付'),
@@ -50,7 +50,7 @@ export const payments = (t: Say, language: Language) => ({
     next: t('Next: select bills', '下一步：选择账单'),
     months: t('Months', '账期'),
     notPayable: t(
-      'The bills of this filter cannot be paid now. Filter by those that can be paid.',
+      'The bills that match this filter cannot be paid now. Change the filter to show payable bills.',
       '筛选出的账单现在不能付款。请筛选可以付款的账单。',
     ),
     allCompanies: t('All project companies', '全部项目公司'),
@@ -67,7 +67,7 @@ export const payments = (t: Say, language: Language) => ({
   due: {
     title: t('Pay everything that is due', '支付全部应付款'),
     about: t(
-      'The bills of all months that can be paid now. Each partner gets one order, which another clerk audits.',
+      'All bills that can be paid now, from any month. One payment order is created for each partner, and another clerk must approve it.',
       '所有账期中现在可以付款的账单。每个合作方生成一张付款单，由另一位财务审核后才送银行。',
     ),
     total: t(
@@ -76,7 +76,7 @@ export const payments = (t: Say, language: Language) => ({
     ),
     submit: t('Submit all', '全部提交'),
     addingUp: (partners: number) =>
-      t(`Adding up. Partners left: ${partners}`, `正在汇总，还有 ${partners} 个合作方…`),
+      t(`Calculating totals. Partners left: ${partners}`, `正在汇总，还有 ${partners} 个合作方…`),
     submitting: (partners: number) =>
       t(
         `Submitting. Keep this page open. Partners left: ${partners}`,
@@ -86,12 +86,12 @@ export const payments = (t: Say, language: Language) => ({
     leftOut: t('Left out', '本次不付'),
     choose: t('Pay only some', '只付其中一部分'),
     making: t(
-      (count) => `Making the payment order: ${bills(count)} so far…`,
+      (count) => `Creating the payment order: ${bills(count)} so far…`,
       (bills: string) => `正在生成付款单，已加入 ${bills} 张账单…`,
     ),
     differs: t(
       (count, amount) =>
-        `The preview had ${bills(count)}, ${amount}. Bills changed while the order was made; the unpaid ones are below.`,
+        `The preview had ${bills(count)}, ${amount}. Bills changed while the order was being created; the bills left out are listed below.`,
       (bills: string, amount: string) =>
         `预览时为 ${bills} 张、${amount}。生成付款单时账单有变化，未付的账单列在下面。`,
     ),
@@ -102,12 +102,12 @@ export const payments = (t: Say, language: Language) => ({
       '未提交：账单还没有准备好。请稍后再提交。',
     ),
     noAnswer: t(
-      'The server did not answer. If the bills are still listed, submit again. Nothing is paid twice.',
+      'The server did not respond. If the bills are still listed, submit again. Nothing is paid twice.',
       '服务器没有响应。如果账单仍列在这里，请再次提交，不会重复付款。',
     ),
     nothing: t('There are no bills that you can submit now.', '现在没有您可以提交的账单。'),
     next: t(
-      'Nothing is left to submit. Next, another clerk audits the orders.',
+      'Nothing is left to submit. Next, another clerk approves the orders.',
       '没有其他可以提交的账单。下一步：由另一位财务审核付款单。',
     ),
   },
@@ -122,7 +122,7 @@ export const payments = (t: Say, language: Language) => ({
     payable: (count: string) => t(`To pay: ${count}`, `待付款 ${count}`),
     notPayable: (count: string) => t(`Not payable: ${count}`, `不能付款 ${count}`),
     nothingDue: (count: string) => t(`Nothing due: ${count}`, `暂无应付 ${count}`),
-    proposal: t('Proposal', '拟付租金'),
+    proposal: t('Proposed amount', '拟付租金'),
     selected: (count: string) => t(`Selected: ${count}`, `已选 ${count}`),
     all: (count: string, amount: string) =>
       t(`Select all ${bills(count)} (${amount})`, `选择全部 ${count} 张（${amount}）`),
@@ -144,13 +144,16 @@ export const payments = (t: Say, language: Language) => ({
     one: (household: string, month: string) =>
       t(`Select ${household} ${month}`, `选择 ${household} ${month}`),
     emptyPayable: t('There are no payable bills.', '没有可以付款的账单。'),
-    noPayable: t('No bill can be paid. “Not payable” says why.', '没有可以付款的账单。原因见“不能付款”。'),
+    noPayable: t(
+      'No bill can be paid. See the reasons under “Not payable”.',
+      '没有可以付款的账单。原因见“不能付款”。',
+    ),
     allDone: t(
       'These bills are paid, have nothing to pay, or are not due yet.',
       '这些账单已付清、无应付金额或未到付款期。',
     ),
     emptyNothingDue: t(
-      'No bill is paid, has nothing to pay, or waits for its due date.',
+      'There are no bills that are fully paid, have nothing to pay, or are not due yet.',
       '没有已付清、无应付金额或未到付款期的账单。',
     ),
     noBills: t('There are no bills for these months yet.', '这些账期还没有账单。'),
@@ -167,7 +170,7 @@ export const payments = (t: Say, language: Language) => ({
       ),
     preparing: (count: string) =>
       t(
-        `${bills(count)} more to prepare. They will appear here.`,
+        `Still preparing ${bills(count)}. The list updates automatically.`,
         `还有 ${count} 张账单正在准备，稍后会自动出现在这里。`,
       ),
     renewing: t('Updating the totals…', '正在更新合计…'),
@@ -187,9 +190,9 @@ export const payments = (t: Say, language: Language) => ({
   },
   submit: {
     label: t('Submit for payment', '提交付款'),
-    runningAbout: t('You can leave this page. The work continues.', '可以离开此页面，提交会继续进行。'),
-    cancel: t('Cancel the submit', '撤销提交'),
-    cancelTitle: t('Cancel this submit?', '撤销这次提交？'),
+    runningAbout: t('You can leave this page. The submission continues.', '可以离开此页面，提交会继续进行。'),
+    cancel: t('Cancel submission', '撤销提交'),
+    cancelTitle: t('Cancel this submission?', '撤销这次提交？'),
     cancelAbout: t(
       'No payment order is created, and the bills can be selected again.',
       '不会生成付款单，所选账单以后可以重新选择。',
@@ -209,14 +212,14 @@ export const payments = (t: Say, language: Language) => ({
       '请移除不能付款的账单，然后重新提交。',
     ),
     again: t('Submit again', '重新提交'),
-    releasing: (count: string) => t(`Taking back ${bills(count)}`, `正在移出 ${count} 张账单`),
+    releasing: (count: string) => t(`Removing ${bills(count)} from the order`, `正在移出 ${count} 张账单`),
     released: (count: string) => t(`${bills(count)} can be selected again`, `${count} 张账单都可以重新选择`),
     nothingLocked: t('No bill is left in an order', '没有账单留在付款单中'),
     cancelled: t('Cancelled. Nothing was paid', '已撤销，没有付款'),
     done: (order: string) => t(`Payment order ${order} is ready`, `付款单 ${order} 已生成`),
     doneAbout: (count: string) =>
       t(
-        `It holds ${bills(count)}, to be audited and paid. Until then, the partner cannot push them again.`,
+        `The order contains ${bills(count)}, awaiting approval and payment. The partner cannot push these bills again until the payment is finished.`,
         `付款单包含 ${count} 张账单，等待审核和付款。付款结束之前，合作方不能重新报送这些账单。`,
       ),
     open: t('Open the payment order', '打开付款单'),
@@ -231,31 +234,31 @@ export const payments = (t: Say, language: Language) => ({
     amount: t('Amount', '金额'),
     paid: t('Paid', '已付'),
     withoutResult: t('Bills without a result', '尚无结果的账单'),
-    toAudit: t('The payment order waits for its audit.', '付款单等待审核。'),
+    toAudit: t('The payment order is awaiting approval.', '付款单等待审核。'),
     toAuditByOther: t(
-      'You submitted it, so another clerk must audit it.',
+      'You submitted this order, so another clerk must approve it.',
       '付款单由您提交，请由其他财务人员审核。',
     ),
     toList: t(
-      'The audit was passed. Next, make the payment files and give them to the treasury.',
+      'The order is approved. Next, generate the payment files and give them to the cashier.',
       '审核通过。下一步：生成付款文件，由出纳付款。',
     ),
     toPay: t(
-      'The audit was passed. Record the payment results when the bank has paid.',
+      'The order is approved. Record the payment results when the bank has paid.',
       '审核通过。银行付款后，请录入付款结果。',
     ),
     rejected: t(
-      'The audit was not passed. Revise the payment order or void it.',
+      'The payment order was rejected. Revise it or void it.',
       '审核未通过。请修改付款单，或将其作废。',
     ),
     rejectedBy: (person: string, reason: string | null) =>
       t(
-        reason === null ? `Audited by ${person}` : `Audited by ${person}. Reason: ${reason}`,
+        reason === null ? `Reviewed by ${person}` : `Reviewed by ${person}. Reason: ${reason}`,
         reason === null ? `审核人：${person}` : `审核人：${person}。原因：${reason}`,
       ),
     allDone: t('The payment order is paid in full.', '付款单已全部付清。'),
     partly: t(
-      'Some bills are not paid in full. You can pay the rest with a new payment order.',
+      'Some bills are not paid in full. You can pay the outstanding amount with a new payment order.',
       '部分账单没有付清。其余金额可以在新的付款单中支付。',
     ),
     voided: t(
@@ -263,7 +266,7 @@ export const payments = (t: Say, language: Language) => ({
       '付款单已作废，其中的账单可以重新付款。',
     ),
     voiding: (count: string) =>
-      t(`The payment order is void. Taking out ${bills(count)}.`, `付款单已作废，正在移出 ${count} 张账单。`),
+      t(`The payment order is void. Removing ${bills(count)}.`, `付款单已作废，正在移出 ${count} 张账单。`),
     underWay: t('The payment order is being revised or submitted.', '付款单正在修改或提交。'),
     toSession: t('Show', '查看'),
     revise: t('Revise', '修改'),
@@ -274,13 +277,13 @@ export const payments = (t: Say, language: Language) => ({
     ),
     reviseNotYours: (creator: string) =>
       t(
-        `Only ${creator} can revise this payment order. Hand it over first if somebody else should.`,
+        `Only ${creator} can revise this payment order. To let somebody else revise it, hand the order over first.`,
         `只有${creator}可以修改。如需由他人修改，请先移交。`,
       ),
     handOver: t('Hand over', '移交'),
     handOverTitle: t('Hand over the payment order', '移交付款单'),
     handOverAbout: t(
-      'The new person can revise the payment order. A revision that is under way ends.',
+      'The new person responsible can revise the payment order. Any revision in progress is discarded.',
       '移交后由新的负责人修改付款单，正在进行的修改会失效。',
     ),
     newOwner: t('New person responsible', '新负责人'),
@@ -288,7 +291,7 @@ export const payments = (t: Say, language: Language) => ({
     voidTitle: t('Void the payment order?', '作废付款单？'),
     voidAbout: (count: string, amount: string) =>
       t(
-        `${bills(count)} (${amount}) are not paid. They can be selected again. This cannot be undone.`,
+        `${bills(count)} (${amount}) will not be paid. They can be selected again. This cannot be undone.`,
         `${count} 张账单（${amount}）不会付款，以后可以重新选择。作废后不能恢复。`,
       ),
     select: (household: string, month: string) =>
@@ -304,7 +307,7 @@ export const payments = (t: Say, language: Language) => ({
     paidAmount: (household: string) => t(`Amount paid to ${household}`, `${household}的实付金额`),
   },
   reason: (code: ReasonAgainstPayment) => REASON_AGAINST_WORDS[code][language],
-  heldBy: t('In order', '所在付款单'),
+  heldBy: t('Payment order', '所在付款单'),
   holder: (by: string, since: string) => t(`${by}, since ${since}`, `${by}，${since}起`),
 });
 
@@ -320,7 +323,7 @@ export const approvals = (t: Say) => ({
     '没有因已向其他合作方付款而暂不能付的账单。',
   ),
   given: t('Approvals', '已有批准'),
-  noneGiven: t('No approval fits these filters.', '没有符合条件的批准。'),
+  noneGiven: t('No approval matches these filters.', '没有符合条件的批准。'),
   station: t('Station', '电站'),
   month: t('Month', '账期'),
   amount: t('Bill', '账单金额'),
@@ -352,13 +355,13 @@ export const approvals = (t: Say) => ({
 export const earlierPayments = (t: Say) => ({
   title: t('Earlier payments', '历史付款'),
   about: t(
-    'Payments that were made before Rooftally. They count as paid, and are not paid again.',
+    'Payments that were made before you started using Rooftally. They count as paid, and are not paid again.',
     '启用本系统之前已付的款项。它们计入已付金额，不会再次支付。',
   ),
   one: t('Earlier payment', '历史付款'),
   import: t('Import earlier payments', '导入历史付款'),
   empty: t(
-    'No earlier payment fits these filters. If months were paid before Rooftally, import them before the first payment order.',
+    'No earlier payment matches these filters. If months were paid before you started using Rooftally, import those payments before the first payment order.',
     '没有符合条件的历史付款。如果有些账期在启用本系统之前已付款，请在首次付款前导入。',
   ),
   station: t('Station', '电站'),

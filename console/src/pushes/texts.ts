@@ -4,7 +4,10 @@ import type { Say } from '../texts/say.ts';
 
 export const pushes = (t: Say) => ({
   title: t('Pushes', '报送'),
-  about: t('Bills that partners sent, newest first.', '合作方送来的账单，最新的在前。'),
+  about: t(
+    'A push is one delivery of bills from a partner. The newest pushes are first.',
+    '合作方送来的账单，最新的在前。',
+  ),
   empty: t('No push matches these filters.', '没有符合条件的报送。'),
   push: t('Push', '报送'),
   time: t('Time', '时间'),
@@ -27,11 +30,11 @@ export const push = (t: Say) => ({
       `处理完成，${bills} 张账单已通过，共 ${amount}。`,
     ),
   allStale: t(
-    'This push changed no bill: we already have newer ones.',
+    'This push changed no bill: we already have newer versions of all its bills.',
     '这次报送没有改变任何账单：都早于已有的报送。',
   ),
   lowerVersion: t(
-    'The reason: the stored bills have a higher dataVersion. To replace them, the partner pushes again with a higher one.',
+    'The stored bills have a higher version number (dataVersion). To replace them, the partner must push the bills again with a higher version number.',
     '原因：已保存的账单有更高的版本号（dataVersion）。如需替换，请合作方提高版本号后重新报送。',
   ),
   nothingNew: t('Done. This push did not change what is payable.', '处理完成，没有账单因此改变应付。'),
@@ -44,16 +47,16 @@ export const push = (t: Say) => ({
     ),
   running: (bills: string) =>
     t(`In progress: ${counted(bills, 'bill')} left.`, `正在处理，还有 ${bills} 张账单。`),
-  funnel: t('Where every bill and every yuan went', '每一张账单、每一分钱到了哪里'),
+  funnel: t('Bills and amounts at each processing step', '每一张账单、每一分钱到了哪里'),
   onTheWay: (bills: string) => t(`${bills} in progress`, `${bills} 张处理中`),
   steps: {
     requested: t('Received', '收到'),
     valid: t('Data correct', '数据正确'),
-    unlocked: t('Not being paid', '不在付款单中'),
+    unlocked: t('Not in a payment order', '不在付款单中'),
     committed: t('Accepted', '已接收'),
     inDifference: t('Compared with our bills', '已与我方账单比对'),
-    paymentEnabled: t('Paid by us', '由我方付款'),
-    refreshed: t('Payable updated', '应付已更新'),
+    paymentEnabled: t('To be paid by us', '由我方付款'),
+    refreshed: t('Payable amount updated', '应付已更新'),
     snapshotCurrent: t('Ready to select for payment', '可供付款'),
   },
   taken: t('Accepted', '已接收'),
@@ -70,7 +73,7 @@ export const push = (t: Say) => ({
   allRows: t('Show all with errors', '显示全部未通过'),
   noRows: t('There are no such bills.', '没有这样的账单。'),
   retired: t(
-    'The individual bills of this push are no longer kept; the totals are.',
+    'The retention period of this push has ended. Its totals are kept, but its individual bills are no longer listed.',
     '这次报送已过保存期限，只保留合计，不再列出单张账单。',
   ),
   station: t('Station', '电站'),

@@ -20,14 +20,14 @@ export const register = (t: Say, language: Language) => ({
     label: t('Edit details', '编辑档案'),
     confirmLabel: t('Save', '保存'),
     about: t(
-      'The approver of the next card will see a change of the phone number, and who has made it.',
+      'If you change the phone number, the person who approves this household’s next bank card sees the change and who made it.',
       '联系电话的更改及更改人，会在下次批准银行卡时显示给批准人。',
     ),
   },
   erase: {
     label: t('Erase', '清除个人信息'),
     about: t(
-      'The chosen details of this roof are erased for good, with their former values. Uploading the ledger again does not bring them back. The last four digits stay, and backups are not changed.',
+      'The chosen details of this station are permanently erased, including their previous values. Uploading the ledger again does not bring them back. The last four digits of each number are kept, and backups are not changed.',
       '将永久清除此电站的所选信息及其历史值，再次上传台账也不会恢复。号码的后四位仍会保留，已有备份不受影响。',
     ),
   },
@@ -43,7 +43,7 @@ export const register = (t: Say, language: Language) => ({
     of: (name: string) => t(`Phone number of ${name}:`, `${name}的联系电话：`),
     none: t('none', '未登记'),
     changed: t(
-      'The phone number has changed. Confirm the card by the former number, or in person.',
+      'The phone number has changed. Confirm the bank card with the owner by calling the previous number, or in person.',
       '联系电话有过更改。请通过原号码或当面核实银行卡。',
     ),
     sources: {

@@ -7,20 +7,20 @@ import type { Say } from '../texts/say.ts';
 export const stationPlan = (t: Say, language: Language) => ({
   title: t('Rent plan', '租金计划'),
   none: t(
-    'There is no rent plan yet. Enter the rent of the lease, and Rooftally writes our bill each month.',
+    'There is no rent plan yet. Enter the rent of the lease, and Rooftally generates our bill each month.',
     '还没有租金计划。录入合同约定的租金后，系统会按月生成我方账单。',
   ),
-  billsFrom: (month: string) => t(`Our bills are written from ${month} on.`, `自${month}起生成我方账单。`),
+  billsFrom: (month: string) => t(`Our bills are generated from ${month} on.`, `自${month}起生成我方账单。`),
   times: (panels: number) => t(`${panels} panels × `, `${panels} 块 × `),
   units: {
-    PANEL_YEAR: t('yuan a panel a year', '元/块/年'),
-    YEAR: t('yuan a year', '元/年'),
-    MONTH: t('yuan a month', '元/月'),
+    PANEL_YEAR: t('yuan per panel per year', '元/块/年'),
+    YEAR: t('yuan per year', '元/年'),
+    MONTH: t('yuan per month', '元/月'),
   },
   enter: t('Enter a plan', '录入计划'),
   change: t('Change the plan', '更改计划'),
   about: t(
-    'For a price step, end the present row on the day before, and add a row. Without rows, the plan is removed.',
+    'To change the price, end the current row on the day before the change, and add a row with the new price. Removing all rows deletes the plan.',
     '调价时，先把现有一行的到期日期改为调价前一天，再添加一行。删除所有行即删除计划。',
   ),
   fields: {
@@ -33,15 +33,15 @@ export const stationPlan = (t: Say, language: Language) => ({
   row: (number: number) => t(`Row ${number}`, `第 ${number} 行`),
   addRow: t('Add a row', '添加一行'),
   removeRow: t('Remove', '删除此行'),
-  incomplete: t('Fill in each row, with its last day.', '请填完每一行，包括到期日期。'),
+  incomplete: t('Complete every row, including its end date.', '请填完每一行，包括到期日期。'),
   gap: (day: string) =>
     t(`There is no rent between ${day} and the next row.`, `${day} 之后到下一行起租之前，没有租金。`),
   firstMonth: t('First month to bill', '首个出账账期'),
-  noMonths: t('No bill changes so far.', '至今的账单都不会改变。'),
+  noMonths: t('No bill to date will change.', '至今的账单都不会改变。'),
   added: (amount: string) =>
     t(`Our rent for these months changes by ${amount}.`, `以下账期的我方租金合计增减 ${amount}。`),
   paid: (count: number) =>
-    t(`Paid already: ${count} of them. They are listed first.`, `其中 ${count} 个账期已付款，列在最前面。`),
+    t(`Months already paid: ${count}. They are listed first.`, `其中 ${count} 个账期已付款，列在最前面。`),
   month: t('Month', '账期'),
   before: t('Rent before', '原租金'),
   after: t('Rent after', '新租金'),

@@ -7,21 +7,21 @@ import type { Say } from '../texts/say.ts';
 export const monthlyStatement = (t: Say, language: Language) => ({
   title: t('Monthly statement', '应付月报'),
   about: t(
-    'An amount is in the month in which it was booked, whatever the month of its bill. Click it to see its bills.',
+    'Each amount appears in the month in which it was booked, regardless of its bill month. Click an amount to see its bills.',
     '按记账日期归入月份，与账单的账期无关。点击金额可查看对应的账单。',
   ),
   month: t('Statement month', '入账月份'),
   company: t('Project company', '项目公司'),
   all: t('All partners and project companies', '全部合作方和项目公司'),
-  final: t('Closed: it never changes', '已结账，不再变动'),
+  final: t('Closed: the figures are final', '已结账，不再变动'),
   open: t('The month is not over yet', '本月尚未结束'),
   none: (first: string) =>
     t(
-      `There is no such statement. Statements go from ${first} to the current month.`,
+      `There is no monthly statement for this selection. Statements are available from ${first} to the current month.`,
       `所选月份或对象没有应付月报。月报从 ${first} 起，到本月止。`,
     ),
-  beside: t('Other amounts at the end', '期末其他金额'),
-  otherMovements: t('Plus: other lines', '加：其他变动'),
+  beside: t('Other amounts at month end', '期末其他金额'),
+  otherMovements: t('Plus: other movements', '加：其他变动'),
   by: { PARTNER: t('By partner', '按合作方'), PROJECT_COMPANY: t('By project company', '按项目公司') },
   empty: t('Nothing was booked or owed in this month.', '本月没有发生额，也没有余额。'),
   bills: t('Bills of the statement', '月报明细'),

@@ -4,10 +4,10 @@ import type { Say } from '../texts/say.ts';
 export const tasks = (t: Say) => ({
   title: t('Tasks', '任务'),
   about: t(
-    'The work of the system, newest first. Operators look after failed tasks.',
+    'The system’s background tasks, newest first. Operators handle failed tasks.',
     '系统的处理工作，最新的在前。失败的任务由运维处理。',
   ),
-  empty: t('No task fits these filters.', '没有符合条件的任务。'),
+  empty: t('No task matches these filters.', '没有符合条件的任务。'),
   task: t('Task', '任务'),
   reason: t('Reason', '原因'),
   push: t('Push', '报送'),
@@ -16,10 +16,7 @@ export const tasks = (t: Say) => ({
 
 export const operations = (t: Say) => ({
   title: t('Operations', '运行状况'),
-  about: t(
-    'Tasks at work and tasks that wait. Updates every 5 seconds.',
-    '正在处理和等待处理的任务。每 5 秒更新。',
-  ),
+  about: t('Running and waiting tasks. Updates every 5 seconds.', '正在处理和等待处理的任务。每 5 秒更新。'),
   allWell: t(
     'All is well: no stage or partner is paused, and no task waits too long.',
     '运行正常：没有暂停的处理阶段或合作方，没有任务等待过久。',
@@ -31,8 +28,11 @@ export const operations = (t: Say) => ({
   failed: (count: string) =>
     t(`${count} failed tasks will not be retried automatically`, `${count} 个任务失败，不会自动重试`),
   outage: (count: string) =>
-    t(`${count} tasks wait for the database or another server`, `${count} 个任务在等待数据库或其他服务恢复`),
-  findings: (count: string) => t(`${count} findings of the inspection`, `巡检有 ${count} 项发现`),
+    t(
+      `${count} tasks are waiting for the database or another server to recover`,
+      `${count} 个任务在等待数据库或其他服务恢复`,
+    ),
+  findings: (count: string) => t(`${count} consistency check findings`, `巡检有 ${count} 项发现`),
   stages: t('Stages', '处理阶段'),
   stage: t('Stage', '处理阶段'),
   state: t('State', '状态'),
@@ -44,14 +44,14 @@ export const operations = (t: Say) => ({
   running: t('Running', '正在处理'),
   slots: t('Slots', '并发'),
   slotsUsed: (used: string, all: string) => t(`${used} of ${all}`, `${used} / ${all}`),
-  later: t('Retried later', '稍后重试'),
+  later: t('Retry scheduled', '稍后重试'),
   failedTasks: t('Failed', '失败'),
   partners: t('Work by partner', '各合作方的任务'),
   partner: t('Partner', '合作方'),
   noPartner: t('No partner', '不属于合作方'),
   nothingWaits: t('No task is waiting.', '没有等待处理的任务。'),
   board: t('Task board', '任务看板'),
-  audit: t('Audit', '操作记录'),
+  audit: t('Audit log', '操作记录'),
   duration: (seconds: number) =>
     seconds < 60
       ? `${seconds} ${t('s', '秒')}`
@@ -66,7 +66,7 @@ export const pauses = (t: Say) => ({
   pauseAPartner: t('Pause a partner', '暂停合作方'),
   pausePartner: (partner: string) => t(`Pause ${partner}?`, `暂停处理${partner}？`),
   pausePartnerAbout: t(
-    'Its pushes are still accepted and stored, but not processed until you resume. The step that is running is finished first. The partner sees in its pushes that processing is paused.',
+    'The partner’s pushes are still accepted and stored, but not processed until you resume. The step that is running is finished first. The partner sees in the status of its pushes that processing is paused.',
     '报送仍会接收并保存，但不再处理，直到恢复。正在进行的一步会先完成。合作方查询报送时会看到处理已暂停。',
   ),
   resumePartner: (partner: string) => t(`Resume ${partner}?`, `恢复处理${partner}？`),
@@ -78,9 +78,9 @@ export const pauses = (t: Say) => ({
   resumeStage: (stage: string) => t(`Resume the stage “${stage}”?`, `恢复处理阶段“${stage}”？`),
   resumeAbout: t('Waiting tasks continue at once.', '等待的任务会立即继续。'),
   partnerPaused: (partner: string, since: string) =>
-    t(`${partner} is paused since ${since}`, `${partner}自${since}起暂停处理`),
+    t(`${partner} has been paused since ${since}`, `${partner}自${since}起暂停处理`),
   stagePaused: (stage: string, since: string) =>
-    t(`The stage “${stage}” is paused since ${since}`, `处理阶段“${stage}”自${since}起暂停`),
+    t(`The stage “${stage}” has been paused since ${since}`, `处理阶段“${stage}”自${since}起暂停`),
   because: (reason: string | null, by: string | null) =>
     t(
       [reason, by === null ? null : `paused by ${by}`].filter((part) => part !== null).join(' – '),
@@ -89,7 +89,7 @@ export const pauses = (t: Say) => ({
         .join('；'),
     ),
   pushWaits: t(
-    'This push is accepted and stored. It continues by itself after the pause.',
+    'This push is accepted and stored. Processing continues automatically after the pause.',
     '这次报送已接收并保存，恢复后会自动继续处理。',
   ),
 });
@@ -99,25 +99,25 @@ export const taskActions = (t: Say) => ({
   retry: t('Retry', '重试'),
   retryTitle: t('Run this task again?', '重新运行这个任务？'),
   retryAbout: t(
-    'The task runs once more now, whatever its number of attempts. It fails again if the cause is still there.',
+    'The task runs once more now, even if it has reached its retry limit. It fails again if the cause is still there.',
     '任务会立即再运行一次，不受重试次数限制。如果原因没有消除，它会再次失败。',
   ),
   retried: t(
-    'The task runs again. The list of tasks will show its result.',
+    'The task has been restarted. The list of tasks will show its result.',
     '任务已重新开始。结果稍后显示在任务列表中。',
   ),
   skipped: t('The task did not run: ', '任务没有运行：'),
   stop: t('Stop', '停止'),
   stopTitle: t('Stop this task?', '停止这个任务？'),
   stopAbout: t(
-    'The task stops before its next step and keeps what is done, until you resume it.',
+    'The task stops before its next step, until you resume it. Completed work is kept.',
     '任务会停在下一步之前，保留已完成的部分，直到恢复。',
   ),
   resume: t('Resume', '恢复'),
   resumeTitle: t('Resume this task?', '恢复这个任务？'),
   resumeAbout: t('The task continues where it stopped.', '任务会从停下的地方继续。'),
   resumeCancelledAbout: t(
-    'The task begins anew. Then you can retry the bills that were skipped because of it.',
+    'The task restarts from the beginning. You can then retry the bills that were skipped while it was cancelled.',
     '任务会重新开始。之后可以重试当时被跳过的账单。',
   ),
   cancel: t('Cancel task', '撤销任务'),
@@ -131,7 +131,7 @@ export const taskActions = (t: Say) => ({
     '该电站的新账单将不能付款，直到您恢复这个任务。正在处理的账单会停在“已撤销”。',
   ),
   stopped: t('Stopped', '已停止'),
-  retriesAt: (time: string) => t(`Retried at ${time}`, `${time}自动重试`),
+  retriesAt: (time: string) => t(`Next retry at ${time}`, `${time}自动重试`),
   attempts: (count: number, max: number) =>
     t(`${count} of ${max} attempts`, `已尝试 ${count} 次，最多 ${max} 次`),
   oneTask: (code: string) => t(`Task ${code}`, `任务 ${code}`),

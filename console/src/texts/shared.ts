@@ -36,7 +36,7 @@ export const shared = (t: Say) => ({
     loading: t('Loading…', '正在读取…'),
     failed: t('This could not be loaded', '读取失败'),
     unavailable: t(
-      'Rooftally does not answer at the moment. Please try again soon.',
+      'Rooftally is not responding at the moment. Please try again soon.',
       'Rooftally 暂时没有响应，请稍后重试。',
     ),
     retry: t('Try again', '重试'),
@@ -64,7 +64,10 @@ export const shared = (t: Say) => ({
   },
   filters: {
     noDate: (text: string) =>
-      t(`“${text}” is no date, so the field has not changed.`, `无法识别日期“${text}”，该项未更改。`),
+      t(
+        `“${text}” is not a valid date, so the field has not changed.`,
+        `无法识别日期“${text}”，该项未更改。`,
+      ),
     dateNotAllowed: (text: string) =>
       t(`${text} cannot be chosen here, so the field has not changed.`, `此处不能选择 ${text}，该项未更改。`),
     month: t('Month', '账期'),
@@ -114,7 +117,7 @@ export const shared = (t: Say) => ({
     partners: t('Partners', '合作方'),
     pushes: t('Pushes', '报送'),
     orders: t('Payment orders', '付款单'),
-    more: t('There are more; type a little more of it', '还有更多，请输入得更具体一些'),
+    more: t('There are more results; type a more specific search', '还有更多，请输入得更具体一些'),
     push: (id: string) => t(`Push ${id}`, `报送 ${id}`),
   },
   notes: {
@@ -131,7 +134,7 @@ export const shared = (t: Say) => ({
   actions: {
     reason: t('Reason', '原因'),
     reasonOptional: t('Reason (optional)', '原因（可不填）'),
-    reasonHint: t('kept in the audit with your user name', '会与您的用户名一起记入操作记录'),
+    reasonHint: t('saved in the audit log with your user name', '会与您的用户名一起记入操作记录'),
     reasonMissing: t('Please give a reason.', '请填写原因。'),
     cancel: t('Cancel', '取消'),
     done: (label: string) => t(`Done: ${label}`, `已执行：${label}`),

@@ -22,13 +22,16 @@ export const people = (t: Say, language: Language) => ({
   roleNames: wordsIn(language, USER_ROLE_WORDS),
   roleHints: {
     viewer: t('sees all pages', '查看所有页面'),
-    clerk: t('imports and verifies bills, submits and audits payments', '导入和核对账单，提交和审核付款'),
+    clerk: t(
+      'imports and verifies bills, submits and approves payment orders',
+      '导入和核对账单，提交和审核付款',
+    ),
     cashier: t(
       'downloads bank files and uploads the bank’s results, which a clerk confirms',
       '下载银行文件，上传回盘（由财务确认）',
     ),
     operator: t(
-      'keeps the stations, retries tasks, pauses and resumes work',
+      'maintains stations, retries tasks, pauses and resumes work',
       '维护电站，重试任务，暂停和恢复处理',
     ),
     admin: t('manages partners, keys and users', '管理合作方、密钥和用户'),
@@ -59,7 +62,7 @@ export const people = (t: Say, language: Language) => ({
   changeRoles: t('Change roles', '修改角色'),
   changeRolesTitle: (name: string) => t(`Change the roles of ${name}`, `修改 ${name} 的角色`),
   changeRolesAbout: t(
-    'This is effective at once, also where the user is signed in. Without the role “Admin”, the user’s program tokens stop working.',
+    'The change takes effect immediately, even if the user is signed in. Without the role “Admin”, the user’s API tokens stop working.',
     '立即生效，已登录的用户也不例外。去掉“管理员”角色后，其创建的程序令牌暂不可用。',
   ),
   resetPassword: t('Reset password', '重设密码'),
@@ -71,7 +74,7 @@ export const people = (t: Say, language: Language) => ({
   disable: t('Disable', '停用'),
   disableTitle: (name: string) => t(`Disable ${name}`, `停用 ${name}`),
   disableAbout: t(
-    'The user is signed out at once and cannot sign in again. The user’s program tokens stop working. The audit and all notes are kept.',
+    'The user is signed out at once and cannot sign in again. The user’s API tokens stop working. The audit log and all notes are kept.',
     '该用户会立即退出，不能再登录，其创建的程序令牌也暂不可用。操作记录和备注会保留。',
   ),
   enable: t('Enable', '启用'),
@@ -81,18 +84,19 @@ export const people = (t: Say, language: Language) => ({
     '该用户可以按原来的方式登录，角色不变。',
   ),
   confirmAuditor: (auditor: string) =>
-    t(`Check that ${auditor} audited this order in person.`, `请核实本付款单由 ${auditor} 本人审核。`),
+    t(`Check that ${auditor} personally reviewed this order.`, `请核实本付款单由 ${auditor} 本人审核。`),
   auditorAccount: {
     CREATED: t(
-      (submitter, time) => `The submitter ${submitter} created the auditor’s user on ${time}.`,
+      (submitter, time) => `The submitter ${submitter} created the approver’s user account on ${time}.`,
       (submitter: string, time: string) => `提交人 ${submitter} 于 ${time} 创建了审核人的账号。`,
     ),
     PASSWORD_RESET: t(
-      (submitter, time) => `The submitter ${submitter} reset the auditor’s password on ${time}.`,
+      (submitter, time) => `The submitter ${submitter} reset the approver’s password on ${time}.`,
       (submitter: string, time: string) => `提交人 ${submitter} 于 ${time} 重设了审核人的密码。`,
     ),
     BOUND: t(
-      (submitter, time) => `The submitter ${submitter} bound an identity to the auditor’s user on ${time}.`,
+      (submitter, time) =>
+        `The submitter ${submitter} linked a single sign-on identity to the approver’s user account on ${time}.`,
       (submitter: string, time: string) => `提交人 ${submitter} 于 ${time} 为审核人绑定了企业账号。`,
     ),
   },
@@ -100,15 +104,15 @@ export const people = (t: Say, language: Language) => ({
   methodNames: wordsIn(language, SIGN_IN_METHOD_WORDS),
   needsIdentity: t('Has no way to sign in', '没有可用的登录方式'),
   identities: {
-    title: t('Company login', '企业登录'),
+    title: t('Single sign-on', '企业登录'),
     about: t(
-      'People appear here after their first company login. They see nothing until an admin admits them.',
+      'People appear here after they first use single sign-on. They cannot see any data until an admin admits them.',
       '同事首次用企业账号登录后会出现在这里。管理员开通之前，对方看不到任何数据。',
     ),
     states: wordsIn(language, IDENTITY_STATE_WORDS),
     empty: {
       WAITING: t('Nobody is waiting.', '没有待开通的企业账号。'),
-      BOUND: t('No identity is bound yet.', '还没有绑定企业账号。'),
+      BOUND: t('No single sign-on identity is linked to a user yet.', '还没有绑定企业账号。'),
       REJECTED: t('Nobody was rejected.', '没有被拒绝的企业账号。'),
     },
     number: t('Number', '编号'),
@@ -125,26 +129,26 @@ export const people = (t: Say, language: Language) => ({
     admit: t('Admit', '开通新用户'),
     admitTitle: (name: string) => t(`Admit ${name} as a new user`, `为 ${name} 开通新用户`),
     admitAbout: t(
-      'If this person already has a user, choose “Bind to a user” instead. With two users, a person could audit their own orders.',
+      'If this person already has a user account, choose “Link to a user” instead. With two user accounts, a person could approve their own payment orders.',
       '如果此人已有用户，请改用“绑定已有用户”。一人有两个用户，就能审核自己提交的付款单。',
     ),
-    bind: t('Bind to a user', '绑定已有用户'),
-    bindTitle: (name: string) => t(`Bind ${name} to an existing user`, `将 ${name} 绑定到已有用户`),
+    bind: t('Link to a user', '绑定已有用户'),
+    bindTitle: (name: string) => t(`Link ${name} to an existing user`, `将 ${name} 绑定到已有用户`),
     bindAbout: t(
       'This person can then sign in as that user, with all its roles.',
       '绑定后，此人可以以该用户的身份登录，并拥有其全部角色。',
     ),
-    noUser: t('No such user without an identity', '没有符合条件的未绑定用户'),
+    noUser: t('No matching user without a linked identity', '没有符合条件的未绑定用户'),
     reject: t('Reject', '拒绝开通'),
     rejectTitle: (name: string) => t(`Reject ${name}`, `拒绝为 ${name} 开通`),
     rejectAbout: t(
       'The person is told at the next sign-in. You can still admit the person later.',
       '对方下次登录时会看到结果。以后仍可以为其开通。',
     ),
-    unbind: t('Unbind', '解除绑定'),
-    unbindTitle: (name: string) => t(`Unbind the identity of ${name}`, `解除 ${name} 的企业账号绑定`),
+    unbind: t('Unlink', '解除绑定'),
+    unbindTitle: (name: string) => t(`Unlink the identity of ${name}`, `解除 ${name} 的企业账号绑定`),
     unbindAbout: t(
-      'The user is signed out at once, and the identity waits again. If the person has left, disable the user instead.',
+      'The user is signed out immediately, and their single sign-on identity returns to the waiting list. If the person has left the company, disable the user instead.',
       '该用户会立即退出，企业账号回到“待开通”。如果此人已离职，请改为停用该用户。',
     ),
     passwordsOff: (name: string, time: string) =>
@@ -154,26 +158,26 @@ export const people = (t: Say, language: Language) => ({
       ),
     notReady: (name: string) =>
       t(
-        `The emergency admin ${name} is not an active admin with a password. If the company login fails, no admin can sign in. Correct this user, or ROOFTALLY_EMERGENCY_ADMIN.`,
+        `The emergency admin ${name} is not an active admin with a password. If single sign-on fails, no admin can sign in. Correct this user, or ROOFTALLY_EMERGENCY_ADMIN.`,
         `应急管理员 ${name} 不存在、已停用、没有密码或不是管理员。企业登录出故障时，将没有管理员能登录。请更正该用户或 ROOFTALLY_EMERGENCY_ADMIN。`,
       ),
   },
   tokens: {
-    title: t('Program tokens', '程序令牌'),
+    title: t('API tokens', '程序令牌'),
     about: t(
-      'A program, such as the billing system, uses the API with a token that has only the roles it needs.',
+      'An API client, such as the billing system, uses the API with a token that has only the roles it needs.',
       '计费系统等程序凭令牌调用接口，每个令牌只具有所需的角色。',
     ),
-    empty: t('There are no program tokens yet.', '还没有程序令牌。'),
-    name: t('Program', '程序名称'),
+    empty: t('There are no API tokens yet.', '还没有程序令牌。'),
+    name: t('API client', '程序名称'),
     createdBy: t('Created by', '创建人'),
     states: wordsIn(language, PROGRAM_TOKEN_STATE_WORDS),
     create: t('Create token', '新建令牌'),
     createAbout: t(
-      'Where a second person is required, the token counts as you: you cannot audit an order that it submits. It works as long as you are an active admin.',
-      '在需要两人完成的操作中，令牌视同您本人：您不能审核它提交的付款单。您被停用或不再是管理员时，令牌暂不可用。',
+      'For actions that need a second approval, the token counts as you: you cannot approve a payment order that was submitted with it. The token works only while you are an active admin.',
+      '在需要经办、复核两人完成的操作中，令牌视同您本人：您不能审核它提交的付款单。您被停用或不再是管理员时，令牌暂不可用。',
     ),
-    created: t('New program token', '新的程序令牌'),
+    created: t('New API token', '新的程序令牌'),
     shownOnce: t('Copy the token now. It is not shown again.', '请立即复制令牌，之后不会再显示。'),
     token: t('Token', '令牌'),
     example: t('A request to try', '试用请求'),

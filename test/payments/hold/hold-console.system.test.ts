@@ -87,7 +87,7 @@ describe('console: the hold of payments', function () {
     await act('解除全部止付');
     await act('全部止付', '2026-02-01T08:00');
     await page.getByText(/^季阳能源 #/).waitFor();
-    await page.getByRole('link', { name: '导入付款结果' }).click();
+    await page.getByRole('link', { name: '导入银行结果' }).click();
     const buffer = Buffer.from(`付款参考号,账号,户名,金额\nRT0000000000ZZ,${accountNo},农户甲,100.00`);
     await page.locator('input[type=file]').setInputFiles({ name: '回盘.csv', mimeType: 'text/csv', buffer });
     await page.getByRole('checkbox', { name: '文件中的付款全部成功' }).click();

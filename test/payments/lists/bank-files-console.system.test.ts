@@ -152,7 +152,7 @@ describe('console: bank files', function () {
     await button('下载银行文件').click();
     expect(await downloadBy(() => confirm('仍要下载'))).to.deep.equal(bytes);
 
-    await page.getByRole('link', { name: '导入付款结果' }).click();
+    await page.getByRole('link', { name: '导入银行结果' }).click();
     await choose(
       resultFile([
         masked({ ...transfers[0]!, purpose: '' }),
@@ -197,14 +197,14 @@ describe('console: bank files', function () {
     await link(/待确认$/).click();
     await page.getByText('银行已退票，账上未登记').waitFor();
     // The list can be ahead of the figures. New figures reset the list, and close its dialog.
-    await page.getByText('有 2 个未达项。').waitFor();
+    await page.getByText('有 2 个未达账项。').waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await page.getByLabel(`选择 ${day} -1.50`).check();
     await button('标为其他业务').click();
     await dialog().getByLabel('原因').fill('手续费');
     await confirm('标为其他业务');
-    await page.getByText('有 1 个未达项。').waitFor();
+    await page.getByText('有 1 个未达账项。').waitFor();
     const { items } = await ask('GET', '/payment-reports?status=OPEN');
     await ask('POST', '/unmatched-results/decisions', {
       ids: items.map(({ id }) => id),

@@ -114,7 +114,7 @@ describe('console: the payment list', function () {
       .waitFor();
     await page.getByRole('dialog').getByRole('button', { name: '取消' }).press('Enter');
 
-    await page.getByRole('link', { name: '导入付款结果' }).click();
+    await page.getByRole('link', { name: '导入银行结果' }).click();
     const buffer = Buffer.from(list.replaceAll(/^(RT.*),,,/gm, '$1,成功,,'));
     await page.locator('input[type=file]').setInputFiles({ name: '结果.csv', mimeType: 'text/csv', buffer });
     await page.getByRole('button', { name: '确认导入' }).click();

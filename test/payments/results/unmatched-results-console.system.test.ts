@@ -122,7 +122,7 @@ describe('console: returns and unmatched results', function () {
     );
 
     await open(path);
-    await page.getByRole('link', { name: '导入付款结果' }).click();
+    await page.getByRole('link', { name: '导入银行结果' }).click();
     const lines = bills.map(
       ({ orderBillId, amount }) => `${orderBillId},${amount},成功,${dayOf(paidTime())}`,
     );
@@ -144,7 +144,7 @@ describe('console: returns and unmatched results', function () {
       await dialog.getByRole('button', { name: label }).click();
       await page.getByRole('row', { name: bills[at]!.partnerStationNo! }).waitFor({ state: 'detached' });
     }
-    await page.getByText('没有不符的付款结果').waitFor();
+    await page.getByText('没有不符的银行结果').waitFor();
     expect((await ask('GET', path)).paidAmount).to.equal(bills[0]!.amount);
 
     const { orderBillId, amount } = bills[0]!;
@@ -170,7 +170,7 @@ describe('console: returns and unmatched results', function () {
     const paidAmount = async () => (await ask('GET', path)).paidAmount;
     const upload = async (...lines: string[]) => {
       await open(path);
-      await page.getByRole('link', { name: '导入付款结果' }).click();
+      await page.getByRole('link', { name: '导入银行结果' }).click();
       const buffer = Buffer.from(['付款单明细编号,金额,付款结果,付款时间', ...lines].join('\n'));
       await page
         .locator('input[type=file]')

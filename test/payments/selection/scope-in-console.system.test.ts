@@ -132,9 +132,9 @@ describe('payment: the scope of a selection in the console', () => {
     this.timeout(TEST_TIMEOUT_MS);
     const { page, open, context, browserErrors } = await world.visit({ locale: 'en-GB' });
     await open(`/statements?partnerOrgId=${partnerOrgId}`);
-    await page.getByText('Due rent that no bill asks for').locator('..').getByRole('link').click();
+    await page.getByText('Rent due but not requested by any bill').locator('..').getByRole('link').click();
     await page.waitForURL(`**/owner-balances?partnerOrgId=${partnerOrgId}&unasked=true`);
-    await page.getByText('No owner fits these filters.').waitFor();
+    await page.getByText('No owner matches these filters.').waitFor();
     await page
       .getByRole('group', { name: 'Total owed' })
       .getByRole('link', { name: '¥660.00' })
@@ -144,7 +144,7 @@ describe('payment: the scope of a selection in the console', () => {
     await page.getByRole('checkbox', { name: 'Tick Household 2' }).check();
     await expectAccessible(page);
     await page.getByRole('button', { name: 'List for the partner' }).click();
-    await page.getByText('This partner’s bills ask for all rent that is due.').waitFor();
+    await page.getByText('This partner’s bills request payment of all rent that is due.').waitFor();
     expect(browserErrors).to.deep.equal([]);
     await context.close();
   });

@@ -5,7 +5,7 @@ import type { Say } from '../../texts/say.ts';
 export const review = (t: Say) => ({
   title: t('Differences from the books', '台账变动'),
   about: t(
-    'Rows without an answer are not imported, and wait under “Today”. They do not block the other rows.',
+    'Rows with an unanswered question are not imported, and are listed in the inbox on the “Today” page. They do not block the other rows.',
     '未回答的行不会导入，将留在待办中，不影响其他行。',
   ),
   roof: t('Station', '电站'),
@@ -34,13 +34,16 @@ export const review = (t: Say) => ({
     t(`The preview does not include ${counted(count, 'answer')} yet.`, `有 ${count} 个回答尚未计入预览。`),
   apply: t('Apply answers', '应用回答'),
   discard: t('Discard', '放弃修改'),
-  onlyAnswers: t('No row changes. Confirm to save your answers.', '没有要更改的行。确认后将保存您的回答。'),
+  onlyAnswers: t(
+    'No row will change. Confirm to save your answers.',
+    '没有要更改的行。确认后将保存您的回答。',
+  ),
   answersSaved: t('Your answers are saved. No row has changed.', '您的回答已保存，没有更改任何行。'),
   waiting: (count: string) =>
     t(`Still to review: ${counted(count, 'change')}.`, `还有 ${count} 项变动待确认。`),
   notImported: (rows: string) =>
     t(
-      `Not imported: ${counted(rows, 'row')}. Rows that only lack an answer wait under “Today”, and need no new upload.`,
+      `Not imported: ${counted(rows, 'row')}. Rows that only lack an answer are listed on the “Today” page, where you can answer without uploading the file again.`,
       `有 ${rows} 行暂不导入。其中只差回答的行会留在待办中，无需重新上传。`,
     ),
   nothingToAsk: t('Show how the file is read', '查看文件的读取设置'),

@@ -11,11 +11,11 @@ export const undo = (t: Say, language: Language) => ({
   rows: (rows: string) => t(counted(rows, 'row'), `${rows} 行`),
   monthRange: (first: string, last: string, count: number) =>
     t(`${count} months, from ${first} to ${last}`, `${first} 至 ${last}，共 ${count} 个账期`),
-  consequencesTitle: t('This has consequences for money', '请注意对款项的影响'),
+  consequencesTitle: t('This affects amounts owed or paid', '请注意对款项的影响'),
   consequences: wordsIn(language, CONSEQUENCE_WORDS),
   checkTheMonth: t('Check that the file has the right month.', '请检查文件中的账期是否写对。'),
   stepIsRow: t(
-    'An overwritten price applies to paid months too. For a price step, choose the change from a date, or add a further row.',
+    'Overwriting a price also changes the rent of months that are already paid. If the new price starts on a certain date, add a row with that start date, or choose a change from a date under “Differences from the books”.',
     '改写单价会连已付账期一起改价。调价请另起一行并填写新价格的起租日期，或在“台账变动”中选择“变更”。',
   ),
   rentChange: t('rent changes by ', '租金增减 '),
@@ -24,7 +24,7 @@ export const undo = (t: Say, language: Language) => ({
   resume: t('Continue', '继续'),
   stopped: (done: string, total: string) =>
     t(
-      `Stopped after ${done} of ${counted(total, 'row')}. The others are not saved.`,
+      `Stopped after ${done} of ${counted(total, 'row')}. The remaining rows are not saved.`,
       `已停止：${total} 行中已处理 ${done} 行，其余尚未写入。`,
     ),
   action: t('Undo this import', '撤销此次导入'),
@@ -37,18 +37,18 @@ export const undo = (t: Say, language: Language) => ({
     ),
   checked: (rows: string) =>
     t(
-      `Nothing is undone yet. Confirm to restore or withdraw ${counted(rows, 'row')}.`,
+      `Nothing is undone yet. Confirm to undo ${counted(rows, 'row')}: changed records get their previous values back, and new records are withdrawn.`,
       `尚未撤销。确认后 ${rows} 行中，被更改的恢复原值，新增的予以撤销。`,
     ),
   done: (rows: string) => t(`Undone: ${counted(rows, 'row')}.`, `已撤销 ${rows} 行。`),
   nothing: t('No row can be undone.', '没有可以撤销的行。'),
   left: (rows: string) =>
     t(
-      `Left as they are: ${counted(rows, 'row')}. The list says why. When the cause is gone, undo the import again.`,
+      `Left as they are: ${counted(rows, 'row')}. The reasons are listed below. After you have resolved them, undo the import again.`,
       `${rows} 行保持不变，原因见下表。排除原因后，可在原导入页面再次撤销。`,
     ),
   plansFirst: t(
-    'This undo removes the rent plans. Their stations need a second undo.',
+    'This step removes only the rent plans. To remove their stations too, undo the import a second time.',
     '本次先撤销租金计划，其电站须再撤销一次。',
   ),
   plansUndone: t(
@@ -65,8 +65,8 @@ export const undo = (t: Say, language: Language) => ({
   seeUndo: t('Show the undo', '查看撤销结果'),
   outcomes: {
     CHANGED: t('Undo', '撤销'),
-    UNCHANGED: t('Undone before', '此前已撤销'),
-    REFUSED: t('Left', '保持不变'),
+    UNCHANGED: t('Already undone', '此前已撤销'),
+    REFUSED: t('Not undone', '保持不变'),
   },
   withdraw: {
     PARTNER: t('Withdraw the partner’s bill', '撤销合作方账单'),
@@ -74,11 +74,11 @@ export const undo = (t: Say, language: Language) => ({
   },
   withdrawAbout: {
     PARTNER: t(
-      'For an unpaid bill of a wrong month. It will not be paid. The partner gets an event, and can push it again.',
+      'Use this for an unpaid bill that has the wrong month. The withdrawn bill will not be paid. The partner is notified and can send the bill again.',
       '用于账期写错且尚未付款的账单。撤销后不再付款；合作方会收到通知，可以重新报送。',
     ),
     PLATFORM: t(
-      'For an unpaid bill of a wrong month. The partner’s bill of that month loses its verdict. Ours can be imported again.',
+      'Use this for an unpaid bill that has the wrong month. The partner’s bill for that month must then be verified again. You can import our bill again later.',
       '用于账期写错且尚未付款的账单。该账期的合作方账单须重新核对。我方账单可以重新导入。',
     ),
   },

@@ -37,8 +37,8 @@ export interface EntryValues extends Record<'bill' | 'payee' | 'day' | 'lastFour
 
 export const station = (t: Say) => ({
   title: t('Household', '农户'),
-  platform: (number: string) => t(`Platform station ${number}`, `我方电站 ${number}`),
-  noPlatform: t('Not mapped to a platform station yet', '尚未对应我方电站'),
+  platform: (number: string) => t(`Our station ${number}`, `我方电站 ${number}`),
+  noPlatform: t('Not mapped to one of our stations yet', '尚未对应我方电站'),
   company: t('Project company', '项目公司'),
   active: (from: string, to: string | null) =>
     t(
@@ -56,7 +56,7 @@ export const station = (t: Say) => ({
   pushes: t('Pushes', '报送'),
   received: t('accepted', '接收'),
   refused: t('refused', '拒收'),
-  current: t('in force', '当前采用'),
+  current: t('current version', '当前采用'),
   refusedBefore: (day: string, why: string, count: number) =>
     t(
       `Refused ${count > 1 ? `${count} times before, last` : 'before,'} on ${day}${why === '' ? '' : `: ${why}`}`,
@@ -65,12 +65,12 @@ export const station = (t: Say) => ({
   amounts: t('Amounts', '金额'),
   lock: t('In a payment order', '所在付款单'),
   noLock: t(
-    'No payment order holds this bill; it can be pushed again.',
+    'This bill is not in any payment order, so the partner can push it again.',
     '这张账单不在任何付款单中，可以重新报送。',
   ),
   locked: (order: string, by: string, since: string) =>
     t(
-      `Payment order ${order} (${by}) has held it since ${since}. It cannot be pushed again until that ends.`,
+      `This bill has been in payment order ${order} (${by}) since ${since}. The partner cannot push it again until the payment is finished.`,
       `付款单 ${order}（${by}）自${since}起包含这张账单，付款结束前不能重新报送。`,
     ),
   payments: t('Payments', '付款'),
@@ -94,7 +94,7 @@ export const passbook = (t: Say, language: Language) => {
       p.payee && t(`in the name of ${p.payee}`, `收款户主 ${p.payee}`),
       p.transfers > 1 &&
         t(`the last of ${p.transfers} transfers`, `分 ${p.transfers} 次转账，日期为最近一次`),
-      p.whole && t(`${p.whole} was transferred in all`, `转账共 ${p.whole}`),
+      p.whole && t(`${p.whole} was transferred in total`, `转账共 ${p.whole}`),
     ].filter(Boolean);
     return t(
       `paid ${p.amount} ${when(p.day)}${p.lastFour ? ` to the account ending in ${p.lastFour}` : ''}${details.length > 0 ? ` (${details.join('; ')})` : ''}`,
@@ -109,7 +109,7 @@ export const passbook = (t: Say, language: Language) => {
         (p) => `${p.amount} 已用此前多付的租金（期初余额）抵减，不另行转账`,
       ),
       DEDUCTED: t(
-        (p) => `${p.amount} is not transferred, but used for the deduction of ${p.bill}`,
+        (p) => `${p.amount} is not transferred, but offset against the deduction in the bill for ${p.bill}`,
         (p) => `${p.amount} 用于${p.bill}的抵扣，不另行转账`,
       ),
       OFFSET: t(
@@ -124,7 +124,7 @@ export const passbook = (t: Say, language: Language) => {
         (p) => `${p.amount} ${when(p.day)}付给了${otherOwner(p.payee)}，户主之间已结清`,
       ),
       GIVEN_UP: t(
-        (p) => `${p.amount} was given up, and will not be paid`,
+        (p) => `${p.amount} was waived, and will not be paid`,
         (p) => `${p.amount} 经确认不再支付`,
       ),
       ROUNDING: t(
@@ -133,7 +133,7 @@ export const passbook = (t: Say, language: Language) => {
       ),
       PAID_TO_OTHER_OWNER: t(
         (p) =>
-          `${p.amount} ${p.isSent ? `was paid to ${otherOwner(p.payee)} ${when(p.day)}` : `is being paid to ${otherOwner(p.payee)}`}, and waits for our finance department`,
+          `${p.amount} ${p.isSent ? `was paid to ${otherOwner(p.payee)} ${when(p.day)}` : `is being paid to ${otherOwner(p.payee)}`}, and our finance department has yet to resolve this`,
         (p) =>
           `${p.amount} ${p.isSent ? `${when(p.day)}付给了` : '正在付给'}${otherOwner(p.payee)}，等待我方财务处理`,
       ),
@@ -146,12 +146,12 @@ export const passbook = (t: Say, language: Language) => {
         (p) => `${p.amount} 未到付款期${p.due}`,
       ),
       TO_CHECK: t(
-        (p) => `${p.amount} is unpaid${p.due}: the bill of ${p.bill} waits for our verification`,
+        (p) => `${p.amount} is unpaid${p.due}: the bill for ${p.bill} is awaiting our verification`,
         (p) => `${p.amount} 尚未支付${p.due}：${p.bill}的账单等待我方核对`,
       ),
       BLOCKED: t(
         (p) =>
-          `${p.amount} is unpaid${p.due}: the bill of ${p.bill} cannot be paid yet (${obstacle(p.obstacle!)})`,
+          `${p.amount} is unpaid${p.due}: the bill for ${p.bill} cannot be paid yet (${obstacle(p.obstacle!)})`,
         (p) => `${p.amount} 尚未支付${p.due}：${p.bill}的账单暂不能付（${obstacle(p.obstacle!)}）`,
       ),
       TO_PAY: t(
@@ -253,7 +253,7 @@ export function outcomes(
     ),
     PUSH_BLOCKED_BY_PAYMENT: t(
       (p) =>
-        `cannot be pushed again now: payment order ${p.orderNo} (${p.orderCreatorUserId}) has held this bill since ${p.at}`,
+        `cannot be pushed again now: payment order ${p.orderNo} (${p.orderCreatorUserId}) has included this bill since ${p.at}`,
       (p) =>
         `现在不能重新报送：付款单 ${p.orderNo}（${p.orderCreatorUserId}）自${p.at}起包含这张账单，付款结束后可以重新报送`,
     ),
@@ -269,7 +269,7 @@ export function outcomes(
     ),
     RESULT_UNMATCHED: t(
       (p) =>
-        `a result from the bank${p.orderNo ? ` for payment order ${p.orderNo}` : ''} does not fit the books. Nothing more is paid until it is checked`,
+        `a result from the bank${p.orderNo ? ` for payment order ${p.orderNo}` : ''} does not match the books. Nothing more is paid until it is checked`,
       (p) => `银行${p.orderNo ? `对付款单 ${p.orderNo} ` : ''}报来的结果与账面不符，核实之前不会再付款`,
     ),
     PAYMENT_STOPPED: t(
@@ -291,11 +291,11 @@ export function outcomes(
       (p) => `由${p.partnerName}自行付款`,
     ),
     WAITS_FOR_VERIFICATION: t(
-      (p) => `${p.amount} received${compared(p)}; waits for our verification`,
+      (p) => `${p.amount} received${compared(p)}; awaiting our verification`,
       (p) => `收到账单 ${p.amount}${compared(p)}，等待我方核对`,
     ),
     UNQUALIFIED: t(
-      (p) => `waits for ${p.partnerName}: the bill was found unqualified${why(p)}`,
+      (p) => `waiting for ${p.partnerName}: the bill was rejected${why(p)}`,
       (p) => `等待${p.partnerName}更正：核对不合格${p.reason ? `（${words.reason(p.reason)}）` : ''}`,
     ),
     PRE_RENT_NOT_CHECKED: t(
@@ -303,12 +303,12 @@ export function outcomes(
       (p) => `收到账单 ${p.amount}，正在计算可付金额`,
     ),
     PRE_RENT_CHECK_FAILED: t(
-      () => 'the deductions exceed the pre-rent; finance has to check',
+      () => 'the deductions exceed the rent paid in advance; awaiting review by our finance department',
       () => '累计抵扣超过累计预付租金，等待财务检查',
     ),
     PROPOSAL_HELD: t(
       (p) =>
-        `${p.amount} is held: it exceeds our books${p.difference === undefined ? '' : ` by ${p.difference}`}; finance has to check`,
+        `${p.amount} needs approval: it exceeds the rent owed in our books${p.difference === undefined ? '' : ` by ${p.difference}`}; awaiting review by our finance department`,
       (p) =>
         `${p.amount} 待批准：超出我方账面${p.difference === undefined ? '' : ` ${p.difference}`}，等待财务检查`,
     ),
@@ -319,16 +319,16 @@ export function outcomes(
     ),
     PROPOSAL_CROSSES_PERIODS: t(
       (p) =>
-        `includes ${p.amount} of another owner’s or project company’s rent: a clerk divides it, or ${p.partnerName} proposes the months apart`,
+        `includes ${p.amount} of another owner’s or project company’s rent: a clerk must split the payment, or ${p.partnerName} must propose a separate amount for each month`,
       (p) =>
         `${p.amount} 涉及其他户主或项目公司的租金：由财务人员分开支付，或由${p.partnerName}按账期分开填写拟付租金`,
     ),
     NO_PROPOSAL: t(
-      (p) => `waits for ${p.partnerName}: the bill proposes no amount to pay`,
+      (p) => `waiting for ${p.partnerName}: the bill proposes no amount to pay`,
       (p) => `等待${p.partnerName}：账单没有填写拟付租金`,
     ),
     REFUSED: t(
-      (p) => `waits for ${p.partnerName}: the push on ${p.at} was refused${because(words.refusal(p))}`,
+      (p) => `waiting for ${p.partnerName}: the push on ${p.at} was refused${because(words.refusal(p))}`,
       (p) => `等待${p.partnerName}：${p.at}的报送被拒收${because(words.refusal(p))}`,
     ),
     PROCESSING: t(
@@ -344,11 +344,11 @@ export function outcomes(
       (p) => `${p.at}收到账单，但处理失败${why(p)}`,
     ),
     MAPPING_INCOMPLETE: t(
-      () => 'received, but its platform station is not known; the mapping must be completed',
+      () => 'received, but not yet linked to one of our stations; the station mapping must be completed',
       () => '收到账单，但不知道对应哪个我方电站，等待补全站号对照',
     ),
     NOT_SENT: t(
-      (p) => `waits for ${p.partnerName}: no bill has been sent for this month`,
+      (p) => `waiting for ${p.partnerName}: no bill has been sent for this month`,
       (p) => `等待${p.partnerName}：还没有报送这个账期的账单`,
     ),
     NOT_DUE_YET: t(
@@ -369,17 +369,20 @@ export const roof = (t: Say) => ({
   noName: t('No name', '未登记姓名'),
   partnerNo: t('Partner’s station number', '合作方站号'),
   notMapped: t(
-    'This station has no mapping yet, so it gets no bills.',
+    'This station is not mapped to a partner’s station number yet, so it cannot receive bills.',
     '该电站还没有站号对照，因此收不到账单。',
   ),
   monthsTab: t('Months', '各账期'),
   transfersTab: t('Bank transfers', '银行转账'),
-  ofPartner: t('Account and “Change number” are for the partner', '农户账户、多付款和更改站号针对的合作方'),
+  ofPartner: t(
+    'Partner used for the account, overpayments and “Change number”',
+    '农户账户、多付款和更改站号针对的合作方',
+  ),
   noTransfers: t('The bank has transferred nothing yet.', '还没有银行转账。'),
   openResults: (count: number) =>
     t(
-      `Not included: ${counted(String(count), 'unmatched result')} from the bank. Decide this before you print.`,
-      `有 ${count} 条付款结果与账面不符，尚未计入。请先处理，再打印。`,
+      `Not included: ${counted(String(count), 'unmatched result')} from the bank. Resolve this before you print.`,
+      `有 ${count} 条银行结果与账面不符，尚未计入。请先处理，再打印。`,
     ),
   otherNames: (names: readonly string[]) =>
     t(
@@ -391,7 +394,7 @@ export const roof = (t: Say) => ({
   allYears: t('All years', '全部年份'),
   inYear: (year: string) => t(year, `${year}年`),
   sent: t('Sent', '转出'),
-  cameBack: t('Came back', '退回'),
+  cameBack: t('Returned', '退回'),
   received: t('Received', '实收'),
   print: t('Print', '打印'),
   printsOne: t('Only this owner’s sheet is printed.', '只打印下面这位户主的明细。'),
@@ -417,16 +420,16 @@ export const roof = (t: Say) => ({
   order: (orderNo: string) => t(`Order ${orderNo}`, `付款单 ${orderNo}`),
   totalOf: (year: string) => t(`Received in ${year}`, `${year}年实收合计`),
   lessReturned: (sent: string, cameBack: string) =>
-    t(` (${sent} sent, ${cameBack} came back)`, `（转出 ${sent}，退回 ${cameBack}）`),
-  offsets: t('Offsets (not transferred, and in no total)', '抵减（没有转账，不计入合计）'),
+    t(` (${sent} sent, ${cameBack} returned)`, `（转出 ${sent}，退回 ${cameBack}）`),
+  offsets: t('Offsets (not transferred, and not included in the totals)', '抵减（没有转账，不计入合计）'),
   offset: (day: string, amount: string, overpaid: string, against: string) =>
     t(
       `${day}: ${amount} that was overpaid for ${overpaid} is offset against the rent of ${against}`,
       `${day}：${overpaid}多付的 ${amount} 抵减${against}的租金`,
     ),
-  countedBy: t('A transfer counts in the year of its date.', '年度合计按转账日期计算。'),
+  countedBy: t('Yearly totals are based on the transfer date.', '年度合计按转账日期计算。'),
   withoutDate: t(
-    ' An earlier payment without a date counts in the year of its month.',
+    ' A payment made before Rooftally that has no date is included in the year of its bill month.',
     '没有日期的历史付款计入其账期所在的年份。',
   ),
   refundDate: t(

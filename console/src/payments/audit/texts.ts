@@ -11,11 +11,11 @@ import { counted } from '../../texts/counted.ts';
 import type { Say } from '../../texts/say.ts';
 
 export const auditing = (t: Say, language: Language) => ({
-  title: t('Audit and concerns', '审核与关注事项'),
+  title: t('Approval and concerns', '审核与关注事项'),
   page: {
-    title: t('Audit payment orders', '审核付款单'),
+    title: t('Approve payment orders', '审核付款单'),
     about: t(
-      'All orders that wait for their audit. To exclude single bills, open the order’s bills and tick them.',
+      'All payment orders awaiting approval. To exclude individual bills from payment, open the order’s bills and tick them.',
       '所有待审核的付款单。如有个别账单不应支付，请打开该付款单的账单，勾选后排除。',
     ),
     bills: t('Show the bills', '查看账单'),
@@ -23,7 +23,7 @@ export const auditing = (t: Say, language: Language) => ({
     submittedBy: (people: string) => t(`Submitted by ${people}`, `提交人：${people}`),
     waiting: (orders: number) =>
       t(
-        orders === 0 ? 'No order is waiting for an audit.' : `Orders still to audit: ${orders}`,
+        orders === 0 ? 'No order is awaiting approval.' : `Orders awaiting approval: ${orders}`,
         orders === 0 ? '没有待审核的付款单。' : `还有 ${orders} 张付款单待审核。`,
       ),
     toToday: t('Back to Today', '返回今日'),
@@ -35,11 +35,11 @@ export const auditing = (t: Say, language: Language) => ({
   wholeOrder: t('the whole order', '整张付款单'),
   noConcerns: t('No bill needs a closer look.', '没有需要特别关注的账单。'),
   notGathered: t(
-    'This order was submitted before the upgrade. “Approve” first looks for concerns, and lists them here.',
+    'This order was submitted before the upgrade. When you click “Approve”, Rooftally first looks for bills that need a closer look, and lists them here.',
     '这张付款单在升级前提交。点“审核通过”时会先查找关注事项，如有则在此列出。',
   ),
   confirmed: t('Checked', '已核实'),
-  confirmEach: t('Check and tick each reason. ', '请逐项核实并勾选。'),
+  confirmEach: t('Check and tick each concern. ', '请逐项核实并勾选。'),
   approve: t('Approve', '审核通过'),
   reject: t('Reject', '审核不通过'),
   rejectTitle: t('Reject the payment order?', '审核不通过？'),
@@ -58,16 +58,16 @@ export const auditing = (t: Say, language: Language) => ({
   ),
   unqualified: (bills: string) =>
     t(
-      `Unqualified, to leave the payment order: ${counted(bills, 'bill')}`,
+      `To be rejected and removed from the payment order: ${counted(bills, 'bill')}`,
       `所选 ${bills} 张账单不合格，从付款单中移除`,
     ),
   unqualifiedHint: t(
-    'If single bills must not be paid, select them in the table below first.',
+    'If individual bills must not be paid, select them in the table below first.',
     '如有个别账单不应支付，请先在下表中勾选。',
   ),
-  unqualifiedReason: t('Why they are unqualified', '不合格原因'),
+  unqualifiedReason: t('Reason for rejecting the bills', '不合格原因'),
   leftOff: t(
-    'Something arose after the audit, so these bills are not on the payment list. Pay what is still owed with a new order.',
+    'New concerns arose after the order was approved, so these bills were left off the payment list. Pay any rent that is still owed with a new order.',
     '审核后出现了新情况，这些账单未列入付款清单。租金仍应支付的，请用新的付款单支付。',
   ),
 });
@@ -84,14 +84,14 @@ export const errands = (t: Say, language: Language) => ({
 export const approvers = (t: Say) => ({
   title: t('Named approvers', '指定审核人'),
   none: t(
-    'None. Any clerk but the submitter can audit an order.',
+    'None. Any clerk other than the submitter can approve an order.',
     '未指定。提交人以外的任何一位财务都可以审核。',
   ),
   named: (names: readonly string[]) =>
     t(`${names.join(' and ')} must approve each payment order.`, `付款单须经${names.join('、')}审核通过。`),
   change: t('Set approvers', '设置审核人'),
   about: t(
-    'Choose one or two. Each must approve an order, and either can reject it. They cannot submit this partner’s orders. The change also applies to orders that wait for their audit.',
+    'Choose one or two approvers. Each must approve an order, and either can reject it. They cannot submit this partner’s orders. The change also applies to orders that are already awaiting approval.',
     '可选一至两人。每人都通过后付款单才生效，任何一人都可以不通过。他们不能提交该合作方的付款单。更改也适用于正在等待审核的付款单。',
   ),
   nobodySubmits: t(
@@ -100,12 +100,12 @@ export const approvers = (t: Say) => ({
   ),
   gone: (name: string) =>
     t(
-      `${name} is disabled or no longer a clerk, and cannot audit. Replace the name.`,
+      `${name} is disabled or no longer a clerk, and cannot approve orders. Choose another approver.`,
       `${name}已停用或不再是财务，无法审核。请更换审核人。`,
     ),
   hasSubmitted: (name: string) =>
     t(
-      `The named approver ${name} has submitted this order, and cannot audit it. Ask an admin to replace the name, or void the order.`,
+      `The named approver ${name} has submitted this order, and cannot approve it. Ask an admin to choose another approver, or void the order.`,
       `指定审核人${name}提交过这张付款单，不能审核。请管理员更换审核人，或作废付款单。`,
     ),
   youCannotSubmit: t(
@@ -118,14 +118,14 @@ export const stops = (t: Say) => ({
   title: t('Payment stop', '止付'),
   notice: (person: string, time: string) =>
     t(
-      `${person} stopped this station’s payments on ${time}. Its rent stays owed.`,
+      `${person} stopped this station’s payments on ${time}. The rent is still owed.`,
       `${person} 于 ${time} 对该电站止付。解除之前不会付款，租金仍然应付。`,
     ),
   stop: {
     label: t('Stop payments', '止付'),
     title: t('Stop the payments of this station?', '停止向该电站付款？'),
     about: t(
-      'Until the stop is lifted, its bills enter no order and no payment list. The rent stays owed. A list that was already made does not change: tell the treasury at once.',
+      'Until the stop is lifted, the station’s bills are not added to any payment order or payment list. The rent is still owed. Existing payment lists do not change: to stop a payment on such a list, tell the cashier immediately.',
       '解除之前，该电站的账单不会进入付款单或付款清单，租金仍然应付。已生成的付款清单不会改变，如需拦下，请立即通知出纳。',
     ),
   },

@@ -12,7 +12,7 @@ export const overpayments = (t: Say, language: Language) => ({
   total: (amount: string) =>
     t(`Bills are overpaid by ${amount}, not settled yet`, `有账单多付共 ${amount}，尚未处理`),
   household: t('Household', '户主'),
-  pending: (amount: string) => t(`${amount} waits for approval`, `${amount} 待批准`),
+  pending: (amount: string) => t(`${amount} awaiting approval`, `${amount} 待批准`),
   ofMonth: (amount: string) => t(`; overpaid by ${amount}, not settled yet`, `；多付 ${amount}，尚未处理`),
   offsetInto: (amount: string, month: string) =>
     t(
@@ -21,7 +21,7 @@ export const overpayments = (t: Say, language: Language) => ({
     ),
   refunded: (amount: string) => t(`; the household has refunded ${amount}`, `；农户已退回多付的 ${amount}`),
   inSelection: t(
-    'To take it off this payment, have an offset approved before you submit.',
+    'To subtract the overpayment from this payment, request an offset and have it approved before you submit.',
     '如要从这次付款中抵减，请先处理并批准，再提交付款。',
   ),
   atStation: (amount: string) => t(`Overpaid before: ${amount}`, `此前多付 ${amount}`),
@@ -29,18 +29,21 @@ export const overpayments = (t: Say, language: Language) => ({
   settle: t('Settle', '处理多付'),
   settleTitle: (household: string, month: string) =>
     t(`Settle the overpayment of ${household} for ${month}`, `处理 ${household} ${month}的多付款`),
-  request: t('Ask for approval', '提交审批'),
-  requested: t('Sent. It counts when another clerk has approved it.', '已提交。另一位财务批准后生效。'),
+  request: t('Ask for approval', '提交复核'),
+  requested: t(
+    'Submitted. The request takes effect when another clerk approves it.',
+    '已提交。另一位财务批准后生效。',
+  ),
   kind: t('Settled as', '处理方式'),
   kinds: wordsIn(language, SETTLEMENT_KIND_WORDS),
   kindHints: {
     REFUNDED: t('The household has paid the money back to the company.', '农户已把钱退回公司。'),
     OFFSET: t(
-      'Another month of this station is paid that much less.',
+      'The overpayment is subtracted from the payment for another month of this station.',
       '从该电站另一账期的应付中少付这笔钱。',
     ),
     WRITTEN_OFF: t(
-      'The company gives the money up, and the household keeps it.',
+      'The company writes off the overpayment, and the owner does not have to refund it.',
       '公司不再追回，农户保留这笔钱。',
     ),
   },
@@ -65,7 +68,7 @@ export const overpayments = (t: Say, language: Language) => ({
     t(`Approve the settlement of ${household} for ${month}?`, `批准 ${household} ${month}的多付处理？`),
   summary: (what: string, amount: string, person: string, reason: string) =>
     t(
-      `${what}: ${amount}. The reason of ${person}: ${reason}`,
+      `${what}: ${amount}. Reason given by ${person}: ${reason}`,
       `${what} ${amount}。${person} 的原因：${reason}`,
     ),
   reject: t('Reject', '驳回'),
@@ -74,7 +77,7 @@ export const overpayments = (t: Say, language: Language) => ({
   undo: t('Undo', '撤销处理'),
   undoTitle: t('Ask to undo this settlement?', '申请撤销此项处理？'),
   undoAbout: t(
-    'This corrects a mistake. When another clerk has approved, the money counts as overpaid again.',
+    'Use this to correct a settlement that was recorded by mistake. When another clerk has approved, the money counts as overpaid again.',
     '用于更正录错的处理。另一位财务批准后，这笔钱重新算作多付。',
   ),
 });
