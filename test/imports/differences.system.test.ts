@@ -240,7 +240,7 @@ describe('imports: differences and their answers', () => {
     expect(await waitingIn(first, later)).to.deep.equal([2, 0]);
   });
 
-  it('AUD-8 the approver must look again if the roof is sold after the submit', async () => {
+  it('AUD-9 the approver must look again if the roof is sold after the submit', async () => {
     const { partnerOrgId } = office;
     await office.bill(AUGUST);
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, {

@@ -34,7 +34,7 @@ export const UNREVIEWED_OWNER: Finder = {
 
 const OWNER_OF_MONTH = ownerIdOf(auditedBill.platformStationId, auditedBill.billYearMonth);
 
-/** The order keeps its recipient (HIS-3), although a sale has given the month to another owner since the submit (AUD-8). */
+/** The order keeps its recipient (HIS-3), although a sale has given the month to another owner since the submit (AUD-9). */
 export const SOLD_SINCE_SUBMIT: Finder = {
   reason: 'OWNER_IN_DOUBT',
   cause: 'SOLD_SINCE_SUBMIT',
