@@ -5,7 +5,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
 
-const CONSOLE = 'console/src/**/*zh.ts';
+const CONSOLE = 'console/src/**/{texts,shared}.ts';
 const MANUALS = 'docs/{clerks,partners}/**/*.zh-CN.md';
 const ALL = [CONSOLE, MANUALS, 'src/domain/**/*-words.ts', 'src/api/overview/inbox/*.ts'];
 
