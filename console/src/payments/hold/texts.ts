@@ -72,7 +72,7 @@ export const paymentHold = (t: Say, language: Language) => ({
     ),
   proved: t('Every debit on the bank statements is recorded in the books.', '银行流水中没有账上缺少的扣款。'),
   notProved: t(
-    'Bank statements are missing. Until they are imported, the approver of every payment order sees the warning “Not proved by the bank”.',
+    'Bank statements are missing. Until they are imported, the approver of every payment order sees the warning “Not confirmed by a bank statement”.',
     '银行流水不全。补齐之前，每次审核都会提示“未经银行流水证实”。',
   ),
   debitsOpen: t(
