@@ -8,6 +8,7 @@ import { hostname } from 'node:os';
 import { z } from 'zod';
 import { namesSentinels } from './addresses.ts';
 import { companyLoginFaults, companyLoginOf } from './company-login.ts';
+import { ConfigError } from './config-error.ts';
 import { formerSettingWarnings, withoutReplacedNames } from './former-settings.ts';
 import { httpsFaults, httpsOf } from './https.ts';
 import { nearestName } from './nearest-name.ts';
@@ -65,17 +66,6 @@ function readSome<Name extends keyof Settings>(environment: NodeJS.ProcessEnv, .
   const parsed = z.object(shape).safeParse(settingsIn(environment));
   if (!parsed.success) throw new ConfigError(parsed.error.issues.map(describeIssue));
   return parsed.data as Pick<Settings, Name>;
-}
-
-export class ConfigError extends Error {
-  readonly faults: readonly string[];
-  constructor(faults: readonly string[]) {
-    super(
-      `The configuration has ${faults.length} fault(s):\n${faults.map((fault) => `  - ${fault}`).join('\n')}`,
-    );
-    this.name = 'ConfigError';
-    this.faults = faults;
-  }
 }
 
 function toConfig(env: Settings, warnings: readonly string[]) {

@@ -1,7 +1,7 @@
 /** The `rooftally` command. */
 import { errorText } from './output/error-line.ts';
 import { printError } from './output/print.ts';
-import { buildProgram } from './program.ts';
+import { buildProgram, COMMAND_NAMES } from './program.ts';
 
 // Node would print an uncaught error with all its fields, including statements and passwords.
 process.on('uncaughtException', (error) => {
@@ -10,7 +10,9 @@ process.on('uncaughtException', (error) => {
 });
 
 try {
-  const program = await buildProgram(process.argv[2]);
+  // The name is not always the first argument: `rooftally help push`.
+  const called = process.argv.slice(2).find((argument) => COMMAND_NAMES.includes(argument));
+  const program = await (called === undefined ? buildProgram() : buildProgram(called));
   await program.parseAsync();
 } catch (error) {
   printError(`rooftally: ${errorText(error)}`);

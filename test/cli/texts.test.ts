@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { costOf } from '../../bench/cost.ts';
 import { missesOf, summaryRows, summaryText } from '../../bench/report.ts';
 import type { MonthResult } from '../../bench/results.ts';
-import { ConfigError } from '../../config/config.ts';
+import { ConfigError } from '../../config/config-error.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
 import { invitation } from '../../examples/demo/invitation.ts';
 import { rules } from '../../src/actions/inspection/all.ts';

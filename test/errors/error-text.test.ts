@@ -4,7 +4,7 @@
  * quoted parts, and loses only credentials.
  */
 import { expect } from 'chai';
-import { ConfigError } from '../../config/config.ts';
+import { ConfigError } from '../../config/config-error.ts';
 import { errorLine, errorText } from '../../src/cli/output/error-line.ts';
 import { hideCredentials, reportError, textOf } from '../../src/errors/error-text.ts';
 import { Failure, toFailure } from '../../src/errors/errors.ts';

@@ -3,7 +3,7 @@
 import { expect } from 'chai';
 import type { Command } from 'commander';
 import { environmentSchema } from '../../config/settings.ts';
-import { buildProgram } from '../../src/cli/program.ts';
+import { buildProgram, COMMAND_NAMES } from '../../src/cli/program.ts';
 import { blocksOf, PAGES, readPage } from '../support/checks/pages.ts';
 
 /** The pages in `test/` are made from the tests. */
@@ -59,7 +59,7 @@ function unknownWordsOf(call: string, program: Command): string[] {
 describe('the names in the documents', () => {
   let program: Command;
   before(async () => {
-    program = await buildProgram(undefined);
+    program = await buildProgram(...COMMAND_NAMES);
   });
 
   it('each command, flag, variable and npm script exists', () => {

@@ -70,7 +70,8 @@ export async function offersOfCommands(
     ([, ...both]) => both,
   );
   const offers = [command, ...flags.filter(Boolean).map((flag) => `${command} ${flag}`)];
-  for (const [, name] of section('Commands').matchAll(/^ {2}([a-z][\w-]*)/gm))
+  // The commands follow the options, under one heading or in groups.
+  for (const [, name] of (help.split('\nOptions:\n')[1] ?? '').matchAll(/^ {2}([a-z][\w-]*)/gm))
     if (name !== 'help') offers.push(...(await offersOfCommands(helpOf, [...names, name!])));
   return offers;
 }

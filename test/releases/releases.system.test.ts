@@ -7,7 +7,7 @@ import { createConnection } from 'mysql2/promise';
 import { readConfig } from '../../config/config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { environmentSchema } from '../../config/settings.ts';
-import { buildProgram } from '../../src/cli/program.ts';
+import { buildProgram, COMMAND_NAMES } from '../../src/cli/program.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { addFigures } from '../../src/domain/statements/figures.ts';
@@ -302,7 +302,7 @@ for (const commit of RELEASES)
       });
 
     it('RUN-16 every route, field, command, flag, variable and metric of the release still exists', async () => {
-      const program = await buildProgram(undefined);
+      const program = await buildProgram(...COMMAND_NAMES);
       const present = [
         ...offersOfApi(openApiDocument()),
         ...offersOfApi(adminOpenApiDocument()),

@@ -2,7 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
-import { ConfigError, readConfig, readDatabaseConfig } from '../../config/config.ts';
+import { readConfig, readDatabaseConfig } from '../../config/config.ts';
+import { ConfigError } from '../../config/config-error.ts';
 import { givenServers, readLocalConfig } from '../../config/local-config.ts';
 import { type Authority, makeAuthority } from '../support/servers/certificates.ts';
 

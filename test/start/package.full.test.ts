@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { chooseWorkFolder, PROJECT_FOLDER } from '../../src/cli/folders.ts';
+import { COMMAND_NAMES } from '../../src/cli/program.ts';
 import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
 const run = promisify(execFile);
@@ -58,6 +59,8 @@ describe('the npm package', function () {
       .to.match(/^ {2}demo /m)
       .and.not.to.match(/^ {2}bench /m);
     expect(stderr).to.equal('');
+    for (const name of COMMAND_NAMES)
+      expect((await node([launcher, 'help', name])).stderr, name).to.equal('');
     expect((await node([launcher, '--version'])).stdout).to.equal(`${manifest.version}\n`);
     expect(readdirSync(folder)).to.deep.equal(['node_modules']);
   });

@@ -1,6 +1,7 @@
 /** Invalid settings for webhooks are refused with an explanation, and no error message repeats an address (MSG-4). */
 import { expect } from 'chai';
-import { ConfigError, readConfig, readMessageConfig } from '../../config/config.ts';
+import { readConfig, readMessageConfig } from '../../config/config.ts';
+import { ConfigError } from '../../config/config-error.ts';
 
 const SERVERS = { DATABASE_URL: 'mysql://db.example/rooftally', REDIS_URL: 'redis://redis.example' };
 const DINGTALK = 'https://oapi.dingtalk.com/robot/send?access_token=secret-1';

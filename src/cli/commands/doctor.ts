@@ -5,7 +5,8 @@
  */
 
 import { Command } from 'commander';
-import { type Config, ConfigError, readConfig } from '../../../config/config.ts';
+import { type Config, readConfig } from '../../../config/config.ts';
+import { ConfigError } from '../../../config/config-error.ts';
 import { requireKeysOfData } from '../../actions/secrets/key-samples.ts';
 import { checkRedis, openRedis } from '../../engine/leases/redis.ts';
 import { hideCredentials } from '../../errors/error-text.ts';

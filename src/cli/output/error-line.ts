@@ -3,7 +3,7 @@
  * its stack trace. Passwords in addresses and values of SQL statements are removed.
  */
 
-import { ConfigError } from '../../../config/config.ts';
+import { ConfigError } from '../../../config/config-error.ts';
 import { sameText, type Text } from '../../domain/text.ts';
 import { hideCredentials, reportError, textOf } from '../../errors/error-text.ts';
 import { Failure, RefusedError } from '../../errors/errors.ts';
