@@ -14,7 +14,7 @@ import { startHttp, startMetricsHttp, wakePathOf } from './process/http.ts';
 import type { StartOptions } from './process/options.ts';
 import { openParts } from './process/parts.ts';
 import { startSchedulerRole } from './process/scheduler.ts';
-import { startWorkers } from './process/workers.ts';
+import { announceWorker, startWorkers } from './process/workers.ts';
 import { noticeRestoreAtStart } from './store/installation/payment-holds.ts';
 import { keepNotingRelease } from './store/installation/releases.ts';
 import { createLog } from './telemetry/log/log.ts';
@@ -82,6 +82,7 @@ async function start(
   const served = { ...parts, backups, readDemoOffers, wakePath: wakePathOf(parts, actors) };
   const metricsServer = await startMetricsHttp(config, served, log, cleanups);
   const { server, ...links } = await startHttp({ config, roles, isStandalone }, served, log, cleanups);
+  if (actors !== null) announceWorker(config, stages, parts, cleanups);
   const metricsAddress = metricsServer?.url ?? server.url;
   log.info({ roles, ...(actors === null ? {} : { stages }), metricsAddress, address: server.url }, 'started');
   const stop = once(() => stopInOrder(config, roles, { stopping, work, server, rest: cleanups }));

@@ -2,7 +2,9 @@ import { type RunningActors, runActors } from '../../actors/run.ts';
 import type { Config } from '../../config/config.ts';
 import { routeOf } from '../../queues/route.ts';
 import type { StageName } from '../domain/tasks/stage.ts';
+import { startHeartbeat } from '../engine/heartbeat.ts';
 import { openRedis } from '../engine/leases/redis.ts';
+import { RELEASE } from '../telemetry/release.ts';
 import type { Cleanup } from './cleanups.ts';
 import type { Parts } from './parts.ts';
 
@@ -40,4 +42,16 @@ export function startWorkers(
   );
   cleanups.push({ what: 'workers', step: () => actors.stop() });
   return actors;
+}
+
+/** Call this at the end of the start. On a busy machine, loading the API blocks so long that a Redis command times out. */
+export function announceWorker(
+  config: Config,
+  stages: readonly StageName[],
+  { redis }: Parts,
+  cleanups: Cleanup[],
+): void {
+  const worker = { name: config.workerName, release: RELEASE, stages };
+  const stop = startHeartbeat({ redis, prefix: config.redisPrefix }, worker);
+  cleanups.push({ what: 'heartbeat', step: async () => stop() });
 }

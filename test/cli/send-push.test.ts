@@ -186,10 +186,45 @@ describe('requests of the command line', () => {
       acceptedAmount: '9.00',
       acceptedAt: '2026-01-31T16:00:00Z',
     };
-    // The same body answers both the readiness check and the list of pushes.
-    const { lines } = await run(statusCommand(), '', { status: 'ready', items: [push] });
+    // The same body answers all requests of the command.
+    const body = { status: 'ready', items: [push], stages: [], pauses: [], workers: [] };
+    const { lines } = await run(statusCommand(), '', body);
     expect(lines[1]).to.equal('push partner code accepted rows accepted CNY received (Shanghai)');
-    expect(lines.at(-1)).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
+    expect(lines[2]).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
+  });
+
+  it('status shows the tasks of each stage, the pauses and the workers', async () => {
+    const pause = { since: '2026-01-31T16:00:00Z', by: 'gao', reason: null };
+    const { lines } = await run(statusCommand(), '', {
+      items: [],
+      stages: [{ stage: 'import', due: 1, later: 2, running: 3, failed: 4 }],
+      pauses: [
+        { ...pause, stage: 'import', partnerOrgId: null, partnerName: null },
+        { ...pause, stage: null, partnerOrgId: '7', partnerName: 'Sun', reason: 'why' },
+      ],
+      workers: [{ name: 'a:1', release: '0.6.0', running: 3, stages: ['import', 'bulk-action'] }],
+    });
+    expect(lines.slice(2).filter(Boolean)).to.deep.equal([
+      'stage waiting delayed running failed',
+      'import 1 2 3 4',
+      'paused since (Shanghai) by reason',
+      'import 2026-02-01 00:00:00 gao -',
+      '7 Sun 2026-02-01 00:00:00 gao why',
+      'worker release running stages',
+      'a:1 0.6.0 3 import, bulk-action',
+    ]);
+  });
+
+  it('status works without Redis and with an older server, and does not claim that no worker runs', async () => {
+    for (const error of [new ApiError('', 503, { code: 'REDIS_AWAY' }), new ApiError('', 404, {})]) {
+      mock.method(ApiClient.prototype, 'get', async (path: string) => {
+        if (path.endsWith('/workers')) throw error;
+        return { items: [], stages: [], pauses: [] };
+      });
+      const args = `--url ${client.url} --token t`;
+      const { lines } = await runCommand(statusCommand(), args).finally(() => mock.reset());
+      expect(lines.at(-1)).to.contain('The workers cannot be listed');
+    }
   });
 
   it('watch refuses a deadline that is not a number of seconds, because it would wait forever', () => {

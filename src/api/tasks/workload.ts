@@ -7,13 +7,15 @@
 
 import { z } from 'zod';
 import { NO_PARTNER } from '../../domain/ids.ts';
+import { listLiveWorkers } from '../../engine/heartbeat.ts';
+import { unavailable } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import { listNamedPartners } from '../../store/overview/today.ts';
 import { ALL_PARTNERS, listPauses } from '../../store/tasks/pauses.ts';
 import { listOutageFigures } from '../../store/tasks/task-figures.ts';
-import { countTaskStates } from '../../store/tasks/task-states.ts';
+import { countRunningByWorker, countTaskStates } from '../../store/tasks/task-states.ts';
 import { countDueTasks, LANE_COUNT_MAX, type LaneLoad, listLaneLoads } from '../../store/tasks/workload.ts';
-import { count, currentPause, id, listOf, namedSchema, partnerName, stageName } from '../fields.ts';
+import { count, currentPause, id, listOf, namedSchema, partnerName, stageName, text } from '../fields.ts';
 import { ROUTED_STAGES } from '../refusals.ts';
 import { show } from '../route.ts';
 
@@ -100,7 +102,27 @@ const listCurrentPauses = show('GET /pauses', {
   read: async ({ store }) => ({ items: await listPauses(store, ALL_PARTNERS), nextCursor: null }),
 });
 
-export const WORKLOAD_ROUTES = [showWorkload, listCurrentPauses] as const;
+export const liveWorker = z.strictObject({ name: text, release: text, stages: z.array(stageName), running });
+
+const showWorkers = show('GET /workers', {
+  id: 'showWorkers',
+  summary: 'Show the worker processes that have sent a heartbeat in the last ten seconds',
+  needs: 'leases',
+  answer: namedSchema('Workers', z.strictObject({ workers: z.array(liveWorker) })),
+  async read({ store, leases }) {
+    const counts = await countRunningByWorker(store);
+    const workers = await listLiveWorkers(leases).catch((cause) => {
+      const detail = {
+        en: 'Redis does not answer. The workers that are busy are listed under /slots.',
+        zh: 'Redis 无响应。正在处理任务的工作进程可在 /slots 查看。',
+      };
+      throw unavailable('REDIS_AWAY', detail, cause);
+    });
+    return { workers: workers.map((worker) => ({ ...worker, running: counts.get(worker.name) ?? 0 })) };
+  },
+});
+
+export const WORKLOAD_ROUTES = [showWorkload, listCurrentPauses, showWorkers] as const;
 
 async function listBusyPartners(db: Db, lanes: readonly LaneLoad[]) {
   const busy = lanes.filter((lane) => lane.waitingS !== null || lane.running > 0);

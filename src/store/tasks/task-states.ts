@@ -143,3 +143,12 @@ export async function listTasksInState(db: Db, wanted: readonly string[]): Promi
 async function selectIds(db: Db, statement: Statement<Picked<typeof task, 'id'>>): Promise<string[]> {
   return (await db.many(statement)).map(({ id }) => id);
 }
+
+/** The number of running tasks at all stages, by the name of the process that has claimed them. */
+export async function countRunningByWorker(db: Db): Promise<Map<string, number>> {
+  const rows = await db.many(
+    sql`SELECT ${pick(stageSlot, 'holder')}, COALESCE(SUM(JSON_LENGTH(${stageSlot.taskIds})), 0) ${AS.text('running')}
+          FROM ${stageSlot} WHERE ${stageSlot.holder} IS NOT NULL GROUP BY ${stageSlot.holder}`,
+  );
+  return new Map(rows.map(({ holder, running }) => [holder!, Number(running)]));
+}

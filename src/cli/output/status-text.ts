@@ -1,0 +1,82 @@
+/** The state of the cluster as tables. The pushes come first, because scripts read them by their line numbers. */
+import { shanghaiTime } from '../../domain/month.ts';
+import { STAGES } from '../../domain/tasks/stage.ts';
+import type { ClusterStatus } from '../client/read-status.ts';
+import { say } from './say.ts';
+import { table } from './table.ts';
+
+export function statusText(status: ClusterStatus): string[] {
+  return [
+    ...pushLines(status),
+    '',
+    ...stageLines(status),
+    '',
+    ...pauseLines(status),
+    '',
+    ...workerLines(status),
+  ];
+}
+
+function pushLines({ pushes }: ClusterStatus): string[] {
+  const rows = pushes.map((push) => [
+    push.pushNo ?? push.pushId,
+    push.partnerOrgId,
+    push.code,
+    say({
+      en: `${push.acceptedCount} of ${push.requestedCount}`,
+      zh: `${push.acceptedCount} / ${push.requestedCount}`,
+    }),
+    push.acceptedAmount,
+    shanghaiTime(push.acceptedAt),
+  ]);
+  const head = say({
+    en: 'push,partner,code,accepted rows,accepted CNY,received (Shanghai)',
+    zh: '报送,合作方,结果代码,接收账单数,接收金额（元）,接收时间（上海）',
+  }).split(',');
+  return table(head, rows);
+}
+
+function stageLines({ stages }: ClusterStatus): string[] {
+  const head = say({ en: 'stage,waiting,delayed,running,failed', zh: '处理阶段,等待,延后,运行中,失败' });
+  const rows = stages.map(({ stage, due, later, running, failed }) =>
+    [stage, due, later, running, failed].map(String),
+  );
+  return table(head.split(','), rows);
+}
+
+function pauseLines({ pauses }: ClusterStatus): string[] {
+  if (pauses.length === 0) return [say({ en: 'Nothing is paused.', zh: '没有暂停的处理阶段或合作方。' })];
+  const head = say({ en: 'paused,since (Shanghai),by,reason', zh: '已暂停,暂停时间（上海）,操作人,原因' });
+  const rows = pauses.map(({ stage, partnerOrgId, partnerName, since, by, reason }) => [
+    [stage, partnerOrgId, partnerName].filter((name) => name !== null).join(' '),
+    shanghaiTime(since),
+    by ?? '-',
+    reason ?? '-',
+  ]);
+  return table(head.split(','), rows);
+}
+
+function workerLines({ workers }: ClusterStatus): string[] {
+  if (workers === null)
+    return [
+      say({
+        en: 'The workers cannot be listed: Redis does not answer, or the server is older than 0.6.0.',
+        zh: '无法列出工作进程：Redis 无响应，或服务器版本低于 0.6.0。',
+      }),
+    ];
+  if (workers.length === 0)
+    return [
+      say({
+        en: 'No live worker was found. Start one with: rooftally serve --role worker',
+        zh: '没有在线的工作进程。启动命令：rooftally serve --role worker',
+      }),
+    ];
+  const head = say({ en: 'worker,release,running,stages', zh: '工作进程,版本,运行中,处理阶段' });
+  const rows = workers.map(({ name, release, running, stages }) => [
+    name,
+    release,
+    String(running),
+    STAGES.every((stage) => stages.includes(stage)) ? say({ en: 'all', zh: '全部' }) : stages.join(', '),
+  ]);
+  return table(head.split(','), rows);
+}
