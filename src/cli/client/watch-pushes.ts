@@ -24,6 +24,8 @@ export interface Watch {
   readonly deadlineMs: number;
   /** Where the progress is shown. */
   readonly lines: LiveLines;
+  /** More lines about a push, shown below the progress. */
+  readonly details?: (report: PushReport) => string[];
 }
 
 const POLL_INTERVAL_MS = 250;
@@ -33,7 +35,10 @@ export async function watchPushes(watch: Watch): Promise<PushReport[]> {
   const endMs = Date.now() + watch.deadlineMs;
   for (;;) {
     const reports = await Promise.all(watch.pushes.map(readReport));
-    watch.lines.show(draw(watch, reports));
+    watch.lines.show([
+      ...draw(watch, reports),
+      ...reports.flatMap((report) => watch.details?.(report) ?? []),
+    ]);
     if (watch.until(reports)) {
       // Leaves the last chart on the screen, so that later output appears below it.
       watch.lines.keep();

@@ -10,6 +10,7 @@ import {
 } from '../client/choose-client.ts';
 import { readNotes } from '../client/read-notes.ts';
 import { areAllComplete, watchPushes } from '../client/watch-pushes.ts';
+import { actorLines, outcomeLine } from '../output/actor-lines.ts';
 import { coverageText } from '../output/coverage-text.ts';
 import { LiveLines } from '../output/live-lines.ts';
 import { print } from '../output/print.ts';
@@ -67,7 +68,9 @@ export async function watchToTheEnd(
     what: say({ en: 'the push to complete', zh: '报送处理完成' }),
     deadlineMs,
     lines: new LiveLines(process.stdout),
+    details: actorLines,
   });
   // The notes say why bills were refused, failed, skipped or replaced. They are not the notes that users write.
   for (const line of coverageText(report!, await readNotes(push, report!))) print(line);
+  print(outcomeLine(report!));
 }
