@@ -7,9 +7,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
+import { buildProgram } from '../../src/cli/program.ts';
 import { bodyIn, FORMS, type StationToSend } from '../support/api/push-formats.ts';
+import { addUser } from '../support/api/users.ts';
 import { getTask } from '../support/engine/tasks.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { runCommand } from '../support/system/commands.ts';
 import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 
@@ -56,6 +59,14 @@ describe('the rooftally command', () => {
     rmSync(folder, { recursive: true });
     await system.stop();
   });
+
+  /** Runs the command in this process, which is faster. @param access the options with address and key */
+  async function linesOf(args: string, access = asAdmin): Promise<string[]> {
+    const program = await buildProgram(args.split(' ')[0]!);
+    return (await runCommand(program, [args, ...access].join(' '), system.environment)).lines;
+  }
+  const jsonOf = async (args: string, access = asAdmin) =>
+    JSON.parse((await linesOf(`${args} --json`, access)).join('\n'));
 
   it('--help lists its commands', async () => {
     const { code, out } = await rooftally(['--help']);
@@ -160,6 +171,31 @@ describe('the rooftally command', () => {
     const stopped = await rooftally(['tasks', 'stop', taskCode, ...asAdmin]);
     expect(stopped.code, 'a task that has ended').to.equal(1);
     expect(stopped.err).to.contain('409');
+  });
+
+  it('with --json, the reading commands print one JSON document', async () => {
+    const watched = await rooftally(['watch', '1', '--json', ...asPartner]);
+    expect(JSON.parse(watched.out)).to.deep.include({ state: 'COMPLETE', notes: [] });
+    const status = await jsonOf('status');
+    expect(status).to.have.keys('url', 'status', 'pushes', 'stages', 'partners', 'pauses', 'workers');
+    expect(status.workers).to.have.length(1);
+    await addUser(system.store, 'sun', ['admin']);
+    expect((await jsonOf('users list', [])).items[0]).to.deep.include({
+      name: 'sun',
+      roles: ['viewer', 'admin'],
+      disabled: false,
+    });
+    expect(await jsonOf('users identities', [])).to.deep.equal({ items: [] });
+    expect((await jsonOf('doctor', [])).checks).to.deep.include({
+      check: 'schema',
+      ok: true,
+      detail: 'up to date',
+    });
+  });
+
+  it('tasks list --stage lists only the tasks of that stage', async () => {
+    expect((await jsonOf('tasks list --stage bill-station')).items[0].stage).to.equal('bill-station');
+    expect((await jsonOf('tasks list --stage lock-release')).items).to.deep.equal([]);
   });
 
   it('ACC-14 tasks refresh requests a full refresh of a partner, and shows the code of its task', async () => {

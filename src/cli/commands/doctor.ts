@@ -19,9 +19,27 @@ import { RELEASE } from '../../telemetry/release.ts';
 import { type DatabaseAddress, withStore } from '../database.ts';
 import { reportFailed, reportPassed } from '../output/check-result.ts';
 import { errorLine } from '../output/error-line.ts';
+import { type JsonOptions, jsonOption } from '../output/json-option.ts';
+import { printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
 
 const NODE_MAJOR_MIN = 24;
+
+const CHECK_NAMES = {
+  node: { en: 'Node', zh: 'Node' },
+  configuration: { en: 'configuration', zh: '配置' },
+  database: { en: 'database', zh: '数据库' },
+  schema: { en: 'schema', zh: '数据库结构' },
+  release: { en: 'release', zh: '版本' },
+  keys: { en: 'keys', zh: '密钥' },
+  redis: { en: 'Redis', zh: 'Redis' },
+};
+
+interface CheckResult {
+  readonly check: keyof typeof CHECK_NAMES;
+  readonly ok: boolean;
+  readonly detail: string;
+}
 
 export function doctorCommand(): Command {
   return new Command('doctor')
@@ -31,47 +49,55 @@ export function doctorCommand(): Command {
         zh: '检查本机、配置和所配置的服务器',
       }),
     )
-    .action(runChecks);
+    .addOption(jsonOption())
+    .action(async ({ json }: JsonOptions) => {
+      const checks: CheckResult[] = [];
+      for await (const result of runChecks()) {
+        checks.push(result);
+        if (!json) (result.ok ? reportPassed : reportFailed)(say(CHECK_NAMES[result.check]), result.detail);
+      }
+      const ok = checks.every((result) => result.ok);
+      if (json) printJson({ ok, checks });
+      if (!ok) process.exitCode = 1;
+    });
 }
 
-async function runChecks(): Promise<void> {
-  await check('Node', nodeVersion);
-  const config = await check(say({ en: 'configuration', zh: '配置' }), readConfig, () =>
-    say({ en: 'complete', zh: '完整' }),
-  );
+async function* runChecks(): AsyncGenerator<CheckResult> {
+  yield* runCheck('node', nodeVersion);
+  const config = yield* runCheck('configuration', readConfig, () => say({ en: 'complete', zh: '完整' }));
   if (config === null) return;
-  await check(say({ en: 'database', zh: '数据库' }), () => databaseVersion(config));
-  await check(say({ en: 'schema', zh: '数据库结构' }), () => schemaState(config));
-  await check(
-    say({ en: 'release', zh: '版本' }),
+  yield* runCheck('database', () => databaseVersion(config));
+  yield* runCheck('schema', () => schemaState(config));
+  yield* runCheck(
+    'release',
     () => withStore(config, requireAllowedRelease),
     () => RELEASE,
   );
-  await check(
-    say({ en: 'keys', zh: '密钥' }),
+  yield* runCheck(
+    'keys',
     () => withStore(config, (store) => requireKeysOfData(store, config.signing.secretKeys)),
     () => say({ en: 'none is missing', zh: '齐全' }),
   );
-  await check('Redis', () => redisState(config));
+  yield* runCheck('redis', () => redisState(config));
 }
 
 /**
- * Prints the result of `probe`, or the error that it throws.
+ * Yields the result of `probe`, or each fault that it throws.
  * @returns the result, or null after an error
  */
-async function check<T>(
-  name: string,
+async function* runCheck<T>(
+  check: CheckResult['check'],
   probe: () => T | Promise<T>,
   describe: (result: T) => string = String,
-): Promise<T | null> {
+): AsyncGenerator<CheckResult, T | null> {
   try {
     const result = await probe();
-    reportPassed(name, describe(result));
+    yield { check, ok: true, detail: describe(result) };
     return result;
   } catch (error) {
     // A line break within a result would be printed as an escape.
     const faults = error instanceof ConfigError ? error.faults : [errorLine(error)];
-    for (const fault of faults) reportFailed(name, hideCredentials(fault));
+    for (const fault of faults) yield { check, ok: false, detail: hideCredentials(fault) };
     return null;
   }
 }

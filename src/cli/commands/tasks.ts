@@ -1,9 +1,11 @@
 /** `rooftally tasks …`: finds, shows, runs, stops, resumes and cancels tasks through the operators' API. */
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
+import { STAGES } from '../../domain/tasks/stage.ts';
 import type { Text } from '../../domain/text.ts';
 import type { ManualRunResult } from '../../engine/run-tasks.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
+import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
 import { table } from '../output/table.ts';
@@ -29,14 +31,21 @@ export function tasksCommand(): Command {
     }),
   );
   addSubcommand(command, 'list', say({ en: 'list tasks, newest first', zh: '列出任务，最新的在前' }))
+    .addOption(new Option('--stage <stage>').choices(STAGES))
     .option('--type <taskType>')
     .option('--status <status>', 'PENDING, RUNNING, SUCCESS, FAILED, CANCELLED')
     .option('--partner-org-id <id>')
     .option('--business-key <key>')
     .option('--cursor <cursor>', say({ en: 'show the next page', zh: '显示下一页' }))
+    .addOption(jsonOption())
     .action(list);
-  addSubcommand(command, 'show', say({ en: 'show the details of a task', zh: '显示任务详情' }))
+  addSubcommand(
+    command,
+    'show',
+    say({ en: 'show the details of a task, always as JSON', zh: '显示任务详情（始终为 JSON）' }),
+  )
     .argument('<taskCode>')
+    .addOption(jsonOption())
     .action(show);
   addSubcommand(
     command,
@@ -102,7 +111,8 @@ function addSubcommand(command: Command, name: string, description: string): Com
   return withAdminOptions(command.command(name).description(description));
 }
 
-interface ListOptions extends AdminOptions {
+interface ListOptions extends AdminOptions, JsonOptions {
+  readonly stage?: string;
   readonly type?: string;
   readonly status?: string;
   readonly partnerOrgId?: string;
@@ -111,13 +121,14 @@ interface ListOptions extends AdminOptions {
 }
 
 async function list(options: ListOptions): Promise<void> {
-  const { type, status, partnerOrgId, businessKey, cursor } = options;
-  const filters = Object.entries({ type, status, partnerOrgId, businessKey, cursor });
+  const { stage, type, status, partnerOrgId, businessKey, cursor } = options;
+  const filters = Object.entries({ stage, type, status, partnerOrgId, businessKey, cursor });
   const query = new URLSearchParams();
   for (const [name, value] of filters) if (value !== undefined) query.set(name, value);
   const page = await adminClient(options).get<{ items: TaskItem[]; nextCursor: string | null }>(
     `${TASKS_PATH}?${query}`,
   );
+  if (options.json) return printJson(page);
   const rows = page.items.map((task) => [
     task.taskCode,
     task.stage,

@@ -13,12 +13,14 @@ import { REASON_LENGTH_MAX } from '../../domain/text-lengths.ts';
 import { IDENTITY_STATES } from '../../domain/users/company-login.ts';
 import { USER_ROLES, type UserRole } from '../../domain/users/user-role.ts';
 import { IDENTITY_STATE_WORDS } from '../../domain/users/user-words.ts';
+import { instantOrNull } from '../../store/instant.ts';
 import type { Store } from '../../store/store.ts';
 import { type IdentityRow, listIdentities } from '../../store/users/identities.ts';
 import { listUsers } from '../../store/users/users.ts';
 import { type DataOptions, dataOption } from '../data-folder.ts';
 import { chooseDatabase, withStore } from '../database.ts';
-import { print } from '../output/print.ts';
+import { type JsonOptions, jsonOption } from '../output/json-option.ts';
+import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
 import { table } from '../output/table.ts';
 import { readPassword } from '../read-password.ts';
@@ -92,8 +94,18 @@ function passwordHelp(exampleArguments: string): string {
 function listCommand(): Command {
   return new Command('list')
     .description(say({ en: 'List the users', zh: '列出用户' }))
-    .action(async (_options, command: Command) => {
+    .addOption(jsonOption())
+    .action(async ({ json }: JsonOptions, command: Command) => {
       const users = await withDatabase(command, (store) => listUsers(store, FIRST_PAGE));
+      if (json) {
+        const items = users.map(({ name, roles, disabledTime, lastSignInTime }) => ({
+          name,
+          roles,
+          disabled: disabledTime !== null,
+          lastSignInTime: instantOrNull(lastSignInTime),
+        }));
+        return printJson({ items });
+      }
       const rows = users.map(({ name, roles, disabledTime, lastSignInTime }) => [
         name,
         roles.join(', '),
@@ -177,9 +189,21 @@ function accessCommand(verb: 'disable' | 'enable'): Command {
 function identitiesCommand(): Command {
   return new Command('identities')
     .description(say({ en: 'List the identities of the company login', zh: '列出企业账号' }))
-    .action(async (_options, command: Command) => {
+    .addOption(jsonOption())
+    .action(async ({ json }: JsonOptions, command: Command) => {
       const page = { beforeId: null, limit: FIRST_PAGE.limit };
-      printIdentities(await withDatabase(command, (store) => listIdentities(store, IDENTITY_STATES, page)));
+      const identities = await withDatabase(command, (store) => listIdentities(store, IDENTITY_STATES, page));
+      if (!json) return printIdentities(identities);
+      const items = identities.map(({ id, state, userName, name, email, subject, issuer }) => ({
+        id,
+        state,
+        userName,
+        name,
+        email,
+        subject,
+        issuer,
+      }));
+      printJson({ items });
     });
 }
 

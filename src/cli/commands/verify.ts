@@ -13,16 +13,13 @@ import { nameFindings } from '../../store/inspection/finding-subjects.ts';
 import { type DataOptions, dataOption } from '../data-folder.ts';
 import { chooseDatabase, withStore } from '../database.ts';
 import { grouped } from '../output/figures.ts';
+import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
 import { table } from '../output/table.ts';
 
 /** Findings that are printed for each rule. `--json` prints more. */
 const FINDINGS_PRINTED_MAX = 5;
-
-interface VerifyOptions extends DataOptions {
-  readonly json?: boolean;
-}
 
 export function verifyCommand(): Command {
   return new Command('verify')
@@ -32,9 +29,9 @@ export function verifyCommand(): Command {
         zh: '检查数据库的一致性（DATABASE_URL 或正在运行的 Rooftally、演示环境）。退出码 1：发现问题，或有检查无法完成',
       }),
     )
-    .option('--json', say({ en: 'print the results as JSON', zh: '以 JSON 输出结果' }))
+    .addOption(jsonOption())
     .addOption(dataOption())
-    .action(async ({ json, ...options }: VerifyOptions) => {
+    .action(async ({ json, ...options }: DataOptions & JsonOptions) => {
       const results = await inspectDatabase(options);
       if (json === true) printJson(jsonOf(results));
       else for (const line of verifyText(rules, results)) print(line);

@@ -12,13 +12,14 @@ import { readNotes } from '../client/read-notes.ts';
 import { areAllComplete, watchPushes } from '../client/watch-pushes.ts';
 import { actorLines, outcomeLine } from '../output/actor-lines.ts';
 import { coverageText } from '../output/coverage-text.ts';
+import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { LiveLines } from '../output/live-lines.ts';
-import { print } from '../output/print.ts';
+import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
 
 const DEADLINE_DEFAULT_S = 600;
 
-interface WatchOptions extends PartnerOptions {
+interface WatchOptions extends PartnerOptions, JsonOptions {
   /** In seconds. */
   readonly deadline: number;
 }
@@ -42,10 +43,11 @@ export function watchCommand(): Command {
       parseSeconds,
       DEADLINE_DEFAULT_S,
     )
+    .addOption(jsonOption())
     .action(async (givenPushId: string | undefined, options: WatchOptions) => {
       const { client, ...push } =
         givenPushId === undefined ? await findLatestPush(options) : await findNamedPush(options, givenPushId);
-      await watchToTheEnd(client, push, options.deadline * 1000);
+      await watchToTheEnd(client, push, options);
     });
 }
 
@@ -59,18 +61,20 @@ function parseSeconds(text: string): number {
 export async function watchToTheEnd(
   client: ApiClient,
   { pushId, pushNo = pushId }: PushNames,
-  deadlineMs = DEADLINE_DEFAULT_S * 1000,
+  { deadline, json }: WatchOptions = { deadline: DEADLINE_DEFAULT_S },
 ): Promise<void> {
   const push = { label: say({ en: `push ${pushNo}`, zh: `报送 ${pushNo}` }), client, pushId };
   const [report] = await watchPushes({
     pushes: [push],
     until: areAllComplete,
     what: say({ en: 'the push to complete', zh: '报送处理完成' }),
-    deadlineMs,
-    lines: new LiveLines(process.stdout),
+    deadlineMs: deadline * 1000,
+    lines: new LiveLines(json ? { write: () => {} } : process.stdout),
     details: actorLines,
   });
   // The notes say why bills were refused, failed, skipped or replaced. They are not the notes that users write.
-  for (const line of coverageText(report!, await readNotes(push, report!))) print(line);
+  const notes = await readNotes(push, report!);
+  if (json) return printJson({ ...report, notes });
+  for (const line of coverageText(report!, notes)) print(line);
   print(outcomeLine(report!));
 }
