@@ -65,6 +65,21 @@ const GROUPS: readonly CommandGroup[] = [
         },
         load: async () => (await import('./commands/status.ts')).statusCommand(),
       },
+      pause: {
+        summary: { en: 'Pause a partner or a stage', zh: '暂停合作方或处理阶段' },
+        load: async () => (await import('./commands/pause.ts')).pauseCommand('pause'),
+      },
+      resume: {
+        summary: { en: 'Resume a partner or a stage', zh: '恢复合作方或处理阶段' },
+        load: async () => (await import('./commands/pause.ts')).pauseCommand('resume'),
+      },
+      partners: {
+        summary: {
+          en: 'List and create partners, and limit their concurrency',
+          zh: '查看、创建合作方，设置并发上限',
+        },
+        load: async () => (await import('./commands/partners.ts')).partnersCommand(),
+      },
       tasks: {
         summary: { en: 'List and control tasks', zh: '查看和控制任务' },
         load: async () => (await import('./commands/tasks.ts')).tasksCommand(),

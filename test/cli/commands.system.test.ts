@@ -198,6 +198,52 @@ describe('the rooftally command', () => {
     expect((await jsonOf('tasks list --stage lock-release')).items).to.deep.equal([]);
   });
 
+  it('ENG-14 pause and resume take a partner or a stage, and status shows the pause with its reason', async () => {
+    const { partnerOrgId } = roofs.partner;
+    for (const [target, paused] of [
+      [`--partner ${partnerOrgId}`, { partnerOrgId, stage: null }],
+      ['--stage import', { partnerOrgId: null, stage: 'import' }],
+    ] as const) {
+      await linesOf(`pause ${target} --reason trial`);
+      expect((await jsonOf('status')).pauses[0]).to.include({ ...paused, reason: 'trial' });
+      await linesOf(`resume ${target}`);
+      expect(await linesOf('status')).to.include('Nothing is paused.');
+    }
+    for (const [args, error] of [
+      ['pause', 'Name a partner'],
+      ['pause --partner NOBODY', 'No partner has the code or id NOBODY'],
+      [`pause --partner ${partnerOrgId} --stage import`, 'cannot be used with'],
+    ] as const)
+      expect(await linesOf(args).catch(String)).to.contain(error);
+  });
+
+  it('partners add and add-key print keys that the partner API accepts', async () => {
+    for (const args of ['add NEW 新伙伴 --payment-flow ENABLED --pays-to-payees', 'add-key NEW']) {
+      const { key, ...partner } = await jsonOf(`partners ${args}`);
+      expect(partner).to.include({
+        orgCode: 'NEW',
+        name: '新伙伴',
+        paymentFlow: 'ENABLED',
+        paysToPayees: true,
+      });
+      const response = await fetch(`${system.url}/api/v1/pushes`, {
+        headers: { authorization: `Bearer ${key}` },
+      });
+      expect(response.status).to.equal(200);
+    }
+    expect(await linesOf('partners add NEW other').catch(String)).to.contain('409');
+  });
+
+  it('ENG-5 partners limit changes one stage, keeps the others, and refuses what is no limit', async () => {
+    await linesOf('partners add LIMITED limited');
+    for (const args of ['bill-station 1', 'income-diff 2', 'bill-station default'])
+      await linesOf(`partners limit LIMITED ${args}`);
+    expect((await linesOf('partners list')).join('\n')).to.match(/ LIMITED limited active income-diff 2$/m);
+    const refused = await rooftally(['partners', 'limit', 'LIMITED', 'income-diff', 'two', ...asAdmin]);
+    expect(refused.code).to.equal(1);
+    expect(refused.err).to.contain('from 1 to 64');
+  });
+
   it('ACC-14 tasks refresh requests a full refresh of a partner, and shows the code of its task', async () => {
     const { partnerOrgId } = roofs.partner;
     const { code, out } = await rooftally([

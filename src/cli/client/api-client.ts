@@ -52,6 +52,12 @@ export class ApiClient {
     return (await this.#send<Body>('POST', path, text, { 'content-type': 'application/json' })).body;
   }
 
+  /** @throws ApiError unless the answer is a success */
+  async put<Body>(path: string, body: unknown): Promise<Body> {
+    const text = JSON.stringify(body);
+    return (await this.#send<Body>('PUT', path, text, { 'content-type': 'application/json' })).body;
+  }
+
   /** Sends the body unchanged. `headers` must contain its content type. */
   async send<Body>(path: string, body: Content, headers: Record<string, string>): Promise<ApiReply<Body>> {
     return this.#send<Body>('POST', path, body, headers);
