@@ -1,5 +1,6 @@
 /** Reads the environment for commands that start their own MySQL and Redis, unless an address for them is given. */
 import { type Config, readConfig, settingsIn } from './config.ts';
+import { environmentSchema } from './settings.ts';
 
 /** The addresses of servers that exist already. If one is undefined, the command starts this server itself. */
 export interface GivenServers {
@@ -29,5 +30,16 @@ export interface LocalSettings {
 
 /** @throws ConfigError */
 export function readLocalConfig(settings: LocalSettings): Config {
-  return readConfig({ ...settings.defaults, ...settingsIn(process.env), ...settings.overrides });
+  return readConfig(merge(settings));
+}
+
+/** The same settings for another process, without the environment's other variables. */
+export function listLocalSettings(settings: LocalSettings): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(merge(settings)).filter(([name]) => name in environmentSchema.shape),
+  );
+}
+
+function merge({ defaults, overrides }: LocalSettings): Record<string, string> {
+  return { ...defaults, ...settingsIn(process.env), ...overrides };
 }

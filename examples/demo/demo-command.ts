@@ -1,168 +1,61 @@
-/** `rooftally demo`: runs all of Rooftally on this machine, with a company in good order, or with the cluster's story of failures. */
+/** `rooftally demo`, and the tutorial's commands for a running demo. Each loads its code only when it runs. */
 import { Command } from 'commander';
-import { givenServers } from '../../config/local-config.ts';
-import { buildConsole } from '../../src/cli/build-console.ts';
-import { findDemoState } from '../../src/cli/client/running-demo.ts';
-import { untilInterrupted } from '../../src/cli/interruption.ts';
-import { LiveLines } from '../../src/cli/output/live-lines.ts';
-import { say as inLanguage, type Say } from '../../src/cli/output/say.ts';
-import type { Text } from '../../src/domain/text.ts';
-import { Failure } from '../../src/errors/errors.ts';
-import { COMPANY_SCENE, OtherDataError } from './company/company-scene.ts';
-import { companyInvitation } from './company/invitation.ts';
-import type { DemoContext } from './demo-context.ts';
-import { findPages, invitation } from './invitation.ts';
-import { clearLeftovers } from './payment-leftovers.ts';
-import { runPaymentScenes } from './payment-story.ts';
-import { paymentFaults } from './payment-verdict.ts';
-import { runQuarterlyPartner } from './quarterly-partner.ts';
-import { runInspection } from './run-inspection.ts';
-import { observedOf, resumeStages, tellStory } from './story.ts';
-import { verdict } from './verdict.ts';
-import { bringUpWorld, CLUSTER_SCENE, type WorldOptions } from './world.ts';
-
-interface DemoOptions {
-  readonly once?: boolean;
-  readonly cluster?: boolean;
-  readonly fresh?: boolean;
-}
-
-const INTERRUPTED_EXIT_CODE = 130;
+import { say } from '../../src/cli/output/say.ts';
+import type { DemoOptions } from './run-demo.ts';
 
 export function demoCommand(): Command {
-  return new Command('demo')
+  const demo = new Command('demo')
     .description(
-      inLanguage({
+      say({
         en: 'Start everything on this machine with example data',
         zh: '在本机启动全部服务，并载入示例数据',
       }),
     )
     .option(
       '--cluster',
-      inLanguage({
+      say({
         en: 'instead of the company, show the cluster: pauses, failed stages and released locks',
         zh: '不演示公司，改为演示集群：暂停、失败的环节和账单占用的释放',
       }),
     )
     .option(
       '--once',
-      inLanguage({
+      say({
         en: 'like --cluster, but exit at the end; exit code 0 if all results are as expected',
         zh: '同 --cluster，但示例完成后退出；结果全部符合预期时退出码为 0',
       }),
     )
-    .option(
-      '--fresh',
-      inLanguage({ en: 'delete the data of earlier runs first', zh: '先删除之前运行的数据' }),
-    )
+    .option('--fresh', say({ en: 'delete the data of earlier runs first', zh: '先删除之前运行的数据' }))
     .action(async (options: DemoOptions) => {
-      process.exitCode = await demo(options);
+      process.exitCode = await (await import('./run-demo.ts')).runDemo(options);
     });
-}
-
-async function demo(options: DemoOptions): Promise<number> {
-  // Resolves with the name of the signal. So a string as the result of a race below means that the user has
-  // interrupted.
-  const interrupted = untilInterrupted();
-  const say: Say = (line) => console.log(typeof line === 'string' ? line : inLanguage(line));
-  const fresh = options.fresh === true;
-  requireNoDemo();
-  // The build needs no server, so it runs during their download and start.
-  const built = options.once ? null : buildConsole();
-  const unlessInterrupted = async <Started>(start: Promise<Started>): Promise<Started> => {
-    const started = await Promise.race([Promise.all([start, built]), interrupted]);
-    // The servers that were already started end with this process.
-    return typeof started === 'string' ? process.exit(INTERRUPTED_EXIT_CODE) : started[0];
-  };
-  const company =
-    options.once || options.cluster ? null : await unlessInterrupted(bringUpCompany({ fresh, say }));
-  if (company !== null) {
-    for (const line of ['', ...companyInvitation(company)]) say(line);
-    await interrupted;
-    await company.stop();
-    return 0;
-  }
-  const world = await unlessInterrupted(bringUpWorld(CLUSTER_SCENE, { fresh, say }));
-  try {
-    const context: DemoContext = { world, lines: new LiveLines(process.stdout), say };
-    const faults = await Promise.race([runAndCheck(context), interrupted]);
-    if (typeof faults === 'string') {
-      // The demo pauses stages. These pauses are stored in the database, and would remain after the interruption.
-      await resumeStages(world);
-      return INTERRUPTED_EXIT_CODE;
-    }
-    if (options.once === true) return faults.length === 0 ? 0 : 1;
-    for (const line of ['', ...invitation(world, await findPages(world.url))]) say(line);
-    await interrupted;
-    return 0;
-  } finally {
-    await world.stop();
-  }
-}
-
-/** Both scenes write the same files for the second terminal. */
-function requireNoDemo(): void {
-  const other = givenServers().databaseUrl === undefined ? findDemoState() : null;
-  if (other === null) return;
-  throw new Failure('DEMO_IS_RUNNING', {
-    en: `A demo is running already at ${other.url} (process ${other.pid}). Stop it first.`,
-    zh: `已有演示在 ${other.url} 运行（进程 ${other.pid}）。请先停止它。`,
-  });
-}
-
-/** @returns null if a given database has the cluster's scene from an earlier run */
-async function bringUpCompany(options: WorldOptions) {
-  try {
-    return await bringUpWorld(COMPANY_SCENE, options);
-  } catch (error) {
-    if (!(error instanceof OtherDataError)) throw error;
-    // The first start was interrupted.
-    if (givenServers().databaseUrl === undefined)
-      return bringUpWorld(COMPANY_SCENE, { ...options, fresh: true });
-    if (error.isOfCluster) return null;
-    throw error;
-  }
-}
-
-/** @returns a sentence for each result that is not as the example expects */
-async function runAndCheck(context: DemoContext): Promise<Text[]> {
-  await clearLeftovers(context);
-  // `tellStory` sends the example's pushes and waits for them. `verdict` lists the results that are not as expected.
-  const coverage = verdict(observedOf(await tellStory(context)));
-  printFaults(context, { en: 'Coverage', zh: '报送进度' }, coverage);
-  const payments = [
-    ...(await faultsOf(payAndCheck(context))),
-    ...(await faultsOf(runQuarterlyPartner(context))),
-    ...(await runInspection(context)),
-  ];
-  printFaults(context, { en: 'Payments and inspection', zh: '付款和随后的巡检' }, payments);
-  return [...coverage, ...payments];
-}
-
-async function payAndCheck(context: DemoContext): Promise<Text[]> {
-  const scenes = await runPaymentScenes(context);
-  // Null: the payments were skipped, because earlier runs have paid the bills that they need.
-  return scenes === null ? [] : paymentFaults(scenes);
-}
-
-/** A scene that fails also counts as a fault. The demo keeps running, so that its state can be examined. */
-async function faultsOf(scene: Promise<Text[]>): Promise<Text[]> {
-  try {
-    return await scene;
-  } catch (error) {
-    if (error instanceof Failure) return [{ en: `payments: ${error.text.en}`, zh: `付款：${error.text.zh}` }];
-    throw error;
-  }
-}
-
-function printFaults({ say }: DemoContext, what: Text, faults: readonly Text[]): void {
-  say('');
-  if (faults.length === 0)
-    say({ en: `${what.en}: all results are as expected.`, zh: `${what.zh}与示例的预期一致。` });
-  else
-    say({
-      en: `${what.en}: these results are NOT as expected:`,
-      zh: `${what.zh}与示例的预期不一致：`,
-    });
-  for (const { en, zh } of faults) say({ en: `  - ${en}`, zh: `  - ${zh}` });
+  demo
+    .command('add-worker')
+    .description(
+      say({
+        en: 'add a worker process to the running demo; it ends with the demo',
+        zh: '为正在运行的演示添加工作进程；该进程随演示一起结束',
+      }),
+    )
+    .action(async () => (await import('./tutorial/add-worker.ts')).addWorker());
+  demo
+    .command('kill-worker')
+    .description(
+      say({
+        en: 'push a file, and kill an added worker that is processing it',
+        zh: '报送文件，并强制终止正在处理它的一个新增工作进程',
+      }),
+    )
+    .argument('<file>', say({ en: "one of the demo's files of bills", zh: '演示环境的账单文件' }))
+    .action(async (file: string) => (await import('./tutorial/kill-worker.ts')).killWorker(file));
+  demo
+    .command('fail-submit')
+    .description(
+      say({
+        en: 'let a payment submit fail, and show the release of its locks',
+        zh: '让一次付款提交失败，并显示账单占用的释放',
+      }),
+    )
+    .action(async () => (await import('./tutorial/fail-submit.ts')).failSubmit());
+  return demo;
 }

@@ -37,8 +37,12 @@ interface Row {
 }
 
 /** @returns null if earlier runs have used up the bills */
-export async function chooseBills(admin: ApiClient, partnerOrgId: string): Promise<SceneBills | null> {
-  for (const month of MONTHS) {
+export async function chooseBills(
+  admin: ApiClient,
+  partnerOrgId: string,
+  months: readonly string[] = MONTHS,
+): Promise<SceneBills | null> {
+  for (const month of months) {
     const found = (await listFreeBills(admin, partnerOrgId, month)).slice(0, BILLS_NEEDED);
     if (found.length === BILLS_NEEDED) return found as readonly SceneBill[] as SceneBills;
   }

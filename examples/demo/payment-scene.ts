@@ -4,7 +4,8 @@ import type { DemoContext } from './demo-context.ts';
 import { type Submitted, showOrder } from './payment-api.ts';
 import type { SceneBill, SceneBills } from './payment-bills.ts';
 
-export interface Scene extends DemoContext {
+export interface Scene extends Pick<DemoContext, 'say'> {
+  readonly world: Pick<DemoContext['world'], 'admin'>;
   readonly partnerOrgId: string;
   readonly bills: SceneBills;
 }

@@ -33,6 +33,16 @@ export async function runPaymentScenes(context: DemoContext): Promise<PaymentSce
     return null;
   }
   const scene: Scene = { ...context, partnerOrgId, bills };
+  const { published, failed } = await submitCompetingOrders(scene, orgCode);
+  const refused = await refuseRelease(scene, published.order);
+  const revised = await invalidateRevision(scene, published.order);
+  const results = await enterResults(scene, published.order);
+  return { published: published.seen, failed: failed.seen, refused, revised, results };
+}
+
+/** Scenes 1 and 2: Lin's submit is published, and Wang's fails. */
+export async function submitCompetingOrders(scene: Scene, orgCode: string) {
+  const { world, say, partnerOrgId, bills } = scene;
   say({
     en: `\nSix bills of ${orgCode} for ${bills[0].billYearMonth} are verified: ${roofs(bills)}.`,
     zh: `\n核对 ${orgCode} ${bills[0].billYearMonth} 账期的六张账单：${roofs(bills)}。`,
@@ -47,10 +57,7 @@ export async function runPaymentScenes(context: DemoContext): Promise<PaymentSce
   const competingSessionId = await openCompetingSession(scene);
   const published = await publish(scene);
   const failed = await failPermanently(scene, published.order, competingSessionId);
-  const refused = await refuseRelease(scene, published.order);
-  const revised = await invalidateRevision(scene, published.order);
-  const results = await enterResults(scene, published.order);
-  return { published: published.seen, failed, refused, revised, results };
+  return { published, failed };
 }
 
 /** Wang selects bills while all of them are free. Before Wang submits, another order takes one of them. */

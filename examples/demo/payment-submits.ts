@@ -88,12 +88,13 @@ export async function failPermanently(scene: Scene, publishedOrder: Submitted, s
   });
   await world.admin.post(`${ADMIN_API}/payment-sessions/${sessionId}/cancel`, { reason: 'taken by another' });
   say({ en: '   Wang cancels the session.', zh: '   Wang 放弃该会话。' });
-  return {
+  const seen = {
     session: session.status,
     failureCode: version?.failureCode ?? null,
     locks: locksText(held),
     others,
   };
+  return { order, seen };
 }
 
 /** Scene 3: a published order cannot be released with the reason of a failed submit (LCK-3, LCK-13). */

@@ -4,11 +4,11 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import type { Config } from '../../config/config.ts';
 import {
   givenSecretKeys,
   givenServers,
   type LocalSettings,
+  listLocalSettings,
   readLocalConfig,
 } from '../../config/local-config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
@@ -122,7 +122,8 @@ async function buildWorld<Example extends Loaded>(
     zh: `${stack.databaseVersion} 和 ${stack.redisVersion} 已启动`,
   });
   const servers = settingsOf(stack);
-  const config = await demoConfig(servers);
+  const settings = await demoSettings(servers);
+  const config = readLocalConfig(settings);
   const store = await openStore(mikroOrmOptions({ ...config, poolMax: STORE_POOL_MAX }));
   undo.push(() => closeStore(store));
   store.secretKeys = config.signing.secretKeys;
@@ -150,7 +151,10 @@ async function buildWorld<Example extends Loaded>(
     store,
     example,
   };
-  writeState({ ...world, databaseUrl: config.databaseUrl }, await scene.listBillsToPush(store));
+  writeState(
+    { ...world, databaseUrl: config.databaseUrl, settings: listLocalSettings(settings) },
+    await scene.listBillsToPush(store),
+  );
   undo.push(async () => removeDemoState());
   return { ...world, admin: new ApiClient(world.url, world.adminToken) };
 }
@@ -163,8 +167,8 @@ function settingsOf({ databaseUrl, redisUrl }: Stack): LocalSettings['overrides'
 }
 
 /** Defaults for the demo: few log messages, a free port, and a new admin token. Environment variables override them. */
-async function demoConfig(servers: LocalSettings['overrides']): Promise<Config> {
-  return readLocalConfig({
+async function demoSettings(servers: LocalSettings['overrides']): Promise<LocalSettings> {
+  return {
     defaults: {
       ROOFTALLY_LOG_LEVEL: 'warn',
       ROOFTALLY_DRAIN_MS: '0',
@@ -173,7 +177,7 @@ async function demoConfig(servers: LocalSettings['overrides']): Promise<Config> 
       ROOFTALLY_ADMIN_TOKEN: `demo-admin-${randomBytes(9).toString('base64url')}`,
     },
     overrides: servers,
-  });
+  };
 }
 
 function isFree(port: number): Promise<boolean> {
@@ -189,6 +193,7 @@ function isFree(port: number): Promise<boolean> {
 function writeState(
   world: Pick<World<Loaded>, 'url' | 'adminToken' | 'userPassword' | 'example'> & {
     readonly databaseUrl: string;
+    readonly settings: Readonly<Record<string, string>>;
   },
   bills: readonly BillsToPush[],
 ): void {
@@ -197,6 +202,7 @@ function writeState(
       pid: process.pid,
       url: world.url,
       databaseUrl: world.databaseUrl,
+      settings: world.settings,
       adminToken: world.adminToken,
       userPassword: world.userPassword,
       partners: world.example.partners.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey })),

@@ -10,6 +10,7 @@ export interface PartnerItem {
   readonly orgCode: string;
   readonly name: string;
   readonly paused: boolean;
+  readonly paymentCycle: string | null;
   /** The partner's concurrency limit at each stage. */
   readonly caps: Partial<Record<StageName, number>>;
 }
