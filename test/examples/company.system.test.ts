@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import { readConfig } from '../../config/config.ts';
-import { makeCompany } from '../../examples/demo/company/company-scene.ts';
+import { COMPANY_SCENE, makeCompany } from '../../examples/demo/company/company-scene.ts';
 import { CASES, PARTNERS } from '../../examples/demo/company/ledger.ts';
 import { readOffers } from '../../examples/demo/company/offers.ts';
 import { prepareExampleUsers } from '../../examples/demo/example-users.ts';
-import { writeDemoState } from '../../examples/demo/state-file.ts';
+import { removeDemoState, writeDemoState } from '../../examples/demo/state-file.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import { untilIdle } from '../../examples/errands/wait.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
@@ -24,9 +24,11 @@ import { blocksOf, getBlock, PAGES } from '../support/checks/pages.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { createDatabase, onServer } from '../support/database/kept-databases.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
+import { FULL_RUN } from '../support/run/full-run.ts';
 import { getStack } from '../support/run/servers.ts';
 import { HAS_CURL, runShell } from '../support/servers/shell.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
+import { copyProject, followPages, stepsOf } from './follow-page.ts';
 
 const STEP_TIMEOUT_MS = 60_000;
 /** Recognises the request bodies that the manual shows without a command. */
@@ -40,6 +42,7 @@ describe('the demo’s company', function () {
   this.timeout(10 * 60_000);
   const thisMonth = shanghaiMonth(Date.now());
   let database: string;
+  let servers: Record<string, string>;
   let running: Running;
   let store: Store;
   let password: string;
@@ -49,7 +52,7 @@ describe('the demo’s company', function () {
   before(async () => {
     const { databaseUrl, redisUrl } = getStack();
     database = await onServer(databaseUrl, createDatabase);
-    const servers = {
+    servers = {
       DATABASE_URL: new URL(`/${database}`, databaseUrl).href,
       REDIS_URL: redisUrl,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
@@ -273,5 +276,52 @@ describe('the demo’s company', function () {
       expect(items).to.have.length(2);
       expect((await get('/today')).month).to.equal(addMonths(thisMonth, -1));
       await assertNoFindings(store);
+    });
+
+  it('DEM-3 the README and the tutorial have the same commands in both languages', () => {
+    const scriptsOf = (name: string) => stepsOf(name).map(({ script }) => script);
+    for (const name of ['README', 'docs/tutorial']) {
+      expect(scriptsOf(`${name}.md`)).not.to.be.empty;
+      expect(scriptsOf(`${name}.zh-CN.md`)).to.deep.equal(scriptsOf(`${name}.md`));
+    }
+  });
+
+  const languages = FULL_RUN ? (['en', 'zh'] as const) : (['en'] as const);
+  for (const language of HAS_CURL ? languages : [])
+    it(`DEM-3 the README’s push and the tutorial print what they show, and the added workers end with the demo (${language})`, async () => {
+      const project = mkdtempSync(join(tmpdir(), 'rooftally-tutorial-'));
+      const folder = join(project, '.stack/demo');
+      const untilWorkers = (count: number) =>
+        until(
+          `${count} live workers`,
+          STEP_TIMEOUT_MS,
+          async () => (await get('/workers')).workers.length === count || null,
+        );
+      copyProject(project);
+      const state = {
+        pid: process.pid,
+        url: running.address,
+        databaseUrl: servers.DATABASE_URL!,
+        // Short leases shorten the wait after the kill.
+        settings: { ...servers, ROOFTALLY_SLOT_LEASE_MS: '5000', ROOFTALLY_STATION_LEASE_MS: '5000' },
+        adminToken: ADMIN_TOKEN,
+        userPassword: password,
+        partners: PARTNERS.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey })),
+        files: {},
+      };
+      writeDemoState(state, await COMPANY_SCENE.listBillsToPush(store), folder);
+      const readInbox = async () => (await get('/today')).inbox.map(({ code }) => code);
+      try {
+        const inbox = await readInbox();
+        await followPages(language, project);
+        // Only the pushed bills may be new, so that a visitor can still follow the advice.
+        expect([...inbox, 'NOT_VERIFIED']).to.include.members(await readInbox());
+        expect(await get('/partners/860101')).to.include({ paused: false, paymentCycle: 'LAST_MONTH' });
+        await untilWorkers(2);
+        removeDemoState(folder);
+        await untilWorkers(1);
+      } finally {
+        rmSync(project, { recursive: true });
+      }
     });
 });

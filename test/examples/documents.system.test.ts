@@ -3,7 +3,7 @@
  * of the project. `other-blocks.ts` names the exceptions.
  */
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -14,15 +14,14 @@ import { readExpectation } from '../../examples/demo/expectation.ts';
 import { type LoadedExample, loadExample } from '../../examples/demo/load-example.ts';
 import { writeDemoState } from '../../examples/demo/state-file.ts';
 import { CLUSTER_SCENE } from '../../examples/demo/world.ts';
-import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { shanghaiMonth } from '../../src/domain/month.ts';
 import { areWorkersBusy } from '../../src/store/tasks/busy-workers.ts';
 import { LOOPBACK } from '../events/receiver.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import { addUser, signedInAs } from '../support/api/users.ts';
 import { type Block, blocksOf, getBlock, PAGES, readPage } from '../support/checks/pages.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { startReceiver } from '../support/servers/receivers.ts';
-import { HAS_CURL, runShell, writeProgram } from '../support/servers/shell.ts';
+import { HAS_CURL, runShell } from '../support/servers/shell.ts';
 import {
   ADMIN_TOKEN,
   askControlOrThrow,
@@ -30,6 +29,7 @@ import {
   type TestSystem,
   until,
 } from '../support/system/rooftally.ts';
+import { copyProject, stepsOf } from './follow-page.ts';
 import { NOT_RUN, RUN_BY_A_TEST } from './other-blocks.ts';
 
 /** Blocks in these languages show data, not something to run. */
@@ -37,13 +37,14 @@ const DATA_LANGUAGES = ['', 'json', 'mermaid'];
 const RUNBOOKS = 'docs/operations/runbooks/';
 /** The shell block that sets the variables which the commands of all runbooks use. */
 const PREPARATION = getBlock(`${RUNBOOKS}README.md`, 'TOKEN=');
-const COPIED = ['bin', 'src', 'config', 'queues', 'actors', 'examples', 'package.json'];
 
 function isForTheDemo({ page, language, text }: Block): boolean {
   const isNamed = [...RUN_BY_A_TEST, ...NOT_RUN].some(
     (other) => other.page === page && text.includes(other.part),
   );
-  return !isNamed && !DATA_LANGUAGES.includes(language);
+  // `company.system.test.ts` runs the steps of the README and the tutorial.
+  const isStep = stepsOf(page).some(({ script }) => script === text);
+  return !isNamed && !isStep && !DATA_LANGUAGES.includes(language);
 }
 
 describe('the examples in the documents', () => {
@@ -54,10 +55,7 @@ describe('the examples in the documents', () => {
   let programToken: string;
 
   before(async () => {
-    for (const name of COPIED) cpSync(join(PROJECT_FOLDER, name), join(project, name), { recursive: true });
-    symlinkSync(join(PROJECT_FOLDER, 'node_modules'), join(project, 'node_modules'));
-    // Commands that ask for a password get one. `test/start/launchers.full.test.ts` calls the real npx.
-    writeProgram(programs, 'npx', `shift\necho '${PASSWORD}' | node bin/rooftally.mjs "$@"`);
+    copyProject(project);
     system = await startTestSystem({ environment: { ROOFTALLY_CALLBACK_NETWORKS: LOOPBACK } });
     example = await loadExample(system.store);
     // The commands read the address and keys of the demo from its state files. These point them at the test system.

@@ -14,8 +14,8 @@ export function companyInvitation({ url, userPassword }: World<unknown>): string
       zh: '此密码每次启动都会更换，也适用于 wang（另一位财务）、gao（运维）、tang（管理员）、chen（查看者）和 demo（全部角色）。',
     }),
     say({
-      en: 'To push bills or pause a partner, see docs/demo.md. Ctrl-C stops; --fresh begins again.',
-      zh: '报送账单、暂停合作方的方法见 docs/demo.md。按 Ctrl-C 停止；加 --fresh 可重新开始。',
+      en: 'To push bills and add workers, see docs/tutorial.md. Ctrl-C stops; --fresh begins again.',
+      zh: '报送账单、添加工作进程的方法见 docs/tutorial.zh-CN.md。按 Ctrl-C 停止；加 --fresh 可重新开始。',
     }),
   ];
 }
