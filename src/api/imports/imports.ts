@@ -63,7 +63,7 @@ const uploadImport = upload('POST /imports', {
     account: accountName,
     answers: filter.oneOf(
       ['likely', 'review'],
-      '`likely` presets the likely answers, and starts new mappings in the first month of the books. `review` is for interactive use: its presets are stricter, and any release may add questions.',
+      '`likely` presets the likely answers, and starts each new mapping with the first bill of its rent plan. `review` is for interactive use: its presets are stricter, and any release may add questions.',
     ),
     fileName: filter.text('The name under which the file is shown.'),
   },
