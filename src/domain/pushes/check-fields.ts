@@ -7,6 +7,7 @@
  */
 
 import { andOthers, type Text } from '../text.ts';
+import { createHashTextWriter, type HashTextWriter } from './hashed-values.ts';
 import type { FieldSpec, FieldValue } from './pushed-fields.ts';
 import {
   hashableValue,
@@ -21,8 +22,6 @@ import { pointerTo, type Refusal, refusal } from './refusal.ts';
 export interface CheckedFields<Name extends string> {
   /** Normalised; null if the field is absent or invalid. */
   readonly values: Record<Name, FieldValue>;
-  /** The values as a JSON array, in the order of the fields. */
-  readonly valuesJson: string;
   /** One for each invalid field, in the order of the fields, and then one for all unknown fields. */
   readonly faults: readonly Refusal[];
   /** The number of unknown fields that were ignored, because the push is not strict (DEC-1). */
@@ -40,11 +39,13 @@ export class FieldRules<Name extends string> {
   readonly noun: Text;
   readonly specs: ReadonlyMap<string, FieldSpec>;
   readonly entries: readonly (readonly [Name, FieldSpec])[];
+  readonly hashTextOf: HashTextWriter;
 
   constructor(noun: Text, fields: Readonly<Record<Name, FieldSpec>>) {
     this.noun = noun;
     this.entries = Object.entries(fields) as [Name, FieldSpec][];
     this.specs = new Map(this.entries);
+    this.hashTextOf = createHashTextWriter(this.specs);
   }
 
   /** The same fields, with each value in its field's own spelling (ING-11). */
@@ -71,7 +72,6 @@ export function checkFields<Name extends string>(
   strict: boolean,
 ): CheckedFields<Name> {
   const values = {} as Record<Name, FieldValue>;
-  const valuesInOrder: FieldValue[] = [];
   const invalidFields: [string, unknown][] = [];
   const faults: Refusal[] = [];
   let knownCount = 0;
@@ -80,7 +80,6 @@ export function checkFields<Name extends string>(
     if (given !== undefined) knownCount += 1;
     const value = readValue(spec, given);
     values[name] = value === INVALID ? null : value;
-    valuesInOrder.push(values[name]);
     if (value !== INVALID) continue;
     faults.push(refusal('INVALID_FIELD', pointerTo(pointer, name), invalidFieldText(name, spec, given)));
     if (given !== undefined) invalidFields.push([name, valueForHash(spec, given)]);
@@ -90,13 +89,12 @@ export function checkFields<Name extends string>(
     faults.push(refusal('INVALID_FIELD', pointerTo(pointer, unknown[0]!), unknownFieldsText(unknown, rules)));
     for (const name of unknown) invalidFields.push([name, hashableValue(raw.get(name)!)]);
   }
-  const valuesJson = JSON.stringify(valuesInOrder);
+  const hashText = rules.hashTextOf(values);
   return {
     values,
-    valuesJson,
     faults,
     ignoredCount: strict ? 0 : unknown.length,
-    content: invalidFields.length === 0 ? valuesJson : `${valuesJson}${JSON.stringify(invalidFields)}`,
+    content: invalidFields.length === 0 ? hashText : `${hashText}${JSON.stringify(invalidFields)}`,
   };
 }
 

@@ -66,8 +66,6 @@ export interface CheckedStation {
 
 export interface CheckedBill {
   readonly values: BillValues;
-  /** The values as a JSON array, in the order of the fields. */
-  readonly valuesJson: string;
   /** The month and the partner's own id of the row for the receipt, like `shownStationNo`. */
   readonly shownMonth: string | null;
   readonly shownRowId: string | null;
@@ -157,7 +155,6 @@ function notAnObject(pointer: string): CheckedBill {
   });
   return {
     values: NO_VALUES,
-    valuesJson: JSON.stringify(Object.values(NO_VALUES)),
     shownMonth: null,
     shownRowId: null,
     rentReadable: false,

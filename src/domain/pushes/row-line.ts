@@ -19,7 +19,7 @@ const FIELDS = Object.keys(BILL_FIELDS) as BillField[];
 
 export function writeRowLine(bill: CheckedBill): string {
   const { shownMonth, shownRowId, refusal } = bill;
-  return `[${bill.valuesJson},${JSON.stringify([shownMonth, shownRowId, refusal])}]`;
+  return JSON.stringify([FIELDS.map((name) => bill.values[name]), [shownMonth, shownRowId, refusal]]);
 }
 
 export function readRowLine(text: string): RowLine {
