@@ -1,6 +1,7 @@
 /** The details that a partner sends with a bill, and the values that the last push has changed (VER-5, VER-6). */
 
 import { fieldWordsOf } from '../pushes/pushed-field-words.ts';
+import type { BillField } from '../pushes/pushed-fields.ts';
 import type { Language, Text } from '../text.ts';
 import type { PaymentBasis } from './payment-terms.ts';
 
@@ -26,6 +27,12 @@ export const TRACKED_FIELDS = [
 ] as const;
 export type TrackedField = (typeof TRACKED_FIELDS)[number];
 
+/** These fields identify a bill or its version. All others must be tracked, or they would not be copied to the bill. */
+type IdentifyingField = 'billYearMonth' | 'dataVersion' | 'rowId';
+type MustBeTracked<Field extends TrackedField> = Field;
+/** If this does not compile, add the new field to `BILL_DETAILS`. */
+type ContentField = MustBeTracked<Exclude<BillField, IdentifyingField>>;
+
 /** Values are texts; `isSupplement` is `true` or `false`. Null: the push did not have the field. */
 export interface PushChange {
   readonly field: TrackedField;
@@ -38,7 +45,7 @@ export type PreviousValues = Partial<Record<TrackedField, string | null>>;
 
 export function listPushChanges(
   previous: PreviousValues,
-  bill: Readonly<Record<TrackedField, string | number | null>>,
+  bill: Readonly<Record<ContentField, string | number | null>>,
 ): PushChange[] {
   return TRACKED_FIELDS.filter((field) => field in previous)
     .map((field) => ({ field, before: textOf(field, previous[field]), after: textOf(field, bill[field]) }))

@@ -1,7 +1,12 @@
 /** Statements on the rows of a push: the received values with their receipts, and a small row with each one's place. */
 
 import { funnelStageNumber, Place } from '../../domain/pushes/place.ts';
-import type { BillValues, StationValues } from '../../domain/pushes/pushed-fields.ts';
+import type {
+  BillField,
+  BillValues,
+  StationField,
+  StationValues,
+} from '../../domain/pushes/pushed-fields.ts';
 import type { Receipt } from '../../domain/pushes/receipt.ts';
 import {
   placeOfRefusal,
@@ -49,6 +54,9 @@ type Stored<Values> = {
   readonly [Name in keyof Values]: (Name extends NumberField ? number : string) | null;
 };
 
+/** Makes it a compile error to accept a field in a push without storing it. */
+type WithEveryField = Record<StationField | BillField, unknown> & Record<string, unknown>;
+
 function rowValues(pushId: string, { refusal, ...row }: NewPushedRow) {
   const [station, bill] = [row.station as Stored<StationValues>, row.bill as Stored<BillValues>];
   const partnerStationNo = row.presentStationNo ?? row.shownStationNo;
@@ -83,7 +91,7 @@ function rowValues(pushId: string, { refusal, ...row }: NewPushedRow) {
     settlementBatchNo: bill.settlementBatchNo,
     isSupplement: bill.isSupplement ?? 0,
     dataVersion: bill.dataVersion?.toString() ?? null,
-  };
+  } satisfies WithEveryField;
 }
 
 /** An accepted row waits for its station's task. A refused row is already at its final place (COV-1, COV-2). */
