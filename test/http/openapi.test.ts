@@ -75,8 +75,12 @@ describe('the description of the partners’ API', () => {
     const { Push } = (await api.ask('/openapi.json')).body.components.schemas;
     const station = Push.properties.stations.items;
     const bill = station.properties.bills.items;
-    expect(Object.keys(bill.properties)).to.deep.equal(Object.keys(BILL_FIELDS));
-    expect(Object.keys(station.properties)).to.deep.equal([...Object.keys(STATION_FIELDS), 'bills']);
+    expect(Object.keys(bill.properties)).to.deep.equal([...Object.keys(BILL_FIELDS), 'rentPayMethod']);
+    expect(Object.keys(station.properties)).to.deep.equal([
+      ...Object.keys(STATION_FIELDS),
+      'partnerOrgId',
+      'bills',
+    ]);
     expect([bill.required, bill.additionalProperties]).to.deep.equal([['billYearMonth', 'rent'], false]);
     expect(bill.properties.rent).to.deep.include({
       type: ['string', 'number'],
