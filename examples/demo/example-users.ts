@@ -28,7 +28,7 @@ export const EXAMPLE_USERS: readonly ExampleUser[] = [
   {
     name: 'wang',
     roles: ['clerk'],
-    about: { en: 'clerk: audits what lin has submitted', zh: '财务：审核 lin 提交的付款单' },
+    about: { en: 'clerk: approves the orders that lin has submitted', zh: '财务：审核 lin 提交的付款单' },
   },
   {
     name: 'gao',

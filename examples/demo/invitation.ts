@@ -58,7 +58,7 @@ export function invitation(
     say({ en: `Sign in with the password ${userPassword} as`, zh: `登录密码 ${userPassword}，用户：` }),
     ...EXAMPLE_USERS.map(({ name, about }) => `  ${name.padEnd(TITLE_WIDTH)}${say(about)}`),
     '',
-    say({ en: `Programs use the admin token ${adminToken}.`, zh: `程序使用管理令牌 ${adminToken}。` }),
+    say({ en: `API clients use the admin token ${adminToken}.`, zh: `程序使用管理令牌 ${adminToken}。` }),
     '',
     say({ en: 'Send a push from a second terminal:', zh: `在另一个终端报送账单：` }),
     `  npx rooftally push ${EXAMPLE_PUSH} --watch`,

@@ -18,7 +18,9 @@ export async function enterResults(scene: Scene, order: Submitted) {
   const orderPath = `${ADMIN_API}/payment-orders/${order.orderId}`;
   const version = { paymentOrderVersionId: order.versionId };
   say({
-    en: `\n5. The audit approves the order, except for roof ${unqualified!.platformStationId}, whose meter was read incorrectly.`,
+    en:
+      '\n5. The approver approves the order, except for roof ' +
+      `${unqualified!.platformStationId}, whose meter was read incorrectly.`,
     zh: `\n5. 审核通过付款单，屋顶 ${unqualified!.platformStationId} 除外：电表读数有误。`,
   });
   await world.admin.post(`${orderPath}/audit-results`, {

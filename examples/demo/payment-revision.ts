@@ -74,7 +74,9 @@ async function beginRevision(
   const all = await listBills(world.admin, revision);
   const reserved = all.filter(({ lockStatus }) => lockStatus === 'RESERVED').length;
   say({
-    en: `   Roof ${bills[5].platformStationId} was marked unqualified by mistake and then corrected. The revision waits until the figures of this roof are refreshed (${task.errorCode}).`,
+    en:
+      `   Roof ${bills[5].platformStationId} was rejected by mistake and then corrected. The ` +
+      `revision waits until the figures of this roof are refreshed (${task.errorCode}).`,
     zh: `   屋顶 ${bills[5].platformStationId} 被误标为不合格后已更正；在其数据刷新前，修改处于等待（${task.errorCode}）。`,
   });
   say({

@@ -52,7 +52,10 @@ export async function publish(scene: Scene) {
       zh: `   屋顶 ${bill.platformStationId}：${grouped(bill.amount)} 元，已占用`,
     });
   say({
-    en: `   Published as order ${shown.orderNo}, version ${shown.currentPublishVersion}. The audit status is ${shown.auditStatus}.`,
+    en:
+      `   Published as order ${shown.orderNo}, version ` +
+      `${shown.currentPublishVersion}. The approval status is ` +
+      `${shown.auditStatus}.`,
     zh: `   已发布为付款单 ${shown.orderNo}，版本 ${shown.currentPublishVersion}；审核状态 ${shown.auditStatus}。`,
   });
   return { order, seen: { session: session.status, locks: locksText(held) } };
@@ -73,7 +76,7 @@ export async function failPermanently(scene: Scene, publishedOrder: Submitted, s
   );
   const version = await showVersion(scene, order);
   say({
-    en: `   Wang's submit fails permanently, ${version?.failureCode}: ${version?.failureMessage}.`,
+    en: `   Wang's submission fails permanently, ${version?.failureCode}: ${version?.failureMessage}.`,
     zh: `   最终失败，${version?.failureCode}：${version?.failureMessage}。`,
   });
   const held = await waitFor(

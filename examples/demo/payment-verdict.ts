@@ -50,7 +50,7 @@ export function paymentFaults(seen: PaymentScenes): Text[] {
       if (actual === required) return [];
       return [
         {
-          en: `payment scene "${scene}": ${name} is ${actual}, must be ${required}`,
+          en: `payment scenario "${scene}": ${name} is ${actual}, must be ${required}`,
           zh: `付款场景“${scene}”：${name} 为 ${actual}，应为 ${required}`,
         },
       ];

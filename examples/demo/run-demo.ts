@@ -104,7 +104,7 @@ async function runAndCheck(context: DemoContext): Promise<Text[]> {
     ...(await faultsOf(runQuarterlyPartner(context))),
     ...(await runInspection(context)),
   ];
-  printFaults(context, { en: 'Payments and inspection', zh: '付款和随后的巡检' }, payments);
+  printFaults(context, { en: 'Payments and consistency check', zh: '付款和随后的巡检' }, payments);
   return [...coverage, ...payments];
 }
 

@@ -17,7 +17,7 @@ interface InspectionReply {
 export async function runInspection({ world, say }: DemoContext): Promise<Text[]> {
   const { verdict, results } = await world.admin.post<InspectionReply>(`${ADMIN_API}/inspections`);
   say({
-    en: `\nInspection (the checks of \`rooftally verify\`): ${results.length} rules, ${verdict}.`,
+    en: `\nConsistency check (the same as \`rooftally verify\`): ${results.length} rules, ${verdict}.`,
     zh: `\n巡检（与 \`rooftally verify\` 相同）：${results.length} 条规则，${verdict}。`,
   });
   return results
@@ -25,7 +25,7 @@ export async function runInspection({ world, say }: DemoContext): Promise<Text[]
     .map(({ code, outcome, findingCount, rule }) => {
       const isBroken = outcome === 'BROKEN';
       return {
-        en: `inspection, ${code} (${rule.title}): ${isBroken ? 'could not be checked' : `${findingCount} found`}`,
+        en: `consistency check, ${code} (${rule.title}): ${isBroken ? 'could not be checked' : `${findingCount} found`}`,
         zh: `巡检 ${code}（${rule.title}）：${isBroken ? '无法检查' : `${findingCount} 项发现`}`,
       };
     });

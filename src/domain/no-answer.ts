@@ -4,7 +4,9 @@ import type { Text } from './text.ts';
 export const PROXY_GAVE_UP: readonly number[] = [502, 504];
 
 export const NO_ANSWER: Text = {
-  en: 'No answer came from Rooftally. It may have done this anyway: look at the present state before you try again.',
+  en:
+    'Rooftally did not respond. The action may still have been ' +
+    'completed, so check the current state before you try again.',
   zh: '没有收到 Rooftally 的响应。操作可能已经完成，请先查看当前状态，再决定是否重试。',
 };
 

@@ -6,7 +6,7 @@ const ROW_NOTES = {
   struck: { en: 'Values are struck through', zh: '有内容带删除线' },
   unchecked: { en: 'Totals that could not be checked', zh: '无法检查的合计' },
   hidden: { en: 'Hidden rows were read too', zh: '隐藏的行也已读取' },
-  skipped: { en: 'Taken for titles, notes or signatures, and not read', zh: '视为标题、说明或签字而未读取' },
+  skipped: { en: 'Treated as titles, notes or signatures, and not read', zh: '视为标题、说明或签字而未读取' },
   rounded: {
     en: 'Formulas with hidden decimals were read as they are shown',
     zh: '带有隐藏小数的公式已按显示的金额读取',

@@ -7,7 +7,7 @@ import { RefusedError } from '../errors/errors.ts';
 // Hints for `malformed`. Each completes the sentence "Send the query parameter <name> …".
 export const ONCE = { en: 'once', zh: '单个值，不能重复' };
 export const TRUE_OR_FALSE = { en: 'as true or false', zh: 'true 或 false' };
-export const AS_RETURNED = { en: 'as the previous answer gave it', zh: '上一页返回的值' };
+export const AS_RETURNED = { en: 'as the previous response gave it', zh: '上一页返回的值' };
 
 export function asOneOf(values: readonly string[]): Text {
   const listed = values.join(', ');

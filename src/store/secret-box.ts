@@ -131,7 +131,7 @@ export async function unlessGivenUp<T>(work: () => T | Promise<T>): Promise<T | 
 
 function keyGivenUp(): Failure {
   const text = {
-    en: 'This data cannot be read, because its key was lost and given up. Enter or upload it again.',
+    en: 'This data cannot be read, because its encryption key was lost and abandoned. Enter or upload it again.',
     zh: '此数据的密钥已丢失并已放弃，无法读取。请重新录入或上传。',
   };
   return new Failure(KEY_FAILURE, text, { retryable: false });

@@ -1,6 +1,7 @@
 /**
- * CON-3: programs read exported files, so the Chinese words in their cells do not change with the console's words.
- * `released-words.txt` records them, one column a line. It is not generated: add to it, but change nothing in it.
+ * CON-3: programs read exported files, so the words in their cells do not change with the console's words.
+ * `released-words.txt` (Chinese) and `released-words.en.txt` record them, one column a line. These files are not
+ * generated: add to them, but change nothing in them.
  */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
@@ -8,9 +9,14 @@ import { readCell } from '../../src/api/cells.ts';
 import { releasedWord } from '../../src/api/released/words.ts';
 import { CONCERN_WORDS } from '../../src/domain/payments/audit/concern-words.ts';
 import { REASON_AGAINST_WORDS } from '../../src/domain/payments/payment-words.ts';
+import type { Language } from '../../src/domain/text.ts';
 import type { Words } from '../../src/domain/words.ts';
 import { exportedRoutes } from '../support/api/declared-routes.ts';
 
+const RECORDINGS = [
+  ['Chinese', 'zh', 'released-words.txt'],
+  ['English', 'en', 'released-words.en.txt'],
+] as const;
 const LISTS = new Map(exportedRoutes());
 /** The words that make up the column `concernsText`. */
 const CONCERN_PARTS: Readonly<Record<string, Words>> = {
@@ -18,30 +24,31 @@ const CONCERN_PARTS: Readonly<Record<string, Words>> = {
   obstacle: REASON_AGAINST_WORDS,
 };
 
-function cellOf(list: string, column: string, code: string) {
-  if (list === 'audit') return readCell({ before: null, after: { [column]: code } }, 'after', 'zh');
-  if (list === 'concerns') return releasedWord(CONCERN_PARTS[column]![code]!, 'zh');
+function cellOf(list: string, column: string, code: string, language: Language) {
+  if (list === 'audit') return readCell({ before: null, after: { [column]: code } }, 'after', language);
+  if (list === 'concerns') return releasedWord(CONCERN_PARTS[column]![code]!, language);
   const item = column.split('.').reduceRight<unknown>((value, name) => ({ [name]: value }), code);
-  return readCell(item as object, column, 'zh', LISTS.get(list)!.words);
+  return readCell(item as object, column, language, LISTS.get(list)!.words);
 }
 
 describe('control: released words in exports', () => {
-  it('CON-3 each code is exported with its released Chinese word', () => {
-    const lines = readFileSync(new URL('released-words.txt', import.meta.url), 'utf8').trim();
-    const changed = lines.split('\n').flatMap((line) => {
-      const [list, column, ...cells] = line.split(' | ') as [string, string, ...string[]];
-      return cells.flatMap((cell) => {
-        const code = cell.split('=')[0]!;
-        const now = `${code}=${cellOf(list, column, code)}`;
-        return now === cell ? [] : [`${list} ${column}: ${cell} → ${now}`];
+  for (const [name, language, file] of RECORDINGS)
+    it(`CON-3 each code is exported with its released ${name} word`, () => {
+      const lines = readFileSync(new URL(file, import.meta.url), 'utf8').trim();
+      const changed = lines.split('\n').flatMap((line) => {
+        const [list, column, ...cells] = line.split(' | ') as [string, string, ...string[]];
+        return cells.flatMap((cell) => {
+          const code = cell.split('=')[0]!;
+          const now = `${code}=${cellOf(list, column, code, language)}`;
+          return now === cell ? [] : [`${list} ${column}: ${cell} → ${now}`];
+        });
       });
+      expect(changed).to.deep.equal([]);
     });
-    expect(changed).to.deep.equal([]);
-  });
 
   it('CON-3 a text that a person wrote is exported as it is', () => {
     const text = '已核对，请重新报送';
     expect(readCell({ reason: text }, 'reason', 'zh')).to.equal(text);
-    expect(cellOf('audit', 'partnerQueryStatus', text)).to.equal(`校核: ${text}`);
+    expect(cellOf('audit', 'partnerQueryStatus', text, 'zh')).to.equal(`校核: ${text}`);
   });
 });

@@ -149,7 +149,7 @@ describe('the server and the key of a command', () => {
     for (const status of [502, 504]) {
       answer = () => new Response('<h1>Gateway</h1>', { status });
       expect(await new ApiClient(url, 'k').post('/a').catch((error) => error.message)).to.match(
-        /^No answer came.*may have done this/,
+        /^Rooftally did not respond.*may still have been completed/,
       );
     }
   });

@@ -13,8 +13,8 @@ describe('checking the demo’s payment scenes', () => {
   it('LCK-13 a published order whose locks were released is reported', () => {
     const refused = { code: null, locks: '4 RELEASED for BUILD_FAILED' };
     expect(paymentFaults({ ...EXPECTED_PAYMENT_SCENES, refused }).map(({ en }) => en)).to.deep.equal([
-      'payment scene "refused": code is null, must be RELEASE_NOT_IMPLIED',
-      'payment scene "refused": locks is 4 RELEASED for BUILD_FAILED, must be 4 ACTIVE',
+      'payment scenario "refused": code is null, must be RELEASE_NOT_IMPLIED',
+      'payment scenario "refused": locks is 4 RELEASED for BUILD_FAILED, must be 4 ACTIVE',
     ]);
   });
 });

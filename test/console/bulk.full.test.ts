@@ -56,9 +56,9 @@ const LANGUAGES = [
   {
     locale: 'en-GB',
     month: '2026-07',
-    lost: '300 verified bills sent again, to verify once more',
+    lost: '300 verified bills sent again by the partner, to verify again',
     comparison: 'Comparison',
-    onlyPartner: 'Only the partner',
+    onlyPartner: 'Partner’s bill only',
     verifyAll: 'Verify those that only the partner has…',
     question: 'Verify these 300 bills? ¥36,000.00 in total',
     start: 'Verify all',

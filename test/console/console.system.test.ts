@@ -89,10 +89,15 @@ const LANGUAGES = [
     september: 'September 2026',
     april: 'April 2026',
     rent: '徐长河, September 2026: ¥130.76 received; awaiting our verification.',
-    staleWord: 'Older than what is there',
-    stale: /4 bills.*¥655\.45.*older than what is there/,
+    staleWord: 'Older than the stored bill',
+    stale: /4 bills.*¥655\.45.*older than the stored bill/,
     exceptions: /26 bills with errors, ¥4,316\.36 in total/,
-    whyNot: ['no platform station mapped', 'snapshot task was cancelled', 'sent twice', 'not registered'],
+    whyNot: [
+      'not mapped to one of our stations',
+      'snapshot task was cancelled',
+      'sent twice',
+      'not registered',
+    ],
     locked:
       /cannot be pushed again now: payment order EXAMPLE-860101 \(example\) has included this bill since \d+ \w+ \d+/,
   },

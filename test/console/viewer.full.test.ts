@@ -121,7 +121,7 @@ describe('console: a viewer', () => {
     const viewer = await world.visit({ locale: 'en-GB', roles: [] });
     await viewer.open('/pay');
     expect(await viewer.page.getByRole('note').textContent()).to.contain(
-      'you need the role “Clerk”. An admin can give it to you.',
+      'you need the role “Clerk”. An admin can give you the role.',
     );
     const clerk = await world.visit({ locale: 'zh-CN', roles: ['clerk'] });
     await clerk.open('/partners');

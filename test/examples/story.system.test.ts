@@ -97,7 +97,7 @@ describe('the demo, on a complete system', () => {
     const context = await makeDemoContext();
     expect(await runPaymentScenes(context)).to.deep.equal(EXPECTED_PAYMENT_SCENES);
     expect(output.join('\n')).to.match(
-      /Wang's submit fails permanently, BILL_LOCK_CONFLICT: .*LOCKED_BY_ORDER:\d+\./,
+      /Wang's submission fails permanently, BILL_LOCK_CONFLICT: .*LOCKED_BY_ORDER:\d+\./,
     );
     expect(await runInspection(context)).to.deep.equal([]);
     await assertConsistent(system.store);
@@ -109,7 +109,7 @@ describe('the demo, on a complete system', () => {
       expect(output.join('\n'), run)
         .to.contain('JF371425-0201: 300.00 CNY payable')
         .and.contain(
-          'JF371425-0202: 330.00 CNY payable, but it cannot be selected yet. The payee waits for approval.',
+          'JF371425-0202: 330.00 CNY payable, but it cannot be selected yet. The payee is awaiting approval.',
         )
         .and.contain(
           'JF371425-0203: held. Our own bills cover 300.00 CNY, and the proposal is 100.00 CNY more.',

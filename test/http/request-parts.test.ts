@@ -74,7 +74,7 @@ describe('reading the query and the headers of a request', () => {
       [() => readText(withQuery({ a: ['1', '2'] }), 'a'), 'parameter a once.'],
       [() => readFlag(withQuery({ a: '1' }), 'a', true), 'parameter a as true or false.'],
       [() => readLimit(withQuery({ limit: 'x' }), 20, 50), 'limit as a whole number from 1 to 50.'],
-      [() => readRowCursor('x'), 'cursor as the previous answer gave it.'],
+      [() => readRowCursor('x'), 'cursor as the previous response gave it.'],
       [() => refuseOtherParameters(withQuery({ a: '', c: '' }), ['a', 'b']), '"c". Known parameters: a, b.'],
       [() => refuseOtherParameters(withQuery({ [`${name}x`]: '' }), []), `"${name}". This route takes none.`],
     ] as const)

@@ -124,7 +124,7 @@ describe('terms of payment in files and pushes', () => {
       expect(lastColumnOf(checked)).to.equal(null);
       expect(readingLines(checked, { name: 'bills', columns: [] })[0])
         .to.contain('The rent will be paid')
-        .and.contain('basis of payment')
+        .and.contain('payment basis')
         .and.contain('upload the file again');
       const assigned = await imports.checkAgain(checked.id, {
         columns: [{ heading: '拟付租金', name: 'preRent' }],

@@ -155,7 +155,7 @@ for (const [way, makeSource] of FULL_RUN ? Object.entries(WAYS) : [])
 
     it('RUN-12 demo --once ends with all results as expected', async () => {
       expect(await rooftally('demo', '--once')).to.contain(
-        'Payments and inspection: all results are as expected',
+        'Payments and consistency check: all results are as expected',
       );
       expect(existsSync(join(folder, '.stack/demo'))).to.equal(true);
     });

@@ -166,7 +166,7 @@ describe('stations: kinds of import', () => {
       'CREATED',
       'REPEATED_IN_FILE',
     ]);
-    expect(messages[1]).to.contain('platform station C-1:');
+    expect(messages[1]).to.contain('our station C-1:');
     for (const part of ['must be a month', 'at most 64', 'NORTH', 'ambiguous', twins[0]!])
       expect(messages[6]).to.contain(part);
     expect(await stations('C-')).to.have.length(2);

@@ -261,7 +261,7 @@ describe('the company login', function () {
     }
     await page.goto('/admin/login/company?other');
     await page.getByRole('button', { name: 'Cancel' }).click();
-    await sees(page, 'The company login has failed');
+    await sees(page, 'Single sign-on has failed');
   });
 
   it('SSO-1 a setting chooses the client authentication if the provider lists none', async () => {
@@ -336,9 +336,9 @@ describe('the company login', function () {
     for (const [args, shown] of [
       ['identities', 'Waiting -'],
       [`reject ${id}`, 'Rejected -'],
-      [`admit ${id} cashier --roles clerk`, 'Bound cashier'],
+      [`admit ${id} cashier --roles clerk`, 'Linked cashier'],
       [`unbind ${id}`, 'Waiting -'],
-      [`bind ${id} admin`, 'Bound admin'],
+      [`bind ${id} admin`, 'Linked admin'],
     ])
       expect((await runCommand(usersCommand(), args, servers())).lines.at(-1)).to.contain(`${id} ${shown}`);
   });
@@ -378,7 +378,7 @@ describe('the company login', function () {
       expect((await sendPassword('admin', 'wrong')).status).to.equal(401);
       const page = await openWindow();
       await begin(page, '/console/users');
-      await sees(page, 'The company login is not available');
+      await sees(page, 'Single sign-on is not available');
       await page.getByRole('link', { name: 'Back to the sign-in' }).click();
       await page.getByText('Emergency sign-in').click();
       await signIn(page, 'admin');
@@ -393,7 +393,7 @@ describe('the company login', function () {
     }
     provider.quirks = { downAt: '/token' };
     await begin(clerk.page);
-    await sees(clerk.page, 'The company login has failed');
+    await sees(clerk.page, 'Single sign-on has failed');
     // UserInfo is not needed.
     provider.quirks = { downAt: '/me' };
     await clerk.page.reload();

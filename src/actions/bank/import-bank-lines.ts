@@ -66,15 +66,15 @@ export const bankLinesKind: StepwiseKind<BankColumn, LineRequest> = {
   warningsOf,
   hints: {
     amount: {
-      en: 'Instead of money out and money in: with a sign, or with a direction.',
+      en: 'Can replace the columns “Money out” and “Money in”. The amount then needs a sign, or a “Direction” column.',
       zh: '可代替“支出金额”和“收入金额”，须带正负号或借贷标志。',
     },
     balance: {
-      en: 'Without it, enter the period and the closing balance.',
+      en: 'If the file has no balance column, enter the period and the closing balance.',
       zh: '没有此列时，须填写起止日期和期末余额。',
     },
     counterAccountNo: {
-      en: 'May be masked. It finds the payee of a line without a reference.',
+      en: 'May be masked. Used to find the payee of a line that has no payment reference.',
       zh: '可带星号。没有付款参考号时，用于查找收款人。',
     },
   },

@@ -16,13 +16,13 @@ export const accountNotNamed = (): RefusedError =>
 
 export const ofOtherAccount = (named: string): RefusedError =>
   new RefusedError('invalid', 'OTHER_ACCOUNT', {
-    en: `The file names the account ${named}. That is not the chosen account, or no approved paying account.`,
+    en: `The file names the account ${named}. That is not the chosen account, or not an approved paying account.`,
     zh: `文件中的账号为 ${named}，不是所选账户，或不是已批准的付款账户。`,
   });
 
 export const unreadableLine = (rowNo: number, why: Text): RefusedError =>
   new RefusedError('invalid', 'LINE_UNREADABLE', {
-    en: `Row ${rowNo}: ${why.en} A statement is imported whole or not at all.`,
+    en: `Row ${rowNo}: ${why.en} A bank statement can only be imported in full.`,
     zh: `第 ${rowNo} 行：${why.zh}银行流水必须整份导入。`,
   });
 
@@ -36,14 +36,14 @@ export function noDirection(unread: readonly { readonly heading: string }[]): Re
 
 export const unknownDirection = (rowNo: number, heading: string, word: string): RefusedError =>
   new RefusedError('invalid', 'DIRECTION_NOT_READ', {
-    en: `Row ${rowNo}: “${word}” under “${heading}” is no known direction. Is it money in or money out?`,
+    en: `Row ${rowNo}: “${word}” under “${heading}” is not a known direction. Is it money in or money out?`,
     zh: `第 ${rowNo} 行：无法判断“${heading}”列的“${word}”是收入还是支出。`,
   });
 
 export const NEGATIVE_DEBITS: Question = {
   code: 'NEGATIVE_DEBITS',
   text: {
-    en: 'All money out is negative, and the balances do not show why. What does the minus mean?',
+    en: 'All amounts under money out are negative, and the balances do not show why. What does the minus sign mean?',
     zh: '支出金额都是负数，且无法根据余额判断。负号表示什么？',
   },
   options: [
@@ -84,7 +84,10 @@ export const otherPeriod = (firstDay: string, lastDay: string): RefusedError =>
 
 export const brokenBalance = (rowNo: number, day: string, expected: string, found: string): RefusedError =>
   new RefusedError('invalid', 'BALANCE_BROKEN', {
-    en: `The balance in row ${rowNo} (${day}) is ${found}, but the lines before it give ${expected}. Lines are missing or were changed. Download the whole statement again, without a filter.`,
+    en:
+      `The balance in row ${rowNo} (${day}) is ${found}, but the lines ` +
+      `before it give ${expected}. Lines are missing or were changed. ` +
+      'Download the whole bank statement again, without a filter.',
     zh: `第 ${rowNo} 行（${day}）的余额为 ${found}，按此前各行计算应为 ${expected}。有流水缺失或被改动，请不加筛选重新下载。`,
   });
 
@@ -108,37 +111,48 @@ export const otherClosing = (found: string): RefusedError =>
 
 export const disagrees = ({ day, cents }: DaySum): RefusedError =>
   new RefusedError('conflict', 'STATEMENTS_DISAGREE', {
-    en: `An imported statement has other lines or another balance on ${day}: this file differs by ${centsText(cents)}. Check the account, the period and the closing balance, or remove the wrong statement.`,
+    en:
+      'An imported bank statement has different lines or a different balance on ' +
+      `${day}: this file differs by ${centsText(cents)}. Check the account, the ` +
+      'period and the closing balance, or remove the wrong statement.',
     zh: `已导入的流水在 ${day} 的记录或余额与本文件不同，相差 ${centsText(cents)}。请检查账户、起止日期和期末余额，或先删除有误的流水。`,
   });
 
 export const storedTwice = (day: string, amount: string): RefusedError =>
   new RefusedError('conflict', 'LINES_STORED_TWICE', {
-    en: `Imported statements have stored lines twice, first on ${day} (${amount} in all). Remove the doubles.`,
+    en:
+      'The imported bank statements contain duplicate lines, first on ' +
+      `${day} (${amount} in all). Remove the duplicates.`,
     zh: `已导入的流水中有重复记录，最早在 ${day}，合计 ${amount}。请先删除重复记录。`,
   });
 
 export const statementsChanged = (): RefusedError =>
   new RefusedError('conflict', 'STATEMENTS_CHANGED', {
-    en: 'Another statement of these days is being imported or removed, or was since the check. Upload the file again afterwards.',
+    en:
+      'Another bank statement for these days is being imported or removed, or has changed ' +
+      'since this file was checked. Upload the file again when that has finished.',
     zh: '这些日期的另一份流水正在导入或删除，或在检查之后有变动。请在其完成后重新上传。',
   });
 
 export const balanceDiffers = ({ firstDay, lastDay }: Period): RefusedError =>
   new RefusedError('conflict', 'STATEMENTS_DISAGREE', {
-    en: `The stored lines from ${firstDay} to ${lastDay} do not lead to the bank’s balance. Upload the statement of these days again.`,
+    en:
+      `The stored lines from ${firstDay} to ${lastDay} do not add up to the ` +
+      'bank’s balance. Upload the bank statement for these days again.',
     zh: `${firstDay} 至 ${lastDay} 已导入的记录与银行余额不符。请重新上传这些日期的流水。`,
   });
 
 export const noSuchStatement = (): RefusedError =>
   new RefusedError('not-found', 'NO_SUCH_STATEMENT', {
-    en: 'The statement is not imported, or was removed.',
+    en: 'The bank statement is not imported, or was removed.',
     zh: '该流水未导入或已删除。',
   });
 
 export const overlappedLater = (firstDay: string, lastDay: string): RefusedError =>
   new RefusedError('conflict', 'STATEMENT_OVERLAPPED', {
-    en: `The statement from ${firstDay} to ${lastDay} was imported later, and may share lines with this one. Remove it first.`,
+    en:
+      `The bank statement from ${firstDay} to ${lastDay} was imported later, and ` +
+      'may share lines with this one. Remove the later statement first.',
     zh: `${firstDay} 至 ${lastDay} 的流水导入较晚，可能与这份有相同的记录。请先删除它。`,
   });
 
@@ -162,7 +176,7 @@ export const sumsDiffer = (bank: string, books: string): RefusedError =>
 
 export const notCovered = (): RefusedError =>
   new RefusedError('conflict', 'STATEMENT_MISSING', {
-    en: 'The statements do not cover the month without a gap. Import the missing days.',
+    en: 'The bank statements do not cover the month without a gap. Import the missing days.',
     zh: '本月的银行流水不完整。请导入缺少的日期。',
   });
 
@@ -174,8 +188,8 @@ export const stillMatching = (): RefusedError =>
 
 export const openItemsUnexplained = (): RefusedError =>
   new RefusedError('invalid', 'REASON_MISSING', {
-    en: 'The month has open items. Say why it is signed off nevertheless.',
-    zh: '本月还有未达项。请说明仍要确认的原因。',
+    en: 'The month has unreconciled items. Give a reason for signing it off anyway.',
+    zh: '本月还有未达账项。请说明仍要确认的原因。',
   });
 
 export const orderUnclear = (): RefusedError =>

@@ -10,7 +10,9 @@ export const noSuchEvent = () =>
 
 export const anotherWaits = () =>
   refuse('HOUSEHOLD_EVENT_WAITING', {
-    en: 'Another request for this station waits. Have it approved, or withdraw it. Meanwhile, you can stop payments or hold a card on the household’s page.',
+    en:
+      'Another request for this station is awaiting approval. Have it approved, or withdraw it. ' +
+      'Meanwhile, you can stop payments or put a card on hold on the household’s page.',
     zh: '该电站已有一项变动待批准，请先批准或撤销。在此期间，可在农户页面对电站或收款账户止付。',
   });
 
@@ -22,7 +24,9 @@ export const decided = () =>
 
 export const ownerChanged = () =>
   refuse('OWNER_CHANGED', {
-    en: 'The station’s owners are not those that the request names. Look at the household’s page, and file the request anew.',
+    en:
+      'The station’s recorded owners differ from the owners in the request. ' +
+      'Check the household’s page, and submit a new request.',
     zh: '该电站登记的户主与申请不符。请查看农户页面后重新申请。',
   });
 
@@ -40,13 +44,13 @@ export const noCard = () =>
 
 export const sameCard = () =>
   refuse('CARD_IS_HELD', {
-    en: 'The new card is the one that must not be paid. Enter another card, or none.',
+    en: 'The new card is the same as the card that is being put on hold. Enter a different card, or leave it empty.',
     zh: '新卡就是需要止付的那张卡。请填写另一张卡，或暂不填写。',
   });
 
 export const moneyChanged = () =>
   refuse('MONEY_CHANGED_SINCE_SHOWN', {
-    en: 'This request decides about money, and the amounts are not those of your preview. Check them again.',
+    en: 'This request affects money, and the amounts have changed since your preview. Check the amounts again.',
     zh: '此项申请涉及钱款的处理，而金额与您预览时不同。请重新检查。',
   });
 

@@ -31,14 +31,18 @@ export function checkedAgain(): RefusedError {
 
 export function basisChanged(): RefusedError {
   return new RefusedError('conflict', 'BASIS_CHANGED', {
-    en: 'Nothing was imported: the partner’s basis of payment has changed since this file was checked, so its columns may mean something else. Upload the file again.',
+    en:
+      'Nothing was imported: the partner’s payment basis has changed since this file was ' +
+      'checked, so its columns may mean something else. Upload the file again.',
     zh: '未导入任何内容：检查此文件之后，该合作方的付款依据已更改，各列的含义可能不同。请重新上传文件。',
   });
 }
 
 export function changedSinceCheck(rowNo: number): RefusedError {
   return new RefusedError('conflict', 'CHANGED_MEANWHILE', {
-    en: `Nothing was imported: the data has changed since the check, and row ${rowNo} would now have another effect than was shown. Upload the file again.`,
+    en:
+      `Nothing was imported: the data has changed since the check, and row ${rowNo} would now ` +
+      'have a different effect than the preview showed. Upload the file again.',
     zh: `未导入任何内容：检查之后数据已有变化，第 ${rowNo} 行的导入结果将与预览不同。请重新上传文件。`,
   });
 }
@@ -87,8 +91,10 @@ export function partnerMissing(): RefusedError {
 
 export function orderNotWanted(): RefusedError {
   return new RefusedError('malformed', 'ORDER_NOT_WANTED', {
-    en: 'Only the bank’s results belong to a payment order. Leave the order out, or choose that kind.',
-    zh: '只有付款结果属于付款单。请不要指定付款单，或改选该类型。',
+    en:
+      'Only an import of bank results can name a payment order. Leave ' +
+      'the order out, or choose the kind “Bank results”.',
+    zh: '只有银行结果属于付款单。请不要指定付款单，或改选该类型。',
   });
 }
 

@@ -36,7 +36,10 @@ export type RowWriter = Pick<
 
 const NOT_SAVED: RowRefusal = {
   code: 'INTERNAL',
-  message: { en: 'This row could not be saved. Report it.', zh: '此行无法保存，请反馈给系统管理员。' },
+  message: {
+    en: 'This row could not be saved. Report this to an admin.',
+    zh: '此行无法保存，请反馈给系统管理员。',
+  },
 };
 
 /**

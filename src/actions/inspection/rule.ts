@@ -17,11 +17,13 @@ export interface InvariantRule extends RuleText {
 }
 
 export const ADVICE_TO_REFRESH: Text = {
-  en: 'Refresh what is payable to the partner. If the next inspection finds it again, report a fault of the system.',
+  en:
+    'Refresh the partner’s payable amounts. If the next consistency ' +
+    'check finds the problem again, report a system fault.',
   zh: '刷新该合作方的应付。如果下次巡检仍然出现，请报告系统故障。',
 };
 
 export const ADVICE_TO_REPORT: Text = {
-  en: 'Report this finding as a fault of the system.',
+  en: 'Report this finding as a system fault.',
   zh: '请将此项发现报告为系统故障。',
 };

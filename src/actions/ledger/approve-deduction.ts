@@ -85,14 +85,14 @@ export function approveDeduction(store: Store, approval: DeductionApproval) {
 
 function nothingToApprove(month: string): RefusedError {
   return new RefusedError('conflict', 'NOTHING_TO_APPROVE', {
-    en: `The bill for ${month} needs no approval: the pre-rent check does not hold it.`,
+    en: `The bill for ${month} needs no approval: its deduction is not blocked by the advance check.`,
     zh: `${month} 账期的账单无需批准：它的抵扣没有被预付租金检查拦下。`,
   });
 }
 
 function changedSince(excess: string): RefusedError {
   return new RefusedError('conflict', 'CHANGED_SINCE', {
-    en: `Nothing was approved: the deductions now exceed the pre-rent by ${excess}. Check the bill again.`,
+    en: `Nothing was approved: the deductions now exceed the advances by ${excess}. Check the bill again.`,
     zh: `未批准：累计抵扣现在超过累计预付租金 ${excess} 元，请重新检查。`,
   });
 }

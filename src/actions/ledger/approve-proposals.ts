@@ -117,7 +117,10 @@ function refuseApproval(bill: JudgedBill | undefined, shownExcess: string): Refu
   const { excess, crossesPeriods } = bill.judgement!;
   if (crossesPeriods)
     return new RefusedError('conflict', 'PROPOSAL_CROSSES_PERIODS', {
-      en: `The bill for ${bill.month} asks for rent of another owner or project company. Divide it on the household’s page, or let the partner propose the months apart.`,
+      en:
+        `The amount proposed for ${bill.month} includes rent of another owner ` +
+        'or project company. Choose “Split payment” on the household’s page, or ' +
+        'ask the partner to propose each month separately.',
       zh: `${bill.month} 账期的拟付租金包含其他户主或项目公司的租金。请在户主页面选择“分开支付”，或请合作方按账期分开填写拟付租金。`,
     });
   if (amount(excess).equals(shownExcess)) return null;

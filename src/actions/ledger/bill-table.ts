@@ -103,9 +103,11 @@ async function findNewestMonth(table: Table): Promise<string> {
 function otherBasis(heading: string, month: string, basis: PaymentBasis): Text {
   const { en, zh } = PAYMENT_BASIS_WORDS[basis];
   const misread =
-    basis === 'RENT' ? { en: 'pre-rent', zh: '预付租金' } : { en: 'the amount to pay', zh: '拟付租金' };
+    basis === 'RENT' ? { en: 'an advance', zh: '预付租金' } : { en: 'the amount to pay', zh: '拟付租金' };
   return {
-    en: `The basis of payment for ${month} is “${en}”, so “${heading}” would count as ${misread.en}. Empty the cell, or send the months of each basis in a file of their own.`,
+    en:
+      `The payment basis for ${month} is “${en}”, so “${heading}” would count as ` +
+      `${misread.en}. Empty the cell, or send the months of each basis in a file of their own.`,
     zh: `${month} 账期的付款依据是“${zh}”，“${heading}”会被当作${misread.zh}。请清空该单元格，或将不同付款依据的账期分成不同的文件。`,
   };
 }
@@ -123,7 +125,9 @@ export function seemsProposal(heading: string): boolean {
 function rentIsPaidInstead(heading: string): Text {
   const { RENT, PROPOSAL: proposal } = PAYMENT_BASIS_WORDS;
   return {
-    en: `The rent will be paid, not “${heading}”: the partner’s basis of payment is “${RENT.en}”. To pay proposals, an admin must first change it to “${proposal.en}”. Then upload the file again.`,
+    en:
+      `The rent will be paid, not “${heading}”: the partner’s payment basis is “${RENT.en}”. To pay ` +
+      `proposals, an admin must first change it to “${proposal.en}”. Then upload the file again.`,
     zh: `将按租金付款，而不是按“${heading}”：该合作方的付款依据是“${RENT.zh}”。如需按拟付租金付款，请先由管理员将付款依据改为“${proposal.zh}”，再重新上传文件。`,
   };
 }
@@ -141,13 +145,15 @@ export function warningsOfBasis({ columns, missing }: TableLayout, basis: Paymen
     heading === undefined
       ? { en: '', zh: '' }
       : {
-          en: ` If “${heading}” holds the proposals, assign it.`,
+          en: ` If “${heading}” contains the proposed amounts, assign that column.`,
           zh: `如果“${heading}”就是拟付租金，请指定该列的含义。`,
         };
   const { en, zh } = PAYMENT_BASIS_WORDS.PROPOSAL;
   return [
     {
-      en: `No proposal is read, so these bills cannot be paid: the partner’s basis of payment is “${en}”.${assign.en}`,
+      en:
+        'No column is read as the proposed amount, so these bills cannot be ' +
+        `paid: the partner’s payment basis is “${en}”.${assign.en}`,
       zh: `未读取到拟付租金，这些账单将无法付款：该合作方的付款依据是“${zh}”。${assign.zh}`,
     },
   ];

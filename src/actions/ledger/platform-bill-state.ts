@@ -140,9 +140,9 @@ export const FAULT_TEXTS: Readonly<Record<PlatformBillFaultCode, Text>> = {
     en: 'the month is in the future; use the current month in Shanghai or an earlier one',
     zh: '账期不能晚于当前月份（上海时间）',
   },
-  NO_SUCH_PLATFORM_STATION: { en: 'there is no such platform station', zh: '我方电站不存在' },
+  NO_SUCH_PLATFORM_STATION: { en: 'we have no such station', zh: '我方电站不存在' },
   STATION_NOT_MAPPED: {
-    en: 'no station of this partner is mapped to the platform station; complete the mapping first',
+    en: 'no station of this partner is mapped to our station; complete the mapping first',
     zh: '该合作方没有电站关联到此我方电站，请先建立站号对照',
   },
   DUPLICATE_ACCOUNT: {

@@ -207,7 +207,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
     zh: '账单已重新报送，请检查新的数据',
   },
   NO_DIFFERENCE: {
-    en: 'the bill has no difference in the ledger yet; try again later',
+    en: 'the bill has not been compared with our bill yet; try again later',
     zh: '账单尚未进入差异台账，请稍后再试',
   },
   PAYMENT_NOT_ENABLED: { en: 'we do not pay the bills of this partner', zh: '该合作方不参与付款流程' },
@@ -220,15 +220,17 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
     zh: '核对状态或我方账单已变更，请重新核对',
   },
   PAYMENT_LOCKED: {
-    en: 'a payment order holds the bill; to stop its payment, exclude it in the audit, or revise or void the order',
+    en: 'the bill is in a payment order; to stop its payment, have the approver exclude it, or revise or void the order',
     zh: '账单已在付款单中；如不应付款，请由审核人判为不合格，或修改、作废付款单',
   },
   NO_BILL_OF_OURS: {
-    en: 'our amount needs a bill of ours for this month',
+    en: 'our amount cannot be paid, because we have no bill for this month',
     zh: '该账期没有我方账单，不能按我方金额付款',
   },
   OUR_RENT_COUNTS_ANYWAY: {
-    en: 'this partner proposes its payments, so our rent counts anyway; verify the bill without choosing a side',
+    en:
+      'this partner’s payment basis is “Proposal”, so our rent already ' +
+      'applies; verify the bill without choosing an amount',
     zh: '该合作方按拟付租金付款，本就以我方租金为准，无需选择金额',
   },
   REASON_NEEDED: {

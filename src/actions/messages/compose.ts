@@ -56,7 +56,7 @@ export function composeMessage(news: readonly News[], wording: Wording, listedMa
 export function testMessage(wording: Wording): Message {
   const { translate, link } = wordsOf(wording);
   const text = translate({
-    en: 'This is a test. Pushes with exceptions and new findings of the inspection will be reported here.',
+    en: 'This is a test. Pushes with exceptions and new findings of the consistency check will be reported here.',
     zh: '这是一条测试消息。报送异常和巡检新发现将发送到这里。',
   });
   return {
@@ -68,7 +68,7 @@ export function testMessage(wording: Wording): Message {
 /** A note for a message that may have arrived before: an earlier attempt got no answer. */
 export function repeatedLine({ language }: Wording): Line {
   const text: Text = {
-    en: '(This message may have been sent before: no answer was received.)',
+    en: '(This message may have been sent before: no response was received.)',
     zh: '（此消息可能已发送过：上次未收到应答。）',
   };
   return { text: text[language], url: null };
@@ -194,7 +194,10 @@ function composeFindingsMessage(rules: readonly RuleNews[], wording: Wording, li
   const rest = translate({ en: `and ${more} more checks`, zh: `另有 ${more} 项检查` });
   const open = translate({ en: 'All findings, with what to do', zh: '全部发现及处理办法' });
   return {
-    title: translate({ en: 'Rooftally: new findings of the inspection', zh: 'Rooftally：巡检有新发现' }),
+    title: translate({
+      en: 'Rooftally: new findings of the consistency check',
+      zh: 'Rooftally：巡检有新发现',
+    }),
     lines: [
       ...[...listed, ...(more > 0 ? [rest] : [])].map((text) => ({ text, url: null })),
       ...(wording.publicUrl === null ? [] : [{ text: open, url: link('/findings') }]),

@@ -328,7 +328,7 @@ function alreadyDecided({ status }: StoredDecision): Refusal {
 
 const NO_SUCH_ACCOUNT: Refusal = {
   code: 'NO_SUCH_ACCOUNT',
-  message: { en: 'This station has no account of this owner.', zh: '该电站没有此户主的账目。' },
+  message: { en: 'This owner has no account at this station.', zh: '该电站没有此户主的账目。' },
 };
 const UNTIL_MONTH_OUT_OF_RANGE: Refusal = {
   code: 'UNTIL_MONTH_OUT_OF_RANGE',
@@ -340,7 +340,7 @@ const UNTIL_MONTH_OUT_OF_RANGE: Refusal = {
 const OTHER_WAITS: Refusal = {
   code: 'OTHER_DECISION_WAITS',
   message: {
-    en: 'Another decision about this owner waits for approval. Approve or reject it first.',
+    en: 'Another decision about this owner is awaiting approval. Approve or reject it first.',
     zh: '该户主已有一项处理待批准，请先批准或驳回。',
   },
 };

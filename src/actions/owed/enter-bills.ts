@@ -116,7 +116,7 @@ const BILL_UNDER_WAY: Refusal = {
 const BILL_REFUSED: Refusal = {
   code: 'BILL_NOT_POSSIBLE',
   message: {
-    en: 'The partner could not send a bill for this month either. Check that its mapping has the month.',
+    en: 'A bill of this partner cannot be entered for this month. Check that the station mapping includes the month.',
     zh: '该账期无法录入此合作方的账单，请检查站号对照是否包含该账期。',
   },
 };

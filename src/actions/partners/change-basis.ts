@@ -23,7 +23,9 @@ export async function previewBasisChange(db: Db, partnerOrgId: string, wanted: W
   const fromMonth = wanted.paymentBasisFrom ?? earliestMonth;
   if (lastMonth !== null && fromMonth! <= lastMonth)
     throw new RefusedError('conflict', 'BASIS_TOO_EARLY', {
-      en: `The partner has a payment or an order for ${lastMonth}. A new basis can apply from ${earliestMonth} at the earliest.`,
+      en:
+        `The partner has a payment or an order for ${lastMonth}. A new payment ` +
+        `basis can apply from ${earliestMonth} at the earliest.`,
       zh: `该合作方 ${lastMonth} 账期已有付款或付款单。新的付款依据最早可从 ${earliestMonth} 账期起适用。`,
     });
   // Only a later proposal can pay out withheld rent, and with the basis RENT there is none.
@@ -49,7 +51,9 @@ export async function planBasisChange(
       'conflict',
       'WITHHELD_RENT',
       {
-        en: `Withheld rent of ${withheld.amount} would be left without a bill. Let the partner propose it first, or confirm this amount (withheldRent).`,
+        en:
+          `Accumulated unpaid rent of ${withheld.amount} would have no bill through which it can be paid. ` +
+          'Ask the partner to propose that rent first, or confirm this amount (withheldRent).',
         zh: `累计未付租金 ${withheld.amount} 元将没有账单可以支付。请先让合作方将其列入拟付租金，或确认该金额（withheldRent）。`,
       },
       { withheldRent: withheld.amount },

@@ -63,7 +63,9 @@ export const PAYEE_HINTS = {
   },
   bankCode: { en: 'Optional: the 12 digits of the branch.', zh: '可不填。开户支行的 12 位联行号。' },
   payeeFromMonth: {
-    en: 'The account belongs to the owner of this month. It is needed if the station has changed hands; otherwise the default is the current month.',
+    en:
+      'The account belongs to the owner of this month. The month is required if the ' +
+      'station has changed hands; otherwise the default is the current month.',
     zh: '账户属于该账期的户主。电站过户过则必填；否则留空即为本月。',
   },
 } as const;

@@ -7,7 +7,7 @@ import { RefusedError } from '../../errors/errors.ts';
 
 export function noSuchAccount(): RefusedError {
   return new RefusedError('not-found', 'NO_SUCH_BANK_ACCOUNT', {
-    en: 'There is no version of a bank account with this id.',
+    en: 'There is no bank account record with this id.',
     zh: '该编号的账户记录不存在。',
   });
 }
@@ -23,7 +23,9 @@ export function noSecretKey(): RefusedError {
 
 export function keyGivenUp(): RefusedError {
   return new RefusedError('conflict', 'ACCOUNT_UNREADABLE', {
-    en: 'The number of this account cannot be read, because its key was lost and given up. Enter the account again.',
+    en:
+      'The number of this account cannot be read, because its encryption ' +
+      'key was lost and abandoned. Enter the account again.',
     zh: '该账户的密钥已丢失并已放弃，账号无法读取。请重新录入该账户。',
   });
 }
@@ -33,7 +35,9 @@ export function monthNeeded(changes: readonly Change[]): RowRefusal {
   return {
     code: 'PAYEE_MONTH_NEEDED',
     message: {
-      en: `The station has a new owner from ${months.join(' and from ')}. Give the payee’s month, so that it is clear whose account this is.`,
+      en:
+        `The station has a new owner from ${months.join(' and from ')}. Fill in ` +
+        '“Payee from”, so that it is clear whose account this is.',
       zh: `该电站自 ${months.join('、')} 起已过户。请填写“收款起始账期”，以确定这是哪位户主的账户。`,
     },
   };
@@ -42,7 +46,7 @@ export function monthNeeded(changes: readonly Change[]): RowRefusal {
 export function wrongStatus(status: AccountStatus): RefusedError {
   const { en, zh } = ACCOUNT_STATUS_WORDS[status];
   return new RefusedError('conflict', 'ACCOUNT_STATUS_CHANGED', {
-    en: `This is not possible, because the version has the status “${en}”. Load it again.`,
+    en: `This is not possible, because the account record has the status “${en}”. Reload the page.`,
     zh: `该账户记录的状态为“${zh}”，无法执行此操作。请刷新后查看。`,
   });
 }
@@ -57,7 +61,9 @@ export function notYours(): RefusedError {
 
 export function ownerUnclear(): RefusedError {
   return new RefusedError('conflict', 'PAYEE_OWNER_UNCLEAR', {
-    en: 'The month of this version has passed to another owner since it was entered. Reject it, and enter the account again for the right owner.',
+    en:
+      'Since this account was entered, its first month has been assigned to another ' +
+      'owner. Reject the account, and enter it again for the right owner.',
     zh: '录入后，该记录的起始账期已归属另一位户主。请驳回，并为正确的户主重新录入。',
   });
 }
@@ -65,7 +71,10 @@ export function ownerUnclear(): RefusedError {
 export function warningsNotAccepted(warnings: readonly AccountWarning[]): RefusedError {
   const words = warnings.map((warning) => ACCOUNT_WARNING_WORDS[warning]);
   const detail = {
-    en: `The version has warnings that you have not accepted: ${words.map(({ en }) => en).join(', ')}. Load it again, and check them.`,
+    en:
+      'The account has warnings that you have not accepted: ' +
+      `${words.map(({ en }) => en).join(', ')}. Reload the page, and check the ` +
+      'warnings.',
     zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请刷新后检查。`,
   };
   return new RefusedError('conflict', 'WARNINGS_NOT_ACCEPTED', detail, { warnings });
@@ -87,7 +96,7 @@ export function changedSinceShown(): RefusedError {
 
 export function nothingToDecide(): RefusedError {
   return new RefusedError('conflict', 'NOTHING_CHOSEN', {
-    en: 'No payee of this import waits, or each has a warning that you have not accepted.',
+    en: 'No payee of this import is awaiting approval, or each payee has a warning that you have not accepted.',
     zh: '此导入没有待批准的收款账户，或每个账户都有您尚未确认的提醒。',
   });
 }

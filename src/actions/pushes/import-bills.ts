@@ -48,7 +48,7 @@ export const billsImport: PushKind<PushColumn> = {
       zh: '合作方对该电站的编号，须已有站号对照。',
     },
     billYearMonth: {
-      en: 'One row for each station and month. A row replaces the month’s bill and ends its verification.',
+      en: 'One row for each station and month. A row replaces the month’s bill, which must then be verified again.',
       zh: '每个电站每个账期一行。该账期已有的账单会被替换，并失去核对。',
     },
     rent: {

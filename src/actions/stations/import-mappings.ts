@@ -88,11 +88,14 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
     },
     activeFromMonth: { en: 'A new mapping needs its first month.', zh: '新建站号对照时必须填写。' },
     changeFromMonth: {
-      en: 'For a move or a renumbering: the first month of the project company or the new number in this row. If it is empty, they correct a mistake.',
+      en:
+        'For a transfer to another project company or a new station number: the first month ' +
+        'in which the change applies. If the cell is empty, the change is treated as the ' +
+        'correction of a mistake. To record a sale, use the station file.',
       zh: '划转或更换站号时填写：本行项目公司或新站号的第一个账期。留空则视为更正错误。过户请用电站文件。',
     },
     newStationNo: {
-      en: 'Only to change the partner’s number. “Partner’s station number” then has the present one.',
+      en: 'Only to change the partner’s number. “Partner’s station number” must then contain the current number.',
       zh: '仅在更改合作方站号时填写，此时“合作方站号”填现在的站号。',
     },
     returnFromMonth: {

@@ -92,7 +92,7 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
     },
     householdName: COMPARED_HOUSEHOLD_HINT,
     partnerName: {
-      en: 'Its code or name. If it is empty, the partner is the one whose mapping covers the month.',
+      en: 'The partner’s code or name. If it is empty, the partner is the one whose mapping covers the month.',
       zh: '机构代码或名称。留空则按该账期的站号对照确定合作方。',
     },
     platformStationId: {
@@ -318,7 +318,9 @@ const MAY_BE_STALE: Doubt = {
   question: {
     code: 'EXPORT_MAY_BE_OLD',
     text: {
-      en: 'Shall the file replace bills that were changed in Rooftally, directly or through their rent plan? It may have been exported before that change.',
+      en:
+        'Should the file replace bills that were changed in Rooftally, directly or ' +
+        'through their rent plan? It may have been exported before that change.',
       zh: '是否用文件替换已在系统中更改过（或租金计划更改过）的账单？文件可能是在更改之前导出的。',
     },
     options: [

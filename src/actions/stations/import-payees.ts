@@ -182,6 +182,6 @@ export async function findStationIds(
 
 const OUR_STATION_UNCLEAR = fault(
   'FIELDS_MISSING',
-  'The partner’s station number leads to none or several of our stations. Give our station number, or the partner.',
+  'The partner’s station number matches none or several of our stations. Give our station number, or the partner.',
   '该合作方站号未对应我方电站，或对应多个。请填写我方站号或合作方。',
 );

@@ -46,7 +46,7 @@ export const payingAccountsKind: StepwiseKind<keyof typeof COLUMNS, AccountReque
   columns: COLUMNS,
   hints: {
     accountNo: PAYEE_HINTS.accountNo,
-    holder: { en: 'If it is empty, the company’s name.', zh: '留空即为项目公司名称。' },
+    holder: { en: 'If the cell is empty, the project company’s name is used.', zh: '留空即为项目公司名称。' },
     branch: { en: 'Optional. It is added to the bank’s name.', zh: '可不填。将接在开户行名称之后。' },
     bankCode: PAYEE_HINTS.bankCode,
   },

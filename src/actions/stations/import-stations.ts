@@ -72,7 +72,9 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
       zh: '新名称将新建项目公司。它是电站的默认项目公司，也是本行站号对照的项目公司。',
     },
     partnerName: {
-      en: 'Its code or name. Without a partner, no mapping changes. A station can have one row for each partner.',
+      en:
+        'The partner’s code or name. Without a partner, no mapping ' +
+        'changes. A station can have one row for each partner.',
       zh: '机构代码或名称。不填合作方则不更改任何站号对照。同一电站可为每个合作方各填一行。',
     },
     partnerStationNo: {
@@ -84,7 +86,9 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
       zh: `合作方开始报送账单的账期。留空则新的站号对照包含 ${FIRST_BILL_MONTH} 起的所有账期。`,
     },
     changeFromMonth: {
-      en: 'For a sale or a move: the first month of the household or company in this row. If it is empty, they correct a mistake.',
+      en:
+        'For a sale or a transfer to another project company: the first month of the new household or ' +
+        'company. If the cell is empty, the change is treated as the correction of a mistake.',
       zh: '过户或划转时填写：本行户主或项目公司的第一个账期。留空则视为更正错误。',
     },
     platformStationId: {

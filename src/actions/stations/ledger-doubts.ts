@@ -100,7 +100,7 @@ async function askingAboutMentions(
 
 const MARKED_ENDED: Question = {
   code: 'MARKED_ENDED',
-  text: { en: 'Do these rows still count?', zh: '这些行是否仍然有效？' },
+  text: { en: 'Are these rows still valid?', zh: '这些行是否仍然有效？' },
   options: [
     option('skip', 'No: leave these rows out', '已失效，不导入这些行'),
     option('take', 'Yes: import them as they are read', '仍然有效，照常导入'),
@@ -131,7 +131,9 @@ export const markedEnded: DoubtFinder = async (_store, _partnerOrgId, table, ans
 const UNREAD_TERMS: Question = {
   code: 'UNREAD_TERMS',
   text: {
-    en: 'This is not read. If a column has a price or a day of the lease, assign it. Otherwise: does it change the rent?',
+    en:
+      'This content is not imported. If a column contains a price or a lease date, ' +
+      'assign that column. Otherwise, does the content change the rent?',
     zh: '这些内容不会被读取。如果某一列是单价或起止日期，请指定该列的含义。否则请问：它们影响租金吗？',
   },
   options: [

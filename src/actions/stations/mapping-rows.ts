@@ -106,7 +106,9 @@ export const MAPPING_HINTS = {
     zh: `仅当与合作方的付款周期不同时填写。可填：${cycleWords('zh')}。`,
   },
   openingBalance: {
-    en: 'For stations with proposals: the rent, less payments and deductions, that is not stored here. It may be negative; write 0 to remove it.',
+    en:
+      'For stations that are paid by proposed amount: the rent that is not recorded in Rooftally, less ' +
+      'the related payments and deductions. The balance may be negative; write 0 to remove it.',
     zh: '用于按拟付租金付款的电站：未录入本系统的租金，减去相应的付款和抵扣。可为负数；填 0 即清除。',
   },
 } as const;

@@ -54,14 +54,16 @@ export async function refuseOutdatedRows(db: Db, rows: readonly CorrectingRow[])
 
 const DEAD_OWNER = fault(
   'FORMER_VALUE',
-  'This row names an owner who has died. Write the present one, or empty the cell. If the death was recorded by mistake, correct the name on the station’s page.',
+  'This row names an owner who has died. Write the current owner, or empty the cell. If ' +
+    'the death was recorded by mistake, correct the name on the station’s page.',
   '此行填写的户主已去世。请改为现在的户主，或清空该单元格。如果登记有误，请在电站页面上更正姓名。',
 );
 
 function outdated(what: { readonly en: string; readonly zh: string }, month: string): RowRefusal {
   return fault(
     'FORMER_VALUE',
-    `This row has the station’s ${what.en} from before ${month}. Write the present one, or empty the cell. If the change did not happen, take it back on the station’s page.`,
+    `This row has the station’s ${what.en} from before ${month}. Write the present one, or ` +
+      'empty the cell. If the change did not happen, undo it on the station’s page.',
     `此行填写的是该电站 ${month} 之前的${what.zh}。请改为现在的${what.zh}，或清空该单元格。如果该变更并未发生，请在电站页面上撤销。`,
   );
 }

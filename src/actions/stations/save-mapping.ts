@@ -90,7 +90,9 @@ async function refuseFormerOwner(tx: Transaction, mapping: MappingRow, name: str
   const sale = (await listOwnerChanges(tx, [id])).get(id)?.findLast(({ formerName }) => formerName === name);
   if (sale === undefined || (await listStationsNamed(tx, [], [id]))[0]!.householdName === name) return;
   throw new RefusedError('conflict', 'FORMER_VALUE', {
-    en: `This household is the station’s owner from before ${sale.fromMonth}. Give the present one, or none. If the sale did not happen, take it back on the station’s page.`,
+    en:
+      `This household is the station’s owner from before ${sale.fromMonth}. Give the current owner, or ` +
+      'leave the name empty. If the sale did not happen, undo it on the station’s page.',
     zh: `这是该电站 ${sale.fromMonth} 之前的户主。请填写现在的户主，或留空。如果过户并未发生，请在电站页面上撤销。`,
   });
 }

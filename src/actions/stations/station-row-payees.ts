@@ -51,7 +51,7 @@ export function warningsOfPayees({ columns }: TableLayout): Text[] {
 const OWNERS_HOLD_CARDS: Question = {
   code: 'OWNERS_HOLD_CARDS',
   text: {
-    en: 'The file has cards without a holder. Do the households hold them themselves?',
+    en: 'The file has bank cards without a cardholder’s name. Is the owner the cardholder in each case?',
     zh: '文件中有银行卡，但没有写持卡人。持卡人是户主本人吗？',
   },
   options: [

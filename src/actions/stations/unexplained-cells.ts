@@ -106,7 +106,10 @@ function askAboutBilled(stationNos: readonly string[]): Question {
   return {
     code: 'STILL_BILLED',
     text: {
-      en: `The rent of ${en}${hasMore ? ' and more' : ''} goes on, although the rows are left out. To stop it, add the last day under “Ended on”, or end the lease on the household’s page.`,
+      en:
+        `The rent of ${en}${hasMore ? ' and more' : ''} continues to accrue, ` +
+        'although the rows are left out. To stop it, add the last day under ' +
+        '“Ended on”, or end the lease on the household’s page.',
       zh: `电站${zh}${hasMore ? '等' : ''}的行虽不导入，其租金仍会照常生成。如需停止，请在“解约日期”列填写计租的最后一天，或在农户页面办理解约。`,
     },
     options: [option('skip', 'Leave the rows out, and let the rent go on', '不导入这些行，租金照常生成')],

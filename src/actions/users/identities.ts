@@ -145,7 +145,7 @@ function wrongState({ id, state }: IdentityRow): RefusedError {
 
 function alreadyBound(name: string): RefusedError {
   return new RefusedError('conflict', 'USER_ALREADY_BOUND', {
-    en: `The user ${name} has another identity. Unbind it first.`,
+    en: `The user ${name} is linked to another identity. Unlink that identity first.`,
     zh: `用户 ${name} 已绑定其他企业账号，请先解除绑定。`,
   });
 }

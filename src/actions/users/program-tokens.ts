@@ -68,7 +68,7 @@ async function getToken(db: Db, id: string): Promise<ProgramTokenRow> {
 
 export function noSuchToken(id: string): RefusedError {
   return new RefusedError('not-found', 'NO_SUCH_TOKEN', {
-    en: `There is no program token ${id.slice(0, 40)}.`,
+    en: `There is no API token ${id.slice(0, 40)}.`,
     zh: `程序令牌 ${id.slice(0, 40)} 不存在。`,
   });
 }

@@ -5,8 +5,8 @@ import { isSamePerson } from '../../domain/users/user-name.ts';
 import { RefusedError } from '../../errors/errors.ts';
 
 const ASKED = {
-  en: '{} asked for this. Another clerk must sign in and approve it.',
-  zh: '此项由 {} 申请，须由另一位财务人员登录后批准。',
+  en: '{} made this request. Another clerk must sign in and approve it.',
+  zh: '此项由 {} 经办，须由另一位财务人员登录后复核批准。',
 };
 
 /**
@@ -20,7 +20,7 @@ const RULES = {
   /** PAY-12 */
   ORDER: {
     adminToken: 'exempt',
-    en: 'You submitted payment order {}, so you cannot record its audit result. Ask another clerk to audit it.',
+    en: 'You submitted payment order {}, so you cannot approve or reject it. Ask another clerk to do so.',
     zh: '付款单 {} 由您提交，您不能录入它的审核结果。请由其他财务人员审核。',
   },
   /** LST-4, also for one batch */
@@ -35,19 +35,23 @@ const RULES = {
   /** HLD-7 */
   PAYMENT_HOLD: {
     adminToken: 'never',
-    en: 'With open debits, two users must sign in: a clerk explains them, and another person resumes payments.',
+    en:
+      'While there are unreconciled debits, two users must sign in: a clerk ' +
+      'explains the debits, and another person resumes payments.',
     zh: '有未达的扣款时，须由两位用户分别登录：财务人员说明原因，另一人解除止付。',
   },
   /** REC-12, if an admin requires it */
   SIGN_OFF: {
     adminToken: 'never',
-    en: 'The clerk who had the least part in this month’s payments must sign in and sign it off: {}.',
+    en: 'The clerk who was least involved in this month’s payments must sign in and sign off the reconciliation: {}.',
     zh: '须由经手本月付款最少的财务人员登录后确认对账：{}。',
   },
   /** PYE-5, PYE-8 */
   BANK_ACCOUNT: {
     adminToken: 'never',
-    en: 'A clerk who has not entered, imported or held this account must sign in as a user and decide. The admin token names no person.',
+    en:
+      'This needs a second clerk, who did not enter or import this account or put it on hold. That ' +
+      'clerk must sign in as a user, because the admin token does not identify a person.',
     zh: '须由未录入、未导入、未止付该账户的财务人员以用户身份登录后处理。管理令牌无法证明操作人身份。',
   },
 } as const;

@@ -92,7 +92,9 @@ async function authenticateByToken(
 
 function invalidProgramToken(): RefusedError {
   return unauthorized({
-    en: 'The program token is unknown or revoked, or its creator is no active admin. An admin can create a new one.',
+    en:
+      'The API token is unknown or revoked, or its creator is no ' +
+      'longer an active admin. An admin can create a new one.',
     zh: '程序令牌不存在、已吊销，或其创建人已停用或不再是管理员。请管理员新建令牌。',
   });
 }
@@ -116,7 +118,7 @@ async function authenticateBySession(db: Db, keys: SessionKeys, request: Request
   // Protects against cross-site request forgery: `Sec-Fetch-Site` or `Origin` must show that our own page sent this.
   if (!SAFE_METHODS.has(request.method) && provenanceOf(request) !== 'ours') {
     const detail = {
-      en: 'A signed-in browser may send changes only from our own pages. Programs send the admin token instead.',
+      en: 'A signed-in browser may send changes only from our own pages. API clients send the admin token instead.',
       zh: '已登录的浏览器只能从本系统页面提交更改。程序请使用管理令牌。',
     };
     throw new RefusedError('forbidden', 'FOREIGN_ORIGIN', detail);

@@ -24,7 +24,7 @@ export function checkReason(request: object, reason: unknown): void {
   if (isAdminToken || isProgramToken) return;
   if (typeof reason === 'string' && !isBlank(reason)) return;
   const detail = {
-    en: 'Send a reason. It is kept in the audit with your name.',
+    en: 'Send a reason. It is kept in the audit log with your name.',
     zh: '请填写原因，原因会与您的用户名一起记入操作记录。',
   };
   throw new RefusedError('malformed', 'REASON_REQUIRED', detail);

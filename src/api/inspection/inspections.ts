@@ -261,7 +261,7 @@ function textFields({ title, looksFor, why, whatToDo, inConsole }: RuleText, lan
 
 function noSuchRun(runId: string): RefusedError {
   return new RefusedError('not-found', 'NO_SUCH_INSPECTION', {
-    en: `There is no inspection ${runId.slice(0, 40)}.`,
+    en: `There is no consistency check ${runId.slice(0, 40)}.`,
     zh: `巡检 ${runId.slice(0, 40)} 不存在。`,
   });
 }

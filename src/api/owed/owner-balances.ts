@@ -1,4 +1,5 @@
 /** The rent that we owe to the stations' owners: its sums, and the owners behind each of them (BAL). */
+
 import { z } from 'zod';
 import { noSuchPartner } from '../../actions/ledger/refusals.ts';
 import { isId } from '../../domain/ids.ts';
@@ -18,6 +19,7 @@ import { listPartnerNames } from '../../store/statements/statement-lists.ts';
 import { id, instant, money, month, namedSchema, partnerName, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column, STATION } from '../headings.ts';
+import { releasedWord } from '../released/words.ts';
 import { list, show } from '../route.ts';
 
 const SCOPE = { partnerOrgId: filter.partnerOrgId, projectCompanyId: filter.projectCompanyId };
@@ -176,7 +178,11 @@ const listBalances = list('GET /owner-balances', {
       column('lastPayment.time', 'Last paid at', '最近付款时间'),
       amountColumn('lastPayment.amount', 'Last payment', '最近付款金额'),
       ...OWED_REASONS.map((reason) =>
-        amountColumn(`byReason.${reason}`, OWED_REASON_WORDS[reason].en, OWED_REASON_WORDS[reason].zh),
+        amountColumn(
+          `byReason.${reason}`,
+          releasedWord(OWED_REASON_WORDS[reason], 'en'),
+          OWED_REASON_WORDS[reason].zh,
+        ),
       ),
     ],
     words: { reason: OWED_REASON_WORDS },

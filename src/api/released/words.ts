@@ -1,7 +1,11 @@
-/** Programs read exported files, so these keep the Chinese words of release 0.3.0 where the console has new ones. */
+/** Programs read exported files, so these keep their released words where the console has new ones. */
 import type { Language, Text } from '../../domain/text.ts';
+import { earlierWording } from './earlier-wording.ts';
 
-/** Applied in order. The English text decides, because one new word may replace several released ones. */
+/**
+ * Restores the Chinese terms of release 0.3.0. Applied in order. The released English text decides, because one new term
+ * may replace several released ones.
+ */
 const RELEASED: readonly (readonly [english: RegExp, now: string | RegExp, released: string])[] = [
   [/verif|verdict|check it|unqualified/i, '核对', '校核'],
   [/push/i, '重新报送', '重推'],
@@ -26,7 +30,8 @@ const RELEASED: readonly (readonly [english: RegExp, now: string | RegExp, relea
   [/^release/, '移出', '释放'],
 ];
 
-export function releasedWord(word: Text, language: Language): string {
+export function releasedWord(current: Text, language: Language): string {
+  const word = earlierWording(current);
   const rules = language === 'zh' ? RELEASED.filter(([english]) => english.test(word.en)) : [];
   return rules.reduce((text, [, now, released]) => text.replace(now, released), word[language]);
 }

@@ -114,7 +114,9 @@ function tokenView(row: ProgramTokenRow) {
 
 function needsPerson(): RefusedError {
   return new RefusedError('conflict', 'NOT_A_USER', {
-    en: 'A program token counts as the person who creates it. Sign in as a user, and create it in the console.',
+    en:
+      'An API token acts on behalf of the person who creates it. Sign ' +
+      'in as a user, and create the token in the console.',
     zh: '程序令牌视同其创建人。请以用户身份登录，在控制台中创建。',
   });
 }

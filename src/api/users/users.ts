@@ -211,7 +211,7 @@ function notAUser(): RefusedError {
 
 function passwordsOff(): RefusedError {
   const detail = {
-    en: 'Passwords are turned off. Use the company login.',
+    en: 'Passwords are turned off. Use single sign-on.',
     zh: '密码登录已关闭，请使用企业登录。',
   };
   return new RefusedError('conflict', 'PASSWORDS_OFF', detail);

@@ -8,7 +8,7 @@ const EN = {
   about: 'See what became of every bill and every yuan.',
   token: 'Admin token',
   name: 'Your name',
-  nameHint: 'stands beside your notes and changes',
+  nameHint: 'shown beside your notes and changes',
   userName: 'User name',
   password: 'Password',
   footer: (hours: number) =>
@@ -29,7 +29,7 @@ const EN = {
   firstAccount: {
     title: 'Create the first account',
     about: 'This account gets all roles. With it, you can add your colleagues.',
-    nameHint: 'stands beside your changes',
+    nameHint: 'shown beside your changes',
     passwordHint: (lengthMin: number) => `at least ${lengthMin} characters`,
     passwordAgain: 'Repeat the password',
     create: 'Create the account',
@@ -47,7 +47,7 @@ const EN = {
     },
   },
   company: {
-    signIn: 'Sign in with the company login',
+    signIn: 'Use single sign-on',
     otherPerson: 'Sign in as somebody else',
     withPassword: 'Sign in with a password',
     emergency: 'Emergency sign-in',
@@ -73,7 +73,7 @@ const EN = {
     },
     faults: {
       unavailable: {
-        title: 'The company login is not available',
+        title: 'Single sign-on is not available',
         about:
           'Try again in a few minutes. If it still fails, tell an admin: Rooftally’s log has the reason.',
       },
@@ -82,7 +82,7 @@ const EN = {
         about: 'It took too long, or it began in another window. Sign in again, and allow cookies.',
       },
       failed: {
-        title: 'The company login has failed',
+        title: 'Single sign-on has failed',
         about:
           'It was cancelled, or could not be verified. If it fails again, tell an admin: Rooftally’s log has the reason.',
       },

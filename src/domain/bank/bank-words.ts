@@ -2,7 +2,7 @@
 import type { Words } from '../words.ts';
 
 export const LINE_STATE_WORDS = {
-  OPEN: { en: 'Open', zh: '未达' },
+  OPEN: { en: 'Unreconciled', zh: '未达' },
   MATCHED: { en: 'Matched', zh: '已勾对' },
   OTHER: { en: 'Other business', zh: '其他业务' },
 } satisfies Words;
@@ -11,26 +11,32 @@ export type LineState = keyof typeof LINE_STATE_WORDS;
 /** Why a line of the bank is open (REC-5). */
 export const LINE_ISSUE_WORDS = {
   NEW: { en: 'Being matched', zh: '正在勾对' },
-  RESULT_MISSING: { en: 'Result missing', zh: '尚未录入付款结果' },
-  SECOND_DEBIT: { en: 'Paid a second time', zh: '银行重复扣款' },
-  NOT_BOOKED: { en: 'Not paid in the books, and not credited back', zh: '账上记为未付，银行已扣款且未退回' },
-  OTHER_AMOUNT: { en: 'Not the amount that was ordered', zh: '金额与付款清单不符' },
+  RESULT_MISSING: { en: 'Payment result not recorded yet', zh: '尚未录入付款结果' },
+  SECOND_DEBIT: { en: 'Debited twice by the bank', zh: '银行重复扣款' },
+  NOT_BOOKED: {
+    en: 'Debited and not credited back, but unpaid in the books',
+    zh: '账上记为未付，银行已扣款且未退回',
+  },
+  OTHER_AMOUNT: { en: 'Amount differs from the payment list', zh: '金额与付款清单不符' },
   OTHER_PAYEE: { en: 'Paid to another person or account', zh: '收款人或账号与付款清单不符' },
-  OTHER_ACCOUNT: { en: 'Ordered from another paying account', zh: '应由其他付款账户支付' },
+  OTHER_ACCOUNT: { en: 'Should have been paid from another paying account', zh: '应由其他付款账户支付' },
   OUTSIDE_ORDER: { en: 'Paid outside any order', zh: '付款单以外的付款' },
-  RETURN_NOT_BOOKED: { en: 'Return missing in the books', zh: '银行已退票，账上未登记' },
+  RETURN_NOT_BOOKED: {
+    en: 'Returned by the bank, but not recorded in the books',
+    zh: '银行已退票，账上未登记',
+  },
   REFUND_NOT_BOOKED: { en: 'Money from a payee, missing in the books', zh: '收款人转入，账上未登记' },
   DEBIT_OPEN: {
-    en: 'Credit for a failure whose debit is open or missing',
+    en: 'Credit for a failed transfer whose debit is missing or unreconciled',
     zh: '失败退回，对应的扣款缺失或未勾对',
   },
-  SEVERAL: { en: 'Several payments fit', zh: '有多笔付款相符，请选择' },
+  SEVERAL: { en: 'Several payments match; choose one', zh: '有多笔付款相符，请选择' },
   SEVERAL_UNPAID: {
-    en: 'Several fit, and not all are paid in the books',
+    en: 'Several transfers match, and some are unpaid in the books',
     zh: '有多笔相符，其中有账上未付的',
   },
-  UNDONE: { en: 'Undone by a person', zh: '已由人工撤销' },
-  UNKNOWN: { en: 'No payment fits', zh: '没有相符的付款' },
+  UNDONE: { en: 'Match or mark undone manually', zh: '已由人工撤销' },
+  UNKNOWN: { en: 'No matching payment', zh: '没有相符的付款' },
 } satisfies Words;
 export type LineIssue = keyof typeof LINE_ISSUE_WORDS;
 
@@ -48,7 +54,7 @@ export const BANK_FIGURE_WORDS = {
   opening: { en: 'Opening balance', zh: '期初余额' },
   credits: { en: 'Money in', zh: '银行收入' },
   debits: { en: 'Money out', zh: '银行支出' },
-  gaps: { en: 'Missing between files', zh: '流水缺口' },
+  gaps: { en: 'Gap between bank statements', zh: '流水缺口' },
   closing: { en: 'Closing balance', zh: '期末余额' },
   journal: { en: 'Our payments, less returns and refunds', zh: '账上付款（已减退票和退款）' },
   other: { en: 'Other business', zh: '其他业务' },
@@ -59,7 +65,7 @@ export const BANK_FIGURE_WORDS = {
 export type BankFigure = keyof typeof BANK_FIGURE_WORDS;
 
 export const MONTH_STATE_WORDS = {
-  NO_STATEMENT: { en: 'No statement', zh: '未导入流水' },
+  NO_STATEMENT: { en: 'No bank statement', zh: '未导入流水' },
   OPEN: { en: 'Not signed off', zh: '待确认' },
   REOPENED: { en: 'Reopened', zh: '已重新打开' },
   SIGNED: { en: 'Signed off', zh: '已确认' },
@@ -67,11 +73,14 @@ export const MONTH_STATE_WORDS = {
 export type MonthState = keyof typeof MONTH_STATE_WORDS;
 
 export const REOPEN_WORDS = {
-  STATEMENT_ADDED: { en: 'Another statement was imported', zh: '又导入了银行流水' },
-  STATEMENT_REMOVED: { en: 'One statement was removed', zh: '删除了银行流水' },
-  BOOKED: { en: 'Money was booked for this month', zh: '账上新增了本月的付款、退票或退款' },
-  MATCH_CHANGED: { en: 'Lines were matched or undone', zh: '勾对有变动' },
-  MONTH_ENDED: { en: 'It was signed off before its end', zh: '确认时本月尚未结束' },
+  STATEMENT_ADDED: { en: 'Another bank statement was imported', zh: '又导入了银行流水' },
+  STATEMENT_REMOVED: { en: 'A bank statement was removed', zh: '删除了银行流水' },
+  BOOKED: {
+    en: 'A payment, return or refund was booked for this month',
+    zh: '账上新增了本月的付款、退票或退款',
+  },
+  MATCH_CHANGED: { en: 'Matches were added or undone', zh: '勾对有变动' },
+  MONTH_ENDED: { en: 'The month was signed off before it had ended', zh: '确认时本月尚未结束' },
 } satisfies Words;
 export type ReopenCause = keyof typeof REOPEN_WORDS;
 

@@ -43,18 +43,18 @@ export const OBSTACLE_WORDS: Words = {
     en: 'being compared with our bill; try again later',
     zh: '正在与我方账单比对，请稍后再试',
   },
-  NO_BILL_OF_OURS: { en: 'we have no bill for it', zh: '我方没有账单' },
+  NO_BILL_OF_OURS: { en: 'we have no bill for this station and month', zh: '我方没有账单' },
   OUR_RENT_COUNTS_ANYWAY: {
-    en: 'with proposals, our rent counts anyway',
+    en: 'the partner’s payment basis is “Proposal”, so our rent already applies',
     zh: '按拟付租金付款，本就以我方租金为准',
   },
-  PAYMENT_NOT_ENABLED: { en: 'the partner pays itself', zh: '合作方自行付款' },
+  PAYMENT_NOT_ENABLED: { en: 'the partner pays the household directly', zh: '合作方自行付款' },
   TASK_STOPPED: { en: 'the task is stopped; resume it first', zh: '任务已停止，请先恢复任务' },
   TASK_CANCELLED: { en: 'the task was cancelled', zh: '任务已撤销' },
 };
 
 export const LOST_VERIFICATION_WORDS: Words<LostVerification> = {
   PUSHED_AGAIN: { en: 'Verification lost: pushed again', zh: '重新报送后失去核对' },
-  BASIS_CHANGED: { en: 'Verification lost: the basis of payment changed', zh: '付款依据变更后失去核对' },
+  BASIS_CHANGED: { en: 'Verification lost: the payment basis changed', zh: '付款依据变更后失去核对' },
   PLATFORM_BILL_CHANGED: { en: 'Verification lost: our bill changed', zh: '我方账单变更后失去核对' },
 };

@@ -13,15 +13,15 @@ export const EVENT_TYPE_WORDS: Words<EventType> = {
   'bills.payment_failed': { en: 'Payments failed', zh: '付款失败' },
   'bills.refunded': { en: 'Overpayments refunded', zh: '多付款已退回' },
   'bills.refund_undone': { en: 'Refunds undone', zh: '多付款退回已撤销' },
-  'order.awaiting_audit': { en: 'Order waits for its audit', zh: '付款单待审核' },
+  'order.awaiting_audit': { en: 'Payment order awaiting approval', zh: '付款单待审核' },
   'payment_list.ready': { en: 'Payment list ready', zh: '付款清单已生成' },
-  'results.unmatched': { en: 'Results wait for a person', zh: '付款结果待人工处理' },
+  'results.unmatched': { en: 'Bank results need a clerk’s decision', zh: '银行结果待人工处理' },
 };
 
 export const DELIVERY_STATE_WORDS: Words<DeliveryState> = {
   PENDING: { en: 'Waiting', zh: '待送达' },
   DELIVERED: { en: 'Delivered', zh: '已送达' },
-  FAILED: { en: 'Given up', zh: '已放弃' },
+  FAILED: { en: 'Delivery abandoned', zh: '已放弃' },
 };
 
 const UNTRUSTED = {

@@ -73,14 +73,14 @@ const SKIP = option('skip', 'Leave these rows out', '不导入这些行');
 
 export const STRUCK_THROUGH: Question = {
   code: 'STRUCK_THROUGH',
-  text: { en: 'Do the rows that are struck through count?', zh: '带删除线的行是否有效？' },
+  text: { en: 'Some rows are struck through. Are these rows still valid?', zh: '带删除线的行是否有效？' },
   options: [SKIP, option('take', 'They count: import them', '有效，照常导入')],
 };
 
 export const NOT_PAID: Question = {
   code: 'NOT_PAID',
   text: {
-    en: 'Were the rows paid that the file marks as not paid?',
+    en: 'The file marks some rows as not paid. Were these rows in fact paid?',
     zh: '文件中标为未付的行，是否已经付款？',
   },
   options: [
@@ -92,7 +92,7 @@ export const NOT_PAID: Question = {
 export const CAME_BACK: Question = {
   code: 'CAME_BACK',
   text: {
-    en: 'Did the money come back in the rows that mention a return, a failure or a credit?',
+    en: 'Some rows mention a return, a failure or a credit. Did the money in these rows come back?',
     zh: '写有退票、失败或贷方入账的行，款项是否已退回？',
   },
   options: [
@@ -106,7 +106,9 @@ const RIGHT_STATIONS = option('take', 'The stations are right: import the rows',
 export const OTHER_HOUSEHOLD: Question = {
   code: 'OTHER_HOUSEHOLD',
   text: {
-    en: 'Do the rows with another household’s name belong to their stations? A column may have shifted.',
+    en:
+      'In some rows, the household name differs from the name stored for the station. ' +
+      'A column may have shifted. Are the stations in these rows correct?',
     zh: '户主姓名与系统不符的行，电站是否正确？表格可能有错行。',
   },
   options: [SKIP, RIGHT_STATIONS],
@@ -121,7 +123,9 @@ export const OTHER_HOUSEHOLD_IN_RESULTS: Question = {
 export const SIMILAR_NUMBER: Question = {
   code: 'SIMILAR_NUMBER',
   text: {
-    en: 'Do station numbers that differ only in leading zeros, case or width mean the same station?',
+    en:
+      'Do station numbers that differ only in leading zeros, letter ' +
+      'case or full-width characters mean the same station?',
     zh: '仅前导零、大小写或全半角不同的站号，是否为同一电站？',
   },
   options: [
@@ -134,7 +138,9 @@ export const SIMILAR_NUMBER: Question = {
 export const SIMILAR_COMPANY: Question = {
   code: 'SIMILAR_COMPANY',
   text: {
-    en: 'Do names that differ only in brackets, spaces, case or width mean the same project company?',
+    en:
+      'Do names that differ only in brackets, spaces, letter case or ' +
+      'full-width characters mean the same project company?',
     zh: '仅括号、空格、大小写或全半角不同的名称，是否为同一项目公司？',
   },
   options: [
@@ -162,7 +168,10 @@ export function refusalOfDoubts(doubts: readonly AnsweredDoubt[] = []): RowRefus
 }
 
 export function leftOutNote({ finding }: Doubt): RowRefusal {
-  const leftOut = { en: 'The row is left out, as answered.', zh: '按所作回答，此行不导入。' };
+  const leftOut = {
+    en: 'The row is left out because of the answer to an import question.',
+    zh: '按所作回答，此行不导入。',
+  };
   return { code: 'LEFT_OUT', message: joinTexts([finding, leftOut]) };
 }
 

@@ -9,9 +9,9 @@ export const IMPORT_KIND_WORDS: Words<ImportKindName> = {
   'own-bills': { en: 'Our bills', zh: '我方账单' },
   bills: { en: 'Partner’s bills', zh: '合作方账单' },
   'earlier-payments': { en: 'Earlier payments', zh: '历史付款' },
-  results: { en: 'Bank’s results', zh: '付款结果' },
+  results: { en: 'Bank results', zh: '银行结果' },
   payees: { en: 'Payees', zh: '收款账户' },
-  'bank-lines': { en: 'Account statement', zh: '银行流水' },
+  'bank-lines': { en: 'Bank statement', zh: '银行流水' },
   'rent-plans': { en: 'Rent plans', zh: '租金计划' },
   'paying-accounts': { en: 'Paying accounts', zh: '付款账户' },
 };

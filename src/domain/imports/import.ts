@@ -31,12 +31,12 @@ export interface RowRefusal {
 /** Notes on a partner's bill that is sent again with the stored figures. It is CHANGED, because the push replaces it. */
 export const EQUAL_FIGURES: RowRefusal = {
   code: 'EQUAL_FIGURES',
-  message: { en: 'The figures are those of the stored bill.', zh: '金额与现有账单相同。' },
+  message: { en: 'The amounts are the same as in the stored bill.', zh: '金额与现有账单相同。' },
 };
 export const EQUAL_LOSES_VERDICT: RowRefusal = {
   code: 'EQUAL_LOSES_VERDICT',
   message: {
-    en: 'The figures are those of the stored bill. It only loses its verdict.',
+    en: 'The amounts are the same as in the stored bill, but the bill must be verified again.',
     zh: '金额与现有账单相同，只是须重新核对。',
   },
 };

@@ -23,17 +23,23 @@ export type Consequence = (typeof CONSEQUENCES)[number];
 
 export const CONSEQUENCE_WORDS: Words<Consequence> = {
   PAID_BILLS_CHANGE: { en: 'Bills of paid months change', zh: '已付款账期的账单将被更改' },
-  OVERPAYMENTS_ARISE: { en: 'Overpayments arise', zh: '将产生多付' },
-  PAID_BILLS_GROW: { en: 'More becomes owed for paid months', zh: '已付款账期将增加应付金额' },
+  OVERPAYMENTS_ARISE: { en: 'Bills become overpaid', zh: '将产生多付' },
+  PAID_BILLS_GROW: {
+    en: 'The amount due increases for months that are already paid',
+    zh: '已付款账期将增加应付金额',
+  },
   DEDUCTIONS_FALL: { en: 'Deductions fall, so more can be paid', zh: '抵扣金额减少，可付金额将增加' },
-  VERDICTS_END: { en: 'Verified or rejected bills lose their verdict', zh: '已核对或不合格的账单须重新核对' },
+  VERDICTS_END: {
+    en: 'Verified or rejected bills must be verified again',
+    zh: '已核对或不合格的账单须重新核对',
+  },
   PAYMENTS_REVERSED: {
     en: 'Earlier payments are reversed, so their months can be paid again',
     zh: '历史付款将被冲销，这些账期可再次付款',
   },
   COMPANIES_CHANGE: { en: 'Stations move to another project company', zh: '电站将改属其他项目公司' },
   OWNERS_CHANGE: { en: 'Stations get another household', zh: '电站将更换户主' },
-  MAPPINGS_CHANGE: { en: 'Stations get another number or other months', zh: '电站的站号或生效月份将改变' },
+  MAPPINGS_CHANGE: { en: 'Station numbers or active months change', zh: '电站的站号或生效月份将改变' },
   TERMS_CHANGE: { en: 'Opening balances or payment cycles change', zh: '期初余额或付款周期将改变' },
 };
 

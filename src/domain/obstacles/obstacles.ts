@@ -37,7 +37,7 @@ const STATUS = { when: 'status', warnsDownload: true } as const;
 const BLOCKS = { state: 'BLOCKED', actor: 'CLERK', warnsDownload: true } as const;
 const ACCOUNT = { ...BLOCKS, when: 'accounts', allowsOffset: true } as const;
 const REVIEW = { en: 'Review', zh: '去批准' };
-const CHANGE_OR_FREE = { en: 'Change or free', zh: '变更或解除止付' };
+const CHANGE_OR_FREE = { en: 'Replace or lift the hold', zh: '变更或解除止付' };
 
 const TABLE = {
   PAID: { ...STATUS, state: 'DONE', actor: 'NOBODY', words: { en: 'Paid', zh: '已付' } },
@@ -57,7 +57,7 @@ const TABLE = {
     ...STATUS,
     state: 'DONE',
     actor: 'NOBODY',
-    words: { en: 'The partner pays this itself', zh: '合作方自行付款' },
+    words: { en: 'The partner pays the household directly', zh: '合作方自行付款' },
   },
   NOT_VERIFIED: {
     ...STATUS,
@@ -70,7 +70,7 @@ const TABLE = {
     ...STATUS,
     state: 'BLOCKED',
     actor: 'PARTNER',
-    words: { en: 'Unqualified', zh: '核对不合格' },
+    words: { en: 'Rejected', zh: '核对不合格' },
   },
   NO_PROPOSAL: {
     ...STATUS,
@@ -82,7 +82,7 @@ const TABLE = {
     when: 'status',
     state: 'BLOCKED',
     actor: 'NOBODY',
-    words: { en: 'Waits for the check of its payable amount', zh: '等待计算可付金额' },
+    words: { en: 'The payable amount is not calculated yet', zh: '等待计算可付金额' },
   },
   PRE_RENT_FAILED: {
     ...STATUS,
@@ -112,13 +112,13 @@ const TABLE = {
     ...BLOCKS,
     when: 'outsideMapping',
     actor: 'OPERATOR',
-    words: { en: 'The station is not with this partner in this month', zh: '该账期电站不属于此合作方' },
+    words: { en: 'The station is not mapped to this partner in this month', zh: '该账期电站不属于此合作方' },
     cure: { words: { en: 'Check the mapping', zh: '检查站号对照' }, page: '/station-mappings' },
   },
   UNMATCHED_RESULT: {
     ...BLOCKS,
     when: 'openReport',
-    words: { en: 'An unmatched payment result is open', zh: '有不符的付款结果待处理' },
+    words: { en: 'An unmatched bank result needs a decision', zh: '有不符的银行结果待处理' },
     cure: { words: { en: 'Decide the result', zh: '去处理' }, page: '/unmatched-results?status=OPEN' },
   },
   MONTH_PAID_TO_OTHER_PARTNER: {
@@ -138,12 +138,12 @@ const TABLE = {
   },
   PAYEE_WAITING: {
     ...ACCOUNT,
-    words: { en: 'The payee waits for approval', zh: '收款账户待批准' },
+    words: { en: 'The payee is awaiting approval', zh: '收款账户待批准' },
     cure: { words: REVIEW, page: '/bank-accounts?kind=PAYEE&status=WAITING', tab: 'payees' },
   },
   PAYEE_HELD: {
     ...ACCOUNT,
-    words: { en: 'The payee is held', zh: '收款账户已止付' },
+    words: { en: 'The payee is on hold', zh: '收款账户已止付' },
     cure: { words: CHANGE_OR_FREE, page: '/bank-accounts?kind=PAYEE&status=HELD', tab: 'payees' },
   },
   NO_PAYING_ACCOUNT: {
@@ -153,12 +153,12 @@ const TABLE = {
   },
   PAYING_ACCOUNT_WAITING: {
     ...ACCOUNT,
-    words: { en: 'The paying account waits for approval', zh: '付款账户待批准' },
+    words: { en: 'The paying account is awaiting approval', zh: '付款账户待批准' },
     cure: { words: REVIEW, page: '/bank-accounts?kind=PAYING&status=WAITING' },
   },
   PAYING_ACCOUNT_HELD: {
     ...ACCOUNT,
-    words: { en: 'The paying account is held', zh: '付款账户已止付' },
+    words: { en: 'The paying account is on hold', zh: '付款账户已止付' },
     cure: { words: CHANGE_OR_FREE, page: '/bank-accounts?kind=PAYING&status=HELD' },
   },
 } as const satisfies Record<string, Obstacle> &

@@ -39,8 +39,8 @@ export const OWED_REASON_WORDS: Words<OwedReason> = {
   TO_PAY: BILL_STATE_WORDS.TO_PAY,
   FROZEN: { en: 'Frozen', zh: '已冻结' },
   NO_BILL: BILL_STATE_WORDS.NO_BILL,
-  NOT_PROPOSED: { en: 'Not proposed', zh: '合作方未拟付' },
-  GOT_FOR_OTHER_OWNER: { en: 'Got another owner’s rent', zh: '收了其他户主的租金' },
+  NOT_PROPOSED: { en: 'Not proposed by the partner', zh: '合作方未拟付' },
+  GOT_FOR_OTHER_OWNER: { en: 'Received another owner’s rent', zh: '收了其他户主的租金' },
   BILL_OVERPAID: { en: 'Overpaid bill', zh: '账单多付' },
   PAID_TOO_MUCH: { en: 'Paid too much', zh: '多付' },
   ROUNDING: { en: 'Rounding', zh: '尾差' },
@@ -62,14 +62,14 @@ export const DECISION_KINDS = [
 export type DecisionKind = (typeof DECISION_KINDS)[number];
 
 export const DECISION_KIND_WORDS: Words<DecisionKind> = {
-  PAY: { en: 'Pay it', zh: '补付' },
-  GIVEN_UP: { en: 'Given up', zh: '不再支付' },
-  CUT: { en: 'Cut it', zh: '核减' },
-  DIVIDE: { en: 'Divide it', zh: '分开支付' },
-  SETTLED: { en: 'Settled between them', zh: '户主间已结清' },
+  PAY: { en: 'Supplementary payment', zh: '补付' },
+  GIVEN_UP: { en: 'Waived', zh: '不再支付' },
+  CUT: { en: 'Downward adjustment', zh: '调减' },
+  DIVIDE: { en: 'Split payment', zh: '分开支付' },
+  SETTLED: { en: 'Settled between the owners', zh: '户主间已结清' },
   PAY_RIGHT_OWNER: { en: 'Pay the right owner', zh: '补付给应得户主' },
   REFUNDED: { en: 'Refunded', zh: '已退回' },
   OFFSET: { en: 'Offset', zh: '抵减' },
   WRITTEN_OFF: { en: 'Written off', zh: '核销' },
-  WAIT: { en: 'Let it wait', zh: '延后处理' },
+  WAIT: { en: 'Postpone', zh: '延后处理' },
 };

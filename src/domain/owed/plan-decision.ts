@@ -376,38 +376,45 @@ const refusal = (code: string, en: string, zh: string): Refusal => ({ code, mess
 const exceeds = (most: Amount) =>
   refusal(
     'AMOUNT_TOO_HIGH',
-    `Only ${moneyText(most)} can be decided in this way now. Look at the account again.`,
+    `This decision can now apply to at most ${moneyText(most)}. Check the owner’s account again.`,
     `目前只有 ${moneyText(most)} 元可以这样处理，请重新查看该户主的账目。`,
   );
 const NOTHING_TO_DECIDE = refusal(
   'NOTHING_TO_DECIDE',
-  'This owner has no open amount to which the decision applies. Rent that is not due and money in an order must wait.',
+  'This owner has no open item to which the decision applies. Rent that is not ' +
+    'yet due and amounts in a payment order cannot be decided yet.',
   '该户主没有适用此处理的款项。未到期的租金和付款中的款项暂不能处理。',
 );
 const NO_BILL_TO_RAISE = refusal(
   'NO_BILL_TO_RAISE',
-  'The rent is paid with one of this owner’s bills, of its month or later. None is verified and outside an order.',
+  'A supplementary payment is added to one of this owner’s bills, for ' +
+    'the month of the rent or a later month. That bill must be verified ' +
+    'and not in a payment order, and there is no such bill.',
   '补付须通过该户主当月或之后的一张账单进行，但目前没有已核对且不在付款单中的账单。',
 );
 const WHOLE_MONTHS = refusal(
   'WHOLE_MONTHS_ONLY',
-  'A missing bill is entered at our whole amount. Give the sum of whole months, oldest first.',
+  'A bill that the partner has not sent is entered at the full amount of our bill. Enter ' +
+    'the total rent of one or more whole months, starting with the oldest month.',
   '缺少的账单须按我方全额补录，请从最早的账期起，填写整月租金之和。',
 );
 const NOTHING_TO_OFFSET = refusal(
   'NOTHING_TO_OFFSET',
-  'The owner has no rent that no bill asks for, so there is nothing to offset against.',
+  'There is nothing to offset against: this owner has no unpaid rent ' +
+    'that the partner has not yet proposed for payment.',
   '该户主没有尚未拟付的租金，无法抵减。',
 );
 const NOTHING_TO_CUT = refusal(
   'NOTHING_TO_CUT',
-  'This owner has no verified bill outside an order that asks for more than is owed.',
+  'This owner has no bill that can be adjusted. The bill must be verified, must ' +
+    'not be in a payment order, and must ask for more than is owed.',
   '该户主没有已核对、不在付款单中且金额超出应付的账单。',
 );
 const NOTHING_TO_DIVIDE = refusal(
   'NOTHING_TO_DIVIDE',
-  'No other owner or project company has rent that is not proposed and that one of its bills could pay. Cut the bill instead.',
-  '其他户主或项目公司没有可通过其账单补付的未拟付租金。请改用核减。',
+  'The payment cannot be split: no other owner or project company has unproposed rent that ' +
+    'could be added to one of its own bills. Use a downward adjustment instead.',
+  '其他户主或项目公司没有可通过其账单补付的未拟付租金。请改用调减。',
 );
 const ORDER_RELIES = refusal(
   'ORDER_RELIES',
@@ -416,6 +423,6 @@ const ORDER_RELIES = refusal(
 );
 const LATER_DECISION = refusal(
   'LATER_DECISION',
-  'A later decision has changed the same bill. Undo that one first.',
+  'A later decision has changed the same bill. Undo the later decision first.',
   '之后的另一项处理更改了同一张账单，请先撤销该项处理。',
 );

@@ -43,7 +43,11 @@ export function changedDeduction(
       zh: `这张账单把${changes.map(({ zh }) => zh).join('，')}。`,
     },
     advice: {
-      en: `Verify it only if the change is right, because it changes what the owner gets. If you mark it as unqualified, the former amounts count, and its payments stand. If the partner has already proposed less, then choose “${PAY.en}” on the household’s page.`,
+      en:
+        'The change affects the rent that the owner receives, so verify the bill only if the ' +
+        'change is correct. If you reject the bill, the previous amounts apply, and payments ' +
+        'already made are not affected. If the partner has already proposed less because of ' +
+        `the change, also choose “${PAY.en}” on the household’s page.`,
       zh: `这会改变户主可得的租金，请确认无误后再核对通过。判为不合格则仍按原金额计算，已付款项不受影响；合作方已少拟付的部分，请再到农户页面“${PAY.zh}”。`,
     },
   };
@@ -56,11 +60,16 @@ export function explainedDifference(difference: BillDifference, open: Items): Wa
     return {
       code,
       message: {
-        en: `This bill is ${by} above ours, and the owner is still owed ${sum} for ${months}. The partner may have added that rent here.`,
+        en:
+          `This bill is ${by} above ours, and the owner is still owed ${sum} for ` +
+          `${months}. The partner may have added that rent to this bill.`,
         zh: `这张账单比我方多 ${by}，而该户主 ${months} 还有 ${sum} 租金未付，合作方可能把它并入了这张账单。`,
       },
       advice: {
-        en: `If so, pay our amount, and then choose “${PAY.en}” for the earlier rent on the household’s page (if its bill was rejected, verify that at our amount). With the partner’s amount, that rent stays open and can be paid twice.`,
+        en:
+          `If so, pay our amount, and then choose “${PAY.en}” for the earlier rent on the ` +
+          'household’s page (if its bill was rejected, verify that bill at our amount). If you pay ' +
+          'the partner’s amount, the earlier rent stays outstanding and can be paid twice.',
         zh: `如属实，请按我方金额付款，再到农户页面“${PAY.zh}”之前的租金（该账期的账单不合格时，请改为按我方金额核对通过）。若按合作方金额付款，那笔租金仍显示未付，可能重复支付。`,
       },
     };
@@ -68,16 +77,25 @@ export function explainedDifference(difference: BillDifference, open: Items): Wa
   return {
     code,
     message: {
-      en: `This bill is ${by} below ours, and the owner was overpaid ${sum} for ${months}. The partner may be recovering that money here.`,
+      en:
+        `This bill is ${by} below ours, and the owner was overpaid ${sum} for ` +
+        `${months}. The partner may be recovering that money with this bill.`,
       zh: `这张账单比我方少 ${by}，而该户主 ${months} 多付了 ${sum}，合作方可能在这张账单中扣回。`,
     },
     advice: difference.endsWithOurAmount
       ? {
-          en: `If so, pay our amount, make sure that the overpaid bill is verified, and recover the overpayment on the household’s page (“${OFFSET.en}”) before you order this bill. With the partner’s amount, the overpayment stays open and can be recovered twice.`,
+          en:
+            'If so, pay our amount, make sure that the overpaid bill is verified, and recover the ' +
+            `overpayment on the household’s page (“${OFFSET.en}”) before you submit this bill for payment. ` +
+            'If you pay the partner’s amount, the overpayment stays open and can be recovered twice.',
           zh: `如属实，请按我方金额付款，确认多付的账单已核对，并在提交付款前到农户页面扣回多付款（“${OFFSET.zh}”）。若按合作方金额付款，多付款仍显示未结，可能重复扣回。`,
         }
       : {
-          en: `The deduction applies with either side’s amount. If it recovers that money, verify the bill, approve its deduction if it is held, and mark ${settled} of the overpayment as “${WRITTEN_OFF.en}” on the household’s page. An offset would recover it twice.`,
+          en:
+            'The deduction applies whether you pay our amount or the partner’s. If the deduction ' +
+            'recovers the overpayment, verify the bill, approve its deduction if the bill is held ' +
+            `for approval, and mark ${settled} of the overpayment as “${WRITTEN_OFF.en}” on the ` +
+            'household’s page. An offset would recover the overpayment twice.',
           zh: `无论按哪一方金额，这笔抵扣都会扣除。如属实，请核对通过（抵扣待批准时一并批准），再到农户页面“${WRITTEN_OFF.zh}”多付款 ${settled}。再做抵减会重复扣回。`,
         },
   };
@@ -101,7 +119,7 @@ export function settledAlready(difference: BillDifference, settled: Items): Warn
         zh: '如是同一笔钱，请按我方金额付款，否则会重复结算。',
       }
     : {
-        en: 'If this is the same money, mark the bill as unqualified, and ask the partner to remove the deduction.',
+        en: 'If this is the same money, reject the bill, and ask the partner to remove the deduction.',
         zh: '如是同一笔钱，请判为不合格，并请合作方去掉这笔抵扣。',
       };
   return { code: 'MAY_CORRECT_EARLIER_MONTH', message, advice };
@@ -121,7 +139,9 @@ export function balancedLater(later: readonly BillDifference[]): Warning {
   return {
     ...acceptedDifference(later),
     advice: {
-      en: 'If that bill makes up for the difference here, choose the partner’s amount here too. Our amount would correct it twice.',
+      en:
+        'If that bill already makes up for this bill’s difference, choose the partner’s amount ' +
+        'for this bill too. Paying our amount would correct the difference twice.',
       zh: '如果那张账单已抵平这里的差异，本账单也请按合作方金额付款，否则会重复更正。',
     },
   };
@@ -132,11 +152,13 @@ export function waivedBefore(waived: Items): Warning {
   return {
     code: 'MAY_CORRECT_EARLIER_MONTH',
     message: {
-      en: `Rent of ${sum} for ${months} was waived (“${GIVEN_UP.en}”).`,
+      en: `Rent of ${sum} for ${months} was waived.`,
       zh: `${months} 的租金 ${sum} 已按“${GIVEN_UP.zh}”处理。`,
     },
     advice: {
-      en: 'If it was waived because this payment included it, undo that decision too. Otherwise the owner loses that rent.',
+      en:
+        'If the rent was waived because this payment included it, undo ' +
+        'the waiver too. Otherwise the owner loses that rent.',
       zh: '如果当时是因为这笔付款已包含该租金，请同时撤销该项处理，否则户主会少得这笔租金。',
     },
   };
@@ -146,7 +168,9 @@ export function billedLater(later: readonly BillDifference[]): Warning {
   return {
     ...acceptedDifference(later),
     advice: {
-      en: `If so, mark this bill as unqualified, and choose “${GIVEN_UP.en}” for its rent on the household’s page. Otherwise it is paid twice.`,
+      en:
+        `If so, reject this bill, and choose “${GIVEN_UP.en}” for its rent on ` +
+        'the household’s page. Otherwise the rent is paid twice.',
       zh: `如属实，请把这张账单判为不合格，再到农户页面对其租金选择“${GIVEN_UP.zh}”，否则会重复支付。`,
     },
   };
@@ -161,22 +185,29 @@ export function acceptedDifference(later: readonly BillDifference[]): Warning {
     return {
       code,
       message: {
-        en: `For ${months}, ${by} more than our own amount was accepted. That may already include this rent.`,
+        en:
+          `For ${months}, the verified amount is ${by} more than our own ` +
+          'amount. The extra amount may already include this rent.',
         zh: `${months} 已核对通过的金额比我方多 ${by}，其中可能已包含这笔租金。`,
       },
       advice: {
-        en: `If so, do not pay it again. The part that is included needs a request for “${GIVEN_UP.en}” instead.`,
+        en: `If so, do not pay the rent again. Request “${GIVEN_UP.en}” instead for the amount that was already included.`,
         zh: `如属实，请勿再补付，已包含的部分应改为申请“${GIVEN_UP.zh}”。`,
       },
     };
   return {
     code,
     message: {
-      en: `For ${months}, ${by} less than our own amount was accepted. That may already recover this overpayment.`,
+      en:
+        `For ${months}, the verified amount is ${by} less than our own amount. ` +
+        'The reduction may already have recovered this overpayment.',
       zh: `${months} 已核对通过的金额比我方少 ${by}，可能已扣回这笔多付款。`,
     },
     advice: {
-      en: `If so, do not recover it again. The part that is recovered needs a request for “${WRITTEN_OFF.en}” instead.`,
+      en:
+        'If so, do not recover the overpayment again. Request ' +
+        `“${WRITTEN_OFF.en}” instead for the amount that was already ` +
+        'recovered.',
       zh: `如属实，请勿再扣回，已扣回的部分应改为申请“${WRITTEN_OFF.zh}”。`,
     },
   };

@@ -127,6 +127,6 @@ export const DIGITS_LOST = fault(
 
 const WRONG_BANK_CODE = fault(
   'INVALID_FIELD',
-  'The bank code must have 12 digits, and its last digit must fit the others. Check it, or leave it out.',
+  'The bank code must have 12 digits, and its last digit must be a valid check digit. Check it, or leave it out.',
   '“联行号”必须是 12 位数字，且末位校验码正确。请检查，或留空。',
 );

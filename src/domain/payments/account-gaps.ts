@@ -37,11 +37,14 @@ export function accountGapIn(obstacles: readonly ObstacleCode[]): AccountGap | n
 
 export const ACCOUNT_NOTICE_WORDS: Words<AccountNotice> = {
   ...(Object.fromEntries(ACCOUNT_GAPS.map((gap) => [gap, OBSTACLE_WORDS[gap]])) as Words<AccountGap>),
-  OWNER_CHANGED: { en: 'The owner has changed since the submit', zh: '提交后户主已变更' },
-  COMPANY_CHANGED: { en: 'The project company has changed since the submit', zh: '提交后项目公司已变更' },
-  PAYEE_REPLACED: { en: 'The payee was replaced after the submit', zh: '提交后收款账户已更换' },
+  OWNER_CHANGED: { en: 'The owner has changed since the order was submitted', zh: '提交后户主已变更' },
+  COMPANY_CHANGED: {
+    en: 'The project company has changed since the order was submitted',
+    zh: '提交后项目公司已变更',
+  },
+  PAYEE_REPLACED: { en: 'The payee was replaced after the order was submitted', zh: '提交后收款账户已更换' },
   PAYING_ACCOUNT_REPLACED: {
-    en: 'The paying account was replaced after the submit',
+    en: 'The paying account was replaced after the order was submitted',
     zh: '提交后付款账户已更换',
   },
   ACCOUNTS_NOT_KEPT: {
@@ -49,7 +52,7 @@ export const ACCOUNT_NOTICE_WORDS: Words<AccountNotice> = {
     zh: '提交时合作方尚未启用按收款账户付款',
   },
   CHANGED_IN_REVISION: {
-    en: 'The accounts differ from those of the version before',
+    en: 'The bank accounts differ from the previous version of the order',
     zh: '账户与付款单的上一版本不同',
   },
 };

@@ -17,7 +17,7 @@ import type { ApprovalStatus, ReasonAgainst } from './selection/reservation.ts';
 export const SESSION_STATUS_WORDS: Words<SessionStatus> = {
   SELECTING: { en: 'Selecting', zh: '选择中' },
   SUBMITTING: { en: 'Submitting', zh: '提交中' },
-  SUBMIT_FAILED: { en: 'Submit failed', zh: '提交失败' },
+  SUBMIT_FAILED: { en: 'Submission failed', zh: '提交失败' },
   PUBLISHING: { en: 'Publishing', zh: '发布中' },
   PUBLISHED_LOCK_SYNCING: { en: 'Almost done', zh: '即将完成' },
   PUBLISHED: { en: 'Published', zh: '已发布' },
@@ -32,13 +32,13 @@ export const ORDER_STATUS_WORDS: Words<OrderStatus> = {
 export const ORDER_STATE_WORDS: Words<OrderState> = {
   OPEN: { en: 'Open', zh: '有效' },
   SUBMITTING: { en: 'Being submitted', zh: '提交中' },
-  SUBMIT_FAILED: { en: 'Submit failed', zh: '提交失败' },
-  SUBMIT_CANCELLED: { en: 'Submit cancelled', zh: '提交已撤销' },
+  SUBMIT_FAILED: { en: 'Submission failed', zh: '提交失败' },
+  SUBMIT_CANCELLED: { en: 'Submission cancelled', zh: '提交已撤销' },
   VOID: { en: 'Void', zh: '已作废' },
 };
 
 export const AUDIT_STATUS_WORDS: Words<AuditStatus> = {
-  PENDING: { en: 'In audit', zh: '审核中' },
+  PENDING: { en: 'Awaiting approval', zh: '审核中' },
   APPROVED: { en: 'Approved', zh: '审核通过' },
   REJECTED: { en: 'Rejected', zh: '审核未通过' },
 };

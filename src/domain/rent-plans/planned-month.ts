@@ -10,9 +10,12 @@ export type PlannedState = (typeof PLANNED_STATES)[number];
 export const PLANNED_STATE_WORDS = {
   UNPAID: { en: 'Not paid', zh: '未付款' },
   PAID: { en: 'Paid already', zh: '已付款' },
-  IN_ORDER: { en: 'In an order; follows when it is free', zh: '在付款单中，结束后更新' },
-  KEPT: { en: 'Sent, imported or withdrawn; stays as it is', zh: '已录入、导入或撤销，保持不变' },
-  NO_PARTNER: { en: 'No partner; follows with the mapping', zh: '没有合作方，建立站号对照后生成' },
+  IN_ORDER: { en: 'In a payment order; updated after it leaves the order', zh: '在付款单中，结束后更新' },
+  KEPT: { en: 'Entered, imported or withdrawn; stays unchanged', zh: '已录入、导入或撤销，保持不变' },
+  NO_PARTNER: {
+    en: 'No partner yet; created once the station is mapped',
+    zh: '没有合作方，建立站号对照后生成',
+  },
 } satisfies Words;
 
 /** A month whose bill differs from the plan. A rent of null means no bill. */

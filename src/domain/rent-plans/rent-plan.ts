@@ -98,7 +98,7 @@ export function faultOfRows(rows: readonly PlanRow[]): PlanFault | null {
     if ((unit === 'PANEL_YEAR') !== (panels !== null))
       return fault(
         'PLAN_PANELS',
-        `The row from ${day} needs the number of panels if its price is for a panel, and only then.`,
+        `The row from ${day} must have a number of panels if its price is per panel, and must not have one otherwise.`,
         `${day} 起的一行：按块计价时须填写组件块数，否则不应填写。`,
       );
     if (earlier !== undefined && day <= earlier.lastDay)

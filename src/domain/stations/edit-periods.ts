@@ -126,7 +126,7 @@ function refuse(kind: StationRefusal['kind'], code: string, message: Text): Edit
 }
 
 const noSuchPeriod = (month: string): Text => ({
-  en: `The station has no such change from ${month}. Somebody may have corrected it or taken it back.`,
+  en: `The station has no such change from ${month}. Somebody may have corrected or undone it.`,
   zh: `该电站没有自 ${month} 起的这项变更，可能已被更正或撤销。`,
 });
 
@@ -136,12 +136,12 @@ const FIRST_PERIOD: Text = {
 };
 
 const periodsCross = (month: string): Text => ({
-  en: `A change cannot be moved to or past the change from ${month}. Correct that one first.`,
+  en: `A change cannot be moved to or past the change from ${month}. Correct that change first.`,
   zh: `不能把变更移到或越过自 ${month} 起的另一项变更。请先更正那项变更。`,
 });
 
 const changeExists = (month: string): Text => ({
-  en: `Another change from ${month} is recorded already. Correct it or take it back.`,
+  en: `Another change from ${month} is recorded already. Correct or undo that change.`,
   zh: `已登记了自 ${month} 起的另一项变更。请更正或撤销那项变更。`,
 });
 

@@ -93,7 +93,7 @@ function refuseNoStation({ platformStationId }: MappingRequest, facts: MappingFa
     kind: 'invalid',
     code: 'NO_SUCH_PLATFORM_STATION',
     fault: {
-      en: `There is no platform station ${platformStationId}.`,
+      en: `We have no station ${platformStationId}.`,
       zh: `我方电站 ${platformStationId} 不存在。`,
     },
     remedy: { en: 'Check the id.', zh: '请检查编号。' },
@@ -153,11 +153,13 @@ function refuseTaken(station: string | null, { takenBy }: MappingFacts): Mapping
     kind: 'conflict',
     code: 'PLATFORM_STATION_TAKEN',
     fault: {
-      en: `Another station of this partner, ${takenBy}, is already mapped to platform station ${station}.`,
+      en: `Another station of this partner, ${takenBy}, is already mapped to our station ${station}.`,
       zh: `该合作方的另一电站 ${takenBy} 已关联到我方电站 ${station}。`,
     },
     remedy: {
-      en: 'Two stations of a partner cannot have the same platform station. If the partner has renumbered it, change the number of the existing mapping.',
+      en:
+        'Two stations of a partner cannot be mapped to the same station of ours. If the ' +
+        'partner has renumbered the station, change the number of the existing mapping.',
       zh: '同一合作方的两个电站不能关联到同一我方电站。如合作方更换了站号，请在现有的站号对照中更改站号。',
     },
     members: { partnerStationNo: takenBy },
@@ -215,7 +217,7 @@ function judgeOverlap(
     kind: 'conflict',
     code: 'MAPPING_OVERLAP',
     fault: {
-      en: `Two partners could be paid for platform station ${station}: ${overlapText.en}.`,
+      en: `Two partners could be paid for our station ${station}: ${overlapText.en}.`,
       zh: `我方电站 ${station} 可能向两个合作方付款：${overlapText.zh}。`,
     },
     remedy: {
@@ -269,11 +271,16 @@ function refuseMove(
     kind: 'conflict',
     code: 'MAPPING_HAS_BILLS',
     fault: {
-      en: `Station ${partnerStationNo} has bills under its platform station, so it cannot be mapped to another one.`,
+      en:
+        `Station ${partnerStationNo} already has bills under one of our ` +
+        'stations, so it cannot be mapped to another one.',
       zh: `电站 ${partnerStationNo} 在现在的我方电站下已有账单，不能改为关联到其他电站。`,
     },
     remedy: {
-      en: 'If the number is wrong, correct it (POST /station-numbers). If the partner has no such station, also end this mapping (activeToMonth). The correct platform station can then get the number, and the partner must send the bills again.',
+      en:
+        'If the number is wrong, correct it (POST /station-numbers). If the partner has no ' +
+        'such station, also end this mapping (activeToMonth). Our correct station can then ' +
+        'get the number, and the partner must send the bills again.',
       zh: '如站号填错，请更正站号（POST /station-numbers）；如该电站不属于此合作方，还须结束此站号对照（activeToMonth）。之后即可把原站号用于正确的我方电站，并请合作方重新报送账单。',
     },
   };
@@ -294,7 +301,10 @@ function refuseLeavingPayments(
     kind: 'conflict',
     code: 'MAPPING_HAS_EARLIER_PAYMENTS',
     fault: {
-      en: `Station ${partnerStationNo} has earlier payments (${months.join(', ')}), so it cannot be mapped to another platform station.`,
+      en:
+        `Station ${partnerStationNo} has earlier payments ` +
+        `(${months.join(', ')}), so it cannot be mapped to another of our ` +
+        'stations.',
       zh: `电站 ${partnerStationNo} 已有历史付款（${months.join('、')}），不能改为关联到其他电站。`,
     },
     remedy: {
@@ -330,7 +340,7 @@ function refuseOpenBills(
       zh: `电站 ${before.partnerStationNo} 在站号对照将不再包含的账期内仍有未付账单：${months.join('、')}。`,
     },
     remedy: {
-      en: 'Keep these months in the mapping, or first pay the bills or mark them UNQUALIFIED.',
+      en: 'Keep these months in the mapping, or first pay the bills or reject them (UNQUALIFIED).',
       zh: '请保留这些账期，或先付款或将账单标记为 UNQUALIFIED（不合格）。',
     },
     members: { months },

@@ -28,7 +28,7 @@ export function partnerNotUnique(
   const codes = partners.slice(0, NAMED_MAX).map((partner) => partner.orgCode);
   return fault(
     'PARTNER_NOT_UNIQUE',
-    `“${name}” is ambiguous: it fits the partners ${codes.join(', ')}. Write the partner’s code.`,
+    `“${name}” is ambiguous: it matches the partners ${codes.join(', ')}. Write the partner’s code.`,
     `“${name}”不唯一，可能是合作方 ${codes.join('、')}。请填写合作方的机构代码。`,
   );
 }

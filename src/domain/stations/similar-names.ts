@@ -55,7 +55,9 @@ function formsOf(part: string): string[] {
 
 export function similarStationExists(stationNo: string): Text {
   return {
-    en: `The station ${stationNo} exists already. Its number differs only in leading zeros, case or width. A second station for the same roof could be paid twice.`,
+    en:
+      `The station ${stationNo} exists already. Its number differs only in leading zeros, letter case ` +
+      'or full-width characters. A second station for the same roof could be paid twice.',
     zh: `已有电站 ${stationNo}，站号仅前导零、大小写或全半角不同。同一屋顶重复建站可能导致重复付款。`,
   };
 }

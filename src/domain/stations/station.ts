@@ -118,7 +118,7 @@ export const noSuchStation = (id: string): StationRefusal => ({
   kind: 'not-found',
   code: 'NO_SUCH_PLATFORM_STATION',
   message: {
-    en: `There is no platform station ${id.slice(0, 40)}.`,
+    en: `We have no station ${id.slice(0, 40)}.`,
     zh: `我方电站 ${id.slice(0, 40)} 不存在。`,
   },
 });

@@ -29,7 +29,8 @@ export function obstacleToCancel({ stage, businessKey }: TaskToCancel): Text | n
     return withRemedy('Its payment order could not be revised again.', '撤销后，付款单无法再次修改。');
   if (stage === 'payment-submit' && PHASE_AFTER_PUBLISHING.test(businessKey))
     return withRemedy(
-      'Its payment order is published and could be neither audited nor voided. To pay nothing, void the order afterwards.',
+      'Its payment order is published and could be neither approved nor ' +
+        'voided. To pay nothing, void the order afterwards.',
       '付款单已发布，撤销后既不能审核也不能作废。如不付款，请在任务完成后作废付款单。',
     );
   return null;

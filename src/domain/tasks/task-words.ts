@@ -8,10 +8,10 @@ import type { TaskStatus } from './task-status.ts';
 export const STAGE_WORDS: Words<StageName> = {
   'bill-station': { en: 'Store bills', zh: '保存账单' },
   'income-diff': { en: 'Compare bills', zh: '差异比对' },
-  'account-shard': { en: 'Update payable', zh: '更新应付' },
-  'account-full': { en: 'Refresh all payable', zh: '全量刷新应付' },
+  'account-shard': { en: 'Update payable amounts', zh: '更新应付' },
+  'account-full': { en: 'Refresh all payable amounts', zh: '全量刷新应付' },
   'bill-snapshot': { en: 'Update snapshots', zh: '更新账单快照' },
-  'payment-submit': { en: 'Payment submit', zh: '付款提交' },
+  'payment-submit': { en: 'Payment submission', zh: '付款提交' },
   'lock-release': { en: 'Release bill locks', zh: '释放账单占用' },
   'session-cleanup': { en: 'Clean up sessions', zh: '清理选单' },
   'bulk-action': { en: 'Bulk actions', zh: '批量操作' },

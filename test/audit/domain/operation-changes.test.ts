@@ -24,7 +24,7 @@ describe('domain: changes in an entry of the audit', () => {
       'an audit result',
       { auditStatus: 'REJECTED', paymentOrderVersionId: '7', eventId: 'e-1', unqualifiedBills: [] },
       { auditStatus: 'PENDING' },
-      ['audit: In audit → Rejected'],
+      ['approval: Awaiting approval → Rejected'],
       ['审核: 审核中 → 审核未通过'],
     ],
     [
@@ -104,7 +104,7 @@ describe('domain: changes in an entry of the audit', () => {
       'our station: 7',
       'findings: 0',
       'until: time 03:04',
-      'unqualified bills: 2',
+      'rejected bills: 2',
       'fromNote: x',
     ]);
   });

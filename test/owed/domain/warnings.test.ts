@@ -42,7 +42,7 @@ describe('a correction inside a later bill', () => {
     expect(warnedOptions(omittedJuly())).to.deep.equal([]);
     const roof = omittedJuly().judge(8, 'PARTNER').pay(8);
     expect(warnedOptions(roof)).to.deep.equal(['PAY']);
-    expect(atVerdict(roof.push(7), 7)).to.match(/For 2025-08, ¥100.00 more/);
+    expect(atVerdict(roof.push(7), 7)).to.match(/For 2025-08, the verified amount is ¥100.00 more/);
     roof.judge(7, 'UNQUALIFIED').decide('GIVEN_UP', '0');
     expect(roof.parts()).to.deep.equal([]);
     roof.receive(8);
@@ -55,7 +55,7 @@ describe('a correction inside a later bill', () => {
     const roof = loweredJuly({ rent: 80 });
     expect(atVerdict(roof)).to.match(/¥20.00 below ours.*overpaid ¥20.00 for 2025-07.*pay our amount/);
     expect(atOffset(roof.judge(8, 'PLATFORM'))).to.equal('');
-    expect(atOffset(roof.judge(8, 'PARTNER'))).to.match(/For 2025-08, ¥20.00 less/);
+    expect(atOffset(roof.judge(8, 'PARTNER'))).to.match(/For 2025-08, the verified amount is ¥20.00 less/);
   });
 
   it('OWE-18 our amount would keep a deduction of 20, so a write-off is recommended', () => {
@@ -77,7 +77,7 @@ describe('a correction inside a later bill', () => {
     const order = roof.order(7);
     expect(atVerdict(roof)).to.match(warning);
     expect(atVerdict(roof.settle(order, 0).push(7, { rent: 130 }))).to.match(warning);
-    expect(atVerdict(roof.judge(8, 'PARTNER'), 7)).to.match(/¥100.00 more.*unqualified/);
+    expect(atVerdict(roof.judge(8, 'PARTNER'), 7)).to.match(/¥100.00 more.*reject this bill/);
     for (const rent of [110, 0]) expect(atVerdict(roof.push(8, { rent }))).to.equal('');
   });
 
@@ -90,7 +90,9 @@ describe('a correction inside a later bill', () => {
         .plan(8, 100)
         .push(8, { rent })
         .judge(8, 'PARTNER');
-      expect(atVerdict(roof, 7)).to.match(/For 2025-08, ¥20.00.*the partner’s amount here too/);
+      expect(atVerdict(roof, 7)).to.match(
+        /For 2025-08, the verified amount is ¥20.00.*the partner’s amount for this bill too/,
+      );
     }
   });
 

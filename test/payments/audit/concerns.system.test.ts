@@ -218,7 +218,7 @@ describe('the concerns of an audit', () => {
       { reason: 'MAY_BE_PAID', bills: 1, amount: '132.20' },
     ]);
     expect(await (await submit(7)).texts()).to.include(
-      'A reported payment of 132.20 was dismissed (Lin: As agreed)',
+      'A bank result for a payment of 132.20 was dismissed (Lin: As agreed)',
     );
   });
 
@@ -352,7 +352,7 @@ describe('the concerns of an audit', () => {
     const order = await submit(8);
     await order.audit();
     await home.changeTerms({ paymentFlow: 'DISABLED' });
-    expect((await order.makeList()).text).to.contain('The partner pays this itself');
+    expect((await order.makeList()).text).to.contain('The partner pays the household directly');
     await home.changeTerms({ paymentFlow: 'ENABLED' });
     await home.settle();
     await order.makeList();

@@ -69,7 +69,7 @@ describe('the questions of an audit', function () {
     await company.theirs(8, { ...USUAL, 1: [299] });
     await company.ours(8, { ...USUAL, 1: [299] });
     expect(await (await company.submit(8)).texts()).to.deep.equal([
-      'Our bill of 2025-08 was entered with 299.00; the last audited rent is 100.00 (Li: Wrong file)',
+      'Our bill of 2025-08 was entered with 299.00; the last approved rent is 100.00 (Li: Wrong file)',
       'Our bill of 2025-08: deducted and frozen 30.00 → 0.00 (Li: Wrong file)',
     ]);
   });
@@ -129,7 +129,9 @@ describe('the questions of an audit', function () {
     const order = await company.submit(8);
     expect(await ticksOf(order)).to.deep.equal(['OTHER_RECIPIENT 1', 'PARTNER_TERMS_CHANGED 3']);
     expect((await order.concernsFor('Wang')).changedTerms).to.deep.equal(['pays to payees: yes → no']);
-    expect((await order.texts()).join()).to.match(/^The account of 户主1, ending in \d{4}, is held \(Li\)$/);
+    expect((await order.texts()).join()).to.match(
+      /^The account of 户主1, ending in \d{4}, is on hold \(Li\)$/,
+    );
   });
 
   it('AUD-6 a push sets another name on a list without payees', async () => {
@@ -142,7 +144,7 @@ describe('the questions of an audit', function () {
     };
     await company.pay(await submitFor(7, '户主'));
     const order = await submitFor(8, '别人');
-    expect(await order.texts()).to.deep.equal(['Pays 别人; the last audited order paid 户主']);
+    expect(await order.texts()).to.deep.equal(['Pays 别人; the last approved order paid 户主']);
     await company.pay(order);
     expect(await ticksOf(await submitFor(9, '别人'))).to.deep.equal([]);
   });

@@ -197,7 +197,7 @@ describe('payments: every report of the bank has a place', () => {
     await upload('110,成功,2026-02-01,S1,');
     await byHand({ outcome: 'RETURNED', reason: 'by mistake', ...NOW });
     await upload('110,成功,2026-02-01,S1,');
-    expect(lastRows[0]!.message).to.include('the books say that this payment came back');
+    expect(lastRows[0]!.message).to.include('the books show this payment as returned');
     expect([await decide('TAKE_BACK', 0), await decide('TAKE_BACK', 1)]).to.deep.equal([
       'ALREADY_REVERSED',
       'done',

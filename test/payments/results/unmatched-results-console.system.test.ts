@@ -134,7 +134,7 @@ describe('console: returns and unmatched results', function () {
 
     await open('/today');
     await openAllSteps(page);
-    await page.getByRole('link', { name: /2 条付款结果与账面不符/ }).click();
+    await page.getByRole('link', { name: /2 条银行结果与账面不符/ }).click();
     for (const [at, label] of ['入账（1）', '忽略（1）'].entries()) {
       await page.getByRole('row', { name: bills[at]!.partnerStationNo! }).getByRole('checkbox').click();
       await settle(page);

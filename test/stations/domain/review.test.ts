@@ -30,7 +30,7 @@ describe('stations: a lease that differs from the books', () => {
   it('CHG-5 says that a ledger with one price would remove a future step', () => {
     const findingOf = (stored: string) =>
       compareLeases(STATION, leasesOf(rowsOf(stored), rowsOf('2022-05 44 2047-05')))[0]!.finding.en;
-    expect(findingOf(STEPPED)).to.include('lacks the stored step of 2032-05-01');
+    expect(findingOf(STEPPED)).to.include('lacks the stored price step that begins on 2032-05-01');
     expect(findingOf(RAISED)).not.to.include('step');
   });
 

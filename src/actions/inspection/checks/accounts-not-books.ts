@@ -20,9 +20,11 @@ export const accountsNotBooks: InvariantRule = {
   code: 'ACCOUNTS_NOT_BOOKS',
   targetType: 'STATION_MAPPING',
   shortName: { en: 'Outdated accounts of owners', zh: '户主账目与账面不符' },
-  title: { en: 'The stored accounts of owners follow from the books', zh: '已保存的户主账目与账面一致' },
+  title: { en: 'The stored owners’ accounts agree with the books', zh: '已保存的户主账目与账面一致' },
   looksFor: {
-    en: 'Stations whose stored open parts are not those that their bills, payments, owners and decisions give',
+    en:
+      'Stations whose stored open items differ from the open items ' +
+      'calculated from their bills, payments, owners and decisions',
     zh: '已保存的未结款项与其账单、付款、户主和处理不符的电站',
   },
   why: {

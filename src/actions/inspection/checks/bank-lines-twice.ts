@@ -9,9 +9,9 @@ import { FINDINGS_LIMIT, foundOf, type Reader } from '../../../store/inspection/
 import { alias, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
-const problem = { en: 'Lines of the bank are stored twice', zh: '银行流水重复导入' };
+const problem = { en: 'Duplicate bank statement lines', zh: '银行流水重复导入' };
 const advice = {
-  en: 'Upload a statement that includes these days, and remove the doubles that its preview shows.',
+  en: 'Upload a bank statement that includes these days, and remove the duplicates that its preview shows.',
   zh: '重新上传包含这些日期的流水，并删除预览中列出的重复记录。',
 };
 
@@ -19,12 +19,14 @@ export const bankLinesTwice: InvariantRule = {
   code: 'BANK_LINES_TWICE',
   targetType: 'BANK_MONTH',
   shortName: problem,
-  title: { en: 'Each line of the bank is stored once', zh: '每条银行流水只保存一次' },
+  title: { en: 'Each bank statement line is stored once', zh: '每条银行流水只保存一次' },
   looksFor: {
-    en: 'Statements whose balances the stored lines do not reach, and equal lines from files with different columns',
+    en:
+      'Bank statements whose stored lines do not add up to their balances, ' +
+      'and identical lines from files with different columns',
     zh: '已导入的记录与其余额不符的流水，以及来自列不同的文件的相同记录',
   },
-  why: { en: 'A double looks like a second payment', zh: '重复的记录会被当作重复付款' },
+  why: { en: 'A duplicate line looks like a second payment', zh: '重复的记录会被当作重复付款' },
   whatToDo: advice,
   inConsole: { problem, advice },
   onlyAtNight: true,

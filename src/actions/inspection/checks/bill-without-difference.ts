@@ -46,7 +46,7 @@ export const billWithoutDifference: InvariantRule = {
       zh: '账单已保存，但没有进入差异台账',
     },
     advice: {
-      en: 'Ask the partner to push the bill again, and report a fault of the system.',
+      en: 'Ask the partner to push the bill again, and report a system fault.',
       zh: '请合作方重新报送这张账单，并报告系统故障。',
     },
   },

@@ -17,9 +17,12 @@ export const coverageConserved: InvariantRule = {
   code: 'COVERAGE_CONSERVED',
   targetType: 'PUSHED_ROW',
   shortName: { en: 'Pushed bills that are lost', zh: '报送的账单去向不明' },
-  title: { en: 'Every pushed bill has a place with its amount', zh: '每张报送的账单都有位置和金额' },
+  title: {
+    en: 'Every pushed bill has a processing status and an amount',
+    zh: '每张报送的账单都有位置和金额',
+  },
   looksFor: {
-    en: 'Pushed bills without a place, or whose rent there differs from the pushed one',
+    en: 'Pushed bills without a processing status, or whose status record has a different rent than was pushed',
     zh: '没有位置的报送账单，或位置记录的租金与报送的不同',
   },
   why: {
@@ -32,7 +35,7 @@ export const coverageConserved: InvariantRule = {
   },
   inConsole: {
     problem: {
-      en: 'A pushed bill is lost, or has another rent than was pushed',
+      en: 'A pushed bill is lost, or has a different rent than was pushed',
       zh: '报送的账单去向不明，或租金与报送时不同',
     },
     advice: ADVICE_TO_REPORT,

@@ -32,7 +32,7 @@ export const differenceWithoutTask: InvariantRule = {
     zh: '由我方付款的合作方，其差异都有账户刷新任务',
   },
   looksFor: {
-    en: 'Differences of such partners that no account task names',
+    en: 'Differences of partners whose bills we pay that are not included in any account refresh task',
     zh: '没有任何账户任务包含的差异',
   },
   why: {
@@ -44,7 +44,10 @@ export const differenceWithoutTask: InvariantRule = {
     zh: '请求全量刷新该合作方（POST /admin/api/v1/full-refreshes），并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'Nothing updates what is payable for a difference', zh: '差异没有对应的应付更新' },
+    problem: {
+      en: 'No task will update the payable amount of a compared bill',
+      zh: '差异没有对应的应付更新',
+    },
     advice: ADVICE_TO_REFRESH,
     isCorrectedByRefresh: true,
   },

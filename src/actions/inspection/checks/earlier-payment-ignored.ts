@@ -31,7 +31,9 @@ export const earlierPaymentIgnored: InvariantRule = {
   shortName: { en: 'Earlier payments that do not count', zh: '历史付款未计入已付' },
   title: { en: 'An earlier payment counts as paid', zh: '历史付款计入已付' },
   looksFor: {
-    en: 'Earlier payments whose partner has no mapping of their station, or whose month an order holds with more than the remainder',
+    en:
+      'Earlier payments whose partner has no mapping of their station, or whose ' +
+      'month is in a payment order for more than the outstanding amount',
     zh: '合作方与其电站之间没有站号对照的历史付款，或其账期被付款单以超过剩余应付的金额占用的历史付款',
   },
   why: { en: 'The month can be paid a second time', zh: '该账期可能被再次付款' },

@@ -31,7 +31,7 @@ export const failedVersionWithoutRelease: InvariantRule = {
     zh: '状态为 BUILD_FAILED 或 CANCELLED、但从未接受过释放的版本',
   },
   why: {
-    en: 'Without the release, the bills of the submit stay locked forever',
+    en: 'Without the release, the bills of the submission stay locked forever',
     zh: '没有释放，该次提交的账单会一直被占用',
   },
   whatToDo: {
@@ -40,7 +40,7 @@ export const failedVersionWithoutRelease: InvariantRule = {
   },
   inConsole: {
     problem: {
-      en: 'A failed payment submit still holds its bills',
+      en: 'A payment submission failed, but its bills are still locked',
       zh: '付款提交已失败，但账单仍在付款单中',
     },
     advice: { en: 'Release the bill locks in the payment order.', zh: '请将账单移出付款单。' },

@@ -27,10 +27,13 @@ export const guardWithoutStation: InvariantRule = {
   code: 'GUARD_WITHOUT_STATION',
   targetType: 'STATION_GUARD',
   onlyAtNight: true,
-  shortName: { en: 'Guards of stations that do not exist', zh: '守护行对应的电站不存在' },
+  shortName: {
+    en: 'Guard rows (station locks) for stations that do not exist',
+    zh: '守护行对应的电站不存在',
+  },
   title: { en: 'Every guard row belongs to a station', zh: '每条电站保护锁都属于一个电站' },
   looksFor: {
-    en: 'Guard rows of partner stations without a mapping or account, and of platform stations that do not exist',
+    en: 'Guard rows of partner stations without a mapping or account, and of our own stations that do not exist',
     zh: '没有站号对照和账户的合作方电站的保护锁，以及不存在的我方电站的保护锁',
   },
   why: {
@@ -42,7 +45,7 @@ export const guardWithoutStation: InvariantRule = {
     zh: '查出使用该电站的处理，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'Work names a station that does not exist', zh: '有处理工作指向不存在的电站' },
+    problem: { en: 'A task refers to a station that does not exist', zh: '有处理工作指向不存在的电站' },
     advice: ADVICE_TO_REPORT,
   },
   find: async (reader) => foundOf(await listGuardsWithoutStation(reader)),

@@ -32,7 +32,9 @@ export const ledgerSides: InvariantRule = {
   shortName: { en: 'Differences that do not match their bills', zh: '差异台账与账单不一致' },
   title: { en: 'A difference has the amounts of both bills', zh: '差异中的金额与双方账单一致' },
   looksFor: {
-    en: 'Differences whose bill, amount or order number is not that of the bills, or that are not partner − platform, although no request is open',
+    en:
+      'Differences whose bill, amount or sequence number disagrees with the current bills, or ' +
+      'that do not equal the partner’s amount minus ours, although no update is pending',
     zh: '账单、金额或序号与当前账单不同，或不等于合作方减我方，且没有正在处理的消息的差异',
   },
   why: {
@@ -40,7 +42,9 @@ export const ledgerSides: InvariantRule = {
     zh: '差异比对、核对和付款依据的金额已不正确',
   },
   whatToDo: {
-    en: 'If the request of a changed bill of ours was cancelled, change the bill again or ask the partner to push the month again; otherwise report it as a software error',
+    en:
+      'If the comparison request for a change to our bill was cancelled, change the bill again or ' +
+      'ask the partner to push the month again; otherwise report it as a software error',
     zh: '如果我方账单变更的消息已被撤销，请再次更改该账单，或请合作方重新报送该账期；否则作为程序错误上报',
   },
   inConsole: {
@@ -49,7 +53,9 @@ export const ledgerSides: InvariantRule = {
       zh: '差异台账中的金额与账单不一致',
     },
     advice: {
-      en: 'Save our own bill again, or ask the partner to push the month again. If that does not help, report a fault of the system.',
+      en:
+        'Save our own bill again, or ask the partner to push the month ' +
+        'again. If that does not help, report a system fault.',
       zh: '重新保存我方账单，或请合作方重新报送该账期。仍然出现时请报告系统故障。',
     },
   },

@@ -33,7 +33,7 @@ export const listedBillReleased: InvariantRule = {
   },
   inConsole: {
     problem: {
-      en: 'A bill at the bank was released without a result',
+      en: 'A bill that was sent to the bank was removed from its payment order without a payment result',
       zh: '已送银行的账单还没有结果就被移出付款单',
     },
     advice: {

@@ -30,13 +30,15 @@ const task = alias(Task, 't');
 export const lockWithoutSubmit: InvariantRule = {
   code: 'LOCK_WITHOUT_SUBMIT',
   targetType: 'BILL_LOCK',
-  shortName: { en: 'Bill locks without a submit', zh: '账单占用锁没有对应的提交' },
+  shortName: { en: 'Bill locks without a submission', zh: '账单占用锁没有对应的提交' },
   title: {
-    en: 'A bill lock in force belongs to a payment submit in force',
+    en: 'Every active bill lock belongs to an active payment submission',
     zh: '有效的账单占用锁都属于有效的付款提交',
   },
   looksFor: {
-    en: 'Locks that are RESERVED or ACTIVE although their submit failed, was cancelled, voided or never existed, and no release is open',
+    en:
+      'Locks that are RESERVED or ACTIVE although their submission failed, was ' +
+      'cancelled, voided or never existed, and no release is open',
     zh: '状态为 RESERVED 或 ACTIVE，但其提交已失败、撤销、作废或不存在，且没有正在处理的释放的占用锁',
   },
   why: {
@@ -44,13 +46,18 @@ export const lockWithoutSubmit: InvariantRule = {
     zh: '占用期间，合作方不能更正该账期，也无法付款',
   },
   whatToDo: {
-    en: 'Find out how the submit ended. If it is over, run its release task manually, or request a release (COMPENSATION_RELEASE, with a reason)',
+    en:
+      'Find out how the submission ended. If it is over, run its release task ' +
+      'manually, or request a release (COMPENSATION_RELEASE, with a reason)',
     zh: '查明该提交如何结束。如已结束，请手动执行其释放任务，或请求释放（COMPENSATION_RELEASE，并填写原因）',
   },
   inConsole: {
-    problem: { en: 'A submit that has ended still holds a bill', zh: '付款提交已经结束，但账单仍在付款单中' },
+    problem: {
+      en: 'A payment submission has ended, but one of its bills is still locked',
+      zh: '付款提交已经结束，但账单仍在付款单中',
+    },
     advice: {
-      en: 'See in the payment order how the submit ended. If it is over, release the bill locks.',
+      en: 'See in the payment order how the submission ended. If it is over, release the bill locks.',
       zh: '在付款单中查看提交结果；如果已经结束，请将账单移出付款单。',
     },
   },

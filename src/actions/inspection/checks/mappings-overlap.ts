@@ -20,7 +20,9 @@ export const mappingsOverlap: InvariantRule = {
   shortName: { en: 'Roofs mapped to two partners', zh: '同一电站关联到两个合作方' },
   title: { en: 'A roof is mapped to one partner at a time', zh: '一个屋顶同一时间只对应一个合作方' },
   looksFor: {
-    en: 'Mappings of one platform station by two partners that share months, unless a person has allowed this with a reason',
+    en:
+      'Mappings of one of our stations by two partners that share ' +
+      'months, unless a person has allowed this with a reason',
     zh: '两个合作方与同一我方电站的站号对照有重叠账期，且无人说明原因予以允许',
   },
   why: {

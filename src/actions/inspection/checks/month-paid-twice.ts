@@ -31,7 +31,7 @@ export const monthPaidTwice: InvariantRule = {
   shortName: { en: 'Months paid to two partners', zh: '同一账期向两个合作方付款' },
   title: { en: 'A roof’s month is paid to one partner', zh: '一个屋顶的一个账期只付给一个合作方' },
   looksFor: {
-    en: 'Months of a platform station for which two partners were paid without an approval',
+    en: 'Months of one of our stations for which two partners were paid without an approval',
     zh: '同一我方电站同一账期付给了两个合作方，且未经批准',
   },
   why: { en: 'The household’s income of one month is paid twice', zh: '同一账期的收益被支付两次' },

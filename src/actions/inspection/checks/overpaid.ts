@@ -37,9 +37,11 @@ export const overpaid: InvariantRule = {
   code: 'OVERPAID',
   targetType: 'PARTNER_BILL',
   shortName: { en: 'Overpaid bills', zh: '账单多付' },
-  title: { en: 'No bill is paid more than it is worth', zh: '付款不超过账单的应付金额' },
+  title: { en: 'No bill is paid more than its amount due', zh: '付款不超过账单的应付金额' },
   looksFor: {
-    en: 'Partner bills whose paid amount is higher than rent minus deduction and frozen amount, and whose excess neither covers other rent nor is settled',
+    en:
+      'Partner bills whose paid amount is higher than rent minus deduction and frozen ' +
+      'amount, and whose excess is neither allocated to other rent nor settled',
     zh: '已付金额超过租金减抵扣和冻结金额、且多付部分既未抵其他租金也未处理的合作方账单',
   },
   why: {
@@ -51,9 +53,9 @@ export const overpaid: InvariantRule = {
     zh: '请财务人员在控制台按退回、抵减或核销处理；系统不会自动收回',
   },
   inConsole: {
-    problem: { en: 'More was paid than the bill is worth', zh: '已付金额超过账单应付金额' },
+    problem: { en: 'More was paid than the bill’s amount due', zh: '已付金额超过账单应付金额' },
     advice: {
-      en: 'Settle it as refunded, offset or written off. Nothing is taken back automatically.',
+      en: 'Settle the overpayment as refunded, offset or written off. Nothing is recovered automatically.',
       zh: '请按退回、抵减或核销处理。系统不会自动扣回。',
     },
   },

@@ -48,17 +48,19 @@ const j = picked(PushedRowPlace, 'j');
 export const placeDoesNotFit: InvariantRule = {
   code: 'PLACE_DOES_NOT_FIT',
   targetType: 'PUSHED_ROW',
-  shortName: { en: 'Pushed bills with a wrong place', zh: '报送账单的位置有误' },
+  shortName: { en: 'Pushed bills with a wrong processing status', zh: '报送账单的位置有误' },
   title: {
-    en: 'The place of a pushed bill is correct, and the bill is processed further',
+    en: 'The processing status of a pushed bill is correct, and the bill is processed further',
     zh: '报送账单的位置正确，并会继续处理',
   },
   looksFor: {
-    en: 'Pushed bills whose place contradicts their receipt, bill, difference or tasks, or that wait for work that does not exist',
+    en:
+      'Pushed bills whose processing status contradicts their receipt, bill, ' +
+      'difference or tasks, or that wait for work that does not exist',
     zh: '位置与回执、账单、差异或任务矛盾，或等待的任务不存在的报送账单',
   },
   why: {
-    en: 'The progress of pushes is counted by places: a wrong one misinforms the partner',
+    en: 'The progress of a push is counted by processing status, so a wrong status misinforms the partner',
     zh: '报送进度按位置统计：位置错误会误导合作方',
   },
   whatToDo: {
@@ -66,7 +68,7 @@ export const placeDoesNotFit: InvariantRule = {
     zh: '查看该行的处理记录。如任务已不存在，请合作方重新报送该账单，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'A pushed bill is shown at the wrong step', zh: '报送账单的处理位置有误' },
+    problem: { en: 'A pushed bill has the wrong processing status', zh: '报送账单的处理位置有误' },
     advice: {
       en: 'Look at the push. If work on it has ended, ask the partner to push it again, and report a fault.',
       zh: '查看报送。如果处理已经中断，请合作方重新报送，并报告系统故障。',

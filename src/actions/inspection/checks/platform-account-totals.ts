@@ -25,7 +25,7 @@ export const platformAccountTotals: InvariantRule = {
   shortName: { en: 'Wrong totals of our own accounts', zh: '我方账户合计有误' },
   title: { en: 'An account of ours is the sum of its bills', zh: '我方账户等于其账单之和' },
   looksFor: {
-    en: 'Platform accounts whose totals do not match their bills, although no refresh is open',
+    en: 'Our own accounts whose totals do not match their bills, although no refresh is open',
     zh: '合计与账单不符、且没有正在处理的刷新的我方账户',
   },
   why: { en: 'People and reports read the account, not its bills', zh: '人员和报表查看的是账户，而不是账单' },

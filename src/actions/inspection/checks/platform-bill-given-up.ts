@@ -35,11 +35,11 @@ export const platformBillGivenUp: InvariantRule = {
     zh: '每张我方账单都在差异台账中，或正在处理',
   },
   looksFor: {
-    en: 'Bills of ours without a difference whose request was cancelled',
+    en: 'Our own bills that are missing in the difference ledger because their comparison request was cancelled',
     zh: '没有差异记录、且消息已被撤销的我方账单',
   },
   why: {
-    en: 'It is not visible that the partner has sent no bill for a month for which we have one',
+    en: 'Nobody can see that we have a bill for the month and the partner has sent none',
     zh: '无法看出我方有账单而合作方没有报送',
   },
   whatToDo: {

@@ -28,13 +28,15 @@ const w = alias(PushedRowPlace, 'w');
 export const preRentNotChecked: InvariantRule = {
   code: 'PRE_RENT_NOT_CHECKED',
   targetType: 'DIFFERENCE',
-  shortName: { en: 'Bills without their pre-rent check', zh: '账单未做预付租金检查' },
+  shortName: { en: 'Bills without their advance check', zh: '账单未做预付租金检查' },
   title: {
-    en: 'No bill with a deduction is paid without its pre-rent check',
+    en: 'No bill with a deduction is paid without its advance check',
     zh: '有抵扣的账单须检查预付租金后才能付款',
   },
   looksFor: {
-    en: 'Bills with a deduction that are payable without a pre-rent check, reserved for payment without a passed one, or whose check is outdated',
+    en:
+      'Bills with a deduction that are payable without an advance check, reserved ' +
+      'for payment without passing the check, or whose check is outdated',
     zh: '有抵扣但未检查预付租金即为应付，检查未通过即被预占付款，或检查结果已过时的账单',
   },
   why: {
@@ -47,11 +49,16 @@ export const preRentNotChecked: InvariantRule = {
   },
   inConsole: {
     problem: {
-      en: 'The pre-rent check of a bill is missing, outdated, or has failed during its payment',
+      en:
+        'A bill’s advance check (deductions must not exceed advances) is ' +
+        'missing or outdated, or failed while the bill was being paid',
       zh: '账单的预付租金检查缺失、已过时，或在付款期间不通过',
     },
     advice: {
-      en: 'Refresh what is payable to the partner, which makes the check. If a payment order has the bill and the check fails, approve the deduction on the household’s page, or revise or void the order.',
+      en:
+        'Refresh the partner’s payable amounts, which runs the check. If a ' +
+        'payment order has the bill and the check fails, approve the deduction ' +
+        'on the household’s page, or revise or void the order.',
       zh: '刷新该合作方的应付以完成检查。如果账单已在付款单中且检查不通过，请在农户页面批准抵扣，或修改、作废付款单。',
     },
     isCorrectedByRefresh: true,

@@ -34,7 +34,7 @@ export const projectionNotFacts: InvariantRule = {
   targetType: 'DIFFERENCE',
   shortName: { en: 'Payable amounts that do not match bills and payments', zh: '应付金额与事实不符' },
   title: {
-    en: 'Status, paid and payable follow from bill and payments',
+    en: 'Payment status, paid amount and payable amount agree with the bill and its payments',
     zh: '付款状态、已付和应付由账单和付款得出',
   },
   looksFor: {
@@ -51,7 +51,7 @@ export const projectionNotFacts: InvariantRule = {
   },
   inConsole: {
     problem: {
-      en: 'What is payable does not follow from bill and payments',
+      en: 'The payable amount does not agree with the bill and its payments',
       zh: '应付金额与账单和付款记录不符',
     },
     advice: ADVICE_TO_REFRESH,

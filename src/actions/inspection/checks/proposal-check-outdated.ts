@@ -33,13 +33,15 @@ const IS_CHECKED = sql`${p.cycleMonth} IS NOT NULL AND ${is(p.paymentFlow, 'ENAB
 export const proposalCheckOutdated: InvariantRule = {
   code: 'PROPOSAL_CHECK_OUTDATED',
   targetType: 'DIFFERENCE',
-  shortName: { en: 'Outdated checks of proposals', zh: '拟付租金检查已过时' },
+  shortName: { en: 'Outdated proposal checks', zh: '拟付租金检查已过时' },
   title: {
     en: 'Each bill is payable, held or not due as its station’s books say',
     zh: '账单是否应付、待批准或未到付款期，与电站账面一致',
   },
   looksFor: {
-    en: 'Bills whose basis, due date or check of proposals does not follow from the present terms, bills and payments',
+    en:
+      'Bills whose payment basis, due date or proposal check does not ' +
+      'follow from the present terms, bills and payments',
     zh: '付款依据、付款期或拟付租金检查结果与当前条款、账单和付款不符的账单',
   },
   why: {
@@ -49,10 +51,10 @@ export const proposalCheckOutdated: InvariantRule = {
   whatToDo: { en: 'Request a full refresh of the partner', zh: '请求全量刷新该合作方' },
   inConsole: {
     problem: {
-      en: 'The check of a bill’s proposal or due date is outdated',
+      en: 'A bill’s proposal check or due date check is outdated',
       zh: '账单的拟付租金或付款期检查已过时',
     },
-    advice: { en: 'Refresh what is payable to the partner.', zh: '刷新该合作方的应付。' },
+    advice: { en: 'Refresh the partner’s payable amounts.', zh: '刷新该合作方的应付。' },
     isCorrectedByRefresh: true,
   },
   async find(reader) {

@@ -17,21 +17,26 @@ export const publishedLockReleased: InvariantRule = {
   code: 'PUBLISHED_LOCK_RELEASED',
   targetType: 'BILL_LOCK',
   shortName: { en: 'Released locks of published payments', zh: '已发布付款的占用锁被释放' },
-  title: { en: 'A failed submit does not release published bills', zh: '失败的提交不会释放已发布的账单' },
+  title: { en: 'A failed submission does not release published bills', zh: '失败的提交不会释放已发布的账单' },
   looksFor: {
-    en: 'Locks of a published version that were released with the reason of a failed, cancelled or rejected submit',
+    en: 'Locks of a published version that were released with the reason of a failed, cancelled or rejected submission',
     zh: '已发布版本的占用锁，以提交失败、撤销或被拒的原因释放',
   },
   why: {
-    en: 'The published version is paying the bill, and another submit can select it again',
+    en: 'The published version is paying the bill, and another submission can select it again',
     zh: '该账单正由已发布版本付款，却可能被再次选中',
   },
   whatToDo: {
-    en: 'Hold back any later submit of this station and month, check whether it was paid twice, and report it as a software error',
+    en:
+      'Hold back any later submission of this station and month, check ' +
+      'whether it was paid twice, and report it as a software error',
     zh: '对该电站止付，检查是否重复付款，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'A bill that is being paid was released', zh: '正在付款的账单被提前移出付款单' },
+    problem: {
+      en: 'A bill was removed from its payment order while it was still being paid',
+      zh: '正在付款的账单被提前移出付款单',
+    },
     advice: {
       en: 'Hold back other payments of this station and month, check for a double payment, and report a fault.',
       zh: '对该电站止付，检查是否重复付款，并报告系统故障。',

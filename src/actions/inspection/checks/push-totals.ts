@@ -24,15 +24,17 @@ export const pushTotals: InvariantRule = {
   shortName: { en: 'Wrong totals of pushes', zh: '报送合计有误' },
   title: { en: 'A push adds up to its bills', zh: '报送合计等于其账单之和' },
   looksFor: {
-    en: 'Pushes whose numbers or amounts of requested, accepted or refused bills do not match the places of their bills',
+    en:
+      'Pushes whose numbers or amounts of requested, accepted or refused ' +
+      'bills do not match the processing statuses of their bills',
     zh: '收到、接收或拒收的账单数或金额与各账单位置合计不符的报送',
   },
   why: {
-    en: 'The answer to the partner and the progress shown later contradict each other',
+    en: 'The response to the partner and the progress shown later contradict each other',
     zh: '给合作方的答复与之后显示的进度互相矛盾',
   },
   whatToDo: {
-    en: 'Compare the receipts with the places of the push, and report it as a software error',
+    en: 'Compare the receipts with the processing statuses of the pushed bills, and report it as a software error',
     zh: '比较该报送的回执和位置，并作为程序错误上报',
   },
   inConsole: {

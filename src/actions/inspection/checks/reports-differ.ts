@@ -14,13 +14,13 @@ import type { InvariantRule } from '../rule.ts';
 export const reportsDiffer: InvariantRule = {
   code: 'REPORTS_DIFFER',
   targetType: 'UNMATCHED_RESULT',
-  shortName: { en: 'Reports that do not add up', zh: '付款结果与账面不符' },
+  shortName: { en: 'Bank results that disagree with the books', zh: '银行结果与账面不符' },
   title: {
-    en: 'Each report of the bank is booked, repeats another, waits, or was dismissed with a reason',
-    zh: '每条付款结果要么已入账，要么与另一条重复，要么待处理，要么已说明原因后忽略',
+    en: 'Each bank result is booked, is a duplicate, awaits a decision, or was dismissed with a reason',
+    zh: '每条银行结果要么已入账，要么与另一条重复，要么待处理，要么已说明原因后忽略',
   },
   looksFor: {
-    en: 'Reports in none of these places, and bills whose booked reports do not add up to their payments',
+    en: 'Bank results in none of these states, and bills whose booked bank results do not add up to their payments',
     zh: '不属于上述任何一种的结果，以及已入账结果的合计与付款记录不符的账单',
   },
   why: {
@@ -28,13 +28,15 @@ export const reportsDiffer: InvariantRule = {
     zh: '账面与银行的结果不一致，该账期可能重复付款或漏付',
   },
   whatToDo: {
-    en: 'Hold back payments of this station and month, compare them with the bank’s statement, and report it as a software error',
+    en:
+      'Hold back payments of this station and month, compare them with ' +
+      'the bank statement, and report it as a software error',
     zh: '对该电站止付，查看银行流水，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'The bank’s reports do not add up to the books', zh: '银行的付款结果与账面不符' },
+    problem: { en: 'The bank results do not agree with the books', zh: '银行结果与账面不符' },
     advice: {
-      en: 'Hold back payments of this station and month, check the bank’s statement, and report a fault.',
+      en: 'Hold back payments of this station and month, check the bank statement, and report a fault.',
       zh: '对该电站止付，查看银行流水，并报告系统故障。',
     },
   },

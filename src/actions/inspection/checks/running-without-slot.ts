@@ -22,7 +22,7 @@ export const runningWithoutSlot: InvariantRule = {
   shortName: { en: 'Running tasks without a slot', zh: '运行中的任务没有执行槽' },
   title: { en: 'A running task has a slot with a holder', zh: '运行中的任务都在被持有的槽位中' },
   looksFor: {
-    en: 'Tasks that are RUNNING although no worker holds their slot and fence',
+    en: 'Tasks that are RUNNING although no worker holds their slot and fencing token',
     zh: '状态为 RUNNING，但其槽位和栅栏编号无人持有的任务',
   },
   why: {
@@ -39,7 +39,7 @@ export const runningWithoutSlot: InvariantRule = {
       zh: '任务显示运行中，但没有进程在处理',
     },
     advice: {
-      en: 'Report a fault of the system. Until it is repaired, the partner can push the bills again.',
+      en: 'Report a system fault. Until it is repaired, the partner can push the bills again.',
       zh: '请报告系统故障。修复之前，可请合作方重新报送相关账单。',
     },
   },

@@ -28,13 +28,15 @@ const rowPlace = alias(PushedRowPlace, 'w');
 export const statementNotBills: InvariantRule = {
   code: 'STATEMENT_NOT_BILLS',
   targetType: 'DIFFERENCE',
-  shortName: { en: 'Statements that do not match the bills', zh: '应付月报与账单不符' },
+  shortName: { en: 'Monthly statements that do not match the bills', zh: '应付月报与账单不符' },
   title: {
-    en: 'The monthly statements add up to what the bills owe',
+    en: 'The monthly statements add up to the amounts owed on the bills',
     zh: '应付月报的合计等于账单的应付',
   },
   looksFor: {
-    en: 'Bills whose statements do not end with what bill and payments say, or where a month does not begin with the end of the month before',
+    en:
+      'Bills whose closing balance in the monthly statement disagrees with the bill and its ' +
+      'payments, or whose opening balance differs from the previous month’s closing balance',
     zh: '应付月报的期末数与账单及付款不符，或某月期初不等于上月期末的账单',
   },
   why: { en: 'Accounting would book wrong amounts', zh: '会计会按错误的金额记账' },

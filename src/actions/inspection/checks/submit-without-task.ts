@@ -26,17 +26,21 @@ const d = picked(PaymentOrderVersionTable, 'd');
 export const submitWithoutTask: InvariantRule = {
   code: 'SUBMIT_WITHOUT_TASK',
   targetType: 'PAYMENT_ORDER_VERSION',
-  shortName: { en: 'Payment submits that are not processed', zh: '付款提交没有后续任务' },
+  shortName: { en: 'Payment submissions that are not processed', zh: '付款提交没有后续任务' },
   title: {
-    en: 'A payment submit in progress has the task of its phase',
+    en: 'A payment submission in progress has the task of its phase',
     zh: '进行中的付款提交都有当前步骤的任务',
   },
   looksFor: {
-    en: 'Versions that are BUILDING or BUILT, or published with locks to activate or an audit to plan, without an open task for it',
+    en:
+      'Versions that are BUILDING or BUILT, or published with locks to ' +
+      'activate or an approval to schedule, without an open task for it',
     zh: '状态为 BUILDING 或 BUILT，或已发布但仍需占用账单或安排审核，却没有相应任务的版本',
   },
   why: {
-    en: 'Nothing continues the submit: its session does not change, and its bills stay reserved or can never be paid',
+    en:
+      'Nothing continues the submission: its session does not change, ' +
+      'and its bills stay reserved or can never be paid',
     zh: '提交无法继续：会话停留在原状态，账单一直被预占或永远无法付款',
   },
   whatToDo: {
@@ -45,7 +49,7 @@ export const submitWithoutTask: InvariantRule = {
   },
   inConsole: {
     problem: {
-      en: 'A payment submit has stopped, and no task continues it',
+      en: 'A payment submission has stopped, and no task continues it',
       zh: '付款提交停滞，没有任务继续处理',
     },
     advice: {

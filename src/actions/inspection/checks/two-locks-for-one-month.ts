@@ -17,16 +17,18 @@ export const twoLocksForOneMonth: InvariantRule = {
   shortName: { en: 'Months locked by two payments', zh: '同一账期被两笔付款占用' },
   title: { en: 'A month of a station is locked only once', zh: '一个电站的一个账期只能被占用一次' },
   looksFor: {
-    en: 'Two locks in force for one platform station and month',
+    en: 'Two active locks for the same station and month',
     zh: '同一我方电站同一账期有两个有效的占用锁',
   },
-  why: { en: 'Two submits may pay the same bill', zh: '两次提交可能支付同一账单' },
+  why: { en: 'Two submissions may pay the same bill', zh: '两次提交可能支付同一账单' },
   whatToDo: {
-    en: 'Hold back both payments. Find out which submit is the right one, and release the lock of the other (COMPENSATION_RELEASE)',
+    en:
+      'Hold back both payments. Find out which submission is the right one, ' +
+      'and release the lock of the other (COMPENSATION_RELEASE)',
     zh: '止付这两笔付款。查明哪次提交是正确的，并释放另一个占用锁（COMPENSATION_RELEASE）',
   },
   inConsole: {
-    problem: { en: 'Two payments hold the same month of a station', zh: '同一账期同时在两张付款单中' },
+    problem: { en: 'The same month of a station is in two payment orders', zh: '同一账期同时在两张付款单中' },
     advice: {
       en: 'Hold back both payments, find out which is right, and release the bill lock of the other.',
       zh: '止付这两笔付款，确认哪一笔正确，将另一笔的账单移出付款单。',

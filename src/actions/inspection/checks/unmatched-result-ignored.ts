@@ -12,10 +12,10 @@ import type { InvariantRule } from '../rule.ts';
 export const unmatchedResultIgnored: InvariantRule = {
   code: 'UNMATCHED_RESULT_IGNORED',
   targetType: 'UNMATCHED_RESULT',
-  shortName: { en: 'Unmatched results without effect', zh: '不符的付款结果未生效' },
+  shortName: { en: 'Unmatched bank results without effect', zh: '不符的银行结果未生效' },
   title: {
-    en: 'An unmatched result holds its month until it is booked or dismissed',
-    zh: '不符的付款结果入账或忽略之前，该账期暂不能付',
+    en: 'An unmatched bank result blocks payment of its month until it is booked or dismissed',
+    zh: '不符的银行结果入账或忽略之前，该账期暂不能付',
   },
   looksFor: {
     en: 'Open results whose month a payment order has locked later, and booked results without a payment or failure',
@@ -26,13 +26,15 @@ export const unmatchedResultIgnored: InvariantRule = {
     zh: '银行已处理的款项未记入账面，该账期可能再次付款',
   },
   whatToDo: {
-    en: 'Hold back payments of this station and month, compare them with the bank’s statement, and report it as a software error',
+    en:
+      'Hold back payments of this station and month, compare them with ' +
+      'the bank statement, and report it as a software error',
     zh: '对该电站止付，查看银行流水，并作为程序错误上报',
   },
   inConsole: {
-    problem: { en: 'A result from the bank has had no effect', zh: '银行的付款结果未生效' },
+    problem: { en: 'A bank result has had no effect on the books', zh: '银行结果未生效' },
     advice: {
-      en: 'Hold back payments of this station and month, check the bank’s statement, and report a fault.',
+      en: 'Hold back payments of this station and month, check the bank statement, and report a fault.',
       zh: '对该电站止付，查看银行流水，并报告系统故障。',
     },
   },

@@ -40,7 +40,9 @@ export function nameApprovers(
 export function requireApprover(approvers: readonly string[], order: OrderRow, name: string): void {
   if (approvers.length === 0 || (namesUser(name) && isAmong(approvers, name))) return;
   throw new RefusedError('forbidden', 'NOT_AN_APPROVER', {
-    en: `Only the partner’s named approvers can audit payment order ${order.orderNo}: ${approvers.join(', ')}. An admin can replace a name.`,
+    en:
+      'Only the partner’s named approvers can approve or reject payment order ' +
+      `${order.orderNo}: ${approvers.join(', ')}. An admin can replace an approver.`,
     zh: `付款单 ${order.orderNo} 只能由该合作方的指定审核人审核：${approvers.join('、')}。管理员可以更换审核人。`,
   });
 }

@@ -33,7 +33,7 @@ import { type Decision, decideReports } from '../results/decide-reports.ts';
 const REPORTS_PER_REQUEST = 100;
 
 export const NOT_ON_HOLD = refuse('PAYMENTS_NOT_HELD', {
-  en: 'Payments are not held.',
+  en: 'Payments are not on hold.',
   zh: '当前未启用全部止付。',
 });
 

@@ -28,7 +28,7 @@ export async function explainDebits(
   const evidence = await readBankEvidence(store);
   if (evidence?.version !== version || evidence.openDebits === 0)
     throw refuse('DEBITS_CHANGED', {
-      en: 'The open debits have changed. Look at them again.',
+      en: 'The unreconciled debits have changed. Check them again.',
       zh: '未达的扣款已有变化，请重新查看。',
     });
   const after = { openItems: evidence.openDebits, amount: evidence.openAmount };
@@ -56,7 +56,7 @@ export function resumePayments(store: Store, actor: string, reason: string): Pro
     const waiting = await countUnknownReports(tx);
     if (waiting > 0)
       throw refuse('UNKNOWN_PAYMENTS_WAIT', {
-        en: `Reports of unknown payments still wait (${waiting}). A clerk must book or dismiss them first.`,
+        en: `Bank results that match no bill still need a decision (${waiting}). A clerk must book or dismiss them first.`,
         zh: `还有 ${waiting} 条找不到账单的银行结果，请先由财务人员入账或忽略。`,
       });
     const accepted = hold.missingSince === null ? {} : await weighEvidence(tx, actor);
@@ -80,7 +80,10 @@ async function weighEvidence(tx: Transaction, actor: string): Promise<object> {
     (await readBankEvidence(tx))!;
   if (openDebits > 0 && explained === null)
     throw refuse('DEBITS_OPEN', {
-      en: `The books lack debits that the bank has made since ${firstDay} (${openDebits}, together ${openAmount}). Import their result files, and match them. Otherwise a clerk must explain them, and another person resumes payments.`,
+      en:
+        `The books lack debits that the bank has made since ${firstDay} (${openDebits}, ` +
+        `together ${openAmount}). Import their result files, and match them. Otherwise a ` +
+        'clerk must explain them, and another person must resume payments.',
       zh: `${firstDay} 以来有 ${openDebits} 笔银行扣款（共 ${openAmount} 元）账上没有。请导入对应的回盘并勾对；否则须先由财务人员说明原因，再由另一人解除止付。`,
     });
   if (openDebits > 0) requireSecondPerson('PAYMENT_HOLD', [explained!.actor], { name: actor });

@@ -37,12 +37,12 @@ export function rewriteBatch(store: Store, change: BatchChange): Promise<void> {
     if (batch.withdrawnBy !== null) throw batchWithdrawn(batch);
     if (!hasNewerTemplate(batch))
       throw refuse('TEMPLATE_UNCHANGED', {
-        en: 'This batch has the present template. Correct the template first.',
+        en: 'This batch already uses the current template. Correct the template first.',
         zh: '该批次使用的已是当前模板。请先修改模板。',
       });
     if ((await listBillsOfBatch(tx, batch)).some(({ isAnswered }) => isAnswered))
       throw refuse('BATCH_ANSWERED', {
-        en: 'This batch has results, so the bank has taken its file. Pay failed transfers with a new order.',
+        en: 'This batch has results, so the bank has accepted its file. Pay failed transfers with a new order.',
         zh: '该批次已有付款结果，说明银行已受理其文件。失败的转账请用新的付款单支付。',
       });
     await takeTemplate(tx, batch);

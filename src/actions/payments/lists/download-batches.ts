@@ -167,7 +167,7 @@ export async function warnOfWrongPayment(db: Db, files: readonly FileForBank[]):
   }
   if (stationsByReason.size > 0)
     causes.push({
-      en: 'The file still pays these stations. To keep their money back, withdraw it.',
+      en: 'The file still pays these stations. To stop these payments, withdraw the file.',
       zh: '文件仍包含这些电站。如需拦下，请撤销该文件。',
     });
   const detail = {
@@ -193,12 +193,15 @@ function whyAtBank({ name, downloads, downloadedBy, downloadTime }: FileForBank,
   }
   if (isOld)
     return {
-      en: `The last hold of payments came after ${name.en}, which may have gone to the bank already. `,
+      en: `The last payment hold began after ${name.en} was made, so it may have gone to the bank already. `,
       zh: `${name.zh}生成于上次全部止付之前，可能已提交银行。`,
     };
   if (downloads > 0)
     return { en: `Somebody may have downloaded ${name.en}. `, zh: `${name.zh}可能已被下载。` };
-  return { en: `The bank has reported on months of ${name.en}. `, zh: `${name.zh}中的账期已有银行结果。` };
+  return {
+    en: `There are already bank results for months in ${name.en}. `,
+    zh: `${name.zh}中的账期已有银行结果。`,
+  };
 }
 
 /** It is written from stored values only. @param batch from `beginBatchDownload` */

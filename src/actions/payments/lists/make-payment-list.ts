@@ -176,7 +176,9 @@ export async function writeStep(tx: Transaction, request: ListRequest, reached =
 async function requireReadyForBank(tx: Transaction, order: OrderRow, versionId: string): Promise<void> {
   if (order.auditStatus !== 'APPROVED')
     throw refuse('AUDIT_NOT_APPROVED', {
-      en: `Payment order ${order.orderNo} has not passed its audit. Make the payment list after another clerk has approved it.`,
+      en:
+        `Payment order ${order.orderNo} has not been approved. Make the ` +
+        'payment list after another clerk has approved it.',
       zh: `付款单 ${order.orderNo} 尚未通过审核。请在其他财务人员审核通过后生成付款清单。`,
     });
   const sessionId = await findOpenRevision(tx, order.id);
@@ -276,17 +278,24 @@ function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOff[]) {
   );
   if (why.length > 0)
     return refuse('NOTHING_TO_PAY', {
-      en: `Payment order ${orderNo} has no bill to pay. ${why.map(({ en }) => en).join('. ')}. When the accounts are approved, revise the order and have it audited again, or void it.`,
+      en:
+        `Payment order ${orderNo} has no bill to pay. ${why.map(({ en }) => en).join('. ')}. When the ` +
+        'accounts are approved, revise the order and have it approved again, or void it.',
       zh: `付款单 ${orderNo} 没有待付款的账单：${why.map(({ zh }) => zh).join('；')}。请在账户获批后修改付款单并重新审核，或作废付款单。`,
     });
   const concerns = leftOff.flatMap((bill) => bill.concerns);
   if (concerns.length > 0)
     return refuse('NOTHING_TO_PAY', {
-      en: `Payment order ${orderNo} has no bill to pay. Since its audit: ${nameConcerns(concerns, 'en').join('; ')}. Remove the cause, revise the order and have it audited again, or void it.`,
+      en:
+        `Payment order ${orderNo} has no bill to pay. Since its approval: ` +
+        `${nameConcerns(concerns, 'en').join('; ')}. Remove the cause, revise the order and have it ` +
+        'approved again, or void it.',
       zh: `付款单 ${orderNo} 没有待付款的账单。审核后出现了新情况：${nameConcerns(concerns, 'zh').join('；')}。请排除原因，或修改付款单并重新审核，或作废付款单。`,
     });
   return refuse('NOTHING_TO_PAY', {
-    en: `Payment order ${orderNo} has no bill to pay. Its bills are excluded, taken out, held or not due, or have a reported result.`,
-    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已移出、待批准、未到付款期，或已收到付款结果。`,
+    en:
+      `Payment order ${orderNo} has no bill to pay. Its bills are excluded, ` +
+      'removed, held for approval or not due, or already have a bank result.',
+    zh: `付款单 ${orderNo} 没有待付款的账单：账单已被排除、已移出、待批准、未到付款期，或已收到银行结果。`,
   });
 }

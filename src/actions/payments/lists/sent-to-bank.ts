@@ -38,7 +38,9 @@ export async function requireNotAtBank(
   const { withdrawals } = list;
   if (withdrawals.length === 0)
     throw refuse('SENT_TO_BANK', {
-      en: `Payment order ${orderNo} has its payment list, and may be at the bank. Record the bank’s results, or ask another clerk to state that the bank has not paid.`,
+      en:
+        `Payment order ${orderNo} has its payment list, and may be at the bank. Record the ` +
+        'bank results, or ask another clerk to state that the bank has not paid.',
       zh: `付款单 ${orderNo} 已生成付款清单，可能已提交银行。请录入银行的付款结果，或请其他财务人员确认银行未付款。`,
     });
   // One statement by somebody else is enough.
@@ -88,7 +90,7 @@ export async function getPayableList(db: Db, order: OrderRow): Promise<PaymentLi
 
 export function batchWithdrawn({ batchNo }: { readonly batchNo: number }): RefusedError {
   return refuse('BATCH_WITHDRAWN', {
-    en: `Batch ${batchNo} was withdrawn and must not be paid, so no file with its transfers is given out.`,
+    en: `Batch ${batchNo} was withdrawn and must not be paid, so no file with its transfers can be downloaded.`,
     zh: `第 ${batchNo} 批已撤销，不得再用于付款，因此不再提供含有该批转账的文件。`,
   });
 }

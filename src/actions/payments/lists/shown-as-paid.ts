@@ -24,8 +24,10 @@ export async function requireNotShownAsPaid(
   const importId = await findUnwrittenPayments(db, paymentOrderVersionId, batchNo);
   if (importId !== null)
     throw refuse('RESULTS_UNFINISHED', {
-      en: `Import ${importId} of the bank’s results says that some of this was paid, and has not recorded it yet. Let the import finish, or the households may be paid twice.`,
-      zh: `付款结果的导入 ${importId} 显示其中有已付的款项，但尚未录入。请先完成该导入，否则可能重复付款。`,
+      en:
+        `Import ${importId} of the bank results says that some of these transfers were paid, but has ` +
+        'not recorded them yet. Let the import finish, or the households may be paid twice.',
+      zh: `银行结果的导入 ${importId} 显示其中有已付的款项，但尚未录入。请先完成该导入，否则可能重复付款。`,
     });
 }
 
@@ -45,7 +47,9 @@ async function requireNotDebited(
   if (!debited.greaterThan(0)) return;
   const [yuan, day] = [moneyText(debited), lines.map((one) => one.day).sort()[0]];
   throw refuse('STATEMENT_SHOWS_PAID', {
-    en: `The account statement shows that ${yuan} of this has left the account, first on ${day}. Record the bank’s results instead, or the households may be paid twice.`,
+    en:
+      `The bank statement shows that ${yuan} of these transfers has left the account, first on ` +
+      `${day}. Record the bank results instead, or the households may be paid twice.`,
     zh: `银行流水显示其中 ${yuan} 元已转出（最早为 ${day}）。请改为录入银行的付款结果，否则可能重复付款。`,
   });
 }

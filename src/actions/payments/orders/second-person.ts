@@ -23,7 +23,9 @@ export function requireApproved(order: OrderRow, requester: Requester): void {
 export function refuseUnapproved(order: OrderRow, requester: Requester): RefusedError | null {
   if (requester.isAdminToken || order.auditStatus === 'APPROVED') return null;
   return refuse('AUDIT_NOT_APPROVED', {
-    en: `Payment order ${order.orderNo} has not passed its audit. Record payment results after another clerk has approved it.`,
+    en:
+      `Payment order ${order.orderNo} has not been approved. Record ` +
+      'payment results after another clerk has approved it.',
     zh: `付款单 ${order.orderNo} 尚未通过审核。请在其他财务人员审核通过后录入付款结果。`,
   });
 }

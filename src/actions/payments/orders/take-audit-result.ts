@@ -100,7 +100,7 @@ export async function takeAuditResult(
     const plan = await tx.lock(AuditPlan, { paymentOrderVersionId: version.id });
     if (plan?.status !== 'PENDING')
       throw refuse('NO_OPEN_AUDIT', {
-        en: `Payment order ${order.orderNo} waits for no audit. Reload its page.`,
+        en: `Payment order ${order.orderNo} is not awaiting approval. Reload its page.`,
         zh: `付款单 ${order.orderNo} 当前不在等待审核，请刷新页面。`,
       });
 
@@ -246,7 +246,7 @@ function requireDifference(bill: BillOfOrder, differences: readonly DifferenceOf
   );
   if (difference !== undefined) return difference;
   throw refuse('NO_DIFFERENCE', {
-    en: `Order bill ${bill.orderBillId} has no difference in the ledger.`,
+    en: `Order bill ${bill.orderBillId} has no entry in the difference ledger.`,
     zh: `明细 ${bill.orderBillId} 在差异台账中没有记录。`,
   });
 }

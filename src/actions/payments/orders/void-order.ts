@@ -95,7 +95,7 @@ async function refuseRunningSubmit(
   const unpublished = versions.find((version) => isUnpublished(version.versionBuildStatus));
   if (unpublished !== undefined)
     throw refuse('SUBMIT_UNDER_WAY', {
-      en: `Payment order ${order.orderNo} is being submitted. Cancel the submit first.`,
+      en: `Payment order ${order.orderNo} is being submitted. Cancel the submission first.`,
       zh: `付款单 ${order.orderNo} 正在提交。请先撤销提交。`,
     });
   // A submit also runs for a while after publishing, until its bill locks are active.
@@ -103,7 +103,7 @@ async function refuseRunningSubmit(
   const session = published === undefined ? null : await findSession(tx, published.sessionId);
   if (session?.status === 'PUBLISHED_LOCK_SYNCING')
     throw refuse('SUBMIT_UNDER_WAY', {
-      en: `The submit of payment order ${order.orderNo} is just ending. Try again in a moment.`,
+      en: `The submission of payment order ${order.orderNo} is just ending. Try again in a moment.`,
       zh: `付款单 ${order.orderNo} 正在完成提交，请稍后再试。`,
     });
 }

@@ -121,7 +121,7 @@ function refuseExcluded(order: OrderRow, { orderBillId }: BillOfOrder): RefusedE
   return refuse(
     'BILL_NOT_LOCKED',
     {
-      en: `The audit has excluded this bill. Payment order ${order.orderNo} does not pay it.`,
+      en: `The approver has excluded this bill. Payment order ${order.orderNo} does not pay it.`,
       zh: `这张账单已在审核中排除，付款单 ${order.orderNo} 不支付该账单。`,
     },
     { orderBillId },
@@ -153,7 +153,7 @@ function requireFitting(result: PaymentResult, { bill, history }: OrderPayment):
 function refuseReturn({ orderBillId }: BillOfOrder, isRepeat: boolean): RefusedError {
   const detail = isRepeat
     ? {
-        en: 'The payment of this bill was already taken back.',
+        en: 'The payment of this bill was already returned or reversed.',
         zh: '这张账单的付款已退票或已冲销。',
       }
     : {
@@ -183,7 +183,9 @@ function refuseAmount(code: string, amount: string, bill: BillOfOrder, paid: str
 /** If this were accepted, the payment would still count, and the household would never get the money. */
 function refuseFailure(bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
-    en: `This bill of ${bill.billYearMonth} has a payment of ${paid}, so it cannot fail. If the money came back, record a return.`,
+    en:
+      `This bill of ${bill.billYearMonth} has a payment of ${paid}, so it cannot ` +
+      'be recorded as failed. If the money came back, record a return.',
     zh: `${bill.billYearMonth} 账期的这张账单已录入付款 ${paid}，不能再录入付款失败。如款项已退回，请登记退票。`,
   };
   return refuse('ALREADY_PAID', detail, { orderBillId: bill.orderBillId });

@@ -172,12 +172,16 @@ const MONTHS_CHANGED = refuse('MONTHS_CHANGED', {
 });
 
 const NOT_UNKNOWN = refuse('NOT_UNKNOWN', {
-  en: 'Only a waiting payment, failure or return of an order or a statement can be given months.',
+  en:
+    'Only a payment, failure or return that still needs a decision can be ' +
+    'booked to months. Earlier payments cannot be booked this way.',
   zh: '只能为待处理的付款、失败或退票指定账期，历史付款除外。',
 });
 
 const noBill = (month: string): RefusedError =>
   refuse('NO_SUCH_BILL', {
-    en: `The station has nothing in ${month} that this report can be about. A payment needs a bill; a failure or return needs a payment list.`,
+    en:
+      `The station has no record in ${month} that matches this bank result. A payment needs a bill ` +
+      'for the month; a failure or return needs a payment list that included the month.',
     zh: `该电站在 ${month} 没有可对应的记录。付款须有账单；失败或退票须曾列入付款清单。`,
   });

@@ -65,7 +65,9 @@ interface TakingBack {
 }
 
 export const NOTHING_TO_TAKE_BACK = refuse('NO_SUCH_PAYMENT', {
-  en: 'No booked payment covers this amount. Book the payment first, or dismiss this result.',
+  en:
+    'No booked payment is large enough to be reversed by this ' +
+    'amount. Book the payment first, or dismiss this result.',
   zh: '没有足额的已入账付款可以冲销。请先将对应的付款入账，或忽略该结果。',
 });
 

@@ -76,7 +76,7 @@ export function holdPayeesOfOrder(
         });
       if (history.failures.length === 0)
         throw refuse('NO_FAILED_PAYMENT', {
-          en: `The payment of order bill ${id} has neither failed nor come back. Record the bank’s result first.`,
+          en: `The payment of order bill ${id} has neither failed nor come back. Record the bank result first.`,
           zh: `明细 ${id} 没有付款失败或退票的记录。请先录入银行的结果。`,
         });
       const payeeId = kept.get(id)?.payeeId ?? null;

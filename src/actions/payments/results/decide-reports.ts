@@ -218,14 +218,14 @@ function undecidedOf(id: string, { code, detail }: RefusedError): Undecided {
 }
 
 export const noSuchReport = (id: string) =>
-  refuse('NO_SUCH_RESULT', { en: `There is no report ${id}.`, zh: `付款结果 ${id} 不存在。` });
+  refuse('NO_SUCH_RESULT', { en: `There is no bank result ${id}.`, zh: `银行结果 ${id} 不存在。` });
 
 function wrongPlace(decision: ReportDecision): RefusedError {
   if (decision === 'TAKE_BACK')
-    return refuse('NOT_BOOKED', { en: 'This report is not booked.', zh: '该结果未入账。' });
+    return refuse('NOT_BOOKED', { en: 'This bank result is not booked.', zh: '该结果未入账。' });
   return decision === 'REOPEN'
     ? refuse('NOT_CLOSED', {
-        en: 'Only a repeat or a dismissed report can be reopened.',
+        en: 'Only a duplicate or dismissed bank result can be reopened.',
         zh: '只有重复或已忽略的结果可以重新打开。',
       })
     : refuse('ALREADY_DECIDED', {
@@ -235,18 +235,22 @@ function wrongPlace(decision: ReportDecision): RefusedError {
 }
 
 const AWAITS_PAYMENT = refuse('NO_SUCH_PAYMENT', {
-  en: 'It is noted as true, but no booked payment covers it. Record or book the payment, and it is booked too.',
+  en:
+    'This bank result is marked as true, but no booked payment is large enough for it yet. ' +
+    'Record or book the matching payment, and this result will be booked with it.',
   zh: '已记为属实，但还没有足额的已入账付款。录入或入账对应的付款后，它会随之入账。',
 });
 
 const mayRepeat = (id: string) =>
   refuse('MAY_REPEAT', {
-    en: `This return has no date, and equals report ${id} of an earlier order. Decide it with its transfer, and say whether it repeats that one.`,
+    en:
+      `This return has no date, and is identical to bank result ${id} of an earlier order. ` +
+      'Click “Decide” in its row, and say whether it is a duplicate of that result.',
     zh: `这笔退票没有日期，且与此前付款单的结果 ${id} 相同。请点该行的“处理”，说明它是否与那条结果重复。`,
   });
 
 const CAME_BACK = refuse('ALREADY_REVERSED', {
-  en: 'This payment was returned or reversed. Take that back first.',
+  en: 'This payment was returned or reversed. First mark the return or reversal as false under “Bank results”.',
   zh: '这笔付款已退票或已冲销。请先在“银行结果”中将那条结果改为“不属实”。',
 });
 

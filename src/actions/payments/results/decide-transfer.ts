@@ -156,16 +156,20 @@ async function listLinesOf(
 }
 
 const NO_TRANSFER = refuse('UNKNOWN_BILL', {
-  en: 'This report belongs to no bill of an order. Book it to months, or decide it in the list of reports.',
+  en:
+    'This bank result does not belong to a bill in any payment order. Book ' +
+    'it to months, or decide it in the list of bank results.',
   zh: '该结果不属于任何付款单的账单。请为它指定账期，或在结果列表中处理。',
 });
 
 const TWO_FACTS = new RefusedError('invalid', 'REPORT_TWICE', {
-  en: 'State only one fact about each report.',
+  en: 'Give only one decision for each bank result.',
   zh: '每条结果只能有一项认定。',
 });
 
 const NO_REPEAT = refuse('NOT_A_REPEAT', {
-  en: 'A report can repeat only one of the same month, direction and amount, which is no repeat itself.',
+  en:
+    'A bank result can only be a duplicate of a result with the same month, ' +
+    'direction and amount. That other result must not be a duplicate itself.',
   zh: '只能认定为与同一账期、方向和金额都相同的结果重复，且那条结果本身不能是重复。',
 });

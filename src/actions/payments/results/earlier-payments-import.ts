@@ -77,7 +77,7 @@ export const earlierPaymentsKind: StepwiseKind<Name, NewEarlierPayment> = {
     },
     householdName: COMPARED_HOUSEHOLD_HINT,
     amount: {
-      en: 'The total that was paid for the month. If it is less than the bill, the rest stays payable.',
+      en: 'The total that was paid for the month. If it is less than the bill, the outstanding amount stays payable.',
       zh: '该账期已付的总额。少于账单金额时，其余部分仍可付款。',
     },
     platformStationId: {

@@ -157,7 +157,9 @@ export async function bookEarlierReport(
   if (refusal !== null) throw new RefusedError('conflict', 'MONTH_IN_PAYMENT', refusal.message);
   if ((await findValidEarlierPayment(tx, month)) !== null)
     throw new RefusedError('conflict', 'ALREADY_PAID', {
-      en: 'This month has an earlier payment. Reverse it, import one row with the total that was paid, and dismiss this report.',
+      en:
+        'This month has an earlier payment. Reverse it, import one row ' +
+        'with the total that was paid, and dismiss this result.',
       zh: '该账期已有历史付款。请先冲销，再导入一行已付总额，然后忽略该结果。',
     });
   const importId = report.importId!;

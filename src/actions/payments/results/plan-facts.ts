@@ -46,7 +46,9 @@ async function requireNotCounted(db: Db, { status, mismatch, repeatOfId }: Store
   const [original] = await listReportsBy(db, 'id', [repeatOfId!]);
   if (original?.status === 'BOOKED')
     throw refuse('ALREADY_DECIDED', {
-      en: `This money is booked as report ${original.id}, for ${original.billYearMonth}. If that is wrong, take it back first.`,
+      en:
+        `This money is already booked as bank result ${original.id}, for ` +
+        `${original.billYearMonth}. If that is wrong, reverse that booking first.`,
       zh: `这笔钱已作为结果 ${original.id} 记入 ${original.billYearMonth} 账期。如有误，请先冲销那条结果。`,
     });
 }
@@ -58,7 +60,9 @@ async function requireNoOtherOrder(db: Db, { bill, order, isLocked, closedBecaus
   const orderNo = state!.lockedBy;
   if (orderNo === null) return;
   throw refuse('MONTH_IN_PAYMENT', {
-    en: `Payment order ${orderNo} holds this month and would pay it again. Take the bill out of that order, or record its result there. Then book this payment.`,
+    en:
+      `Payment order ${orderNo} contains this month and would pay it again. Remove the ` +
+      'bill from that order, or record its result there. Then book this payment.',
     zh: `该账期已在付款单 ${orderNo} 中，可能再次付款。请先将账单移出该付款单，或录入它的付款结果，再将这笔付款入账。`,
   });
 }
@@ -86,12 +90,15 @@ async function requireRoomInSum(db: Db, report: StoredReport, facts: readonly St
   );
   if (sumOf(unpaid.map(([one]) => one!.amount)).lessThan(sumOf(credits.map((one) => one.amount))))
     throw refuse('MORE_THAN_THE_STATEMENT', {
-      en: `The statement shows that ${credits.length} of this batch’s transfers of ${wholeOf(report)} came back, without a name. Ask the bank which, and book only the others.`,
+      en:
+        `The bank statement shows that ${credits.length} of this batch’s transfers ` +
+        `of ${wholeOf(report)} came back, but does not name the payees. Ask the ` +
+        'bank which transfers came back, and book only the others.',
       zh: `银行流水显示，本批 ${wholeOf(report)} 元的转账有 ${credits.length} 笔已退回，但未写明户名。请向银行核实是哪几笔，只将其余的入账。`,
     });
 }
 
 export const UNREADABLE = refuse('RESULT_UNCLEAR', {
-  en: 'The row could not be read. Record what the bank has done, and then dismiss this report.',
+  en: 'The row could not be read. Record what the bank has done, and then dismiss this bank result.',
   zh: '该行无法识别。请先录入银行的实际结果，再忽略这条记录。',
 });

@@ -10,7 +10,7 @@ import { RESULT_COLUMNS } from './result-columns.ts';
 import { type ResultRequest, tiesOfResults, writeResults } from './write-results.ts';
 
 const NOT_COMPARED = {
-  en: 'May be left out. It is not compared, and is shown only with its last four digits.',
+  en: 'Optional. It is not compared, and is shown only with its last four digits.',
   zh: '可不填。不参与比对，只显示后四位。',
 };
 
@@ -37,7 +37,7 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
     },
     orderNo: { en: 'If given, it must be this order’s number.', zh: '如填写，必须是当前付款单的单号。' },
     amount: {
-      en: 'What the bank has paid. If it is less than the bill, the rest becomes payable again.',
+      en: 'The amount that the bank has paid. If it is less than the bill, the outstanding amount becomes payable again.',
       zh: '银行实际付款的金额。少于账单金额时，其余部分可再次付款。',
     },
     paymentResult: {
@@ -49,19 +49,19 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
       zh: '北京时间。留空则记为导入的时间。',
     },
     paidAmount: {
-      en: 'May be left out. If given, it must agree with the amount.',
+      en: 'Optional. If given, it must agree with the amount.',
       zh: '可不填。如填写，必须与金额一致。',
     },
     serialNo: {
-      en: 'May be left out. It tells a second payment from a repeated row.',
+      en: 'Optional. Used to distinguish a second payment from a duplicate row.',
       zh: '可不填。用于区分再次付款和重复的行。',
     },
     holder: {
-      en: 'May be left out. A row that names another person than the order waits for a clerk.',
+      en: 'Optional. If the name differs from the payment order, the row is kept for a clerk to decide.',
       zh: '可不填。姓名与付款单不符的行，等待财务人员处理。',
     },
     payeeAccountNo: {
-      en: 'May be masked. With name, amount and date, it finds the transfer of a row without a reference.',
+      en: 'May be masked. If a row has no payment reference, its transfer is found by account, name, amount and date.',
       zh: '可带星号。没有付款参考号时，凭账号、户名、金额和日期查找转账。',
     },
     payingAccountNo: NOT_COMPARED,

@@ -33,7 +33,7 @@ import { type RoofPart, settleSecondRows } from './second-rows.ts';
 const ROWS_OF_ONE_ROOF: Question = {
   code: 'ROWS_OF_ONE_ROOF',
   text: {
-    en: 'Some roofs have several rows with the same days. Does each row earn its rent?',
+    en: 'Some roofs have several rows with the same start and end dates. Is rent owed for each of these rows?',
     zh: '有的电站有多行，起止日期相同。是否每一行都计租金？',
   },
   options: [
@@ -44,7 +44,9 @@ const ROWS_OF_ONE_ROOF: Question = {
 const PANELS_TOTAL: Question = {
   code: 'PANELS_TOTAL',
   text: {
-    en: 'The file has a count of panels, and further counts for some mountings. Does the first include the others?',
+    en:
+      'The file has a general panel count, and separate counts for some mounting ' +
+      'types. Does the general count include the separate counts?',
     zh: '文件中既有组件块数，又有某些安装方式的块数。前者是否已包含后者？',
   },
   options: [
@@ -55,7 +57,10 @@ const PANELS_TOTAL: Question = {
 };
 const LEASE_TERM: Question = {
   code: 'LEASE_TERM',
-  text: { en: 'The file has no term. How long do the leases run?', zh: '文件中没有租期。租期是多少年？' },
+  text: {
+    en: 'The file has no lease term. How long do the leases run?',
+    zh: '文件中没有租期。租期是多少年？',
+  },
   options: ['10', '15', '20', '25', '30'].map((years) => option(years, `${years} years`, `${years} 年`)),
   likely: '25',
   isRemembered: true,

@@ -85,19 +85,23 @@ export const PLAN_COLUMNS = {
 
 export const PLAN_HINTS = {
   firstDay: {
-    en: 'The rows of a station replace its plan from their first day on.',
+    en:
+      'From the earliest lease date that the file gives for a station, ' +
+      'the file’s rows replace that station’s rent plan.',
     zh: '自文件中该电站最早的起租日期起，以文件为准。',
   },
   term: {
-    en: 'Years, such as 20, or both days. It counts only without “Lease to”.',
+    en: 'The number of years, such as 20, or the start and end dates. Used only if “Lease to” is empty.',
     zh: '年数（例如 20）或起止日期。仅在未填“到期日期”时使用。',
   },
   yearlyRent: {
-    en: 'Give this, or panels and their price, or the monthly rent. If a row has several, they must agree.',
+    en:
+      'Give the yearly rent, or the number of panels and their price, or the ' +
+      'monthly rent. If a row has more than one of these, they must agree.',
     zh: '年租金、组件块数和单价、月租金，三者填其一；同时填写时须一致。',
   },
   panelPrice: {
-    en: 'A price step is a further row, or a column such as “Price years 11-25”.',
+    en: 'If the price changes during the lease, add another row, or a column such as “Price years 11-25”.',
     zh: '调价可另起一行，也可另设一列，例如“前10年单价”“后15年单价”。',
   },
   endedOn: {

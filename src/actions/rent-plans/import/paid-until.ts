@@ -15,7 +15,9 @@ import { findStoredPlans } from './stored-plans.ts';
 const MONTH_IS_PARTLY_PAID: Question = {
   code: 'MONTH_IS_PARTLY_PAID',
   text: {
-    en: 'Some roofs are paid up to a day inside a month, but a plan bills whole months. Where do their bills begin?',
+    en:
+      'Some roofs are paid up to a day in the middle of a month, but a rent plan ' +
+      'bills whole months. With which month should their bills begin?',
     zh: '有的电站租金付至月中某一天，而租金计划按整月生成账单。从哪个月开始生成？',
   },
   options: [

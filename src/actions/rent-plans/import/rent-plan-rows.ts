@@ -143,7 +143,7 @@ export async function judgePlans(
 const REPLACES_PLAN: Question = {
   code: 'REPLACES_PLAN',
   text: {
-    en: 'Shall the file replace stored rent plans? They may have been corrected since the file was made.',
+    en: 'Should the file replace stored rent plans? They may have been corrected since the file was made.',
     zh: '是否用文件替换现有的租金计划？这些计划可能在文件制作之后更正过。',
   },
   options: [

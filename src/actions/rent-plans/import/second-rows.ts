@@ -17,7 +17,7 @@ const STEP_SIZE = 500;
 const SECOND_ROW: Question = {
   code: 'SECOND_ROW',
   text: {
-    en: 'Some roofs have a further row for days that another row covers already. What does the further row mean?',
+    en: 'Some roofs have an additional row whose dates overlap another row. What does the additional row mean?',
     zh: '有的电站另有一行，其日期与已有的一行重叠。这一行是什么意思？',
   },
   options: [

@@ -17,7 +17,7 @@ import {
 } from './compared-row.ts';
 
 const LEFT_OUT = {
-  en: 'To record this change, answer the row’s remark so that the row is imported.',
+  en: 'To record this change, go to the question about the row’s remark, and choose the answer that imports the row.',
   zh: '如需登记此变动，请把此行备注的回答改为照常导入。',
 };
 

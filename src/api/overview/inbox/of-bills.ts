@@ -23,7 +23,7 @@ export const BILL_SOURCES: readonly InboxSource[] = [
   {
     code: 'BLOCKED_IN_ORDER',
     actor: 'CLERK',
-    words: counted('bill', 'in an order must not be paid now', '张账单已在付款单中，但现在不应付款'),
+    words: counted('bill', 'in a payment order must not be paid now', '张账单已在付款单中，但现在不应付款'),
     read: ofEachReason('arisenInOrders', (obstacle, month) =>
       OBSTACLES[obstacle].warnsDownload
         ? { subject: OBSTACLES[obstacle].words, to: billsLink(month, { state: 'BEING_PAID', obstacle }) }
@@ -80,7 +80,7 @@ export const BILL_SOURCES: readonly InboxSource[] = [
     within: ['NOT_VERIFIED'],
     words: counted(
       'verified bill',
-      'sent again, to verify once more',
+      'sent again by the partner, to verify again',
       '张已核对的账单重新报送，需要再次核对',
     ),
     read: ofEachMonth(({ pushedAgain }, month) =>

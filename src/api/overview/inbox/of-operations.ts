@@ -57,7 +57,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNANSWERED',
     actor: 'CLERK',
-    words: counted('change', 'in a ledger to review', '项台账变动待确认'),
+    words: counted('change', 'in an uploaded household ledger to review', '项台账变动待确认'),
     read: async ({ store }) =>
       (await countWaitingByImport(store)).map(({ id, fileName, createTime, count }) => ({
         count: Number(count),
@@ -79,13 +79,13 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNFINISHED',
     actor: 'CLERK',
-    words: () => ({ en: 'Import that is not finished', zh: '导入未完成' }),
+    words: () => ({ en: 'Unfinished import', zh: '导入未完成' }),
     read: importsThat((one) => one.startTime !== null && isBrokenOff(one)),
   },
   {
     code: 'MAPPINGS_INCOMPLETE',
     actor: 'OPERATOR',
-    words: counted('station', 'without a platform station', '个电站的站号对照缺少我方电站'),
+    words: counted('station', 'not yet mapped to one of our stations', '个电站的站号对照缺少我方电站'),
     read: async ({ store }) => ({
       ...(await countIncompleteMappings(store)),
       to: link('station-mappings', { incomplete: 'true' }),
@@ -103,7 +103,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'INSPECTION_FINDINGS',
     actor: 'OPERATOR',
-    words: counted('finding', 'of the inspection', '项巡检发现'),
+    words: counted('finding', 'from the consistency check', '项巡检发现'),
     async read({ store }) {
       const found = (await listLatestResults(store)).filter(({ findingCount }) => findingCount > 0);
       return {

@@ -27,7 +27,7 @@ export const PAYMENT_HOLD: InboxSource = {
   code: 'PAYMENTS_ON_HOLD',
   actor: 'ADMIN',
   words: () => ({
-    en: 'All payments wait for a check with the bank',
+    en: 'All payments are on hold until the books are checked against the bank',
     zh: '已全部止付，等待与银行核实',
   }),
   async read({ store }) {
@@ -50,7 +50,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
   {
     code: 'SUBMITS_FAILED',
     actor: 'CLERK',
-    words: counted('payment submit', 'that failed', '次付款提交失败'),
+    words: counted('payment submission', 'that failed', '次付款提交失败'),
     read: async ({ store }) => ({
       ...(await countFailedSubmits(store)),
       to: link('payment-sessions', { status: 'SUBMIT_FAILED' }),
@@ -59,7 +59,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
   {
     code: 'RESULTS_UNMATCHED',
     actor: 'CLERK',
-    words: counted('unmatched payment result', 'to decide', '条付款结果与账面不符'),
+    words: counted('unmatched bank result', 'to decide', '条银行结果与账面不符'),
     read: async ({ store }) => ({
       ...(await sumOpenResults(store)),
       to: link('unmatched-results', { status: 'OPEN' }),
@@ -107,7 +107,11 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
   {
     code: 'ACCOUNTS_HELD',
     actor: 'CLERK',
-    words: counted('held bank account', 'to change or free', '个银行账户已止付，等待变更或解除止付'),
+    words: counted(
+      'held bank account',
+      'to replace or take off hold',
+      '个银行账户已止付，等待变更或解除止付',
+    ),
     read: async ({ store }) => ({
       ...(await countAccounts(store, 'HELD')),
       to: link('bank-accounts', { status: 'HELD' }),

@@ -6,6 +6,7 @@ import { describeChanges } from '../../../domain/audit/operation-changes.ts';
 import { userOf } from '../../../domain/payees/bank-account.ts';
 import { isAmong } from '../../../domain/payments/audit/approvers.ts';
 import { CONCERN_REASONS, reasonsFor, type TermChange } from '../../../domain/payments/audit/concern.ts';
+import { CAUSE_WORDS } from '../../../domain/payments/audit/concern-causes.ts';
 import { CONCERN_WORDS, describeConcern } from '../../../domain/payments/audit/concern-words.ts';
 import { ORDER_ERRANDS } from '../../../domain/payments/orders/order-step.ts';
 import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
@@ -25,6 +26,7 @@ import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts
 import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
 import type { Store } from '../../../store/store.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
+import { earlierWording } from '../../released/earlier-wording.ts';
 import { releasedWord } from '../../released/words.ts';
 
 const concernReason = namedSchema('ConcernReason', z.enum(CONCERN_REASONS));
@@ -179,7 +181,10 @@ export async function readConcernFields(
     return {
       concerns,
       concernsText: found
-        .map((one) => `${inFile(CONCERN_WORDS[one.reason])}: ${describeConcern(one, language, inFile)}`)
+        .map((one) => {
+          const fact = describeConcern(one, language, inFile, earlierWording(CAUSE_WORDS[one.cause]));
+          return `${inFile(CONCERN_WORDS[one.reason])}: ${fact}`;
+        })
         .join('; '),
     };
   };

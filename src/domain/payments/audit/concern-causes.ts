@@ -14,11 +14,11 @@ export const CAUSE_WORDS = {
     en: 'A payment of {was} in {subject} was returned or reversed',
     zh: '{subject} 中的付款 {was} 已退票或冲销',
   },
-  DISMISSED: { en: 'A reported payment of {was} was dismissed', zh: '一笔 {was} 的付款结果被忽略' },
+  DISMISSED: { en: 'A bank result for a payment of {was} was dismissed', zh: '一笔 {was} 的银行结果被忽略' },
   EARLIER_REVERSED: { en: 'An earlier payment of {was} was reversed', zh: '一笔 {was} 的历史付款已冲销' },
   SECOND_PARTNER: { en: '{was} was paid through another partner', zh: '已通过另一合作方支付 {was}' },
   OTHER_PROPOSAL: {
-    en: 'A proposal of {subject} may have covered this month',
+    en: 'The proposed amount of {subject} may have included this month’s rent',
     zh: '{subject} 的拟付租金可能已包含该账期',
   },
   BILL_CHANGED: {
@@ -30,7 +30,7 @@ export const CAUSE_WORDS = {
     zh: '{subject} 我方账单（租金 {was}）曾被删除',
   },
   BILL_ENTERED: {
-    en: 'Our bill of {subject} was entered with {now}; the last audited rent is {was}',
+    en: 'Our bill of {subject} was entered with {now}; the last approved rent is {was}',
     zh: '{subject} 我方账单录入为 {now}，上次审核的租金为 {was}',
   },
   LESS_WITHHELD: {
@@ -45,7 +45,7 @@ export const CAUSE_WORDS = {
     en: 'Deduction of {subject}: the partner has {now}, and we have {was}',
     zh: '{subject} 抵扣：合作方为 {now}，我方为 {was}',
   },
-  NAME: { en: 'Pays {now}; the last audited order paid {was}', zh: '付给 {now}，上次审核时为 {was}' },
+  NAME: { en: 'Pays {now}; the last approved order paid {was}', zh: '付给 {now}，上次审核时为 {was}' },
   LEDGER_OWNER: {
     en: 'The books had {was}; the uploaded ledger has {now}',
     zh: '系统中原为 {was}，上传的台账中为 {now}',
@@ -55,7 +55,7 @@ export const CAUSE_WORDS = {
     zh: '本单付给 {was}，但该账期现已归另一位户主，请排除该账单',
   },
   HELD_PAYEE: {
-    en: 'The account of {subject}, ending in {now}, is held',
+    en: 'The account of {subject}, ending in {now}, is on hold',
     zh: '{subject} 尾号 {now} 的账户已止付',
   },
   STOP_LIFTED: { en: 'The payment stop was lifted', zh: '已解除止付' },
@@ -85,7 +85,7 @@ export const CAUSE_WORDS = {
   },
   OPENING_BALANCE: { en: 'Opening balance: {was} → {now}', zh: '期初余额：{was} → {now}' },
   DEDUCTION: {
-    en: 'A deduction was taken back with its bill: {was} → {now}',
+    en: 'A deduction was withdrawn with its bill: {was} → {now}',
     zh: '抵扣随账单被撤销：{was} → {now}',
   },
   CYCLE: { en: 'Payment cycle: {was} → {now}', zh: '付款周期：{was} → {now}' },

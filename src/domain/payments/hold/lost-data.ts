@@ -6,16 +6,16 @@ import type { Text } from '../../text.ts';
 
 export const LOST_DATA: Readonly<Record<string, Record<'what' | 'todo', Text>>> = {
   users: {
-    what: { en: 'Users, roles, passwords, program tokens', zh: '用户、角色、密码、程序令牌' },
+    what: { en: 'Users, roles, passwords, API tokens', zh: '用户、角色、密码、程序令牌' },
     todo: {
-      en: 'Add them again. Step 6 removes what was taken away.',
+      en: 'Add them again. Step 6 deals with access that was revoked after the backup.',
       zh: '重新添加。已取消的权限在第 6 步处理。',
     },
   },
   partners: {
     what: { en: 'Partners, their terms, approvers and API keys', zh: '合作方及其条款、审核人和密钥' },
     todo: {
-      en: 'Enter them again. A lost key gets 401, so create a new one.',
+      en: 'Enter them again. Requests with a lost API key are refused (401), so create a new key.',
       zh: '重新录入。丢失的密钥会得到 401，须新建。',
     },
   },
@@ -46,7 +46,10 @@ export const LOST_DATA: Readonly<Record<string, Record<'what' | 'todo', Text>>> 
   },
   'rent-plans': {
     what: { en: 'Rent plans and their changes', zh: '租金计划及其变更' },
-    todo: { en: 'Enter them again. They then write their bills.', zh: '重新录入，系统会据此生成我方账单。' },
+    todo: {
+      en: 'Enter the rent plans again. Rooftally then generates our bills from them.',
+      zh: '重新录入，系统会据此生成我方账单。',
+    },
   },
   pushes: {
     what: { en: 'Partners’ bills', zh: '合作方账单' },
@@ -66,40 +69,54 @@ export const LOST_DATA: Readonly<Record<string, Record<'what' | 'todo', Text>>> 
     },
   },
   owed: {
-    what: { en: 'Decisions about owners’ accounts, such as “Pay it”', zh: '户主账目的处理，如补付' },
+    what: {
+      en: 'Decisions about owners’ accounts, such as supplementary payments',
+      zh: '户主账目的处理，如补付',
+    },
     todo: {
-      en: 'Ask for and approve them again before step 4. Otherwise a raise that was paid fits no bill, or counts as paid too much.',
+      en:
+        'Request and approve the decisions again before step 4. Otherwise a supplementary ' +
+        'payment that was already made matches no bill, or counts as an overpayment.',
       zh: '在第 4 步之前重新申请并批准，否则已补付的金额对不上账单，或被记为多付。',
     },
   },
   payments: {
     what: {
-      en: 'Payment stops, earlier payments, settlements, bank templates, audits; orders and their results',
+      en:
+        'Payment stops, earlier payments, overpayment settlements, bank ' +
+        'templates, order approvals; orders and their results',
       zh: '止付、历史付款、多付处理、银行模板、审核；付款单及其结果',
     },
     todo: {
-      en: 'Enter the first five again. Submit no lost order again: steps 3 and 4 book its payments. A program repeats its results with the same eventId.',
+      en:
+        'Enter the payment stops, earlier payments, settlements, templates and ' +
+        'approvals again. Do not resubmit a lost order: steps 3 and 4 book its ' +
+        'payments. An API client resends its results with the same eventId.',
       zh: '前五项重新录入。丢失的付款单不要重新提交，其付款在第 3、4 步入账。程序用原 eventId 重发结果。',
     },
   },
   bank: {
-    what: { en: 'Account statements, matches, rules, sign-offs', zh: '银行流水、勾对、规则、对账确认' },
+    what: { en: 'Bank statements, matches, rules, sign-offs', zh: '银行流水、勾对、规则、对账确认' },
     todo: {
-      en: 'Import the statements in step 3, and reconcile again.',
+      en: 'Import the bank statements in step 3, and reconcile again.',
       zh: '在第 3 步导入流水，然后重新对账。',
     },
   },
   statements: {
     what: { en: 'Entries of the monthly statements', zh: '应付月报的记录' },
     todo: {
-      en: 'Repeated work is booked in the current month, so accounting exports the months since then again.',
+      en:
+        'Re-entered data is booked in the current month. Ask accounting to ' +
+        'export the monthly statements since the data loss again.',
       zh: '补录的内容记入当月，请会计重新导出此后各月。',
     },
   },
   events: {
     what: { en: 'Callbacks and events', zh: '回调和事件' },
     todo: {
-      en: 'Add lost callbacks again. Cursors stay valid, but events may repeat with new ids, so receivers read the present state once.',
+      en:
+        'Add lost callbacks again. Cursors stay valid, but events may repeat with ' +
+        'new ids, so each receiver must read the current state again.',
       zh: '重新添加丢失的回调。游标仍有效，但事件可能以新编号重复，接收方须重新读取一次当前状态。',
     },
   },
@@ -109,7 +126,7 @@ export const LOST_DATA: Readonly<Record<string, Record<'what' | 'todo', Text>>> 
       zh: '上传的文件、已撤销的导入、记住的表头',
     },
     todo: {
-      en: 'Undo and remove again what was undone or removed.',
+      en: 'If an import was undone or a file was removed after the backup, undo or remove it again.',
       zh: '当时撤销的导入和删除的文件，须再次撤销或删除。',
     },
   },

@@ -8,8 +8,11 @@ export const HOLD_CAUSE_WORDS: Readonly<Record<HoldCause, Text>> = {
   RESTORE: { en: 'A backup was restored', zh: '已从备份恢复数据' },
   LOADED_DUMP: { en: 'The database was loaded from a dump', zh: '数据库已由导出文件重新载入' },
   COPIED_FOLDER: { en: 'The data folder is a copy', zh: '数据目录是一份副本' },
-  REQUEST: { en: 'An admin has asked for it', zh: '管理员要求止付' },
-  OTHER_SERVER: { en: 'Another database server has older data', zh: '数据库服务器已更换，且数据不是最新的' },
+  REQUEST: { en: 'An admin requested the hold', zh: '管理员要求止付' },
+  OTHER_SERVER: {
+    en: 'The database server was replaced, and its data is out of date',
+    zh: '数据库服务器已更换，且数据不是最新的',
+  },
 };
 
 /** Stands as the bank's reason in the report of a pending row (HLD-4). */
@@ -17,8 +20,8 @@ export const NO_RESULT_YET = '尚无最终结果 / No final result yet';
 
 /** The verdicts on reports of unknown payments, each with its next step (HLD-5). */
 export const LOST_PAYMENT_WORDS = {
-  FITS: { en: 'Fits exactly', zh: '完全吻合' },
-  OLDEST_FITS: { en: 'Several months fit; these are the oldest', zh: '多个账期吻合，所列为最早的账期' },
+  FITS: { en: 'Exact match', zh: '完全吻合' },
+  OLDEST_FITS: { en: 'Several months match; the oldest are shown', zh: '多个账期吻合，所列为最早的账期' },
   MOVED_NOTHING: {
     en: 'Failed or outdated; it will be dismissed',
     zh: '付款失败或该行已过时，将被忽略',
@@ -28,7 +31,7 @@ export const LOST_PAYMENT_WORDS = {
     zh: '没有明确结果：请导入银行的最终回盘，或重新导入并确认全部成功',
   },
   OTHER_REPORTS: {
-    en: 'It has further reports, or was reopened: decide by hand',
+    en: 'The transfer has other bank results, or this result was reopened: decide by hand',
     zh: '同一笔还有其他结果，或被重新打开：请手工处理',
   },
   NO_PAYMENT: { en: 'Returned or failed: decide by hand', zh: '退票或付款失败：请手工处理' },
@@ -37,15 +40,15 @@ export const LOST_PAYMENT_WORDS = {
     zh: '没有参考号，可能早已入账：请手工处理',
   },
   LIST_AT_BANK: {
-    en: 'The station is on an unanswered list: import its results first',
+    en: 'The station is on a payment list that has no results yet: import that list’s result file first',
     zh: '该电站在尚无结果的付款清单中：请先导入它的回盘',
   },
   NO_MONTHS: {
-    en: 'No payable months fit: enter the lost payee, bills or verification first',
+    en: 'No payable months match: enter the lost payee, bills or verification first',
     zh: '没有吻合的可付账期：请先补录收款账户、账单或核对',
   },
   SEVERAL_STATIONS: {
-    en: 'Several stations fit: name the months by hand',
+    en: 'Several stations match: choose the months by hand',
     zh: '多个电站吻合：请手工指定账期',
   },
 } as const;

@@ -57,7 +57,7 @@ export function faultOfAmounts({ columns, titleRows, footerRows = [] }: Template
     const { en, zh } = COLUMN_CONTENT_WORDS[unit === '分' ? 'AMOUNT_IN_FEN' : 'AMOUNT'];
     if (unit !== null && (unit === '分') !== (content === 'AMOUNT_IN_FEN'))
       return {
-        en: `The template counts in ${unit === '分' ? 'fen' : 'yuan'}. Choose “${en}” for the column “${heading}”.`,
+        en: `The template’s amounts are in ${unit === '分' ? 'fen' : 'yuan'}. Choose “${en}” for the column “${heading}”.`,
         zh: `模板的金额以${unit}为单位，“${heading}”列须选择“${zh}”。`,
       };
   }
@@ -70,7 +70,9 @@ export function faultOfAmounts({ columns, titleRows, footerRows = [] }: Template
 
 export function otherUnit(unit: string): Text {
   return {
-    en: `The template counts in “${unit}”. Only yuan and fen can be written, so ask the bank for another template.`,
+    en:
+      `The template’s amounts are in “${unit}”. Only yuan and fen can ` +
+      'be written, so ask the bank for another template.',
     zh: `模板的金额以“${unit}”为单位，系统只能按元或分填写。请向银行索取其他模板。`,
   };
 }
@@ -118,7 +120,9 @@ export function faultOfLayout(layout: TemplateLayout): Text | null {
   );
   if (undecided !== undefined)
     return {
-      en: `Say what the column “${undecided.heading}” has for the same bank, and what for another one.`,
+      en:
+        `Enter the text of the column “${undecided.heading}” for transfers ` +
+        'within the same bank, and for transfers to other banks.',
       zh: `请分别填写“${undecided.heading}”列在本行和他行时的内容。`,
     };
   const empty = columns.find((one) => isRequired(one) && one.content === 'CONSTANT' && one.text === '');

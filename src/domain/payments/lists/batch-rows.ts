@@ -97,7 +97,9 @@ export function faultOfValues(layout: TemplateLayout, paying: AccountDetails, tr
     };
   if (splitsByBank && new Set(transfers.map((payee) => isSameBank(payee, payer))).size > 1)
     return {
-      en: 'The batch was made before the template asked for separate files, and pays to the own bank and to others. Withdraw it, and pay with a new order.',
+      en:
+        'This batch mixes same-bank and interbank transfers, because it was made before the ' +
+        'template required separate files. Withdraw the batch, and pay with a new order.',
       zh: '本批生成时模板尚未要求分开，因此同时含有本行和他行的转账。请撤销本批，再用新的付款单支付。',
     };
   for (const column of columns) {
@@ -106,7 +108,10 @@ export function faultOfValues(layout: TemplateLayout, paying: AccountDetails, tr
     const long = transfers[texts.findIndex((text) => [...text].length > (lengthMax ?? Infinity))];
     if (long !== undefined)
       return {
-        en: `The column “${heading}” is limited to ${lengthMax} characters, and its text for ${long.holder} is longer. Only a purpose is cut: raise the limit, or choose another content.`,
+        en:
+          `The column “${heading}” is limited to ${lengthMax} characters, and its text for ` +
+          `${long.holder} is longer. Only the payment purpose can be shortened ` +
+          'automatically. Raise the limit, or choose other content for the column.',
         zh: `“${heading}”列最多 ${lengthMax} 个字，${long.holder}这一笔的内容超长。只有用途可以截短，请调高上限或选择其他内容。`,
       };
     const lacking = needsPlace(column) && transfers[texts.indexOf('')];

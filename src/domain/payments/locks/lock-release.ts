@@ -157,7 +157,7 @@ export function judgeIdentity(requested: RequestedRelease): JudgedIdentity {
   if (reason === 'REVIEW_REJECTED')
     return {
       fault: {
-        en: 'a rejected audit does not release locks; revise or void the order instead',
+        en: 'rejecting an order does not release locks; revise or void the order instead',
         zh: '审核驳回不会释放占用锁，请修改或作废付款单',
       },
     };

@@ -7,10 +7,10 @@ export type OrderStep = (typeof ORDER_STEPS)[number];
 
 export const ORDER_STEP_WORDS: Words<OrderStep> = {
   SUBMIT: { en: 'Submit', zh: '提交' },
-  AUDIT: { en: 'Audit', zh: '审核' },
+  AUDIT: { en: 'Approval', zh: '审核' },
   BANK: { en: 'Bank', zh: '银行' },
   DONE: { en: 'Done', zh: '完成' },
-  VOID: { en: 'Given up', zh: '已作废' },
+  VOID: { en: 'Void or cancelled', zh: '已作废' },
 };
 
 /** How much of the approved amount is paid. */
@@ -31,12 +31,12 @@ export type OrderErrand = (typeof ORDER_ERRANDS)[number];
 export const CASHIER_ERRANDS: readonly OrderErrand[] = ['MAKE_LIST', 'DOWNLOAD_FILES', 'RECORD_RESULTS'];
 
 export const ORDER_ERRAND_WORDS: Words<OrderErrand> = {
-  AUDIT: { en: 'audit', zh: '审核' },
+  AUDIT: { en: 'approve or reject', zh: '审核' },
   REVISE: { en: 'revise or void', zh: '修改或作废' },
   CONFIRM_WITHDRAWAL: { en: 'handle a withdrawn batch', zh: '处理已撤销的批次' },
-  MAKE_LIST: { en: 'make the payment files', zh: '生成付款文件' },
+  MAKE_LIST: { en: 'generate the payment files', zh: '生成付款文件' },
   DOWNLOAD_FILES: { en: 'download the bank files', zh: '下载银行文件' },
-  RECORD_RESULTS: { en: 'record the bank’s results', zh: '录入银行结果' },
+  RECORD_RESULTS: { en: 'record the bank results', zh: '录入银行结果' },
 };
 
 export interface NextErrand {

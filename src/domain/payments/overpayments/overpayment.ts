@@ -133,7 +133,7 @@ export function obstacleToOffset(overpaid: SettlingBill, target: SettlingBill): 
   if (overpaid.paidOwnerId !== target.ownerId)
     return refusal(
       'OTHER_OWNER',
-      `The rent for ${month} belongs to another owner than the one who was paid too much. Ask for a refund instead.`,
+      `The rent for ${month} does not belong to the owner who was overpaid. Ask for a refund instead.`,
       `${month} 账期的租金属于另一位户主，不是多收款项的户主。请改为要求退回。`,
     );
   if (target.lockedBy !== null) return monthIsLocked(target);
@@ -219,7 +219,8 @@ function writeOffEntries(bill: SettlingBill, change: Amount): NewSettlementEntry
 function monthIsLocked({ billYearMonth: month, lockedBy }: SettlingBill): SettlementRefusal {
   return refusal(
     'PAYMENT_LOCKED',
-    `Payment order ${lockedBy} holds ${month} of this station. First remove the bill from the order, or wait for its result.`,
+    `Payment order ${lockedBy} contains ${month} of this station. First ` +
+      'remove the bill from the order, or wait for its result.',
     `该电站 ${month} 账期已在付款单 ${lockedBy} 中。请先从付款单中移除该账单，或等待付款结果。`,
   );
 }
@@ -227,8 +228,8 @@ function monthIsLocked({ billYearMonth: month, lockedBy }: SettlingBill): Settle
 function resultWaits(month: string): SettlementRefusal {
   return refusal(
     'UNMATCHED_RESULT',
-    `A payment result for ${month} waits for a person. Book or dismiss it first.`,
-    `${month} 账期有待处理的付款结果。请先处理该结果。`,
+    `A bank result for ${month} needs a decision. Book or dismiss it first.`,
+    `${month} 账期有待处理的银行结果。请先处理该结果。`,
   );
 }
 

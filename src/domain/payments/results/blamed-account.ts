@@ -14,7 +14,9 @@ export function blamesAccount({ outcome, bankReason }: Report): boolean {
 export const HOLD_CARDS: Question = {
   code: 'HOLD_CARDS',
   text: {
-    en: 'The bank blames the payee’s account in these rows, for example as closed. Hold these accounts, so that they are not paid again?',
+    en:
+      'According to the bank, these payments failed because of the payee’s account, for example because ' +
+      'it is closed. Put these accounts on hold, so that no further payments are sent to them?',
     zh: '这些行的失败原因在于收款账户（如已销户、户名不符）。是否止付这些账户，以免再次付款？',
   },
   options: [

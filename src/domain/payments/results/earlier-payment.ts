@@ -52,7 +52,8 @@ export function faultsOfValues(given: GivenValues, nowMs: number, cycle: Payment
     );
   if (given.amount !== null && !amount(given.amount).greaterThan(0))
     add(
-      `The paid amount must be above 0, but is ${given.amount}. Leave out months that were not paid; to take a payment back, reverse it.`,
+      `The paid amount must be above 0, but is ${given.amount}. Leave out months that ` +
+        'were not paid; if a payment was recorded by mistake, reverse it.',
       `已付金额必须大于 0，现为 ${given.amount}。未付款的账期请勿列入；误录的付款请冲销。`,
     );
   if (paidTime !== null && Date.parse(paidTime) > nowMs)
@@ -149,7 +150,8 @@ export function refuseIfLocked(month: string, { lockedBy }: Pick<MonthState, 'lo
   if (lockedBy === null) return null;
   return fault(
     'PAYMENT_LOCKED',
-    `Payment order ${lockedBy} holds ${month} of this station. First remove the bill from the order, or record the bank’s result if the order is with the bank.`,
+    `Payment order ${lockedBy} contains ${month} of this station. First remove the bill ` +
+      'from the order, or record the bank result if the order is with the bank.',
     `该电站 ${month} 已在付款单 ${lockedBy} 中。请先从付款单中移除该账单；如付款单已交银行，请先录入付款结果。`,
   );
 }

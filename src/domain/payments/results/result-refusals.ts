@@ -19,7 +19,7 @@ export function joinRefusals(refusals: readonly RowRefusal[]): RowRefusal {
 }
 
 export const IS_KEPT: Text = {
-  en: 'This is kept under “Bank reports”, where a clerk books or dismisses it.',
+  en: 'This result is kept under “Bank results”, where a clerk books or dismisses it.',
   zh: '该结果保留在“银行结果”中，由财务人员入账或忽略。',
 };
 
@@ -108,7 +108,7 @@ export const amountNotPayable = (code: string, amount: string, billAmount: strin
 export const returnMayBeOld = (orderNo: string) =>
   refusal(
     'RETURN_MAY_BE_OLD',
-    `This return may be the one that payment order ${orderNo} has had already.`,
+    `This return may be a duplicate of the return already recorded for payment order ${orderNo}.`,
     `这笔退票可能就是付款单 ${orderNo} 已录入的那一笔。`,
   );
 
@@ -162,13 +162,13 @@ export const billsDisagree = (bill: { orderBillId: string; stationNo: string; bi
 
 export const BILL_EXCLUDED = refusal(
   'BILL_NOT_LOCKED',
-  'The audit has excluded this bill, so the payment order does not pay it.',
+  'The approver has excluded this bill, so the payment order does not pay it.',
   '这张账单已在审核中排除，该付款单不支付它。',
 );
 
 export const BILL_NOT_HELD = refusal(
   'BILL_NOT_LOCKED',
-  'The payment order does not hold this bill any more.',
+  'This bill is no longer in the payment order.',
   '这张账单已不在付款单中。',
 );
 
@@ -257,19 +257,23 @@ export const waitsBecause = ({ en, zh }: Text) => refusal('DIFFERS_FROM_RECORDED
 /** @param id null if the other report is not stored yet */
 export const repeats = (id: string | null, fate: 'BOOKED' | 'DISMISSED' | 'TAKEN_BACK') => {
   const other =
-    id === null ? { en: 'another report', zh: '另一条结果' } : { en: `report ${id}`, zh: `结果 ${id} ` };
+    id === null
+      ? { en: 'another bank result', zh: '另一条结果' }
+      : { en: `bank result ${id}`, zh: `结果 ${id} ` };
   const { en, zh } = REPEAT_ADVICE[fate];
   return refusal('REPEAT', `The row repeats ${other.en}. ${en}`, `该行与${other.zh}重复。${zh}`);
 };
 
 const REPEAT_ADVICE = {
   BOOKED: {
-    en: 'If the bank did this twice, book the repeat under “Bank reports”.',
+    en: 'If the bank really processed the transfer twice, book the duplicate under “Bank results”.',
     zh: '如银行确实处理了两次，请在“银行结果”中将这条重复结果入账。',
   },
-  DISMISSED: { en: 'A person has dismissed that one.', zh: '该结果已被人工忽略。' },
+  DISMISSED: { en: 'A clerk has dismissed that bank result.', zh: '该结果已被人工忽略。' },
   TAKEN_BACK: {
-    en: 'But the books say that this payment came back. If it did not, take back the return among the bank’s reports.',
+    en:
+      'However, the books show this payment as returned. If it was not ' +
+      'returned, reverse the booking of the return under “Bank results”.',
     zh: '但账面记录这笔付款已退回。如并未退回，请在银行结果中冲销退票的入账。',
   },
 } as const;
@@ -286,26 +290,28 @@ export const otherAmount = (reported: string, ordered: string) =>
 export const otherAccount = (ours: string) =>
   refusal(
     'OTHER_PERSON',
-    `The row names another account than the order, which pays to ${ours}.`,
+    `The account in this row differs from the payment order, which pays to ${ours}.`,
     `该行的收款账号与付款单不符，付款单中为 ${ours}。`,
   );
 
 export const bookedToMonths = (id: string) =>
   refusal(
     'BOOKED_TO_MONTHS',
-    `A person has booked this serial number to months already (report ${id}). If those are wrong, take them back and book this row; otherwise dismiss it.`,
+    'A clerk has already booked the transfer with this serial number to ' +
+      `chosen months (bank result ${id}). If the months are wrong, reverse ` +
+      'that booking and book this row; otherwise dismiss this row.',
     `该流水号已由人工指定账期入账（结果 ${id}）。如指定有误，请先冲销再将本行入账；否则请忽略本行。`,
   );
 
 export const OTHER_MONTHS_FIT = refusal(
   'OTHER_MONTHS_FIT',
-  'Other months of this transfer fit, and are booked.',
+  'The other months of this transfer match, and are booked.',
   '这笔转账的其他账期相符，照常入账。',
 );
 
 export const ORDER_NOT_NAMED = refusal(
   'ORDER_NOT_NAMED',
-  'The row has no payment reference. If it is a rent, upload the file in its payment order.',
+  'The row has no payment reference. If it is a rent payment, upload the file in its payment order.',
   '该行没有付款参考号。如果是租金，请在所属的付款单中上传该文件。',
 );
 
@@ -318,17 +324,19 @@ export const OTHER_BUSINESS = refusal(
 export const ACCOUNT_MISMATCHES: Readonly<Record<Exclude<AccountMatch, 'FOUND'>, RowRefusal>> = {
   UNDATED: refusal(
     'RESULT_MAY_BE_OLD',
-    'The row has neither a reference nor a date, so it may be an earlier rent of the same amount. Assign the column with the date, or confirm the results.',
+    'The row has neither a reference nor a date, so it may be an earlier rent payment of the same ' +
+      'amount. Assign the column with the date, or confirm that the results belong to this order.',
     '该行没有付款参考号，也没有日期，可能是此前金额相同的租金。请指定日期所在的列，或确认结果属于本付款单。',
   ),
   SEEN_ELSEWHERE: refusal(
     'RESULT_MAY_BE_OLD',
-    'The row has no reference, and an equal one is recorded for another transfer. If it is a new result, confirm the results.',
+    'The row has no reference, and an identical row is recorded for another transfer. If ' +
+      'this is a new result, confirm that the results belong to this order.',
     '该行没有付款参考号，且相同的一行已记入另一笔转账。如果确是新的结果，请确认结果属于本付款单。',
   ),
   BATCH_NOT_NAMED: refusal(
     'BATCH_NOT_NAMED',
-    'The row has no payment reference. Name the payment order and the batch that the file answers.',
+    'The row has no payment reference. Name the payment order and the batch to which the file belongs.',
     '该行没有付款参考号。请指定文件对应的付款单和批次。',
   ),
   NO_SUCH_TRANSFER: refusal(
@@ -343,12 +351,15 @@ export const ACCOUNT_MISMATCHES: Readonly<Record<Exclude<AccountMatch, 'FOUND'>,
   ),
   BEFORE_DOWNLOAD: refusal(
     'BEFORE_DOWNLOAD',
-    'The batch had not been downloaded on the row’s day, so the row may be an earlier rent of the same amount.',
+    'The batch had not been downloaded by the date in this row, so the ' +
+      'row may be an earlier rent payment of the same amount.',
     '在该行的日期，本批次尚未下载，该行可能是此前金额相同的租金。',
   ),
 };
 
 export const LOST_LIST: RowRefusal['message'] = {
-  en: 'No payment list has this reference; the list may have been lost in the restore. Confirm the import, and go on at the page “Payment hold”.',
+  en:
+    'No payment list has this reference; the list may have been lost in the ' +
+    'restore. Confirm the import, and continue on the page “Payment hold”.',
   zh: '找不到该参考号，它的付款清单可能在恢复数据时丢失了。请确认导入，再到“全部止付”页面继续处理。',
 };

@@ -24,15 +24,15 @@ export const UNMATCHED_STATUS_WORDS: Words<UnmatchedStatus> = {
 
 export const REPORT_STATUS_WORDS: Words<ReportStatus> = {
   ...UNMATCHED_STATUS_WORDS,
-  REPEAT: { en: 'Repeat', zh: '重复' },
+  REPEAT: { en: 'Duplicate', zh: '重复' },
 };
 
 export const REPORT_SOURCE_WORDS: Words<ReportSource> = {
   FILE: { en: 'Result file', zh: '结果文件' },
-  API: { en: 'Program (API)', zh: '接口' },
+  API: { en: 'Sent by an API client', zh: '接口' },
   HAND: { en: 'Entered by hand', zh: '手工录入' },
   EARLIER: { en: 'Earlier payment', zh: '历史付款' },
-  BANK: { en: 'Account statement', zh: '银行流水' },
+  BANK: { en: 'Bank statement', zh: '银行流水' },
 };
 
 export const MISMATCH_WORDS: Words<Mismatch> = {
@@ -46,25 +46,31 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   NO_SUCH_PAYMENT: { en: 'No such payment was recorded', zh: '当时没有对应的付款记录' },
   REFUSED_WITH_OTHERS: { en: 'Refused together with other results', zh: '与其他结果一同被拒绝' },
   UNKNOWN_BILL: { en: 'The bill or reference is unknown', zh: '找不到对应的账单或参考号' },
-  CONTRADICTED: { en: 'The reports of this payment disagree', zh: '同一笔付款的结果互相矛盾' },
+  CONTRADICTED: {
+    en: 'The bank results for this payment contradict each other',
+    zh: '同一笔付款的结果互相矛盾',
+  },
   OTHER_PERSON: { en: 'The row names another person or account', zh: '该行的姓名或账号与付款单不符' },
   OTHER_ORDER: { en: 'Uploaded in another payment order', zh: '在其他付款单中上传' },
   UNREADABLE: { en: 'The row could not be read', zh: '该行无法识别' },
   MAY_BE_OLD: { en: 'May be the result of an earlier order', zh: '可能是此前付款单的结果' },
   MONTH_IN_PAYMENT: { en: 'The month is in a payment order', zh: '该账期已在付款单中' },
   NOT_SAVED: { en: 'Booking it failed', zh: '入账时出错' },
-  TAKEN_BACK: { en: 'Its booking was taken back', zh: '入账已冲销' },
-  OTHER_AMOUNT: { en: 'Not the amount of the transfer', zh: '金额与转账金额不符' },
-  ASSIGNED: { en: 'Its months were named by a person', zh: '已由人工指定账期' },
-  IN_STATEMENT: { en: 'The account statement differs from the books', zh: '银行流水与账上不符' },
+  TAKEN_BACK: { en: 'The booking was reversed', zh: '入账已冲销' },
+  OTHER_AMOUNT: { en: 'Amount differs from the transfer', zh: '金额与转账金额不符' },
+  ASSIGNED: { en: 'Already booked to months chosen by a clerk', zh: '已由人工指定账期' },
+  IN_STATEMENT: { en: 'The bank statement differs from the books', zh: '银行流水与账上不符' },
   MARKED_UNPAID: {
     en: 'Marked as not paid or returned, or struck through',
     zh: '文件中标为未付、退回或带删除线',
   },
   OTHER_HOUSEHOLD: { en: 'The row names another household', zh: '该行的户主与电站不符' },
-  AWAITS_PAYMENT: { en: 'Confirmed before its payment was reported', zh: '已认定属实，须先有对应的付款' },
+  AWAITS_PAYMENT: {
+    en: 'Confirmed as true, but the matching payment must be booked first',
+    zh: '已认定属实，须先有对应的付款',
+  },
   IN_FUTURE: { en: 'Dated in the future', zh: '日期晚于今天' },
   BEFORE_ORDER: { en: 'Dated before the payment order', zh: '日期早于付款单' },
-  EXPLAINED: { en: 'The statement’s line is explained', zh: '该笔银行流水已有解释' },
-  REOPENED: { en: 'Opened again by a person', zh: '已由人工重新打开' },
+  EXPLAINED: { en: 'The bank statement line is already explained', zh: '该笔银行流水已有解释' },
+  REOPENED: { en: 'Reopened by a clerk', zh: '已由人工重新打开' },
 };

@@ -71,7 +71,9 @@ export function doubtOfNumber(
   const after = maskCardNumbers(stationNo);
   const effect = plan && addedRentOf({ ...plan, rows: [] }, plan.rows, currentMonth);
   const finding = {
-    en: `The file lacks this number, and has the same owner under the new number ${after}. As a second roof, it earns the rent a second time.`,
+    en:
+      'This station number is not in the file, but the same owner appears under the new number ' +
+      `${after}. If the new number is imported as a second roof, rent accrues for both roofs.`,
     zh: `文件中没有此站号，而同一户主出现在新站号 ${after} 下。如作为另一个屋顶，将再计一份租金。`,
   };
   return doubtAbout(station, NEW_NUMBER, finding, {
@@ -120,7 +122,9 @@ export function doubtOfMissing(station: NamedStation, plan: RentPlan, currentMon
   const { rows } = plan;
   const effect = rentOfMonth(rows, currentMonth) ?? '0.00';
   const finding = {
-    en: `The roof is not in the file. Its rent goes on until the lease is ended, with ${effect} yuan in ${currentMonth}.`,
+    en:
+      'The roof is not in the file. Its rent continues to accrue until the ' +
+      `lease is ended, with ${effect} yuan in ${currentMonth}.`,
     zh: `文件中没有此电站。租约终止前将继续计租，${currentMonth} 的租金为 ${effect} 元。`,
   };
   return doubtAbout(station, ROOF_MISSING, finding, {

@@ -69,7 +69,9 @@ export function doubtOfCard(
   const stored = cardInForce(roof, ownerId);
   const number = maskedAccount(card.accountNo);
   const finding = {
-    en: `The card ${number} was replaced or rejected in Rooftally. Once entered and approved again, it gets the unpaid ${unpaid} yuan.`,
+    en:
+      `The card ${number} was replaced or rejected in Rooftally. If the card is entered ` +
+      `and approved again, the unpaid ${unpaid} yuan will be paid to it.`,
     zh: `银行卡 ${number} 已在系统中被更换或驳回。重新录入并批准后，未付的 ${unpaid} 元将付至此卡。`,
   };
   return doubtAbout(roof.station, FORMER_CARD, finding, {

@@ -244,7 +244,9 @@ function doubtsOfTerm(station: NamedStation, leases: Leases, term: Term): Doubt[
       ? []
       : [
           {
-            en: `The file lacks the stored step of ${lostStep.firstDay}, so a correction or a change removes that step. To keep it, edit the rent plan on the household’s page instead.`,
+            en:
+              `The file lacks the stored price step that begins on ${lostStep.firstDay}, so a correction or a ` +
+              'change removes that step. To keep it, edit the rent plan on the household’s page instead.',
             zh: `文件中没有系统里 ${lostStep.firstDay} 起的那一档，更正或变更都会去掉该档。如需保留，请改在农户页面修改租金计划。`,
           },
         ];

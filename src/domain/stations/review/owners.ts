@@ -56,7 +56,11 @@ export function doubtOfOwner(
         zh: `“${after}”是以前的户主。现户主有 ${unpaid} 元租金未付。`,
       }
     : {
-        en: `“${after}” replaces “${before}”${newAccountNo ? ', with a new card' : ''}. A corrected name or a death gives all unpaid rent, ${unpaid} yuan, to “${after}”. A sale gives the buyer the months from its first month on (“New from”), also those that are paid already.`,
+        en:
+          `“${after}” replaces “${before}”${newAccountNo ? ', with a new card' : ''}. A ` +
+          `corrected name or a death gives all unpaid rent, ${unpaid} yuan, to ` +
+          `“${after}”. A sale gives the buyer the rent from the month under “New from” ` +
+          'onwards, including months that were already paid to the seller.',
         zh: `户主由“${before}”变为“${after}”${newAccountNo ? '，银行卡也换了' : ''}。如为更正姓名或继承，未付的 ${unpaid} 元全部归“${after}”。如为出售，自变更起始账期起的租金归买方，其中已付给卖方的须另行处理。`,
       };
   const takesAll = { effect: unpaid, isUnavailable: isFormer };

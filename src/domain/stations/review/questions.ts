@@ -23,7 +23,7 @@ export const OTHER_OWNER: Question = {
 export const OTHER_TERMS: Question = {
   code: 'OTHER_TERMS',
   text: {
-    en: 'The file has another price or panel count. Since when does it apply?',
+    en: 'The file has a different price or panel count. Since when does it apply?',
     zh: '文件中的单价或组件块数与系统不同，从何时起适用？',
   },
   options: [
@@ -99,7 +99,7 @@ export const OTHER_OPENING_BALANCE: Question = {
 export const OTHER_COMPANY: Question = {
   code: 'OTHER_COMPANY',
   text: {
-    en: 'The file names another project company. Since when does it pay?',
+    en: 'The file names another project company. Since when does that company pay the rent?',
     zh: '文件中的项目公司与系统不同，从何时起由它付款？',
   },
   options: [
