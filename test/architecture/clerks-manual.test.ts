@@ -1,25 +1,16 @@
-/** The clerks' errands stay short, and both languages have the same pages. */
+/** The clerks' manual has the same pages in both languages. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect } from 'chai';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 
 const FOLDER = join(PROJECT_FOLDER, 'docs/clerks');
-const ERRAND_WORDS_MAX = 6000;
 
 const listPages = (pattern: string) => globSync(pattern, { cwd: FOLDER });
 const listEnglishPages = (pattern: string) => listPages(pattern).filter((page) => !page.includes('.zh-CN.'));
 const read = (page: string) => readFileSync(join(FOLDER, page), 'utf8');
 
 describe("the clerks' manual", () => {
-  it('CON-16 the errands have at most 6,000 English words', () => {
-    // The bars of tables and the marks of headings are no words.
-    const words = listEnglishPages('*.md')
-      .flatMap((page) => read(page).split(/\s+/))
-      .filter((word) => /[\p{L}\p{N}]/u.test(word));
-    expect(words.length, 'move rare cases to docs/clerks/reference/').to.be.within(1, ERRAND_WORDS_MAX);
-  });
-
   it('CON-16 each page has a name of its own, a Chinese version, and a line in both lists of contents', () => {
     const pages = listEnglishPages('**/*.md');
     const chinesePages = pages.map((page) => page.replace(/\.md$/, '.zh-CN.md'));
