@@ -275,7 +275,7 @@ describe('console: months, companies and phones', function () {
     expect(await findAccessibilityProblems(manual)).to.deep.equal([]);
     await manual.getByRole('link', { name: /目\s?录/ }).click();
     await manual.getByRole('link', { name: '每月的工作' }).click();
-    await manual.getByRole('link', { name: '导入付款结果' }).click();
+    await manual.getByRole('link', { name: '导入银行结果' }).click();
     await manual.locator('h2[id="录入付款结果"]').waitFor();
     await manual.getByRole('button', { name: 'English' }).click();
     await manual.getByRole('heading', { level: 1, name: 'Paying bills' }).waitFor();
@@ -284,7 +284,7 @@ describe('console: months, companies and phones', function () {
     await manual.locator('.manual img').waitFor();
     await manual.evaluate("document.querySelector('.manual img').decode()");
     await manual.getByRole('link', { name: 'record a change' }).click();
-    await manual.getByRole('heading', { level: 1, name: 'Changes of a station' }).waitFor();
+    await manual.getByRole('heading', { level: 1, name: 'Changes to a station' }).waitFor();
     await manual.getByRole('button', { name: '中文' }).click();
     await manual.close();
   });
