@@ -30,7 +30,7 @@ import {
   until,
 } from '../support/system/rooftally.ts';
 import { copyProject, stepsOf } from './follow-page.ts';
-import { NOT_RUN, RUN_BY_A_TEST } from './other-blocks.ts';
+import { NOT_RUN, RUN_BY_A_TEST, TRANSLATED_PAGES } from './other-blocks.ts';
 
 /** Blocks in these languages show data, not something to run. */
 const DATA_LANGUAGES = ['', 'json', 'mermaid'];
@@ -44,7 +44,7 @@ function isForTheDemo({ page, language, text }: Block): boolean {
   );
   // `company.system.test.ts` runs the steps of the README and the tutorial.
   const isStep = stepsOf(page).some(({ script }) => script === text);
-  return !isNamed && !isStep && !DATA_LANGUAGES.includes(language);
+  return !isNamed && !TRANSLATED_PAGES.includes(page) && !isStep && !DATA_LANGUAGES.includes(language);
 }
 
 describe('the examples in the documents', () => {

@@ -66,6 +66,12 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
   ].map((part) => ({ page: KUBERNETES, part, test: CHART_TEST })),
 ];
 
+/** `translated-blocks.test.ts` checks that these pages only repeat blocks of their English pages. */
+export const TRANSLATED_PAGES: readonly string[] = [
+  'docs/operations/install.zh-CN.md',
+  'docs/operations/backup.zh-CN.md',
+];
+
 const SCRIPTS =
   'They use data/, .stack/demo and port 8080 of the clone. start-command.system.test.ts and story.system.test.ts do the same elsewhere';
 
