@@ -15,7 +15,7 @@ export const companyLoginVariables = {
     .transform((text) => new URL(text).href)
     .optional()
     .describe(
-      'Issuer of your OpenID Connect provider. It turns the [company login](company-login.md) on, and needs the next two and `ROOFTALLY_PUBLIC_URL`.',
+      'Issuer of your OpenID Connect provider. It turns [single sign-on](company-login.md) on, and needs the next two and `ROOFTALLY_PUBLIC_URL`.',
     ),
   ROOFTALLY_OIDC_CLIENT_ID: z.string().optional().describe('Client id of Rooftally at the provider.'),
   ROOFTALLY_OIDC_CLIENT_SECRET: z.string().optional().describe('Secret of this client.'),

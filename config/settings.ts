@@ -127,7 +127,7 @@ const secrets = {
     .min(16, 'must have at least 16 characters')
     .optional()
     .describe(
-      'Token with all rights, for programs that use `/admin/api/v1`; at least 16 characters. The console does not need it.',
+      'Token with all rights, for API clients that use `/admin/api/v1`; at least 16 characters. The console does not need it.',
     ),
   ROOFTALLY_SECRET_KEYS: secretKeys()
     .optional()
@@ -206,7 +206,9 @@ const work = {
   ROOFTALLY_ACCOUNT_TIME_LIMIT_MS: positive(300_000).describe(
     'An account whose refresh takes longer than this fails.',
   ),
-  ROOFTALLY_INSPECT_INTERVAL_MS: positive(600_000).describe('How often the inspection checks changed data.'),
+  ROOFTALLY_INSPECT_INTERVAL_MS: positive(600_000).describe(
+    'How often the consistency check reads changed data.',
+  ),
   ROOFTALLY_FIGURES_INTERVAL_MS: positive(5_000).describe(
     'How often the metrics of open work are read. Other metrics are read less often.',
   ),
@@ -226,7 +228,7 @@ const retention = {
     .unwrap()
     .optional()
     .describe(
-      'How long the audit of operations, the log of accounts and refreshes without a push are kept; at least 90. Without it, the audit is kept for good, and the others for 1,095 days.',
+      'How long the audit log, the log of accounts and refreshes without a push are kept; at least 90. Without it, the audit log is kept permanently, and the others for 1,095 days.',
     ),
   ROOFTALLY_RETENTION_INTERVAL_MS: positive(600_000).describe(
     'Time from the start of one removal to the start of the next.',
@@ -290,7 +292,7 @@ export const SETTING_GROUPS: Readonly<Record<string, Readonly<Record<string, z.Z
   'MySQL and Redis': servers,
   'The process': processes,
   Secrets: secrets,
-  'Company login': companyLoginVariables,
+  'Single sign-on': companyLoginVariables,
   Pushes: pushes,
   'Workers and scheduler': work,
   Retention: retention,
