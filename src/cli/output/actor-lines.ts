@@ -14,7 +14,8 @@ const ACTORS: readonly (readonly [StageName, FunnelStage])[] = [
   ['account-shard', 'refreshed'],
   ['bill-snapshot', 'snapshotCurrent'],
 ];
-const COLUMN_WIDTH = 18;
+const STAGE_WIDTH = 18;
+const LABEL_WIDTH = 24;
 
 /** An actor gets its line when no more bills are on their way to it. An actor that no bill has passed gets none. */
 export function actorLines(report: PushReport): string[] {
@@ -25,7 +26,7 @@ export function actorLines(report: PushReport): string[] {
       rowsThatReached(report, step) + (stage === 'bill-snapshot' ? rowsAt(report, 'NO_SNAPSHOT') : 0);
     if (rows === 0 || stepsSoFar.some(({ pending }) => pending.rows > 0)) return [];
     const passed = say({ en: `${countOf(rows)} passed`, zh: `已处理 ${countOf(rows)}` });
-    return `  ${padEnd(stage, COLUMN_WIDTH)}${padEnd(say(STAGE_WORDS[stage]), COLUMN_WIDTH)}${passed}`;
+    return `  ${padEnd(stage, STAGE_WIDTH)}${padEnd(say(STAGE_WORDS[stage]), LABEL_WIDTH)}${passed}`;
   });
 }
 
