@@ -95,7 +95,7 @@ function agreesIn(field: string, { row: { cells }, verdict }: CheckedRow<string,
 }
 
 /** A lease is compared with the books only if its row has a price. */
-function statesField(cells: TableRow['cells'], field: string): boolean {
+export function statesField(cells: TableRow['cells'], field: string): boolean {
   if (OWN_COLUMNS.includes(field)) return cells[field] != null;
   // The cell of a price step has its column's position after its name.
   return Object.entries(cells).some(
