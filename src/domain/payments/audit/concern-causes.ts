@@ -51,8 +51,8 @@ export const CAUSE_WORDS = {
     zh: '系统中原为 {was}，上传的台账中为 {now}',
   },
   SOLD_SINCE_SUBMIT: {
-    en: 'The order pays {was}, but this month now belongs to another owner. Exclude the bill',
-    zh: '本单付给 {was}，但该账期现已归另一位户主，请排除该账单',
+    en: 'The order pays {was}, but this month now belongs to another owner. Exclude the bill, and verify it again for the next order',
+    zh: '本单付给 {was}，但该账期现已归另一位户主，请排除该账单，重新核对后再付',
   },
   HELD_PAYEE: {
     en: 'The account of {subject}, ending in {now}, is on hold',
