@@ -2,15 +2,18 @@
 
 import { joinTexts } from '../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../domain/imports/import.ts';
+import { hasPhoneNumber } from '../../domain/masked.ts';
 import {
   byField,
   DETAILS_LEFT_OUT,
   type DetailChanges,
   FIELD_NAMES,
+  MISPLACED,
   maskDetail,
   PUBLIC_FIELDS,
   REGISTER_FIELDS,
   type RegisterField,
+  readDetail,
   sentenceOf,
 } from '../../domain/register/fields.ts';
 import {
@@ -168,10 +171,15 @@ export function judgeCells(
 ): { readonly values: DetailChanges; readonly faults: Text[] } {
   const values: DetailChanges = {};
   const faults: Text[] = [];
+  // A contract number may look like a phone number. Beside a wrong phone cell, the two are probably swapped.
+  const lacksPhone =
+    cells.phone != null && !cells.phone.includes('*') && 'fault' in readDetail('phone', cells.phone);
   for (const field of REGISTER_FIELDS) {
     const judged = cells[field] == null ? null : judgeCell(register, owner, field, cells[field]);
     if (judged === null) continue;
     if ('fault' in judged) faults.push(sentenceOf(field, judged.fault));
+    else if (field === 'contractNo' && lacksPhone && hasPhoneNumber(judged.value))
+      faults.push(sentenceOf(field, MISPLACED.fault));
     else values[field] = judged.value;
   }
   return { values, faults };

@@ -75,7 +75,7 @@ function findWordOfEnd(of: keyof typeof ENDS, heading: string, cell: string): En
 
 const STOPS = `${ENDS.lease.source}|${ENDS.account.source}|回购|买断|过户|转让|出售`;
 const STOP_BESIDE_VALUE = new RegExp(
-  `已经?(${STOPS}|[故卖售拆])|(${STOPS})([)），,]|$)|([停止勿缓]|不再?支?)[付发]|暂[停缓不]|[去过离]世|[死身][亡故]`,
+  `已经?(${STOPS}|[故卖售拆])|(${STOPS})([)），,]|$)|([停止勿缓]|不再?支?)[付发]|暂[停缓不]|[卖拆][了给掉]|[去过离]世|[死身][亡故]`,
 );
 
 /** Clerks write a status into any cell, as in HT-009（已解约）. The place 拆迁安置小区 has none. */

@@ -77,7 +77,7 @@ const CHECK_DIGIT = fault(
   'has a wrong check digit. Compare it with the ID card',
   '校验位不符，请与身份证核对',
 );
-const MISPLACED = fault(
+export const MISPLACED = fault(
   'contains a phone, ID or card number, which every user could read here',
   '含有电话、身份证号或卡号，而此项对所有用户可见',
 );

@@ -41,7 +41,13 @@ describe('stations: a ledger that is outdated, incomplete or mistyped', () => {
     await books.run(payments, {}, 'kind=earlier-payments');
     await books.expectSettled(paid);
     expect(await waitingIn(checked)).to.equal(0);
-    const inArrears = await books.check([{ ...row, 租金已付至: '2023-12-31' }]);
+  });
+
+  it('IMP-39 warns if a corrected paid-until date leaves months without bills', async () => {
+    const row = roofOf('A2', '安二', { 租金已付至: END });
+    const books = await office.begin([row]);
+    expect((await books.check([row])).warnings).to.deep.equal([]);
+    const inArrears = await books.check([{ ...row, 租金已付至: FIRST_MONTH }]);
     expect(inArrears.warnings.join()).to.include('unpaid before the first month to bill');
   });
 
@@ -100,6 +106,7 @@ describe('stations: a ledger that is outdated, incomplete or mistyped', () => {
     for (const cells of [
       { 电站编号: 'F1（调价）', ...price(39) },
       { 户主姓名: '冯二（转李四）' },
+      { 地址: '槐花巷1号（房子卖了）' },
       { 村: '东村（暂不付）' },
       { '付款周期【预付】': '季付' },
       { '租金已付至【不含】': LAST_MONTH },
@@ -123,6 +130,8 @@ describe('stations: a ledger that is outdated, incomplete or mistyped', () => {
     expect(checked.rows.REFUSED).to.equal(5);
     const shown = [await office.imports.rowsOf(checked.id), await office.differencesOf(checked)];
     expect(JSON.stringify(shown)).not.to.include(phone);
+    const swapped = await books.check([{ ...row, 联系电话: 'HT-1', 合同编号: phone }]);
+    expect(await office.endsOf(swapped)).to.deep.equal(['UNCHANGED']);
   });
 
   it('IMP-29 COV-5 shows the effect of each given answer, and awaits no bill for an ended lease', async () => {

@@ -49,7 +49,7 @@ const readPaidDay = (text: string) =>
 /** The payments of a roof that has a plan are in the books, so its cell only keeps the plan from moving back. */
 export async function beginAfterPaidDays(
   db: Db,
-  { statements: { answers }, partnerOrgId, show }: ImportContext,
+  { statements: { answers, billFromMonth: chosen }, partnerOrgId, show }: ImportContext,
   roofs: ReadonlyMap<FilePlan, readonly RoofPart[]>,
 ): Promise<void> {
   const paid = [...roofs].filter(([, parts]) => parts.some(({ row }) => row.cells.paidUntil != null));
@@ -78,10 +78,9 @@ export async function beginAfterPaidDays(
         code: MONTH_IS_PARTLY_PAID.code,
         message: MONTH_IS_PARTLY_PAID.text,
       });
-    const booksBegin = earlierMonth(
-      stored.get(plan.first)?.billFromMonth ?? plan.billFromMonth,
-      plan.billFromMonth,
-    );
+    const storedStart = stored.get(plan.first)?.billFromMonth ?? plan.billFromMonth;
+    // Only a chosen month moves a stored plan back.
+    const booksBegin = earlierMonth(storedStart, chosen ?? storedStart);
     if ((isNew ? month : plan.unpaidFromMonth) < booksBegin && !isOver) inArrears.push(plan.first);
     plan.billFromMonth = laterMonth(plan.billFromMonth, plan.unpaidFromMonth);
   }
