@@ -3,6 +3,7 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { AUDIT_FIELDS } from '../../src/domain/audit/operation-changes.ts';
 import { TASK_TEXTS } from '../../src/domain/tasks/task-error-words.ts';
+import { TASK_EXPLANATIONS } from '../../src/domain/tasks/task-explanations.ts';
 import { isText } from '../../src/domain/text.ts';
 import type { Words } from '../../src/domain/words.ts';
 
@@ -22,12 +23,23 @@ export async function renderWordsPage(): Promise<string> {
     INTRODUCTION,
     ...[...tables].map(([words, name]) => section(name, ['code', 'English', '中文'], rowsOf(words))),
     section('Fields of audit entries', ['field', 'English', '中文', 'values'], auditRows(tables)),
-    section(
-      'Texts of tasks',
-      ['key', 'English', '中文'],
-      Object.entries(TASK_TEXTS).map(([key, texts]) => [`\`${key}\``, ...texts]),
-    ),
+    section('Texts of tasks', ['key', 'English', '中文', 'English in the API and exports'], taskRows()),
   ].join('\n');
+}
+
+function taskRows(): string[][] {
+  const explanations = new Map<string, string>(
+    Object.entries(TASK_EXPLANATIONS).map(([key, text]) => [
+      TASK_TEXTS[key as keyof typeof TASK_TEXTS][0],
+      text,
+    ]),
+  );
+  return Object.entries(TASK_TEXTS).map(([key, [en, zh]]) => [
+    `\`${key}\``,
+    explanations.get(en) ?? en,
+    zh,
+    en,
+  ]);
 }
 
 /** Returns each exported word table with its name. */

@@ -63,7 +63,7 @@ const LANGUAGES = [
     question: 'Verify these 300 bills? ¥36,000.00 in total',
     start: 'Verify all',
     done: '299 bills, ¥35,880.00',
-    why: 'pushed again since the preview',
+    why: 'the partner sent this bill again after the preview',
     leftOut: 'Left out',
     retryAll: 'Retry all that failed…',
     retry: 'Retry all',

@@ -94,7 +94,7 @@ const LANGUAGES = [
     exceptions: /26 bills with errors, ¥4,316\.36 in total/,
     whyNot: [
       'not mapped to one of our stations',
-      'snapshot task was cancelled',
+      'the task that prepares this station’s bills for payment was cancelled',
       'sent twice',
       'not registered',
     ],

@@ -28,7 +28,7 @@ describe('owed: requests for decisions', () => {
     expect(await home.owed()).to.deep.equal(ALL_OPEN);
     const { decision } = await home.request('PAY', SELLER, { amount: '150' });
     expect(decision.effects).to.deep.equal([
-      '2025-07 – 2025-08 Not proposed 150.00',
+      '2025-07 – 2025-08 Payment not requested by the partner 150.00',
       'Bill of 2025-08: 0.00 → 150.00',
     ]);
     expect((await home.request('PAY', SELLER, { amount: '150.00' })).decision.id).to.equal(decision.id);

@@ -8,6 +8,7 @@ import { Alert, Card, Descriptions, Flex, Progress } from 'antd';
 import { Link, useParams } from 'react-router';
 import { needsReason } from '../../../src/domain/bulk/bulk-action.ts';
 import { SIDES } from '../../../src/domain/ledger/difference.ts';
+import { explainTaskText } from '../../../src/domain/tasks/explain-task-text.ts';
 import {
   type BulkAction,
   type BulkActionItems,
@@ -232,7 +233,12 @@ function ProgressCard({ action }: { action: BulkAction }) {
           ]}
         />
         {error === null ? null : (
-          <Alert type="warning" showIcon title={reason(error.code)} description={error.message} />
+          <Alert
+            type="warning"
+            showIcon
+            title={reason(error.code)}
+            description={explainTaskText(error.message)}
+          />
         )}
         {action.retriedPlaces.length === 0 ? null : (
           <div>

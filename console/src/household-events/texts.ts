@@ -85,12 +85,12 @@ export const householdEvents = (t: Say, language: Language) => ({
   },
   toDivide: (amount: string) =>
     t(
-      `The amount that the partner proposes to pay to one owner includes ${amount} of the other owner’s rent.`,
+      `The amount that the partner asks us to pay to one owner includes ${amount} of the other owner’s rent.`,
       `一方的拟付租金中含有另一方的 ${amount}。`,
     ),
   toPay: (amount: string) =>
     t(
-      `${amount} of the seller’s rent is due, but the partner has not proposed paying it.`,
+      `${amount} of the seller’s rent is due, but the partner has not asked us to pay it.`,
       `卖方有 ${amount} 到期租金，合作方尚未拟付。`,
     ),
   unproposedChoices: {

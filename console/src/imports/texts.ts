@@ -250,8 +250,8 @@ export const imports = (t: Say, language: Language) => ({
   proposalsArePaid: (amount: string | null) =>
     t(
       amount === null
-        ? 'Payment is based on the partner’s proposed amounts, but these rows have no proposed amount.'
-        : `Payment is based on the partner’s proposed amounts: ${amount} in total.`,
+        ? 'We pay the amount that this partner requests with each bill (the proposed amount), but these rows do not state that amount.'
+        : `We pay the amount that this partner requests with each bill (the proposed amount): ${amount} in total.`,
       amount === null ? '付款按拟付租金，但这些行都没有填写。' : `付款按拟付租金，合计 ${amount}。`,
     ),
   billsReplaced: t(

@@ -132,7 +132,7 @@ export const verifying = (t: Say) => ({
       `已付 ${amount}。核定金额更高则补付差额，更低则记为多付。`,
     ),
   ourAmountAbout: t(
-    'We pay the rent stated in our own bill. The deduction and the frozen amount come from our bill if it states them, and otherwise from the partner’s bill. Our amount still applies if the partner sends this month’s bill again.',
+    'We pay the rent stated in our own bill. The deduction and the frozen amount come from our bill if it states them, and otherwise from the partner’s bill. We still pay our amount if the partner sends this month’s bill again.',
     '按我方租金付款。抵扣和冻结金额，我方账单填了的按我方，没填的按合作方。合作方重发该账期后，仍按我方金额。',
   ),
   reasonIsShown: t(
@@ -140,16 +140,16 @@ export const verifying = (t: Say) => ({
     '农户可能看到您填写的原因：它会写入复制给农户的那句话。',
   ),
   oursCounts: t(
-    'For this partner we pay the amounts that it proposes, and always check them against the rent in our own bills. A bill that proposes more needs a clerk’s approval.',
+    'Each of this partner’s bills states the amount that the partner asks us to pay. We always check that amount against the rent in our own bills. A bill that asks for more than we owe needs a clerk’s approval.',
     '该合作方按拟付租金付款，本就以我方租金为准；拟付超出的账单会待批准。',
   ),
-  askedAgain: t('Paid, and the amounts have changed since', '已付款，之后金额有变'),
+  askedAgain: t('The bill’s amounts have changed since it was paid', '已付款，之后金额有变'),
   deductionStays: t(
-    'This deduction was accepted in an earlier verification. It still applies, unless our own bill states a lower deduction. To cancel the deduction, verify the bill first and then reject it.',
+    'This deduction was accepted in an earlier verification. It still reduces the rent that we owe, unless our own bill states a lower deduction. To cancel the deduction, verify the bill first and then reject it.',
     '这笔抵扣之前已核对通过，除非我方账单填了更低的抵扣，否则仍然有效。如需撤销，请先核对通过，再改判为不合格。',
   ),
   deductionCounts: t(
-    'This bill’s deduction currently applies. If you reject the bill, the deduction no longer applies. Payments already made are not affected.',
+    'This bill’s deduction currently reduces the rent that we owe. If you reject the bill, the deduction is no longer subtracted. Payments already made are not affected.',
     '这张账单的抵扣目前有效。改判为不合格后不再计入，已付款项不受影响。',
   ),
   readingAccounts: t('Checking the owners’ accounts…', '正在检查户主账目…'),
@@ -214,7 +214,7 @@ export const proposals = (t: Say) => ({
   none: t('None', '未填写'),
   inOtherBill: t('Rent paid with another bill', '租金随其他账单支付'),
   paidAsProposed: t(
-    'The deduction and the frozen amount are not subtracted from the proposed amount.',
+    'The deduction and the frozen amount are not subtracted from the amount that the partner asks us to pay (the proposed amount).',
     '抵扣和冻结金额不从拟付租金中扣除。',
   ),
   onlyRentCompared: t(
@@ -222,7 +222,7 @@ export const proposals = (t: Say) => ({
     '按报送时的合作方条款，该账单只有租金与我方比对。',
   ),
   notTakenOff: t(
-    'Other amounts stated by the partner (not subtracted from the proposed amount):',
+    'Other amounts stated by the partner (not subtracted from the amount that it asks us to pay):',
     '合作方另填的金额，不从拟付租金中扣除：',
   ),
   sum: t('According to our books', '按我方账面计算'),
@@ -247,7 +247,7 @@ export const proposals = (t: Say) => ({
   ),
   crossesPeriods: (amount: string) =>
     t(
-      `${amount} of this bill is rent of another owner or project company. Split the payment, or ask the partner to propose a separate amount for each month`,
+      `${amount} of this bill is rent of another owner or project company. Split the payment, or ask the partner to request a separate payment for each month`,
       `其中 ${amount} 涉及其他户主或项目公司的租金，请分开支付，或请合作方按账期分开填写拟付租金`,
     ),
   early: t('Not due yet', '尚未到期'),
@@ -262,7 +262,10 @@ export const proposals = (t: Say) => ({
     ),
   exceedsBy: (amount: string) => t(`Exceeds our books by ${amount}`, `超出我方账面 ${amount}`),
   dueIn: (month: string) => t(`Due in ${month}`, `${month}起可以付款`),
-  dueWithOurBill: t('Due once we have our own bill for this month', '我方有了该账期的账单后可以付款'),
+  dueWithOurBill: t(
+    'The partner’s bill becomes due once we have our own bill for this month',
+    '我方有了该账期的账单后可以付款',
+  ),
   approve: t('Approve payment', '批准付款'),
   chosen: (count: string) => t(`Approve the ${count} selected…`, `批准所选的 ${count} 张…`),
   oneTitle: (household: string, month: string) =>

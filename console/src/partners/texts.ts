@@ -118,7 +118,7 @@ export const partners = (t: Say) => ({
   changeVerdicts: t('Change verification', '更改核对方式'),
   verdictsByHand: t('A clerk verifies each bill after each push', '每次报送后都由财务核对'),
   verdictsEffect: t(
-    'This applies the next time that the partner pushes a bill or our own bill changes. Existing verification results do not change. Every payment order still needs a person’s approval.',
+    'The new setting takes effect the next time that the partner pushes a bill or our own bill changes. Existing verification results do not change. Every payment order still needs a person’s approval.',
     '从下一次报送或我方账单变更起生效，已有的核对结果不变。付款单仍须人工审核。',
   ),
   keepsVerdicts: t(
@@ -136,7 +136,7 @@ export const partners = (t: Say) => ({
     ),
     PROPOSAL: t(
       (amount) =>
-        `Bills with exactly our rent, deduction and frozen amount are verified automatically, up to a proposed amount of ${amount}`,
+        `Bills with exactly our rent, deduction and frozen amount are verified automatically, if the partner asks us to pay no more than ${amount}`,
       (amount: string) => `租金、抵扣和冻结金额与我方完全一致、拟付租金不超过 ${amount} 的账单自动核对`,
     ),
   },
@@ -276,7 +276,7 @@ export const paymentTerms = (t: Say) => ({
       '支付租金减去抵扣和冻结金额。例如租金 100 元、抵扣 10 元，支付 90 元。',
     ),
     PROPOSAL: t(
-      'We pay the amount that the partner proposes. For example, if the rent is ¥100 a month and the partner proposes ¥0, ¥0 and ¥300, we pay ¥300 in the third month.',
+      'We pay the amount that the partner requests with each bill (the proposed amount). For example, if the rent is ¥100 a month and three monthly bills request ¥0, ¥0 and ¥300, we pay ¥300 in the third month.',
       '支付合作方填写的拟付租金。例如三个月的租金各 100 元，拟付 0、0、300 元，只在第三个月支付 300 元。',
     ),
   },
@@ -308,7 +308,7 @@ export const paymentTerms = (t: Say) => ({
       `${stations} 个电站的累计未付租金 ${amount} 将没有账单可以支付`,
     ),
   withheldAbout: t(
-    'With the payment basis “Rent”, each bill pays only its own month, so later bills will not pay this rent. First ask the partner to include it in the proposed amount of a bill for a month before the change.',
+    'With the payment basis “Rent”, each bill pays only its own month, so later bills will not pay this rent. First ask the partner to request payment of this rent with a bill for a month before the change.',
     '按租金付款后，以后的账单不会补付这些租金。请先让合作方将其列入起始账期之前的拟付租金。',
   ),
   onlyLargest: (count: string) =>

@@ -48,7 +48,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
   },
   title: t('Bank accounts', '银行账户'),
   about: t(
-    'The households’ bank accounts (payees) and the project companies’ paying accounts. Each change is a new version, which takes effect after a second person approves it.',
+    'The households’ bank accounts (payees) and the project companies’ paying accounts. A change to an account takes effect after a second person approves it.',
     '户主的收款账户和项目公司的付款账户。每次变更都是一条新记录，经另一人复核批准后生效。',
   ),
   empty: t(
@@ -143,7 +143,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
       '提交后须由另一人批准。等待批准期间，原账户也不会用于付款。',
     ),
     confirm: t('Submit', '提交'),
-    holderHint: t('Exactly as the bank writes it.', '须与银行登记的户名完全一致。'),
+    holderHint: t('Enter the name exactly as the bank writes it.', '须与银行登记的户名完全一致。'),
     extraHint: t('Optional: only if the bank’s template asks for it.', '可不填。仅在银行模板要求时填写。'),
     bankCodeHint: t('Optional: the 12 digits of the branch.', '可不填。开户支行的 12 位联行号。'),
     month: t('From month', '起始账期'),
@@ -152,7 +152,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
       '用于确定账户属于哪位户主。该户主所有未付的账期都将付至此账户。如已过户，请先登记过户。',
     ),
     monthOutside: t('Choose a month in which this person was the owner.', '请选择该户主期间内的账期。'),
-    done: t('Submitted. Another person must approve it.', '已提交，等待另一人批准。'),
+    done: t('Submitted. Another person must approve the account.', '已提交，等待另一人批准。'),
     unchanged: t('This is the present account, so nothing has changed.', '与现有账户相同，未作更改。'),
   },
   ofStation: {

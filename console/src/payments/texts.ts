@@ -36,7 +36,7 @@ export const orders = (t: Say, language: Language) => ({
     PART: t('Paid in part', '部分已付'),
     ALL: t('Paid in full', '全部付清'),
   },
-  noBills: t('This version has no bills yet.', '这个版本还没有账单。'),
+  noBills: t('This version of the payment order has no bills yet.', '这个版本还没有账单。'),
 });
 
 export const payments = (t: Say, language: Language) => ({
@@ -190,7 +190,10 @@ export const payments = (t: Say, language: Language) => ({
   },
   submit: {
     label: t('Submit for payment', '提交付款'),
-    runningAbout: t('You can leave this page. The submission continues.', '可以离开此页面，提交会继续进行。'),
+    runningAbout: t(
+      'You can leave this page. Rooftally continues to submit the payment order.',
+      '可以离开此页面，提交会继续进行。',
+    ),
     cancel: t('Cancel submission', '撤销提交'),
     cancelTitle: t('Cancel this submission?', '撤销这次提交？'),
     cancelAbout: t(
@@ -214,7 +217,7 @@ export const payments = (t: Say, language: Language) => ({
     again: t('Submit again', '重新提交'),
     releasing: (count: string) => t(`Removing ${bills(count)} from the order`, `正在移出 ${count} 张账单`),
     released: (count: string) => t(`${bills(count)} can be selected again`, `${count} 张账单都可以重新选择`),
-    nothingLocked: t('No bill is left in an order', '没有账单留在付款单中'),
+    nothingLocked: t('No bill is still reserved for the payment order', '没有账单留在付款单中'),
     cancelled: t('Cancelled. Nothing was paid', '已撤销，没有付款'),
     done: (order: string) => t(`Payment order ${order} is ready`, `付款单 ${order} 已生成`),
     doneAbout: (count: string) =>
@@ -272,7 +275,7 @@ export const payments = (t: Say, language: Language) => ({
     revise: t('Revise', '修改'),
     reviseTitle: t('Revise the payment order?', '修改付款单？'),
     reviseAbout: t(
-      'You can add and remove bills. Submitting creates a new version; until then the present one stays valid.',
+      'You can add and remove bills. Submitting your changes creates a new version of the payment order; until then the current version stays valid.',
       '可以增加或移除账单，提交后生成新版本。提交之前，现在的版本继续有效。',
     ),
     reviseNotYours: (creator: string) =>

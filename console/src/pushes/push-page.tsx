@@ -8,10 +8,12 @@
  *
  * Only operators see the steps. For others, a push is a delivery of bills that are taken or refused (CON-66).
  */
+
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex } from 'antd';
 import { Link, useParams } from 'react-router';
 import { PLACE_MEANINGS } from '../../../src/domain/pushes/place.ts';
+import { explainTaskText } from '../../../src/domain/tasks/explain-task-text.ts';
 import {
   listPushRowsInfiniteOptions,
   listPushRowsOptions,
@@ -307,7 +309,7 @@ function Rows({ push }: { push: Push }) {
                 <div style={{ maxWidth: 420 }}>
                   {row.reason === null ? places[row.place] : reason(row.reason)}
                   {row.message !== null && (needsErrorText(row.reason) || row.supersededByPushId !== null) ? (
-                    <div className="soft">{row.message}</div>
+                    <div className="soft">{explainTaskText(row.message)}</div>
                   ) : null}
                   {row.replacedByPushId === null ? null : (
                     <div className="soft">

@@ -233,7 +233,7 @@ export const mappingForms = (t: Say, language: Language) => ({
       `${bills} 张账单（${amount}）因电站当时未登记而被拒收。请合作方重新报送。`,
     ),
   mapped: (station: string) => t(`Station ${station} is mapped.`, `电站 ${station} 已关联。`),
-  noneWaiting: t('No bills wait for this mapping.', '没有账单在等待此站号对照。'),
+  noneWaiting: t('No bills were held up by this station mapping.', '没有账单在等待此站号对照。'),
   toStation: t('See the station', '查看电站'),
 });
 
@@ -285,12 +285,12 @@ export const stationHistory = (t: Say) => ({
   rightName: t('Correct name', '正确的姓名'),
   formerName: t('Former owner', '原户主姓名'),
   formerNameHint: t(
-    'Only if the name recorded so far is not the former owner’s.',
+    'Fill this in only if the name recorded so far is not the former owner’s.',
     '仅当目前登记的不是原户主时填写。',
   ),
   unchanged: t('This is recorded already.', '目前的登记已是如此，无需变更。'),
   noMonths: t(
-    'No existing bill is reassigned. Each future bill belongs to the owner and project company recorded for its month.',
+    'No existing bill moves to another owner or project company. Each future bill belongs to the owner and project company recorded for its month.',
     '现有账单的归属不变。以后的账单按其账期归属。',
   ),
   summary: (moving: number, staying: number) =>

@@ -7,6 +7,7 @@
  */
 
 import { Flex } from 'antd';
+import { explainTaskText } from '../../../src/domain/tasks/explain-task-text.ts';
 import { isSnapshotCreationCode } from '../../../src/domain/tasks/task-codes.ts';
 import { cancelTask, type ListedTask, resumeTask, runTasks, stopTask } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
@@ -28,7 +29,7 @@ export function TaskActions({ task }: { task: ListedTask }) {
     const body = { stage: stage as never, taskCode, ...optionalReason(reason) };
     const { data } = await runTasks({ body });
     const skipped = data?.items.find(({ outcome }) => outcome === 'SKIPPED');
-    if (skipped !== undefined) throw new Error(words.skipped + (skipped.reason ?? ''));
+    if (skipped !== undefined) throw new Error(words.skipped + explainTaskText(skipped.reason ?? ''));
   };
   return (
     <Flex gap={6} wrap>

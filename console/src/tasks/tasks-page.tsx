@@ -4,6 +4,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { Link } from 'react-router';
 import { NO_PUSH } from '../../../src/domain/ids.ts';
+import { explainTaskText } from '../../../src/domain/tasks/explain-task-text.ts';
 import { STAGES } from '../../../src/domain/tasks/stage.ts';
 import { type ListedTask, listTasksInfiniteOptions, type StageName } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
@@ -101,7 +102,9 @@ export function TasksPage() {
             ) : (
               <div style={{ maxWidth: 420, whiteSpace: 'normal' }}>
                 {reason(errorCode)}
-                {needsErrorText(errorCode) ? <div className="soft">{errorMessage}</div> : null}
+                {needsErrorText(errorCode) ? (
+                  <div className="soft">{explainTaskText(errorMessage)}</div>
+                ) : null}
                 {status === 'FAILED' && mayRetryAll ? (
                   <div>
                     <RetryAllButton

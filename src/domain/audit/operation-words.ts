@@ -29,7 +29,7 @@ const WORDS = {
     zh: '金额增加，批准已失效',
   },
   KEPT_EXCESS_END: {
-    en: 'An approved excess no longer exists and was removed from the opening balance',
+    en: 'A bill no longer exceeds the rent owed, so the extra amount approved for the household was removed from the opening balance',
     zh: '超出金额已不存在，从期初余额中扣回',
   },
   DOUBLE_PAYMENT_APPROVE: { en: 'Approve a second payment for a month', zh: '批准同一账期再次付款' },
@@ -63,7 +63,7 @@ const WORDS = {
   OWNER_DECISION_REJECT: { en: 'Reject a decision about an owner’s account', zh: '驳回户主账目处理' },
   OWNER_DECISION_UNDO: { en: 'Ask to undo a decision about an owner’s account', zh: '申请撤销户主账目处理' },
   RAISE_SHRINK: {
-    en: 'A supplementary payment was reduced because other bills now propose the same rent',
+    en: 'A supplementary payment was reduced because the partner’s other bills now ask us to pay the same rent',
     zh: '其他账单已拟付该租金，补付金额随之减少',
   },
   OVERPAYMENT_APPROVE: { en: 'Approve the settlement of an overpayment', zh: '批准多付处理' },
@@ -93,7 +93,10 @@ const WORDS = {
   PAYMENT_AUDIT_RESULT: { en: 'Approve or reject a payment order', zh: '登记审核结果' },
   PAYING_ACCOUNT_TEMPLATE: { en: 'Save a bank template', zh: '保存银行模板' },
   PAYMENT_BATCH_DOWNLOAD: { en: 'Download a bank file', zh: '下载银行文件' },
-  PAYMENT_BATCH_RELEASE: { en: 'Release the bills of a withdrawn batch', zh: '移出已撤销批次的账单' },
+  PAYMENT_BATCH_RELEASE: {
+    en: 'Remove a withdrawn batch’s bills from the payment order',
+    zh: '移出已撤销批次的账单',
+  },
   PAYMENT_BATCH_REWRITE: { en: 'Regenerate a bank file', zh: '重新生成银行文件' },
   PAYMENT_BATCH_WITHDRAW: { en: 'Withdraw a batch', zh: '撤销批次' },
   PAYMENTS_DEBITS_EXPLAIN: {
@@ -113,10 +116,13 @@ const WORDS = {
   PAYMENT_RESULTS_REOPEN: { en: 'Reopen bank results', zh: '重新打开银行结果' },
   PAYMENT_RESULTS_REPEAT: { en: 'Mark bank results as duplicates', zh: '认定银行结果为重复' },
   PAYMENT_RESULTS_TAKE_BACK: { en: 'Reverse the booking of bank results', zh: '冲销银行结果的入账' },
-  PAYMENT_SESSION_CANCEL: { en: 'Cancel a payment session', zh: '撤销提交或修改' },
-  PAYMENT_SESSION_OPEN: { en: 'Open a payment session', zh: '开始付款' },
+  PAYMENT_SESSION_CANCEL: {
+    en: 'Cancel the submission or revision of a payment order',
+    zh: '撤销提交或修改',
+  },
+  PAYMENT_SESSION_OPEN: { en: 'Start selecting bills for a payment order', zh: '开始付款' },
   PAYMENT_SESSION_SELECT: { en: 'Select bills for payment', zh: '选择付款账单' },
-  PAYMENT_SESSION_SUBMIT: { en: 'Submit a payment session', zh: '提交付款' },
+  PAYMENT_SESSION_SUBMIT: { en: 'Submit the selected bills as a payment order', zh: '提交付款' },
   PLATFORM_BILL_CHANGED: { en: 'Change one of our bills', zh: '更改我方账单' },
   PLATFORM_BILL_CREATED: { en: 'Create one of our bills', zh: '新建我方账单' },
   PLATFORM_BILL_DELETED: { en: 'Delete one of our bills', zh: '删除我方账单' },

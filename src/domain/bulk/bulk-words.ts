@@ -30,22 +30,31 @@ export const ITEM_STATE_WORDS: Words<ItemStateName> = {
 export const OBSTACLE_WORDS: Words = {
   ...REASON_WORDS,
   PUSHED_AGAIN: {
-    en: 'pushed again since the preview; check the new figures',
+    en: 'the partner sent this bill again after the preview; check the new figures',
     zh: '预览后又被重新报送，请检查新的数据',
   },
-  CHANGED_SINCE: { en: 'changed since the preview; check it again', zh: '预览后已变更，请重新核对' },
-  REJECTED_BEFORE: { en: 'rejected before; check it on its own', zh: '曾被判为不合格，请单独核对' },
-  REASON_NEEDED: { en: 'no longer matches our bill', zh: '与我方账单不再一致' },
+  CHANGED_SINCE: {
+    en: 'the bill has changed since the preview; check it again',
+    zh: '预览后已变更，请重新核对',
+  },
+  REJECTED_BEFORE: {
+    en: 'this bill was rejected before; check it on its own',
+    zh: '曾被判为不合格，请单独核对',
+  },
+  REASON_NEEDED: { en: 'the partner’s bill no longer matches our bill', zh: '与我方账单不再一致' },
   ALREADY_GIVEN: { en: 'verified already', zh: '已经核对过' },
   NO_SUCH_BILL: { en: 'the bill was deleted', zh: '账单已删除' },
-  NO_DIFFERENCE: { en: 'not compared with our bill yet', zh: '还没有与我方账单比对' },
+  NO_DIFFERENCE: {
+    en: 'the partner’s bill has not been compared with our bill yet',
+    zh: '还没有与我方账单比对',
+  },
   DIFFERENCE_BEHIND: {
-    en: 'being compared with our bill; try again later',
+    en: 'the partner’s bill is being compared with our bill; try again later',
     zh: '正在与我方账单比对，请稍后再试',
   },
   NO_BILL_OF_OURS: { en: 'we have no bill for this station and month', zh: '我方没有账单' },
   OUR_RENT_COUNTS_ANYWAY: {
-    en: 'the partner’s payment basis is “Proposal”, so our rent already applies',
+    en: 'you do not need to choose our amount: the payments that this partner requests are always checked against the rent in our own bills',
     zh: '按拟付租金付款，本就以我方租金为准',
   },
   PAYMENT_NOT_ENABLED: { en: 'the partner pays the household directly', zh: '合作方自行付款' },

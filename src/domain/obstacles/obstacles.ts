@@ -76,7 +76,7 @@ const TABLE = {
     ...STATUS,
     state: 'BLOCKED',
     actor: 'PARTNER',
-    words: { en: 'The partner has proposed no amount', zh: '合作方未填写拟付租金' },
+    words: { en: 'The partner’s bill does not say how much to pay', zh: '合作方未填写拟付租金' },
   },
   PRE_RENT_NOT_CHECKED: {
     when: 'status',

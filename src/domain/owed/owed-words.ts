@@ -39,7 +39,7 @@ export const OWED_REASON_WORDS: Words<OwedReason> = {
   TO_PAY: BILL_STATE_WORDS.TO_PAY,
   FROZEN: { en: 'Frozen', zh: '已冻结' },
   NO_BILL: BILL_STATE_WORDS.NO_BILL,
-  NOT_PROPOSED: { en: 'Not proposed by the partner', zh: '合作方未拟付' },
+  NOT_PROPOSED: { en: 'Payment not requested by the partner', zh: '合作方未拟付' },
   GOT_FOR_OTHER_OWNER: { en: 'Received another owner’s rent', zh: '收了其他户主的租金' },
   BILL_OVERPAID: { en: 'Overpaid bill', zh: '账单多付' },
   PAID_TOO_MUCH: { en: 'Paid too much', zh: '多付' },

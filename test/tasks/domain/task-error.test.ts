@@ -1,5 +1,6 @@
 /** The errors of tasks as codes with values: their texts in both languages, after a trip through the stored form. */
 import { expect } from 'chai';
+import { explainTaskText } from '../../../src/domain/tasks/explain-task-text.ts';
 import {
   codedText,
   errorTextIn,
@@ -8,6 +9,7 @@ import {
   taskError,
 } from '../../../src/domain/tasks/task-error.ts';
 import { TASK_TEXTS } from '../../../src/domain/tasks/task-error-words.ts';
+import { TASK_EXPLANATIONS } from '../../../src/domain/tasks/task-explanations.ts';
 import { causeOf, TaskFailure, toFailure } from '../../../src/errors/errors.ts';
 
 function shown(error: TaskError) {
@@ -62,6 +64,25 @@ describe('the texts of task errors', () => {
     expect(shown(taskError('released', { reason: 'PAYMENT_FAIL', ...counts })).zh).to.equal(
       '付款失败，版本 3：分批释放了 12 个占用锁（2 批），没有剩余',
     );
+  });
+
+  it('ENG-22 the console finds the explanation of each stored text, and keeps all its values', () => {
+    const namesIn = (sentence: string) => [...(sentence.match(/\{\w+\}/g) ?? [])];
+    const filled = (sentence: string) => sentence.replace('{row}', 'batch 4');
+    for (const [key, explanation] of Object.entries(TASK_EXPLANATIONS)) {
+      const [stored] = TASK_TEXTS[key as keyof typeof TASK_TEXTS];
+      expect(namesIn(explanation), key).to.have.members(namesIn(stored));
+      expect(explainTaskText(filled(stored)), key).to.equal(filled(explanation));
+    }
+  });
+
+  it('ENG-22 the console shows codes and nested texts in words, and leaves other texts unchanged', () => {
+    const bill = { partnerBillId: '359', platformStationId: '31', billYearMonth: '2026-08' };
+    const { en, zh } = shown(taskError('BILL_LOCK_CONFLICT', { ...bill, reason: 'LOCKED_BY_ORDER:3' }));
+    expect(explainTaskText(en)).to.match(/Reason: In another payment order \(id 3\)$/);
+    expect(explainTaskText('Session 7 still has: task 5; lock 9')).to.match(/: task 5; bill reservation 9$/);
+    for (const other of [zh, null, 'connect ECONNREFUSED', 'There is no space left'])
+      expect(explainTaskText(other)).to.equal(other);
   });
 
   it('ENG-22 a value stays as it is, also with braces or several lines; a long one is cut between characters', () => {

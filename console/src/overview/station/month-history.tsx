@@ -1,7 +1,9 @@
 /** The details that open below a month of a station. */
+
 import { Flex, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { explainTaskText } from '../../../../src/domain/tasks/explain-task-text.ts';
 import type { StationMonth, StationMonths } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { Proposal, ProposalApproved } from '../../ledger/bill-facts.tsx';
@@ -151,7 +153,7 @@ function PushLine({ push }: { push: StationMonth['pushes'][number] }) {
       <Amount value={push.rent} /> {refused ? words.refused : words.received}{' '}
       {push.isCurrent ? <Tag className="state good">{words.current}</Tag> : `· ${end}`}
       {push.message !== null && needsErrorText(push.reason) ? (
-        <div className="soft">{push.message}</div>
+        <div className="soft">{explainTaskText(push.message)}</div>
       ) : null}
     </div>
   );

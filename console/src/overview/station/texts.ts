@@ -82,7 +82,7 @@ export const station = (t: Say) => ({
       reason === null ? '付款失败' : `付款失败：${reason}`,
     ),
   notes: t('Notes', '备注'),
-  proposed: (amount: string) => t(`; the partner proposes to pay ${amount}`, `；拟付租金 ${amount}`),
+  proposed: (amount: string) => t(`; the partner asks us to pay ${amount}`, `；拟付租金 ${amount}`),
   sentence: (household: string, month: string, outcome: string) =>
     t(`${household}, ${month}: ${outcome}.`, `${household}，${month}：${outcome}。`),
 });
@@ -159,7 +159,7 @@ export const passbook = (t: Say, language: Language) => {
         (p) => `${p.amount} 将在下次付款中支付${p.due}`,
       ),
       FROZEN: t(
-        (p) => `${p.amount} is frozen, and will be paid when it is released`,
+        (p) => `${p.amount} is frozen, and will be paid when it is unfrozen`,
         (p) => `${p.amount} 被冻结，解冻后支付`,
       ),
       NO_BILL: t(
@@ -319,12 +319,12 @@ export function outcomes(
     ),
     PROPOSAL_CROSSES_PERIODS: t(
       (p) =>
-        `includes ${p.amount} of another owner’s or project company’s rent: a clerk must split the payment, or ${p.partnerName} must propose a separate amount for each month`,
+        `includes ${p.amount} of another owner’s or project company’s rent: a clerk must split the payment, or ${p.partnerName} must request a separate payment for each month`,
       (p) =>
         `${p.amount} 涉及其他户主或项目公司的租金：由财务人员分开支付，或由${p.partnerName}按账期分开填写拟付租金`,
     ),
     NO_PROPOSAL: t(
-      (p) => `waiting for ${p.partnerName}: the bill proposes no amount to pay`,
+      (p) => `waiting for ${p.partnerName}: the bill does not say how much we should pay`,
       (p) => `等待${p.partnerName}：账单没有填写拟付租金`,
     ),
     REFUSED: t(

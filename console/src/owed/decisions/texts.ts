@@ -50,7 +50,7 @@ export const decisions = (t: Say, language: Language) => ({
   warned: t('Check these requests, and withdraw any that is wrong', '请检查以下申请，如有误请撤销申请'),
   kindHints: {
     PAY: t(
-      'We pay this rent by adding it to one of the owner’s bills, although the partner has not proposed paying it.',
+      'We pay this rent by adding it to one of the owner’s bills, although the partner has not asked us to pay it.',
       '合作方虽未拟付，我方仍通过该户主的一张账单支付这笔租金。',
     ),
     GIVEN_UP: t(

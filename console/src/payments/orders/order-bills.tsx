@@ -1,8 +1,10 @@
 /** The bills of one version of an order. A clerk ticks bills to exclude them in the audit, or to enter their results. */
+
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Alert, Checkbox } from 'antd';
 import { useState } from 'react';
 import { isLiveLockStatus } from '../../../../src/domain/payments/locks/lock-status.ts';
+import { explainTaskText } from '../../../../src/domain/tasks/explain-task-text.ts';
 import {
   listOrderBillsInfiniteOptions,
   type PaymentOrderBill,
@@ -118,7 +120,7 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
           type="warning"
           showIcon
           title={reason(failureCode)}
-          description={needsErrorText(failureCode) ? failureMessage : null}
+          description={needsErrorText(failureCode) ? explainTaskText(failureMessage) : null}
         />
       )}
       {acceptsResults ? <AuditCard {...resultProps} /> : null}

@@ -132,7 +132,7 @@ export const unmatched = (t: Say) => ({
       `${bill}：现已付 ${paid}，入账后共 ${after}。账单金额 ${amount}。`,
     ),
   everyOpen: t(
-    'This applies to every open result that matches the filters, including those not shown yet.',
+    'Your decision covers every open bank result that matches the filters, including those not shown yet.',
     '处理符合当前筛选条件的全部待处理结果，包括尚未显示的。',
   ),
   decided: (count: string) => t(`${counted(count, 'result')} decided`, `已处理 ${count} 条`),

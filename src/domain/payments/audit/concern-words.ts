@@ -40,7 +40,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
 export const CONCERN_ADVICE: Words<ConcernReason> = {
   MAY_BE_PAID: {
     en:
-      'This month, or another month that the proposed amount may include, was sent to the bank before ' +
+      'The rent for this month, or for another month that the partner may be asking us to pay with this bill, was sent to the bank before ' +
       'or was reported as paid. Check on the bank statement that this money is still owed.',
     zh: '该账期（或其拟付租金可能包含的账期）曾送银行，或有过付款记录。请对照银行流水，确认这笔钱确实未付。',
   },
@@ -104,7 +104,7 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
     zh: '付款清单不含收款账户，仅凭姓名付款。请对照户主提供的资料。',
   },
   OWNER_IN_DOUBT: {
-    en: 'The order still pays the owner it was submitted for, even if the change has been recorded since. Exclude the bill unless the rent belongs to that person.',
+    en: 'The payment order pays the person who was the recorded owner when the order was submitted, even if a change of owner has been recorded since. Exclude the bill unless the rent belongs to that person.',
     zh: '即使此后已登记户主变动，本付款单仍付给提交时的户主。除非租金确实归其所有，否则请排除该账单。',
   },
   SHARED_ACCOUNT: {
@@ -127,7 +127,7 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
   },
   OUR_BILLS_LATE: {
     en:
-      'No rent of these stations has been approved in an order yet. Check that our bills ' +
+      'These stations have never been in an approved payment order. Check that our bills ' +
       'were prepared from the contracts, and not copied from the partner’s file.',
     zh: '这些电站还没有审核过的租金。请确认我方账单依据合同编制，而非照抄合作方的文件。',
   },
