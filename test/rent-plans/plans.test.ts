@@ -1,9 +1,12 @@
 /** Entering and changing a plan through the API, and the job that writes its bills. */
+
+import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { followDuePlans } from '../../src/actions/rent-plans/jobs/write-planned-bills.ts';
 import { daysOf } from '../../src/domain/month.ts';
 import { codeOf } from '../payments/audit/audit-set-up.ts';
 import { type Desk, openDesk } from '../payments/audit/company-set-up.ts';
+import { plain } from '../support/database/plain-sql.ts';
 import { listOperations } from '../support/worlds/household.ts';
 import { addPlanner, ago, monthly, NOW } from './plans-set-up.ts';
 
@@ -138,6 +141,9 @@ describe('rent plans: entering, and the job', () => {
       '100.00 true',
       '90.00 false',
     ]);
+    const manual = readFileSync(new URL('../../docs/operations/upgrade.md', import.meta.url), 'utf8');
+    const detached = await desk.world.store.many(plain(/```sql\n([^`]+from_plan[^`]+)```/.exec(manual)![1]!));
+    expect(JSON.stringify(detached)).to.include(`"${NOW}"`).and.include('"90.00"');
   });
 
   it('PLN-9 an export from before a change of the plan restores its bills only after a question', async () => {
