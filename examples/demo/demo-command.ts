@@ -26,7 +26,11 @@ export function demoCommand(): Command {
       }),
     )
     .option('--fresh', say({ en: 'delete the data of earlier runs first', zh: '先删除之前运行的数据' }))
-    .action(async (options: DemoOptions) => {
+    .action(async (options: DemoOptions, command: Command) => {
+      // Commander suggests no subcommand for a command that has an action of its own.
+      const names = command.commands.map((one) => one.name()).join(', ');
+      if (command.args.length > 0)
+        command.error(`error: unknown command '${command.args[0]}' (Did you mean one of ${names}?)`);
       process.exitCode = await (await import('./run-demo.ts')).runDemo(options);
     });
   demo
@@ -57,5 +61,5 @@ export function demoCommand(): Command {
       }),
     )
     .action(async () => (await import('./tutorial/fail-submit.ts')).failSubmit());
-  return demo;
+  return demo.allowExcessArguments();
 }

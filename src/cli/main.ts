@@ -11,9 +11,12 @@ process.on('uncaughtException', (error) => {
 
 try {
   // The name is not always the first argument: `rooftally help push`.
-  const called = process.argv.slice(2).find((argument) => COMMAND_NAMES.includes(argument));
+  const args = process.argv.slice(2);
+  const called = args.find((argument) => COMMAND_NAMES.includes(argument));
   const program = await (called === undefined ? buildProgram() : buildProgram(called));
-  await program.parseAsync();
+  // For `help` with a mistyped name, commander would print the whole help and no suggestion.
+  const isMistyped = args[0] === 'help' && args.length > 1 && called === undefined;
+  await program.parseAsync(isMistyped ? args.slice(1) : args, { from: 'user' });
 } catch (error) {
   printError(`rooftally: ${errorText(error)}`);
   process.exitCode = 1;

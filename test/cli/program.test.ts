@@ -35,6 +35,13 @@ describe('the command line as a whole', () => {
   for (const [args, language, line] of [
     ['stauts', 'en', "error: unknown command 'stauts' (Did you mean status?)"],
     ['tasks list --staus', 'zh_CN', "错误：未知选项 '--staus'（是否想输入 --status？）"],
+    ['help pasue', 'en', "error: unknown command 'pasue' (Did you mean pause?)"],
+    [
+      'demo add-wroker',
+      'en',
+      "error: unknown command 'add-wroker' (Did you mean one of add-worker, kill-worker, fail-submit?)",
+    ],
+    ['push nope.csv', 'en', 'rooftally: No such file: nope.csv'],
     ['push', 'zh_CN', "错误：缺少参数 'file'"],
   ] as const)
     it(`the mistake in "${args}" is answered with one line`, () => {

@@ -7,7 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '../../../src/cli/client/api-client.ts';
 import { partnerClient } from '../../../src/cli/client/choose-client.ts';
 import { readWorkers, type WorkerItem } from '../../../src/cli/client/read-status.ts';
-import { sendPush } from '../../../src/cli/client/send-push.ts';
+import { requireFile, sendPush } from '../../../src/cli/client/send-push.ts';
 import { readReport, type WatchedPush } from '../../../src/cli/client/watch-pushes.ts';
 import { print } from '../../../src/cli/output/print.ts';
 import { receiptText } from '../../../src/cli/output/receipt-text.ts';
@@ -22,6 +22,7 @@ const POLL_MS = 20;
 const DEADLINE_MS = 60_000;
 
 export async function killWorker(file: string): Promise<void> {
+  requireFile(file);
   const admin = connectToDemo();
   if ((await listAddedWorkers(admin)).length === 0)
     throw new Failure('NO_WORKER', {

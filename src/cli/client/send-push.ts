@@ -1,5 +1,5 @@
 /** Sends a file as a push: JSON, NDJSON or a table, also with gzip, by its name. The file is not read into memory. */
-import { openAsBlob } from 'node:fs';
+import { existsSync, openAsBlob } from 'node:fs';
 import { basename } from 'node:path';
 import { Failure } from '../../errors/errors.ts';
 import { type ApiClient, ApiError } from './api-client.ts';
@@ -28,6 +28,12 @@ export async function sendPush(client: ApiClient, file: string, idempotencyKey: 
     if (error instanceof ApiError && error.code === 'REJECTED') return error.problem as unknown as PushReply;
     throw error;
   }
+}
+
+/** Call this before choosing the partner, because a mistyped file name belongs to no partner. */
+export function requireFile(file: string): void {
+  if (!existsSync(file))
+    throw new Failure('NO_SUCH_FILE', { en: `No such file: ${file}`, zh: `文件不存在：${file}` });
 }
 
 export function contentHeaders(file: string): Record<string, string> {

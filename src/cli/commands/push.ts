@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { Command } from 'commander';
 import { type PartnerOptions, partnerClient, withPartnerOptions } from '../client/choose-client.ts';
-import { sendPush } from '../client/send-push.ts';
+import { requireFile, sendPush } from '../client/send-push.ts';
 import { print } from '../output/print.ts';
 import { receiptText } from '../output/receipt-text.ts';
 import { say } from '../output/say.ts';
@@ -39,6 +39,7 @@ export function pushCommand(): Command {
 }
 
 async function push(file: string, options: PushOptions): Promise<void> {
+  requireFile(file);
   // If no key or partner is given, the name of an example file selects its demo partner.
   const client = partnerClient(options, file);
   const reply = await sendPush(client, file, options.identity ?? `cli-${randomUUID()}`);
