@@ -12,14 +12,14 @@ import { plain } from '../support/database/plain-sql.ts';
 /** More than a test's pool has connections. If each attempt lost a connection, the later ones would get none. */
 const ATTEMPTS = 15;
 /**
- * Each case has the number of statements that the server allows; it refuses the next one. Statements 1 to 4 prepare the
- * session, 5 begins the transaction, 6 reads, and 7 commits.
+ * Each case has the number of statements that the server allows; it refuses the next one. Statements 1 and 2 prepare the
+ * session, 3 begins the transaction, 4 reads, and 5 commits.
  */
 const REFUSED = [
   [1, 'that is not prepared yet'],
-  [3, 'that is almost prepared'],
-  [5, 'in its transaction'],
-  [6, 'at the commit'],
+  [2, 'at the start of its transaction'],
+  [3, 'in its transaction'],
+  [4, 'at the commit'],
 ] as const;
 
 describe('store: a connection that refuses statements', () => {
