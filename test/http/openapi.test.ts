@@ -106,7 +106,9 @@ describe('the description of the partners’ API', () => {
   it('ING-10 DEC-1 a line of NDJSON has the fields of a JSON station, and a line of CSV those of station and bill', async () => {
     const { Push, StationLines, BillLines } = (await api.ask('/openapi.json')).body.components.schemas;
     const station = Push.properties.stations.items;
-    const { bills, ...stationFields } = station.properties;
+    // Only JSON has the Java system's field (ING-14).
+    const { bills, partnerOrgId, ...stationFields } = station.properties;
+    expect(partnerOrgId).to.be.an('object');
     expect(StationLines.items).to.deep.equal(station);
     expect(BillLines.items.properties).to.deep.equal({ ...stationFields, ...bills.items.properties });
     expect([BillLines.items.required, BillLines.items.additionalProperties]).to.deep.equal([
