@@ -284,7 +284,10 @@ export const firstSteps = (t: Say) => ({
     'Our ledger has a column for the partner: import it now',
     '台账里有“合作方”一列：直接导入台账',
   ),
-  accountsByHand: t('If you have no spreadsheet, enter each company’s account', '没有表格：逐个公司录入'),
+  accountsByHand: t(
+    'If you have no spreadsheet, enter each project company’s bank account',
+    '没有表格：逐个公司录入',
+  ),
   otherClerk: t(
     'Ask the other clerk to sign in and approve them here. You cannot approve your own entries.',
     '请另一位财务登录，在这里批准。您录入的账户不能由您本人批准。',

@@ -24,7 +24,7 @@ export const ACCOUNT_WARNING_WORDS: Words<AccountWarning> = {
   DOUBTFUL_NAME: { en: 'holder’s name may be misspelt', zh: '户名写法可能有误' },
   OTHER_BANK: { en: 'bank code of another bank', zh: '联行号与开户行不符' },
   APPROVER_ACCOUNT: {
-    en: 'entered by a user who set the approver’s sign-in',
+    en: 'entered by a user who set the approver’s password or single sign-on',
     zh: '录入人设置过批准人的登录方式',
   },
 };

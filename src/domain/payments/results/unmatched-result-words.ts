@@ -70,7 +70,10 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   NOT_SAVED: { en: 'An error occurred while this bank result was being booked', zh: '入账时出错' },
   TAKEN_BACK: { en: 'The booking was reversed', zh: '入账已冲销' },
   OTHER_AMOUNT: { en: 'Amount differs from the transfer', zh: '金额与转账金额不符' },
-  ASSIGNED: { en: 'A clerk has already booked this money to specific bill months', zh: '已由人工指定账期' },
+  ASSIGNED: {
+    en: 'This money was already booked to specific bill months by a clerk',
+    zh: '已由人工指定账期',
+  },
   IN_STATEMENT: { en: 'The bank statement differs from the books', zh: '银行流水与账上不符' },
   MARKED_UNPAID: {
     en: 'The file marks this row as unpaid or returned, or the row is struck through',
