@@ -167,8 +167,8 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
   };
   return Object.entries(paths).flatMap(([path, { get }]) => {
     const under = path.replace('/admin/api/v1', '');
-    // Leases and late answers are in Redis, and the test data contains no bulk actions, imports or payment lists.
-    if (get === undefined || /^\/(leases|late-answers)/.test(under)) return [];
+    // Leases, workers and late answers are in Redis. The test data contains no bulk actions, imports or payment lists.
+    if (get === undefined || /^\/(leases|workers|late-answers)/.test(under)) return [];
     if (/^\/(bulk-actions|imports|station-mapping-imports)\/\{id\}/.test(under)) return [];
     // `test/growth/transfers.system.test.ts` counts the rows of bank files.
     if (under.endsWith('/payment-list') || under.endsWith('/bank-files')) return [];
