@@ -86,7 +86,7 @@ describe('stations: the answers of a ledger’s review', () => {
     const { warnings } = await books.run(edited, {}, likely);
     expect(warnings.join())
       .to.include('B1: “白买” replaces')
-      .and.include('B2: The file lacks')
+      .and.include('B2: This station number is not in the file')
       .and.include('B4: The roof is not');
     expect([await office.balancesOf('B1'), await office.balancesOf('B9')]).to.deep.equal([
       ['白买 360.00'],
