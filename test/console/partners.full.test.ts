@@ -387,6 +387,8 @@ describe('console: partners', () => {
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await assign('Roof', 'Our station number (required)');
     await assign('农户', 'Household');
+    // The other name column is now unread, and is asked about (IMP-37).
+    await page.getByText('No, or the row already has the change: import').first().click();
     await page.getByLabel('Reason', { exact: true }).fill('New roofs');
     await page.getByRole('button', { name: 'Confirm import' }).click();
     await page.getByText('Imported 1 row.').waitFor();

@@ -141,7 +141,9 @@ describe('console: rent plans', () => {
     await page.getByRole('radio', { name: '元/块/年' }).click();
     // The books begin with the quarter of last month, so they have two to four months of 290.83.
     const lastMonth = addMonths(await readCurrentMonth(system.store), -1);
-    const added = ['581.66', '872.49', '1,163.32'][(Number(lastMonth.slice(5)) - 1) % 3];
+    const monthOfQuarter = (Number(lastMonth.slice(5)) - 1) % 3;
+    if (monthOfQuarter > 0) await page.getByRole('radio', { name: '整期都未付' }).click();
+    const added = ['581.66', '872.49', '1,163.32'][monthOfQuarter];
     await sees(`确认后将导入 3 行，我方租金增减 ¥${added}。`);
     await sees('2 行 · 租金增减 ¥290.83');
     await page.getByRole('columnheader', { name: '每块单价' }).waitFor();
