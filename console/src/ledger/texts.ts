@@ -95,12 +95,12 @@ export const verifying = (t: Say) => ({
     MATCHED: t('Equal', '一致'),
     DIFFERING: t('Any difference', '有差异（全部）'),
     MISMATCHED: t('Different', '不一致'),
-    PARTNER_ONLY: t('Only the partner', '仅合作方有'),
+    PARTNER_ONLY: t('Partner’s bill only', '仅合作方有'),
   },
   differing: (count: string) =>
     t(`${counted(count, 'bill')} with a difference to review`, `${count} 张账单有差异，等待核对`),
   differingHint: t(
-    'Verify these bills one by one, select several, or use our amount for all of them. To verify in bulk the bills for which we have no bill of our own, filter by “Only the partner”.',
+    'Verify these bills one by one, select several, or use our amount for all of them. To verify in bulk the bills for which we have no bill of our own, filter by “Partner’s bill only”.',
     '请逐张核对、勾选后一起核对，或全部按我方金额。我方没有账单的，可按“仅合作方有”筛选后批量核对。',
   ),
   rejected: (count: string) =>

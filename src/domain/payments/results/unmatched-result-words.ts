@@ -81,7 +81,7 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   },
   OTHER_HOUSEHOLD: { en: 'The row names another household', zh: '该行的户主与电站不符' },
   AWAITS_PAYMENT: {
-    en: 'A clerk has confirmed that this payment was returned or reversed, but the original payment must be booked first',
+    en: 'The clerk has confirmed that this payment was returned or reversed, but the original payment must be booked first',
     zh: '已认定属实，须先有对应的付款',
   },
   IN_FUTURE: { en: 'Dated in the future', zh: '日期晚于今天' },
