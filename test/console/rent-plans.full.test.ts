@@ -192,7 +192,8 @@ describe('console: rent plans', () => {
     this.timeout(TEST_TIMEOUT_MS);
     await page.goto(`/console/imports/new?kind=rent-plans&partner=${partnerOrgId}`);
     await upload(LEDGER);
-    await page.getByRole('radio', { name: '元/块/年' }).click();
+    // A file of rent plans leaves the column 项目公司 unread (IMP-37).
+    await page.getByRole('radio', { name: '照常导入' }).click();
     await page.getByRole('radio', { name: '更正：系统中原来录错了' }).click();
     await press('应用回答');
     await sees('调价请另起一行');
