@@ -1,4 +1,6 @@
 /** Reads the values of a row under given headings, and names all its faults (FIL-5, FIL-6). */
+
+import { readPeriod } from '../domain/bill-period.ts';
 import { daysOf } from '../domain/month.ts';
 import {
   findOtherUnit,
@@ -33,6 +35,7 @@ export interface PlacedColumn {
   readonly keepsFillers: boolean;
   readonly isEnd: boolean;
   readonly takesMonth: boolean;
+  readonly takesPeriod: boolean;
   readonly unitInCell: RegExp | null;
   readonly isRate: boolean;
 }
@@ -76,6 +79,7 @@ export function placeColumns(
         keepsFillers: keepsFillers === true || quotesAccounts === true,
         isEnd: isEnd === true,
         takesMonth: ofLease.takesMonth === true,
+        takesPeriod: ofLease.takesPeriod === true,
         unitInCell: ofLease.unitInCell === undefined ? null : new RegExp(ofLease.unitInCell, 'g'),
         isRate: ofLease.isRate === true,
       };
@@ -152,6 +156,8 @@ function readIn(column: PlacedColumn, cell: SheetCell, rowUnit: string | null): 
   const unit = column.kind === 'amount' ? (column.otherUnit ?? rowUnit) : null;
   if (unit !== null) return notInYuan(unit);
   const reading = readCell(asMeant(column, cell), column.kind);
+  const period = column.takesPeriod && 'fault' in reading ? readPeriod(shownText(cell) ?? '') : null;
+  if (period !== null) return { value: period };
   const needsPercent =
     column.isPercent && 'value' in reading && reading.value !== '' && !/[%％]$/.test(shownText(cell)!);
   return needsPercent ? readDecimal(`${reading.value}%`) : reading;

@@ -44,6 +44,8 @@ export interface TableColumn {
   readonly isEnd?: boolean;
   /** A day that may be written as a month: its first day, or with `isEnd` its last. */
   readonly takesMonth?: boolean;
+  /** A month that may be a quarter or another period instead. Its value is then `2026-10~2026-12` (IMP-60). */
+  readonly takesPeriod?: boolean;
   /** A pattern for a unit beside the number, such as 块. The caller finds it in `written`. A dash is no value here. */
   readonly unitInCell?: string;
   /** An amount for each piece: a merged cell holds for all its rows, and no total is its sum. */

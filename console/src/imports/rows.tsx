@@ -1,6 +1,7 @@
 /** The receipt of each row: its values as they were read, and what changes or why it is refused. */
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { ROW_OUTCOMES } from '../../../src/domain/imports/import.ts';
+import { isMonth } from '../../../src/domain/month.ts';
 import {
   type Import,
   type ImportKind,
@@ -156,7 +157,7 @@ function useShownValue(kind: ImportKind): (name: string, value: string | null) =
   return (name, value) => {
     if (value === null) return '–';
     const columnKind = kind.columns.find((column) => column.name === name)?.kind;
-    if (columnKind === 'amount') return formats.money(value);
+    if (columnKind === 'amount' || isMonth(name)) return formats.money(value);
     if (columnKind === 'time') return formats.day(value);
     const known = codes[name];
     return known !== undefined && Object.hasOwn(known, value) ? known[value]! : value;

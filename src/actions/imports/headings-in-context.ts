@@ -4,9 +4,11 @@
  */
 
 import { readDirection } from '../../domain/bank/direction.ts';
+import { readPeriod } from '../../domain/bill-period.ts';
 import { findAnswer, isReview, takesLikely } from '../../domain/imports/doubt.ts';
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import type { Question } from '../../domain/imports/question.ts';
+import { readsPeriods } from '../../domain/pushes/period-split.ts';
 import type { Text } from '../../domain/text.ts';
 import { normaliseHeading } from '../../files/read-table.ts';
 import type { FileColumn, FileTable, ReadOptions, TableLayout } from '../../files/table.ts';
@@ -15,6 +17,7 @@ import type { TableInContext } from './import-kind.ts';
 const PLAIN_NUMBER = /^((电站|站点)(编号|编码|号)|站号|station(number|no\.?))$/u;
 const PLAIN_NAME = /^(户名|姓名|name)$/u;
 const PARTNERS_ID = /^合作方电站编号$/u;
+const BILL_PERIOD = /^(结算|账单|租金|计租|计费|所属)?(期间?|周期|季度|年度)$|^(billingperiod|quarter)$/u;
 const GRID_NUMBER = /^发电户号$/u;
 /** In our own files, these may name a dealer, the user who exported the file, or a construction phase. */
 const VAGUE_NAME = /^(客户姓名|用户姓名|所属项目)$/u;
@@ -163,6 +166,15 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
       const isTaken = name === 'lastDay' || name === 'term' ? has('lastDay') || has('term') : has(name);
       if (heading !== undefined && rival === undefined && !isTaken) meanings.set(heading, name);
     }
+
+  if (kind === 'bills' && readsPeriods(options.answers) && !has('billYearMonth')) {
+    const fitting = columns.filter((one) => one.name === null && one.samples.some(readPeriod));
+    const [heading, rival] = matching(
+      BILL_PERIOD,
+      fitting.map((one) => one.heading),
+    );
+    if (heading !== undefined && rival === undefined) meanings.set(heading, 'billYearMonth');
+  }
 
   // Banks have many headings for the direction, and few words.
   const saysDirection = ({ samples }: FileColumn) => samples.length > 0 && samples.every(readDirection);

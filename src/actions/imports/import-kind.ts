@@ -168,6 +168,8 @@ interface KindBase<Name extends string, Request> {
   /** The upload must name this. With `partner-or-column`, the rows may name their partners instead, and with `order` their references. */
   readonly needs: 'partner' | 'partner-or-column' | 'order' | 'account';
   readonly columns: TableColumns<Name>;
+  /** If the spellings that a column takes depend on the answers. */
+  columnsFor?(answers: Answers | undefined): TableColumns<Name>;
   /** If `required` says too little: a file is recognised as this kind only with a column of each group (IMP-20). */
   readonly signs?: readonly (readonly Name[])[];
   /**

@@ -79,7 +79,7 @@ export async function readImportTable(
   const { assignments = {}, remembered = {} } = stored.choices ?? {};
   const { mayBeEmpty = false, ...kind } = KINDS[stored.kind];
   const options = { ...given, answers: stored.choices?.statements.answers, acceptNoRows: mayBeEmpty };
-  const { columns } = kind;
+  const columns = kind.columnsFor?.(options.answers) ?? kind.columns;
   const terms = await findTermsOfBills(db, stored);
   const readWhole: ReadColumns = (wanted, all) => readTable({ file }, wanted, all);
   const inContext =

@@ -7,6 +7,7 @@ import { resultsImport } from '../payments/results/results-import.ts';
 import { unknownResults, unknownStates } from '../payments/results/unknown-results.ts';
 import { unpaidRows } from '../payments/results/unpaid-rows.ts';
 import { billsImport } from '../pushes/import-bills.ts';
+import { periodRows } from '../pushes/periods/split-table.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
 import { ignoreOtherGridNumbers } from '../stations/grid-numbers.ts';
 import { mappingsKind } from '../stations/import-mappings.ts';
@@ -54,7 +55,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     prepareTable: ignoreOtherGridNumbers,
     doubts: [markedEnded, unreadTerms, unexplainedCells, otherHouseholds],
   },
-  bills: { ...billsImport, doubts: [otherHouseholds] },
+  bills: { ...billsImport, doubts: [periodRows, otherHouseholds] },
   'earlier-payments': {
     ...earlierPaymentsKind,
     doubts: [unpaidRows, unknownStates, otherHouseholds],

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type RowRefusal, type ShownChanges, WRITING_OUTCOMES } from '../../domain/imports/import.ts';
 import { exceeds, OutlookSums } from '../../domain/imports/outlook.ts';
 import { BILL_AMOUNTS } from '../../domain/money.ts';
+import { isMonth } from '../../domain/month.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, toFailure } from '../../errors/errors.ts';
 import {
@@ -154,8 +155,16 @@ async function listChangedSinceCheck(
     rows.filter(isWriting).map(({ rowNo }) => rowNo),
   );
   const checked = new Map(verdicts.map((one) => [one.rowNo, one]));
+  // A row for several months has the share of each month among its changes (IMP-63).
   const replaced = (changes: ShownChanges | null) =>
-    JSON.stringify(BILL_AMOUNTS.map((name) => changes?.[name]));
+    JSON.stringify(
+      [
+        ...BILL_AMOUNTS,
+        ...Object.keys(changes ?? {})
+          .filter(isMonth)
+          .sort(),
+      ].map((name) => [name, changes?.[name]]),
+    );
   return rows.filter((row) => {
     const shown = checked.get(row.rowNo);
     if (shown === undefined) return true;

@@ -9,6 +9,7 @@
 
 import { shanghaiMonth } from '../../domain/month.ts';
 import { monthRulesOf } from '../../domain/pushes/check-row.ts';
+import { readsPeriods } from '../../domain/pushes/period-split.ts';
 import { assert } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
@@ -28,6 +29,7 @@ import { checkAcceptance } from './accept/judge-rows.ts';
 import { databaseLockCheck } from './accept/payment-lock-check.ts';
 import type { RowOrder } from './accept/row-order.ts';
 import { billVerdicts, type JudgedTable } from './bill-verdicts.ts';
+import { joinVerdicts, monthlyTable, planSplits, refuseIncompleteSplits } from './periods/split-table.ts';
 import { PUSH_COLUMNS, type PushColumn } from './push-columns.ts';
 import { billRows, type PushTable, TableEvents } from './table-events.ts';
 import { undoBills } from './undo-bills.ts';
@@ -41,6 +43,10 @@ export const billsImport: PushKind<PushColumn> = {
   role: 'clerk',
   needs: 'partner',
   columns: PUSH_COLUMNS,
+  columnsFor: (answers) => ({
+    ...PUSH_COLUMNS,
+    billYearMonth: { ...PUSH_COLUMNS.billYearMonth, takesPeriod: readsPeriods(answers) },
+  }),
   undo: undoBills,
   hints: {
     partnerStationNo: {
@@ -69,8 +75,8 @@ export const billsImport: PushKind<PushColumn> = {
   warningsOf: (layout, basis) => (basis === undefined ? [] : warningsOfBasis(layout, basis)),
 
   async *check(store, context, table) {
-    await using judged = await judgeTable(store, context, table);
-    yield* billVerdicts(store, judged);
+    await using file = await judgeFile(store, context, table);
+    yield* file.verdicts();
   },
 
   async push(store, context, table, record) {
@@ -82,10 +88,11 @@ export const billsImport: PushKind<PushColumn> = {
       await record([]);
       return { pushId: null };
     }
-    await using judged = await judgeTable(store, context, table);
+    await using file = await judgeFile(store, context, table);
+    const { judged } = file;
     // The verdicts are stored first: after the push, its own bills would look like bills that it replaces.
-    for await (const rows of billVerdicts(store, judged)) await record(rows);
-    if (judged.rowResults.acceptedCount === 0) return { pushId: null };
+    for await (const rows of file.verdicts()) await record(rows);
+    if (judged === null || judged.rowResults.acceptedCount === 0) return { pushId: null };
     return { pushId: await accept(store, context, judged, idempotencyKey) };
   },
 };
@@ -93,6 +100,21 @@ export const billsImport: PushKind<PushColumn> = {
 interface JudgedPush extends JudgedTable, AsyncDisposable {
   readonly push: ReadPush;
   readonly order: RowOrder;
+}
+
+/** `judged` is null if the file has only rows for several months, and none of them is split. */
+async function judgeFile(store: Store, context: ImportContext, table: PushTable) {
+  const splits = await planSplits(store, context, table);
+  // Each further round has fewer splits, so the loop ends.
+  for (;;) {
+    await using resources = new AsyncDisposableStack();
+    const monthly = monthlyTable(table, splits);
+    const judged = monthly.rowCount === 0 ? null : resources.use(await judgeTable(store, context, monthly));
+    const verdicts = () => joinVerdicts(table, splits, judged === null ? [] : billVerdicts(store, judged));
+    if (await refuseIncompleteSplits(splits, verdicts())) continue;
+    const kept = resources.move();
+    return { judged, verdicts, [Symbol.asyncDispose]: () => kept.disposeAsync() };
+  }
 }
 
 /** The same steps as in `answerPush` of the partners' API. */

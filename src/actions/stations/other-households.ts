@@ -1,4 +1,6 @@
 /** Finds the rows whose household is not the station's owner in their month (IMP-10). */
+
+import { monthsOfPeriod } from '../../domain/bill-period.ts';
 import { type Doubt, OTHER_HOUSEHOLD } from '../../domain/imports/doubt.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
 import { isSameName } from '../../domain/payments/results/row-doubts.ts';
@@ -48,10 +50,13 @@ async function compareNames(
   return rows.map(({ householdName: written, billYearMonth, payeeFromMonth }, at) => {
     const month = billYearMonth ?? payeeFromMonth;
     const changes = sales.get(ids[at] ?? '') ?? [];
-    const sale = month == null ? null : changeAfter(changes, month);
+    // A row for several months may name the owner of any of them.
+    const nextSales = month == null ? [null] : monthsOfPeriod(month).map((one) => changeAfter(changes, one));
     const present = [mappings[at]?.householdName, stations[at]!.found?.householdName];
     const former = month == null ? changes.map(({ formerName }) => formerName) : [];
-    const ours = (sale === null ? [...present, ...former] : [sale.formerName]).filter(isName);
+    const ours = nextSales
+      .flatMap((sale) => (sale === null ? [...present, ...former] : [sale.formerName]))
+      .filter(isName);
     if (!isName(written) || ours.length === 0 || ours.some((name) => isSameHousehold(written, name)))
       return [];
     return [otherHousehold(shown(written), shown(ours[0]!))];

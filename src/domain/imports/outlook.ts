@@ -151,7 +151,7 @@ export class OutlookSums {
   add(row: Receipt, given: Consequences = {}, months: Readonly<Record<string, string>> = {}): void {
     if (!WRITING_OUTCOMES.includes(row.outcome)) return;
     count(this.#partners, row.cells.partnerName, row.amount);
-    count(this.#months, row.cells.billYearMonth, row.amount);
+    if (Object.keys(months).length === 0) count(this.#months, row.cells.billYearMonth, row.amount);
     for (const [month, added] of Object.entries(months)) count(this.#months, month, added);
     for (const name of new Set([...consequencesOfChanges(row), ...(Object.keys(given) as Consequence[])]))
       count(this.#consequences, name, given[name] ?? null);

@@ -1,6 +1,9 @@
 /** Gives all rows of a table the month that its title or the name of its sheet has (FIL-12). */
+
+import { findNamedPeriod } from '../../domain/bill-period.ts';
 import { isSeveralMonths, readMonth } from '../../domain/spellings.ts';
 import { ownText } from '../sheet.ts';
+import { listMonthHeadings } from './month-headings.ts';
 import { findMonth, findYears, monthText, withoutOtherDates } from './month-words.ts';
 import {
   type Asked,
@@ -13,9 +16,9 @@ import {
   withOptional,
 } from './reshaping.ts';
 
-/** @returns null if no single month is named */
+/** @returns null if no single month or period is named */
 export function reshapeByTitle(table: MonthlessTable): Reshaping | null {
-  const found = hasUnreadMonths(table) ? null : chooseMonth(table);
+  const found = hasUnreadMonths(table) ? null : (chooseMonth(table) ?? choosePeriod(table));
   if (found === null) return null;
   const { month, asked } = found;
   const { matcher, monthName, headings, sheetName } = table;
@@ -81,6 +84,22 @@ function chooseMonth(table: MonthlessTable): { month: string | null; asked: Aske
     options: months.map((month) => optionOf(month)),
   });
   return { month: asked.answer, asked };
+}
+
+/** The titles must name one period, and neither they nor the headings any other month. */
+function choosePeriod({
+  matcher,
+  monthName,
+  titles,
+  headings,
+}: MonthlessTable): { month: string; asked: null } | null {
+  if (!matcher.columns[monthName]!.takesPeriod || listMonthHeadings(headings.rows).length > 0) return null;
+  const found = titles
+    .map(withoutOtherDates)
+    .map((title) => findNamedPeriod(title) ?? { period: null, rest: title });
+  const [period, other] = new Set(found.flatMap((one) => one.period ?? []));
+  const isClear = other === undefined && found.every(({ rest }) => findMonth(rest) === null);
+  return period !== undefined && isClear ? { month: period, asked: null } : null;
 }
 
 function askYear(month: number, { questions }: MonthlessTable): { month: string | null; asked: Asked } {
