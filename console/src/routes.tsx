@@ -98,6 +98,12 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'bank-checklist',
+          lazy: async () => ({
+            Component: (await import('./payments/lists/checklist-page.tsx')).ChecklistPage,
+          }),
+        },
+        {
           path: 'payment-hold',
           lazy: async () => ({ Component: (await import('./payments/hold/hold-page.tsx')).HoldPage }),
         },

@@ -149,6 +149,18 @@ describe('the steps of the month', function () {
     expect((await zipOf(`${all}&again=true`)).bytes).to.deep.equal(bytes);
   });
 
+  it('TRF-20 the checklist names the files of the ZIP, and none that is not downloaded or is withdrawn', async () => {
+    const { one, other } = await listBoth();
+    const checklist = async () =>
+      JSON.parse((await office.download('/bank-checklist', 'Xu')).bytes.toString()).files.map(
+        ({ folder, name }: Record<string, string>) => `${folder}${name}.csv`,
+      );
+    const paths = pathsIn((await zipOf(`${one.id}-1,${other.id}-1`)).bytes);
+    expect(await checklist()).to.have.members(paths);
+    await office.post('Lin', `${one.path}/batches/1/withdraw`);
+    expect(await checklist()).to.deep.equal(paths.filter((path) => path.includes('660.00')));
+  });
+
   it('TRF-12 of two cashiers at once, one gets all and the other a warning', async () => {
     const { one, other, all } = await listBoth();
     const answers = await Promise.all([zipOf(all), zipOf(all.split(',').reverse().join(), 'Wang')]);

@@ -69,7 +69,7 @@ const MENU: readonly Entry[] = [
       '/earlier-payments': texts.earlierPayments.title,
       '/double-payment-approvals': texts.approvals.title,
     }),
-    pages: ['/pay', '/payment-audit'],
+    pages: ['/pay', '/payment-audit', '/bank-checklist'],
     keeps: ['partnerOrgId', 'stationSelection'],
   },
   {

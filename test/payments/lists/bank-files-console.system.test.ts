@@ -113,7 +113,7 @@ describe('console: bank files', function () {
     return readFile(await download.path());
   }
 
-  it('TRF-1 TRF-3 TRF-4 RES-12 each household gets one transfer, with no step in Excel', async () => {
+  it('TRF-1 TRF-3 TRF-4 TRF-21 RES-12 each household gets one transfer, with no step in Excel', async () => {
     await page.goto(`/console/pay?partnerOrgId=${partnerOrgId}`);
     await settle(page);
     for (const name of ['下一步：选择账单', '选择全部 6 张（¥600.00）']) await button(name).click();
@@ -138,7 +138,9 @@ describe('console: bank files', function () {
 
     await button('银行模板').click();
     await choose('序号,卡号,姓名,金额（元）,是否本行,开户行,币种,附言,备注\n');
+    await dialog().getByText('都将留空：币种。').waitFor();
     await dialog().getByLabel('币种 固定内容').fill('人民币');
+    await dialog().getByText('都将留空').waitFor({ state: 'detached' });
     await dialog().getByLabel('文件格式').click();
     await page.getByTitle('XLS', { exact: true }).click();
     await confirm('保存模板');

@@ -1,6 +1,6 @@
 /**
  * The transfers of one owner, with each year's total. While the sheet is shown, nothing else is printed
- * (`owner-sheet.css`), so it must name no other owner (ROF-3).
+ * (`sheet.css`), so it must name no other owner (ROF-3).
  */
 import { Fragment, useEffect } from 'react';
 import { Link } from 'react-router';
@@ -10,7 +10,7 @@ import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { useTexts } from '../../texts/language.ts';
-import './owner-sheet.css';
+import '../../parts/sheet.css';
 
 type Owner = Roof['owners'][number];
 

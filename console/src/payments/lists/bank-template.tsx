@@ -223,6 +223,7 @@ function Sample({ rows, fault }: ReturnType<typeof sampleOf>) {
 function Columns({ layout, onChange }: LayoutProps) {
   const { bankTemplate: words, columnContents } = useTexts();
   const { columns } = layout;
+  const empty = template.listEmptyColumns(layout);
   const change = (at: number, changed: object) =>
     onChange({ ...layout, columns: columns.map((one, no) => (no === at ? { ...one, ...changed } : one)) });
   const textField = (at: number, name: 'text' | 'otherText', prefix?: string) => (
@@ -285,6 +286,7 @@ function Columns({ layout, onChange }: LayoutProps) {
           },
         ]}
       />
+      {empty.length === 0 ? null : <Alert type="warning" showIcon title={words.staysEmpty(empty)} />}
       {columns.some(({ content }) => content === 'PURPOSE' || content === 'REFERENCE') ? null : (
         <Alert type="warning" showIcon title={words.noReference} />
       )}

@@ -10,12 +10,14 @@ import {
   type DueBankFiles,
   downloadBatches,
   type PaymentList,
+  showBankChecklistOptions,
   showDueBankFiles,
   showDueBankFilesOptions,
 } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
+import { LinkButton } from '../../parts/link-button.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
@@ -36,8 +38,15 @@ const getZip = (files: readonly DueFile[], again: 'true' | 'false') =>
 export function DownloadDueFiles(props: { label: string; type: 'primary' | 'default'; isHidden: boolean }) {
   const { label, type, isHidden } = props;
   const [isOpen, setOpen] = useState(false);
+  const { checklist } = useTexts();
+  const downloaded = useQuery(showBankChecklistOptions());
   return (
     <>
+      {downloaded.data?.files.length ? (
+        <LinkButton type="link" to="/bank-checklist">
+          {checklist.link}
+        </LinkButton>
+      ) : null}
       {isHidden ? null : (
         <WithRole role="clerk" orRole="cashier" label={label}>
           <Button type={type} onClick={() => setOpen(true)}>

@@ -194,6 +194,36 @@ export const dueFiles = (t: Say) => ({
   repeat: t('Download the same ZIP again', '重新下载这个 ZIP'),
 });
 
+export const checklist = (t: Say) => ({
+  title: t('Cashier’s checklist', '出纳核对单'),
+  link: t('Checklist', '出纳核对单'),
+  day: t('Day of the download', '下载日期'),
+  ofDay: (day: string) =>
+    t(`Checklist of the bank files downloaded on ${day}`, `银行文件核对单（${day} 下载）`),
+  empty: t(
+    'No downloaded bank file is awaiting results. Download the bank files on Today first.',
+    '没有已下载且在等待结果的银行文件。请先在“今日”下载银行文件。',
+  ),
+  print: t('Print', '打印'),
+  total: (accounts: string, files: string, transfers: string, amount: string) =>
+    t(
+      `${counted(accounts, 'paying account')}, ${counted(files, 'file')}, ${counted(transfers, 'transfer')}, ${amount} in total`,
+      `${accounts} 个付款账户，${files} 个文件，${transfers} 笔转账，共 ${amount}`,
+    ),
+  about: t(
+    'After each upload, compare the number of transfers and the total with online banking, and tick the file. Give each file to the bank only once: this list also includes files that were downloaded earlier that day.',
+    '每上传一个文件，请与网银核对笔数和金额后打勾。本单也包含当天早些时候下载的文件，每个文件只能提交银行一次。',
+  ),
+  columns: [t('Paying account and files', '付款账户和文件'), t('Transfers', '笔数'), t('Amount', '金额')],
+  files: (count: string) => t(counted(count, 'file'), `${count} 个文件`),
+  signatures: t(
+    'Cashier: ______________ Checked by: ______________ Date: ______________',
+    '出纳：______________ 复核：______________ 日期：______________',
+  ),
+  byAccount: t('Totals by paying account', '各付款账户合计'),
+  byList: t('by payment list, without a bank file', '按付款清单支付，没有银行文件'),
+});
+
 export const bankTemplate = (t: Say) => ({
   title: t('Bank template', '银行模板'),
   save: t('Save the template', '保存模板'),
@@ -235,6 +265,11 @@ export const bankTemplate = (t: Say) => ({
   empty: t('empty', '留空'),
   sameBank: t('Same bank', '本行填'),
   otherBank: t('Other bank', '他行填'),
+  staysEmpty: (headings: readonly string[]) =>
+    t(
+      `These columns will be empty in every file: ${headings.join(', ')}. If the bank requires one of them, it will refuse the file. Compare with the bank’s example, and enter a fixed text where one is needed.`,
+      `以下各列在每个文件中都将留空：${headings.join('、')}。如果其中有必填列，银行会拒收文件。请对照银行的示例，按需填写固定内容。`,
+    ),
   noReference: t(
     'No column has the payment reference, so the bank’s results can be matched only by account, name and amount. Choose “Purpose” for the bank’s remark column.',
     '没有任何一列带付款参考号，银行的结果只能凭账号、户名和金额查找。建议为附言列选择“用途”。',

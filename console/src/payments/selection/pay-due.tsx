@@ -28,6 +28,7 @@ import { useMe } from '../../use-has-role.ts';
 import { accountText } from '../accounts/kept-accounts.tsx';
 import { OverpaidTotal } from '../overpayments/overpayments.tsx';
 import { SumLine } from '../sum-line.tsx';
+import { AccountTotals } from './account-totals.tsx';
 
 const REFRESH_MS = 1_000;
 const PREPARING_MAX_MS = 10 * 60_000;
@@ -154,6 +155,9 @@ function Preview({ partners }: { partners: readonly ListedPartner[] }) {
       )}
       {refused.length === 0 ? null : (
         <Alert type="error" showIcon title={words.refused(refused.join(', '))} />
+      )}
+      {open > 0 || rows.some(({ query }) => query.isPending) ? null : (
+        <AccountTotals previews={toPay.map((one) => one.shown)} />
       )}
       {shown.map(({ partnerOrgId, name, query, outcome }) => (
         <Card

@@ -128,6 +128,19 @@ export async function listDueFiles(store: Store) {
   return files;
 }
 
+/** The downloaded batches of the orders that still await results, without withdrawn batches (TRF-20). */
+export async function listDownloadedFiles(db: Db) {
+  const files = [];
+  for (const order of (await listWaitingOrders(db)).reverse()) {
+    if (order.step !== 'BANK' || order.next.errand === 'REVISE') continue;
+    for (const batch of await listBatches(db, order.id)) {
+      const isLive = batch.paymentOrderVersionId === order.publishedId && batch.withdrawnBy === null;
+      if (isLive && batch.downloadTime !== null) files.push({ order, batch });
+    }
+  }
+  return files;
+}
+
 /** A batch, or a payment list. */
 interface FileForBank
   extends Pick<Batch, 'paymentOrderVersionId' | 'downloads' | 'downloadedBy' | 'downloadTime'> {

@@ -1,4 +1,4 @@
-/** Shows, downloads and changes batches (TRF-2, TRF-3, TRF-5, TRF-6, TRF-12). */
+/** Shows, downloads and changes batches (TRF-2, TRF-3, TRF-5, TRF-6, TRF-12, TRF-20). */
 import { buffer } from 'node:stream/consumers';
 import type { Response } from 'express';
 import { ZipFile } from 'yazl';
@@ -13,6 +13,7 @@ import {
 import {
   type BatchOfOrder,
   beginBatchDownload,
+  listDownloadedFiles,
   listDueFiles,
   writeBatchFile,
 } from '../../../actions/payments/lists/download-batches.ts';
@@ -154,6 +155,34 @@ const dueRoute = show('GET /due-bank-files', {
   }),
 });
 
+const checklistRoute = show('GET /bank-checklist', {
+  id: 'showBankChecklist',
+  summary: 'Show the downloaded bank files of the orders that await results, for the cashier’s checklist',
+  answer: namedSchema(
+    'BankChecklist',
+    z.strictObject({
+      files: z.array(
+        z.strictObject({
+          paymentOrderId: id,
+          partnerName,
+          folder: text.meta({ description: 'The paying account’s folder in a ZIP from GET /bank-files.' }),
+          name: text.meta({ description: 'The file’s name, without its extension.' }),
+          batch,
+        }),
+      ),
+    }),
+  ),
+  read: async ({ store }, { language }) => ({
+    files: (await listDownloadedFiles(store)).map(({ order, batch }) => ({
+      paymentOrderId: order.id,
+      partnerName: order.partnerName,
+      folder: folderOf(batch),
+      name: nameOf({ ...batch, orderNo: order.orderNo })[language],
+      batch: viewOf(batch),
+    })),
+  }),
+});
+
 const AS_BATCHES = {
   en: `as 1 to ${ZIP_BATCHES_MAX} batches such as 12-1,12-2: the id of the order, and the batch’s number`,
   zh: `1 至 ${ZIP_BATCHES_MAX} 个批次，例如 12-1,12-2：付款单编号和批次号`,
@@ -207,17 +236,19 @@ interface NamedFile {
 }
 
 /** Online banking asks for count and total with each upload, so the name has both. */
-async function fileOf(store: Store, one: BatchOfOrder): Promise<NamedFile> {
-  const { orderNo } = one;
-  const start = `${companyInName(one)}-${orderNo}`;
+function nameOf(one: BatchOfOrder): Text {
+  const start = `${companyInName(one)}-${one.orderNo}`;
   const [written, downloaded] = [one.writtenTime!, one.downloadTime!].map(isoInstant) as [string, string];
   const again = written > downloaded ? shanghaiTime(written).replace(/\D/g, '').slice(4, 12) : '';
   const [en, zh] = one.payeeBanks ? BANKS_IN_NAME[one.payeeBanks] : ['', ''];
-  const name = {
+  return {
     en: `${start}-batch-${one.batchNo}${en}-count-${one.transferCount}-CNY-${one.amount}${again && `-rewritten-${again}`}`,
     zh: `${start}-第${one.batchNo}批${zh}-${one.transferCount}笔-${one.amount}元${again && `-重新生成${again}`}`,
   };
-  return { name, ...(await writeBatchFile(store, orderNo, one)) };
+}
+
+async function fileOf(store: Store, one: BatchOfOrder): Promise<NamedFile> {
+  return { name: nameOf(one), ...(await writeBatchFile(store, one.orderNo, one)) };
 }
 
 /** It is complete before it is sent, so that a failure gives an error and not a part of the batches. */
@@ -270,6 +301,7 @@ export const BATCH_ROUTES = [
   showRoute,
   downloadRoute,
   dueRoute,
+  checklistRoute,
   zipRoute,
   changeRoute('POST /payment-orders/{id}/batches/{batchNo}/rewrite', rewriteBatch, {
     id: 'rewriteBatch',

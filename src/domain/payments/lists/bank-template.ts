@@ -42,6 +42,13 @@ export function isRequired({ heading }: TemplateColumn): boolean {
   return /^#?\*(?!\*)|\*$|\(必[填输]项?[),]/.test(heading.normalize('NFKC'));
 }
 
+/** The named columns that stay empty in every row. Banks do not mark all the columns that they require (TRF-21). */
+export function listEmptyColumns({ columns }: TemplateLayout): string[] {
+  return columns
+    .filter(({ heading, content, text }) => heading !== '' && content === 'CONSTANT' && text.trim() === '')
+    .map(({ heading }) => heading);
+}
+
 /** The unit that the remarks give to all amounts. The label of a total speaks only for the total. */
 export function unitOfNotes(rows: Rows): string | null {
   const notes = rows.flat().map((text) => text.replace(ANY_MARK, '').replace(/(?<=额)[(（].{1,3}[)）]/g, ''));
