@@ -163,6 +163,12 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./payees/accounts-page.tsx')).BankAccountsPage }),
         },
         {
+          path: 'failed-transfers',
+          lazy: async () => ({
+            Component: (await import('./payees/failed-transfers-page.tsx')).FailedTransfersPage,
+          }),
+        },
+        {
           path: 'project-companies',
           lazy: async () => ({
             Component: (await import('./stations/companies-page.tsx')).ProjectCompaniesPage,

@@ -38,6 +38,7 @@ import { APPROVER_ROUTES } from './partners/approvers.ts';
 import { CREDENTIAL_ROUTES } from './partners/credentials.ts';
 import { PARTNER_ROUTES } from './partners/partners.ts';
 import { BANK_ACCOUNT_ROUTES } from './payees/bank-accounts.ts';
+import { FAILED_TRANSFER_ROUTES } from './payees/failed-transfers.ts';
 import { IMPORTED_PAYEE_ROUTES } from './payees/imported-payees.ts';
 import { PAYMENT_HOLD_ROUTES } from './payments/hold/payment-hold.ts';
 import { BANK_TEMPLATE_ROUTES } from './payments/lists/bank-templates.ts';
@@ -130,6 +131,7 @@ const DECLARED = [
   ...BATCH_ROUTES,
   ...BANK_TEMPLATE_ROUTES,
   ...EARLIER_PAYMENT_ROUTES,
+  ...FAILED_TRANSFER_ROUTES,
   ...OVERPAYMENT_ROUTES,
   showStationAccounts,
   ...OWNER_DECISION_ROUTES,

@@ -115,6 +115,8 @@ export interface TableToSend<Item> {
   readonly language: Language;
   readonly headings: readonly string[];
   readonly hasAmounts?: readonly boolean[];
+  /** The positions of the columns that a workbook formats as text. */
+  readonly textColumns?: readonly number[];
   readonly sheetName?: string | undefined;
   read(
     cursor: string | null,
@@ -134,7 +136,8 @@ export async function sendTable<Item>(response: Response, table: TableToSend<Ite
       'Content-Type': format === 'csv' ? 'text/csv; charset=utf-8' : EXPORT_TYPES[format],
       'Content-Disposition': dispositionOf(table.name, table.month ?? null, format, language),
     });
-    if (format === 'xlsx') await writeXlsx(response, headings, rows, table.hasAmounts, table.sheetName);
+    if (format === 'xlsx')
+      await writeXlsx(response, headings, rows, table.hasAmounts, table.sheetName, table.textColumns);
     else {
       await writeCsv(response, headings, rows);
       response.end();

@@ -36,6 +36,8 @@ export interface TableColumn {
   readonly isPrivate?: boolean;
   /** No heading means this column for the reader. The kind of import takes it from the unread columns (REG-3). */
   readonly isReadByKind?: boolean;
+  /** Only an export fills this column. So it shows the kind of a file, and the empty template lacks it. */
+  readonly isOnlyExported?: boolean;
   /** The column has a bank's free texts. Long numbers in them are masked (SEC-2). */
   readonly quotesAccounts?: boolean;
   /** `-`, `/` and 无 are values here, as they are in a bank's free texts (FIL-10). */

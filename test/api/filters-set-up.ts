@@ -35,6 +35,7 @@ import {
   OrderBills,
   PartnerBills,
   PaymentFacts,
+  PaymentFailures,
   Places,
   PlatformBills,
   ProjectCompanies,
@@ -85,6 +86,7 @@ export function setUpLists(): void {
     await makeMapping(test.store, rows.partnerOrgId);
     await makeMapping(test.store, other.partnerOrgId, { platform_station_id: rows.platformStationId });
     await makePaidToOther(test.store, rows, other);
+    await makeFailedPayment(test.store, rows);
     await makeBankAndJournal(test.store);
     const months = { billYearMonth: '2026-09', dueMonth: '2026-10' };
     const part = { ...months, partNo: 0, ownerId: '0', projectCompanyId: '1', amount: '1.00' };
@@ -182,6 +184,20 @@ async function makePaidToOther(store: Store, rows: RelatedRows, other: RelatedRo
     event_id: 'paid',
     order_bill_id: orderBillId,
     paid_time: '2026-11-01',
+  });
+}
+
+async function makeFailedPayment(store: Store, { orderId, billId }: RelatedRows): Promise<void> {
+  const { id } = await store.one(
+    sql`SELECT ${OrderBills.id.as('id')} FROM ${OrderBills} WHERE ${OrderBills.partnerBillId} = ${billId}`,
+  );
+  await insertRow(store, PaymentFailures, {
+    event_id: 'failed',
+    payment_order_id: orderId,
+    order_bill_id: id,
+    partner_bill_id: billId,
+    bill_year_month: '2026-10',
+    failed_time: '2026-11-01',
   });
 }
 

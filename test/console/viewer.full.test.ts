@@ -30,6 +30,8 @@ const ROUTES_WITH_ACTIONS = [
   'payment-orders/:orderId',
   'double-payment-approvals',
   'earlier-payments',
+  'failed-transfers',
+  'bank-checklist',
   'bulk-actions/:actionId',
   'imports/:importId',
 ];

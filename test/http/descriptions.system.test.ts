@@ -204,8 +204,8 @@ describe('the OpenAPI descriptions', () => {
       const isZip = path.endsWith('/bank-files');
       expect(answer.status, path).to.equal(isZip ? 400 : 200);
       if (isZip) continue;
-      // These two are only files, so their media type is compared.
-      if (/\/(household-ledger|tax-list)$/.test(path)) {
+      // These are only files, so their media type is compared.
+      if (/\/(household-ledger|tax-list|card-form)$/.test(path)) {
         expect(JSON.stringify(operations), path).to.contain(
           `"${answer.headers.get('content-type')!.split(';')[0]}"`,
         );

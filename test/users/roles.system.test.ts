@@ -102,7 +102,7 @@ describe('control: roles', () => {
     for (const [route, needed] of rolesOfRoutes()) {
       const [method, template] = route.split(' ') as [string, string];
       // These exports are audited, so they get a format that they do not accept.
-      const query = /\/(household-ledger|tax-list)$/.test(template) ? '?format=none' : '';
+      const query = /\/(household-ledger|tax-list|card-form)$/.test(template) ? '?format=none' : '';
       const path = `/admin/api/v1${template.replaceAll(/\{\w+\}/g, '0')}${query}`;
       for (const [role, userId] of ids) {
         const headers = { ...signedInAs(ADMIN_TOKEN, userId), 'content-type': 'application/json' };

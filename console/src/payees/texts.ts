@@ -227,3 +227,22 @@ export const bankAccounts = (t: Say, language: Language) => ({
     ),
   },
 });
+
+export const failedTransfers = (t: Say) => ({
+  title: t('Failed transfers', '失败转账'),
+  about: t(
+    'Export the list, fill in the new cards, and import it. Empty rows change nothing, and another clerk must approve the cards.',
+    '导出换卡表，填入新卡后再导入。未填写的行不作改动，新卡须由另一位财务批准。',
+  ),
+  empty: t('No failed transfers need to be paid again.', '没有需要重新支付的失败转账。'),
+  export: t('Export for new cards', '导出换卡表'),
+  import: t('Import new cards', '导入新卡'),
+  showPhones: t('Show phone numbers', '显示电话'),
+  household: t('Household', '农户'),
+  formerOwner: t('Former owner', '原户主'),
+  village: t('Village', '村'),
+  phone: t('Phone', '电话'),
+  amount: t('Unpaid', '未付金额'),
+  reason: t('Bank’s reason', '失败原因'),
+  noReason: t('No reason given', '未说明原因'),
+});

@@ -66,6 +66,7 @@ const MENU: readonly Entry[] = [
     views: (texts) => ({
       '/payment-orders': texts.orders.title,
       '/unmatched-results': texts.reports.title,
+      '/failed-transfers': texts.failedTransfers.title,
       '/earlier-payments': texts.earlierPayments.title,
       '/double-payment-approvals': texts.approvals.title,
     }),

@@ -5,6 +5,7 @@ import {
   listCallbacks,
   listDoublePaymentApprovals,
   listEarlierPayments,
+  listFailedTransfers,
   listOverpaymentSettlements,
   listOwnerDecisions,
 } from '../api/client.ts';
@@ -13,6 +14,7 @@ const ONE_ROW = { query: { limit: 1 }, throwOnError: true } as const;
 
 /** The tabs of rare matters, each with the lists that it shows. */
 const LISTS: Readonly<Record<string, () => Promise<{ data: { items: readonly unknown[] } }>[]>> = {
+  '/failed-transfers': () => [listFailedTransfers(ONE_ROW)],
   '/earlier-payments': () => [listEarlierPayments(ONE_ROW)],
   '/double-payment-approvals': () => [listDoublePaymentApprovals(ONE_ROW)],
   '/owner-decisions': () => [listOwnerDecisions(ONE_ROW), listOverpaymentSettlements(ONE_ROW)],

@@ -2,6 +2,7 @@
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import { bankLinesKind } from '../bank/import-bank-lines.ts';
 import { unknownDirections } from '../bank/statement-rows.ts';
+import { exceptUnfilled } from '../payees/new-card-rows.ts';
 import { earlierPaymentsKind } from '../payments/results/earlier-payments-import.ts';
 import { resultsImport } from '../payments/results/results-import.ts';
 import { unknownResults, unknownStates } from '../payments/results/unknown-results.ts';
@@ -65,7 +66,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   payees: {
     ...payeesKind,
     prepareTable: ignoreOtherGridNumbers,
-    doubts: [markedEnded, unexplainedCells, otherHouseholds],
+    doubts: [markedEnded, unexplainedCells, otherHouseholds].map(exceptUnfilled),
   },
   'paying-accounts': { ...payingAccountsKind, doubts: [markedEnded, unexplainedCells] },
   // A statement that lacks a line proves nothing.

@@ -40,7 +40,9 @@ export function fitOf(kind: ImportKind, sheets: Sheets, remembered: Remembered):
   const isComplete =
     lacking.every((name) => columns[name]!.mayStandAbove || (months.length > 1 && isTelling(name))) &&
     signs.every((some) => some.some((name) => names.has(name)));
-  const telling = [...names].filter((name) => isTelling(name) || (isComplete && signs.flat().includes(name)));
+  const telling = [...names].filter(
+    (name) => isTelling(name) || columns[name]!.isOnlyExported || (isComplete && signs.flat().includes(name)),
+  );
   return [
     {
       kind: kind.name,

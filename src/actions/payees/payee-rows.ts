@@ -72,6 +72,8 @@ export const PAYEE_HINTS = {
 
 export interface RowPayee extends AccountDetails {
   readonly fromMonth: string | null;
+  /** Only in a row that was exported from the list of failed transfers (PYE-22). */
+  readonly failureKey?: string;
 }
 
 /** A checked payee. It is stored with the row, so the number is encrypted (SEC-1). */
@@ -89,7 +91,8 @@ export function readPayee({ cells, faults }: Pick<TableRow<string>, 'cells' | 'f
     return { payee: null, faults: [] };
   const details = readDetails({ ...cells, holder, accountNo, bankName, bankCode });
   const found = [...(looksRounded(details.accountNo) ? [DIGITS_LOST] : []), ...faultsOfDetails(details)];
-  return { payee: found.length === 0 ? { ...details, fromMonth } : null, faults: found };
+  const key = cells.failureKey == null ? {} : { failureKey: cells.failureKey };
+  return { payee: found.length === 0 ? { ...details, fromMonth, ...key } : null, faults: found };
 }
 
 export function requestOfPayee(store: Store, { accountNo, ...payee }: RowPayee): PayeeRequest {

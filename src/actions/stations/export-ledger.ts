@@ -30,7 +30,10 @@ import { STATION_COLUMNS } from './station-rows.ts';
 const ROOFS_AT_ONCE = 500;
 const NO_END_WORD: Text = { en: 'No end', zh: '长期' };
 
-const notImported = (en: string, zh: string): Text => ({ en: `${en} (not imported)`, zh: `${zh}(不导入)` });
+export const notImported = (en: string, zh: string): Text => ({
+  en: `${en} (not imported)`,
+  zh: `${zh}(不导入)`,
+});
 
 export const LEDGER_HEADINGS = {
   platformStationNo: STATION_COLUMNS.platformStationNo.heading,

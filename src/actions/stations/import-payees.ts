@@ -7,6 +7,12 @@ import type { Store } from '../../store/store.ts';
 import type { CheckedRow, ImportContext, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
 import { type Judged, judgeEntries, requireKeys } from '../payees/enter-accounts.ts';
 import {
+  FAILURE_KEY_COLUMN,
+  findOutdated,
+  isUnfilled,
+  writeUnlessOutdated,
+} from '../payees/new-card-rows.ts';
+import {
   changesOfPayee,
   ownerIdOf,
   PAYEE_COLUMNS,
@@ -16,7 +22,6 @@ import {
   type RowPayee,
   readPayee,
   requestOfPayee,
-  writePayees,
 } from '../payees/payee-rows.ts';
 import { findMappings, findStations, type Named, type NamingCells, refusalOf } from './find-named.ts';
 import { readRow } from './mapping-rows.ts';
@@ -46,6 +51,7 @@ const COLUMNS = {
   partnerStationNo: NAMING_COLUMNS.partnerStationNo,
   platformStationId: NAMING_COLUMNS.platformStationId,
   householdName: COMPARED_HOUSEHOLD_COLUMN,
+  failureKey: FAILURE_KEY_COLUMN,
 } as const satisfies TableColumns;
 
 type Column = keyof typeof COLUMNS;
@@ -62,6 +68,10 @@ export const payeesKind: StepwiseKind<Column, AccountRequest> = {
   hints: {
     ...PAYEE_HINTS,
     householdName: COMPARED_HOUSEHOLD_HINT,
+    failureKey: {
+      en: 'Only the export of failed transfers has this column. Leave it as it is.',
+      zh: '仅失败转账的换卡表有此列，请勿改动。',
+    },
     platformStationNo: {
       en: 'Give our number or the partner’s. The station must exist.',
       zh: '填写我方站号或合作方站号均可。电站必须已存在。',
@@ -72,10 +82,16 @@ export const payeesKind: StepwiseKind<Column, AccountRequest> = {
 
   async *check(store, context, table) {
     const inFile = new PayeesInFile(store);
-    for await (const rows of table.rows()) yield await checkRows(store, context, rows, inFile);
+    for await (const rows of table.rows()) {
+      const filled = new Set(rows.filter((row) => !isUnfilled(table.layout, row)));
+      const checked = await checkRows(store, context, [...filled], inFile);
+      yield rows.map((row) =>
+        filled.has(row) ? checked.shift()! : { row, verdict: { outcome: 'UNCHANGED' } },
+      );
+    }
   },
 
-  write: writePayees,
+  write: writeUnlessOutdated,
 };
 
 async function checkRows(
@@ -95,6 +111,12 @@ async function checkRows(
     const { found: subjectId, faults: ofStation } = stations[at]!;
     return { row, faults: [...faults, ...ofStation, ...ofPayee], payee, subjectId };
   });
+  const exported = rows.filter(({ faults, payee }) => faults.length === 0 && payee?.failureKey !== undefined);
+  const outdated = await findOutdated(
+    store,
+    exported.map(({ payee, subjectId }) => ({ ...payee!, subjectId: subjectId! })),
+  );
+  for (const [at, refusal] of outdated.entries()) if (refusal !== null) exported[at]!.faults.push(refusal);
   const withheld = await reviewPayeeRows(
     store,
     context,
@@ -148,6 +170,8 @@ function verdictOf(
   if (judged.outcome === 'REFUSED') return judged;
   const claim = inFile.claim(rowNo, `${entry.subjectId}:${ownerIdOf(judged)}`, entry);
   if (typeof claim === 'object') return refused(claim);
+  if (entry.failureKey !== undefined && judged.outcome === 'UNCHANGED' && judged.inForce.status === 'HELD')
+    return refused(CARD_ON_HOLD);
   if (claim === 'SAME' || judged.outcome === 'UNCHANGED') return { outcome: 'UNCHANGED' };
   return {
     outcome: judged.outcome,
@@ -179,6 +203,12 @@ export async function findStationIds(
     return { found, faults: [mapping === undefined ? NO_STATION_NAMED : OUR_STATION_UNCLEAR] };
   });
 }
+
+const CARD_ON_HOLD = fault(
+  'CARD_ON_HOLD',
+  'This is the card that is on hold. Enter another card. If this card works again, lift its hold on the household’s page.',
+  '此卡就是已止付的那张卡。请填写其他银行卡；如该卡已恢复正常，请在农户页面解除止付。',
+);
 
 const OUR_STATION_UNCLEAR = fault(
   'FIELDS_MISSING',

@@ -1,5 +1,7 @@
 /** The doubts of a ledger's rows: what it says beside the columns that are read, and rows that are no roof (IMP-25). */
+
 import { type Doubt, isReview, option } from '../../domain/imports/doubt.ts';
+import { classOfColumn } from '../../domain/imports/harmless-words.ts';
 import { cycleOfWord } from '../../domain/imports/presets.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import { findEnd, findTerm, isOdd, saysHint } from '../../domain/imports/remarks.ts';
@@ -116,6 +118,8 @@ export const markedEnded: DoubtFinder = async (_store, _partnerOrgId, table, ans
   return askingAboutMentions(
     table,
     (heading, cell, { cells }) => {
+      // In an export of failed transfers, the bank's reason is about the former card (PYE-22).
+      if (cells.failureKey != null && classOfColumn(heading) === 'ignored') return null;
       const ofLease =
         hasLeases && !/[0-9]/.test(cells.endedOn ?? '') ? findEnd('lease', heading, cell, headings) : null;
       // A row with its own last day may be right as it is, and so may a roof whose card is closed.

@@ -116,9 +116,9 @@ const template = download('GET /import-kinds/{kind}/template', {
       name: { en: `${name}-template`, zh: `${releasedWord(IMPORT_KIND_WORDS[name], 'zh')}模板` },
       format: format ?? 'xlsx',
       language,
-      headings: Object.values(columnsFor(KINDS[name].columns, paymentBasis ?? 'RENT')).map(
-        ({ heading, required }) => `${heading[language]}${required === true ? '*' : ''}`,
-      ),
+      headings: Object.values(columnsFor(KINDS[name].columns, paymentBasis ?? 'RENT'))
+        .filter(({ isOnlyExported }) => !isOnlyExported)
+        .map(({ heading, required }) => `${heading[language]}${required === true ? '*' : ''}`),
       read: async () => ({ items: [], nextCursor: null }),
       cellsOf: () => [],
     });

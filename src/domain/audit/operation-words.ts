@@ -142,6 +142,7 @@ const WORDS = {
   REGISTER_ERASE: { en: 'Erase personal details', zh: '清除个人信息' },
   REGISTER_REVEAL: { en: 'Show personal details', zh: '查看完整个人信息' },
   LEDGER_EXPORT: { en: 'Export the ledger', zh: '导出农户台账' },
+  CARD_FORM_EXPORT: { en: 'Export failed transfers for new cards', zh: '导出换卡表' },
   TAX_LIST_EXPORT: { en: 'Export the yearly list with ID numbers', zh: '导出含身份证号的年度汇总' },
   SECRET_KEY_GIVE_UP: { en: 'Abandon a lost encryption key', zh: '放弃丢失的加密密钥' },
   SECRET_KEY_ROTATE: { en: 'Rotate the encryption key', zh: '更换加密密钥' },

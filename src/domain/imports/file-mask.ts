@@ -12,6 +12,7 @@
  * | any other text | card and ID numbers |
  * | a code or number of a doubtful row, in a file with private columns | card and ID numbers; beside accounts, also 15 digits or more |
  */
+
 import {
   hasPhoneNumber,
   maskCardNumbers,
@@ -21,6 +22,7 @@ import {
   maskPersonalNumbers,
   plainDigits,
 } from '../masked.ts';
+import { classOfColumn } from './harmless-words.ts';
 import type { ShownChanges } from './import.ts';
 
 interface KindColumn {
@@ -97,7 +99,7 @@ export class FileMask {
       ...(years && { years }),
       samples: samples.map((sample) =>
         reader === 'clerk' && (name === null || (this.#ofKind[name]?.isReadByKind && !this.#isPrivate(name)))
-          ? maskLongNumbers(sample)
+          ? maskUnreadSample(heading, sample)
           : this.#maskCell(this.hasPrivateColumns ? maskLongNumbers(sample) : sample, name, 'doubtful', at),
       ),
     }));
@@ -176,6 +178,13 @@ export class FileMask {
       ? maskNumbers(value, (digits) => digits.length >= ACCOUNT_DIGITS)
       : maskCardNumbers(value);
   }
+}
+
+/** Our exports have phone numbers in columns that are marked as not imported, and that nobody needs to assign (REG-5). */
+function maskUnreadSample(heading: string, sample: string): string {
+  return classOfColumn(heading) === 'ignored' && /\d{7}/.test(plainDigits(sample))
+    ? maskedValue(sample)
+    : maskLongNumbers(sample);
 }
 
 /** A message may quote a cell in part, or without its spaces. @param hidden the cells that are masked, as written */

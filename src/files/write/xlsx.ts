@@ -24,7 +24,7 @@ const MAIN = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main';
 const DECLARATION = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n';
 
 /** Positions in the list `cellXfs` of `xl/styles.xml` below. Amounts look like 1,234.50, and headings are bold. */
-const STYLE = { plain: 0, amount: 1, heading: 2 } as const;
+const STYLE = { plain: 0, amount: 1, heading: 2, text: 3 } as const;
 
 /** The parts have a fixed time without a time zone, so that the same rows always give the same bytes (LST-2). */
 export const UNDATED = { mtime: new Date(2000, 0, 1), forceDosTimestamp: true };
@@ -35,6 +35,8 @@ type Page = readonly (readonly Cell[])[];
 /**
  * @param hasAmounts for each column. In other columns, text such as the station number `123.40` stays text.
  * @param name of the first sheet. Without it, all sheets are numbered, as in older payment lists (LST-2).
+ * @param textColumns the positions of columns that people fill in. They are formatted as text, so that a spreadsheet
+ * does not round a card number.
  */
 export async function writeXlsx(
   output: Writable,
@@ -42,6 +44,7 @@ export async function writeXlsx(
   rows: AsyncIterable<Page>,
   hasAmounts: readonly boolean[] = [],
   name?: string,
+  textColumns: readonly number[] = [],
 ): Promise<void> {
   const zip = new ZipFile();
   const sending = pipeline(zip.outputStream, output);
@@ -59,9 +62,9 @@ export async function writeXlsx(
       // If the client disconnects, a write that waits for room in the sheet must end.
       sending.catch(() => sheet.destroy());
       zip.addReadStream(sheet, `xl/worksheets/sheet${sheets}.xml`, UNDATED);
-      next = await writeSheet(sheet, headings, hasAmounts, pages, next);
+      next = await writeSheet(sheet, headings, hasAmounts, textColumns, pages, next);
     } while (!next.done);
-    for (const [path, xml] of Object.entries(workbookParts(sheets, name)))
+    for (const [path, xml] of Object.entries(workbookParts(sheets, name, textColumns.length > 0)))
       zip.addBuffer(Buffer.from(DECLARATION + xml), path, UNDATED);
     zip.end();
     await sending;
@@ -79,14 +82,18 @@ async function writeSheet(
   sheet: PassThrough,
   headings: readonly string[],
   hasAmounts: readonly boolean[],
+  textColumns: readonly number[],
   pages: AsyncIterator<Page>,
   first: IteratorResult<Page>,
 ): Promise<IteratorResult<Page>> {
   const frozenHeadings = '<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/>';
+  const formats = textColumns
+    .map((at) => `<col min="${at + 1}" max="${at + 1}" width="24" customWidth="1" style="${STYLE.text}"/>`)
+    .join('');
   await write(
     sheet,
     `${DECLARATION}<worksheet xmlns="${MAIN}"><sheetViews><sheetView workbookViewId="0">${frozenHeadings}</sheetView></sheetViews>` +
-      `<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/><sheetData>${rowOf(headings, 1, () => STYLE.heading)}`,
+      `<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/>${formats && `<cols>${formats}</cols>`}<sheetData>${rowOf(headings, 1, () => STYLE.heading)}`,
   );
   const styleOf = (column: number) => (hasAmounts[column] ? STYLE.amount : STYLE.plain);
   let next = first;
@@ -143,7 +150,11 @@ function escapeXml(text: string): string {
 }
 
 /** The parts of the file that are not sheets: content types, relationships, workbook and styles. */
-function workbookParts(sheets: number, name: string | undefined): Record<string, string> {
+function workbookParts(
+  sheets: number,
+  name: string | undefined,
+  hasTextStyle: boolean,
+): Record<string, string> {
   const nameOf = (number: number) =>
     number === 1 && name ? escapeXml(safeName(name, SHEET_NAME_LENGTH_MAX)) : number;
   // Excel is reported to crash when it prints a sheet whose workbook has no view.
@@ -171,7 +182,9 @@ function workbookParts(sheets: number, name: string | undefined): Record<string,
     'xl/styles.xml':
       `<styleSheet xmlns="${MAIN}"><fonts count="2"><font><sz val="11"/></font><font><b/><sz val="11"/></font></fonts>` +
       '<fills count="2"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill></fills>' +
-      '<borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="3"><xf/>' +
-      '<xf numFmtId="4" applyNumberFormat="1"/><xf fontId="1" applyFont="1"/></cellXfs></styleSheet>',
+      `<borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="${hasTextStyle ? 4 : 3}"><xf/>` +
+      '<xf numFmtId="4" applyNumberFormat="1"/><xf fontId="1" applyFont="1"/>' +
+      // A payment list must keep its bytes, so only a workbook that uses this style has it (LST-2).
+      `${hasTextStyle ? '<xf numFmtId="49" applyNumberFormat="1"/>' : ''}</cellXfs></styleSheet>`,
   };
 }

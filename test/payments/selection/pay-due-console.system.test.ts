@@ -1,6 +1,9 @@
 /** A clerk pays everything that is due, and a colleague audits the orders on one page: in Chinese, in a real browser. */
+import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
+import { fillForm, readForm } from '../../payees/card-form.ts';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
 import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
@@ -8,7 +11,7 @@ import { settle, signIn } from '../../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
 import { ProjectCompanies } from '../../support/database/tables.ts';
 import { insertRow, makeMapping } from '../../support/rows/factory.ts';
-import { givePayees, givePayingAccounts, TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
+import { cardNo, givePayees, givePayingAccounts, TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
 import {
   askControlOrThrow,
   push,
@@ -110,12 +113,15 @@ describe('console: paying everything that is due', function () {
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
   }
 
-  it('PAY-22 PAY-23 CON-67 one click submits an order for each partner; one whose bills have changed is shown again', async () => {
+  it('PAY-22 PAY-23 CON-67 TRF-20 one click submits an order for each partner; one whose bills have changed is shown again', async () => {
     await clerk.goto('/console/pay');
     const card = (name: string) => clerk.getByRole('region', { name });
     const submit = clerk.getByRole('button', { name: '全部提交' });
     await clerk.getByText('3 张付款单，44 张账单，共 ¥4,400.00').waitFor();
     expect(await card('晴耕').getByText(/\*{4}/).count()).to.equal(19);
+    expect(await card('各付款账户合计').textContent()).to.match(
+      /光伏1号公司[^¥]*6 张，¥600\.00屋顶光伏2号公司[^¥]*4 张，¥400\.00/,
+    );
     await card('晴耕').getByRole('link', { name: '没有收款账户' }).waitFor();
     await expectAccessible(clerk);
 
@@ -167,6 +173,56 @@ describe('console: paying everything that is due', function () {
     await card('和光').getByText('审核未通过').waitFor();
     await auditor.getByText('没有待审核的付款单').waitFor();
     await expectAccessible(auditor);
+  });
+
+  it('TRF-20 PYE-20 PYE-22 the checklist adds up each account, and a failed transfer gets its new card', async () => {
+    const button = (name: string | RegExp) => clerk.getByRole('button', { name });
+    const [account] = (await ask('GET', '/bank-accounts?kind=PAYING')).items;
+    await ask('PUT', `/bank-accounts/${account!.id}/template`, { ...BANK_PRESETS.CCB, isOfBank: true });
+    await clerk.goto('/console/today');
+    await button('下载银行文件').click();
+    await button('下载（¥4,000.00）').click();
+    await clerk.getByRole('dialog').waitFor({ state: 'hidden' });
+    await clerk.getByRole('link', { name: '出纳核对单' }).click();
+    await clerk.getByText('19 个付款账户，20 个文件，20 笔转账，共 ¥4,000.00').waitFor();
+    await clerk.getByRole('row', { name: /2 个文件 2 ¥400\.00/ }).waitFor();
+    await expectAccessible(clerk);
+
+    const { id } = (await ask('GET', `/payment-orders?partnerOrgId=${partnerIds[2]}`)).items[0]!;
+    const { paymentOrderVersionId } = (await ask('GET', `/payment-orders/${id}`)).versions[0]!;
+    const { items: bills } = await ask('GET', `/payment-orders/${id}/bills`);
+    const results = bills.map(({ orderBillId }) => ({
+      orderBillId,
+      eventId: `failed-${orderBillId}`,
+      outcome: 'FAILED',
+      reason: '卡已挂失',
+      blamesAccount: true,
+    }));
+    await ask('POST', `/payment-orders/${id}/payment-results`, { paymentOrderVersionId, results });
+    await ask('POST', `/own-stations/${bills[0]!.platformStationId}/register`, { phone: '13900000417' });
+    await until('the bills to leave the order', STEP_TIMEOUT_MS, async () =>
+      (await ask('GET', '/failed-transfers')).items[0]?.billCount === 2 ? true : null,
+    );
+    await clerk.goto('/console/failed-transfers');
+    await button('显示电话').click();
+    await clerk.getByRole('row', { name: /季阳农户1.*13900000417.*200\.00.*卡已挂失.*待换卡/ }).waitFor();
+    await expectAccessible(clerk);
+    const [download] = await Promise.all([
+      clerk.waitForEvent('download'),
+      clerk.getByRole('link', { name: '导出换卡表' }).click(),
+    ]);
+    const card = { 收款户名: '季阳农户1', 收款账号: cardNo(1), 开户行: '农业银行' };
+    const buffer = fillForm(readForm(await readFile(await download.path())), card);
+    const [chooser] = await Promise.all([clerk.waitForEvent('filechooser'), button('导入新卡').click()]);
+    await chooser.setFiles({ name: '换卡表.xlsx', mimeType: 'application/octet-stream', buffer });
+    await clerk.getByRole('textbox', { name: '原因' }).fill('农户来电换卡');
+    await button(/^确认导入/).click();
+    await clerk
+      .getByText(/^已导入 /)
+      .first()
+      .waitFor();
+    await clerk.goto('/console/failed-transfers');
+    await clerk.getByText('新卡待批准').waitFor();
   });
 
   it('PAY-22 the former list of selections leads to the orders', async () => {

@@ -1,0 +1,83 @@
+/** The rules for the rows of a file of payees that were exported from the list of failed transfers (PYE-22). */
+import type { RowRefusal } from '../../domain/imports/import.ts';
+import { faultOfFailureKey } from '../../domain/payees/failed-transfer.ts';
+import type { TableColumn, TableLayout, TableRow } from '../../files/table.ts';
+import { openNumber } from '../../store/payees/account-numbers.ts';
+import { lockSubjects } from '../../store/payees/versions.ts';
+import type { Store } from '../../store/store.ts';
+import type { Transaction } from '../../store/transaction.ts';
+import type { DoubtFinder, ImportContext, RowEnd } from '../imports/import-kind.ts';
+import { judgeEntries } from './enter-accounts.ts';
+import { type PayeeRequest, type RowPayee, writePayees } from './payee-rows.ts';
+
+export const FAILURE_KEY_COLUMN = {
+  kind: 'code',
+  heading: { en: 'Failed transfer key', zh: '失败转账标识' },
+  isOnlyExported: true,
+} as const satisfies TableColumn;
+
+/** The export leaves these columns empty. */
+export const NEW_CARD_COLUMNS = ['holder', 'accountNo', 'bankName', 'bankCode', 'province', 'city'] as const;
+
+/** An unreadable cell has no value either, so the written cells decide. */
+export function isUnfilled({ columns }: TableLayout, { cells, written, faults }: TableRow): boolean {
+  return (
+    cells.failureKey != null &&
+    faults.every(({ column }) => column !== null) &&
+    columns.every(({ name }, at) => !NEW_CARD_COLUMNS.some((one) => one === name) || !written[at]?.trim())
+  );
+}
+
+/** A row that changes nothing raises no question. */
+export function exceptUnfilled(open: DoubtFinder): DoubtFinder {
+  return async (store, partnerOrgId, table, answers) => {
+    const find = await open(store, partnerOrgId, table, answers);
+    return async (rows) =>
+      (await find(rows)).map((own, at) => (isUnfilled(table.layout, rows[at]!) ? [] : own));
+  };
+}
+
+/** @returns for each entry, why its export is out of date; null if it is not, or if the entry changes nothing */
+export async function findOutdated(
+  db: Store | Transaction,
+  entries: readonly (RowPayee & { readonly subjectId: string })[],
+): Promise<(RowRefusal | null)[]> {
+  return (await judgeEntries(db, 'PAYEE', entries)).map((judged, at) => {
+    const { failureKey, subjectId: stationId } = entries[at]!;
+    if (failureKey === undefined || !('before' in judged)) return null;
+    return faultOfFailureKey(failureKey, {
+      stationId,
+      ownerId: judged.ownerId,
+      versionId: judged.before.at(-1)?.id,
+    });
+  });
+}
+
+/** A sale or another card may have been recorded since the preview, so the keys are checked again under the guards. */
+export async function writeUnlessOutdated(
+  tx: Transaction,
+  context: ImportContext,
+  requests: readonly (PayeeRequest & { readonly subjectId: string })[],
+): Promise<RowEnd[]> {
+  const exported = requests.filter(({ failureKey }) => failureKey !== undefined);
+  if (exported.length === 0) return writePayees(tx, context, requests);
+  await lockSubjects(
+    tx,
+    'PAYEE',
+    requests.map(({ subjectId }) => subjectId),
+  );
+  const refusals = await findOutdated(
+    tx,
+    exported.map((one) => ({ ...one, accountNo: openNumber(tx.secretKeys, one.sealedNumber) })),
+  );
+  const refusalOf = new Map(exported.map((request, at) => [request, refusals[at]]));
+  const ends = await writePayees(
+    tx,
+    context,
+    requests.filter((request) => !refusalOf.get(request)),
+  );
+  return requests.map((request) => {
+    const refusal = refusalOf.get(request);
+    return refusal ? { outcome: 'REFUSED', refusal } : ends.shift()!;
+  });
+}
