@@ -173,7 +173,8 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
       'An import of an uploaded file, with its state. Despite its name, the table contains all kinds of import.',
     mapping_import_row: 'One row of an imported file, with its receipt.',
     import_file_piece: 'A piece of the stored content of an uploaded file.',
-    import_heading: 'A remembered column assignment or answer, for one kind of import and one partner.',
+    import_heading:
+      'A remembered column assignment or answer, for one kind of import and one partner, or for one layout of a bank’s result files.',
     import_difference: 'A difference between an uploaded file and the stored data, with the user’s answer.',
     outdated_value:
       'The digest of a station’s value that is known to be out of date, so that later uploads recognise it.',

@@ -3,6 +3,7 @@
  * other data changes. After a crash the check begins again (IMP-2).
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import { type AskedQuestion, isReview } from '../../domain/imports/doubt.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
@@ -17,6 +18,7 @@ import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../s
 import {
   endCheckIfChecking,
   lockImport,
+  recordChoices,
   recordLayoutIfChecking,
   recordOutlookIfChecking,
   recordProgress,
@@ -32,6 +34,7 @@ import { contextOf, type ImportTable, readImportTable, rowNumbering } from './im
 import { KINDS } from './kinds.ts';
 import { findMixUp, warnOfOtherSide } from './mix-ups.ts';
 import { removeImportFile } from './remove-file.ts';
+import { recallBankLayout } from './review/bank-layouts.ts';
 import { recallTableAnswers } from './review/remembered-answers.ts';
 import { replacingEarlier } from './review/waiting-rows.ts';
 import { sealSamples } from './samples.ts';
@@ -71,10 +74,8 @@ export async function checkImport(
   try {
     await removeRows();
     try {
-      if (stored.undoesImportId === null) {
-        await using table = await readImportTable(run.store, stored, { signal: run.signal, limits }, 'anew');
-        await checkTable(run, stored, table, write);
-      } else await checkUndo(run, stored, write);
+      if (stored.undoesImportId === null) await checkFile(run, stored, limits, write);
+      else await checkUndo(run, stored, write);
     } catch (error) {
       // A retry would not bring the key back, and the person would wait without a message.
       const refused = isKeyFailure(error) ? new RefusedError('unavailable', error.code, error.text) : error;
@@ -95,6 +96,29 @@ export async function checkImport(
 
 export function isBeingChecked(stored: StoredImport | null, checkNo: number): stored is StoredImport {
   return stored?.checkNo === checkNo && stored.isComplete === 0;
+}
+
+/** Only the rows of a result file tell its bank, so the file is read again if that bank's choices are new to the import. */
+async function checkFile(
+  run: LongWork,
+  stored: StoredImport,
+  limits: { readonly rowsMax?: number },
+  write: Write,
+): Promise<void> {
+  const read = (one: StoredImport) => readImportTable(run.store, one, { signal: run.signal, limits }, 'anew');
+  await using table = await read(stored);
+  const recalled = await recallBankLayout(run.store, stored, table);
+  if (recalled === null) return await checkTable(run, stored, table, write);
+  const taught = await write(async (tx) => {
+    // A person may have declined the file meanwhile.
+    const choices = { ...(await lockImport(tx, stored.id))!.choices!, ...recalled };
+    await recordChoices(tx, stored.id, choices);
+    return { ...stored, choices };
+  });
+  await using again = isDeepStrictEqual(recalled.remembered, stored.choices!.remembered)
+    ? null
+    : await read(taught);
+  await checkTable(run, taught, again ?? table, write);
 }
 
 async function checkTable(

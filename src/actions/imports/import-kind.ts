@@ -32,6 +32,7 @@ import type {
 } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
 import type { StoredImport, StoredLayout } from '../../store/imports/imports.ts';
+import type { MatchingBatch } from '../../store/payments/results/batches-of-results.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 
@@ -87,6 +88,20 @@ export interface FoundSubject {
   readonly partnerOrgId?: string | null;
   readonly paymentOrderId?: string;
   readonly batchNo?: number;
+  /** A person must name this. */
+  readonly lacks?: 'kind' | 'partner' | 'order';
+  /** The batches among which the person chooses. */
+  readonly batches?: readonly (Omit<MatchingBatch, 'transfers'> & { readonly hasResults: boolean })[];
+}
+
+/** The upper rows of a file, as one kind reads them. */
+export interface UpperTable {
+  readonly rows: UpperValues;
+  /** The rows as they are written. */
+  readonly texts: readonly string[];
+  readonly columns: readonly Pick<FileColumn, 'heading' | 'name'>[];
+  /** False if the file has further rows. */
+  readonly isWhole: boolean;
 }
 
 /** The expected outcome of a row. Only a row that is written has a `request`, which must be plain JSON. */
@@ -174,15 +189,9 @@ interface KindBase<Name extends string, Request> {
   readonly signs?: readonly (readonly Name[])[];
   /**
    * Finds the subject in the upper rows of a file, if it is no partner (IMP-21).
-   * @param texts the rows as they are written
    * @returns null if a person must name it
    */
-  findSubject?(
-    db: Store,
-    rows: UpperValues,
-    texts: readonly string[],
-    importer: Importer,
-  ): Promise<FoundSubject | null>;
+  findSubject?(db: Store, table: UpperTable, importer: Importer): Promise<FoundSubject | null>;
   /** If the columns to read depend on the file or on an answer. */
   readTable?(read: ReadColumns, options: ReadOptions): Promise<FileTable>;
   /** Rows that are struck through are in doubt in every kind (IMP-7). */

@@ -3,24 +3,23 @@
 import { createHash } from 'node:crypto';
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import { BILL_KINDS, chooseKind, type Fit, findOwnerOfMost } from '../../domain/imports/recognition.ts';
+import { findPossibleReferences } from '../../domain/payments/lists/payment-reference.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readUpperRows, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
-import { ownTexts } from '../../files/sheet.ts';
+import { ownTexts, type SheetRow } from '../../files/sheet.ts';
 import type { UpperRows } from '../../files/upper-rows.ts';
 import type { Db } from '../../store/db.ts';
 import { listAllAssignments, listOwnersOfHeading } from '../../store/imports/import-files.ts';
+import { listLinesByReference } from '../../store/payments/lists/payment-list-lines.ts';
 import { listMappingsNamed, listPartnersNamed, listStationsNamed } from '../../store/stations/named.ts';
 import type { Store } from '../../store/store.ts';
 import type { FoundSubject, Importer, ImportKind, UpperValues } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
-import { fitOf, layoutKeyOf, readValues } from './recognise-kind.ts';
+import { findTables, fitOf, layoutKeyOf, readValues } from './recognise-kind.ts';
 
 const ROWS_MAX = 300;
 
-/** `lacks`: a person must name this. */
-type Subject = FoundSubject & { readonly lacks?: 'kind' | 'partner' | 'order' };
-
-const NO_SUBJECT = { partnerOrgId: null, paymentOrderId: null, batchNo: null, lacks: null };
+const NO_SUBJECT = { partnerOrgId: null, paymentOrderId: null, batchNo: null, batches: [], lacks: null };
 
 /** @param given the kind, if a person has chosen it @throws RefusedError if the file cannot be read */
 export async function recogniseFile(
@@ -36,12 +35,18 @@ export async function recogniseFile(
       assignments.filter((one) => one.kind === name).map((one) => [one.heading, one.assignedTo]),
     );
   const fits = Object.values(KINDS).flatMap((one) => fitOf(one, sheets, rememberedFor(one.name)));
-  const { choices, kind: found } = chooseKind(fits);
+  const tablesAs = ({ name, columns }: ImportKind) => findTables(sheets, columns, rememberedFor(name));
+  let { choices, kind: found } = chooseKind(fits);
+  if (found === null && (await hasOnlyOurReferences(db, tablesAs(KINDS.results)[0]?.rows ?? []))) {
+    // A bank statement has our references too, so another kind that fits leaves the choice to a person.
+    choices = [...new Set([...choices, 'results' as const])];
+    found = choices.length === 1 ? 'results' : null;
+  }
   const rowsAs = ({ name, columns }: ImportKind) =>
     readValues(sheets, { partnerName: KINDS.stations.columns.partnerName!, ...columns }, rememberedFor(name));
   const asBills = fits.find(({ kind }) => choices.includes(kind) && BILL_KINDS.includes(kind));
   const name = given ?? found ?? (asBills ? await recallSide(db, asBills, rowsAs(KINDS.bills)) : null);
-  const answer = (subject: Subject) => ({ ...NO_SUBJECT, ...subject, digest, kind: name, choices });
+  const answer = (subject: FoundSubject) => ({ ...NO_SUBJECT, ...subject, digest, kind: name, choices });
   if (name === null) return answer({ lacks: 'kind' });
   const kind = KINDS[name];
   // The check finds the account of a statement.
@@ -49,7 +54,25 @@ export async function recogniseFile(
   const rows = rowsAs(kind);
   if (kind.findSubject === undefined) return answer(await findPartner(db, kind, rows, isWhole));
   const texts = sheets.flat().map((row) => ownTexts(row).join('|'));
-  return answer((await kind.findSubject(db, rows, texts, importer)) ?? { lacks: 'order' });
+  const columns = (tablesAs(kind)[0]?.headings.columns ?? []).map((one) => ({
+    heading: one.text,
+    name: one.name,
+  }));
+  return answer(
+    (await kind.findSubject(db, { rows, texts, columns, isWhole }, importer)) ?? { lacks: 'order' },
+  );
+}
+
+const FOOTER = /^(合计|总计|小计|总笔数|总金额|制表|打印|total)/i;
+
+/** Whether every row, apart from totals and notes, has the reference of a payment list. */
+async function hasOnlyOurReferences(db: Db, rows: readonly SheetRow[]): Promise<boolean> {
+  const ofRows = rows
+    .map(ownTexts)
+    .filter((cells) => cells.length > 1 && !FOOTER.test(cells[0]!.replace(/\s/g, '')))
+    .map((cells) => findPossibleReferences(cells.join('|')));
+  const known = await listLinesByReference(db, ofRows.flat());
+  return known.size > 0 && ofRows.every((references) => references.some((one) => known.has(one)));
 }
 
 /**
@@ -85,7 +108,12 @@ async function readFile(
   };
 }
 
-async function findPartner(db: Db, kind: ImportKind, rows: UpperValues, isWhole: boolean): Promise<Subject> {
+async function findPartner(
+  db: Db,
+  kind: ImportKind,
+  rows: UpperValues,
+  isWhole: boolean,
+): Promise<FoundSubject> {
   const valuesOf = (name: string) => [...new Set(rows.flatMap((row) => row[name] ?? []))];
   const [names, numbers] = [valuesOf('partnerName'), valuesOf('partnerStationNo')];
   const owners =

@@ -17,7 +17,7 @@ type Remembered = ImportChoices['remembered'];
 const HEADINGS_WITHIN_ROWS = 40;
 
 /** The headings of each sheet, with the rows below them. The sheet with the most known headings comes first. */
-function findTables(sheets: Sheets, columns: TableColumns, remembered: Remembered) {
+export function findTables(sheets: Sheets, columns: TableColumns, remembered: Remembered) {
   const matcher = new HeadingMatcher(columns, { remembered });
   return sheets
     .filter((rows) => rows.length > 0)

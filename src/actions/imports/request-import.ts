@@ -6,7 +6,7 @@ import { findAnswer, isReview } from '../../domain/imports/doubt.ts';
 import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
 import { BILL_KINDS } from '../../domain/imports/recognition.ts';
-import { answersAboutWords } from '../../domain/imports/unknown-words.ts';
+import { answersAboutWords, withoutRecalledWords } from '../../domain/imports/unknown-words.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
 import { Activation } from '../../domain/tasks/task-status.ts';
 import { acceptSharedTask } from '../../engine/accept-tasks.ts';
@@ -15,7 +15,7 @@ import { normaliseHeading } from '../../files/read-table.ts';
 import { type Operation, recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { countKeptChanges } from '../../store/imports/import-changes.ts';
-import { listAssignments, rememberAssignments } from '../../store/imports/import-files.ts';
+import { listAssignments, ownerOfBankLayout, rememberAssignments } from '../../store/imports/import-files.ts';
 import { countImportRows, endPendingRows, refusePendingRows } from '../../store/imports/import-rows.ts';
 import {
   beginCheck,
@@ -89,7 +89,11 @@ async function requireSameBasis(db: Db, stored: StoredImport): Promise<void> {
     throw basisChanged();
 }
 
-/** Remembers new assignments and the meanings of words for the partner and kind (IMP-3, IMP-15). @returns all choices for the next check */
+/**
+ * Remembers new assignments and the meanings of words for the partner and kind, and for the layout of a bank's results
+ * (IMP-3, IMP-15, IMP-52).
+ * @returns all choices for the next check
+ */
 export async function mergeChoices(
   db: Db,
   stored: StoredImport,
@@ -114,8 +118,13 @@ export async function mergeChoices(
     name === 'preRent' ? REMEMBERED_PRE_RENT[basis] : name,
   ]);
   const words = answersAboutWords(statements?.answers);
+  const bankLayout = stored.choices?.bankLayout;
   // A cashier's answers and headings are remembered when a clerk starts the import (USR-21).
-  if (!isHandedOver) await rememberAssignments(db, stored, { ...Object.fromEntries(toRemember), ...words });
+  if (!isHandedOver) {
+    const taught = { ...Object.fromEntries(toRemember), ...words };
+    await rememberAssignments(db, stored, taught);
+    if (bankLayout !== undefined) await rememberAssignments(db, ownerOfBankLayout(bankLayout), taught);
+  }
   const earlier = stored.choices?.statements ?? {};
   const own = { ...earlier.answers, ...statements?.answers };
   const answers = {
@@ -126,6 +135,7 @@ export async function mergeChoices(
   return {
     ...(isHandedOver && { isHandedOver }),
     ...(stored.choices?.continues && { continues: stored.choices.continues }),
+    ...(bankLayout && { bankLayout }),
     remembered,
     assignments: { ...stored.choices?.assignments, ...Object.fromEntries(given) },
     statements: { ...earlier, ...statements, ...(Object.keys(answers).length > 0 && { answers }) },
@@ -185,8 +195,11 @@ export async function startWith(
     });
     await arrange(tx, stored);
     await rememberAnswers(tx, stored);
-    if (stored.choices?.isHandedOver)
-      await mergeChoices(tx, stored, { ...stored.choices, isHandedOver: false });
+    // The bank may have become known only after the choices were made.
+    if (stored.choices?.isHandedOver || stored.choices?.bankLayout) {
+      const statements = { answers: withoutRecalledWords(stored.choices) };
+      await mergeChoices(tx, stored, { ...stored.choices, statements, isHandedOver: false });
+    }
     if (BILL_KINDS.includes(stored.kind) && stored.layout !== null) {
       const headings = stored.layout.columns.map(({ heading }) => heading);
       await rememberAssignments(tx, stored, { [layoutKeyOf(headings)]: stored.kind });

@@ -53,7 +53,12 @@ export async function readRows(
 const listRows = list('GET /imports/{id}/rows', {
   id: 'listImportRows',
   summary: 'List the receipts of an import, one for each row of the file',
-  filters: ROW_FILTERS,
+  filters: {
+    ...ROW_FILTERS,
+    blamesAccount: filter.flag(
+      'For bank results with answers=review: whether the payment failed because of the payee’s account.',
+    ),
+  },
   item: namedSchema(
     'ImportRow',
     z.strictObject({

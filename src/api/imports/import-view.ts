@@ -135,6 +135,10 @@ export const fileImport = namedSchema(
     allPaid: z.boolean(),
     resultsConfirmedBecause: text.nullable(),
     batchNo: count.nullable(),
+    bankLayout: text.nullable().meta({
+      description:
+        'Equal for result files with the same paying bank and headings. Null without answers=review, or if the bank is not known.',
+    }),
     unknownPartners: z.array(text).meta({
       description:
         'In a file of stations: up to 50 names that no partner has. Create these partners, and check again.',
@@ -262,6 +266,7 @@ export function importView(
     billFromMonth: layout?.billFromMonth ?? null,
     ...questionsView(one, language, isClerk(call) ? store.secretKeys : null),
     batchNo: one.choices?.statements.batchNo ?? null,
+    bankLayout: one.choices?.bankLayout ?? null,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),
     proposedAmount: amountOf(groups.filter(isWriting), 'proposed'),

@@ -3,11 +3,25 @@
 import { z } from 'zod';
 import { recogniseFile } from '../../actions/imports/recognise-file.ts';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';
-import { count, id, namedSchema, text } from '../fields.ts';
+import { count, id, instant, money, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { upload } from '../route.ts';
 import { importKindName } from './import-view.ts';
 import { BEFORE_START, fileOf } from './imports.ts';
+
+const fittingBatch = z.strictObject({
+  paymentOrderId: id,
+  orderNo: text,
+  batchNo: count,
+  projectCompanyName: text,
+  transferCount: count,
+  amount: money,
+  downloadTime: instant,
+  isCancelled: z
+    .boolean()
+    .meta({ description: 'The batch was withdrawn, or its order is no longer approved.' }),
+  hasResults: z.boolean().meta({ description: 'All transfers that match the file have a booked result.' }),
+});
 
 export const recogniseImport = upload('POST /import-recognitions', {
   ...BEFORE_START,
@@ -26,6 +40,10 @@ export const recogniseImport = upload('POST /import-recognitions', {
       batchNo: count
         .nullable()
         .meta({ description: 'The detected batch. Send it when you check the import.' }),
+      batches: z.array(fittingBatch).meta({
+        description:
+          'If the batch of a result file is uncertain: the batches that fit its rows, the newest first.',
+      }),
       lacks: z
         .enum(['kind', 'partner', 'order'])
         .nullable()

@@ -69,6 +69,8 @@ export interface ImportChoices {
   readonly assignments: Readonly<Record<string, string | null>>;
   /** The assignments for earlier files of the partner and kind, as they were at the upload. */
   readonly remembered: Readonly<Record<string, string | null>>;
+  /** In a review of bank results: a digest of the paying bank and the headings, whose choices `remembered` includes (IMP-52). */
+  readonly bankLayout?: string;
   readonly statements: ImportStatements;
   readonly declinedBy?: string;
   /** Its uploader may not start it, so it waits for a clerk (USR-21). */

@@ -43,3 +43,6 @@ export interface QuestionItem {
 
 /** The chosen values, by the codes of their questions, items or differences. */
 export type Answers = Readonly<Record<string, string>>;
+
+/** Whether the question with this code asks for the meaning of a word (IMP-15). */
+export const isAboutWord = (code: string): boolean => /^WORD_[0-9A-F]{12}$/.test(code);

@@ -2,7 +2,8 @@
 import { maskLongNumbers } from '../masked.ts';
 import { sha256Hex } from '../sha256.ts';
 import type { Doubt } from './doubt.ts';
-import type { Answers, Question } from './question.ts';
+import type { ImportChoices } from './import.ts';
+import { type Answers, isAboutWord, type Question } from './question.ts';
 
 /** A column with more unknown values holds something else, such as names. Its further values cannot be answered. */
 const QUESTIONS_MAX = 30;
@@ -16,8 +17,14 @@ const BANKS_CODE = /^[^\p{L}]*([a-z]{1,3}[^\p{L}]*)?$/u;
 
 /** The answers that are remembered with the columns. */
 export function answersAboutWords(all: Readonly<Record<string, unknown>> = {}): Answers {
-  const own = Object.keys(all).filter((code) => /^WORD_[0-9A-F]{12}$/.test(code));
+  const own = Object.keys(all).filter(isAboutWord);
   return Object.fromEntries(own.map((code) => [code, String(all[code])]));
+}
+
+/** The answers of an import, without those that it only took over from earlier files. */
+export function withoutRecalledWords({ remembered, statements: { answers = {} } }: ImportChoices): Answers {
+  const recalled = answersAboutWords(remembered);
+  return Object.fromEntries(Object.entries(answers).filter(([code, answer]) => recalled[code] !== answer));
 }
 
 /** For one file. A word has the same question in every file, and a code in every file with the same headings. */

@@ -38,7 +38,7 @@ export function isSameBank(one: Branch, other: Branch): boolean {
   return code && otherCode ? code === otherCode : name === otherName;
 }
 
-function shortNameOf(bank: string): string {
+export function shortNameOf(bank: string): string {
   return SHORT_NAMES.find(([, spelling]) => spelling.test(bank))?.[0] ?? bank.replace(/^中国(?!银行)/, '');
 }
 

@@ -116,6 +116,7 @@ export const AssignedHeading = defineTable({
   name: 'AssignedHeading',
   tableName: 'import_heading',
   properties: {
+    /** The kind of import, or `results@` with the digest of a paying bank and its headings (IMP-52). */
     kind: text(24).primary(),
     /** 0: for uploads without a partner. */
     partnerOrgId: id().primary().autoincrement(false),

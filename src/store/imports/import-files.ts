@@ -1,4 +1,5 @@
 /** The files of imports, and the headings that people have assigned. */
+import { NO_PARTNER } from '../../domain/ids.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { Db } from '../db.ts';
 import { AssignedHeading, FileImportPiece } from '../entities/import.ts';
@@ -102,6 +103,14 @@ interface HeadingOwner {
   readonly partnerOrgId: string;
 }
 
+const BANK_LAYOUT = 'results@';
+
+export function ownerOfBankLayout(bankLayout: string): HeadingOwner {
+  return { kind: BANK_LAYOUT + bankLayout, partnerOrgId: NO_PARTNER };
+}
+
+export const isOfBankLayout = ({ kind }: HeadingOwner): boolean => kind.startsWith(BANK_LAYOUT);
+
 export async function listAssignments(db: Db, owner: HeadingOwner): Promise<ImportChoices['assignments']> {
   const rows = await db.many(
     sql`SELECT ${pick(assigned, 'heading', 'assignedTo')} FROM ${assigned}
@@ -118,9 +127,12 @@ export function listAllAssignments(db: Db) {
   );
 }
 
-export function listOwnersOfHeading(db: Db, heading: string): Promise<HeadingOwner[]> {
+export function listOwnersOfHeading(
+  db: Db,
+  heading: string,
+): Promise<(HeadingOwner & { readonly assignedTo: string | null })[]> {
   return db.many(
-    sql`SELECT ${pick(assigned, 'kind', 'partnerOrgId')} FROM ${assigned} WHERE ${assigned.heading} = ${heading}`,
+    sql`SELECT ${pick(assigned, 'kind', 'partnerOrgId', 'assignedTo')} FROM ${assigned} WHERE ${assigned.heading} = ${heading}`,
   );
 }
 

@@ -163,6 +163,7 @@ export async function listImportRows(
     readonly outcome: string | null;
     /** The id of a stored list of stations. */
     readonly stationSelection: string | null;
+    readonly blamesAccount?: boolean | null;
   },
   page: { readonly afterRowNo: number; readonly limit: number },
 ) {
@@ -172,6 +173,9 @@ export async function listImportRows(
     sql`${r.importId} = ${filter.importId}`,
     sql`${r.rowNo} > ${page.afterRowNo}`,
     filter.outcome === null ? null : is(r.outcome, filter.outcome),
+    filter.blamesAccount == null
+      ? null
+      : sql`(${memberText(r.cells, 'blamesAccount')} IS NOT NULL) = ${Number(filter.blamesAccount)}`,
     filter.stationSelection === null
       ? null
       : sql`${r.partnerStationNo} IN (SELECT ${wanted.partnerStationNo}

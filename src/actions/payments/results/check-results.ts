@@ -34,6 +34,7 @@ import type { SecretKey } from '../../../store/secret-box.ts';
 import type { CheckedRow, Findings, ImportContext } from '../../imports/import-kind.ts';
 import { noSuchBatch, refuse } from '../refusals.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
+import { findLateFailures, MAY_HAVE_LATE_FAILURES } from './late-failures.ts';
 import type { PublishedOrder } from './published-order.ts';
 import { readPayments } from './read-payments.ts';
 import { type Check, type Reading, readRows } from './read-result-rows.ts';
@@ -58,7 +59,7 @@ export async function* checkResults(
   const source = {
     layout: table.layout,
     fileDigest,
-    ...(await readBatch(db, keys, order, statements.batchNo)),
+    ...(await readBatch(db, keys, order, statements, table)),
   };
   const { repeated, needsOrder, ...survey } = await surveyRows(db, order, source, table);
   if (claimedBy !== null && needsOrder) {
@@ -81,8 +82,12 @@ export async function* checkResults(
   const ofRepeated = await judgeRepeated(db, check, table, repeated);
   const earlyRowNos: number[] = [];
   let firstEarly: Text | undefined;
+  let takesFailureByAccount = false;
   for await (const group of table.rows()) {
     const readings = await readRows(db, check, group);
+    takesFailureByAccount ||= readings.some(
+      ({ report }) => report?.isByAccount && report.doubt === null && report.outcome !== 'PAID',
+    );
     const single = await judgeReadings(
       db,
       order,
@@ -94,18 +99,20 @@ export async function* checkResults(
       if (early !== undefined) earlyRowNos.push(row.rowNo);
       firstEarly ??= early?.message;
     }
-    yield group.map((row) => ({
-      row,
-      ...questionOf(ofRows.get(fileRowOf(row))!),
-      verdict: joinVerdicts(
-        ofRows
-          .get(fileRowOf(row))!
-          .map(keyOf)
-          .map((key) => single.get(key) ?? ofRepeated.get(key)!),
-      ),
-    }));
+    yield group.map((row) => {
+      const own = ofRows.get(fileRowOf(row))!;
+      const verdict = joinVerdicts(own.map(keyOf).map((key) => single.get(key) ?? ofRepeated.get(key)!));
+      return {
+        row,
+        ...questionOf(own),
+        verdict: isReview(statements.answers) ? markBlamed(verdict, own) : verdict,
+      };
+    });
   }
   if (firstEarly !== undefined) show?.(findingsOfEarlyDates(statements, earlyRowNos, firstEarly));
+  // Only a review keeps late failures back; other requests book them with a warning (IMP-28).
+  if (takesFailureByAccount && !isReview(statements.answers) && (await source.findLate?.())?.size)
+    show?.({ warnings: [MAY_HAVE_LATE_FAILURES] });
 }
 
 /** Only a review asks; other requests book the rows with a warning (IMP-28). */
@@ -118,8 +125,16 @@ function findingsOfEarlyDates({ answers }: ImportStatements, rowNos: number[], f
 
 function questionOf(readings: readonly Reading[]): Pick<CheckedResult, 'question'> {
   if (readings.some((one) => one.hasOtherHousehold)) return { question: OTHER_HOUSEHOLD_IN_RESULTS };
-  const isBlamed = readings.some(({ bill, report }) => bill?.sealedNumber && report && blamesAccount(report));
-  return isBlamed ? { question: HOLD_CARDS } : {};
+  return readings.some(isBlamed) ? { question: HOLD_CARDS } : {};
+}
+
+const isBlamed = ({ bill, report }: Reading) => bill?.sealedNumber && report && blamesAccount(report);
+
+/** The mark lets a preview list the accounts that `HOLD_CARDS` asks about (IMP-53). */
+function markBlamed(verdict: Verdict, readings: readonly Reading[]): Verdict {
+  const report = readings.find(isBlamed)?.report;
+  if (!report) return verdict;
+  return { ...verdict, found: { ...verdict.found, failureReason: report.bankReason, blamesAccount: 'true' } };
 }
 
 const keyOf = ({ fileRow, orderBillId }: Reading): string => `${orderBillId} ${fileRow}`;
@@ -129,14 +144,21 @@ async function readBatch(
   db: Db,
   keys: readonly SecretKey[],
   order: PublishedOrder | null,
-  batchNo: number | undefined,
-): Promise<Pick<RowSource, 'batch' | 'mayHaveTransfers'>> {
+  { batchNo, answers }: ImportStatements,
+  table: Table<ResultColumn>,
+): Promise<Pick<RowSource, 'batch' | 'mayHaveTransfers'> & { findLate?: () => Promise<Set<string>> }> {
   const all = order === null ? [] : await listBatches(db, order.paymentOrderId);
   const named = all.find((one) => (batchNo === undefined ? all.length === 1 : one.batchNo === batchNo));
   if (named === undefined && batchNo !== undefined) throw noSuchBatch(batchNo);
   if (named === undefined) return { batch: null, mayHaveTransfers: order === null || all.length > 0 };
   const transfers = Map.groupBy(await listTransfers(db, keys, named), (one) => one.amount);
-  return { batch: { downloadTime: instantOrNull(named.downloadTime), transfers }, mayHaveTransfers: true };
+  const findLate = () => findLateFailures(db, named, transfers, table);
+  const batch = {
+    downloadTime: instantOrNull(named.downloadTime),
+    transfers,
+    ...(isReview(answers) && { lateFailures: await findLate() }),
+  };
+  return { batch, mayHaveTransfers: true, findLate };
 }
 
 /** Without a result column, every row is looked at: one failure among thousands of payments is enough. */

@@ -1,9 +1,16 @@
 /** Asks what a bank's or an office's own word for the result of a payment means (IMP-15). */
 import { NOT_PAID, option } from '../../../domain/imports/doubt.ts';
 import { askingAboutWords } from '../../../domain/imports/unknown-words.ts';
-import { findResultMeaning, isFailureReason } from '../../../domain/payments/results/result-words.ts';
-import { unknownStatesUnder } from '../../../domain/payments/results/unpaid-marks.ts';
-import type { DoubtFinder } from '../../imports/import-kind.ts';
+import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
+import {
+  findResultMeaning,
+  isFailureReason,
+  splitResult,
+} from '../../../domain/payments/results/result-words.ts';
+import { resultOfFlag, unknownStatesUnder } from '../../../domain/payments/results/unpaid-marks.ts';
+import type { Db } from '../../../store/db.ts';
+import { isOfBankLayout, listOwnersOfHeading } from '../../../store/imports/import-files.ts';
+import type { DoubtFinder, UpperTable } from '../../imports/import-kind.ts';
 import { resultCellsOf } from './result-columns.ts';
 
 const RESULTS = [
@@ -33,6 +40,34 @@ export const unknownResults: DoubtFinder = async (_store, _partnerOrgId, { layou
       return [{ ...ask(columnAt, word), cellsOf }];
     });
 };
+
+/** For a file whose bank is not known yet: replaces each result by a known word, or by null if its meaning is not certain. */
+export async function withKnownResults(
+  db: Db,
+  columns: UpperTable['columns'],
+  rows: readonly ResultRow[],
+): Promise<ResultRow[]> {
+  const columnAt = columns.findIndex(({ name }) => name === 'paymentResult');
+  const ask = askingAboutWords(columns, RESULTS, 'RESULT_UNKNOWN');
+  // The answers, such as `paid`, are known words themselves.
+  const recall = async (word: string) => {
+    const all = await listOwnersOfHeading(db, ask(columnAt, word).question.code);
+    const owners = all.some(isOfBankLayout)
+      ? all.filter(isOfBankLayout)
+      : all.filter(({ kind }) => kind === 'results');
+    const [answer = null, other] = new Set(owners.map(({ assignedTo }) => assignedTo));
+    return other === undefined ? answer : null;
+  };
+  const known = new Map<string | null, string | null>();
+  for (const word of new Set(rows.flatMap(({ cells }) => cells.paymentResult ?? []))) {
+    const read = findResultMeaning(word) === null ? splitResult(word)?.word : word;
+    known.set(word, read ?? resultOfFlag(columns[columnAt]?.heading ?? '', word) ?? (await recall(word)));
+  }
+  return rows.map((row) => ({
+    ...row,
+    cells: { ...row.cells, paymentResult: known.get(row.cells.paymentResult) ?? null },
+  }));
+}
 
 /** Earlier payments have no column for the result, but their file may have one. */
 export const unknownStates: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }) => {

@@ -83,7 +83,14 @@ export function hasSerialOf({ cells }: ResultRow, stored: Report): boolean {
   return isSameDay(cells.paidTime, stored.time);
 }
 
+/** Equal for a household's transfers of the same amount in all months, and for the rows about them. */
+export function paymentKeyOf(payment: { readonly lastFour: string; readonly amount: string }): string {
+  return `${payment.lastFour} ${payment.amount}`;
+}
+
 export interface NamedBatch {
+  /** By `paymentKeyOf`: the file's failures and returns that may concern an earlier batch (IMP-51). */
+  readonly lateFailures?: ReadonlySet<string>;
   /** Of the first download; null before it. */
   readonly downloadTime: string | null;
   /** Answered or not, by their amounts. */
@@ -142,19 +149,31 @@ export function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }:
 /** Rents are often equal each month. So only the batch and the day tell this month's transfer from the last one's. */
 function matchTransfer(row: ResultRow, batch: NamedBatch | null): TransferMatch {
   if (batch === null) return { match: 'BATCH_NOT_NAMED' };
-  const { payeeAccountNo, paidTime } = row.cells;
+  const { paidTime } = row.cells;
+  const [transfer, second] = findTransfers(row, batch.transfers);
+  if (transfer === undefined) return { match: 'NO_SUCH_TRANSFER' };
+  if (second !== undefined) return { match: 'SEVERAL_TRANSFERS' };
+  if (batch.downloadTime === null || (paidTime !== null && dayOf(paidTime) < dayOf(batch.downloadTime)))
+    return { match: 'BEFORE_DOWNLOAD' };
+  const isLate =
+    findResultMeaning(row.cells.paymentResult ?? '') === 'FAILED' &&
+    batch.lateFailures?.has(
+      paymentKeyOf({ lastFour: transfer.accountNo.slice(-4), amount: transfer.amount }),
+    );
+  if (isLate) return { match: 'MAY_BE_LATE', reference: transfer.reference };
+  return { match: paidTime === null ? 'UNDATED' : 'FOUND', reference: transfer.reference };
+}
+
+/** The transfers with the row's account, holder and amount. */
+export function findTransfers(row: ResultRow, transfers: NamedBatch['transfers']): OpenTransfer[] {
+  const { payeeAccountNo } = row.cells;
   const holder = holderIn(row);
   const lastFour = lastFourIn(payeeAccountNo) ?? '';
-  const [transfer, second] = (batch.transfers.get(amountIn(row)) ?? []).filter(
+  return (transfers.get(amountIn(row)) ?? []).filter(
     (one) =>
       one.accountNo.endsWith(lastFour) &&
       compareAccount(payeeAccountNo, one.accountNo).startsWith('SAME') &&
       holder !== null &&
       isSameName(holder, one.holder),
   );
-  if (transfer === undefined) return { match: 'NO_SUCH_TRANSFER' };
-  if (second !== undefined) return { match: 'SEVERAL_TRANSFERS' };
-  if (batch.downloadTime === null || (paidTime !== null && dayOf(paidTime) < dayOf(batch.downloadTime)))
-    return { match: 'BEFORE_DOWNLOAD' };
-  return { match: paidTime === null ? 'UNDATED' : 'FOUND', reference: transfer.reference };
 }

@@ -334,6 +334,12 @@ export const ACCOUNT_MISMATCHES: Readonly<Record<Exclude<AccountMatch, 'FOUND'>,
       'this is a new result, confirm that the results belong to this order.',
     '该行没有付款参考号，且相同的一行已记入另一笔转账。如果确是新的结果，请确认结果属于本付款单。',
   ),
+  MAY_BE_LATE: refusal(
+    'RESULT_MAY_BE_OLD',
+    'The row has no reference, and an earlier batch has a transfer with the same account and amount. Ask the bank ' +
+      'which transfer failed. Then upload the file for that batch, or confirm that the results belong to this order.',
+    '该行没有付款参考号，且此前的批次中有账号和金额相同的转账。请向银行核实是哪一笔失败或退票，再为那个批次上传文件，或确认结果属于本付款单。',
+  ),
   BATCH_NOT_NAMED: refusal(
     'BATCH_NOT_NAMED',
     'The row has no payment reference. Name the payment order and the batch to which the file belongs.',

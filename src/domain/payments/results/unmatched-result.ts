@@ -55,11 +55,12 @@ export const MISMATCHES = [
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
 
-/** The result of looking for a transfer by its account (TRF-8). The first three have found one. */
+/** The result of looking for a transfer by its account (TRF-8). The first four have found one. */
 export type AccountMatch =
   | 'FOUND'
   | 'UNDATED'
   | 'SEEN_ELSEWHERE'
+  | 'MAY_BE_LATE'
   | 'BATCH_NOT_NAMED'
   | 'NO_SUCH_TRANSFER'
   | 'SEVERAL_TRANSFERS'

@@ -139,24 +139,6 @@ export async function listApprovedOrderIds(db: Db): Promise<string[]> {
   return rows.map(({ id }) => id);
 }
 
-/** The transfers in downloaded batches of these orders that have one of the amounts and one of the last digits. */
-export async function listOpenTransfers(
-  db: Db,
-  orderIds: readonly string[],
-  wanted: readonly { readonly amount: string; readonly lastFour: string }[],
-) {
-  if (orderIds.length === 0 || wanted.length === 0) return [];
-  return db.many(
-    sql`SELECT ${pick(batch, 'paymentOrderId', 'batchNo', 'transferCount')}, ${pick(transfer, 'amount')}, ${pick(account, 'lastFour')}
-          FROM ${batch} STRAIGHT_JOIN ${transfer.by('PRIMARY')}
-            ON ${transfer.paymentOrderId} = ${batch.paymentOrderId} AND ${transfer.batchNo} = ${batch.batchNo}
-          STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${transfer.payeeId}
-         WHERE ${batch.paymentOrderId} IN (${orderIds}) AND ${batch.downloads} > 0
-           AND ${transfer.amount} IN (${wanted.map((one) => one.amount)})
-           AND ${account.lastFour} IN (${wanted.map((one) => one.lastFour)})`,
-  );
-}
-
 /** `isAnswered`: a result is or was booked. */
 async function listBills(db: Db, lines: Statement, condition: Statement) {
   const rows = await db.many(

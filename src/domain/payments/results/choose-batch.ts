@@ -1,0 +1,140 @@
+/**
+ * Decides which batch a result file without payment references belongs to (IMP-50, IMP-51). The batches of two months
+ * often have the same accounts and amounts, so only dates and recorded results tell them apart.
+ */
+import { dayOf } from '../../month.ts';
+import { amountIn, lastFourIn, paymentKeyOf } from './match-transfer.ts';
+import type { ResultRow } from './result-claim.ts';
+import { findResultMeaning, isReturnWord, type ResultMeaning } from './result-words.ts';
+
+export interface PayeeRow {
+  readonly lastFour: string;
+  readonly amount: string;
+  readonly day: string | null;
+  readonly outcome: ResultMeaning | 'RETURNED' | 'UNKNOWN';
+}
+
+export interface DownloadedBatch {
+  /** Of the first download, in ISO 8601. */
+  readonly downloadTime: string;
+  readonly transferCount: number;
+  /** The batch was withdrawn, or its order is no longer approved. */
+  readonly isCancelled: boolean;
+  /** At least the transfers that match a row. `resultDay` is null while no result is booked. */
+  readonly transfers: readonly {
+    readonly lastFour: string;
+    readonly amount: string;
+    readonly resultDay: string | null;
+  }[];
+}
+
+/** Only the upper rows of a file are read, so a larger batch counts as one of this size. */
+const ENOUGH_TRANSFERS = 400;
+
+/** Leaves out the rows without an account or an amount. */
+export function payeeRowsOf(rows: readonly ResultRow[]): PayeeRow[] {
+  return rows.flatMap((row) => {
+    const { payeeAccountNo, paidTime, paymentResult } = row.cells;
+    const lastFour = lastFourIn(payeeAccountNo);
+    if (lastFour === null || amountIn(row) === '') return [];
+    const outcome = isReturnWord(paymentResult) ? 'RETURNED' : findResultMeaning(paymentResult ?? '');
+    return {
+      lastFour,
+      amount: amountIn(row),
+      day: paidTime && dayOf(paidTime),
+      outcome: outcome ?? 'UNKNOWN',
+    };
+  });
+}
+
+/**
+ * @param isWhole false if the file has further rows
+ * @returns `proposed` is null if a person must choose among `fitting`, which has the newest batch first
+ */
+export function chooseBatch<Batch extends DownloadedBatch>(
+  rows: readonly PayeeRow[],
+  batches: readonly Batch[],
+  isWhole: boolean,
+): { proposed: Batch | null; fitting: Batch[] } {
+  const possibleRowsOf = (batch: Batch) => rowsOf(batch, rows).filter((row) => !isBeforeDownload(row, batch));
+  const fitSome = batches
+    .filter((batch) => possibleRowsOf(batch).length > 0)
+    .sort((one, other) => other.downloadTime.localeCompare(one.downloadTime));
+  const matchMost = batches.filter((batch) => rowsOf(batch, rows).length * 2 > rows.length);
+  const fitMost = fitSome.filter((batch) => possibleRowsOf(batch).length * 2 > rows.length);
+  // If only one batch has these payees, the check says what is wrong with the dates.
+  const [newest, ...earlier] = matchMost.length === 1 ? matchMost : fitMost;
+  const isCertain =
+    newest !== undefined &&
+    !newest.isCancelled &&
+    rows.length * 2 > Math.min(newest.transferCount, ENOUGH_TRANSFERS) &&
+    findLateRows(rows, newest, batches, isWhole).length === 0 &&
+    (matchMost.length === 1 || !hasSurplusRows(rows, newest)) &&
+    (earlier.length === 0 || excludesEarlier(rows, newest, earlier));
+  // A file with the rows of several batches is uploaded once for each.
+  const isOfOneBatch = matchMost.some((batch) => rowsOf(batch, rows).length === rows.length);
+  const fitting = fitSome.filter((batch) => !isOfOneBatch || matchMost.includes(batch));
+  return { proposed: isCertain ? newest : null, fitting };
+}
+
+/**
+ * The failures and returns that may concern an equal transfer of an earlier batch. A date proves nothing here, because
+ * a bank may report them weeks later. But a file with payments and one row for each transfer is the batch's own result.
+ */
+export function findLateRows(
+  rows: readonly PayeeRow[],
+  batch: DownloadedBatch,
+  all: readonly DownloadedBatch[],
+  isWhole: boolean,
+): PayeeRow[] {
+  const own = rowsOf(batch, rows);
+  const isFullResult =
+    (own.length === batch.transferCount || !isWhole) &&
+    !hasSurplusRows(rows, batch) &&
+    own.some(({ outcome, day }) => outcome === 'PAID' && day !== null) &&
+    !own.some((row) => isBeforeDownload(row, batch));
+  const transfers = all
+    .filter((one) => one.downloadTime < batch.downloadTime)
+    .flatMap((one) => one.transfers);
+  return rowsOf({ transfers }, own).filter(
+    ({ outcome }) => outcome === 'RETURNED' || (outcome === 'FAILED' && !isFullResult),
+  );
+}
+
+/** @param earlier the newest first */
+function excludesEarlier(
+  rows: readonly PayeeRow[],
+  newest: DownloadedBatch,
+  earlier: readonly DownloadedBatch[],
+): boolean {
+  const downloadDay = dayOf(newest.downloadTime);
+  const keys = new Set(rows.map(paymentKeyOf));
+  const wasAnswered = ({ transfers }: DownloadedBatch) =>
+    transfers.every(
+      (one) => !keys.has(paymentKeyOf(one)) || (one.resultDay !== null && one.resultDay < downloadDay),
+    );
+  const own = rowsOf(newest, rows);
+  return (
+    own.some(({ outcome }) => outcome === 'PAID') &&
+    own.every(({ day, outcome }) => day !== null && day >= downloadDay && outcome !== 'UNKNOWN') &&
+    // A cancelled batch never gets results. It stays a candidate only until a later batch has them.
+    earlier.every((batch, at) => wasAnswered(batch) || (batch.isCancelled && at > 0))
+  );
+}
+
+function rowsOf({ transfers }: Pick<DownloadedBatch, 'transfers'>, rows: readonly PayeeRow[]): PayeeRow[] {
+  const keys = new Set(transfers.map(paymentKeyOf));
+  return rows.filter((row) => keys.has(paymentKeyOf(row)));
+}
+
+function isBeforeDownload({ day }: PayeeRow, { downloadTime }: DownloadedBatch): boolean {
+  return day !== null && day < dayOf(downloadTime);
+}
+
+/** Whether an account and amount has more rows than transfers, as in a file that covers two months. */
+function hasSurplusRows(rows: readonly PayeeRow[], batch: DownloadedBatch): boolean {
+  const transfers = Map.groupBy(batch.transfers, paymentKeyOf);
+  return [...Map.groupBy(rowsOf(batch, rows), paymentKeyOf)].some(
+    ([key, { length }]) => length > transfers.get(key)!.length,
+  );
+}

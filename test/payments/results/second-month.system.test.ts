@@ -1,0 +1,160 @@
+/** Result files in the second month: their batch, and the layouts that were taught before. */
+import { expect } from 'chai';
+import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
+import { givePayingAccounts } from '../../support/rows/payees.ts';
+import { openTreasury, type Row, resultFile, type Treasury } from '../lists/transfers-set-up.ts';
+import { sendToBank, unusualFile } from './two-months.ts';
+
+describe('results: files of the second month', () => {
+  let treasury: Treasury;
+  before(async () => {
+    treasury = await openTreasury();
+  });
+  after(() => treasury.world.close());
+
+  const recognise = async (file: string) =>
+    (await treasury.world.plane.ask('POST', '/import-recognitions', undefined, { body: file })).body;
+  const review = (subject: string, file: string) =>
+    treasury.imports.check(`kind=results&answers=review&${subject}`, file);
+  const withResult = (row: Row | undefined, result: string): Row => ({ ...row!, result });
+
+  async function twoMonths() {
+    const company = await treasury.addCompany(3);
+    const last = await sendToBank(treasury, company, '2026-01', 30);
+    return { company, last, current: await sendToBank(treasury, company, '2026-02') };
+  }
+
+  async function book(order: { id: string }, rows: readonly Row[], statements?: object) {
+    const { id } = await review(`order=${order.id}`, resultFile(rows));
+    if (statements) await treasury.imports.checkAgain(id, statements);
+    await treasury.imports.start(id);
+    return (await treasury.imports.rowsOf(id)).map(({ code, outcome }) => code ?? outcome);
+  }
+
+  async function teach(id: string, heading: string, meaning: string) {
+    const columns = [
+      { heading, name: 'paymentResult' },
+      { heading: '日期', name: 'paidTime' },
+    ];
+    const { questions } = await treasury.imports.checkAgain(id, { columns });
+    return treasury.imports.checkAgain(id, { answers: { [questions[0]!.code]: meaning } });
+  }
+
+  /** A partner whose January is paid through one bank, and whose February through another. */
+  async function twoBanks() {
+    const company = await treasury.addCompany(1);
+    const first = await sendToBank(treasury, company, '2026-01');
+    const [paying] = await givePayingAccounts(treasury.world.store, [company.id], {
+      bankName: '工行城西支行',
+    });
+    const saveTemplate = () =>
+      treasury.world.plane.ask('PUT', `/bank-accounts/${paying!.id}/template`, BANK_PRESETS.CCB);
+    const second = await sendToBank(treasury, { ...company, saveTemplate }, '2026-02');
+    return { partner: `partner=${company.partnerOrgId}`, first, second };
+  }
+
+  it('IMP-50 each month’s file finds its own batch, and a doubtful file is offered the batches that fit', async () => {
+    const { company, last, current } = await twoMonths();
+    const rows = current.plain.with(2, withResult(current.plain[2], '失败：户名不符'));
+    expect(await recognise(resultFile(rows))).to.include({ lacks: 'order' });
+    await treasury.upload(last.plain, last);
+    expect(await recognise(resultFile(rows))).to.include({ paymentOrderId: current.id, batchNo: 1 });
+    expect(await recognise(resultFile(last.plain))).to.include({ paymentOrderId: last.id });
+    const { paymentOrderId, batches } = await recognise(resultFile(rows.slice(2)));
+    expect(paymentOrderId).to.equal(null);
+    expect(batches.map((one) => [one.paymentOrderId, one.hasResults])).to.deep.equal([
+      [current.id, false],
+      [last.id, true],
+    ]);
+    expect(await book(current, rows)).to.deep.equal(['CREATED', 'CREATED', 'CREATED']);
+    expect(await company.paid()).to.deep.equal([
+      [110, 110, 0],
+      [110, 110, 0],
+      [110, 0, 0],
+    ]);
+  });
+
+  it('IMP-51 last month’s file and its late failures are not booked to this month, even if a clerk chooses that batch', async () => {
+    const { company, last, current } = await twoMonths();
+    const [one, two, three] = current.plain as [Row, Row, Row];
+    await treasury.upload(last.plain, last);
+    expect(await book(current, last.plain.toReversed())).not.to.include('CREATED');
+    const threeDigits = { ...two, accountNo: `****${two.accountNo.slice(-3)}` };
+    const failures = [withResult(one, '失败'), withResult(threeDigits, '失败')];
+    const released = await treasury.imports.check(`kind=results&order=${current.id}`, resultFile(failures));
+    expect(released.rows.CREATED).to.equal(2);
+    expect(released.warnings.join()).to.include('An earlier batch');
+    expect(await book(current, failures)).to.deep.equal(['RESULT_MAY_BE_OLD', 'RESULT_MAY_BE_OLD']);
+    expect(await book(current, [three])).to.deep.equal(['CREATED']);
+    expect(await book(current, [withResult(three, '退票')])).to.deep.equal(['RESULT_MAY_BE_OLD']);
+    expect(await book(last, [withResult(three, '退票')])).to.deep.equal(['CREATED']);
+    expect(await company.paid()).to.deep.equal([
+      [110, 0, 0],
+      [110, 0, 0],
+      [0, 110, 0],
+    ]);
+    expect(await book(current, failures, { resultsConfirmedBecause: 'Asked the bank' })).to.deep.equal([
+      'CREATED',
+      'CREATED',
+    ]);
+    expect(await treasury.waiting()).to.deep.equal([]);
+    await treasury.expectSoundBooks();
+  });
+
+  it('IMP-20 a file with unknown headings is recognised if every row has our reference', async () => {
+    const { rows, plain } = await sendToBank(treasury, await treasury.addCompany(2), '2026-01');
+    expect(await recognise(`${unusualFile(rows, '办理情况')}\n合计,,,220.00`)).to.include({
+      kind: 'results',
+      lacks: null,
+    });
+    for (const other of [plain[1]!, { ...rows[1]!, purpose: 'RT0000000000AA' }])
+      expect(await recognise(unusualFile([rows[0]!, other], '办理情况'))).to.include({ kind: null });
+  });
+
+  it('IMP-52 columns and codes apply to all partners at the bank, and a code to no other bank', async () => {
+    const { partner, first, second } = await twoBanks();
+    const { company, last, current } = await twoMonths();
+    const waiting = await review(`partner=${company.partnerOrgId}`, unusualFile(current.rows));
+    expect(waiting.refusals).to.deep.equal([{ code: 'RESULT_NOT_READ', rows: 3 }]);
+    await teach((await review(partner, unusualFile(first.rows))).id, '指令状态', 'paid');
+    expect((await treasury.imports.checkAgain(waiting.id, {})).amount).to.equal('330.00');
+    await treasury.upload(last.plain, last);
+    expect(await recognise(unusualFile(current.plain))).to.include({ paymentOrderId: current.id });
+
+    const ofOtherBank = await review(partner, unusualFile(second.rows));
+    expect(ofOtherBank.questions.map(({ answer }) => answer)).to.deep.equal([null]);
+    await teach(ofOtherBank.id, '指令状态', 'failed');
+    expect((await review(partner, unusualFile(first.rows))).amount).to.equal('110.00');
+    expect((await review(`order=${current.id}`, unusualFile(current.plain))).amount).to.equal('330.00');
+    const released = await treasury.imports.check(
+      `kind=results&order=${current.id}`,
+      unusualFile(current.rows),
+    );
+    expect(released.refusals).to.deep.equal(waiting.refusals);
+  });
+
+  it('IMP-52 choices that are stored only for a partner, as in earlier releases, still apply at each of its banks', async () => {
+    const { partner, first, second } = await twoBanks();
+    const { id } = await treasury.imports.check(
+      `kind=results&${partner}`,
+      unusualFile(first.rows, '回盘状态'),
+    );
+    expect(await teach(id, '回盘状态', 'paid')).to.include({ bankLayout: null });
+    for (const { rows } of [first, second]) {
+      const checked = await review(partner, unusualFile(rows, '回盘状态'));
+      expect((await treasury.imports.start(checked.id)).amount).to.equal('110.00');
+    }
+  });
+
+  it('IMP-53 a review lists the rows whose accounts would be held', async () => {
+    const { id: orderId, rows } = await sendToBank(treasury, await treasury.addCompany(3), '2026-01');
+    const results = ['成功', '失败：已销户', '失败：余额不足'];
+    const { id } = await review(
+      `order=${orderId}`,
+      resultFile(rows.map((row, at) => withResult(row, results[at]!))),
+    );
+    const { items } = await treasury.get(`/imports/${id}/rows?blamesAccount=true`);
+    expect(items.map(({ values }) => values.failureReason)).to.deep.equal(['已销户']);
+    expect((await treasury.get(`/imports/${id}/rows?blamesAccount=false`)).items).to.have.length(2);
+  });
+});
