@@ -71,7 +71,9 @@ export function Headings({ one, kind, isEditable, isBusy, assign }: HeadingsProp
       <Flex vertical gap={8}>
         <div>
           <h2 className="subtitle">{words.headings}</h2>
-          {isEditable ? <span className="soft">{words.headingsAbout}</span> : null}
+          {isEditable ? (
+            <span className="soft">{one.bankLayout ? words.headingsOfBank : words.headingsAbout}</span>
+          ) : null}
         </div>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
         <section className="wide" aria-label={words.headings} tabIndex={0}>

@@ -67,8 +67,8 @@ export const onlyAsks = (one: Import) =>
       one.questions.some((asked) => asked.answer === null && asked.code === code),
     ));
 
-/** A person's statement answers these. */
-const ASKING = ['BATCH_NOT_NAMED', 'ALL_PAID_NOT_STATED', 'RESULT_MAY_BE_OLD'];
+/** A person's statement or choice of a column answers these. */
+const ASKING = ['BATCH_NOT_NAMED', 'ALL_PAID_NOT_STATED', 'RESULT_MAY_BE_OLD', 'RESULT_NOT_READ'];
 
 /** Among many files, an open question is easily missed. So such a file waits. Open differences go to the inbox. */
 export const isReady = (one: Import) =>

@@ -146,7 +146,7 @@ function Details({ row, kind }: { row: ImportRow; kind: ImportKind }) {
   );
 }
 
-function useShownValue(kind: ImportKind): (name: string, value: string | null) => string {
+export function useShownValue(kind: ImportKind): (name: string, value: string | null) => string {
   const { verifications, payments, resultOutcomes, mappingForms } = useTexts();
   const formats = useFormats();
   const codes: Readonly<Record<string, Readonly<Record<string, string>>>> = {

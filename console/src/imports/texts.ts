@@ -206,8 +206,8 @@ export const imports = (t: Say, language: Language) => ({
   nothingToDo: t('There is nothing new to import.', '没有可以导入的新内容。'),
   keptUnanswered: (rows: string) =>
     t(
-      `Answer the questions above first. If you confirm now, ${counted(rows, 'row')} will not be booked, but counted as refused and kept for review under “Bank results”.`,
-      `请先回答上方的问题。现在确认的话，有 ${rows} 行不会入账（计入“拒绝”），而是在“银行结果”中等待处理。`,
+      `Answer the open questions first. If you confirm now, ${counted(rows, 'row')} will not be booked, but counted as refused and kept for review under “Bank results”.`,
+      `请先回答本页的问题。现在确认的话，有 ${rows} 行不会入账（计入“拒绝”），而是在“银行结果”中等待处理。`,
     ),
   refusedToo: (rows: string) =>
     t(
@@ -349,6 +349,10 @@ export const imports = (t: Say, language: Language) => ({
     '无法再下载文件或被拒绝的行，也无法重新检查或确认导入。如需导入，请重新上传。',
   ),
   headings: t('What the columns mean', '各列的含义'),
+  headingsOfBank: t(
+    'Correct any column that was recognised wrongly. Your choice for a heading is remembered for all result files of this bank with the same headings.',
+    '如有不对，请在这里更改。有列名的列，以后该银行列名相同的回盘都会沿用。',
+  ),
   headingsAbout: t(
     'Correct any column that was recognised wrongly. The file is checked again, and your choice for a heading is remembered for the partner’s next file of this kind.',
     '如有不对，请在这里更改。系统会重新检查；有列名的列，下次导入该合作方的同类文件时会沿用。',
@@ -464,6 +468,40 @@ export const drop = (t: Say) => ({
     'Uploaded. A clerk will see this file on the “Today” page. Nothing is booked until the clerk confirms it.',
     '已上传。财务人员会在“今日”页看到此文件并确认，确认后才入账。',
   ),
+  awaitClerk: (files: number) =>
+    t(
+      `${filesOf(files)} uploaded and awaiting a clerk’s confirmation. The clerk can answer any open questions.`,
+      `${files} 个文件已上传，等待财务人员确认。尚未回答的问题可由财务人员回答。`,
+    ),
+  whichBatch: t(
+    'The file has no payment references. Which batch is it for? A failure or return may concern an earlier month; ask the bank if you are unsure.',
+    '文件中没有付款参考号。这是哪一批的结果？失败或退票可能属于以前的月份，不确定时请向银行核实。',
+  ),
+  downloadedOn: (day: string) => t(`Downloaded on ${day}`, `${day} 下载`),
+  batchStates: {
+    open: t('Awaiting results', '等待银行结果'),
+    answered: t('Results recorded', '已录入结果'),
+    cancelled: t('Withdrawn or no longer approved', '已撤回或已失效'),
+  },
+  allResults: t('For all result files', '回盘统一处理'),
+  sameLayout: (files: number, name: string) =>
+    files === 1
+      ? t(`Layout of “${name}”`, `“${name}”的格式`)
+      : t(`${files} files have the layout of “${name}”`, `“${name}”等 ${files} 个文件格式相同`),
+  showColumns: t('Show the columns', '查看各列'),
+  lacksColumn: t(
+    'Choose the columns with the payment result, the date and the reason for a failure. Each choice applies to all files with this layout.',
+    '请指定付款结果、付款时间和失败原因所在的列。指定一次，即适用于此格式的所有文件。',
+  ),
+  readDifferently: t(
+    'The columns of these files are read differently. Check them again to apply the choices that are remembered for the bank.',
+    '这些文件各列的含义不一致。重新检查后，将沿用已为该银行保存的设置。',
+  ),
+  checkAgain: t('Check again', '重新检查'),
+  answeredFor: (answer: string, names: string[]) =>
+    t(`${answer}: ${names.join(', ')}`, `${answer}：${names.join('、')}`),
+  blamedAccounts: t('Accounts that caused a failure', '导致付款失败的账户'),
+  file: t('File', '文件'),
   uploadedBy: (name: string) => t(`Uploaded by the cashier ${name}`, `由出纳 ${name} 上传`),
   toToday: t('Back to Today', '回到今日'),
 });

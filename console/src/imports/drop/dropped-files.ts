@@ -21,6 +21,7 @@ export interface Choice {
   readonly kind?: ImportKindName | undefined;
   readonly partner?: string | undefined;
   readonly order?: string | undefined;
+  readonly batchNo?: number;
 }
 
 export interface DroppedFile {
@@ -147,6 +148,12 @@ export function choose(key: string, choice: Choice): void {
     if (one.note === 'twice' && one.found?.digest === digest) choose(one.key, { ...one.choice });
 }
 
+/** Columns and codes that were taught for one file may tell the kind and the batch of others. */
+export function recogniseWaitingFiles(): void {
+  for (const { key, found, choice, importId, isSettled } of drop.files)
+    if (found?.lacks != null && importId === undefined && !isSettled) choose(key, { ...choice });
+}
+
 async function send({ file, choice, dropNo, pagePartner }: DroppedFile): Promise<Partial<DroppedFile>> {
   const body = file!;
   // A browser may show no answer to a request that is refused while it is still being sent.
@@ -160,8 +167,8 @@ async function send({ file, choice, dropNo, pagePartner }: DroppedFile): Promise
   if (kind === null || (lacks !== null && { kind, partner, order }[lacks] === undefined))
     return { found, isAsked: true };
   const subject = order === undefined ? { partner } : { order };
-  const batchNo = order === found.paymentOrderId ? found.batchNo : null;
-  const identity = JSON.stringify([digest, kind, subject]);
+  const batchNo = choice?.batchNo ?? (order === found.paymentOrderId ? found.batchNo : null);
+  const identity = JSON.stringify([digest, kind, subject, batchNo]);
   // A person drops a waiting file again to have it checked again.
   if (drop.run === null) removeFiles((one) => one.identity === identity && one.dropNo !== dropNo);
   if (drop.files.some((one) => one.identity === identity)) return { found, note: 'twice', isSettled: true };

@@ -13,6 +13,7 @@ import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
+import { waitsForClerk } from '../handed-over.tsx';
 import {
   hasOpenDifferences,
   hasWarning,
@@ -25,6 +26,7 @@ import {
 import { applyFiles, stopApplying } from './apply-files.ts';
 import { changeFile, removeFiles, useDrop } from './dropped-files.ts';
 import { FileChoice, FilePreview } from './file-rows.tsx';
+import { ResultQuestions } from './result-questions.tsx';
 
 const isOver = (one: Import) =>
   one.state === 'DONE' ||
@@ -34,7 +36,8 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   const { drop: words, imports } = useTexts();
   const { files, run } = useDrop();
   const navigate = useNavigate();
-  const roles = useMe()?.roles ?? [];
+  const me = useMe();
+  const roles = me?.roles ?? [];
   const uploaded = files.filter(({ importId }) => importId !== undefined);
   const queries = useQueries({
     queries: uploaded.map(({ importId }) => ({
@@ -48,10 +51,11 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
       return one === undefined ? [] : { file, one, kind: kinds.items.find(({ name }) => name === one.kind)! };
     })
     .sort((a, b) => turnOf(a.one.kind) - turnOf(b.one.kind));
+  // A cashier's part ends when the file is in the clerks' inbox. A clerk can answer its questions.
+  const handedOver = previews.filter(({ one, kind }) => waitsForClerk(one) && !roles.includes(kind.role));
   useEffect(() => {
-    for (const { file, one, kind } of previews) {
-      // A cashier's part ends when the file can be confirmed.
-      const isSettled = isOver(one) || (isReady(one) && one.isHandedOver && !roles.includes(kind.role));
+    for (const { file, one } of previews) {
+      const isSettled = isOver(one) || handedOver.some((other) => other.one === one);
       if (one.state !== 'CHECKING' && isSettled !== file.isSettled) changeFile(file.key, { isSettled });
     }
   });
@@ -67,6 +71,13 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   );
   const open = previews.filter(
     ({ one, kind }) => one.startedBy === null && one.fileBytes !== null && roles.includes(kind.role),
+  );
+  const results = previews.filter(
+    ({ one, kind }) =>
+      one.kind === 'results' &&
+      (one.startedBy ?? one.declinedBy ?? one.fileRemovedBy) === null &&
+      one.columns.length > 0 &&
+      (roles.includes(kind.role) || one.createdBy === me?.name),
   );
   const hasUnsent = useHasUnsentAnswers(open.map(({ one }) => one.id));
   const ready = open.filter(({ one }) => isReady(one));
@@ -114,6 +125,13 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
           </ul>
         </Card>
       )}
+      {results.length === 0 || run !== null ? null : (
+        <ResultQuestions
+          files={results.map(({ one }) => one)}
+          kind={results[0]!.kind}
+          isBusy={working > 0 || isChanging}
+        />
+      )}
       <Card size="small">
         <Flex vertical gap={10}>
           {run !== null ? (
@@ -130,6 +148,9 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
               )}
               {working > 0 ? (
                 <Working text={words.checking} done={files.length - working} total={files.length} />
+              ) : null}
+              {working === 0 && handedOver.length > 0 ? (
+                <Alert type="success" showIcon title={words.awaitClerk(handedOver.length)} />
               ) : null}
               {working === 0 && waiting > ready.length ? (
                 <Alert type="warning" showIcon title={words.notReady(waiting - ready.length)} />

@@ -5,6 +5,7 @@ import { memo } from 'react';
 import { Link } from 'react-router';
 import type { Import, ImportKind, ImportKinds } from '../../api/client.ts';
 import { AccountName, StatementPeriod } from '../../bank/statement-fields.tsx';
+import { useFormats } from '../../formats.ts';
 import { importPath } from '../../links.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
@@ -23,6 +24,7 @@ import { ShortSummary } from '../summary.tsx';
 import { useCheckAgain } from '../use-check-again.ts';
 import { FirstWarnings, Warnings } from '../warnings.tsx';
 import { changeFile, choose, type DroppedFile, declineFile } from './dropped-files.ts';
+import { withoutSharedQuestions } from './result-questions.tsx';
 
 interface RowProps {
   readonly file: DroppedFile;
@@ -55,13 +57,16 @@ export function FileChoice({
   const lacks = importId === undefined && note === undefined && !file.isBusy ? found?.lacks : null;
   const question =
     lacks == null ? null : lacks === 'kind' && choices.length === 0 ? words.unknown : words.asks[lacks];
+  const offersBatches = (found?.batches?.length ?? 0) > 0;
   const isLost = file.file === undefined && importId === undefined;
   return (
     <li className="dropped-file">
       <Flex justify="space-between" gap={8}>
         <span>
           <strong>{file.name}</strong>{' '}
-          <span className="soft">{note === 'twice' ? words.twice : question}</span>
+          <span className="soft">
+            {note === 'twice' ? words.twice : offersBatches ? words.whichBatch : question}
+          </span>
         </span>
         {importId === undefined || error != null ? <LeaveOut file={file} isFixed={isFixed} /> : null}
       </Flex>
@@ -89,7 +94,11 @@ export function FileChoice({
             popupMatchSelectWidth={false}
             style={{ width: 150 }}
           />
-          {kind === undefined || kind.needs === 'account' || isFixed || file.isBusy ? null : (
+          {kind === undefined ||
+          kind.needs === 'account' ||
+          offersBatches ||
+          isFixed ||
+          file.isBusy ? null : (
             <SubjectField
               kind={kind}
               subject={{
@@ -103,8 +112,40 @@ export function FileChoice({
           )}
         </Flex>
       ) : null}
+      {offersBatches ? <BatchChoice file={file} isFixed={isFixed} /> : null}
       <Refusal error={isLost ? words.lost : note === 'tooLarge' ? tooLarge : importId ? error : file.error} />
     </li>
+  );
+}
+
+/** Only the batches that fit are offered, and none is preset (IMP-50). */
+function BatchChoice({ file: { key, name, found, choice }, isFixed }: RowProps) {
+  const { drop: words, batches: batchWords } = useTexts();
+  const formats = useFormats();
+  const { batches } = found!;
+  const labelOf = (one: (typeof batches)[number]) =>
+    [
+      words.downloadedOn(formats.day(one.downloadTime)),
+      one.projectCompanyName,
+      `${one.orderNo} ${batchWords.batchNo(one.batchNo)}`,
+      formats.money(one.amount),
+      words.batchStates[one.isCancelled ? 'cancelled' : one.hasResults ? 'answered' : 'open'],
+    ].join(' · ');
+  return (
+    <Radio.Group
+      vertical
+      name={`${key} batch`}
+      aria-label={`${name} ${batchWords.batch}`}
+      disabled={isFixed}
+      value={batches.findIndex(
+        (one) => one.paymentOrderId === choice?.order && one.batchNo === choice.batchNo,
+      )}
+      options={batches.map((one, value) => ({ value, label: labelOf(one) }))}
+      onChange={({ target }) => {
+        const { paymentOrderId: order, batchNo } = batches[target.value]!;
+        choose(key, { kind: 'results', order, batchNo });
+      }}
+    />
   );
 }
 
@@ -126,7 +167,10 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
   const hasNothing = one.state === 'CHECKED' && !hasWork(one);
   // A batch that all rows fit needs no question.
   const isRecognised =
-    !file.isAsked && one.rows.REFUSED === 0 && !one.allPaid && !one.resultsConfirmedBecause;
+    (!file.isAsked || file.choice?.batchNo !== undefined) &&
+    one.rows.REFUSED === 0 &&
+    !one.allPaid &&
+    !one.resultsConfirmedBecause;
   const note = file.note ?? (hasEarlier && one.rows.REFUSED > 0 ? 'later' : null);
   return (
     <li className="dropped-file">
@@ -164,7 +208,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       <OutlookLines one={one} />
       {isOpen ? (
         <>
-          <Questions one={one} mayCheck={mayCheck} check={check} />
+          <Questions one={withoutSharedQuestions(one)} mayCheck={mayCheck} check={check} />
           <Differences one={one} mayCheck={mayCheck} />
           <UnsentAnswers one={one} mayCheck={mayCheck} check={check} />
           {isRecognised ? null : <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />}

@@ -1,0 +1,189 @@
+/** Asks once for all result files of an upload: the columns and codes of each bank, and whether to hold accounts (IMP-53). */
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { Alert, Button, Card, Radio } from 'antd';
+import { type ReactNode, useState } from 'react';
+import { isAboutWord } from '../../../../src/domain/imports/question.ts';
+import { HOLD_CARDS } from '../../../../src/domain/payments/results/blamed-account.ts';
+import {
+  type CheckImportData,
+  checkImport,
+  type Import,
+  type ImportKind,
+  showImport,
+} from '../../api/client.ts';
+import { useFormats } from '../../formats.ts';
+import { Refusal } from '../../parts/refusal.tsx';
+import { StateTag } from '../../parts/state-tag.tsx';
+import { useTexts } from '../../texts/language.ts';
+import { Headings } from '../headings.tsx';
+import { BlamedAccounts, useBlamedRows } from './blamed-accounts.tsx';
+import { recogniseWaitingFiles } from './dropped-files.ts';
+
+/** A statement such as "all rows were paid" is made for one file only, so it cannot be sent from here. */
+type SharedChoices = Pick<NonNullable<CheckImportData['body']>, 'answers' | 'columns'>;
+
+interface GroupProps {
+  readonly files: readonly Import[];
+  readonly isBusy: boolean;
+  readonly send: (files: readonly Import[], body: SharedChoices) => void;
+}
+
+/** The file with only the questions that it asks on its own. */
+export function withoutSharedQuestions(one: Import): Import {
+  if (one.kind !== 'results') return one;
+  return {
+    ...one,
+    questions: one.questions.filter(({ code }) => code !== HOLD_CARDS.code && !isAboutWord(code)),
+  };
+}
+
+const asking = (files: readonly Import[], code: string) =>
+  files.filter(({ questions }) => questions.some((question) => question.code === code));
+
+/** A file whose bank is not known shares its choices with the files of its partner (IMP-3). */
+const layoutOf = ({ bankLayout, partnerOrgId, columns }: Import) =>
+  JSON.stringify([bankLayout ?? partnerOrgId, columns.map(({ heading }) => heading)]);
+
+export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'> & { kind: ImportKind }) {
+  const { drop: words } = useTexts();
+  const queries = useQueryClient();
+  const check = useMutation({
+    mutationFn: async ({ some, body }: { some: readonly Import[]; body: SharedChoices }) => {
+      for (const { id } of some) {
+        // A new check would bring back a file that another person has withdrawn since.
+        const { data: now } = await showImport({ path: { id }, throwOnError: true });
+        if (now.declinedBy === null && now.startedBy === null)
+          await checkImport({ path: { id }, body, throwOnError: true });
+      }
+      if (body.answers?.[HOLD_CARDS.code] === undefined) recogniseWaitingFiles();
+    },
+    onSettled: () => queries.invalidateQueries(),
+  });
+  const send: GroupProps['send'] = (some, body) => check.mutate({ some, body });
+  const blaming = asking(files, HOLD_CARDS.code);
+  const blamed = useBlamedRows(blaming);
+  return (
+    <Card size="small" role="region" aria-label={words.allResults}>
+      <h2 className="subtitle">{words.allResults}</h2>
+      <ul className="questions">
+        {[...new Set(files.map(layoutOf))].map((key) => (
+          <Layout
+            key={key}
+            files={files.filter((one) => layoutOf(one) === key)}
+            kind={kind}
+            isBusy={isBusy}
+            send={send}
+          />
+        ))}
+        {blaming.length === 0 ? null : (
+          <SharedQuestion
+            code={HOLD_CARDS.code}
+            files={blaming}
+            isBusy={isBusy || !blamed.isLoaded}
+            send={send}
+          >
+            <BlamedAccounts {...blamed} kind={kind} />
+          </SharedQuestion>
+        )}
+      </ul>
+      <Refusal error={check.error} />
+    </Card>
+  );
+}
+
+/** The columns and codes of the files that have the same bank and headings. */
+function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }) {
+  const { drop: words } = useTexts();
+  const first = files[0]!;
+  const lacksColumn = files.some(
+    ({ refusal, refusals, columns }) =>
+      refusal?.code.startsWith('HEADING') ||
+      refusals.some(({ code }) => code === 'RESULT_NOT_READ') ||
+      (refusals.some(({ code }) => code === 'RESULT_MAY_BE_OLD') &&
+        !columns.some(({ name }) => name === 'paidTime')),
+  );
+  // The table stays after the first choice, because further columns may need one.
+  const [isShown, setShown] = useState(false);
+  if (lacksColumn && !isShown) setShown(true);
+  const readings = new Set(files.map(({ columns }) => columns.map(({ name }) => name).join()));
+  const codes = new Set(
+    files.flatMap(({ questions }) => questions.map(({ code }) => code)).filter(isAboutWord),
+  );
+  return (
+    <>
+      <li className="question">
+        <span>
+          {words.sameLayout(files.length, first.fileName ?? first.id)}{' '}
+          {isShown ? null : (
+            <Button size="small" onClick={() => setShown(true)}>
+              {words.showColumns}
+            </Button>
+          )}
+        </span>
+        {lacksColumn ? <Alert type="warning" showIcon title={words.lacksColumn} /> : null}
+        {readings.size === 1 || isBusy ? null : (
+          <Alert
+            type="info"
+            showIcon
+            title={words.readDifferently}
+            action={<Button onClick={() => send(files, {})}>{words.checkAgain}</Button>}
+          />
+        )}
+        {isShown ? (
+          <Headings
+            one={first}
+            kind={kind}
+            isEditable
+            isBusy={isBusy}
+            assign={(columns) => send(files, { columns })}
+          />
+        ) : null}
+      </li>
+      {[...codes].map((code) => (
+        <SharedQuestion key={code} code={code} files={asking(files, code)} isBusy={isBusy} send={send} />
+      ))}
+    </>
+  );
+}
+
+/** The answer goes only to the files that ask now, so it covers no row that a later file brings. */
+function SharedQuestion({
+  code,
+  files,
+  isBusy,
+  send,
+  children,
+}: GroupProps & { code: string; children?: ReactNode }) {
+  const { drop: words, imports } = useTexts();
+  const formats = useFormats();
+  const asked = files.flatMap(({ questions }) => questions.filter((question) => question.code === code));
+  const { text, options, answer } = asked[0]!;
+  const answers = new Set(asked.map((question) => question.answer));
+  const rows = asked.reduce((sum, question) => sum + (question.rows ?? 0), 0);
+  return (
+    <li className="question">
+      <span>
+        <strong>{text}</strong>{' '}
+        <span className="soft">{words.extent(files.length, formats.count(rows))}</span>{' '}
+        {answers.has(null) ? <StateTag tone="warn">{imports.toAnswer}</StateTag> : null}
+      </span>
+      {children}
+      {answers.size === 1
+        ? null
+        : options.map(({ value, label }) => {
+            const names = files
+              .filter((_, at) => asked[at]!.answer === value)
+              .map((one) => one.fileName ?? one.id);
+            return names.length === 0 ? null : <span key={value}>{words.answeredFor(label, names)}</span>;
+          })}
+      <Radio.Group
+        name={`${files[0]!.id} ${code}`}
+        aria-label={text}
+        options={options}
+        value={answers.size === 1 ? answer : null}
+        disabled={isBusy}
+        onChange={({ target }) => send(files, { answers: { [code]: target.value } })}
+      />
+    </li>
+  );
+}
