@@ -36,6 +36,12 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./ledger/differences-page.tsx')).DifferencesPage }),
         },
         {
+          path: 'partner-differences',
+          lazy: async () => ({
+            Component: (await import('./ledger/partner-differences-page.tsx')).PartnerDifferencesPage,
+          }),
+        },
+        {
           path: 'bills',
           lazy: async () => ({ Component: (await import('./ledger/bills-page.tsx')).BillsPage }),
         },

@@ -30,6 +30,7 @@ import { openTestStore, type TestStore } from '../support/database/database.ts';
 import {
   BulkActionItems,
   BulkActions,
+  Differences,
   ImportRows,
   Imports,
   OrderBills,
@@ -77,6 +78,14 @@ export function setUpLists(): void {
         share_month: month,
         difference_count: 1,
       });
+    // A paid bill that differs from ours.
+    await test.store.change(
+      sql`UPDATE ${Differences} SET ${Differences.status} = 'MISMATCHED', ${Differences.acceptNo} = 1,
+            ${Differences.partnerBillId} = ${other.billId} WHERE ${Differences.id} = ${other.differenceId}`,
+    );
+    await test.store.change(
+      sql`UPDATE ${PartnerBills} SET ${PartnerBills.paymentStatus} = 'PAID' WHERE ${PartnerBills.id} = ${other.billId}`,
+    );
     // Pushed rows that have left the funnel.
     await test.store.change(
       sql`UPDATE ${Places} SET ${Places.place} = ${Place.STALE}, ${Places.leftAt} = ${funnelStageNumber('committed')}`,

@@ -35,6 +35,7 @@ const FURTHER_PAGES = [
   '/pushes',
   '/missing',
   '/differences?diffAtLeast=100',
+  '/partner-differences',
   '/payment-orders',
   '/payment-orders/1',
   '/households',

@@ -49,7 +49,7 @@ describe('console: decisions about owners’ accounts', function () {
     await press(dialog, label);
   }
 
-  it('OWE-6 OWE-18 VER-20 one clerk pays our amount, asks from the bills and the household’s page, and another approves both at once', async () => {
+  it('OWE-6 OWE-18 VER-20 VER-30 VER-31 VER-32 one clerk pays our amount, asks from the bills and the household’s page, and another approves both at once', async () => {
     const [sold, forgotten] = [await office.addHome(), await office.addHome()];
     await sold.sell(8);
     await sold.receive(proposing(0, 0, 300));
@@ -57,6 +57,9 @@ describe('console: decisions about owners’ accounts', function () {
     const differing = await office.addHome({});
     await differing.setOurRents({ 6: 10, 7: 100 });
     await differing.push({ 7: [110, null] });
+    const underbilled = await office.addHome({});
+    await underbilled.setOurRents({ 7: 100, 8: 100 });
+    await underbilled.push({ 7: [90, null], 8: [105, null] });
     const repaying = await office.addHome({});
     await repaying.receive({ 7: [100, null], 8: [100, null] });
     await repaying.pay();
@@ -74,8 +77,25 @@ describe('console: decisions about owners’ accounts', function () {
     await lin.goto(`/console/bills?platformStationId=${differing.platformStationId}`);
     await press(lin, '核对');
     await lin.getByRole('dialog').getByText('2025-06 还有 ¥10.00 租金未付').waitFor();
+    await lin.getByRole('dialog').getByText('账单租金比我方多 ¥10.00。').waitFor();
+    expect(await lin.getByRole('dialog').textContent()).to.not.contain('¥0.00');
     await confirm(lin, '保存结论', /按我方金额付款/);
     await lin.getByRole('row', { name: /待付款.*按我方租金 ¥100\.00.*¥100\.00/ }).waitFor();
+
+    await lin.goto('/console/bills?comparison=MISMATCHED');
+    await press(lin, '全部按我方金额…');
+    await lin.getByRole('heading', { name: '核对这 1 张账单' }).waitFor();
+    await lin.getByRole('checkbox', { name: '我方金额更高' }).click();
+    await lin.getByRole('heading', { name: '核对这 2 张账单' }).waitFor();
+    await lin.getByLabel('原因').fill('按合同');
+    await press(lin, '全部核对');
+    await lin.getByRole('link', { name: '告知合作方' }).click();
+    const letter = lin.getByText('2025-07：贵方租金 ¥90.00，我方 ¥100.00。');
+    expect(await letter.textContent())
+      .to.contain('¥105.00')
+      .and.not.contain('¥110.00');
+    await settle(lin);
+    expect(await findAccessibilityProblems(lin)).to.deep.equal([]);
 
     await lin.goto(`/console/bills?platformStationId=${sold.platformStationId}`);
     await press(lin, '调减或分开支付…');

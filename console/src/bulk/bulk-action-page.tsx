@@ -3,7 +3,7 @@
  * has confirmed it, shows the progress and the result. The address stays the same, so users can return to it.
  */
 
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useIsMutating, useQuery } from '@tanstack/react-query';
 import { Alert, Card, Descriptions, Flex, Progress } from 'antd';
 import { Link, useParams } from 'react-router';
 import { needsReason } from '../../../src/domain/bulk/bulk-action.ts';
@@ -43,6 +43,7 @@ import type { BulkItemState } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { BulkStateTag } from './bulk-state-tag.tsx';
+import { ExceptionTicks, TICKING } from './exception-ticks.tsx';
 
 const REFRESH_MS = 1_500;
 const CALLS_BY_KIND = {
@@ -112,12 +113,19 @@ function isUnderWay(action: BulkAction | undefined): boolean {
 
 /** Buttons to stop or resume the action, for users with the role. */
 function ControlButton({ action }: { action: BulkAction }) {
-  const { bulk: words, monthSteps } = useTexts();
+  const { bulk: words, monthSteps, differences } = useTexts();
   const { id, kind, state } = action;
   const { role, stop, resume } = CALLS_BY_KIND[kind];
   const path = { id };
   if (kind === 'VERIFY' && state === 'DONE')
-    return <LinkButton to="/pay">{monthSteps.buttons.ORDER}</LinkButton>;
+    return (
+      <>
+        {action.chosenBy.side === 'PLATFORM' ? (
+          <LinkButton to="/partner-differences">{differences.forPartners.title}</LinkButton>
+        ) : null}
+        <LinkButton to="/pay">{monthSteps.buttons.ORDER}</LinkButton>
+      </>
+    );
   if (state === 'RUNNING')
     return (
       <ActionButton
@@ -158,6 +166,7 @@ function Preview({ action }: { action: BulkAction }) {
   const formats = useFormats();
   const { id, kind, pending, differing } = action;
   const { role, start } = CALLS_BY_KIND[kind];
+  const isTicking = useIsMutating(TICKING) > 0;
   const isEmpty = pending.items === 0;
   const warnings = useQuery({
     ...showBulkActionWarningsOptions({ path: { id } }),
@@ -188,13 +197,14 @@ function Preview({ action }: { action: BulkAction }) {
           title={words.differing(formats.count(differing.items), formats.money(differing.amount))}
         />
       )}
+      <ExceptionTicks key={id} action={action} />
       <BillWarnings query={warnings} />
       {isEmpty ? null : (
         <Card size="small">
           <ConfirmButton
             role={role}
             label={words.start[kind]}
-            disabled={warnings.isLoading}
+            disabled={warnings.isLoading || isTicking}
             about={words.startAbout[kind](formats.count(pending.items), formats.money(pending.amount))}
             reason={needsReason(action) ? 'required' : 'optional'}
             run={(reason) => start(id, reason)}
@@ -285,7 +295,9 @@ function LeftOut({ action }: { action: BulkAction }) {
 type Item = BulkActionItems['items'][number];
 
 function Items({ action }: { action: BulkAction }) {
-  const { bulk: words, bills, filters: labels, proposals, differenceStatuses } = useTexts();
+  const { bulk: words, bills, filters: labels, proposals, differences, differenceStatuses } = useTexts();
+  const paysOurs = action.chosenBy.side === 'PLATFORM';
+  const amountTitle = action.kind === 'RETRY' ? bills.rent : bills.rentOrProposal;
   const [filters, change] = useFilters(['state', 'stationSelection']);
   const { stationSelection } = filters;
   const listFilters = { state: filters.state as BulkItemState | undefined, stationSelection };
@@ -333,7 +345,13 @@ function Items({ action }: { action: BulkAction }) {
           { title: labels.partner, dataIndex: 'partnerName' },
           { title: bills.month, render: (_, item) => item.billYearMonth ?? '–' },
           {
-            title: action.kind === 'RETRY' ? bills.rent : bills.rentOrProposal,
+            title: differences.partnerRent,
+            hidden: !paysOurs,
+            align: 'right',
+            render: (_, item) => <Amount value={item.partnerRent} />,
+          },
+          {
+            title: paysOurs ? differences.ourRent : amountTitle,
             align: 'right',
             render: (_, item) => (item.lacksProposal ? proposals.none : <Amount value={item.amount} />),
           },

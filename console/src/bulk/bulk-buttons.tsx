@@ -23,14 +23,16 @@ import { useSingleMutation } from '../use-single-mutation.ts';
 export type BillChoice = NonNullable<PreviewBulkVerificationData['body']>;
 type FailedWork = NonNullable<PreviewBulkRetryData['body']>;
 
-interface VerificationProps {
+/** The preview then offers a checkbox for each kind of bill that it has skipped (VER-31). */
+export const OUR_AMOUNT = { side: 'PLATFORM', rejectedBefore: 'SKIP', oursHigher: 'SKIP' } as const;
+
+interface VerificationProps extends Pick<ButtonProps, 'size' | 'type'> {
   /** The filters of the list of bills. */
   readonly choice: BillChoice;
   readonly label: string;
-  readonly type: 'primary' | 'default';
 }
 
-export function PreviewVerificationButton({ choice, label, type }: VerificationProps) {
+export function PreviewVerificationButton({ choice, label, ...button }: VerificationProps) {
   const { verifying } = useTexts();
   const open = useOpenAction();
   const [listed, setListed] = useState(0);
@@ -38,7 +40,7 @@ export function PreviewVerificationButton({ choice, label, type }: VerificationP
   if (!useMayDo('clerk', verifying.one)) return null;
   return (
     <>
-      <Button type={type} loading={preview.isPending} onClick={() => preview.mutate()}>
+      <Button {...button} loading={preview.isPending} onClick={() => preview.mutate()}>
         {label}
       </Button>
       {preview.isPending ? <StillPreparing listed={listed} /> : null}
@@ -48,7 +50,7 @@ export function PreviewVerificationButton({ choice, label, type }: VerificationP
 }
 
 /** One request for a large month would take longer than a proxy waits. */
-async function previewInSteps(chosenBy: BillChoice, showListed: (bills: number) => void) {
+export async function previewInSteps(chosenBy: BillChoice, showListed: (bills: number) => void) {
   showListed(0);
   const takeStep = async (body: { chosenBy: BillChoice } | { cursor: string }) =>
     (await previewBulkVerificationInSteps({ body, throwOnError: true })).data;

@@ -68,6 +68,16 @@ export const bulk = (t: Say, language: Language) => ({
       `${bills(count)} of these differ from our bills or have none on our side, ${amount} in total. Check them before you verify.`,
       `其中 ${count} 张账单与我方账单不一致，或我方没有对应账单，共 ${amount}。请确认后再核对。`,
     ),
+  exceptions: {
+    rejectedBefore: t(
+      'Rejected before: pay these bills at our amount too',
+      '曾被判为不合格的账单，也按我方金额付款',
+    ),
+    oursHigher: t(
+      'Our amount is higher: pay it although the partner has billed less',
+      '我方金额更高的账单，也按我方金额付款（多于合作方所报）',
+    ),
+  },
   chosenFrom: t('Show the source list', '查看所选的列表'),
   compared: t('Comparison', '比对'),
   start: { VERIFY: t('Verify all', '全部核对'), RETRY: t('Retry all', '全部重试') },

@@ -28,10 +28,10 @@ export function BillFacts({ bill }: { bill: PartnerBill }) {
         <Descriptions
           size="small"
           column={2}
-          items={BILL_DETAILS.map((name) => ({
+          items={BILL_DETAILS.filter((name) => bill[name] !== null && bill[name] !== false).map((name) => ({
             key: name,
             label: FIELD_WORDS[name][language],
-            span: name === 'reason' || name === 'remark' ? 2 : 1,
+            span: name === 'reason' || name === 'remark' ? 'filled' : 1,
             children: describeValue(name, bill[name], language),
           }))}
         />

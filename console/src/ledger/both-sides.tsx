@@ -28,6 +28,9 @@ export function BothSides({ sides, bill, lacksProposal }: BothSidesProps) {
   const compared = comparedAmountsOf(bill)
     .map(suffixOf)
     .filter(
+      (kind) => kind === 'Rent' || sides[`partner${kind}`] !== '0.00' || sides[`platform${kind}`] !== '0.00',
+    )
+    .filter(
       (kind) => sides[`diff${kind}`] !== '0.00' || sides[`partner${kind}`] === sides[`platform${kind}`],
     );
   const table = (

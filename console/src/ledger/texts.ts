@@ -20,6 +20,29 @@ export const differences = (t: Say) => ({
   notes: t('Notes', '备注'),
   partnerSide: t('Partner', '合作方'),
   ourSide: t('Ours', '我方'),
+  forPartners: {
+    title: t('Tell the partners', '告知合作方'),
+    about: t(
+      'A text and a sheet for each partner, about its unpaid bills that differ from ours. Choose a month to include its paid bills.',
+      '每个合作方一段文字和一份对账单，列出与我方不一致且尚未付清的账单。选择账期后，也包括该账期已付的账单。',
+    ),
+    sheet: t('Download the sheet', '下载对账单'),
+    textFor: (partner: string) => t(`Text for ${partner}`, `发给${partner}的文字`),
+    greeting: (partner: string) =>
+      t(
+        `Dear ${partner}, these bills differ from our records. Please check them.`,
+        `${partner}：您好！以下账单与我方记录不一致，请核实。`,
+      ),
+    line: (subject: string, theirs: string, ours: string, cause: string) =>
+      t(
+        `${subject}: your rent ${theirs}; ours ${ours}. ${cause}`,
+        `${subject}：贵方租金 ${theirs}，我方 ${ours}。${cause}`,
+      ),
+    more: t(
+      'Further bills differ. The attached sheet lists all of them.',
+      '还有其他账单不一致，完整清单见所附对账单。',
+    ),
+  },
   plan: {
     title: t('Rent plan', '租金计划'),
     noRent: t('No rent in this month', '该账期没有租金'),

@@ -1,17 +1,18 @@
 /** Verifies or rejects one bill or the ticked bills, in a dialog that shows both sides (VER-2). */
 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { App, type ButtonProps, Flex, Radio, Table } from 'antd';
+import { Alert, App, type ButtonProps, Flex, Radio, Table } from 'antd';
 import { useState } from 'react';
 import { SIDES, type Side } from '../../../src/domain/ledger/difference.ts';
+import { causeOfDifference } from '../../../src/domain/ledger/difference-cause.ts';
 import { VERDICTS, type Verdict } from '../../../src/domain/ledger/verification.ts';
-import { type PartnerBill, verifyBills } from '../api/client.ts';
+import { type PartnerBill, showRentPlanOptions, verifyBills } from '../api/client.ts';
 import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
 import { useFormats } from '../formats.ts';
 import { BillWarnings, verdictWarningsOf } from '../owed/warnings.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
-import { useTexts } from '../texts/language.ts';
+import { useLanguage, useTexts } from '../texts/language.ts';
 import { BillFacts, Proposal, PushChanges, VerdictMarks } from './bill-facts.tsx';
 import { BillStateTag } from './bill-state.tsx';
 import { DifferingAmounts } from './both-sides.tsx';
@@ -154,12 +155,31 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
 function OneBill({ bill }: { bill: PartnerBill }) {
   return (
     <>
+      <Cause bill={bill} />
       <div>
         {bill.partnerName} · {bill.partnerStationNo} <BillStateTag state={bill.state} />
         <VerdictMarks bill={bill} />
       </div>
       <BillFacts bill={bill} />
     </>
+  );
+}
+
+function Cause({ bill }: { bill: PartnerBill }) {
+  const { language } = useLanguage();
+  const { comparison, platformStationId } = bill;
+  const { data: plan } = useQuery({
+    ...showRentPlanOptions({ path: { id: platformStationId! } }),
+    enabled: comparison?.status === 'MISMATCHED',
+  });
+  if (comparison === null || comparison.status === 'MATCHED') return null;
+  return (
+    <Alert
+      type="warning"
+      role="note"
+      showIcon
+      title={causeOfDifference({ ...bill, ...comparison }, plan?.rows)[language]}
+    />
   );
 }
 

@@ -54,6 +54,7 @@ const MENU: readonly Entry[] = [
       '/bills': texts.shell.allBills,
       // Differences below 1 yuan are hidden at first, because clerks look for larger ones.
       '/differences?diffAtLeast=1': texts.differences.title,
+      '/partner-differences': texts.differences.forPartners.title,
       '/missing': texts.missing.title,
       '/pushes': texts.pushes.title,
     }),

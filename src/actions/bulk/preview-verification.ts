@@ -4,18 +4,21 @@
  * verified. An item's `obstacle` says why its bill cannot be verified; it is null if it can.
  */
 
+import { EXCEPTIONS, type Inclusions } from '../../domain/bulk/bulk-action.ts';
 import type { Side } from '../../domain/ledger/difference.ts';
+import { amount } from '../../domain/money.ts';
 import type { NewItem } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
 import type { BillCursor, BillPageRequest } from '../../store/ledger/bill-page.ts';
 import { listPartnerBillIds, type PartnerBillFilter } from '../../store/ledger/bills.ts';
+import { readOurBills } from '../../store/ledger/chosen-sides.ts';
 import { listVerifiableBills, type VerifiableBill } from '../../store/ledger/verifications.ts';
 import { findObstacles } from '../ledger/verify-bills.ts';
 
 const BILLS_AT_ONCE = 1_000;
 
 /** The bills, and whose amount their verdict chooses. */
-type BillsToVerify = PartnerBillFilter & { readonly side?: Side | undefined };
+type BillsToVerify = PartnerBillFilter & Inclusions & { readonly side?: Side | undefined };
 
 /** Reads the bills that match the filter of the list of bills, page by page. */
 export async function* findBillsToVerify(db: Db, filter: BillsToVerify): AsyncGenerator<NewItem[]> {
@@ -41,7 +44,7 @@ export async function readPageToVerify(
     page,
   );
   const bills = await listVerifiableBills(db, ids);
-  return { items: await itemsOf(db, isOfMatching ? bills.filter(isMatching) : bills, filter.side), next };
+  return { items: await itemsOf(db, isOfMatching ? bills.filter(isMatching) : bills, filter), next };
 }
 
 function isMatching({ diffStatus, diffAcceptNo, acceptNo }: VerifiableBill): boolean {
@@ -49,7 +52,8 @@ function isMatching({ diffStatus, diffAcceptNo, acceptNo }: VerifiableBill): boo
 }
 
 /** Applies the rules of a single verification. The reason is a placeholder: the action has one for all bills. */
-async function itemsOf(db: Db, bills: readonly VerifiableBill[], side?: Side): Promise<NewItem[]> {
+async function itemsOf(db: Db, bills: readonly VerifiableBill[], choice: BillsToVerify): Promise<NewItem[]> {
+  const { side } = choice;
   const requests = bills.map(({ partnerBillId, acceptNo, shown }) => ({
     partnerBillId,
     acceptNo,
@@ -63,12 +67,46 @@ async function itemsOf(db: Db, bills: readonly VerifiableBill[], side?: Side): P
     requests,
     new Map(bills.map((bill) => [bill.partnerBillId, bill])),
   );
+  const exceptions = await findExceptions(
+    db,
+    bills.filter((bill) => !obstacles.has(bill.partnerBillId)),
+    choice,
+  );
   return bills.map((bill) => ({
-    obstacle: obstacles.get(bill.partnerBillId) ?? null,
+    obstacle: obstacles.get(bill.partnerBillId) ?? exceptions.get(bill) ?? null,
     partnerOrgId: bill.partnerOrgId,
     partnerStationNo: bill.partnerStationNo,
     billYearMonth: bill.billYearMonth,
     amount: (side && { PARTNER: bill.rent, PLATFORM: bill.platformRent }[side]) ?? bill.billedAmount,
     bill,
   }));
+}
+
+/**
+ * Finds the bills that the clerk has not included in "our amount for all" (VER-31).
+ * @param bills without an obstacle, so their stations are mapped
+ */
+async function findExceptions(
+  db: Db,
+  bills: readonly VerifiableBill[],
+  choice: BillsToVerify,
+): Promise<Map<VerifiableBill, string | undefined>> {
+  const skipped = EXCEPTIONS.filter(({ name }) => choice.side === 'PLATFORM' && choice[name] === 'SKIP');
+  if (skipped.length === 0) return new Map();
+  const monthOf = (bill: VerifiableBill) => ({ ...bill, platformStationId: bill.platformStationId! });
+  const ourBillOf = await readOurBills(db, bills.map(monthOf));
+  return new Map(
+    bills.map((bill) => {
+      const ours = ourBillOf(monthOf(bill));
+      // A deduction or frozen amount that our bill does not state is taken from the partner's (VER-20).
+      const saved = amount(bill.diffRent)
+        .minus(amount(ours?.deduction == null ? null : bill.diffDeduction))
+        .minus(amount(ours?.freeze == null ? null : bill.diffFreeze));
+      const applies = {
+        rejectedBefore: bill.rejectedBy !== null,
+        oursHigher: amount(bill.diffRent).lessThan(0) || saved.lessThan(0),
+      };
+      return [bill, skipped.find(({ name }) => applies[name])?.obstacle];
+    }),
+  );
 }

@@ -15,7 +15,7 @@ import { findFailedWork } from '../../actions/bulk/find-failed-work.ts';
 import { findBillsToVerify, readPageToVerify } from '../../actions/bulk/preview-verification.ts';
 import { resumeBulkAction } from '../../actions/bulk/resume-action.ts';
 import { noSuchAction, startBulkAction } from '../../actions/bulk/start-action.ts';
-import { type BulkActionKind, bulkActionTaskCode } from '../../domain/bulk/bulk-action.ts';
+import { type BulkActionKind, bulkActionTaskCode, INCLUSIONS } from '../../domain/bulk/bulk-action.ts';
 import { isId } from '../../domain/ids.ts';
 import { SIDES } from '../../domain/ledger/difference.ts';
 import type { Engine } from '../../engine/engine.ts';
@@ -61,6 +61,14 @@ const VERIFICATION_CHOICES = {
   side: filter.oneOf(
     SIDES,
     'Whose amount is paid: the partner’s, or ours (PLATFORM). If omitted, each bill keeps its current choice.',
+  ),
+  rejectedBefore: filter.oneOf(
+    INCLUSIONS,
+    'With the side PLATFORM, SKIP leaves out bills that were rejected before. Default: INCLUDE.',
+  ),
+  oursHigher: filter.oneOf(
+    INCLUSIONS,
+    'With the side PLATFORM, SKIP leaves out bills for which our rent or amount is higher than the partner’s. Default: INCLUDE.',
   ),
 };
 

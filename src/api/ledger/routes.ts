@@ -6,6 +6,7 @@ import { billTotalsRoute } from './bill-totals.ts';
 import { listDifferencesRoute } from './differences.ts';
 import { listHouseholdAccountsRoute } from './household-accounts.ts';
 import { listPartnerBillsRoute, verificationTotalsRoute, verifyBillsRoute } from './partner-bills.ts';
+import { listPartnerDifferencesRoute } from './partner-differences.ts';
 import { changePlatformBillsRoute, listPlatformBillsRoute } from './platform-bills.ts';
 import { approveDeductionRoute, showPreRentCheckRoute } from './pre-rent-checks.ts';
 import { approveProposalsRoute } from './proposal-checks.ts';
@@ -14,6 +15,7 @@ import { withdrawBillRoute } from './withdrawals.ts';
 
 export const LEDGER_ROUTES = [
   listDifferencesRoute,
+  listPartnerDifferencesRoute,
   listPartnerBillsRoute,
   listPlatformBillsRoute,
   changePlatformBillsRoute,

@@ -124,6 +124,16 @@ export function needsReason(action: {
   return action.kind !== 'VERIFY' || action.chosenBy.comparison !== 'MATCHED';
 }
 
+/** The bills that a preview for our amount can leave out, by the name of the option (VER-31). */
+export const EXCEPTIONS = [
+  { name: 'rejectedBefore', obstacle: 'REJECTED_NOT_INCLUDED' },
+  { name: 'oursHigher', obstacle: 'OURS_IS_HIGHER' },
+] as const;
+export const INCLUSIONS = ['INCLUDE', 'SKIP'] as const;
+export type Inclusions = Partial<
+  Record<(typeof EXCEPTIONS)[number]['name'], (typeof INCLUSIONS)[number] | null>
+>;
+
 export function bulkActionTaskCode(actionId: string): string {
   return `BULK:${actionId}`;
 }

@@ -41,6 +41,14 @@ export const OBSTACLE_WORDS: Words = {
     en: 'this bill was rejected before; check it on its own',
     zh: '曾被判为不合格，请单独核对',
   },
+  REJECTED_NOT_INCLUDED: {
+    en: 'this bill was rejected before, and needs a separate confirmation',
+    zh: '曾被判为不合格，须另行勾选',
+  },
+  OURS_IS_HIGHER: {
+    en: 'our amount is above the partner’s, which needs a separate confirmation',
+    zh: '我方金额高于合作方，须另行勾选',
+  },
   REASON_NEEDED: { en: 'the partner’s bill no longer matches our bill', zh: '与我方账单不再一致' },
   ALREADY_GIVEN: { en: 'verified already', zh: '已经核对过' },
   NO_SUCH_BILL: { en: 'the bill was deleted', zh: '账单已删除' },

@@ -19,6 +19,7 @@ import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import { Task, TaskStopRequest } from '../entities/engine.ts';
+import { PartnerBill } from '../entities/income.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import { wanted } from '../ledger/bill-page.ts';
 import { lacksProposalColumn } from '../ledger/worth.ts';
@@ -35,6 +36,7 @@ import { STORED_GROUPS, sumItems } from './item-sums.ts';
 const stopRequest = alias(TaskStopRequest, 'r');
 const rowPlace = alias(PushedRowPlace, 'w');
 const bulkAction = alias(BulkAction, 'a');
+const bill = alias(PartnerBill, 'shown_bill');
 const item = alias(BulkActionItem, 'i');
 const task = outerAlias(Task, 't');
 
@@ -140,6 +142,8 @@ export async function listItems(db: Db, actionId: string, filter: ItemFilter, pa
   const rows = await db.many(
     sql`SELECT ${pick(item, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
                ${pick(item, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
+               (SELECT ${bill.rent} FROM ${bill.by('PRIMARY')} WHERE ${bill.id} = ${item.partnerBillId}
+                   AND ${bill.acceptNo} = ${item.acceptNo}) ${AS.textOrNull('partnerRent')},
                ${stationNamesIn(item.billYearMonth)}, ${mappedStationColumn}, ${lacksProposalColumn(item.partnerBillId, item.amount)}
           FROM (SELECT * FROM ${index} ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${page.limit + 1}) i

@@ -199,6 +199,8 @@ export interface PartnerBillFilter extends BillFilter {
   /** Only the bills behind one figure of the page "Today", such as PAID or IN_PAYMENT. */
   readonly part: BillPart | null;
   readonly comparison?: ComparisonFilter | null;
+  /** True: only bills that are not fully paid. */
+  readonly unpaid?: boolean | null;
   /** True: only paid bills whose verdict is asked again (VER-21). */
   readonly askedAgain?: boolean | null;
   /** True: only payable bills that lack a bank account (PYT-2). */
@@ -259,6 +261,7 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     ...(part === null ? [] : filtersOfPart(part)),
     verification === null ? null : is(partnerBill.partnerQueryStatus, verification),
     paymentStatus === null ? null : is(partnerBill.paymentStatus, paymentStatus),
+    filter.unpaid === true ? isNot(partnerBill.paymentStatus, 'PAID') : null,
     filter.askedAgain === true ? isAskedAgain(partnerBill) : null,
     lostVerification === null
       ? null

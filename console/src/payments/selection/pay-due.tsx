@@ -9,7 +9,6 @@ import {
   type DuePayment,
   type ListedPartner,
   listOrdersOptions,
-  listPartners,
   type PaymentOrderDetail,
   payDue,
   showDuePaymentOptions,
@@ -20,6 +19,7 @@ import { NoAnswerError } from '../../api/refused-error.ts';
 import { useFormats } from '../../formats.ts';
 import { CureLink } from '../../ledger/bill-state.tsx';
 import { billsPath, orderPath, withQuery } from '../../links.ts';
+import { listAllPartners } from '../../partners/all-partners.ts';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { Loaded, LoadingFailed } from '../../parts/loaded.tsx';
@@ -44,11 +44,6 @@ interface Outcome {
 function refreshOf({ state }: { state: { data?: DuePayment | undefined; dataUpdateCount: number } }) {
   const isWorking = state.data?.leftOut.some(({ obstacle }) => obstacle === 'PRE_RENT_NOT_CHECKED');
   return isWorking ? state.dataUpdateCount * REFRESH_MS : false;
-}
-
-async function listAllPartners(cursor?: string): Promise<ListedPartner[]> {
-  const { data } = await listPartners({ throwOnError: true, query: { limit: 200, cursor } });
-  return [...data.items, ...(data.nextCursor === null ? [] : await listAllPartners(data.nextCursor))];
 }
 
 export function PayDue() {

@@ -1,0 +1,56 @@
+/** Says in what a partner's bill differs from ours, for the clerk and for the partner (VER-30, VER-32). */
+import { joinTexts } from '../imports/doubt.ts';
+import { amount, moneyText } from '../money.ts';
+import { type PlanRow, rentOfMonth } from '../rent-plans/rent-plan.ts';
+import type { Text } from '../text.ts';
+import { type Compared, type ComparedBill, comparedAmountsOf, suffixOf } from './compared-amounts.ts';
+import type { DifferenceStatus } from './difference.ts';
+
+export type ComparedSides = ComparedBill &
+  Readonly<Record<`diff${Capitalize<Compared>}` | 'partnerRent' | 'platformRent', string>> & {
+    readonly status: DifferenceStatus;
+    readonly billYearMonth: string;
+  };
+
+const AMOUNT_WORDS: Readonly<Record<Compared, Text>> = {
+  rent: { en: 'rent', zh: '租金' },
+  settlement: { en: 'settlement amount', zh: '结算金额' },
+  preRent: { en: 'advance', zh: '预付租金' },
+  freeze: { en: 'frozen amount', zh: '冻结金额' },
+  deduction: { en: 'deduction', zh: '抵扣' },
+};
+
+export function causeOfDifference(bill: ComparedSides, plan: readonly PlanRow[] = []): Text {
+  if (bill.status === 'PARTNER_ONLY')
+    return { en: 'We have no bill for this month.', zh: '我方没有该账期的账单。' };
+  return joinTexts(
+    comparedAmountsOf(bill).flatMap((name) => {
+      const difference = amount(bill[`diff${suffixOf(name)}`]);
+      if (difference.isZero()) return [];
+      const [{ en, zh }, yuan] = [AMOUNT_WORDS[name], `¥${moneyText(difference.abs())}`];
+      const sentence = difference.isPositive()
+        ? { en: `The billed ${en} is ${yuan} above ours.`, zh: `账单${zh}比我方多 ${yuan}。` }
+        : { en: `The billed ${en} is ${yuan} below ours.`, zh: `账单${zh}比我方少 ${yuan}。` };
+      return [sentence, ...(name === 'rent' ? explainByPanels(bill, plan) : [])];
+    }),
+  );
+}
+
+/** A sentence if our price gives exactly the partner's rent for another number of panels. */
+function explainByPanels(
+  { billYearMonth, partnerRent, platformRent }: ComparedSides,
+  plan: readonly PlanRow[],
+): Text[] {
+  const row = plan.find((one) => rentOfMonth([one], billYearMonth) === platformRent);
+  if (row?.panels == null || amount(platformRent).isZero()) return [];
+  const panels = amount(partnerRent).times(row.panels).dividedBy(platformRent).round().toNumber();
+  // No rent or a multiple of ours is more likely about months than about panels.
+  if (panels % row.panels === 0 || rentOfMonth([{ ...row, panels }], billYearMonth) !== partnerRent)
+    return [];
+  return [
+    {
+      en: `It corresponds to a panel count of ${panels}; our lease has ${row.panels}.`,
+      zh: `相当于按 ${panels} 块组件计算，我方租约为 ${row.panels} 块。`,
+    },
+  ];
+}

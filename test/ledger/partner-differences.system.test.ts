@@ -1,0 +1,80 @@
+/** A month's differences are sent to the partner, and verified together at our amount. */
+import { expect } from 'chai';
+import { type Office, openOffice } from '../owed/decisions-set-up.ts';
+import { ask } from '../support/worlds/payments.ts';
+
+describe('ledger: the work list of differences', () => {
+  let office: Office;
+  before(async () => {
+    office = await openOffice();
+  });
+  after(() => office.world.close());
+
+  it('VER-30 VER-32 the sheet has both rents, the cause, and our calculation if it gives our rent', async () => {
+    const home = await office.addHome({});
+    const rows = [
+      { firstDay: '2025-04-01', lastDay: '2025-10-31', unit: 'PANEL_YEAR', price: '50', panels: 26 },
+    ];
+    await ask(office.world, `/own-stations/${home.platformStationId}/rent-plan`, {
+      rows,
+      billFromMonth: '2025-04',
+      reason: 'Contract',
+    });
+    await home.setOurRents({ 9: 50 });
+    await home.push({
+      5: [108.33, null],
+      7: [116.67, null],
+      8: [101, null],
+      9: [50, null, 5],
+      11: [7, null],
+    });
+    await home.judge([7], 'VERIFIED', 'PLATFORM');
+    await home.pay();
+    const path = `/partner-differences?partnerOrgId=${home.partnerOrgId}` as const;
+    const { text } = await office.world.plane.ask('GET', `${path}&format=csv&lang=zh`);
+    expect(
+      text
+        .trim()
+        .split(/\r?\n/)
+        .map((line) => line.split(',').slice(4).join('|')),
+    ).to.deep.equal([
+      '合作方租金|我方租金|租金差异|我方计算方式|差异说明',
+      '7.00||7.00||我方没有该账期的账单。',
+      '50.00|50.00|0.00||账单抵扣比我方多 ¥5.00。',
+      '101.00|108.33|-7.33|26 块 × 50 元 ÷ 12 = 108.33|账单租金比我方少 ¥7.33。',
+      '116.67|108.33|8.34|26 块 × 50 元 ÷ 12 = 108.33|账单租金比我方多 ¥8.34。相当于按 28 块组件计算，我方租约为 26 块。',
+    ]);
+    const { items } = await office.get(`${path}&unpaid=true`);
+    expect(items.map((one) => one.billYearMonth)).to.deep.equal(['2025-11', '2025-09', '2025-08']);
+  });
+
+  it('VER-31 rejected bills and higher amounts are included separately, and both by default', async () => {
+    const home = await office.addHome({});
+    // In May, our bill states that nothing is deducted. In June, it leaves the deduction to the partner.
+    await home.setOurRents({ 1: 100, 2: 100, 3: 100, 4: 100, 5: 100, 6: 100 }, { 5: 0 });
+    await home.push({ 3: [110, null], 4: [90, null] });
+    await home.judge([3, 4], 'UNQUALIFIED');
+    await home.push({
+      1: [110, null],
+      2: [90, null],
+      3: [110, null],
+      4: [90, null],
+      5: [110, null, 30],
+      6: [110, null, 30],
+    });
+    const monthsWith = async (options: object) => {
+      const choice = { partnerOrgId: home.partnerOrgId, side: 'PLATFORM', ...options };
+      const { id } = await ask(office.world, '/bulk-verifications', choice);
+      const { items } = await office.get(`/bulk-actions/${id}/items?state=PENDING`);
+      expect(items.find((one) => one.billYearMonth === '2025-01')).to.include({
+        partnerRent: '110.00',
+        amount: '100.00',
+      });
+      return items.map(({ billYearMonth }) => Number(billYearMonth!.slice(5))).sort();
+    };
+    expect(await monthsWith({ rejectedBefore: 'SKIP', oursHigher: 'SKIP' })).to.deep.equal([1, 6]);
+    expect(await monthsWith({ rejectedBefore: 'INCLUDE', oursHigher: 'SKIP' })).to.deep.equal([1, 3, 6]);
+    expect(await monthsWith({ rejectedBefore: 'SKIP', oursHigher: 'INCLUDE' })).to.deep.equal([1, 2, 5, 6]);
+    expect(await monthsWith({})).to.deep.equal([1, 2, 3, 4, 5, 6]);
+  });
+});
