@@ -21,6 +21,7 @@ const ENTRIES = ['今日', '文件', '账单', '付款', '银行', '农户', '�
 const WITHOUT_TAB = [
   'pay',
   'payment-audit',
+  'bank-checklist',
   'imports/new',
   'bank/reconciliation',
   'statements/bills',

@@ -260,7 +260,8 @@ describe('imports: the machine', () => {
     for (const kind of IMPORT_KINDS)
       for (const language of ['en', 'zh']) {
         const template = await download(`/import-kinds/${kind}/template?format=csv&lang=${language}`);
-        const names = Object.keys(KINDS[kind].columns);
+        // Only the export of failed transfers has this column (PYE-21).
+        const names = Object.keys(KINDS[kind].columns).filter((name) => name !== 'failureKey');
         const bytes = Buffer.concat([template, Buffer.from(names.map(() => '1').join())]);
         await using table = await readTable({ bytes }, KINDS[kind].columns);
         const { layout } =

@@ -102,7 +102,7 @@ describe('payees: failed transfers', () => {
     });
     await expectSameInPages(office.world.plane, '/failed-transfers?');
     expect(await states()).to.deep.equal(['NEEDED', 'UNCHANGED']);
-    const file = fillForm(await exported(), card(1));
+    const file = fillForm(await exported(), card(1), { 收款账号: '暂无', 开户行: '-' });
     expect(await enter(file)).to.deep.equal(['CHANGED', 'UNCHANGED']);
     expect(await preview(file)).to.deep.equal(['UNCHANGED', 'UNCHANGED']);
     expect(await states()).to.deep.equal(['WAITING', 'UNCHANGED']);

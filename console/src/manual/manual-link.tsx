@@ -13,6 +13,8 @@ const EXPLAINS: Readonly<Record<string, readonly string[]>> = {
   pay: ['pay', 'payment-orders', 'payment-sessions', 'double-payment-approvals'],
   audit: ['payment-audit'],
   payees: ['bank-accounts'],
+  'failed-transfers': ['failed-transfers'],
+  'bank-files': ['bank-checklist'],
   returns: ['unmatched-results'],
   decisions: ['owner-decisions'],
   statement: ['statements'],

@@ -1,6 +1,7 @@
 /** The rules for the rows of a file of payees that were exported from the list of failed transfers (PYE-22). */
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import { faultOfFailureKey } from '../../domain/payees/failed-transfer.ts';
+import { saysNoValue } from '../../files/filler-words.ts';
 import type { TableColumn, TableLayout, TableRow } from '../../files/table.ts';
 import { openNumber } from '../../store/payees/account-numbers.ts';
 import { lockSubjects } from '../../store/payees/versions.ts';
@@ -19,12 +20,14 @@ export const FAILURE_KEY_COLUMN = {
 /** The export leaves these columns empty. */
 export const NEW_CARD_COLUMNS = ['holder', 'accountNo', 'bankName', 'bankCode', 'province', 'city'] as const;
 
+const isBlank = (cell: string): boolean => cell.trim() === '' || saysNoValue(cell);
+
 /** An unreadable cell has no value either, so the written cells decide. */
 export function isUnfilled({ columns }: TableLayout, { cells, written, faults }: TableRow): boolean {
   return (
     cells.failureKey != null &&
     faults.every(({ column }) => column !== null) &&
-    columns.every(({ name }, at) => !NEW_CARD_COLUMNS.some((one) => one === name) || !written[at]?.trim())
+    columns.every(({ name }, at) => !NEW_CARD_COLUMNS.some((one) => one === name) || isBlank(written[at] ?? ''))
   );
 }
 
