@@ -78,6 +78,9 @@ export const filter = {
   time,
   oneOf,
   flag,
+  hideNotDue: flag(
+    'True: a bill that the partner has not sent is listed only if it is late: its month has ended, and is due by the payment cycle.',
+  ),
   stage,
   partnerOrgId,
   projectCompanyId,

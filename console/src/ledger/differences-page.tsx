@@ -7,6 +7,7 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { ImportButton } from '../imports/import-button.tsx';
 import { billPath } from '../links.ts';
+import { NotDueFilter, useNotDueFilter } from '../overview/not-due-filter.tsx';
 import { ChoiceField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { ListPage } from '../parts/list-page.tsx';
@@ -30,7 +31,7 @@ export function DifferencesPage() {
   const { differences: words, bills, bulk, filters: labels, differenceStatuses, verifying } = useTexts();
   const mayVerify = useHasRole('clerk');
   const [own, change] = useFilters(['monthFrom', 'monthTo', 'status', 'diffAtLeast']);
-  const filters = { ...useBillFilters(), ...own };
+  const filters = { ...useBillFilters(), ...own, ...useNotDueFilter() };
   const listFilters = { ...filters, status: filters.status as DifferenceStatus | undefined };
   const query = useInfiniteQuery({ ...listDifferencesInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
@@ -98,6 +99,7 @@ export function DifferencesPage() {
             ]}
           />
         </Flex>
+        <NotDueFilter />
       </BillFilters>
     </ListPage>
   );

@@ -16,12 +16,13 @@ import { NoteCell } from '../parts/note-cell.tsx';
 import { amountColumn } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
+import { NotDueFilter, useNotDueFilter } from './not-due-filter.tsx';
 
 export function MissingPage() {
   const { missing, filters: words } = useTexts();
   const formats = useFormats();
   const { partnerOrgId, billYearMonth, stationSelection } = useBillFilters();
-  const filters = { partnerOrgId, month: billYearMonth, stationSelection };
+  const filters = { partnerOrgId, month: billYearMonth, stationSelection, ...useNotDueFilter() };
   const query = useInfiniteQuery({
     ...listMissingStationsInfiniteOptions({ query: { ...filters, limit: 200 } }),
     ...PAGED,
@@ -31,7 +32,11 @@ export function MissingPage() {
   const stations = query.data?.pages.flatMap((page) => page.items) ?? [];
   return (
     <ListPage<MissingStation>
-      words={{ ...missing, about: month === undefined ? undefined : missing.about(formats.month(month)) }}
+      words={{
+        ...missing,
+        empty: filters.hideNotDue ? missing.noneLate : missing.empty,
+        about: month === undefined ? undefined : missing.about(formats.month(month)),
+      }}
       list="missing-stations"
       filters={{ ...filters, month }}
       actions={<CopyLetters stations={stations} month={month} complete={!query.hasNextPage} />}
@@ -59,7 +64,9 @@ export function MissingPage() {
         },
       ]}
     >
-      <BillFilters month={month} withCompany={false} />
+      <BillFilters month={month} withCompany={false}>
+        <NotDueFilter />
+      </BillFilters>
     </ListPage>
   );
 }

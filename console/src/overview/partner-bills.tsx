@@ -64,8 +64,8 @@ export function PartnerBills({ answer: { month, partners } }: { answer: Today })
           {
             title: today.missing,
             align: 'right',
-            render: (_, { missing, partnerOrgId }) => (
-              <BillsLink {...missing} to={withQuery('/missing', { month, partnerOrgId })} />
+            render: (_, { late, partnerOrgId }) => (
+              <BillsLink {...late} to={withQuery('/missing', { month, partnerOrgId, hideNotDue: 'true' })} />
             ),
           },
         ])}

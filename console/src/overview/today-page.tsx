@@ -25,7 +25,7 @@ export function TodayPage() {
   const { shell } = useTexts();
   const [filters] = useFilters(['month']);
   const query = useQuery({
-    ...showTodayOptions({ query: { ...filters, brief: 'true' } }),
+    ...showTodayOptions({ query: { ...filters, brief: 'true', condensed: 'true' } }),
     // The user comes back from a cure, and must not find its line again.
     refetchOnMount: 'always',
     placeholderData: keepPreviousData,

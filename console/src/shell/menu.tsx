@@ -53,9 +53,9 @@ const MENU: readonly Entry[] = [
     views: (texts) => ({
       '/bills': texts.shell.allBills,
       // Differences below 1 yuan are hidden at first, because clerks look for larger ones.
-      '/differences?diffAtLeast=1': texts.differences.title,
+      '/differences?diffAtLeast=1&hideNotDue=true': texts.differences.title,
       '/partner-differences': texts.differences.forPartners.title,
-      '/missing': texts.missing.title,
+      '/missing?hideNotDue=true': texts.missing.title,
       '/pushes': texts.pushes.title,
     }),
     keeps: BILL_FILTERS,

@@ -22,7 +22,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
   const groups = await listBillGroups(db, month, 'OBSTACLES');
   // The maps are by partner id: `missing` was not received, `processing` is accepted but not stored yet, `underWay` has
   // not passed all stages yet, and `failed` was refused or has failed.
-  const { missing, processing } = await readExpected(db, month);
+  const { missing, missingByCycle, processing } = await readExpected(db, month);
   const { underWay, failed } = await readUnfinishedBills(db, month);
   const pushes = await countPushes(db, { ...ANY_PUSH, month, needsAttention: true });
   const figuresOf = (id: string): PartnerFigures => ({
@@ -50,6 +50,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     billed: billedOf(groups),
     received: sumOfBills([...groups.map(rentOf), ...processing.values()]),
     missing: sumOfBills([...missing.values()]),
+    missingByCycle,
     parts: partsOf(groups, lockedOrFailed, sumOfBills([...processing.values()])),
     failed: sumOfBills([...failed.values()]),
     pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),

@@ -104,6 +104,7 @@ export const listDifferencesRoute = list('GET /differences', {
     ...billFilters,
     projectCompanyId: filter.projectCompanyId,
     status: filter.oneOf(DIFFERENCE_STATUSES, 'Only differences in this status.'),
+    hideNotDue: filter.hideNotDue,
     diffAtLeast: z
       .string()
       .refine((value) => AMOUNT_PATTERN.test(value), message(AS_AMOUNT))

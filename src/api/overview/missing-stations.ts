@@ -49,6 +49,7 @@ export const listMissingStationsRoute = list('GET /missing-stations', {
     month: monthOrLatest,
     partnerOrgId: filter.partnerOrgId,
     stationSelection: filter.stationSelection,
+    hideNotDue: filter.hideNotDue,
   },
   item: missingStation,
   pageName: 'MissingStations',

@@ -7,6 +7,7 @@ import { listBankMonths } from '../../actions/bank/months.ts';
 import { readMonths } from '../../actions/overview/read-months.ts';
 import { addMonths, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
 import { arrangeInbox, sumCauses } from '../../domain/overview/inbox.ts';
+import { lateBillsOf } from '../../domain/overview/late-bills.ts';
 import {
   type CountedMonth,
   MONTHS_IN_CHART,
@@ -17,6 +18,7 @@ import { MONTH_STEPS, STEP_STATES, stepsOf } from '../../domain/overview/steps.t
 import { NO_BILLS, sumOfBills } from '../../domain/overview/today.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
+import { areAllBilledLater } from '../../store/overview/late-bills.ts';
 import { listNamedPartners } from '../../store/overview/today.ts';
 import { hasWorkUnderWay } from '../../store/overview/waiting.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
@@ -36,6 +38,7 @@ import { filter } from '../filters.ts';
 import { billState, obstacle } from '../ledger/state-fields.ts';
 import { attentionItem, openWorkOf, releasedFields, releasedOf } from '../released/today.ts';
 import { show } from '../route.ts';
+import { condenseCases } from './inbox/condensed.ts';
 import { inboxCauses, inboxLines, readCases, uncountedMonths } from './inbox.ts';
 import { listLink } from './list-link.ts';
 import { monthOrLatest } from './missing-stations.ts';
@@ -100,6 +103,9 @@ const today = namedSchema(
           expected: billsAndAmount,
           received: billsAndAmount,
           missing: billsAndAmount,
+          late: billsAndAmount.meta({
+            description: 'The missing bills whose month has ended and is due by the payment cycle.',
+          }),
           underWay: billsAndAmount.meta({
             description: 'Pushed rows of the month that are still being processed.',
           }),
@@ -151,7 +157,13 @@ export const showToday = show('GET /today', {
   id: 'showToday',
   summary: 'Show the month in bills and amounts, and what needs attention',
   takesLong: true,
-  filters: { month: monthOrLatest, brief: filter.flag('True: `parts` and every `attention` are empty.') },
+  filters: {
+    month: monthOrLatest,
+    brief: filter.flag('True: `parts` and every `attention` are empty.'),
+    condensed: filter.flag(
+      'True: `inbox`, `causes` and `steps` are as in the console. BILLS_LATE replaces MISSING_STATIONS, one line TRANSFERS_FAILED replaces all BLOCKED_AFTER_FAILURE, and ORDER_REVISE has no amount.',
+    ),
+  },
   answer: today,
   async read({ store: db }, { operator }, given) {
     // This is read first: work that ends during the count must lead to another request.
@@ -164,7 +176,9 @@ export const showToday = show('GET /today', {
     const currentMonth = shanghaiMonth(nowMs);
     const bankMonths = await listBankMonths(db);
     const cases = await readCases({ store: db, months: all, defaultMonth, nowMs, bankMonths });
-    const inbox = arrangeInbox(cases, operator);
+    const inboxCases = given.condensed ? condenseCases(cases, all, currentMonth) : cases;
+    const inbox = arrangeInbox(inboxCases, operator);
+    const lastEndedMonth = addMonths(currentMonth, -1);
     const latest = monthsUpTo(defaultMonth, MONTHS_IN_CHART);
     const charted = latest.includes(month) ? latest : monthsUpTo(month, MONTHS_IN_CHART);
     const stages = await listStageStates(db);
@@ -185,7 +199,8 @@ export const showToday = show('GET /today', {
       partners: (await listNamedPartners(db)).map(({ partnerOrgId, name, paused }) => {
         const figures = partners[partnerOrgId] ?? NO_FIGURES;
         const expected = sumOfBills([figures.received, figures.missing]);
-        return { partnerOrgId, partnerName: name, paused: paused === 1, expected, ...figures };
+        const late = lateBillsOf(shown, currentMonth, partnerOrgId);
+        return { partnerOrgId, partnerName: name, paused: paused === 1, expected, late, ...figures };
       }),
       pausedStages: stages.flatMap(({ stage, updatedBy, pause }) =>
         pause === null ? [] : [{ stage, updatedBy, since: pause.since }],
@@ -193,12 +208,14 @@ export const showToday = show('GET /today', {
       ...statesOf(shown),
       ...toPayAndBlocked(all),
       inbox,
-      causes: sumCauses(cases, inbox),
+      causes: sumCauses(inboxCases, inbox),
       steps: stepsOf({
         lines: inbox,
         shown,
         months: all,
-        lastEndedMonth: addMonths(currentMonth, -1),
+        lastEndedMonth,
+        isBilledLater:
+          given.condensed === true && (await areAllBilledLater(db, lastEndedMonth, currentMonth)),
         bankMonths,
       }),
       isWorking,

@@ -3,6 +3,7 @@
  * counts only a small month. A job counts the others and stores the result.
  */
 
+import type { PaymentCycle } from '../ledger/payment-terms.ts';
 import { monthsUpTo } from '../month.ts';
 import { isLookedUp, OBSTACLES, type ObstacleCode } from '../obstacles/obstacles.ts';
 import type { Bills, ReceivedPart } from './today.ts';
@@ -27,11 +28,18 @@ export interface BillsOfReason extends Bills {
   readonly obstacle: ObstacleCode | null;
 }
 
+export interface MissingBills extends Bills {
+  readonly partnerOrgId: string;
+  readonly cycle: PaymentCycle | null;
+}
+
 export interface MonthFigures {
   /** The stored bills with the rent that they state. Figures of release 0.4.0 lack this, and are counted again. */
   readonly billed: Bills;
   readonly received: Bills;
   readonly missing: Bills;
+  /** The date decides which of them are late. Figures of release 0.5.0 lack this, and are counted again. */
+  readonly missingByCycle: readonly MissingBills[];
   readonly parts: readonly (Bills & { readonly code: ReceivedPart })[];
   /** Pushed rows that were refused or have failed. */
   readonly failed: Bills;

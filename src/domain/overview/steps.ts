@@ -13,6 +13,7 @@ export const STEP_STATES = ['OPEN', 'AWAITED', 'DONE', 'IDLE'] as const;
 /** The codes of the inbox's lines that belong to a step. */
 export const STEP_OF_LINE: Readonly<Partial<Record<string, MonthStep>>> = {
   MISSING_STATIONS: 'BILLS',
+  BILLS_LATE: 'BILLS',
   NOT_VERIFIED: 'CHECK',
   BILLS_TO_PAY: 'ORDER',
   PAYMENTS_FAILED: 'ORDER',
@@ -35,6 +36,8 @@ interface Known {
   readonly shown: CountedMonth;
   readonly months: readonly CountedMonth[];
   readonly lastEndedMonth: string;
+  /** No bill of `lastEndedMonth` is due yet, so none is awaited. */
+  readonly isBilledLater: boolean;
   readonly bankMonths: readonly {
     readonly month: string;
     readonly state: string;
@@ -42,7 +45,14 @@ interface Known {
   }[];
 }
 
-export function stepsOf({ lines, shown: { figures }, months, lastEndedMonth, bankMonths }: Known) {
+export function stepsOf({
+  lines,
+  shown: { figures },
+  months,
+  lastEndedMonth,
+  isBilledLater,
+  bankMonths,
+}: Known) {
   const linesOf = (step: MonthStep) => lines.filter(({ code }) => STEP_OF_LINE[code] === step);
   const isOpen = (step: MonthStep) => linesOf(step).length > 0;
   const paid = partOf(figures, 'PAID');
@@ -61,7 +71,7 @@ export function stepsOf({ lines, shown: { figures }, months, lastEndedMonth, ban
     [...new Set(some.map(({ month }) => month))].sort();
   const hasBills = months.some((one) => one.month === lastEndedMonth && one.figures.received.bills > 0);
   const awaited: Partial<Record<MonthStep, string[]>> = {
-    BILLS: hasBills ? [] : [lastEndedMonth],
+    BILLS: hasBills || isBilledLater ? [] : [lastEndedMonth],
     RECONCILE: monthsOf(bankMonths.filter(({ isAwaited }) => isAwaited)),
   };
   const ready: Partial<Record<MonthStep, string[]>> = {

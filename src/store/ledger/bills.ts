@@ -19,6 +19,7 @@ import type { BillState } from '../../domain/obstacles/bill-state.ts';
 import type { ObstacleCode } from '../../domain/obstacles/obstacles.ts';
 import { type BillPart, billsOfPart } from '../../domain/overview/today.ts';
 import type { LockStatus } from '../../domain/payments/locks/lock-status.ts';
+import { readCurrentMonth } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
@@ -35,6 +36,7 @@ import {
   notesOf,
 } from '../lists/names.ts';
 import { isInState, lacksAccount, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
+import { isBilledOrLate } from '../overview/late-bills.ts';
 import {
   AS,
   alias,
@@ -113,13 +115,16 @@ export interface DifferenceFilter extends BillFilter {
   readonly status: DifferenceStatus | null;
   /** The smallest difference in rent to show, whichever side is higher. */
   readonly rentDifferenceMin: string | null;
+  /** True: without the rows that lack a partner's bill which is not late yet (INB-5). */
+  readonly hideNotDue?: boolean | null;
 }
 
-export function listDifferences(db: Db, filter: DifferenceFilter, page: BillPageRequest) {
+export async function listDifferences(db: Db, filter: DifferenceFilter, page: BillPageRequest) {
   const { status, rentDifferenceMin } = filter;
   const filters = [
     status === null ? null : is(difference.status, status),
     rentDifferenceMin === null ? null : sql`${difference.rentDifference} >= ${rentDifferenceMin}`,
+    filter.hideNotDue ? isBilledOrLate(difference, await readCurrentMonth(db)) : null,
   ];
   return readBillPage(db, DIFFERENCES, filter, filters, page);
 }

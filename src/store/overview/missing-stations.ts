@@ -5,6 +5,7 @@
  * that was received for it. A station is missing if that rent is null. A station's id is the id of its mapping.
  */
 import { monthSpellings } from '../../domain/month.ts';
+import { readCurrentMonth } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
@@ -23,6 +24,7 @@ import {
 } from '../lists/names.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
+import { cycleOfMapping, isBillExpected } from './late-bills.ts';
 
 const selectionItem = alias(StationSelectionItem);
 
@@ -32,6 +34,8 @@ export interface MissingFilter {
   readonly partnerOrgId: string | null;
   /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
+  /** True: only bills that are late (INB-5). */
+  readonly hideNotDue?: boolean | null;
 }
 
 const mapping = alias(StationMappingTable, 'm');
@@ -73,6 +77,9 @@ export async function listMissingStations(
           SELECT ${EXPECTED.stationId} ${AS.text('id')} FROM expected
           ${where([
             EXPECTED.isMissing,
+            filter.hideNotDue
+              ? isBillExpected(cycleOfMapping(EXPECTED), month, await readCurrentMonth(db))
+              : null,
             await afterStation(db, page.afterStationId),
             stationSelection === null
               ? null

@@ -22,7 +22,7 @@ const guard = alias(StationGuard);
 const mapping = alias(StationMappingTable);
 const push = alias(Push);
 
-const HAS_PRESENT_FORM = sql`JSON_CONTAINS_PATH(${counts.figures}, 'all', '$.reasons', '$.billed')`;
+const HAS_PRESENT_FORM = sql`JSON_CONTAINS_PATH(${counts.figures}, 'all', '$.reasons', '$.billed', '$.missingByCycle')`;
 
 /** Oldest first. Each month takes one look-up in the index; DISTINCT may read all its entries. */
 export async function listBillMonths(db: Db): Promise<string[]> {

@@ -53,15 +53,16 @@ interface Counted {
 /** The key is the partner's id. */
 export type BillsOfPartners = ReadonlyMap<string, Bills>;
 
+const billsOf = ({ bills, amount }: Counted): Bills => ({ bills: Number(bills), amount: amount ?? '0.00' });
+
 function byPartner(rows: readonly Counted[]): BillsOfPartners {
-  return new Map(
-    rows.map((one) => [one.partnerOrgId, { bills: Number(one.bills), amount: one.amount ?? '0.00' }]),
-  );
+  const groups = Map.groupBy(rows, ({ partnerOrgId }) => partnerOrgId);
+  return new Map([...groups].map(([partnerOrgId, own]) => [partnerOrgId, sumOfBills(own.map(billsOf))]));
 }
 
 export async function listNamedPartners(db: Db) {
   return db.many(
-    sql`SELECT ${pick(partner, 'partnerOrgId', 'name', 'paused')} FROM ${partner} ORDER BY ${partner.partnerOrgId}`,
+    sql`SELECT ${pick(partner, 'partnerOrgId', 'name', 'paused', 'paymentCycle')} FROM ${partner} ORDER BY ${partner.partnerOrgId}`,
   );
 }
 
@@ -86,20 +87,29 @@ const UNBILLED = {
 export async function readExpected(
   db: Db,
   month: string,
-): Promise<{ readonly missing: BillsOfPartners; readonly processing: BillsOfPartners }> {
+): Promise<Record<'missing' | 'processing', BillsOfPartners> & Pick<MonthFigures, 'missingByCycle'>> {
   const rows = await db.many(
     sql`${expectedStations(null, month)}
-          SELECT ${pick(unbilled, 'partnerOrgId')}, unbilled.unwrittenRent IS NULL ${AS.numeric('isMissing')},
+          SELECT ${pick(unbilled, 'partnerOrgId', 'paymentCycle')}, unbilled.unwrittenRent IS NULL ${AS.numeric('isMissing')},
                  COUNT(*) ${AS.text('bills')},
                  SUM(COALESCE(unbilled.unwrittenRent, ${EXPECTED_RENT})) ${AS.textOrNull('amount')}
-            FROM (SELECT ${EXPECTED.partnerOrgId}, ${EXPECTED.platformStationId}, billingAccount, lastMonth, unwrittenRent
+            FROM (SELECT ${EXPECTED.partnerOrgId}, ${EXPECTED.platformStationId}, ${EXPECTED.paymentCycle},
+                         billingAccount, lastMonth, unwrittenRent
                     FROM expected
                    WHERE ${EXPECTED.billId} IS NULL LIMIT ${ALL_ROWS}) unbilled
             ${joinExpectedRent(month, UNBILLED)}
-           GROUP BY ${unbilled.partnerOrgId}, isMissing`,
+           GROUP BY ${unbilled.partnerOrgId}, ${unbilled.paymentCycle}, isMissing`,
   );
+  const missing = rows.filter((one) => Number(one.isMissing) === 1);
+  const partners = missing.length === 0 ? [] : await listNamedPartners(db);
+  const cycles = new Map(partners.map((one) => [one.partnerOrgId, one.paymentCycle]));
   return {
-    missing: byPartner(rows.filter((one) => Number(one.isMissing) === 1)),
+    missing: byPartner(missing),
+    missingByCycle: missing.map((one) => ({
+      ...billsOf(one),
+      partnerOrgId: one.partnerOrgId,
+      cycle: one.paymentCycle ?? cycles.get(one.partnerOrgId) ?? null,
+    })),
     processing: byPartner(rows.filter((one) => Number(one.isMissing) === 0)),
   };
 }

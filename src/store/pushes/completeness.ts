@@ -95,7 +95,7 @@ export function expectedStations(
     expected AS (
       SELECT ${seeksMissing ? sql`/*+ NO_INDEX(account) */` : sql``}
              ${mapping.id} stationId, ${pick(mapping, 'partnerOrgId', 'partnerStationNo')},
-             ${pick(mapping, 'partnerStationId', 'platformStationId')},
+             ${pick(mapping, 'partnerStationId', 'platformStationId', 'paymentCycle')},
              ${account.id} billingAccount, ${account.lastBillMonth} lastMonth, ${bill.id} billId,
              unwritten.rent unwrittenRent, COALESCE(${bill.rent}, unwritten.rent) rent
         FROM ${mapping}
