@@ -11,7 +11,11 @@ import { Amount } from '../parts/amount.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 
-export function Inbox({ answer: { inbox: all, causes, uncountedMonths } }: { answer: Today }) {
+export function Inbox({
+  answer: { inbox: all, causes, uncountedMonths, recountingMonths },
+}: {
+  answer: Today;
+}) {
   const { today } = useTexts();
   const inbox = all.filter(({ code }) => STEP_OF_LINE[code] === undefined);
   const [onlyYours, setOnlyYours] = useState(false);
@@ -30,6 +34,8 @@ export function Inbox({ answer: { inbox: all, causes, uncountedMonths } }: { ans
       <Lines lines={lines} causes={causes} label={today.inbox} />
       {uncountedMonths.length > 0 ? (
         <p className="soft">{today.counting(uncountedMonths.length)}</p>
+      ) : recountingMonths.length > 0 ? (
+        <span className="soft">{today.recalculating}</span>
       ) : lines.length === 0 ? (
         <span className="soft">{today.allDone}</span>
       ) : null}

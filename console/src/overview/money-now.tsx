@@ -1,19 +1,21 @@
 /**
- * The four figures of Today, and the owed rent by its reason. They come from the same requests as the pages behind
- * them, so they cannot differ from these (CON-9).
+ * The four figures of Today, and the owed rent by its reason. "To pay now" is the amount of the order step (INB-7).
+ * The others come from the same requests as the pages behind them, so they cannot differ from these (CON-9).
  */
 import { useQuery } from '@tanstack/react-query';
 import { Card, Skeleton } from 'antd';
 import { useEffect } from 'react';
 import { Link } from 'react-router';
+import { listPath } from '../../../src/domain/overview/today.ts';
 import { REASONS_OF_RENT } from '../../../src/domain/owed/owed-words.ts';
-import { showJournalTotalsOptions, showOwnerBalanceSumsOptions } from '../api/client.ts';
+import { showJournalTotalsOptions, showOwnerBalanceSumsOptions, type Today } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { withQuery } from '../links.ts';
 import { FillingNotice, type OwnerFilters } from '../owed/balances/figures.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { Loaded, LoadingFailed } from '../parts/loaded.tsx';
 import { useTexts } from '../texts/language.ts';
+import { isRecalculating, versionOf } from './use-today.ts';
 
 const REFRESH_MS = 60_000;
 const WHILE_BEHIND_REFRESH_MS = 3_000;
@@ -28,9 +30,9 @@ function useOwedSums() {
   });
 }
 
-/** @param version changes when the steps do, which are asked more often */
-export function FourFigures({ version }: { version: string }) {
-  const { moneyNow: words, ownerBalances } = useTexts();
+export function FourFigures({ answer }: { answer: Today }) {
+  const { moneyNow: words, today } = useTexts();
+  const version = versionOf(answer);
   const formats = useFormats();
   const owed = useOwedSums();
   const journal = useQuery({
@@ -45,15 +47,20 @@ export function FourFigures({ version }: { version: string }) {
   const failed = [owed, journal].find(({ data, isError }) => isError && data === undefined);
   if (failed) return <LoadingFailed error={failed.error} retry={() => failed.refetch()} />;
   const sums = owed.data;
-  const ofReason = (reason: 'TO_PAY' | 'IN_ORDER') => ({
-    amount: sums && (sums.byReason[reason] ?? '0.00'),
-    to: ownersPath({ reason }),
-    isBehind: sums?.isBehind,
-  });
   const figures = [
     { ...words.due, amount: sums?.dueNow, to: ownersPath({ due: 'NOW' }), isBehind: sums?.isBehind },
-    { ...words.toPay, ...ofReason('TO_PAY') },
-    { ...words.atBank, ...ofReason('IN_ORDER') },
+    {
+      ...words.toPay,
+      amount: answer.toPay.amount,
+      to: listPath(answer.toPay.link),
+      isBehind: isRecalculating(answer),
+    },
+    {
+      ...words.atBank,
+      amount: sums && (sums.byReason.IN_ORDER ?? '0.00'),
+      to: ownersPath({ reason: 'IN_ORDER' }),
+      isBehind: sums?.isBehind,
+    },
     {
       name: words.paid,
       about: journal.data && words.paidIn(formats.month(journal.data.month)),
@@ -71,7 +78,7 @@ export function FourFigures({ version }: { version: string }) {
             <Link to={to}>
               {name}
               {amount === undefined ? <Skeleton.Input active /> : <Amount value={amount} />}
-              <span className="soft">{isBehind ? ownerBalances.behind : about}</span>
+              <span className="soft">{isBehind ? today.recalculating : about}</span>
             </Link>
           </li>
         ))}
@@ -82,7 +89,7 @@ export function FourFigures({ version }: { version: string }) {
 
 /** The widths of the bar are rounded; the list has the exact amounts. */
 export function OwedByReason() {
-  const { moneyNow: words, ownerBalances } = useTexts();
+  const { moneyNow: words, ownerBalances, today } = useTexts();
   const query = useOwedSums();
   const owed = query.data?.owed;
   return (
@@ -127,6 +134,7 @@ export function OwedByReason() {
           );
         }}
       </Loaded>
+      {query.data?.isBehind ? <div className="soft">{today.recalculating}</div> : null}
     </Card>
   );
 }

@@ -15,6 +15,7 @@ import { DownloadDueFiles } from '../payments/lists/download-due-files.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { useIsOnlyCashier } from '../use-has-role.ts';
 import { byCause, isOrderOfStep, Lines } from './inbox.tsx';
+import { isRecalculating } from './use-today.ts';
 
 interface StepProps {
   readonly one: Today['steps'][number];
@@ -23,14 +24,19 @@ interface StepProps {
   readonly isComparing: boolean;
 }
 
-export function MonthSteps({ answer: { steps, inbox, causes, partners, isWorking } }: { answer: Today }) {
-  const { monthSteps: words } = useTexts();
+export function MonthSteps({ answer }: { answer: Today }) {
+  const { steps, inbox, causes, partners, isWorking } = answer;
+  const { monthSteps: words, today } = useTexts();
   const isComparing = isWorking && partners.some(({ underWay }) => underWay.bills > 0);
   return (
     <Card
       size="small"
       title={words.title}
-      extra={isWorking ? <span className="soft">{words.working}</span> : null}
+      extra={
+        isRecalculating(answer) ? (
+          <span className="soft">{isWorking ? words.working : today.recalculating}</span>
+        ) : null
+      }
     >
       <ol className="month-steps" aria-label={words.title}>
         {steps.map((one, index) => {

@@ -11,7 +11,7 @@ import { withHeadingsInCells } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 
-export function PartnerBills({ answer: { month, partners } }: { answer: Today }) {
+export function PartnerBills({ answer: { month, partners, recountingMonths } }: { answer: Today }) {
   const { today, filters } = useTexts();
   const formats = useFormats();
   const [, change] = useFilters(['month']);
@@ -70,6 +70,7 @@ export function PartnerBills({ answer: { month, partners } }: { answer: Today })
           },
         ])}
       />
+      {recountingMonths.includes(month) ? <div className="soft">{today.recalculating}</div> : null}
     </Card>
   );
 }

@@ -30,6 +30,7 @@ export const today = (t: Say) => ({
       `Still counting ${counted(String(count), 'other month')}. The page updates by itself.`,
       `正在统计另外 ${count} 个账期，稍后自动显示。`,
     ),
+  recalculating: t('Recalculating…', '正在重新计算…'),
   asOfBoth: (shown: string, others: string) =>
     t(`As of ${shown}; other months as of ${others} or later`, `截至 ${shown}；其他账期最早截至 ${others}`),
   twelveMonths: t('Twelve months', '近十二个月'),
@@ -69,8 +70,8 @@ export const moneyNow = (t: Say) => ({
   paidIn: (month: string) => t(`${month}, by bank date`, `${month}，按银行日期`),
   whereIsIt: t('Where the money is', '钱在哪里'),
   byOurBooks: t(
-    'These figures show the rent owed according to our books. The monthly steps show the amounts that the bills request.',
-    '按我方账面统计的户主租金；各步骤显示的是账单要求支付的金额。',
+    'These figures show the rent owed according to our books. “To pay now” and the monthly steps show the amounts that the bills request.',
+    '按我方账面统计的户主租金；“现在可付”和各步骤显示的是账单要求支付的金额。',
   ),
   nothingOwed: t('We owe no rent at the moment.', '目前没有应付的租金。'),
 });

@@ -1,7 +1,6 @@
 /** The start page: four figures, the steps and the inbox for all months, and the bills of the latest months. */
 
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { showTodayOptions, type Today } from '../api/client.ts';
+import type { Today } from '../api/client.ts';
 import { BackupNotices } from '../backups/backup-notices.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
@@ -17,21 +16,12 @@ import { FourFigures, OwedByReason } from './money-now.tsx';
 import { MonthSteps } from './month-steps.tsx';
 import { PartnerBills } from './partner-bills.tsx';
 import { TwelveMonths } from './twelve-months.tsx';
-
-const REFRESH_MS = 30_000;
-const WHILE_WORKING_REFRESH_MS = 2_000;
+import { useToday, versionOf } from './use-today.ts';
 
 export function TodayPage() {
   const { shell } = useTexts();
   const [filters] = useFilters(['month']);
-  const query = useQuery({
-    ...showTodayOptions({ query: { ...filters, brief: 'true', condensed: 'true' } }),
-    // The user comes back from a cure, and must not find its line again.
-    refetchOnMount: 'always',
-    placeholderData: keepPreviousData,
-    refetchInterval: ({ state }) =>
-      state.data?.isWorking || state.data?.uncountedMonths.length ? WHILE_WORKING_REFRESH_MS : REFRESH_MS,
-  });
+  const query = useToday(filters);
   const { data } = query;
   const firstSteps = useFirstSteps();
   return (
@@ -54,12 +44,12 @@ function CountedAt({ answer }: { answer: Today }) {
 }
 
 function Overview({ answer }: { answer: Today }) {
-  const version = JSON.stringify([answer.steps, answer.inbox.length]);
+  const version = versionOf(answer);
   return (
     <>
       <PauseNotice />
       <DemoGuide answer={answer} version={version} />
-      <FourFigures version={version} />
+      <FourFigures answer={answer} />
       <div className="today">
         <div>
           <MonthSteps answer={answer} />

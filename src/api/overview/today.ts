@@ -9,6 +9,7 @@ import { addMonths, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
 import { arrangeInbox, sumCauses } from '../../domain/overview/inbox.ts';
 import { lateBillsOf } from '../../domain/overview/late-bills.ts';
 import {
+  awaitsRecount,
   type CountedMonth,
   MONTHS_IN_CHART,
   type PartnerFigures,
@@ -16,6 +17,7 @@ import {
 import { partOf, statesOf, toPayAndBlocked } from '../../domain/overview/month-states.ts';
 import { MONTH_STEPS, STEP_STATES, stepsOf } from '../../domain/overview/steps.ts';
 import { NO_BILLS, sumOfBills } from '../../domain/overview/today.ts';
+import { readActivityMark } from '../../store/activity-marks.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
 import { areAllBilledLater } from '../../store/overview/late-bills.ts';
@@ -91,6 +93,12 @@ const today = namedSchema(
           'Twelve months that include `month`, newest first. Months before the first bill are left out.',
       }),
     uncountedMonths,
+    recountingMonths: z
+      .array(month)
+      .meta({
+        description:
+          'Months with open work whose stored figures may lack the latest changes. They will be counted again.',
+      }),
     partners: z.array(
       namedSchema(
         'PartnerToday',
@@ -181,6 +189,7 @@ export const showToday = show('GET /today', {
     const lastEndedMonth = addMonths(currentMonth, -1);
     const latest = monthsUpTo(defaultMonth, MONTHS_IN_CHART);
     const charted = latest.includes(month) ? latest : monthsUpTo(month, MONTHS_IN_CHART);
+    const mark = await readActivityMark(db);
     const stages = await listStageStates(db);
     return {
       month,
@@ -196,6 +205,7 @@ export const showToday = show('GET /today', {
         .map((one) => (given.brief ? { ...one, attention: [] } : one)),
       months: all.filter((one) => charted.includes(one.month)).map(monthInBrief),
       uncountedMonths: [...uncounted],
+      recountingMonths: all.filter(({ figures }) => awaitsRecount(figures, mark)).map((one) => one.month),
       partners: (await listNamedPartners(db)).map(({ partnerOrgId, name, paused }) => {
         const figures = partners[partnerOrgId] ?? NO_FIGURES;
         const expected = sumOfBills([figures.received, figures.missing]);

@@ -5,7 +5,7 @@
 
 import type { PaymentCycle } from '../ledger/payment-terms.ts';
 import { monthsUpTo } from '../month.ts';
-import { isLookedUp, OBSTACLES, type ObstacleCode } from '../obstacles/obstacles.ts';
+import { isLookedUp, OBSTACLES, type ObstacleCode, stateOf } from '../obstacles/obstacles.ts';
 import type { Bills, ReceivedPart } from './today.ts';
 
 /** A request counts the month that it shows if there are at most this many stations. */
@@ -58,6 +58,8 @@ export interface MonthFigures {
   readonly arisenInOrders: readonly BillsOfReason[];
   /** The bills of `blockedByLookUps(figures).rare`. Only stored figures have them. */
   readonly rareBlockedIds?: readonly string[];
+  /** The activity mark at which stored figures were known to be right (INB-7). */
+  readonly activityMark?: string;
   /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */
   readonly mismatched: Bills;
   /** Those of them without a verdict. */
@@ -131,6 +133,15 @@ export function wasQuietSince(count: CountAge, quietMs: number): boolean {
 /** These figures also depend on orders and bank accounts, whose changes name no month. */
 export function hasOpenPayments({ reasons }: MonthFigures): boolean {
   return reasons.some(({ obstacle }) => obstacle === null || OBSTACLES[obstacle].when !== 'status');
+}
+
+/** Whether something has happened since a month with open work was counted and stored (INB-7). */
+export function awaitsRecount(
+  { activityMark, reasons, missing }: MonthFigures,
+  presentMark: string,
+): boolean {
+  const hasOpenWork = missing.bills > 0 || reasons.some(({ obstacle }) => stateOf(obstacle) !== 'DONE');
+  return hasOpenWork && activityMark !== undefined && activityMark !== presentMark;
 }
 
 /** With more, a page of their list fills soon. */

@@ -116,3 +116,12 @@ export async function confirmCounts(db: Db, months: readonly string[], agoMs: nu
          WHERE ${counts.billYearMonth} IN (${months})`,
   );
 }
+
+/** Records that the stored figures of these months are still right at this activity mark. */
+export async function markCounts(db: Db, months: readonly string[], activityMark: string): Promise<void> {
+  if (months.length === 0) return;
+  await db.change(
+    sql`UPDATE ${counts} SET ${counts.figures} = JSON_SET(${counts.figures}, '$.activityMark', ${activityMark})
+         WHERE ${counts.billYearMonth} IN (${months})`,
+  );
+}

@@ -1,15 +1,18 @@
 /** Counts the months that are too large to be counted in a request, and stores their figures (CON-14). */
 
-import { addMonths, shanghaiMonth } from '../../../domain/month.ts';
+import { addMonths, monthsUpTo, shanghaiMonth } from '../../../domain/month.ts';
 import {
   blockedByLookUps,
   type CountAge,
   hasOpenPayments,
   isCountDue,
+  MONTHS_IN_CHART,
   monthsToCount,
   STATION_MONTHS_IN_REQUEST_MAX,
+  STATIONS_IN_REQUEST_MAX,
   wasQuietSince,
 } from '../../../domain/overview/month-counts.ts';
+import { billsOfReason } from '../../../domain/overview/month-states.ts';
 import { inBackground } from '../../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
 import { HOUR_MS, watchChanges } from '../../../engine/scheduler/watch-changes.ts';
@@ -24,6 +27,7 @@ import {
   countStationsUpTo,
   listBillMonths,
   listCountedMonths,
+  markCounts,
   readCountAges,
   readQuietMs,
   saveCount,
@@ -41,21 +45,25 @@ export function countMonths(): BackgroundJob {
   const versionOf = watchChanges(HOUR_MS);
   let pass = { version: '', done: new Set<string>(), isComplete: false };
   return inBackground('count-months', RUN_EVERY_MS, async ({ store, stopping }) => {
-    const version = versionOf(await readActivityMark(store));
+    const mark = await readActivityMark(store);
+    const version = versionOf(mark);
     if (version !== pass.version) pass = { version, done: new Set(), isComplete: false };
-    pass.isComplete ||= await countDueMonths(store, stopping, pass.done);
+    pass.isComplete ||= await countDueMonths(store, stopping, pass.done, mark);
   });
 }
 
 /**
  * @param done the months that need no count until the next change; the function adds to them
+ * @param mark the activity mark to which `done` belongs
  * @returns false if a month has to wait for the end of its pause
  */
 export async function countDueMonths(
   db: Db,
   stopping?: AbortSignal,
   done = new Set<string>(),
+  mark?: string,
 ): Promise<boolean> {
+  const activityMark = mark ?? (await readActivityMark(db));
   const defaultMonth = await findDefaultMonth(db);
   const months = monthsToCount(await listBillMonths(db), defaultMonth);
   const stations = await countStationsUpTo(db, Math.floor(STATION_MONTHS_IN_REQUEST_MAX / months.length) + 1);
@@ -64,22 +72,30 @@ export async function countDueMonths(
   const current = shanghaiMonth(nowMs);
   const ages = await readCountAges(db);
   const quietMs = await readQuietMs(db);
-  const isRecent = (month: string) => month <= defaultMonth && month >= addMonths(defaultMonth, -1);
   // People also open the two latest months before these have any bill.
   const open = [...new Set([...months, addMonths(current, -1), current])].filter((month) => !done.has(month));
   const isIdle = !(await areWorkersBusy(db));
+  const recent = [...monthsUpTo(defaultMonth, 2), ...(isIdle ? await listAwaitedMonths(db, months) : [])];
+  const isRecent = (month: string) => recent.includes(month);
   const rested = open.filter((month) => isCountDue(ages.get(month), isRecent(month), 0, isIdle));
   const due = rested.filter((month) => isCountDue(ages.get(month), isRecent(month), quietMs, isIdle));
   const unchanged = await confirmUnchanged(db, new Map([...ages].filter(([month]) => due.includes(month))), {
     nowMs,
     quietMs,
   });
-  for (const month of due.filter((one) => !unchanged.includes(one))) {
+  const toCount = due.filter((month) => !unchanged.includes(month));
+  await markCounts(
+    db,
+    rested.filter((month) => !toCount.includes(month)),
+    activityMark,
+  );
+  for (const month of toCount) {
     if (stopping?.aborted) return false;
     const startMs = monotonicMs();
     const counted = await countMonth(db, month);
     const figures = {
       ...counted,
+      activityMark,
       rareBlockedIds: await listBillIds(db, month, blockedByLookUps(counted).rare),
     };
     const companies = await sumCompanyPayments(db, month, null);
@@ -87,6 +103,17 @@ export async function countDueMonths(
   }
   for (const month of rested) done.add(month);
   return rested.length === open.length;
+}
+
+/**
+ * The months that are counted as soon as the latest ones when the workers are idle, because a clerk waits for them.
+ * A quarter's payment changes three months at once.
+ * @param months newest first
+ */
+async function listAwaitedMonths(db: Db, months: readonly string[]): Promise<string[]> {
+  const isSmall = (await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1)) <= STATIONS_IN_REQUEST_MAX;
+  const toPay = (await listCountedMonths(db)).filter(({ figures }) => billsOfReason(figures, null).bills > 0);
+  return [...(isSmall ? months.slice(0, MONTHS_IN_CHART) : []), ...toPay.map(({ month }) => month)];
 }
 
 /** Each calendar month begins with new counts, for changes that leave no sign. @returns the confirmed months */
