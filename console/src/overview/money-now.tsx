@@ -20,11 +20,11 @@ import { isRecalculating, versionOf } from './use-today.ts';
 const REFRESH_MS = 60_000;
 const WHILE_BEHIND_REFRESH_MS = 3_000;
 
-const ownersPath = (filters: OwnerFilters) => withQuery('/owner-balances', filters);
+export const ownersPath = (filters: OwnerFilters) => withQuery('/owner-balances', filters);
 
-function useOwedSums() {
+export function useOwedSums() {
   return useQuery({
-    ...showOwnerBalanceSumsOptions({ query: {} }),
+    ...showOwnerBalanceSumsOptions({ query: { withMonths: 'true' } }),
     refetchOnMount: 'always',
     refetchInterval: ({ state }) => (state.data?.isBehind ? WHILE_BEHIND_REFRESH_MS : REFRESH_MS),
   });

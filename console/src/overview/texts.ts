@@ -15,6 +15,7 @@ export const today = (t: Say) => ({
   billed: t('Rent billed', '账单租金'),
   missing: t('Missing', '缺报'),
   paid: t('Paid', '已付'),
+  open: t('Unpaid', '未付'),
   inbox: t('Inbox', '待办'),
   onlyYours: (count: number) => t(`Only mine (${count})`, `只看我的（${count}）`),
   oldest: (month: string) => t(`due since ${month}`, `最早${month}到期`),
@@ -35,12 +36,12 @@ export const today = (t: Say) => ({
     t(`As of ${shown}; other months as of ${others} or later`, `截至 ${shown}；其他账期最早截至 ${others}`),
   twelveMonths: t('Twelve months', '近十二个月'),
   chart: t(
-    'Bar chart of each month’s billed rent and paid amount. The figures are in the table below.',
-    '各账期账单租金和已付金额的柱状图。数字见下表。',
+    'Bar chart of each month’s paid and unpaid rent. The figures are in the table below.',
+    '各账期已付和未付租金的柱状图。数字见下表。',
   ),
-  paidTogether: t(
-    'A quarterly bill pays the rent for several months at once, so the amount paid can exceed that month’s rent.',
-    '按季度拟付的账单会一次支付多个月的租金，所以已付可能大于该账期的租金。',
+  byEarningMonth: t(
+    'Rent counts in the month that earned it, whichever bill pays it. “Paid” includes rent that was offset or waived.',
+    '租金计入所属账期，不论通过哪张账单支付。“已付”含已抵销或不再支付的租金。',
   ),
   differing: t('Different from ours', '与我方不一致'),
   pushes: (count: string) =>

@@ -53,7 +53,7 @@ function Overview({ answer }: { answer: Today }) {
       <div className="today">
         <div>
           <MonthSteps answer={answer} />
-          <TwelveMonths months={answer.months} />
+          <TwelveMonths answer={answer} />
         </div>
         <div>
           <Inbox answer={answer} />

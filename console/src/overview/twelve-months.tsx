@@ -1,19 +1,23 @@
-/** Twelve months as a chart and a table: the billed rent, the differing bills, and what was paid. The chart only repeats the table. */
+/** Twelve months as a chart and a table. Paid and open rent count in the month that earned it (INB-8). */
 import { Card, Flex, Table } from 'antd';
 import { Link } from 'react-router';
+import { amount, maxOfZeroAnd, moneyText, sumOf } from '../../../src/domain/money.ts';
 import type { Today } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { billsPath, withQuery } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
 import { withHeadingsInCells } from '../parts/record-table.tsx';
 import { useTexts } from '../texts/language.ts';
+import { ownersPath, useOwedSums } from './money-now.tsx';
 import { BillsLink } from './partner-bills.tsx';
+import { isRecalculating } from './use-today.ts';
 
-type Month = Today['months'][number];
+/** The amounts are null while the owners' accounts are not known. */
+type Month = Omit<Today['months'][number], 'paid'> & Record<(typeof SERIES)[number], string | null>;
 
-const SERIES = ['billed', 'paid'] as const;
+const SERIES = ['paid', 'open'] as const;
 /** The share of a month's space. */
-const BAR_WIDTH = 0.3;
+const BAR_WIDTH = 0.5;
 
 /** In pixels. Horizontal positions are percentages, so the texts keep their size in any window. */
 const BARS_HEIGHT = 96;
@@ -22,9 +26,15 @@ const LABELS_HEIGHT = 28;
 /** A few months do not fill the width. */
 const PLACES_MIN = 6;
 
-export function TwelveMonths({ months }: { months: readonly Month[] }) {
+export function TwelveMonths({ answer }: { answer: Today }) {
   const { today, filters } = useTexts();
   const formats = useFormats();
+  const owed = useOwedSums().data;
+  const months = answer.months.map((one): Month => {
+    if (owed?.byMonth === undefined || owed.isFilling) return { ...one, paid: null, open: null };
+    const open = owed.byMonth.find(({ month }) => month === one.month)?.amount ?? '0.00';
+    return { ...one, open, paid: moneyText(maxOfZeroAnd(amount(one.earned).minus(open))) };
+  });
   if (months.every(({ billed }) => billed.bills === 0)) return null;
   return (
     <Card
@@ -80,20 +90,26 @@ export function TwelveMonths({ months }: { months: readonly Month[] }) {
             {
               title: today.paid,
               align: 'right',
-              render: (_, { month, paid }) => (
-                <Link to={billsPath({ billYearMonth: month })}>
-                  <Amount value={paid.amount} />
-                </Link>
-              ),
+              render: (_, { paid }) => <Amount value={paid} />,
+            },
+            {
+              title: today.open,
+              align: 'right',
+              render: (_, { month, open }) =>
+                Number(open) === 0 ? (
+                  '–'
+                ) : (
+                  <Link to={ownersPath({ earnedIn: month })}>
+                    <Amount value={open} />
+                  </Link>
+                ),
             },
           ])}
         />
       </div>
-      {months.some(({ billed, paid }) => Number(paid.amount) > Number(billed.amount)) ? (
-        <div className="soft" style={{ marginTop: 8 }}>
-          {today.paidTogether}
-        </div>
-      ) : null}
+      <div className="soft" style={{ marginTop: 8 }}>
+        {owed?.isBehind || isRecalculating(answer) ? today.recalculating : today.byEarningMonth}
+      </div>
     </Card>
   );
 }
@@ -102,8 +118,12 @@ export function TwelveMonths({ months }: { months: readonly Month[] }) {
 function Chart({ months }: { months: readonly Month[] }) {
   const { today } = useTexts();
   const formats = useFormats();
-  const amounts = months.flatMap((one) => SERIES.map((name) => one[name].amount));
-  const highest = amounts.reduce((most, one) => (Number(one) > Number(most) ? one : most), '1.00');
+  const amounts = months.map(({ paid, open }) => moneyText(sumOf([paid, open])));
+  const highest = amounts.reduce((most, one) => (Number(one) > Number(most) ? one : most), '0.00');
+  if (Number(highest) === 0) return null;
+  // A small amount stays visible.
+  const heightOf = (rent: string | null) =>
+    Number(rent) > 0 ? Math.max(2, (BARS_HEIGHT * Number(rent)) / Number(highest)) : 0;
   const bottom = TOP + BARS_HEIGHT;
   const percent = (places: number) => `${(100 * places) / Math.max(PLACES_MIN, months.length)}%`;
   return (
@@ -115,22 +135,16 @@ function Chart({ months }: { months: readonly Month[] }) {
       {months.map((one, at) => (
         <g key={one.month}>
           <title>{formats.month(one.month)}</title>
-          {SERIES.map((name, place) => {
-            const share = Number(one[name].amount) / Number(highest);
-            // A small amount stays visible.
-            const height = share > 0 ? Math.max(2, BARS_HEIGHT * share) : 0;
-            return (
-              <rect
-                key={name}
-                className={`series-${name}`}
-                x={percent(at + 0.5 + (place - 1) * BAR_WIDTH)}
-                width={percent(BAR_WIDTH * 0.92)}
-                y={bottom - height}
-                height={height}
-                rx={2}
-              />
-            );
-          })}
+          {SERIES.map((name) => (
+            <rect
+              key={name}
+              className={`series-${name}`}
+              x={percent(at + (1 - BAR_WIDTH) / 2)}
+              width={percent(BAR_WIDTH)}
+              y={bottom - heightOf(one.paid) - (name === 'open' ? heightOf(one.open) : 0)}
+              height={heightOf(one[name])}
+            />
+          ))}
           <text x={percent(at + 0.5)} y={bottom + 15} textAnchor="middle">
             {formats.shortMonth(one.month)}
           </text>

@@ -26,5 +26,5 @@ export function isRecalculating({ isWorking, uncountedMonths, recountingMonths }
 
 /** Changes when the steps do. Related requests are then repeated. */
 export function versionOf({ steps, inbox, months }: Today): string {
-  return JSON.stringify([steps, inbox.length, months.map(({ billed }) => billed)]);
+  return JSON.stringify([steps, inbox.length, months.map(({ earned }) => earned)]);
 }

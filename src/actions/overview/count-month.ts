@@ -5,6 +5,7 @@ import type { BillsOfReason, MonthFigures, PartnerFigures } from '../../domain/o
 import { type BillGroup, type Bills, NO_BILLS, partsOf, sumOfBills } from '../../domain/overview/today.ts';
 import { accountGapIn } from '../../domain/payments/account-gaps.ts';
 import type { Db } from '../../store/db.ts';
+import { sumEarnedRent } from '../../store/overview/earned-rent.ts';
 import {
   countMatchingToCheck,
   listBillGroups,
@@ -48,6 +49,7 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
   const lacking = groups.filter((group) => accountGapIn(readObstacles(group.obstacles)) !== null);
   return {
     billed: billedOf(groups),
+    earned: await sumEarnedRent(db, month),
     received: sumOfBills([...groups.map(rentOf), ...processing.values()]),
     missing: sumOfBills([...missing.values()]),
     missingByCycle,

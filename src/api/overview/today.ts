@@ -86,6 +86,10 @@ const today = namedSchema(
             description: 'The amount is the sum of the differences of rent, without their signs.',
           }),
           paid: billsAndAmount,
+          earned: money.meta({
+            description:
+              'The rent that owners have earned in the month, after deductions, whichever bill pays it. Partners that pay households themselves are left out. For the unpaid part, see `byMonth` of GET /owner-balance-sums.',
+          }),
         }),
       )
       .meta({
@@ -243,7 +247,7 @@ const NO_FIGURES: PartnerFigures = {
 };
 
 function monthInBrief({ month, asOf, figures }: CountedMonth) {
-  const { billed, received, missing, mismatched: differing } = figures;
+  const { billed, earned, received, missing, mismatched: differing } = figures;
   const expected = sumOfBills([received, missing]);
-  return { month, asOf, billed, expected, received, differing, paid: partOf(figures, 'PAID') };
+  return { month, asOf, billed, earned, expected, received, differing, paid: partOf(figures, 'PAID') };
 }

@@ -11,7 +11,7 @@ import { ACCOUNT_STATUSES } from '../../domain/payees/bank-account.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import { type AccountKey, listOwnerBalances } from '../../store/owed/owner-balances.ts';
-import { listPayingCompanies, sumParts } from '../../store/owed/part-sums.ts';
+import { listPayingCompanies, sumParts, sumRentByMonth } from '../../store/owed/part-sums.ts';
 import { readAccountsState } from '../../store/owed/stale-stations.ts';
 import { listUnproposedRent } from '../../store/owed/unproposed-rent.ts';
 import { findPartner } from '../../store/partners/partners.ts';
@@ -50,7 +50,7 @@ const dueFields = {
 const showSums = show('GET /owner-balance-sums', {
   id: 'showOwnerBalanceSums',
   summary: 'Show the rent that we owe: in total, and by reason, ageing bucket, partner and paying account',
-  filters: SCOPE,
+  filters: { ...SCOPE, withMonths: filter.flag('True: the response has `byMonth`.') },
   answer: namedSchema(
     'OwnerBalanceSums',
     z.strictObject({
@@ -66,6 +66,10 @@ const showSums = show('GET /owner-balance-sums', {
       byAge: z
         .array(z.strictObject({ age: z.enum(AGES), amount: money }))
         .meta({ description: 'The ageing of the due rent. The buckets add up to `dueNow`.' }),
+      byMonth: z
+        .array(z.strictObject({ month, amount: money }))
+        .optional()
+        .meta({ description: '`owed`, by the month in which the rent was earned.' }),
       byPartner: z.array(z.strictObject({ partnerOrgId: id, partnerName, ...dueFields })),
       byPayingAccount: z.array(
         z.strictObject({
@@ -83,7 +87,7 @@ const showSums = show('GET /owner-balance-sums', {
       ),
     }),
   ),
-  async read({ store }, _call, scope) {
+  async read({ store }, _call, { withMonths, ...scope }) {
     const state = await readAccountsState(store);
     const { byPartner, byCompany, ...sums } = sumBalances(
       await sumParts(store, scope, await readCurrentMonth(store)),
@@ -102,6 +106,7 @@ const showSums = show('GET /owner-balance-sums', {
     return {
       ...state,
       ...sums,
+      ...(withMonths && { byMonth: await sumRentByMonth(store, scope) }),
       byPartner: byPartner.map(({ id, ...due }) => ({
         partnerOrgId: id,
         partnerName: partners.get(id) ?? null,
@@ -131,6 +136,7 @@ const listBalances = list('GET /owner-balances', {
       'Only rent that we owe in this ageing bucket, counted in months since the due month.',
     ),
     due: filter.oneOf(DUES, 'Only rent that we owe, by its due month.'),
+    earnedIn: filter.month('Only rent that we owe for this month.'),
     unasked: filter.flag('Whether the open item is due rent that no bill asks for.'),
     openWork: filter.flag('Whether the open item needs action, and so is in the inbox.'),
     platformStationId: filter.id('Only for this station of ours.'),

@@ -40,6 +40,8 @@ export interface MonthFigures {
   readonly missing: Bills;
   /** The date decides which of them are late. Figures of release 0.5.0 lack this, and are counted again. */
   readonly missingByCycle: readonly MissingBills[];
+  /** The rent that owners have earned in the month, after deductions. */
+  readonly earned: string;
   readonly parts: readonly (Bills & { readonly code: ReceivedPart })[];
   /** Pushed rows that were refused or have failed. */
   readonly failed: Bills;

@@ -34,6 +34,7 @@ export interface BalanceFilter extends PartScope {
   readonly reason: OwedReason | null;
   readonly age: Age | null;
   readonly due: Due | null;
+  readonly earnedIn: string | null;
   readonly unasked: boolean | null;
   readonly openWork: boolean | null;
   readonly platformStationId: string | null;
@@ -110,7 +111,7 @@ function listParts(db: Db, filter: BalanceFilter, currentMonth: string, fromId: 
 }
 
 function conditionsOf(filter: BalanceFilter, currentMonth: string): Statement[] {
-  const { direction, reason, age, due, unasked, openWork, platformStationId } = filter;
+  const { direction, reason, age, due, earnedIn, unasked, openWork, platformStationId } = filter;
   const shownReason = shownReasonOf(part, currentMonth);
   const hasDirection = (wanted: Direction) => sql`${part.reason} IN (${REASONS_OF_DIRECTION[wanted]})`;
   const fallsDue = (band: Age | Due) => {
@@ -123,6 +124,7 @@ function conditionsOf(filter: BalanceFilter, currentMonth: string): Statement[] 
     platformStationId === null ? null : sql`${part.platformStationId} = ${platformStationId}`,
     age && fallsDue(age),
     due && fallsDue(due),
+    earnedIn === null ? null : sql`${part.billYearMonth} = ${earnedIn} AND ${hasDirection('WE_OWE')}`,
     direction && hasDirection(direction),
     reason && sql`${shownReason} = ${reason}`,
     unasked === null ? null : sql`(${shownReason} IN (${UNASKED_REASONS})) = ${unasked}`,

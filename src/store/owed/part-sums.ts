@@ -68,6 +68,15 @@ export function sumParts(db: Db, scope: PartScope, currentMonth: string): Promis
   );
 }
 
+/** The rent that we owe, by the month that earned it. No index has this month, so the parts themselves are read. */
+export function sumRentByMonth(db: Db, scope: PartScope) {
+  return db.many(
+    sql`SELECT ${part.billYearMonth.as('month')}, SUM(${part.amount}) ${AS.text('amount')}
+          FROM ${part.by('PRIMARY')} ${where([is(part.reason, REASONS_OF_RENT), ...isInScope(scope)])}
+         GROUP BY 1 ORDER BY 1`,
+  );
+}
+
 /** The companies with their paying accounts in force. The account's columns are null if there is none. */
 export async function listPayingCompanies(db: Db, ids: readonly string[]) {
   if (ids.length === 0) return [];

@@ -22,6 +22,7 @@ export const OF_LIST = [
   'reason',
   'age',
   'due',
+  'earnedIn',
   'unasked',
   'openWork',
   'platformStationId',
@@ -33,9 +34,9 @@ export const REFRESH_MS = 5_000;
 
 /** The sums of the partner and company in the page's address. */
 export function useSums() {
-  const [scope] = useFilters(SCOPE);
+  const [{ earnedIn, ...scope }] = useFilters([...SCOPE, 'earnedIn']);
   return useQuery({
-    ...showOwnerBalanceSumsOptions({ query: scope }),
+    ...showOwnerBalanceSumsOptions({ query: earnedIn ? { ...scope, withMonths: 'true' } : scope }),
     refetchInterval: ({ state }) => (state.data?.isBehind ? REFRESH_MS : false),
   });
 }
@@ -46,7 +47,8 @@ export const DUE_FIELDS = { NOW: 'dueNow', NEXT_MONTH: 'dueNextMonth', LATER: 'd
 export function sumOfFilter(sums: OwnerBalanceSums | undefined, filters: OwnerFilters): string | undefined {
   if (sums === undefined || OF_LIST.filter((name) => filters[name] !== undefined).length !== 1)
     return undefined;
-  const { reason, due, age, direction } = filters;
+  const { reason, due, age, direction, earnedIn } = filters;
+  if (earnedIn !== undefined) return sums.byMonth?.find(({ month }) => month === earnedIn)?.amount;
   if (reason !== undefined) return sums.byReason[reason as OwedReason];
   if (due !== undefined) return sums[DUE_FIELDS[due as Due]];
   if (direction !== undefined) return direction === 'WE_OWE' ? sums.owed : sums.ownersOwe;

@@ -25,7 +25,7 @@ const numberOf = (one: OwnerBalance) =>
 const reasonsOf = ({ byReason }: OwnerBalance) => Object.keys(byReason) as OwedReason[];
 
 export function OwnerFields() {
-  const { ownerBalances: words } = useTexts();
+  const { ownerBalances: words, filters: labels } = useTexts();
   const [filters, change] = useFilters(OF_LIST);
   const choice = (name: 'direction' | 'reason' | 'age' | 'due', choices: Record<string, string>) => (
     <ChoiceField
@@ -35,7 +35,7 @@ export function OwnerFields() {
       onChange={(value) => change({ [name]: value })}
     />
   );
-  const tag = (name: 'unasked' | 'platformStationId', label: string) =>
+  const tag = (name: 'unasked' | 'earnedIn' | 'platformStationId', label: string) =>
     filters[name] && (
       <Tag closable onClose={() => change({ [name]: null })}>
         {label}
@@ -55,6 +55,7 @@ export function OwnerFields() {
       </Checkbox>
       <StationsFilter />
       {tag('unasked', words.unasked)}
+      {tag('earnedIn', `${labels.month} ${filters.earnedIn}`)}
       {tag('platformStationId', words.oneStation)}
     </div>
   );

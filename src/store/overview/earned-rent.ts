@@ -1,0 +1,54 @@
+/** Adds up the rent that owners have earned in one month. `domain/ledger/earnings.ts` has the same rule (INB-8). */
+import { moneyText, sumOf } from '../../domain/money.ts';
+import { addMonths } from '../../domain/month.ts';
+import type { Db } from '../db.ts';
+import { IncomeDifference } from '../entities/difference.ts';
+import { PartnerBill } from '../entities/income.ts';
+import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { countedOf, unpaidOf } from '../ledger/worth.ts';
+import { AS, alias, is, type Statement, sql } from '../statement.ts';
+import { memberText } from '../text-in-sql.ts';
+
+const bill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const earlier = alias(StationMappingTable, 'earlier');
+const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
+
+const IS_VERIFIED = is(bill.partnerQueryStatus, 'VERIFIED');
+const IS_AGREED = sql`(${IS_VERIFIED} OR (${bill.paidAmount} > 0 AND ${unpaidOf(bill)} = 0))`;
+const ACCEPTED_DEDUCTION = memberText(bill.acceptedAmounts, 'deduction');
+const EARNED = sql`GREATEST(0, CASE
+  WHEN ${is(bill.paymentBasis, 'RENT')} AND ${IS_AGREED}
+    THEN ${countedOf(bill, 'rent')} - COALESCE(${countedOf(bill, 'deduction')}, 0)
+  WHEN ${IS_VERIFIED} OR (${IS_AGREED} AND ${bill.acceptedAmounts} IS NULL)
+    THEN ${difference.platformRent} - COALESCE(${bill.deductionAmount}, 0)
+  WHEN ${is(bill.paymentBasis, 'PROPOSAL')} AND ${ACCEPTED_DEDUCTION} IS NOT NULL
+    THEN ${difference.platformRent} - COALESCE(CAST(NULLIF(${ACCEPTED_DEDUCTION}, 'null') AS DECIMAL(18, 2)), 0)
+  ELSE ${difference.platformRent} - ${difference.platformDeduction} END)`;
+
+const isPaidByUs = (partnerOrgId: Statement) =>
+  sql`${partnerOrgId} NOT IN (SELECT ${partner.partnerOrgId} FROM ${partner} WHERE ${is(partner.paymentFlow, 'DISABLED')})`;
+
+/**
+ * A station with two partners in the month counts once, with the rent that was paid or else the higher rent. The
+ * opening balance of a station's first mapping belongs to the month before the mapping, as in the owners' accounts.
+ */
+export async function sumEarnedRent(db: Db, month: string): Promise<string> {
+  const { rent } = await db.one(
+    sql`SELECT SUM(earned) ${AS.textOrNull('rent')} FROM (
+          SELECT COALESCE(MAX(IF(${bill.paidAmount} > 0, ${EARNED}, NULL)), MAX(${EARNED})) earned
+            FROM ${difference.by('idx_difference_list')}
+            LEFT JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
+           WHERE ${difference.shareMonth} = ${month} AND ${isPaidByUs(difference.partnerOrgId)}
+           GROUP BY ${difference.stationId}) stations`,
+  );
+  const { opening } = await db.one(
+    sql`SELECT SUM(${mapping.openingBalance}) ${AS.textOrNull('opening')} FROM ${mapping}
+         WHERE ${mapping.activeFromMonth} = ${addMonths(month, 1)} AND ${mapping.openingBalance} > 0
+           AND ${mapping.platformStationId} IS NOT NULL AND ${isPaidByUs(mapping.partnerOrgId)}
+           AND NOT EXISTS (SELECT 1 FROM ${earlier.by('idx_mapping_platform')}
+             WHERE ${earlier.platformStationId} = ${mapping.platformStationId} AND ${earlier.activeFromMonth} <= ${month})`,
+  );
+  return moneyText(sumOf([rent, opening]));
+}
