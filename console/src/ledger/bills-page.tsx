@@ -117,14 +117,15 @@ export function BillsPage() {
       rowKey="id"
       totals={
         sums ? (
-          <Totals
-            count={sums.bills}
-            isAll={sums.isComplete}
-            sums={(['rent', 'unpaid', 'paid'] as const).map((name) => ({
-              name: words[name],
-              amount: sums[name],
-            }))}
-          />
+          sums.isComplete && (
+            <Totals
+              count={sums.bills}
+              sums={(['rent', 'unpaid', 'paid'] as const).map((name) => ({
+                name: words[name],
+                amount: sums[name],
+              }))}
+            />
+          )
         ) : (
           <div className="totals">…</div>
         )

@@ -22,7 +22,7 @@ export interface ListQuery<Item>
 export interface RecordTableProps<Item>
   extends Pick<TableProps<Item>, 'expandable' | 'rowKey' | 'rowSelection'> {
   readonly columns: (Columns<Item>[number] & { readonly total?: (item: Item) => string | null })[];
-  /** The totals of the whole list. Without them, the columns with `total` are added up for the loaded rows. */
+  /** The totals of the whole list. Without them, the columns with `total` are added up once all rows are loaded (CON-9). */
   readonly totals?: ReactNode;
   readonly query: ListQuery<Item>;
   /** Shown instead of the rows when there are none. */
@@ -43,7 +43,7 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
   const sums = columns.flatMap(({ title, total, hidden }) =>
     total === undefined || hidden ? [] : { name: String(title), amount: moneyText(sumOf(items.map(total))) },
   );
-  const ownTotals = sums.length > 0 && <Totals count={items.length} isAll={!query.hasNextPage} sums={sums} />;
+  const ownTotals = sums.length > 0 && !query.hasNextPage && <Totals count={items.length} sums={sums} />;
   const shownTotals = items.length > 0 && (totals ?? ownTotals);
   return (
     <Flex vertical gap={8}>
@@ -90,19 +90,15 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
 interface TotalsProps {
   /** Null: the number of rows is not known. */
   readonly count: number | null;
-  /** False: the list has more rows than were added up. */
-  readonly isAll: boolean;
   readonly sums: readonly { readonly name: string; readonly amount: string }[];
 }
 
-export function Totals({ count, isAll, sums }: TotalsProps) {
+export function Totals({ count, sums }: TotalsProps) {
   const { states } = useTexts();
   const formats = useFormats();
   return (
     <div className="totals">
-      <span className="soft">
-        {count === null ? states.total : states.totals(formats.count(count), isAll)}
-      </span>
+      <span className="soft">{count === null ? states.total : states.totals(formats.count(count))}</span>
       {sums.map(({ name, amount }) => (
         <span key={name}>
           <span className="soft">{name}</span> <Amount value={amount} strong />

@@ -54,11 +54,7 @@ export const shared = (t: Say) => ({
     shown: (count: string, all: boolean) =>
       t(all ? `${count} in total` : `${count} shown`, all ? `共 ${count} 条` : `已显示 ${count} 条`),
     total: t('Total', '合计'),
-    totals: (count: string, isAll: boolean) =>
-      t(
-        isAll ? `Total of ${counted(count, 'row')}` : `Total of the first ${count} rows`,
-        `${isAll ? '' : '前 '}${count} 条合计`,
-      ),
+    totals: (count: string) => t(`Total of ${counted(count, 'row')}`, `${count} 条合计`),
     more: t('Show more', '显示更多'),
     asOf: (time: string) => t(`As of ${time}`, `截至 ${time}`),
   },

@@ -85,7 +85,7 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
       rowKey={keyOf}
       totals={
         query.hasNextPage && total ? (
-          <Totals count={null} isAll sums={[{ name: words.amount, amount: total }]} />
+          <Totals count={null} sums={[{ name: words.amount, amount: total }]} />
         ) : undefined
       }
       {...(isClerk && {
