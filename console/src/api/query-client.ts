@@ -4,14 +4,22 @@ import { RefusedError } from './refused-error.ts';
 
 const RETRIES_MAX = 3;
 
+/** The dialogs that pause the automatic refresh; see `usePausedRefresh`. */
+export const openDialogs = new Set<symbol>();
+
 export const queryClient = new QueryClient({
   queryCache: new QueryCache({ onError: signInIfNeeded }),
   mutationCache: new MutationCache({ onError: signInIfNeeded }),
   defaultOptions: {
     queries: {
       staleTime: 15_000,
+      refetchOnReconnect: () => openDialogs.size === 0,
       // Retry after an outage. Do not retry a refused request (4xx): it would be refused again.
-      retry: (count, error) => !(error instanceof RefusedError && error.status < 500) && count < RETRIES_MAX,
+      // Retries are paused while a dialog is open, so the dialog shows the error at once.
+      retry: (count, error) =>
+        openDialogs.size === 0 &&
+        !(error instanceof RefusedError && error.status < 500) &&
+        count < RETRIES_MAX,
     },
   },
 });

@@ -36,6 +36,7 @@ export function SignOffAll({ type }: { type: 'primary' | 'default' }) {
     queryKey: ['due sign-offs'],
     queryFn: readDue,
     enabled,
+    refetchIntervalInBackground: true,
     refetchInterval: ({ state }) =>
       state.data?.some((one) => one.summary?.isCurrent === false) ? REFRESH_MS : false,
   });

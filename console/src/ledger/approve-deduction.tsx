@@ -1,5 +1,5 @@
 /** Lets a clerk approve a bill that the pre-rent check holds, with the station's totals in view. */
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { focusManager, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Descriptions, Flex } from 'antd';
 import { useEffect, useState } from 'react';
 import { approveDeduction, showPreRentCheckOptions } from '../api/client.ts';
@@ -59,7 +59,7 @@ function useReloadWhile(isWaiting: boolean): void {
   const queries = useQueryClient();
   useEffect(() => {
     if (!isWaiting) return;
-    const timer = setInterval(() => queries.invalidateQueries(), RELOAD_MS);
+    const timer = setInterval(() => focusManager.isFocused() && queries.invalidateQueries(), RELOAD_MS);
     return () => clearInterval(timer);
   }, [isWaiting, queries]);
 }

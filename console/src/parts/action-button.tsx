@@ -1,6 +1,8 @@
 import { Button, type ButtonProps, Flex, Modal } from 'antd';
 import { type ReactNode, useState } from 'react';
 import type { UserRole } from '../api/client.ts';
+import { RefusedError } from '../api/refused-error.ts';
+import { usePausedRefresh } from '../api/use-paused-refresh.ts';
 import { useTexts } from '../texts/language.ts';
 import { useMayDo } from './missing-roles.tsx';
 import { Refusal } from './refusal.tsx';
@@ -68,6 +70,8 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
     },
     open,
   );
+  // After a conflict, the next attempt needs the page's new data.
+  usePausedRefresh(open && !(change.error instanceof RefusedError && change.error.status === 409));
   // If the change cannot be undone, the Enter key alone must not confirm it, so the focus is on Cancel.
   const initialFocus = action.reason === 'none' ? (danger ? 'cancel' : 'ok') : 'reason';
   return (

@@ -10,6 +10,7 @@ import {
   showPartnerOptions,
   showStationSelectionOptions,
 } from '../api/client.ts';
+import { usePausedRefresh } from '../api/use-paused-refresh.ts';
 import { useFilter } from '../filters.ts';
 import { useTexts } from '../texts/language.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
@@ -127,6 +128,7 @@ export function StationsFilter() {
   const [value, onChange] = useFilter('stationSelection');
   const { filters } = useTexts();
   const [open, setOpen] = useState(false);
+  usePausedRefresh(open);
   const [text, setText] = useState('');
   const selection = useQuery({
     ...showStationSelectionOptions({ path: { id: value ?? '' } }),

@@ -5,6 +5,7 @@ import { Button, Flex, Input, Popover, Tooltip } from 'antd';
 import { useState } from 'react';
 import { NOTE_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { createNoteMutation, type Note } from '../api/client.ts';
+import { usePausedRefresh } from '../api/use-paused-refresh.ts';
 import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
@@ -46,6 +47,7 @@ export function AddNote({ stationId, month }: { stationId: string; month: string
 function NoteForm({ stationId, month }: { stationId: string; month: string }) {
   const { notes } = useTexts();
   const [open, setOpen] = useState(false);
+  usePausedRefresh(open);
   const [text, setText] = useState('');
   const queries = useQueryClient();
   const save = useSingleMutation(
