@@ -1,30 +1,54 @@
-/** Only in the demo: says what a visitor does next, and brings the files of partners and of the pretended bank (DEM-2). */
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+/** Only in the demo, on every page: says what to do next. On Today it also brings the partners' and the bank's files (DEM-2). */
+import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Flex } from 'antd';
-import { useNavigate } from 'react-router';
-import type { DemoFile } from '../../../src/domain/overview/demo.ts';
-import { STEP_OF_LINE } from '../../../src/domain/overview/steps.ts';
-import { type Demo, showDemo, type Today } from '../api/client.ts';
+import { useEffect } from 'react';
+import { useMatch, useNavigate } from 'react-router';
+import type { DemoFile, DemoOffers } from '../../../src/domain/overview/demo.ts';
+import { type MonthStep, STEP_OF_LINE } from '../../../src/domain/overview/steps.ts';
+import { showDemoOptions, type Today } from '../api/client.ts';
 import { addFiles } from '../imports/drop/dropped-files.ts';
 import { newImportPath } from '../links.ts';
+import { LinkButton } from '../parts/link-button.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
+import { useToday, versionOf } from './use-today.ts';
 
-/** @param version changes when the steps do */
-export function DemoGuide({ answer, version }: { answer: Today; version: string }) {
-  const { demoGuide: words } = useTexts();
-  const navigate = useNavigate();
-  const other = useMe()?.name === 'wang' ? 'lin' : 'wang';
-  // The answer is not kept for the next visit, which would offer files that were imported meanwhile.
-  const { data: offers } = useQuery({
-    queryKey: ['demo offers', version],
-    queryFn: async () => (await showDemo({ throwOnError: true })).data.offers,
-    placeholderData: keepPreviousData,
-    gcTime: 0,
+/** Outside the demo, the server is asked only once. */
+function useDemo() {
+  return useQuery({
+    ...showDemoOptions(),
+    staleTime: ({ state }) => (state.data?.offers === null ? 'static' : 0),
   });
-  if (!offers) return null;
-  const advice = adviceOf(answer, offers);
-  const files: readonly DemoFile[] = advice === 'bills' || advice === 'bank' ? offers[advice] : [];
+}
+
+/** The step that both Today and the guide point to. Missing bills come first only if the demo has their file. */
+export function useNextStep({ steps }: Today): MonthStep | undefined {
+  return useDemo().data?.offers?.bills.length ? 'BILLS' : steps.find(({ isNext }) => isNext)?.step;
+}
+
+export function DemoGuide() {
+  const offers = useDemo().data?.offers;
+  return offers ? <GuideWithToday offers={offers} /> : null;
+}
+
+function GuideWithToday({ offers }: { offers: DemoOffers }) {
+  const answer = useToday().data;
+  return answer ? <Guide answer={answer} offers={offers} /> : null;
+}
+
+function Guide({ answer, offers }: { answer: Today; offers: DemoOffers }) {
+  const { demoGuide: words, monthSteps } = useTexts();
+  const navigate = useNavigate();
+  const isOnToday = useMatch('/today') !== null;
+  const other = useMe()?.name === 'wang' ? 'lin' : 'wang';
+  const { refetch, isFetching } = useDemo();
+  const version = versionOf(answer);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new version asks again
+  useEffect(() => void refetch(), [version]);
+  const step = useNextStep(answer);
+  const advice = adviceOf(step, answer, offers);
+  const files: readonly DemoFile[] =
+    isOnToday && (advice === 'bills' || advice === 'bank') ? offers[advice] : [];
   const take = () => {
     const made = files.map(({ name, text }) => new File([text], name, { type: 'text/csv' }));
     addFiles(made, undefined, advice === 'bills' ? { kind: 'bills' } : {});
@@ -33,12 +57,14 @@ export function DemoGuide({ answer, version }: { answer: Today; version: string 
   return (
     <Alert
       type="info"
+      className="demo-guide"
       role="region"
       aria-label={words.title}
       title={
         <Flex gap="6px 12px" align="center" wrap>
           <span style={{ flex: '1 1 20em' }}>
-            <strong>{words.title}</strong> {words.advice(other)[advice]}
+            <strong>{step ? words.atStep(monthSteps.names[step]) : words.title}</strong>{' '}
+            {words.advice(other)[advice]}
           </span>
           {files.map(({ name, text }, at) => (
             <a key={name} download={name} title={name} href={`data:text/csv,${encodeURIComponent(text)}`}>
@@ -46,9 +72,14 @@ export function DemoGuide({ answer, version }: { answer: Today; version: string 
             </a>
           ))}
           {files.length === 0 ? null : (
-            <Button type="primary" onClick={take}>
+            <Button type="primary" disabled={isFetching} onClick={take}>
               {advice === 'bills' ? words.importBills : words.importAnswer}
             </Button>
+          )}
+          {isOnToday ? null : (
+            <LinkButton size="small" to="/today">
+              {words.toToday}
+            </LinkButton>
           )}
         </Flex>
       }
@@ -56,18 +87,27 @@ export function DemoGuide({ answer, version }: { answer: Today; version: string 
   );
 }
 
-function adviceOf({ steps, inbox }: Today, offers: NonNullable<Demo['offers']>) {
-  const isOpen = (name: string) => steps.some(({ step, state }) => step === name && state === 'OPEN');
-  const audits = inbox.filter(({ code }) => STEP_OF_LINE[code] === 'AUDIT');
-  if (offers.bills.length > 0) return 'bills';
-  if (isOpen('RESULTS') && offers.bank.length > 0) return 'bank';
-  if (isOpen('CHECK')) return 'check';
-  if (inbox.some(({ code, isYours }) => code === 'HOUSEHOLD_EVENT_WAITING' && isYours)) return 'sale';
-  if (inbox.some(({ code }) => code === 'ORDER_REVISE')) return 'revise';
-  if (isOpen('ORDER')) return 'order';
-  if (audits.length > 0) return audits.some(({ isYours }) => isYours) ? 'audit' : 'otherClerk';
-  if (isOpen('BANK')) return 'files';
-  if (offers.bank.length > 0) return 'bank';
-  if (isOpen('RECONCILE')) return 'signOff';
-  return inbox.length > 0 ? 'inbox' : 'done';
+function adviceOf(step: MonthStep | undefined, { inbox }: Today, offers: DemoOffers) {
+  const yours = inbox.filter(({ isYours }) => isYours).map(({ code }) => code);
+  const hasSale = yours.includes('HOUSEHOLD_EVENT_WAITING');
+  switch (step) {
+    case 'BILLS':
+      return offers.bills.length > 0 ? 'bills' : 'details';
+    case 'CHECK':
+      return 'check';
+    case 'ORDER':
+      if (hasSale) return 'sale';
+      return inbox.some(({ code }) => code === 'ORDER_REVISE') ? 'revise' : 'order';
+    case 'AUDIT':
+      return yours.some((code) => STEP_OF_LINE[code] === step) ? 'audit' : 'otherClerk';
+    case 'BANK':
+      return 'files';
+    case 'RESULTS':
+      return offers.bank.length > 0 ? 'bank' : 'details';
+    case 'RECONCILE':
+      return offers.bank.length > 0 ? 'bank' : 'signOff';
+    case undefined:
+      if (hasSale) return 'sale';
+      return inbox.length > 0 ? 'inbox' : 'done';
+  }
 }

@@ -14,6 +14,7 @@ import { LinkButton } from '../parts/link-button.tsx';
 import { DownloadDueFiles } from '../payments/lists/download-due-files.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { useIsOnlyCashier } from '../use-has-role.ts';
+import { useNextStep } from './demo-guide.tsx';
 import { byCause, isOrderOfStep, Lines } from './inbox.tsx';
 import { isRecalculating } from './use-today.ts';
 
@@ -27,6 +28,7 @@ interface StepProps {
 export function MonthSteps({ answer }: { answer: Today }) {
   const { steps, inbox, causes, partners, isWorking } = answer;
   const { monthSteps: words, today } = useTexts();
+  const next = useNextStep(answer);
   const isComparing = isWorking && partners.some(({ underWay }) => underWay.bills > 0);
   return (
     <Card
@@ -41,7 +43,14 @@ export function MonthSteps({ answer }: { answer: Today }) {
       <ol className="month-steps" aria-label={words.title}>
         {steps.map((one, index) => {
           const lines = inbox.filter(({ code }) => STEP_OF_LINE[code] === one.step);
-          return <Step key={one.step} no={index + 1} {...{ one, lines, causes, isComparing }} />;
+          return (
+            <Step
+              key={one.step}
+              no={index + 1}
+              one={{ ...one, isNext: one.step === next }}
+              {...{ lines, causes, isComparing }}
+            />
+          );
         })}
       </ol>
     </Card>

@@ -79,18 +79,24 @@ export const moneyNow = (t: Say) => ({
 
 export const demoGuide = (t: Say) => ({
   title: t('Demo', '演示'),
+  atStep: (step: string) => t(`Demo, step “${step}”:`, `演示 ·“${step}”一步：`),
+  toToday: t('Continue on Today', '到“今日”继续'),
   advice: (other: string) => ({
+    details: t(
+      'Click the step’s text to see what is still open.',
+      '点击这一步的文字，查看还有哪些事项未完成。',
+    ),
     bills: t(
       'A partner has sent its bills as a file. Import it first.',
       '有合作方把账单做成文件发来了。请先导入。',
     ),
     check: t(
-      'In the “Verify” step, verify the bills that match ours. Then review any bills that differ.',
-      '在“核对”一步，先核对一致的账单，再处理有差异的账单。',
+      'Verify the bills that match ours. Then review any bills that differ.',
+      '先核对一致的账单，再处理有差异的账单。',
     ),
     sale: t(
-      'A house was sold. Open the sale in the inbox and approve it, so that the buyer gets the rent.',
-      '有一处房屋已经卖出。请在“待办”中打开它并批准，租金才会付给新户主。',
+      'A house was sold. Before you pay, open the sale in the inbox and approve it, so that the buyer gets the rent.',
+      '有一处房屋已经卖出。付款之前，请在“待办”中打开它并批准，租金才会付给新户主。',
     ),
     order: t(
       'Click “Pay what is due”. The transfer that failed last time is included in the new payment.',

@@ -8,7 +8,6 @@ import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
-import { DemoGuide } from './demo-guide.tsx';
 import { DiskNotice } from './disk-notice.tsx';
 import { FirstStepsGuide, useFirstSteps } from './first-steps.tsx';
 import { Inbox } from './inbox.tsx';
@@ -16,7 +15,7 @@ import { FourFigures, OwedByReason } from './money-now.tsx';
 import { MonthSteps } from './month-steps.tsx';
 import { PartnerBills } from './partner-bills.tsx';
 import { TwelveMonths } from './twelve-months.tsx';
-import { useToday, versionOf } from './use-today.ts';
+import { useToday } from './use-today.ts';
 
 export function TodayPage() {
   const { shell } = useTexts();
@@ -44,11 +43,9 @@ function CountedAt({ answer }: { answer: Today }) {
 }
 
 function Overview({ answer }: { answer: Today }) {
-  const version = versionOf(answer);
   return (
     <>
       <PauseNotice />
-      <DemoGuide answer={answer} version={version} />
       <FourFigures answer={answer} />
       <div className="today">
         <div>

@@ -3,6 +3,7 @@ import { GlobalOutlined, LogoutOutlined, MoonOutlined, SunOutlined, UserOutlined
 import { Button, Flex, Tooltip } from 'antd';
 import { Link, Outlet } from 'react-router';
 import { ManualLink } from '../manual/manual-link.tsx';
+import { DemoGuide } from '../overview/demo-guide.tsx';
 import { HoldBanner } from '../payments/hold/hold-banner.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
@@ -24,6 +25,7 @@ export function Shell() {
       </header>
       <main id="content" tabIndex={-1}>
         <HoldBanner />
+        <DemoGuide />
         <Views />
         <Outlet />
       </main>
