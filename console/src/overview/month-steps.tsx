@@ -91,10 +91,24 @@ function Step({ no, causes, ...props }: StepProps & Pick<Today, 'causes'> & { re
           <StepButton {...props} />
         </div>
       </div>
+      {step === 'CHECK' && !props.isComparing ? <OurAmountLink lines={lines} /> : null}
       {isShown && lines.length > 0 ? (
         <Lines lines={lines} causes={causes} label={words.details(name)} isOpen />
       ) : null}
     </li>
+  );
+}
+
+function OurAmountLink({ lines }: Pick<StepProps, 'lines'>) {
+  const { monthSteps: words } = useTexts();
+  const details = lines.flatMap((line) => line.details);
+  if (!details.some(({ code, isYours }) => code === 'BILLS_MISMATCHED' && isYours)) return null;
+  return (
+    <div style={{ textAlign: 'end' }}>
+      <LinkButton type="link" size="small" to="/our-amount">
+        {words.ourAmount}
+      </LinkButton>
+    </div>
   );
 }
 
