@@ -82,6 +82,7 @@ function HealthSummary({ workload }: { workload: Workload }) {
   const formats = useFormats();
   const findings = useQuery({ ...listFindingsOptions({ query: { limit: 200 } }), refetchInterval: 60_000 });
   const findingCount = findings.data?.items.length ?? 0;
+  const shownFindings = `${formats.count(findingCount)}${findings.data?.nextCursor ? '+' : ''}`;
   const countTasks = (state: 'failed' | 'inOutage') =>
     workload.stages.reduce((total, stage) => total + stage[state], 0);
   const paused = new Set(workload.pauses.map(({ stage }) => stage));
@@ -99,7 +100,7 @@ function HealthSummary({ workload }: { workload: Workload }) {
     ...(countTasks('failed') > 0
       ? [{ text: words.failed(formats.count(countTasks('failed'))), path: FAILED_TASKS }]
       : []),
-    ...(findingCount > 0 ? [{ text: words.findings(formats.count(findingCount)), path: '/findings' }] : []),
+    ...(findingCount > 0 ? [{ text: words.findings(shownFindings), path: '/findings' }] : []),
   ];
   if (problems.length > 0)
     return (
