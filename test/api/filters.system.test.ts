@@ -5,8 +5,8 @@
 import { expect } from 'chai';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { expectSameInPages } from '../support/api/control-plane.ts';
-import { PropStations, Sessions } from '../support/database/tables.ts';
-import { insertNumberedRow, insertRows } from '../support/rows/factory.ts';
+import { Differences, PropStations, Sessions } from '../support/database/tables.ts';
+import { insertNumberedRow, insertRow, insertRows } from '../support/rows/factory.ts';
 import { plane, rows, setUpLists, test } from './filters-set-up.ts';
 
 interface Parameter {
@@ -52,6 +52,14 @@ describe('control: filters', () => {
       paths: Record<string, { get?: { parameters?: readonly Parameter[] } }>;
     };
     const emptySelection = await plane.ask('POST', '/station-selections', { text: 'NO-SUCH-ROOF' });
+    // `hideNotDue` removes this row.
+    await insertRow(test.store, Differences, {
+      partner_org_id: rows.partnerOrgId,
+      station_id: rows.platformStationId,
+      share_month: '2098-01',
+      project_company_id: 1,
+      status: 'PLATFORM_ONLY',
+    });
     // These filters get ids that exist instead of `UNMATCHED_VALUES`.
     const existing: Readonly<Record<string, string[]>> = {
       stationSelection: [emptySelection.body.stationSelection],
@@ -100,6 +108,7 @@ describe('control: filters', () => {
     // These filters only work together with another one.
     const togetherWith: Readonly<Record<string, string>> = {
       '/accounts?platformStationId': 'side=PLATFORM',
+      '/missing-stations?hideNotDue': 'month=2098-01',
       '/operations?subjectKind': `target=${rows.billId}`,
     };
     const others = togetherWith[`${list}?${name}`] ?? '';

@@ -49,6 +49,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   code: ['PSB:1:S0'],
   diffAtLeast: ['100'],
   differenceId: ['1'],
+  earnedIn: ['2020-01', '2026-10'],
   fromMonth: ['2026-10'],
   holder: ['Lin'],
   idempotencyKey: ['key-1'],

@@ -455,6 +455,10 @@ describe('console', () => {
         /2026-10|needsAttention/.test(href),
       );
       expect(figures.length).to.be.greaterThan(10);
+      // A list with further pages shows no total of its first page.
+      await open('/differences');
+      await page.getByRole('button', { name: '显示更多' }).waitFor();
+      expect(await page.locator('.totals').count()).to.equal(0);
       await context.close();
     });
 

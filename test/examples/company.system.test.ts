@@ -93,6 +93,7 @@ describe('the demo’s company', function () {
     on.getByRole('button', { name, exact: true }).click();
   const follow = (name: string | RegExp) => page.getByRole('link', { name, exact: true }).click();
   const sees = (text: string | RegExp) => page.getByText(text).first().waitFor();
+  const guide = () => page.getByRole('region', { name: '演示' });
   const dialog = () => page.getByRole('dialog');
 
   async function signInAs(name: string): Promise<void> {
@@ -104,7 +105,9 @@ describe('the demo’s company', function () {
 
   async function untilAdvised(text: string): Promise<void> {
     await page.locator('a.brand').click();
-    await page.getByRole('region', { name: '演示' }).getByText(text).waitFor();
+    await guide().getByText(text).waitFor();
+    const step = await page.locator('.month-steps [aria-current=step]').getAttribute('aria-label');
+    await guide().getByText(`“${step}”一步`).waitFor();
   }
 
   async function importOffer(button: string): Promise<void> {
@@ -162,13 +165,16 @@ describe('the demo’s company', function () {
   });
 
   it('DEM-2 CON-63 a visitor who follows the advice gets to the sign-off, and each owner to the rent', async () => {
+    await untilAdvised('请先导入');
     await importOffer('导入这份账单');
     await untilAdvised('先核对一致的账单');
     await press('核对一致的账单');
     await page.getByRole('heading', { name: /核对这 70 张账单/ }).waitFor();
     await press('全部核对');
     await page.locator('a.brand').click();
+    await page.getByRole('link', { name: '全部按我方金额…' }).waitFor();
     await follow('处理差异');
+    await guide().getByRole('link', { name: '到“今日”继续' }).waitFor();
     await page
       .getByRole('row')
       .filter({ hasText: CASES.differs.partnerStationNo })

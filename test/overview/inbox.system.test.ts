@@ -1,21 +1,28 @@
 /** The inbox and Today's states, on a month with bills in every state. */
 
 import { expect } from 'chai';
+import { countDueMonths } from '../../src/actions/overview/jobs/count-months.ts';
 import { SOURCES } from '../../src/api/overview/inbox/sources.ts';
 import { OBSTACLE_CODES, OBSTACLES } from '../../src/domain/obstacles/obstacles.ts';
 import { arrangeInbox, type FoundCase } from '../../src/domain/overview/inbox.ts';
+import { STATION_MONTHS_IN_REQUEST_MAX } from '../../src/domain/overview/month-counts.ts';
 import { sameText } from '../../src/domain/text.ts';
 import type { Engine } from '../../src/engine/engine.ts';
+import { MonthCount } from '../../src/store/entities/month-count.ts';
+import { BillLock } from '../../src/store/entities/payment.ts';
 import { PaymentStop } from '../../src/store/entities/payment-stop.ts';
-import { insertInto, sql } from '../../src/store/statement.ts';
+import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { expectTodayMatchesLists } from '../support/checks/today.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Differences, PartnerBills } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
-import type { MadeMapping } from '../support/rows/factory.ts';
+import { type MadeMapping, makeMappings } from '../support/rows/factory.ts';
 import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/rows/varied-month.ts';
+
+const counts = alias(MonthCount);
+const locks = alias(BillLock);
 
 interface Entry {
   readonly code: string;
@@ -112,6 +119,28 @@ describe('the inbox', () => {
         rent: billed.amount,
         paid: paid.amount,
       });
+  });
+
+  it('INB-7 an older month is marked after a change, and is counted again without the long pause', async () => {
+    const { store } = test;
+    await makeMappings(store, '8', STATION_MONTHS_IN_REQUEST_MAX / 2);
+    await store.change(sql`DELETE FROM ${locks} WHERE ${locks.billYearMonth} = ${APRIL}`);
+    const shown = async () => {
+      const { toPay, steps, recountingMonths } = await get('/today?condensed=true');
+      expect(steps[2]!.amount).to.equal(toPay.amount);
+      return [toPay.amount, ...recountingMonths];
+    };
+    await countDueMonths(store);
+    expect(await shown()).to.deep.equal(['224.00']);
+
+    await stop('7/silent');
+    await store.change(
+      sql`UPDATE ${counts} SET ${counts.durationMs} = 4000, ${counts.countTime} = NOW(3) - INTERVAL 30 SECOND`,
+    );
+    await plane.ask('PUT', '/partners/8', { name: 'Renamed', reason: 'Contract' });
+    expect(await shown()).to.deep.equal(['224.00', MAY, APRIL]);
+    await countDueMonths(store);
+    expect(await shown()).to.deep.equal(['164.00']);
   });
 
   it('DEM-2 outside the demo, no files are offered', async () => {

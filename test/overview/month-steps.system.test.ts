@@ -102,7 +102,7 @@ describe('the steps of the month', function () {
     expect(await openSteps()).to.deep.equal(['ORDER 220.00 next', 'AUDIT 660.00', 'RESULTS 440.00']);
   });
 
-  it('INB-4 a rejected order waits in the step of the order', async () => {
+  it('INB-4 INB-7 a rejected order waits in the step of the order', async () => {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(office.world, first.company.roofs);
     await first.company.settle();
     await ask(office.world, `/payment-orders/${orderId}/audit-results`, {
@@ -112,6 +112,52 @@ describe('the steps of the month', function () {
     });
     await first.company.settle();
     expect(await openSteps()).to.deep.equal(['ORDER 1320.00 next']);
+    const { steps, toPay } = await office.get('/today?condensed=true');
+    expect([steps[2]!.amount, toPay.amount]).to.deep.equal(['660.00', '660.00']);
+  });
+
+  it('INB-6 the failed transfers of three months are one line, with their card on hold', async () => {
+    const { all } = await first.send();
+    await first.answer(all.slice(0, 1), '失败');
+    await office.post('Lin', `/bank-accounts/${first.company.payees[0]!.id}/hold`);
+    const linesOf = async (query: string) =>
+      (await office.get(`/today?${query}`)).inbox
+        .map((line) => [line, ...line.details].map(({ code, count }) => `${code} ${count}`).join(' > '))
+        .filter((line) => /FAIL|HELD/.test(line));
+    expect(await linesOf('condensed=true')).to.deep.equal(['TRANSFERS_FAILED 3 > ACCOUNTS_HELD 1']);
+    expect(await linesOf('')).to.deep.equal([
+      `ACCOUNTS_HELD 1 > PAYEE_HELD 3${' > BLOCKED_AFTER_FAILURE 1'.repeat(3)}`,
+    ]);
+    const page = await openToday();
+    await page.getByRole('link', { name: '失败转账：3 张账单尚未重付' }).click();
+    await page.locator('.totals').getByText('¥330.00').waitFor();
+  });
+
+  it('INB-9 a dialog keeps its input while the figures behind it change, and the page then catches up', async () => {
+    const { all } = await first.send();
+    await first.answer(all);
+    await first.statement([...all.map((one) => debitOf(one)), FEE]);
+    const page = await openToday();
+    await page.clock.install();
+    const { accountId, month } = await first.month();
+    await page.goto(`/console/bank/reconciliation?accountId=${accountId}&month=${month}`);
+    const row = page.locator('.ant-table-row');
+    await row.getByRole('checkbox').check();
+    await press(page, '标为其他业务');
+    const reason = page.getByRole('dialog').getByRole('textbox');
+    await reason.fill('银行手续费');
+
+    await first.decide('OTHER', await first.lines());
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
+    await page.clock.fastForward('02:00');
+    await page.evaluate(
+      `for (const name of ['visibilitychange', 'offline', 'online']) dispatchEvent(new Event(name))`,
+    );
+    await settle(page);
+    expect([await reason.inputValue(), requests]).to.deep.equal(['银行手续费', []]);
+    await press(page, '取消');
+    await row.waitFor({ state: 'detached' });
   });
 
   it('INB-4 one click previews the matching bills of all partners and months, unless the terms verify them', async () => {
