@@ -133,11 +133,13 @@ describe('the inbox', () => {
     await countDueMonths(store);
     expect(await shown()).to.deep.equal(['224.00']);
 
-    await stop('7/silent');
     await store.change(
       sql`UPDATE ${counts} SET ${counts.durationMs} = 4000, ${counts.countTime} = NOW(3) - INTERVAL 30 SECOND`,
     );
-    await plane.ask('PUT', '/partners/8', { name: 'Renamed', reason: 'Contract' });
+    await plane.ask('PUT', `/own-stations/${mappings.get('7/silent')!.platformStationId}/payment-stop`, {
+      stopped: true,
+      reason: 'Heirs',
+    });
     expect(await shown()).to.deep.equal(['224.00', MAY, APRIL]);
     await countDueMonths(store);
     expect(await shown()).to.deep.equal(['164.00']);
