@@ -172,7 +172,7 @@ describe('the demo’s company', function () {
     await page.getByRole('heading', { name: /核对这 70 张账单/ }).waitFor();
     await press('全部核对');
     await page.locator('a.brand').click();
-    await page.getByRole('link', { name: '全部按我方金额…' }).waitFor();
+    await page.getByRole('button', { name: '全部按我方金额…' }).waitFor();
     await follow('处理差异');
     await guide().getByRole('link', { name: '到“今日”继续' }).waitFor();
     await page

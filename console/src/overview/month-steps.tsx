@@ -9,6 +9,7 @@ import { SignOffAll } from '../bank/sign-off-all.tsx';
 import { PreviewVerificationButton } from '../bulk/bulk-buttons.tsx';
 import { useFormats } from '../formats.ts';
 import { ImportButton } from '../imports/import-button.tsx';
+import { DifferenceActions } from '../ledger/difference-actions.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { DownloadDueFiles } from '../payments/lists/download-due-files.tsx';
@@ -23,12 +24,17 @@ interface StepProps {
   readonly lines: readonly InboxLine[];
   /** Bills are being compared, and may be verified automatically. */
   readonly isComparing: boolean;
+  /** Differing bills wait for this user's verdict. */
+  readonly hasDifferences: boolean;
 }
 
 export function MonthSteps({ answer }: { answer: Today }) {
   const { steps, inbox, causes, partners, isWorking } = answer;
   const { monthSteps: words, today } = useTexts();
   const next = useNextStep(answer);
+  const hasDifferences = inbox
+    .flatMap((line) => [line, ...line.details])
+    .some(({ code, isYours }) => code === 'BILLS_MISMATCHED' && isYours);
   const isComparing = isWorking && partners.some(({ underWay }) => underWay.bills > 0);
   return (
     <Card
@@ -48,7 +54,7 @@ export function MonthSteps({ answer }: { answer: Today }) {
               key={one.step}
               no={index + 1}
               one={{ ...one, isNext: one.step === next }}
-              {...{ lines, causes, isComparing }}
+              {...{ lines, causes, isComparing, hasDifferences }}
             />
           );
         })}
@@ -91,24 +97,15 @@ function Step({ no, causes, ...props }: StepProps & Pick<Today, 'causes'> & { re
           <StepButton {...props} />
         </div>
       </div>
-      {step === 'CHECK' && !props.isComparing ? <OurAmountLink lines={lines} /> : null}
+      {step === 'CHECK' && state === 'OPEN' && props.hasDifferences && !props.isComparing ? (
+        <div style={{ textAlign: 'end' }}>
+          <DifferenceActions />
+        </div>
+      ) : null}
       {isShown && lines.length > 0 ? (
         <Lines lines={lines} causes={causes} label={words.details(name)} isOpen />
       ) : null}
     </li>
-  );
-}
-
-function OurAmountLink({ lines }: Pick<StepProps, 'lines'>) {
-  const { monthSteps: words } = useTexts();
-  const details = lines.flatMap((line) => line.details);
-  if (!details.some(({ code, isYours }) => code === 'BILLS_MISMATCHED' && isYours)) return null;
-  return (
-    <div style={{ textAlign: 'end' }}>
-      <LinkButton type="link" size="small" to="/our-amount">
-        {words.ourAmount}
-      </LinkButton>
-    </div>
   );
 }
 

@@ -163,7 +163,6 @@ export const monthSteps = (t: Say) => ({
   states: { DONE: t('Done', '已完成'), IDLE: t('Nothing to do', '暂无') },
   orders: (count: number) => t(counted(String(count), 'order'), `${count} 张付款单`),
   differences: t('Review differences', '处理差异'),
-  ourAmount: t('Our amount for all…', '全部按我方金额…'),
   confirmResults: t('Confirm results', '确认回盘'),
   toOrder: t('Open the order', '查看付款单'),
   working: t('Working…', '正在处理，自动刷新…'),

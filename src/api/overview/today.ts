@@ -97,12 +97,10 @@ const today = namedSchema(
           'Twelve months that include `month`, newest first. Months before the first bill are left out.',
       }),
     uncountedMonths,
-    recountingMonths: z
-      .array(month)
-      .meta({
-        description:
-          'Months with open work whose stored figures may lack the latest changes. They will be counted again.',
-      }),
+    recountingMonths: z.array(month).meta({
+      description:
+        'Months with open work whose stored figures may lack the latest changes. They will be counted again.',
+    }),
     partners: z.array(
       namedSchema(
         'PartnerToday',
