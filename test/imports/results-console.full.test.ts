@@ -78,6 +78,8 @@ describe('console: many result files', function () {
     await batches.getByText(/等待银行结果/).click();
     await cashier.getByText(/^4 个文件已上传，等待财务人员确认/).waitFor();
     await cashier.getByText(/^1 个文件还不能导入/).waitFor();
+    expect(await cashier.getByText(/^未能识别付款结果所在的列/).count()).to.equal(2);
+    expect(await cashier.getByRole('region', { name: '请确认' }).count()).to.equal(0);
     await expectAccessible(cashier);
 
     const clerk = await visit('Lin');

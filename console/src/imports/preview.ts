@@ -67,6 +67,9 @@ export const onlyAsks = (one: Import) =>
       one.questions.some((asked) => asked.answer === null && asked.code === code),
     ));
 
+export const hasUnreadResults = ({ refusals }: Import) =>
+  refusals.some(({ code }) => code === 'RESULT_NOT_READ');
+
 /** A person's statement or choice of a column answers these. */
 const ASKING = ['BATCH_NOT_NAMED', 'ALL_PAID_NOT_STATED', 'RESULT_MAY_BE_OLD', 'RESULT_NOT_READ'];
 

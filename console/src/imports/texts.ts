@@ -321,8 +321,8 @@ export const imports = (t: Say, language: Language) => ({
   allPaid: t('All payments in this file succeeded', '文件中的付款全部成功'),
   mayBeOld: (rows: string) =>
     t(
-      `Rooftally cannot confirm that this payment order is the right one for ${counted(rows, 'row')}. This may be an old file.`,
-      `有 ${rows} 行无法确定属于本付款单，这可能是旧的银行文件。`,
+      `Rooftally cannot confirm that this payment order is the right one for ${counted(rows, 'row')}. This may be an old file, or a late failure of an earlier payment.`,
+      `有 ${rows} 行无法确定属于本付款单，这可能是旧的银行文件，或以前付款的失败或退票。`,
     ),
   confirmResults: t('Confirm for this order', '确认属于本付款单'),
   confirmResultsAbout: t(
@@ -481,7 +481,7 @@ export const drop = (t: Say) => ({
   batchStates: {
     open: t('Awaiting results', '等待银行结果'),
     answered: t('Results recorded', '已录入结果'),
-    cancelled: t('Withdrawn or no longer approved', '已撤回或已失效'),
+    cancelled: t('Withdrawn or no longer approved', '已撤销或已失效'),
   },
   allResults: t('For all result files', '回盘统一处理'),
   sameLayout: (files: number, name: string) =>
@@ -489,6 +489,10 @@ export const drop = (t: Say) => ({
       ? t(`Layout of “${name}”`, `“${name}”的格式`)
       : t(`${files} files have the layout of “${name}”`, `“${name}”等 ${files} 个文件格式相同`),
   showColumns: t('Show the columns', '查看各列'),
+  chooseColumnsBelow: t(
+    'The column with the payment result was not recognised. Choose it below, under “For all result files”.',
+    '未能识别付款结果所在的列。请在下方的“回盘统一处理”中指定。',
+  ),
   lacksColumn: t(
     'Choose the columns with the payment result, the date and the reason for a failure. Each choice applies to all files with this layout.',
     '请指定付款结果、付款时间和失败原因所在的列。指定一次，即适用于此格式的所有文件。',

@@ -13,7 +13,7 @@ import { useTexts } from '../../texts/language.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
 import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
-import { hasWork, STATE_TONES } from '../preview.ts';
+import { hasUnreadResults, hasWork, STATE_TONES } from '../preview.ts';
 import { Questions } from '../questions.tsx';
 import { Differences } from '../review/differences.tsx';
 import { UnsentAnswers, WaitingRows } from '../review/notices.tsx';
@@ -171,6 +171,8 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
     one.rows.REFUSED === 0 &&
     !one.allPaid &&
     !one.resultsConfirmedBecause;
+  // The file's other questions and its totals mean nothing until its results are read.
+  const needsColumns = isOpen && hasRole && one.declinedBy === null && hasUnreadResults(one);
   const note = file.note ?? (hasEarlier && one.rows.REFUSED > 0 ? 'later' : null);
   return (
     <li className="dropped-file">
@@ -206,7 +208,8 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
       <OutlookLines one={one} />
-      {isOpen ? (
+      {needsColumns ? <Alert type="warning" showIcon title={words.chooseColumnsBelow} /> : null}
+      {isOpen && !needsColumns ? (
         <>
           <Questions one={withoutSharedQuestions(one)} mayCheck={mayCheck} check={check} />
           <Differences one={one} mayCheck={mayCheck} />
@@ -216,7 +219,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
           <SampleRoofs one={one} />
         </>
       ) : null}
-      {isOpen && note === 'later' && !hasWork(one) ? null : <ShortSummary one={one} />}
+      {needsColumns || (isOpen && note === 'later' && !hasWork(one)) ? null : <ShortSummary one={one} />}
       {['ACCOUNT_NOT_NAMED', 'PERIOD_NOT_STATED'].includes(one.refusal?.code ?? '') ? (
         <StatementPeriod one={one} mayCheck={mayCheck} check={check} onEdit={() => {}} />
       ) : one.state === 'REFUSED' || one.rows.REFUSED > 0 ? (

@@ -16,6 +16,7 @@ import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { Headings } from '../headings.tsx';
+import { hasUnreadResults } from '../preview.ts';
 import { BlamedAccounts, useBlamedRows } from './blamed-accounts.tsx';
 import { recogniseWaitingFiles } from './dropped-files.ts';
 
@@ -95,13 +96,14 @@ export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'
 function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }) {
   const { drop: words } = useTexts();
   const first = files[0]!;
-  const lacksColumn = files.some(
-    ({ refusal, refusals, columns }) =>
-      refusal?.code.startsWith('HEADING') ||
-      refusals.some(({ code }) => code === 'RESULT_NOT_READ') ||
-      (refusals.some(({ code }) => code === 'RESULT_MAY_BE_OLD') &&
-        !columns.some(({ name }) => name === 'paidTime')),
-  );
+  const lacksColumn =
+    files.some(hasUnreadResults) ||
+    files.some(
+      ({ refusal, refusals, columns }) =>
+        refusal?.code.startsWith('HEADING') ||
+        (refusals.some(({ code }) => code === 'RESULT_MAY_BE_OLD') &&
+          !columns.some(({ name }) => name === 'paidTime')),
+    );
   // The table stays after the first choice, because further columns may need one.
   const [isShown, setShown] = useState(false);
   if (lacksColumn && !isShown) setShown(true);
@@ -120,7 +122,9 @@ function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }
             </Button>
           )}
         </span>
-        {lacksColumn ? <Alert type="warning" showIcon title={words.lacksColumn} /> : null}
+        {isShown ? (
+          <Alert type={lacksColumn ? 'warning' : 'info'} showIcon title={words.lacksColumn} />
+        ) : null}
         {readings.size === 1 || isBusy ? null : (
           <Alert
             type="info"
