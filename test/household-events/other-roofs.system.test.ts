@@ -26,6 +26,18 @@ describe('household events: the same card at other roofs', () => {
     expect(await lastCards()).to.deep.equal(Array(3).fill('张三 APPROVED'));
   });
 
+  it('HAP-10 approving a death holds the card again at every roof where somebody has freed it', async () => {
+    const [first, second] = houses as [House, House];
+    const { body } = await first.file({ kind: 'DIED', newOwner: '张小三' }, cardOf('张小三'));
+    await office.post('wang', `/bank-accounts/${second.oldCard.id}/free`, {
+      reason: 'A mistake',
+      everywhere: true,
+    });
+    expect(await lastCards()).to.deep.equal(Array(3).fill('张三 APPROVED'));
+    await first.approve(body.id);
+    expect(await lastCards()).to.deep.equal(['张小三 APPROVED', '张三 HELD', '张三 HELD']);
+  });
+
   it('HAP-10 a dead holder’s card is held at every roof, and one approval gives the chosen ones to the heir', async () => {
     const [first, second, third] = houses as [House, House, House];
     const died = { kind: 'DIED', newOwner: '张小三' };

@@ -35,7 +35,7 @@ import {
   tryOut,
 } from './carry-out.ts';
 import { holdCards, recordEvent } from './file-event.ts';
-import { listPayeesOf } from './other-roofs.ts';
+import { listPayeesOf, lockCardsElsewhere } from './other-roofs.ts';
 import * as refusals from './refusals.ts';
 
 /** Says what the approval of this report would do now. @throws RefusedError, as the filing would */
@@ -92,8 +92,11 @@ async function carryOutEvent(tx: Transaction, event: StoredEvent, author: Author
   const owner = getOwnerConcerned(await getOwners(tx, platformStationId), happening);
   if (owner.id !== event.ownerId) throw refusals.ownerChanged();
   // Somebody may have freed the dead owner's card since the filing.
-  if (happening.kind === 'DIED')
-    await holdCards(tx, happening, await listPayeesOf(tx, platformStationId, event.ownerId), author);
+  if (happening.kind === 'DIED') {
+    const payees = await listPayeesOf(tx, platformStationId, event.ownerId);
+    const elsewhere = await lockCardsElsewhere(tx, happening, owner, payees);
+    await holdCards(tx, happening, [...payees, ...elsewhere], author);
+  }
   return carryOut(
     tx,
     { platformStationId, happening, card: wholeCardOf(tx, event) },
