@@ -3,6 +3,7 @@
  * has locked, and then the first commits.
  */
 
+import { inspect } from 'node:util';
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import type { Store } from '../../../src/store/store.ts';
@@ -70,7 +71,9 @@ export async function stopCommand(store: Store, run: (store: Store) => Promise<u
 /** Starts the second operation while the first is stopped, waits until it is blocked, and lets the first commit. */
 export async function commitInOrder<T>(store: Store, first: Stopped, second: () => Promise<T>): Promise<T> {
   const waiting = second();
-  await untilWaiting(store);
+  await untilWaiting(store).catch((cause) => {
+    throw new Error(`The second operation did not wait for a lock: ${inspect(waiting)}`, { cause });
+  });
   await first.commit();
   return waiting;
 }
