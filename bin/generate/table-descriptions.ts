@@ -1,4 +1,4 @@
-/** What a row of each table is, by subject. `tables-page.ts` refuses a table that is missing here. */
+/** A one-line description of each table, grouped by subject. `tables-page.ts` refuses a table that is missing here. */
 export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Partners and stations': {
     partner: 'A company that operates household roofs and pushes their bills, with its payment terms.',
