@@ -173,6 +173,7 @@ describe('bank: the reconciliation', () => {
     ['a debit and a credit of its own', (failed, paid) => [debitOf(failed), debitOf(paid), creditOf(failed)]],
     ['a credit after the batch’s debit', (failed) => [sumLine(-220), creditOf(failed)]],
     ['one debit for the successes', () => [sumLine(-110)]],
+    ['a debit for each success, and none for the failure', (_, paid) => [debitOf(paid)]],
   ] as [string, (failed: Transfer, paid: Transfer) => Moved[]][])
     it(`AUD-7 a failure is no concern once the statement proves it, by ${shape}`, async () => {
       const { first, second } = await books.send(JANUARY);
@@ -191,21 +192,36 @@ describe('bank: the reconciliation', () => {
       expect(await isShownAgain()).to.equal(false);
     });
 
-  it('AUD-7 a matched batch does not prove which of two equal transfers has failed, if that was entered by hand', async () => {
-    const { order, second } = await books.send(JANUARY);
-    const { orderBillId } = (await office.get(`${order.path}/bills`)).items[0]!;
-    const results = [{ eventId: `failed-${orderBillId}`, orderBillId, outcome: 'FAILED' }];
-    await office.post('Lin', `${order.path}/payment-results`, {
-      ...order.version,
-      results,
-      reason: undefined,
-    });
+  it('AUD-7 a failure stays a concern after a debit of its amount was marked as other business', async () => {
+    const { first, second } = await books.send(JANUARY);
+    await books.answer([first], '失败');
     await books.answer([second]);
-    await books.statement([sumLine(-110)]);
+    await books.statement([debitOf(second), { ...FEE, fen: -110_00 }]);
+    await books.decide('OTHER', await books.lines());
     await expectOpen([]);
     const { concerns } = await office.get((await books.company.approveOrder(JANUARY)).path);
     expect(concerns!.reasons.map(({ reason }) => reason)).to.include('MAY_BE_PAID');
   });
+
+  for (const [shape, lineOf] of [
+    ['a matched batch', () => sumLine(-110)],
+    ['a missing debit', debitOf],
+  ] as const)
+    it(`AUD-7 ${shape} does not prove which of two equal transfers has failed, if that was entered by hand`, async () => {
+      const { order, second } = await books.send(JANUARY);
+      const { orderBillId } = (await office.get(`${order.path}/bills`)).items[0]!;
+      const results = [{ eventId: `failed-${orderBillId}`, orderBillId, outcome: 'FAILED' }];
+      await office.post('Lin', `${order.path}/payment-results`, {
+        ...order.version,
+        results,
+        reason: undefined,
+      });
+      await books.answer([second]);
+      await books.statement([lineOf(second)]);
+      await expectOpen([]);
+      const { concerns } = await office.get((await books.company.approveOrder(JANUARY)).path);
+      expect(concerns!.reasons.map(({ reason }) => reason)).to.include('MAY_BE_PAID');
+    });
 
   it('REC-6 a second debit waits once, whichever of statement and results comes first', async () => {
     const { first } = await books.send(JANUARY);

@@ -29,7 +29,7 @@ import {
 } from './candidate.ts';
 
 /** The bank may debit a payment this many days after its result, as over a holiday. A later debit is another payment. */
-const DEBIT_DELAY_DAYS = 9;
+export const DEBIT_DELAY_DAYS = 9;
 const BATCH_WORDS = /代发|代付|批量|过渡|内部户|清算|batch/i;
 const RETURN_WORDS = /退票|退汇|退回|失败|冲正/;
 
@@ -198,13 +198,15 @@ function wasSentBefore(line: Line, { sentDay, createTime }: Candidate): boolean 
  * The line of a sum has no counterparty, or has one of the bank's words for batches and returns. So 220 to a supplier
  * is not taken for a batch of 220.
  */
-function mayBeOfSum(line: Line, sum: Sum): boolean {
+export function mayBeBatchLine(line: Pick<Line, 'counterparty' | 'lastFour' | 'remark'>): boolean {
   const text = `${line.counterparty} ${line.remark}`;
-  const isOfBank =
-    (line.counterparty ?? line.lastFour) === null || BATCH_WORDS.test(text) || RETURN_WORDS.test(text);
+  return (line.counterparty ?? line.lastFour) === null || BATCH_WORDS.test(text) || RETURN_WORDS.test(text);
+}
+
+function mayBeOfSum(line: Line, sum: Sum): boolean {
   const isSingleTransfer = sum.count === 1 && line.lastFour !== null;
   return (
-    isOfBank &&
+    mayBeBatchLine(line) &&
     !isSingleTransfer &&
     wasSentBefore(line, sum) &&
     line.day <= addDays(sum.sentDay, SEARCHED_DAYS)

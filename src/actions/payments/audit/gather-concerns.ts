@@ -49,6 +49,7 @@ import type { BillToList } from '../../../store/payments/lists/payment-list-line
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
 import type { Transaction } from '../../../store/transaction.ts';
+import { withoutUndebitedFailures } from './undebited-failures.ts';
 
 const BILLS_AT_ONCE = 2_000;
 
@@ -124,7 +125,7 @@ export async function findLateConcerns(
 }
 
 async function findNewConcerns(
-  db: Db,
+  db: Transaction,
   order: OrderRow,
   versionId: string,
   bills: readonly AuditedBill[],
@@ -157,7 +158,7 @@ async function findNewConcerns(
   const fresh = new Map(found.map((one) => [keyOfConcern(one), one]));
   for (const known of await listConcerns(db, [...new Set(found.map((one) => one.orderBillId))]))
     fresh.delete(keyOfConcern(known));
-  return [...fresh.values()];
+  return withoutUndebitedFailures(db, [...fresh.values()]);
 }
 
 const isProposal = ({ paymentBasis }: AuditedBill) => paymentBasis === 'PROPOSAL';
