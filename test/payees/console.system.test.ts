@@ -124,4 +124,34 @@ describe('payees: console', function () {
     await inDialog(row(first.page, '已止付'), /^解除止付$/, giveReason);
     await row(first.page, '已批准').waitFor();
   });
+
+  it('PYE-11 a bulk approval lists and approves more accounts than one request takes, with the warnings first', async () => {
+    const lines = Array.from({ length: 210 }, (_, at) =>
+      [
+        `BULK-${at}`,
+        `户主${at}`,
+        at < 3 ? `代收人${at}` : `户主${at}`,
+        cardNo(1000 + at),
+        '中国建设银行',
+      ].join(),
+    );
+    const buffer = Buffer.from(['电站编号,户主姓名,户名,账号,开户行', ...lines].join('\n'));
+    await first.open('/imports/new?kind=stations');
+    await first.page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'ledger.csv', mimeType: 'text/csv', buffer });
+    await first.page.getByRole('button', { name: '确认导入' }).click();
+    await first.page.getByText('须由其他财务人员处理').waitFor();
+
+    await second.open(`/bank-accounts?importId=${new URL(first.page.url()).pathname.split('/').at(-1)}`);
+    await inDialog(second.page.locator('main'), '批量批准', async (dialog) => {
+      await dialog.getByText('将批准 207 个，3 个继续等待。').waitFor();
+      expect(await dialog.getByRole('row').filter({ hasText: '代收人' }).count()).to.equal(3);
+      await dialog.getByLabel('已核实：户名不一致（3 个）').check();
+      await second.page.screenshot({ path: '/tmp/bulk.png' });
+      await dialog.getByTitle('2', { exact: true }).click();
+      await dialog.getByText('BULK-3 户主3').waitFor();
+    });
+    await second.page.getByText('已批准 210 个，0 个未批准。').waitFor();
+  });
 });

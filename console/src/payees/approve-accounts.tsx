@@ -1,27 +1,22 @@
 /** The buttons that decide on the waiting accounts of a list, or of a whole import, together (PYE-7, PYE-11). */
 
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { App, Checkbox, Flex, Table, type TableProps } from 'antd';
+import { App, Checkbox, Flex, Pagination, Table, type TableProps } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import {
   ACCOUNT_WARNINGS,
   APPROVED_TOGETHER_MAX,
   extraDetailsOf,
-  hasEntered,
 } from '../../../src/domain/payees/bank-account.ts';
 import {
   type AccountWarning,
-  approveBankAccounts,
   approveImportedPayees,
   type BankAccount,
   type ImportedPayees,
   type ListBankAccountsData,
   listBankAccountsOptions,
-  type OwnerPhone,
   rejectImportedPayees,
-  revealAccountNumber,
-  revealPayeePhones,
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
@@ -29,10 +24,13 @@ import { importPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
-import { Phone, Phones, usePhones } from '../register/owner-phones.tsx';
+import { Phone, Phones } from '../register/owner-phones.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 import { useReloadIfRefused } from './account-actions.tsx';
+import { approveListed, loadWaitingAccounts, mayApprove, type WaitingAccounts } from './waiting-accounts.ts';
+
+const PAGE_SIZE = 200;
 
 /** A single account counts as one version. */
 type Group = { readonly warnings: readonly AccountWarning[]; readonly versions?: number };
@@ -45,17 +43,6 @@ export function warningsIn(groups: readonly Group[]): { warning: AccountWarning;
     warning,
     count: countOf(groups.filter(({ warnings }) => warnings.includes(warning))),
   })).filter(({ count }) => count > 0);
-}
-
-/** Only the payees of a file are approved without a look at each whole number (PYE-9). */
-async function revealNumbers(accounts: readonly BankAccount[]): Promise<Map<string, string>> {
-  const numbers = new Map<string, string>();
-  for (const { id } of accounts.filter(({ kind, importId }) => kind === 'PAYING' || importId === null))
-    numbers.set(
-      id,
-      (await revealAccountNumber({ path: { id }, body: {}, throwOnError: true })).data.accountNo,
-    );
-  return numbers;
 }
 
 interface Props {
@@ -76,17 +63,23 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
   const reloadIfRefused = useReloadIfRefused();
   const query = { ...filters, status: 'WAITING', limit: APPROVED_TOGETHER_MAX } as const;
   const { data } = useQuery({ ...listBankAccountsOptions({ query }), staleTime: 0 });
-  const accounts = (data?.items ?? []).filter(
-    (one) => !one.isOwnerUnclear && !hasEntered(one, me?.name ?? ''),
-  );
-  // The dialog keeps the accounts from its opening, so that a reload cannot add what the person has not looked at.
-  const [seen, setSeen] = useState({ accounts, ofImport });
+  const userName = me?.name ?? '';
   const [accepted, setAccepted] = useState<AccountWarning[]>([]);
-  const numbers = useMutation({ mutationFn: revealNumbers, gcTime: 0 });
-  const phones = usePhones();
+  const [loadedCount, setLoadedCount] = useState(0);
+  // The dialog keeps what it loaded at its opening, so that a reload cannot add what the person has not looked at.
+  const loading = useMutation({
+    mutationFn: (counts: ImportedPayees | undefined) => {
+      const importWarnings = counts && warningsIn(waitingOf(counts)).map(({ warning }) => warning);
+      return loadWaitingAccounts({ filters, userName, importWarnings }, setLoadedCount);
+    },
+    gcTime: 0,
+  });
   if (data === undefined) return null;
-  if (ofImport === undefined && accounts.length < atLeast) return otherwise;
+  if (ofImport === undefined && data.items.filter((one) => mayApprove(one, userName)).length < atLeast)
+    return otherwise;
 
+  const { data: loaded } = loading;
+  const seen = { accounts: loaded?.accounts ?? [], ofImport: loading.variables };
   const groups: readonly Group[] = seen.ofImport === undefined ? seen.accounts : waitingOf(seen.ofImport);
   const isAccepted = ({ warnings }: Group) => warnings.every((warning) => accepted.includes(warning));
   const count = countOf(groups.filter(isAccepted));
@@ -96,11 +89,7 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
       const body = { shown: seen.ofImport.shown, acceptedWarnings: accepted, ...optionalReason(reason) };
       return approveImportedPayees({ path: { id: filters!.importId! }, body, throwOnError: true });
     }
-    const versions = seen.accounts
-      .filter(isAccepted)
-      .map(({ id, warnings }) => ({ id, acceptedWarnings: warnings }));
-    const body = { versions, ...optionalReason(reason) };
-    const { approved } = (await approveBankAccounts({ body, throwOnError: true })).data;
+    const approved = await approveListed(seen.accounts.filter(isAccepted), reason);
     const text = words.together.done(formats.count(approved), formats.count(groups.length - approved));
     return void message[approved === count ? 'success' : 'warning'](text);
   };
@@ -108,70 +97,62 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
     <ActionButton
       role="clerk"
       label={words.ofImport.approve}
-      title={words.together.title(formats.count(countOf(groups)))}
+      title={loaded ? words.together.title(formats.count(countOf(groups))) : words.ofImport.approve}
       width={720}
       about={
-        <Flex vertical gap={12}>
-          <span>{words.ofImport.approveAbout}</span>
-          <Phones phones={phones} onlyChanged />
-          <Whose accounts={seen.accounts} numbers={numbers.data} phones={phones.all} />
-          <Refusal error={numbers.error} />
-          {data.nextCursor === null ? null : (
-            <span className="soft">
-              {words.together.onlyNewest(formats.count(seen.accounts.length))}{' '}
-              {lastImportId && <Link to={importPath(lastImportId)}>{words.together.wholeImport}</Link>}
-            </span>
-          )}
-          {warningsIn(groups).map(({ warning, count: ofWarning }) => (
-            <div key={warning}>
-              <Checkbox
-                checked={accepted.includes(warning)}
-                onChange={({ target }) =>
-                  setAccepted(
-                    target.checked ? [...accepted, warning] : accepted.filter((one) => one !== warning),
-                  )
-                }
-              >
-                {words.ofImport.accept(words.warnings[warning], formats.count(ofWarning))}
-              </Checkbox>
-              <div className="soft">{words.warningsAbout[warning]}</div>
-            </div>
-          ))}
-          <strong>
-            {words.ofImport.willApprove(formats.count(count), formats.count(countOf(groups) - count))}
-          </strong>
-        </Flex>
+        loaded === undefined ? (
+          loading.isError ? (
+            <Refusal error={loading.error} />
+          ) : (
+            <span role="status">{words.together.loading(formats.count(loadedCount))}</span>
+          )
+        ) : (
+          <Flex vertical gap={12}>
+            <span>{words.ofImport.approveAbout}</span>
+            <Phones phones={{ all: loaded.phones, error: null }} onlyChanged />
+            <Whose {...loaded} />
+            {loaded.hasMore && (
+              <span className="soft">
+                {words.together[ofImport ? 'allWarnings' : 'onlyNewest'](formats.count(seen.accounts.length))}{' '}
+                {lastImportId && <Link to={importPath(lastImportId)}>{words.together.wholeImport}</Link>}
+              </span>
+            )}
+            {warningsIn(groups).map(({ warning, count: ofWarning }) => (
+              <div key={warning}>
+                <Checkbox
+                  checked={accepted.includes(warning)}
+                  onChange={({ target }) =>
+                    setAccepted(
+                      target.checked ? [...accepted, warning] : accepted.filter((one) => one !== warning),
+                    )
+                  }
+                >
+                  {words.ofImport.accept(words.warnings[warning], formats.count(ofWarning))}
+                </Checkbox>
+                <div className="soft">{words.warningsAbout[warning]}</div>
+              </div>
+            ))}
+            <strong>
+              {words.ofImport.willApprove(formats.count(count), formats.count(countOf(groups) - count))}
+            </strong>
+          </Flex>
+        )
       }
       reason="optional"
-      ready={count > 0 && numbers.isSuccess && phones.isShown}
+      ready={count > 0 && loading.isSuccess}
       button={{ type: 'primary' }}
       onOpen={() => {
-        setSeen({ accounts, ofImport });
         setAccepted([]);
-        numbers.mutate(accounts);
-        const body = {
-          accountIds: accounts.map(({ id }) => id),
-          ...(ofImport && { importId: filters!.importId! }),
-        };
-        phones.read(() => revealPayeePhones({ body, throwOnError: true }));
+        setLoadedCount(0);
+        loading.mutate(ofImport);
       }}
       run={(reason) => reloadIfRefused(approve(reason))}
     />
   );
 }
 
-/** Paying accounts come first, and then those with warnings. */
-function Whose({
-  accounts,
-  numbers,
-  phones,
-}: {
-  accounts: BankAccount[];
-  phones: readonly OwnerPhone[];
-  numbers: Map<string, string> | undefined;
-}) {
+function Whose({ accounts, numbers, phones }: WaitingAccounts) {
   const { bankAccounts: words } = useTexts();
-  const rank = ({ kind, warnings }: BankAccount) => (kind === 'PAYING' ? 0 : warnings.length > 0 ? 1 : 2);
   const columns: TableProps<BankAccount>['columns'] = [
     {
       title: words.subject,
@@ -190,7 +171,7 @@ function Whose({
       title: words.accountNo,
       render: (_, { replaces: old, ...one }) => (
         <>
-          {one.holder} <span className="figure">{numbers?.get(one.id) ?? one.accountNo}</span>
+          {one.holder} <span className="figure">{numbers.get(one.id) ?? one.accountNo}</span>
           <div className="soft">
             {[one.bankName, one.bankCode, ...Object.values(extraDetailsOf(one))].join(' ')}
           </div>
@@ -206,12 +187,24 @@ function Whose({
       ),
     },
   ];
-  const sorted = accounts.toSorted((one, other) => rank(one) - rank(other));
+  const [page, setPage] = useState(1);
+  const rows = accounts.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
-    <div tabIndex={0} style={{ maxHeight: '40vh', overflow: 'auto' }}>
-      <Table size="small" rowKey="id" pagination={false} columns={columns} dataSource={sorted} />
-    </div>
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <div key={page} tabIndex={0} style={{ maxHeight: '40vh', overflow: 'auto' }}>
+        <Table size="small" rowKey="id" pagination={false} columns={columns} dataSource={rows} />
+      </div>
+      <Pagination
+        size="small"
+        hideOnSinglePage
+        showSizeChanger={false}
+        pageSize={PAGE_SIZE}
+        total={accounts.length}
+        current={page}
+        onChange={setPage}
+      />
+    </>
   );
 }
 

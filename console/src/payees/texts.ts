@@ -175,7 +175,13 @@ export const bankAccounts = (t: Say, language: Language) => ({
   together: {
     title: (count: string) => t(`Approve these accounts (${count})?`, `批准这 ${count} 个账户？`),
     onlyNewest: (count: string) =>
-      t(`Only the newest ${count} are listed.`, `这里只列出最新的 ${count} 个。`),
+      t(`Only the newest ${count} are listed and approved.`, `本次只列出并批准最新的 ${count} 个。`),
+    allWarnings: (count: string) =>
+      t(
+        `${count} accounts are listed, including every account with a warning. The file’s other accounts have no warnings, and are approved too.`,
+        `这里列出 ${count} 个账户，有提醒的账户已全部列出。文件中的其余账户没有提醒，将一并批准。`,
+      ),
+    loading: (count: string) => t(`Loading the accounts… ${count}`, `正在加载账户… ${count}`),
     wholeImport: t('To approve all accounts in a file, open its import page', '在导入页面可一次批准整个文件'),
     done: (count: string, rest: string) =>
       t(`Approved: ${count}. Not approved: ${rest}.`, `已批准 ${count} 个，${rest} 个未批准。`),

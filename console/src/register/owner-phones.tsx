@@ -20,7 +20,7 @@ export function Phones({
   phones,
   onlyChanged,
 }: {
-  phones: ReturnType<typeof usePhones>;
+  phones: Pick<ReturnType<typeof usePhones>, 'all' | 'error'>;
   onlyChanged?: true;
 }) {
   const { phone: words } = useTexts().register;
