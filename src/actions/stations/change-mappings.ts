@@ -20,6 +20,7 @@ import { formerNumberOf, wasNumberOf } from '../../domain/stations/station-numbe
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
+import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { beginCycles } from '../../store/partners/payment-terms.ts';
 import { insertBookChanges, type NewBookChange } from '../../store/payments/audit/changed-amounts.ts';
 import { recheckPlans } from '../../store/rent-plans/rent-plans.ts';
@@ -83,7 +84,7 @@ export async function changeMappings(
   const outcomes = await judgeMappings(tx, partnerOrgId, requests);
   await write(tx, outcomes);
   await audit(tx, requests, outcomes, actor);
-  await insertBookChanges(
+  await recordTerms(
     tx,
     outcomes.flatMap((one, at) => changesOfTerms(one, actor, requests[at]!.reason ?? null)),
   );
@@ -253,13 +254,24 @@ function changesOfTerms(outcome: MappingOutcome, actor: string, note: string | n
   if (!('after' in outcome) || outcome.after.platformStationId === null) return [];
   const { partnerOrgId, platformStationId, openingBalance, paymentCycle } = outcome.after;
   const before = outcome.before?.platformStationId === platformStationId ? outcome.before : null;
+  const isNew = outcome.before?.platformStationId == null;
   const terms = [
     { cause: 'OPENING_BALANCE', was: before?.openingBalance ?? '0.00', now: openingBalance },
-    { cause: 'CYCLE', was: before?.paymentCycle ?? null, now: paymentCycle },
+    { cause: isNew ? 'FIRST_CYCLE' : 'CYCLE', was: before?.paymentCycle ?? null, now: paymentCycle },
   ] as const;
   return terms
     .filter(({ was, now }) => was !== now)
     .map((term) => ({ ...term, partnerOrgId, platformStationId, billYearMonth: null, actor, note }));
+}
+
+/** Earlier releases do not know `FIRST_CYCLE`, and would leave its bills off the payment list (RUN-56). */
+async function recordTerms(tx: Transaction, changes: readonly NewBookChange[]): Promise<void> {
+  const isFirstCycle = ({ cause }: NewBookChange) => cause === 'FIRST_CYCLE';
+  const isTooEarly = changes.some(isFirstCycle) && (await findOlderReleaseRefusal(tx, '0.6.0')) !== null;
+  await insertBookChanges(
+    tx,
+    changes.map((one) => (isTooEarly && isFirstCycle(one) ? { ...one, cause: 'CYCLE' } : one)),
+  );
 }
 
 /**

@@ -2,10 +2,11 @@
 
 import { expect } from 'chai';
 import { recordOperation } from '../../../src/store/audit/operation-audit.ts';
+import { AllowedRelease } from '../../../src/store/entities/installation.ts';
 import { AuditedTerms } from '../../../src/store/entities/order-audit.ts';
 import { OrderBillNames } from '../../../src/store/entities/payment-list.ts';
 import { insertBookChanges } from '../../../src/store/payments/audit/changed-amounts.ts';
-import { alias, sql, tableName } from '../../../src/store/statement.ts';
+import { alias, insertInto, sql, tableName } from '../../../src/store/statement.ts';
 import { STATIONS } from '../../imports/office.ts';
 import { monthOf } from '../../support/worlds/household.ts';
 import { verify } from '../../support/worlds/payments.ts';
@@ -132,6 +133,46 @@ describe('the questions of an audit', function () {
     expect((await order.texts()).join()).to.match(
       /^The account of 户主1, ending in \d{4}, is on hold \(Li\)$/,
     );
+  });
+
+  /** Stations 4 and 5 come with a cycle, and 5 with an opening balance too. Station 1 exists, and gets a cycle. */
+  async function submitWithCycles(): Promise<Order> {
+    const company = await desk.addCompany();
+    await company.files.run(
+      'stations',
+      `${STATIONS},paymentCycle,期初余额`,
+      ...[1, 4, 5].map((no) => `W#${no},户主${no},#公司,#${no},2024-01,LAST_MONTH,${no === 5 ? 50 : 0}`),
+    );
+    await company.receive(7, { 1: [100], 4: [100], 5: [100] });
+    return company.submit(7);
+  }
+
+  it('AUD-10 the cycles of new mappings are one line of the order, but a changed cycle and an opening balance flag their bills', async () => {
+    const order = await submitWithCycles();
+    const flagsOf = async (query: string) =>
+      (await order.bills(query)).map(({ concerns }) =>
+        concerns
+          .map(({ reason }) => reason)
+          .sort()
+          .join(),
+      );
+    expect(await ticksOf(order)).to.deep.equal(['TERMS_CHANGED 2', 'CYCLE_SET 2']);
+    expect(await flagsOf('')).to.have.members(['TERMS_CHANGED', '', 'TERMS_CHANGED']);
+    expect(await flagsOf('concern=CYCLE_SET')).to.have.members(['CYCLE_SET', 'CYCLE_SET,TERMS_CHANGED']);
+    // An API client of release 0.5.0 does not know the reason.
+    const confirmed = { factCount: (await order.concernsFor('Wang')).factCount, reasons: ['TERMS_CHANGED'] };
+    expect(codeOf(await order.audit('Wang', { confirmed }))).to.equal(200);
+    await order.makeList();
+    expect(await order.listed()).to.deep.equal([7, 7, 7]);
+  });
+
+  it('AUD-10 RUN-56 while release 0.5.0 may run, the cycle of a new mapping flags its bills', async () => {
+    const { store } = desk.world;
+    await store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
+    const order = await submitWithCycles().finally(() =>
+      store.change(sql`DELETE FROM ${alias(AllowedRelease)}`),
+    );
+    expect(await ticksOf(order)).to.deep.equal(['TERMS_CHANGED 3']);
   });
 
   it('AUD-6 a push sets another name on a list without payees', async () => {

@@ -162,8 +162,8 @@ export async function takeAuditResult(
 
 function hasSeenAll({ confirmed }: AuditResult, factCount: number, reasons: readonly ConcernSum[]): boolean {
   if (confirmed === undefined) return true;
-  // API clients may know only the reasons of release 0.5.0. The count of facts still includes the later one.
-  const required = reasons.filter(({ reason }) => reason !== 'OWNER_IN_DOUBT');
+  // API clients may know only the reasons of release 0.5.0. The count of facts still includes the later ones.
+  const required = reasons.filter(({ reason }) => reason !== 'OWNER_IN_DOUBT' && reason !== 'CYCLE_SET');
   return (
     confirmed.factCount === factCount && required.every(({ reason }) => confirmed.reasons.includes(reason))
   );

@@ -164,10 +164,13 @@ export async function readConcernFields(
   orderBillIds: readonly string[],
   language: Language,
   auditor: string | null,
+  filteredBy: string | null,
 ): Promise<(orderBillId: string) => Answer<z.ZodObject<typeof concernFields>>> {
+  const isOfOrder = (reason: string) =>
+    reason === 'OUR_BILLS_LATE' || (reason === 'CYCLE_SET' && filteredBy !== reason);
   const shown = (await listConcerns(db, orderBillIds)).filter(
     ({ reason, settledFor, isLate }) =>
-      isLate === 1 || (reason !== 'OUR_BILLS_LATE' && (settledFor === null || settledFor !== auditor)),
+      isLate === 1 || (!isOfOrder(reason) && (settledFor === null || settledFor !== auditor)),
   );
   const byBill = Map.groupBy(shown, (one) => one.orderBillId);
   const inFile = (word: Text) => releasedWord(word, language);

@@ -140,7 +140,7 @@ export const orderBillsRoute = list('GET /payment-orders/{id}/bills', {
     const differences = await readOrderDifferences(store, versionId, ids);
     const approvals = await readOrderApprovals(store, versionId, rows[0]?.cycleMonth == null ? [] : ids);
     const accountsOf = await readKeptAccountFields(store, order.partnerOrgId, rows);
-    const concernsOf = await readConcernFields(store, ids, language, auditor);
+    const concernsOf = await readConcernFields(store, ids, language, auditor, given.concern);
     const despiteOf = ({ orderBillId, basisChanges, billYearMonth }: ListedOrderBill) => {
       const despite = differences.get(orderBillId);
       return despite === undefined

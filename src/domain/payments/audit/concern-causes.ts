@@ -89,6 +89,7 @@ export const CAUSE_WORDS = {
     zh: '抵扣随账单被撤销：{was} → {now}',
   },
   CYCLE: { en: 'Payment cycle: {was} → {now}', zh: '付款周期：{was} → {now}' },
+  FIRST_CYCLE: { en: 'Payment cycle: {now}', zh: '付款周期：{now}' },
   ACCOUNT: { en: '{subject}, ending in {now}', zh: '{subject}，尾号 {now}' },
   REVISED_ACCOUNT: ACCOUNT_NOTICE_WORDS.CHANGED_IN_REVISION,
   OBSTACLE: { en: '{now}', zh: '{now}' },

@@ -27,6 +27,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   NEW_ACCOUNT: { en: 'New payee', zh: '新的收款账户' },
   NEW_PAYING_ACCOUNT: { en: 'New paying account', zh: '新的付款账户' },
   OUR_BILLS_LATE: { en: 'Our bills came after the partner’s', zh: '我方账单晚于合作方录入' },
+  CYCLE_SET: { en: 'New stations have their own payment cycle', zh: '新电站单独设置了付款周期' },
   PARTNER_TERMS_CHANGED: { en: 'The partner’s terms have changed', zh: '合作方条款有改动' },
   AUDITOR_ACCOUNT: {
     en: 'The submitter has set the approver’s password or single sign-on identity',
@@ -131,6 +132,10 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
       'were prepared from the contracts, and not copied from the partner’s file.',
     zh: '这些电站还没有审核过的租金。请确认我方账单依据合同编制，而非照抄合作方的文件。',
   },
+  CYCLE_SET: {
+    en: 'The payment cycles of these stations were entered together with the stations, for example from the ledger. Check that the cycles come from the contracts.',
+    zh: '这些电站的付款周期是随电站一同录入的，例如来自台账。请确认付款周期以合同为依据。',
+  },
   PARTNER_TERMS_CHANGED: {
     en: 'The partner’s terms have changed since the partner’s last approved order. Check that the change was agreed.',
     zh: '条款与上一张审核通过的付款单不同。请确认这是商定的改动。',
@@ -158,6 +163,7 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
 /** The causes whose values are codes. */
 const VALUE_WORDS: Partial<Record<ConcernCause, Readonly<Record<string, Text>>>> = {
   CYCLE: PAYMENT_CYCLE_WORDS,
+  FIRST_CYCLE: PAYMENT_CYCLE_WORDS,
   OBSTACLE: REASON_AGAINST_WORDS,
 };
 

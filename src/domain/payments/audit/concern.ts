@@ -24,6 +24,8 @@ export const CONCERN_REASONS = [
   'NEW_PAYING_ACCOUNT',
   /** One line for the order. Its bills can be filtered, but do not show it. */
   'OUR_BILLS_LATE',
+  /** One line for the order. Its bills show it only in the list that is filtered by it (AUD-10). */
+  'CYCLE_SET',
   /** Concerns all bills. */
   'PARTNER_TERMS_CHANGED',
   /** Depends on who audits, and concerns all bills. It is stored only with the audit. */

@@ -87,7 +87,7 @@ export const STOP_LIFTED: Finder = {
 
 const TERMS: Finder = {
   ...CHANGE,
-  reason: 'TERMS_CHANGED',
+  reason: sql`IF(${is(change.cause, 'FIRST_CYCLE')}, 'CYCLE_SET', 'TERMS_CHANGED')`,
   joins: sql`${ITS_CHANGES} AND ${change.billYearMonth} IS NULL AND ${isUnpaidSince(change.createTime)}`,
 };
 

@@ -17,7 +17,7 @@ const laterBill = alias(OrderBill, 'later_bill');
 const laterPayment = alias(PaymentFact, 'later_payment');
 
 export interface Finder extends Partial<Record<keyof typeof NO_DETAILS, Statement>> {
-  readonly reason: ConcernReason;
+  readonly reason: ConcernReason | Statement;
   readonly cause: ConcernCause | Statement;
   readonly fact: Statement;
   /** Gives one row for each fact about `auditedBill`. */
