@@ -106,7 +106,7 @@ export function expectedStations(
         LEFT JOIN unwritten ON ${unwritten.partnerOrgId} = ${mapping.partnerOrgId}
               AND ${unwritten.partnerStationNo} = ${mapping.partnerStationNo}
        WHERE ${ofPartner(mapping.partnerOrgId)} AND ${isActiveIn(mapping, sql`${month}`)}
-         AND (COALESCE(${bill.rent}, unwritten.rent) IS NOT NULL OR NOT ${isLeaseOverIn(month)})
+         AND (${bill.id} IS NOT NULL OR unwritten.rent IS NOT NULL OR NOT ${isLeaseOverIn(month)})
          ${seeksMissing ? sql`AND NOT (${account.lastBillMonth} <=> ${month})` : sql``})`;
 }
 
