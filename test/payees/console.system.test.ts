@@ -148,7 +148,6 @@ describe('payees: console', function () {
       await dialog.getByText('将批准 207 个，3 个继续等待。').waitFor();
       expect(await dialog.getByRole('row').filter({ hasText: '代收人' }).count()).to.equal(3);
       await dialog.getByLabel('已核实：户名不一致（3 个）').check();
-      await second.page.screenshot({ path: '/tmp/bulk.png' });
       await dialog.getByTitle('2', { exact: true }).click();
       await dialog.getByText('BULK-3 户主3').waitFor();
     });

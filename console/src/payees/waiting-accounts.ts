@@ -1,5 +1,6 @@
 /** Loads everything that a bulk approval of bank accounts must show, and sends the approval (PYE-7, PYE-11). */
 
+import { inSteps } from '../../../src/domain/in-steps.ts';
 import { APPROVED_TOGETHER_MAX, hasEntered } from '../../../src/domain/payees/bank-account.ts';
 import {
   type AccountWarning,
@@ -68,17 +69,12 @@ export async function loadWaitingAccounts(
 /** @returns how many were approved */
 export async function approveListed(accounts: readonly BankAccount[], reason: string): Promise<number> {
   let approved = 0;
-  for (const some of inRequests(accounts)) {
+  for (const some of inSteps(accounts, APPROVED_TOGETHER_MAX)) {
     const versions = some.map(({ id, warnings }) => ({ id, acceptedWarnings: warnings }));
     const body = { versions, ...optionalReason(reason) };
     approved += (await approveBankAccounts({ body, throwOnError: true })).data.approved;
   }
   return approved;
-}
-
-function* inRequests(accounts: readonly BankAccount[]): Generator<BankAccount[]> {
-  for (let start = 0; start < accounts.length; start += APPROVED_TOGETHER_MAX)
-    yield accounts.slice(start, start + APPROVED_TOGETHER_MAX);
 }
 
 /** Only the payees of a file are approved without a look at each whole number (PYE-9). */
@@ -98,7 +94,7 @@ async function revealPhones(
   importId: string | undefined,
 ): Promise<OwnerPhone[]> {
   const phones: OwnerPhone[] = [];
-  for (const some of inRequests(accounts)) {
+  for (const some of inSteps(accounts, APPROVED_TOGETHER_MAX)) {
     const body = { accountIds: some.map(({ id }) => id) };
     phones.push(...(await revealPayeePhones({ body, throwOnError: true })).data.phones);
   }
