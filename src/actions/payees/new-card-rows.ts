@@ -27,7 +27,9 @@ export function isUnfilled({ columns }: TableLayout, { cells, written, faults }:
   return (
     cells.failureKey != null &&
     faults.every(({ column }) => column !== null) &&
-    columns.every(({ name }, at) => !NEW_CARD_COLUMNS.some((one) => one === name) || isBlank(written[at] ?? ''))
+    columns.every(
+      ({ name }, at) => !NEW_CARD_COLUMNS.some((one) => one === name) || isBlank(written[at] ?? ''),
+    )
   );
 }
 
