@@ -24,9 +24,9 @@ export const differences = (t: Say) => ({
     title: t('Tell the partners', '告知合作方'),
     about: t(
       'A text and a sheet for each partner, about its unpaid bills that differ from ours. Choose a month to include its paid bills.',
-      '每个合作方一段文字和一份对账单，列出与我方不一致且尚未付清的账单。选择账期后，也包括该账期已付的账单。',
+      '每个合作方一段文字和一份差异清单，列出与我方不一致且尚未付清的账单。选择账期后，也包括该账期已付的账单。',
     ),
-    sheet: t('Download the sheet', '下载对账单'),
+    sheet: t('Download the sheet', '下载差异清单'),
     textFor: (partner: string) => t(`Text for ${partner}`, `发给${partner}的文字`),
     greeting: (partner: string) =>
       t(
@@ -40,7 +40,7 @@ export const differences = (t: Say) => ({
       ),
     more: t(
       'Further bills differ. The attached sheet lists all of them.',
-      '还有其他账单不一致，完整清单见所附对账单。',
+      '还有其他账单不一致，详见所附差异清单。',
     ),
   },
   plan: {
@@ -108,7 +108,7 @@ export const verifying = (t: Say) => ({
   allMatching: t('Verify those that match…', '核对一致的账单…'),
   withoutOurs: t('Verify those that only the partner has…', '核对仅合作方有的账单…'),
   chosen: (count: string) => t(`Verify the ${count} selected…`, `核对所选的 ${count} 张…`),
-  toBill: t('See or verify the bill', '查看或核对账单'),
+  toBill: t('See or verify the bill', '查看或核差异清单'),
   tick: (household: string, month: string) =>
     t(`Select the bill of ${household} for ${month}`, `选择 ${household} ${month} 的账单`),
   ticked: t('Selected bills', '所选账单'),

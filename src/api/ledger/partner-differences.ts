@@ -46,7 +46,7 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
   ),
   pageName: 'PartnerDifferences',
   file: {
-    name: { en: 'partner-differences', zh: '差异对账单' },
+    name: { en: 'partner-differences', zh: '差异清单' },
     columns: [
       'partnerName',
       'partnerStationNo',

@@ -30,7 +30,7 @@ const CAUSES = {
   },
   PERIOD_HAS_UNLEASED_BILL: {
     en: 'The partner has already billed {months}, which is outside the lease. Withdraw that bill first, or write one row for each month.',
-    zh: '合作方已报送 {months} 的账单，但该账期不在租期内。请先撤回该账单，或每个月写一行。',
+    zh: '合作方已报送 {months} 的账单，但该账期不在租期内。请先撤销该账单，或每个月写一行。',
   },
   PERIOD_OVERLAPS: {
     en: 'Another row of this file also bills {months} for this station. Bill each month only once.',
