@@ -173,7 +173,8 @@ async function makePaidToOther(store: Store, rows: RelatedRows, other: RelatedRo
          WHERE ${Snapshots.partnerOrgId} = ${rows.partnerOrgId}`,
   );
   await store.change(
-    sql`UPDATE ${PartnerBills} SET ${PartnerBills.paymentStatus} = 'PAYABLE', ${PartnerBills.currentPayable} = 1`,
+    sql`UPDATE ${PartnerBills} SET ${PartnerBills.paymentStatus} = 'PAYABLE', ${PartnerBills.currentPayable} = 1
+         WHERE ${PartnerBills.id} = ${rows.billId}`,
   );
   const paid = {
     payment_order_id: other.orderId,
