@@ -135,11 +135,12 @@ describe('payees: console', function () {
         '中国建设银行',
       ].join(),
     );
-    const buffer = Buffer.from(['电站编号,户主姓名,户名,账号,开户行', ...lines].join('\n'));
+    const buffer = Buffer.from(['电站编号,户主姓名,收款户名,收款账号,开户行', ...lines].join('\n'));
     await first.open('/imports/new?kind=stations');
     await first.page
       .locator('input[type=file]')
       .setInputFiles({ name: 'ledger.csv', mimeType: 'text/csv', buffer });
+    await first.page.getByLabel('原因').fill('新签约的农户');
     await first.page.getByRole('button', { name: '确认导入' }).click();
     await first.page.getByText('须由其他财务人员处理').waitFor();
 
