@@ -155,15 +155,18 @@ describe('stations: export, edit and import of the ledger', function () {
   }
 
   async function importAsCorrection(file: Buffer): Promise<string> {
-    const checked = await check(file);
-    const { items } = (await world.plane.ask('GET', `/imports/${checked.id}/differences`)).body;
-    expect(new Set(items.map(({ stationNo }) => stationNo)).size).to.be.at.most(1);
-    const asked = items.length > 0 ? items : openIn(checked);
-    const answers = asked.map(({ code, options }) => [
-      code,
-      options.find(({ value }) => CORRECTIONS.includes(value))?.value,
-    ]);
-    if (answers.length > 0) await imports.checkAgain(checked.id, { answers: Object.fromEntries(answers) });
+    let checked = await check(file);
+    const answers: Record<string, string | undefined> = {};
+    // An unusual rent has two questions: first whether it is meant, and then since when it applies.
+    for (const _ of [1, 2]) {
+      const { items } = (await world.plane.ask('GET', `/imports/${checked.id}/differences`)).body;
+      expect(new Set(items.map(({ stationNo }) => stationNo)).size).to.be.at.most(1);
+      const asked = (items.length > 0 ? items : openIn(checked)).filter(({ code }) => !(code in answers));
+      if (asked.length === 0) break;
+      for (const { code, options } of asked)
+        answers[code] = options.find(({ value }) => CORRECTIONS.includes(value))?.value;
+      checked = await imports.checkAgain(checked.id, { answers });
+    }
     const touched = (await imports.rowsOf(checked.id)).filter(({ outcome }) => outcome !== 'UNCHANGED');
     const story = JSON.stringify({ answers, touched });
     expect(touched.length > 0 && touched.every(({ outcome }) => outcome !== 'REFUSED'), story).to.equal(true);
