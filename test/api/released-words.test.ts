@@ -5,8 +5,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
+import { readCycle } from '../../src/actions/stations/mapping-rows.ts';
 import { readCell } from '../../src/api/cells.ts';
 import { releasedWord } from '../../src/api/released/words.ts';
+import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../src/domain/ledger/term-words.ts';
 import { CONCERN_WORDS } from '../../src/domain/payments/audit/concern-words.ts';
 import { REASON_AGAINST_WORDS } from '../../src/domain/payments/payment-words.ts';
 import type { Language } from '../../src/domain/text.ts';
@@ -45,6 +47,12 @@ describe('control: released words in exports', () => {
       });
       expect(changed).to.deep.equal([]);
     });
+
+  it('CON-3 an import reads a payment cycle in its released wording and in the console’s wording', () => {
+    for (const [code, word] of Object.entries(PAYMENT_CYCLE_WORDS))
+      expect([releasedWord(word, 'en'), word.en].map(readCycle)).to.deep.equal([code, code]);
+    expect(['As the partner', PARTNERS_CYCLE_WORD.en].map(readCycle)).to.deep.equal([null, null]);
+  });
 
   it('CON-3 a text that a person wrote is exported as it is', () => {
     const text = '已核对，请重新报送';

@@ -3,7 +3,11 @@
 import { isId } from '../../domain/ids.ts';
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import { PAYMENT_CYCLES, type PaymentCycle } from '../../domain/ledger/payment-terms.ts';
-import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
+import {
+  EXPORTED_CYCLE_WORDS,
+  PARTNERS_CYCLE_WORD,
+  PAYMENT_CYCLE_WORDS,
+} from '../../domain/ledger/term-words.ts';
 import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import { readMonth } from '../../domain/spellings.ts';
 import type { MappingRefusal } from '../../domain/stations/judge-mapping.ts';
@@ -61,8 +65,12 @@ type MappingCells = TableRow<keyof typeof MAPPING_COLUMNS>['cells'];
 /** An empty cell changes nothing, so this code removes a mapping's own cycle. */
 const PARTNERS_CYCLE = 'PARTNER';
 const CYCLE_CELLS = { ...PAYMENT_CYCLE_WORDS, [PARTNERS_CYCLE]: PARTNERS_CYCLE_WORD };
+const EARLIER_CYCLE_CELLS = {
+  ...EXPORTED_CYCLE_WORDS,
+  [PARTNERS_CYCLE]: { ...PARTNERS_CYCLE_WORD, en: 'As the partner' },
+};
 const CYCLE_CODES = new Map(
-  Object.entries(CYCLE_CELLS).flatMap(([code, { en, zh }]) =>
+  [...Object.entries(CYCLE_CELLS), ...Object.entries(EARLIER_CYCLE_CELLS)].flatMap(([code, { en, zh }]) =>
     [code, en, zh].map((text) => [normaliseHeading(text), code] as const),
   ),
 );

@@ -20,6 +20,7 @@ import {
   RELEASE_REASON_WORDS,
   VERIFICATION_WORDS,
 } from '../../domain/ledger/bill-words.ts';
+import { EXPORTED_CYCLE_WORDS, PAYMENT_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
 import { OBSTACLE_WORDS } from '../../domain/obstacles/obstacles.ts';
 import { DECISION_KIND_WORDS, OWED_REASON_WORDS } from '../../domain/owed/owed-words.ts';
 import { ACCOUNT_STATUS_WORDS, ACCOUNT_WARNING_WORDS } from '../../domain/payees/account-words.ts';
@@ -134,6 +135,7 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     REVIEW_REJECTED: { en: 'audit rejected' },
     REVIEW_APPROVED_UNQUALIFIED: { en: 'audit found it unqualified' },
   }),
+  ...renamed(PAYMENT_CYCLE_WORDS, EXPORTED_CYCLE_WORDS),
   ...renamed(VERIFICATION_WORDS, { UNQUALIFIED: { en: 'Unqualified' } }),
   ...renamed(OBSTACLE_WORDS, {
     NOT_APPLICABLE: { en: 'The partner pays this itself' },

@@ -13,17 +13,27 @@ export const PAYMENT_BASIS_WORDS: Words<PaymentBasis> = {
 export const PROPOSAL_WORD: Text = { en: 'Proposal', zh: '拟付租金' };
 
 export const PAYMENT_CYCLE_WORDS: Words<PaymentCycle> = {
-  LAST_MONTH: { en: 'Each month for the last', zh: '本月支付上月' },
-  LAST_QUARTER: { en: 'After each quarter', zh: '季初支付上季度' },
+  LAST_MONTH: { en: 'Monthly in arrears', zh: '本月支付上月' },
+  LAST_QUARTER: { en: 'Quarterly in arrears', zh: '季初支付上季度' },
   THIS_QUARTER: { en: 'In the last month of each quarter', zh: '季末支付本季度' },
-  QUARTER_AHEAD: { en: 'Each quarter in advance', zh: '季初预付本季度' },
+  QUARTER_AHEAD: { en: 'Quarterly in advance', zh: '季初预付本季度' },
   HALF_YEAR: { en: 'In June and December', zh: '每半年支付' },
-  LAST_YEAR: { en: 'After each year', zh: '年初支付上年' },
-  LAST_BILL: { en: 'Up to our newest bill', zh: '付至我方最新账单' },
+  LAST_YEAR: { en: 'Yearly in arrears', zh: '年初支付上年' },
+  LAST_BILL: { en: 'As soon as our bill exists', zh: '付至我方最新账单' },
+};
+
+/** Exported files keep the released wording, and imports read both wordings (CON-3). */
+export const EXPORTED_CYCLE_WORDS: Words<PaymentCycle> = {
+  ...PAYMENT_CYCLE_WORDS,
+  LAST_MONTH: { ...PAYMENT_CYCLE_WORDS.LAST_MONTH, en: 'Each month for the last' },
+  LAST_QUARTER: { ...PAYMENT_CYCLE_WORDS.LAST_QUARTER, en: 'After each quarter' },
+  QUARTER_AHEAD: { ...PAYMENT_CYCLE_WORDS.QUARTER_AHEAD, en: 'Each quarter in advance' },
+  LAST_YEAR: { ...PAYMENT_CYCLE_WORDS.LAST_YEAR, en: 'After each year' },
+  LAST_BILL: { ...PAYMENT_CYCLE_WORDS.LAST_BILL, en: 'Up to our newest bill' },
 };
 
 /** For a mapping without a cycle of its own. */
-export const PARTNERS_CYCLE_WORD: Text = { en: 'As the partner', zh: '同合作方' };
+export const PARTNERS_CYCLE_WORD: Text = { en: 'Same as the partner’s cycle', zh: '同合作方' };
 
 export const PROPOSAL_RESULT_WORDS: Words<ProposalResult> = {
   PASSED: { en: 'Passed', zh: '通过' },
