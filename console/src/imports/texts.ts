@@ -21,7 +21,7 @@ export const imports = (t: Say, language: Language) => ({
   earlier: t('Earlier imports', '导入记录'),
   noneYet: t('Nothing has been imported yet.', '还没有导入过文件。'),
   file: t('File', '文件'),
-  kind: t('Content', '内容'),
+  kind: t('File type', '内容'),
   amount: t('Amount', '金额'),
   kindNames: wordsIn(language, IMPORT_KIND_WORDS),
   outcomes: wordsIn(language, ROW_OUTCOME_WORDS),
@@ -34,7 +34,7 @@ export const imports = (t: Say, language: Language) => ({
         '我方的电站、户主和项目公司，每个电站一行。指明合作方后，会同时建立站号对照。',
       ),
       see: t('Show our stations', '查看我方电站'),
-      amount: t('Change in our rent to date', '我方租金增减'),
+      amount: t('Rent added to our bills (net)', '我方租金增减'),
     },
     mappings: {
       action: t('Import station mappings', '导入站号对照'),
@@ -106,7 +106,7 @@ export const imports = (t: Say, language: Language) => ({
         '合同约定的租金，每个电站一行，调价另起一行。系统据此按月生成我方账单。',
       ),
       see: t('Show our stations', '查看我方电站'),
-      amount: t('Change in our rent to date', '我方租金增减'),
+      amount: t('Rent added to our bills (net)', '我方租金增减'),
     },
     results: {
       action: t('Import the bank’s results', '导入银行结果'),
@@ -192,7 +192,7 @@ export const imports = (t: Say, language: Language) => ({
     ),
   extentOfPlans: (rows: string, amount: string | null) =>
     t(
-      `${counted(rows, 'row')}${amount === null ? '' : `, changing our rent by ${amount}`}`,
+      `${counted(rows, 'row')}${amount === null ? '' : `, adding a net ${amount} of rent to our bills`}`,
       `${rows} 行${amount === null ? '' : `，我方租金增减 ${amount}`}`,
     ),
   extent: (rows: string, amount: string | null) =>
@@ -206,12 +206,12 @@ export const imports = (t: Say, language: Language) => ({
   nothingToDo: t('There is nothing new to import.', '没有可以导入的新内容。'),
   keptUnanswered: (rows: string) =>
     t(
-      `Answer the open questions first. If you confirm now, ${counted(rows, 'row')} will not be booked, but counted as refused and kept for review under “Bank results”.`,
+      `Answer the open questions first. If you confirm now, ${counted(rows, 'row')} will not be booked, but counted as “Refused by Rooftally” and kept for review under “Bank results”.`,
       `请先回答本页的问题。现在确认的话，有 ${rows} 行不会入账（计入“拒绝”），而是在“银行结果”中等待处理。`,
     ),
   refusedToo: (rows: string) =>
     t(
-      `${counted(rows, 'row')} refused and left out. Download the refused rows, correct them and upload them again.`,
+      `${counted(rows, 'row')} refused by Rooftally and left out of the import. Download the refused rows, correct them and upload them again.`,
       `有 ${rows} 行被拒绝，不会导入。可以下载这些行，按说明更正后重新上传。`,
     ),
   refused: t('This file cannot be imported. Nothing was saved.', '无法导入此文件，没有写入任何内容。'),
@@ -226,13 +226,13 @@ export const imports = (t: Say, language: Language) => ({
   ),
   seeTasks: t('Show the tasks', '查看任务'),
   proposedAmount: t('Total proposed amount', '拟付租金合计'),
-  refusedAmount: t('Refused amount', '被拒绝的金额'),
+  refusedAmount: t('Amount refused by Rooftally', '被拒绝的金额'),
   unbookedAmount: t('Amount not booked', '未入账的金额'),
-  atBank: t('At the bank', '银行处理中'),
+  atBank: t('Pending at the bank', '银行处理中'),
   notReached: t('Not processed', '未导入'),
   notImported: t('Not imported', '暂不导入'),
-  refusedOrAtBank: t('Refused or at the bank', '拒绝或银行处理中'),
-  rowsAtBank: (rows: string) => t(`${counted(rows, 'row')} at the bank`, `${rows} 行银行处理中`),
+  refusedOrAtBank: t('Refused by Rooftally or pending at the bank', '拒绝或银行处理中'),
+  rowsAtBank: (rows: string) => t(`${counted(rows, 'row')} pending at the bank`, `${rows} 行银行处理中`),
   repeats: (rows: string) =>
     t(
       `Rows that duplicate an earlier bank result: ${rows}. They are not booked again. If the bank did pay twice, confirm the import, and book the second payment under “Bank results”.`,
@@ -285,7 +285,7 @@ export const imports = (t: Say, language: Language) => ({
     '请选最早一个还没付的账期。更早的租金视为已结清，不生成账单。已有的计划只会提前，不会推后。',
   ),
   firstMonth: t('First month to bill', '首个出账账期'),
-  isDeclined: t('Left out', '不导入'),
+  isDeclined: t('Not to be imported', '不导入'),
   declined: (by: string) =>
     t(
       `${by} has decided not to import this file, so it is no longer listed in the inbox. The import can still be confirmed.`,
@@ -336,7 +336,7 @@ export const imports = (t: Say, language: Language) => ({
     '未读取的列和账号已脱敏，下载的文件和被拒绝的行中也是如此。只有财务角色可以下载完整内容。',
   ),
   maskedCopy: t('Download a masked copy', '下载脱敏副本'),
-  removeFile: t('Remove the file', '删除文件'),
+  removeFile: t('Remove the file permanently', '删除文件'),
   removeFileTitle: t('Permanently remove the uploaded file?', '永久删除上传的文件？'),
   removeFileAbout: t(
     'Nobody can then download the file or its refused rows, check it again or confirm its import. Imported data, totals and the result of each row stay. This cannot be undone.',
@@ -402,7 +402,7 @@ export const drop = (t: Say) => ({
     'The type of file is usually detected automatically. Choose a type to see its columns and its template. If you upload several files, the type of each file is always detected automatically.',
     '一般不必选择。选择后可查看各列说明和模板；一次多个文件时，总是逐个识别。',
   ),
-  choices: t('Files that need more information', '需要您说明的文件'),
+  choices: t('Questions and notes about the files', '需要您说明的文件'),
   asks: {
     kind: t('What is in it?', '文件里是什么？'),
     partner: t('Which partner is it for?', '属于哪个合作方？'),
@@ -439,8 +439,8 @@ export const drop = (t: Say) => ({
     '前面的文件导入后会再检查此文件，届时被拒绝的行可能可以导入。',
   ),
   details: t('Open this file for details', '打开此文件，查看并处理'),
-  change: t('Change content or partner', '更改内容或合作方'),
-  leaveOut: t('Leave out', '不导入'),
+  change: t('Change file type or partner', '更改内容或合作方'),
+  leaveOut: t('Do not import', '不导入'),
   checking: (done: number, total: number) =>
     t(`Recognising and checking: ${done} of ${filesOf(total)}`, `正在识别和检查：${done} / ${total} 个文件`),
   applying: (done: number, total: number) =>
@@ -486,8 +486,11 @@ export const drop = (t: Say) => ({
   allResults: t('For all result files', '回盘统一处理'),
   sameLayout: (files: number, name: string) =>
     files === 1
-      ? t(`Layout of “${name}”`, `“${name}”的格式`)
-      : t(`${files} files have the layout of “${name}”`, `“${name}”等 ${files} 个文件格式相同`),
+      ? t(`Columns of “${name}”`, `“${name}”的格式`)
+      : t(
+          `${files} files, including “${name}”, have the same columns. You need to act only if a question or warning appears below.`,
+          `“${name}”等 ${files} 个文件格式相同`,
+        ),
   showColumns: t('Show the columns', '查看各列'),
   chooseColumnsBelow: t(
     'The column with the payment result was not recognised. Choose it below, under “For all result files”.',

@@ -42,7 +42,10 @@ export const partners = (t: Say) => ({
       '文件中没有“合作方”一列，上传时也未选择合作方。这样导入的电站还收不到账单；如需收账单，请选择合作方后重新上传。',
     ),
     create: t('Create these partners', '新建这些合作方'),
-    basis: t('Do the partner’s bills propose an amount to pay?', '它的账单写不写本次付多少（拟付租金）？'),
+    basis: t(
+      'Besides the month’s rent, do the partner’s bills state a separate amount to pay this time (a proposed amount)?',
+      '它的账单写不写本次付多少（拟付租金）？',
+    ),
     bases: {
       RENT: t('No: pay the rent', '不写，按租金付'),
       PROPOSAL: t('Yes: pay the proposed amount', '写，按拟付租金付'),

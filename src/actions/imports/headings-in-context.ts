@@ -59,12 +59,18 @@ const PARTNER_NUMBER_HEADING: Question = {
         zh: '合作方站号，即合作方账单所用的站号',
       },
     },
-    { value: 'id', label: { en: 'A further id in the partner’s system', zh: '合作方系统内部的另一个编号' } },
+    {
+      value: 'id',
+      label: {
+        en: 'An internal id in the partner’s system, separate from the station number on its bills',
+        zh: '合作方系统内部的另一个编号',
+      },
+    },
   ],
 };
 
 const OUR_NUMBER_STANDS_IN: Text = {
-  en: '“合作方电站编号” is read as an id, not as the partner’s station number. New mappings get our number instead. Answer the question before you confirm.',
+  en: 'Answer the question about the column “合作方电站编号” before you confirm. Otherwise the column is imported as the partner’s internal id, and Rooftally expects the partner’s bills for newly mapped stations to use our station numbers.',
   zh: '“合作方电站编号”被读作内部编号，而不是合作方站号，新的站号对照将使用我方站号。请先回答问题，再确认导入。',
 };
 

@@ -32,7 +32,7 @@ type Checked = CheckedRow<StationColumn, StationRowRequest>;
 const RENT_PLANS: Question = {
   code: 'RENT_PLANS',
   text: {
-    en: 'The file seems to have the rent of each lease. Should Rooftally write our monthly bills from it?',
+    en: 'The file seems to state the rent of each lease. Should Rooftally save these terms as rent plans, and generate our bills from them? Our bills are our own calculation of each month’s rent, against which the partner’s bills are checked.',
     zh: '文件中似乎有合同租金。是否据此按月生成我方账单？',
   },
   options: [

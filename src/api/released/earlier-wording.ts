@@ -13,7 +13,7 @@ import {
 import { SIGNER_PART_WORDS } from '../../domain/bank/signer-part.ts';
 import { OBSTACLE_WORDS as BULK_OBSTACLE_WORDS } from '../../domain/bulk/bulk-words.ts';
 import { DELIVERY_STATE_WORDS, EVENT_TYPE_WORDS } from '../../domain/events/event-words.ts';
-import { IMPORT_KIND_WORDS } from '../../domain/imports/import-words.ts';
+import { IMPORT_KIND_WORDS, ROW_OUTCOME_WORDS } from '../../domain/imports/import-words.ts';
 import {
   DIFFERENCE_STATUS_WORDS,
   PAYMENT_STATUS_WORDS,
@@ -120,6 +120,7 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     results: { en: 'Bank’s results', zh: '付款结果' },
     'bank-lines': { en: 'Account statement' },
   }),
+  ...renamed(ROW_OUTCOME_WORDS, { REFUSED: { en: 'Refused' } }),
   ...renamed(DIFFERENCE_STATUS_WORDS, {
     PARTNER_ONLY: { en: 'Only the partner' },
     PLATFORM_ONLY: { en: 'Only ours' },

@@ -20,7 +20,7 @@ export const ROW_OUTCOME_WORDS: Words<RowOutcome> = {
   CREATED: { en: 'New', zh: '新建' },
   CHANGED: { en: 'Changed', zh: '更改' },
   UNCHANGED: { en: 'Unchanged', zh: '不变' },
-  REFUSED: { en: 'Refused', zh: '拒绝' },
+  REFUSED: { en: 'Refused by Rooftally', zh: '拒绝' },
 };
 
 export const IMPORT_STATE_WORDS: Words<ImportState> = {

@@ -18,7 +18,7 @@ export const undo = (t: Say, language: Language) => ({
     'Overwriting a price also changes the rent of months that are already paid. If the new price starts on a certain date, add a row with that start date, or choose a change from a date under “Differences from the books”.',
     '改写单价会连已付账期一起改价。调价请另起一行并填写新价格的起租日期，或在“台账变动”中选择“变更”。',
   ),
-  rentChange: t('rent changes by ', '租金增减 '),
+  rentChange: t('rent added to our bills (net): ', '租金增减 '),
   stop: t('Stop', '停止'),
   stopping: t('Stopping …', '正在停止…'),
   resume: t('Continue', '继续'),
