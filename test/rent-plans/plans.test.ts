@@ -34,7 +34,7 @@ describe('rent plans: entering, and the job', () => {
     expect(await rents()).to.deep.equal([`${ago(1)} 180.83`, `${NOW} 180.83`]);
     expect((await bills())[0]!.plan).to.deep.equal({
       ...{ fromPlan: true, rent: '180.83', difference: '0.00' },
-      calculation: '62 panels × 35 CNY ÷ 12 = 180.83',
+      calculation: '62 panels × 35 CNY per year ÷ 12 = 180.83',
     });
     expect(await plan([{ ...rows[0], price: '35.00' }])).to.include({ outcome: 'UNCHANGED' });
   });

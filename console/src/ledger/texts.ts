@@ -146,8 +146,8 @@ export const verifying = (t: Say) => ({
     UNQUALIFIED: t('Rejected: do not pay', '不合格，不付款'),
   },
   allBySide: {
-    PARTNER: t('Take the partner’s amount for all…', '全部按合作方金额…'),
-    PLATFORM: t('Take our amount for all…', '全部按我方金额…'),
+    PARTNER: t('Use the partner’s amount for differing bills…', '全部按合作方金额…'),
+    PLATFORM: t('Use our amount for differing bills…', '全部按我方金额…'),
   },
   paidSoFar: (amount: string) =>
     t(

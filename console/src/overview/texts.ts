@@ -40,7 +40,7 @@ export const today = (t: Say) => ({
     '各账期已付和未付租金的柱状图。数字见下表。',
   ),
   byEarningMonth: t(
-    'Rent counts in the month that earned it, whichever bill pays it. “Paid” includes rent that was offset or waived.',
+    'Rent is shown under the month for which it is owed: October’s rent appears under October, even if it is paid with December’s bill. “Paid” includes rent that was offset or waived.',
     '租金计入所属账期，不论通过哪张账单支付。“已付”含已抵销或不再支付的租金。',
   ),
   differing: t('Different from ours', '与我方不一致'),
@@ -64,14 +64,14 @@ export const moneyNow = (t: Say) => ({
     about: t('Verified and ready for a payment order', '已核对，可以提交付款单'),
   },
   atBank: {
-    name: t('At the bank', '银行在途'),
-    about: t('Including orders not yet sent', '付款中，含尚未送银行的付款单'),
+    name: t('Payments in progress', '银行在途'),
+    about: t('Including orders not yet sent to the bank', '付款中，含尚未送银行的付款单'),
   },
   paid: t('Paid this month', '本月已付'),
   paidIn: (month: string) => t(`${month}, by bank date`, `${month}，按银行日期`),
   whereIsIt: t('Where the money is', '钱在哪里'),
   byOurBooks: t(
-    'These figures show the rent owed according to our books. “To pay now” and the monthly steps show the amounts that the bills request.',
+    'These figures show the rent owed according to our books. “To pay now” and the monthly steps show the amounts to pay on the partners’ bills: the partner’s amount, or our amount where a clerk chose it during verification.',
     '按我方账面统计的户主租金；“现在可付”和各步骤显示的是账单要求支付的金额。',
   ),
   nothingOwed: t('We owe no rent at the moment.', '目前没有应付的租金。'),
@@ -153,7 +153,7 @@ export const monthSteps = (t: Say) => ({
   },
   buttons: {
     BILLS: t('Import bills', '导入账单'),
-    CHECK: t('Verify matching', '核对一致的账单'),
+    CHECK: t('Verify matching bills', '核对一致的账单'),
     ORDER: t('Pay what is due', '去付款'),
     AUDIT: t('Approve orders', '去审核'),
     BANK: t('Get bank files', '下载银行文件'),

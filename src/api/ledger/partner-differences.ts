@@ -54,7 +54,7 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
       'billYearMonth',
       PARTNER_RENT_COLUMN,
       PLATFORM_RENT_COLUMN,
-      amountColumn('diffRent', 'Difference of rent', '租金差异'),
+      amountColumn('diffRent', 'Partner’s rent minus ours', '租金差异'),
       column('calculation', 'Our calculation', '我方计算方式'),
       column('cause', 'Explanation', '差异说明'),
     ],

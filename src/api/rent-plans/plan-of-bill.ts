@@ -26,7 +26,7 @@ export function planOfBill(
   language: Language,
 ) {
   const rent = expectedRent(rows, bill.billYearMonth, bill.fromPlan === 1);
-  const calculation = calculationOf(rows, bill.billYearMonth)?.[language] ?? null;
+  const calculation = calculationOf(rows, bill.billYearMonth, { namesPeriod: true })?.[language] ?? null;
   if (rent === null) return null;
   return {
     fromPlan: bill.fromPlan === 1,

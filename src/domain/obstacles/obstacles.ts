@@ -37,7 +37,7 @@ const STATUS = { when: 'status', warnsDownload: true } as const;
 const BLOCKS = { state: 'BLOCKED', actor: 'CLERK', warnsDownload: true } as const;
 const ACCOUNT = { ...BLOCKS, when: 'accounts', allowsOffset: true } as const;
 const REVIEW = { en: 'Review', zh: '去批准' };
-const CHANGE_OR_FREE = { en: 'Replace or lift the hold', zh: '变更或解除止付' };
+const CHANGE_OR_FREE = { en: 'Change the account or allow payments again', zh: '变更或解除止付' };
 
 const TABLE = {
   PAID: { ...STATUS, state: 'DONE', actor: 'NOBODY', words: { en: 'Paid', zh: '已付' } },

@@ -140,21 +140,30 @@ export function brokenMonthOf(rows: readonly PlanRow[], month: string): { days: 
   return days > 0 && days < parts[0]!.monthDays ? { days, of: parts[0]!.monthDays } : null;
 }
 
-/** Such as "62 块 × 35 元 ÷ 12 = 180.83". Null if no row has a day in the month. */
-export function calculationOf(rows: readonly PlanRow[], month: string): Text | null {
+/**
+ * Such as "62 块 × 35 元 ÷ 12 = 180.83". Null if no row has a day in the month.
+ * @param namesPeriod the English text says that a yearly price is "per year"
+ */
+export function calculationOf(
+  rows: readonly PlanRow[],
+  month: string,
+  { namesPeriod = false } = {},
+): Text | null {
   const rent = rentOfMonth(rows, month);
-  const written = (panel: string, yuan: string, day: string) =>
+  const written = (panel: string, yuan: string, day: string, perYear = '') =>
     `${partsOf(rows, month)
       .map(({ unit, price, panels, days, monthDays }) =>
         [
           panels === null ? '' : `${panels} ${panel} × `,
           `${price} ${yuan}`,
-          unit === 'MONTH' ? '' : ' ÷ 12',
+          unit === 'MONTH' ? '' : `${perYear} ÷ 12`,
           days === monthDays ? '' : ` × ${days}/${monthDays} ${day}`,
         ].join(''),
       )
       .join(' + ')} = ${rent}`;
-  return rent === null ? null : { en: written('panels', 'CNY', 'days'), zh: written('块', '元', '天') };
+  return rent === null
+    ? null
+    : { en: written('panels', 'CNY', 'days', namesPeriod ? ' per year' : ''), zh: written('块', '元', '天') };
 }
 
 /**

@@ -44,7 +44,7 @@ const FAILED_TRANSFERS = {
   code: 'TRANSFERS_FAILED',
   actor: 'CLERK',
   words(count: number) {
-    const { en, zh } = counted('bill', 'not paid again yet', '张账单尚未重付')(count);
+    const { en, zh } = counted('bill', 'awaiting a new payment attempt', '张账单尚未重付')(count);
     return { en: `Failed transfers: ${en}`, zh: `失败转账：${zh}` };
   },
 } as const;

@@ -108,8 +108,8 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
     code: 'ACCOUNTS_HELD',
     actor: 'CLERK',
     words: counted(
-      'held bank account',
-      'to replace or take off hold',
+      'bank account',
+      'on hold: enter new account details or allow payments again',
       '个银行账户已止付，等待变更或解除止付',
     ),
     read: async ({ store }) => ({
