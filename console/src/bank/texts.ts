@@ -28,7 +28,7 @@ export const reconciliation = (t: Say, language: Language) => ({
   month: t('Month', '月份'),
   state: t('State', '状态'),
   signedBy: t('Signed off by', '确认人'),
-  atBank: t('At the bank', '银行流水'),
+  atBank: t('Bank statement', '银行流水'),
   explained: t('Breakdown of the net movement', '收支净额的构成'),
   movement: t('Net movement', '收支净额'),
   noStatement: t('No bank statement has been imported for this month yet.', '还没有导入这个月的银行流水。'),
@@ -72,7 +72,7 @@ export const reconciliation = (t: Say, language: Language) => ({
   signed: (name: string, time: string) => t(`Signed off by ${name} on ${time}.`, `${name} 于 ${time} 确认。`),
   recorded: (name: string, own: string, all: string) =>
     t(
-      `${name} recorded ${own} of the month’s ${all} payment results.`,
+      `Segregation of duties: ${name} personally entered or imported ${own === '0' ? 'none' : own} of the ${all} payment results booked for this month.`,
       `本月 ${all} 笔结果中，有 ${own} 笔由${name}录入。`,
     ),
   you: t('You', '您'),
@@ -83,7 +83,7 @@ export const reconciliation = (t: Say, language: Language) => ({
         ? ''
         : otherSigners.length > 0
           ? `You handled some of this month’s payments, so ${otherSigners.join(' or ')} must sign off the reconciliation.`
-          : `Your sign-off will be marked “${SIGNER_PART_WORDS[yourPart].en}”.`,
+          : `You may sign off, but because you are checking payments that you handled yourself, your sign-off will carry the note “${SIGNER_PART_WORDS[yourPart].en}”.`,
       yourPart === 'NONE'
         ? ''
         : otherSigners.length > 0
@@ -158,10 +158,10 @@ export const reconciliation = (t: Say, language: Language) => ({
   allAccounts: t('For all accounts', '适用于所有账户'),
   addRule: t('Add a rule', '新增规则'),
   ruleAbout: t(
-    'Bank statement lines that contain this phrase are marked as other business (not rent), including in later imports. The rule skips lines that contain a payment reference or a payee’s account number.',
+    'Bank statement lines that contain this keyword are marked as other business (not rent), including in later imports. The rule skips lines that contain a payment reference or a payee’s account number.',
     '含有关键词的流水将标为其他业务，以后导入的也一样。带付款参考号或收款人账号的流水除外。',
   ),
-  phrase: t('Phrase', '关键词'),
+  phrase: t('Keyword', '关键词'),
   remove: t('Remove', '删除'),
   removeRuleAbout: t(
     'The lines that this rule marked as other business become unreconciled items again, even in months that are signed off.',

@@ -237,7 +237,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
 export const failedTransfers = (t: Say) => ({
   title: t('Failed transfers', '失败转账'),
   about: t(
-    'Export the list, fill in the new cards, and import it. Empty rows change nothing, and another clerk must approve the cards.',
+    'Export the list, fill in “Holder”, “Account number” and “Bank” for each new card, and import the file. Do not change the last three columns (“Payee from”, the station’s id and “Failed transfer key”): they identify the owner. Rows without a new card change nothing, and another clerk must approve the cards.',
     '导出换卡表，填入新卡后再导入。未填写的行不作改动，新卡须由另一位财务批准。',
   ),
   empty: t('No failed transfers need to be paid again.', '没有需要重新支付的失败转账。'),

@@ -243,7 +243,7 @@ export const payments = (t: Say, language: Language) => ({
       '付款单由您提交，请由其他财务人员审核。',
     ),
     toList: t(
-      'The order is approved. Next, generate the payment files and give them to the cashier.',
+      'The order is approved. Next, generate the bank files and give them to the cashier.',
       '审核通过。下一步：生成付款文件，由出纳付款。',
     ),
     toPay: t(

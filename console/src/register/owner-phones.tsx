@@ -62,7 +62,14 @@ export function Phone({ one, withStation }: { one: OwnerPhone; withStation?: tru
       <strong className="figure">{one.phone ?? words.none}</strong>
       {one.changes.map(({ before, formerName, after, source, enteredBy, createTime }) => (
         <div key={`${createTime} ${after}`} className="soft">
-          {formerName} {before ?? words.none} → {after ?? words.none} · {enteredBy} · {words.sources[source]}{' '}
+          {!formerName && !before && after
+            ? words.first(after, enteredBy, words.sources[source])
+            : words.change(
+                `${formerName ?? ''} ${before ?? words.none}`.trim(),
+                after ?? words.none,
+                enteredBy,
+                words.sources[source],
+              )}{' '}
           · {formats.time(createTime)}
         </div>
       ))}

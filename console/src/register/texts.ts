@@ -46,6 +46,13 @@ export const register = (t: Say, language: Language) => ({
       'The phone number has changed. Confirm the bank card with the owner by calling the previous number, or in person.',
       '联系电话有过更改。请通过原号码或当面核实银行卡。',
     ),
+    change: (before: string, after: string, user: string, source: string) =>
+      t(
+        `Phone number changed from ${before} to ${after} (${source} by ${user})`,
+        `${before} → ${after} · ${user} · ${source}`,
+      ),
+    first: (after: string, user: string, source: string) =>
+      t(`Phone number ${after} added (${source} by ${user})`, `未登记 → ${after} · ${user} · ${source}`),
     sources: {
       EDIT: t('edited', '手工修改'),
       IMPORT: t('imported', '导入'),

@@ -174,6 +174,7 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
   }),
   ...renamed(CONCERN_WORDS, {
     APPROVED_ALTHOUGH_HELD: { en: 'Approved although held' },
+    OUR_AMOUNT: { en: 'Our amount is paid' },
     RAISED_OR_CUT: { en: 'Amount raised or cut by clerks' },
     EXCLUDED_BEFORE: { en: 'Excluded by an earlier audit' },
     OTHER_RECIPIENT: { en: 'Another name, or a held payee' },

@@ -86,6 +86,6 @@ export type ReopenCause = keyof typeof REOPEN_WORDS;
 
 export const RULE_FIELD_WORDS = {
   counterparty: { en: 'Counterparty', zh: '对方户名' },
-  remark: { en: 'Text', zh: '摘要' },
+  remark: { en: 'Description', zh: '摘要' },
 } satisfies Words;
 export type RuleField = keyof typeof RULE_FIELD_WORDS;

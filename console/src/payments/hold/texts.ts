@@ -29,7 +29,7 @@ export const paymentHold = (t: Say, language: Language) => ({
     ),
   stop: t('1. Stop files that have not reached the bank', '1. 拦下还没交给银行的文件'),
   stopAbout: t(
-    'Ask the cashier which payment files have been sent to the bank since the data loss began. Delete any files that were generated since then but have not been sent.',
+    'Ask the cashier which bank files have been sent to the bank since the data loss began. Delete any files that were generated since then but have not been sent.',
     '请向出纳确认此后有哪些文件已提交银行。此后生成但还没提交的文件必须删除。',
   ),
   orders: t('These orders may have been paid meanwhile:', '以下付款单可能已经付过款：'),

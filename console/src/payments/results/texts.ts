@@ -53,7 +53,7 @@ export const transferReports = (t: Say) => ({
     '已导入的银行流水中没有这笔转账。请先导入银行流水，或向银行核实。',
   ),
   day: t('Date', '日期'),
-  lineText: t('Counterparty and remark', '对方与摘要'),
+  lineText: t('Counterparty and description', '对方与摘要'),
   lineAmount: t('Amount (money out is negative)', '金额（转出为负）'),
   reports: t('Bank results', '银行结果'),
   fact: t('Decision', '认定'),

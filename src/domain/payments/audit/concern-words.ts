@@ -15,7 +15,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   UNUSUAL_RENT: { en: 'Unusually high rent', zh: '租金异常偏高' },
   VERIFIED_DESPITE_DIFFERENCE: { en: 'Verified despite a difference', zh: '带差异核对' },
   APPROVED_ALTHOUGH_HELD: { en: 'Held bill approved by a clerk', zh: '经批准后付款' },
-  OUR_AMOUNT: { en: 'Our amount is paid', zh: '按我方金额付款' },
+  OUR_AMOUNT: { en: 'Our amount chosen instead of the partner’s', zh: '按我方金额付款' },
   RAISED_OR_CUT: { en: 'Amount adjusted by clerks', zh: '金额经财务调增或调减' },
   TERMS_CHANGED: { en: 'Opening balance, cycle or deduction changed', zh: '期初余额、付款周期或抵扣有改动' },
   EXCLUDED_BEFORE: { en: 'Excluded earlier by an approver', zh: '曾被审核人排除' },
