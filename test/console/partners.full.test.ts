@@ -82,7 +82,7 @@ const LANGUAGES = [
     willChange: 'Confirm to import 2 rows.',
     startImport: 'Confirm import',
     imported: 'Imported 1 row.',
-    refused: 'Refused',
+    refused: 'Refused by Rooftally',
     endOther: /End the mapping of .* after July 2026/,
     twoPaid: /Two partners could be paid/,
   },
