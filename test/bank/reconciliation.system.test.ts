@@ -196,7 +196,7 @@ describe('bank: the reconciliation', () => {
     const { first, second } = await books.send(JANUARY);
     await books.answer([first], '失败');
     await books.answer([second]);
-    await books.statement([debitOf(second), { ...FEE, fen: -110_00 }]);
+    await books.statement([sumLine(-110), { ...FEE, fen: -110_00 }]);
     await books.decide('OTHER', await books.lines());
     await expectOpen([]);
     const { concerns } = await office.get((await books.company.approveOrder(JANUARY)).path);

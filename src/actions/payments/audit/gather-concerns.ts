@@ -33,7 +33,7 @@ import {
   STOP_LIFTED,
 } from '../../../store/payments/audit/changed-amounts.ts';
 import { insertConcerns, listConcerns, sumConcerns } from '../../../store/payments/audit/concerns.ts';
-import { type Finder, runFinder } from '../../../store/payments/audit/finder.ts';
+import { type Finder, type FoundConcern, runFinder } from '../../../store/payments/audit/finder.ts';
 import { OTHER_MONTHS_PAID_BEFORE, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
 import {
   type AuditedBill,
@@ -49,7 +49,7 @@ import type { BillToList } from '../../../store/payments/lists/payment-list-line
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { withoutUndebitedFailures } from './undebited-failures.ts';
+import { withoutProvenFailures } from './proven-failures.ts';
 
 const BILLS_AT_ONCE = 2_000;
 
@@ -145,7 +145,7 @@ async function findNewConcerns(
     // Lifting a stop lets an approved order go on (AUD-5), and a mere upload must not change one (IMP-33).
     [[STOP_LIFTED, UNREVIEWED_OWNER, SOLD_SINCE_SUBMIT], when === 'late' ? [] : bills],
   ];
-  const found = await findHighRents(db, bills);
+  const found: FoundConcern[] = await findHighRents(db, bills);
   for (const [finders, some] of searches)
     for (const finder of some.length === 0 ? [] : finders)
       found.push(...(await runFinder(db, finder, some, versionId)));
@@ -155,10 +155,10 @@ async function findNewConcerns(
       (one) => one.cause !== 'NET_RENT' || !differing.has(one.orderBillId),
     ),
   );
-  const fresh = new Map(found.map((one) => [keyOfConcern(one), one]));
+  const fresh = new Map((await withoutProvenFailures(db, found)).map((one) => [keyOfConcern(one), one]));
   for (const known of await listConcerns(db, [...new Set(found.map((one) => one.orderBillId))]))
     fresh.delete(keyOfConcern(known));
-  return withoutUndebitedFailures(db, [...fresh.values()]);
+  return [...fresh.values()];
 }
 
 const isProposal = ({ paymentBasis }: AuditedBill) => paymentBasis === 'PROPOSAL';

@@ -1,4 +1,4 @@
-/** Reads the failures that a bank has reported, and the debits that could contradict them (AUD-7). */
+/** Reads failed transfers, and the debits that could have paid them after all (AUD-7). */
 
 import type { Db } from '../../db.ts';
 import { BankLine } from '../../entities/bank.ts';
@@ -8,7 +8,7 @@ import { PaymentBatch, PaymentTransfer } from '../../entities/payment-batch.ts';
 import { PaymentList, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFailure } from '../../entities/payment-result.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
-import { alias, is, pick, type RowOf, sql } from '../../statement.ts';
+import { AS, alias, is, pick, type RowOf, sql } from '../../statement.ts';
 
 const bankLine = alias(BankLine, 'bank_line');
 const batch = alias(PaymentBatch, 'b');
@@ -22,19 +22,17 @@ const transfer = alias(PaymentTransfer, 't');
 
 const FAILURE = sql`${pick(line, 'orderBillId')}, ${pick(transfer, 'reference', 'amount')}, ${pick(payee, 'holder', 'lastFour')},
   ${pick(batch, 'paymentOrderVersionId', 'projectCompanyId', 'batchNo', 'payingAccountId')}, ${batch.amount.as('batchAmount')},
-  ${list.createTime.as('sentTime')}, ${pick(failure, 'failedTime')}`;
+  ${list.createTime.as('sentTime')}, ${pick(failure, 'failedTime')},
+  (SELECT COUNT(*) FROM ${report.by('idx_unmatched_order_bill')}
+    WHERE ${report.orderBillId} = ${bill.id} AND ${report.bookedEventId} = ${failure.eventId}
+      AND ${is(report.source, ['FILE', 'API'])} AND ${failure.returned} = 0) ${AS.numeric('bankReports')}`;
 
-/** Leaves out returns, failures that were entered by hand, and lists whose paying account is not known. */
-export function listReportedFailures(
-  db: Db,
-  orderBillIds: readonly string[],
-): Promise<RowOf<typeof FAILURE>[]> {
+/** Leaves out the bills of lists without accounts, which have no transfers. */
+export function listFailures(db: Db, orderBillIds: readonly string[]): Promise<RowOf<typeof FAILURE>[]> {
   return db.many(
     sql`SELECT ${FAILURE} FROM ${bill.by('PRIMARY')}
           STRAIGHT_JOIN ${failure.by('idx_payment_failure_bill')}
-             ON ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id} AND ${failure.returned} = 0
-          STRAIGHT_JOIN ${report.by('idx_unmatched_order_bill')} ON ${report.orderBillId} = ${bill.id}
-            AND ${report.bookedEventId} = ${failure.eventId} AND ${is(report.source, ['FILE', 'API'])}
+             ON ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}
           STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${bill.id}
           STRAIGHT_JOIN ${list.by('PRIMARY')} ON ${list.paymentOrderVersionId} = ${line.paymentOrderVersionId}
           STRAIGHT_JOIN ${transfer.by('uk_transfer_reference')} ON ${transfer.reference} = ${line.transferReference}

@@ -23,6 +23,15 @@ export interface Finder extends Partial<Record<keyof typeof NO_DETAILS, Statemen
   /** Gives one row for each fact about `auditedBill`. */
   readonly joins: Statement;
   readonly rare?: RareFacts;
+  /** Selects the further members of `FoundConcern`. */
+  readonly evidence?: Statement;
+}
+
+/** A concern about a failed or returned payment has further members, with which the bank statements may resolve it. */
+export interface FoundConcern extends Concern {
+  readonly failedBillId?: string | null;
+  /** 1: the statement lines of the failure are matched. */
+  readonly isMatched?: string | number | null;
 }
 
 /** Facts of which a company usually has few. Reading them all is then cheaper than a look-up for each bill. */
@@ -51,17 +60,18 @@ export async function runFinder(
   finder: Finder,
   bills: readonly AuditedBill[],
   versionId: string,
-): Promise<Concern[]> {
+): Promise<FoundConcern[]> {
   const candidates = finder.rare ? await narrowBills(db, finder.rare, bills, versionId) : bills;
   if (candidates.length === 0) return [];
   const orderBillIds = candidates.map((bill) => bill.orderBillId);
   const asText = (value: Statement | undefined) => (value === undefined ? sql`NULL` : sql`CONCAT(${value})`);
-  return db.many<Concern>(
+  return db.many<FoundConcern>(
     sql`SELECT ${auditedBill.id.as('orderBillId')}, ${finder.reason} ${AS.text('reason')}, ${finder.cause} ${AS.text('cause')},
                ${asText(finder.fact)} ${AS.text('fact')}, ${asText(finder.subject)} ${AS.textOrNull('subject')},
                ${asText(finder.was)} ${AS.textOrNull('was')}, ${asText(finder.now)} ${AS.textOrNull('now')},
                ${asText(finder.actor)} ${AS.textOrNull('actor')}, ${asText(finder.note)} ${AS.textOrNull('note')},
                ${asText(finder.settledFor)} ${AS.textOrNull('settledFor')}
+               ${finder.evidence === undefined ? sql`` : sql`, ${finder.evidence}`}
           FROM ${auditedBill.by('PRIMARY')} ${finder.joins} WHERE ${auditedBill.id} IN (${orderBillIds})`,
   );
 }

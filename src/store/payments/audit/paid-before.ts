@@ -12,7 +12,7 @@ import {
   PaymentFailure,
 } from '../../entities/payment-result.ts';
 import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
-import { alias, type Columns, is, isNot, outerAlias, type Statement, sql } from '../../statement.ts';
+import { AS, alias, type Columns, is, isNot, outerAlias, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 import { referenceOf } from '../lists/payment-list-lines.ts';
 import { isLive } from '../locks/bill-locks.ts';
@@ -59,8 +59,10 @@ const evidenceOf = (
  * The statement has no open line about the failed transfer or its batch, and has matched its credit (AUD-7). A matched
  * batch proves only a failure that the bank has reported: entered by hand, two equal amounts could have been swapped.
  */
-const IS_PROVEN_FAILURE = sql`${failure.eventId} IS NOT NULL AND COALESCE(${reversal.eventId} = ${failure.eventId}, TRUE)
-  AND GREATEST(${evidenceOf(referenceOf(line))}, ${evidenceOf(SUM_KEY)}) = 1`;
+const IS_MATCHED = sql`GREATEST(${evidenceOf(referenceOf(line))}, ${evidenceOf(SUM_KEY)}) = 1`;
+
+/** Not a payment that a clerk has reversed. */
+const IS_FAILURE = sql`${failure.eventId} IS NOT NULL AND COALESCE(${reversal.eventId} = ${failure.eventId}, TRUE)`;
 
 const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
   reason,
@@ -79,8 +81,9 @@ const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
     LEFT JOIN ${reversal.by('idx_payment_partner_bill')}
       ON ${reversal.partnerBillId} = ${former.partnerBillId} AND ${reversal.orderBillId} = ${former.id} AND ${reversal.amount} < 0
     STRAIGHT_JOIN ${formerOrder.by('PRIMARY')} ON ${formerOrder.id} = ${former.paymentOrderId}
-     AND COALESCE(${line.orderBillId}, ${failure.orderBillId}, ${reversal.id}) IS NOT NULL AND ${counts}
-     AND NOT (${IS_PROVEN_FAILURE})`,
+     AND COALESCE(${line.orderBillId}, ${failure.orderBillId}, ${reversal.id}) IS NOT NULL AND ${counts}`,
+  evidence: sql`IF(${IS_FAILURE}, CONCAT(${former.id}), NULL) ${AS.textOrNull('failedBillId')},
+    (${IS_FAILURE} AND ${IS_MATCHED}) ${AS.numeric('isMatched')}`,
 });
 
 /** A report that was booked before its dismissal has a reversal. */

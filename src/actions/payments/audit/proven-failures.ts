@@ -1,37 +1,52 @@
-/** Drops the concern about a failed transfer if the bank statements prove that it was never debited (AUD-7). */
+/** Drops the concern about a failed transfer if the bank statements prove the failure (AUD-7). */
 
 import { sumKeyOf } from '../../../domain/bank/candidate.ts';
-import { wasNeverDebited } from '../../../domain/bank/never-debited.ts';
+import { isProvenFailure } from '../../../domain/bank/proven-failure.ts';
 import { toCents } from '../../../domain/decimal-text.ts';
 import { dayOf } from '../../../domain/month.ts';
 import type { Concern } from '../../../domain/payments/audit/concern.ts';
 import { listAccounts } from '../../../store/bank/accounts.ts';
 import { sumPaymentsOf } from '../../../store/bank/sent-payments.ts';
 import { listBankStatements, listDaySums } from '../../../store/bank/statements.ts';
-import { listDoubtfulDebits, listReportedFailures } from '../../../store/payments/audit/failed-transfers.ts';
+import { listDoubtfulDebits, listFailures } from '../../../store/payments/audit/failed-transfers.ts';
+import type { FoundConcern } from '../../../store/payments/audit/finder.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 
 /** With this many unreconciled debits, the statements are not accepted as proof. */
 const DEBITS_MAX = 10_000;
 
-export async function withoutUndebitedFailures(tx: Transaction, concerns: Concern[]): Promise<Concern[]> {
-  // The fact of such a concern is the id of the failed order bill.
-  const failedIds = concerns.flatMap(({ cause, fact }) => (cause === 'FAILED' ? fact : []));
-  if (failedIds.length === 0) return concerns;
-  const proven = await findNeverDebited(tx, failedIds);
-  return concerns.filter(({ cause, fact }) => cause !== 'FAILED' || !proven.has(fact));
+export async function withoutProvenFailures(
+  tx: Transaction,
+  found: readonly FoundConcern[],
+): Promise<Concern[]> {
+  const ofFailures = found.filter(({ failedBillId }) => failedBillId != null);
+  const unmatched = ofFailures.filter(({ isMatched }) => Number(isMatched) !== 1);
+  const idsOf = (some: readonly FoundConcern[]) => new Set(some.map(({ failedBillId }) => failedBillId!));
+  const proven = await findProven(tx, idsOf(ofFailures), idsOf(ofFailures).difference(idsOf(unmatched)));
+  return found.flatMap(({ failedBillId, isMatched: _, ...concern }) =>
+    failedBillId != null && proven.has(failedBillId) ? [] : concern,
+  );
 }
 
-async function findNeverDebited(tx: Transaction, orderBillIds: readonly string[]): Promise<Set<string>> {
-  const proven = new Set<string>();
-  const failures = (await listReportedFailures(tx, orderBillIds)).map((one) => ({
+/** All three sets have ids of order bills. */
+async function findProven(
+  tx: Transaction,
+  failed: ReadonlySet<string>,
+  matched: ReadonlySet<string>,
+): Promise<Set<string>> {
+  if (failed.size === 0) return new Set();
+  const failures = (await listFailures(tx, [...failed])).map((one) => ({
     ...one,
+    isMatched: matched.has(one.orderBillId),
+    isReported: Number(one.bankReports) > 0,
     sumKey: sumKeyOf(one),
     cents: toCents(one.amount),
     batchCents: toCents(one.batchAmount),
     sentDay: dayOf(one.sentTime),
     failedDay: dayOf(one.failedTime),
   }));
+  // A list without accounts names no paying account to search, so its matched lines are the only proof.
+  const proven = matched.difference(new Set(failures.map(({ orderBillId }) => orderBillId)));
   if (failures.length === 0) return proven;
   const accounts = await listAccounts(tx);
   const sumKeys = [...new Set(failures.map(({ sumKey }) => sumKey))];
@@ -56,7 +71,7 @@ async function findNeverDebited(tx: Transaction, orderBillIds: readonly string[]
     const days = await listDaySums(tx, accountId);
     for (const one of ofAccount) {
       const isBatchDebited = debitedSums.some(({ sumKey }) => sumKey === one.sumKey);
-      if (wasNeverDebited({ ...one, accountId, isBatchDebited }, { statements, days }, debits))
+      if (isProvenFailure({ ...one, accountId, isBatchDebited }, { statements, days }, debits))
         proven.add(one.orderBillId);
     }
   }
