@@ -45,8 +45,14 @@ export type PeriodSplit =
 
 /** @param months all months of the period, oldest first */
 export function splitPeriod(row: BillAmounts, months: readonly PeriodMonth[]): PeriodSplit {
-  if (isBilledAlready(row, months))
-    return { outcome: 'UNCHANGED', note: alreadyBilled(namesOf(months.filter(({ billed }) => billed))) };
+  if (isBilledAlready(row, months)) {
+    const unbilled = months.filter(({ billed, ourRent }) => billed === null && isNotZero(ourRent));
+    const note =
+      unbilled.length > 0
+        ? periodRefusal('PERIOD_IS_UNEVEN', namesOf(unbilled))
+        : alreadyBilled(namesOf(months.filter(({ billed }) => billed)));
+    return { outcome: 'UNCHANGED', note };
+  }
   const refusal = findRefusal(row, months);
   if (refusal !== null) return { outcome: 'REFUSED', refusal };
   const leased = months.filter(({ ourRent }) => ourRent !== null);
@@ -89,15 +95,18 @@ function isBilledAlready(row: BillAmounts, months: readonly PeriodMonth[]): bool
 
 function findRefusal(row: BillAmounts, months: readonly PeriodMonth[]): RowRefusal | null {
   const { basis } = months.at(-1)!;
-  const unsplittable = [row.deductionAmount, row.freezeAmount, basis === 'RENT' ? row.preRent : null];
+  const unsplittable = (['deductionAmount', 'freezeAmount', 'preRent'] as const).filter(
+    (name) => name !== 'preRent' || basis === 'RENT',
+  );
   const hasWeights = months.some(({ ourRent }) => isNotZero(ourRent));
   const isFree = !isNotZero(row.rent) && months.some(({ ourRent }) => ourRent !== null);
   const causes: readonly (readonly [PeriodCause, (month: PeriodMonth) => boolean])[] = [
     ['PERIOD_IS_NEGATIVE', () => BILL_AMOUNTS.some((name) => amount(row[name]).lessThan(0))],
     ['PERIOD_HAS_TWO_BASES', (one) => one.basis !== basis],
-    ['PERIOD_HAS_OTHER_AMOUNTS', () => unsplittable.some(isNotZero)],
+    ['PERIOD_HAS_OTHER_AMOUNTS', () => unsplittable.some((name) => isNotZero(row[name]))],
     ['PERIOD_IS_PAID', (one) => one.isPaid],
     ['PERIOD_IS_IN_ORDER', (one) => one.isInOrder && (one.ourRent ?? one.billed) !== null],
+    ['PERIOD_DROPS_AMOUNTS', ({ billed }) => unsplittable.some((name) => isNotZero(billed?.[name]))],
     ['PERIOD_LACKS_OUR_BILL', (one) => one.isLeased && one.ourRent === null],
     ['PERIOD_HAS_NO_RENT', () => !hasWeights && !isFree],
     // The split would not replace this bill, so the period would be billed for more than the row says.

@@ -12,6 +12,14 @@ const CAUSES = {
     en: 'A deduction, advance or frozen amount cannot be split, because its month is unknown. Write one row for each month.',
     zh: '抵扣、预付租金和冻结金额无法确定属于哪个月，不能拆分。请每个月写一行。',
   },
+  PERIOD_DROPS_AMOUNTS: {
+    en: 'The stored bill for {months} has a deduction, advance or frozen amount, which the split would remove. Write one row for each month.',
+    zh: '{months} 的现有账单有抵扣、预付租金或冻结金额，拆分会将其清除。请每个月写一行。',
+  },
+  PERIOD_IS_UNEVEN: {
+    en: 'The stored bills already add up to this amount, but there is no bill for {months}. If the whole period was imported as one month, undo that import, and upload this file again.',
+    zh: '现有账单合计与此行相同，但 {months} 没有账单。如果此前误把整期金额导入为一个月，请先撤销那次导入，再重新上传本文件。',
+  },
   PERIOD_IS_PAID: {
     en: 'The row cannot be split, because rent was already paid for {months}. Write one row for each new or corrected month.',
     zh: '{months} 已付款，此行不能拆分。请为新增或更正的月份各写一行。',

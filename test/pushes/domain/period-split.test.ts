@@ -90,6 +90,19 @@ describe('a bill for several months', () => {
     }
   });
 
+  it('IMP-62 a split never removes a stored deduction, advance or frozen amount', () => {
+    for (const name of ['deductionAmount', 'preRent', 'freezeAmount'])
+      expect(resultOf(billOf('200'), [{ billed: billOf('100', { [name]: '50' }) }, {}])).to.equal(
+        'PERIOD_DROPS_AMOUNTS',
+      );
+  });
+
+  it('IMP-62 if the period was imported as one month, the receipt names the months without a bill', () => {
+    expect(splitPeriod(billOf('300'), monthsOf([{}, {}, { billed: billOf('300') }])))
+      .to.have.nested.property('note.message.en')
+      .that.includes('no bill for 2026-10, 2026-11');
+  });
+
   it('IMP-61 a proposal belongs to the last month, and a settlement amount is split like the rent', () => {
     const row = billOf('300', { preRent: '280.00', settlementAmount: '30' });
     const months = Array<Given>(3).fill({ basis: 'PROPOSAL', billed });
