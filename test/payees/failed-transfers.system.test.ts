@@ -208,6 +208,18 @@ describe('payees: failed transfers', () => {
     ]);
   });
 
+  it('PYE-22 an export from before the owner’s death gives no card to the heir’s rent', async () => {
+    const form = await exported();
+    const happening = { kind: 'DIED', newOwner: '张小三' };
+    const event = await post('Lin', `/own-stations/${roof}/household-events`, { happening });
+    await post('Wang', `/household-events/${event.id}/approve`);
+    const { id } = await check(fillForm(form, card(1)), '');
+    const answered = await office.imports.checkAgain(id, { answers: { OTHER_HOUSEHOLD: 'take' } });
+    expect(await outcomesOf(answered)).to.deep.equal(['EXPORT_OUTDATED', 'UNCHANGED']);
+    const heirs = { ...card(1), 收款户名: '张小三' };
+    expect(await preview(fillForm(await exported(), heirs))).to.deep.equal(['CHANGED', 'UNCHANGED']);
+  });
+
   it('PYE-22 if the failed months turn out to be the buyer’s, no answer gives the seller’s card to the buyer', async () => {
     const form = await exported();
     await sell('2026-01');

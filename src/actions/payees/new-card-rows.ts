@@ -1,10 +1,14 @@
 /** The rules for the rows of a file of payees that were exported from the list of failed transfers (PYE-22). */
+
+import { crc32 } from 'node:zlib';
 import type { RowRefusal } from '../../domain/imports/import.ts';
 import { faultOfFailureKey } from '../../domain/payees/failed-transfer.ts';
 import { saysNoValue } from '../../files/filler-words.ts';
 import type { TableColumn, TableLayout, TableRow } from '../../files/table.ts';
+import type { Db } from '../../store/db.ts';
 import { openNumber } from '../../store/payees/account-numbers.ts';
 import { lockSubjects } from '../../store/payees/versions.ts';
+import { listHistories } from '../../store/stations/history.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { DoubtFinder, ImportContext, RowEnd } from '../imports/import-kind.ts';
@@ -42,17 +46,34 @@ export function exceptUnfilled(open: DoubtFinder): DoubtFinder {
   };
 }
 
+/** @returns a function that gives a short checksum of an owner's name, for the key of an exported row */
+export async function readNameCodes(
+  db: Db,
+  stationIds: readonly string[],
+): Promise<(stationId: string, ownerId: string) => string> {
+  const histories = stationIds.length === 0 ? null : await listHistories(db, stationIds);
+  return (stationId, ownerId) => {
+    const owner = histories?.get(stationId)?.owners.find(({ id }) => id === ownerId);
+    return String(crc32(owner?.value ?? '') % 1_000_000);
+  };
+}
+
 /** @returns for each entry, why its export is out of date; null if it is not, or if the entry changes nothing */
 export async function findOutdated(
   db: Store | Transaction,
   entries: readonly (RowPayee & { readonly subjectId: string })[],
 ): Promise<(RowRefusal | null)[]> {
+  const nameCodeOf = await readNameCodes(
+    db,
+    entries.map(({ subjectId }) => subjectId),
+  );
   return (await judgeEntries(db, 'PAYEE', entries)).map((judged, at) => {
     const { failureKey, subjectId: stationId } = entries[at]!;
     if (failureKey === undefined || !('before' in judged)) return null;
     return faultOfFailureKey(failureKey, {
       stationId,
       ownerId: judged.ownerId,
+      nameCode: nameCodeOf(stationId, judged.ownerId),
       versionId: judged.before.at(-1)?.id,
     });
   });

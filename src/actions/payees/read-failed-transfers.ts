@@ -12,6 +12,7 @@ import {
 import { listMaskedRegisters, listRegisters } from '../../store/register/registers.ts';
 import { listOwnerChanges } from '../../store/stations/periods.ts';
 import type { Store } from '../../store/store.ts';
+import { readNameCodes } from './new-card-rows.ts';
 
 /** A caller that asks for unmasked phone numbers must record this in the audit log (REG-5). */
 export async function readFailedTransfers(
@@ -24,6 +25,7 @@ export async function readFailedTransfers(
   const stationIds = rows.map((row) => row.platformStationId);
   const registers = await (isMasked ? listMaskedRegisters : listRegisters)(store, stationIds);
   const sales = await listOwnerChanges(store, stationIds);
+  const nameCodeOf = await readNameCodes(store, stationIds);
   const cards = Map.groupBy(await listLiveVersions(store, 'PAYEE', stationIds), (card) => card.subjectId);
   const failedCards = await listVersions(
     store,
@@ -49,7 +51,12 @@ export async function readFailedTransfers(
         : null,
       payeeId: newest?.id ?? null,
       cardState: failedPayeeId === null ? null : cardStateOf(inForce, failedPayeeId),
-      failureKey: failureKeyOf({ stationId, ownerId, versionId: newest?.id }),
+      failureKey: failureKeyOf({
+        stationId,
+        ownerId,
+        nameCode: nameCodeOf(stationId, ownerId),
+        versionId: newest?.id,
+      }),
     };
   });
   return { items, nextCursor };

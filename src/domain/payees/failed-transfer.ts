@@ -28,13 +28,15 @@ export function cardStateOf(
 interface OwnersCard {
   readonly stationId: string;
   readonly ownerId: string;
+  /** An heir keeps the deceased owner's id, so only the name tells them apart (HAP-6). */
+  readonly nameCode: string;
   /** The owner's newest version that was not rejected. */
   readonly versionId: string | undefined;
 }
 
 /** The letters keep a spreadsheet from reading the key as a number or a date. */
-export function failureKeyOf({ stationId, ownerId, versionId = '0' }: OwnersCard): string {
-  return `S${stationId}H${ownerId}V${versionId}`;
+export function failureKeyOf({ stationId, ownerId, nameCode, versionId = '0' }: OwnersCard): string {
+  return `S${stationId}H${ownerId}N${nameCode}V${versionId}`;
 }
 
 const OTHER_OWNER = fault(
@@ -51,7 +53,7 @@ const NEWER_CARD = fault(
 
 /** @param now the owner who would get the row's card */
 export function faultOfFailureKey(key: string, now: OwnersCard): RowRefusal | null {
-  const [, stationId, ownerId, versionId] = /^S(\d+)H(\d+)V(0|[1-9]\d*)$/i.exec(key) ?? [];
-  if (stationId !== now.stationId || ownerId !== now.ownerId) return OTHER_OWNER;
+  const [, stationId, ownerId, nameCode, versionId] = /^S(\d+)H(\d+)N(\d+)V(0|[1-9]\d*)$/i.exec(key) ?? [];
+  if (stationId !== now.stationId || ownerId !== now.ownerId || nameCode !== now.nameCode) return OTHER_OWNER;
   return compareIds(now.versionId ?? '0', versionId!) > 0 ? NEWER_CARD : null;
 }
