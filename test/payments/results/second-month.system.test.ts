@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
 import { givePayingAccounts } from '../../support/rows/payees.ts';
 import { openTreasury, type Row, resultFile, type Treasury } from '../lists/transfers-set-up.ts';
-import { sendToBank, unusualFile } from './two-months.ts';
+import { daysAgo, sendToBank, unusualFile } from './two-months.ts';
 
 describe('results: files of the second month', () => {
   let treasury: Treasury;
@@ -72,6 +72,18 @@ describe('results: files of the second month', () => {
       [110, 110, 0],
       [110, 0, 0],
     ]);
+  });
+
+  it('IMP-51 a file with today’s date is not booked to this month if it was submitted last month', async () => {
+    const { last, current } = await twoMonths();
+    await treasury.upload(last.plain, last);
+    const codesIfSubmitted = async (days: number) => {
+      const file = resultFile(current.plain.map((row) => ({ ...row, purpose: daysAgo(days) })));
+      const { id } = await review(`order=${current.id}`, file.replace('摘要', '提交日期'));
+      return (await treasury.imports.rowsOf(id)).map(({ code }) => code);
+    };
+    expect(await codesIfSubmitted(30)).to.deep.equal(Array(3).fill('RESULT_MAY_BE_OLD'));
+    expect(await codesIfSubmitted(0)).to.deep.equal([null, null, null]);
   });
 
   it('IMP-51 last month’s file and its late failures are not booked to this month, even if a clerk chooses that batch', async () => {

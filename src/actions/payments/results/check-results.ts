@@ -10,6 +10,7 @@ import type { ImportStatements } from '../../../domain/imports/import.ts';
 import { amount } from '../../../domain/money.ts';
 import { blamesAccount, HOLD_CARDS } from '../../../domain/payments/results/blamed-account.ts';
 import { BEFORE_ORDER } from '../../../domain/payments/results/early-date.ts';
+import type { LateResults } from '../../../domain/payments/results/match-transfer.ts';
 import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import { placeReports } from '../../../domain/payments/results/place-reports.ts';
 import { fileRowOf, type Report } from '../../../domain/payments/results/report.ts';
@@ -146,7 +147,7 @@ async function readBatch(
   order: PublishedOrder | null,
   { batchNo, answers }: ImportStatements,
   table: Table<ResultColumn>,
-): Promise<Pick<RowSource, 'batch' | 'mayHaveTransfers'> & { findLate?: () => Promise<Set<string>> }> {
+): Promise<Pick<RowSource, 'batch' | 'mayHaveTransfers'> & { findLate?: () => Promise<LateResults> }> {
   const all = order === null ? [] : await listBatches(db, order.paymentOrderId);
   const named = all.find((one) => (batchNo === undefined ? all.length === 1 : one.batchNo === batchNo));
   if (named === undefined && batchNo !== undefined) throw noSuchBatch(batchNo);
@@ -156,7 +157,7 @@ async function readBatch(
   const batch = {
     downloadTime: instantOrNull(named.downloadTime),
     transfers,
-    ...(isReview(answers) && { lateFailures: await findLate() }),
+    ...(isReview(answers) && { lateResults: await findLate() }),
   };
   return { batch, mayHaveTransfers: true, findLate };
 }

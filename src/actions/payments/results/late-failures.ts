@@ -1,14 +1,23 @@
-/** Finds the failures and returns of a file that may concern an earlier batch than the named one (IMP-51). */
-import { findLateRows, type PayeeRow, payeeRowsOf } from '../../../domain/payments/results/choose-batch.ts';
+/** Finds the rows of a file that may concern an earlier batch than the named one (IMP-51). */
+
+import { dayOf } from '../../../domain/month.ts';
+import {
+  findLateRows,
+  findRedatedRows,
+  type PayeeRow,
+  payeeRowsOf,
+} from '../../../domain/payments/results/choose-batch.ts';
 import {
   findTransfers,
+  type LateResults,
   lastFourIn,
   type NamedBatch,
   paymentKeyOf,
 } from '../../../domain/payments/results/match-transfer.ts';
 import type { ResultColumn, ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import type { Text } from '../../../domain/text.ts';
-import type { Table } from '../../../files/table.ts';
+import { readCell } from '../../../files/cell-values.ts';
+import type { Table, TableLayout, TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
 import type { Batch } from '../../../store/payments/lists/batches.ts';
 import { listMatchingBatches } from '../../../store/payments/results/batches-of-results.ts';
@@ -19,13 +28,12 @@ export const MAY_HAVE_LATE_FAILURES: Text = {
   zh: '请核对没有付款参考号的失败和退票是否属于本批次：此前的批次中有账号和金额相同的转账。',
 };
 
-/** @returns the `paymentKeyOf` of each */
 export async function findLateFailures(
   db: Db,
   named: Batch,
   transfers: NamedBatch['transfers'],
   table: Table<ResultColumn>,
-): Promise<Set<string>> {
+): Promise<LateResults> {
   // A row also finds its transfer if it shows only three digits of the account.
   const withAccount = (row: ResultRow): ResultRow => {
     if (lastFourIn(row.cells.payeeAccountNo) !== null) return row;
@@ -36,11 +44,30 @@ export async function findLateFailures(
   };
   const rows: PayeeRow[] = [];
   for await (const group of table.rows())
-    rows.push(...payeeRowsOf(group.map((row) => withAccount(resultRowOf(row, table.layout)))));
-  if (!rows.some(({ outcome }) => outcome === 'FAILED' || outcome === 'RETURNED')) return new Set();
+    for (const row of group) {
+      const [found] = payeeRowsOf([withAccount(resultRowOf(row, table.layout))]);
+      if (found !== undefined) rows.push({ ...found, otherDays: otherDaysOf(row, table.layout) });
+    }
+  const mayBeLate = ({ outcome, otherDays }: PayeeRow) =>
+    outcome === 'FAILED' || outcome === 'RETURNED' || otherDays!.length > 0;
+  if (!rows.some(mayBeLate)) return new Map();
   const all = await listMatchingBatches(db, rows, named.projectCompanyId);
   const batch = all.find(
     (one) => one.paymentOrderId === named.paymentOrderId && one.batchNo === named.batchNo,
   );
-  return new Set(batch && findLateRows(rows, batch, all, true).map(paymentKeyOf));
+  if (batch === undefined) return new Map();
+  return new Map<string, 'failures' | 'all'>([
+    ...findLateRows(rows, batch, all, true).map((row) => [paymentKeyOf(row), 'failures'] as const),
+    ...findRedatedRows(rows, batch, all).map((row) => [paymentKeyOf(row), 'all'] as const),
+  ]);
+}
+
+const DATE_HEADING = /日期|时间|date|time/i;
+
+function otherDaysOf({ written }: TableRow, { columns }: TableLayout): string[] {
+  return columns.flatMap(({ name, heading }, at) => {
+    if (name !== null || !written[at] || !DATE_HEADING.test(heading)) return [];
+    const reading = readCell(written[at], 'time');
+    return 'value' in reading && reading.value ? dayOf(reading.value) : [];
+  });
 }

@@ -11,6 +11,8 @@ export interface PayeeRow {
   readonly lastFour: string;
   readonly amount: string;
   readonly day: string | null;
+  /** The dates in its other columns, such as the day on which the batch was submitted. */
+  readonly otherDays?: readonly string[];
   readonly outcome: ResultMeaning | 'RETURNED' | 'UNKNOWN';
 }
 
@@ -99,6 +101,21 @@ export function findLateRows(
   return rowsOf({ transfers }, own).filter(
     ({ outcome }) => outcome === 'RETURNED' || (outcome === 'FAILED' && !isFullResult),
   );
+}
+
+/** The rows with a further date in the time of an earlier batch that has the same transfer. The bank may have dated them anew. */
+export function findRedatedRows(
+  rows: readonly PayeeRow[],
+  batch: DownloadedBatch,
+  all: readonly DownloadedBatch[],
+): PayeeRow[] {
+  const downloadDay = dayOf(batch.downloadTime);
+  return all.flatMap((earlier) => {
+    const earlierDay = dayOf(earlier.downloadTime);
+    return rowsOf(earlier, rows).filter(({ otherDays }) =>
+      otherDays?.some((day) => earlierDay <= day && day < downloadDay),
+    );
+  });
 }
 
 /** @param earlier the newest first */

@@ -88,9 +88,11 @@ export function paymentKeyOf(payment: { readonly lastFour: string; readonly amou
   return `${payment.lastFour} ${payment.amount}`;
 }
 
+/** By `paymentKeyOf`: which of the file's rows about a transfer may concern an earlier batch (IMP-51). */
+export type LateResults = ReadonlyMap<string, 'failures' | 'all'>;
+
 export interface NamedBatch {
-  /** By `paymentKeyOf`: the file's failures and returns that may concern an earlier batch (IMP-51). */
-  readonly lateFailures?: ReadonlySet<string>;
+  readonly lateResults?: LateResults;
   /** Of the first download; null before it. */
   readonly downloadTime: string | null;
   /** Answered or not, by their amounts. */
@@ -155,11 +157,11 @@ function matchTransfer(row: ResultRow, batch: NamedBatch | null): TransferMatch 
   if (second !== undefined) return { match: 'SEVERAL_TRANSFERS' };
   if (batch.downloadTime === null || (paidTime !== null && dayOf(paidTime) < dayOf(batch.downloadTime)))
     return { match: 'BEFORE_DOWNLOAD' };
+  const late = batch.lateResults?.get(
+    paymentKeyOf({ lastFour: transfer.accountNo.slice(-4), amount: transfer.amount }),
+  );
   const isLate =
-    findResultMeaning(row.cells.paymentResult ?? '') === 'FAILED' &&
-    batch.lateFailures?.has(
-      paymentKeyOf({ lastFour: transfer.accountNo.slice(-4), amount: transfer.amount }),
-    );
+    late === 'all' || (late === 'failures' && findResultMeaning(row.cells.paymentResult ?? '') === 'FAILED');
   if (isLate) return { match: 'MAY_BE_LATE', reference: transfer.reference };
   return { match: paidTime === null ? 'UNDATED' : 'FOUND', reference: transfer.reference };
 }

@@ -337,8 +337,8 @@ export const ACCOUNT_MISMATCHES: Readonly<Record<Exclude<AccountMatch, 'FOUND'>,
   MAY_BE_LATE: refusal(
     'RESULT_MAY_BE_OLD',
     'The row has no reference, and an earlier batch has a transfer with the same account and amount. Ask the bank ' +
-      'which transfer failed. Then upload the file for that batch, or confirm that the results belong to this order.',
-    '该行没有付款参考号，且此前的批次中有账号和金额相同的转账。请向银行核实是哪一笔失败或退票，再为那个批次上传文件，或确认结果属于本付款单。',
+      'which transfer is meant. Then upload the file for that batch, or confirm that the results belong to this order.',
+    '该行没有付款参考号，且此前的批次中有账号和金额相同的转账。请向银行核实指的是哪一笔，再为那个批次上传文件，或确认结果属于本付款单。',
   ),
   BATCH_NOT_NAMED: refusal(
     'BATCH_NOT_NAMED',
