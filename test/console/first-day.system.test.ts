@@ -152,7 +152,7 @@ describe('console: the first day with a company’s own ledger', function () {
     await sees(clerk.getByRole('dialog'), '有 1 个未达账项');
     await clerk.getByRole('dialog').getByRole('link', { name: companies[0]!.name }).click();
     await office.inDialog(button(clerk, '这类流水不是租金'), '这类流水不是租金');
-    await sees(clerk, '“白杨坡供电公司” · 林会计 · 适用于所有账户');
+    await sees(clerk, '“供电公司” · 林会计 · 适用于所有账户');
     await button(clerk, '这类流水不是租金').waitFor({ state: 'detached' });
     await clerk.locator('a.brand').click();
     await office.signOff();

@@ -4,6 +4,7 @@ import { Card, Checkbox, Flex, Radio } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import type { RuleField } from '../../../src/domain/bank/bank-words.ts';
+import { PHRASE_LENGTH_MAX, proposeRule } from '../../../src/domain/bank/proposed-rule.ts';
 import {
   addBankRule,
   type BankLine,
@@ -70,7 +71,7 @@ export function AddRule({ accountId, line }: { accountId: string; line?: BankLin
   const [allAccounts, setAllAccounts] = useState(true);
   const propose = (chosen: RuleField) => {
     setField(chosen);
-    if (line !== undefined) setPhrase(line[chosen]?.slice(0, 120) ?? '');
+    if (line !== undefined) setPhrase(proposeRule(line, chosen).phrase);
   };
   return (
     <ActionButton
@@ -80,9 +81,7 @@ export function AddRule({ accountId, line }: { accountId: string; line?: BankLin
       reason="none"
       button={{ size: 'small' }}
       ready={phrase.trim() !== ''}
-      onOpen={() =>
-        line === undefined ? setPhrase('') : propose(line.counterparty ? 'counterparty' : 'remark')
-      }
+      onOpen={() => (line === undefined ? setPhrase('') : propose(proposeRule(line).field))}
       about={
         <Flex vertical gap={12}>
           {words.ruleAbout}
@@ -91,7 +90,7 @@ export function AddRule({ accountId, line }: { accountId: string; line?: BankLin
             onChange={({ target }) => propose(target.value)}
             options={Object.entries(words.fields).map(([value, label]) => ({ value, label }))}
           />
-          <TextField label={words.phrase} maxLength={120} value={phrase} onChange={setPhrase} />
+          <TextField label={words.phrase} maxLength={PHRASE_LENGTH_MAX} value={phrase} onChange={setPhrase} />
           <Checkbox checked={allAccounts} onChange={({ target }) => setAllAccounts(target.checked)}>
             {words.allAccounts}
           </Checkbox>

@@ -11,6 +11,7 @@ import { reconciliationPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { useTexts } from '../texts/language.ts';
+import { RecurringLines } from './recurring-lines.tsx';
 
 /** Lines are matched in the background. */
 const REFRESH_MS = 1_500;
@@ -70,6 +71,7 @@ export function SignOffAll({ type }: { type: 'primary' | 'default' }) {
           {() => (
             <Flex vertical gap={10} align="start">
               {ready.length + left.length === 0 ? words.nothingToSign : null}
+              {left.length > 0 ? <RecurringLines /> : null}
               <Months title={`${words.withoutOpenItems} ${words.signOffAbout}`} months={ready} />
               <Months title={words.leftOut} months={left} />
               {left.some(({ summary }) => summary?.openItems !== 0) ? <ImportButton /> : null}

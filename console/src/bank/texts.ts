@@ -63,6 +63,12 @@ export const reconciliation = (t: Say, language: Language) => ({
   nothingToSign: t('No month is waiting for a sign-off.', '没有待确认的月份。'),
   withoutOpenItems: t('These accounts have no unreconciled items.', '以下账户没有未达账项。'),
   leftOut: t('These accounts will not be signed off now:', '以下账户这次不确认：'),
+  recurring: t(
+    'These kinds of lines match no payment, and appear in several accounts:',
+    '以下几类流水没有对应的付款，且出现在多个账户：',
+  ),
+  inAccounts: (lines: string, accounts: number) =>
+    t(`${lines} lines in ${accounts} accounts`, `${accounts} 个账户，共 ${lines} 笔`),
   balance: (amount: string) => t(`Balance: ${amount}.`, `余额 ${amount}。`),
   notEnded: t('This month must be signed off again after it ends.', '本月结束后须再次确认。'),
   signOffAbout: t(
