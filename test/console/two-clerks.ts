@@ -14,7 +14,7 @@ import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
-import { startAsCompany } from '../support/system/started-rooftally.ts';
+import { type StartOptions, startAsCompany } from '../support/system/started-rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 export const START_TIMEOUT_MS = 10 * 60_000;
@@ -31,7 +31,7 @@ export const workbook = async (name: string, rows: TestRows) => ({
   mimeType: 'application/octet-stream',
   buffer: await xlsxOf([{ rows }]),
 });
-type ChosenFile = ReturnType<typeof csv> | Awaited<ReturnType<typeof workbook>>;
+export type ChosenFile = ReturnType<typeof csv> | Awaited<ReturnType<typeof workbook>>;
 
 export const button = (on: Page | Locator, name: string) => on.getByRole('button', { name, exact: true });
 export const link = (on: Page | Locator, name: string) => on.getByRole('link', { name, exact: true });
@@ -55,20 +55,15 @@ export async function untilGuide(page: Page, step: string): Promise<Locator> {
   return guide.locator('.next');
 }
 
+export type Office = Awaited<ReturnType<typeof openOffice>>;
 export type TwoClerks = Awaited<ReturnType<typeof openTwoClerks>>;
 
 /** The first clerk has made her account, and nothing else exists. */
-export async function openTwoClerks(companyCount: number, checksAccessibility: boolean) {
-  const companies = Array.from({ length: companyCount }, (_, at) => ({
-    name: `屋顶光伏${at + 1}号有限公司`,
-    accountNo: `3700166000123${4501 + at}`,
-    debits: [] as Moved[],
-  }));
+export async function openOffice(checksAccessibility: boolean, options: StartOptions = {}) {
   const browserErrors: string[][] = [];
   const counted = { clicks: 0 };
-  const rooftally = await startAsCompany();
+  const rooftally = await startAsCompany(options);
   const clerk = await openWindow(rooftally.firstAccountLink!);
-  let auditor: Page;
   await clerk.locator('#name').fill('林会计');
   await clerk.locator('#password').fill(PASSWORD);
   await clerk.locator('#passwordAgain').fill(PASSWORD);
@@ -113,7 +108,7 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
 
   async function confirmImport(rows: number): Promise<void> {
     await button(clerk, '确认导入').click();
-    await sees(clerk, `已导入 ${rows} 行`);
+    await sees(clerk, `已导入 ${rows.toLocaleString('en')} 行`);
     await clerk.locator('a.brand').click();
   }
 
@@ -122,6 +117,30 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
       await type(dialog.getByLabel('用户名'), '周会计');
       await type(dialog.getByLabel('密码', { exact: true }), PASSWORD);
     });
+
+  const get = <Answer>(path: string) =>
+    clerk.evaluate<Answer>(`fetch('/admin/api/v1${path}').then((response) => response.json())`);
+
+  async function close(): Promise<void> {
+    await closeContexts();
+    await rooftally.stop();
+  }
+
+  const steps = { openWindow, inDialog, expectAccessible, addSecondClerk, upload, confirmImport };
+  return { rooftally, clerk, counted, browserErrors, get, close, ...steps };
+}
+
+/** An office with the steps of a month in which all companies pay through one bank. */
+export async function openTwoClerks(companyCount: number, checksAccessibility: boolean) {
+  const companies = Array.from({ length: companyCount }, (_, at) => ({
+    name: `屋顶光伏${at + 1}号有限公司`,
+    accountNo: `3700166000123${4501 + at}`,
+    debits: [] as Moved[],
+  }));
+  const office = await openOffice(checksAccessibility);
+  const { rooftally, clerk, browserErrors, get } = office;
+  const { openWindow, inDialog, expectAccessible, upload, confirmImport } = office;
+  let auditor: Page;
 
   /** From the paying accounts to their approval. @param withConcern the cards among the payees that are not the owner's */
   async function setUpAccounts(payees: number, withConcern: number): Promise<void> {
@@ -229,14 +248,5 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
     expect(browserErrors.flat()).to.deep.equal([]);
   }
 
-  const get = <Answer>(path: string) =>
-    clerk.evaluate<Answer>(`fetch('/admin/api/v1${path}').then((response) => response.json())`);
-
-  async function close(): Promise<void> {
-    await closeContexts();
-    await rooftally.stop();
-  }
-
-  const steps = { addSecondClerk, upload, confirmImport, setUpAccounts, drop, audit, payAtBank, signOff };
-  return { clerk, companies, counted, get, inDialog, expectAccessible, close, ...steps };
+  return { ...office, companies, setUpAccounts, drop, audit, payAtBank, signOff };
 }
