@@ -217,6 +217,12 @@ describe('payment: banks’ templates', () => {
       expect(proposeColumn(heading), heading).to.include({ content: 'SAME_BANK', text: '1', otherText: '2' });
   });
 
+  it('TRF-4 a heading that asks for the same bank may spell out the bank’s name', () => {
+    for (const heading of ['是否农行账户', '是否农业银行', '是否中国建设银行账户'])
+      expect(proposeColumn(heading), heading).to.include({ content: 'SAME_BANK', text: '是' });
+    expect(proposeColumn('是否其他银行').content).to.equal('CONSTANT');
+  });
+
   it('TRF-11 only a purpose is cut, and never within its reference', async () => {
     for (const [limit, purpose] of Object.entries({
       '18个字': 'RT000000000001 10月',

@@ -24,7 +24,7 @@ const USUAL_HEADINGS: readonly (readonly [RegExp, ColumnContent, string?, string
   [/^(备注(信息)?|自定义序号|企业自制凭证号|(客户方|企业)流水号|(业务)?参考号|reference)$/, 'REFERENCE'],
   [/^跨行标[识志]$/, 'SAME_BANK', '0', '1'],
   [/^是否[跨他]行/, 'SAME_BANK', '否', '是'],
-  [/^是否.行/, 'SAME_BANK', '是', '否'],
+  [/^是否(.|(中国)?(农业|工商|建设|交通|招商|邮储|中国)银)行/, 'SAME_BANK', '是', '否'],
   [/^(付款|企业)?客户编?号$/, 'CUSTOMER_NO'],
   [/^付款.*开户行(名称?)?$/, 'PAYING_BRANCH'],
   [/^付款(?!.*行).*(户名|名称)$|^(单位|企业)名称$/, 'PAYING_HOLDER'],
