@@ -13,6 +13,7 @@ const SCRIPTS: Readonly<Record<string, string>> = JSON.parse(readPage('package.j
 const OTHER_VARIABLES: Readonly<Record<string, string>> = {
   ROOFTALLY_URL: 'console/vite.config.ts',
   ROOFTALLY_TEST_DATABASE: 'test/support/run/server-search.ts',
+  ROOFTALLY_TEST_SCREENSHOTS: 'test/console/company/team.ts',
   ROOFTALLY_TEST_FIGURES: 'test/support/run/figures.ts',
   ROOFTALLY_TEST_SEED: 'test/support/run/seed.ts',
 };
