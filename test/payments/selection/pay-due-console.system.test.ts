@@ -181,6 +181,7 @@ describe('console: paying everything that is due', function () {
     await ask('PUT', `/bank-accounts/${account!.id}/template`, { ...BANK_PRESETS.CCB, isOfBank: true });
     await clerk.goto('/console/today');
     await button('下载银行文件').click();
+    await clerk.getByRole('dialog').getByText('点“出纳核对单”').waitFor();
     await button('下载（¥4,000.00）').click();
     await clerk.getByRole('dialog').waitFor({ state: 'hidden' });
     await clerk.getByRole('link', { name: '出纳核对单' }).click();

@@ -148,6 +148,7 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
                 title={ready.some(isUnmade) ? `${words.about} ${words.makesLists}` : words.about}
                 files={ready}
               />
+              {ready.length === 0 ? null : <div>{words.checklist}</div>}
               <Files title={words.leftOut} files={files.filter((one) => !ready.includes(one))} />
             </>
           )}

@@ -163,6 +163,10 @@ export const dueFiles = (t: Say) => ({
     'The ZIP has a folder for each paying account. Give each file to the bank only once.',
     'ZIP 中每个付款账户一个文件夹。每个文件只能提交银行一次。',
   ),
+  checklist: t(
+    'After the download, click “Checklist” on Today to print the files and totals of each paying account.',
+    '下载后，可在“今日”点“出纳核对单”，打印各付款账户的文件和合计。',
+  ),
   makesLists: t(
     'Afterwards these orders cannot be revised or voided, unless another person confirms that the bank has not paid.',
     '之后这些付款单不能修改或作废，除非其他人确认银行未付款。',
@@ -211,8 +215,8 @@ export const checklist = (t: Say) => ({
       `${accounts} 个付款账户，${files} 个文件，${transfers} 笔转账，共 ${amount}`,
     ),
   about: t(
-    'After each upload, compare the number of transfers and the total with online banking, and tick the file. Give each file to the bank only once: this list also includes files that were downloaded earlier that day.',
-    '每上传一个文件，请与网银核对笔数和金额后打勾。本单也包含当天早些时候下载的文件，每个文件只能提交银行一次。',
+    'After each upload, compare the number of transfers and the total with online banking, and tick the file. Give each file to the bank only once: this list also includes files that were downloaded earlier that day, if their orders still await results.',
+    '每上传一个文件，请与网银核对笔数和金额后打勾。本单也包含当天早些时候下载、且付款单仍在等待结果的文件，每个文件只能提交银行一次。',
   ),
   columns: [t('Paying account and files', '付款账户和文件'), t('Transfers', '笔数'), t('Amount', '金额')],
   files: (count: string) => t(counted(count, 'file'), `${count} 个文件`),
