@@ -85,9 +85,10 @@ describe('console: decisions about owners’ accounts', function () {
     await lin.goto('/console/bills?comparison=MISMATCHED');
     await press(lin, '全部按我方金额…');
     await lin.getByRole('heading', { name: '核对这 1 张账单' }).waitFor();
+    await lin.getByLabel('原因').fill('按合同');
     await lin.getByRole('checkbox', { name: '我方金额更高' }).click();
     await lin.getByRole('heading', { name: '核对这 2 张账单' }).waitFor();
-    await lin.getByLabel('原因').fill('按合同');
+    expect(await lin.getByLabel('原因').inputValue()).to.equal('按合同');
     await press(lin, '全部核对');
     await lin.getByRole('link', { name: '告知合作方' }).click();
     const letter = lin.getByText('2025-07：贵方租金 ¥90.00，我方 ¥100.00。');

@@ -1,8 +1,9 @@
 /** The bills that "our amount for all" includes only after a tick. Each tick opens a new preview (VER-31). */
+import { useQueryClient } from '@tanstack/react-query';
 import { Card, Checkbox, Flex } from 'antd';
 import { useNavigate } from 'react-router';
 import { EXCEPTIONS } from '../../../src/domain/bulk/bulk-action.ts';
-import type { BulkAction } from '../api/client.ts';
+import { type BulkAction, showBulkActionOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { bulkActionPath } from '../links.ts';
 import { Refusal } from '../parts/refusal.tsx';
@@ -17,11 +18,16 @@ export function ExceptionTicks({ action: { chosenBy, leftOutReasons } }: { actio
   const { bulk: words } = useTexts();
   const formats = useFormats();
   const navigate = useNavigate();
+  const queries = useQueryClient();
   const isClerk = useHasRole('clerk');
   const preview = useSingleMutation({
     ...TICKING,
     mutationFn: (choice: BillChoice) => previewInSteps(choice, () => {}),
-    onSuccess: ({ id }) => navigate(bulkActionPath(id), { replace: true }),
+    async onSuccess({ id }) {
+      // A loading state would remove the form with its typed reason.
+      await queries.prefetchQuery(showBulkActionOptions({ path: { id } }));
+      await navigate(bulkActionPath(id), { replace: true });
+    },
   });
   const ticks = EXCEPTIONS.flatMap(({ name, obstacle }) => {
     const skipped = leftOutReasons.find(({ reason }) => reason === obstacle);
