@@ -36,7 +36,7 @@ describe('ledger: the work list of differences', () => {
       text
         .trim()
         .split(/\r?\n/)
-        .map((line) => line.split(',').slice(4).join('|')),
+        .map((line) => line.split(',').slice(4, 9).join('|')),
     ).to.deep.equal([
       '合作方租金|我方租金|租金差异|我方计算方式|差异说明',
       '7.00||7.00||我方没有该账期的账单。',
@@ -46,6 +46,12 @@ describe('ledger: the work list of differences', () => {
     ]);
     const { items } = await office.get(`${path}&unpaid=true`);
     expect(items.map((one) => one.billYearMonth)).to.deep.equal(['2025-11', '2025-09', '2025-08']);
+    expect(text).to.contain('合计：贵方租金 ¥274.67，我方 ¥266.66。,贵方多个月合并报送的金额');
+    const totalOf = async (query: string) => (await office.get(`${path}&${query}`)).items[0]!.stationTotal;
+    expect(await totalOf('unpaid=true&limit=1')).to.equal(
+      'Total for 2025-08, 2025-09, 2025-11: your rent ¥158.00; ours ¥158.33.',
+    );
+    expect(await totalOf('billYearMonth=2025-08')).to.equal(null);
   });
 
   it('VER-31 rejected bills and higher amounts are included separately, and both by default', async () => {

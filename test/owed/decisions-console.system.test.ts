@@ -94,6 +94,8 @@ describe('console: decisions about owners’ accounts', function () {
     const letter = lin.getByText('2025-07：贵方租金 ¥90.00，我方 ¥100.00。');
     expect(await letter.textContent())
       .to.contain('¥105.00')
+      .and.contain('合计：贵方租金 ¥195.00，我方 ¥200.00。')
+      .and.contain('拆分到各月')
       .and.not.contain('¥110.00');
     await settle(lin);
     expect(await findAccessibilityProblems(lin)).to.deep.equal([]);

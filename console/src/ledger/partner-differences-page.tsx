@@ -76,12 +76,24 @@ function LetterCard({ filters, bills }: Letter) {
   const words = useTexts().differences.forPartners;
   const { money } = useFormats();
   const name = bills[0]!.partnerName ?? '';
-  const lines = bills.slice(0, LINES_MAX).map((bill, at) => {
+  const lineOf = (bill: PartnerDifference) => {
     const subject = [bill.partnerStationNo, bill.householdName, bill.billYearMonth].filter(Boolean).join(' ');
     const ours = bill.calculation ?? money(bill.platformRent ?? '0.00');
-    return `${at + 1}. ${words.line(subject, money(bill.partnerRent), ours, bill.cause)}`;
+    return words.line(subject, money(bill.partnerRent), ours, bill.cause);
+  };
+  const stations = Map.groupBy(bills.slice(0, LINES_MAX), (bill) => bill.partnerStationNo);
+  const lines = [...stations].map(([stationNo, months], at) => {
+    const { stationTotal } = months[0]!;
+    const total = stationTotal === null ? [] : [`${stationNo} ${stationTotal}`];
+    return `${at + 1}. ${[...total, ...months.toReversed().map(lineOf)].join('\n   ')}`;
   });
-  const text = [words.greeting(name), ...lines, ...(bills.length > LINES_MAX ? [words.more] : [])].join('\n');
+  const notes = new Set(bills.flatMap(({ splitNote }) => splitNote ?? []));
+  const text = [
+    words.greeting(name),
+    ...notes,
+    ...lines,
+    ...(bills.length > LINES_MAX ? [words.more] : []),
+  ].join('\n');
   return (
     <Card
       title={name}

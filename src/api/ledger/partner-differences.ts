@@ -1,9 +1,10 @@
 /** The short list of differences that a clerk sends to a partner. It has no notes or other internal data (VER-30). */
 import { z } from 'zod';
 import { DIFFERING_STATUSES } from '../../domain/ledger/difference.ts';
-import { causeOfDifference } from '../../domain/ledger/difference-cause.ts';
+import { causeOfDifference, SPLIT_NOTE, totalOfMonths } from '../../domain/ledger/difference-cause.ts';
 import { calculationOf, rentOfMonth } from '../../domain/rent-plans/rent-plan.ts';
 import { listPartnerBills } from '../../store/ledger/bills.ts';
+import { listDifferingMonths } from '../../store/ledger/differing-months.ts';
 import { listPlans } from '../../store/rent-plans/rent-plans.ts';
 import { id, money, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
@@ -42,6 +43,15 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
         examples: ['62 块 × 35 元 ÷ 12 = 180.83'],
       }),
       cause: text.meta({ description: 'A sentence about each amount that differs.' }),
+      stationTotal: text
+        .nullable()
+        .meta({
+          description:
+            'A sentence with both sides’ total rent, if the filtered list has several months of the station.',
+        }),
+      splitNote: text
+        .nullable()
+        .meta({ description: 'With `stationTotal`: how an amount for several months is split.' }),
     }),
   ),
   pageName: 'PartnerDifferences',
@@ -57,6 +67,8 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
       amountColumn('diffRent', 'Partner’s rent minus ours', '租金差异'),
       column('calculation', 'Our calculation', '我方计算方式'),
       column('cause', 'Explanation', '差异说明'),
+      column('stationTotal', 'Station total', '电站合计'),
+      column('splitNote', 'Bills for several months', '合并账单说明'),
     ],
   },
   async read({ store }, given, page, { language }) {
@@ -71,6 +83,10 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
       store,
       bills.flatMap((bill) => bill.platformStationId ?? []),
     );
+    const months = Map.groupBy(
+      await listDifferingMonths(store, bills, billFilter(given)),
+      (one) => `${one.partnerOrgId} ${one.stationId}`,
+    );
     const items = bills.map((bill) => {
       const { partnerOrgId, partnerName, partnerStationNo, platformStationId, householdName } = bill;
       const { billYearMonth, partnerRent, diffRent } = bill;
@@ -78,11 +94,14 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
       const platformRent = bill.status === 'PARTNER_ONLY' ? null : bill.platformRent;
       const calculation =
         rentOfMonth(plan, billYearMonth) === platformRent ? calculationOf(plan, billYearMonth) : null;
+      const total = totalOfMonths(months.get(`${partnerOrgId} ${platformStationId}`) ?? []);
       return {
         ...{ partnerOrgId, partnerName, partnerStationNo, platformStationId, householdName },
         ...{ partnerBillId: bill.id, billYearMonth, partnerRent, platformRent, diffRent },
         calculation: calculation?.[language] ?? null,
         cause: causeOfDifference(bill, plan)[language],
+        stationTotal: total?.[language] ?? null,
+        splitNote: total === null ? null : SPLIT_NOTE[language],
       };
     });
     return { items, nextCursor: billCursor(next) };

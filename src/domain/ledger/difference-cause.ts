@@ -1,6 +1,6 @@
 /** Says in what a partner's bill differs from ours, for the clerk and for the partner (VER-30, VER-32). */
 import { joinTexts } from '../imports/doubt.ts';
-import { amount, moneyText } from '../money.ts';
+import { amount, moneyText, sumOf } from '../money.ts';
 import { type PlanRow, rentOfMonth } from '../rent-plans/rent-plan.ts';
 import type { Text } from '../text.ts';
 import { type Compared, type ComparedBill, comparedAmountsOf, suffixOf } from './compared-amounts.ts';
@@ -34,6 +34,25 @@ export function causeOfDifference(bill: ComparedSides, plan: readonly PlanRow[] 
       return [sentence, ...(name === 'rent' ? explainByPanels(bill, plan) : [])];
     }),
   );
+}
+
+export const SPLIT_NOTE: Text = {
+  en: 'If you billed one amount for several months, we have split it in proportion to our monthly rents.',
+  zh: '贵方多个月合并报送的金额，已按我方各月租金的比例拆分到各月。',
+};
+
+/** A partner that bills by the quarter knows only the total. Null for a single month. */
+export function totalOfMonths(
+  bills: readonly Readonly<Record<'shareMonth' | 'partnerRent' | 'platformRent', string>>[],
+): Text | null {
+  if (bills.length < 2) return null;
+  const months = bills.map(({ shareMonth }) => shareMonth).sort();
+  const theirs = moneyText(sumOf(bills.map(({ partnerRent }) => partnerRent)));
+  const ours = moneyText(sumOf(bills.map(({ platformRent }) => platformRent)));
+  return {
+    en: `Total for ${months.join(', ')}: your rent ¥${theirs}; ours ¥${ours}.`,
+    zh: `${months.join('、')} 合计：贵方租金 ¥${theirs}，我方 ¥${ours}。`,
+  };
 }
 
 /** A sentence if our price gives exactly the partner's rent for another number of panels. */
