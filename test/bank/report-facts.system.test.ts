@@ -310,11 +310,12 @@ describe('bank: facts about reports', () => {
     const rows = all.map(
       ({ reference }, at) => `${reference},110,失败,${['账户已销户', '付款账户余额不足'][at]}`,
     );
-    const { id, questions } = await office.imports.check(
+    const { id, questions, failures } = await office.imports.check(
       'kind=results',
       ['附言,金额,交易状态,失败原因', ...rows].join('\n'),
     );
     expect(questions.map(({ code, rows }) => [code, rows])).to.deep.equal([['HOLD_CARDS', 1]]);
+    expect(failures).to.deep.equal({ rows: 2, amount: '220.00' });
     await office.imports.checkAgain(id, { answers: { HOLD_CARDS: 'hold' } });
     await office.imports.start(id);
     const stations = (await books.company.selectable()).map(({ platformStationId }) => platformStationId);

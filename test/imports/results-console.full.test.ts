@@ -94,6 +94,7 @@ describe('console: many result files', function () {
     await clerk.getByRole('radio', { name: '止付这些账户' }).click();
     const confirm = clerk.getByRole('button', { name: '确认导入 3 个文件', disabled: false });
     await confirm.waitFor();
+    await clerk.getByText(/已付合计 ¥330\.00 · 失败或退票 3 行.*¥330\.00/).waitFor();
     await expectAccessible(clerk);
     const accounts = clerk.getByRole('region', { name: '导致付款失败的账户' });
     expect(await accounts.getByText(/\.csv$/).allTextContents()).to.have.members([

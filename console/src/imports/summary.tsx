@@ -261,6 +261,14 @@ function Totals({ one }: { one: Import }) {
     ...(atBank === 0 ? [] : [[words.atBank, formats.count(atBank)]]),
     ...(notReached === 0 ? [] : [[words.notReached, formats.count(notReached)]]),
     ...(one.amount === null ? [] : [[words.kinds[one.kind].amount, formats.money(one.amount)]]),
+    ...(one.failures === null
+      ? []
+      : [
+          [
+            words.failures,
+            words.extent(formats.count(one.failures.rows), formats.money(one.failures.amount)),
+          ],
+        ]),
     ...(one.proposedAmount === null ? [] : [[words.proposedAmount, formats.money(one.proposedAmount)]]),
     ...(one.refusedAmount === null ? [] : [[refusedAmount, formats.money(one.refusedAmount)]]),
   ];

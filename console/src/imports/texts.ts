@@ -231,6 +231,7 @@ export const imports = (t: Say, language: Language) => ({
   atBank: t('Pending at the bank', '银行处理中'),
   notReached: t('Not processed', '未导入'),
   notImported: t('Not imported', '暂不导入'),
+  failures: t('Failed or returned', '失败或退票'),
   refusedOrAtBank: t('Refused by Rooftally or pending at the bank', '拒绝或银行处理中'),
   rowsAtBank: (rows: string) => t(`${counted(rows, 'row')} pending at the bank`, `${rows} 行银行处理中`),
   repeats: (rows: string) =>

@@ -179,6 +179,8 @@ async function checkTable(
       const rows = await withBetterAdvice(run.store, stored, mixUp, checked.map(toRow).map(nameUnread));
       for (const [at, row] of rows.entries())
         outlook.add(row, checked[at]!.verdict.consequences, checked[at]!.verdict.months);
+      for (const { verdict } of checked)
+        if (verdict.failedAmount !== undefined) outlook.addFailure(verdict.failedAmount);
       checkedCount += checked.filter(({ row }) => row.rowNo !== ABSENT_ROW_NO).length;
       replacement?.see(checked);
       await saveDifferences();

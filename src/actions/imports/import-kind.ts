@@ -121,6 +121,8 @@ export type RowVerdict<Request> = (
 ) & {
   /** The money of the row, for the import's totals. */
   readonly amount?: string | null;
+  /** The money of a failed or returned payment. It is not part of `amount`. */
+  readonly failedAmount?: string;
   /** The consequences for money, besides those that `changes` shows (IMP-13). */
   readonly consequences?: Consequences;
   /** The money of a row that concerns several months, by month. */

@@ -197,6 +197,13 @@ export const fileImport = namedSchema(
       description:
         'The financial consequences of the import. If there are any, a signed-in user must give a reason.',
     }),
+    failures: z
+      .strictObject({ rows: count, amount: money })
+      .nullable()
+      .meta({
+        description:
+          'The rows that will book a failed or returned payment. Null if there are none, or once the import has started.',
+      }),
     undo: z.enum(UNDO_STATES).meta({
       description:
         'Whether the import can be undone. NOT_KEPT: an earlier release made the import and kept no former values.',
@@ -289,6 +296,7 @@ export function importView(
     partners: one.outlook?.partners ?? [],
     months: one.outlook?.months ?? [],
     consequences: one.outlook?.consequences ?? [],
+    failures: one.startedBy === null ? (one.outlook?.failures ?? null) : null,
     undo: undoStateOf(one),
     undoId: one.undoId,
     undoesImportId: one.undoesImportId,

@@ -9,7 +9,7 @@ import { say } from './say.ts';
 import { table } from './table.ts';
 
 /** The parts of the API's answers that are shown. */
-export interface ImportReport extends Partial<Omit<Outlook, 'mixUp'>> {
+export interface ImportReport extends Partial<Omit<Outlook, 'mixUp' | 'failures'>> {
   readonly id: string;
   readonly kind?: string;
   readonly state: ImportState;

@@ -57,6 +57,8 @@ export interface Outlook {
   readonly partners: readonly RowsAndSum[];
   readonly months: readonly RowsAndSum[];
   readonly consequences: readonly RowsAndSum<Consequence>[];
+  /** The failed and returned payments of a result file, if it has any. */
+  readonly failures?: { readonly rows: number; readonly amount: string };
   /** The file seems to be of another partner or kind (IMP-14). */
   readonly mixUp: Text | null;
 }
@@ -146,6 +148,7 @@ export class OutlookSums {
   readonly #partners = new Map<string, RowsAndSum>();
   readonly #months = new Map<string, RowsAndSum>();
   readonly #consequences = new Map<Consequence, RowsAndSum<Consequence>>();
+  #failures: Outlook['failures'];
 
   /** @param given those that the row's changes do not show */
   add(row: Receipt, given: Consequences = {}, months: Readonly<Record<string, string>> = {}): void {
@@ -157,10 +160,21 @@ export class OutlookSums {
       count(this.#consequences, name, given[name] ?? null);
   }
 
+  addFailure(added: string): void {
+    const { rows = 0, amount: sum } = this.#failures ?? {};
+    this.#failures = { rows: rows + 1, amount: moneyText(amount(sum).plus(added)) };
+  }
+
   result(mixUp: Text | null): Outlook {
     const sorted = (sums: Map<string, RowsAndSum>) => [...sums.keys()].sort().map((name) => sums.get(name)!);
     const consequences = CONSEQUENCES.flatMap((name) => this.#consequences.get(name) ?? []);
-    return { partners: sorted(this.#partners), months: sorted(this.#months), consequences, mixUp };
+    return {
+      partners: sorted(this.#partners),
+      months: sorted(this.#months),
+      consequences,
+      mixUp,
+      ...(this.#failures && { failures: this.#failures }),
+    };
   }
 }
 

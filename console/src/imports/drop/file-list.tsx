@@ -220,9 +220,12 @@ function Sums({ all }: { all: readonly Import[] }) {
     const count = (rowsOf: (one: Import) => number) => some.reduce((sum, one) => sum + rowsOf(one), 0);
     const amounts = some.flatMap(({ amount }) => amount ?? []);
     const refused = count(({ rows }) => rows.REFUSED);
+    const failed = count(({ failures }) => failures?.rows ?? 0);
+    const failedAmount = formats.money(moneyText(sumOf(some.map(({ failures }) => failures?.amount))));
     const parts = [
       words.extent(some.length, formats.count(count(rowsToWrite))),
       amounts.length === 0 ? [] : `${imports.kinds[kind].amount} ${formats.money(moneyText(sumOf(amounts)))}`,
+      failed === 0 ? [] : `${imports.failures} ${imports.extent(formats.count(failed), failedAmount)}`,
       refused === 0
         ? []
         : `${kind === 'results' ? imports.refusedOrAtBank : imports.notImported} ${formats.count(refused)}`,

@@ -46,7 +46,7 @@ export function verdictOf(
     request,
     found: { ...found, paymentResult: report.outcome },
   } as const;
-  if (report.outcome !== 'PAID') return created;
+  if (report.outcome !== 'PAID') return { ...created, failedAmount: report.amount ?? payment!.amount };
   // The rest of a bill that is paid in part becomes payable again, so the preview shows both amounts.
   const isWhole = amount(report.amount).equals(payment!.amount);
   return {
@@ -72,10 +72,12 @@ export function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
   const leading = 'request' in joined ? joined.request : requests[0];
   const months = verdicts.flatMap(({ found }) => found?.billYearMonth ?? []);
   const amounts = verdicts.flatMap((one) => one.amount ?? []);
+  const failed = verdicts.flatMap((one) => one.failedAmount ?? []);
   return {
     ...joined,
     ...(leading && { request: { ...leading, otherBills: requests.filter((one) => one !== leading) } }),
     ...(joined.outcome === 'CREATED' && amounts.length > 0 && { amount: moneyText(sumOf(amounts)) }),
+    ...(failed.length > 0 && { failedAmount: moneyText(sumOf(failed)) }),
     found: { ...joined.found, orderBillId: null, billYearMonth: months.join(' ') || null },
   };
 }
