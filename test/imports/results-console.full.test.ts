@@ -81,6 +81,8 @@ describe('console: many result files', function () {
     expect(await cashier.getByText(/^未能识别付款结果所在的列/).count()).to.equal(2);
     expect(await cashier.getByRole('region', { name: '请确认' }).count()).to.equal(0);
     await expectAccessible(cashier);
+    await cashier.goto('/console/today');
+    expect(await cashier.getByText(/个出纳上传的回盘待财务确认/).textContent()).to.not.contain('待您处理');
 
     const clerk = await visit('Lin');
     await clerk.getByRole('link', { name: '确认回盘' }).click();

@@ -106,6 +106,8 @@ describe('payees: failed transfers', () => {
     expect(await enter(file)).to.deep.equal(['CHANGED', 'UNCHANGED']);
     expect(await preview(file)).to.deep.equal(['UNCHANGED', 'UNCHANGED']);
     expect(await states()).to.deep.equal(['WAITING', 'UNCHANGED']);
+    const held = (await office.get('/inbox')).lines.find(({ code }) => code === 'ACCOUNTS_HELD');
+    expect(held!.subject!.en).to.equal('1 of them with a replacement awaiting approval');
     await approve(0);
     expect(await states()).to.deep.equal(['REPLACED', 'UNCHANGED']);
 

@@ -119,13 +119,15 @@ function useSummary(
   if (state === 'DONE' || state === 'IDLE') return words.states[state];
   const orders = lines.filter(isOrderOfStep);
   const nextOrder = orders.find(({ isYours }) => isYours) ?? orders[0];
+  // Uploaded results wait for a clerk, although a cashier may upload more for the same orders.
+  const handedOver = lines.find(({ code }) => code === 'RESULTS_HANDED_OVER');
   const others = byCause(
     lines.filter((line) => !isOrderOfStep(line)),
     causes,
   );
   const awaited = awaitedMonths.filter((month) => !lines.some((line) => line.month === month));
   return [
-    ...(nextOrder === undefined ? [] : [words.orders(orders.length), today.actor(nextOrder)]),
+    ...(nextOrder === undefined ? [] : [words.orders(orders.length), today.actor(handedOver ?? nextOrder)]),
     ...others
       .flatMap(({ head, own }) => (own.length > 1 ? [head] : [head, ...own[0]!.details]))
       .map((entry) => entry.words[language]),

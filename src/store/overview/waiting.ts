@@ -18,6 +18,7 @@ const account = alias(BankAccount, 'a');
 const decision = alias(OwnerDecision, 'd');
 const mapping = alias(StationMappingTable, 'm');
 const order = alias(PaymentOrderTable, 'o');
+const replacement = alias(BankAccount, 'replacement');
 const session = alias(SelectionSessionTable, 'session');
 const settlement = alias(OverpaymentSettlement, 's');
 const stop = alias(PaymentStop, 'its_stop');
@@ -36,6 +37,16 @@ async function countRows(db: Db, rows: Statement, order: Statement, time: Statem
 export function countAccounts(db: Db, status: 'WAITING' | 'HELD') {
   const rows = sql`${account.by('idx_bank_account_status')} WHERE ${is(account.status, status)}`;
   return countRows(db, rows, account.id, status === 'WAITING' ? account.createTime : sql`NULL`);
+}
+
+export async function countHeldWithWaitingReplacement(db: Db): Promise<number> {
+  const { count } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('count')} FROM ${account.by('idx_bank_account_status')}
+         WHERE ${is(account.status, 'HELD')} AND EXISTS (SELECT 1 FROM ${replacement.by('idx_bank_account_subject')}
+           WHERE ${replacement.kind} = ${account.kind} AND ${replacement.subjectId} = ${account.subjectId}
+             AND ${replacement.ownerId} = ${account.ownerId} AND ${is(replacement.status, 'WAITING')})`,
+  );
+  return Number(count);
 }
 
 export function countIncompleteMappings(db: Db) {

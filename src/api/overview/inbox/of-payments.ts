@@ -14,6 +14,7 @@ import { isoInstant } from '../../../store/instant.ts';
 import {
   countAccounts,
   countFailedSubmits,
+  countHeldWithWaitingReplacement,
   countPaymentStops,
   countStopsAt,
   listEnterersOfWaitingAccounts,
@@ -112,10 +113,18 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
       'on hold: enter new account details or allow payments again',
       '个银行账户已止付，等待变更或解除止付',
     ),
-    read: async ({ store }) => ({
-      ...(await countAccounts(store, 'HELD')),
-      to: link('bank-accounts', { status: 'HELD' }),
-    }),
+    async read({ store }) {
+      const waiting = await countHeldWithWaitingReplacement(store);
+      const subject = {
+        en: `${waiting} of them with a replacement awaiting approval`,
+        zh: `其中 ${waiting} 个已录入新账户，等待复核`,
+      };
+      return {
+        ...(await countAccounts(store, 'HELD')),
+        ...(waiting > 0 && { subject }),
+        to: link('bank-accounts', { status: 'HELD' }),
+      };
+    },
   },
   {
     code: 'PAYMENT_STOPS',
