@@ -56,6 +56,17 @@ describe('Today: rent by month', function () {
     expect(await count(true)).to.deep.equal(['BILLS_LATE 200.00', 2, 4]);
   });
 
+  it('INB-5 every month of an owed quarter is late, although no partner has ever sent a bill', async () => {
+    await (await office.addHome()).setOurRents({ 7: 100, 8: 100, 9: 100 });
+    await office.settle();
+    moveTo(10);
+    const { steps, inbox } = await office.get('/today?condensed=true');
+    expect(steps[0]!.amount).to.equal('300.00');
+    expect(inbox.filter(({ code }) => code === 'BILLS_LATE').map(({ month }) => month)).to.deep.equal(
+      [7, 8, 9].map((month) => monthOf(month)),
+    );
+  });
+
   it('INB-5 a company with only quarterly partners awaits no bills during a quarter', async () => {
     await office.addHome();
     const awaited = async () => (await office.get('/today?condensed=true')).steps[0]!.awaitedMonths;

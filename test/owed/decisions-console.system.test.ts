@@ -82,6 +82,10 @@ describe('console: decisions about owners’ accounts', function () {
     await confirm(lin, '保存结论', /按我方金额付款/);
     await lin.getByRole('row', { name: /待付款.*按我方租金 ¥100\.00.*¥100\.00/ }).waitFor();
 
+    await lin.goto('/console/missing?hideNotDue=true');
+    await lin.getByRole('link', { name: /7.?月：\d+ 张/ }).click();
+    await lin.getByText(/还没有.*7.?月账单的电站/).waitFor();
+
     await lin.goto('/console/bills?comparison=MISMATCHED');
     await press(lin, '全部按我方金额…');
     await lin.getByRole('heading', { name: '核对这 1 张账单' }).waitFor();

@@ -2,7 +2,7 @@
 
 import { CopyOutlined } from '@ant-design/icons';
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { App, Button } from 'antd';
+import { App, Button, Flex } from 'antd';
 import { Link } from 'react-router';
 import { listMissingStationsInfiniteOptions, type MissingStation } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
@@ -17,6 +17,7 @@ import { amountColumn } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 import { NotDueFilter, useNotDueFilter } from './not-due-filter.tsx';
+import { useToday } from './use-today.ts';
 
 export function MissingPage() {
   const { missing, filters: words } = useTexts();
@@ -67,7 +68,26 @@ export function MissingPage() {
       <BillFilters month={month} withCompany={false}>
         <NotDueFilter />
       </BillFilters>
+      <LateMonths shown={month} />
     </ListPage>
+  );
+}
+
+/** The list has one month, but Today counts the late bills of all months (INB-5). */
+function LateMonths({ shown }: { shown: string | undefined }) {
+  const { missing } = useTexts();
+  const formats = useFormats();
+  const lines = useToday().data?.inbox.filter(({ code }) => code === 'BILLS_LATE') ?? [];
+  if (lines.every(({ month }) => month === shown)) return null;
+  return (
+    <Flex gap="4px 16px" wrap>
+      <strong>{missing.lateMonths}</strong>
+      {lines.map(({ month, count, page }) => (
+        <Link key={month} to={page}>
+          {missing.lateIn(formats.month(month!), formats.count(count))}
+        </Link>
+      ))}
+    </Flex>
   );
 }
 

@@ -180,6 +180,8 @@ export const missing = (t: Say) => ({
       `还没有${month}账单的电站：尚未报送，或报送后被拒收、尚未更正。如需先行付款，请在农户页面选择“补付”。`,
     ),
   empty: t('All bills for this month have arrived.', '这个账期的账单都已收到。'),
+  lateMonths: t('Late bills of all partners', '全部合作方逾期未报的账单'),
+  lateIn: (month: string, bills: string) => t(`${month}: ${counted(bills, 'bill')}`, `${month}：${bills} 张`),
   noneLate: t('No bill for this month is late.', '这个账期没有逾期未报的账单。'),
   hideNotDue: t('Hide missing bills that are not due', '隐藏未到期的未报账单'),
   refused: (day: string, why: string) =>

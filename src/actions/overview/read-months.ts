@@ -5,7 +5,6 @@ import {
   blockedByLookUps,
   type CompanyPayments,
   type CountedMonth,
-  monthsToCount,
   STATION_MONTHS_IN_REQUEST_MAX,
   STATIONS_IN_REQUEST_MAX,
 } from '../../domain/overview/month-counts.ts';
@@ -17,8 +16,8 @@ import { sumCompanyPayments } from '../../store/overview/company-months.ts';
 import {
   countStationsUpTo,
   findCountedCompanies,
-  listBillMonths,
   listCountedMonths,
+  listMonthsToCount,
 } from '../../store/overview/month-counts.ts';
 import { countMonth } from './count-month.ts';
 
@@ -34,7 +33,7 @@ export interface Months {
 export async function readMonths(db: Db, shownMonth: string, defaultMonth: string): Promise<Months> {
   const asOf = new Date(await readMonthTimeMs(db)).toISOString();
   const countNow = async (month: string) => ({ month, asOf, figures: await countMonth(db, month) });
-  const months = monthsToCount(await listBillMonths(db), defaultMonth);
+  const months = await listMonthsToCount(db, defaultMonth);
   const stations = await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1);
   const stored = new Map((await listCountedMonths(db)).map((one) => [one.month, one]));
   const shown =

@@ -94,7 +94,7 @@ const today = namedSchema(
       )
       .meta({
         description:
-          'Twelve months that include `month`, newest first. Months before the first bill are left out.',
+          'Twelve months that include `month`, newest first. Months before the first bill or owed rent are left out.',
       }),
     uncountedMonths,
     recountingMonths: z.array(month).meta({

@@ -91,9 +91,14 @@ export interface CompanyPayments {
 /**
  * The months that can have open work, newest first: those with bills, and recent ones for which no partner has sent any.
  * @param withBills oldest first
+ * @param firstUnbilled the first month with owed rent, if it is before all bills
  */
-export function monthsToCount(withBills: readonly string[], defaultMonth: string): string[] {
-  const [first = defaultMonth] = withBills;
+export function monthsToCount(
+  withBills: readonly string[],
+  defaultMonth: string,
+  firstUnbilled: string | null,
+): string[] {
+  const first = firstUnbilled ?? withBills[0] ?? defaultMonth;
   const recent = monthsUpTo(defaultMonth, MONTHS_IN_CHART).filter((month) => month >= first);
   return [...new Set([...withBills, ...recent, defaultMonth])].sort().reverse();
 }

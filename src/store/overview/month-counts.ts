@@ -1,31 +1,59 @@
 /** Stores the counted figures of months, and reads what decides whether they are counted again (CON-14). */
-import type {
-  CompanyPayments,
-  CountAge,
-  CountedMonth,
-  MonthFigures,
+import {
+  type CompanyPayments,
+  type CountAge,
+  type CountedMonth,
+  type MonthFigures,
+  monthsToCount,
 } from '../../domain/overview/month-counts.ts';
 import type { Db } from '../db.ts';
+import { IncomeDifference } from '../entities/difference.ts';
 import { OperationAudit, StationGuard } from '../entities/engine.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { MonthCount } from '../entities/month-count.ts';
+import { OwedPart } from '../entities/owed.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { Push } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, alias, insertInto, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, insertInto, is, pick, type Statement, sql } from '../statement.ts';
 import { PERIOD_SECONDS } from '../tasks/guards.ts';
 
 const audit = alias(OperationAudit);
 const bill = alias(PartnerBill, 'b');
 const counts = alias(MonthCount);
+const difference = alias(IncomeDifference, 'd');
 const guard = alias(StationGuard);
 const mapping = alias(StationMappingTable);
+const part = alias(OwedPart, 'part');
 const push = alias(Push);
 
 const HAS_PRESENT_FORM = sql`JSON_CONTAINS_PATH(${counts.figures}, 'all', '$.reasons', '$.billed', '$.missingByCycle')`;
 
+/** Newest first. */
+export async function listMonthsToCount(db: Db, defaultMonth: string): Promise<string[]> {
+  const withBills = await listBillMonths(db);
+  return monthsToCount(
+    withBills,
+    defaultMonth,
+    await findUnbilledMonthBefore(db, withBills[0] ?? defaultMonth),
+  );
+}
+
+/** The first month whose rent is owed without a bill. No index of the open items has it, so a cheap check comes first. */
+async function findUnbilledMonthBefore(db: Db, month: string): Promise<string | null> {
+  const earlier = await db.many(
+    sql`SELECT 1 FROM ${difference.by('idx_difference_list')} WHERE ${difference.shareMonth} < ${month} LIMIT 1`,
+  );
+  if (earlier.length === 0) return null;
+  const { first } = await db.one(
+    sql`SELECT MIN(${part.billYearMonth}) ${AS.textOrNull('first')} FROM ${part.by('idx_owed_part_sums')}
+         WHERE ${is(part.reason, 'NO_BILL')} AND ${part.billYearMonth} < ${month}`,
+  );
+  return first;
+}
+
 /** Oldest first. Each month takes one look-up in the index; DISTINCT may read all its entries. */
-export async function listBillMonths(db: Db): Promise<string[]> {
+async function listBillMonths(db: Db): Promise<string[]> {
   const months: string[] = [];
   for (;;) {
     const next = await db.maybeOne(

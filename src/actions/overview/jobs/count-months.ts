@@ -7,7 +7,6 @@ import {
   hasOpenPayments,
   isCountDue,
   MONTHS_IN_CHART,
-  monthsToCount,
   STATION_MONTHS_IN_REQUEST_MAX,
   STATIONS_IN_REQUEST_MAX,
   wasQuietSince,
@@ -25,8 +24,8 @@ import { sumCompanyPayments } from '../../../store/overview/company-months.ts';
 import {
   confirmCounts,
   countStationsUpTo,
-  listBillMonths,
   listCountedMonths,
+  listMonthsToCount,
   markCounts,
   readCountAges,
   readQuietMs,
@@ -65,7 +64,7 @@ export async function countDueMonths(
 ): Promise<boolean> {
   const activityMark = mark ?? (await readActivityMark(db));
   const defaultMonth = await findDefaultMonth(db);
-  const months = monthsToCount(await listBillMonths(db), defaultMonth);
+  const months = await listMonthsToCount(db, defaultMonth);
   const stations = await countStationsUpTo(db, Math.floor(STATION_MONTHS_IN_REQUEST_MAX / months.length) + 1);
   if (areAllCountedInRequests(stations, months)) return true;
   const nowMs = await readMonthTimeMs(db);
