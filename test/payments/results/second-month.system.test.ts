@@ -158,6 +158,15 @@ describe('results: files of the second month', () => {
     }
   });
 
+  it('IMP-53 a file that is already booked does not ask again whether to hold an account', async () => {
+    const order = await sendToBank(treasury, await treasury.addCompany(2), '2026-01');
+    const rows = order.rows.with(0, withResult(order.rows[0], '失败：已销户'));
+    await book(order, rows, { answers: { HOLD_CARDS: 'hold' } });
+    const again = await review(`order=${order.id}`, resultFile(rows));
+    expect([again.rows.UNCHANGED, again.questions, again.failures]).to.deep.equal([2, [], null]);
+    expect((await treasury.get(`/imports/${again.id}/rows?blamesAccount=true`)).items).to.deep.equal([]);
+  });
+
   it('IMP-53 a review lists the rows whose accounts would be held', async () => {
     const { id: orderId, rows } = await sendToBank(treasury, await treasury.addCompany(3), '2026-01');
     const results = ['成功', '失败：已销户', '失败：余额不足'];

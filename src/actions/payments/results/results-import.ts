@@ -3,7 +3,7 @@ import { findAnswer } from '../../../domain/imports/doubt.ts';
 import { HOLD_CARDS } from '../../../domain/payments/results/blamed-account.ts';
 import type { ResultColumn } from '../../../domain/payments/results/result-claim.ts';
 import type { StepwiseKind } from '../../imports/import-kind.ts';
-import { checkResults } from './check-results.ts';
+import { type CheckedResult, checkResults } from './check-results.ts';
 import { getPublishedOrder } from './published-order.ts';
 import { findOrderOfResults } from './recognise-results.ts';
 import { RESULT_COLUMNS } from './result-columns.ts';
@@ -74,7 +74,8 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
   async *check(store, context, table) {
     const { paymentOrderId, importer } = context;
     const order = paymentOrderId === null ? null : await getPublishedOrder(store, paymentOrderId, importer);
-    yield* checkResults(store, order, context, table, store.secretKeys);
+    for await (const rows of checkResults(store, order, context, table, store.secretKeys))
+      yield rows.map(withoutNeedlessHold);
   },
 
   write(tx, { paymentOrderId, fileDigest, importer, statements, isPart = false }, requests) {
@@ -98,4 +99,12 @@ function toKeep(request: ResultRequest): ResultRequest {
     further: request.further.map((one) => ({ ...one, doubt: 'NOT_SAVED' })),
     otherBills: request.otherBills?.map(toKeep) ?? [],
   };
+}
+
+/** A row that is already recorded writes nothing, so no answer would hold its account (IMP-53). */
+function withoutNeedlessHold(checked: CheckedResult): CheckedResult {
+  const { row, question, verdict } = checked;
+  if (question !== HOLD_CARDS || 'request' in verdict) return checked;
+  const { blamesAccount: _, ...found } = verdict.found ?? {};
+  return { row, verdict: { ...verdict, found } };
 }
