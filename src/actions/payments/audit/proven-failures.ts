@@ -19,23 +19,26 @@ export async function withoutProvenFailures(
   tx: Transaction,
   found: readonly FoundConcern[],
 ): Promise<Concern[]> {
-  const ofFailures = found.filter(({ failedBillId }) => failedBillId != null);
-  const unmatched = ofFailures.filter(({ isMatched }) => Number(isMatched) !== 1);
-  const idsOf = (some: readonly FoundConcern[]) => new Set(some.map(({ failedBillId }) => failedBillId!));
-  const proven = await findProven(tx, idsOf(ofFailures), idsOf(ofFailures).difference(idsOf(unmatched)));
+  const byBill = Map.groupBy(
+    found.filter(({ failedBillId }) => failedBillId != null),
+    ({ failedBillId }) => failedBillId!,
+  );
+  const failed = [...byBill.keys()];
+  const matched = failed.filter((id) => byBill.get(id)!.every(({ isMatched }) => Number(isMatched) === 1));
+  const proven = await findProven(tx, failed, new Set(matched));
   return found.flatMap(({ failedBillId, isMatched: _, ...concern }) =>
     failedBillId != null && proven.has(failedBillId) ? [] : concern,
   );
 }
 
-/** All three sets have ids of order bills. */
+/** Takes and returns ids of order bills. */
 async function findProven(
   tx: Transaction,
-  failed: ReadonlySet<string>,
+  failed: readonly string[],
   matched: ReadonlySet<string>,
 ): Promise<Set<string>> {
-  if (failed.size === 0) return new Set();
-  const failures = (await listFailures(tx, [...failed])).map((one) => ({
+  if (failed.length === 0) return new Set();
+  const failures = (await listFailures(tx, failed)).map((one) => ({
     ...one,
     isMatched: matched.has(one.orderBillId),
     isReported: Number(one.bankReports) > 0,
@@ -46,7 +49,8 @@ async function findProven(
     failedDay: dayOf(one.failedTime),
   }));
   // A list without accounts names no paying account to search, so its matched lines are the only proof.
-  const proven = matched.difference(new Set(failures.map(({ orderBillId }) => orderBillId)));
+  const proven = new Set(matched);
+  for (const { orderBillId } of failures) proven.delete(orderBillId);
   if (failures.length === 0) return proven;
   const accounts = await listAccounts(tx);
   const sumKeys = [...new Set(failures.map(({ sumKey }) => sumKey))];
