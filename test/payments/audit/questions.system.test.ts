@@ -136,8 +136,7 @@ describe('the questions of an audit', function () {
   });
 
   /** Stations 4 and 5 come with a cycle, and 5 with an opening balance too. Station 1 exists, and gets a cycle. */
-  async function submitWithCycles(): Promise<Order> {
-    const company = await desk.addCompany();
+  async function submitWithCycles(company: Company): Promise<Order> {
     await company.files.run(
       'stations',
       `${STATIONS},paymentCycle,期初余额`,
@@ -148,7 +147,8 @@ describe('the questions of an audit', function () {
   }
 
   it('AUD-10 the cycles of new mappings are one line of the order, but a changed cycle and an opening balance flag their bills', async () => {
-    const order = await submitWithCycles();
+    const company = await desk.addCompany();
+    const order = await submitWithCycles(company);
     const flagsOf = async (query: string) =>
       (await order.bills(query)).map(({ concerns }) =>
         concerns
@@ -164,12 +164,14 @@ describe('the questions of an audit', function () {
     expect(codeOf(await order.audit('Wang', { confirmed }))).to.equal(200);
     await order.makeList();
     expect(await order.listed()).to.deep.equal([7, 7, 7]);
+    await company.receive(8, { 4: [100] });
+    expect(await ticksOf(await company.submit(8))).to.deep.equal([]);
   });
 
   it('AUD-10 RUN-56 while release 0.5.0 may run, the cycle of a new mapping flags its bills', async () => {
     const { store } = desk.world;
     await store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
-    const order = await submitWithCycles().finally(() =>
+    const order = await submitWithCycles(await desk.addCompany()).finally(() =>
       store.change(sql`DELETE FROM ${alias(AllowedRelease)}`),
     );
     expect(await ticksOf(order)).to.deep.equal(['TERMS_CHANGED 3']);

@@ -5,7 +5,9 @@ import { ApprovedOrderBill } from '../../entities/approved-order-bill.ts';
 import { IncomeDifference } from '../../entities/difference.ts';
 import { DifferingOrderBill } from '../../entities/differing-bill.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../../entities/income.ts';
-import { BookChange } from '../../entities/order-audit.ts';
+import { BookChange, OrderConcern } from '../../entities/order-audit.ts';
+import { OrderBill } from '../../entities/payment.ts';
+import { PaymentListLine } from '../../entities/payment-list.ts';
 import { isEnteredByUs } from '../../ledger/chosen-sides.ts';
 import { askedAmountOf, decidedChangeOf, payableValueOf, theirAmountOf } from '../../ledger/worth.ts';
 import { alias, type Columns, insertInto, is, type Picked, type Statement, sql } from '../../statement.ts';
@@ -14,6 +16,9 @@ import { auditedBill as bill, type Finder, isUnpaidSince, type RareFacts } from 
 
 const approved = alias(ApprovedOrderBill, 'approved');
 const change = alias(BookChange, 'c');
+const concern = alias(OrderConcern, 'confirmed');
+const former = alias(OrderBill, 'former_bill');
+const line = alias(PaymentListLine, 'line');
 const differing = alias(DifferingOrderBill, 'differing');
 const books = alias(IncomeDifference, 'd');
 const ours = alias(PlatformAccount, 'our_account');
@@ -85,10 +90,18 @@ export const STOP_LIFTED: Finder = {
     ON ${change.platformStationId} = ${bill.platformStationId} AND ${change.partnerOrgId} = 0 AND ${isUnpaidSince(change.createTime)}`,
 };
 
+/** An approver has confirmed this first cycle for an earlier bill that went to the bank, even if the transfer failed. */
+const IS_CONFIRMED_CYCLE = sql`(SELECT COUNT(*) FROM ${former.by('idx_order_bill_station')}
+  STRAIGHT_JOIN ${concern.by('PRIMARY')} ON ${concern.orderBillId} = ${former.id} AND ${is(concern.reason, 'CYCLE_SET')}
+  STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${former.id}
+  WHERE ${former.platformStationId} = ${bill.platformStationId} AND ${former.partnerOrgId} = ${bill.partnerOrgId}
+    AND ${former.createTime} > ${change.createTime}) > 0`;
+
 const TERMS: Finder = {
   ...CHANGE,
   reason: sql`IF(${is(change.cause, 'FIRST_CYCLE')}, 'CYCLE_SET', 'TERMS_CHANGED')`,
-  joins: sql`${ITS_CHANGES} AND ${change.billYearMonth} IS NULL AND ${isUnpaidSince(change.createTime)}`,
+  joins: sql`${ITS_CHANGES} AND ${change.billYearMonth} IS NULL AND ${isUnpaidSince(change.createTime)}
+    AND NOT (${is(change.cause, 'FIRST_CYCLE')} AND ${IS_CONFIRMED_CYCLE})`,
 };
 
 const EXCLUDED: Finder = {
