@@ -12,6 +12,10 @@ import { hasWork } from './preview.ts';
 
 export const waitsForClerk = (one: Import) => one.isHandedOver && one.declinedBy === null && hasWork(one);
 
+/** A file that is being checked again, for example after the cashier has assigned a column, must not be left behind. */
+const mayWaitForClerk = (one: Import): boolean =>
+  waitsForClerk(one) || (one.isHandedOver && one.declinedBy === null && one.state === 'CHECKING');
+
 /** Whether the user may answer the questions of this file, and decline it. */
 export function useMayPrepare(one: Import, { name, role, uploadRole }: ImportKind): boolean {
   const label = useTexts().imports.kinds[name].action;
@@ -29,7 +33,7 @@ export function useHandedOverFiles(): void {
   });
   const isLoaded = data !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: later uploads must not join a list that is being read
-  useEffect(() => data && addImports(data.items.filter(waitsForClerk).reverse()), [isLoaded]);
+  useEffect(() => data && addImports(data.items.filter(mayWaitForClerk).reverse()), [isLoaded]);
 }
 
 export function HandedOverNotice({ one, kind }: { one: Import; kind: ImportKind }) {
