@@ -7,6 +7,7 @@ import {
   approveBankAccounts,
   type BankAccount,
   type ListBankAccountsData,
+  type ListBankAccountsResponse,
   listBankAccounts,
   type OwnerPhone,
   revealAccountNumber,
@@ -46,7 +47,9 @@ export async function loadWaitingAccounts(
   async function load(narrowed: Filters, max: number): Promise<boolean> {
     let query: Filters = { ...narrowed, status: 'WAITING', limit: APPROVED_TOGETHER_MAX };
     while (byId.size < max) {
-      const { items, nextCursor } = (await listBankAccounts({ query, throwOnError: true })).data;
+      const { items, nextCursor }: ListBankAccountsResponse = (
+        await listBankAccounts({ query, throwOnError: true })
+      ).data;
       for (const one of items) if (mayApprove(one, userName)) byId.set(one.id, one);
       onProgress(byId.size);
       if (nextCursor === null) return false;

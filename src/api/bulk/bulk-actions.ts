@@ -147,12 +147,9 @@ const listAllItems = list('GET /bulk-actions/{id}/items', {
     ...stationFields,
     billYearMonth: month.nullable(),
     amount: money.meta({ description: 'The rent at the time of the preview.' }),
-    partnerRent: money
-      .nullable()
-      .meta({
-        description:
-          'The partner’s rent; null for a retry, and if the bill was sent again after the preview.',
-      }),
+    partnerRent: money.nullable().meta({
+      description: 'The partner’s rent; null for a retry, and if the bill was sent again after the preview.',
+    }),
     lacksProposal: z
       .boolean()
       .meta({ description: 'The bill should have a proposed amount, but has none; `amount` is then 0.00.' }),

@@ -197,13 +197,10 @@ export const fileImport = namedSchema(
       description:
         'The financial consequences of the import. If there are any, a signed-in user must give a reason.',
     }),
-    failures: z
-      .strictObject({ rows: count, amount: money })
-      .nullable()
-      .meta({
-        description:
-          'The rows that will book a failed or returned payment. Null if there are none, or once the import has started.',
-      }),
+    failures: z.strictObject({ rows: count, amount: money }).nullable().meta({
+      description:
+        'The rows that will book a failed or returned payment. Null if there are none, or once the import has started.',
+    }),
     undo: z.enum(UNDO_STATES).meta({
       description:
         'Whether the import can be undone. NOT_KEPT: an earlier release made the import and kept no former values.',

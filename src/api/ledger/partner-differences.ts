@@ -43,12 +43,10 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
         examples: ['62 块 × 35 元 ÷ 12 = 180.83'],
       }),
       cause: text.meta({ description: 'A sentence about each amount that differs.' }),
-      stationTotal: text
-        .nullable()
-        .meta({
-          description:
-            'A sentence with both sides’ total rent, if the filtered list has several months of the station.',
-        }),
+      stationTotal: text.nullable().meta({
+        description:
+          'A sentence with both sides’ total rent, if the filtered list has several months of the station.',
+      }),
       splitNote: text
         .nullable()
         .meta({ description: 'With `stationTotal`: how an amount for several months is split.' }),
