@@ -1,7 +1,9 @@
 /** A partner's file with one row for a quarter, from the upload to the payment. Our rent is 100 a month from July. */
 import { expect } from 'chai';
+import { sql } from '../../src/store/statement.ts';
 import { type Office, openOffice, QUARTERLY } from '../owed/decisions-set-up.ts';
 import { importsOn } from '../support/api/imports.ts';
+import { Partners } from '../support/database/tables.ts';
 
 const HEADINGS = '电站编号,结算期间,租金金额';
 const quarter = (rent: number) => `${HEADINGS}\nROOF,2025年第三季度,${rent}`;
@@ -83,6 +85,17 @@ describe('importing a bill for several months', () => {
     await roof.confirm(order);
     expect(await sameAndCorrected()).to.deep.equal(['PERIOD_IS_BILLED', 'PERIOD_IS_PAID']);
     expect(await roof.states()).to.deep.equal(['PAID', 100, 100]);
+  });
+
+  it('IMP-62 a row is refused whole if one of its months has a bill with a higher version', async () => {
+    const roof = await addRoof();
+    await office.world.store.change(
+      sql`UPDATE ${Partners} SET ${Partners.versioned} = 1 WHERE ${Partners.partnerOrgId} = ${roof.partnerOrgId}`,
+    );
+    const headings = '电站编号,账期,租金金额,版本';
+    expect(await roof.run(`${headings}\nROOF,2025-08,90,5`)).to.deep.equal(['CREATED']);
+    expect(await roof.run(`${headings}\nROOF,2025Q3,300,4`)).to.deep.equal(['PERIOD_HAS_NEWER_BILL']);
+    expect(await roof.rents()).to.deep.equal([90]);
   });
 
   it('IMP-63 nothing is imported if the split has changed since the preview', async () => {
