@@ -8,11 +8,13 @@ import { LANGUAGES, type Language, type Text } from '../domain/text.ts';
 import { RefusedError } from '../errors/errors.ts';
 import { type Cell, writeCsv } from '../files/write/csv.ts';
 import { EXPORT_TYPES, type ExportFormat } from '../files/write/formats.ts';
+import { safeName } from '../files/write/names.ts';
 import { ClientDisconnectedError } from '../files/write/write.ts';
 import { writeXlsx } from '../files/write/xlsx.ts';
 import { languageOf, setLanguage } from '../http/language.ts';
 import { malformed, readLimit, readText } from '../http/query.ts';
 import type { Db } from '../store/db.ts';
+import { findPartner } from '../store/partners/partners.ts';
 import { type ColumnWords, readCell } from './cells.ts';
 import { type Filters, type FilterValues, readFilters } from './filters.ts';
 import { columnOf, type ExportColumn } from './headings.ts';
@@ -24,6 +26,7 @@ const EXPORT_PAGE_SIZE = 1_000;
 /** The limit for one process. Each export takes processor time, and a database connection for each page. */
 const EXPORTS_AT_ONCE_MAX = 4;
 const RETRY_AFTER_S = 10;
+const PARTNER_NAME_LENGTH_MAX = 40;
 
 export interface PageQuery {
   /** The `nextCursor` of an earlier answer, or null for the first page. */
@@ -45,6 +48,8 @@ export interface PageSizes {
 /** The file in which a list is downloaded. */
 export interface ListFile {
   readonly name: Text;
+  /** The file is meant for the partner that the list is filtered by, so its name says which partner that is. */
+  readonly namesPartner?: boolean;
   readonly columns: readonly ExportColumn[];
   /** A file shows words instead of codes. These are for columns whose codes differ between lists, such as `status`. */
   readonly words?: ColumnWords;
@@ -79,7 +84,7 @@ export function serveList<Spec extends Filters>(db: Db, list: ListDefinition<Spe
     else if (cursor !== null) throw malformed('cursor', WHOLE_LIST);
     else
       await sendTable(response, {
-        name: list.name,
+        name: list.namesPartner ? await nameWithPartner(db, list.name, given) : list.name,
         month: monthOf(given),
         format,
         language,
@@ -163,6 +168,17 @@ export function dispositionOf(name: Text, month: string | null, format: string, 
     .replaceAll('(', '%28')
     .replaceAll(')', '%29');
   return `${plain}; filename*=UTF-8''${encoded}`;
+}
+
+async function nameWithPartner(
+  db: Db,
+  name: Text,
+  { partnerOrgId }: Readonly<Record<string, unknown>>,
+): Promise<Text> {
+  const partner = typeof partnerOrgId === 'string' ? await findPartner(db, partnerOrgId) : null;
+  if (partner === null) return name;
+  const ending = safeName(partner.name, PARTNER_NAME_LENGTH_MAX);
+  return { en: `${name.en}-${ending}`, zh: `${name.zh}-${ending}` };
 }
 
 /** The month that the list is filtered by, for the name of the file. */

@@ -31,7 +31,9 @@ describe('ledger: the work list of differences', () => {
     await home.judge([7], 'VERIFIED', 'PLATFORM');
     await home.pay();
     const path = `/partner-differences?partnerOrgId=${home.partnerOrgId}` as const;
-    const { text } = await office.world.plane.ask('GET', `${path}&format=csv&lang=zh`);
+    const { text, headers } = await office.world.plane.ask('GET', `${path}&format=csv&lang=zh`);
+    const { partnerName } = (await office.get(path)).items[0]!;
+    expect(decodeURIComponent(headers.get('content-disposition')!)).to.contain(`差异清单-${partnerName}.csv`);
     expect(
       text
         .trim()

@@ -55,6 +55,7 @@ export const listPartnerDifferencesRoute = list('GET /partner-differences', {
   pageName: 'PartnerDifferences',
   file: {
     name: { en: 'partner-differences', zh: '差异清单' },
+    namesPartner: true,
     columns: [
       'partnerName',
       'partnerStationNo',
