@@ -25,8 +25,11 @@ import {
 } from '../preview.ts';
 import { applyFiles, stopApplying } from './apply-files.ts';
 import { changeFile, removeFiles, useDrop } from './dropped-files.ts';
-import { FileChoice, FilePreview } from './file-rows.tsx';
+import { FileChoice, FilePreview, JumpsToFiles } from './file-rows.tsx';
 import { ResultQuestions } from './result-questions.tsx';
+
+/** A longer list scrolls within its card, so that the questions and the confirmation below it stay near. */
+const SHORT_LIST_MAX = 8;
 
 const isOver = (one: Import) =>
   one.state === 'DONE' ||
@@ -81,7 +84,9 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   );
   const hasUnsent = useHasUnsentAnswers(open.map(({ one }) => one.id));
   const ready = open.filter(({ one }) => isReady(one));
-  const warned = ready.filter(({ one }) => hasWarning(one)).map(({ file }) => file.name);
+  const warned = ready.filter(({ one }) => hasWarning(one)).map(({ file }) => file);
+  const notReady = files.filter((file) => !file.isSettled && !ready.some((one) => one.file === file));
+  const isLong = previews.length > SHORT_LIST_MAX;
   const waiting = files.filter(({ isSettled }) => !isSettled).length;
   const done = previews.filter(({ one }) => one.state === 'DONE');
   const leave = () => {
@@ -113,7 +118,7 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
         <Card size="small">
           <h2 className="subtitle">{words.previews}</h2>
           <span className="soft">{words.previewsAbout}</span>
-          <ul className="dropped">
+          <ul className={isLong ? 'dropped long' : 'dropped'}>
             {previews.map((preview) => (
               <FilePreview
                 key={preview.one.id}
@@ -153,10 +158,22 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
                 <Alert type="success" showIcon title={words.awaitClerk(handedOver.length)} />
               ) : null}
               {working === 0 && waiting > ready.length ? (
-                <Alert type="warning" showIcon title={words.notReady(waiting - ready.length)} />
+                <Alert
+                  type="warning"
+                  showIcon
+                  title={words.notReady(waiting - ready.length)}
+                  description={isLong && <JumpsToFiles files={notReady} />}
+                />
               ) : null}
               {working === 0 ? <WholeMonths all={open.map(({ one }) => one)} /> : null}
-              {warned.length === 0 ? null : <Alert type="warning" showIcon title={words.warned(warned)} />}
+              {warned.length === 0 ? null : (
+                <Alert
+                  type="warning"
+                  showIcon
+                  title={words.warned(isLong ? [] : warned.map(({ name }) => name))}
+                  description={isLong && <JumpsToFiles files={warned} />}
+                />
+              )}
               {ready.length === 0 ? null : (
                 <ConfirmButton
                   role={ready[0]!.kind.role}

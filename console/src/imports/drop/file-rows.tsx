@@ -60,7 +60,7 @@ export function FileChoice({
   const offersBatches = (found?.batches?.length ?? 0) > 0;
   const isLost = file.file === undefined && importId === undefined;
   return (
-    <li className="dropped-file">
+    <li className="dropped-file" data-file={file.key}>
       <Flex justify="space-between" gap={8}>
         <span>
           <strong>{file.name}</strong>{' '}
@@ -175,7 +175,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
   const needsColumns = isOpen && hasRole && one.declinedBy === null && hasUnreadResults(one);
   const note = file.note ?? (hasEarlier && one.rows.REFUSED > 0 ? 'later' : null);
   return (
-    <li className="dropped-file">
+    <li className="dropped-file" data-file={file.key}>
       <Flex justify="space-between" gap="0 8px" wrap>
         <Flex gap="2px 12px" align="baseline" wrap>
           <Link to={importPath(one.id)}>{file.name}</Link>
@@ -230,3 +230,18 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
     </li>
   );
 });
+
+/** For each file, a button that scrolls to its row. */
+export function JumpsToFiles({ files }: { files: readonly DroppedFile[] }) {
+  const show = (key: string) =>
+    document.querySelector(`[data-file="${CSS.escape(key)}"]`)?.scrollIntoView({ block: 'center' });
+  return (
+    <div className="file-jumps">
+      {files.map(({ key, name }) => (
+        <Button key={key} size="small" onClick={() => show(key)}>
+          {name}
+        </Button>
+      ))}
+    </div>
+  );
+}
