@@ -58,7 +58,8 @@ export const reconciliation = (t: Say, language: Language) => ({
   ),
   signOff: t('Sign off', '确认对账'),
   signOffAll: t('Sign off all', '全部确认对账'),
-  signOffSome: (count: number) => t(`Sign off (${count})`, `确认 ${count} 项`),
+  signOffSome: (count: number) =>
+    count === 0 ? t('Sign off', '确认对账') : t(`Sign off (${count})`, `确认 ${count} 项`),
   signedAll: t('The months are signed off', '已确认对账'),
   nothingToSign: t('No month is waiting for a sign-off.', '没有待确认的月份。'),
   withoutOpenItems: t('These accounts have no unreconciled items.', '以下账户没有未达账项。'),
