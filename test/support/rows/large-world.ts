@@ -169,6 +169,7 @@ function tablesOf(bills: number, stations: number) {
       small_station_id: 'n + 1',
     }),
     tablePlan(PartnerBills, bills, {
+      id: 'n + 1',
       customer_account_id: `${STATION} + 1`,
       partner_org_id: partnerOf(STATION),
       bill_year_month: MONTH,
@@ -189,6 +190,7 @@ function tablesOf(bills: number, stations: number) {
       del_flag: 'n % 997 = 0',
     }),
     tablePlan(Differences, bills, {
+      id: 'n + 1',
       partner_org_id: partnerOf(STATION),
       station_id: `${STATION} + 1`,
       share_month: MONTH,
