@@ -133,8 +133,8 @@ describe('console: a month with a cashier', function () {
       .getByRole('link', { name: /^RIPO-/ })
       .first()
       .click();
-    await button(cashier!, '生成付款文件').click();
-    await button(cashier!.getByRole('dialog'), '生成付款文件').click();
+    await button(cashier!, '生成银行文件').click();
+    await button(cashier!.getByRole('dialog'), '生成银行文件').click();
     for (const at of [0, 1]) {
       const [download] = await Promise.all([
         cashier!.waitForEvent('download'),

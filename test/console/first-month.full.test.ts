@@ -215,7 +215,7 @@ describe('console: the first months of a new company', () => {
   async function auditOrder(): Promise<void> {
     await auditor.goto(page.url());
     await approveOrder(auditor);
-    await auditor.getByText('审核通过。下一步：生成付款文件').waitFor();
+    await auditor.getByText('审核通过。下一步：生成银行文件').waitFor();
     await page.reload();
   }
 

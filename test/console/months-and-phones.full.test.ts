@@ -104,7 +104,7 @@ describe('console: months, companies and phones', function () {
   it('CON-7 an approved order names the payment list as the next step, and a paid row its date', async () => {
     const { page, open } = visit;
     await open(order.path);
-    await page.getByText('下一步：生成付款文件').waitFor();
+    await page.getByText('下一步：生成银行文件').waitFor();
     const { paymentOrderVersionId, bills } = order;
     const results = bills.map(({ orderBillId, amount }) => ({
       eventId: `paid-${orderBillId}`,

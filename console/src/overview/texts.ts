@@ -257,7 +257,7 @@ export const firstSteps = (t: Say) => ({
       name: t('Set up the bank’s template', '设置银行模板'),
       about: t(
         'Rooftally generates bank files in the format of your bank’s batch payment template. Set up the template once for each bank.',
-        '系统按银行的批量转账模板生成付款文件。每家银行设置一次；有多家银行时，这一步会再次出现。',
+        '系统按银行的批量转账模板生成银行文件。每家银行设置一次；有多家银行时，这一步会再次出现。',
       ),
     },
     ACCOUNT_APPROVAL: {

@@ -244,7 +244,7 @@ export const payments = (t: Say, language: Language) => ({
     ),
     toList: t(
       'The order is approved. Next, generate the bank files and give them to the cashier.',
-      '审核通过。下一步：生成付款文件，由出纳付款。',
+      '审核通过。下一步：生成银行文件，由出纳付款。',
     ),
     toPay: t(
       'The order is approved. Record the payment results when the bank has paid.',

@@ -133,8 +133,8 @@ describe('console: bank files', function () {
       result: 'APPROVED',
     });
     await page.goto(`/console/payment-orders/${id}`);
-    await button('生成付款文件').click();
-    await confirm('生成付款文件');
+    await button('生成银行文件').click();
+    await confirm('生成银行文件');
 
     await button('银行模板').click();
     await choose('序号,卡号,姓名,金额（元）,是否本行,开户行,币种,附言,备注\n');

@@ -89,12 +89,12 @@ describe('console: paying to payees', function () {
     await colleague.open(`/payment-orders/${paymentOrderId}`);
     await colleague.page.getByText(masked(oldCard!)).waitFor();
     await approveOrder(colleague.page);
-    await colleague.page.getByRole('button', { name: '生成付款文件' }).waitFor();
+    await colleague.page.getByRole('button', { name: '生成银行文件' }).waitFor();
 
     const [newCard] = await givePayees(store, [stations[0]!]);
     await clerk.open(`/payment-orders/${paymentOrderId}`);
     await page.getByText('提交后收款账户已更换', { exact: true }).waitFor();
-    await confirm(page, '生成付款文件');
+    await confirm(page, '生成银行文件');
     await page.getByText('1 张账单因账户问题未列入付款清单').waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);

@@ -79,7 +79,7 @@ describe('console: the payment list', function () {
   };
   const makeList = async (orderId: string) => {
     await clerk.open(`/payment-orders/${orderId}`);
-    await confirm(clerk.page, '生成付款文件');
+    await confirm(clerk.page, '生成银行文件');
     await clerk.page.getByText('尚未下载', { exact: true }).waitFor();
     await settle(clerk.page);
   };

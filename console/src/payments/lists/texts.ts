@@ -6,10 +6,10 @@ export const paymentList = (t: Say) => ({
   title: t('Payment list', '付款清单'),
   none: t(
     'The bank files have not been generated yet. Generate them, and give them to the cashier for online banking.',
-    '还没有生成付款文件。生成后下载，由出纳到网银付款。',
+    '还没有生成银行文件。生成后下载，由出纳到网银付款。',
   ),
-  make: t('Generate bank files', '生成付款文件'),
-  makeTitle: t('Generate the bank files?', '生成付款文件？'),
+  make: t('Generate bank files', '生成银行文件'),
+  makeTitle: t('Generate the bank files?', '生成银行文件？'),
   makeAbout: (count: string, amount: string) =>
     t(
       `Approved: ${counted(count, 'bill')}, ${amount}. The total in the files may be lower: a bill is left out if it was removed from the order, already has a bank result, has a changed bank account, or has a new concern since approval. Once the files are generated, the order cannot be revised or voided, unless another person confirms that the bank has not paid.`,

@@ -34,7 +34,7 @@ export const ORDER_ERRAND_WORDS: Words<OrderErrand> = {
   AUDIT: { en: 'approve or reject', zh: '审核' },
   REVISE: { en: 'revise or void', zh: '修改或作废' },
   CONFIRM_WITHDRAWAL: { en: 'handle a withdrawn batch', zh: '处理已撤销的批次' },
-  MAKE_LIST: { en: 'generate the bank files', zh: '生成付款文件' },
+  MAKE_LIST: { en: 'generate the bank files', zh: '生成银行文件' },
   DOWNLOAD_FILES: { en: 'download the bank files', zh: '下载银行文件' },
   RECORD_RESULTS: { en: 'record the bank results', zh: '录入银行结果' },
 };
