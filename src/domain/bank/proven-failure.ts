@@ -79,5 +79,5 @@ function couldBe(debit: DoubtfulDebit, transfer: FailedTransfer): boolean {
   if (debit.accountId !== transfer.accountId) return false;
   if (cents === transfer.cents) return true;
   const mayIncludeIt = state === 'OPEN' && cents > transfer.cents && mayBeBatchLine(debit);
-  return !transfer.isMatched && (cents === transfer.batchCents || mayIncludeIt);
+  return mayIncludeIt || (!transfer.isMatched && cents === transfer.batchCents);
 }

@@ -54,7 +54,11 @@ describe('bank: the failure of a transfer', () => {
     const batch = { ...INSTALMENT, cents: 390_00n, state: 'MATCHED', subject: '7-1-1' } as const;
     expect(isProvenFailure(matched, statementsOf([11, 30]), [batch])).to.equal(true);
     expect(isProvenFailure(matched, statementsOf([1, 12], [20, 30]), [batch])).to.equal(false);
-    for (const byHand of [{ cents: 110_00n }, { cents: 220_00n, counterparty: '张三' }])
+    for (const byHand of [
+      { cents: 110_00n },
+      { cents: 220_00n, counterparty: '张三' },
+      { cents: 230_00n, remark: '代发' },
+    ])
       expect(isProvenFailure(matched, statementsOf([1, 30]), [batch, { ...INSTALMENT, ...byHand }])).to.equal(
         false,
       );
