@@ -171,7 +171,7 @@ export const showToday = show('GET /today', {
     month: monthOrLatest,
     brief: filter.flag('True: `parts` and every `attention` are empty.'),
     condensed: filter.flag(
-      'True: `inbox`, `causes` and `steps` are as in the console. BILLS_LATE replaces MISSING_STATIONS, one line TRANSFERS_FAILED replaces all BLOCKED_AFTER_FAILURE, and ORDER_REVISE has no amount.',
+      'True: `inbox`, `causes` and `steps` are as in the console. BILLS_LATE replaces MISSING_STATIONS, one line TRANSFERS_FAILED replaces all BLOCKED_AFTER_FAILURE, ORDER_REVISE has no amount, and a partly paid order has only the amount that awaits results.',
     ),
   },
   answer: today,

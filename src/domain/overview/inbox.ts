@@ -23,6 +23,8 @@ export interface Source {
 export interface Case extends Partial<Pick<Source, 'actor' | 'within' | 'cure'>> {
   readonly count: number;
   readonly amount?: string | null;
+  /** Of a partly paid order. The console shows it instead of `amount` (INB-7). */
+  readonly remainingAmount?: string | null;
   readonly month?: string;
   readonly since?: string | null;
   /** Names a single thing, such as an order. */

@@ -8,6 +8,7 @@ import { findConcernFigures } from '../../../store/payments/audit/concerns.ts';
 import { listBatches } from '../../../store/payments/lists/batches.ts';
 import { listCompaniesOfList, sumCompanies } from '../../../store/payments/lists/payment-list-lines.ts';
 import { findPaymentList } from '../../../store/payments/lists/sent-orders.ts';
+import { sumLockedBills } from '../../../store/payments/locks/bill-locks.ts';
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
 import { type ListedOrder, listOrders } from '../../../store/payments/session-and-order-lists.ts';
 
@@ -17,6 +18,8 @@ export type WaitingOrder = ListedOrder & {
   readonly next: NextErrand;
   /** The sum of its payment list. Bills that were left off are open work elsewhere. */
   readonly listedAmount: string | null;
+  /** The part that still awaits results. Null until a payment is booked. */
+  readonly remainingAmount: string | null;
 };
 
 /** The newest orders that wait for a person. An approved order has its approved amount as `amount`. */
@@ -34,7 +37,15 @@ export async function listWaitingOrders(db: Db): Promise<WaitingOrder[]> {
     const listedAmount = isListed
       ? sumCompanies(await listCompaniesOfList(db, order.publishedId!)).amount
       : null;
-    waiting.push({ ...order, amount: order.approvedAmount ?? order.amount, next, listedAmount });
+    const remainingAmount =
+      isListed && order.paidAmount !== '0.00' ? await sumLockedBills(db, order.publishedId!) : null;
+    waiting.push({
+      ...order,
+      amount: order.approvedAmount ?? order.amount,
+      next,
+      listedAmount,
+      remainingAmount,
+    });
   }
   return waiting;
 }

@@ -31,7 +31,7 @@ export function condenseCases(
       case 'ORDER_REVISE':
         return { ...one, amount: null };
       default:
-        return one;
+        return one.remainingAmount == null ? one : { ...one, amount: one.remainingAmount };
     }
   };
   return [

@@ -165,6 +165,7 @@ function caseOfOrder({ id, orderNo, partnerName, amount, next, ...order }: Waiti
   return {
     count: 1,
     amount: order.listedAmount ?? amount,
+    remainingAmount: order.remainingAmount,
     since: isoInstant(order.createTime),
     subject: subjectOf(orderNo, partnerName),
     people: next.people,
