@@ -86,6 +86,33 @@ describe('results: files of the second month', () => {
     expect(await codesIfSubmitted(0)).to.deep.equal([null, null, null]);
   });
 
+  it('INB-7 Today shows only the part of an order that still awaits results', async () => {
+    const company = await treasury.addCompany(3);
+    const order = await sendToBank(treasury, company, '2026-01');
+    await treasury.upload(order.plain.slice(0, 2), order);
+    await company.settle();
+    const amountIn = async (query: string) => {
+      const { inbox } = (await treasury.world.plane.ask('GET', `/today?${query}`)).body;
+      return inbox.find(({ page }) => page === `/payment-orders/${order.id}`)?.amount;
+    };
+    expect([await amountIn('condensed=true'), await amountIn('')]).to.deep.equal(['110.00', '330.00']);
+  });
+
+  it('IMP-51 a title, or one row’s date or purpose, puts the whole file in doubt', async () => {
+    const { last, current } = await twoMonths();
+    await treasury.upload(last.plain, last);
+    const withPurpose = (purpose: string) =>
+      resultFile(current.plain.with(0, { ...current.plain[0]!, purpose }));
+    const refusalsOf = async (file: string) => (await review(`order=${current.id}`, file)).refusals;
+    for (const file of [
+      `提交日期：${daysAgo(30)}\n${resultFile(current.plain)}`,
+      withPurpose(daysAgo(30)),
+      withPurpose('2026年1月租金'),
+    ])
+      expect(await refusalsOf(file), file).to.deep.equal([{ code: 'RESULT_MAY_BE_OLD', rows: 3 }]);
+    expect(await refusalsOf(withPurpose('2026年2月租金'))).to.deep.equal([]);
+  });
+
   it('IMP-51 last month’s file and its late failures are not booked to this month, even if a clerk chooses that batch', async () => {
     const { company, last, current } = await twoMonths();
     const [one, two, three] = current.plain as [Row, Row, Row];

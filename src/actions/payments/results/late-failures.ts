@@ -15,10 +15,11 @@ import {
   paymentKeyOf,
 } from '../../../domain/payments/results/match-transfer.ts';
 import type { ResultColumn, ResultRow } from '../../../domain/payments/results/result-claim.ts';
+import { findDays, findRentMonths } from '../../../domain/payments/results/traces.ts';
 import type { Text } from '../../../domain/text.ts';
-import { readCell } from '../../../files/cell-values.ts';
 import type { Table, TableLayout, TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
+import { isoInstant } from '../../../store/instant.ts';
 import type { Batch } from '../../../store/payments/lists/batches.ts';
 import { listMatchingBatches } from '../../../store/payments/results/batches-of-results.ts';
 import { resultRowOf } from './result-columns.ts';
@@ -34,6 +35,8 @@ export async function findLateFailures(
   transfers: NamedBatch['transfers'],
   table: Table<ResultColumn>,
 ): Promise<LateResults> {
+  if (named.downloadTime === null) return new Map();
+  const downloadDay = dayOf(isoInstant(named.downloadTime));
   // A row also finds its transfer if it shows only three digits of the account.
   const withAccount = (row: ResultRow): ResultRow => {
     if (lastFourIn(row.cells.payeeAccountNo) !== null) return row;
@@ -43,13 +46,19 @@ export async function findLateFailures(
     };
   };
   const rows: PayeeRow[] = [];
+  let titles: readonly string[] = [];
   for await (const group of table.rows())
     for (const row of group) {
+      if (row.titles?.length) titles = row.titles;
       const [found] = payeeRowsOf([withAccount(resultRowOf(row, table.layout))]);
-      if (found !== undefined) rows.push({ ...found, otherDays: otherDaysOf(row, table.layout) });
+      if (found !== undefined)
+        rows.push({
+          ...found,
+          ...tracesOf({ ...row, titles }, table.layout, found.day ?? downloadDay),
+        });
     }
-  const mayBeLate = ({ outcome, otherDays }: PayeeRow) =>
-    outcome === 'FAILED' || outcome === 'RETURNED' || otherDays!.length > 0;
+  const mayBeLate = ({ outcome, otherDays, rentMonths }: PayeeRow) =>
+    outcome === 'FAILED' || outcome === 'RETURNED' || otherDays!.length > 0 || rentMonths !== undefined;
   if (!rows.some(mayBeLate)) return new Map();
   const all = await listMatchingBatches(db, rows, named.projectCompanyId);
   const batch = all.find(
@@ -62,12 +71,16 @@ export async function findLateFailures(
   ]);
 }
 
-const DATE_HEADING = /日期|时间|date|time/i;
-
-function otherDaysOf({ written }: TableRow, { columns }: TableLayout): string[] {
-  return columns.flatMap(({ name, heading }, at) => {
-    if (name !== null || !written[at] || !DATE_HEADING.test(heading)) return [];
-    const reading = readCell(written[at], 'time');
-    return 'value' in reading && reading.value ? dayOf(reading.value) : [];
-  });
+function tracesOf(
+  { written, titles = [] }: TableRow,
+  { columns }: TableLayout,
+  resultDay: string,
+): Pick<PayeeRow, 'otherDays' | 'rentMonths'> {
+  const ofCells = columns.flatMap(({ name, heading }, at) =>
+    name === null && written[at] ? findDays(written[at], heading, resultDay) : [],
+  );
+  return {
+    otherDays: [...ofCells, ...titles.flatMap((title) => findDays(title, '', resultDay))],
+    rentMonths: written.flatMap((text) => findRentMonths(text ?? '') ?? [])[0],
+  };
 }

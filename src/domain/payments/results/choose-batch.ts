@@ -11,8 +11,10 @@ export interface PayeeRow {
   readonly lastFour: string;
   readonly amount: string;
   readonly day: string | null;
-  /** The dates in its other columns, such as the day on which the batch was submitted. */
+  /** The dates in its other columns and in the titles above it, such as the day on which the batch was submitted. */
   readonly otherDays?: readonly string[];
+  /** The months that its purpose names. */
+  readonly rentMonths?: string | undefined;
   readonly outcome: ResultMeaning | 'RETURNED' | 'UNKNOWN';
 }
 
@@ -27,6 +29,7 @@ export interface DownloadedBatch {
     readonly lastFour: string;
     readonly amount: string;
     readonly resultDay: string | null;
+    readonly rentMonths?: string | null;
   }[];
 }
 
@@ -103,19 +106,30 @@ export function findLateRows(
   );
 }
 
-/** The rows with a further date in the time of an earlier batch that has the same transfer. The bank may have dated them anew. */
+/**
+ * The rows that fit an earlier batch, if one of them has a further date in that batch's time, or names that batch's rent
+ * months. The bank may have dated an old file anew.
+ */
 export function findRedatedRows(
   rows: readonly PayeeRow[],
   batch: DownloadedBatch,
   all: readonly DownloadedBatch[],
 ): PayeeRow[] {
   const downloadDay = dayOf(batch.downloadTime);
-  return all.flatMap((earlier) => {
-    const earlierDay = dayOf(earlier.downloadTime);
-    return rowsOf(earlier, rows).filter(({ otherDays }) =>
-      otherDays?.some((day) => earlierDay <= day && day < downloadDay),
-    );
-  });
+  const purposeKeyOf = (one: PayeeRow | DownloadedBatch['transfers'][number]) =>
+    `${paymentKeyOf(one)} ${one.rentMonths}`;
+  const ownPurposes = new Set(batch.transfers.map(purposeKeyOf));
+  return all
+    .filter(({ downloadTime }) => downloadTime < batch.downloadTime)
+    .flatMap((earlier) => {
+      const earlierDay = dayOf(earlier.downloadTime);
+      const purposes = new Set(earlier.transfers.map(purposeKeyOf).filter((key) => !ownPurposes.has(key)));
+      const isOld = (row: PayeeRow) =>
+        (row.rentMonths !== undefined && purposes.has(purposeKeyOf(row))) ||
+        row.otherDays?.some((day) => earlierDay <= day && day < downloadDay);
+      const fitting = rowsOf(earlier, rows);
+      return fitting.some(isOld) ? fitting : [];
+    });
 }
 
 /** @param earlier the newest first */

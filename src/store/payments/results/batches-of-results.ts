@@ -2,6 +2,7 @@
 import { dayOf } from '../../../domain/month.ts';
 import type { Branch } from '../../../domain/payees/banks.ts';
 import type { DownloadedBatch, PayeeRow } from '../../../domain/payments/results/choose-batch.ts';
+import { findRentMonths } from '../../../domain/payments/results/traces.ts';
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { PaymentOrderTable } from '../../entities/payment.ts';
@@ -43,7 +44,7 @@ export async function listMatchingBatches(
   const valuesOf = (name: 'amount' | 'lastFour') => [...new Set(rows.map((row) => row[name]))];
   const found = await db.many(
     sql`SELECT ${pick(batch, 'paymentOrderId', 'batchNo', 'transferCount', 'downloadTime')}, ${batch.amount.as('total')},
-               ${pick(order, 'orderNo')}, ${pick(company, 'projectCompanyName')}, ${pick(transfer, 'amount')},
+               ${pick(order, 'orderNo')}, ${pick(company, 'projectCompanyName')}, ${pick(transfer, 'amount', 'purpose')},
                ${pick(account, 'lastFour')}, ${FIRST_RESULT_TIME} ${AS.textOrNull('resultTime')},
                (${IS_APPROVED} AND ${batch.withdrawnBy} IS NULL) ${AS.numeric('isLive')}
           FROM ${batch} STRAIGHT_JOIN ${order.by('PRIMARY')} ON ${order.id} = ${batch.paymentOrderId}
@@ -66,9 +67,10 @@ export async function listMatchingBatches(
       amount: first.total,
       downloadTime: isoInstant(first.downloadTime!),
       isCancelled: Number(first.isLive) === 0,
-      transfers: own.map(({ lastFour, amount, resultTime }) => ({
+      transfers: own.map(({ lastFour, amount, purpose, resultTime }) => ({
         lastFour,
         amount,
+        rentMonths: findRentMonths(purpose),
         resultDay: resultTime && dayOf(isoInstant(resultTime)),
       })),
     };
