@@ -1,16 +1,18 @@
-/** Warnings on an order's page: results that wait for a clerk (RES-5). */
+/** Warnings on an order's page: results that wait for a clerk (RES-5), and overpayments that its approver should know of. */
 import { useQuery } from '@tanstack/react-query';
 import { Alert } from 'antd';
 import { listUnmatchedResultsOptions, type PaymentOrderDetail } from '../../api/client.ts';
 import { unmatchedResultsPath } from '../../links.ts';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { useTexts } from '../../texts/language.ts';
+import { OverpaidTotal } from '../overpayments/overpayments.tsx';
 
 export function OrderDoubts({ order }: { order: PaymentOrderDetail }) {
   return (
     <>
       <OpenResults paymentOrderId={order.id} />
       {order.orderStatus === 'OPEN' ? <ResultsOfOtherOrders paymentOrderId={order.id} /> : null}
+      {order.step === 'AUDIT' ? <OverpaidTotal partnerOrgId={order.partnerOrgId} isSubmitted /> : null}
     </>
   );
 }

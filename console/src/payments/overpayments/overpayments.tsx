@@ -8,8 +8,14 @@ import { LinkButton } from '../../parts/link-button.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 
-/** Says what to do before the submit, and leads to the partner's overpayments. */
-export function OverpaidTotal({ partnerOrgId }: { partnerOrgId: string }) {
+/** Says what to do before the submit or the approval, and leads to the partner's overpayments. */
+export function OverpaidTotal({
+  partnerOrgId,
+  isSubmitted,
+}: {
+  partnerOrgId: string;
+  isSubmitted?: boolean;
+}) {
   const { overpayments: words } = useTexts();
   const formats = useFormats();
   const total = useQuery(showOwnerBalanceSumsOptions({ query: { partnerOrgId } })).data?.byReason
@@ -20,7 +26,7 @@ export function OverpaidTotal({ partnerOrgId }: { partnerOrgId: string }) {
       type="warning"
       showIcon
       title={words.total(formats.money(besideReason('BILL_OVERPAID', total)))}
-      description={words.inSelection}
+      description={isSubmitted ? words.inApproval : words.inSelection}
       action={
         <LinkButton to={`/owner-balances?reason=BILL_OVERPAID&partnerOrgId=${partnerOrgId}`}>
           {words.show}

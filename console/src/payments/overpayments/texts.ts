@@ -20,6 +20,10 @@ export const overpayments = (t: Say, language: Language) => ({
       `；多付的 ${amount} 已抵减${month}的租金`,
     ),
   refunded: (amount: string) => t(`; the household has refunded ${amount}`, `；农户已退回多付的 ${amount}`),
+  inApproval: t(
+    'This order does not subtract it. If an overpaid household is in this order, exclude its bills and request an offset first.',
+    '本付款单没有抵减这些多付款。如果多付的农户在本单中，请先排除其账单，再申请抵减。',
+  ),
   inSelection: t(
     'To subtract the overpayment from this payment, request an offset and have it approved before you submit.',
     '如要从这次付款中抵减，请先处理并批准，再提交付款。',
