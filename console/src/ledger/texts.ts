@@ -108,7 +108,7 @@ export const verifying = (t: Say) => ({
   allMatching: t('Verify those that match…', '核对一致的账单…'),
   withoutOurs: t('Verify those that only the partner has…', '核对仅合作方有的账单…'),
   chosen: (count: string) => t(`Verify the ${count} selected…`, `核对所选的 ${count} 张…`),
-  toBill: t('See or verify the bill', '查看或核差异清单'),
+  toBill: t('See or verify the bill', '查看或核对账单'),
   tick: (household: string, month: string) =>
     t(`Select the bill of ${household} for ${month}`, `选择 ${household} ${month} 的账单`),
   ticked: t('Selected bills', '所选账单'),
