@@ -1,6 +1,7 @@
 /** Decisions about the preview of an import, for its own page and for several files at once. */
 import type { Import, ImportKind } from '../api/client.ts';
 import type { Tone } from '../parts/state-tag.tsx';
+import { countRows } from './count-rows.ts';
 import { unreadMoneyOf } from './unread-money.ts';
 
 export const STATE_TONES: Readonly<Record<Import['state'], Tone>> = {
@@ -82,6 +83,7 @@ export const isReady = (one: Import) =>
 
 export const hasWarning = (one: Import) =>
   hasOpenDifferences(one) ||
+  countRows(one).REFUSED > 0 ||
   one.warnings.length + one.consequences.length + unreadMoneyOf(one).length + repeatsOf(one) > 0;
 
 export const needsReason = ({ consequences, rows }: Import, kind: ImportKind) =>

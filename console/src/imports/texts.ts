@@ -177,8 +177,8 @@ export const imports = (t: Say, language: Language) => ({
     t(`Checking: ${done} of ${counted(total, 'row')}`, `正在检查：${done} / ${total} 行`),
   running: (done: string, total: string) =>
     t(
-      `Importing: ${done} of ${counted(total, 'row')}. You can close this page.`,
-      `正在导入：${done} / ${total} 行。可以关闭此页面，导入会继续。`,
+      `Importing: ${done} of ${counted(total, 'row')}. This file’s import continues if you close the page.`,
+      `正在导入：${done} / ${total} 行。关闭页面后，此文件仍会继续导入。`,
     ),
   extentOfResults: (rows: string, amount: string | null) =>
     t(
@@ -423,6 +423,8 @@ export const drop = (t: Say) => ({
     '页面关闭时，此文件尚未上传。请重新选择此文件。',
   ),
   previews: t('Preview', '预览'),
+  scroll: (files: number) =>
+    t(`Scroll the list to see all ${files} files.`, `共 ${files} 个文件，请滚动列表查看。`),
   previewsAbout: t(
     'The files are imported in the order shown. Each file is checked again just before its import; if the result differs from this preview, the import pauses for your confirmation. Click a file name to see its rows and columns.',
     '按以下顺序导入。每个文件导入前会再检查一次，结果有变化就停下，等您确认。点文件名可查看各行和各列。',
@@ -443,7 +445,10 @@ export const drop = (t: Say) => ({
   change: t('Change file type or partner', '更改内容或合作方'),
   leaveOut: t('Do not import', '不导入'),
   checking: (done: number, total: number) =>
-    t(`Recognising and checking: ${done} of ${filesOf(total)}`, `正在识别和检查：${done} / ${total} 个文件`),
+    t(
+      `Recognising and checking: ${done} of ${filesOf(total)}. Keep this tab open.`,
+      `正在识别和检查：${done} / ${total} 个文件。请不要关闭此标签页。`,
+    ),
   applying: (done: number, total: number) =>
     t(
       `Importing: ${done} of ${filesOf(total)}. Keep this tab open.`,

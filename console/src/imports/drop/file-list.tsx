@@ -12,6 +12,7 @@ import { useFormats } from '../../formats.ts';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
+import { countRows } from '../count-rows.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
 import { waitsForClerk } from '../handed-over.tsx';
 import {
@@ -26,7 +27,7 @@ import {
 import { applyFiles, stopApplying } from './apply-files.ts';
 import { changeFile, removeFiles, useDrop } from './dropped-files.ts';
 import { FileChoice, FilePreview, JumpsToFiles } from './file-rows.tsx';
-import { ResultQuestions } from './result-questions.tsx';
+import { ResultQuestions, withoutSharedQuestions } from './result-questions.tsx';
 
 /** A longer list scrolls within its card, so that the questions and the confirmation below it stay near. */
 const SHORT_LIST_MAX = 8;
@@ -85,7 +86,12 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   const hasUnsent = useHasUnsentAnswers(open.map(({ one }) => one.id));
   const ready = open.filter(({ one }) => isReady(one));
   const warned = ready.filter(({ one }) => hasWarning(one)).map(({ file }) => file);
-  const notReady = files.filter((file) => !file.isSettled && !ready.some((one) => one.file === file));
+  // A file that only awaits the answer for all files needs no look of its own.
+  const notReady = files.filter(
+    (file) =>
+      !file.isSettled &&
+      !open.some((each) => each.file === file && isReady(withoutSharedQuestions(each.one))),
+  );
   const isLong = previews.length > SHORT_LIST_MAX;
   const waiting = files.filter(({ isSettled }) => !isSettled).length;
   const done = previews.filter(({ one }) => one.state === 'DONE');
@@ -117,7 +123,9 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
       {previews.length === 0 ? null : (
         <Card size="small">
           <h2 className="subtitle">{words.previews}</h2>
-          <span className="soft">{words.previewsAbout}</span>
+          <span className="soft">
+            {words.previewsAbout} {isLong ? <strong>{words.scroll(previews.length)}</strong> : null}
+          </span>
           <ul className={isLong ? 'dropped long' : 'dropped'}>
             {previews.map((preview) => (
               <FilePreview
@@ -162,7 +170,7 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
                   type="warning"
                   showIcon
                   title={words.notReady(waiting - ready.length)}
-                  description={isLong && <JumpsToFiles files={notReady} />}
+                  description={isLong && notReady.length > 0 && <JumpsToFiles files={notReady} />}
                 />
               ) : null}
               {working === 0 ? <WholeMonths all={open.map(({ one }) => one)} /> : null}
@@ -236,7 +244,8 @@ function Sums({ all }: { all: readonly Import[] }) {
     const some = all.filter((one) => one.kind === kind);
     const count = (rowsOf: (one: Import) => number) => some.reduce((sum, one) => sum + rowsOf(one), 0);
     const amounts = some.flatMap(({ amount }) => amount ?? []);
-    const refused = count(({ rows }) => rows.REFUSED);
+    const atBank = count((one) => countRows(one).atBank);
+    const refused = count(({ rows }) => rows.REFUSED) - atBank;
     const failed = count(({ failures }) => failures?.rows ?? 0);
     const failedAmount = formats.money(moneyText(sumOf(some.map(({ failures }) => failures?.amount))));
     const parts = [
@@ -245,7 +254,8 @@ function Sums({ all }: { all: readonly Import[] }) {
       failed === 0 ? [] : `${imports.failures} ${imports.extent(formats.count(failed), failedAmount)}`,
       refused === 0
         ? []
-        : `${kind === 'results' ? imports.refusedOrAtBank : imports.notImported} ${formats.count(refused)}`,
+        : `${kind === 'results' ? imports.outcomes.REFUSED : imports.notImported} ${formats.count(refused)}`,
+      atBank === 0 ? [] : imports.rowsAtBank(formats.count(atBank)),
     ];
     return (
       <div key={kind}>
