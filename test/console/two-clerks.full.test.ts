@@ -91,12 +91,13 @@ for (const companyCount of [2, 20])
         : Object.fromEntries(PARTNERS.map((name) => [`${name}.csv`, '合作方账单']));
       const files = PARTNERS.map((name) => csv(`${name}.csv`, billsOf(month, name)));
       if (withOurBills) files.push(csv('我方.csv', billsOf(month)));
-      await drop(button(stepOf(clerk, '账单'), '导入账单'), files, async () => {
+      const answer = async () => {
         for (const [name, kind] of Object.entries(kinds))
           await clerk.getByRole('radiogroup', { name }).getByText(kind, { exact: true }).click();
-        // Our file replaces the bills of the rent plans.
-        if (withOurBills) await type(clerk.getByLabel('原因', { exact: true }), '以计算表为准');
-      });
+        // Our file agrees with the rent plans, so their bills stay.
+        if (withOurBills) await sees(clerk, '没有可以导入的新内容。');
+      };
+      await drop(button(stepOf(clerk, '账单'), '导入账单'), files, answer, PARTNERS.length);
 
       await sees(stepOf(clerk, '核对').locator('.head'), MONTH_SUM);
       await expectAccessible(clerk);

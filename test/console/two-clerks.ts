@@ -170,13 +170,18 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
     await expectAccessible(auditor);
   }
 
-  async function drop(opener: Locator, files: readonly ChosenFile[], answer: () => Promise<void>) {
+  async function drop(
+    opener: Locator,
+    files: readonly ChosenFile[],
+    answer: () => Promise<void>,
+    toImport = files.length,
+  ) {
     await choose(opener, files);
     await answer();
-    await button(clerk, `确认导入 ${files.length} 个文件`).click();
+    await button(clerk, `确认导入 ${toImport} 个文件`).click();
     // The files are checked and applied one after the other.
     const timeout = STEP_TIMEOUT_MS + files.length * FILE_TIMEOUT_MS;
-    await clerk.getByText(`已导入 ${files.length} 个文件`).first().waitFor({ timeout });
+    await clerk.getByText(`已导入 ${toImport} 个文件`).first().waitFor({ timeout });
     await button(clerk, '回到今日').click();
   }
 

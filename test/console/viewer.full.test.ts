@@ -31,7 +31,6 @@ const ROUTES_WITH_ACTIONS = [
   'double-payment-approvals',
   'earlier-payments',
   'failed-transfers',
-  'bank-checklist',
   'bulk-actions/:actionId',
   'imports/:importId',
 ];
