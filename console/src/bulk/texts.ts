@@ -78,7 +78,7 @@ export const bulk = (t: Say, language: Language) => ({
       '我方金额更高的账单，也按我方金额付款（多于合作方所报）',
     ),
   },
-  chosenFrom: t('Back to the list you selected from', '查看所选的列表'),
+  chosenFrom: t('Show the list behind this selection', '查看所选的列表'),
   compared: t('Comparison', '比对'),
   start: { VERIFY: t('Verify all', '全部核对'), RETRY: t('Retry all', '全部重试') },
   startAbout: {

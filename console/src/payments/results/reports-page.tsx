@@ -213,6 +213,7 @@ function Status({ report }: { report: PaymentReport }) {
   return (
     <Flex gap="0 6px" align="center" wrap className="marks">
       <ReportTag status={status} />
+      {status === 'OPEN' && report.outcome === 'UNCLEAR' ? <div>{words.ifCorrected}</div> : null}
       {status === 'REPEAT' && repeatOfId !== null ? <div>{words.repeats(repeatOfId)}</div> : null}
       {mismatch === null ? null : (
         <div className={status === 'OPEN' ? undefined : 'soft'}>{mismatches[mismatch]}</div>

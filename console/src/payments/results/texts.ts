@@ -8,6 +8,10 @@ export const reports = (t: Say) => ({
     'Every payment, failure and return that the bank has reported. A bank result that does not match the books stays open, and nothing more is paid for that station and month until a clerk resolves it. Check the bank statement first.',
     '银行报来的每笔付款、失败和退票都保留在这里。与账面不符的结果等待处理，处理之前该电站该账期不会再付款。请先查看银行流水。',
   ),
+  ifCorrected: t(
+    'If a corrected file has already booked this row, dismiss it here.',
+    '如果更正后的文件已将此行入账，请在这里忽略它。',
+  ),
   empty: t('There are no such bank results.', '没有符合条件的银行结果。'),
   all: t('All results', '全部结果'),
   source: t('Source', '来源'),
@@ -92,7 +96,7 @@ export const unmatched = (t: Say) => ({
   order: t('Payment order', '付款单'),
   reported: t('Bank result', '银行结果'),
   amount: t('Amount', '金额'),
-  books: t('Bill / paid', '账单金额 / 已付'),
+  books: t('Bill amount / paid so far', '账单金额 / 已付'),
   received: (from: string, time: string) => t(`${from}, ${time}`, `${from}，${time}`),
   select: (household: string, month: string) =>
     t(`Select ${household} ${month}`, `勾选 ${household} ${month}`),
@@ -151,8 +155,8 @@ export const unmatched = (t: Say) => ({
   handle: t('Review them', '去处理'),
   keptRows: (rows: string) =>
     t(
-      `Rows that do not match the books: ${rows}. When you confirm, they are kept under “Bank results”. Read their reasons below first: you may only need to specify a column’s meaning or the batch.`,
-      `有 ${rows} 行与账面不符，确认导入后保留在“银行结果”中，等待处理。请先看下方各行的原因：可能只需指定某一列或批次。`,
+      `Rows that do not match the books: ${rows}. When you confirm, they are kept under “Bank results”. First read their reasons in the file’s list of rows: you may only need to specify a column’s meaning or the batch.`,
+      `有 ${rows} 行与账面不符，确认导入后保留在“银行结果”中，等待处理。请先在文件的明细中查看各行的原因：可能只需指定某一列或批次。`,
     ),
   rowsKept: (rows: string) =>
     t(

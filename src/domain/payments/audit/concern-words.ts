@@ -41,8 +41,8 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
 export const CONCERN_ADVICE: Words<ConcernReason> = {
   MAY_BE_PAID: {
     en:
-      'The rent for this month, or for another month that the partner may be asking us to pay with this bill, was sent to the bank before ' +
-      'or was reported as paid. Check on the bank statement that this money is still owed.',
+      'This rent was sent to the bank before, or was reported as paid. If the bill pays several months, this may concern any ' +
+      'of them. Check on the bank statement that this money is still owed.',
     zh: '该账期（或其拟付租金可能包含的账期）曾送银行，或有过付款记录。请对照银行流水，确认这笔钱确实未付。',
   },
   DIFFERS_FROM_BOOKS: {
