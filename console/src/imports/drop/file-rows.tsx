@@ -231,10 +231,12 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
   );
 });
 
-/** For each file, a button that scrolls to its row. */
+/** For each file, a button that scrolls to its preview, or to its choice if it has no preview yet. */
 export function JumpsToFiles({ files }: { files: readonly DroppedFile[] }) {
   const show = (key: string) =>
-    document.querySelector(`[data-file="${CSS.escape(key)}"]`)?.scrollIntoView({ block: 'center' });
+    Array.from(document.querySelectorAll(`[data-file="${CSS.escape(key)}"]`))
+      .at(-1)
+      ?.scrollIntoView({ block: 'center' });
   return (
     <div className="file-jumps">
       {files.map(({ key, name }) => (
