@@ -6,12 +6,13 @@ const TEXT_LENGTH_MAX = 200;
 /** The start of a range is left out, because a bank's query may begin weeks before the batch. */
 const WRITTEN_DAY =
   /(?<![\d.])(?:\d{1,4}[-/.年]\d{1,2}[-/.月]\d{1,4}|\d{1,2}月\d{1,2}(?=[日号])|20\d{6}(?:\d{6})?)(?![\d月]|[日号]?[ \d:]*[-至到~—])/g;
+const LABELLED_START = /(起始|开始|起止|\bfrom\b|\bstart)\D{0,8}[-\d/.年月]+/gi;
 const DAY_HEADING = /日|时间|date|time/i;
 const SPREADSHEET_DAY_ZERO = '1899-12-30';
 
 /** @param resultDay an incomplete or ambiguous date is read as the latest possible day up to this one */
 export function findDays(written: string, heading: string, resultDay: string): string[] {
-  const text = plainText(written.slice(0, TEXT_LENGTH_MAX));
+  const text = plainText(written.slice(0, TEXT_LENGTH_MAX)).replace(LABELLED_START, ' ');
   if (DAY_HEADING.test(heading) && /^\d{5}(\.\d+)?$/.test(text))
     return [addDays(SPREADSHEET_DAY_ZERO, Math.floor(Number(text)))];
   const whole = daysAmong([text]);

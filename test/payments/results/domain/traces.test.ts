@@ -21,7 +21,12 @@ describe('results: traces of an earlier batch', () => {
   it('IMP-51 numbers, months and the start of a query are no dates of the batch', () => {
     for (const text of ['46367', '1211.50', '2026年10-12月租金', '6228480020261211001'])
       expect(daysIn(text), text).to.deep.equal([]);
-    for (const text of ['1月3日', '2026-12-01 至 2027-01-03', '20261201-20270103'])
+    for (const text of [
+      '1月3日',
+      '2026-12-01 至 2027-01-03',
+      '20261201-20270103',
+      '起始日期：2026-12-20 截止日期：2027-01-03',
+    ])
       expect(daysIn(text), text).to.deep.equal(['2027-01-03']);
   });
 
