@@ -28,6 +28,7 @@ import * as payments from '../payments/texts.ts';
 import * as pushes from '../pushes/texts.ts';
 import * as register from '../register/texts.ts';
 import * as rentPlans from '../rent-plans/texts.ts';
+import * as reports from '../reports/texts.ts';
 import * as statements from '../statements/texts.ts';
 import * as stations from '../stations/texts.ts';
 import * as tasks from '../tasks/texts.ts';
@@ -65,6 +66,7 @@ const SUBJECTS = {
   ...bank,
   ...register,
   ...rentPlans,
+  ...reports,
   ...stations,
   ...tasks,
   ...users,

@@ -2,13 +2,14 @@
  * The transfers of one owner, with each year's total. While the sheet is shown, nothing else is printed
  * (`sheet.css`), so it must name no other owner (ROF-3).
  */
-import { Fragment, useEffect } from 'react';
+import { Fragment } from 'react';
 import { Link } from 'react-router';
 import { maskedAccount } from '../../../../src/domain/masked.ts';
 import type { Roof, RoofTransfer } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
+import { useTitleInPrint } from '../../parts/use-title-in-print.ts';
 import { useTexts } from '../../texts/language.ts';
 import '../../parts/sheet.css';
 
@@ -149,22 +150,4 @@ function TransferRow({ transfer }: { transfer: RoofTransfer }) {
       </td>
     </tr>
   );
-}
-
-/** A browser prints the page's title, which names the present owner, and offers it as the name of a PDF file. */
-function useTitleInPrint(title: string): void {
-  useEffect(() => {
-    let onScreen = document.title;
-    const listening = new AbortController();
-    const before = () => {
-      onScreen = document.title;
-      document.title = title;
-    };
-    const after = () => {
-      document.title = onScreen;
-    };
-    window.addEventListener('beforeprint', before, listening);
-    window.addEventListener('afterprint', after, listening);
-    return () => listening.abort();
-  }, [title]);
 }
