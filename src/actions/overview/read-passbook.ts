@@ -23,14 +23,14 @@ export async function readPassbook(
     asking.map(({ bill }) => bill!.partnerBillId),
   );
   const sent = await readSentMoney(db, platformStationId);
-  for (const { id, time, amount } of await listValidEarlierPayments(db, platformStationId))
+  for (const { id, time, amount } of await listValidEarlierPayments(db, [platformStationId]))
     sent.set(`earlier ${id}`, { time, lastFour: null, amount, transfers: 1 });
   return { books, accounts, obstacles, sent, currentMonth };
 }
 
 /** A payment that has come back whole is left out. */
 async function readSentMoney(db: Db, platformStationId: string): Promise<Map<string, SentMoney>> {
-  const moved = movedMoneyOf(await listEntriesOfOrders(db, platformStationId));
+  const moved = movedMoneyOf(await listEntriesOfOrders(db, [platformStationId]));
   type Entry = (typeof moved)[number];
   const hasComeBack = (one: Entry) =>
     moved.some((back) => back.reversedEventId === one.eventId && sumOf([back.amount, one.amount]).isZero());

@@ -192,7 +192,7 @@ async function readOurSide(
   );
   const earlierPayments = await listEarlierPaymentsOfStation(db, where, months);
   const openResults = await listOpenResultsOfStation(db, platformStationId, months);
-  const settlements = (await listRefundsAndOffsets(db, platformStationId)).filter(
+  const settlements = (await listRefundsAndOffsets(db, [platformStationId])).filter(
     (one) => one.partnerOrgId === partnerOrgId,
   );
   const households = await db.many(

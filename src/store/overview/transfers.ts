@@ -1,4 +1,4 @@
-/** Reads the money of a platform station, of all months and partners, with the names under which it was paid (ROF-2). */
+/** Reads the money of platform stations, of all months and partners, with the names under which it was paid (ROF-2). */
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { OverpaymentSettlement } from '../entities/overpayment.ts';
@@ -24,10 +24,10 @@ const settlement = alias(OverpaymentSettlement, 's');
 const unmatched = alias(UnmatchedResult, 'u');
 
 /** Payments and reversals, in the order in which they were booked. An order that was paid without a list has no line. */
-export async function listEntriesOfOrders(db: Db, platformStationId: string) {
+export async function listEntriesOfOrders(db: Db, stationIds: readonly string[]) {
   const rows = await db.many(
     sql`SELECT ${pick(payment, 'eventId', 'orderBillId', 'amount', 'reversedEventId', 'paidTime', 'paymentOrderId')},
-               ${pick(bill, 'partnerOrgId', 'billYearMonth')}, ${pick(order, 'orderNo')}, ${pick(failure, 'returned')},
+               ${pick(bill, 'platformStationId', 'partnerOrgId', 'billYearMonth')}, ${pick(order, 'orderNo')}, ${pick(failure, 'returned')},
                ${pick(keptNames, 'ownerId', 'payeeId')}, ${pick(payment, 'paidTo')}, ${referenceOf(line)} ${AS.textOrNull('reference')},
                ${pick(payee, 'holder', 'bankName', 'lastFour')},
                COALESCE(${keptNames.householdName}, ${line.householdName}) ${AS.textOrNull('householdName')},
@@ -44,7 +44,7 @@ export async function listEntriesOfOrders(db: Db, platformStationId: string) {
           LEFT JOIN ${company.by('PRIMARY')}
             ON ${company.paymentOrderVersionId} = ${line.paymentOrderVersionId}
            AND ${company.projectCompanyId} = ${line.projectCompanyId}
-         WHERE ${bill.platformStationId} = ${platformStationId} ORDER BY ${payment.id}`,
+         WHERE ${bill.platformStationId} IN (${stationIds}) ORDER BY ${payment.id}`,
   );
   return rows.map(({ returned, paidTime, ...entry }) => ({
     ...entry,
@@ -53,22 +53,22 @@ export async function listEntriesOfOrders(db: Db, platformStationId: string) {
   }));
 }
 
-export async function listValidEarlierPayments(db: Db, platformStationId: string) {
+export async function listValidEarlierPayments(db: Db, stationIds: readonly string[]) {
   const rows = await db.many(
-    sql`SELECT ${pick(earlier, 'id', 'partnerOrgId', 'billYearMonth', 'amount', 'paidTime', 'householdName', 'assumedOwners', 'paidTo')}
+    sql`SELECT ${pick(earlier, 'id', 'platformStationId', 'partnerOrgId', 'billYearMonth', 'amount', 'paidTime', 'householdName', 'assumedOwners', 'paidTo')}
           FROM ${earlier.by('uk_earlier_payment')}
-         WHERE ${earlier.platformStationId} = ${platformStationId} AND ${earlier.live} = 1`,
+         WHERE ${earlier.platformStationId} IN (${stationIds}) AND ${earlier.live} = 1`,
   );
   return rows.map(({ paidTime, ...one }) => ({ ...one, time: instantOrNull(paidTime) }));
 }
 
 /** The approved refunds and offsets that were not undone, oldest first. `time` is that of the approval. */
-export async function listRefundsAndOffsets(db: Db, platformStationId: string) {
+export async function listRefundsAndOffsets(db: Db, stationIds: readonly string[]) {
   const rows = await db.many(
     sql`SELECT ${pick(settlement, 'id', 'partnerOrgId', 'billYearMonth', 'kind', 'amount', 'offsetMonth')},
-               ${pick(settlement, 'decidedTime')}
+               ${pick(settlement, 'platformStationId', 'decidedTime')}
           FROM ${settlement.by('idx_settlement_station')}
-         WHERE ${settlement.platformStationId} = ${platformStationId} AND ${is(settlement.status, 'APPROVED')}
+         WHERE ${settlement.platformStationId} IN (${stationIds}) AND ${is(settlement.status, 'APPROVED')}
            AND ${settlement.undoesSettlementId} IS NULL AND ${isNot(settlement.kind, 'WRITTEN_OFF')}
          ORDER BY ${settlement.id}`,
   );
