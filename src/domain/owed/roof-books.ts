@@ -156,7 +156,10 @@ export function listSettledMonths({
     : [];
 }
 
-export function companyIn(mapping: RoofMapping, month: string): string {
+export function companyIn(
+  mapping: Pick<RoofMapping, 'companyChanges' | 'projectCompanyId'>,
+  month: string,
+): string {
   return changeAfter(mapping.companyChanges, month)?.formerCompanyId ?? mapping.projectCompanyId;
 }
 

@@ -1,0 +1,52 @@
+/** Sends a report as a file. A file travels without its page, so its notes and its time follow below the table. */
+import { shanghaiTime } from '../../domain/month.ts';
+import { madeText } from '../../domain/reports/report-rows.ts';
+import type { Language, Text } from '../../domain/text.ts';
+import type { Cell } from '../../files/write/csv.ts';
+import { setLanguage } from '../../http/language.ts';
+import { EXPORT_FILTERS } from '../audited-export.ts';
+import { instant } from '../fields.ts';
+import type { FilterValues } from '../filters.ts';
+import type { Call } from '../route.ts';
+import { sendTable } from '../serve-list.ts';
+
+export const FILE_FILTERS = { format: EXPORT_FILTERS.format, lang: EXPORT_FILTERS.lang };
+
+export const madeTime = instant.meta({ description: 'When the report was generated.' });
+
+export interface ReportFile {
+  readonly name: Text;
+  readonly month: string;
+  readonly madeTime: string;
+  /** The columns with text. All later ones have amounts. */
+  readonly labels: readonly Text[];
+  readonly amounts: readonly Text[];
+  readonly notes: readonly Text[];
+  rowsIn(language: Language): Cell[][];
+}
+
+export function sendReportFile(
+  call: Call,
+  { format, lang }: FilterValues<typeof FILE_FILTERS>,
+  file: ReportFile,
+): Promise<void> {
+  const language = setLanguage(call.response, lang ?? call.language);
+  const columns = [...file.labels, ...file.amounts];
+  const notes = listNoteTexts(file.madeTime, file.notes, language).map((note) => [note]);
+  const items = [...file.rowsIn(language), ...notes].map((row) => columns.map((_, at) => row[at] ?? null));
+  return sendTable(call.response, {
+    name: file.name,
+    month: file.month,
+    format: format ?? 'xlsx',
+    language,
+    headings: columns.map((heading) => heading[language]),
+    hasAmounts: columns.map((_, at) => at >= file.labels.length),
+    read: async () => ({ items, nextCursor: null }),
+    cellsOf: (row) => row,
+  });
+}
+
+/** The first is empty, so that a spreadsheet does not sort or filter the notes with the table. */
+export function listNoteTexts(time: string, notes: readonly Text[], language: Language): string[] {
+  return ['', ...[madeText(shanghaiTime(time)), ...notes].map((note) => note[language])];
+}
