@@ -1,4 +1,4 @@
-/** Adds up the rent that owners have earned in one month. `domain/ledger/earnings.ts` has the same rule (INB-8). */
+/** Adds up the rent that owners have earned in one month. `domain/ledger/earnings.ts` has the same rule (INB-8, RPT-5). */
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { addMonths } from '../../domain/month.ts';
 import type { Db } from '../db.ts';
@@ -6,7 +6,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { countedOf, unpaidOf } from '../ledger/worth.ts';
-import { AS, alias, is, type Statement, sql } from '../statement.ts';
+import { AS, alias, integers, is, pick, type Statement, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
 const bill = alias(PartnerBill, 'b');
@@ -18,14 +18,15 @@ const partner = alias(PartnerTable, 'p');
 const IS_VERIFIED = is(bill.partnerQueryStatus, 'VERIFIED');
 const IS_AGREED = sql`(${IS_VERIFIED} OR (${bill.paidAmount} > 0 AND ${unpaidOf(bill)} = 0))`;
 const ACCEPTED_DEDUCTION = memberText(bill.acceptedAmounts, 'deduction');
-const EARNED = sql`GREATEST(0, CASE
-  WHEN ${is(bill.paymentBasis, 'RENT')} AND ${IS_AGREED}
-    THEN ${countedOf(bill, 'rent')} - COALESCE(${countedOf(bill, 'deduction')}, 0)
-  WHEN ${IS_VERIFIED} OR (${IS_AGREED} AND ${bill.acceptedAmounts} IS NULL)
-    THEN ${difference.platformRent} - COALESCE(${bill.deductionAmount}, 0)
+const IS_AGREED_RENT = sql`${is(bill.paymentBasis, 'RENT')} AND ${IS_AGREED}`;
+const RENT = sql`IF(${IS_AGREED_RENT}, ${countedOf(bill, 'rent')}, ${difference.platformRent})`;
+const DEDUCTION = sql`CASE
+  WHEN ${IS_AGREED_RENT} THEN COALESCE(${countedOf(bill, 'deduction')}, 0)
+  WHEN ${IS_VERIFIED} OR (${IS_AGREED} AND ${bill.acceptedAmounts} IS NULL) THEN COALESCE(${bill.deductionAmount}, 0)
   WHEN ${is(bill.paymentBasis, 'PROPOSAL')} AND ${ACCEPTED_DEDUCTION} IS NOT NULL
-    THEN ${difference.platformRent} - COALESCE(CAST(NULLIF(${ACCEPTED_DEDUCTION}, 'null') AS DECIMAL(18, 2)), 0)
-  ELSE ${difference.platformRent} - ${difference.platformDeduction} END)`;
+    THEN COALESCE(CAST(NULLIF(${ACCEPTED_DEDUCTION}, 'null') AS DECIMAL(18, 2)), 0)
+  ELSE ${difference.platformDeduction} END`;
+const EARNED = sql`GREATEST(0, ${RENT} - ${DEDUCTION})`;
 
 const isPaidByUs = (partnerOrgId: Statement) =>
   sql`${partnerOrgId} NOT IN (SELECT ${partner.partnerOrgId} FROM ${partner} WHERE ${is(partner.paymentFlow, 'DISABLED')})`;
@@ -51,4 +52,23 @@ export async function sumEarnedRent(db: Db, month: string): Promise<string> {
              WHERE ${earlier.platformStationId} = ${mapping.platformStationId} AND ${earlier.activeFromMonth} <= ${month})`,
   );
   return moneyText(sumOf([rent, opening]));
+}
+
+/**
+ * The month's rent by project company. A station whose bill has a proposal approval gets a row of its own, because the
+ * household may keep an excess (AMT-5).
+ * @param exceptIds the stations to leave out, such as those with two partners in the month
+ */
+export function sumRentsOfMonth(db: Db, month: string, exceptIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${pick(difference, 'projectCompanyId')},
+               IF(${bill.proposalApproval} IS NULL, NULL, ${difference.stationId}) ${AS.textOrNull('approvedStationId')},
+               SUM(${difference.platformRent}) ${AS.text('ourRent')}, SUM(${RENT}) ${AS.text('rent')},
+               SUM(${DEDUCTION}) ${AS.text('deduction')}
+          FROM ${difference.by('idx_difference_list')}
+          LEFT JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
+         WHERE ${difference.shareMonth} = ${month} AND ${isPaidByUs(difference.partnerOrgId)}
+           AND ${difference.stationId} NOT IN (${integers(['0', ...exceptIds])})
+         GROUP BY 1, 2`,
+  );
 }

@@ -1,0 +1,101 @@
+/** The accounting summary: what each project company books for a month, and for the year to date (RPT-5, RPT-6). */
+import { z } from 'zod';
+import {
+  type AccountingSummary,
+  readAccountingSummary,
+} from '../../actions/reports/read-accounting-summary.ts';
+import {
+  ACCOUNTING_FIGURES,
+  ACCOUNTING_NOTES,
+  ACCOUNTING_WORDS,
+  type AccountingFigure,
+  MONTH_NOT_OVER,
+  PERIOD_WORDS,
+  PERIODS,
+} from '../../domain/reports/accounting-figures.ts';
+import { IS_BEHIND, TOTAL } from '../../domain/reports/report-rows.ts';
+import { BANK_COLUMNS } from '../bank/fields.ts';
+import { id, money, month, namedSchema, text } from '../fields.ts';
+import { filter } from '../filters.ts';
+import { columnOf } from '../headings.ts';
+import { reportProgress } from '../late-answers.ts';
+import { download, show } from '../route.ts';
+import { FILE_FILTERS, madeTime, sendReportFile } from './report-file.ts';
+
+const MONTH = { month: filter.month('Default: the previous month.') };
+
+const described = (description: string) => money.meta({ description });
+
+const figures = namedSchema(
+  'AccountingFigures',
+  z.strictObject({
+    ourRent: described('The rent of our bills, by bill month.'),
+    differences: described('Rent that clerks have accepted above our bills. Negative: below them.'),
+    deductions: money,
+    waivers: described('Rent of these bill months that is no longer owed.'),
+    netRent: described('`ourRent` + `differences` − `deductions` − `waivers`.'),
+    writeOffs: described('Overpayments, debts and advances of these bill months that owners may keep.'),
+    payments: described('By the bank’s date, as are the following figures. Reversals are subtracted.'),
+    earlierPayments: money,
+    returns: money,
+    refunds: money,
+    netPaid: described('`payments` + `earlierPayments` − `returns` − `refunds`.'),
+  } satisfies Record<AccountingFigure, unknown>),
+);
+const periods = z.strictObject({ ofMonth: figures, yearToDate: figures });
+
+const showAccountingSummary = show('GET /reports/accounting-summary', {
+  id: 'showAccountingSummary',
+  summary: 'Add up each project company’s rent by bill month, and its payments by the bank’s date',
+  takesLong: true,
+  filters: MONTH,
+  answer: namedSchema(
+    'AccountingSummary',
+    z.strictObject({
+      madeTime,
+      month,
+      isMonthOver: z.boolean().meta({ description: 'Late corrections also change a month that is over.' }),
+      isBehind: z.boolean().meta({ description: 'Recent changes may be missing. Ask again in a moment.' }),
+      companies: z.array(periods.extend({ projectCompanyId: id, projectCompanyName: text })),
+      total: periods,
+    }),
+  ),
+  read: ({ store }, { response }, query) =>
+    readAccountingSummary(store, query.month, (share) => reportProgress(response, share)),
+});
+
+const exportAccountingSummary = download('GET /reports/accounting-summary/file', {
+  id: 'exportAccountingSummary',
+  summary: 'Export the accounting summary of a month',
+  filters: { ...MONTH, ...FILE_FILTERS },
+  async send({ store }, call, query) {
+    const report = await readAccountingSummary(store, query.month);
+    const rowOf = (name: string, sums: AccountingSummary['total']) => [
+      name,
+      report.month,
+      ...PERIODS.flatMap((period) => ACCOUNTING_FIGURES.map((figure) => sums[period][figure])),
+    ];
+    await sendReportFile(call, query, {
+      ...report,
+      name: { en: 'accounting-summary', zh: '入账汇总' },
+      labels: [columnOf('projectCompanyName').heading, BANK_COLUMNS.month.heading],
+      amounts: PERIODS.flatMap((period) =>
+        ACCOUNTING_FIGURES.map((figure) => ({
+          en: `${ACCOUNTING_WORDS[figure].en} (${PERIOD_WORDS[period].en.toLowerCase()})`,
+          zh: `${ACCOUNTING_WORDS[figure].zh}（${PERIOD_WORDS[period].zh}）`,
+        })),
+      ),
+      notes: [
+        ...(report.isBehind ? [IS_BEHIND] : []),
+        ...(report.isMonthOver ? [] : [MONTH_NOT_OVER]),
+        ...ACCOUNTING_NOTES,
+      ],
+      rowsIn: (language) => [
+        ...report.companies.map((one) => rowOf(one.projectCompanyName, one)),
+        rowOf(TOTAL[language], report.total),
+      ],
+    });
+  },
+});
+
+export const ACCOUNTING_SUMMARY_ROUTES = [showAccountingSummary, exportAccountingSummary] as const;

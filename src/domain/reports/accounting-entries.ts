@@ -1,0 +1,75 @@
+/**
+ * The accounting entries of one station that only its whole books can tell (RPT-5, RPT-6). They follow the owners'
+ * accounts, so a waiver or write-off counts only as far as it still has an effect there.
+ */
+import { type Amount, amount, maxOfZeroAnd } from '../money.ts';
+import { coverRents } from '../owed/cover.ts';
+import { listSources } from '../owed/cover-sources.ts';
+import { listEarnings } from '../owed/rents.ts';
+import { mappingOf, ourBillOf, type PartnerMonth, type RoofBooks } from '../owed/roof-books.ts';
+import type { AccountingEntry } from './accounting-figures.ts';
+
+export type RoofEntry = PartnerMonth & Pick<AccountingEntry, 'figure' | 'amount'>;
+
+const entryOf = (
+  { partnerOrgId, month }: PartnerMonth,
+  figure: RoofEntry['figure'],
+  value: Amount,
+): RoofEntry => ({
+  partnerOrgId,
+  month,
+  figure,
+  amount: value,
+});
+
+/** A month that two partners have billed counts once (OWE-1). `sumRentsOfMonth` has the same rule for one partner. */
+export function listRentEntries(books: RoofBooks): RoofEntry[] {
+  return ofPayingPartners(books, listEarnings(books).months).flatMap((earned) => {
+    const ours = amount(ourBillOf(books, earned)?.rent);
+    return [
+      entryOf(earned, 'ourRent', ours),
+      entryOf(earned, 'differences', amount(earned.rent).minus(ours)),
+      entryOf(earned, 'deductions', amount(earned.deduction)),
+    ];
+  });
+}
+
+/** Rent that clerks have added to the bills' rent or have waived, and money that they have written off. */
+export function listDecidedEntries(books: RoofBooks): RoofEntry[] {
+  const { rents, months } = coverRents(books);
+  // An excess that the household keeps (AMT-5) and an approved second payment (PAY-8) are rent beyond the earned months.
+  const added = [
+    ...rents
+      .filter(({ kind }) => kind !== 'OPENING' && kind !== 'GIVEN_BACK')
+      .map((rent) => entryOf(rent, 'differences', rent.amount)),
+    ...months.map((one) =>
+      entryOf(one, 'differences', maxOfZeroAnd(amount(one.rent).minus(amount(one.deduction))).negated()),
+    ),
+  ];
+  const waived = rents.flatMap((rent) =>
+    rent.covers
+      .filter(({ source }) => source.kind === 'GIVEN_UP' && !source.isOffset)
+      .map((cover) => entryOf(rent, 'waivers', cover.amount)),
+  );
+  return [...ofPayingPartners(books, [...added, ...waived]), ...listWriteOffs(books)];
+}
+
+/** A write-off lowers a payment or debt. Its effect is the amount by which these would be higher without it. */
+function listWriteOffs(books: RoofBooks): RoofEntry[] {
+  const { writeOffs = [], others = [] } = Object.groupBy(books.decisions, ({ kind }) =>
+    kind === 'WRITTEN_OFF' ? 'writeOffs' : 'others',
+  );
+  const bills = books.bills.map((bill) => ({ ...bill, writtenOff: '0.00' }));
+  const sourcesOf = (some: RoofBooks) => listSources(some, listEarnings(some));
+  return [
+    ...sourcesOf({ ...books, bills, decisions: others }).map((one) => entryOf(one, 'writeOffs', one.left)),
+    ...sourcesOf(books).map((one) => entryOf(one, 'writeOffs', one.left.negated())),
+    ...writeOffs
+      .flatMap(({ parts }) => parts.filter(({ reason }) => reason === 'ADVANCE'))
+      .map((part) => entryOf(part, 'writeOffs', amount(part.amount))),
+  ];
+}
+
+function ofPayingPartners<One extends PartnerMonth>(books: RoofBooks, all: readonly One[]): One[] {
+  return all.filter(({ partnerOrgId }) => mappingOf(books, partnerOrgId)?.paysItself !== true);
+}

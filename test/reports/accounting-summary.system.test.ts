@@ -1,0 +1,92 @@
+/** The accounting summary on the database, for the rare stations. Our rent is 100 a month, and months are those of 2025. */
+import { expect } from 'chai';
+import { ACCOUNTING_FIGURES } from '../../src/domain/reports/accounting-figures.ts';
+import { type Office, openOffice, proposing } from '../owed/decisions-set-up.ts';
+import { monthOf } from '../support/worlds/household.ts';
+
+describe('reports: accounting summary of rare stations', () => {
+  let office: Office;
+  before(async () => {
+    office = await openOffice();
+  });
+  after(() => office.world.close());
+
+  /** @returns a function that gives the figures which have changed since this call, for July to September */
+  async function watchFigures() {
+    const read = async () => {
+      const months = [];
+      for (const month of [7, 8, 9])
+        months.push((await office.get(`/reports/accounting-summary?month=${monthOf(month)}`)).total.ofMonth);
+      return months;
+    };
+    const before = await read();
+    return async () =>
+      (await read()).map((figures, at) =>
+        Object.fromEntries(
+          ACCOUNTING_FIGURES.map((name) => [name, Number(figures[name]) - Number(before[at]![name])]).filter(
+            ([name, change]) => change !== 0 && name !== 'netRent',
+          ),
+        ),
+      );
+  }
+
+  it('RPT-5 a difference and a deduction count once they are accepted, and our amount is no difference', async () => {
+    const changes = await watchFigures();
+    const home = await office.addHome({});
+    await home.setOurRents({ 7: 100, 8: 100, 9: 100 });
+    await home.push({ 7: [110, null], 8: [90, 20, 20], 9: [130, null] });
+    expect(await changes()).to.deep.equal([{ ourRent: 100 }, { ourRent: 100 }, { ourRent: 100 }]);
+    await home.judge([7, 8], 'VERIFIED', 'PARTNER');
+    await home.judge([9], 'VERIFIED', 'PLATFORM');
+    expect(await changes()).to.deep.equal([
+      { ourRent: 100, differences: 10 },
+      { ourRent: 100, differences: -10, deductions: 20 },
+      { ourRent: 100 },
+    ]);
+  });
+
+  it('RPT-5 a proposal is no difference, but an excess that the household keeps is one', async () => {
+    const changes = await watchFigures();
+    const home = await office.addHome();
+    await home.receive(proposing(0, 0, 320));
+    expect((await changes())[2]).to.deep.equal({ ourRent: 100 });
+    await home.approve(9, { keepsExcess: true });
+    expect((await changes())[2]).to.deep.equal({ ourRent: 100, differences: 20 });
+  });
+
+  it('RPT-5 a waiver stands in the month of its rent until it is undone', async () => {
+    const changes = await watchFigures();
+    const home = await office.addHome();
+    await home.receive(proposing(0, 0, 260));
+    const id = await home.decide('GIVEN_UP');
+    expect(await changes()).to.deep.equal([
+      { ourRent: 100 },
+      { ourRent: 100 },
+      { ourRent: 100, waivers: 40 },
+    ]);
+    await office.undo(id);
+    expect((await changes())[2]).to.deep.equal({ ourRent: 100 });
+  });
+
+  it('RPT-5 a written-off overpayment stands in the month of its bill', async () => {
+    const changes = await watchFigures();
+    const home = await office.addHome({});
+    await home.receive({ 7: [100, null] });
+    await home.pay();
+    await home.receive({ 7: [70, null] });
+    const request = { partnerBillId: (await home.bill(7)).id, kind: 'WRITTEN_OFF', amount: '30.00' };
+    const { body } = await office.post('Lin', '/overpayment-settlements', request);
+    expect((await changes())[0]).to.deep.equal({ ourRent: 70 });
+    await office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
+    expect((await changes())[0]).to.deep.equal({ ourRent: 70, writeOffs: 30 });
+  });
+
+  it('RPT-5 a month that two partners have billed counts once', async () => {
+    const changes = await watchFigures();
+    const first = await office.addHome({});
+    const second = await office.addHome({}, first);
+    await first.receive({ 7: [100, null], 8: [100, null] });
+    await second.receive({ 8: [100, null], 9: [100, null] });
+    expect(await changes()).to.deep.equal([{ ourRent: 100 }, { ourRent: 100 }, { ourRent: 100 }]);
+  });
+});
