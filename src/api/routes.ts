@@ -58,6 +58,9 @@ import { listDoubtful } from './released/doubtful-bills.ts';
 import { showErrands } from './released/errands.ts';
 import { MAPPING_IMPORT_ROUTES } from './released/mapping-imports.ts';
 import { RENT_PLAN_ROUTES } from './rent-plans/rent-plans.ts';
+import { ACCOUNTING_SUMMARY_ROUTES } from './reports/accounting-summary.ts';
+import { CASH_FORECAST_ROUTES } from './reports/cash-forecast.ts';
+import { VILLAGE_LIST_ROUTES } from './reports/village-list.ts';
 import { RETENTION_ROUTES } from './retention/retention.ts';
 import type { Route } from './route.ts';
 import { STATEMENT_ROUTES } from './statements/statements.ts';
@@ -141,6 +144,9 @@ const DECLARED = [
   ...RECONCILIATION_ROUTES,
   ...BANK_LINE_ROUTES,
   ...JOURNAL_ROUTES,
+  ...CASH_FORECAST_ROUTES,
+  ...ACCOUNTING_SUMMARY_ROUTES,
+  ...VILLAGE_LIST_ROUTES,
   ...OWN_STATION_ROUTES,
   exportLedger,
   ...HISTORY_ROUTES,

@@ -176,6 +176,8 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   live: field('valid', '有效'),
   lockReleaseReason: field('reason for removal', '移出原因', RELEASE_REASON_WORDS),
   mode: field('purpose', '用途', SESSION_MODES),
+  monthFrom: field('from month', '起始月份'),
+  monthTo: field('to month', '截止月份'),
   months: field('months', '账期'),
   movedMonths: field('affected months', '随之变更的账期'),
   name: field('name', '名称'),

@@ -144,6 +144,8 @@ const WORDS = {
   LEDGER_EXPORT: { en: 'Export the ledger', zh: '导出农户台账' },
   CARD_FORM_EXPORT: { en: 'Export failed transfers for new cards', zh: '导出换卡表' },
   TAX_LIST_EXPORT: { en: 'Export the yearly list with ID numbers', zh: '导出含身份证号的年度汇总' },
+  VILLAGE_LIST_EXPORT: { en: 'Export a village’s payment list', zh: '导出村租金发放表' },
+  VILLAGE_LIST_PRINT: { en: 'Print a village’s payment list', zh: '打印村租金发放表' },
   SECRET_KEY_GIVE_UP: { en: 'Abandon a lost encryption key', zh: '放弃丢失的加密密钥' },
   SECRET_KEY_ROTATE: { en: 'Rotate the encryption key', zh: '更换加密密钥' },
   SECRET_KEY_SAVED: { en: 'Confirm that the key is saved', zh: '确认已另存加密密钥' },

@@ -1,0 +1,168 @@
+/** The lines of a village's payment list. They leave the company, so they have no contact details or reasons (RPT-7). */
+import { maskPersonalNumbers } from '../masked.ts';
+import { amount, moneyText, sumOf } from '../money.ts';
+import { addMonths, dayOf } from '../month.ts';
+import type { Owner } from '../overview/roof-periods.ts';
+import type { TRANSFER_KINDS } from '../overview/transfers.ts';
+import type { OwnerAccount } from '../owed/accounts.ts';
+import { REASONS_OF_RENT } from '../owed/owed-words.ts';
+import type { PaidTo } from '../owed/roof-books.ts';
+import type { Language, Text } from '../text.ts';
+import type { Words } from '../words.ts';
+
+export const VILLAGE_LINE_WORDS = {
+  PAYMENT: { en: 'Payment', zh: '付款' },
+  EARLIER_PAYMENT: { en: 'Earlier payment', zh: '历史付款' },
+  RETURN: { en: 'Returned by the bank', zh: '银行退票' },
+  REFUND: { en: 'Refund', zh: '农户退回' },
+  UNPAID: { en: 'Unpaid', zh: '未付' },
+  NOTHING: { en: 'No payment, nothing due', zh: '无付款，无到期未付' },
+  BY_PARTNER: { en: 'The partner pays', zh: '由合作方支付' },
+} satisfies Words;
+export type VillageLineKind = keyof typeof VILLAGE_LINE_WORDS;
+
+export const VILLAGE_HEADINGS = {
+  platformStationNo: { en: 'Station', zh: '我方站号' },
+  householdName: { en: 'Owner', zh: '户主' },
+  kind: { en: 'Item', zh: '事项' },
+  recipient: { en: 'Recipient', zh: '收款人' },
+  lastFour: { en: 'Card ends in', zh: '卡号后四位' },
+  months: { en: 'Rent for', zh: '租金所属月份' },
+  day: { en: 'Date', zh: '日期' },
+  paid: { en: 'Paid', zh: '已付金额' },
+  unpaid: { en: 'Unpaid', zh: '未付金额' },
+} satisfies Words;
+
+export interface VillageLine {
+  readonly platformStationId: string;
+  readonly platformStationNo: string;
+  readonly householdName: string | null;
+  readonly kind: VillageLineKind;
+  readonly recipient: string | null;
+  readonly lastFour: string | null;
+  readonly months: readonly string[];
+  readonly day: string | null;
+  /** Negative if the money came back. */
+  readonly paid: string | null;
+  readonly unpaid: string | null;
+}
+
+interface Transfer {
+  readonly kind: (typeof TRANSFER_KINDS)[number];
+  readonly ownerId: string;
+  readonly time: string | null;
+  readonly billYearMonth: string;
+  readonly coveredMonths: readonly string[];
+  readonly amount: string;
+  readonly recipient: PaidTo | null;
+}
+
+export interface VillageRoof {
+  readonly id: string;
+  readonly stationNo: string;
+  readonly owners: readonly Owner[];
+  /** Oldest first. */
+  readonly transfers: readonly Transfer[];
+  readonly accounts: readonly OwnerAccount[];
+  /** In some month of the period, its partner pays the household itself. */
+  readonly isPaidByPartner: boolean;
+}
+
+export interface VillagePeriod {
+  readonly monthFrom: string;
+  readonly monthTo: string;
+}
+
+const EMPTY = { recipient: null, lastFour: null, months: [], day: null, paid: null, unpaid: null };
+
+/** Each owner's transfers in the period, and then the owner's unpaid rent. Every roof has at least one line. */
+export function listVillageLines(
+  roof: VillageRoof,
+  period: VillagePeriod,
+  currentMonth: string,
+): VillageLine[] {
+  const lineOf = (householdName: string | null, kind: VillageLineKind): VillageLine => ({
+    ...EMPTY,
+    platformStationId: roof.id,
+    platformStationNo: roof.stationNo,
+    householdName: withoutNumbers(householdName),
+    kind,
+  });
+  // An owner whose sale was cancelled may still have an account.
+  const former = roof.accounts.filter(({ ownerId }) => !roof.owners.some((one) => one.ownerId === ownerId));
+  const lines = [...roof.owners, ...former].flatMap(({ ownerId, householdName }) => [
+    ...roof.transfers
+      .filter((one) => one.ownerId === ownerId && isInPeriod(one, period))
+      .map((one) => ({
+        ...lineOf(householdName, one.kind),
+        recipient: withoutNumbers(one.recipient?.name ?? null),
+        lastFour: one.recipient?.lastFour ?? null,
+        months: one.coveredMonths,
+        day: one.time === null ? null : dayOf(one.time),
+        paid: one.amount,
+      })),
+    ...roof.accounts
+      .filter((account) => account.ownerId === ownerId)
+      .flatMap((account) => unpaidOf(account, period, currentMonth) ?? [])
+      .map((unpaid) => ({ ...lineOf(householdName, 'UNPAID'), ...unpaid })),
+  ]);
+  const lastOwner = roof.owners.findLast(({ fromMonth }) => (fromMonth ?? '') <= period.monthTo)!;
+  if (roof.isPaidByPartner) return [...lines, lineOf(lastOwner.householdName, 'BY_PARTNER')];
+  return lines.length > 0 ? lines : [lineOf(lastOwner.householdName, 'NOTHING')];
+}
+
+/** An earlier payment without a date counts in its bill month, as on the owner's sheet (ROF-3). */
+function isInPeriod({ time, billYearMonth }: Transfer, { monthFrom, monthTo }: VillagePeriod): boolean {
+  const month = time === null ? billYearMonth : dayOf(time).slice(0, 7);
+  return monthFrom <= month && month <= monthTo;
+}
+
+/** Rent from before the period counts too, so that a short period hides no arrears. */
+function unpaidOf({ parts }: OwnerAccount, { monthTo }: VillagePeriod, currentMonth: string) {
+  const due = parts.filter(
+    ({ reason, month, dueMonth }) =>
+      REASONS_OF_RENT.some((one) => one === reason) && month <= monthTo && dueMonth <= currentMonth,
+  );
+  if (due.length === 0) return null;
+  const months = [...new Set(due.map(({ month }) => month))].sort();
+  return { months, unpaid: moneyText(sumOf(due.map((part) => part.amount))) };
+}
+
+/** A ledger's cell for the name may also hold a phone number. */
+const withoutNumbers = (name: string | null): string | null => name && maskPersonalNumbers(name);
+
+export function sumVillageLines(
+  lines: readonly Pick<VillageLine, 'paid' | 'unpaid'>[],
+): Record<'paid' | 'unpaid', string> {
+  const add = (name: 'paid' | 'unpaid') =>
+    lines.reduce((sum, one) => sum.plus(amount(one[name])), amount(null));
+  return { paid: moneyText(add('paid')), unpaid: moneyText(add('unpaid')) };
+}
+
+/** Consecutive months as ranges: "2026-07 to 2026-09, 2026-11". @param months ascending */
+export function monthsText(months: readonly string[], language: Language): string {
+  const firsts = months.filter((month) => !months.includes(addMonths(month, -1)));
+  const lasts = months.filter((month) => !months.includes(addMonths(month, 1)));
+  const [to, and] = language === 'zh' ? [' 至 ', '、'] : [' to ', ', '];
+  return firsts.map((first, at) => (first === lasts[at] ? first : first + to + lasts[at])).join(and);
+}
+
+export function villageNotes({ monthFrom, monthTo }: VillagePeriod): Text[] {
+  return [
+    {
+      en: `“Paid” has the transfers dated from ${monthFrom} to ${monthTo}. Money that came back is negative.`,
+      zh: `“已付金额”是 ${monthFrom} 至 ${monthTo} 期间的转账，退票和退回为负数。`,
+    },
+    {
+      en: `“Unpaid” is the rent up to ${monthTo} that is due and unpaid today. It includes transfers that the bank has not confirmed yet.`,
+      zh: `“未付金额”是 ${monthTo} 及以前、截至制表时已到期未付的租金，含银行尚未确认的转账。`,
+    },
+  ];
+}
+
+export function leftOutText(roofs: number): Text {
+  return {
+    en: `Not listed: ${roofs === 1 ? '1 roof' : `${roofs} roofs`} with this village name but without a township or county in the register.`,
+    zh: `另有 ${roofs} 个电站的村名相同，但农户档案中未填乡镇或区县，未列入本表。`,
+  };
+}
