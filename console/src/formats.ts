@@ -5,6 +5,10 @@ import { LOCALES, useLanguage } from './texts/language.ts';
 
 export interface Formats {
   money(amount: string): string;
+  /** Without the currency sign. */
+  amount(amount: string): string;
+  /** For a chart: 12.3万, 123K */
+  roughly(amount: string): string;
   count(value: number): string;
   /** 2026年9月, September 2026 */
   month(month: string): string;
@@ -25,6 +29,8 @@ export function formatsFor(locale: string): Formats {
     currency: 'CNY',
     currencyDisplay: 'narrowSymbol',
   });
+  const plain = new Intl.NumberFormat(locale, { minimumFractionDigits: 2 });
+  const rough = new Intl.NumberFormat(locale, { notation: 'compact', maximumSignificantDigits: 3 });
   const count = new Intl.NumberFormat(locale);
   const month = new Intl.DateTimeFormat(locale, { year: 'numeric', month: 'long', timeZone: 'UTC' });
   const shortMonth = new Intl.DateTimeFormat(locale, { month: 'short', timeZone: 'UTC' });
@@ -45,6 +51,8 @@ export function formatsFor(locale: string): Formats {
   return {
     // `format` writes a decimal text without rounding. The cast is needed because its type accepts only literals.
     money: (amount) => money.format(amount as Intl.StringNumericLiteral),
+    amount: (amount) => plain.format(amount as Intl.StringNumericLiteral),
+    roughly: (amount) => rough.format(Number(amount)),
     count: (value) => count.format(value),
     month: (text) => month.format(new Date(`${text}-01T00:00:00Z`)),
     shortMonth: (text) => shortMonth.format(new Date(`${text}-01T00:00:00Z`)),

@@ -149,6 +149,24 @@ export const router = createBrowserRouter(
           lazy: async () => ({ Component: (await import('./statements/bills-page.tsx')).StatementBillsPage }),
         },
         {
+          path: 'cash-forecast',
+          lazy: async () => ({
+            Component: (await import('./reports/cash-forecast-page.tsx')).CashForecastPage,
+          }),
+        },
+        {
+          path: 'accounting-summary',
+          lazy: async () => ({
+            Component: (await import('./reports/accounting-summary-page.tsx')).AccountingSummaryPage,
+          }),
+        },
+        {
+          path: 'village-list',
+          lazy: async () => ({
+            Component: (await import('./reports/village-list-page.tsx')).VillageListPage,
+          }),
+        },
+        {
           path: 'double-payment-approvals',
           lazy: async () => ({
             Component: (await import('./payments/selection/approvals-page.tsx')).ApprovalsPage,

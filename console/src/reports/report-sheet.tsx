@@ -3,8 +3,9 @@ import { PrinterOutlined } from '@ant-design/icons';
 import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import { shanghaiTime } from '../../../src/domain/month.ts';
+import { madeText } from '../../../src/domain/reports/report-rows.ts';
 import { useTitleInPrint } from '../parts/use-title-in-print.ts';
-import { useTexts } from '../texts/language.ts';
+import { useLanguage, useTexts } from '../texts/language.ts';
 import '../parts/sheet.css';
 import './reports.css';
 
@@ -18,7 +19,7 @@ interface SheetProps {
 }
 
 export function ReportSheet({ title, madeTime, isLandscape = false, className = '', children }: SheetProps) {
-  const { reportSheet: words } = useTexts();
+  const { language } = useLanguage();
   useTitleInPrint(title);
   return (
     <section
@@ -29,7 +30,7 @@ export function ReportSheet({ title, madeTime, isLandscape = false, className = 
     >
       <header>
         <h2>{title}</h2>
-        <span className="soft">{words.made(shanghaiTime(madeTime).slice(0, 16))}</span>
+        <span className="soft">{madeText(shanghaiTime(madeTime))[language]}</span>
       </header>
       {children}
     </section>

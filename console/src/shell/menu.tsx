@@ -121,6 +121,9 @@ const MENU: readonly Entry[] = [
     views: (texts) => ({
       '/statements': texts.monthlyStatement.title,
       '/project-company-months': texts.companyMonths.title,
+      '/cash-forecast': texts.cashForecast.title,
+      '/accounting-summary': texts.accountingSummary.title,
+      '/village-list': texts.villageList.title,
     }),
   },
   {

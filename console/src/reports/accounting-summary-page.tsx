@@ -1,0 +1,122 @@
+/** The accounting summary: one row for each project company, for the month and for the year to date (RPT-5). */
+import { useQuery } from '@tanstack/react-query';
+import {
+  ACCOUNTING_FIGURES,
+  ACCOUNTING_NOTES,
+  ACCOUNTING_WORDS,
+  type AccountingFigures,
+  MONTH_NOT_OVER,
+  PAYMENT_WORDS,
+  PERIOD_WORDS,
+  PERIODS,
+  RENT_WORDS,
+} from '../../../src/domain/reports/accounting-figures.ts';
+import { IS_BEHIND, TOTAL } from '../../../src/domain/reports/report-rows.ts';
+import { type AccountingSummary, showAccountingSummaryOptions } from '../api/client.ts';
+import { useProgress } from '../api/late-answers.ts';
+import { useFilters } from '../filters.ts';
+import { useFormats } from '../formats.ts';
+import { ExportButtons } from '../parts/export-buttons.tsx';
+import { MonthField } from '../parts/filter-fields.tsx';
+import { Page } from '../parts/page.tsx';
+import { useLanguage, useTexts } from '../texts/language.ts';
+import {
+  AmountCell,
+  AmountHeadings,
+  Calculated,
+  isReady,
+  Notes,
+  ON_REQUEST,
+  RefreshButton,
+  Warning,
+} from './report-parts.tsx';
+import { PrintButton, ReportSheet } from './report-sheet.tsx';
+
+export function AccountingSummaryPage() {
+  const { accountingSummary: words } = useTexts();
+  const [filters, change] = useFilters(['month']);
+  const query = useQuery({ ...showAccountingSummaryOptions({ query: filters }), ...ON_REQUEST });
+  const progress = useProgress('/accounting-summary');
+  const month = filters.month ?? query.data?.month;
+  return (
+    <Page
+      title={words.title}
+      about={words.about}
+      actions={
+        <>
+          <RefreshButton query={query} />
+          <ExportButtons list="reports/accounting-summary/file" filters={{ month }} />
+          <PrintButton disabled={!isReady(query)} />
+        </>
+      }
+    >
+      <div className="filters">
+        <MonthField label={words.month} value={month} onChange={(chosen) => change({ month: chosen })} />
+      </div>
+      <Calculated query={query} progress={progress}>
+        {(report) => <Sheet report={report} />}
+      </Calculated>
+    </Page>
+  );
+}
+
+function Sheet({ report }: { report: AccountingSummary }) {
+  const { accountingSummary: words } = useTexts();
+  const formats = useFormats();
+  return (
+    <ReportSheet title={words.sheet(formats.month(report.month))} madeTime={report.madeTime} isLandscape>
+      {report.isBehind ? <Warning text={IS_BEHIND} /> : null}
+      {report.isMonthOver ? null : <Warning text={MONTH_NOT_OVER} />}
+      {report.companies.length === 0 ? (
+        <p>{words.empty}</p>
+      ) : (
+        PERIODS.map((period) => <PeriodTable key={period} report={report} period={period} />)
+      )}
+      <Notes notes={ACCOUNTING_NOTES} />
+    </ReportSheet>
+  );
+}
+
+function PeriodTable({ report, period }: { report: AccountingSummary; period: (typeof PERIODS)[number] }) {
+  const { language, texts } = useLanguage();
+  const { accountingSummary: words, reportSheet } = texts;
+  const cellsOf = (figures: AccountingFigures) =>
+    ACCOUNTING_FIGURES.map((name) => (
+      <AmountCell key={name} value={figures[name]} strong={name === 'netRent' || name === 'netPaid'} />
+    ));
+  return (
+    <>
+      <h3>{reportSheet.inYuan(PERIOD_WORDS[period][language])}</h3>
+      <table className="figures">
+        <thead>
+          <tr>
+            <th scope="col" rowSpan={2}>
+              {words.company}
+            </th>
+            <th scope="colgroup" colSpan={Object.keys(RENT_WORDS).length} className="group">
+              {words.byBillMonth}
+            </th>
+            <th scope="colgroup" colSpan={Object.keys(PAYMENT_WORDS).length} className="group">
+              {words.byBankDate}
+            </th>
+          </tr>
+          <tr>
+            <AmountHeadings names={ACCOUNTING_FIGURES.map((name) => ACCOUNTING_WORDS[name][language])} />
+          </tr>
+        </thead>
+        <tbody>
+          {report.companies.map((one) => (
+            <tr key={one.projectCompanyId}>
+              <th scope="row">{one.projectCompanyName}</th>
+              {cellsOf(one[period])}
+            </tr>
+          ))}
+          <tr className="total">
+            <th scope="row">{TOTAL[language]}</th>
+            {cellsOf(report.total[period])}
+          </tr>
+        </tbody>
+      </table>
+    </>
+  );
+}
