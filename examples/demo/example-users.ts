@@ -31,6 +31,11 @@ export const EXAMPLE_USERS: readonly ExampleUser[] = [
     about: { en: 'clerk: approves the orders that lin has submitted', zh: '财务：审核 lin 提交的付款单' },
   },
   {
+    name: 'zhou',
+    roles: ['cashier'],
+    about: { en: 'cashier: takes files to the bank and back', zh: '出纳：向银行递送文件，取回结果' },
+  },
+  {
     name: 'gao',
     roles: ['operator'],
     about: { en: 'operator: retries tasks, pauses and resumes', zh: '运维：重试任务，暂停和恢复' },

@@ -38,6 +38,7 @@ import {
   PAID_MONTHS,
   PARTNERS,
   type Partner,
+  PLACE_HEADINGS,
 } from './ledger.ts';
 import { FUNDING, listBankTransfers, resultFiles, statementFile } from './pretended-bank.ts';
 
@@ -50,7 +51,7 @@ export interface Stage {
   report(step: Text): void;
 }
 
-const PEOPLE = ['demo', 'lin', 'wang'] as const;
+const PEOPLE = ['demo', 'lin', 'wang', 'zhou'] as const;
 type Office = Stage & Record<(typeof PEOPLE)[number], AdminClient> & { readonly firstMonth: string };
 type Accounts = ReadonlyMap<(typeof COMPANIES)[number], string>;
 
@@ -68,10 +69,10 @@ export async function makeHistory(stage: Stage, firstMonth: string): Promise<voi
   // A sign-in does not last until the next working day.
   const on = async (day: string): Promise<Office> => {
     stage.goTo(day);
-    const [demo, lin, wang] = await Promise.all(
+    const [demo, lin, wang, zhou] = await Promise.all(
       PEOPLE.map((name) => AdminClient.signIn(stage.url, name, password)),
     );
-    return { ...stage, firstMonth, demo: demo!, lin: lin!, wang: wang! };
+    return { ...stage, firstMonth, demo: demo!, lin: lin!, wang: wang!, zhou: zhou! };
   };
   const accounts = await setUp(await on(`${addMonths(firstMonth, 1)}-01`));
   for (let at = 0; at < PAID_MONTHS; at++) {
@@ -112,7 +113,8 @@ async function setUp(office: Office): Promise<Accounts> {
     `kind=stations&fileName=${encodeURIComponent('电站台账.csv')}`,
     ledgerFile(firstMonth),
   );
-  await checkAgain(demo, id, { answers: { RENT_PLANS: 'take', PRICE_UNIT: 'year' } });
+  const columns = Object.entries(PLACE_HEADINGS).map(([name, heading]) => ({ name, heading }));
+  await checkAgain(demo, id, { columns, answers: { RENT_PLANS: 'take', PRICE_UNIT: 'year' } });
   await confirmImport(demo, id);
   await approvePayees(wang, id);
   const { items } = await lin.get<{ items: Record<'projectCompanyId' | 'projectCompanyName', string>[] }>(
@@ -158,8 +160,8 @@ async function receiveBills(
   await untilIdle(store);
 }
 
-/** Lin submits, Wang audits, and Lin carries the files to the bank and back. */
-async function payWhatIsDue({ store, lin, wang }: Office): Promise<void> {
+/** Lin submits, Wang approves, Zhou takes the files to the bank, and Lin books the results. */
+async function payWhatIsDue({ store, lin, wang, zhou }: Office): Promise<void> {
   const payPartner = async ({ partnerOrgId }: Partner) => {
     const path = `/partners/${partnerOrgId}/due-payment`;
     const { bills, fingerprint } = await lin.get<{ bills: number; fingerprint: string }>(path);
@@ -181,7 +183,7 @@ async function payWhatIsDue({ store, lin, wang }: Office): Promise<void> {
       result: 'APPROVED',
     });
     await makePaymentList(lin, { paymentOrderId: paymentOrderId!, paymentOrderVersionId });
-    await lin.bytes('GET', `${orderPath}/bank-files`);
+    await zhou.bytes('GET', `${orderPath}/bank-files`);
   };
   await Promise.all(PARTNERS.map(payPartner));
   const files = resultFiles(await listBankTransfers(store));

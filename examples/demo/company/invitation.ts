@@ -10,8 +10,8 @@ export function companyInvitation({ url, userPassword }: World<unknown>): string
       zh: `请用 lin 和密码 ${userPassword} 登录，按“今日”页面的提示操作。`,
     }),
     say({
-      en: 'It is new at each start, and also works for wang (second clerk), gao (operator), tang (admin), chen (viewer) and demo (all).',
-      zh: '此密码每次启动都会更换，也适用于 wang（另一位财务）、gao（运维）、tang（管理员）、chen（查看者）和 demo（全部角色）。',
+      en: 'It is new at each start, and also works for wang (second clerk), zhou (cashier), gao (operator), tang (admin), chen (viewer) and demo (all).',
+      zh: '此密码每次启动都会更换，也适用于 wang（另一位财务）、zhou（出纳）、gao（运维）、tang（管理员）、chen（查看者）和 demo（全部角色）。',
     }),
     say({
       en: 'To push bills and add workers, see docs/tutorial.md. Ctrl-C stops; --fresh begins again.',

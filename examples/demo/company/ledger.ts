@@ -77,11 +77,15 @@ export function csvOf(rows: readonly (readonly (string | number | null)[])[]): s
   return `\uFEFF${rows.map((row) => row.join(',')).join('\r\n')}\r\n`;
 }
 
+export const PLACE_HEADINGS = { county: '区县', township: '乡镇', village: '村' };
+
 export function ledgerFile(firstMonth: string): string {
   const headings =
     '平台站号 平台电站编号 平台电站名称 户主姓名 项目公司 合作方 合作方站号 合作方电站编号 生效月份';
   return csvOf([
-    `${headings} 起租日期 到期日期 组件块数 单价 收款户名 银行卡号 开户行`.split(' '),
+    `${headings} 起租日期 到期日期 组件块数 单价 收款户名 银行卡号 开户行`
+      .split(' ')
+      .concat(Object.values(PLACE_HEADINGS)),
     ...ROOFS.map((roof) => {
       const { firstDay, lastDay, panels, price } = leaseOf(roof, firstMonth);
       return [
@@ -89,6 +93,7 @@ export function ledgerFile(firstMonth: string): string {
         ...[roof.partner.company.name, roof.partner.orgCode, roof.partnerStationNo, roof.partnerStationId],
         firstMonth,
         ...[firstDay, lastDay, panels, price, roof.householdName, roof.card, BANK_NAME],
+        ...[roof.county.name, `${roof.town}镇`, `${roof.town}东村`],
       ];
     }),
   ]);
