@@ -43,6 +43,7 @@ export const BankLine = defineTable({
     { name: 'idx_bank_line_match', properties: ['matchId'] },
     { name: 'idx_bank_line_import', properties: ['importId'] },
     { name: 'idx_bank_line_rule', properties: ['ruleId'] },
+    { name: 'idx_bank_line_serial', properties: ['serialNo'] },
     { name: 'idx_bank_line_reported', properties: ['accountId', 'isReported', 'day'] },
   ],
   properties: {

@@ -23,6 +23,7 @@ export const UnmatchedResult = defineTable({
     { name: 'idx_unmatched_reversed', properties: ['reversedEventId'] },
     { name: 'idx_unmatched_named', properties: ['namedAs'] },
     { name: 'idx_unmatched_row', properties: ['rowDigest'] },
+    { name: 'idx_unmatched_serial', properties: ['serialNo'] },
     { name: 'idx_unmatched_waited', properties: ['hasWaited', 'id'] },
   ],
   properties: {

@@ -88,6 +88,7 @@ import { Migration20270405HouseholdRegister } from './20270405-household-registe
 import { Migration20270410ImportDifferences } from './20270410-import-differences.ts';
 import { Migration20270415EventUploaders } from './20270415-event-uploaders.ts';
 import { Migration20270420CardholderSearch } from './20270420-cardholder-search.ts';
+import { Migration20270425SerialNumbers } from './20270425-serial-numbers.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -178,4 +179,5 @@ export const migrations = [
   Migration20270410ImportDifferences,
   Migration20270415EventUploaders,
   Migration20270420CardholderSearch,
+  Migration20270425SerialNumbers,
 ];
