@@ -88,6 +88,10 @@ function monthOf(
   };
 }
 
+export async function readBankMonth(db: Db, account: Account, month: string): Promise<BankMonth> {
+  return monthOf(account, month, await readKnown(db, [account.id]));
+}
+
 /** An account's months begin with its first statement; without one, with its last payment. Newest first. */
 export async function listBankMonths(
   store: Store,

@@ -177,7 +177,7 @@ const checklistRoute = show('GET /bank-checklist', {
       paymentOrderId: order.id,
       partnerName: order.partnerName,
       folder: folderOf(batch),
-      name: nameOf({ ...batch, orderNo: order.orderNo })[language],
+      name: batchFileName({ ...batch, orderNo: order.orderNo })[language],
       batch: viewOf(batch),
     })),
   }),
@@ -236,7 +236,7 @@ interface NamedFile {
 }
 
 /** Online banking asks for count and total with each upload, so the name has both. */
-function nameOf(one: BatchOfOrder): Text {
+export function batchFileName(one: BatchOfOrder): Text {
   const start = `${companyInName(one)}-${one.orderNo}`;
   const [written, downloaded] = [one.writtenTime!, one.downloadTime!].map(isoInstant) as [string, string];
   const again = written > downloaded ? shanghaiTime(written).replace(/\D/g, '').slice(4, 12) : '';
@@ -248,7 +248,7 @@ function nameOf(one: BatchOfOrder): Text {
 }
 
 async function fileOf(store: Store, one: BatchOfOrder): Promise<NamedFile> {
-  return { name: nameOf(one), ...(await writeBatchFile(store, one.orderNo, one)) };
+  return { name: batchFileName(one), ...(await writeBatchFile(store, one.orderNo, one)) };
 }
 
 /** It is complete before it is sent, so that a failure gives an error and not a part of the batches. */
