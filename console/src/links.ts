@@ -12,6 +12,7 @@ export const bulkActionPath = (id: string) => `/bulk-actions/${id}`;
 export const partnerPath = (partnerOrgId: string) => `/partners/${partnerOrgId}`;
 export const orderPath = (paymentOrderId: string) => `/payment-orders/${paymentOrderId}`;
 export const sessionPath = (sessionId: string) => `/payment-sessions/${sessionId}`;
+export const transferTrailPath = (search: string) => withQuery('/transfer-trail', { search });
 export const importPath = (importId: string) => `/imports/${importId}`;
 
 /** Adds the values that are set to the query of an address. */
