@@ -14,7 +14,14 @@ import {
   listJournalInfiniteOptions,
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
-import { orderPath, reconciliationPath, reportsPath, roofPath, unmatchedResultsPath } from '../links.ts';
+import {
+  orderPath,
+  reconciliationPath,
+  reportsPath,
+  roofPath,
+  transferTrailPath,
+  unmatchedResultsPath,
+} from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { amountColumn, RecordTable } from '../parts/record-table.tsx';
@@ -167,7 +174,14 @@ export function JournalTable({ filters, onChoose }: LinesProps<ListJournalData['
         { title: words.months, render: (_, { months }) => months.join(' ') },
         { title: words.company, render: (_, one) => twoLines(one.projectCompanyName, one.accountNo) },
         { title: words.order, render: (_, one) => <OrderOf one={one} /> },
-        { title: words.reference, render: (_, one) => twoLines(one.reference, one.serialNo) },
+        {
+          title: words.reference,
+          render: (_, one) =>
+            twoLines(
+              one.reference && <Link to={transferTrailPath(one.reference)}>{one.reference}</Link>,
+              one.serialNo,
+            ),
+        },
         {
           title: words.state,
           render: (_, one) =>

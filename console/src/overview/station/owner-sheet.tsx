@@ -7,7 +7,7 @@ import { Link } from 'react-router';
 import { maskedAccount } from '../../../../src/domain/masked.ts';
 import type { Roof, RoofTransfer } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
-import { orderPath } from '../../links.ts';
+import { orderPath, transferTrailPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { useTitleInPrint } from '../../parts/use-title-in-print.ts';
 import { useTexts } from '../../texts/language.ts';
@@ -140,7 +140,7 @@ function TransferRow({ transfer }: { transfer: RoofTransfer }) {
         {paymentOrderId === null ? (
           '–'
         ) : (
-          <Link to={orderPath(paymentOrderId)}>
+          <Link to={reference === null ? orderPath(paymentOrderId) : transferTrailPath(reference)}>
             {reference ?? words.order(transfer.orderNo ?? paymentOrderId)}
           </Link>
         )}
