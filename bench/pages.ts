@@ -17,9 +17,9 @@ interface Parameter {
   readonly schema: { readonly enum?: readonly string[] };
 }
 
-/** Downloads, and the routes of single things that the benchmark's company does not have. */
+/** Downloads, the routes of single things that the benchmark's company does not have, and what `reports.ts` measures. */
 export const LEFT_OUT =
-  /\/(payment-list|bank-files|file|refused-rows|offset-months)$|^\/(import-kinds|station-mapping-imports|late-answers)\/\{/;
+  /\/(payment-list|bank-files|file|refused-rows|offset-months)$|^\/(import-kinds|station-mapping-imports|late-answers)\/\{|^\/reports\//;
 const NO_FILTERS = ['format', 'lang', 'wait', 'subjectKind'];
 /** The month of these routes is that of the payment. */
 const BY_PAY_MONTH = /^\/(statement|bank-|reconciliation|payment-journal)/;

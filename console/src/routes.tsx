@@ -161,6 +161,12 @@ export const router = createBrowserRouter(
           }),
         },
         {
+          path: 'transfer-trail',
+          lazy: async () => ({
+            Component: (await import('./reports/transfer-trail-page.tsx')).TransferTrailPage,
+          }),
+        },
+        {
           path: 'village-list',
           lazy: async () => ({
             Component: (await import('./reports/village-list-page.tsx')).VillageListPage,

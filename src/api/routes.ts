@@ -60,6 +60,7 @@ import { MAPPING_IMPORT_ROUTES } from './released/mapping-imports.ts';
 import { RENT_PLAN_ROUTES } from './rent-plans/rent-plans.ts';
 import { ACCOUNTING_SUMMARY_ROUTES } from './reports/accounting-summary.ts';
 import { CASH_FORECAST_ROUTES } from './reports/cash-forecast.ts';
+import { TRANSFER_TRAIL_ROUTES } from './reports/transfer-trail/routes.ts';
 import { VILLAGE_LIST_ROUTES } from './reports/village-list.ts';
 import { RETENTION_ROUTES } from './retention/retention.ts';
 import type { Route } from './route.ts';
@@ -146,6 +147,7 @@ const DECLARED = [
   ...JOURNAL_ROUTES,
   ...CASH_FORECAST_ROUTES,
   ...ACCOUNTING_SUMMARY_ROUTES,
+  ...TRANSFER_TRAIL_ROUTES,
   ...VILLAGE_LIST_ROUTES,
   ...OWN_STATION_ROUTES,
   exportLedger,

@@ -27,6 +27,8 @@ const BILLS = sizeOf({ short: 6_000, full: 500_000 });
 const READS_MAX = 8_000 + BILLS * 1.2;
 /** The ledger's export has no pages: it is one file with all roofs. */
 const LEDGER_READS_PER_ROOF = 30;
+/** The forecast reads every roof and open item. The accounting summary reads a year's bills. */
+const REPORT_READS = { perRoof: 10, perBill: 3 };
 
 const PAGE_MS_MAX = 1_000;
 /** A page that is followed by another must be full. */
@@ -135,7 +137,7 @@ describe('control: lists of a large company', function () {
         const { ms, reads, isList } = await measure(`${path}?${query}`);
         if (ms > longest.ms) longest = { ms, query };
         if (
-          reads > (path === '/household-ledger' ? world.stations * LEDGER_READS_PER_ROOF : READS_MAX) ||
+          reads > readsMaxOf(path) ||
           (FULL_RUN && (isList || ['/today', '/inbox'].includes(path)) && ms >= PAGE_MS_MAX)
         )
           slow.push(`${query}: ${reads} rows, ${Math.round(ms)} ms`);
@@ -147,6 +149,12 @@ describe('control: lists of a large company', function () {
         );
       expect(slow).to.deep.equal([]);
     });
+  }
+
+  function readsMaxOf(path: string): number {
+    if (path === '/household-ledger') return world.stations * LEDGER_READS_PER_ROOF;
+    const isWhole = /^\/reports\/(cash-forecast|accounting-summary)/.test(path);
+    return isWhole ? world.stations * REPORT_READS.perRoof + BILLS * REPORT_READS.perBill : READS_MAX;
   }
 
   const measure = async (path: string) => {
@@ -173,6 +181,8 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
     if (/^\/(bulk-actions|imports|station-mapping-imports)\/\{id\}/.test(under)) return [];
     // `test/growth/transfers.system.test.ts` counts the rows of bank files.
     if (under.endsWith('/payment-list') || under.endsWith('/bank-files')) return [];
+    // These need a village or a transfer, which the test data lacks. `bench/reports.ts` counts their rows.
+    if (/^\/reports\/(village-list|transfer-trail\/file)/.test(under)) return [];
     const value = IN_PATHS[under] ?? '1';
     return [[under.replace(/\{\w+\}/, encodeURIComponent(value)), get.parameters ?? []]];
   });

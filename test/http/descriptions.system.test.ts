@@ -33,6 +33,8 @@ interface Described {
   >;
 }
 
+const REFUSED_WITHOUT_QUERY = { '/bank-files': 400, '/village-list/file': 400, '/transfer-trail/file': 404 };
+
 describe('the OpenAPI descriptions', () => {
   let database: TestStore;
   let url: string;
@@ -199,13 +201,13 @@ describe('the OpenAPI descriptions', () => {
       ([path, { get: one }]) => one && !path.includes('{'),
     );
     for (const [path, operations] of paths) {
-      const answer = await get(path);
-      // This download has no JSON, and needs the batches to be named (TRF-12).
-      const isZip = path.endsWith('/bank-files');
-      expect(answer.status, path).to.equal(isZip ? 400 : 200);
-      if (isZip) continue;
+      const answer = await get(path.endsWith('/village-list') ? `${path}?village=none` : path);
+      // These downloads have no JSON, and need their batches (TRF-12), village or transfer to be named.
+      const refusal = Object.entries(REFUSED_WITHOUT_QUERY).find(([end]) => path.endsWith(end))?.[1];
+      expect(answer.status, path).to.equal(refusal ?? 200);
+      if (refusal !== undefined) continue;
       // These are only files, so their media type is compared.
-      if (/\/(household-ledger|tax-list|card-form)$/.test(path)) {
+      if (/\/(household-ledger|tax-list|card-form|reports\/.*\/file)$/.test(path)) {
         expect(JSON.stringify(operations), path).to.contain(
           `"${answer.headers.get('content-type')!.split(';')[0]}"`,
         );

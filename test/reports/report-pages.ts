@@ -37,6 +37,7 @@ export function testReportPages(getCompany: () => Company): void {
 
   async function printedText(page: Page): Promise<string> {
     await page.emulateMedia({ media: 'print' });
+    // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text shows what is printed
     return page.innerText('body').finally(() => page.emulateMedia({ media: null }));
   }
 
@@ -56,7 +57,7 @@ export function testReportPages(getCompany: () => Company): void {
       ({ company, move, partner }) => company === EAST && !move && partner === 'monthly',
     );
     const row = page.getByRole('row', { name: EAST }).first();
-    expect(await row.getByRole('cell').first().innerText()).to.equal(
+    expect(await row.getByRole('cell').first().textContent()).to.equal(
       yuan(sum(roofs.map((roof) => rentOf(roof, 3)))),
     );
     expect(await printedText(page))
@@ -64,6 +65,21 @@ export function testReportPages(getCompany: () => Company): void {
       .and.include('本表不冻结')
       .and.not.include('重新生成');
     expect(await print(page, 'accounting-summary')).to.deep.equal(A4.landscape);
+    await closeContexts();
+  });
+
+  it('TRL-1 TRL-3 an auditor pastes a transfer’s purpose, and prints its trail on A4', async () => {
+    const page = await signIn('chen');
+    const transfer = getCompany().moved.at(-1)!;
+    await open(page, '付款追溯', '请输入付款参考号');
+    await page.getByRole('searchbox', { name: '付款参考号或银行流水号' }).fill(transfer.摘要);
+    await page.keyboard.press('Enter');
+    await page.getByText(`38 块 × 35 元 ÷ 12 = ${transfer.金额}`).waitFor();
+    expect(await printedText(page))
+      .to.include('退票')
+      .and.include('当时记录')
+      .and.not.include(transfer.账号);
+    expect(await print(page, 'transfer-trail')).to.deep.equal(A4.portrait);
     await closeContexts();
   });
 

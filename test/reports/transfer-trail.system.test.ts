@@ -73,8 +73,11 @@ describe('the trail of a transfer', function () {
     expect(first.of('STATEMENT_LINE', 'amount')).to.eql([`THEN ${yuan(-rentUpTo(6))}`]);
     expect([...first.of('STATE'), ...first.of('MONTH_STATE')]).to.eql(['TODAY Paid', 'TODAY Signed off']);
 
-    const file = await office.download(`/reports/transfer-trail/export?search=${reference}`, 'Chen');
-    const rows = rowsOf(file.bytes).slice(1);
+    const file = await office.download(`/reports/transfer-trail/file?search=${reference}`, 'Chen');
+    const table = rowsOf(file.bytes).slice(1);
+    // The time of the export stands below the table.
+    const rows = table.slice(0, first.facts.length);
+    expect(table.slice(rows.length).flat().join('')).to.match(/^(Generated on|制表时间)[^,]*$/);
     expect(rows.map((row) => row[4] ?? null)).to.eql(
       first.facts.map(({ amount }) => amount && Number(amount)),
     );
@@ -177,7 +180,7 @@ describe('the trail of a transfer', function () {
       [second.reference],
     ]);
     expect((await find('BATCH7')).trail).to.equal(null);
-    expect((await office.download('/reports/transfer-trail/export?search=BATCH7')).code).to.equal(
+    expect((await office.download('/reports/transfer-trail/file?search=BATCH7')).code).to.equal(
       'NO_SUCH_TRANSFER',
     );
     for (const unknown of ['', 'RT0000000000ZZ', "%' OR 1=1", 'x'.repeat(500)])

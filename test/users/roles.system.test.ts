@@ -71,6 +71,7 @@ describe('control: roles', () => {
       [/^POST \/import(s|s\/\{id\}\/(checks|decline)|-recognitions)$/, 'clerk', 'operator', 'cashier'],
       [/\/(bank-template-checks|payment-stop|tax-list)$/, 'clerk'],
       [/^POST .*\/due-payment$/, 'clerk'],
+      [/ \/reports\/village-list\/(file|prints)$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
       [/ \/payment-hold\/explanations/, 'clerk'],
       [/ \/payment-hold\b/, 'admin'],

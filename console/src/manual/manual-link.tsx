@@ -20,6 +20,7 @@ const EXPLAINS: Readonly<Record<string, readonly string[]>> = {
   statement: ['statements'],
   'cash-forecast': ['cash-forecast'],
   'accounting-summary': ['accounting-summary'],
+  'transfer-trail': ['transfer-trail'],
   'village-list': ['village-list'],
   reconcile: ['bank'],
   rent: ['households', 'own-stations', 'stations'],

@@ -108,6 +108,7 @@ function Figures({ report }: { report: CashForecast }) {
       <h3>{reportSheet.inYuan(words.byMonth)}</h3>
       <AccountTable
         report={report}
+        className="months"
         headings={months}
         cellsOf={({ byMonth }) => months.map((month, at) => <AmountCell key={month} value={byMonth[at]!} />)}
       />
@@ -124,15 +125,16 @@ function Figures({ report }: { report: CashForecast }) {
 
 interface TableProps {
   readonly report: CashForecast;
+  readonly className?: string;
   readonly headings: readonly string[];
   readonly cellsOf: (figures: CashFigures) => ReactNode;
 }
 
 /** Only an account that several companies share has a row of its own. */
-function AccountTable({ report, headings, cellsOf }: TableProps) {
+function AccountTable({ report, className = '', headings, cellsOf }: TableProps) {
   const { language, texts } = useLanguage();
   return (
-    <table className="figures">
+    <table className={`figures ${className}`}>
       <thead>
         <tr>
           <th scope="col">{texts.cashForecast.company}</th>

@@ -26,7 +26,7 @@ export function TransferTrailPage() {
   const reference = query.data?.trail?.reference;
   const actions = reference && (
     <>
-      <ExportButtons list="reports/transfer-trail/export" filters={{ search: reference }} />
+      <ExportButtons list="reports/transfer-trail/file" filters={{ search: reference }} />
       <PrintButton />
     </>
   );

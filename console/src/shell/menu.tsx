@@ -123,6 +123,7 @@ const MENU: readonly Entry[] = [
       '/project-company-months': texts.companyMonths.title,
       '/cash-forecast': texts.cashForecast.title,
       '/accounting-summary': texts.accountingSummary.title,
+      '/transfer-trail': texts.transferTrail.title,
       '/village-list': texts.villageList.title,
     }),
   },

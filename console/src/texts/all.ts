@@ -29,6 +29,7 @@ import * as pushes from '../pushes/texts.ts';
 import * as register from '../register/texts.ts';
 import * as rentPlans from '../rent-plans/texts.ts';
 import * as reports from '../reports/texts.ts';
+import * as transferTrail from '../reports/transfer-trail-texts.ts';
 import * as statements from '../statements/texts.ts';
 import * as stations from '../stations/texts.ts';
 import * as tasks from '../tasks/texts.ts';
@@ -67,6 +68,7 @@ const SUBJECTS = {
   ...register,
   ...rentPlans,
   ...reports,
+  ...transferTrail,
   ...stations,
   ...tasks,
   ...users,

@@ -75,16 +75,17 @@ const exportAccountingSummary = download('GET /reports/accounting-summary/file',
       report.month,
       ...PERIODS.flatMap((period) => ACCOUNTING_FIGURES.map((figure) => sums[period][figure])),
     ];
+    const amounts = PERIODS.flatMap((period) =>
+      ACCOUNTING_FIGURES.map((figure) => ({
+        en: `${ACCOUNTING_WORDS[figure].en} (${PERIOD_WORDS[period].en.toLowerCase()})`,
+        zh: `${ACCOUNTING_WORDS[figure].zh}（${PERIOD_WORDS[period].zh}）`,
+      })),
+    );
     await sendReportFile(call, query, {
       ...report,
       name: { en: 'accounting-summary', zh: '入账汇总' },
-      labels: [columnOf('projectCompanyName').heading, BANK_COLUMNS.month.heading],
-      amounts: PERIODS.flatMap((period) =>
-        ACCOUNTING_FIGURES.map((figure) => ({
-          en: `${ACCOUNTING_WORDS[figure].en} (${PERIOD_WORDS[period].en.toLowerCase()})`,
-          zh: `${ACCOUNTING_WORDS[figure].zh}（${PERIOD_WORDS[period].zh}）`,
-        })),
-      ),
+      headings: [columnOf('projectCompanyName').heading, BANK_COLUMNS.month.heading, ...amounts],
+      amounts,
       notes: [
         ...(report.isBehind ? [IS_BEHIND] : []),
         ...(report.isMonthOver ? [] : [MONTH_NOT_OVER]),

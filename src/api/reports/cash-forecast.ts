@@ -79,11 +79,12 @@ const exportCashForecast = download('GET /reports/cash-forecast/file', {
   filters: FILE_FILTERS,
   async send({ store }, call, query) {
     const report = await readCashForecast(store);
+    const amounts = [...CASH_FIGURES.map((name) => CASH_WORDS[name]), ...report.months.map(sameText)];
     await sendReportFile(call, query, {
       ...report,
       name: { en: 'cash-forecast', zh: '资金预测' },
-      labels: [columnOf('projectCompanyName').heading, BANK_COLUMNS.accountNo.heading],
-      amounts: [...CASH_FIGURES.map((name) => CASH_WORDS[name]), ...report.months.map(sameText)],
+      headings: [columnOf('projectCompanyName').heading, BANK_COLUMNS.accountNo.heading, ...amounts],
+      amounts,
       notes: [
         ...(report.isBehind ? [IS_BEHIND] : []),
         ...report.gaps.map(({ cause, roofs }) => gapText(cause, roofs)),

@@ -16,10 +16,11 @@ export const madeTime = instant.meta({ description: 'When the report was generat
 
 export interface ReportFile {
   readonly name: Text;
-  readonly month: string;
+  /** It becomes part of the file's name. */
+  readonly month: string | null;
   readonly madeTime: string;
-  /** The columns with text. All later ones have amounts. */
-  readonly labels: readonly Text[];
+  readonly headings: readonly Text[];
+  /** The headings of the columns with amounts. */
   readonly amounts: readonly Text[];
   readonly notes: readonly Text[];
   rowsIn(language: Language): Cell[][];
@@ -31,7 +32,7 @@ export function sendReportFile(
   file: ReportFile,
 ): Promise<void> {
   const language = setLanguage(call.response, lang ?? call.language);
-  const columns = [...file.labels, ...file.amounts];
+  const { headings: columns } = file;
   const notes = listNoteTexts(file.madeTime, file.notes, language).map((note) => [note]);
   const items = [...file.rowsIn(language), ...notes].map((row) => columns.map((_, at) => row[at] ?? null));
   return sendTable(call.response, {
@@ -40,7 +41,7 @@ export function sendReportFile(
     format: format ?? 'xlsx',
     language,
     headings: columns.map((heading) => heading[language]),
-    hasAmounts: columns.map((_, at) => at >= file.labels.length),
+    hasAmounts: columns.map((heading) => file.amounts.includes(heading)),
     read: async () => ({ items, nextCursor: null }),
     cellsOf: (row) => row,
   });

@@ -4,16 +4,14 @@ import { shanghaiTime } from '../../../domain/month.ts';
 import { BATCH_TRANSFERS_MAX } from '../../../domain/payments/lists/bank-template.ts';
 import {
   FACT_WORDS,
-  type Fact,
   type FactName,
   KNOWN_WORDS,
   type Known,
   SECTION_WORDS,
 } from '../../../domain/reports/transfer-trail/facts.ts';
 import { readSearch } from '../../../domain/reports/transfer-trail/search.ts';
-import { LANGUAGES, type Text } from '../../../domain/text.ts';
+import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
-import { setLanguage } from '../../../http/language.ts';
 import { readClock } from '../../../store/clock.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { listMatchingTransfers } from '../../../store/reports/transfer-trail/search.ts';
@@ -21,7 +19,7 @@ import type { Store } from '../../../store/store.ts';
 import { id, instant, money, month, namedSchema, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
 import { download, show } from '../../route.ts';
-import { sendTable } from '../../serve-list.ts';
+import { FILE_FILTERS, sendReportFile } from '../report-file.ts';
 import { readTrail } from './read-trail.ts';
 
 const search = filter.text(
@@ -58,7 +56,8 @@ const trailMatch = namedSchema(
 async function findTrail(store: Store, typed: string | null) {
   const found = await listMatchingTransfers(store, readSearch(typed ?? ''), BATCH_TRANSFERS_MAX);
   const isUnique = found.matches.length === 1 && !found.hasMore;
-  return { ...found, trail: isUnique ? await readTrail(store, found.matches[0]!.reference) : null };
+  const madeTime = isoInstant((await readClock(store)).now);
+  return { madeTime, ...found, trail: isUnique ? await readTrail(store, found.matches[0]!.reference) : null };
 }
 
 const showTrail = show('GET /reports/transfer-trail', {
@@ -85,7 +84,6 @@ const showTrail = show('GET /reports/transfer-trail', {
   async read({ store }, { language }, query) {
     const { trail, ...found } = await findTrail(store, query.search);
     return {
-      madeTime: isoInstant((await readClock(store)).now),
       ...found,
       trail: trail && { ...trail, facts: trail.facts.map((one) => ({ ...one, text: one.text[language] })) },
     };
@@ -104,38 +102,29 @@ const HEADINGS: readonly Text[] = [
   { en: 'Source', zh: '依据' },
 ];
 
-const exportTrail = download('GET /reports/transfer-trail/export', {
+const exportTrail = download('GET /reports/transfer-trail/file', {
   id: 'exportTransferTrail',
   summary: 'Download the records of one transfer as a table',
-  filters: {
-    search,
-    format: filter.oneOf(['xlsx', 'csv'], 'Default: xlsx.'),
-    lang: filter.oneOf(LANGUAGES, 'The language of the file.'),
-  },
+  filters: { search, ...FILE_FILTERS },
   async send({ store }, call, query) {
-    const { trail } = await findTrail(store, query.search);
+    const { trail, madeTime } = await findTrail(store, query.search);
     if (trail === null)
       throw new RefusedError('not-found', 'NO_SUCH_TRANSFER', {
         en: 'The search must fit exactly one transfer. Search by its payment reference.',
         zh: '查询条件须恰好对应一笔转账。请按付款参考号查询。',
       });
-    const language = setLanguage(call.response, query.lang ?? call.language);
-    await sendTable<Fact>(call.response, {
+    await sendReportFile(call, query, {
       name: { en: `transfer-trail-${trail.reference}`, zh: `付款追溯-${trail.reference}` },
-      format: query.format ?? 'xlsx',
-      language,
-      headings: HEADINGS.map((heading) => heading[language]),
-      hasAmounts: HEADINGS.map((heading) => heading === AMOUNT),
-      read: async () => ({ items: trail.facts, nextCursor: null }),
-      cellsOf: ({ name, month, text, amount, actor, time, known }) => [
-        ...[
-          SECTION_WORDS[FACT_WORDS[name].section][language],
-          FACT_WORDS[name][language],
-          month,
-          text[language],
-        ],
-        ...[amount, actor, time && shanghaiTime(time), KNOWN_WORDS[known][language]],
-      ],
+      month: null,
+      madeTime,
+      headings: HEADINGS,
+      amounts: [AMOUNT],
+      notes: [],
+      rowsIn: (language) =>
+        trail.facts.map(({ name, month, text, amount, actor, time, known }) => [
+          ...[SECTION_WORDS[FACT_WORDS[name].section][language], FACT_WORDS[name][language], month],
+          ...[text[language], amount, actor, time && shanghaiTime(time), KNOWN_WORDS[known][language]],
+        ]),
     });
   },
 });
