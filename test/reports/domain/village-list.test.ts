@@ -6,7 +6,7 @@ import { MemoryRoof } from '../../owed/domain/memory-roof.ts';
 
 const OWNER = { ownerId: '0', householdName: '王桂英', fromMonth: null, toMonth: null };
 const PAYMENT = {
-  ...{ kind: 'PAYMENT', ownerId: '0', billYearMonth: '2025-07', amount: '100.00' },
+  ...{ kind: 'PAYMENT' as const, ownerId: '0', billYearMonth: '2025-07', amount: '100.00' },
   ...{ coveredMonths: ['2025-07'], recipient: { name: '王小军', lastFour: '0042' } },
 } as const;
 
