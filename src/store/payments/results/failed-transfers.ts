@@ -1,4 +1,5 @@
 /** Lists the unpaid rent of failed transfers, with one row for each partner, station and owner (PYE-20). */
+import { compareIds } from '../../../domain/ids.ts';
 import type { Db } from '../../db.ts';
 import { PartnerBill } from '../../entities/income.ts';
 import { OrderBill } from '../../entities/payment.ts';
@@ -10,57 +11,100 @@ import type { IdPageRequest } from '../../lists/id-page.ts';
 import { namesToPayIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
-import { AS, alias, outerAlias, pick, picked, sql, where } from '../../statement.ts';
+import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
 import { ownerIdOf } from '../../stations/periods.ts';
 
 const bill = alias(PartnerBill, 'b');
 const failure = alias(PaymentFailure, 'x');
 const kept = outerAlias(OrderBillNames, 'kept');
 const ordered = alias(OrderBill, 'o');
-const last = picked(OrderBill, 'last_failed');
+const last = alias(PaymentFailure, 'last_failure');
+
+const BILLS_AT_ONCE = 2_000;
 
 export interface FailedTransferFilter {
   readonly partnerOrgId: string | null;
   readonly stationSelection: string | null;
 }
 
-/** Newest first. A row's id is that of its newest failed order bill, whose failure the row shows. */
+type OwnerSum = Awaited<ReturnType<typeof sumByOwner>>[number];
+
+/**
+ * Ordered by each row's newest failed bill, whose id is the cursor. A row's id is that of its newest failed order bill,
+ * whose failure the row shows.
+ */
 export async function listFailedTransfers(db: Db, filter: FailedTransferFilter, page: IdPageRequest) {
-  const isOnPage = page.beforeId === null ? sql`TRUE` : sql`MAX(${ordered.id}) < ${page.beforeId}`;
-  const found = await db.many(
-    sql`${sumsByOwner(filter)} HAVING ${isOnPage} ORDER BY MAX(${ordered.id}) DESC LIMIT ${page.limit + 1}`,
-  );
+  const found = await findOwners(db, filter, page);
   const sums = found.slice(0, page.limit);
   const failures = await readLastFailures(
     db,
     sums.map(({ id }) => id),
   );
   return {
-    items: sums.map((sum) => ({ ...sum, ...failures.get(sum.id)! })),
-    nextCursor: found.length > page.limit ? sums.at(-1)!.id : null,
+    items: sums.map(({ newestBillId: _, ...sum }) => ({ ...sum, ...failures.get(sum.id)! })),
+    nextCursor: found.length > page.limit ? sums.at(-1)!.newestBillId : null,
   };
 }
 
-function sumsByOwner({ partnerOrgId, stationSelection }: FailedTransferFilter) {
-  const conditions = where([
-    sql`${bill.currentPayable} > 0 AND ${hasFailedPayment(bill.id)} AND NOT ${isInOrder(bill.id)}`,
+/** Walks down the failed bills until it has more rows than the page, and adds up only the stations that it meets. */
+async function findOwners(db: Db, filter: FailedTransferFilter, page: IdPageRequest): Promise<OwnerSum[]> {
+  const summed = new Set<string>();
+  const sums: OwnerSum[] = [];
+  const isBefore = (id: string | null, { newestBillId }: OwnerSum) =>
+    id === null || compareIds(newestBillId, id) < 0;
+  for (let beforeId = page.beforeId, limit = page.limit + 1; ; limit = Math.min(2 * limit, BILLS_AT_ONCE)) {
+    const bills = await listFailedBills(db, filter, { beforeId, limit });
+    const stationIds = [...new Set(bills.map((one) => one.platformStationId))].filter(
+      (id) => !summed.has(id),
+    );
+    for (const id of stationIds) summed.add(id);
+    if (stationIds.length > 0)
+      sums.push(...(await sumByOwner(db, filter, stationIds)).filter((one) => isBefore(page.beforeId, one)));
+    beforeId = bills.length < limit ? null : bills.at(-1)!.id;
+    // A station's other owner may belong further down than the walk has come.
+    const reached = sums.filter((one) => beforeId === null || !isBefore(beforeId, one));
+    if (beforeId === null || reached.length > page.limit)
+      return reached.sort((one, other) => compareIds(other.newestBillId, one.newestBillId));
+  }
+}
+
+function listFailedBills(db: Db, filter: FailedTransferFilter, { beforeId, limit }: IdPageRequest) {
+  return db.many(
+    sql`SELECT ${pick(bill, 'id')}, ${pick(ordered, 'platformStationId')} FROM ${failure.by('idx_payment_failure_bill')}
+          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${failure.partnerBillId}
+          STRAIGHT_JOIN ${ordered.by('PRIMARY')} ON ${ordered.id} = ${failure.orderBillId}
+          ${where([beforeId === null ? null : sql`${failure.partnerBillId} < ${beforeId}`, ...conditionsOf(filter)])}
+         ORDER BY ${failure.partnerBillId} DESC LIMIT ${limit}`,
+  );
+}
+
+function sumByOwner(db: Db, filter: FailedTransferFilter, stationIds: readonly string[]) {
+  return db.many(
+    sql`SELECT ${pick(ordered, 'partnerOrgId', 'platformStationId')},
+               CONCAT(${ownerIdOf(ordered.platformStationId, ordered.billYearMonth)}) ${AS.text('ownerId')},
+               MAX(${ordered.id}) ${AS.text('id')}, MAX(${bill.id}) ${AS.text('newestBillId')}, COUNT(*) ${AS.numeric('billCount')},
+               MIN(${ordered.billYearMonth}) ${AS.text('firstMonth')}, MAX(${ordered.billYearMonth}) ${AS.text('lastMonth')},
+               SUM(${bill.currentPayable}) ${AS.text('amount')}
+          FROM ${ordered.by('idx_order_bill_station')}
+          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${ordered.partnerBillId}
+          ${where([sql`${ordered.platformStationId} IN (${stationIds})`, ...conditionsOf(filter)])}
+         GROUP BY 1, 2, 3`,
+  );
+}
+
+/** The bill belongs on the list, and the order bill is its last one that failed. */
+function conditionsOf({ partnerOrgId, stationSelection }: FailedTransferFilter): (Statement | null)[] {
+  return [
     partnerOrgId === null ? null : sql`${bill.partnerOrgId} = ${partnerOrgId}`,
+    sql`${bill.currentPayable} > 0 AND ${hasFailedPayment(bill.id)} AND NOT ${isInOrder(bill.id)}`,
+    // A plain comparison would let MySQL use the subquery as a key, and run it several times.
+    sql`(SELECT MAX(${last.orderBillId}) = ${ordered.id} FROM ${last.by('idx_payment_failure_bill')}
+          WHERE ${last.partnerBillId} = ${bill.id})`,
     stationSelection === null
       ? null
       : sql`(${ordered.partnerOrgId}, ${ordered.platformStationId}) IN
             (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`,
-  ]);
-  return sql`SELECT ${pick(ordered, 'partnerOrgId', 'platformStationId')},
-               CONCAT(${ownerIdOf(ordered.platformStationId, ordered.billYearMonth)}) ${AS.text('ownerId')},
-               MAX(${ordered.id}) ${AS.text('id')}, COUNT(*) ${AS.numeric('billCount')},
-               MIN(${ordered.billYearMonth}) ${AS.text('firstMonth')}, MAX(${ordered.billYearMonth}) ${AS.text('lastMonth')},
-               SUM(${bill.currentPayable}) ${AS.text('amount')}
-          FROM (SELECT ${pick(failure, 'partnerBillId')}, MAX(${failure.orderBillId}) ${AS.text('id')}
-                  FROM ${failure} GROUP BY ${failure.partnerBillId}) last_failed
-          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${last.partnerBillId}
-          STRAIGHT_JOIN ${ordered.by('PRIMARY')} ON ${ordered.id} = ${last.id}
-          ${conditions}
-         GROUP BY 1, 2, 3`;
+  ];
 }
 
 async function readLastFailures(db: Db, orderBillIds: readonly string[]) {
