@@ -125,6 +125,48 @@ describe('the concerns of an audit', () => {
     ]);
   });
 
+  /** The partner bills the third quarter in one row for September, which is paid. */
+  async function payQuarterAsSeptember() {
+    await home.setOurRents({ 6: 100, 7: 100, 8: 100, 9: 100, 10: 100 });
+    await home.push({ 9: [300, null] });
+    await home.judge([9]);
+    const order = await submit(9);
+    await order.audit();
+    const results = (await order.bills()).map(({ orderBillId }) => ({
+      eventId: `paid-${orderBillId}`,
+      orderBillId,
+      ...paid('300.00'),
+    }));
+    expect(codeOf(await order.post('Lin', 'payment-results', { results }))).to.equal(200);
+  }
+
+  const mayBePaid = async (order: Order) =>
+    (await order.bills('concern=MAY_BE_PAID')).map(({ billYearMonth }) => billYearMonth).sort();
+
+  it('AUD-11 a quarter was paid as one month, and monthly bills replace it', async () => {
+    await payQuarterAsSeptember();
+    await home.push({ 6: [100, null], 7: [100, null], 8: [100, null], 9: [100, null] });
+    await home.judge([6, 7, 8, 9]);
+    const order = await submit(6, 7);
+    expect(await mayBePaid(order)).to.deep.equal(['2025-06', '2025-07']);
+    expect(await order.texts()).to.include(
+      '300.00 was paid for 2025-09, which is 200.00 more than its rent. That payment may include this month',
+    );
+  });
+
+  it('AUD-11 a quarter was paid as one month, whose bill stays when the other months are billed', async () => {
+    await payQuarterAsSeptember();
+    await home.push({ 6: [100, null], 7: [100, null], 8: [100, null] });
+    await home.judge([6, 7, 8]);
+    expect(await mayBePaid(await submit(6, 7, 8))).to.deep.equal(['2025-07', '2025-08']);
+  });
+
+  it('AUD-11 a small overpayment is no concern of the other months', async () => {
+    await payQuarterAsSeptember();
+    await home.receive({ 8: [100, null], 9: [290, null] });
+    expect(await mayBePaid(await submit(8))).to.deep.equal([]);
+  });
+
   it('AUD-1 a quarter’s proposal shows what was done to the months that it pays', async () => {
     home = await makeHousehold(office.world, { paymentBasis: 'PROPOSAL' });
     await home.receive({ 4: [100, 0], 5: [100, 0], 6: [100, 0], 7: [100, 0] });

@@ -35,6 +35,7 @@ import {
 import { insertConcerns, listConcerns, sumConcerns } from '../../../store/payments/audit/concerns.ts';
 import { type Finder, type FoundConcern, runFinder } from '../../../store/payments/audit/finder.ts';
 import { OTHER_MONTHS_PAID_BEFORE, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
+import { PAID_WITH_OTHER_MONTH } from '../../../store/payments/audit/paid-with-other-month.ts';
 import {
   type AuditedBill,
   listAuditedBills,
@@ -144,6 +145,8 @@ async function findNewConcerns(
     [[MISSING_DEDUCTIONS], asked.filter(isProposal)],
     // Lifting a stop lets an approved order go on (AUD-5), and a mere upload must not change one (IMP-33).
     [[STOP_LIFTED, UNREVIEWED_OWNER, SOLD_SINCE_SUBMIT], when === 'late' ? [] : bills],
+    // An order that an earlier release has approved must keep its bills.
+    [PAID_WITH_OTHER_MONTH, when === 'late' ? [] : bills],
   ];
   const found: FoundConcern[] = await findHighRents(db, bills);
   for (const [finders, some] of searches)

@@ -17,6 +17,10 @@ export const CAUSE_WORDS = {
   DISMISSED: { en: 'A bank result for a payment of {was} was dismissed', zh: '一笔 {was} 的银行结果被忽略' },
   EARLIER_REVERSED: { en: 'An earlier payment of {was} was reversed', zh: '一笔 {was} 的历史付款已冲销' },
   SECOND_PARTNER: { en: '{was} was paid through another partner', zh: '已通过另一合作方支付 {was}' },
+  PAID_WITH_OTHER_MONTH: {
+    en: '{was} was paid for {subject}, which is {now} more than its rent. That payment may include this month',
+    zh: '{subject} 已付 {was}，比该月租金多 {now}，可能已包含本账期',
+  },
   OTHER_PROPOSAL: {
     en: 'The proposed amount of {subject} may have included this month’s rent',
     zh: '{subject} 的拟付租金可能已包含该账期',
