@@ -58,6 +58,13 @@ export async function listVersions(db: Db, ids: readonly string[]): Promise<Stor
   return db.many(sql`SELECT ${VERSION} FROM ${v.by('PRIMARY')} WHERE ${v.id} IN (${ids}) ORDER BY ${v.id}`);
 }
 
+export function countByBranch(db: Db, ids: readonly string[]) {
+  return db.many(
+    sql`SELECT ${pick(v, 'bankName', 'bankCode')}, COUNT(*) ${AS.numeric('count')} FROM ${v.by('PRIMARY')}
+         WHERE ${v.id} IN (${ids}) GROUP BY 1, 2`,
+  );
+}
+
 /** Oldest first. An owner has at most two: one that waits, and the one that it would replace. */
 export async function listLiveVersions(
   db: Db,

@@ -58,7 +58,10 @@ describe('payment: bank files', () => {
     expect((await order.download('batchNo=1&again=true')).code).to.equal(200);
   });
 
-  it('TRF-1 TRF-2 each owner gets one transfer, and batches fill up across the steps of the list', async () => {
+  const expectedInPreview = async () =>
+    (await office.get(`/partners/${company.partnerOrgId}/due-payment`)).companies.map((one) => one.expected);
+
+  it('TRF-1 TRF-2 TRF-20 each owner gets one transfer, and batches fill up across the steps of the list', async () => {
     const { store } = office.world;
     const sold = { platformStationId: company.stations[0]!, fromMonth: '2026-03' };
     await store.change(insertInto(OwnerChange, sold));
@@ -67,6 +70,7 @@ describe('payment: bank files', () => {
       bankName: '中国建设银行',
     });
     await company.saveTemplate({ transfersMax: 3 });
+    expect(await expectedInPreview()).to.deep.equal([{ transfers: 4, files: 2 }]);
     const order = await company.approveOrder();
     await makePaymentList(store, {
       paymentOrderId: order.id,
@@ -217,10 +221,11 @@ describe('payment: bank files', () => {
     expect(rowsOf((await order.download('batchNo=2')).bytes)[0]).to.deep.equal(['总金额', '330.00']);
   });
 
-  it('TRF-2 the own bank and others fill batches of their own, across the steps of the list', async () => {
+  it('TRF-2 TRF-20 the own bank and others fill batches of their own, across the steps of the list', async () => {
     const { store } = office.world;
     await givePayees(store, [company.stations[1]!], { bankName: '中国建设银行西关支行' });
     await company.saveTemplate({ splitsByBank: true });
+    expect(await expectedInPreview()).to.deep.equal([{ transfers: 3, files: 2 }]);
     const order = await company.approveOrder();
     await makePaymentList(store, {
       paymentOrderId: order.id,

@@ -122,6 +122,8 @@ describe('console: paying everything that is due', function () {
     expect(await card('各付款账户合计').textContent()).to.match(
       /光伏1号公司[^¥]*6 张，¥600\.00屋顶光伏2号公司[^¥]*4 张，¥400\.00/,
     );
+    await card('各付款账户合计').getByText('预计 3 个文件，3 笔转账').waitFor();
+    expect(await card('和光').getByText('预计 1 个文件，1 笔转账').count()).to.equal(2);
     await card('晴耕').getByRole('link', { name: '没有收款账户' }).waitFor();
     await expectAccessible(clerk);
 

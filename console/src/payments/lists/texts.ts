@@ -156,6 +156,14 @@ export const batches = (t: Say) => ({
     'Some rows have no payment reference. Which batch are these results for? If the file covers several batches, upload it once for each batch.',
     '文件中有些行没有付款参考号。这是哪一批的结果？文件含有多批时，请每批上传一次。',
   ),
+  onlyFitting: t(
+    'You can choose among the batches that fit the file’s accounts, amounts and dates.',
+    '可在账号、金额和日期与文件相符的批次中选择。',
+  ),
+  noneFits: t(
+    'No batch of this order fits the file’s accounts, amounts and dates. Check that the file belongs to this order.',
+    '本付款单没有账号、金额和日期与文件相符的批次，请核对文件是否属于本付款单。',
+  ),
 });
 
 export const dueFiles = (t: Say) => ({
@@ -224,6 +232,11 @@ export const checklist = (t: Say) => ({
     'Cashier: ______________ Checked by: ______________ Date: ______________',
     '出纳：______________ 复核：______________ 日期：______________',
   ),
+  expected: (files: string, transfers: string) =>
+    t(
+      `Expected: ${counted(files, 'file')}, ${counted(transfers, 'transfer')}`,
+      `预计 ${files} 个文件，${transfers} 笔转账`,
+    ),
   byAccount: t('Totals by paying account', '各付款账户合计'),
   byList: t('by payment list, without a bank file', '按付款清单支付，没有银行文件'),
 });

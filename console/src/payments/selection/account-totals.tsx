@@ -1,7 +1,8 @@
-/** The amount that each paying account will pay, across all partners of the payment preview (TRF-20). */
+/** The files, transfers and amount of each paying account, across all partners of the payment preview (TRF-20). */
 import { Card, Flex } from 'antd';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
 import type { DuePayment } from '../../api/client.ts';
+import { useFormats } from '../../formats.ts';
 import { useTexts } from '../../texts/language.ts';
 import { accountText } from '../accounts/kept-accounts.tsx';
 import { SumLine } from '../sum-line.tsx';
@@ -25,10 +26,23 @@ export function AccountTotals({ previews }: { previews: readonly DuePayment[] })
             >
               {projectCompanyName ?? '–'}{' '}
               <span className="soft">{payingAccount ? accountText(payingAccount) : words.byList}</span>
+              <ExpectedTransfers companies={own} />
             </SumLine>
           );
         })}
       </Flex>
     </Card>
+  );
+}
+
+/** Each order has its own batches, so the partners' figures add up. */
+export function ExpectedTransfers({ companies }: { companies: DuePayment['companies'] }) {
+  const { checklist: words } = useTexts();
+  const formats = useFormats();
+  const all = companies.flatMap(({ expected }) => expected ?? []);
+  const sum = (name: 'files' | 'transfers') =>
+    formats.count(all.reduce((total, one) => total + one[name], 0));
+  return all.length === 0 ? null : (
+    <div className="soft">{words.expected(sum('files'), sum('transfers'))}</div>
   );
 }

@@ -28,7 +28,7 @@ import { useMe } from '../../use-has-role.ts';
 import { accountText } from '../accounts/kept-accounts.tsx';
 import { OverpaidTotal } from '../overpayments/overpayments.tsx';
 import { SumLine } from '../sum-line.tsx';
-import { AccountTotals } from './account-totals.tsx';
+import { AccountTotals, ExpectedTransfers } from './account-totals.tsx';
 
 const REFRESH_MS = 1_000;
 const PREPARING_MAX_MS = 10 * 60_000;
@@ -197,9 +197,11 @@ function Sums({ partnerOrgId, due }: { partnerOrgId: string; due: DuePayment }) 
           <SumLine {...due} strong>
             {payments.due.months(due.months.map(formats.month).join(', '))}
           </SumLine>
-          {due.companies.map(({ payingAccount: account, ...sum }) => (
-            <SumLine key={sum.projectCompanyId} {...sum}>
-              {sum.projectCompanyName ?? '–'} <span className="soft">{account && accountText(account)}</span>
+          {due.companies.map((one) => (
+            <SumLine key={one.projectCompanyId} {...one}>
+              {one.projectCompanyName ?? '–'}{' '}
+              <span className="soft">{one.payingAccount && accountText(one.payingAccount)}</span>
+              <ExpectedTransfers companies={[one]} />
             </SumLine>
           ))}
         </>

@@ -5,8 +5,7 @@
  * Protected by: the order's row.
  */
 import { moneyText, sumOf } from '../../../domain/money.ts';
-import { isSameBank } from '../../../domain/payees/banks.ts';
-import { BATCH_TRANSFERS_MAX } from '../../../domain/payments/lists/bank-template.ts';
+import { batchingOf, payeeBanksOf } from '../../../domain/payments/lists/batching.ts';
 import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
 import { purposeOfRent } from '../../../domain/payments/lists/transfer.ts';
 import { readPaidMonths } from '../../../store/owed/paid-months.ts';
@@ -35,8 +34,7 @@ export async function makeTransfers(
   const transfers: NewTransfer[] = [];
   const lines: NewLine[] = [];
   for (const [payingAccountId, ofAccount] of Map.groupBy(bills, (bill) => bill.payingAccountId!)) {
-    const { transfersMax = BATCH_TRANSFERS_MAX, splitsByBank } =
-      (await findLayout(tx, templateIdOf(payingAccountId))) ?? {};
+    const { transfersMax, splitsByBank } = batchingOf(await findLayout(tx, templateIdOf(payingAccountId)));
     // A payee belongs to one station and owner.
     const byPayee = Map.groupBy(ofAccount, (bill) => bill.payeeId!);
     const ids = splitsByBank ? [payingAccountId, ...byPayee.keys()] : [];
@@ -52,8 +50,9 @@ export async function makeTransfers(
     };
     const begun = stored.filter((one) => one.paymentOrderVersionId === paymentOrderVersionId);
     for (const [payeeId, own] of byPayee) {
-      const isOwn = splitsByBank && isSameBank(accounts.get(payeeId)!, accounts.get(payingAccountId)!);
-      const payeeBanks = splitsByBank ? (isOwn ? 'OWN' : 'OTHER') : null;
+      const payeeBanks = splitsByBank
+        ? payeeBanksOf(accounts.get(payeeId)!, accounts.get(payingAccountId)!)
+        : null;
       let batch = [...begun, ...changed.values()].findLast(
         (one) => one.payingAccountId === payingAccountId && one.payeeBanks === payeeBanks,
       );

@@ -24,6 +24,7 @@ import { listOrders } from '../../../store/payments/session-and-order-lists.ts';
 import type { Store } from '../../../store/store.ts';
 import { createSnapshots } from '../../ledger/create-snapshots.ts';
 import { noSuchPartner } from '../../ledger/refusals.ts';
+import { expectTransfers } from '../lists/expect-transfers.ts';
 import { submitSession } from '../orders/start-submit.ts';
 import { voidOrder } from '../orders/void-order.ts';
 import { refuse } from '../refusals.ts';
@@ -38,7 +39,13 @@ export async function previewDue(db: Db, partnerOrgId: string, report: Progress,
   if (partner === null) throw noSuchPartner(partnerOrgId);
   // A submit that ends while the bills are read has changed them, so the submits are read first.
   const submittingOrderIds = await listOrdersBeingSubmitted(db, partnerOrgId);
-  const groups = await sumUnpaidBills(db, partnerOrgId, report, billsPerStatement);
+  const groups = await sumUnpaidBills(
+    db,
+    partnerOrgId,
+    report,
+    Boolean(partner.paysToPayees),
+    billsPerStatement,
+  );
   const due = groups.filter(({ obstacles }) => obstacles === '');
   const byCompany = Map.groupBy(
     due.toSorted((a, b) => compareIds(a.companyId ?? '0', b.companyId ?? '0')),
@@ -72,7 +79,14 @@ export async function previewDue(db: Db, partnerOrgId: string, report: Progress,
     .update(JSON.stringify([checksums, companies]))
     .digest('hex');
   const months = [...new Set(due.map(({ month }) => month))];
-  return { ...addUp(due), months, companies, leftOut, submittingOrderIds, fingerprint };
+  // A new template changes the files but not the payment, so the fingerprint leaves them out.
+  const withTransfers = [];
+  for (const one of companies) {
+    const payeeIds = byCompany.get(one.projectCompanyId)!.flatMap((group) => group.payeeIds);
+    const expected = one.payingAccount && (await expectTransfers(db, one.payingAccount.id, payeeIds));
+    withTransfers.push({ ...one, expected });
+  }
+  return { ...addUp(due), months, companies: withTransfers, leftOut, submittingOrderIds, fingerprint };
 }
 
 /**

@@ -195,6 +195,10 @@ const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
           projectCompanyName: text.nullable(),
           payingAccount: z.strictObject({ id, bankName: text, lastFour: text }).nullable(),
           ...billsAndAmount.shape,
+          expected: z.strictObject({ transfers: count, files: count }).nullable().meta({
+            description:
+              'The transfers and bank files with the present payees and template, if no bill is excluded. Null without a paying account.',
+          }),
         }),
       ),
       leftOut: z

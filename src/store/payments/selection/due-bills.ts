@@ -1,7 +1,7 @@
 /** Adds up a partner's unpaid bills of all months, for the preview of "pay everything that is due" (PAY-22). */
 
 import { FINAL_STATUSES } from '../../../domain/ledger/account-sums.ts';
-import { PAYMENT_STATUSES } from '../../../domain/ledger/payment-status.ts';
+import { PAYABLE_STATUSES, PAYMENT_STATUSES } from '../../../domain/ledger/payment-status.ts';
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
@@ -10,8 +10,8 @@ import { PaymentOrderTable } from '../../entities/payment.ts';
 import { SelectionSessionTable } from '../../entities/selection.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { obstaclesOfBill } from '../../obstacles/bill-obstacles.ts';
-import { payingAccountIdOf } from '../../payees/in-force.ts';
-import { AS, alias, is, outerAlias, pick, picked, sql } from '../../statement.ts';
+import { payeeIdOf, payingAccountIdOf } from '../../payees/in-force.ts';
+import { AS, alias, is, outerAlias, pick, picked, type Statement, sql } from '../../statement.ts';
 import { companyIdOf } from '../../stations/periods.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -29,19 +29,25 @@ const BILLS_PER_STATEMENT = 5_000;
 
 const UNPAID = PAYMENT_STATUSES.filter((status) => !FINAL_STATUSES.includes(status));
 
-const COMPANY_OF_BILL = sql`(SELECT ${companyIdOf(mapping, bill.billYearMonth)} FROM ${account.by('PRIMARY')}
+const ofMapping = (value: Statement): Statement => sql`(SELECT ${value} FROM ${account.by('PRIMARY')}
   STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
      ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
   WHERE ${account.id} = ${bill.customerAccountId})`;
 
+const COMPANY_OF_BILL = ofMapping(companyIdOf(mapping, bill.billYearMonth));
+const PAYEES = sql`CAST(JSON_ARRAYAGG(IF(${is(bill.paymentStatus, PAYABLE_STATUSES)},
+  CONCAT(${ofMapping(payeeIdOf(mapping.platformStationId, bill.billYearMonth))}), NULL)) AS CHAR)`;
+
 /**
  * By month, obstacles and company; a large month has several sums for each.
  * `checksum` can be added up too, and differs if other bills or amounts make up the same sum.
+ * @param withPayees fills `payeeIds`, with one for each bill that has a payee
  */
 export async function sumUnpaidBills(
   db: Db,
   partnerOrgId: string,
   report: (share: number) => void,
+  withPayees: boolean,
   billsPerStatement = BILLS_PER_STATEMENT,
 ) {
   const unpaid = sql`FROM ${bill.by('idx_partner_bill_status')}
@@ -61,10 +67,14 @@ export async function sumUnpaidBills(
       sql`SELECT ${obstaclesOfBill(bill, 'UP_TO_ORDER')} ${AS.text('obstacles')}, ${COMPANY_OF_BILL} ${AS.textOrNull('companyId')},
                  COUNT(*) ${AS.text('bills')}, SUM(${bill.currentPayable}) ${AS.text('amount')},
                  SUM(GREATEST(0, ${payableValueOf(bill)} - ${bill.paidAmount})) ${AS.text('rest')},
-                 SUM(CRC32(SHA2(CONCAT(${bill.id}, ' ', ${bill.currentPayable}), 256))) ${AS.text('checksum')}
+                 SUM(CRC32(SHA2(CONCAT(${bill.id}, ' ', ${bill.currentPayable}), 256))) ${AS.text('checksum')},
+                 ${withPayees ? PAYEES : sql`'[]'`} ${AS.text('payees')}
           ${unpaid} AND ${bill.billYearMonth} = ${month} AND ${bill.id} >= ${id} AND ${beforeNext} GROUP BY 1, 2`,
     );
-    groups.push(...rows.map((row) => ({ month, ...row })));
+    for (const { payees, ...row } of rows) {
+      const payeeIds = (JSON.parse(payees) as (string | null)[]).filter((payeeId) => payeeId !== null);
+      groups.push({ month, ...row, payeeIds });
+    }
   }
   return groups;
 }
