@@ -71,16 +71,24 @@ function BatchField({ one, mayCheck, check }: Omit<StatementsProps, 'kind'>) {
   const { batches: words } = useTexts();
   const formats = useFormats();
   const { data, isPending } = useQuery(showBatchesOptions({ path: { id: one.paymentOrderId! } }));
+  const fitting = one.fittingBatchNos ?? [];
+  // If no batch fits, the rows are kept for a clerk once a batch is named.
+  const offered = (data?.batches ?? []).filter(
+    ({ batchNo }) => fitting.length === 0 || fitting.includes(batchNo) || batchNo === one.batchNo,
+  );
   return (
     <>
       <strong>{words.which}</strong>
+      {one.fittingBatchNos === null ? null : (
+        <span className="soft">{fitting.length === 0 ? words.noneFits : words.onlyFitting}</span>
+      )}
       <Select
         aria-label={words.batch}
         placeholder={words.batch}
         loading={isPending}
         disabled={!mayCheck}
         value={one.batchNo}
-        options={(data?.batches ?? []).map(({ batchNo, projectCompanyName, amount }) => ({
+        options={offered.map(({ batchNo, projectCompanyName, amount }) => ({
           value: batchNo,
           label: `${words.batchNo(batchNo)} · ${projectCompanyName} · ${formats.money(amount)}`,
         }))}

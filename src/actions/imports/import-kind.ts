@@ -78,7 +78,14 @@ export type PlacedDoubt = Doubt & { readonly rowNo: number | null };
 
 export type Findings = Pick<
   StoredLayout,
-  'questions' | 'warnings' | 'bankStatement' | 'wholeMonths' | 'doubles' | 'billFromMonth' | 'unknownPartners'
+  | 'questions'
+  | 'warnings'
+  | 'bankStatement'
+  | 'wholeMonths'
+  | 'doubles'
+  | 'billFromMonth'
+  | 'unknownPartners'
+  | 'fittingBatchNos'
 >;
 export type ReadColumns = (columns: TableColumns, options: ReadOptions) => Promise<FileTable>;
 /** For each row, the values by column name. */

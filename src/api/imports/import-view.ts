@@ -156,6 +156,10 @@ export const fileImport = namedSchema(
       description:
         'For a bank statement that states no period: the period to enter if the file covers whole months.',
     }),
+    fittingBatchNos: z.array(count).nullable().meta({
+      description:
+        'For a review of bank results: the batches of the order that fit the rows without a payment reference. Null: not known.',
+    }),
     doubles: z
       .strictObject({
         count,
@@ -270,6 +274,7 @@ export function importView(
     billFromMonth: layout?.billFromMonth ?? null,
     ...questionsView(one, language, isClerk(call) ? store.secretKeys : null),
     batchNo: one.choices?.statements.batchNo ?? null,
+    fittingBatchNos: layout?.fittingBatchNos ? [...layout.fittingBatchNos] : null,
     bankLayout: one.choices?.bankLayout ?? null,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),

@@ -47,6 +47,8 @@ export interface StoredLayout {
   readonly bankStatement?: ImportStatements;
   readonly wholeMonths?: Period;
   readonly doubles?: Doubles;
+  /** The batches of the order that fit a result file's rows without a reference (IMP-50). */
+  readonly fittingBatchNos?: readonly number[];
   /** Present if rent plans are read: as it was chosen, or else the default. */
   readonly billFromMonth?: string;
   readonly unknownPartners?: readonly string[];

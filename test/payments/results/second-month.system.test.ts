@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
 import { givePayingAccounts } from '../../support/rows/payees.ts';
-import { openTreasury, type Row, resultFile, type Treasury } from '../lists/transfers-set-up.ts';
+import { openTreasury, type Row, resultFile, type Treasury, transfersOf } from '../lists/transfers-set-up.ts';
 import { daysAgo, sendToBank, unusualFile } from './two-months.ts';
 
 describe('results: files of the second month', () => {
@@ -84,6 +84,50 @@ describe('results: files of the second month', () => {
     };
     expect(await codesIfSubmitted(30)).to.deep.equal(Array(3).fill('RESULT_MAY_BE_OLD'));
     expect(await codesIfSubmitted(0)).to.deep.equal([null, null, null]);
+  });
+
+  it('IMP-51 an old file with new dates is recognised by its serial numbers, unless they only count the rows', async () => {
+    for (const [start, refusals] of [
+      ['B7702091', [{ code: 'RESULT_MAY_BE_OLD', rows: 3 }]],
+      ['00000000', []],
+    ] as const) {
+      const { last, current } = await twoMonths();
+      const numbered = (rows: readonly Row[], text: string = start) =>
+        resultFile(rows.map((row, at) => ({ ...row, serialNo: `${text}${at + 1}` })));
+      await treasury.upload(numbered(last.plain), last);
+      const subject = `order=${current.id}`;
+      expect((await review(subject, numbered(current.plain))).refusals).to.deep.equal(refusals);
+      expect((await review(subject, numbered(current.plain, 'B7713355'))).refusals).to.deep.equal([]);
+      const released = await treasury.imports.check(`kind=results&${subject}`, numbered(current.plain));
+      expect(released.rows.CREATED).to.equal(3);
+      expect(
+        await book(
+          current,
+          current.plain.map((row, at) => ({ ...row, serialNo: `${start}${at + 1}` })),
+          {
+            resultsConfirmedBecause: 'Asked the bank',
+          },
+        ),
+      ).to.deep.equal(['CREATED', 'CREATED', 'CREATED']);
+    }
+  });
+
+  it('IMP-50 a preview names the batches of its order that fit the file', async () => {
+    const company = await treasury.addCompany(3);
+    await company.saveTemplate({ transfersMax: 1 });
+    const order = await company.approveOrder();
+    await order.makeList();
+    const rows: Row[] = [];
+    for (const batchNo of [1, 2, 3])
+      rows.push({ ...transfersOf((await order.download(`batchNo=${batchNo}`)).bytes)[0]!, purpose: '' });
+    const check = (...some: Row[]) => review(`order=${order.id}`, resultFile(some));
+    const { id, fittingBatchNos } = await check(rows[1]!);
+    expect(fittingBatchNos).to.deep.equal([2]);
+    expect((await treasury.imports.checkAgain(id, { batchNo: 1 })).fittingBatchNos).to.deep.equal([2]);
+    expect((await check(rows[0]!, rows[2]!)).fittingBatchNos).to.deep.equal([1, 3]);
+    expect((await check({ ...rows[0]!, amount: '1.00' })).fittingBatchNos).to.deep.equal([]);
+    const threeDigits = { ...rows[0]!, accountNo: `****${rows[0]!.accountNo.slice(-3)}` };
+    expect((await check(threeDigits, rows[1]!)).fittingBatchNos).to.equal(null);
   });
 
   it('INB-7 Today shows only the part of an order that still awaits results', async () => {

@@ -35,6 +35,7 @@ import type { SecretKey } from '../../../store/secret-box.ts';
 import type { CheckedRow, Findings, ImportContext } from '../../imports/import-kind.ts';
 import { noSuchBatch, refuse } from '../refusals.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
+import { findFittingBatches } from './fitting-batches.ts';
 import { findLateFailures, MAY_HAVE_LATE_FAILURES } from './late-failures.ts';
 import type { PublishedOrder } from './published-order.ts';
 import { readPayments } from './read-payments.ts';
@@ -62,11 +63,13 @@ export async function* checkResults(
     fileDigest,
     ...(await readBatch(db, keys, order, statements, table)),
   };
-  const { repeated, needsOrder, ...survey } = await surveyRows(db, order, source, table);
+  const { repeated, needsOrder, needsBatch, ...survey } = await surveyRows(db, order, source, table);
   if (claimedBy !== null && needsOrder) {
     const { code, message } = fileOfOtherOrder(claimedBy);
     throw refuse(code, message);
   }
+  if (order !== null && needsBatch && isReview(statements.answers))
+    show?.(await findFittingBatches(db, order.paymentOrderId, table));
   const check: Check = {
     order,
     file: await describeFile(table, statements),
@@ -182,7 +185,7 @@ async function describeFile(table: Table<ResultColumn>, statements: ImportStatem
   return { ...file, hasSeveralSheets: sheets.size > 1 };
 }
 
-/** `needsOrder`: no row names its bill by a reference, its id or the order's number. */
+/** `needsOrder`: no row names its bill by a reference, its id or the order's number. `needsBatch`: a row has only its payee. */
 async function surveyRows(
   db: Db,
   order: PublishedOrder | null,
@@ -192,10 +195,12 @@ async function surveyRows(
   const seen = new Set<string>();
   const repeated = new Set<string>();
   let needsOrder = true;
+  let needsBatch = false;
   let hasReferences = false;
   for await (const group of table.rows()) {
     const rows = (await resolveRows(db, source, group)).map(({ row }) => row);
     hasReferences ||= rows.some((row) => row.referredBillId !== undefined && row.byAccount === undefined);
+    needsBatch ||= rows.some((row) => row.byAccount !== undefined);
     const ids = rows.map((row) => row.referredBillId ?? orderBillIdOf(row));
     const others = await findBillsOfRows(
       db,
@@ -213,7 +218,7 @@ async function surveyRows(
     namesAnyBill = (await listOrdersOfBills(db, ids.splice(0, BILLS_AT_ONCE))).some(
       ({ paymentOrderId }) => paymentOrderId === order.paymentOrderId,
     );
-  return { repeated, namesAnyBill, needsOrder, hasReferences };
+  return { repeated, namesAnyBill, needsOrder, needsBatch, hasReferences };
 }
 
 const BILLS_AT_ONCE = 1000;

@@ -60,7 +60,7 @@ export async function findLateFailures(
   const mayBeLate = ({ outcome, otherDays, rentMonths }: PayeeRow) =>
     outcome === 'FAILED' || outcome === 'RETURNED' || otherDays!.length > 0 || rentMonths !== undefined;
   if (!rows.some(mayBeLate)) return new Map();
-  const all = await listMatchingBatches(db, rows, named.projectCompanyId);
+  const all = await listMatchingBatches(db, rows, { projectCompanyId: named.projectCompanyId });
   const batch = all.find(
     (one) => one.paymentOrderId === named.paymentOrderId && one.batchNo === named.batchNo,
   );

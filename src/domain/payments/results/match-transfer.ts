@@ -14,6 +14,7 @@ import type { AccountMatch } from './unmatched-result.ts';
 /** A spreadsheet keeps 15 digits, and may round the last of them. */
 const ROUNDED = /^\d{15}0+$/;
 const MASKED = /^(\d*)(?:[*×•#]+|[xX]{2,}|\.{3,}|尾号)(\d*)$/;
+const LONG_SERIAL_MIN = 8;
 
 /** The digits that a cell shows. `start` and `end` may be empty; `whole` is null unless all digits are there. */
 function readAccount(cell: string | null): { start: string; end: string; whole: string | null } {
@@ -25,6 +26,10 @@ function readAccount(cell: string | null): { start: string; end: string; whole: 
 
 export function lastFourIn(cell: string | null): string | null {
   return /\d{4}$/.exec(readAccount(cell).end)?.[0] ?? null;
+}
+
+export function showsOnlyThreeDigits(cell: string | null): boolean {
+  return readAccount(cell).end.length === 3;
 }
 
 /** `UNKNOWN`: the cell shows too little to tell. */
@@ -121,7 +126,9 @@ export function matchRow(
   const found = matchTransfer(row, batch);
   const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
   if (found.reference !== undefined) {
-    const isSeen = standing.some(
+    // Only a review has `lateResults`, and may keep more rows back than a release did (IMP-28).
+    const mayBeRedated = batch?.lateResults !== undefined && hasLongSerial(row);
+    const isSeen = (mayBeRedated ? equal : standing).some(
       (one) =>
         one.status === 'BOOKED' && one.reference !== found.reference && one.fileDigest !== origin.fileDigest,
     );
@@ -132,6 +139,11 @@ export function matchRow(
   const before = own.at(-1)?.reference ?? (mayRepeat ? soleTransferOf(standing) : undefined);
   // Coming again with another batch does not remove a row's doubt.
   return before === undefined ? found : { match: 'SEEN_ELSEWHERE', reference: before };
+}
+
+/** A bank may count its rows anew each day, but does not give so long a number to the same payee and amount again. */
+function hasLongSerial({ cells: { serialNo, payeeAccountNo } }: ResultRow): boolean {
+  return serialNo !== payeeAccountNo && (serialNo ?? '').replace(/^0+/, '').length >= LONG_SERIAL_MIN;
 }
 
 function soleTransferOf(reports: readonly EqualReport[]): string | undefined {

@@ -38,7 +38,7 @@ export interface MatchingBatch extends BatchKey, DownloadedBatch {
 export async function listMatchingBatches(
   db: Db,
   rows: readonly PayeeRow[],
-  projectCompanyId?: string,
+  { projectCompanyId, paymentOrderId }: Partial<Record<'projectCompanyId' | 'paymentOrderId', string>> = {},
 ): Promise<MatchingBatch[]> {
   if (rows.length === 0) return [];
   const valuesOf = (name: 'amount' | 'lastFour') => [...new Set(rows.map((row) => row[name]))];
@@ -54,6 +54,7 @@ export async function listMatchingBatches(
           STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${transfer.payeeId}
          WHERE ${batch.downloadTime} IS NOT NULL
            ${projectCompanyId === undefined ? sql`` : sql`AND ${batch.projectCompanyId} = ${projectCompanyId}`}
+           ${paymentOrderId === undefined ? sql`` : sql`AND ${batch.paymentOrderId} = ${paymentOrderId}`}
            AND ${transfer.amount} IN (${valuesOf('amount')}) AND ${account.lastFour} IN (${valuesOf('lastFour')})`,
   );
   return [...Map.groupBy(found, (one) => `${one.paymentOrderId} ${one.batchNo}`).values()].map((own) => {
