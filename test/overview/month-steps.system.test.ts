@@ -14,6 +14,7 @@ import { listAudit } from '../support/api/control-plane.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
+import { givePayees } from '../support/rows/payees.ts';
 import { ask, makePayableRoofs, submitAll } from '../support/worlds/payments.ts';
 
 const accounts = alias(BankAccount);
@@ -158,6 +159,20 @@ describe('the steps of the month', function () {
     expect([await reason.inputValue(), requests]).to.deep.equal(['银行手续费', []]);
     await press(page, '取消');
     await row.waitFor({ state: 'detached' });
+  });
+
+  it('INB-9 if a conflict removes the row of a dialog, a notice keeps the refusal and the typed reason', async () => {
+    const [payee] = await givePayees(office.world.store, [first.company.stations[0]!], { isWaiting: true });
+    const page = await openToday();
+    await page.goto('/console/bank-accounts?status=WAITING');
+    await press(page, '驳回');
+    await page.getByRole('dialog').getByRole('textbox').fill('卡号与存折不符');
+    await office.post('Wang', `/bank-accounts/${payee!.id}/reject`);
+    // Only stale data is loaded again when the refresh resumes.
+    await page.clock.setSystemTime(Date.now() + 60_000);
+    await page.getByRole('dialog').getByRole('button', { name: '驳回' }).click();
+    await page.getByText('您填写的原因：卡号与存折不符').waitFor();
+    expect(await page.getByRole('dialog').count()).to.equal(0);
   });
 
   it('INB-4 one click previews the matching bills of all partners and months, unless the terms verify them', async () => {

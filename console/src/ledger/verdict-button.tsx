@@ -1,7 +1,7 @@
 /** Verifies or rejects one bill or the ticked bills, in a dialog that shows both sides (VER-2). */
 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Alert, App, type ButtonProps, Flex, Radio, Table } from 'antd';
+import { Alert, type ButtonProps, Flex, Radio, Table } from 'antd';
 import { useState } from 'react';
 import { SIDES, type Side } from '../../../src/domain/ledger/difference.ts';
 import { causeOfDifference } from '../../../src/domain/ledger/difference-cause.ts';
@@ -66,7 +66,6 @@ interface VerdictProps {
 export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
   const { verifying: words, filters: labels } = useTexts();
   const formats = useFormats();
-  const { message } = App.useApp();
   const queries = useQueryClient();
   // The list may reload behind the dialog. The verdict is for the figures with which the dialog was opened.
   const [shown, setShown] = useState(bills);
@@ -88,7 +87,6 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       await verifyBills({ body: { verifications } });
     } catch (error) {
       // The next dialog must show the new figures. The reload may remove the bill's row, and this dialog with it.
-      message.error((error as Error).message);
       void queries.invalidateQueries();
       throw error;
     }

@@ -7,6 +7,7 @@ import { useTexts } from '../texts/language.ts';
 import { useMayDo } from './missing-roles.tsx';
 import { Refusal } from './refusal.tsx';
 import { type Action, useAction, useFocusAfterRemoval } from './use-action.tsx';
+import { useNoticeIfRemoved } from './use-notice-if-removed.tsx';
 
 export interface ActionButtonProps extends Action {
   readonly role: UserRole;
@@ -62,7 +63,7 @@ interface DialogProps extends ActionButtonProps {
 function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
   const { label, title = label, about, danger = false, ready = true } = action;
   const { actions } = useTexts();
-  const { change, confirm, clear, reasonField } = useAction(
+  const { change, confirm, clear, reason, reasonField } = useAction(
     action,
     () => {
       onChanged();
@@ -72,6 +73,7 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
   );
   // After a conflict, the next attempt needs the page's new data.
   usePausedRefresh(open && !(change.error instanceof RefusedError && change.error.status === 409));
+  useNoticeIfRemoved(open && change.error !== null ? { label, error: change.error, reason } : null);
   // If the change cannot be undone, the Enter key alone must not confirm it, so the focus is on Cancel.
   const initialFocus = action.reason === 'none' ? (danger ? 'cancel' : 'ok') : 'reason';
   return (

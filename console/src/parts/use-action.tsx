@@ -57,7 +57,7 @@ export function useAction(action: Action, onChanged: () => void, isOpen?: boolea
         onChange={setReason}
       />
     );
-  return { change, confirm, clear, reasonField };
+  return { change, confirm, clear, reason, reasonField };
 }
 
 interface ReasonProps {

@@ -133,6 +133,12 @@ export const shared = (t: Say) => ({
     reasonHint: t('saved in the audit log with your user name', '会与您的用户名一起记入操作记录'),
     reasonMissing: t('Please give a reason.', '请填写原因。'),
     cancel: t('Cancel', '取消'),
+    notDone: (label: string) => t(`Not done: ${label}`, `未执行：${label}`),
+    noLongerOffered: t(
+      'The dialog has closed, because the data on this page has changed.',
+      '本页的数据已更新，对话框已关闭。',
+    ),
+    yourReason: (reason: string) => t(`Your reason: ${reason}`, `您填写的原因：${reason}`),
     done: (label: string) => t(`Done: ${label}`, `已执行：${label}`),
   },
 });
