@@ -1,13 +1,15 @@
 import { UploadOutlined } from '@ant-design/icons';
+import { useQuery } from '@tanstack/react-query';
 import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import { useNavigate } from 'react-router';
-import type { ImportKindName } from '../api/client.ts';
+import { type ImportKindName, listImportKindsOptions } from '../api/client.ts';
 import { type ImportTarget, newImportPath } from '../links.ts';
 import { LinkButton } from '../parts/link-button.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 import { addFiles, useDrop } from './drop/dropped-files.ts';
+import { usePreviews } from './drop/use-previews.ts';
 
 interface Props extends ImportTarget {
   readonly kind?: ImportKindName;
@@ -50,10 +52,13 @@ export function ImportButton({ kind, type = 'default', size = 'middle', children
 /** Leads back to dropped files that are not imported yet. */
 export function WaitingFiles({ size = 'middle' }: Pick<Props, 'size'>) {
   const { drop: words } = useTexts();
-  const { length } = useDrop().files.filter(({ isSettled }) => !isSettled);
-  return length === 0 ? null : (
+  const files = useDrop().files.filter(({ isSettled }) => !isSettled);
+  const { data: kinds } = useQuery({ ...listImportKindsOptions(), enabled: files.length > 0 });
+  // The user may have left the list of files while they were being uploaded or imported.
+  usePreviews(kinds === undefined ? [] : files, kinds?.items ?? []);
+  return files.length === 0 ? null : (
     <LinkButton type="link" size={size} to={newImportPath(undefined)}>
-      {words.waiting(length)}
+      {words.waiting(files.length)}
     </LinkButton>
   );
 }

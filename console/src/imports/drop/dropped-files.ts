@@ -10,7 +10,7 @@ import {
   declineImport,
   type Import,
   type ImportKindName,
-  listImportKindsOptions,
+  listImportKinds,
   type Recognition,
   recogniseImport,
 } from '../../api/client.ts';
@@ -154,11 +154,17 @@ export function recogniseWaitingFiles(): void {
     if (found?.lacks != null && importId === undefined && !isSettled) choose(key, { ...choice });
 }
 
+/** Not the pages' own query, which is cancelled when the user leaves the page. */
+const readBytesMax = (): Promise<number> =>
+  queryClient.fetchQuery({
+    queryKey: ['import size limit'],
+    queryFn: async () => (await listImportKinds({ throwOnError: true })).data.bytesMax,
+  });
+
 async function send({ file, choice, dropNo, pagePartner }: DroppedFile): Promise<Partial<DroppedFile>> {
   const body = file!;
   // A browser may show no answer to a request that is refused while it is still being sent.
-  if (body.size > (await queryClient.fetchQuery(listImportKindsOptions())).bytesMax)
-    return { note: 'tooLarge' };
+  if (body.size > (await readBytesMax())) return { note: 'tooLarge' };
   const { data: found } = await recogniseImport({ query: { kind: choice?.kind }, body, throwOnError: true });
   const { kind, lacks, digest } = found;
   const offered = lacks === 'partner' ? pagePartner : undefined;

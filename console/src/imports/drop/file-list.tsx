@@ -1,12 +1,11 @@
 /** One preview for all dropped files: first the open choices, then the files in the order in which they apply (IMP-22). */
 
-import { useIsMutating, useQueries } from '@tanstack/react-query';
+import { useIsMutating } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Progress } from 'antd';
-import { useEffect } from 'react';
 import { useNavigate } from 'react-router';
 import { turnOf } from '../../../../src/domain/imports/recognition.ts';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
-import { type Import, type ImportKinds, showImportOptions } from '../../api/client.ts';
+import type { Import, ImportKinds } from '../../api/client.ts';
 import { WholeMonths } from '../../bank/statement-fields.tsx';
 import { useFormats } from '../../formats.ts';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
@@ -14,27 +13,15 @@ import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
 import { countRows } from '../count-rows.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
-import { waitsForClerk } from '../handed-over.tsx';
-import {
-  hasOpenDifferences,
-  hasWarning,
-  hasWork,
-  isReady,
-  needsReason,
-  refreshOf,
-  rowsToWrite,
-} from '../preview.ts';
+import { hasWarning, hasWork, isReady, needsReason, rowsToWrite } from '../preview.ts';
 import { applyFiles, stopApplying } from './apply-files.ts';
-import { changeFile, removeFiles, useDrop } from './dropped-files.ts';
+import { removeFiles, useDrop } from './dropped-files.ts';
 import { FileChoice, FilePreview, JumpsToFiles } from './file-rows.tsx';
 import { ResultQuestions, withoutSharedQuestions } from './result-questions.tsx';
+import { usePreviews } from './use-previews.ts';
 
 /** A longer list scrolls within its card, so that the questions and the confirmation below it stay near. */
 const SHORT_LIST_MAX = 8;
-
-const isOver = (one: Import) =>
-  one.state === 'DONE' ||
-  (one.state === 'CHECKED' && !hasWork(one) && one.rows.REFUSED === 0 && !hasOpenDifferences(one));
 
 export function FileList({ kinds }: { kinds: ImportKinds }) {
   const { drop: words, imports } = useTexts();
@@ -42,27 +29,7 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   const navigate = useNavigate();
   const me = useMe();
   const roles = me?.roles ?? [];
-  const uploaded = files.filter(({ importId }) => importId !== undefined);
-  const queries = useQueries({
-    queries: uploaded.map(({ importId }) => ({
-      ...showImportOptions({ path: { id: importId! } }),
-      refetchInterval: refreshOf,
-    })),
-  });
-  const previews = uploaded
-    .flatMap((file, at) => {
-      const one = queries[at]!.data;
-      return one === undefined ? [] : { file, one, kind: kinds.items.find(({ name }) => name === one.kind)! };
-    })
-    .sort((a, b) => turnOf(a.one.kind) - turnOf(b.one.kind));
-  // A cashier's part ends when the file is in the clerks' inbox. A clerk can answer its questions.
-  const handedOver = previews.filter(({ one, kind }) => waitsForClerk(one) && !roles.includes(kind.role));
-  useEffect(() => {
-    for (const { file, one } of previews) {
-      const isSettled = isOver(one) || handedOver.some((other) => other.one === one);
-      if (one.state !== 'CHECKING' && isSettled !== file.isSettled) changeFile(file.key, { isSettled });
-    }
-  });
+  const { uploaded, queries, previews, handedOver } = usePreviews(files, kinds.items);
   const isChanging = useIsMutating() > 0;
   const working =
     files.filter(({ isBusy }) => isBusy).length +

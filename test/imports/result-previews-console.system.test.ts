@@ -1,0 +1,150 @@
+/** The previews of result files without references, and leaving them early: in Chinese, in a real browser. */
+import { expect } from 'chai';
+import type { Page } from 'playwright-core';
+import {
+  openTreasury,
+  type Row,
+  resultFile,
+  type Treasury,
+  today,
+  transfersOf,
+} from '../payments/lists/transfers-set-up.ts';
+import { daysAgo, sendToBank } from '../payments/results/two-months.ts';
+import { signIn } from '../support/browser/console-world.ts';
+import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
+import { startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+
+describe('console: previews of result files', function () {
+  this.timeout(5 * 60_000);
+  let treasury: Treasury;
+  let system: TestSystem;
+  let small: Awaited<ReturnType<typeof sendToBank>>;
+  let large: typeof small;
+  /** An order with three batches of one transfer each. */
+  const split = { id: '', rows: [] as Row[] };
+
+  async function sendSecondMonth(roofs: number) {
+    const company = await treasury.addCompany(roofs);
+    await treasury.upload((await sendToBank(treasury, company, '2026-01', 30)).rows);
+    return sendToBank(treasury, company, '2026-02');
+  }
+
+  before(async () => {
+    treasury = await openTreasury();
+    small = await sendSecondMonth(2);
+    large = await sendSecondMonth(9);
+    const company = await treasury.addCompany(3);
+    await company.saveTemplate({ transfersMax: 1 });
+    const order = await company.approveOrder();
+    await order.makeList();
+    split.id = order.id;
+    for (const batchNo of [1, 2, 3])
+      split.rows.push({
+        ...transfersOf((await order.download(`batchNo=${batchNo}`)).bytes)[0]!,
+        purpose: '',
+      });
+    system = await startTestSystem({
+      database: treasury.world.stages.testStore,
+      environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING },
+    });
+  });
+  afterEach(closeContexts);
+  after(async () => {
+    await system?.stop();
+    await treasury?.world.close();
+  });
+
+  async function openImport(user: string, query = ''): Promise<Page> {
+    const context = await (await getBrowser()).newContext({
+      locale: 'zh-CN',
+      reducedMotion: 'reduce',
+      viewport: { width: 1360, height: 900 },
+      baseURL: system.url,
+    });
+    context.setDefaultTimeout(60_000);
+    const page = await context.newPage();
+    await page.goto('/');
+    await signIn(page, user);
+    await page.waitForURL(/\/console\/today/);
+    await page.goto(`/console/imports/new${query}`);
+    return page;
+  }
+
+  const drop = (page: Page, files: Record<string, string>) =>
+    page.locator('input[type=file]').setInputFiles(
+      Object.entries(files).map(([name, text]) => ({
+        name,
+        mimeType: 'text/csv',
+        buffer: Buffer.from(text),
+      })),
+    );
+
+  it('IMP-50 the preview offers only the batches that fit', async () => {
+    const page = await openImport('Lin', `?kind=results&order=${split.id}`);
+    await drop(page, { '两批.csv': resultFile([split.rows[0]!, split.rows[2]!]) });
+    await page.getByText('可在账号、金额和日期与文件相符的批次中选择').waitFor();
+    await page.getByRole('combobox', { name: '批次' }).click();
+    const options = page.locator('.ant-select-item-option');
+    await options.first().waitFor();
+    expect((await options.allTextContents()).map((text) => /\d+/.exec(text)![0])).to.deep.equal(['1', '3']);
+  });
+
+  it('IMP-22 USR-21 a file no longer counts as waiting if it is handed over after the cashier has left', async () => {
+    const page = await openImport('Xu');
+    const upload = Promise.withResolvers<void>();
+    await page.route('**/import-recognitions*', (route) => upload.promise.then(() => route.continue()));
+    await drop(page, { '回盘.csv': resultFile(small.rows) });
+    await page.getByRole('link', { name: '今日' }).click();
+    await page.waitForURL(/\/console\/today/);
+    const waiting = page.getByRole('link', { name: '1 个文件尚未导入' });
+    await waiting.waitFor();
+    upload.resolve();
+    await waiting.waitFor({ state: 'detached' });
+    expect((await treasury.get('/imports')).items[0]).to.include({ isHandedOver: true, state: 'CHECKED' });
+  });
+
+  it('IMP-22 a file is uploaded although its page is left while the size limit is being read', async () => {
+    const page = await openImport('Lin');
+    const limits = Promise.withResolvers<void>();
+    await page.route('**/import-kinds*', (route) => limits.promise.then(() => route.continue()));
+    await page.goto('/console/failed-transfers');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('button', { name: '导入新卡' }).click(),
+    ]);
+    await chooser.setFiles({
+      name: '回盘.csv',
+      mimeType: 'text/csv',
+      buffer: Buffer.from(resultFile(large.rows)),
+    });
+    await page.getByRole('heading', { name: '导入文件' }).waitFor();
+    limits.resolve();
+    const end = page
+      .getByRole('button', { name: '确认导入 1 个文件' })
+      .or(page.getByText(/个文件还不能导入/));
+    expect(await end.textContent()).to.equal('确认导入 1 个文件');
+  });
+
+  it('IMP-51 IMP-53 the start of a query raises no doubt, and a doubtful file’s button leads to its preview', async () => {
+    const page = await openImport('Lin');
+    await drop(page, {
+      '查询.csv': `起始日期：${daysAgo(20)} 截止日期：${today()}\n${resultFile(small.plain)}`,
+      ...Object.fromEntries(large.rows.slice(1).map((row, at) => [`${at}.csv`, resultFile([row])])),
+      '迟到.csv': resultFile([{ ...large.plain[0]!, result: '失败' }]),
+    });
+    await page
+      .getByRole('radiogroup', { name: '迟到.csv 批次' })
+      .getByText(/等待银行结果/)
+      .click();
+    const question = page.locator('.dropped.long li', { hasText: '迟到.csv' });
+    await question.getByRole('combobox', { name: '批次', disabled: false }).waitFor();
+    await page.getByRole('button', { name: '确认导入 9 个文件', disabled: false }).waitFor();
+    await page.getByRole('button', { name: '迟到.csv' }).click();
+    await page.waitForFunction(`(() => {
+      const preview = [...document.querySelectorAll('.dropped.long li')].find((one) => one.textContent.includes('迟到.csv'));
+      const { left, top, height } = preview.getBoundingClientRect();
+      return preview.contains(document.elementFromPoint(left + 10, top + height / 2));
+    })()`);
+  });
+});
