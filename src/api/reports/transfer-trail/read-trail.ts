@@ -22,6 +22,7 @@ import {
 } from '../../../store/reports/transfer-trail/records.ts';
 import type { Store } from '../../../store/store.ts';
 import { batchFileName } from '../../payments/lists/batches.ts';
+import { readAmountFacts } from './amount-facts.ts';
 import { readReconciliationFacts } from './reconciliation-facts.ts';
 import { readRentFacts } from './rent-facts.ts';
 
@@ -49,6 +50,7 @@ export async function readTrail(store: Store, reference: string): Promise<Trail>
     ),
     ...nameFacts(first),
     ...(await readRentFacts(store, first, lines)),
+    ...(await readAmountFacts(store, first, lines)),
     ...(await readPayeeFacts(store, first)),
     ...(await readOrderFacts(store, first)),
     ...sent,

@@ -1,6 +1,6 @@
 /** Gathers the records of each month that a transfer pays, for the section "Rent and bills" (TRL-4). */
 import { auditTargetOf } from '../../../actions/ledger/write-platform-bills.ts';
-import type { Fact } from '../../../domain/reports/transfer-trail/facts.ts';
+import { type Fact, fact } from '../../../domain/reports/transfer-trail/facts.ts';
 import {
   type Amounts,
   monthFacts,
@@ -13,6 +13,7 @@ import { isoInstant } from '../../../store/instant.ts';
 import { readPaidMonths } from '../../../store/owed/paid-months.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
 import {
+  findOpeningBalance,
   listLog,
   listOurBills,
   listPartnerBills,
@@ -21,6 +22,10 @@ import {
 } from '../../../store/reports/transfer-trail/records.ts';
 
 const OUR_BILL_ACTIONS = ['PLATFORM_BILL_CREATED', 'PLATFORM_BILL_CHANGED', 'PLATFORM_BILL_DELETED'] as const;
+const UP_TO_MONTH = {
+  en: 'Unpaid rent up to this month, from before Rooftally',
+  zh: '使用 Rooftally 之前、截至该月的未付租金',
+};
 
 /** @param first the line that has the transfer's reference */
 export async function readRentFacts(db: Db, first: TrailLine, lines: readonly TrailLine[]): Promise<Fact[]> {
@@ -44,10 +49,15 @@ export async function readRentFacts(db: Db, first: TrailLine, lines: readonly Tr
     [first, ...partnerBills].map((one) => `${partnerOrgId}:${one.partnerStationNo}`),
   );
 
+  const opening = await findOpeningBalance(db, first);
   const facts = [paid.fact];
   for (const month of months) {
     const isOfMonth = (one: { readonly billYearMonth: string } | null) => one?.billYearMonth === month;
     const [ordered, theirs] = [lines.find(isOfMonth), partnerBills.find(isOfMonth)];
+    if (month === opening?.month) {
+      facts.push(fact('OPENING', 'TODAY', [UP_TO_MONTH], opening));
+      if (theirs === undefined && !ourBills.some(isOfMonth)) continue;
+    }
     const restoredTime = restored.findLast(({ after }) => isOfMonth(after))?.time ?? '';
     const records = {
       month,

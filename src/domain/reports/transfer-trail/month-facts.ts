@@ -26,7 +26,12 @@ export interface MonthRecords {
   readonly ourLog: readonly LogEntry<Amounts>[];
   readonly theirs:
     | (StoredBill &
-        Record<'raisedTo' | 'cutTo', string | null> & { acceptNo: string; verifiedByRule: number })
+        Record<'raisedTo' | 'cutTo', string | null> & {
+          acceptNo: string;
+          verifiedByRule: number;
+          /** A supplementary payment has entered it, and the partner has sent none (OWE-15). */
+          isEntered?: boolean;
+        })
     | null;
   readonly verdictLog: readonly LogEntry<VerdictState>[];
   /** The copies that the order has kept. Null for a month that another month's bill has paid. */
@@ -44,6 +49,7 @@ export interface MonthRecords {
 
 const NO_PLAN = { en: 'No rent plan for this month', zh: '该账期没有租金计划' };
 const NO_BILL = { en: 'No bill', zh: '没有账单' };
+const ENTERED = { en: 'Not sent by the partner; entered from our bill', zh: '合作方未报送，按我方账单补录' };
 const RENT_ONLY = { en: 'Only the rent was kept', zh: '仅留存租金' };
 const DESPITE = { en: 'Verified despite a difference', zh: '带差异核对' };
 
@@ -109,11 +115,12 @@ function readPlanRow(text: string): PlanRow {
 function billFact(
   name: 'OUR_BILL' | 'PARTNER_BILL',
   known: Known,
-  bill: (Amounts & { delFlag?: number }) | null,
+  bill: (Amounts & { delFlag?: number; isEntered?: boolean }) | null,
 ): Fact {
   if (!bill?.rent || bill.delFlag === 1) return fact(name, known, [NO_BILL]);
   const unlessZero = (value?: string | null) => (amount(value).isZero() ? null : value);
   const parts = [
+    bill.isEntered && ENTERED,
     labelled('Rent', '租金', bill.rent),
     labelled('proposed amount or advance', '拟付或预付租金', unlessZero(bill.preRent)),
     labelled('deduction', '抵扣', unlessZero(bill.deductionAmount)),

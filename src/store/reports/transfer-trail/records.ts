@@ -1,5 +1,6 @@
 /** Reads the records behind one transfer. Every statement is an index look-up (TRL-8), and times are ISO 8601. */
 import type { OperationAction } from '../../../domain/audit/operation-words.ts';
+import { addMonths } from '../../../domain/month.ts';
 import type { LogEntry } from '../../../domain/reports/transfer-trail/audit-log.ts';
 import type { BankResult, Booking } from '../../../domain/reports/transfer-trail/result-facts.ts';
 import type { Db } from '../../db.ts';
@@ -8,12 +9,15 @@ import { IncomeDifference } from '../../entities/difference.ts';
 import { DifferingOrderBill } from '../../entities/differing-bill.ts';
 import { OperationAudit } from '../../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../../entities/income.ts';
+import { OverpaymentSettlement } from '../../entities/overpayment.ts';
+import { StationMappingTable } from '../../entities/partner.ts';
 import { OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
 import { PaymentTransfer } from '../../entities/payment-batch.ts';
 import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
+import { isEnteredByUs } from '../../ledger/chosen-sides.ts';
 import { itsCompanyIn, itsHouseholdIn, joinByPlatformStation, partnerName } from '../../lists/names.ts';
 import { joinKeptNames, keptNames } from '../../payments/orders/order-bill-names.ts';
 import { AS, alias, is, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
@@ -28,11 +32,13 @@ const difference = alias(IncomeDifference, 'd');
 const differing = outerAlias(DifferingOrderBill, 'differing');
 const failure = alias(PaymentFailure, 'x');
 const line = alias(PaymentListLine, 'l');
+const mapping = alias(StationMappingTable, 'm');
 const order = alias(PaymentOrderTable, 'p');
 const ourAccount = alias(PlatformAccount, 'our_account');
 const ours = alias(PlatformBill, 'ours');
 const payment = alias(PaymentFact, 'f');
 const result = alias(UnmatchedResult, 'u');
+const settlement = alias(OverpaymentSettlement, 's');
 const theirs = alias(PartnerBill, 'theirs');
 const transfer = outerAlias(PaymentTransfer, 't');
 
@@ -93,14 +99,39 @@ export async function listOurBills(db: Db, station: Station, months: readonly st
 
 export async function listPartnerBills(db: Db, station: Station, months: readonly string[]) {
   const rows = await db.many(
-    sql`SELECT ${pick(theirs, ...AMOUNTS, 'acceptNo', 'verifiedByRule', 'raisedTo', 'cutTo', 'lastPushTime')}, ${pick(account, 'partnerStationNo')}
+    sql`SELECT ${pick(theirs, ...AMOUNTS, 'acceptNo', 'verifiedByRule', 'raisedTo', 'cutTo', 'lastPushTime')}, ${pick(account, 'partnerStationNo')},
+               ${isEnteredByUs(theirs)} ${AS.numeric('entered')}
           FROM ${difference.by('uk_income_difference')}
           STRAIGHT_JOIN ${theirs.by('PRIMARY')} ON ${theirs.id} = ${difference.partnerBillId}
           STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${theirs.customerAccountId}
          WHERE ${difference.partnerOrgId} = ${station.partnerOrgId} AND ${difference.stationId} = ${station.platformStationId}
            AND ${difference.shareMonth} IN (${months})`,
   );
-  return rows.map((row) => ({ ...row, changeTime: isoInstant(row.lastPushTime) }));
+  return rows.map((row) => ({
+    ...row,
+    changeTime: isoInstant(row.lastPushTime),
+    isEntered: Number(row.entered) === 1,
+  }));
+}
+
+/** The approved offsets of overpayments, and their undoings. */
+export function listOffsets(db: Db, station: Station) {
+  return db.many(
+    sql`SELECT ${pick(settlement, 'id', 'undoesSettlementId', 'billYearMonth', 'offsetMonth', 'amount', 'reason')},
+               ${pick(settlement, 'requestedBy', 'createTime', 'decidedBy', 'decidedTime')} FROM ${settlement.by('idx_settlement_station')}
+         WHERE ${settlement.platformStationId} = ${station.platformStationId} AND ${is(settlement.status, ['APPROVED', 'UNDONE'])}
+           AND ${settlement.partnerOrgId} = ${station.partnerOrgId} AND ${is(settlement.kind, 'OFFSET')} ORDER BY ${settlement.id}`,
+  );
+}
+
+/** An opening balance counts as rent of the month before its mapping (OWE-1). */
+export async function findOpeningBalance(db: Db, station: Station) {
+  const found = await db.maybeOne(
+    sql`SELECT ${pick(mapping, 'activeFromMonth', 'openingBalance')} FROM ${mapping.by('uk_mapping_partner_platform')}
+         WHERE ${mapping.partnerOrgId} = ${station.partnerOrgId} AND ${mapping.platformStationId} = ${station.platformStationId}
+           AND ${mapping.openingBalance} > 0`,
+  );
+  return found && { month: addMonths(found.activeFromMonth, -1), amount: found.openingBalance };
 }
 
 /** Oldest first. The caller knows the states that its actions write. */
