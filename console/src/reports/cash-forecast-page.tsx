@@ -152,7 +152,7 @@ function AccountTable({ report, className = '', headings, cellsOf }: TableProps)
             </th>
           );
           return (
-            <Fragment key={companies[0]!.projectCompanyId}>
+            <Fragment key={`${companies[0]!.projectCompanyId} ${account?.bankName} ${account?.accountNo}`}>
               {companies.map((one) => (
                 <tr key={one.projectCompanyId}>
                   {label(one.projectCompanyName)}

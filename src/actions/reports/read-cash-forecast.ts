@@ -1,8 +1,13 @@
 /** Calculates the cash forecast from all stations, and groups its companies by paying account (RPT-1 to RPT-4). */
 import { maskedAccount } from '../../domain/masked.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
-import { addCashFigures, FORECAST_GAPS, type ForecastGap } from '../../domain/reports/cash-figures.ts';
-import { CashForecast } from '../../domain/reports/cash-forecast.ts';
+import {
+  addCashFigures,
+  type CashFigures,
+  FORECAST_GAPS,
+  type ForecastGap,
+} from '../../domain/reports/cash-figures.ts';
+import { CashForecast, type Payer } from '../../domain/reports/cash-forecast.ts';
 import { byName } from '../../domain/reports/report-rows.ts';
 import { listAccounts } from '../../store/bank/accounts.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
@@ -39,14 +44,14 @@ export async function readCashForecast(store: Store, onProgress: (share: number)
       if (gap !== null) gaps[gap].push(stationId);
     }
   }
-  const companies = forecast.listCompanies();
+  const payers = forecast.listPayers();
   return {
     madeTime: new Date(nowMs).toISOString(),
     month,
     months: forecast.months,
     isBehind: wasBehind || (await isBehind(store, month)),
-    accounts: await groupByAccount(store, companies),
-    total: addCashFigures(companies),
+    accounts: await groupByAccount(store, payers),
+    total: addCashFigures(payers),
     gaps: await describeGaps(store, gaps, month),
   };
 }
@@ -56,23 +61,36 @@ async function isBehind(store: Store, month: string): Promise<boolean> {
   return (await readAccountsState(store)).isBehind || (await listDuePlans(store, month, [], 1)).length > 0;
 }
 
-/** Companies may share an account. A company without an approved account is a group of its own. */
-async function groupByAccount(store: Store, figures: ReturnType<CashForecast['listCompanies']>) {
+/**
+ * Companies may share an account, and a company's batch may still name its former account. A company without an
+ * approved account is a group of its own.
+ */
+async function groupByAccount(store: Store, payers: readonly (CashFigures & Payer)[]) {
   const names = await listCompanyNames(
     store,
-    figures.map(({ projectCompanyId }) => projectCompanyId),
+    payers.map(({ projectCompanyId }) => projectCompanyId),
   );
   const accounts = await listAccounts(store);
-  const accountOf = (companyId: string) =>
-    accounts.findLast((one) => one.presentCompanyIds.includes(companyId));
-  const companies = figures
+  const accountOf = ({ projectCompanyId, payingAccountId }: Payer) =>
+    accounts.findLast(({ versionIds, presentCompanyIds }) =>
+      payingAccountId === null
+        ? presentCompanyIds.includes(projectCompanyId)
+        : versionIds.includes(payingAccountId),
+    );
+  const named = payers
     .map((one) => ({ ...one, projectCompanyName: names.get(one.projectCompanyId) ?? one.projectCompanyId }))
     .sort(byName);
-  const groups = Map.groupBy(companies, (one) => accountOf(one.projectCompanyId) ?? one);
-  return [...groups.values()].map((own) => {
-    const found = accountOf(own[0]!.projectCompanyId);
+  return [...Map.groupBy(named, (one) => accountOf(one) ?? one.projectCompanyId).values()].map((own) => {
+    const found = accountOf(own[0]!);
+    const companies = [...Map.groupBy(own, (one) => one.projectCompanyId)].map(
+      ([projectCompanyId, same]) => ({
+        projectCompanyId,
+        projectCompanyName: same[0]!.projectCompanyName,
+        ...addCashFigures(same),
+      }),
+    );
     const account = found && { bankName: found.bankName, accountNo: maskedAccount(found.lastFour) };
-    return { account: account ?? null, ...addCashFigures(own), companies: own };
+    return { account: account ?? null, ...addCashFigures(own), companies };
   });
 }
 

@@ -32,7 +32,7 @@ const figures = z.strictObject({
   total: described('`neededNow` + `future`.'),
   atBank: described('Rent that has gone to the bank, and has no booked result yet. It is in no total.'),
   orderedEarly: described(
-    'The part of `toPay` and `atBank` that is not due. `neededNow` + `atBank` − `orderedEarly` is `dueNow` of GET /owner-balance-sums.',
+    'The part of `toPay` and `atBank` that is not due. In `total`, `neededNow` + `atBank` − `orderedEarly` is `dueNow` of GET /owner-balance-sums.',
   ),
   byMonth: z.array(money).meta({ description: 'The rent that falls due in each of `months`.' }),
 });

@@ -18,6 +18,19 @@ import { type CashFigures, type CashNow, FORECAST_MONTHS, type ForecastGap } fro
 export type ForecastMapping = Omit<RoofMapping, 'opening' | 'allowance'>;
 type OpenItem = Omit<Part, 'month' | 'workMonth' | 'paymentId'>;
 
+/** Who pays an amount. */
+export interface Payer {
+  readonly projectCompanyId: string;
+  /** The account version of a batch. Null: the company's present account. */
+  readonly payingAccountId: string | null;
+}
+
+/** Bills in a payment order. They keep their company and account, whatever has changed since (HIS-3, TRF-2). */
+export interface OrderedAmount extends Payer {
+  readonly amount: string;
+  readonly isSent: boolean;
+}
+
 export interface ForecastRoof {
   /** By their first month. */
   readonly mappings: readonly ForecastMapping[];
@@ -26,8 +39,7 @@ export interface ForecastRoof {
   readonly billedMonths: readonly string[];
   /** Oldest first. */
   readonly openItems: readonly OpenItem[];
-  /** The amount in payment orders that has not been sent to the bank. */
-  readonly unsent: string;
+  readonly orders: readonly OrderedAmount[];
   /** Oldest first. They matter only if an owner has a debt. */
   readonly ownerChanges: readonly (Change & { readonly id: string })[];
 }
@@ -60,8 +72,8 @@ export class CashForecast {
   readonly months: readonly string[];
   readonly #currentMonth: string;
   readonly #planMonths: readonly PlanMonth[];
-  /** By project company, and then by column or due month. */
-  readonly #sums = new Map<string, Map<string, bigint>>();
+  /** By payer, and then by column or due month. */
+  readonly #sums = new Map<string, { payer: Payer; sums: Map<string, bigint> }>();
   readonly #dueMonths = new Map<PaymentCycle | null, Map<string, string>>();
   readonly #wholeMonthRents = new Map<string, bigint>();
 
@@ -79,16 +91,17 @@ export class CashForecast {
   /** @returns why some future rent of the roof is unknown, or null */
   addRoof(roof: ForecastRoof): ForecastGap | null {
     this.#addOpenItems(roof);
+    this.#addOrders(roof);
     return this.#addFutureRent(roof);
   }
 
-  /** Has only the companies with an amount. */
-  listCompanies(): (CashFigures & { readonly projectCompanyId: string })[] {
-    return [...this.#sums].map(([projectCompanyId, sums]) => {
+  /** Has only the payers with an amount. */
+  listPayers(): (CashFigures & Payer)[] {
+    return [...this.#sums.values()].map(({ payer, sums }) => {
       const of = (...names: readonly string[]) =>
         centsText(names.reduce((sum, name) => sum + (sums.get(name) ?? 0n), 0n));
       return {
-        projectCompanyId,
+        ...payer,
         toPay: of('toPay'),
         blocked: of('blocked'),
         unbilled: of('unbilled'),
@@ -102,20 +115,26 @@ export class CashForecast {
     });
   }
 
-  #addOpenItems({ openItems, unsent }: ForecastRoof): void {
-    let unsentLeft = toCents(unsent);
-    // The older of two orders has normally gone to the bank first.
-    for (const { projectCompanyId, reason, dueMonth, amount } of openItems.toReversed()) {
-      const cents = toCents(amount);
+  #addOpenItems({ openItems }: ForecastRoof): void {
+    for (const { projectCompanyId, reason, dueMonth, amount } of openItems) {
       const isDue = dueMonth <= this.#currentMonth;
-      if (reason === 'IN_ORDER') {
-        const waiting = lesserOf(cents, unsentLeft);
-        unsentLeft -= waiting;
-        this.#add(projectCompanyId, 'toPay', waiting);
-        this.#add(projectCompanyId, 'atBank', cents - waiting);
-        if (!isDue) this.#add(projectCompanyId, 'orderedEarly', cents);
-      } else if (COLUMNS[reason]) this.#add(projectCompanyId, isDue ? COLUMNS[reason] : dueMonth, cents);
+      if (COLUMNS[reason]) this.#add(projectCompanyId, isDue ? COLUMNS[reason] : dueMonth, toCents(amount));
+      else if (reason === 'IN_ORDER' && !isDue) this.#add(projectCompanyId, 'orderedEarly', toCents(amount));
     }
+  }
+
+  /** The orders say who pays the rent that is in an order. The remainder is a bank result that is not booked yet. */
+  #addOrders({ openItems, orders }: ForecastRoof): void {
+    const inOrder = openItems.filter(({ reason }) => reason === 'IN_ORDER');
+    if (inOrder.length === 0) return;
+    let left = inOrder.reduce((sum, { amount }) => sum + toCents(amount), 0n);
+    // A sent order may be paid already, and only wait for the release of its locks.
+    for (const order of orders.toSorted((one, other) => Number(one.isSent) - Number(other.isSent))) {
+      const cents = lesserOf(left, toCents(order.amount));
+      left -= cents;
+      this.#add(order.projectCompanyId, order.isSent ? 'atBank' : 'toPay', cents, order.payingAccountId);
+    }
+    this.#add(inOrder[0]!.projectCompanyId, 'atBank', left);
   }
 
   #addFutureRent(roof: ForecastRoof): ForecastGap | null {
@@ -143,9 +162,13 @@ export class CashForecast {
     return gap;
   }
 
-  #add(projectCompanyId: string, column: string, cents: bigint): void {
+  #add(projectCompanyId: string, column: string, cents: bigint, payingAccountId: string | null = null): void {
     if (cents === 0n) return;
-    const sums = remembered(this.#sums, projectCompanyId, () => new Map<string, bigint>());
+    const key = payingAccountId === null ? projectCompanyId : `${projectCompanyId} ${payingAccountId}`;
+    const { sums } = remembered(this.#sums, key, () => ({
+      payer: { projectCompanyId, payingAccountId },
+      sums: new Map<string, bigint>(),
+    }));
     sums.set(column, (sums.get(column) ?? 0n) + cents);
   }
 

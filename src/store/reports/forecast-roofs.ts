@@ -1,5 +1,9 @@
 /** Reads the stations for the cash forecast, a range of ids at a time, so that memory does not grow with the company. */
-import { type ForecastRoof, RECOVERED_REASONS } from '../../domain/reports/cash-forecast.ts';
+import {
+  type ForecastRoof,
+  type OrderedAmount,
+  RECOVERED_REASONS,
+} from '../../domain/reports/cash-forecast.ts';
 import type { Db } from '../db.ts';
 import { PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { OwedPart } from '../entities/owed.ts';
@@ -10,8 +14,9 @@ import { PaymentListCompany, PaymentListLine } from '../entities/payment-list.ts
 import { RentPlanTable } from '../entities/rent-plan.ts';
 import { byStation } from '../owed/roof-money.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
+import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { AS, alias, isNot, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
-import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
+import { bookedCompanyIdOf, listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
 
 const batch = outerAlias(PaymentBatch, 'batch');
 const line = outerAlias(PaymentListLine, 'line');
@@ -75,7 +80,7 @@ export async function readForecastRoofs(
   const stationsWith = (isMeant: (item: (typeof items)[number]) => boolean) => [
     ...new Set(items.filter(isMeant).map(({ stationId }) => stationId)),
   ];
-  const unsent = await sumUnsentOrders(
+  const orders = await listOrderedAmounts(
     db,
     stationsWith(({ reason }) => reason === 'IN_ORDER'),
   );
@@ -96,7 +101,7 @@ export async function readForecastRoofs(
           plan: stored === undefined ? null : { rows: stored.planRows, billFromMonth: stored.billFromMonth },
           billedMonths: own.flatMap(({ billedMonths }) => billedMonths?.split(',') ?? []),
           openItems: openItems.get(id) ?? [],
-          unsent: unsent.get(id) ?? '0.00',
+          orders: orders.get(id) ?? [],
           ownerChanges: sales.get(id) ?? [],
         },
       ];
@@ -137,21 +142,28 @@ async function listMappings(db: Db, inRange: StationRange, terms: TermsByPartner
 }
 
 /** A bill has been sent once its batch was downloaded; without batches, its company's payment list (LST-11). */
-async function sumUnsentOrders(db: Db, stationIds: readonly string[]): Promise<Map<string, string>> {
+async function listOrderedAmounts(
+  db: Db,
+  stationIds: readonly string[],
+): Promise<Map<string, OrderedAmount[]>> {
   if (stationIds.length === 0) return new Map();
   const rows = await db.many(
-    sql`SELECT ${pick(lock, 'platformStationId')}, SUM(${orderBill.amount}) ${AS.text('amount')}
+    sql`SELECT ${lock.platformStationId.as('stationId')}, ${pick(orderBill, 'amount')}, ${pick(batch, 'payingAccountId')},
+               COALESCE(${line.projectCompanyId}, ${keptNames.projectCompanyId}, ${bookedCompanyIdOf(mapping, lock.billYearMonth)})
+                 ${AS.text('projectCompanyId')},
+               IF(${line.batchNo} IS NULL, ${listed.awaitsDownload} <=> 0, ${batch.downloadTime} IS NOT NULL) ${AS.numeric('sent')}
           FROM ${lock.by('idx_bill_lock_station')}
           STRAIGHT_JOIN ${orderBill.by('PRIMARY')} ON ${orderBill.id} = ${lock.orderBillId}
+          STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}
+             ON ${mapping.partnerOrgId} = ${lock.partnerOrgId} AND ${mapping.platformStationId} = ${lock.platformStationId}
+          ${joinKeptNames(orderBill.id)}
           LEFT JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${orderBill.id}
           LEFT JOIN ${batch.by('PRIMARY')} ON ${batch.paymentOrderId} = ${orderBill.paymentOrderId} AND ${batch.batchNo} = ${line.batchNo}
           LEFT JOIN ${listed.by('PRIMARY')}
             ON ${listed.paymentOrderVersionId} = ${line.paymentOrderVersionId} AND ${listed.projectCompanyId} = ${line.projectCompanyId}
-         WHERE ${lock.platformStationId} IN (${stationIds}) AND ${isLive(lock)}
-           AND IF(${line.batchNo} IS NULL, COALESCE(${listed.awaitsDownload}, 1) = 1, ${batch.downloadTime} IS NULL)
-         GROUP BY ${lock.platformStationId}`,
+         WHERE ${lock.platformStationId} IN (${stationIds}) AND ${isLive(lock)}`,
   );
-  return new Map(rows.map(({ platformStationId, amount }) => [platformStationId, amount]));
+  return byStation(rows.map(({ sent, ...row }) => ({ ...row, isSent: Number(sent) === 1 })));
 }
 
 /** The running mappings that name none of our stations, and so have no plan. */

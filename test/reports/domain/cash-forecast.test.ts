@@ -39,9 +39,9 @@ function forecastOf(given: Partial<ForecastRoof>, today = TODAY) {
   const forecast = new CashForecast(today);
   const gap = forecast.addRoof({
     ...{ mappings: [mappingOf()], plan: planOf(priced('100')), billedMonths: [] },
-    ...{ openItems: [], unsent: '0.00', ownerChanges: [], ...given },
+    ...{ openItems: [], orders: [], ownerChanges: [], ...given },
   });
-  const companies = forecast.listCompanies();
+  const companies = forecast.listPayers();
   const total = addCashFigures(companies);
   /** The amount needed now, and then March to August. */
   const begins = (figures = total) => [figures.neededNow, ...figures.byMonth.slice(0, 6)].map(Number);
@@ -63,9 +63,18 @@ describe('reports: cash forecast', () => {
 
   it('RPT-2 an order counts as needed until it goes to the bank, even before it is due', () => {
     const openItems = [itemOf('IN_ORDER', 100, '2026-01'), itemOf('IN_ORDER', 30, '2026-03')];
-    const { total } = forecastOf({ plan: null, openItems, unsent: '30.00' });
+    const orders = [{ projectCompanyId: 'A', payingAccountId: null, amount: '30.00', isSent: false }];
+    const { total } = forecastOf({ plan: null, openItems, orders });
     expect(total).to.include({ toPay: '30.00', atBank: '100.00', total: '30.00', orderedEarly: '30.00' });
     expect(dueNowOf(total)).to.equal('100.00');
+  });
+
+  it('RPT-2 a listed transfer stands under the company and account of its batch, also after a move', () => {
+    const orders = [{ projectCompanyId: 'B', payingAccountId: '7', amount: '100.00', isSent: false }];
+    const { companies } = forecastOf({ plan: null, openItems: [itemOf('IN_ORDER', 100)], orders });
+    expect(companies.map((one) => [one.projectCompanyId, one.payingAccountId, one.toPay])).to.deep.equal([
+      ['B', '7', '100.00'],
+    ]);
   });
 
   const CYCLES = [
