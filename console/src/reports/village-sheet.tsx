@@ -56,7 +56,7 @@ export function VillageSheet({ list, mayPrint }: { readonly list: VillageList; r
               <td>{VILLAGE_LINE_WORDS[line.kind][language]}</td>
               <td>{line.recipient}</td>
               <td>{line.lastFour}</td>
-              <td>{monthsText(line.months, language)}</td>
+              <td>{monthsText(line, language)}</td>
               <td className="day">{line.day}</td>
               <AmountCell value={line.paid} />
               <AmountCell value={line.unpaid} />

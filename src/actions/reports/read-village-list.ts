@@ -3,7 +3,8 @@
  * from the stored open items. Those can lag behind a payment, and a printed list would then show a month twice.
  */
 import { compareIds } from '../../domain/ids.ts';
-import { shanghaiMonth } from '../../domain/month.ts';
+import { amount } from '../../domain/money.ts';
+import { addMonths, shanghaiMonth } from '../../domain/month.ts';
 import { calculateAccounts } from '../../domain/owed/accounts.ts';
 import {
   listVillageLines,
@@ -63,7 +64,10 @@ async function readLines(
     const accounts = books === undefined ? [] : calculateAccounts(books).accounts;
     const isPaidByPartner =
       books?.mappings.some((one) => one.paysItself && overlapOf(one, months) !== null) ?? false;
-    return listVillageLines({ ...station, accounts, isPaidByPartner }, period, currentMonth);
+    const first = books?.mappings[0];
+    const openingMonth =
+      first && amount(first.opening).greaterThan(0) ? addMonths(first.activeFromMonth, -1) : null;
+    return listVillageLines({ ...station, accounts, openingMonth, isPaidByPartner }, period, currentMonth);
   });
 }
 

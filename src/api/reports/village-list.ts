@@ -69,6 +69,9 @@ const showVillageList = show('GET /reports/village-list', {
           recipient: text.nullable().meta({ description: 'The account holder. Null if none was recorded.' }),
           lastFour: text.nullable(),
           months: z.array(month).meta({ description: 'The months whose rent was paid, or is unpaid.' }),
+          hasOpeningBalance: z
+            .boolean()
+            .meta({ description: 'The amount also has rent from before Rooftally.' }),
           day: day.nullable(),
           paid: money.nullable().meta({ description: 'Negative: the money came back.' }),
           unpaid: money
@@ -111,7 +114,7 @@ const exportVillageList = download('GET /reports/village-list/file', {
           const rows = items.map((line) => ({
             ...line,
             kind: VILLAGE_LINE_WORDS[line.kind][language],
-            months: monthsText(line.months, language),
+            months: monthsText(line, language),
           }));
           if (nextCursor !== null) return { items: rows, nextCursor };
           const notes = [...(roofsLeftOut > 0 ? [leftOutText(roofsLeftOut)] : []), ...villageNotes(scope)];

@@ -41,6 +41,8 @@ export interface VillageLine {
   readonly recipient: string | null;
   readonly lastFour: string | null;
   readonly months: readonly string[];
+  /** Beside these months, the amount has rent from before Rooftally. */
+  readonly hasOpeningBalance: boolean;
   readonly day: string | null;
   /** Negative if the money came back. */
   readonly paid: string | null;
@@ -64,6 +66,8 @@ export interface VillageRoof {
   /** Oldest first. */
   readonly transfers: readonly Transfer[];
   readonly accounts: readonly OwnerAccount[];
+  /** The month in which an opening balance counts as rent (OWE-1). */
+  readonly openingMonth: string | null;
   /** In some month of the period, its partner pays the household itself. */
   readonly isPaidByPartner: boolean;
 }
@@ -73,7 +77,15 @@ export interface VillagePeriod {
   readonly monthTo: string;
 }
 
-const EMPTY = { recipient: null, lastFour: null, months: [], day: null, paid: null, unpaid: null };
+const EMPTY = {
+  recipient: null,
+  lastFour: null,
+  months: [],
+  hasOpeningBalance: false,
+  day: null,
+  paid: null,
+  unpaid: null,
+};
 
 /** Each owner's transfers in the period, and then the owner's unpaid rent. Every roof has at least one line. */
 export function listVillageLines(
@@ -88,6 +100,10 @@ export function listVillageLines(
     householdName: withoutNumbers(householdName),
     kind,
   });
+  const rentOf = (months: readonly string[]) => ({
+    months: months.filter((month) => month !== roof.openingMonth),
+    hasOpeningBalance: months.some((month) => month === roof.openingMonth),
+  });
   // An owner whose sale was cancelled may still have an account.
   const former = roof.accounts.filter(({ ownerId }) => !roof.owners.some((one) => one.ownerId === ownerId));
   const lines = [...roof.owners, ...former].flatMap(({ ownerId, householdName }) => [
@@ -97,14 +113,14 @@ export function listVillageLines(
         ...lineOf(householdName, one.kind),
         recipient: withoutNumbers(one.recipient?.name ?? null),
         lastFour: one.recipient?.lastFour ?? null,
-        months: one.coveredMonths,
+        ...rentOf(one.coveredMonths),
         day: one.time === null ? null : dayOf(one.time),
         paid: one.amount,
       })),
     ...roof.accounts
       .filter((account) => account.ownerId === ownerId)
       .flatMap((account) => unpaidOf(account, period, currentMonth) ?? [])
-      .map((unpaid) => ({ ...lineOf(householdName, 'UNPAID'), ...unpaid })),
+      .map((unpaid) => ({ ...lineOf(householdName, 'UNPAID'), ...unpaid, ...rentOf(unpaid.months) })),
   ]);
   const lastOwner = roof.owners.findLast(({ fromMonth }) => (fromMonth ?? '') <= period.monthTo)!;
   if (roof.isPaidByPartner) return [...lines, lineOf(lastOwner.householdName, 'BY_PARTNER')];
@@ -139,12 +155,17 @@ export function sumVillageLines(
   return { paid: moneyText(add('paid')), unpaid: moneyText(add('unpaid')) };
 }
 
-/** Consecutive months as ranges: "2026-07 to 2026-09, 2026-11". @param months ascending */
-export function monthsText(months: readonly string[], language: Language): string {
+/** Consecutive months as ranges: "2026-07 to 2026-09, 2026-11". The months are ascending. */
+export function monthsText(
+  { months, hasOpeningBalance }: Pick<VillageLine, 'months' | 'hasOpeningBalance'>,
+  language: Language,
+): string {
   const firsts = months.filter((month) => !months.includes(addMonths(month, -1)));
   const lasts = months.filter((month) => !months.includes(addMonths(month, 1)));
-  const [to, and] = language === 'zh' ? [' 至 ', '、'] : [' to ', ', '];
-  return firsts.map((first, at) => (first === lasts[at] ? first : first + to + lasts[at])).join(and);
+  const [to, and, opening] =
+    language === 'zh' ? [' 至 ', '、', '期初余额'] : [' to ', ', ', 'Opening balance'];
+  const ranges = firsts.map((first, at) => (first === lasts[at] ? first : first + to + lasts[at]));
+  return [...(hasOpeningBalance ? [opening] : []), ...ranges].join(and);
 }
 
 export function villageNotes({ monthFrom, monthTo }: VillagePeriod): Text[] {

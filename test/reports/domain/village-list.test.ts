@@ -17,6 +17,7 @@ function linesOf(roof: Partial<VillageRoof>, monthFrom = '2025-08', monthTo = '2
     owners: [OWNER],
     transfers: [],
     accounts: [],
+    openingMonth: null,
     isPaidByPartner: false,
   };
   return listVillageLines({ ...empty, ...roof }, { monthFrom, monthTo }, '2025-11');
@@ -36,13 +37,15 @@ describe('reports: a village’s list', () => {
   it('RPT-7 unpaid rent includes arrears from before the period, but no rent that is later or not due', () => {
     const accounts = new MemoryRoof().propose([0, 0, 0, 0, 0]).accounts();
     const unpaidIn = (from: string, to: string) =>
-      linesOf({ accounts }, from, to).map(({ kind, months, unpaid }) => [
-        kind,
-        monthsText(months, 'en'),
-        unpaid,
-      ]);
+      linesOf({ accounts }, from, to).map((line) => [line.kind, monthsText(line, 'en'), line.unpaid]);
     expect(unpaidIn('2025-11', '2025-11')).to.deep.equal([['UNPAID', '2025-07 to 2025-09', '300.00']]);
     expect(unpaidIn('2025-08', '2025-08')).to.deep.equal([['UNPAID', '2025-07 to 2025-08', '200.00']]);
+  });
+
+  it('RPT-7 an opening balance is not shown as one month’s rent', () => {
+    const accounts = new MemoryRoof({ opening: 250 }).propose([0]).accounts();
+    const [line] = linesOf({ accounts, openingMonth: '2025-06' });
+    expect([monthsText(line!, 'zh'), line!.unpaid]).to.deep.equal(['期初余额、2025-07', '350.00']);
   });
 
   it('RPT-7 every roof has a line, also one that the partner pays', () => {
@@ -58,9 +61,9 @@ describe('reports: a village’s list', () => {
   });
 
   it('RPT-7 consecutive months are written as ranges', () => {
-    expect(monthsText(['2025-11', '2025-12', '2026-01', '2026-03'], 'zh')).to.equal(
-      '2025-11 至 2026-01、2026-03',
-    );
+    expect(
+      monthsText({ months: ['2025-11', '2025-12', '2026-01', '2026-03'], hasOpeningBalance: false }, 'zh'),
+    ).to.equal('2025-11 至 2026-01、2026-03');
   });
 
   it('RPT-8 villages of one name are told apart by township and county, and incomplete roofs are counted', () => {
