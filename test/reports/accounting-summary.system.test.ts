@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { ACCOUNTING_FIGURES } from '../../src/domain/reports/accounting-figures.ts';
 import { type Office, openOffice, proposing } from '../owed/decisions-set-up.ts';
 import { monthOf } from '../support/worlds/household.ts';
+import { ask } from '../support/worlds/payments.ts';
 
 describe('reports: accounting summary of rare stations', () => {
   let office: Office;
@@ -80,6 +81,57 @@ describe('reports: accounting summary of rare stations', () => {
     await office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
     expect((await changes())[0]).to.deep.equal({ ourRent: 70, writeOffs: 30 });
   });
+
+  it('RPT-5 a paid bill whose rent we have changed keeps its paid rent, with a warning', async () => {
+    const changes = await watchFigures();
+    const warned = async () =>
+      (await office.get('/reports/accounting-summary?month=2025-09')).unverifiedDifferences;
+    const home = await office.addHome({});
+    await home.receive({ 7: [100, null] });
+    await home.pay();
+    await home.setOurRents({ 7: 80 });
+    expect([(await changes())[0], await warned()]).to.deep.equal([{ ourRent: 80, differences: 20 }, 1]);
+    await home.judge([7], 'VERIFIED', 'PLATFORM');
+    expect([(await changes())[0], await warned()]).to.deep.equal([{ ourRent: 80 }, 0]);
+  });
+
+  it('RPT-5 the months that we have paid stay when their partner begins to pay by itself', async () => {
+    const changes = await watchFigures();
+    const home = await office.addHome();
+    await home.receive(proposing(0, 200, 0));
+    await home.pay();
+    await home.changeTerms({ paymentFlow: 'DISABLED' });
+    await office.settle();
+    expect(await changes()).to.deep.equal([{ ourRent: 100 }, { ourRent: 100 }, {}]);
+  });
+
+  for (const [paymentCycle, proposals] of [
+    ['LAST_QUARTER', [0, 0, 300]],
+    ['QUARTER_AHEAD', [300, 0, 0]],
+  ] as const)
+    it(`RPT-5 with ${paymentCycle}, a paid quarter stays with its company after a late move`, async () => {
+      const home = await office.addHome({ paymentBasis: 'PROPOSAL', paymentCycle });
+      await home.receive(proposing(...proposals));
+      await home.pay();
+      const companies = async () =>
+        (await office.get('/reports/accounting-summary?month=2025-09')).companies.map((one) => [
+          one.projectCompanyId,
+          one.yearToDate,
+        ]);
+      const before = await companies();
+      const projectCompanyId = `9${home.partnerOrgId}`;
+      await ask(office.world, '/project-companies', {
+        projectCompanyId,
+        projectCompanyName: projectCompanyId,
+      });
+      const move = { subject: 'COMPANY', action: 'NEW', fromMonth: monthOf(8), projectCompanyId };
+      await ask(office.world, `/own-stations/${home.platformStationId}/history`, {
+        ...move,
+        reason: 'Contract',
+      });
+      await office.settle();
+      expect(await companies()).to.deep.equal(before);
+    });
 
   it('RPT-5 a month that two partners have billed counts once', async () => {
     const changes = await watchFigures();

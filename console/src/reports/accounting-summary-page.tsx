@@ -5,13 +5,13 @@ import {
   ACCOUNTING_NOTES,
   ACCOUNTING_WORDS,
   type AccountingFigures,
-  MONTH_NOT_OVER,
+  listAccountingWarnings,
   PAYMENT_WORDS,
   PERIOD_WORDS,
   PERIODS,
   RENT_WORDS,
 } from '../../../src/domain/reports/accounting-figures.ts';
-import { IS_BEHIND, TOTAL } from '../../../src/domain/reports/report-rows.ts';
+import { TOTAL } from '../../../src/domain/reports/report-rows.ts';
 import { type AccountingSummary, showAccountingSummaryOptions } from '../api/client.ts';
 import { useProgress } from '../api/late-answers.ts';
 import { useFilters } from '../filters.ts';
@@ -65,8 +65,9 @@ function Sheet({ report }: { report: AccountingSummary }) {
   const formats = useFormats();
   return (
     <ReportSheet title={words.sheet(formats.month(report.month))} madeTime={report.madeTime} isLandscape>
-      {report.isBehind ? <Warning text={IS_BEHIND} /> : null}
-      {report.isMonthOver ? null : <Warning text={MONTH_NOT_OVER} />}
+      {listAccountingWarnings(report).map((text) => (
+        <Warning key={text.en} text={text} />
+      ))}
       {report.companies.length === 0 ? (
         <p>{words.empty}</p>
       ) : (

@@ -1,12 +1,12 @@
 /**
  * Calculates a month's accounting summary, with the year to date (RPT-5, RPT-6). The database adds up the ordinary
- * months. Stations with two partners in a month, or with a clerk's decision, are calculated from their whole books.
+ * months. Rare stations, such as those with two partners or a clerk's decision, are calculated from their whole books.
  */
 import { inSteps } from '../../domain/in-steps.ts';
 import { amount } from '../../domain/money.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
 import { companyIn, isSameMonth, mappingOf } from '../../domain/owed/roof-books.ts';
-import { listDecidedEntries, listRentEntries } from '../../domain/reports/accounting-entries.ts';
+import { listRoofEntries } from '../../domain/reports/accounting-entries.ts';
 import { type AccountingEntry, entryOfJournal, sumPeriods } from '../../domain/reports/accounting-figures.ts';
 import { byName } from '../../domain/reports/report-rows.ts';
 import { isJournalComplete } from '../../store/bank/journal-sources.ts';
@@ -18,8 +18,8 @@ import { readRoofs } from '../../store/owed/roofs.ts';
 import { listDuePlans } from '../../store/rent-plans/rent-plans.ts';
 import {
   listBookedCompanies,
+  listStationsToReadWhole,
   listStationsWithDecisions,
-  listStationsWithDoubleMonths,
   type MonthRange,
   sumJournalOfMonth,
 } from '../../store/reports/accounting-sources.ts';
@@ -48,20 +48,22 @@ export async function readAccountingSummary(
   const range: MonthRange = [months.at(-1)!, month];
   const wasBehind = await isBehind(db, earlierMonth(month, currentMonth));
 
-  const doubleIds = await listStationsWithDoubleMonths(db, range);
-  const specialIds = new Set([...doubleIds, ...(await listStationsWithDecisions(db, range))]);
+  const wholeIds = await listStationsToReadWhole(db, range);
+  const specialIds = new Set([...wholeIds, ...(await listStationsWithDecisions(db, range))]);
   const entries: AccountingEntry[] = [];
+  let unverifiedDifferences = 0;
   for (const [at, one] of months.entries()) {
     onProgress((SHARE_OF_MONTHS * at) / months.length);
-    const read = await readMonth(db, one, doubleIds);
+    const read = await readMonth(db, one, wholeIds);
     for (const entry of read.entries) entries.push(entry);
     for (const id of read.approvedIds) specialIds.add(id);
+    unverifiedDifferences += read.unverified;
   }
   const steps = [...inSteps([...specialIds], STATIONS_AT_ONCE)];
-  const doubles = new Set(doubleIds);
+  const whole = new Set(wholeIds);
   for (const [at, stationIds] of steps.entries()) {
     onProgress(SHARE_OF_MONTHS + ((1 - SHARE_OF_MONTHS) * at) / steps.length);
-    entries.push(...joinEntries(await readStations(db, stationIds, range, doubles)));
+    entries.push(...joinEntries(await readStations(db, stationIds, range, whole)));
   }
 
   return {
@@ -69,6 +71,7 @@ export async function readAccountingSummary(
     month,
     isMonthOver: month < currentMonth,
     isBehind: wasBehind,
+    unverifiedDifferences,
     companies: await sumCompanies(db, entries, month),
     total: sumPeriods(entries, month),
   };
@@ -100,24 +103,28 @@ async function readMonth(db: Db, month: string, exceptIds: readonly string[]) {
       ...entryOfJournal(kind, sum),
     })),
   ];
-  return { entries: joinEntries(entries), approvedIds: rents.flatMap((one) => one.approvedStationId ?? []) };
+  return {
+    entries: joinEntries(entries),
+    unverified: rents.reduce((sum, one) => sum + Number(one.unverified), 0),
+    approvedIds: rents.flatMap((one) => one.approvedStationId ?? []),
+  };
 }
 
-/** @param doubleIds the stations whose rent the database has not added up */
+/** @param wholeIds the stations whose rent the database has not added up */
 async function readStations(
   db: Db,
   stationIds: readonly string[],
   range: MonthRange,
-  doubleIds: ReadonlySet<string>,
+  wholeIds: ReadonlySet<string>,
 ): Promise<AccountingEntry[]> {
   const booked = byStation(await listBookedCompanies(db, stationIds, range));
   return [...(await readRoofs(db, stationIds))].flatMap(([id, books]) =>
-    [...(doubleIds.has(id) ? listRentEntries(books) : []), ...listDecidedEntries(books)]
+    listRoofEntries(books, wholeIds.has(id))
       .filter(({ month }) => range[0] <= month && month <= range[1])
-      .map((entry) => ({
+      .map(({ bookedWith, ...entry }) => ({
         ...entry,
         projectCompanyId:
-          booked.get(id)?.find((one) => isSameMonth(one, entry))?.projectCompanyId ??
+          booked.get(id)?.find((one) => isSameMonth(one, bookedWith))?.projectCompanyId ??
           companyIn(mappingOf(books, entry.partnerOrgId) ?? books.mappings[0]!, entry.month),
       })),
   );

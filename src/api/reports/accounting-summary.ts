@@ -9,13 +9,13 @@ import {
   ACCOUNTING_NOTES,
   ACCOUNTING_WORDS,
   type AccountingFigure,
-  MONTH_NOT_OVER,
+  listAccountingWarnings,
   PERIOD_WORDS,
   PERIODS,
 } from '../../domain/reports/accounting-figures.ts';
-import { IS_BEHIND, TOTAL } from '../../domain/reports/report-rows.ts';
+import { TOTAL } from '../../domain/reports/report-rows.ts';
 import { BANK_COLUMNS } from '../bank/fields.ts';
-import { id, money, month, namedSchema, text } from '../fields.ts';
+import { count, id, money, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { columnOf } from '../headings.ts';
 import { reportProgress } from '../late-answers.ts';
@@ -56,6 +56,9 @@ const showAccountingSummary = show('GET /reports/accounting-summary', {
       month,
       isMonthOver: z.boolean().meta({ description: 'Late corrections also change a month that is over.' }),
       isBehind: z.boolean().meta({ description: 'Recent changes may be missing. Ask again in a moment.' }),
+      unverifiedDifferences: count.meta({
+        description: 'Paid bills of the year whose difference counts although they are not verified.',
+      }),
       companies: z.array(periods.extend({ projectCompanyId: id, projectCompanyName: text })),
       total: periods,
     }),
@@ -86,11 +89,7 @@ const exportAccountingSummary = download('GET /reports/accounting-summary/file',
       name: { en: 'accounting-summary', zh: '入账汇总' },
       headings: [columnOf('projectCompanyName').heading, BANK_COLUMNS.month.heading, ...amounts],
       amounts,
-      notes: [
-        ...(report.isBehind ? [IS_BEHIND] : []),
-        ...(report.isMonthOver ? [] : [MONTH_NOT_OVER]),
-        ...ACCOUNTING_NOTES,
-      ],
+      notes: [...listAccountingWarnings(report), ...ACCOUNTING_NOTES],
       rowsIn: (language) => [
         ...report.companies.map((one) => rowOf(one.projectCompanyName, one)),
         rowOf(TOTAL[language], report.total),

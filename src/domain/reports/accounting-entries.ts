@@ -3,10 +3,10 @@
  * accounts, so a waiver or write-off counts only as far as it still has an effect there.
  */
 import { type Amount, amount, maxOfZeroAnd } from '../money.ts';
-import { coverRents } from '../owed/cover.ts';
+import { type Coverage, coverRents } from '../owed/cover.ts';
 import { listSources } from '../owed/cover-sources.ts';
 import { listEarnings } from '../owed/rents.ts';
-import { mappingOf, ourBillOf, type PartnerMonth, type RoofBooks } from '../owed/roof-books.ts';
+import { isSameMonth, mappingOf, ourBillOf, type PartnerMonth, type RoofBooks } from '../owed/roof-books.ts';
 import type { AccountingEntry } from './accounting-figures.ts';
 
 export type RoofEntry = PartnerMonth & Pick<AccountingEntry, 'figure' | 'amount'>;
@@ -22,9 +22,36 @@ const entryOf = (
   amount: value,
 });
 
-/** A month that two partners have billed counts once (OWE-1). `sumRentsOfMonth` has the same rule for one partner. */
-export function listRentEntries(books: RoofBooks): RoofEntry[] {
-  return ofPayingPartners(books, listEarnings(books).months).flatMap((earned) => {
+/**
+ * @param withRent also lists the rent of the bills. `sumRentsOfMonth` does that for an ordinary station.
+ * @returns `bookedWith` is the bill whose company books the entry: the bill that pays its month, or else its own
+ */
+export function listRoofEntries(
+  books: RoofBooks,
+  withRent: boolean,
+): (RoofEntry & { bookedWith: PartnerMonth })[] {
+  const coverage = coverRents(books);
+  const payingBillOf = (of: PartnerMonth) =>
+    coverage.rents
+      .filter((rent) => isSameMonth(rent, of))
+      .flatMap(({ covers }) => covers)
+      .find(({ source }) => source.kind === 'PAID' || source.kind === 'ORDERED')?.source;
+  const ofRent = [...(withRent ? listRentEntries(books, coverage) : []), ...listDecidedEntries(coverage)]
+    .map((entry) => ({ entry, paying: payingBillOf(entry) }))
+    // A partner may pay by itself only now. The months that we have paid remain our rent.
+    .filter(
+      ({ entry, paying }) =>
+        paying !== undefined || mappingOf(books, entry.partnerOrgId)?.paysItself !== true,
+    );
+  return [
+    ...ofRent.map(({ entry, paying }) => ({ ...entry, bookedWith: paying ?? entry })),
+    ...listWriteOffs(books).map((entry) => ({ ...entry, bookedWith: entry })),
+  ];
+}
+
+/** A month that two partners have billed counts once (OWE-1). */
+function listRentEntries(books: RoofBooks, { months }: Coverage): RoofEntry[] {
+  return months.flatMap((earned) => {
     const ours = amount(ourBillOf(books, earned)?.rent);
     return [
       entryOf(earned, 'ourRent', ours),
@@ -34,9 +61,8 @@ export function listRentEntries(books: RoofBooks): RoofEntry[] {
   });
 }
 
-/** Rent that clerks have added to the bills' rent or have waived, and money that they have written off. */
-export function listDecidedEntries(books: RoofBooks): RoofEntry[] {
-  const { rents, months } = coverRents(books);
+/** Rent that clerks have added to the bills' rent, or have waived. */
+function listDecidedEntries({ rents, months }: Coverage): RoofEntry[] {
   // An excess that the household keeps (AMT-5) and an approved second payment (PAY-8) are rent beyond the earned months.
   const added = [
     ...rents
@@ -51,7 +77,7 @@ export function listDecidedEntries(books: RoofBooks): RoofEntry[] {
       .filter(({ source }) => source.kind === 'GIVEN_UP' && !source.isOffset)
       .map((cover) => entryOf(rent, 'waivers', cover.amount)),
   );
-  return [...ofPayingPartners(books, [...added, ...waived]), ...listWriteOffs(books)];
+  return [...added, ...waived];
 }
 
 /** A write-off lowers a payment or debt. Its effect is the amount by which these would be higher without it. */
@@ -68,8 +94,4 @@ function listWriteOffs(books: RoofBooks): RoofEntry[] {
       .flatMap(({ parts }) => parts.filter(({ reason }) => reason === 'ADVANCE'))
       .map((part) => entryOf(part, 'writeOffs', amount(part.amount))),
   ];
-}
-
-function ofPayingPartners<One extends PartnerMonth>(books: RoofBooks, all: readonly One[]): One[] {
-  return all.filter(({ partnerOrgId }) => mappingOf(books, partnerOrgId)?.paysItself !== true);
 }

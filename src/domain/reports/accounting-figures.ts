@@ -3,6 +3,7 @@ import type { JournalKind } from '../bank/bank-words.ts';
 import { type Amount, amount, moneyText } from '../money.ts';
 import type { Text } from '../text.ts';
 import type { Words } from '../words.ts';
+import { IS_BEHIND } from './report-rows.ts';
 
 /** By bill month. */
 export const RENT_WORDS = {
@@ -98,9 +99,27 @@ export const ACCOUNTING_NOTES: readonly Text[] = [
     zh: '付款、退票和农户退回取自付款日记账，按银行日期归属。未与银行流水勾对的退回按复核日期计，无日期的历史付款按导入日期计。',
   },
   {
-    en: 'Opening balances, advances, and the rent of partners that pay households themselves are left out.',
-    zh: '不含期初余额、预付租金，以及自行向农户付款的合作方的租金。',
+    en: 'Opening balances, advances, and rent that partners pay to households themselves are left out.',
+    zh: '不含期初余额、预付租金，以及合作方自行向农户支付的租金。',
   },
 ];
 
-export const MONTH_NOT_OVER: Text = { en: 'The month is not over yet.', zh: '该月尚未结束。' };
+const MONTH_NOT_OVER: Text = { en: 'The month is not over yet.', zh: '该月尚未结束。' };
+
+/** The warnings above the tables. */
+export function listAccountingWarnings(report: {
+  readonly isBehind: boolean;
+  readonly isMonthOver: boolean;
+  readonly unverifiedDifferences: number;
+}): Text[] {
+  const bills = report.unverifiedDifferences;
+  const unverified = {
+    en: `${bills === 1 ? '1 paid bill of this year differs from our rent and is' : `${bills} paid bills of this year differ from our rent and are`} not verified. The paid rent counts as an accepted difference until a clerk verifies the bill at our amount.`,
+    zh: `本年有 ${bills} 张已付账单与我方租金不符，且未核对通过。在财务按我方金额核对之前，其差额列为已认可差异。`,
+  };
+  return [
+    report.isBehind && IS_BEHIND,
+    !report.isMonthOver && MONTH_NOT_OVER,
+    bills > 0 && unverified,
+  ].flatMap((one) => one || []);
+}

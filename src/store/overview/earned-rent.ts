@@ -56,19 +56,21 @@ export async function sumEarnedRent(db: Db, month: string): Promise<string> {
 
 /**
  * The month's rent by project company. A station whose bill has a proposal approval gets a row of its own, because the
- * household may keep an excess (AMT-5).
- * @param exceptIds the stations to leave out, such as those with two partners in the month
+ * household may keep an excess (AMT-5). `unverified` counts the paid bills whose difference has no present verification.
+ * @param exceptIds the stations to leave out of the amounts, such as those with two partners in the month
  */
 export function sumRentsOfMonth(db: Db, month: string, exceptIds: readonly string[]) {
+  const sum = (value: Statement) =>
+    sql`SUM(IF(${difference.stationId} IN (${integers(['0', ...exceptIds])}), 0, ${value}))`;
   return db.many(
     sql`SELECT ${pick(difference, 'projectCompanyId')},
                IF(${bill.proposalApproval} IS NULL, NULL, ${difference.stationId}) ${AS.textOrNull('approvedStationId')},
-               SUM(${difference.platformRent}) ${AS.text('ourRent')}, SUM(${RENT}) ${AS.text('rent')},
-               SUM(${DEDUCTION}) ${AS.text('deduction')}
+               ${sum(difference.platformRent)} ${AS.text('ourRent')}, ${sum(RENT)} ${AS.text('rent')},
+               ${sum(DEDUCTION)} ${AS.text('deduction')},
+               SUM(IF(${IS_VERIFIED}, 0, ${RENT} <> ${difference.platformRent})) ${AS.text('unverified')}
           FROM ${difference.by('idx_difference_list')}
           LEFT JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
          WHERE ${difference.shareMonth} = ${month} AND ${isPaidByUs(difference.partnerOrgId)}
-           AND ${difference.stationId} NOT IN (${integers(['0', ...exceptIds])})
          GROUP BY 1, 2`,
   );
 }

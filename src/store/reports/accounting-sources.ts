@@ -3,19 +3,28 @@ import { isInMonth } from '../bank/lines.ts';
 import type { Db } from '../db.ts';
 import { JournalLine } from '../entities/bank.ts';
 import { IncomeDifference } from '../entities/difference.ts';
+import { PartnerAccount } from '../entities/income.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
 import { OwnerDecision } from '../entities/owed.ts';
-import { StationMappingTable } from '../entities/partner.ts';
+import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { DoublePaymentApproval } from '../entities/payment-result.ts';
+import { MappingCompany } from '../entities/station-history.ts';
 import { AS, alias, is, pick, picked, type Statement, sql } from '../statement.ts';
+import { periodCompanyIdOf } from '../stations/periods.ts';
 
+const account = alias(PartnerAccount, 'a');
 const decision = alias(OwnerDecision, 'decision');
 const difference = alias(IncomeDifference, 'd');
 const entry = alias(SettlementEntry, 'w');
 const journal = alias(JournalLine, 'j');
 const mapping = alias(StationMappingTable, 'm');
+const moved = alias(MappingCompany, 'moved');
+const partner = alias(PartnerTable, 'p');
 const second = alias(DoublePaymentApproval, 'second_payment');
 const shared = picked(StationMappingTable, 'shared');
+
+/** Later than every month. */
+const LAST_MONTH = '9999-12';
 
 /** The first and the last month. */
 export type MonthRange = readonly [from: string, to: string];
@@ -32,9 +41,19 @@ export function sumJournalOfMonth(db: Db, month: string) {
   );
 }
 
-/** The stations at which one of the months has bills under two partners. */
-export async function listStationsWithDoubleMonths(db: Db, months: MonthRange): Promise<string[]> {
-  const rows = await db.many(
+/** The stations whose months cannot be added up one by one. */
+export async function listStationsToReadWhole(db: Db, months: MonthRange): Promise<string[]> {
+  const rows = [
+    ...(await listDoubleMonths(db, months)),
+    ...(await listMovedAfterPayment(db, months)),
+    ...(await listPaidOfSelfPayingPartners(db)),
+  ];
+  return [...new Set(rows.map(({ stationId }) => stationId))];
+}
+
+/** One of the months has bills under two partners. */
+function listDoubleMonths(db: Db, months: MonthRange) {
+  return db.many(
     sql`SELECT DISTINCT ${pick(difference, 'stationId')}
           FROM (SELECT ${pick(mapping, 'platformStationId')} FROM ${mapping.by('idx_mapping_platform')}
                  GROUP BY ${mapping.platformStationId} HAVING COUNT(*) > 1) shared
@@ -42,7 +61,35 @@ export async function listStationsWithDoubleMonths(db: Db, months: MonthRange): 
           STRAIGHT_JOIN ${differencesOfMapping(months)}
          GROUP BY ${difference.stationId}, ${difference.shareMonth} HAVING COUNT(*) > 1`,
   );
-  return rows.map(({ stationId }) => stationId);
+}
+
+/**
+ * A bill has paid for several months, and its company is no longer that of its month or of its quarter's end. Only the
+ * paid bill has kept its company (HIS-3), so the other months must follow it.
+ */
+function listMovedAfterPayment(db: Db, [from]: MonthRange) {
+  const { shareMonth: month, projectCompanyId: booked } = difference;
+  const quarterEnd = sql`CONCAT(LEFT(${month}, 5), LPAD(3 * CEIL(RIGHT(${month}, 2) / 3), 2, '0'))`;
+  return db.many(
+    sql`SELECT DISTINCT ${pick(difference, 'stationId')}
+          FROM (SELECT DISTINCT ${pick(moved, 'platformStationId', 'partnerOrgId')} FROM ${moved}) shared
+          STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}
+             ON ${mapping.partnerOrgId} = ${shared.partnerOrgId} AND ${mapping.platformStationId} = ${shared.platformStationId}
+          STRAIGHT_JOIN ${differencesOfMapping([from, LAST_MONTH])}
+         WHERE ${difference.paidAmount} > ${difference.platformRent}
+           AND (${booked} <> ${periodCompanyIdOf(mapping, month)} OR ${booked} <> ${periodCompanyIdOf(mapping, quarterEnd)})`,
+  );
+}
+
+/** We have paid some rent, although the partner now pays its households itself. */
+function listPaidOfSelfPayingPartners(db: Db) {
+  return db.many(
+    sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')} FROM ${partner}
+          STRAIGHT_JOIN ${account.by('uk_partner_account')} ON ${account.partnerOrgId} = ${partner.partnerOrgId}
+          STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
+             ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+         WHERE ${is(partner.paymentFlow, 'DISABLED')} AND ${account.totalPaid} > 0 AND ${mapping.platformStationId} IS NOT NULL`,
+  );
 }
 
 /** The stations that may have a waiver, a write-off or an approved second payment in these months. */
@@ -61,11 +108,11 @@ export async function listStationsWithDecisions(db: Db, months: MonthRange): Pro
   return [...inMonths, ...ofBills].map(({ platformStationId }) => platformStationId);
 }
 
-/** The company under which each month of these stations is booked (HIS-3). */
-export function listBookedCompanies(db: Db, stationIds: readonly string[], months: MonthRange) {
+/** The company under which each of these stations' months is booked (HIS-3). A later bill may pay a month of the range. */
+export function listBookedCompanies(db: Db, stationIds: readonly string[], [from]: MonthRange) {
   return db.many(
     sql`SELECT ${pick(difference, 'stationId', 'partnerOrgId', 'projectCompanyId')}, ${difference.shareMonth.as('month')}
-          FROM ${mapping.by('idx_mapping_platform')} STRAIGHT_JOIN ${differencesOfMapping(months)}
+          FROM ${mapping.by('idx_mapping_platform')} STRAIGHT_JOIN ${differencesOfMapping([from, LAST_MONTH])}
          WHERE ${mapping.platformStationId} IN (${stationIds})`,
   );
 }

@@ -2,14 +2,14 @@
 import { expect } from 'chai';
 import { amount, sumOf } from '../../../src/domain/money.ts';
 import { coverRents } from '../../../src/domain/owed/cover.ts';
-import { listDecidedEntries, listRentEntries } from '../../../src/domain/reports/accounting-entries.ts';
+import { listRoofEntries } from '../../../src/domain/reports/accounting-entries.ts';
 import { entryOfJournal, sumPeriods } from '../../../src/domain/reports/accounting-figures.ts';
 import { AnyClerk, anyActions } from '../../owed/domain/any-clerk.ts';
 import { MemoryRoof } from '../../owed/domain/memory-roof.ts';
 import { assertPromise } from '../../support/run/promises.ts';
 
 function figuresOf(roof: MemoryRoof, month = '2025-07') {
-  const entries = [...listRentEntries(roof.books()), ...listDecidedEntries(roof.books())];
+  const entries = listRoofEntries(roof.books(), true);
   return sumPeriods(
     entries.map((one) => ({ ...one, projectCompanyId: '1' })),
     month,
