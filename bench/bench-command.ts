@@ -14,6 +14,7 @@ interface CommandOptions extends RegisterSizes {
   readonly history?: number;
   readonly workers?: readonly number[];
   readonly crash?: number;
+  readonly reports?: number;
   readonly partners: number;
   readonly stretch: number;
   readonly pushRounds: number;
@@ -128,6 +129,15 @@ export function benchCommand(): Command {
         }),
       ).conflicts(['ledger', 'search']),
     )
+    .addOption(
+      scenarioOption(
+        '--reports <roofs>',
+        say({
+          en: 'instead of a month, measure the reports of so many roofs after a paid year',
+          zh: '不测量整月，而是测量这么多个电站付款满一年后的各项报表',
+        }),
+      ).conflicts(['ledger', 'search', 'crash']),
+    )
     .option('--inspection', say({ en: 'also measure each inspection rule', zh: '同时测量每条巡检规则' }))
     .option(
       '--digests',
@@ -199,6 +209,12 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
     if (options.crash !== undefined) {
       const { measureCrash } = await import('./crash.ts');
       const result = await measureCrash(stack, options.crash, log);
+      if (options.json === true) console.log(JSON.stringify(result, null, 2));
+      return;
+    }
+    if (options.reports !== undefined) {
+      const { measureReports } = await import('./reports.ts');
+      const result = await measureReports(stack, options.reports, log);
       if (options.json === true) console.log(JSON.stringify(result, null, 2));
       return;
     }

@@ -47,7 +47,7 @@ export const MONTHLY_ID =
 export const MONTHLY_KEY =
   /^(\w*(eventId|digest|reference)|(line|lock|sum|business|idempotency)Key|countsFor|taskCode|orderNo)$/i;
 
-interface Column {
+export interface Column {
   /** As in its entity. */
   readonly name: string;
   readonly value: Statement;
@@ -112,12 +112,7 @@ async function copyRows(
   isOfMonth: Statement,
   copies: readonly Copy[],
 ): Promise<void> {
-  const stored = await db.many(
-    sql`SELECT COLUMN_NAME ${AS.text('name')}, DATA_TYPE ${AS.text('type')} FROM information_schema.columns
-         WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = ${table.meta.tableName}
-           AND COALESCE(GENERATION_EXPRESSION, '') = ''`,
-  );
-  const columns = stored.map(({ name, type }) => ({ name: propertyOf(name), value: identifier(name), type }));
+  const columns = await listStoredColumns(db, table);
   const [target, original] = [tableName(table), identifier(`original_${table.meta.tableName}`)];
   const names = joined(
     columns.map(({ value }) => value),
@@ -135,6 +130,16 @@ async function copyRows(
     await db.change(sql`INSERT INTO ${target} (${names}) SELECT ${values} FROM ${original} o`);
   }
   await db.change(sql`DROP TABLE ${original}`);
+}
+
+/** The columns that are not generated. */
+export async function listStoredColumns(db: Db, table: Table<unknown>): Promise<Column[]> {
+  const stored = await db.many(
+    sql`SELECT COLUMN_NAME ${AS.text('name')}, DATA_TYPE ${AS.text('type')} FROM information_schema.columns
+         WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = ${table.meta.tableName}
+           AND COALESCE(GENERATION_EXPRESSION, '') = ''`,
+  );
+  return stored.map(({ name, type }) => ({ name: propertyOf(name), value: identifier(name), type }));
 }
 
 function movedValue({ name, value, type }: Column, { month, later, idStep }: Copy): Statement {
