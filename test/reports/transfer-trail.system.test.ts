@@ -194,6 +194,10 @@ describe('the trail of a transfer', function () {
       'THEN 330.00',
       'THEN -660.00',
     ]);
+    const { matches } = await find('BATCH7');
+    expect(matches.filter(({ hasFailed }) => hasFailed).map((one) => one.reference)).to.eql([
+      second.reference,
+    ]);
     const failed = await find(second.reference);
     expect(failed.of('STATEMENT_LINE', 'amount')).to.eql(['THEN -660.00', 'THEN 330.00']);
     const states = [failed, await find(waiting.reference), await find(withdrawn.reference)].flatMap((one) =>

@@ -89,7 +89,10 @@ function Choice({ matches, hasMore }: Pick<TransferTrail, 'matches' | 'hasMore'>
         rowKey="reference"
         scroll={{ x: 'max-content' }}
         pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
-        dataSource={matches.filter((one) => Object.values(one).some((value) => value?.includes(term)))}
+        // The serial number of a batch's refund concerns its failed transfers.
+        dataSource={matches
+          .filter(({ hasFailed: _, ...texts }) => Object.values(texts).some((value) => value?.includes(term)))
+          .sort((one, other) => Number(other.hasFailed) - Number(one.hasFailed))}
         columns={[
           {
             title: words.reference,
@@ -98,6 +101,7 @@ function Choice({ matches, hasMore }: Pick<TransferTrail, 'matches' | 'hasMore'>
           { title: words.household, dataIndex: 'householdName' },
           { title: words.station, dataIndex: 'platformStationNo' },
           { title: words.purpose, render: (_, one) => one.purpose?.replace(one.reference, '') },
+          { title: words.result, render: (_, { hasFailed }) => (hasFailed ? words.failed : '') },
           amountColumn(words.amount, (one) => one.amount),
         ]}
       />

@@ -13,8 +13,8 @@ export const transferTrail = (t: Say) => ({
     '请输入付款参考号，或银行结果、银行流水中的流水号。',
   ),
   notFound: t(
-    'No transfer has this reference or serial number. A payment that was on no payment list cannot be found here.',
-    '没有与该参考号或流水号对应的转账。未列入付款清单的付款无法在此查到。',
+    'No transfer has this reference or serial number. Check it for typing mistakes. Bank fees, and payments that were on no payment list, cannot be found here.',
+    '没有与该参考号或流水号对应的转账，请检查是否输错。银行手续费和未列入付款清单的付款无法在此查到。',
   ),
   several: (count: string) =>
     t(`${count} transfers fit. Choose one.`, `有 ${count} 笔转账相符，请选择一笔。`),
@@ -27,6 +27,8 @@ export const transferTrail = (t: Say) => ({
   household: t('Household', '户主'),
   station: t('Our station', '我方电站'),
   purpose: t('Purpose', '用途'),
+  result: t('Result', '结果'),
+  failed: t('Failed or returned', '失败或退票'),
   item: t('Item', '项目'),
   details: t('Details', '内容'),
   amount: t('Amount', '金额（元）'),

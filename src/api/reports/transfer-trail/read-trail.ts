@@ -14,6 +14,7 @@ import { findLayout } from '../../../store/payments/lists/bank-templates.ts';
 import { type Batch, listBatches } from '../../../store/payments/lists/batches.ts';
 import { findPaymentListOfVersion } from '../../../store/payments/lists/sent-orders.ts';
 import {
+  findSubmitter,
   listBankResults,
   listBookings,
   listLog,
@@ -105,6 +106,7 @@ async function readPayeeFacts(db: Db, { payeeId }: TrailLine): Promise<Fact[]> {
 
 async function readOrderFacts(db: Db, line: TrailLine): Promise<Fact[]> {
   const order = fact('ORDER', 'THEN', [line.orderNo, labelled('version', '版本', line.dataVersion)], {
+    actor: await findSubmitter(db, line.paymentOrderVersionId),
     time: line.createTime,
   });
   const approvals = (await listAudits(db, line.paymentOrderVersionId)).map(({ result, actor, createTime }) =>
@@ -161,7 +163,8 @@ async function readFileFacts(db: Db, batch: Batch, { orderNo, lineNo }: TrailLin
   if (downloadTime === null) return [fact('BANK_FILE', 'TODAY', [{ en: 'Not downloaded', zh: '尚未下载' }])];
   const nameAt = (time: string, ending: string) => {
     const { en, zh } = batchFileName({ ...batch, orderNo, writtenTime: time });
-    return { en: en + ending, zh: zh + ending };
+    // The name follows the language of the person who downloaded it, which is not recorded.
+    return { en: `${en}${ending} (in Chinese: ${zh}${ending})`, zh: zh + ending };
   };
   const name = nameAt(writtenTime!, `.${(await findLayout(db, batch.templateId!))!.format}`);
   const isRewritten = writtenTime! > downloadTime;

@@ -50,6 +50,7 @@ const trailMatch = namedSchema(
     platformStationNo: text.nullable(),
     purpose: text.nullable(),
     amount: money,
+    hasFailed: z.boolean().meta({ description: 'A failure or a return is booked for it.' }),
   }),
 );
 

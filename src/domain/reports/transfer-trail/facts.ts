@@ -42,7 +42,7 @@ export const FACT_WORDS = {
   PAYEE: named('APPROVAL', 'Payee entered', '收款账户录入'),
   PAYEE_APPROVAL: named('APPROVAL', 'Payee approved', '收款账户批准'),
   PAYEE_STATE: named('APPROVAL', 'State of this payee', '该收款账户状态'),
-  ORDER: named('APPROVAL', 'Payment order', '付款单'),
+  ORDER: named('APPROVAL', 'Order submitted', '付款单提交'),
   ORDER_APPROVAL: named('APPROVAL', 'Order’s approval', '付款单审核'),
   LIST: named('BANK', 'Payment list made', '生成付款清单'),
   PAYING_ACCOUNT: named('BANK', 'Paying account', '付款账户'),

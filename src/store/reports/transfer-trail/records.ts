@@ -11,10 +11,11 @@ import { OperationAudit } from '../../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../../entities/income.ts';
 import { OverpaymentSettlement } from '../../entities/overpayment.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
-import { OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
+import { OrderBill, PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
 import { PaymentTransfer } from '../../entities/payment-batch.ts';
 import { PaymentListCompany, PaymentListLine } from '../../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../../entities/payment-result.ts';
+import { SelectionSessionTable } from '../../entities/selection.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { isEnteredByUs } from '../../ledger/chosen-sides.ts';
@@ -38,9 +39,11 @@ const ourAccount = alias(PlatformAccount, 'our_account');
 const ours = alias(PlatformBill, 'ours');
 const payment = alias(PaymentFact, 'f');
 const result = alias(UnmatchedResult, 'u');
+const session = alias(SelectionSessionTable, 'ses');
 const settlement = alias(OverpaymentSettlement, 's');
 const theirs = alias(PartnerBill, 'theirs');
 const transfer = outerAlias(PaymentTransfer, 't');
+const version = alias(PaymentOrderVersionTable, 'v');
 
 const AMOUNTS = ['billYearMonth', 'rent', 'preRent', 'deductionAmount', 'freezeAmount', 'delFlag'] as const;
 
@@ -112,6 +115,15 @@ export async function listPartnerBills(db: Db, station: Station, months: readonl
     changeTime: isoInstant(row.lastPushTime),
     isEntered: Number(row.entered) === 1,
   }));
+}
+
+/** Only the creator of a selection can submit it (PAY-1). */
+export async function findSubmitter(db: Db, versionId: string): Promise<string | null> {
+  const found = await db.maybeOne(
+    sql`SELECT ${pick(session, 'creatorUserId')} FROM ${version.by('PRIMARY')}
+          STRAIGHT_JOIN ${session.by('PRIMARY')} ON ${session.id} = ${version.sessionId} WHERE ${version.id} = ${versionId}`,
+  );
+  return found?.creatorUserId ?? null;
 }
 
 /** The approved offsets of overpayments, and their undoings. */

@@ -3,14 +3,17 @@ import { SUM_KEY } from '../../../domain/bank/candidate.ts';
 import type { TrailSearch } from '../../../domain/reports/transfer-trail/search.ts';
 import type { Db } from '../../db.ts';
 import { BankLine, JournalLine } from '../../entities/bank.ts';
-import { PaymentOrderVersionTable } from '../../entities/payment.ts';
+import { OrderBill, PaymentOrderVersionTable } from '../../entities/payment.ts';
 import { PaymentTransfer } from '../../entities/payment-batch.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
+import { PaymentFailure } from '../../entities/payment-result.ts';
 import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { referenceOf } from '../../payments/lists/payment-list-lines.ts';
 import { AS, alias, outerAlias, pick, type RowOf, sql } from '../../statement.ts';
 
 const bankLine = alias(BankLine, 'b');
+const bill = alias(OrderBill, 'o');
+const failure = alias(PaymentFailure, 'x');
 const entry = alias(JournalLine, 'j');
 const line = alias(PaymentListLine, 'l');
 const result = alias(UnmatchedResult, 'u');
@@ -21,14 +24,18 @@ const version = alias(PaymentOrderVersionTable, 'v');
 const STATEMENT_LINES_MAX = 50;
 
 const MATCH = sql`${pick(line, 'reference', 'householdName', 'platformStationNo')}, ${pick(transfer, 'purpose')},
-  COALESCE(${transfer.amount}, ${line.amount}) ${AS.text('amount')}`;
+  COALESCE(${transfer.amount}, ${line.amount}) ${AS.text('amount')},
+  EXISTS (SELECT 1 FROM ${bill.by('PRIMARY')} STRAIGHT_JOIN ${failure.by('idx_payment_failure_bill')}
+    ON ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}
+    WHERE ${bill.id} = ${line.orderBillId}) ${AS.numeric('failed')}`;
+type Match = Omit<RowOf<typeof MATCH>, 'failed'> & { readonly hasFailed: boolean };
 
 /** A line of a payment list without a transfer counts as a transfer. `hasMore`: not all transfers that fit are listed. */
 export async function listMatchingTransfers(
   db: Db,
   { references, serialNos }: TrailSearch,
   limit: number,
-): Promise<{ matches: RowOf<typeof MATCH>[]; hasMore: boolean }> {
+): Promise<{ matches: Match[]; hasMore: boolean }> {
   const named = await db.many(
     sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${line.by('uk_list_line_reference')}
          WHERE ${line.reference} IN (${references})`,
@@ -36,11 +43,12 @@ export async function listMatchingTransfers(
   const { found, isCut } =
     named.length > 0 ? { found: named, isCut: false } : await findBySerialNo(db, serialNos, limit + 1);
   const distinct = [...new Set(found.flatMap(({ reference }) => reference ?? []))];
-  const matches = await db.many(
+  const rows = await db.many(
     sql`SELECT ${MATCH} FROM ${line.by('uk_list_line_reference')}
           LEFT JOIN ${transfer.by('uk_transfer_reference')} ON ${transfer.reference} = ${line.reference}
          WHERE ${line.reference} IN (${distinct.slice(0, limit)}) ORDER BY ${line.orderBillId}`,
   );
+  const matches = rows.map(({ failed, ...row }) => ({ ...row, hasFailed: Number(failed) === 1 }));
   return { matches, hasMore: isCut || distinct.length > limit };
 }
 
