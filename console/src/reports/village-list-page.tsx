@@ -1,9 +1,11 @@
 /** Chooses a village and a period, and loads its payment list. Only clerks export or print it (RPT-8, RPT-9). */
 import { PrinterOutlined } from '@ant-design/icons';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { Alert, Button, Empty, Flex } from 'antd';
+import { Alert, Button, Empty, Flex, Segmented } from 'antd';
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { earlierMonth, laterMonth } from '../../../src/domain/month.ts';
+import { PERIOD_BASIS_WORDS } from '../../../src/domain/reports/village-lines.ts';
 import { recordVillageListPrintMutation, showVillageList, type VillageList } from '../api/client.ts';
 import { type FilterValues, useFilters } from '../filters.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
@@ -12,11 +14,11 @@ import { WithRole } from '../parts/missing-roles.tsx';
 import { Page } from '../parts/page.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { PlaceFilter } from '../stations/place-filter.tsx';
-import { useTexts } from '../texts/language.ts';
+import { useLanguage, useTexts } from '../texts/language.ts';
 import { Calculated, isReady, ON_REQUEST } from './report-parts.tsx';
 import { VillageSheet } from './village-sheet.tsx';
 
-const SCOPE = ['county', 'township', 'village', 'monthFrom', 'monthTo'] as const;
+const SCOPE = ['county', 'township', 'village', 'by', 'monthFrom', 'monthTo'] as const;
 type Scope = FilterValues<(typeof SCOPE)[number]>;
 
 export function VillageListPage() {
@@ -49,14 +51,7 @@ export function VillageListPage() {
     >
       <div className="filters">
         <PlaceFilter />
-        {(['monthFrom', 'monthTo'] as const).map((name) => (
-          <MonthField
-            key={name}
-            label={words[name]}
-            value={scope[name] ?? query.data?.[name]}
-            onChange={(month) => change({ [name]: month })}
-          />
-        ))}
+        <PeriodFields shown={query.data} />
       </div>
       <Refusal error={print.error} />
       {scope.village === undefined ? (
@@ -76,13 +71,49 @@ export function VillageListPage() {
   );
 }
 
+/** A month that would reverse the period takes the other end with it. @param shown the period of the last answer */
+function PeriodFields({ shown }: { shown: VillageList | undefined }) {
+  const { language, texts } = useLanguage();
+  const { villageList: words } = texts;
+  const [scope, change] = useFilters(SCOPE);
+  const { by = 'PAYMENT_DATE', monthFrom = shown?.monthFrom, monthTo = shown?.monthTo } = scope;
+  return (
+    <>
+      <Segmented
+        aria-label={words.by}
+        value={by}
+        onChange={(chosen) => change({ by: chosen })}
+        options={Object.entries(PERIOD_BASIS_WORDS).map(([value, text]) => ({
+          value,
+          label: text[language],
+        }))}
+      />
+      <MonthField
+        label={words.monthFrom}
+        value={monthFrom}
+        onChange={(month) =>
+          change({ monthFrom: month, ...(month && { monthTo: laterMonth(month, monthTo ?? month) }) })
+        }
+      />
+      <MonthField
+        label={words.monthTo}
+        value={monthTo}
+        onChange={(month) =>
+          change({ monthTo: month, monthFrom: month && monthFrom ? earlierMonth(month, monthFrom) : null })
+        }
+      />
+    </>
+  );
+}
+
 async function loadWholeList(
   scope: Scope,
   signal: AbortSignal,
   onProgress: (share: number) => void,
 ): Promise<VillageList> {
+  const by = scope.by as VillageList['by'] | undefined;
   const load = async (query: Scope & { after?: string }) =>
-    (await showVillageList({ query, signal, throwOnError: true })).data;
+    (await showVillageList({ query: { ...query, by }, signal, throwOnError: true })).data;
   onProgress(0);
   const first = await load(scope);
   const { monthFrom, monthTo } = first;
@@ -119,12 +150,12 @@ function PrintListButton({
   print,
 }: Pick<ReturnType<typeof useRecordedPrint>, 'print'> & { list: VillageList }) {
   const { reportSheet: words } = useTexts();
-  const { county, township, village, monthFrom, monthTo } = list;
+  const { county, township, village, by, monthFrom, monthTo } = list;
   return (
     <Button
       icon={<PrinterOutlined aria-hidden />}
       loading={print.isPending}
-      onClick={() => print.mutate({ body: { county, township, village, monthFrom, monthTo } })}
+      onClick={() => print.mutate({ body: { county, township, village, by, monthFrom, monthTo } })}
     >
       {words.print}
     </Button>

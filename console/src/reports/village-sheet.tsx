@@ -7,6 +7,7 @@ import {
   VILLAGE_HEADINGS,
   VILLAGE_LINE_WORDS,
   villageNotes,
+  villageTitle,
 } from '../../../src/domain/reports/village-lines.ts';
 import type { VillageList } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
@@ -21,11 +22,10 @@ export function VillageSheet({ list, mayPrint }: { readonly list: VillageList; r
   const { language, texts } = useLanguage();
   const { villageList: words } = texts;
   const formats = useFormats();
-  const place = [list.county, list.township, list.village].filter(Boolean).join(' ');
   const total = sumVillageLines(list.lines);
   return (
     <ReportSheet
-      title={words.sheet(place, formats.month(list.monthFrom), formats.month(list.monthTo))}
+      title={villageTitle(list)[language]}
       madeTime={list.madeTime}
       className={mayPrint ? 'village' : 'village unrecorded'}
     >

@@ -91,9 +91,13 @@ export async function requireOneVillage(db: Db, scope: VillageScope): Promise<vo
     });
 }
 
+export function auditStateOf({ by, ...scope }: VillageScope): object {
+  return { ...scope, periodBasis: by };
+}
+
 /** The console calls this before it prints the list. */
 export async function recordVillagePrint(db: Db, scope: VillageScope, actor: string): Promise<void> {
   await requireOneVillage(db, scope);
-  const entry = { target: scope.village, before: null, after: scope, reason: null };
+  const entry = { target: scope.village, before: null, after: auditStateOf(scope), reason: null };
   await recordOperation(db, { ...entry, actor, action: 'VILLAGE_LIST_PRINT' });
 }

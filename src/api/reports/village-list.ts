@@ -1,6 +1,7 @@
 /** A village's payment list. Every user may read it; only clerks export or print it, which is audited (RPT-7 to RPT-9). */
 import { z } from 'zod';
 import {
+  auditStateOf,
   readVillagePage,
   recordVillagePrint,
   requireOneVillage,
@@ -10,10 +11,13 @@ import { TOTAL } from '../../domain/reports/report-rows.ts';
 import {
   leftOutText,
   monthsText,
+  PERIOD_BASIS_WORDS,
+  placeText,
   sumVillageLines,
   VILLAGE_HEADINGS,
   VILLAGE_LINE_WORDS,
   villageNotes,
+  villageTitle,
 } from '../../domain/reports/village-lines.ts';
 import { safeName } from '../../files/write/names.ts';
 import { malformed } from '../../http/query.ts';
@@ -30,18 +34,22 @@ import { FILE_FILTERS, listNoteTexts, madeTime } from './report-file.ts';
 /** As long as its column. */
 const NAME_LENGTH_MAX = 64;
 
+const BASES = codesOf(PERIOD_BASIS_WORDS);
+
 const SCOPE = {
   village: filter.text('Required: the village’s exact name, as GET /household-places gives it.'),
   township: filter.text('Needed if villages of several townships have this name.'),
   county: filter.text('Needed if villages of several counties have this name.'),
-  monthFrom: filter.month(
-    'The first month of the payments’ dates. Default: January of the year of `monthTo`.',
+  by: filter.oneOf(
+    BASES,
+    'Whether the period has the payments’ dates, or the months of their rent. Default: PAYMENT_DATE.',
   ),
-  monthTo: filter.month('The last month of the payments’ dates. Default: the current month.'),
+  monthFrom: filter.month('The first month of the period. Default: January of the year of `monthTo`.'),
+  monthTo: filter.month('The last month of the period. Default: the current month.'),
 };
 
 const place = z.strictObject({ county: text.nullable(), township: text.nullable() });
-const scopeFields = { village: text, ...place.shape, monthFrom: month, monthTo: month };
+const scopeFields = { village: text, ...place.shape, by: z.enum(BASES), monthFrom: month, monthTo: month };
 
 const showVillageList = show('GET /reports/village-list', {
   id: 'showVillageList',
@@ -97,7 +105,7 @@ const exportVillageList = download('GET /reports/village-list/file', {
   async send({ store }, call, query) {
     const scope = await readScope(store, query);
     await requireOneVillage(store, scope);
-    const ending = `${safeName(scope.village, NAME_LENGTH_MAX)}-${scope.monthFrom}-${scope.monthTo}`;
+    const ending = `${safeName(placeText(scope), NAME_LENGTH_MAX)}-${scope.monthFrom}-${scope.monthTo}`;
     let total = sumVillageLines([]);
     await sendAuditedTable(
       store,
@@ -107,7 +115,7 @@ const exportVillageList = download('GET /reports/village-list/file', {
         name: { en: `village-payments-${ending}`, zh: `村租金发放表-${ending}` },
         headings: VILLAGE_HEADINGS,
         amounts: ['paid', 'unpaid'],
-        audit: { action: 'VILLAGE_LIST_EXPORT', target: scope.village, after: scope },
+        audit: { action: 'VILLAGE_LIST_EXPORT', target: scope.village, after: auditStateOf(scope) },
         async read(cursor, language) {
           const { items, nextCursor, roofsLeftOut, ...page } = await readVillagePage(store, scope, cursor);
           total = sumVillageLines([total, ...items]);
@@ -117,7 +125,11 @@ const exportVillageList = download('GET /reports/village-list/file', {
             months: monthsText(line, language),
           }));
           if (nextCursor !== null) return { items: rows, nextCursor };
-          const notes = [...(roofsLeftOut > 0 ? [leftOutText(roofsLeftOut)] : []), ...villageNotes(scope)];
+          const notes = [
+            villageTitle(scope),
+            ...(roofsLeftOut > 0 ? [leftOutText(roofsLeftOut)] : []),
+            ...villageNotes(scope),
+          ];
           const below = listNoteTexts(page.madeTime, notes, language).map((note) => ({
             platformStationNo: note,
           }));
@@ -138,6 +150,7 @@ const printVillageList = command('POST /reports/village-list/prints', {
     village: name,
     township: name.nullable().default(null),
     county: name.nullable().default(null),
+    by: z.enum(BASES).nullable().default(null),
     monthFrom: billMonth,
     monthTo: billMonth,
   }),
@@ -158,5 +171,5 @@ async function readScope(db: Db, given: FilterValues<typeof SCOPE>): Promise<Vil
   const monthFrom = given.monthFrom ?? `${monthTo.slice(0, 4)}-01`;
   if (monthFrom > monthTo)
     throw malformed('monthFrom', { en: `as a month up to ${monthTo}`, zh: `不晚于 ${monthTo} 的月份` });
-  return { village, township, county, monthFrom, monthTo };
+  return { village, township, county, by: given.by ?? 'PAYMENT_DATE', monthFrom, monthTo };
 }

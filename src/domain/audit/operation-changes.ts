@@ -31,6 +31,7 @@ import {
   SESSION_STATUS_WORDS,
 } from '../payments/payment-words.ts';
 import { byField, FIELD_NAMES, REGISTER_FIELDS } from '../register/fields.ts';
+import { PERIOD_BASIS_WORDS } from '../reports/village-lines.ts';
 import { STAGE_WORDS, TASK_STATUS_WORDS } from '../tasks/task-words.ts';
 import type { Language, Text } from '../text.ts';
 import { USER_ROLE_WORDS } from '../users/user-words.ts';
@@ -178,6 +179,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   mode: field('purpose', '用途', SESSION_MODES),
   monthFrom: field('from month', '起始月份'),
   monthTo: field('to month', '截止月份'),
+  periodBasis: field('period', '期间', PERIOD_BASIS_WORDS),
   months: field('months', '账期'),
   movedMonths: field('affected months', '随之变更的账期'),
   name: field('name', '名称'),

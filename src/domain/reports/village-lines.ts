@@ -9,6 +9,7 @@ import { REASONS_OF_RENT } from '../owed/owed-words.ts';
 import type { PaidTo } from '../owed/roof-books.ts';
 import type { Language, Text } from '../text.ts';
 import type { Words } from '../words.ts';
+import type { Place } from './village-places.ts';
 
 export const VILLAGE_LINE_WORDS = {
   PAYMENT: { en: 'Payment', zh: '付款' },
@@ -16,7 +17,7 @@ export const VILLAGE_LINE_WORDS = {
   RETURN: { en: 'Returned by the bank', zh: '银行退票' },
   REFUND: { en: 'Refund', zh: '农户退回' },
   UNPAID: { en: 'Unpaid', zh: '未付' },
-  NOTHING: { en: 'No payment, nothing due', zh: '无付款，无到期未付' },
+  NOTHING: { en: 'No payment in the period, nothing due', zh: '本期无付款，无到期未付' },
   BY_PARTNER: { en: 'The partner pays', zh: '由合作方支付' },
 } satisfies Words;
 export type VillageLineKind = keyof typeof VILLAGE_LINE_WORDS;
@@ -72,7 +73,14 @@ export interface VillageRoof {
   readonly isPaidByPartner: boolean;
 }
 
+export const PERIOD_BASIS_WORDS = {
+  PAYMENT_DATE: { en: 'By payment date', zh: '按付款日期' },
+  RENT_MONTH: { en: 'By month of rent', zh: '按租金月份' },
+} satisfies Words;
+
 export interface VillagePeriod {
+  /** How the transfers are chosen. */
+  readonly by: keyof typeof PERIOD_BASIS_WORDS;
   readonly monthFrom: string;
   readonly monthTo: string;
 }
@@ -128,9 +136,10 @@ export function listVillageLines(
 }
 
 /** An earlier payment without a date counts in its bill month, as on the owner's sheet (ROF-3). */
-function isInPeriod({ time, billYearMonth }: Transfer, { monthFrom, monthTo }: VillagePeriod): boolean {
-  const month = time === null ? billYearMonth : dayOf(time).slice(0, 7);
-  return monthFrom <= month && month <= monthTo;
+function isInPeriod({ time, billYearMonth, coveredMonths }: Transfer, period: VillagePeriod): boolean {
+  const paidIn = time === null ? billYearMonth : dayOf(time).slice(0, 7);
+  const months = period.by === 'RENT_MONTH' ? coveredMonths : [paidIn];
+  return months.some((month) => period.monthFrom <= month && month <= period.monthTo);
 }
 
 /** Rent from before the period counts too, so that a short period hides no arrears. */
@@ -168,12 +177,34 @@ export function monthsText(
   return [...(hasOpeningBalance ? [opening] : []), ...ranges].join(and);
 }
 
-export function villageNotes({ monthFrom, monthTo }: VillagePeriod): Text[] {
+const periodText = ({ monthFrom, monthTo }: VillagePeriod, language: Language): string =>
+  monthFrom === monthTo ? monthTo : [monthFrom, monthTo].join(language === 'zh' ? ' 至 ' : ' to ');
+
+export function placeText({ county, township, village }: Place & { readonly village: string }): string {
+  return [county, township, village].filter(Boolean).join(' ');
+}
+
+export function villageTitle(scope: Place & VillagePeriod & { readonly village: string }): Text {
+  const { en, zh } = PERIOD_BASIS_WORDS[scope.by];
+  return {
+    en: `Rent payments in ${placeText(scope)}, ${periodText(scope, 'en')} (${en.toLowerCase()})`,
+    zh: `${placeText(scope)} 租金发放表（${periodText(scope, 'zh')}，${zh}）`,
+  };
+}
+
+export function villageNotes(period: VillagePeriod): Text[] {
+  const { monthTo } = period;
+  const [en, zh] = [periodText(period, 'en'), periodText(period, 'zh')];
   return [
-    {
-      en: `“Paid” has the transfers dated from ${monthFrom} to ${monthTo}. Money that came back is negative.`,
-      zh: `“已付金额”是 ${monthFrom} 至 ${monthTo} 期间的转账，退票和退回为负数。`,
-    },
+    period.by === 'RENT_MONTH'
+      ? {
+          en: `“Paid” has each whole transfer that includes rent for ${en}. Money that came back is negative.`,
+          zh: `“已付金额”是含有 ${zh} 租金的整笔转账，退票和退回为负数。`,
+        }
+      : {
+          en: `“Paid” has the transfers dated ${en}, whichever months they paid. Money that came back is negative.`,
+          zh: `“已付金额”是日期在 ${zh} 的转账，不论所付租金属于哪个月；退票和退回为负数。`,
+        },
     {
       en: `“Unpaid” is the rent up to ${monthTo} that is due and unpaid today. It includes transfers that the bank has not confirmed yet.`,
       zh: `“未付金额”是 ${monthTo} 及以前、截至制表时已到期未付的租金，含银行尚未确认的转账。`,

@@ -1,6 +1,11 @@
 /** The lines of a village's list, and which roofs belong to the village. Today is in November 2025. */
 import { expect } from 'chai';
-import { listVillageLines, monthsText, type VillageRoof } from '../../../src/domain/reports/village-lines.ts';
+import {
+  listVillageLines,
+  monthsText,
+  type VillagePeriod,
+  type VillageRoof,
+} from '../../../src/domain/reports/village-lines.ts';
 import { chooseVillage } from '../../../src/domain/reports/village-places.ts';
 import { MemoryRoof } from '../../owed/domain/memory-roof.ts';
 
@@ -10,7 +15,12 @@ const PAYMENT = {
   ...{ coveredMonths: ['2025-07'], recipient: { name: '王小军', lastFour: '0042' } },
 } as const;
 
-function linesOf(roof: Partial<VillageRoof>, monthFrom = '2025-08', monthTo = '2025-11') {
+function linesOf(
+  roof: Partial<VillageRoof>,
+  monthFrom = '2025-08',
+  monthTo = '2025-11',
+  by: VillagePeriod['by'] = 'PAYMENT_DATE',
+) {
   const empty = {
     id: '1',
     stationNo: 'S1',
@@ -20,7 +30,7 @@ function linesOf(roof: Partial<VillageRoof>, monthFrom = '2025-08', monthTo = '2
     openingMonth: null,
     isPaidByPartner: false,
   };
-  return listVillageLines({ ...empty, ...roof }, { monthFrom, monthTo }, '2025-11');
+  return listVillageLines({ ...empty, ...roof }, { by, monthFrom, monthTo }, '2025-11');
 }
 
 describe('reports: a village’s list', () => {
@@ -32,6 +42,13 @@ describe('reports: a village’s list', () => {
       '2025-07-31',
       null,
     ]);
+  });
+
+  it('RPT-7 by month of rent, July has the transfer of August that paid it', () => {
+    const transfers = [{ ...PAYMENT, time: '2025-08-10T00:00:00.000Z' }];
+    const kindsIn = (month: string) =>
+      linesOf({ transfers }, month, month, 'RENT_MONTH').map(({ kind }) => kind);
+    expect([kindsIn('2025-07'), kindsIn('2025-08')]).to.deep.equal([['PAYMENT'], ['NOTHING']]);
   });
 
   it('RPT-7 unpaid rent includes arrears from before the period, but no rent that is later or not due', () => {
