@@ -62,7 +62,7 @@ export function testReportPages(getCompany: () => Company): void {
     );
     expect(await printedText(page))
       .to.include('制表时间：2026-04-10')
-      .and.include('本表不冻结')
+      .and.include('本表数字仍可能变动')
       .and.not.include('重新生成');
     expect(await print(page, 'accounting-summary')).to.deep.equal(A4.landscape);
     await closeContexts();
@@ -79,6 +79,7 @@ export function testReportPages(getCompany: () => Company): void {
       .to.include('退票')
       .and.include('当时记录')
       .and.not.include(transfer.账号);
+    await page.getByRole('row', { name: /付款单提交.* lin / }).waitFor();
     expect(await print(page, 'transfer-trail')).to.deep.equal(A4.portrait);
     await closeContexts();
   });

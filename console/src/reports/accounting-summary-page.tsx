@@ -7,7 +7,6 @@ import {
   type AccountingFigures,
   listAccountingWarnings,
   PAYMENT_WORDS,
-  PERIOD_WORDS,
   PERIODS,
   RENT_WORDS,
 } from '../../../src/domain/reports/accounting-figures.ts';
@@ -81,13 +80,14 @@ function Sheet({ report }: { report: AccountingSummary }) {
 function PeriodTable({ report, period }: { report: AccountingSummary; period: (typeof PERIODS)[number] }) {
   const { language, texts } = useLanguage();
   const { accountingSummary: words, reportSheet } = texts;
+  const formats = useFormats();
   const cellsOf = (figures: AccountingFigures) =>
     ACCOUNTING_FIGURES.map((name) => (
       <AmountCell key={name} value={figures[name]} strong={name === 'netRent' || name === 'netPaid'} />
     ));
   return (
     <>
-      <h3>{reportSheet.inYuan(PERIOD_WORDS[period][language])}</h3>
+      <h3>{reportSheet.inYuan(words[period](formats.month(report.month)))}</h3>
       <table className="figures">
         <thead>
           <tr>

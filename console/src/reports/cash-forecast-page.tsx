@@ -92,7 +92,10 @@ function Figures({ report }: { report: CashForecast }) {
   return (
     <>
       <p>
-        <strong>{words.summary(formats.money(total.neededNow), formats.money(total.future))}</strong>
+        <strong>
+          {words.summary(formats.money(total.neededNow), formats.money(total.future))}
+          {total.atBank === '0.00' ? '' : words.atBank(formats.money(total.atBank))}
+        </strong>
       </p>
       <CashChart report={report} />
       <h3>{reportSheet.inYuan(words.now)}</h3>

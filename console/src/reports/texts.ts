@@ -22,6 +22,11 @@ export const cashForecast = (t: Say) => ({
       `${now} is needed now, and ${future} in the next twelve months.`,
       `现在需备 ${now}，未来十二个月需备 ${future}。`,
     ),
+  atBank: (amount: string) =>
+    t(
+      ` A further ${amount} has gone to the bank; the accounts must hold it until the bank debits it.`,
+      `另有 ${amount} 已送银行，扣款之前账户中也须留足。`,
+    ),
   chart: t('Rent needed now and in each month', '现在及各月需备的租金'),
   company: t('Project company and paying account', '项目公司及付款账户'),
   now: t('Due now, and totals', '已到期租金及合计'),
@@ -46,6 +51,8 @@ export const accountingSummary = (t: Say) => ({
   month: t('Month', '月份'),
   sheet: (month: string) => t(`Accounting summary, ${month}`, `租金入账汇总表（${month}）`),
   company: t('Project company', '项目公司'),
+  ofMonth: (month: string) => t(month, `本月：${month}`),
+  yearToDate: (month: string) => t(`Year to date, up to ${month}`, `本年累计：截至${month}`),
   byBillMonth: t('By bill month', '按账期'),
   byBankDate: t('By the bank’s date', '按银行日期'),
   empty: t('The year has no rent or payment up to this month.', '本年截至该月没有租金或付款。'),
@@ -54,16 +61,15 @@ export const accountingSummary = (t: Say) => ({
 export const villageList = (t: Say) => ({
   title: t('Village list', '村发放表'),
   about: t('Who was paid in a village, and what is still unpaid?', '一个村里谁收到了租金，还有多少未付？'),
-  monthFrom: t('Paid from', '付款起始月'),
-  monthTo: t('Paid until', '付款截止月'),
+  by: t('Period', '期间'),
+  monthFrom: t('From month', '起始月份'),
+  monthTo: t('To month', '截止月份'),
   choose: t(
     'Choose a village. Villages come from the ledger, or from the household’s details.',
     '请选择一个村。村名来自台账或农户档案。',
   ),
   several: t('Several villages have this name. Which one do you mean?', '有多个同名的村，请选择：'),
   noRoofs: t('The household register has no roof in this village.', '农户档案中没有这个村的电站。'),
-  sheet: (place: string, from: string, to: string) =>
-    t(`Rent payments in ${place}, ${from} to ${to}`, `${place} 租金发放表（${from}至${to}）`),
   summary: (roofs: string, paid: string, unpaid: string) =>
     t(
       `${counted(roofs, 'roof')}: ${paid} paid, ${unpaid} unpaid.`,

@@ -7,8 +7,8 @@ import type { Say } from '../texts/say.ts';
 export const monthlyStatement = (t: Say, language: Language) => ({
   title: t('Monthly statement', '应付月报'),
   about: t(
-    'Each amount appears in the month in which it was booked, regardless of its bill month. Click an amount to see its bills.',
-    '按记账日期归入月份，与账单的账期无关。点击金额可查看对应的账单。',
+    'Each amount appears in the month in which it was booked, regardless of its bill month. Click an amount to see its bills. To accrue rent by bill month, use the accounting summary.',
+    '按记账日期归入月份，与账单的账期无关。点击金额可查看对应的账单。按账期计提租金，请使用“入账汇总”。',
   ),
   month: t('Statement month', '入账月份'),
   company: t('Project company', '项目公司'),

@@ -38,6 +38,7 @@ export function sendReportFile(
   return sendTable(call.response, {
     name: file.name,
     month: file.month,
+    sheetName: file.name[language],
     format: format ?? 'xlsx',
     language,
     headings: columns.map((heading) => heading[language]),

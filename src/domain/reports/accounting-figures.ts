@@ -83,8 +83,8 @@ function sumEntries(entries: readonly AccountingEntry[]): AccountingFigures {
 
 export const ACCOUNTING_NOTES: readonly Text[] = [
   {
-    en: 'This report is not frozen. A late bill, verification, correction or bank result changes its month, so keep the copy from which you booked.',
-    zh: '本表不冻结。事后的账单、核对、更正或银行结果会改变所属月份的数字，请保存据以入账的版本。',
+    en: 'These figures are not final. A late bill, verification, correction or bank result changes its month, so keep the copy from which you booked.',
+    zh: '本表数字仍可能变动。事后的账单、核对、更正或银行结果会改变所属月份的数字，请保存据以入账的版本。',
   },
   {
     en: 'Rent, differences, deductions, waivers and write-offs belong to their bill month, whenever they were decided. Our rent counts even if the partner’s bill is missing or unverified.',
@@ -104,7 +104,10 @@ export const ACCOUNTING_NOTES: readonly Text[] = [
   },
 ];
 
-const MONTH_NOT_OVER: Text = { en: 'The month is not over yet.', zh: '该月尚未结束。' };
+const MONTH_NOT_OVER: Text = {
+  en: 'The month is not over yet. Its rent counts in full once it has begun, and its payments up to today.',
+  zh: '该月尚未结束。已开始的月份，租金按全月计入，付款只计到今天。',
+};
 
 /** The warnings above the tables. */
 export function listAccountingWarnings(report: {

@@ -10,7 +10,7 @@ export type CashNow = 'toPay' | 'blocked' | 'unbilled';
 export const CASH_WORDS = {
   toPay: { en: 'Billed', zh: '账单待付' },
   blocked: { en: 'Blocked or frozen', zh: '受阻或冻结' },
-  unbilled: { en: 'Not billed', zh: '未出账单或未拟付' },
+  unbilled: { en: 'Not billed', zh: '合作方未申请' },
   neededNow: { en: 'Needed now', zh: '现在需备' },
   future: { en: 'Next 12 months', zh: '未来 12 个月' },
   total: { en: 'Total needed', zh: '共需备款' },
@@ -65,6 +65,10 @@ export const CASH_NOTES: readonly Text[] = [
   {
     en: '“Billed” includes bills that await verification, and payment orders that have not gone to the bank.',
     zh: '“账单待付”包括待核对的账单，以及尚未送银行的付款单。',
+  },
+  {
+    en: '“Not billed” is due rent for which the partner has sent no bill, or has requested no payment.',
+    zh: '“合作方未申请”是已到期，但合作方未报送账单或未申请支付的租金。',
   },
   {
     en: 'Money at the bank is not part of the total. If the bank has not debited it yet, the account must hold it too.',
