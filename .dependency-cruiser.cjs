@@ -82,6 +82,8 @@ const actionsMayUse = {
   partners: ['ledger'],
   imports: ['ledger'],
   inspection: ['ledger'],
+  // A village's list has the transfers of the household's page.
+  reports: ['overview'],
   messages: ['inspection'],
   events: ['messages'],
   secrets: ['events', 'imports', 'payees'],

@@ -23,7 +23,7 @@ type Scope = FilterValues<(typeof SCOPE)[number]>;
 
 export function VillageListPage() {
   const { villageList: words } = useTexts();
-  const [scope, change] = useFilters(SCOPE);
+  const [scope] = useFilters(SCOPE);
   const [progress, setProgress] = useState<number | null>(null);
   const query = useQuery({
     ...ON_REQUEST,
