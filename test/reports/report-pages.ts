@@ -106,6 +106,11 @@ export function testReportPages(getCompany: () => Company): void {
     expect(await print(page, 'village-list')).to.deep.equal(A4.portrait);
     await page.locator('.report.unrecorded').waitFor();
 
+    await page.getByRole('button', { name: '导出' }).click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('link', { name: 'Excel' }).click();
+    expect((await download).suggestedFilename()).to.equal('村租金发放表-北镇 柳树村-2026-01-2026-04.xlsx');
+
     const viewer = await signIn('chen', 'en-GB');
     await viewer.goto(page.url());
     await viewer.getByText('Export or print').waitFor();

@@ -6,7 +6,7 @@ import { LOST_DATA } from '../../../src/domain/payments/hold/lost-data.ts';
 /** Folders that keep nothing which a person would enter again. */
 const NOTHING_TO_ENTER = [
   // Calculated from other data.
-  ...['inspection', 'monitoring', 'obstacles', 'overview'],
+  ...['inspection', 'monitoring', 'obstacles', 'overview', 'reports'],
   // Their work is listed under its subject, or is repeated by itself.
   ...['backups', 'bulk', 'messages', 'retention'],
   // No subjects.
