@@ -19,7 +19,7 @@ export function testReportPages(getCompany: () => Company): void {
     await page.locator('[name=name]').fill(name);
     await page.locator('[name=password]').fill(PASSWORD);
     await page.keyboard.press('Enter');
-    await page.waitForURL(/\/console\/statements/);
+    await page.waitForURL((url) => url.pathname === '/console/statements');
     return page;
   }
 
