@@ -111,7 +111,7 @@ function Figures({ report }: { report: CashForecast }) {
       <h3>{reportSheet.inYuan(words.byMonth)}</h3>
       <AccountTable
         report={report}
-        className="months"
+        className="by-month"
         headings={months}
         cellsOf={({ byMonth }) => months.map((month, at) => <AmountCell key={month} value={byMonth[at]!} />)}
       />
