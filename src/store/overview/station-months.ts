@@ -192,9 +192,9 @@ async function readOurSide(
   );
   const earlierPayments = await listEarlierPaymentsOfStation(db, where, months);
   const openResults = await listOpenResultsOfStation(db, platformStationId, months);
-  const settlements = (await listRefundsAndOffsets(db, [platformStationId])).filter(
-    (one) => one.partnerOrgId === partnerOrgId,
-  );
+  const settlements = (await listRefundsAndOffsets(db, [platformStationId]))
+    .filter((one) => one.partnerOrgId === partnerOrgId)
+    .map(({ platformStationId: _station, ...settlement }) => settlement);
   const households = await db.many(
     sql`SELECT ${ASKED.month} ${AS.text('billYearMonth')},
                ${itsShownHouseholdIn(ASKED.month)} ${AS.textOrNull('householdName')}
