@@ -197,7 +197,12 @@ describe('temporary states of the platform', () => {
           'get' in methods &&
           !/\/(leases|me|company-login|disk|backup-status|demo)$|\/(import-kinds|late-answers)/.test(path),
       )
-      .map(([path]) => path.replaceAll(/\{\w+\}/g, '1').replace(/v1\/bank-files$/, '$&?batches=1-1'));
+      .map(([path]) =>
+        path
+          .replaceAll(/\{\w+\}/g, '1')
+          .replace(/v1\/bank-files$/, '$&?batches=1-1')
+          .replace(/village-list(\/file)?$/, '$&?village=1'),
+      );
   }
 
   it('RUN-5 RUN-7 a missing spool folder: 503 and not ready, and nothing is written', async () => {
