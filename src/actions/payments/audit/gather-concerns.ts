@@ -35,7 +35,10 @@ import {
 import { insertConcerns, listConcerns, sumConcerns } from '../../../store/payments/audit/concerns.ts';
 import { type Finder, type FoundConcern, runFinder } from '../../../store/payments/audit/finder.ts';
 import { OTHER_MONTHS_PAID_BEFORE, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
-import { PAID_WITH_OTHER_MONTH } from '../../../store/payments/audit/paid-with-other-month.ts';
+import {
+  OTHER_MONTH_ABOVE_OUR_RENT,
+  OTHER_MONTH_OVERPAID,
+} from '../../../store/payments/audit/paid-with-other-month.ts';
 import {
   type AuditedBill,
   listAuditedBills,
@@ -136,6 +139,8 @@ async function findNewConcerns(
   const hasProposals = (await listPartnersWithProposals(db)).includes(order.partnerOrgId);
   // The audit of an earlier release has not asked the questions, so their answers would all be new.
   const asked = bills.filter(({ keptRent }) => when !== 'late' || keptRent !== null);
+  // An order that an earlier release has approved must keep its bills.
+  const unapproved = when === 'late' ? [] : bills;
   const searches: [readonly Finder[], readonly AuditedBill[]][] = [
     [[...PAID_BEFORE, ...CHANGED_AMOUNTS], bills],
     [[...OTHER_MONTHS_PAID_BEFORE, OUR_HIGH_RENT], hasProposals ? bills : []],
@@ -145,8 +150,12 @@ async function findNewConcerns(
     [[MISSING_DEDUCTIONS], asked.filter(isProposal)],
     // Lifting a stop lets an approved order go on (AUD-5), and a mere upload must not change one (IMP-33).
     [[STOP_LIFTED, UNREVIEWED_OWNER, SOLD_SINCE_SUBMIT], when === 'late' ? [] : bills],
-    // An order that an earlier release has approved must keep its bills.
-    [PAID_WITH_OTHER_MONTH, when === 'late' ? [] : bills],
+    // If both find the same month, the later one gives the concern.
+    [
+      [OTHER_MONTH_ABOVE_OUR_RENT],
+      unapproved.filter(({ hasLargerPayment }) => Number(hasLargerPayment) === 1),
+    ],
+    [[OTHER_MONTH_OVERPAID], unapproved],
   ];
   const found: FoundConcern[] = await findHighRents(db, bills);
   for (const [finders, some] of searches)

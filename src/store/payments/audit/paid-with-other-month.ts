@@ -40,7 +40,7 @@ const finderOf = (excess: Statement, joins: Statement): Finder => ({
 });
 
 /** The other month's bill was lowered after its payment. */
-const OVERPAID: Finder = {
+export const OTHER_MONTH_OVERPAID: Finder = {
   ...finderOf(
     overpaidAmountOf(other, OTHER_MONTH),
     sql`STRAIGHT_JOIN ${other.by('idx_partner_bill_overpaid')}
@@ -58,17 +58,21 @@ const OVERPAID: Finder = {
   },
 };
 
+const isLargerInQuarter = (accountId: Statement): Statement =>
+  sql`${other.customerAccountId} = ${accountId} AND ${other.billYearMonth} <> ${bill.billYearMonth}
+    AND ${OTHER_MONTH_NO} DIV 3 = ${MONTH_NO} DIV 3 AND ${other.paidAmount} > ${bill.amount}`;
+
+/** Only such a bill needs `OTHER_MONTH_ABOVE_OUR_RENT`. @param accountId of the audited bill's partner account */
+export const hasLargerPaymentInQuarter = (accountId: Statement): Statement =>
+  sql`((SELECT 1 FROM ${other.by('uk_partner_bill')} WHERE ${isLargerInQuarter(accountId)} LIMIT 1) IS NOT NULL)`;
+
 /** The other month's bill still has the whole amount, so only our own rent shows the excess. */
-const ABOVE_OUR_RENT: Finder = finderOf(
+export const OTHER_MONTH_ABOVE_OUR_RENT: Finder = finderOf(
   sql`(${other.paidAmount} - GREATEST(${ourBill.rent}, COALESCE(${other.raisedTo}, 0))
     - ${writtenOffForMonth(OTHER_MONTH)} - ${settledInAccount(OTHER_MONTH)})`,
-  sql`STRAIGHT_JOIN ${other.by('uk_partner_bill')} ON ${other.customerAccountId} = ${own.customerAccountId}
-     AND ${OTHER_MONTH_NO} DIV 3 = ${MONTH_NO} DIV 3 AND ${other.paidAmount} > ${bill.amount}
+  sql`STRAIGHT_JOIN ${other.by('uk_partner_bill')} ON ${isLargerInQuarter(own.customerAccountId)}
     STRAIGHT_JOIN ${ourAccount.by('idx_platform_account')}
       ON ${ourAccount.partnerOrgId} = ${bill.partnerOrgId} AND ${ourAccount.smallStationId} = ${bill.platformStationId}
     STRAIGHT_JOIN ${ourBill.by('uk_platform_bill')} ON ${ourBill.customerAccountId} = ${ourAccount.id}
      AND ${ourBill.billYearMonth} = ${other.billYearMonth} AND ${ourBill.delFlag} = 0`,
 );
-
-/** If both find the same month, the later one gives the concern. */
-export const PAID_WITH_OTHER_MONTH: readonly Finder[] = [ABOVE_OUR_RENT, OVERPAID];
