@@ -6,10 +6,10 @@ import { alias, is, type Statement, sql } from '../../statement.ts';
 import { overpaidAmountOf, settledInAccount } from '../overpayments/overpaid-amount.ts';
 import { writtenOffForMonth } from '../results/paid-amounts.ts';
 import { auditedBill as bill, type Finder } from './finder.ts';
+import { isLargerInQuarter, monthNoOf, otherBill as other } from './other-month.ts';
 
 const account = alias(PartnerAccount, 'a');
 const mapping = alias(StationMappingTable, 'm');
-const other = alias(PartnerBill, 'other_bill');
 const ourAccount = alias(PlatformAccount, 'our_account');
 const ourBill = alias(PlatformBill, 'our_bill');
 const own = alias(PartnerBill, 'own_bill');
@@ -23,9 +23,6 @@ const OTHER_MONTH = {
   month: other.billYearMonth,
   bill: other.id,
 };
-
-const numberOf = (month: Statement): Statement => sql`(LEFT(${month}, 4) * 12 + RIGHT(${month}, 2) - 1)`;
-const [MONTH_NO, OTHER_MONTH_NO] = [numberOf(bill.billYearMonth), numberOf(other.billYearMonth)];
 
 /** @param excess a small one is a correction, and not the rent of a further month */
 const finderOf = (excess: Statement, joins: Statement): Finder => ({
@@ -45,7 +42,7 @@ export const OTHER_MONTH_OVERPAID: Finder = {
     overpaidAmountOf(other, OTHER_MONTH),
     sql`STRAIGHT_JOIN ${other.by('idx_partner_bill_overpaid')}
       ON ${other.paidTooMuch} = 1 AND ${other.customerAccountId} = ${own.customerAccountId}
-     AND ABS(${OTHER_MONTH_NO} - ${MONTH_NO}) <= ${MONTHS_APART_MAX}`,
+     AND ABS(${monthNoOf(other.billYearMonth)} - ${monthNoOf(bill.billYearMonth)}) <= ${MONTHS_APART_MAX}`,
   ),
   rare: {
     key: 'platformStationId',
@@ -58,19 +55,11 @@ export const OTHER_MONTH_OVERPAID: Finder = {
   },
 };
 
-const isLargerInQuarter = (accountId: Statement): Statement =>
-  sql`${other.customerAccountId} = ${accountId} AND ${other.billYearMonth} <> ${bill.billYearMonth}
-    AND ${OTHER_MONTH_NO} DIV 3 = ${MONTH_NO} DIV 3 AND ${other.paidAmount} > ${bill.amount}`;
-
-/** Only such a bill needs `OTHER_MONTH_ABOVE_OUR_RENT`. @param accountId of the audited bill's partner account */
-export const hasLargerPaymentInQuarter = (accountId: Statement): Statement =>
-  sql`((SELECT 1 FROM ${other.by('uk_partner_bill')} WHERE ${isLargerInQuarter(accountId)} LIMIT 1) IS NOT NULL)`;
-
 /** The other month's bill still has the whole amount, so only our own rent shows the excess. */
 export const OTHER_MONTH_ABOVE_OUR_RENT: Finder = finderOf(
   sql`(${other.paidAmount} - GREATEST(${ourBill.rent}, COALESCE(${other.raisedTo}, 0))
     - ${writtenOffForMonth(OTHER_MONTH)} - ${settledInAccount(OTHER_MONTH)})`,
-  sql`STRAIGHT_JOIN ${other.by('uk_partner_bill')} ON ${isLargerInQuarter(own.customerAccountId)}
+  sql`STRAIGHT_JOIN ${other.by('uk_partner_bill')} ON ${isLargerInQuarter(bill, own.customerAccountId)}
     STRAIGHT_JOIN ${ourAccount.by('idx_platform_account')}
       ON ${ourAccount.partnerOrgId} = ${bill.partnerOrgId} AND ${ourAccount.smallStationId} = ${bill.platformStationId}
     STRAIGHT_JOIN ${ourBill.by('uk_platform_bill')} ON ${ourBill.customerAccountId} = ${ourAccount.id}

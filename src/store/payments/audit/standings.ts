@@ -22,7 +22,7 @@ import {
   sql,
 } from '../../statement.ts';
 import { joinKeptNames, keptNames } from '../orders/order-bill-names.ts';
-import { hasLargerPaymentInQuarter } from './paid-with-other-month.ts';
+import { hasLargerPaymentInQuarter } from './other-month.ts';
 
 const bill = alias(OrderBill, 'o');
 const books = alias(IncomeDifference, 'd');
@@ -67,7 +67,7 @@ const STANDING = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerBillId',
   ${books.platformRent} - ${OUR_WITHHELD} ${AS.textOrNull('ours')}, ${books.platformRent} ${AS.textOrNull('ourRent')},
   (${partnerBill.preRentApprovedExcess} IS NOT NULL OR ${isRaisedOrCut(partnerBill)}
     OR ${partnerBill.ourAmounts} IS NOT NULL OR ${isEnteredByUs(partnerBill)}) ${AS.numeric('isDecided')},
-  ${hasLargerPaymentInQuarter(partnerBill.customerAccountId)} ${AS.numeric('hasLargerPayment')},
+  ${hasLargerPaymentInQuarter(bill, partnerBill.customerAccountId)} ${AS.numeric('hasLargerPayment')},
   ${HAS_ENTRIES} AND (SELECT ${entry.createTime} >= ${partnerBill.createTime} FROM ${entry}
     WHERE ${IS_ITS_ENTRY} AND ${entry.billYearMonth} = ${bill.billYearMonth}) <=> 1 ${AS.numeric('isEnteredLate')}`;
 export type AuditedBill = RowOf<typeof STANDING>;
