@@ -4,6 +4,7 @@ import { amount, moneyText } from '../../domain/money.ts';
 import { shanghaiTime } from '../../domain/month.ts';
 import { type Owner, ownerIn, ownersOf } from '../../domain/overview/roof-periods.ts';
 import { joinMonths, movedMoneyOf, yearOf } from '../../domain/overview/transfers.ts';
+import { paymentIdOf } from '../../domain/owed/cover-sources.ts';
 import { type PaymentEvidence, presentOwnerOf, recipientOf } from '../../domain/owed/recipient.ts';
 import type { PaidTo } from '../../domain/owed/roof-books.ts';
 import type { Db } from '../../store/db.ts';
@@ -142,7 +143,7 @@ async function readCoveredMonths(
   const paid = await readPaidMonths(
     db,
     payments,
-    ({ id }, { paymentId }) => id.split(/[./]/)[0] === paymentId,
+    (source, { paymentId }) => paymentIdOf(source) === paymentId,
     {},
   );
   // These months are paid again to their owner, but the transfer was made for them.

@@ -40,6 +40,9 @@ export interface CoverSource extends Omit<OwnedAmount, 'amount'> {
   released: readonly Pick<DecidedPart, 'month' | 'amount'>[];
 }
 
+/** The id of a part of a payment is the payment's id with a suffix. */
+export const paymentIdOf = ({ id }: Pick<CoverSource, 'id'>): string => id.split(/[./]/)[0]!;
+
 const NOTHING = amount(null);
 
 export function listSources(books: RoofBooks, { debts, months }: Earnings): CoverSource[] {

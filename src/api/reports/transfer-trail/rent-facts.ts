@@ -1,5 +1,6 @@
 /** Gathers the records of each month that a transfer pays, for the section "Rent and bills" (TRL-4). */
 import { auditTargetOf } from '../../../actions/ledger/write-platform-bills.ts';
+import { paymentIdOf } from '../../../domain/owed/cover-sources.ts';
 import { type Fact, fact } from '../../../domain/reports/transfer-trail/facts.ts';
 import {
   type Amounts,
@@ -81,7 +82,7 @@ async function readAllocatedMonths(db: Db, lines: readonly TrailLine[]): Promise
   const paid = await readPaidMonths(
     db,
     lines,
-    ({ id }, line) => id.split(/[./]/)[0] === `order ${line.orderBillId}`,
+    (source, line) => paymentIdOf(source) === `order ${line.orderBillId}`,
     {},
   );
   return [...new Set([...paid.values()].flat().map(({ month }) => month))].sort();
