@@ -60,10 +60,11 @@ describe('payment: everything that is due', () => {
   it('PAY-22 a month that takes several statements has the same preview and fingerprint', async () => {
     const roofs = await makePayableRoofs(world, { stations: 5, months: [JANUARY, FEBRUARY] });
     await verify(world, roofs.bills.slice(0, 3), 'UNQUALIFIED');
-    const whole = await previewDue(world.store, roofs.partnerOrgId, () => {});
+    const previewBy = (billsPerStatement = 5_000) =>
+      previewDue(world.store, roofs.partnerOrgId, () => {}, { withTransfers: true, billsPerStatement });
+    const whole = await previewBy();
     expect(whole).to.deep.include({ bills: 7, amount: '770.00' });
-    for (const bills of [1, 2, 5])
-      expect(await previewDue(world.store, roofs.partnerOrgId, () => {}, bills)).to.deep.equal(whole);
+    for (const bills of [1, 2, 5]) expect(await previewBy(bills)).to.deep.equal(whole);
   });
 
   it('CON-67 of two slow submits that may be answered late, one gets the order and one the refusal, from any process', async () => {

@@ -34,7 +34,18 @@ import { selectBills } from './select-bills.ts';
 /** Gets the share of the work that is done. */
 type Progress = (share: number) => void;
 
-export async function previewDue(db: Db, partnerOrgId: string, report: Progress, billsPerStatement?: number) {
+interface PreviewOptions {
+  /** Counts the expected transfers and files, which reads each bill's payee. The fingerprint does not depend on it. */
+  readonly withTransfers: boolean;
+  readonly billsPerStatement?: number;
+}
+
+export async function previewDue(
+  db: Db,
+  partnerOrgId: string,
+  report: Progress,
+  { withTransfers, billsPerStatement }: PreviewOptions,
+) {
   const partner = await findPartner(db, partnerOrgId);
   if (partner === null) throw noSuchPartner(partnerOrgId);
   // A submit that ends while the bills are read has changed them, so the submits are read first.
@@ -43,7 +54,7 @@ export async function previewDue(db: Db, partnerOrgId: string, report: Progress,
     db,
     partnerOrgId,
     report,
-    Boolean(partner.paysToPayees),
+    withTransfers && Boolean(partner.paysToPayees),
     billsPerStatement,
   );
   const due = groups.filter(({ obstacles }) => obstacles === '');
@@ -80,13 +91,13 @@ export async function previewDue(db: Db, partnerOrgId: string, report: Progress,
     .digest('hex');
   const months = [...new Set(due.map(({ month }) => month))];
   // A new template changes the files but not the payment, so the fingerprint leaves them out.
-  const withTransfers = [];
+  const shown = [];
   for (const one of companies) {
     const payeeIds = byCompany.get(one.projectCompanyId)!.flatMap((group) => group.payeeIds);
-    const expected = one.payingAccount && (await expectTransfers(db, one.payingAccount.id, payeeIds));
-    withTransfers.push({ ...one, expected });
+    const account = withTransfers ? one.payingAccount : null;
+    shown.push({ ...one, expected: account && (await expectTransfers(db, account.id, payeeIds)) });
   }
-  return { ...addUp(due), months, companies: withTransfers, leftOut, submittingOrderIds, fingerprint };
+  return { ...addUp(due), months, companies: shown, leftOut, submittingOrderIds, fingerprint };
 }
 
 /**
@@ -113,7 +124,9 @@ export async function payDue(
   const { sessionId } = await openSession(store, requested, actor);
   await selectBills(store, sessionId, { change: 'ADD', bills: { months, stationSelection: null } }, actor);
   // Selecting takes about as long as adding up.
-  const due = await previewDue(store, partnerOrgId, (share) => report((1 + share) / 2));
+  const due = await previewDue(store, partnerOrgId, (share) => report((1 + share) / 2), {
+    withTransfers: false,
+  });
   if (due.fingerprint !== fingerprint || due.submittingOrderIds.length > 0) throw dueChanged();
   const { paymentOrderId } = await submitSession(store, sessionId, actor, {
     expected: { billCount: due.bills, amount: due.amount },

@@ -212,7 +212,9 @@ const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
     }),
   ),
   read: async ({ store }, { path: { partnerOrgId }, response }) => ({
-    ...(await previewDue(store, partnerOrgId, (share) => reportProgress(response, share))),
+    ...(await previewDue(store, partnerOrgId, (share) => reportProgress(response, share), {
+      withTransfers: true,
+    })),
     approvers: await listApprovers(store, partnerOrgId),
   }),
 });
