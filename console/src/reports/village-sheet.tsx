@@ -27,7 +27,7 @@ export function VillageSheet({ list, mayPrint }: { readonly list: VillageList; r
     <ReportSheet
       title={villageTitle(list)[language]}
       madeTime={list.madeTime}
-      className={mayPrint ? 'village' : 'village unrecorded'}
+      className={mayPrint ? '' : 'unrecorded'}
     >
       <p className="print-hint">{words.useButton}</p>
       {list.roofsLeftOut > 0 ? <Warning text={leftOutText(list.roofsLeftOut)} /> : null}

@@ -20,11 +20,9 @@ import { filter } from '../filters.ts';
 import { columnOf } from '../headings.ts';
 import { reportProgress } from '../late-answers.ts';
 import { download, show } from '../route.ts';
-import { FILE_FILTERS, madeTime, sendReportFile } from './report-file.ts';
+import { described, FILE_FILTERS, isBehind, madeTime, sendReportFile } from './report-file.ts';
 
 const MONTH = { month: filter.month('Default: the previous month.') };
-
-const described = (description: string) => money.meta({ description });
 
 const figures = namedSchema(
   'AccountingFigures',
@@ -55,7 +53,7 @@ const showAccountingSummary = show('GET /reports/accounting-summary', {
       madeTime,
       month,
       isMonthOver: z.boolean().meta({ description: 'Late corrections also change a month that is over.' }),
-      isBehind: z.boolean().meta({ description: 'Recent changes may be missing. Ask again in a moment.' }),
+      isBehind,
       unverifiedDifferences: count.meta({
         description: 'Paid bills of the year whose difference counts although they are not verified.',
       }),

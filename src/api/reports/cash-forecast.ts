@@ -17,9 +17,7 @@ import { count, id, money, month, namedSchema, text } from '../fields.ts';
 import { columnOf } from '../headings.ts';
 import { reportProgress } from '../late-answers.ts';
 import { download, show } from '../route.ts';
-import { FILE_FILTERS, madeTime, sendReportFile } from './report-file.ts';
-
-const described = (description: string) => money.meta({ description });
+import { described, FILE_FILTERS, isBehind, madeTime, sendReportFile } from './report-file.ts';
 
 const figures = z.strictObject({
   toPay: described(
@@ -48,7 +46,7 @@ const showCashForecast = show('GET /reports/cash-forecast', {
       madeTime,
       month: month.meta({ description: 'The current month. Its rent is part of `neededNow`.' }),
       months: z.array(month).meta({ description: 'The next twelve months.' }),
-      isBehind: z.boolean().meta({ description: 'Recent changes may be missing. Ask again in a moment.' }),
+      isBehind,
       accounts: z.array(
         figures.extend({
           account: z

@@ -1,11 +1,12 @@
 /** Sends a report as a file. A file travels without its page, so its notes and its time follow below the table. */
+import { z } from 'zod';
 import { shanghaiTime } from '../../domain/month.ts';
 import { madeText } from '../../domain/reports/report-rows.ts';
 import type { Language, Text } from '../../domain/text.ts';
 import type { Cell } from '../../files/write/csv.ts';
 import { setLanguage } from '../../http/language.ts';
 import { EXPORT_FILTERS } from '../audited-export.ts';
-import { instant } from '../fields.ts';
+import { instant, money } from '../fields.ts';
 import type { FilterValues } from '../filters.ts';
 import type { Call } from '../route.ts';
 import { sendTable } from '../serve-list.ts';
@@ -13,6 +14,10 @@ import { sendTable } from '../serve-list.ts';
 export const FILE_FILTERS = { format: EXPORT_FILTERS.format, lang: EXPORT_FILTERS.lang };
 
 export const madeTime = instant.meta({ description: 'When the report was generated.' });
+export const isBehind = z
+  .boolean()
+  .meta({ description: 'Recent changes may be missing. Ask again in a moment.' });
+export const described = (description: string) => money.meta({ description });
 
 export interface ReportFile {
   readonly name: Text;

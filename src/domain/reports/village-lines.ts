@@ -1,6 +1,6 @@
 /** The lines of a village's payment list. They leave the company, so they have no contact details or reasons (RPT-7). */
 import { maskPersonalNumbers } from '../masked.ts';
-import { amount, moneyText, sumOf } from '../money.ts';
+import { moneyText, sumOf } from '../money.ts';
 import { addMonths, dayOf } from '../month.ts';
 import type { Owner } from '../overview/roof-periods.ts';
 import type { TRANSFER_KINDS } from '../overview/transfers.ts';
@@ -159,9 +159,8 @@ const withoutNumbers = (name: string | null): string | null => name && maskPerso
 export function sumVillageLines(
   lines: readonly Pick<VillageLine, 'paid' | 'unpaid'>[],
 ): Record<'paid' | 'unpaid', string> {
-  const add = (name: 'paid' | 'unpaid') =>
-    lines.reduce((sum, one) => sum.plus(amount(one[name])), amount(null));
-  return { paid: moneyText(add('paid')), unpaid: moneyText(add('unpaid')) };
+  const add = (name: 'paid' | 'unpaid') => moneyText(sumOf(lines.map((line) => line[name])));
+  return { paid: add('paid'), unpaid: add('unpaid') };
 }
 
 /** Consecutive months as ranges: "2026-07 to 2026-09, 2026-11". The months are ascending. */

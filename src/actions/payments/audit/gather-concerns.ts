@@ -149,7 +149,7 @@ async function findNewConcerns(
     [[HELD_PAYEE], asked.filter(({ payeeId }) => payeeId === null)],
     [[MISSING_DEDUCTIONS], asked.filter(isProposal)],
     // Lifting a stop lets an approved order go on (AUD-5), and a mere upload must not change one (IMP-33).
-    [[STOP_LIFTED, UNREVIEWED_OWNER, SOLD_SINCE_SUBMIT], when === 'late' ? [] : bills],
+    [[STOP_LIFTED, UNREVIEWED_OWNER, SOLD_SINCE_SUBMIT], unapproved],
     // If both find the same month, the later one gives the concern.
     [
       [OTHER_MONTH_ABOVE_OUR_RENT],

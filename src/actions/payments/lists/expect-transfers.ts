@@ -1,4 +1,5 @@
 /** Counts the transfers and bank files that `makeTransfers` would make from one order's bills for a paying account (TRF-20). */
+import { inSteps } from '../../../domain/in-steps.ts';
 import { batchingOf, payeeBanksOf } from '../../../domain/payments/lists/batching.ts';
 import type { Db } from '../../../store/db.ts';
 import { countByBranch } from '../../../store/payees/versions.ts';
@@ -28,8 +29,8 @@ async function countByPayeeBanks(
 ): Promise<number[]> {
   const [payer] = await countByBranch(db, [payingAccountId]);
   const counts = { OWN: 0, OTHER: 0 };
-  for (let at = 0; at < payees.length; at += PAYEES_AT_ONCE)
-    for (const branch of await countByBranch(db, payees.slice(at, at + PAYEES_AT_ONCE)))
+  for (const some of inSteps(payees, PAYEES_AT_ONCE))
+    for (const branch of await countByBranch(db, some))
       counts[payeeBanksOf(branch, payer!)] += Number(branch.count);
   return Object.values(counts);
 }
