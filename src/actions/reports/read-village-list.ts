@@ -6,6 +6,8 @@ import { compareIds } from '../../domain/ids.ts';
 import { amount } from '../../domain/money.ts';
 import { addMonths, shanghaiMonth } from '../../domain/month.ts';
 import { calculateAccounts } from '../../domain/owed/accounts.ts';
+import { isByRent, type RoofBooks } from '../../domain/owed/roof-books.ts';
+import { paidMonthsOf } from '../../domain/reports/transfer-trail/paid-months.ts';
 import {
   listVillageLines,
   type VillageLine,
@@ -18,11 +20,14 @@ import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
+import { readPurposes } from '../../store/reports/transfer-purposes.ts';
 import { listStationsOfVillages } from '../../store/reports/village-stations.ts';
 import { readStationsWithMoney } from '../overview/read-transfers.ts';
 
 /** Each roof's whole history is read. */
 const ROOFS_AT_ONCE = 100;
+
+type Station = Awaited<ReturnType<typeof readStationsWithMoney>>[number];
 
 export interface VillageScope extends Place, VillagePeriod {
   readonly village: string;
@@ -58,6 +63,10 @@ async function readLines(
   if (stationIds.length === 0) return [];
   const stations = await readStationsWithMoney(db, stationIds);
   const roofs = await readRoofs(db, stationIds, { openMonths: true });
+  const purposes = await readPurposes(
+    db,
+    stations.flatMap((station) => listReallocated(station, roofs.get(station.id))),
+  );
   const months = { activeFromMonth: period.monthFrom, activeToMonth: period.monthTo };
   return stations.flatMap((station) => {
     const books = roofs.get(station.id);
@@ -67,11 +76,31 @@ async function readLines(
     const first = books?.mappings[0];
     const openingMonth =
       first && amount(first.opening).greaterThan(0) ? addMonths(first.activeFromMonth, -1) : null;
-    return listVillageLines({ ...station, accounts, openingMonth, isPaidByPartner }, period, currentMonth);
+    const transfers = station.transfers.map((one) => withSentMonths(one, purposes));
+    return listVillageLines(
+      { ...station, transfers, accounts, openingMonth, isPaidByPartner },
+      period,
+      currentMonth,
+    );
   });
 }
 
-/** A list that leaves the company must be that of exactly one village. */
+/** @returns the references of the transfers that may be allocated to fewer months than they were sent for */
+function listReallocated({ transfers }: Station, books: RoofBooks | undefined): string[] {
+  if (books === undefined || !transfers.some(({ kind }) => kind === 'RETURN' || kind === 'REFUND')) return [];
+  return transfers.flatMap(({ reference, partnerOrgId, billYearMonth: month }) =>
+    reference === null || isByRent(books, { partnerOrgId, month }) ? [] : reference,
+  );
+}
+
+function withSentMonths(transfer: Station['transfers'][number], purposes: ReadonlyMap<string, string>) {
+  const { reference, months: billMonths, coveredMonths: allocated } = transfer;
+  const purpose = purposes.get(reference ?? '');
+  if (reference === null || purpose === undefined) return transfer;
+  return { ...transfer, coveredMonths: paidMonthsOf({ reference, purpose, billMonths, allocated }).months };
+}
+
+/** A list that leaves the company must cover exactly one village. */
 export async function requireOneVillage(db: Db, scope: VillageScope): Promise<void> {
   const { stations, choices } = chooseVillage(await listStationsOfVillages(db, scope.village), scope);
   if (choices.length > 0)
