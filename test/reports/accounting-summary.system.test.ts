@@ -133,6 +133,25 @@ describe('reports: accounting summary of rare stations', () => {
       expect(await companies()).to.deep.equal(before);
     });
 
+  it('RPT-1 HIS-3 after a late move, the forecast has a partly paid month under the company that must pay its remainder', async () => {
+    const home = await office.addHome({});
+    await home.receive({ 7: [100, null] });
+    await home.pay();
+    const projectCompanyId = `9${home.partnerOrgId}`;
+    await ask(office.world, '/project-companies', { projectCompanyId, projectCompanyName: projectCompanyId });
+    const move = { subject: 'COMPANY', action: 'NEW', fromMonth: monthOf(7), projectCompanyId };
+    await ask(office.world, `/own-stations/${home.platformStationId}/history`, {
+      ...move,
+      reason: 'Contract',
+    });
+    await home.receive({ 7: [120, null], 8: [100, null] });
+    await office.settle();
+    const { accounts } = await office.get('/reports/cash-forecast');
+    const companies = accounts.flatMap((account) => account.companies);
+    // The new company pays only August. July's remainder of 20 stays with the former company.
+    expect(companies.find((one) => one.projectCompanyId === projectCompanyId)?.toPay).to.equal('100.00');
+  });
+
   it('RPT-5 a month that two partners have billed counts once', async () => {
     const changes = await watchFigures();
     const first = await office.addHome({});
