@@ -26,6 +26,9 @@ export function FirstWarnings({ one }: { one: Import }) {
   ));
 }
 
+const isOtherBatch = (one: Import, earlier: Import): boolean =>
+  one.paymentOrderId !== earlier.paymentOrderId || one.batchNo !== earlier.batchNo;
+
 export function Warnings({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const isPreview = one.state === 'CHECKED';
@@ -53,6 +56,9 @@ export function Warnings({ one }: { one: Import }) {
             <span className="facts">
               {words.sameFile} <Link to={importPath(same.id)}>{words.seeSameFile}</Link>
             </span>
+          }
+          description={
+            one.batchNo !== null && isOtherBatch(one, same) ? words.sameFileOfOtherBatch : undefined
           }
         />
       ) : null}
