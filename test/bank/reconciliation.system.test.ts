@@ -111,6 +111,24 @@ describe('bank: the reconciliation', () => {
     expect((await uploadUnusual('Lin')).questions[0]!.answer).to.equal('paid');
   });
 
+  it('USR-21 a cashier’s file reaches the clerks even if an open question refuses all its rows', async () => {
+    const { all } = await books.send(JANUARY);
+    const rows = all.map(({ accountNo, holder, amount, purpose }) =>
+      [accountNo, holder, amount, purpose].join(),
+    );
+    const { id, refusals } = await office.imports.settle(
+      await office.imports.upload('kind=results', ['账号,户名,金额,摘要', ...rows].join('\n'), {
+        headers: office.browsers.Xu,
+      }),
+    );
+    expect(refusals.map(({ code }) => code)).to.deep.equal(['ALL_PAID_NOT_STATED']);
+    const countWaiting = async () =>
+      (await office.get('/inbox')).lines.find(({ code }) => code === 'RESULTS_HANDED_OVER')?.count;
+    expect(await countWaiting()).to.equal(1);
+    await office.post('Lin', `/imports/${id}/decline`, { reason: undefined });
+    expect(await countWaiting()).to.equal(undefined);
+  });
+
   it('REC-12 a sign-off is marked with its signer’s part, and an admin can require the clerk with the least', async () => {
     const { all } = await books.send(JANUARY);
     const { id } = await office.imports.check(

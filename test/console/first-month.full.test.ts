@@ -300,7 +300,7 @@ describe('console: the first months of a new company', () => {
 
     await link('导入银行结果').click();
     await upload(gbkCsv('代发成功清单.csv', [BANK_HEADINGS, ...STATIONS.map((one) => bankRow(one, AUGUST))]));
-    await sees('有 300 行被拒绝');
+    await sees('回答上方的问题后');
     await expectAccessible();
     await page.getByRole('checkbox', { name: '文件中的付款全部成功' }).click();
     await confirmImport('300 行，其中已付 ¥40,987.50');

@@ -72,12 +72,13 @@ describe('console: many result files', function () {
         buffer: Buffer.from(text),
       })),
     );
-    await cashier.getByText(/^3 个文件已上传，等待财务人员确认/).waitFor();
+    await cashier.getByText(/^4 个文件已上传，等待财务人员确认/).waitFor();
     const batches = cashier.getByRole('radiogroup', { name: '迟到.csv 批次' });
     expect(await batches.getByRole('radio', { checked: false }).count()).to.equal(2);
     await batches.getByText(/等待银行结果/).click();
-    await cashier.getByText(/^4 个文件已上传，等待财务人员确认/).waitFor();
-    await cashier.getByText(/^1 个文件还不能导入/).waitFor();
+    await cashier.getByText(/^有 1 行无法确定属于本付款单/).waitFor();
+    await cashier.getByText(/^5 个文件已上传，等待财务人员确认/).waitFor();
+    expect(await cashier.getByText(/个文件还不能导入/).count()).to.equal(0);
     expect(await cashier.getByText(/^未能识别付款结果所在的列/).count()).to.equal(2);
     expect(await cashier.getByRole('region', { name: '请确认' }).count()).to.equal(0);
     await expectAccessible(cashier);
@@ -86,6 +87,7 @@ describe('console: many result files', function () {
 
     const clerk = await visit('Lin');
     await clerk.getByRole('link', { name: '确认回盘' }).click();
+    await clerk.getByRole('checkbox', { name: '文件中的付款全部成功', checked: false }).waitFor();
     for (const [heading, meaning] of Object.entries({ 指令状态: '付款结果', 银行反馈信息: '付款失败原因' })) {
       const field = clerk.getByRole('combobox', { name: `“${heading}”读作` });
       await field.fill(meaning);

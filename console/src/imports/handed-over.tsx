@@ -8,9 +8,10 @@ import { useMayDo } from '../parts/missing-roles.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 import { addImports } from './drop/dropped-files.ts';
-import { hasWork } from './preview.ts';
+import { hasWork, lacksStatement, onlyAsks } from './preview.ts';
 
-export const waitsForClerk = (one: Import) => one.isHandedOver && one.declinedBy === null && hasWork(one);
+export const waitsForClerk = (one: Import) =>
+  one.isHandedOver && one.declinedBy === null && (hasWork(one) || onlyAsks(one) || lacksStatement(one));
 
 /** A file that is being checked again, for example after the cashier has assigned a column, must not be left behind. */
 const mayWaitForClerk = (one: Import): boolean =>

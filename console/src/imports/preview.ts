@@ -1,4 +1,5 @@
 /** Decisions about the preview of an import, for its own page and for several files at once. */
+import { ASKING_CODES } from '../../../src/domain/imports/import.ts';
 import type { Import, ImportKind } from '../api/client.ts';
 import type { Tone } from '../parts/state-tag.tsx';
 import { countRows } from './count-rows.ts';
@@ -64,22 +65,24 @@ export const onlyAsks = (one: Import) =>
   !hasWork(one) &&
   (one.rows.REFUSED > 0 || hasOpenDifferences(one)) &&
   (one.unknownPartners.length > 0 ||
-    one.refusals.every(({ code }) =>
-      one.questions.some((asked) => asked.answer === null && asked.code === code),
+    one.refusals.every(
+      ({ code }) =>
+        code === 'ALL_PAID_NOT_STATED' ||
+        one.questions.some((asked) => asked.answer === null && asked.code === code),
     ));
 
 export const hasUnreadResults = ({ refusals }: Import) =>
   refusals.some(({ code }) => code === 'RESULT_NOT_READ');
 
-/** A person's statement or choice of a column answers these. */
-const ASKING = ['BATCH_NOT_NAMED', 'ALL_PAID_NOT_STATED', 'RESULT_MAY_BE_OLD', 'RESULT_NOT_READ'];
+export const lacksStatement = ({ state, refusals }: Import) =>
+  state === 'CHECKED' && refusals.some(({ code }) => ASKING_CODES.includes(code));
 
 /** Among many files, an open question is easily missed. So such a file waits. Open differences go to the inbox. */
 export const isReady = (one: Import) =>
   hasWork(one) &&
   one.declinedBy === null &&
   plainQuestionsOf(one).every(({ answer }) => answer !== null) &&
-  !one.refusals.some(({ code }) => ASKING.includes(code));
+  !lacksStatement(one);
 
 export const hasWarning = (one: Import) =>
   hasOpenDifferences(one) ||

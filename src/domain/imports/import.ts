@@ -85,6 +85,14 @@ export interface Continuation {
   readonly stationIds: readonly string[];
 }
 
+/** These refusals of a result file's rows end with a person's statement or choice of a column. */
+export const ASKING_CODES: readonly (string | null)[] = [
+  'BATCH_NOT_NAMED',
+  'ALL_PAID_NOT_STATED',
+  'RESULT_MAY_BE_OLD',
+  'RESULT_NOT_READ',
+];
+
 /** The rows of an import that have the same outcome, code and progress. */
 export interface RowGroup {
   readonly outcome: RowOutcome;

@@ -2,7 +2,7 @@
 
 import { KINDS } from '../../../actions/imports/kinds.ts';
 import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
-import { WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
+import { ASKING_CODES, WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
 import { isBrokenOff } from '../../../domain/imports/import-state.ts';
 import { IMPORT_KIND_WORDS } from '../../../domain/imports/import-words.ts';
 import { link } from '../../../domain/overview/today.ts';
@@ -47,6 +47,11 @@ function hasOpenQuestion({ state, layout, choices, groups }: ShownImport): boole
   return open.length > 0 && groups.some(({ outcome }) => outcome === 'REFUSED');
 }
 
+const lacksStatement = ({ state, groups, choices }: ShownImport): boolean =>
+  state === 'CHECKED' &&
+  choices?.declinedBy === undefined &&
+  groups.some(({ code }) => ASKING_CODES.includes(code));
+
 export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNCONFIRMED',
@@ -71,7 +76,9 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     actor: 'CLERK',
     words: counted('result file', 'from a cashier to confirm', '个出纳上传的回盘待财务确认'),
     async read({ store }) {
-      const waiting = (await listHandedOver(store)).filter(isUnconfirmed);
+      const waiting = (await listHandedOver(store)).filter(
+        (one) => isUnconfirmed(one) || hasOpenQuestion(one) || lacksStatement(one),
+      );
       const since = instantOrNull(waiting.at(-1)?.createTime ?? null);
       return { count: waiting.length, since, to: '/imports/new?handedOver=true' };
     },
