@@ -96,11 +96,11 @@ describe('the demo’s company', function () {
   const guide = () => page.getByRole('region', { name: '演示' });
   const dialog = () => page.getByRole('dialog');
 
-  async function signInAs(name: string): Promise<void> {
-    await page.locator('input[name=name]').fill(name);
-    await page.locator('input[name=password]').fill(password);
-    await page.locator('button').click();
-    await page.waitForURL(/\/console\/today/);
+  async function signInAs(name: string, on: Page = page): Promise<void> {
+    await on.locator('input[name=name]').fill(name);
+    await on.locator('input[name=password]').fill(password);
+    await on.locator('button').click();
+    await on.waitForURL(/\/console\/today/);
   }
 
   async function untilAdvised(text: string): Promise<void> {
@@ -150,6 +150,15 @@ describe('the demo’s company', function () {
       ).offers;
     expect(await offersFor('chen')).to.equal(null);
     expect(await offersFor('wang')).to.have.keys('bills', 'bank');
+  });
+
+  it('DEM-2 the guide tells a cashier to sign in as a clerk', async () => {
+    const context = await (await getBrowser()).newContext({ locale: 'zh-CN' });
+    const cashier = await context.newPage();
+    await cashier.goto(running.address);
+    await signInAs('zhou', cashier);
+    await cashier.getByRole('region', { name: '演示' }).getByText('请用 lin').waitFor();
+    await context.close();
   });
 
   it('CON-9 CON-6 each figure on Today equals the page behind it, with both bases', async () => {

@@ -146,7 +146,7 @@ describe('the inbox', () => {
   });
 
   it('DEM-2 outside the demo, no files are offered', async () => {
-    expect(await get('/demo')).to.deep.equal({ offers: null });
+    expect(await get('/demo')).to.deep.equal({ isDemo: false, offers: null });
   });
 
   it('INB-1 the oldest line is first, and Today has the same lines in every month', async () => {

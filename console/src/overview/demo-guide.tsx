@@ -27,8 +27,19 @@ export function useNextStep({ steps }: Today): MonthStep | undefined {
 }
 
 export function DemoGuide() {
-  const offers = useDemo().data?.offers;
-  return offers ? <GuideWithToday offers={offers} /> : null;
+  const { demoGuide: words } = useTexts();
+  const { isDemo, offers } = useDemo().data ?? {};
+  if (offers) return <GuideWithToday offers={offers} />;
+  if (!isDemo) return null;
+  return (
+    <Alert
+      type="info"
+      className="demo-guide"
+      role="region"
+      aria-label={words.title}
+      title={words.forClerks}
+    />
+  );
 }
 
 function GuideWithToday({ offers }: { offers: DemoOffers }) {

@@ -80,6 +80,10 @@ export const moneyNow = (t: Say) => ({
 export const demoGuide = (t: Say) => ({
   title: t('Demo', '演示'),
   atStep: (step: string) => t(`Demo, step “${step}”:`, `演示 ·“${step}”一步：`),
+  forClerks: t(
+    'Demo: the guided month is a clerk’s work. To follow it, sign in as lin with the same password.',
+    '演示：每月的步骤由财务人员操作。要按提示继续，请用 lin 和同一个密码登录。',
+  ),
   toToday: t('Continue on Today', '到“今日”继续'),
   advice: (other: string) => ({
     details: t(

@@ -11,6 +11,7 @@ export const showDemo = show('GET /demo', {
   answer: namedSchema(
     'Demo',
     z.strictObject({
+      isDemo: z.boolean(),
       offers: z
         .strictObject({ bills: files, bank: files })
         .nullable()
@@ -19,6 +20,7 @@ export const showDemo = show('GET /demo', {
   ),
   // The bank's files have whole account numbers.
   read: async ({ store, readDemoOffers }, { operator }) => ({
+    isDemo: Boolean(readDemoOffers),
     offers: readDemoOffers && operator.roles.includes('clerk') ? await readDemoOffers(store) : null,
   }),
 });
