@@ -31,7 +31,14 @@ const SLOWEST_FILES_SHOWN = 5;
  */
 export async function runInLanes(files, lanes) {
   const folder = mkdtempSync(join(tmpdir(), 'rooftally-run-'));
-  const run = { folder, waiting: [...files], total: files.length, results: [], output: [] };
+  const run = {
+    folder,
+    waiting: [...files],
+    total: files.length,
+    results: [],
+    output: [],
+    hasLostLane: false,
+  };
   const nodeOptions = lanes === 1 ? [] : FEWER_COLLECTIONS;
   const count = Math.min(lanes, files.length);
   await Promise.all(Array.from({ length: count }, (_, at) => runLane(run, at + 1, nodeOptions)));

@@ -52,6 +52,19 @@ describe('architecture: the runner of the tests', () => {
     expect(run(['focused'], { CI: 'true' }).stderr).to.contain('`.only` forbidden');
   });
 
+  it('a run whose lanes all end says that it was not interrupted, so that its part gets into the report', () => {
+    const code = `const { runInLanes } = await import('./bin/test/lanes.mjs');
+      const { isInterrupted } = await runInLanes([process.argv[2]], 1);
+      console.log('interrupted:', isInterrupted);`;
+    const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-', join(folder, 'pure.mjs')], {
+      cwd: PROJECT_FOLDER,
+      encoding: 'utf8',
+      input: code,
+      env: { PATH: process.env.PATH },
+    });
+    expect(stdout).to.contain('1 of 1 tests').and.to.contain('interrupted: false');
+  });
+
   it('figures are printed on request', () => {
     expect(run(['pure'], { ROOFTALLY_TEST_FIGURES: '1' }).stdout).to.contain('Measured: rows → 7');
   });
