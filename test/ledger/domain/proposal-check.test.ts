@@ -273,6 +273,21 @@ describe('the check of proposals: approvals', () => {
     [(s) => s.pay(7, 50), { results: { 7: 'APPROVED', 8: 'HELD' }, shows: { 7: { rest: '80.00' } } }],
   );
 
+  itPlays(
+    'AMT-4 AMT-5 a RENT bill without ours that was paid before any proposal takes no rent from an early proposal',
+    { cycle: 'LAST_YEAR' },
+    [
+      (s) =>
+        s
+          .push({ 7: [100, 'RENT'] })
+          .approve(7)
+          .pay(7),
+      { results: {} },
+    ],
+    [(s) => s.receive({ 8: [100, 100] }), { results: { 8: 'NOT_DUE' }, shows: { 8: { excess: '0.00' } } }],
+    [(s) => s.receive({ 8: [100, 100.01] }), { results: { 8: 'HELD' }, shows: { 8: { excess: '0.01' } } }],
+  );
+
   itPlays('AMT-5 an approved later bill claims its rest before an earlier one', {}, [
     (s) => s.receive({ 7: [100, 100], 8: [100, 130] }).approve(8),
     { results: { 7: 'HELD', 8: 'APPROVED' } },

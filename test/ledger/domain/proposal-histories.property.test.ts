@@ -66,6 +66,10 @@ describe('the check of proposals, over any history', () => {
           const isApprovedNow = station.judgementOf(month)!.result === 'APPROVED';
           if (isApprovedNow) approvedMonths.add(month);
           const isDue = (one: number) => one <= cutOffIn(station, station.today);
+          // A paid RENT bill has earned its rent even if we have no bill (AMT-4).
+          const hasRent = (one: number) =>
+            station.ourRents.has(one) ||
+            (station.bills.get(one)?.basis === 'RENT' && station.paidFor(one) > 0);
           // Between companies, an order can lose its rent to other money. It is then held, and left off its list (AMT-6).
           const hasMoved = station.changes.some(({ subject }) => subject === 'COMPANY');
           const isCounted = (order: Order, isOwners: boolean) =>
@@ -80,8 +84,7 @@ describe('the check of proposals, over any history', () => {
             ),
           );
           const figures = scopesOf(station, month).map((isOwn, at) => {
-            const counts = (one: number) =>
-              isOwn(one) && (isDue(one) || (isApprovedNow && station.ourRents.has(one)));
+            const counts = (one: number) => isOwn(one) && (isDue(one) || (isApprovedNow && hasRent(one)));
             // An approved early order of another company takes no rent from this company (AMT-10).
             const early = [...approvedMonths]
               .filter((one) => isOwn(one) && !counts(one))
