@@ -270,8 +270,8 @@ export const imports = (t: Say, language: Language) => ({
   ),
   sameFile: t('This file was imported before.', '这个文件之前已经导入过。'),
   sameFileOfOtherBatch: t(
-    'Rows that are booked already stay with their earlier batch. If the bank’s file for this batch really is identical, export it again with dates or serial numbers, or tick the bills on the order’s page and record their results there.',
-    '已入账的行仍属于以前的批次。如果本批的回盘确实与之完全相同，请从网银重新导出带日期或流水号的文件，或在付款单中勾选账单，直接录入付款结果。',
+    'Rows that are booked already stay with their earlier batch. If the bank’s file for this batch really is identical, export it again with transaction times or serial numbers, or tick the bills on the order’s page and record their results there.',
+    '已入账的行仍属于以前的批次。如果本批的回盘确实与之完全相同，请从网银重新导出带交易时间或流水号的文件，或在付款单中勾选账单，直接录入付款结果。',
   ),
   seeSameFile: t('Show that import', '查看那次导入'),
   questions: t('Questions', '请确认'),
