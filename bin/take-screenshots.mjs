@@ -170,11 +170,16 @@ async function cameraOf(world, user) {
       await page.goto(`${world.url}/console${path}`, { waitUntil: 'networkidle' });
       // Not with waitForFunction: the page's security policy forbids to evaluate text.
       await page.locator('h1').first().waitFor();
-      await page.locator('.ant-skeleton-active').first().waitFor({ state: 'detached' });
+      await untilLoaded(page);
       await prepare(page);
+      await untilLoaded(page);
       await save(page, `${name}${ending}`);
     }
   };
+}
+
+function untilLoaded(page) {
+  return page.locator('.ant-skeleton-active').first().waitFor({ state: 'detached' });
 }
 
 async function save(page, file) {
