@@ -8,7 +8,7 @@ import { blocksOf, PAGES, readPage } from '../support/checks/pages.ts';
 
 /** The pages in `test/` are made from the tests. */
 const WRITTEN_PAGES = PAGES.filter((page) => !page.startsWith('test/'));
-const SCRIPTS: Readonly<Record<string, string>> = JSON.parse(readPage('package.json')).scripts;
+const { scripts: SCRIPTS, version: VERSION } = JSON.parse(readPage('package.json'));
 /** These are no settings of the server. Each is read by the named file. */
 const OTHER_VARIABLES: Readonly<Record<string, string>> = {
   ROOFTALLY_URL: 'console/vite.config.ts',
@@ -68,6 +68,19 @@ describe('the names in the documents', () => {
       codeOf(page).flatMap((code) => unknownNamesIn(code, program).map((name) => `${page}: ${name}`)),
     );
     expect(unknown).to.deep.equal([]);
+  });
+
+  it('the commands install the package and the image of this version', () => {
+    const named = WRITTEN_PAGES.flatMap((page) =>
+      blocksOf(page).flatMap(({ text }) =>
+        [...text.matchAll(/rooftally(?:-|:|, tag: )(\d+\.\d+\.\d+)/g)].map(([, version]) => ({
+          page,
+          version,
+        })),
+      ),
+    );
+    expect(named).to.not.be.empty;
+    expect(named.filter(({ version }) => version !== VERSION)).to.deep.equal([]);
   });
 
   it('a wrong name is noticed in each way of calling', () => {
