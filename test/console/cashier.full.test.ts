@@ -165,6 +165,15 @@ describe('console: a month with a cashier', function () {
     await lin!.getByText(/^已导入 1 个文件/).waitFor();
     expect((await ask('GET', '/payment-orders')).items[0]!.paidAmount).to.equal('100.00');
 
+    // A file without a result column has nothing to import only because its question is open.
+    await cashier!.goto('/console/imports/new');
+    const { accountNo: card, holder, amount, purpose } = transfers[1]!;
+    await drop(cashier!, [`账号,户名,金额,摘要\n${[card, holder, amount, purpose].join()}`]);
+    await cashier!.getByText(/^已上传。/).waitFor();
+    await settle(cashier!);
+    expect(await cashier!.getByText('没有可以导入的新内容。').count()).to.equal(0);
+    await Promise.all([cashier!.waitForResponse('**/decline'), button(cashier!, '不导入').last().click()]);
+
     await drop(cashier!, [resultFile([transfers[1]!])]);
     await cashier!.getByText(/^已上传。/).waitFor();
     await drop(cashier!, [statementFile('CCB', withBalances([debitOf(transfers[0]!, today())]), accountNo)]);

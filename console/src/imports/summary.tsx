@@ -27,6 +27,7 @@ import { removeFiles } from './drop/dropped-files.ts';
 import {
   hasOpenDifferences,
   hasWork,
+  lacksStatement,
   needsReason,
   onlyAsks,
   repeatsOf,
@@ -196,7 +197,7 @@ function Verdict({ one }: { one: Import }) {
       />
     );
   }
-  if (onlyAsks(one) && one.declinedBy === null)
+  if ((onlyAsks(one) || (lacksStatement(one) && !hasWork(one))) && one.declinedBy === null)
     return <Alert type="info" showIcon title={words.answerFirst} />;
   if (one.declinedBy !== null) return <Alert type="info" showIcon title={words.declined(one.declinedBy)} />;
   const isEmpty = rowsToWrite(one) === 0;

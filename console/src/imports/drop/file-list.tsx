@@ -167,7 +167,8 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
                   }
                 />
               )}
-              {waiting === 0 && done.length === 0 && !previews.some(({ one }) => hasWork(one)) ? (
+              {waiting + done.length + handedOver.length === 0 &&
+              !previews.some(({ one }) => hasWork(one)) ? (
                 <span role="status">{imports.nothingToDo}</span>
               ) : null}
               {working + ready.length > 0 ? null : (
