@@ -1,7 +1,7 @@
 /** Only in the demo, on every page: says what to do next. On Today it also brings the partners' and the bank's files (DEM-2). */
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Flex } from 'antd';
-import { useEffect } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useMatch, useNavigate } from 'react-router';
 import type { DemoFile, DemoOffers } from '../../../src/domain/overview/demo.ts';
 import { type MonthStep, STEP_OF_LINE } from '../../../src/domain/overview/steps.ts';
@@ -30,16 +30,12 @@ export function DemoGuide() {
   const { demoGuide: words } = useTexts();
   const { isDemo, offers } = useDemo().data ?? {};
   if (offers) return <GuideWithToday offers={offers} />;
-  if (!isDemo) return null;
-  return (
-    <Alert
-      type="info"
-      className="demo-guide"
-      role="region"
-      aria-label={words.title}
-      title={words.forClerks}
-    />
-  );
+  return isDemo ? <GuideBar>{words.forClerks}</GuideBar> : null;
+}
+
+function GuideBar({ children }: { children: ReactNode }) {
+  const { demoGuide: words } = useTexts();
+  return <Alert type="info" className="demo-guide" role="region" aria-label={words.title} title={children} />;
 }
 
 function GuideWithToday({ offers }: { offers: DemoOffers }) {
@@ -66,35 +62,29 @@ function Guide({ answer, offers }: { answer: Today; offers: DemoOffers }) {
     void navigate(newImportPath(undefined));
   };
   return (
-    <Alert
-      type="info"
-      className="demo-guide"
-      role="region"
-      aria-label={words.title}
-      title={
-        <Flex gap="6px 12px" align="center" wrap>
-          <span style={{ flex: '1 1 20em' }}>
-            <strong>{step ? words.atStep(monthSteps.names[step]) : words.title}</strong>{' '}
-            {words.advice(other)[advice]}
-          </span>
-          {files.map(({ name, text }, at) => (
-            <a key={name} download={name} title={name} href={`data:text/csv,${encodeURIComponent(text)}`}>
-              {words.save(files.length > 1 ? at + 1 : null)}
-            </a>
-          ))}
-          {files.length === 0 ? null : (
-            <Button type="primary" disabled={isFetching} onClick={take}>
-              {advice === 'bills' ? words.importBills : words.importAnswer}
-            </Button>
-          )}
-          {isOnToday ? null : (
-            <LinkButton size="small" to="/today">
-              {words.toToday}
-            </LinkButton>
-          )}
-        </Flex>
-      }
-    />
+    <GuideBar>
+      <Flex gap="6px 12px" align="center" wrap>
+        <span style={{ flex: '1 1 20em' }}>
+          <strong>{step ? words.atStep(monthSteps.names[step]) : words.title}</strong>{' '}
+          {words.advice(other)[advice]}
+        </span>
+        {files.map(({ name, text }, at) => (
+          <a key={name} download={name} title={name} href={`data:text/csv,${encodeURIComponent(text)}`}>
+            {words.save(files.length > 1 ? at + 1 : null)}
+          </a>
+        ))}
+        {files.length === 0 ? null : (
+          <Button type="primary" disabled={isFetching} onClick={take}>
+            {advice === 'bills' ? words.importBills : words.importAnswer}
+          </Button>
+        )}
+        {isOnToday ? null : (
+          <LinkButton size="small" to="/today">
+            {words.toToday}
+          </LinkButton>
+        )}
+      </Flex>
+    </GuideBar>
   );
 }
 
