@@ -37,6 +37,8 @@ describe('bank: the reconciliation', () => {
   });
   afterEach(() => office.expectSoundBooks());
 
+  const countHandedOver = async () =>
+    (await office.get('/inbox')).lines.find(({ code }) => code === 'RESULTS_HANDED_OVER')?.count;
   const waiting = async () =>
     (await office.waiting()).map(({ source, outcome, amount }) => `${source} ${outcome} ${amount}`);
   const expectOpen = async (items: string[], reports: string[] = []) =>
@@ -99,12 +101,13 @@ describe('bank: the reconciliation', () => {
       entriesOf(answeredId, files[1]!.id, replaced.id, answeredId),
     );
     expect(await auditOf('IMPORT_DECLINE')).to.deep.equal(entriesOf(answeredId, replaced.id));
-    const countWaiting = async () =>
-      (await office.get('/inbox')).lines.find(({ code }) => code === 'RESULTS_HANDED_OVER')?.count;
-    expect([await countWaiting(), (await books.company.paid()).flat().join('')]).to.deep.equal([2, '000000']);
+    expect([await countHandedOver(), (await books.company.paid()).flat().join('')]).to.deep.equal([
+      2,
+      '000000',
+    ]);
     for (const { id } of files.slice(0, 2))
       await office.imports.settle(await office.post('Lin', `/imports/${id}/start`));
-    expect([await countWaiting(), await books.company.paid()]).to.deep.equal([
+    expect([await countHandedOver(), await books.company.paid()]).to.deep.equal([
       undefined,
       Array(2).fill([110, 0, 0]),
     ]);
@@ -122,11 +125,9 @@ describe('bank: the reconciliation', () => {
       }),
     );
     expect(refusals.map(({ code }) => code)).to.deep.equal(['ALL_PAID_NOT_STATED']);
-    const countWaiting = async () =>
-      (await office.get('/inbox')).lines.find(({ code }) => code === 'RESULTS_HANDED_OVER')?.count;
-    expect(await countWaiting()).to.equal(1);
+    expect(await countHandedOver()).to.equal(1);
     await office.post('Lin', `/imports/${id}/decline`, { reason: undefined });
-    expect(await countWaiting()).to.equal(undefined);
+    expect(await countHandedOver()).to.equal(undefined);
   });
 
   it('REC-12 a sign-off is marked with its signer’s part, and an admin can require the clerk with the least', async () => {

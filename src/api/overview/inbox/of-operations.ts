@@ -34,22 +34,21 @@ function importsThat(isWaiting: (one: ShownImport) => boolean): InboxSource['rea
   };
 }
 
-const isUnconfirmed = ({ state, groups, choices }: ShownImport): boolean =>
-  state === 'CHECKED' &&
-  choices?.declinedBy === undefined &&
+const isUndecided = ({ state, choices }: ShownImport): boolean =>
+  state === 'CHECKED' && choices?.declinedBy === undefined;
+
+const hasWork = ({ groups }: ShownImport): boolean =>
   groups.some(({ outcome, isKept }) => isKept || WRITING_OUTCOMES.includes(outcome));
 
 /** A review may have nothing to confirm only because a question is open. Differences have their own line (IMP-33). */
-function hasOpenQuestion({ state, layout, choices, groups }: ShownImport): boolean {
+function hasOpenQuestion({ layout, choices, groups }: ShownImport): boolean {
   const { answers } = choices?.statements ?? {};
-  if (state !== 'CHECKED' || choices?.declinedBy !== undefined || !isReview(answers)) return false;
+  if (!isReview(answers)) return false;
   const open = (layout?.questions ?? []).filter((one) => !one.differences && answerOf(one, answers) === null);
   return open.length > 0 && groups.some(({ outcome }) => outcome === 'REFUSED');
 }
 
-const lacksStatement = ({ state, groups, choices }: ShownImport): boolean =>
-  state === 'CHECKED' &&
-  choices?.declinedBy === undefined &&
+const lacksStatement = ({ groups }: ShownImport): boolean =>
   groups.some(({ code }) => ASKING_CODES.includes(code));
 
 export const OPERATION_SOURCES: readonly InboxSource[] = [
@@ -57,7 +56,9 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     code: 'IMPORT_UNCONFIRMED',
     actor: 'CLERK',
     words: () => ({ en: 'Import to confirm', zh: '导入待确认' }),
-    read: importsThat((one) => (isUnconfirmed(one) || hasOpenQuestion(one)) && !one.choices?.isHandedOver),
+    read: importsThat(
+      (one) => isUndecided(one) && (hasWork(one) || hasOpenQuestion(one)) && !one.choices?.isHandedOver,
+    ),
   },
   {
     code: 'IMPORT_UNANSWERED',
@@ -77,7 +78,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     words: counted('result file', 'from a cashier to confirm', '个出纳上传的回盘待财务确认'),
     async read({ store }) {
       const waiting = (await listHandedOver(store)).filter(
-        (one) => isUnconfirmed(one) || hasOpenQuestion(one) || lacksStatement(one),
+        (one) => isUndecided(one) && (hasWork(one) || hasOpenQuestion(one) || lacksStatement(one)),
       );
       const since = instantOrNull(waiting.at(-1)?.createTime ?? null);
       return { count: waiting.length, since, to: '/imports/new?handedOver=true' };
