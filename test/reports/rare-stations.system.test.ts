@@ -1,11 +1,11 @@
-/** The accounting summary on the database, for the rare stations. Our rent is 100 a month, and months are those of 2025. */
+/** The accounting summary and the cash forecast for the rare stations. Our rent is 100 a month, and months are those of 2025. */
 import { expect } from 'chai';
 import { ACCOUNTING_FIGURES } from '../../src/domain/reports/accounting-figures.ts';
 import { type Office, openOffice, proposing } from '../owed/decisions-set-up.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
 
-describe('reports: accounting summary of rare stations', () => {
+describe('reports: rare stations', () => {
   let office: Office;
   before(async () => {
     office = await openOffice();
