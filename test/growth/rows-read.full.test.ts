@@ -32,6 +32,9 @@ const ROWS_PER_EARLIER_BILL = { steps: 0, pages: 1 };
 const POLLED = /^\/(imports|pushes|bulk-actions|payment-sessions|payment-orders)\/# after /;
 const POLLED_ROWS_MAX = 250;
 
+/** They have all roofs or all payments of the year, so they are comparable only after a month's payments. */
+const WHOLE_EXPORTS = ['/household-ledger', '/payment-journal/tax-list'];
+
 /** Rows read for each roof, by the name of what has read them. */
 type Reads = Map<string, number>;
 type MonthReads = Readonly<Record<'steps' | 'pages' | 'rareWork', Reads>>;
@@ -140,6 +143,7 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
       await count('rareWork', name, () => call('runRareWork', name));
     }
     await closeMonth(company, paid, watcher);
+    await watcher.pages!('the month', WHOLE_EXPORTS);
   }
   return all;
 }
