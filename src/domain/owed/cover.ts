@@ -13,7 +13,7 @@ import { amount, lesserOf } from '../money.ts';
 import { earlierMonth, laterMonth } from '../month.ts';
 import { frozenFirst, frozenLast, isElsewhere, preferredBy, sortByTurn } from './allocation-order.ts';
 import { type CoverSource, isMoney, isOwnersDebt, listSources, raiseOf } from './cover-sources.ts';
-import { OtherOwnerLimits } from './other-owner-limits.ts';
+import { areNewLimits, OtherOwnerLimits } from './other-owner-limits.ts';
 import { comesBeforeProposals, takeOverRaises } from './raises.ts';
 import { type Earnings, listEarnings, ownedAmount, type Rent } from './rents.ts';
 import {
@@ -47,7 +47,16 @@ type Sources = readonly CoverSource[];
 
 const NOTHING = amount(null);
 
+/** New limits can change the allocation, so it is repeated within them. Storing them then changes nothing (OWE-4). */
 export function coverRents(books: RoofBooks): Coverage {
+  const coverage = coverOnce(books);
+  const { otherOwnerLimits } = coverage;
+  return areNewLimits(otherOwnerLimits, books.otherOwnerLimits)
+    ? coverOnce({ ...books, otherOwnerLimits })
+    : coverage;
+}
+
+function coverOnce(books: RoofBooks): Coverage {
   const earnings = listEarnings(books);
   const all = listSources(books, earnings);
   const rents = [...earnings.rents, ...takeGivenBack(books, all)]

@@ -102,6 +102,12 @@ export class OtherOwnerLimits {
   }
 }
 
+/** While the owners stay the same, limits are only added, and never changed. */
+export function areNewLimits(found: StoredLimits | null, stored: StoredLimits | null): boolean {
+  if (found === null) return false;
+  return found.owners !== stored?.owners || Object.keys(found.limits).some((id) => !(id in stored.limits));
+}
+
 function coveredForOthers(sourceId: string, month: string, rents: Rents): Amount {
   return rents
     .flatMap((rent) => (rent.month === month ? rent.covers : []))

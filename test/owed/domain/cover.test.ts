@@ -3,6 +3,7 @@
  * is no cycle. A part is its month, reason and amount, with `!` if it is open work.
  */
 import { expect } from 'chai';
+import { calculateAccounts } from '../../../src/domain/owed/accounts.ts';
 import { MemoryRoof } from './memory-roof.ts';
 
 const SELLER = '0';
@@ -58,6 +59,16 @@ describe('which rent is covered, in rare cases', () => {
     const buyer = roof.sell(8);
     roof.book(8, 100, null).book(8, 100, buyer);
     expect([roof.parts(SELLER), roof.parts(buyer)]).to.deep.equal([[], []]);
+  });
+
+  it('OWE-4 OWE-8 the calculation that finds a payment’s limits has the same parts as the later ones', () => {
+    const roof = byProposal().propose([0, 0, 0, 260]).pay(10);
+    const buyer = roof.sell(10);
+    const { otherOwnerLimits } = roof.books();
+    // Only 40 of the 300 are the seller’s. Without that limit, they take all the seller’s rent before their own.
+    roof.book(9, 300, buyer);
+    expect(roof.parts(buyer)).to.deep.equal(['9 GOT_FOR_OTHER_OWNER -40', '9 BILL_OVERPAID -160!']);
+    expect(calculateAccounts({ ...roof.books(), otherOwnerLimits }).accounts).to.deep.equal(roof.accounts());
   });
 
   it('OWE-4 the seller’s payments of one bill share their limits, so the buyer’s order frees none of that money', () => {
