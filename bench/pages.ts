@@ -50,9 +50,8 @@ export async function showPages(
   // An hour is longer than any pause between two counts.
   await call('skip', HOUR_MS);
   await call('runJob', 'count-months');
-  const subjects = { ...(await findSubjects(company)), ...ofMonth };
   const routes = GET_ROUTES.filter(({ path }) => !LEFT_OUT.test(path));
-  const paths = [...new Set(routes.flatMap((route) => pathsOf(route, subjects, index)))];
+  const paths = await listPaths(company, routes, index, ofMonth);
   // A selection's page asks for its totals first. The sum that they begin must not fall into other measurements.
   const totals = paths.filter((path) => /^\/payment-sessions\/\d+($|\/candidate-totals)/.test(path));
   await watcher.pages(after, totals);
@@ -61,6 +60,17 @@ export async function showPages(
     after,
     paths.filter((path) => !totals.includes(path)),
   );
+}
+
+/** Each route with each of its filters, for the month with this index. */
+export async function listPaths(
+  company: Company,
+  routes: typeof GET_ROUTES,
+  index: number,
+  ofMonth: Subjects,
+): Promise<string[]> {
+  const subjects = { ...(await findSubjects(company)), ...ofMonth };
+  return [...new Set(routes.flatMap((route) => pathsOf(route, subjects, index)))];
 }
 
 async function findSubjects({

@@ -9,7 +9,7 @@
 import { expect } from 'chai';
 import { setUpCompany, UNWATCHED, type Watcher } from '../../bench/company.ts';
 import { closeMonth, payMonth } from '../../bench/month.ts';
-import { GET_ROUTES, LEFT_OUT } from '../../bench/pages.ts';
+import { GET_ROUTES, LEFT_OUT, listPaths } from '../../bench/pages.ts';
 import { untilIdle } from '../../examples/errands/wait.ts';
 import { entities } from '../../src/store/entities/all.ts';
 import { PaymentHold } from '../../src/store/entities/installation.ts';
@@ -33,7 +33,7 @@ const POLLED = /^\/(imports|pushes|bulk-actions|payment-sessions|payment-orders)
 const POLLED_ROWS_MAX = 250;
 
 /** They have all roofs or all payments of the year, so they are comparable only after a month's payments. */
-const WHOLE_EXPORTS = ['/household-ledger', '/payment-journal/tax-list'];
+const WHOLE_EXPORTS = GET_ROUTES.filter(({ path }) => /\/(household-ledger|tax-list)$/.test(path));
 
 /** Rows read for each roof, by the name of what has read them. */
 type Reads = Map<string, number>;
@@ -143,7 +143,7 @@ async function measureCompany(roofs: number, months: number): Promise<MonthReads
       await count('rareWork', name, () => call('runRareWork', name));
     }
     await closeMonth(company, paid, watcher);
-    await watcher.pages!('the month', WHOLE_EXPORTS);
+    await watcher.pages!('the month', await listPaths(company, WHOLE_EXPORTS, index, paid.subjects));
   }
   return all;
 }
