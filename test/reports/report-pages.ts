@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import type { CashForecastReport } from '../../src/actions/reports/read-cash-forecast.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
@@ -41,6 +42,14 @@ export function testReportPages(getCompany: () => Company): void {
     return page.innerText('body').finally(() => page.emulateMedia({ media: null }));
   }
 
+  /** Overwrites the page's amounts with those of a company with 10,000 roofs. @returns the pixels that no longer fit */
+  async function widenAmounts(page: Page): Promise<number> {
+    await page.locator('td.number').evaluateAll((cells) => {
+      for (const cell of cells) cell.textContent = '1,234,567.89';
+    });
+    return page.locator('.sheet').evaluate((sheet) => sheet.scrollWidth - sheet.clientWidth);
+  }
+
   const open = async (page: Page, tab: string, shown: string) => {
     await page.getByRole('link', { name: tab, exact: true }).click();
     await page.getByText(shown).first().waitFor();
@@ -50,7 +59,14 @@ export function testReportPages(getCompany: () => Company): void {
     const page = await signIn('chen');
     await open(page, '资金预测', '1 个电站没有租金计划');
     await page.getByRole('img', { name: '现在及各月需备的租金' }).waitFor();
+    const { months, total } = await getCompany().api.get<CashForecastReport>('/reports/cash-forecast');
+    expect(await page.getByRole('columnheader', { name: /^\d{4}-\d\d$/ }).allTextContents()).to.deep.equal(
+      months,
+    );
+    const totals = await page.getByRole('row', { name: /^合计/ }).getByRole('cell').allTextContents();
+    expect(totals.slice(-12).map((text) => text.replaceAll(',', ''))).to.deep.equal(total.byMonth);
     expect(await print(page, 'cash-forecast')).to.deep.equal(A4.landscape);
+    expect(await widenAmounts(page)).to.equal(0);
 
     await open(page, '入账汇总', '租金入账汇总表（2026年3月）');
     const roofs = ROOFS.filter(

@@ -8,6 +8,7 @@ import {
   CASH_WORDS,
   type CashFigures,
   dueNowOf,
+  FORECAST_MONTHS,
   gapText,
 } from '../../../src/domain/reports/cash-figures.ts';
 import { ACCOUNT_TOTAL, IS_BEHIND, NO_ACCOUNT, TOTAL } from '../../../src/domain/reports/report-rows.ts';
@@ -30,6 +31,9 @@ import {
   Warning,
 } from './report-parts.tsx';
 import { PrintButton, ReportSheet } from './report-sheet.tsx';
+
+/** Twelve columns of amounts would fit neither a laptop nor A4. */
+const MONTHS_PER_TABLE = FORECAST_MONTHS / 2;
 
 export function CashForecastPage() {
   const { cashForecast: words } = useTexts();
@@ -87,7 +91,7 @@ function Figures({ report }: { report: CashForecast }) {
   const { language, texts } = useLanguage();
   const { cashForecast: words, reportSheet } = texts;
   const formats = useFormats();
-  const { total, months } = report;
+  const { total } = report;
   const orderedEarly = total.orderedEarly === '0.00' ? null : formats.money(total.orderedEarly);
   return (
     <>
@@ -109,12 +113,8 @@ function Figures({ report }: { report: CashForecast }) {
         }
       />
       <h3>{reportSheet.inYuan(words.byMonth)}</h3>
-      <AccountTable
-        report={report}
-        className="by-month"
-        headings={months}
-        cellsOf={({ byMonth }) => months.map((month, at) => <AmountCell key={month} value={byMonth[at]!} />)}
-      />
+      <MonthsTable report={report} first={0} />
+      <MonthsTable report={report} first={MONTHS_PER_TABLE} />
       <Notes notes={CASH_NOTES}>
         <li>
           <Link to="/owner-balances?due=NOW">
@@ -126,18 +126,31 @@ function Figures({ report }: { report: CashForecast }) {
   );
 }
 
+/** @param first the index of the table's first month */
+function MonthsTable({ report, first }: { report: CashForecast; first: number }) {
+  const months = report.months.slice(first, first + MONTHS_PER_TABLE);
+  return (
+    <AccountTable
+      report={report}
+      headings={months}
+      cellsOf={({ byMonth }) =>
+        months.map((month, at) => <AmountCell key={month} value={byMonth[first + at]!} />)
+      }
+    />
+  );
+}
+
 interface TableProps {
   readonly report: CashForecast;
-  readonly className?: string;
   readonly headings: readonly string[];
   readonly cellsOf: (figures: CashFigures) => ReactNode;
 }
 
 /** Only an account that several companies share has a row of its own. */
-function AccountTable({ report, className = '', headings, cellsOf }: TableProps) {
+function AccountTable({ report, headings, cellsOf }: TableProps) {
   const { language, texts } = useLanguage();
   return (
-    <table className={`figures ${className}`}>
+    <table className="figures">
       <thead>
         <tr>
           <th scope="col">{texts.cashForecast.company}</th>

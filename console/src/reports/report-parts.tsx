@@ -80,7 +80,7 @@ export function AmountHeadings({ names }: { readonly names: readonly string[] })
   ));
 }
 
-/** Without a currency sign, so that twelve months fit across a page. Null leaves the cell empty. */
+/** Without a currency sign, so that many columns fit across a page. Null leaves the cell empty. */
 export function AmountCell({
   value,
   strong = false,
