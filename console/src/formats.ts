@@ -30,7 +30,12 @@ export function formatsFor(locale: string): Formats {
     currencyDisplay: 'narrowSymbol',
   });
   const plain = new Intl.NumberFormat(locale, { minimumFractionDigits: 2 });
-  const rough = new Intl.NumberFormat(locale, { notation: 'compact', maximumSignificantDigits: 3 });
+  const rough = new Intl.NumberFormat(locale, {
+    notation: 'compact',
+    maximumSignificantDigits: 3,
+    maximumFractionDigits: 0,
+    roundingPriority: 'morePrecision',
+  });
   const count = new Intl.NumberFormat(locale);
   const month = new Intl.DateTimeFormat(locale, { year: 'numeric', month: 'long', timeZone: 'UTC' });
   const shortMonth = new Intl.DateTimeFormat(locale, { month: 'short', timeZone: 'UTC' });
