@@ -15,8 +15,7 @@ describe('the trail of an amount that differs from its bills', () => {
   });
   after(() => office.world.close());
 
-  /** Lists and pays the month. @returns a function that gives the trail's facts with these names */
-  async function pay(home: Home, month: number) {
+  async function list(home: Home, month: number) {
     const order = await home.order(month);
     const [path, paymentOrderVersionId] = [`/payment-orders/${order.orderId}` as const, order.versionId];
     await ask(office.world, `${path}/audit-results`, {
@@ -25,10 +24,16 @@ describe('the trail of an amount that differs from its bills', () => {
       result: 'APPROVED',
     });
     await ask(office.world, `${path}/payment-list`, { paymentOrderVersionId, language: 'zh' });
-    await home.confirm(order);
-    const { reference } = await office.world.store.one(
-      sql`SELECT ${pick(line, 'reference')} FROM ${line} WHERE ${line.paymentOrderVersionId} = ${paymentOrderVersionId}`,
+    const listed = await office.world.store.one(
+      sql`SELECT ${pick(line, 'reference', 'orderBillId')} FROM ${line} WHERE ${line.paymentOrderVersionId} = ${paymentOrderVersionId}`,
     );
+    return { order, ...listed };
+  }
+
+  /** Lists and pays the month. @returns a function that gives the trail's facts with these names */
+  async function pay(home: Home, month: number) {
+    const { order, reference } = await list(home, month);
+    await home.confirm(order);
     const { facts } = (await office.get(`/reports/transfer-trail?search=${reference}`)).trail!;
     return (...names: string[]) =>
       facts
@@ -69,6 +74,21 @@ describe('the trail of an amount that differs from its bills', () => {
       'THEN | 2025-08 | 65.00',
       'TODAY | 2025-08 | Earlier payment · 2025-12-31 | 5.00',
       'THEN | 2025-08 | Offset of an overpayment for 2025-07 · Agreed by phone | 30.00 | Lin',
+    ]);
+  });
+
+  it('TRL-9 a second attempt names the transfer that has failed', async () => {
+    const home = await office.addHome({});
+    await home.receive({ 7: [100, null] });
+    const { order, orderBillId, reference } = await list(home, 7);
+    const failure = { eventId: 'failed', outcome: 'FAILED', orderBillId, failedTime: '2026-01-05T02:00:00Z' };
+    await ask(office.world, `/payment-orders/${order.orderId}/payment-results`, {
+      paymentOrderVersionId: order.versionId,
+      results: [failure],
+    });
+    await home.settle();
+    expect((await pay(home, 7))('OTHER_PAYMENT')).to.deep.equal([
+      `TODAY | 2025-07 | Failed transfer · 2026-01-05 · ${reference}`,
     ]);
   });
 

@@ -9,12 +9,18 @@ import type { Db } from '../../../store/db.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { listEntriesOfOrders, listValidEarlierPayments } from '../../../store/overview/transfers.ts';
 import { listDecisionsAt } from '../../../store/owed/decisions.ts';
-import { listOffsets, type TrailLine } from '../../../store/reports/transfer-trail/records.ts';
+import {
+  listOffsets,
+  listOtherFailures,
+  type TrailLine,
+} from '../../../store/reports/transfer-trail/records.ts';
 
 type Decided = Omit<TrailDecision, 'requestTime' | 'decidedTime'> & {
   readonly createTime: string;
   readonly decidedTime: string | null;
 };
+
+const FAILED_TRANSFER = { en: 'Failed transfer', zh: '失败的转账' };
 
 export async function readAmountFacts(
   db: Db,
@@ -34,6 +40,9 @@ export async function readAmountFacts(
     );
   return [
     ...(await readOtherPayments(db, first, lines)),
+    ...(await listOtherFailures(db, lines)).map(({ billYearMonth: month, time, reference }) =>
+      fact('OTHER_PAYMENT', 'TODAY', [FAILED_TRANSFER, dayOf(time), reference], { month }),
+    ),
     ...factsOf(await listOwnerDecisions(db, first)),
     ...factsOf(await listOffsetDecisions(db, first)),
   ];

@@ -20,6 +20,7 @@ import { UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { isEnteredByUs } from '../../ledger/chosen-sides.ts';
 import { itsCompanyIn, itsHouseholdIn, joinByPlatformStation, partnerName } from '../../lists/names.ts';
+import { referenceOf } from '../../payments/lists/payment-list-lines.ts';
 import { joinKeptNames, keptNames } from '../../payments/orders/order-bill-names.ts';
 import { AS, alias, is, outerAlias, pick, type RowOf, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
@@ -33,6 +34,7 @@ const difference = alias(IncomeDifference, 'd');
 const differing = outerAlias(DifferingOrderBill, 'differing');
 const failure = alias(PaymentFailure, 'x');
 const line = alias(PaymentListLine, 'l');
+const listed = outerAlias(PaymentListLine, 'listed');
 const mapping = alias(StationMappingTable, 'm');
 const order = alias(PaymentOrderTable, 'p');
 const ourAccount = alias(PlatformAccount, 'our_account');
@@ -196,6 +198,20 @@ export async function listBookings(db: Db, lines: readonly TrailLine[]): Promise
         ({ ...one, outcome: one.returned === 1 ? 'RETURNED' : 'FAILED', amount: null, actor: null }) as const,
     );
   return [...moved, ...unpaid].map(withIsoTimes).sort((one, other) => one.time.localeCompare(other.time));
+}
+
+/** The failures of other transfers for the same bills, oldest first. A return of a booked payment is none. */
+export async function listOtherFailures(db: Db, lines: readonly TrailLine[]) {
+  const rows = await db.many(
+    sql`SELECT ${pick(failure, 'billYearMonth', 'failedTime')}, ${referenceOf(listed)} ${AS.textOrNull('reference')}
+          FROM ${failure.by('idx_payment_failure_bill')}
+          LEFT JOIN ${listed.by('PRIMARY')} ON ${listed.orderBillId} = ${failure.orderBillId}
+         WHERE ${failure.partnerBillId} IN (${lines.map((one) => one.partnerBillId)})
+           AND ${failure.orderBillId} NOT IN (${lines.map((one) => one.orderBillId)})
+           AND NOT EXISTS (SELECT 1 FROM ${payment.by('uk_payment_event')} WHERE ${payment.eventId} = ${failure.eventId})
+         ORDER BY ${failure.failedTime}`,
+  );
+  return rows.map(({ failedTime, ...one }) => ({ ...one, time: isoInstant(failedTime) }));
 }
 
 export async function listBankResults(db: Db, lines: readonly TrailLine[]): Promise<BankResult[]> {
