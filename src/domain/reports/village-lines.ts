@@ -197,8 +197,8 @@ export function villageNotes(period: VillagePeriod): Text[] {
   return [
     period.by === 'RENT_MONTH'
       ? {
-          en: `“Paid” has each whole transfer that includes rent for ${en}. Money that came back is negative.`,
-          zh: `“已付金额”是含有 ${zh} 租金的整笔转账，退票和退回为负数。`,
+          en: `“Paid” has each whole transfer that includes rent for ${en}, so a transfer for several months can also be on another period’s list. Money that came back is negative.`,
+          zh: `“已付金额”是含有 ${zh} 租金的整笔转账；一笔转账含多个月时，也可能列入其他期间的发放表，各表不能相加。退票和退回为负数。`,
         }
       : {
           en: `“Paid” has the transfers dated ${en}, whichever months they paid. Money that came back is negative.`,
