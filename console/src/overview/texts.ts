@@ -135,8 +135,8 @@ export const demoGuide = (t: Say) => ({
       '账面与银行流水已经对上。点击“全部确认对账”。',
     ),
     done: t(
-      'The month is finished. Look at the reconciliation under “Bank”, or search for a household.',
-      '本月的工作已全部完成。可以再看看“银行”里的对账结果，或搜索一位农户。',
+      'The month is finished. Look at the reconciliation under “Bank”, open “Reports”, or search for a household.',
+      '本月的工作已全部完成。可以再看看“银行”里的对账结果和“报表”，或搜索一位农户。',
     ),
   }),
   save: (no: number | null) => t(`Save file ${no ?? ''}`, `保存文件${no ?? ''}`),
