@@ -9,8 +9,8 @@ export const transferTrail = (t: Say) => ({
   ),
   search: t('Payment reference or serial number', '付款参考号或银行流水号'),
   empty: t(
-    'Enter our payment reference, or the serial number from a bank result or a bank statement. You can also click a reference in the payment journal, or in a household’s transfers.',
-    '请输入付款参考号，或银行结果、银行流水中的流水号。也可以在付款日记账或农户的转账明细中点击付款参考号。',
+    'Enter our payment reference, or the serial number from a bank result or a bank statement. You can also click a reference in the payment journal under “Bank”, or in a household’s transfers.',
+    '请输入付款参考号，或银行结果、银行流水中的流水号。也可以在“银行”的付款日记账或农户的转账明细中点击付款参考号。',
   ),
   notFound: t(
     'No transfer has this reference or serial number. Check it for typing mistakes. Bank fees, and payments that were on no payment list, cannot be found here.',
