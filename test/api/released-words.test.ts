@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { readCycle } from '../../src/actions/stations/mapping-rows.ts';
+import { readCycle } from '../../src/actions/stations/import/mapping-rows.ts';
 import { readCell } from '../../src/api/cells.ts';
 import { releasedWord } from '../../src/api/released/words.ts';
 import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../src/domain/ledger/term-words.ts';

@@ -4,9 +4,9 @@
  */
 import { expect } from 'chai';
 import type { ImportContext, RowVerdict, StepwiseKind } from '../../src/actions/imports/import-kind.ts';
-import { mappingsKind } from '../../src/actions/stations/import-mappings.ts';
-import { ownBillsKind } from '../../src/actions/stations/import-own-bills.ts';
-import { stationsKind } from '../../src/actions/stations/import-stations.ts';
+import { mappingsKind } from '../../src/actions/stations/import/import-mappings.ts';
+import { ownBillsKind } from '../../src/actions/stations/import/import-own-bills.ts';
+import { stationsKind } from '../../src/actions/stations/import/import-stations.ts';
 import { readTable } from '../../src/files/read-table.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';

@@ -10,18 +10,23 @@ import { unpaidRows } from '../payments/results/unpaid-rows.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { periodRows } from '../pushes/periods/split-table.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
-import { ignoreOtherGridNumbers } from '../stations/grid-numbers.ts';
-import { mappingsKind } from '../stations/import-mappings.ts';
-import { ownBillsKind } from '../stations/import-own-bills.ts';
-import { payeesKind } from '../stations/import-payees.ts';
-import { payingAccountsKind } from '../stations/import-paying-accounts.ts';
-import { stationsKind } from '../stations/import-stations.ts';
-import { markedEnded, oddNumbers, unknownCycles, unreadTerms } from '../stations/ledger-doubts.ts';
-import { otherHouseholds } from '../stations/other-households.ts';
-import { projectsAsCompanies } from '../stations/projects-as-companies.ts';
-import { ownersOfWithheldRows } from '../stations/review/withheld-owners.ts';
-import { similarCompanies, similarNumbers } from '../stations/similar-rows.ts';
-import { unexplainedCells } from '../stations/unexplained-cells.ts';
+import { ignoreOtherGridNumbers } from '../stations/import/doubts/grid-numbers.ts';
+import {
+  markedEnded,
+  oddNumbers,
+  unknownCycles,
+  unreadTerms,
+} from '../stations/import/doubts/ledger-doubts.ts';
+import { otherHouseholds } from '../stations/import/doubts/other-households.ts';
+import { projectsAsCompanies } from '../stations/import/doubts/projects-as-companies.ts';
+import { similarCompanies, similarNumbers } from '../stations/import/doubts/similar-rows.ts';
+import { unexplainedCells } from '../stations/import/doubts/unexplained-cells.ts';
+import { mappingsKind } from '../stations/import/import-mappings.ts';
+import { ownBillsKind } from '../stations/import/import-own-bills.ts';
+import { payeesKind } from '../stations/import/import-payees.ts';
+import { payingAccountsKind } from '../stations/import/import-paying-accounts.ts';
+import { stationsKind } from '../stations/import/import-stations.ts';
+import { ownersOfWithheldRows } from '../stations/import/review/withheld-owners.ts';
 import type { ImportKind } from './import-kind.ts';
 
 export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {

@@ -25,7 +25,7 @@ import {
 } from '../../store/stations/station-lists.ts';
 import type { Store } from '../../store/store.ts';
 import { PLAN_COLUMNS } from '../rent-plans/import/lease-table.ts';
-import { STATION_COLUMNS } from './station-rows.ts';
+import { STATION_COLUMNS } from './import/ledger/station-rows.ts';
 
 const ROOFS_AT_ONCE = 500;
 const NO_END_WORD: Text = { en: 'No end', zh: '长期' };

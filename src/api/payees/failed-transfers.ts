@@ -4,7 +4,7 @@ import { FAILURE_KEY_COLUMN, NEW_CARD_COLUMNS } from '../../actions/payees/new-c
 import { PAYEE_COLUMNS } from '../../actions/payees/payee-rows.ts';
 import { readFailedTransfers } from '../../actions/payees/read-failed-transfers.ts';
 import { notImported } from '../../actions/stations/export-ledger.ts';
-import { NAMING_COLUMNS } from '../../actions/stations/station-columns.ts';
+import { NAMING_COLUMNS } from '../../actions/stations/import/station-columns.ts';
 import { maskedAccount } from '../../domain/masked.ts';
 import { CARD_STATE_WORDS, CARD_STATES } from '../../domain/payees/failed-transfer.ts';
 import { EXPORT_FILTERS, sendAuditedTable } from '../audited-export.ts';

@@ -23,7 +23,7 @@ import type { CheckedRow, DoubtedRow, StepwiseKind } from '../../imports/import-
 import { BILL_COLUMNS } from '../../ledger/bill-columns.ts';
 import { addConsequences } from '../../ledger/row-consequences.ts';
 import { cellFaultsOf, findMappings, type Named, refusalOf } from '../../stations/find-named.ts';
-import { COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from '../../stations/station-columns.ts';
+import { COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from '../../stations/import/station-columns.ts';
 import { judgeEarlierPayments, recordEarlierPayments } from './earlier-payments.ts';
 import { keepEarlierPayments, undoEarlierPayments } from './undo-earlier-payments.ts';
 

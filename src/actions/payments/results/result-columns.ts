@@ -14,7 +14,7 @@ import {
 import { resultOfFlag } from '../../../domain/payments/results/unpaid-marks.ts';
 import type { TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
 import type { DoubtedRow } from '../../imports/import-kind.ts';
-import { COMPARED_HOUSEHOLD_COLUMN, NAMING_COLUMNS } from '../../stations/station-columns.ts';
+import { COMPARED_HOUSEHOLD_COLUMN, NAMING_COLUMNS } from '../../stations/import/station-columns.ts';
 
 export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   reference: { kind: 'code', heading: { en: 'Payment reference', zh: '付款参考号' } },

@@ -2,13 +2,13 @@
 import type { TableColumns, TableRow } from '../../../files/table.ts';
 import type { StepwiseKind } from '../../imports/import-kind.ts';
 import { cellFaultsOf, refusalOf } from '../../stations/find-named.ts';
-import { findStationIds } from '../../stations/import-payees.ts';
-import { readRow } from '../../stations/mapping-rows.ts';
+import { findStationIds } from '../../stations/import/import-payees.ts';
+import { readRow } from '../../stations/import/mapping-rows.ts';
 import {
   COMPARED_HOUSEHOLD_HINT,
   NAMING_COLUMNS,
   OWN_STATION_NO_COLUMN,
-} from '../../stations/station-columns.ts';
+} from '../../stations/import/station-columns.ts';
 import { readPlans } from './file-plans.ts';
 import { PLAN_COLUMNS, PLAN_HINTS, readLeaseTable } from './lease-table.ts';
 import {

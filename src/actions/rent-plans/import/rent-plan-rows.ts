@@ -32,7 +32,7 @@ import { listOrderedSince } from '../../../store/stations/withdrawals.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import type { ImportContext, RowVerdict, UndoContext, UndoEnd } from '../../imports/import-kind.ts';
-import { authorOf } from '../../stations/mapping-rows.ts';
+import { authorOf } from '../../stations/import/mapping-rows.ts';
 import { changePlans, previewPlans } from '../change-plans.ts';
 import { type ReviewedPlan, reviewPlans } from './review-plans.ts';
 

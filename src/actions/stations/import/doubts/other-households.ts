@@ -1,0 +1,93 @@
+/** Finds the rows whose household is not the station's owner in their month (IMP-10). */
+
+import { monthsOfPeriod } from '../../../../domain/bill-period.ts';
+import { type Doubt, OTHER_HOUSEHOLD } from '../../../../domain/imports/doubt.ts';
+import { maskLongNumbers } from '../../../../domain/masked.ts';
+import { isSameName } from '../../../../domain/payments/results/row-doubts.ts';
+import { changeAfter } from '../../../../domain/stations/periods.ts';
+import type { TableRow } from '../../../../files/table.ts';
+import type { Db } from '../../../../store/db.ts';
+import { listOwnerChanges } from '../../../../store/stations/periods.ts';
+import type { DoubtFinder } from '../../../imports/import-kind.ts';
+import { findMappings, findStations } from '../../find-named.ts';
+
+export const otherHouseholds: DoubtFinder = async (store, partnerOrgId, { layout, uncertainHeadings }) => {
+  const uncertain = layout.columns.flatMap(({ name, heading }, at) =>
+    name === 'householdName' && uncertainHeadings?.includes(heading) ? at : [],
+  );
+  return async (rows) => {
+    if (rows.every(({ cells }) => cells.householdName == null)) return [];
+    const doubts = await compareNames(
+      store,
+      partnerOrgId,
+      rows.map(({ cells }) => cells),
+    );
+    return rows.map(({ written }, no) =>
+      doubts[no]!.map((doubt) => ({ ...doubt, isMild: uncertain.some((at) => written[at] != null) })),
+    );
+  };
+};
+
+async function compareNames(
+  db: Db,
+  partnerOrgId: string | null,
+  rows: readonly TableRow['cells'][],
+): Promise<Doubt[][]> {
+  const mappings = (await findMappings(db, partnerOrgId, rows)).map(({ found }) => found);
+  // A station may have no mapping yet, or another name than its mapping.
+  const stations = await findStations(
+    db,
+    rows.map((cells, at) => {
+      const mapping = mappings[at];
+      if (mapping == null) return cells;
+      return mapping.householdName === cells.householdName
+        ? {}
+        : { platformStationId: mapping.platformStationId };
+    }),
+  );
+  const ids = stations.map(({ found }, at) => found?.id ?? mappings[at]?.platformStationId);
+  const sales = await listOwnerChanges(db, [...new Set(ids.filter((id) => id != null))]);
+  return rows.map(({ householdName: written, billYearMonth, payeeFromMonth }, at) => {
+    const month = billYearMonth ?? payeeFromMonth;
+    const changes = sales.get(ids[at] ?? '') ?? [];
+    // A row for several months may name the owner of any of them.
+    const nextSales = month == null ? [null] : monthsOfPeriod(month).map((one) => changeAfter(changes, one));
+    const present = [mappings[at]?.householdName, stations[at]!.found?.householdName];
+    const former = month == null ? changes.map(({ formerName }) => formerName) : [];
+    const ours = nextSales
+      .flatMap((sale) => (sale === null ? [...present, ...former] : [sale.formerName]))
+      .filter(isName);
+    if (!isName(written) || ours.length === 0 || ours.some((name) => isSameHousehold(written, name)))
+      return [];
+    return [otherHousehold(shown(written), shown(ours[0]!))];
+  });
+}
+
+function isName(text: string | null | undefined): text is string {
+  return text != null && /\p{L}/u.test(text);
+}
+
+/** `程文斌（已故）` and `程文斌、李秀英` name 程文斌. */
+function isSameHousehold(written: string, ours: string): boolean {
+  const namesIn = (text: string) =>
+    text
+      .normalize('NFKC')
+      .replace(/\([^()]*\)/g, '')
+      .split(/[、/]/u)
+      .filter(isName);
+  return (
+    written === ours || namesIn(written).some((one) => namesIn(ours).some((other) => isSameName(one, other)))
+  );
+}
+
+const shown = (name: string) => maskLongNumbers(name).slice(0, 64).toWellFormed();
+
+function otherHousehold(written: string, ours: string): Doubt {
+  return {
+    question: OTHER_HOUSEHOLD,
+    finding: {
+      en: `The row names “${written}”, but the station’s household is “${ours}”.`,
+      zh: `此行的户主是“${written}”，而该电站的户主是“${ours}”。`,
+    },
+  };
+}

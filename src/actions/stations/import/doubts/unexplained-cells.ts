@@ -1,0 +1,126 @@
+/** Asks one question about all unread columns, remarks and titles that are not known to be harmless (IMP-37). */
+import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.ts';
+import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
+import type { Answers, Question, QuestionItem } from '../../../../domain/imports/question.ts';
+import { findItemAnswer } from '../../../../domain/imports/question-items.ts';
+import { maskCardNumbers } from '../../../../domain/masked.ts';
+import type { FileTable, TableRow } from '../../../../files/table.ts';
+import { quoted, shortened } from '../../../../files/table-refusals.ts';
+import { readCurrentMonth } from '../../../../store/clock.ts';
+import type { Store } from '../../../../store/store.ts';
+import type { DoubtFinder } from '../../../imports/import-kind.ts';
+import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
+import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
+import { endWordOf, findItems, placeOf, SHOWN_IN, TITLE } from './unexplained-items.ts';
+
+const NAMED_MAX = 8;
+
+const OPTIONS = [
+  option('take', 'No, or the row already has the change: import', '不影响，或本行已相应修改：照常导入'),
+  option('skip', 'Yes, and the row lacks the change: leave it out', '有影响且本行尚未修改：不导入'),
+];
+const WITHOUT_CARD = option(
+  'without-card',
+  'Only the card: import the rows without it',
+  '只影响银行卡：导入这些行，但不录入卡',
+);
+
+const roofOf = ({ cells, sheet, rowNo }: TableRow) =>
+  cells.platformStationNo ?? cells.platformStationId ?? cells.partnerStationNo ?? `${sheet}/${rowNo}`;
+
+export const unexplainedCells: DoubtFinder = async (store, _partnerOrgId, table, answers = {}) => {
+  const { columns, leaseColumns } = table.layout as LeaseLayout;
+  if (leaseColumns === undefined && !isReview(answers)) return async () => [];
+  const itemsOfRows = await findItems(store, table, answers);
+  if (itemsOfRows.size === 0) return async () => [];
+  const items = [...new Set([...itemsOfRows.values()].flat())];
+  const hasCards = leaseColumns !== undefined && columns.some(({ name }) => name === 'accountNo');
+  const question = questionOf(items, answers, hasCards);
+  const doubts = new Map(items.map((item) => [item, doubtOf(question, item)]));
+  const itemsOf = (row: TableRow) => itemsOfRows.get(placeOf(row)) ?? [];
+  const isLeftOut = (row: TableRow) =>
+    isReview(answers) && itemsOf(row).some((item) => findItemAnswer(question, item, answers) === 'skip');
+  const billed = await findBilledRoofs(store, table, isLeftOut);
+  const stillBilled = askAboutBilled([...billed]);
+  return async (rows) =>
+    rows.map((row) => [
+      ...itemsOf(row).map((item) => doubts.get(item)!),
+      ...(billed.has(roofOf(row)) ? [doubtOfBilled(stillBilled, row)] : []),
+    ]);
+};
+
+/** The roofs whose rows are all left out, although their stored lease goes on. A remembered answer must not hide them. */
+async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: TableRow) => boolean) {
+  const [billed, imported] = [new Set<string>(), new Set<string>()];
+  const currentMonth = await readCurrentMonth(store);
+  for await (const rows of table.rows()) {
+    // A list of cards says nothing about the rent.
+    const leftOut = rows.filter(
+      (row) => isLeftOut(row) && ('firstDay' in row.cells || 'activeFromMonth' in row.cells),
+    );
+    for (const row of rows) if (!isLeftOut(row)) imported.add(roofOf(row));
+    for (const [row, { rows: stored }] of await findStoredPlans(store, leftOut))
+      if (stored.at(-1)!.lastDay.slice(0, 7) > currentMonth) billed.add(roofOf(row));
+  }
+  return new Set([...billed].filter((roof) => !imported.has(roof)));
+}
+
+/** A value may be private, so only a known word of it is quoted (SEC-2). */
+function nameOf({ heading, value }: QuestionItem): string {
+  const word = endWordOf('', value?.split(SHOWN_IN)[0] ?? '');
+  return word === undefined ? shortened(heading) : `${shortened(heading)}: ${word}`;
+}
+
+function questionOf(items: readonly QuestionItem[], answers: Answers, hasCards: boolean): Question {
+  const open = items.filter(({ code }) => !answers[code]);
+  const names = [...new Set((open.length > 0 ? open : items).map(nameOf))];
+  const { en, zh } = quoted(names.slice(0, NAMED_MAX));
+  const hasMore = names.length > NAMED_MAX;
+  return {
+    code: UNEXPLAINED_CODE,
+    text: {
+      en: `Rooftally does not understand ${en}${hasMore ? ' and more' : ''}. If a column has a price, a date of the lease or a cardholder, assign it. Otherwise: does it change the rent, or who is paid? The answers are remembered.`,
+      zh: `系统无法理解${zh}${hasMore ? '等' : ''}的内容。如果某一列是单价、租约日期或持卡人，请指定该列的含义。否则请问：它影响租金或收款人吗？以后导入时会沿用这些回答。`,
+    },
+    options: hasCards ? [...OPTIONS, WITHOUT_CARD] : OPTIONS,
+    headings: [...new Set(items.map(({ heading }) => heading))].filter((heading) => heading !== TITLE),
+  };
+}
+
+function doubtOf(question: Question, item: QuestionItem): Doubt {
+  return {
+    question,
+    item,
+    finding: {
+      en: `“${nameOf(item)}” is not understood, and may concern the rent or the payee.`,
+      zh: `“${nameOf(item)}”的内容未被理解，可能与租金或收款人有关。`,
+    },
+    cellsOf: { [WITHOUT_CARD.value]: { accountNo: null } },
+    isMildOutsideReview: true,
+  };
+}
+
+function askAboutBilled(stationNos: readonly string[]): Question {
+  const { en, zh } = quoted(stationNos.slice(0, NAMED_MAX).map(maskCardNumbers));
+  const hasMore = stationNos.length > NAMED_MAX;
+  return {
+    code: 'STILL_BILLED',
+    text: {
+      en:
+        `The rent of ${en}${hasMore ? ' and more' : ''} continues to accrue, ` +
+        'although the rows are left out. To stop it, add the last day under ' +
+        '“Ended on”, or end the lease on the household’s page.',
+      zh: `电站${zh}${hasMore ? '等' : ''}的行虽不导入，其租金仍会照常生成。如需停止，请在“解约日期”列填写计租的最后一天，或在农户页面办理解约。`,
+    },
+    options: [option('skip', 'Leave the rows out, and let the rent go on', '不导入这些行，租金照常生成')],
+  };
+}
+
+function doubtOfBilled(question: Question, row: TableRow): Doubt {
+  const stationNo = maskCardNumbers(roofOf(row));
+  return {
+    question,
+    isAskedIfLeftOut: true,
+    finding: { en: `The station “${stationNo}” is still billed.`, zh: `电站“${stationNo}”仍在计租。` },
+  };
+}

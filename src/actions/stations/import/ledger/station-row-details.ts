@@ -1,0 +1,190 @@
+/** Checks the register's cells in a row of a ledger. A cell that cannot be stored is reported, and never refuses its row (REG-3). */
+
+import { joinTexts } from '../../../../domain/imports/doubt.ts';
+import type { RowRefusal } from '../../../../domain/imports/import.ts';
+import { hasPhoneNumber } from '../../../../domain/masked.ts';
+import {
+  byField,
+  DETAILS_LEFT_OUT,
+  type DetailChanges,
+  FIELD_NAMES,
+  MISPLACED,
+  maskDetail,
+  PUBLIC_FIELDS,
+  REGISTER_FIELDS,
+  type RegisterField,
+  readDetail,
+  sentenceOf,
+} from '../../../../domain/register/fields.ts';
+import {
+  detailsOf,
+  EMPTY_REGISTER,
+  findOwnerNamed,
+  judgeCell,
+  type Person,
+  presentOwnerOf,
+  type Register,
+} from '../../../../domain/register/versions.ts';
+import type { Text } from '../../../../domain/text.ts';
+import type { TableLayout, TableRow } from '../../../../files/table.ts';
+import { listedRows, quoted } from '../../../../files/table-refusals.ts';
+import { listRegisters } from '../../../../store/register/registers.ts';
+import type { Store } from '../../../../store/store.ts';
+import type { CheckedRow, ImportContext } from '../../../imports/import-kind.ts';
+import { openCells, type RowDetails, sealCells } from '../../../register/sealed-cells.ts';
+import { findUnavailableFields } from '../../../register/write-details.ts';
+import { readForRows } from '../../find-named.ts';
+import type { RowDecision } from '../review/compared-row.ts';
+import type { StationColumn, StationRowRequest } from './station-rows.ts';
+
+type Checked = CheckedRow<StationColumn, StationRowRequest>;
+
+const eventOf = (row: TableRow & { readonly decision?: RowDecision }) => row.decision?.event;
+
+/** Adds the details to the verdicts. Of several rows of one roof, the first with any details counts. */
+export async function* checkWithDetails(
+  store: Store,
+  context: ImportContext,
+  layout: TableLayout,
+  groups: AsyncIterable<readonly Checked[]>,
+): AsyncGenerator<readonly Checked[]> {
+  const fields = await chooseFields(store, context, layout);
+  if (fields.length === 0) return yield* groups;
+  const seen = new Set<string | null>();
+  const reported = new Map<string, { readonly fault: Text; readonly rowNos: number[] }>();
+  const hasDetails = ({ cells }: TableRow) => fields.some((field) => cells[field] != null);
+  for await (const group of groups) {
+    const own = group.filter(
+      ({ row, verdict }) => verdict.outcome !== 'REFUSED' && (hasDetails(row) || eventOf(row)),
+    );
+    const registers = await readForRows(
+      store,
+      own.map(({ row }) => row.cells),
+      listRegisters,
+    );
+    const verdicts = new Map<Checked, Checked['verdict']>();
+    for (const [at, one] of own.entries()) {
+      const key = registers[at]?.platformStationId ?? `new ${one.row.cells.platformStationNo}`;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      const { verdict, faults } = addDetails(store, one, registers[at], fields);
+      verdicts.set(one, verdict);
+      for (const fault of faults) {
+        if (!reported.has(fault.en)) reported.set(fault.en, { fault, rowNos: [] });
+        reported.get(fault.en)!.rowNos.push(one.row.rowNo);
+      }
+    }
+    yield group.map((one) => ({ ...one, verdict: verdicts.get(one) ?? one.verdict }));
+  }
+  for (const { fault, rowNos } of reported.values()) {
+    const { en, zh } = listedRows(rowNos);
+    const leftOut = {
+      en: `A value in ${en} is left out; the rent is not affected.`,
+      zh: `${zh}有一项内容不导入，不影响租金。`,
+    };
+    context.show?.({ warnings: [joinTexts([leftOut, fault])] });
+  }
+}
+
+/** The fields that the file has. Warns of those that cannot be stored now. */
+async function chooseFields(
+  store: Store,
+  { show }: ImportContext,
+  { columns }: TableLayout,
+): Promise<RegisterField[]> {
+  const filled = REGISTER_FIELDS.filter((field) =>
+    columns.some(({ name, samples }) => name === field && samples.length > 0),
+  );
+  const unavailable = filled.length === 0 ? null : await findUnavailableFields(store);
+  const skipped = filled.filter((field) => unavailable?.fields.includes(field));
+  if (skipped.length > 0) {
+    const { en, zh } = quoted(skipped.map((field) => FIELD_NAMES[field]));
+    show?.({
+      warnings: [
+        joinTexts([{ en: `Not imported: ${en}.`, zh: `${zh}不导入。` }, unavailable!.refusal.detail]),
+      ],
+    });
+  }
+  return filled.filter((field) => !skipped.includes(field));
+}
+
+function addDetails(
+  store: Store,
+  { row, verdict }: Checked,
+  stored: Register | undefined,
+  fields: readonly RegisterField[],
+): { readonly verdict: Checked['verdict']; readonly faults: readonly Text[] } {
+  const register = stored ?? EMPTY_REGISTER;
+  const named = {
+    platformStationId: stored?.platformStationId ?? null,
+    platformStationNo: row.cells.platformStationNo!,
+  };
+  const request: StationRowRequest =
+    'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
+  const changes = { ...('changes' in verdict && verdict.changes) };
+  const buyer = request.change?.householdName;
+  const owner: Person = buyer
+    ? { ownerId: 'new', ownerName: buyer }
+    : (findOwnerNamed(register, row.cells.householdName) ?? presentOwnerOf(register));
+  const { values, faults } = judgeCells(
+    register,
+    owner,
+    byField(fields, (field) => (row as TableRow).cells[field]),
+  );
+  faults.push(...listFaultsOfEvent(store, register, row));
+  const note = noteOf(faults);
+  if (Object.keys(values).length === 0 && (note === undefined || !('request' in verdict)))
+    return { verdict: { ...note, ...verdict }, faults };
+
+  const before = detailsOf(register, owner);
+  const changed = fields.filter((field) => field in values);
+  for (const field of changed)
+    changes[field] = [maskDetail(field, before[field]), maskDetail(field, values[field]!)];
+  const details: RowDetails = {
+    // The cells are judged again when they are written.
+    ...sealCells(
+      store.secretKeys,
+      byField(changed, (field) => (row as TableRow).cells[field]),
+    ),
+    place: byField(PUBLIC_FIELDS, (field) => values[field]),
+    ownerName: changes.householdName?.[1] ?? owner.ownerName,
+    seenVersions: register.versions.length,
+    faults,
+  };
+  const outcome = verdict.outcome === 'CREATED' ? 'CREATED' : 'CHANGED';
+  return { verdict: { ...note, ...verdict, outcome, changes, request: { ...request, details } }, faults };
+}
+
+/** The review has moved the numbers of a buyer or heir from the row into its household event. */
+function listFaultsOfEvent(store: Store, register: Register, row: TableRow): Text[] {
+  const event = eventOf(row);
+  if (event === undefined) return [];
+  const { kind, newOwner: ownerName } = event.happening;
+  const owner = kind === 'NAME_CORRECTED' ? presentOwnerOf(register) : { ownerId: 'new', ownerName };
+  return judgeCells(register, owner, openCells(store.secretKeys, event.numbers)).faults;
+}
+
+export function judgeCells(
+  register: Register,
+  owner: Person,
+  cells: DetailChanges,
+): { readonly values: DetailChanges; readonly faults: Text[] } {
+  const values: DetailChanges = {};
+  const faults: Text[] = [];
+  // A contract number may look like a phone number. Beside a wrong phone cell, the two are probably swapped.
+  const lacksPhone =
+    cells.phone != null && !cells.phone.includes('*') && 'fault' in readDetail('phone', cells.phone);
+  for (const field of REGISTER_FIELDS) {
+    const judged = cells[field] == null ? null : judgeCell(register, owner, field, cells[field]);
+    if (judged === null) continue;
+    if ('fault' in judged) faults.push(sentenceOf(field, judged.fault));
+    else if (field === 'contractNo' && lacksPhone && hasPhoneNumber(judged.value))
+      faults.push(sentenceOf(field, MISPLACED.fault));
+    else values[field] = judged.value;
+  }
+  return { values, faults };
+}
+
+export function noteOf(faults: readonly Text[]): { readonly note: RowRefusal } | undefined {
+  return faults.length === 0 ? undefined : { note: { code: DETAILS_LEFT_OUT, message: joinTexts(faults) } };
+}

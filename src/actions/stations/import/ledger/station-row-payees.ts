@@ -1,0 +1,239 @@
+/** The optional payee in a row of a file of stations. A row is written with its payee, or not at all (PYE-4). */
+import { findAnswer, option } from '../../../../domain/imports/doubt.ts';
+import { mayBeContradicted } from '../../../../domain/imports/presets.ts';
+import type { Question } from '../../../../domain/imports/question.ts';
+import { fault } from '../../../../domain/stations/naming-faults.ts';
+import type { Text } from '../../../../domain/text.ts';
+import type { FileColumn, Table, TableLayout, TableRow } from '../../../../files/table.ts';
+import type { Store } from '../../../../store/store.ts';
+import type { Transaction } from '../../../../store/transaction.ts';
+import type { CheckedRow, ImportContext, RowEnd } from '../../../imports/import-kind.ts';
+import { type Judged, judgeEntries, requireKeys } from '../../../payees/enter-accounts.ts';
+import {
+  changesOfPayee,
+  ownerIdOf,
+  PAYEE_COLUMNS,
+  PayeesInFile,
+  type RowPayee,
+  readPayee,
+  requestOfPayee,
+  writePayees,
+} from '../../../payees/payee-rows.ts';
+import { findStations } from '../../find-named.ts';
+import { readRow } from '../mapping-rows.ts';
+import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
+
+type Checked = CheckedRow<StationColumn, StationRowRequest>;
+type Check = (table: Table<StationColumn>) => AsyncIterable<readonly Checked[]>;
+
+/** Many files of stations have a card number without holder or bank. They still import their stations. */
+export function hasPayees(columns: readonly FileColumn[]): boolean {
+  return hasNumbers(columns) && missingIn(columns).length === 0;
+}
+
+const missingIn = (columns: readonly FileColumn[]) =>
+  (['holder', 'bankName'] as const).filter((wanted) => !columns.some(({ name }) => name === wanted));
+
+function hasNumbers(columns: readonly FileColumn[]): boolean {
+  return columns.some(({ name, samples }) => name === 'accountNo' && samples.length > 0);
+}
+
+export function warningsOfPayees({ columns }: TableLayout): Text[] {
+  if (!hasNumbers(columns) || !missingIn(columns).includes('bankName')) return [];
+  const missing = missingIn(columns).map((name) => PAYEE_COLUMNS[name].heading);
+  const lacks = {
+    en: `No payees are entered from this file: it lacks “${missing.map(({ en }) => en).join('” and “')}”. Complete the file and upload it again.`,
+    zh: `此文件不会录入收款账户：缺少“${missing.map(({ zh }) => zh).join('”和“')}”列。请补上后重新上传。`,
+  };
+  return [lacks];
+}
+
+const OWNERS_HOLD_CARDS: Question = {
+  code: 'OWNERS_HOLD_CARDS',
+  text: {
+    en: 'The file has bank cards without a cardholder’s name. Is the owner the cardholder in each case?',
+    zh: '文件中有银行卡，但没有写持卡人。持卡人是户主本人吗？',
+  },
+  options: [
+    option('take', 'Yes: enter them, for a second clerk to approve', '是，录入为收款账户，由另一位财务批准'),
+    option('skip', 'No, or not all: do not enter them', '不是或不全是，不录入这些卡'),
+  ],
+  isRemembered: true,
+};
+
+const lacksHolder = ({ cells }: TableRow<StationColumn>) => cells.accountNo !== null && cells.holder === null;
+
+/** Null unless the question is asked and answered. */
+async function askAboutHolders(
+  store: Store,
+  { statements, show }: ImportContext,
+  table: Table<StationColumn>,
+) {
+  const { columns } = table.layout;
+  if (!hasNumbers(columns) || missingIn(columns).includes('bankName')) return null;
+  // Without a key, the likely answer would refuse the whole file.
+  const question = {
+    ...OWNERS_HOLD_CARDS,
+    ...(store.secretKeys.length > 0 && { likely: 'take' }),
+    hasNoPresetInReview: mayBeContradicted('holder', columns, statements.answers),
+  };
+  for await (const rows of table.rows())
+    if (rows.some(lacksHolder)) {
+      show?.({ questions: [question] });
+      return findAnswer(question, statements.answers);
+    }
+  return null;
+}
+
+/**
+ * Adds the payees to the verdicts of `checkStations`.
+ * @throws RefusedError if the file has account numbers, and there is no key
+ */
+export async function* checkWithPayees(
+  store: Store,
+  context: ImportContext,
+  given: Table<StationColumn>,
+  checkStations: Check,
+): AsyncGenerator<readonly Checked[]> {
+  const answer = await askAboutHolders(store, context, given);
+  const table = mapRows(given, (row) => {
+    if (answer === null || !lacksHolder(row)) return row;
+    const cells = answer === 'take' ? { holder: row.cells.householdName } : { accountNo: null };
+    return { ...row, cells: { ...row.cells, ...cells } };
+  });
+  if (answer !== 'take' && !hasPayees(table.layout.columns))
+    return yield* checkStations(mapRows(table, dropFaultsOfPayee));
+  requireKeys(store);
+  const inFile = new PayeesInFile(store);
+  // The check of stations must know of a wrong payee, because it judges each row as if the earlier ones were written.
+  for await (const checked of checkStations(mapRows(table, addFaultsOfPayee)))
+    yield await addPayees(store, checked, inFile);
+}
+
+export function mapRows<Name extends string>(
+  table: Table<Name>,
+  change: (row: TableRow<Name>) => TableRow<Name>,
+): Table<Name> {
+  return {
+    ...table,
+    async *rows() {
+      for await (const rows of table.rows()) yield rows.map(change);
+    },
+  };
+}
+
+function dropFaultsOfPayee(row: TableRow<StationColumn>): TableRow<StationColumn> {
+  return { ...row, faults: row.faults.filter(({ column }) => column === null || !(column in PAYEE_COLUMNS)) };
+}
+
+function addFaultsOfPayee(row: TableRow<StationColumn>): TableRow<StationColumn> {
+  const added = readPayee(row).faults.map(({ message }) => ({ column: 'accountNo' as const, message }));
+  return { ...row, faults: [...row.faults, ...added] };
+}
+
+/** The first month of the new owner, if the row records a sale. */
+function buyersMonthOf({ verdict }: Checked): string | null {
+  const change = 'request' in verdict ? verdict.request.change : undefined;
+  return change?.householdName == null ? null : change.fromMonth;
+}
+
+async function addPayees(
+  store: Store,
+  checked: readonly Checked[],
+  inFile: PayeesInFile,
+): Promise<Checked[]> {
+  const rows = checked.flatMap((one) => {
+    const { payee } = readPayee(one.row);
+    if (payee === null || one.verdict.outcome === 'REFUSED') return [];
+    const { cells } = readRow(STATION_COLUMNS, one.row);
+    return { one, cells, payee: { ...payee, fromMonth: payee.fromMonth ?? buyersMonthOf(one) } };
+  });
+  // A row with an id may give its station another number.
+  const stations = await findStations(
+    store,
+    rows.map(({ cells: { platformStationId, platformStationNo } }) =>
+      platformStationId === null ? { platformStationNo } : { platformStationId },
+    ),
+  );
+  const stored = rows.flatMap(({ one, payee }, at) => {
+    const station = stations[at]!.found;
+    return station === null ? [] : { one, ...payee, subjectId: station.id };
+  });
+  const judged = await judgeEntries(store, 'PAYEE', stored);
+  const judgedOf = new Map(stored.map(({ one }, at) => [one, judged[at]!]));
+  const verdicts = new Map(
+    rows.map(({ one, cells, payee }, at) => {
+      const platformStationId = stations[at]!.found?.id ?? null;
+      const named = { platformStationId, platformStationNo: cells.platformStationNo! };
+      return [one, verdictOf(store, one, { named, payee }, judgedOf.get(one) ?? null, inFile)];
+    }),
+  );
+  return checked.map((one) => ({ row: one.row, verdict: verdicts.get(one) ?? one.verdict }));
+}
+
+/** @param asStored null if the station is new */
+function verdictOf(
+  store: Store,
+  checked: Checked,
+  { named, payee }: Pick<StationRowRequest, 'named'> & { readonly payee: RowPayee },
+  asStored: Judged | null,
+  inFile: PayeesInFile,
+): Checked['verdict'] {
+  const { row, verdict } = checked;
+  const buyersMonth = buyersMonthOf(checked);
+  if (buyersMonth !== null && payee.fromMonth! < buyersMonth)
+    return { outcome: 'REFUSED', refusal: BEFORE_THE_BUYER };
+  // The sale is not stored yet, so the stored payee of that month is still the seller's.
+  const judged = buyersMonth === null ? asStored : null;
+  if (judged?.outcome === 'REFUSED') return judged;
+  const owner = judged === null ? 'new' : ownerIdOf(judged);
+  const claim = inFile.claim(
+    row.rowNo,
+    `${named.platformStationId ?? `new ${named.platformStationNo}`}:${owner}`,
+    payee,
+  );
+  if (typeof claim === 'object') return { outcome: 'REFUSED', refusal: claim };
+  if (claim === 'SAME' || judged?.outcome === 'UNCHANGED') return verdict;
+  const rest =
+    'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
+  return {
+    outcome: verdict.outcome === 'CREATED' ? 'CREATED' : (judged?.outcome ?? 'CREATED'),
+    request: { ...rest, payee: requestOfPayee(store, payee) },
+    changes: {
+      ...('changes' in verdict && verdict.changes),
+      ...changesOfPayee(payee, judged?.before.at(-1)),
+    },
+  };
+}
+
+/** Call it after the rows' stations and changes of owner are written. @returns the ends of the rows with a payee */
+export async function writeRowPayees(
+  tx: Transaction,
+  context: ImportContext,
+  all: readonly StationRowRequest[],
+): Promise<Map<StationRowRequest, RowEnd>> {
+  const rows = all.filter(({ payee }) => payee !== undefined);
+  const stations = await findStations(
+    tx,
+    rows.map(({ named }) => named),
+  );
+  const ends = new Map<StationRowRequest, RowEnd>();
+  const found = rows.flatMap((row, at) => {
+    const { found: station, faults } = stations[at]!;
+    if (station === null) ends.set(row, { outcome: 'REFUSED', refusal: faults[0]! });
+    return station === null ? [] : { row, request: { ...row.payee!, subjectId: station.id } };
+  });
+  const written = await writePayees(
+    tx,
+    context,
+    found.map(({ request }) => request),
+  );
+  for (const [at, { row }] of found.entries()) ends.set(row, written[at]!);
+  return ends;
+}
+
+const BEFORE_THE_BUYER = fault(
+  'INVALID_FIELD',
+  'The payee in this row must belong to the row’s household, but “Payee from” is before that household’s first month. Empty the cell, and enter the seller’s account separately.',
+  '此行的收款账户应属于此行的户主，但“收款起始账期”早于该户主的起始账期。请清空该单元格；原户主的账户请另行录入。',
+);

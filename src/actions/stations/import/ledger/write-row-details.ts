@@ -1,0 +1,96 @@
+/** Writes the register's cells of a ledger, unless a clerk has edited them since the check (REG-3, REG-4). */
+
+import { isReview } from '../../../../domain/imports/doubt.ts';
+import { byField, isOwnerField, REGISTER_FIELDS, sentenceOf } from '../../../../domain/register/fields.ts';
+import { findOwnerNamed, presentOwnerOf, type Register } from '../../../../domain/register/versions.ts';
+import type { Text } from '../../../../domain/text.ts';
+import { listRegisters } from '../../../../store/register/registers.ts';
+import type { Transaction } from '../../../../store/transaction.ts';
+import type { ImportContext, RowEnd } from '../../../imports/import-kind.ts';
+import { openCells, type RowDetails } from '../../../register/sealed-cells.ts';
+import { keepDetailChanges } from '../../../register/undo-details.ts';
+import { type DetailEdit, keepNumbersAfterRename, writeDetails } from '../../../register/write-details.ts';
+import { readForRows } from '../../find-named.ts';
+import { authorOf } from '../mapping-rows.ts';
+import { judgeCells, noteOf } from './station-row-details.ts';
+import type { StationRowRequest } from './station-rows.ts';
+
+/** Writes the details after the rest of their rows. The caller holds the guards of the existing stations. */
+export async function writeWithDetails(
+  tx: Transaction,
+  context: ImportContext,
+  rows: readonly StationRowRequest[],
+  writeRest: () => Promise<RowEnd[]>,
+): Promise<RowEnd[]> {
+  const author = { ...authorOf(context), importId: context.importId };
+  // In a review, a name changes only after a clerk has called it a spelling correction.
+  const reviewed = isReview(context.statements.answers) ? rows : [];
+  const before = await listRegisters(
+    tx,
+    reviewed.flatMap(({ named }) => named.platformStationId ?? []),
+  );
+  const ends = await writeRest();
+  const owners = [...before.values()].map((one) => ({
+    ...presentOwnerOf(one),
+    platformStationId: one.platformStationId,
+  }));
+  await keepNumbersAfterRename(tx, owners, author);
+
+  const own = rows.flatMap(({ named, details }, at) => {
+    const end = ends[at]!;
+    return details === undefined || end.outcome === 'REFUSED' ? [] : { named, details, end, at };
+  });
+  const registers = await readForRows(
+    tx,
+    own.map(({ named }) => named),
+    listRegisters,
+  );
+  const edits = own.flatMap(({ named, details, end, at }, position) => {
+    const register = registers[position];
+    if (register === undefined) return [];
+    const { faults, ...edit } = judgeAgain(tx, register, details);
+    const isChanged = Object.keys(edit.values).length > 0;
+    ends[at] = {
+      ...noteOf(faults),
+      ...end,
+      ...(isChanged && end.outcome === 'UNCHANGED' && { outcome: 'CHANGED' }),
+    };
+    return isChanged ? { ...edit, isNew: named.platformStationId === null } : [];
+  });
+  await writeDetails(tx, edits, 'IMPORT', author);
+  // The details of a new station are withdrawn with it.
+  await keepDetailChanges(
+    tx,
+    context.importId,
+    edits.filter(({ isNew }) => !isNew),
+  );
+  return ends;
+}
+
+const CHANGED_SINCE: Text = {
+  en: 'is left out, because the value or the owner has changed since the check. Upload the file again',
+  zh: '未导入：该项内容或户主在检查之后已有更改。请重新上传文件',
+};
+
+function judgeAgain(
+  tx: Transaction,
+  register: Register,
+  details: RowDetails,
+): DetailEdit & { readonly faults: Text[] } {
+  const named = findOwnerNamed(register, details.ownerName);
+  const owner = named ?? presentOwnerOf(register);
+  const cells = { ...details.place, ...openCells(tx.secretKeys, details) };
+  const edited = register.versions.slice(details.seenVersions).filter(({ source }) => source === 'EDIT');
+  const stale = REGISTER_FIELDS.filter(
+    (field) =>
+      cells[field] != null &&
+      ((isOwnerField(field) && named === undefined) || edited.some((one) => one.field === field)),
+  );
+  const { values, faults } = judgeCells(register, owner, { ...cells, ...byField(stale, () => null) });
+  return {
+    register,
+    owner,
+    values,
+    faults: [...details.faults, ...faults, ...stale.map((field) => sentenceOf(field, CHANGED_SINCE))],
+  };
+}
