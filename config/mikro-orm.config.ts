@@ -40,12 +40,16 @@ const SQL_MODE = [
   'NO_ENGINE_SUBSTITUTION',
 ].join(',');
 
+/** MySQL's default cuts the result of GROUP_CONCAT at 1,024 bytes, and refuses a write that uses such a result. */
+const JOINED_TEXT_BYTES_MAX = 16 * 1024 * 1024;
+
 /**
  * A server may have other defaults. Single statements would then never be committed, updates would be refused, or lists
  * would be cut short. Only MySQL executes the comment: it would show the id counters as they were a day ago (IDS-1).
  */
 const OWN_DEFAULTS = `SESSION autocommit = 1, SESSION completion_type = 'NO_CHAIN', SESSION sql_safe_updates = 0,
-  SESSION sql_select_limit = 18446744073709551615, SESSION sql_big_selects = 1, SESSION sql_auto_is_null = 0
+  SESSION sql_select_limit = 18446744073709551615, SESSION sql_big_selects = 1, SESSION sql_auto_is_null = 0,
+  SESSION group_concat_max_len = ${JOINED_TEXT_BYTES_MAX}
   /*!80000 , SESSION information_schema_stats_expiry = 0 */`;
 
 const NO_TIMEOUT = 0;

@@ -452,6 +452,23 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect(await reversed()).to.deep.equal(['110.00']);
   });
 
+  it('RES-5 RUN-4 a later order shows the whole reason of a reversal, however many bytes it has', async () => {
+    const mistaken = paid();
+    const reason = '银行来电更正'.repeat(40);
+    await send(mistaken);
+    await send({ ...reversal(mistaken), reason });
+    const again = { ...paid('110.00', DAY_2), eventId: 'entered-again' };
+    await send(again);
+    const ids = (await world.plane.ask('GET', '/unmatched-results?status=OPEN')).body.items.map(
+      ({ id }) => id,
+    );
+    await world.plane.ask('POST', '/unmatched-results/decisions', { ids, decision: 'BOOK', reason });
+    await send({ ...reversal(again), reason });
+    const { orderId } = await publish();
+    const { items } = (await world.plane.ask('GET', `/payment-orders/${orderId}/doubtful-bills`)).body;
+    expect(items[0]!.reasons.split(reason)).to.have.length(3);
+  });
+
   it('RES-5 RES-7 a later order shows a dismissed payment and a reversal, for which a person must give a reason', async () => {
     const mistaken = paid('110.00', DAY_1, 1);
     await send(failed(DAY_1), mistaken);
