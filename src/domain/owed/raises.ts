@@ -5,6 +5,7 @@
  * allocated first, in its bill's turn, and gives way only to a proposal that finds no other rent.
  */
 
+import { keepsRulesOf050 } from '../ledger/earnings.ts';
 import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { addMonths } from '../month.ts';
 import type { CoverSource } from './cover-sources.ts';
@@ -14,7 +15,7 @@ import { type Cover, cover, displace, type Rents, release } from './take-rent.ts
 /** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
 export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): boolean {
   return bills.some(
-    (bill) => bill.month > raise.month && bill.paymentBasis === 'PROPOSAL' && bill.acceptedAmounts !== null,
+    (bill) => bill.month > raise.month && bill.paymentBasis === 'PROPOSAL' && !keepsRulesOf050(bill),
   );
 }
 

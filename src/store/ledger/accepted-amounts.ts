@@ -29,6 +29,11 @@ export interface AcceptedAmountsSql {
 const NONE = sql`JSON_OBJECT()`;
 const unchanged = (bill: Bill): Statement => bill.acceptedAmounts;
 
+/** The same as `keepsRulesOf050` of `domain/ledger/earnings.ts`, for statements. */
+export function keepsRulesOf050(bill: Columns<'acceptedAmounts'>): Statement {
+  return sql`${bill.acceptedAmounts} IS NULL`;
+}
+
 /** A process of release 0.5.0 would not keep the amounts up to date, so none are stored while one may run (RUN-56). */
 export async function readAcceptedAmountsSql(db: Db): Promise<AcceptedAmountsSql> {
   return (await findOlderReleaseRefusal(db, '0.6.0')) === null
