@@ -1,10 +1,14 @@
 /** The fields for a partner's basis and cycle of payment, with an example of each choice (AMT-1, AMT-3). */
 import { Radio } from 'antd';
 import {
+  CYCLE_KINDS,
+  type CycleKind,
+  isYearly,
   PAYMENT_BASES,
-  PAYMENT_CYCLES,
   type PaymentBasis,
   type PaymentCycle,
+  partsOfCycle,
+  withFirstMonth,
 } from '../../../src/domain/ledger/payment-terms.ts';
 import { SelectField } from '../parts/field.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -37,19 +41,39 @@ export function BasisField({ value, onChange }: FieldProps<PaymentBasis>) {
   );
 }
 
-export function CycleField({ value, onChange }: FieldProps<PaymentCycle | null>) {
+interface CycleProps extends FieldProps<PaymentCycle | null> {
+  /** What null means, if not "no cycle". */
+  readonly nullLabel?: string;
+}
+
+export function CycleField({ value, onChange, nullLabel }: CycleProps) {
   const { paymentTerms: words, paymentCycles } = useTexts();
+  const { kind, firstMonthNo } =
+    value === null ? { kind: 'NONE' as const, firstMonthNo: 1 } : partsOfCycle(value);
   return (
-    <SelectField<PaymentCycle | 'NONE'>
-      label={words.cycle}
-      hint={words.cycleExamples[value ?? 'NONE']}
-      virtual={false}
-      value={value ?? 'NONE'}
-      onChange={(chosen) => onChange(chosen === 'NONE' ? null : chosen)}
-      options={[
-        { value: 'NONE', label: words.noCycle },
-        ...PAYMENT_CYCLES.map((cycle) => ({ value: cycle, label: paymentCycles[cycle] })),
-      ]}
-    />
+    <div className="cycle-field">
+      <SelectField<CycleKind | 'NONE'>
+        label={words.cycle}
+        hint={value === null && nullLabel !== undefined ? null : words.exampleOf(value)}
+        virtual={false}
+        popupMatchSelectWidth={false}
+        listHeight={340}
+        value={kind}
+        onChange={(chosen) => onChange(chosen === 'NONE' ? null : withFirstMonth(chosen, firstMonthNo))}
+        options={[
+          { value: 'NONE', label: nullLabel ?? words.noCycle },
+          ...CYCLE_KINDS.map((cycle) => ({ value: cycle, label: paymentCycles[cycle] })),
+        ]}
+      />
+      {value !== null && isYearly(value) ? (
+        <SelectField<number>
+          label={words.firstMonth}
+          virtual={false}
+          value={firstMonthNo}
+          onChange={(chosen) => onChange(withFirstMonth(value, chosen))}
+          options={words.monthNames.map((label, at) => ({ value: at + 1, label }))}
+        />
+      ) : null}
+    </div>
   );
 }

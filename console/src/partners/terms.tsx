@@ -54,7 +54,7 @@ export function Terms({ partner }: PartnerProps) {
         <Term
           name={paymentTerms.cycle}
           value={paymentCycle === null ? paymentTerms.noCycle : paymentCycles[paymentCycle]}
-          about={paymentTerms.cycleExamples[paymentCycle ?? 'NONE']}
+          about={paymentTerms.exampleOf(paymentCycle)}
           action={<ChangeCycle partner={partner} />}
         />
         <Term

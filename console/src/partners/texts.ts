@@ -1,4 +1,6 @@
 /** Texts for partners, their terms and their API keys. */
+import { type PaymentCycle, partsOfCycle } from '../../../src/domain/ledger/payment-terms.ts';
+import { monthNameOf } from '../../../src/domain/ledger/term-words.ts';
 import { counted } from '../texts/counted.ts';
 import type { Say } from '../texts/say.ts';
 
@@ -323,7 +325,25 @@ export const paymentTerms = (t: Say) => ({
     ),
   cycle: t('Payment cycle', '付款周期'),
   noCycle: t('No cycle', '不设周期'),
-  cycleExamples: {
+  exampleOf: (cycle: PaymentCycle | null) => exampleOfCycle(cycle, t),
+  firstMonth: t('The year begins in', '年度起始月份'),
+  monthNames: Array.from({ length: 12 }, (_, at) => monthNameOf(at + 1)).map(({ en, zh }) => t(en, zh)),
+  changeCycle: t('Change cycle', '更改付款周期'),
+  cycleEffect: t(
+    'The new cycle applies to all unpaid bills, and their due dates are recalculated in the background. Stations that have their own payment cycle are not affected.',
+    '适用于所有未付的账单，系统会在后台重新计算哪些已到付款期。单独设有付款周期的电站不受影响。',
+  ),
+});
+
+function exampleOfCycle(cycle: PaymentCycle | null, t: (en: string, zh: string) => string): string {
+  const { kind, firstMonthNo } =
+    cycle === null ? { kind: 'NONE' as const, firstMonthNo: 1 } : partsOfCycle(cycle);
+  const [first, last] = [monthNameOf(firstMonthNo), monthNameOf(firstMonthNo - 1 || 12)];
+  const year = {
+    en: `${first.en} to ${last.en}`,
+    zh: `${first.zh}至${firstMonthNo === 1 ? '' : '次年'} ${last.zh}`,
+  };
+  return {
     NONE: t(
       'A bill is due once it is verified. September’s rent can be paid in September.',
       '账单核对后即可付款。例如 9 月的租金在 9 月就可以支付。',
@@ -345,15 +365,21 @@ export const paymentTerms = (t: Say) => ({
       'The rent for January to June is due in June, and the rent for July to December in December.',
       '1 至 6 月的租金从 6 月起支付，7 至 12 月的从 12 月起支付。',
     ),
-    LAST_YEAR: t('The rent of a year is due in the next January.', '全年的租金从次年 1 月起支付。'),
+    LAST_YEAR: t(
+      `The rent for ${year.en} is due in the following ${first.en}.`,
+      `${year.zh}的租金从此后的 ${first.zh}起支付。`,
+    ),
+    THIS_YEAR: t(
+      `The rent for ${year.en} is due in ${last.en}.`,
+      `${year.zh}的租金从该年度最后一个月起支付。`,
+    ),
+    YEAR_AHEAD: t(
+      `The rent for ${year.en} is due in ${first.en}. The partner’s bills and our own can be sent in advance.`,
+      `${year.zh}的租金从该年度第一个月起支付，双方的账单可以提前送来。`,
+    ),
     LAST_BILL: t(
       'For example, if our latest bill for a station is for August, the station’s rent up to August is due.',
       '例如某电站的我方账单到 8 月为止，就支付到 8 月的租金。',
     ),
-  },
-  changeCycle: t('Change cycle', '更改付款周期'),
-  cycleEffect: t(
-    'The new cycle applies to all unpaid bills, and their due dates are recalculated in the background. Stations that have their own payment cycle are not affected.',
-    '适用于所有未付的账单，系统会在后台重新计算哪些已到付款期。单独设有付款周期的电站不受影响。',
-  ),
-});
+  }[kind];
+}

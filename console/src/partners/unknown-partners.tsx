@@ -1,6 +1,6 @@
 /** Among the questions of a file of stations: the partners that do not exist yet, and their terms (STN-7). */
 import { Checkbox, Radio } from 'antd';
-import { PAYMENT_BASES, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
+import { CYCLE_KINDS, PAYMENT_BASES } from '../../../src/domain/ledger/payment-terms.ts';
 import { createPartner, type Import } from '../api/client.ts';
 import { changeDrafts, useDrafts } from '../imports/drafts.ts';
 import type { CheckAgain } from '../imports/use-check-again.ts';
@@ -8,7 +8,7 @@ import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { useTexts } from '../texts/language.ts';
 import { USUAL_TERMS } from './create-partner.tsx';
 
-const CYCLES = PAYMENT_CYCLES.filter((cycle) => cycle !== 'LAST_MONTH' && cycle !== 'LAST_BILL');
+const CYCLES = CYCLE_KINDS.filter((cycle) => cycle !== 'LAST_MONTH' && cycle !== 'LAST_BILL');
 const PRESET = {
   isNew: true,
   basis: 'RENT' as (typeof PAYMENT_BASES)[number],

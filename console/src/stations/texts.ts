@@ -107,7 +107,6 @@ export const mappingForms = (t: Say, language: Language) => ({
   from: t('First month', '生效月份'),
   to: t('Last month', '失效月份'),
   noEnd: t('No end', '无截止'),
-  cycle: t('Payment cycle', '付款周期'),
   ofMapping: (cycle: string) => t(`This station’s payment cycle: ${cycle}`, `该电站的付款周期：${cycle}`),
   cycles: wordsIn(language, PAYMENT_CYCLE_WORDS),
   partnersCycle: PARTNERS_CYCLE_WORD[language],

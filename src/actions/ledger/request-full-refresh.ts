@@ -15,8 +15,8 @@ import {
   fullRefreshBusinessKey,
   furthestCutOff,
 } from '../../domain/ledger/full-refresh.ts';
-import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
-import { shanghaiMonth } from '../../domain/month.ts';
+import { MONTHS_AHEAD_MAX } from '../../domain/ledger/payment-terms.ts';
+import { addMonths, shanghaiMonth } from '../../domain/month.ts';
 import { taskError } from '../../domain/tasks/task-error.ts';
 import { acceptTasks } from '../../engine/accept-tasks.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -107,8 +107,8 @@ export async function requestFullRefresh(
   return created;
 }
 
-/** Bills can reach to the end of the quarter if the partner or a mapping has, or once had, QUARTER_AHEAD (AMT-3). */
+/** Bills can be for later months if the partner or a mapping has, or once had, a cycle that pays in advance (AMT-3). */
 async function readLastBillMonth(tx: Transaction, partnerOrgId: string, month: string): Promise<string> {
   const terms = await findPartnerTerms(tx, partnerOrgId);
-  return terms?.cycleMonth == null ? month : lastBillMonthOf('QUARTER_AHEAD', month);
+  return terms?.cycleMonth == null ? month : addMonths(month, MONTHS_AHEAD_MAX);
 }

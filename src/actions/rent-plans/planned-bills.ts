@@ -4,7 +4,7 @@
  * writes nothing.
  */
 import { inSteps } from '../../domain/in-steps.ts';
-import { lastBillMonthOf } from '../../domain/ledger/payment-terms.ts';
+import { lastBillMonthOf, MONTHS_AHEAD_MAX } from '../../domain/ledger/payment-terms.ts';
 import { addMonths } from '../../domain/month.ts';
 import { judgeMonth, type PlannedMonth } from '../../domain/rent-plans/planned-month.ts';
 import { type RentPlan, rentOfMonth } from '../../domain/rent-plans/rent-plan.ts';
@@ -64,11 +64,11 @@ export async function followPlans(
     await listBilledMappings(db, [...found.keys()]),
     (one) => one.platformStationId,
   );
-  const quarterEnd = lastBillMonthOf('QUARTER_AHEAD', currentMonth);
+  const lastMonth = addMonths(currentMonth, MONTHS_AHEAD_MAX);
   const wanted = plans.flatMap(({ platformStationId, rows, billFromMonth, fromMonth, enteredBy }) => {
     const own = mappings.get(platformStationId) ?? [];
     const bills = [];
-    for (let month = fromMonth; month <= quarterEnd; month = addMonths(month, 1)) {
+    for (let month = fromMonth; month <= lastMonth; month = addMonths(month, 1)) {
       const rent = month < billFromMonth ? null : rentOfMonth(rows, month);
       if (rent !== null && month <= currentMonth && !own.some((mapping) => isActive(mapping, month)))
         found

@@ -36,7 +36,13 @@ export const paymentBasis = namedSchema(
       'RENT: a bill’s amount due is its rent less deduction and frozen amount. PROPOSAL: the amount due is the partner’s proposed amount, `preRent`.',
   }),
 );
-export const paymentCycle = namedSchema('PaymentCycle', z.enum(PAYMENT_CYCLES));
+export const paymentCycle = namedSchema(
+  'PaymentCycle',
+  z.enum(PAYMENT_CYCLES).meta({
+    description:
+      'A yearly cycle’s year begins in January, or in the month that ends its code: YEAR_AHEAD_07 pays July to June in July.',
+  }),
+);
 export const verification = namedSchema('Verification', z.enum(VERIFICATIONS));
 export const lockStatus = namedSchema('LockStatus', z.enum(LOCK_STATUSES));
 

@@ -87,7 +87,7 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
       }),
       lastMonth: month.meta({
         description:
-          'The last month that can have a bill: the current one, or with QUARTER_AHEAD the last of its quarter.',
+          'The last month that can have a bill: the current one, or the last of the quarter or year that is paid in advance.',
       }),
       months: z.array(stationMonth).meta({ description: 'Newest first.' }),
     }),

@@ -1,6 +1,6 @@
 /** Checks a pushed station or bill on its own, before anything is read from the database (DEC-1, DEC-2, STA-11). */
 
-import { lastBillMonthOf, type PaymentCycle } from '../ledger/payment-terms.ts';
+import { isYearly, lastBillMonthOf, type PaymentCycle } from '../ledger/payment-terms.ts';
 import { FIRST_BILL_MONTH } from '../month.ts';
 import { checkFields, FieldRules } from './check-fields.ts';
 import {
@@ -129,7 +129,9 @@ export function refuseMonth(
   const why =
     last === currentMonth
       ? { en: 'the current month in Shanghai', zh: '上海时间当前月份' }
-      : { en: 'the last month of this quarter', zh: '本季度最后一个月' };
+      : isYearly(cycle)
+        ? { en: 'the last month of the station’s current year', zh: '该电站本年度的最后一个月' }
+        : { en: 'the last month of this quarter', zh: '本季度最后一个月' };
   return refusal('INVALID_FIELD', pointerTo(pointer, 'billYearMonth'), {
     en: `Send billYearMonth as a month from ${FIRST_BILL_MONTH} to ${last}, ${why.en}. Received: "${month}".`,
     zh: `billYearMonth 应为 ${FIRST_BILL_MONTH} 至 ${last}（${why.zh}）的账期。收到的值："${month}"。`,

@@ -5,7 +5,7 @@
  * comes from the rent plan. The sums are in fen, because a large company has more than a million such months.
  */
 import { centsText, toCents } from '../decimal-text.ts';
-import { basisOfMonth, dueMonthOf, type PaymentCycle } from '../ledger/payment-terms.ts';
+import { basisOfMonth, dueMonthOf, MONTHS_AHEAD_MAX, type PaymentCycle } from '../ledger/payment-terms.ts';
 import { addMonths, daysOf } from '../month.ts';
 import type { Part } from '../owed/accounts.ts';
 import type { OwedReason } from '../owed/owed-words.ts';
@@ -57,9 +57,6 @@ const COLUMNS: Partial<Record<OwedReason, CashNow>> = {
 
 /** Later proposals recover these debts by themselves (OWE-2). */
 export const RECOVERED_REASONS: readonly OwedReason[] = ['PAID_TOO_MUCH', 'BILL_OVERPAID'];
-
-/** With `QUARTER_AHEAD`, rent is due up to two months before its own month. */
-const MONTHS_AHEAD_MAX = 2;
 
 interface PlanMonth {
   readonly month: string;

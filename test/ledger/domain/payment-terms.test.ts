@@ -3,7 +3,9 @@ import {
   basisOfMonth,
   cutOffOf,
   dueMonthOf,
+  lastBillMonthOf,
   withBasisChange,
+  withFirstMonth,
 } from '../../../src/domain/ledger/payment-terms.ts';
 import { addMonths } from '../../../src/domain/month.ts';
 
@@ -19,6 +21,12 @@ describe('the terms of payment', () => {
     ['QUARTER_AHEAD', [3, 3, 3, 6, 6, 6, 9, 9, 9, 12, 12, 12]],
     ['HALF_YEAR', [0, 0, 0, 0, 0, 6, 6, 6, 6, 6, 6, 12]],
     ['LAST_YEAR', [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]],
+    ['THIS_YEAR', [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 12]],
+    ['YEAR_AHEAD', [12, 12, 12, 12, 12, 12, 12, 12, 12, 12, 12, 12]],
+    ['LAST_YEAR_07', [-6, -6, -6, -6, -6, -6, 6, 6, 6, 6, 6, 6]],
+    ['THIS_YEAR_07', [-6, -6, -6, -6, -6, 6, 6, 6, 6, 6, 6, 6]],
+    ['YEAR_AHEAD_07', [6, 6, 6, 6, 6, 6, 18, 18, 18, 18, 18, 18]],
+    ['YEAR_AHEAD_12', [11, 11, 11, 11, 11, 11, 11, 11, 11, 11, 11, 23]],
   ] as const)
     it(`AMT-3 the cycle ${cycle} has its cut-offs, and a bill is due in the first month that covers it`, () => {
       expect(MONTHS.map((month) => cutOffOf(cycle, month, '2020-01'))).to.deep.equal(
@@ -30,6 +38,29 @@ describe('the terms of payment', () => {
         expect(isCovered, month).to.deep.equal([false, true]);
       }
     });
+
+  it('AMT-3 bills reach beyond the current month only as far as the cycle pays in advance', () => {
+    const cycles = [
+      null,
+      'LAST_BILL',
+      'THIS_YEAR_07',
+      'QUARTER_AHEAD',
+      'YEAR_AHEAD',
+      'YEAR_AHEAD_07',
+    ] as const;
+    expect(cycles.map((cycle) => lastBillMonthOf(cycle, '2026-08')).join(' ')).to.equal(
+      '2026-08 2026-08 2026-08 2026-09 2026-12 2027-06',
+    );
+  });
+
+  it('AMT-3 only a yearly cycle has a first month, and January needs no other code', () => {
+    expect([
+      withFirstMonth('LAST_YEAR', 7),
+      withFirstMonth('YEAR_AHEAD_07', 11),
+      withFirstMonth('LAST_YEAR_07', 1),
+      withFirstMonth('QUARTER_AHEAD', 7),
+    ]).to.deep.equal(['LAST_YEAR_07', 'YEAR_AHEAD_11', 'LAST_YEAR', 'QUARTER_AHEAD']);
+  });
 
   it('AMT-3 LAST_BILL reaches to our newest bill, and without one nothing is due', () => {
     expect([

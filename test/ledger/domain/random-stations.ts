@@ -1,6 +1,6 @@
 /** Random stations and events for the properties of the check of proposals. Amounts are yuan. */
 import fc from 'fast-check';
-import { cutOffOf, lastBillMonthOf, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
+import { CYCLE_KINDS, cutOffOf, lastBillMonthOf } from '../../../src/domain/ledger/payment-terms.ts';
 import { assertPromise } from '../../support/run/promises.ts';
 import { type Bill, MemoryStation, monthOf, numberOf, rounded, total } from './memory-station.ts';
 
@@ -44,7 +44,13 @@ const anyProposal = fc.constantFrom(
     'RENT',
   ] as const),
 );
-export const anyCycle = fc.constantFrom(null, null, 'QUARTER_AHEAD' as const, ...PAYMENT_CYCLES);
+export const anyCycle = fc.constantFrom(
+  null,
+  null,
+  'QUARTER_AHEAD' as const,
+  ...CYCLE_KINDS,
+  'YEAR_AHEAD_08' as const,
+);
 export const anySubject = fc.constantFrom('OWNER' as const, 'OWNER' as const, 'COMPANY' as const);
 const oneIn = (count: number) => fc.nat(count - 1).map((drawn) => drawn === count - 1);
 

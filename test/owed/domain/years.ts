@@ -3,7 +3,7 @@
  * with the product. Amounts are yuan; month 1 is January 2025.
  */
 import fc from 'fast-check';
-import { dueMonthOf, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
+import { CYCLE_KINDS, dueMonthOf } from '../../../src/domain/ledger/payment-terms.ts';
 import { isOpenWork, type Part } from '../../../src/domain/owed/accounts.ts';
 import type { DecisionKind } from '../../../src/domain/owed/owed-words.ts';
 import { monthOf, numberOf, rounded, total } from '../../ledger/domain/memory-station.ts';
@@ -13,7 +13,13 @@ const sometimes = <Value>(oneIn: number, value: fc.Arbitrary<Value>) =>
   fc.oneof({ weight: oneIn - 1, arbitrary: fc.constant(null) }, { weight: 1, arbitrary: value });
 
 const anyTerms = fc.record({
-  cycle: fc.constantFrom(null, 'LAST_QUARTER' as const, 'LAST_MONTH' as const, ...PAYMENT_CYCLES),
+  cycle: fc.constantFrom(
+    null,
+    'LAST_QUARTER' as const,
+    'LAST_MONTH' as const,
+    ...CYCLE_KINDS,
+    'YEAR_AHEAD_08' as const,
+  ),
   basis: fc.constantFrom('PROPOSAL' as const, 'PROPOSAL' as const, 'RENT' as const),
   allowance: fc.constantFrom(0, 0, 1),
 });

@@ -86,6 +86,8 @@ describe('reports: cash forecast', () => {
     ['QUARTER_AHEAD', [200, 0, 300, 0, 0, 300, 0]],
     ['HALF_YEAR', [0, 0, 0, 0, 500, 0, 0]],
     ['LAST_YEAR', [0, 0, 0, 0, 0, 0, 0]],
+    ['THIS_YEAR_07', [0, 0, 0, 0, 500, 0, 0]],
+    ['YEAR_AHEAD_07', [500, 0, 0, 0, 0, 1200, 0]],
   ] as const;
   for (const [cycle, expected] of CYCLES)
     it(`RPT-3 with the cycle ${cycle}, the rent from February on falls due as ${expected}`, () => {
@@ -193,7 +195,7 @@ describe('reports: cash forecast', () => {
           today,
         );
         for (let ahead = 0; ahead <= 12; ahead++) {
-          const earned = monthsUpTo(cutOffOf(cycle, addMonths(today, ahead), null)!, 15).filter(
+          const earned = monthsUpTo(cutOffOf(cycle, addMonths(today, ahead), null)!, 24).filter(
             (one) => one >= today,
           );
           expect(moneyText(sumOf([total.neededNow, ...total.byMonth.slice(0, ahead)]))).to.equal(

@@ -2,7 +2,7 @@
 
 import { isId } from '../../../domain/ids.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
-import { PAYMENT_CYCLES, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
+import { CYCLE_KINDS, PAYMENT_CYCLES, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
 import {
   EXPORTED_CYCLE_WORDS,
   PARTNERS_CYCLE_WORD,
@@ -74,7 +74,10 @@ const CYCLE_CODES = new Map(
     [code, en, zh].map((text) => [normaliseHeading(text), code] as const),
   ),
 );
-export const CYCLE_OPTIONS = Object.entries(CYCLE_CELLS).map(([value, label]) => ({ value, label }));
+export const CYCLE_OPTIONS = ([...CYCLE_KINDS, PARTNERS_CYCLE] as const).map((value) => ({
+  value,
+  label: CYCLE_CELLS[value],
+}));
 
 /** Null: the partner's cycle. Undefined: the cell names none. */
 export const readCycle = (cell: string | null) =>
@@ -88,9 +91,7 @@ export function likelyCycle(word: string): PaymentCycle | undefined {
 }
 
 const cycleWords = (language: Language) =>
-  Object.values(CYCLE_CELLS)
-    .map((word) => `“${word[language]}”`)
-    .join(language === 'zh' ? '' : ', ');
+  CYCLE_OPTIONS.map(({ label }) => `“${label[language]}”`).join(language === 'zh' ? '' : ', ');
 
 export const MAPPING_HINTS = {
   activeToMonth: {
@@ -110,8 +111,8 @@ export const MAPPING_HINTS = {
     zh: '仅当其他合作方在相同账期也对应该电站时填写。',
   },
   paymentCycle: {
-    en: `Only if it differs from the partner’s. One of ${cycleWords('en')}.`,
-    zh: `仅当与合作方的付款周期不同时填写。可填：${cycleWords('zh')}。`,
+    en: `Only if it differs from the partner’s. One of ${cycleWords('en')}. A year may begin in any month, as in “${CYCLE_CELLS.YEAR_AHEAD_07.en}”.`,
+    zh: `仅当与合作方的付款周期不同时填写。可填：${cycleWords('zh')}。年度可从任一月份开始，例如“${CYCLE_CELLS.YEAR_AHEAD_07.zh}”。`,
   },
   openingBalance: {
     en:
