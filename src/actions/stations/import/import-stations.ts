@@ -23,10 +23,9 @@ import { changeMappings } from '../change-mappings.ts';
 import { changeStations } from '../change-stations.ts';
 import { findStations } from '../find-named.ts';
 import { writeRowChanges } from './history-rows.ts';
-import { checkStationRows } from './ledger/check-station-rows.ts';
-import { checkWithDetails } from './ledger/station-row-details.ts';
-import { checkWithPayees, hasPayees, warningsOfPayees, writeRowPayees } from './ledger/station-row-payees.ts';
-import { checkWithPlans, readStationTable } from './ledger/station-row-plans.ts';
+import { checkLedger } from './ledger/check-ledger.ts';
+import { hasPayees, warningsOfPayees, writeRowPayees } from './ledger/station-row-payees.ts';
+import { readStationTable } from './ledger/station-row-plans.ts';
 import {
   inRounds,
   STATION_COLUMNS,
@@ -36,7 +35,6 @@ import {
 import { writeWithDetails } from './ledger/write-row-details.ts';
 import { authorOf, faultOfMapping, MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
 import { warningsOfEnds } from './review/end-columns.ts';
-import { checkWithReview, withDecisions } from './review/review-ledger.ts';
 import {
   EVENT_WAITS,
   fileRowEvents,
@@ -102,19 +100,7 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
     },
   },
 
-  check: (store, context, table) =>
-    withDecisions(
-      checkWithPlans(store, context, table, (withoutPlans) =>
-        checkWithDetails(
-          store,
-          context,
-          table.layout,
-          checkWithPayees(store, context, withoutPlans, (withPayees) =>
-            checkWithReview(store, context, withPayees, (rows) => checkStationRows(store, context, rows)),
-          ),
-        ),
-      ),
-    ),
+  check: checkLedger,
 
   undo: (tx, context, all) =>
     undoWithDetails(tx, context, all, async (changes) => {

@@ -1,6 +1,6 @@
 /**
- * Checks a file of stations and writes nothing (STN-5). For each row it finds the station, the company and the mapping,
- * and judges the mapping as if the earlier rows were written.
+ * The pass of the ledger's check that finds each row's station, company and mapping (STN-5).
+ * It judges the mapping as if the earlier rows were written.
  */
 
 import type { RowRefusal, ShownChanges } from '../../../../domain/imports/import.ts';
@@ -19,7 +19,7 @@ import {
   type NamedPartner,
   type StoredStation,
 } from '../../../../store/stations/named.ts';
-import type { CheckedRow, ImportContext, RowVerdict } from '../../../imports/import-kind.ts';
+import type { ImportContext, RowVerdict } from '../../../imports/import-kind.ts';
 import type { WantedCompany } from '../../change-companies.ts';
 import { judgeMappings, type MappingOutcome } from '../../change-mappings.ts';
 import { companyOf, findCompanies, type KnownCompanies } from '../../find-companies.ts';
@@ -43,6 +43,7 @@ import {
   requestOf,
 } from '../mapping-rows.ts';
 import { refuseOutdatedRows } from '../outdated-rows.ts';
+import { type Checked, isOpen, type Pass, type PassVerdict } from './pass.ts';
 import {
   inRounds,
   STATION_COLUMNS,
@@ -51,7 +52,6 @@ import {
   type StationRowRequest,
 } from './station-rows.ts';
 
-type Checked = CheckedRow<StationColumn, StationRowRequest>;
 type Company = WantedCompany & { readonly isNew?: true };
 
 /** Facts from the earlier rows of the file. */
@@ -85,11 +85,11 @@ interface Row extends ReadRow<StationColumn> {
   readonly change: RowChange | null;
 }
 
-export async function* checkStationRows(
+export async function readStations(
   db: Db,
   { partnerOrgId, show }: Pick<ImportContext, 'partnerOrgId' | 'show'>,
   table: Table<StationColumn>,
-): AsyncGenerator<Checked[]> {
+): Promise<{ readonly pass: Pass }> {
   const memory: Memory = {
     firstRows: new FirstRows(),
     repeatedNos: await findRepeatedNos(table),
@@ -99,8 +99,14 @@ export async function* checkStationRows(
     shownCompanies: new Set(),
   };
   const unknown = new Set<string>();
-  for await (const tableRows of table.rows()) {
-    const rows = await findNamed(db, partnerOrgId, tableRows, memory);
+  const pass: Pass = async (group) => {
+    const rows = await findNamed(
+      db,
+      partnerOrgId,
+      group.map(({ row }) => row),
+      memory,
+    );
+    const checkedOf = new Map(rows.map((row, at) => [row, group[at]!]));
     for (const row of rows.filter(namesNewPartner))
       if (unknown.size < NEW_PARTNERS_MAX)
         show?.({ unknownPartners: [...unknown.add(row.cells.partnerName!)] });
@@ -112,16 +118,21 @@ export async function* checkStationRows(
         companyId: row.company?.id ?? null,
       })),
     );
-    const verdicts = new Map<Row, Checked['verdict']>();
-    for (const round of inRounds(rows, ({ key }) => key)) {
+    const verdicts = new Map<Checked, PassVerdict>();
+    for (const all of inRounds(rows, ({ key }) => key)) {
+      const round = all.filter((row) => isOpen(checkedOf.get(row)!));
       for (const row of round) refuseRepeated(row, memory);
       const outcomes = await judgeRound(db, round, memory);
       const changes = await checkRowChanges(db, round);
       for (const row of round)
-        verdicts.set(row, verdictOf(row, outcomes.get(row) ?? null, changes.get(row), memory));
+        verdicts.set(
+          checkedOf.get(row)!,
+          verdictOf(row, outcomes.get(row) ?? null, changes.get(row), memory),
+        );
     }
-    yield rows.map((row) => ({ row: row.row, verdict: verdicts.get(row)! }));
-  }
+    return verdicts;
+  };
+  return { pass };
 }
 
 const NEW_PARTNERS_MAX = 50;

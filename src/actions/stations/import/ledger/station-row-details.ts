@@ -30,60 +30,58 @@ import type { TableLayout, TableRow } from '../../../../files/table.ts';
 import { listedRows, quoted } from '../../../../files/table-refusals.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { CheckedRow, ImportContext } from '../../../imports/import-kind.ts';
+import type { ImportContext } from '../../../imports/import-kind.ts';
 import { openCells, type RowDetails, sealCells } from '../../../register/sealed-cells.ts';
 import { findUnavailableFields } from '../../../register/write-details.ts';
 import { readForRows } from '../../find-named.ts';
-import type { RowDecision } from '../review/compared-row.ts';
-import type { StationColumn, StationRowRequest } from './station-rows.ts';
+import { type Checked, changesOf, isOpen, type Pass, type PassVerdict } from './pass.ts';
+import type { StationRow } from './station-rows.ts';
 
-type Checked = CheckedRow<StationColumn, StationRowRequest>;
-
-const eventOf = (row: TableRow & { readonly decision?: RowDecision }) => row.decision?.event;
-
-/** Adds the details to the verdicts. Of several rows of one roof, the first with any details counts. */
-export async function* checkWithDetails(
+/** Of several rows of one roof, the first with any details counts. Call `warn` after the last row. */
+export async function readDetails(
   store: Store,
   context: ImportContext,
   layout: TableLayout,
-  groups: AsyncIterable<readonly Checked[]>,
-): AsyncGenerator<readonly Checked[]> {
+): Promise<{ readonly pass: Pass; warn(): void }> {
   const fields = await chooseFields(store, context, layout);
-  if (fields.length === 0) return yield* groups;
   const seen = new Set<string | null>();
   const reported = new Map<string, { readonly fault: Text; readonly rowNos: number[] }>();
   const hasDetails = ({ cells }: TableRow) => fields.some((field) => cells[field] != null);
-  for await (const group of groups) {
+  const pass: Pass = async (group) => {
     const own = group.filter(
-      ({ row, verdict }) => verdict.outcome !== 'REFUSED' && (hasDetails(row) || eventOf(row)),
+      (one) => fields.length > 0 && isOpen(one) && (hasDetails(one.row) || one.row.decision?.event),
     );
+    if (own.length === 0) return new Map();
     const registers = await readForRows(
       store,
       own.map(({ row }) => row.cells),
       listRegisters,
     );
-    const verdicts = new Map<Checked, Checked['verdict']>();
+    const verdicts = new Map<Checked, PassVerdict>();
     for (const [at, one] of own.entries()) {
       const key = registers[at]?.platformStationId ?? `new ${one.row.cells.platformStationNo}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      const { verdict, faults } = addDetails(store, one, registers[at], fields);
+      const { verdict, faults } = judgeDetails(store, one, registers[at], fields);
       verdicts.set(one, verdict);
       for (const fault of faults) {
         if (!reported.has(fault.en)) reported.set(fault.en, { fault, rowNos: [] });
         reported.get(fault.en)!.rowNos.push(one.row.rowNo);
       }
     }
-    yield group.map((one) => ({ ...one, verdict: verdicts.get(one) ?? one.verdict }));
-  }
-  for (const { fault, rowNos } of reported.values()) {
-    const { en, zh } = listedRows(rowNos);
-    const leftOut = {
-      en: `A value in ${en} is left out; the rent is not affected.`,
-      zh: `${zh}有一项内容不导入，不影响租金。`,
-    };
-    context.show?.({ warnings: [joinTexts([leftOut, fault])] });
-  }
+    return verdicts;
+  };
+  const warn = () => {
+    for (const { fault, rowNos } of reported.values()) {
+      const { en, zh } = listedRows(rowNos);
+      const leftOut = {
+        en: `A value in ${en} is left out; the rent is not affected.`,
+        zh: `${zh}有一项内容不导入，不影响租金。`,
+      };
+      context.show?.({ warnings: [joinTexts([leftOut, fault])] });
+    }
+  };
+  return { pass, warn };
 }
 
 /** The fields that the file has. Warns of those that cannot be stored now. */
@@ -108,21 +106,18 @@ async function chooseFields(
   return filled.filter((field) => !skipped.includes(field));
 }
 
-function addDetails(
+function judgeDetails(
   store: Store,
   { row, verdict }: Checked,
   stored: Register | undefined,
   fields: readonly RegisterField[],
-): { readonly verdict: Checked['verdict']; readonly faults: readonly Text[] } {
+): { readonly verdict: PassVerdict; readonly faults: readonly Text[] } {
   const register = stored ?? EMPTY_REGISTER;
   const named = {
     platformStationId: stored?.platformStationId ?? null,
     platformStationNo: row.cells.platformStationNo!,
   };
-  const request: StationRowRequest =
-    'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
-  const changes = { ...('changes' in verdict && verdict.changes) };
-  const buyer = request.change?.householdName;
+  const buyer = 'request' in verdict && verdict.request.change?.householdName;
   const owner: Person = buyer
     ? { ownerId: 'new', ownerName: buyer }
     : (findOwnerNamed(register, row.cells.householdName) ?? presentOwnerOf(register));
@@ -134,12 +129,16 @@ function addDetails(
   faults.push(...listFaultsOfEvent(store, register, row));
   const note = noteOf(faults);
   if (Object.keys(values).length === 0 && (note === undefined || !('request' in verdict)))
-    return { verdict: { ...note, ...verdict }, faults };
+    return { verdict: { outcome: 'UNCHANGED', ...note }, faults };
 
   const before = detailsOf(register, owner);
   const changed = fields.filter((field) => field in values);
-  for (const field of changed)
-    changes[field] = [maskDetail(field, before[field]), maskDetail(field, values[field]!)];
+  const changes = Object.fromEntries(
+    changed.map((field) => [
+      field,
+      [maskDetail(field, before[field]), maskDetail(field, values[field]!)] as const,
+    ]),
+  );
   const details: RowDetails = {
     // The cells are judged again when they are written.
     ...sealCells(
@@ -147,17 +146,16 @@ function addDetails(
       byField(changed, (field) => (row as TableRow).cells[field]),
     ),
     place: byField(PUBLIC_FIELDS, (field) => values[field]),
-    ownerName: changes.householdName?.[1] ?? owner.ownerName,
+    ownerName: changesOf(verdict).householdName?.[1] ?? owner.ownerName,
     seenVersions: register.versions.length,
     faults,
   };
-  const outcome = verdict.outcome === 'CREATED' ? 'CREATED' : 'CHANGED';
-  return { verdict: { ...note, ...verdict, outcome, changes, request: { ...request, details } }, faults };
+  return { verdict: { outcome: 'CHANGED', ...note, changes, request: { named, details } }, faults };
 }
 
 /** The review has moved the numbers of a buyer or heir from the row into its household event. */
-function listFaultsOfEvent(store: Store, register: Register, row: TableRow): Text[] {
-  const event = eventOf(row);
+function listFaultsOfEvent(store: Store, register: Register, row: StationRow): Text[] {
+  const event = row.decision?.event;
   if (event === undefined) return [];
   const { kind, newOwner: ownerName } = event.happening;
   const owner = kind === 'NAME_CORRECTED' ? presentOwnerOf(register) : { ownerId: 'new', ownerName };

@@ -7,7 +7,7 @@ import type { Text } from '../../../../domain/text.ts';
 import type { FileColumn, Table, TableLayout, TableRow } from '../../../../files/table.ts';
 import type { Store } from '../../../../store/store.ts';
 import type { Transaction } from '../../../../store/transaction.ts';
-import type { CheckedRow, ImportContext, RowEnd } from '../../../imports/import-kind.ts';
+import type { ImportContext, RowEnd } from '../../../imports/import-kind.ts';
 import { type Judged, judgeEntries, requireKeys } from '../../../payees/enter-accounts.ts';
 import {
   changesOfPayee,
@@ -21,10 +21,8 @@ import {
 } from '../../../payees/payee-rows.ts';
 import { findStations } from '../../find-named.ts';
 import { readRow } from '../mapping-rows.ts';
+import { type Checked, isOpen, mapRows, type Pass, type PassVerdict } from './pass.ts';
 import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
-
-type Checked = CheckedRow<StationColumn, StationRowRequest>;
-type Check = (table: Table<StationColumn>) => AsyncIterable<readonly Checked[]>;
 
 /** Many files of stations have a card number without holder or bank. They still import their stations. */
 export function hasPayees(columns: readonly FileColumn[]): boolean {
@@ -86,15 +84,15 @@ async function askAboutHolders(
 }
 
 /**
- * Adds the payees to the verdicts of `checkStations`.
+ * @returns the rows with the faults of their payees, because the pass of stations judges each row as if the earlier
+ * ones were written
  * @throws RefusedError if the file has account numbers, and there is no key
  */
-export async function* checkWithPayees(
+export async function readPayees(
   store: Store,
   context: ImportContext,
   given: Table<StationColumn>,
-  checkStations: Check,
-): AsyncGenerator<readonly Checked[]> {
+): Promise<{ readonly table: Table<StationColumn>; readonly pass: Pass }> {
   const answer = await askAboutHolders(store, context, given);
   const table = mapRows(given, (row) => {
     if (answer === null || !lacksHolder(row)) return row;
@@ -102,24 +100,10 @@ export async function* checkWithPayees(
     return { ...row, cells: { ...row.cells, ...cells } };
   });
   if (answer !== 'take' && !hasPayees(table.layout.columns))
-    return yield* checkStations(mapRows(table, dropFaultsOfPayee));
+    return { table: mapRows(table, dropFaultsOfPayee), pass: async () => new Map() };
   requireKeys(store);
   const inFile = new PayeesInFile(store);
-  // The check of stations must know of a wrong payee, because it judges each row as if the earlier ones were written.
-  for await (const checked of checkStations(mapRows(table, addFaultsOfPayee)))
-    yield await addPayees(store, checked, inFile);
-}
-
-export function mapRows<Name extends string>(
-  table: Table<Name>,
-  change: (row: TableRow<Name>) => TableRow<Name>,
-): Table<Name> {
-  return {
-    ...table,
-    async *rows() {
-      for await (const rows of table.rows()) yield rows.map(change);
-    },
-  };
+  return { table: mapRows(table, addFaultsOfPayee), pass: (rows) => judgePayees(store, rows, inFile) };
 }
 
 function dropFaultsOfPayee(row: TableRow<StationColumn>): TableRow<StationColumn> {
@@ -137,14 +121,14 @@ function buyersMonthOf({ verdict }: Checked): string | null {
   return change?.householdName == null ? null : change.fromMonth;
 }
 
-async function addPayees(
+async function judgePayees(
   store: Store,
   checked: readonly Checked[],
   inFile: PayeesInFile,
-): Promise<Checked[]> {
+): Promise<Map<Checked, PassVerdict>> {
   const rows = checked.flatMap((one) => {
     const { payee } = readPayee(one.row);
-    if (payee === null || one.verdict.outcome === 'REFUSED') return [];
+    if (payee === null || !isOpen(one)) return [];
     const { cells } = readRow(STATION_COLUMNS, one.row);
     return { one, cells, payee: { ...payee, fromMonth: payee.fromMonth ?? buyersMonthOf(one) } };
   });
@@ -161,14 +145,13 @@ async function addPayees(
   });
   const judged = await judgeEntries(store, 'PAYEE', stored);
   const judgedOf = new Map(stored.map(({ one }, at) => [one, judged[at]!]));
-  const verdicts = new Map(
+  return new Map(
     rows.map(({ one, cells, payee }, at) => {
       const platformStationId = stations[at]!.found?.id ?? null;
       const named = { platformStationId, platformStationNo: cells.platformStationNo! };
       return [one, verdictOf(store, one, { named, payee }, judgedOf.get(one) ?? null, inFile)];
     }),
   );
-  return checked.map((one) => ({ row: one.row, verdict: verdicts.get(one) ?? one.verdict }));
 }
 
 /** @param asStored null if the station is new */
@@ -178,8 +161,7 @@ function verdictOf(
   { named, payee }: Pick<StationRowRequest, 'named'> & { readonly payee: RowPayee },
   asStored: Judged | null,
   inFile: PayeesInFile,
-): Checked['verdict'] {
-  const { row, verdict } = checked;
+): PassVerdict {
   const buyersMonth = buyersMonthOf(checked);
   if (buyersMonth !== null && payee.fromMonth! < buyersMonth)
     return { outcome: 'REFUSED', refusal: BEFORE_THE_BUYER };
@@ -188,21 +170,16 @@ function verdictOf(
   if (judged?.outcome === 'REFUSED') return judged;
   const owner = judged === null ? 'new' : ownerIdOf(judged);
   const claim = inFile.claim(
-    row.rowNo,
+    checked.row.rowNo,
     `${named.platformStationId ?? `new ${named.platformStationNo}`}:${owner}`,
     payee,
   );
   if (typeof claim === 'object') return { outcome: 'REFUSED', refusal: claim };
-  if (claim === 'SAME' || judged?.outcome === 'UNCHANGED') return verdict;
-  const rest =
-    'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
+  if (claim === 'SAME' || judged?.outcome === 'UNCHANGED') return { outcome: 'UNCHANGED' };
   return {
-    outcome: verdict.outcome === 'CREATED' ? 'CREATED' : (judged?.outcome ?? 'CREATED'),
-    request: { ...rest, payee: requestOfPayee(store, payee) },
-    changes: {
-      ...('changes' in verdict && verdict.changes),
-      ...changesOfPayee(payee, judged?.before.at(-1)),
-    },
+    outcome: judged?.outcome ?? 'CREATED',
+    request: { named, payee: requestOfPayee(store, payee) },
+    changes: changesOfPayee(payee, judged?.before.at(-1)),
   };
 }
 

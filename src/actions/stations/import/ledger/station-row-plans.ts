@@ -7,7 +7,7 @@ import type { FileTable, ReadOptions, Table, TableColumns, TableRow } from '../.
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import { findPartnerTerms } from '../../../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { CheckedRow, ImportContext, ReadColumns } from '../../../imports/import-kind.ts';
+import type { ImportContext, ReadColumns } from '../../../imports/import-kind.ts';
 import { hasLease, readPlans } from '../../../rent-plans/import/file-plans.ts';
 import {
   type LeaseLayout,
@@ -15,19 +15,17 @@ import {
   PLAN_COLUMNS,
   readLeaseTable,
 } from '../../../rent-plans/import/lease-table.ts';
-import { type FilePlan, judgePlans, refusalOfPlan } from '../../../rent-plans/import/rent-plan-rows.ts';
+import {
+  type FilePlan,
+  judgePlans,
+  type PlannedStation,
+  refusalOfPlan,
+} from '../../../rent-plans/import/rent-plan-rows.ts';
 import { findStations } from '../../find-named.ts';
 import { END_COLUMNS } from '../review/end-columns.ts';
 import { beginWithPeriods, findStoredStarts } from './books-begin.ts';
-import { mapRows } from './station-row-payees.ts';
-import {
-  STATION_COLUMNS,
-  type StationColumn,
-  type StationRow,
-  type StationRowRequest,
-} from './station-rows.ts';
-
-type Checked = CheckedRow<StationColumn, StationRowRequest>;
+import { type Checked, mapRows, type Pass, type PassVerdict } from './pass.ts';
+import { STATION_COLUMNS, type StationColumn, type StationRow } from './station-rows.ts';
 
 const RENT_PLANS: Question = {
   code: 'RENT_PLANS',
@@ -82,34 +80,37 @@ const isStep = ({ rowNo, sheet, cells }: TableRow, { first }: FilePlan) =>
   (rowNo !== first.rowNo || sheet !== first.sheet) &&
   Object.keys(STATION_COLUMNS).every((name) => cells[name] === null || cells[name] === first.cells[name]);
 
-/** Keeps the check of stations from counting a row as written. No receipt shows it. */
-const LEFT_OUT = { column: null, message: RENT_PLANS.text };
+const POSSIBLE_STEP = {
+  en: 'An earlier row has the same station or number. If this row is a price step, answer “Read them as rent plans”.',
+  zh: '前面已有一行是同一电站或站号。如果此行是调价，请选择“读作租金计划”。',
+};
 
-function asPossibleStep(checked: Checked): Checked {
-  const { verdict } = checked;
-  if (verdict.outcome !== 'REFUSED' || verdict.refusal.code !== 'REPEATED_IN_FILE') return checked;
-  const message = {
-    en: 'An earlier row has the same station or number. If this row is a price step, answer “Read them as rent plans”.',
-    zh: '前面已有一行是同一电站或站号。如果此行是调价，请选择“读作租金计划”。',
-  };
-  return { ...checked, verdict: { ...verdict, refusal: { ...verdict.refusal, message } } };
+function explainSteps(checked: readonly Checked[]): [Checked, PassVerdict][] {
+  return checked.flatMap((one): [Checked, PassVerdict][] =>
+    one.verdict.outcome === 'REFUSED' && one.verdict.refusal.code === 'REPEATED_IN_FILE'
+      ? [[one, { outcome: 'REFUSED', refusal: { ...one.verdict.refusal, message: POSSIBLE_STEP } }]]
+      : [],
+  );
 }
 
-/** Adds the plans to the verdicts of `checkStations`. */
-export async function* checkWithPlans(
+/** @returns the rows with their plans, and with the months of the mappings that follow from them */
+export async function readLedgerPlans(
   store: Store,
   context: ImportContext,
   table: Table,
-  checkStations: (table: Table<StationColumn>) => AsyncIterable<readonly Checked[]>,
-): AsyncGenerator<readonly Checked[]> {
+): Promise<{ readonly table: Table<StationColumn>; readonly pass: Pass }> {
   const { columns, leaseColumns, questions } = table.layout as LeaseLayout;
   const { answers } = context.statements;
+  // Without leases, a row may still end a stored plan.
+  const pass: Pass = (checked) => judgeRowPlans(store, context, checked);
   if (leaseColumns === undefined) {
-    const isOpen =
+    const mayHavePlans =
       questions?.some(({ code }) => code === RENT_PLANS.code) && findAnswer(RENT_PLANS, answers) === null;
-    for await (const checked of checkStations(table as Table<StationColumn>))
-      yield await addPlans(store, context, isOpen ? checked.map(asPossibleStep) : checked);
-    return;
+    return {
+      table: table as Table<StationColumn>,
+      pass: async (checked) =>
+        new Map([...(mayHavePlans ? explainSteps(checked) : []), ...(await pass(checked))]),
+    };
   }
   const { plans, billFromMonth } = await readPlans(
     store,
@@ -126,9 +127,8 @@ export async function* checkWithPlans(
   const storedStarts = await findStoredStarts(store, mayMove ? [...plans.values()] : []);
   const forStations = (given: TableRow): StationRow<string> => {
     const row = { ...given, plan: planOf(given) };
-    const { cells, faults, rowNo, plan } = row;
-    if (plan && (refusalOfPlan(plan, rowNo) || isStep(row, plan)))
-      return { ...row, faults: [...faults, LEFT_OUT] };
+    const { cells, rowNo, plan } = row;
+    if (plan && (refusalOfPlan(plan, rowNo) || isStep(row, plan))) return { ...row, hasOnlyPlan: true };
     if (hasStart || (context.partnerOrgId ?? cells.partnerName) === null) return row;
     const leaseMonth =
       (plan?.rows[0]?.firstDay ?? (cells.firstDay && dayOf(cells.firstDay)))?.slice(0, 7) ?? null;
@@ -142,70 +142,67 @@ export async function* checkWithPlans(
       books: { activeFromMonth: from, activeToMonth, beganIn: plan && storedStarts.get(plan) },
     };
   };
-  for await (const checked of checkStations(mapRows(table, forStations) as Table<StationColumn>))
-    yield await addPlans(store, context, checked);
+  return { table: mapRows(table, forStations) as Table<StationColumn>, pass };
 }
 
-async function addPlans(
+async function judgeRowPlans(
   store: Store,
   context: ImportContext,
-  checked: readonly Checked[],
-): Promise<readonly Checked[]> {
-  const planOf = (row: StationRow) => row.plan;
-  if (!checked.some(({ row }) => planOf(row))) return checked;
-  const names = checked.map(({ row: { cells } }) =>
-    cells.platformStationId === null ? cells : { ...cells, platformStationNo: null },
+  all: readonly Checked[],
+): Promise<Map<Checked, PassVerdict>> {
+  const checked = all.filter(({ row }) => row.plan !== undefined);
+  const verdicts = refuseSpoiltPlans(checked);
+  const open = checked.filter((one) => one.verdict.outcome !== 'REFUSED' && !verdicts.has(one));
+  if (open.length === 0) return verdicts;
+  const stations = await findStations(
+    store,
+    open.map(({ row: { cells } }) =>
+      cells.platformStationId === null ? cells : { ...cells, platformStationNo: null },
+    ),
   );
-  const stations = await findStations(store, names);
   const cycles = new Map<string | undefined, PaymentCycle | null | undefined>([[undefined, null]]);
-  // A further row that is refused, such as a buyer's, must not leave its days in the plan.
-  const spoilt = new Set<FilePlan>();
-  for (const { row, verdict } of checked) {
-    const plan = planOf(row);
-    if (
-      verdict.outcome !== 'REFUSED' ||
-      row.faults.includes(LEFT_OUT) ||
-      !plan?.furtherRowNos?.includes(row.rowNo)
-    )
-      continue;
-    plan.faults.set(row.rowNo, verdict.refusal);
-    spoilt.add(plan);
-  }
-  const rows = [];
-  for (const [at, { row: given, verdict: ofStation }] of checked.entries()) {
-    const row = { ...given, faults: given.faults.filter((one) => one !== LEFT_OUT) };
-    const [plan, id] = [planOf(row), stations[at]!.found?.id ?? null];
-    let verdict = ofStation;
-    if (plan && (given.faults.includes(LEFT_OUT) || (spoilt.has(plan) && verdict.outcome !== 'REFUSED'))) {
-      const refusal = refusalOfPlan(plan, row.rowNo);
-      verdict = refusal === null ? { outcome: 'UNCHANGED' } : { outcome: 'REFUSED', refusal };
-    } else if (verdict.outcome === 'REFUSED' && plan?.first.rowNo === row.rowNo)
-      plan.faults.set(row.rowNo, verdict.refusal);
-    const named = { platformStationId: id, platformStationNo: row.cells.platformStationNo! };
-    const request =
-      'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
-    const { partnerOrgId, paymentCycle } = request.mapping ?? {};
+  const planned: PlannedStation[] = [];
+  for (const [at, { row, verdict }] of open.entries()) {
+    const { partnerOrgId, paymentCycle } = ('request' in verdict && verdict.request.mapping) || {};
     if (!cycles.has(partnerOrgId))
       cycles.set(partnerOrgId, (await findPartnerTerms(store, partnerOrgId!))?.paymentCycle);
-    const planned = plan &&
-      verdict.outcome !== 'REFUSED' && { plan, id, cycle: paymentCycle ?? cycles.get(partnerOrgId) };
-    rows.push({ row, verdict, request, planned });
+    const id = stations[at]!.found?.id ?? null;
+    planned.push({ plan: row.plan!, id, cycle: paymentCycle ?? cycles.get(partnerOrgId) });
   }
-  const judged = await judgePlans(
-    store,
-    context,
-    rows.flatMap(({ planned }) => planned || []),
-  );
-  return rows.map(({ row, verdict, request, planned }): Checked => {
-    if (!planned) return { row, verdict };
-    const { question, ...ofPlan } = judged.shift()!;
-    if (ofPlan.outcome === 'REFUSED')
-      return { row, verdict: { outcome: 'REFUSED', refusal: ofPlan.refusal }, question };
-    const note = 'note' in ofPlan && !('request' in verdict) && { note: ofPlan.note };
-    if (ofPlan.outcome === 'UNCHANGED') return { row, verdict: { ...verdict, ...note }, question };
-    const changes = { ...('changes' in verdict && verdict.changes), ...ofPlan.changes };
-    const outcome = verdict.outcome === 'CREATED' ? 'CREATED' : ofPlan.outcome;
-    const both = { ...request, plan: ofPlan.request };
-    return { row, verdict: { ...ofPlan, outcome, changes, request: both }, question };
-  });
+  for (const [at, ofPlan] of (await judgePlans(store, context, planned)).entries()) {
+    const one = open[at]!;
+    const named = { platformStationId: planned[at]!.id, platformStationNo: one.row.cells.platformStationNo! };
+    if ('request' in ofPlan) verdicts.set(one, { ...ofPlan, request: { named, plan: ofPlan.request } });
+    // The note says that the row is left out, which is wrong if another pass writes it.
+    else if (ofPlan.outcome === 'UNCHANGED' && 'request' in one.verdict)
+      verdicts.set(one, { outcome: 'UNCHANGED', question: ofPlan.question });
+    else verdicts.set(one, ofPlan);
+  }
+  return verdicts;
+}
+
+/** A plan is written whole or not at all. Adds the refusals of other passes to the faults of the plans. */
+function refuseSpoiltPlans(checked: readonly Checked[]): Map<Checked, PassVerdict> {
+  // A further row that is refused, such as a buyer's, must not leave its days in the plan.
+  const spoilt = new Set<FilePlan>();
+  for (const {
+    row: { plan, rowNo },
+    verdict,
+  } of checked) {
+    if (verdict.outcome !== 'REFUSED' || !plan!.furtherRowNos?.includes(rowNo)) continue;
+    plan!.faults.set(rowNo, verdict.refusal);
+    spoilt.add(plan!);
+  }
+  const verdicts = new Map<Checked, PassVerdict>();
+  for (const one of checked) {
+    const { row, verdict } = one;
+    const plan = row.plan!;
+    if (verdict.outcome === 'REFUSED') {
+      if (plan.first.rowNo === row.rowNo) plan.faults.set(row.rowNo, verdict.refusal);
+    } else if (row.hasOnlyPlan || spoilt.has(plan)) {
+      const refusal = refusalOfPlan(plan, row.rowNo);
+      if (refusal !== null) verdicts.set(one, { outcome: 'REFUSED', refusal });
+    }
+  }
+  return verdicts;
 }

@@ -9,6 +9,7 @@ import type { FilePlan, RowPlan } from '../../../rent-plans/import/rent-plan-row
 import type { WantedCompany } from '../../change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from '../history-rows.ts';
 import { MAPPING_COLUMNS } from '../mapping-rows.ts';
+import type { RowDecision } from '../review/compared-row.ts';
 import type { ReviewedRequest } from '../review/row-events.ts';
 import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from '../station-columns.ts';
 
@@ -43,6 +44,10 @@ export type StationRow<Name extends string = StationColumn> = TableRow<Name> & {
   };
   /** The plan to which the row belongs. */
   readonly plan?: FilePlan | undefined;
+  /** A price step, or a row of a refused lease. It says nothing about its station, mapping or payee. */
+  readonly hasOnlyPlan?: true;
+  /** What the review has decided. With a refusal, the row is held back. */
+  readonly decision?: RowDecision;
   /** Like "New from", but only for the project company (CHG-7). */
   readonly movesFromMonth?: string | undefined;
 };

@@ -23,9 +23,8 @@ import {
 } from '../../../../store/stations/compared-roofs.ts';
 import { listStationsNamed } from '../../../../store/stations/named.ts';
 import { absentRow } from '../../../imports/absent-row.ts';
-import type { CheckedRow } from '../../../imports/import-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
-import { STATION_COLUMNS, type StationColumn, type StationRow } from '../ledger/station-rows.ts';
+import { STATION_COLUMNS, type StationRow } from '../ledger/station-rows.ts';
 import { askAbout, type ComparedRow, type Review } from './compared-row.ts';
 
 const STEP_SIZE = 500;
@@ -76,7 +75,8 @@ export class AbsentRoofs {
   /** An owner may have several roofs, so each stored roof is matched with one number only. */
   async #match(fresh: readonly ComparedRow[]) {
     const named = fresh.filter(
-      ({ row, cells }) => cells.householdName != null && row.faults.every(({ column }) => column !== null),
+      ({ row, cells }) =>
+        cells.householdName != null && !row.hasOnlyPlan && row.faults.every(({ column }) => column !== null),
     );
     const keys = named.map((one) => this.#keysOf(one));
     const candidates = await this.#findCandidates(keys);
@@ -156,7 +156,7 @@ export class AbsentRoofs {
   }
 
   /** Yields a row with the shortened plan for each lease that an answer ends. */
-  async *reviewMissing(): AsyncGenerator<CheckedRow<StationColumn, never>[]> {
+  async *reviewMissing(): AsyncGenerator<StationRow[]> {
     const { store, context, currentMonth } = this.#review;
     // A list of phone numbers or end dates is no ledger, however many roofs it has.
     if ((this.#table.layout as LeaseLayout).leaseColumns === undefined) return;
@@ -183,7 +183,7 @@ export class AbsentRoofs {
       const rows = missing.flatMap(({ station, plan }, at) =>
         answered[at]!.answer === 'end' ? endingRowOf(station, plan, answered[at]!.when!) : [],
       );
-      if (rows.length > 0) yield rows.map((row) => ({ row, verdict: { outcome: 'UNCHANGED' } }));
+      if (rows.length > 0) yield rows;
     }
     if (unanswered.length > 0) context.show?.({ warnings: [warningOfMissing(unanswered)] });
   }

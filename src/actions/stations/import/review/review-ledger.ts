@@ -10,17 +10,12 @@ import type { Table, TableLayout, TableRow } from '../../../../files/table.ts';
 import { listedRows } from '../../../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { CheckedRow, ImportContext } from '../../../imports/import-kind.ts';
+import type { ImportContext } from '../../../imports/import-kind.ts';
 import { readPayee } from '../../../payees/payee-rows.ts';
 import { refusalOfPlan } from '../../../rent-plans/import/rent-plan-rows.ts';
 import { cellFaultsOf, refusalOf } from '../../find-named.ts';
-import { mapRows } from '../ledger/station-row-payees.ts';
-import {
-  STATION_COLUMNS,
-  type StationColumn,
-  type StationRow,
-  type StationRowRequest,
-} from '../ledger/station-rows.ts';
+import { type Checked, isOpen, mapRows, type Pass, type PassVerdict } from '../ledger/pass.ts';
+import { STATION_COLUMNS, type StationColumn, type StationRow } from '../ledger/station-rows.ts';
 import { readRow } from '../mapping-rows.ts';
 import { AbsentRoofs } from './absent-roofs.ts';
 import { CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME, reviewCards } from './cards.ts';
@@ -40,29 +35,27 @@ import { refuseTwoOwners, reviewOwners } from './owners.ts';
 import { changesOfEvent } from './row-events.ts';
 import { reviewOwnersOfRefusedRows } from './withheld-owners.ts';
 
-type Checked = CheckedRow<StationColumn, StationRowRequest>;
-type DecidedRow = StationRow & { readonly decision?: RowDecision };
-
 const placeOf = ({ sheet, rowNo }: TableRow) => `${sheet}/${rowNo}`;
 const roofOf = ({ cells }: TableRow) => cells.platformStationId ?? `no ${cells.platformStationNo}`;
 
-/** Keeps the check of stations from counting a row as written. No receipt shows it. */
-const HELD_BACK = { column: 'platformStationNo', message: { en: '', zh: '' } } as const;
+interface ReviewedLedger {
+  /** Its rows have the cells and the plans that the answers have given them. */
+  readonly table: Table<StationColumn>;
+  /** Asks about the roofs that the file lacks. Yields a row with the shortened plan for each lease that an answer ends. */
+  endMissingRoofs(): AsyncIterable<readonly StationRow[]>;
+}
 
-/** The checked rows have the cells and the plans that the answers have given them. */
-export async function* checkWithReview(
+export async function reviewLedger(
   store: Store,
   context: ImportContext,
   table: Table<StationColumn>,
-  checkStations: (table: Table<StationColumn>) => AsyncIterable<readonly Checked[]>,
-): AsyncGenerator<readonly Checked[]> {
-  if (context.ask === undefined) return yield* checkStations(table);
+): Promise<ReviewedLedger> {
+  if (context.ask === undefined) return { table, async *endMissingRoofs() {} };
   const isInteractive = isReview(context.statements.answers);
   const review = { store, context, isInteractive, currentMonth: await readCurrentMonth(store) };
   const absent = new AbsentRoofs(review, table);
   const decide = await compareTable(review, table, absent);
-  for await (const checked of checkStations(mapRows(table, decide))) yield checked.map(refuseIfHeldBack);
-  yield* absent.reviewMissing();
+  return { table: mapRows(table, decide), endMissingRoofs: () => absent.reviewMissing() };
 }
 
 /** @returns a function that applies the answers to a row */
@@ -83,6 +76,7 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
     const sound = rows.filter(
       ({ row, decision }) =>
         decision.refusal === undefined &&
+        !row.hasOnlyPlan &&
         row.faults.every(({ column }) => review.isInteractive && column !== null),
     );
     const known = sound.filter((one): one is KnownRow => one.roof !== null);
@@ -104,21 +98,20 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
     const [rows, { en, zh }] = [listedRows(rowNos), message];
     review.context.show?.({ warnings: [{ en: `Check ${rows.en}. ${en}`, zh: `请核对${rows.zh}：${zh}` }] });
   }
-  return (row: StationRow): DecidedRow => {
+  return (row: StationRow): StationRow => {
     const [decision, refusal] = [decisions.get(placeOf(row)), refusals.get(roofOf(row))];
     if (decision === undefined) return row;
-    if (refusal !== undefined)
-      return { ...row, decision: { ...decision, refusal }, faults: [...row.faults, HELD_BACK] };
+    if (refusal !== undefined) return { ...row, decision: { ...decision, refusal } };
     const { cells, movesFromMonth, plan = row.plan } = decision;
     return { ...row, decision, movesFromMonth, plan, cells: { ...row.cells, ...cells } };
   };
 }
 
-/** A refused lease adds one fault without a column. Any further such fault means that the cells have shifted. */
+/** A fault without a column means that the row's cells have shifted. */
 function isRefusedButReadable({ row, decision }: ComparedRow): boolean {
   const isLeaseRefused = row.plan !== undefined && refusalOfPlan(row.plan, row.rowNo) !== null;
-  const wholeRowFaults = row.faults.filter(({ column }) => column === null).length;
-  return (isLeaseRefused || decision.refusal !== undefined) && wholeRowFaults <= Number(isLeaseRefused);
+  if (row.faults.some(({ column }) => column === null)) return false;
+  return isLeaseRefused || (decision.refusal !== undefined && !row.hasOnlyPlan);
 }
 
 async function findRoofs(
@@ -142,38 +135,35 @@ async function findRoofs(
   });
 }
 
-function refuseIfHeldBack(checked: Checked): Checked {
-  const refusal = (checked.row as DecidedRow).decision?.refusal;
-  if (refusal === undefined) return checked;
-  const row = { ...checked.row, faults: checked.row.faults.filter((one) => one !== HELD_BACK) };
-  return { row, verdict: { outcome: 'REFUSED', refusal: refusalOf([refusal, ...cellFaultsOf(row)]) } };
-}
+export const refuseHeldBack: Pass = async (rows) => {
+  const verdicts = new Map<Checked, PassVerdict>();
+  for (const one of rows.filter(isOpen)) {
+    const refusal = one.row.decision?.refusal;
+    if (refusal !== undefined)
+      verdicts.set(one, { outcome: 'REFUSED', refusal: refusalOf([refusal, ...cellFaultsOf(one.row)]) });
+  }
+  return verdicts;
+};
 
-/** Adds the review's events and notes to the final verdicts. */
-export async function* withDecisions(verdicts: AsyncIterable<readonly Checked[]>): AsyncGenerator<Checked[]> {
-  for await (const checked of verdicts)
-    yield checked.map((one) => ({ ...one, verdict: decidedVerdictOf(one) }));
-}
+/** Adds the review's events and notes, and the owner whom the review has seen. */
+export const addDecisions: Pass = async (rows) =>
+  new Map(
+    rows.flatMap((one) => (one.row.decision ? [[one, verdictOfDecision(one.row, one.row.decision)]] : [])),
+  );
 
-function decidedVerdictOf({ row, verdict }: Checked): Checked['verdict'] {
-  const { decision } = row as DecidedRow;
-  if (decision === undefined || verdict.outcome === 'REFUSED') return verdict;
-  const { event } = decision;
-  const seenOwner = decision.seenOwner && { ...decision.seenOwner, writtenName: row.cells.householdName };
-  const notes = [decision.note, verdict.note].filter((one) => one !== undefined);
-  const noted = notes.length === 0 ? verdict : { ...verdict, note: refusalOf(notes) };
-  if (event === undefined)
-    return 'request' in noted ? { ...noted, request: { ...noted.request, seenOwner } } : noted;
-  const named = {
-    platformStationId: seenOwner!.platformStationId,
-    platformStationNo: row.cells.platformStationNo!,
-  };
-  const request =
-    'request' in verdict ? verdict.request : { named, company: null, station: null, mapping: null };
+function verdictOfDecision(
+  { cells }: StationRow,
+  { event, note, seenOwner: seen }: RowDecision,
+): PassVerdict {
+  const noted = note && { note };
+  if (seen === undefined) return { outcome: 'UNCHANGED', ...noted };
+  const named = { platformStationId: seen.platformStationId, platformStationNo: cells.platformStationNo! };
+  const request = { named, seenOwner: { ...seen, writtenName: cells.householdName } };
+  if (event === undefined) return { outcome: 'UNCHANGED', ...noted, request };
   return {
+    outcome: 'CHANGED',
     ...noted,
-    outcome: verdict.outcome === 'CREATED' ? 'CREATED' : 'CHANGED',
-    request: { ...request, seenOwner, event },
-    changes: { ...('changes' in verdict && verdict.changes), ...changesOfEvent(event, seenOwner!) },
+    request: { ...request, event },
+    changes: changesOfEvent(event, seen),
   };
 }
