@@ -4,7 +4,7 @@ import { DownloadOutlined } from '@ant-design/icons';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Progress, Spin } from 'antd';
 import { checkTaskOf, isBrokenOff, runTaskOf } from '../../../src/domain/imports/import-state.ts';
-import { HOLD_CARDS } from '../../../src/domain/payments/results/blamed-account.ts';
+import { isAboutHold } from '../../../src/domain/payments/results/blamed-account.ts';
 import { declineImport, type Import, type ImportKind, startImport } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
@@ -229,7 +229,7 @@ function KeptRows({ one: { keptRows, state, questions } }: { one: Import }) {
         type="warning"
         showIcon
         title={
-          questions.some(({ code, answer }) => answer === null && code !== HOLD_CARDS.code)
+          questions.some(({ code, answer }) => answer === null && !isAboutHold(code))
             ? imports.keptUnanswered(rows)
             : words.keptRows(rows)
         }

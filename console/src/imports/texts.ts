@@ -518,6 +518,7 @@ export const drop = (t: Say) => ({
   answeredFor: (answer: string, names: string[]) =>
     t(`${answer}: ${names.join(', ')}`, `${answer}：${names.join('、')}`),
   blamedAccounts: t('Accounts that caused a failure', '导致付款失败的账户'),
+  otherFailedAccounts: t('Other accounts with a failed payment', '其他付款失败的账户'),
   file: t('File', '文件'),
   uploadedBy: (name: string) => t(`Uploaded by the cashier ${name}`, `由出纳 ${name} 上传`),
   toToday: t('Back to Today', '回到今日'),

@@ -7,6 +7,7 @@ import { earlierPaymentsKind } from '../payments/results/earlier-payments-import
 import { resultsImport } from '../payments/results/results-import.ts';
 import { unknownResults, unknownStates } from '../payments/results/unknown-results.ts';
 import { unpaidRows } from '../payments/results/unpaid-rows.ts';
+import { unreadReasons } from '../payments/results/unread-reasons.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { periodRows } from '../pushes/periods/split-table.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
@@ -67,7 +68,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     doubts: [unpaidRows, unknownStates, otherHouseholds],
     unanswered: 'keep',
   },
-  results: { ...resultsImport, doubts: [unknownResults, unpaidRows], unanswered: 'keep' },
+  results: { ...resultsImport, doubts: [unknownResults, unpaidRows, unreadReasons], unanswered: 'keep' },
   payees: {
     ...payeesKind,
     prepareTable: ignoreOtherGridNumbers,

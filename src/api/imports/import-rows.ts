@@ -58,6 +58,9 @@ const listRows = list('GET /imports/{id}/rows', {
     blamesAccount: filter.flag(
       'For bank results with answers=review: whether the payment failed because of the payee’s account.',
     ),
+    failsOtherwise: filter.flag(
+      'For bank results with answers=review: whether the payment to a payee failed for another reason, or without one.',
+    ),
   },
   item: namedSchema(
     'ImportRow',

@@ -15,6 +15,9 @@ const TOO_MANY: Question = { code: 'TOO_MANY_WORDS', text: TOO_MANY_TEXT, option
 /** Banks disagree about the meaning of `0`, `1` or `S`. */
 const BANKS_CODE = /^[^\p{L}]*([a-z]{1,3}[^\p{L}]*)?$/u;
 
+/** The answer to a question with such a code is remembered with the columns. */
+export const wordCodeOf = (key: string): string => `WORD_${sha256Hex(key).slice(0, 12).toUpperCase()}`;
+
 /** The answers that are remembered with the columns. */
 export function answersAboutWords(all: Readonly<Record<string, unknown>> = {}): Answers {
   const own = Object.keys(all).filter(isAboutWord);
@@ -46,7 +49,7 @@ export function askingAboutWords(
     };
     if (!asked.has(key) && asked.size < QUESTIONS_MAX)
       asked.set(key, {
-        code: `WORD_${sha256Hex(key).slice(0, 12).toUpperCase()}`,
+        code: wordCodeOf(key),
         text,
         options,
         ...presetOf?.(word),

@@ -164,6 +164,7 @@ export async function listImportRows(
     /** The id of a stored list of stations. */
     readonly stationSelection: string | null;
     readonly blamesAccount?: boolean | null;
+    readonly failsOtherwise?: boolean | null;
   },
   page: { readonly afterRowNo: number; readonly limit: number },
 ) {
@@ -173,9 +174,9 @@ export async function listImportRows(
     sql`${r.importId} = ${filter.importId}`,
     sql`${r.rowNo} > ${page.afterRowNo}`,
     filter.outcome === null ? null : is(r.outcome, filter.outcome),
-    filter.blamesAccount == null
-      ? null
-      : sql`(${memberText(r.cells, 'blamesAccount')} IS NOT NULL) = ${Number(filter.blamesAccount)}`,
+    ...(['blamesAccount', 'failsOtherwise'] as const).map((mark) =>
+      filter[mark] == null ? null : sql`(${memberText(r.cells, mark)} IS NOT NULL) = ${Number(filter[mark])}`,
+    ),
     filter.stationSelection === null
       ? null
       : sql`${r.partnerStationNo} IN (SELECT ${wanted.partnerStationNo}

@@ -248,5 +248,7 @@ describe('results: files of the second month', () => {
     const { items } = await treasury.get(`/imports/${id}/rows?blamesAccount=true`);
     expect(items.map(({ values }) => values.failureReason)).to.deep.equal(['已销户']);
     expect((await treasury.get(`/imports/${id}/rows?blamesAccount=false`)).items).to.have.length(2);
+    const others = await treasury.get(`/imports/${id}/rows?failsOtherwise=true`);
+    expect(others.items.map(({ values }) => values.failureReason)).to.deep.equal(['余额不足']);
   });
 });

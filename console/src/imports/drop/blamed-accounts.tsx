@@ -1,6 +1,7 @@
-/** Every account that the answer "Hold the accounts" covers, from all result files of an upload (IMP-53). */
+/** Every account that an offer to hold accounts covers, from all result files of an upload (IMP-53). */
 import { useQueries } from '@tanstack/react-query';
 import { Table } from 'antd';
+import { HOLD_CARDS, holdMarkOf } from '../../../../src/domain/payments/results/blamed-account.ts';
 import { type Import, type ImportKind, type ImportRow, listImportRows } from '../../api/client.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useTexts } from '../../texts/language.ts';
@@ -16,11 +17,12 @@ interface Blamed {
   readonly error: unknown;
 }
 
-export function useBlamedRows(files: readonly Import[]): Blamed {
+/** @param code of the question */
+export function useBlamedRows(files: readonly Import[], code: string): Blamed {
   const queries = useQueries({
     queries: files.map((one) => ({
-      queryKey: ['blamed rows', one.id, one.checkNo],
-      queryFn: () => readBlamedRows(one),
+      queryKey: ['blamed rows', code, one.id, one.checkNo],
+      queryFn: () => readBlamedRows(one, code),
       enabled: one.state === 'CHECKED',
     })),
   });
@@ -31,11 +33,11 @@ export function useBlamedRows(files: readonly Import[]): Blamed {
   };
 }
 
-async function readBlamedRows({ id, fileName }: Import): Promise<BlamedRow[]> {
+async function readBlamedRows({ id, fileName }: Import, code: string): Promise<BlamedRow[]> {
   const rows: ImportRow[] = [];
   let cursor: string | undefined;
   do {
-    const query = { blamesAccount: 'true', limit: 200, cursor } as const;
+    const query = { [holdMarkOf(code)]: 'true', limit: 200, cursor } as const;
     const { data } = await listImportRows({ path: { id }, query, throwOnError: true });
     rows.push(...data.items);
     cursor = data.nextCursor ?? undefined;
@@ -43,13 +45,20 @@ async function readBlamedRows({ id, fileName }: Import): Promise<BlamedRow[]> {
   return rows.map((row, at) => ({ ...row, fileName, key: `${id} ${at}` }));
 }
 
-export function BlamedAccounts({ rows, isLoaded, error, kind }: Blamed & { kind: ImportKind }) {
+export function BlamedAccounts({
+  rows,
+  isLoaded,
+  error,
+  code,
+  kind,
+}: Blamed & { code: string; kind: ImportKind }) {
   const { drop: words } = useTexts();
   const show = useShownValue(kind);
+  const label = code === HOLD_CARDS.code ? words.blamedAccounts : words.otherFailedAccounts;
   if (error != null) return <Refusal error={error} />;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
-    <section className="wide" aria-label={words.blamedAccounts} tabIndex={0}>
+    <section className="wide" aria-label={label} tabIndex={0}>
       <Table<BlamedRow>
         size="small"
         pagination={false}

@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Alert, Button, Card, Radio } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { isAboutWord } from '../../../../src/domain/imports/question.ts';
-import { HOLD_CARDS } from '../../../../src/domain/payments/results/blamed-account.ts';
+import { HOLD_QUESTIONS, isAboutHold } from '../../../../src/domain/payments/results/blamed-account.ts';
 import {
   type CheckImportData,
   checkImport,
@@ -34,7 +34,7 @@ export function withoutSharedQuestions(one: Import): Import {
   if (one.kind !== 'results') return one;
   return {
     ...one,
-    questions: one.questions.filter(({ code }) => code !== HOLD_CARDS.code && !isAboutWord(code)),
+    questions: one.questions.filter(({ code }) => !isAboutHold(code) && !isAboutWord(code)),
   };
 }
 
@@ -56,13 +56,11 @@ export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'
         if (now.declinedBy === null && now.startedBy === null)
           await checkImport({ path: { id }, body, throwOnError: true });
       }
-      if (body.answers?.[HOLD_CARDS.code] === undefined) recogniseWaitingFiles();
+      if (!Object.keys(body.answers ?? {}).some(isAboutHold)) recogniseWaitingFiles();
     },
     onSettled: () => queries.invalidateQueries(),
   });
   const send: GroupProps['send'] = (some, body) => check.mutate({ some, body });
-  const blaming = asking(files, HOLD_CARDS.code);
-  const blamed = useBlamedRows(blaming);
   return (
     <Card size="small" role="region" aria-label={words.allResults}>
       <h2 className="subtitle">{words.allResults}</h2>
@@ -76,19 +74,28 @@ export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'
             send={send}
           />
         ))}
-        {blaming.length === 0 ? null : (
-          <SharedQuestion
-            code={HOLD_CARDS.code}
-            files={blaming}
-            isBusy={isBusy || !blamed.isLoaded}
+        {HOLD_QUESTIONS.map(({ code }) => (
+          <HoldQuestion
+            key={code}
+            code={code}
+            files={asking(files, code)}
+            kind={kind}
+            isBusy={isBusy}
             send={send}
-          >
-            <BlamedAccounts {...blamed} kind={kind} />
-          </SharedQuestion>
-        )}
+          />
+        ))}
       </ul>
       <Refusal error={check.error} />
     </Card>
+  );
+}
+
+function HoldQuestion({ code, files, kind, isBusy, send }: GroupProps & { code: string; kind: ImportKind }) {
+  const blamed = useBlamedRows(files, code);
+  return files.length === 0 ? null : (
+    <SharedQuestion code={code} files={files} isBusy={isBusy || !blamed.isLoaded} send={send}>
+      <BlamedAccounts {...blamed} code={code} kind={kind} />
+    </SharedQuestion>
   );
 }
 

@@ -23,6 +23,7 @@ import {
 } from '../../../domain/payments/audit/unusual-rent.ts';
 import type { Db } from '../../../store/db.ts';
 import type { AuditPlan } from '../../../store/entities/payment.ts';
+import { findOlderReleaseRefusal } from '../../../store/installation/releases.ts';
 import { listPartnersWithProposals } from '../../../store/ledger/checked-stations.ts';
 import { findPartner } from '../../../store/partners/partners.ts';
 import { listAudits, readTerms } from '../../../store/payments/audit/audits.ts';
@@ -33,6 +34,7 @@ import {
   STOP_LIFTED,
 } from '../../../store/payments/audit/changed-amounts.ts';
 import { insertConcerns, listConcerns, sumConcerns } from '../../../store/payments/audit/concerns.ts';
+import { FAILED_CARD } from '../../../store/payments/audit/failed-cards.ts';
 import { type Finder, type FoundConcern, runFinder } from '../../../store/payments/audit/finder.ts';
 import { OTHER_MONTHS_PAID_BEFORE, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
 import {
@@ -141,6 +143,9 @@ async function findNewConcerns(
   const asked = bills.filter(({ keptRent }) => when !== 'late' || keptRent !== null);
   // An order that an earlier release has approved must keep its bills.
   const unapproved = when === 'late' ? [] : bills;
+  // A process of release 0.6.0 could not show an order that has a later kind of concern.
+  const withLaterKinds =
+    when === 'late' || (await findOlderReleaseRefusal(db, '0.7.0')) !== null ? [] : bills;
   const searches: [readonly Finder[], readonly AuditedBill[]][] = [
     [[...PAID_BEFORE, ...CHANGED_AMOUNTS], bills],
     [[...OTHER_MONTHS_PAID_BEFORE, OUR_HIGH_RENT], hasProposals ? bills : []],
@@ -156,6 +161,7 @@ async function findNewConcerns(
       unapproved.filter(({ hasLargerPayment }) => Number(hasLargerPayment) === 1),
     ],
     [[OTHER_MONTH_OVERPAID], unapproved],
+    [[FAILED_CARD], withLaterKinds.filter(({ payeeId }) => payeeId !== null)],
   ];
   const found: FoundConcern[] = await findHighRents(db, bills);
   for (const [finders, some] of searches)

@@ -160,10 +160,12 @@ export async function takeAuditResult(
   return outcome;
 }
 
+/** API clients may know only the reasons of release 0.5.0. The count of facts still includes these. */
+const LATER_REASONS: readonly ConcernReason[] = ['OWNER_IN_DOUBT', 'CYCLE_SET', 'CARD_FAILED'];
+
 function hasSeenAll({ confirmed }: AuditResult, factCount: number, reasons: readonly ConcernSum[]): boolean {
   if (confirmed === undefined) return true;
-  // API clients may know only the reasons of release 0.5.0. The count of facts still includes the later ones.
-  const required = reasons.filter(({ reason }) => reason !== 'OWNER_IN_DOUBT' && reason !== 'CYCLE_SET');
+  const required = reasons.filter(({ reason }) => !LATER_REASONS.includes(reason));
   return (
     confirmed.factCount === factCount && required.every(({ reason }) => confirmed.reasons.includes(reason))
   );

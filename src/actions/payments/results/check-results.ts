@@ -7,8 +7,9 @@
 
 import { findAnswer, isReview, OTHER_HOUSEHOLD_IN_RESULTS } from '../../../domain/imports/doubt.ts';
 import type { ImportStatements } from '../../../domain/imports/import.ts';
+import type { Question } from '../../../domain/imports/question.ts';
 import { amount } from '../../../domain/money.ts';
-import { blamesAccount, HOLD_CARDS } from '../../../domain/payments/results/blamed-account.ts';
+import { findHoldQuestion, HOLD_CARDS, holdMarkOf } from '../../../domain/payments/results/blamed-account.ts';
 import { BEFORE_ORDER } from '../../../domain/payments/results/early-date.ts';
 import type { LateResults } from '../../../domain/payments/results/match-transfer.ts';
 import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
@@ -106,10 +107,11 @@ export async function* checkResults(
     yield group.map((row) => {
       const own = ofRows.get(fileRowOf(row))!;
       const verdict = joinVerdicts(own.map(keyOf).map((key) => single.get(key) ?? ofRepeated.get(key)!));
+      const hold = findHoldOffer(own, statements);
       return {
         row,
-        ...questionOf(own),
-        verdict: isReview(statements.answers) ? markBlamed(verdict, own) : verdict,
+        question: own.some((one) => one.hasOtherHousehold) ? OTHER_HOUSEHOLD_IN_RESULTS : hold?.question,
+        verdict: hold !== null && isReview(statements.answers) ? markForHold(verdict, hold) : verdict,
       };
     });
   }
@@ -127,18 +129,23 @@ function findingsOfEarlyDates({ answers }: ImportStatements, rowNos: number[], f
   return { warnings: [{ en, zh: `请核对${rows.zh}的日期。第 ${rowNos[0]} 行：${first.zh}` }] };
 }
 
-function questionOf(readings: readonly Reading[]): Pick<CheckedResult, 'question'> {
-  if (readings.some((one) => one.hasOtherHousehold)) return { question: OTHER_HOUSEHOLD_IN_RESULTS };
-  return readings.some(isBlamed) ? { question: HOLD_CARDS } : {};
+interface HoldOffer {
+  readonly question: Question;
+  readonly failureReason: string | null;
 }
 
-const isBlamed = ({ bill, report }: Reading) => bill?.sealedNumber && report && blamesAccount(report);
+function findHoldOffer(readings: readonly Reading[], { answers }: ImportStatements): HoldOffer | null {
+  for (const { bill, report } of readings) {
+    const question = bill?.sealedNumber && report ? findHoldQuestion(report) : null;
+    if (question !== null && (question === HOLD_CARDS || isReview(answers)))
+      return { question, failureReason: report!.bankReason };
+  }
+  return null;
+}
 
-/** The mark lets a preview list the accounts that `HOLD_CARDS` asks about (IMP-53). */
-function markBlamed(verdict: Verdict, readings: readonly Reading[]): Verdict {
-  const report = readings.find(isBlamed)?.report;
-  if (!report) return verdict;
-  return { ...verdict, found: { ...verdict.found, failureReason: report.bankReason, blamesAccount: 'true' } };
+/** The mark lets a preview list the accounts that the question is about (IMP-53). */
+function markForHold(verdict: Verdict, { question, failureReason }: HoldOffer): Verdict {
+  return { ...verdict, found: { ...verdict.found, failureReason, [holdMarkOf(question.code)]: 'true' } };
 }
 
 const keyOf = ({ fileRow, orderBillId }: Reading): string => `${orderBillId} ${fileRow}`;

@@ -1,6 +1,6 @@
 /** The import of the bank's file: which payments of an order succeeded, and which failed (PAY-10). */
 import { findAnswer } from '../../../domain/imports/doubt.ts';
-import { HOLD_CARDS } from '../../../domain/payments/results/blamed-account.ts';
+import { HOLD_QUESTIONS, holdMarkOf, isAboutHold } from '../../../domain/payments/results/blamed-account.ts';
 import type { ResultColumn } from '../../../domain/payments/results/result-claim.ts';
 import type { StepwiseKind } from '../../imports/import-kind.ts';
 import { type CheckedResult, checkResults } from './check-results.ts';
@@ -80,10 +80,10 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
 
   write(tx, { paymentOrderId, fileDigest, importer, statements, isPart = false }, requests) {
     const confirmedBecause = statements.resultsConfirmedBecause ?? null;
-    const holdsCards = findAnswer(HOLD_CARDS, statements.answers) === 'hold';
+    const holds = HOLD_QUESTIONS.filter((question) => findAnswer(question, statements.answers) === 'hold');
     return writeResults(
       tx,
-      { paymentOrderId, fileDigest, requester: importer, confirmedBecause, holdsCards, isPart },
+      { paymentOrderId, fileDigest, requester: importer, confirmedBecause, holds, isPart },
       requests,
     );
   },
@@ -104,7 +104,7 @@ function toKeep(request: ResultRequest): ResultRequest {
 /** A row that is already recorded writes nothing, so no answer would hold its account (IMP-53). */
 function withoutNeedlessHold(checked: CheckedResult): CheckedResult {
   const { row, question, verdict } = checked;
-  if (question !== HOLD_CARDS || 'request' in verdict) return checked;
-  const { blamesAccount: _, ...found } = verdict.found ?? {};
+  if (question === undefined || !isAboutHold(question.code) || 'request' in verdict) return checked;
+  const { [holdMarkOf(question.code)]: _, ...found } = verdict.found ?? {};
   return { row, verdict: { ...verdict, found } };
 }

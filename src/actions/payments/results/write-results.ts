@@ -4,7 +4,8 @@
  */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
-import { blamesAccount } from '../../../domain/payments/results/blamed-account.ts';
+import type { Question } from '../../../domain/imports/question.ts';
+import { findHoldQuestion } from '../../../domain/payments/results/blamed-account.ts';
 import type { Report } from '../../../domain/payments/results/report.ts';
 import { fileOfOtherOrder } from '../../../domain/payments/results/result-refusals.ts';
 import type { Ties } from '../../../domain/tasks/parts.ts';
@@ -44,8 +45,8 @@ export interface ResultSource {
   readonly requester: Requester;
   /** For the audit: why results that may be old are taken. */
   readonly confirmedBecause: string | null;
-  /** Holds the payees whose accounts a row blames (PYT-7). */
-  readonly holdsCards?: boolean;
+  /** The offers to hold the payees of failed rows that a person has accepted (PYT-7). */
+  readonly holds?: readonly Question[];
   /** Other rows of the file are written at the same time. */
   readonly isPart?: boolean;
 }
@@ -119,7 +120,9 @@ async function writeOfBills(
   const reason = admitted.some(({ needsConfirmation }) => needsConfirmation) ? source.confirmedBecause : null;
   const taken = await takeReports(tx, { order, payments, requester, reason }, arrivals);
   const blaming = arrivals.flatMap(({ orderBillId, report }) =>
-    source.holdsCards && orderBillId !== null && report.doubt === null && blamesAccount(report)
+    orderBillId !== null &&
+    report.doubt === null &&
+    source.holds?.some((one) => one === findHoldQuestion(report))
       ? { orderBillId, reason: report.bankReason }
       : [],
   );

@@ -62,6 +62,10 @@ export const CAUSE_WORDS = {
     en: 'The account of {subject}, ending in {now}, is on hold',
     zh: '{subject} 尾号 {now} 的账户已止付',
   },
+  LAST_TRANSFER_FAILED: {
+    en: 'The last transfer to the account ending in {now} failed or came back, in {subject}',
+    zh: '上一笔付往尾号 {now} 账户的转账失败或退票（{subject}）',
+  },
   STOP_LIFTED: { en: 'The payment stop was lifted', zh: '已解除止付' },
   RENT: {
     en: 'Rent of {subject}: {now}; usually at most {was}',

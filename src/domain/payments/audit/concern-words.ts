@@ -22,6 +22,7 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
   STOP_LIFTED: { en: 'Payment stop lifted', zh: '止付已解除' },
   OTHER_RECIPIENT: { en: 'Owner’s name changed, or payee on hold', zh: '户主姓名有变或收款账户已止付' },
   OWNER_IN_DOUBT: { en: 'The rent may belong to another owner', zh: '租金可能归另一位户主' },
+  CARD_FAILED: { en: 'The last transfer to this account failed', zh: '该账户上次转账失败' },
   SHARED_ACCOUNT: { en: 'Shared account', zh: '多个电站共用账户' },
   OTHER_HOLDER: { en: 'The account holder is not the owner', zh: '户名不是户主' },
   NEW_ACCOUNT: { en: 'New payee', zh: '新的收款账户' },
@@ -107,6 +108,10 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
   OWNER_IN_DOUBT: {
     en: 'The payment order pays the person who was the recorded owner when the order was submitted, even if a change of owner has been recorded since. Exclude the bill unless the rent belongs to that person.',
     zh: '即使此后已登记户主变动，本付款单仍付给提交时的户主。除非租金确实归其所有，否则请排除该账单。',
+  },
+  CARD_FAILED: {
+    en: 'The money goes to the same account again. If the account is closed or its details are wrong, exclude the bill, and ask the household for a new card.',
+    zh: '款项将再次付往同一账户。如果该账户已销户或信息有误，请排除该账单，并请农户提供新卡。',
   },
   SHARED_ACCOUNT: {
     en: 'Another station or a company has the same account. Check that the owner has chosen this account.',

@@ -1,4 +1,4 @@
-/** Recognises a failure or return whose reason lies in the payee's account, so that paying it again would fail too (PYT-7). */
+/** Offers to hold the payee's account after a failure or return, because paying it again may fail too (PYT-7). */
 import type { Question } from '../../imports/question.ts';
 import type { PlacedReport, Report } from './report.ts';
 
@@ -6,9 +6,11 @@ const OF_PAYER = /付款(?:方|人|账|帐)|余额|限额|payer|balance|limit/i;
 const OF_ACCOUNT =
   /销户|销卡|注销|挂失|冻结|睡眠|久悬|不动户|无此|查无|(?:户名|姓名|[账帐卡][号户]).{0,6}(?:不符|不一致|不匹配|有误|错误|不正确|不存在|无效|异常|不正常|过期)|closed|frozen|dormant|(?:name|account|card).{0,20}(?:mismatch|not match|invalid|not found|not exist)|(?:invalid|unknown|wrong|no such) (?:name|account|card)/i;
 
-export function blamesAccount({ outcome, bankReason }: Report): boolean {
-  const isUnpaid = outcome === 'FAILED' || outcome === 'RETURNED';
-  return isUnpaid && OF_ACCOUNT.test(bankReason ?? '') && !OF_PAYER.test(bankReason ?? '');
+/** The question that offers to hold the report's account. Null unless the payment has failed or come back. */
+export function findHoldQuestion({ outcome, bankReason }: Report): Question | null {
+  if (outcome !== 'FAILED' && outcome !== 'RETURNED') return null;
+  const blamesAccount = OF_ACCOUNT.test(bankReason ?? '') && !OF_PAYER.test(bankReason ?? '');
+  return blamesAccount ? HOLD_CARDS : HOLD_OTHER_CARDS;
 }
 
 export const HOLD_CARDS: Question = {
@@ -24,6 +26,28 @@ export const HOLD_CARDS: Question = {
     { value: 'keep', label: { en: 'Do not hold them', zh: '不止付' } },
   ],
 };
+
+/** Only a review asks it. It is separate, so that a failure of the whole bank need not hold every account. */
+export const HOLD_OTHER_CARDS: Question = {
+  code: 'HOLD_OTHER_CARDS',
+  text: {
+    en:
+      'These payments failed without a reason, or with one that does not clearly point to the payee’s account. ' +
+      'If an account is closed, the next payment will fail too. Put these accounts on hold?',
+    zh: '这些行付款失败，但没有写明原因，或原因未明确指向收款账户。如果账户已销户，再次付款仍会失败。是否止付这些账户？',
+  },
+  options: [
+    { value: 'hold', label: { en: 'Hold them until they are checked', zh: '先止付，待核实' } },
+    { value: 'keep', label: { en: 'Pay to them again', zh: '继续向这些账户付款' } },
+  ],
+};
+
+export const HOLD_QUESTIONS: readonly Question[] = [HOLD_CARDS, HOLD_OTHER_CARDS];
+
+export const isAboutHold = (code: string): boolean => HOLD_QUESTIONS.some((one) => one.code === code);
+
+/** The value that marks a receipt for this question, and the filter that lists such receipts (IMP-53). */
+export const holdMarkOf = (code: string) => (code === HOLD_CARDS.code ? 'blamesAccount' : 'failsOtherwise');
 
 /**
  * The last digits of the household's account, if the report shows them (PYT-8). A credit or a batch in a statement

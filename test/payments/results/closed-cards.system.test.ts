@@ -1,0 +1,127 @@
+/** A closed card must not be sent to the bank again, even if the result file does not say why its transfer failed. */
+import { expect } from 'chai';
+import { AllowedRelease } from '../../../src/store/entities/installation.ts';
+import { insertInto, sql, tableName } from '../../../src/store/statement.ts';
+import { givePayees } from '../../support/rows/payees.ts';
+import { type Company, openTreasury, type Row, type Treasury } from '../lists/transfers-set-up.ts';
+import { sendToBank } from './two-months.ts';
+
+describe('results: closed cards', () => {
+  let treasury: Treasury;
+  before(async () => {
+    treasury = await openTreasury();
+  });
+  after(() => treasury.world.close());
+
+  const fileOf = (headings: string, rows: readonly Row[], cells: readonly string[]) =>
+    [
+      `序号,附言,金额,${headings}`,
+      ...cells.map((own, at) => `${at + 1},${rows[at]!.reference},110,${own}`),
+    ].join('\n');
+  const check = (file: string, answers = 'review') =>
+    treasury.imports.check(`kind=results&answers=${answers}`, file);
+  const answer = (id: string, code: string, value: string) =>
+    treasury.imports.checkAgain(id, { answers: { [code]: value } });
+  const askedOf = ({ questions }: Awaited<ReturnType<typeof check>>) =>
+    questions.map(({ code, text, answer }) => `${/“(.*?)”/.exec(text)?.[1] ?? code} ${answer}`);
+  const payableRoofs = async (company: Company) =>
+    new Set((await company.selectable()).map(({ platformStationId }) => platformStationId)).size;
+
+  it('IMP-54 a review asks about a column that only failed rows fill, and remembers the answer', async () => {
+    const company = await treasury.addCompany(3);
+    const { rows } = await sendToBank(treasury, company, '2026-01');
+    const file = fileOf('交易状态,错误信息', rows, ['成功,-', '失败,账户6222020200112233445已销户', '成功,']);
+    expect(askedOf(await check(file, 'likely'))).to.deep.equal([]);
+    const asked = await check(file);
+    expect(askedOf(asked)).to.deep.equal(['错误信息 null', 'HOLD_OTHER_CARDS null']);
+    expect(asked.rows.CREATED).to.equal(3);
+    expect(asked.warnings.join()).to.include('错误信息');
+    const answered = await answer(asked.id, asked.questions[0]!.code, 'reason');
+    expect(askedOf(answered)).to.deep.equal(['错误信息 reason', 'HOLD_CARDS null']);
+    await answer(asked.id, 'HOLD_CARDS', 'hold');
+    await treasury.imports.start(asked.id);
+    expect(await payableRoofs(company)).to.equal(2);
+    const { items } = await treasury.get(`/failed-transfers?partnerOrgId=${company.partnerOrgId}`);
+    expect(items[0]!.reason)
+      .to.match(/已销户$/)
+      .and.not.include('62220202');
+
+    const next = await sendToBank(treasury, await treasury.addCompany(1), '2026-01');
+    const later = await check(fileOf('交易状态,错误信息', next.rows, ['失败,户名不符']));
+    expect(askedOf(later)).to.deep.equal(['错误信息 reason', 'HOLD_CARDS null']);
+  });
+
+  it('IMP-54 a file of failures asks only about likely columns, and a bank’s code counts once it is known', async () => {
+    const { rows } = await sendToBank(treasury, await treasury.addCompany(2), '2026-01');
+    const onlyFailures = await check(fileOf('交易状态,币种,银行说明', rows, ['失败,人民币,已销户']));
+    expect(askedOf(onlyFailures)).to.deep.equal(['银行说明 null', 'HOLD_OTHER_CARDS null']);
+    const coded = await check(fileOf('交易状态,代码,附注', rows, ['成功,,', 'F,E12,卡号不存在']));
+    const { questions } = await answer(coded.id, coded.questions[0]!.code, 'failed');
+    for (const { code } of questions.slice(1, 3)) await answer(coded.id, code, 'reason');
+    const { items } = await treasury.get(`/imports/${coded.id}/rows?blamesAccount=true`);
+    expect(items.map(({ values }) => values.failureReason)).to.deep.equal(['F E12 卡号不存在']);
+  });
+
+  it('PYT-7 a review offers to hold the card of a failure without a reason, apart from the cards that are blamed', async () => {
+    const company = await treasury.addCompany(3);
+    const { rows } = await sendToBank(treasury, company, '2026-01');
+    const { id, questions } = await check(
+      fileOf('交易状态,失败原因', rows, ['成功,', '失败,', '失败,已销户']),
+    );
+    expect(questions.map(({ code, rows }) => `${code} ${rows}`)).to.deep.equal([
+      'HOLD_OTHER_CARDS 1',
+      'HOLD_CARDS 1',
+    ]);
+    await answer(id, 'HOLD_OTHER_CARDS', 'hold');
+    await treasury.imports.start(id);
+    expect(await payableRoofs(company)).to.equal(2);
+  });
+
+  async function warningsIn(company: Company, month: string): Promise<string[]> {
+    const { path } = await company.approveOrder([month]);
+    const { items } = await treasury.get(`${path}/bills?concern=CARD_FAILED`);
+    await treasury.world.plane.ask('POST', `${path}/void`, {});
+    await company.settle();
+    return items.flatMap(({ concerns }) =>
+      concerns.flatMap((one) => (one.reason === 'CARD_FAILED' ? one.text : [])),
+    );
+  }
+
+  it('AUD-12 another month’s approver is warned of a failed card, until a transfer to it succeeds or it is replaced', async () => {
+    const company = await treasury.addCompany(3);
+    const january = await sendToBank(treasury, company, '2026-01');
+    await treasury.upload(fileOf('交易状态,失败原因', january.rows, ['成功,', '失败,系统繁忙', '失败,']));
+    await company.settle();
+    const warnings = await warningsIn(company, '2026-02');
+    expect(warnings).to.have.length(2);
+    expect(warnings.join()).to.include(january.rows[1]!.accountNo.slice(-4)).and.include('系统繁忙');
+
+    await givePayees(treasury.world.store, [company.stations[2]!]);
+    expect(await warningsIn(company, '2026-02')).to.have.length(1);
+    await treasury.upload((await sendToBank(treasury, company, '2026-02')).rows);
+    await company.settle();
+    expect(await warningsIn(company, '2026-03')).to.deep.equal([]);
+  });
+
+  it('AUD-12 RUN-56 the concern is not stored while a release may run that could not show it', async () => {
+    const { store } = treasury.world;
+    const company = await treasury.addCompany(1);
+    await treasury.upload(
+      fileOf('交易状态', (await sendToBank(treasury, company, '2026-01')).rows, ['失败']),
+    );
+    await store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
+    const besideOlder = await warningsIn(company, '2026-02');
+    await store.change(sql`DELETE FROM ${tableName(AllowedRelease)}`);
+    expect([besideOlder.length, (await warningsIn(company, '2026-02')).length]).to.deep.equal([0, 1]);
+  });
+
+  it('AUD-12 AUD-3 a failure after the approval keeps no bill off the payment list', async () => {
+    const company = await treasury.addCompany(1);
+    const january = await sendToBank(treasury, company, '2026-01');
+    const february = await company.approveOrder(['2026-02']);
+    await treasury.upload(fileOf('交易状态', january.rows, ['失败']));
+    await company.settle();
+    await february.makeList();
+    expect((await february.batches()).map(({ amount }) => amount)).to.deep.equal(['110.00']);
+  });
+});
