@@ -203,12 +203,12 @@ describe('bank: the reconciliation', () => {
         const { concerns } = await office.get(path);
         await office.world.plane.ask('POST', `${path}/void`, {});
         await books.work();
-        return concerns!.reasons.some(({ reason }) => reason === 'MAY_BE_PAID');
+        return [concerns!.reasons.some(({ reason }) => reason === 'MAY_BE_PAID'), concerns!.provenUnpaid];
       };
-      expect(await isShownAgain()).to.equal(true);
+      expect(await isShownAgain()).to.deep.equal([true, null]);
       await books.statement(movements(first, second));
       await expectOpen([]);
-      expect(await isShownAgain()).to.equal(false);
+      expect(await isShownAgain()).to.deep.equal([false, { bills: 1, untilDay: APRIL.lastDay }]);
     });
 
   it('AUD-7 a failure stays a concern after a debit of its amount was marked as other business', async () => {

@@ -59,11 +59,16 @@ export function isProvenFailure(
 /** It reaches the newest statement, because a gap could hide a later payment by hand. */
 function periodToCover(transfer: FailedTransfer, statements: readonly BankStatement[]): Period {
   const { sentDay, failedDay, isMatched, isBatchDebited } = transfer;
-  const lastDay = latestOf(...statements.map((one) => one.lastDay));
+  const lastDay = lastDayOf(statements);
   if (isMatched) return { firstDay: latestOf(sentDay, statements[0]!.firstDay), lastDay };
   // Unless the other transfers show that the bank has executed the batch, a debit may still follow the result.
   const dueDay = addDays(latestOf(sentDay, failedDay), isBatchDebited ? 0 : DEBIT_DELAY_DAYS);
   return { firstDay: sentDay, lastDay: latestOf(dueDay, lastDay) };
+}
+
+/** A payment by hand after this day cannot be seen. */
+export function lastDayOf(statements: readonly BankStatement[]): string {
+  return latestOf(...statements.map((one) => one.lastDay));
 }
 
 const latestOf = (...days: string[]): string => days.sort().at(-1)!;

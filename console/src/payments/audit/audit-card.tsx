@@ -36,11 +36,13 @@ export function AuditCard(props: ResultsProps) {
 
 export function Audit(props: AuditProps) {
   const { auditing: words } = useTexts();
+  const formats = useFormats();
   const me = useMe();
   const { order, versionId, isBrief } = props;
   const { concerns, next, audits } = order;
   const isAuditor = next?.errand === 'AUDIT' && me?.roles.includes('clerk') && isErrandOf(next, me.name);
   const orderId = isBrief ? order.id : undefined;
+  const proof = concerns?.provenUnpaid;
   return (
     <Flex vertical gap={12}>
       {concerns?.leftOff.length ? (
@@ -55,6 +57,13 @@ export function Audit(props: AuditProps) {
       <AuditorNotice order={order} />
       {concerns === null ? words.notGathered : null}
       {concerns?.reasons.length === 0 ? words.noConcerns : null}
+      {proof ? (
+        <Alert
+          type="info"
+          showIcon
+          title={words.provenUnpaid(formats.count(proof.bills), formats.day(`${proof.untilDay}T12:00+08:00`))}
+        />
+      ) : null}
       {isAuditor ? (
         <Decision key={`${versionId} ${audits.length}`} {...props} />
       ) : (

@@ -34,6 +34,11 @@ export const auditing = (t: Say, language: Language) => ({
   sum: (bills: string, amount: string) => t(`${counted(bills, 'bill')}, ${amount}`, `${bills} 张，${amount}`),
   wholeOrder: t('the whole order', '整张付款单'),
   noConcerns: t('No bill needs a closer look.', '没有需要特别关注的账单。'),
+  provenUnpaid: (bills: string, day: string) =>
+    t(
+      `An earlier payment failed or came back for ${counted(bills, 'bill')}. The bank statements prove this up to ${day}, and would not show a later payment by hand.`,
+      `有 ${bills} 张账单此前付款失败或退票。银行流水可证明截至 ${day} 未付；此后如有手工付款，系统无法得知。`,
+    ),
   notGathered: t(
     'This order was submitted before the upgrade. When you click “Approve”, Rooftally first looks for bills that need a closer look, and lists them here.',
     '这张付款单在升级前提交。点“审核通过”时会先查找关注事项，如有则在此列出。',

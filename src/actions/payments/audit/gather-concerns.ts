@@ -14,6 +14,8 @@ import {
   type ConcernFigures,
   keyOfConcern,
   NO_DETAILS,
+  type ProvenConcern,
+  sumProof,
 } from '../../../domain/payments/audit/concern.ts';
 import { askAboutBill, askAboutTerms, type Terms } from '../../../domain/payments/audit/questions.ts';
 import {
@@ -55,7 +57,7 @@ import type { BillToList } from '../../../store/payments/lists/payment-list-line
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { withoutProvenFailures } from './proven-failures.ts';
+import { splitByProof } from './proven-failures.ts';
 
 const BILLS_AT_ONCE = 2_000;
 
@@ -69,6 +71,7 @@ export async function gatherConcerns(
   plan: AuditPlan,
 ): Promise<{ figures: ConcernFigures; terms: Terms | null }> {
   const { paymentOrderVersionId: versionId } = plan;
+  const proven: ProvenConcern[] = [];
   let bills: AuditedBill[] = [];
   do {
     bills = await listAuditedBills(
@@ -77,12 +80,9 @@ export async function gatherConcerns(
       bills.at(-1)?.orderBillId ?? BEFORE_FIRST_ID,
       BILLS_AT_ONCE,
     );
-    await insertConcerns(
-      tx,
-      versionId,
-      await findNewConcerns(tx, order, versionId, bills, 'before the audit'),
-      'before the audit',
-    );
+    const found = await findNewConcerns(tx, order, versionId, bills, 'before the audit');
+    await insertConcerns(tx, versionId, found.concerns, 'before the audit');
+    proven.push(...found.proven);
   } while (bills.length === BILLS_AT_ONCE);
   const { present: terms, audited } = await readTerms(tx, order.partnerOrgId);
   const changes = [
@@ -90,7 +90,7 @@ export async function gatherConcerns(
     ...(audited && terms ? askAboutTerms(audited, terms) : []),
   ];
   const distinct = new Map(changes.map((one) => [`${one.term} ${one.now}`, one]));
-  plan.concerns = await sumConcerns(tx, plan, [...distinct.values()]);
+  plan.concerns = { ...(await sumConcerns(tx, plan, [...distinct.values()])), proof: sumProof(proven) };
   return { figures: plan.concerns, terms };
 }
 
@@ -126,7 +126,7 @@ export async function findLateConcerns(
   const ids = isOfThisRelease ? bills.map((bill) => bill.orderBillId) : [];
   return [
     ...obstacles,
-    ...(await findNewConcerns(tx, order, version.id, await loadAuditedBills(tx, ids), 'late')),
+    ...(await findNewConcerns(tx, order, version.id, await loadAuditedBills(tx, ids), 'late')).concerns,
   ];
 }
 
@@ -136,8 +136,8 @@ async function findNewConcerns(
   versionId: string,
   bills: readonly AuditedBill[],
   when: 'before the audit' | 'late',
-): Promise<Concern[]> {
-  if (bills.length === 0) return [];
+): Promise<{ concerns: Concern[]; proven: ProvenConcern[] }> {
+  if (bills.length === 0) return { concerns: [], proven: [] };
   const hasProposals = (await listPartnersWithProposals(db)).includes(order.partnerOrgId);
   // The audit of an earlier release has not asked the questions, so their answers would all be new.
   const asked = bills.filter(({ keptRent }) => when !== 'late' || keptRent !== null);
@@ -173,10 +173,18 @@ async function findNewConcerns(
       (one) => one.cause !== 'NET_RENT' || !differing.has(one.orderBillId),
     ),
   );
-  const fresh = new Map((await withoutProvenFailures(db, found)).map((one) => [keyOfConcern(one), one]));
-  for (const known of await listConcerns(db, [...new Set(found.map((one) => one.orderBillId))]))
-    fresh.delete(keyOfConcern(known));
-  return [...fresh.values()];
+  const stored = await listConcerns(db, [...new Set(found.map((one) => one.orderBillId))]);
+  const known = new Set(stored.map(keyOfConcern));
+  const { open, proven } = await splitByProof(db, found);
+  const fresh = open.filter((one) => !known.has(keyOfConcern(one)));
+  // A stored concern is never removed, and a bill may have several failures.
+  const flagged = new Set(
+    [...stored, ...open].flatMap((one) => (one.reason === 'MAY_BE_PAID' ? one.orderBillId : [])),
+  );
+  return {
+    concerns: [...new Map(fresh.map((one) => [keyOfConcern(one), one])).values()],
+    proven: proven.filter(({ orderBillId }) => !flagged.has(orderBillId)),
+  };
 }
 
 const isProposal = ({ paymentBasis }: AuditedBill) => paymentBasis === 'PROPOSAL';

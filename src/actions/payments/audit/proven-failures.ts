@@ -1,10 +1,10 @@
 /** Drops the concern about a failed transfer if the bank statements prove the failure (AUD-7). */
 
 import { sumKeyOf } from '../../../domain/bank/candidate.ts';
-import { isProvenFailure } from '../../../domain/bank/proven-failure.ts';
+import { isProvenFailure, lastDayOf } from '../../../domain/bank/proven-failure.ts';
 import { toCents } from '../../../domain/decimal-text.ts';
 import { dayOf } from '../../../domain/month.ts';
-import type { Concern } from '../../../domain/payments/audit/concern.ts';
+import type { Concern, ProvenConcern } from '../../../domain/payments/audit/concern.ts';
 import { listAccounts } from '../../../store/bank/accounts.ts';
 import { sumPaymentsOf } from '../../../store/bank/sent-payments.ts';
 import { listBankStatements, listDaySums } from '../../../store/bank/statements.ts';
@@ -15,29 +15,37 @@ import type { Transaction } from '../../../store/transaction.ts';
 /** With this many unreconciled debits, the statements are not accepted as proof. */
 const DEBITS_MAX = 10_000;
 
-export async function withoutProvenFailures(
+export async function splitByProof(
   tx: Transaction,
   found: readonly FoundConcern[],
-): Promise<Concern[]> {
+): Promise<{ open: Concern[]; proven: ProvenConcern[] }> {
   const byBill = Map.groupBy(
     found.filter(({ failedBillId }) => failedBillId != null),
     ({ failedBillId }) => failedBillId!,
   );
-  const failed = [...byBill.keys()];
-  const matched = failed.filter((id) => byBill.get(id)!.every(({ isMatched }) => Number(isMatched) === 1));
-  const proven = await findProven(tx, failed, new Set(matched));
-  return found.flatMap(({ failedBillId, isMatched: _, ...concern }) =>
-    failedBillId != null && proven.has(failedBillId) ? [] : concern,
+  const matched = [...byBill].flatMap(([id, own]) =>
+    own.every(({ isMatched }) => Number(isMatched) === 1) ? [[id, own[0]!.matchedDay!] as const] : [],
   );
+  const days = await findProven(tx, [...byBill.keys()], new Map(matched));
+  const [open, proven]: [Concern[], ProvenConcern[]] = [[], []];
+  for (const { failedBillId, isMatched: _, matchedDay: __, ...concern } of found) {
+    const untilDay = days.get(failedBillId ?? '');
+    if (untilDay === undefined) open.push(concern);
+    else proven.push({ orderBillId: concern.orderBillId, untilDay });
+  }
+  return { open, proven };
 }
 
-/** Takes and returns ids of order bills. */
+/**
+ * @param matched the day of the matched lines, by the id of a failed order bill
+ * @returns the day up to which a failure is proven, by the same id
+ */
 async function findProven(
   tx: Transaction,
   failed: readonly string[],
-  matched: ReadonlySet<string>,
-): Promise<Set<string>> {
-  if (failed.length === 0) return new Set();
+  matched: ReadonlyMap<string, string>,
+): Promise<Map<string, string>> {
+  if (failed.length === 0) return new Map();
   const failures = (await listFailures(tx, failed)).map((one) => ({
     ...one,
     isMatched: matched.has(one.orderBillId),
@@ -49,7 +57,7 @@ async function findProven(
     failedDay: dayOf(one.failedTime),
   }));
   // A list without accounts names no paying account to search, so its matched lines are the only proof.
-  const proven = new Set(matched);
+  const proven = new Map(matched);
   for (const { orderBillId } of failures) proven.delete(orderBillId);
   if (failures.length === 0) return proven;
   const accounts = await listAccounts(tx);
@@ -76,7 +84,7 @@ async function findProven(
     for (const one of ofAccount) {
       const isBatchDebited = debitedSums.some(({ sumKey }) => sumKey === one.sumKey);
       if (isProvenFailure({ ...one, accountId, isBatchDebited }, { statements, days }, debits))
-        proven.add(one.orderBillId);
+        proven.set(one.orderBillId, lastDayOf(statements));
     }
   }
   return proven;

@@ -71,6 +71,10 @@ export const auditFields = {
       leftOff: concernSums.meta({
         description: 'Concerns that arose after the approval, and kept their bills off the payment list.',
       }),
+      provenUnpaid: z.strictObject({ bills: count, untilDay: z.iso.date() }).nullable().meta({
+        description:
+          'The bills that lack the concern MAY_BE_PAID because the bank statements prove that their earlier payment failed, and the day up to which all of them are proven. Null: there are none.',
+      }),
     })
     .nullable()
     .meta({
@@ -127,6 +131,7 @@ export async function showAudit(
       ],
       changedTerms: (figures.terms ?? []).map((one) => describeTerm(one, language)),
       leftOff: figures.leftOff,
+      provenUnpaid: figures.proof ?? null,
     },
     approvers: await listApprovers(db, order.partnerOrgId),
     audits: audits.map(({ actor, result, reasons, exclusions, createTime }) => ({

@@ -76,6 +76,26 @@ export interface ConcernFigures {
   /** The parts of `reasons` that are settled for one auditor. Figures of an earlier release lack this, and `terms`. */
   readonly settled?: readonly (ConcernSum & { readonly settledFor: string })[];
   readonly terms?: readonly TermChange[];
+  readonly proof?: Proof | null;
+}
+
+/** A bill lacks the concern `MAY_BE_PAID` because the bank statements prove its failure up to this day (AUD-7). */
+export interface ProvenConcern {
+  readonly orderBillId: string;
+  readonly untilDay: string;
+}
+
+/** `untilDay` is the earliest of the bills' days. */
+export interface Proof {
+  readonly bills: number;
+  readonly untilDay: string;
+}
+
+export function sumProof(proven: readonly ProvenConcern[]): Proof | null {
+  const [untilDay] = proven.map((one) => one.untilDay).sort();
+  return untilDay === undefined
+    ? null
+    : { bills: new Set(proven.map((one) => one.orderBillId)).size, untilDay };
 }
 
 /** @param auditor a name of `settledFor`, or null */

@@ -87,6 +87,7 @@ export async function sumConcerns(
       one.settledFor === null ? [] : { ...sums([one])[0]!, settledFor: one.settledFor },
     ),
     terms,
+    proof: ofPlan.concerns?.proof ?? null,
   };
 }
 

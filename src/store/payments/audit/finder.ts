@@ -32,6 +32,8 @@ export interface FoundConcern extends Concern {
   readonly failedBillId?: string | null;
   /** 1: the statement lines of the failure are matched. */
   readonly isMatched?: string | number | null;
+  /** The day of the last of these lines. */
+  readonly matchedDay?: string | null;
 }
 
 /** Facts of which a company usually has few. Reading them all is then cheaper than a look-up for each bill. */

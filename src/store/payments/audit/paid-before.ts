@@ -61,6 +61,10 @@ const evidenceOf = (
  */
 const IS_MATCHED = sql`GREATEST(${evidenceOf(referenceOf(line))}, ${evidenceOf(SUM_KEY)}) = 1`;
 
+const lastDayOf = (key: Statement): Statement =>
+  sql`(SELECT MAX(${bankLine.day}) FROM ${bankLine.by('idx_bank_line_counts')} WHERE ${bankLine.countsFor} = ${key})`;
+const MATCHED_DAY = sql`CONCAT(COALESCE(${lastDayOf(referenceOf(line))}, ${lastDayOf(SUM_KEY)}))`;
+
 /** Not a payment that a clerk has reversed. */
 const IS_FAILURE = sql`${failure.eventId} IS NOT NULL AND COALESCE(${reversal.eventId} = ${failure.eventId}, TRUE)`;
 
@@ -83,7 +87,8 @@ const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
     STRAIGHT_JOIN ${formerOrder.by('PRIMARY')} ON ${formerOrder.id} = ${former.paymentOrderId}
      AND COALESCE(${line.orderBillId}, ${failure.orderBillId}, ${reversal.id}) IS NOT NULL AND ${counts}`,
   evidence: sql`IF(${IS_FAILURE}, CONCAT(${former.id}), NULL) ${AS.textOrNull('failedBillId')},
-    (${IS_FAILURE} AND ${IS_MATCHED}) ${AS.numeric('isMatched')}`,
+    (${IS_FAILURE} AND ${IS_MATCHED}) ${AS.numeric('isMatched')},
+    IF(${IS_FAILURE}, ${MATCHED_DAY}, NULL) ${AS.textOrNull('matchedDay')}`,
 });
 
 /** A report that was booked before its dismissal has a reversal. */
