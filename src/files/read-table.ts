@@ -224,10 +224,19 @@ function tableOf<Name extends string>(
             written: inLayout,
             faults: faults as RowFault<Name>[],
             ...rare,
+            ...(rare?.comments && {
+              comments: rare.comments.map(({ at, text }) => ({ at: nearestColumn(positions, at), text })),
+            }),
           };
         });
       }
     },
     [Symbol.asyncDispose]: close,
   };
+}
+
+/** A comment may stand on an empty column, which the layout lacks. It then belongs to the column on its left. */
+function nearestColumn(positions: readonly number[], position: number): number {
+  const left = Math.max(...positions.filter((one) => one !== -1 && one <= position));
+  return Math.max(0, positions.indexOf(left));
 }

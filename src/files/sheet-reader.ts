@@ -24,6 +24,7 @@ import { findOnlyMonth, findYearColumn, joinYear } from './months/year-column.ts
 import { type PlacedColumn, placeColumns, type ReadRow, RowReader, type RowValues } from './row-reader.ts';
 import { beginsAsTitle, findTotalLabel, hasTypedValue, isNote } from './row-roles.ts';
 import { columnLetters, mergedAs, ownText, ownTexts, type SheetRow, shownText } from './sheet.ts';
+import { SheetComments } from './sheet-comments.ts';
 import { SheetNotes } from './sheet-notes.ts';
 import { ShiftFinder } from './shifted-cells.ts';
 import type { RowFault, TableRow } from './table.ts';
@@ -32,7 +33,7 @@ import { type TotalLabel, totalAt } from './total-labels.ts';
 
 /** A row as it is kept: its number, its values, its cells by their position in the sheet, its faults, and its rare properties. */
 export type StoredRow = [number, (string | null)[], (string | null)[], RowFault[], RareProperties?];
-type RareProperties = Pick<TableRow, 'isStruck' | 'hasLostDigits' | 'titles'>;
+type RareProperties = Pick<TableRow, 'isStruck' | 'hasLostDigits' | 'titles' | 'comments'>;
 
 export interface SheetContext {
   readonly matcher: HeadingMatcher;
@@ -66,7 +67,7 @@ export class SheetReader {
   readonly totals = new Map<string, ControlTotals>();
   /** Its name, and the rows above its headings. */
   readonly titles: string[];
-  readonly margins: string[][] = [];
+  readonly comments = new SheetComments();
   rowCount = 0;
   wantsRows = true;
   /** Whether a row that is no data has a long number, which may be an account. */
@@ -95,6 +96,7 @@ export class SheetReader {
   #isBelowLabels = false;
   readonly #months: SheetMonths;
   readonly #notes = new SheetNotes();
+  readonly #margins: string[][] = [];
 
   constructor(name: string, delimiter: string | undefined, context: SheetContext) {
     this.name = name;
@@ -106,6 +108,11 @@ export class SheetReader {
       marginLabels === undefined ? [] : { at, pattern: new RegExp(marginLabels, 'iu') },
     );
     this.#months = new SheetMonths(name, context.matcher, context.questions);
+  }
+
+  /** Figures are read from the margins of a bank statement, so a comment must not pass for one. */
+  get margins(): string[][] {
+    return this.#marginLabels ? this.#margins : [...this.#margins, ...this.comments.listOthers()];
   }
 
   /** @param row has content */
@@ -229,7 +236,8 @@ export class SheetReader {
   }
 
   #keepMargin(row: SheetRow): void {
-    if (this.margins.length < MARGINS_MAX) this.margins.push(ownTexts(row).map((text) => text.slice(0, 200)));
+    if (this.#margins.length < MARGINS_MAX)
+      this.#margins.push(ownTexts(row).map((text) => text.slice(0, 200)));
   }
 
   /** 1 and 2 may also be the two numbers of a station, but neither is a name or a month. */
@@ -381,12 +389,15 @@ export class SheetReader {
     if (rows.length === 0) this.#notes.add('withoutMonths', row);
     if (rows.some(({ struck }) => struck.length > 0)) this.#notes.add('struck', row);
     this.#previous = values;
+    // Reshaped rows have other positions than the sheet.
+    const comments = this.parts.at(-1)!.reshaping === null ? this.comments.take(row.rowNo) : [];
     for (const { values, written, faults, struck } of rows) {
       this.rowCount++;
       const stored: StoredRow = [row.rowNo, values, written, faults];
       if (struck.length > 0) stored[4] = { isStruck: true };
       if (row.cells.some(hasLostDigits)) stored[4] = { ...stored[4], hasLostDigits: true };
       if (this.#newTitles.length > 0) stored[4] = { ...stored[4], titles: this.#newTitles.splice(0) };
+      if (comments.length > 0) stored[4] = { ...stored[4], comments };
       this.#context.store(this.parts.at(-1)!, stored);
     }
   }

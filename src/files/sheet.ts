@@ -32,6 +32,13 @@ export interface SheetRow {
   readonly hiddenColumns?: ReadonlySet<number>;
 }
 
+/** A note or a threaded comment on a cell. */
+export interface SheetComment {
+  readonly rowNo: number;
+  readonly position: number;
+  readonly text: string;
+}
+
 /** Receives the sheets of a file, and the rows of each from top to bottom. */
 export interface SheetSink {
   /** @param delimiter that of a CSV file */
@@ -39,6 +46,15 @@ export interface SheetSink {
   addRow(row: SheetRow): void;
   /** If false, the rest of the sheet may be skipped. */
   readonly wantsRows: boolean;
+  /** Absent if comments are not wanted. A comment must be given before its row. */
+  readonly addComment?: ((comment: SheetComment) => void) | undefined;
+}
+
+/** Excel begins a note with its author's name. Any other word before a colon belongs to the note. */
+export function withoutAuthor(text: string, author = ''): string {
+  const [note, name] = [text.trim(), author.trim().replace(/[:：]$/, '')];
+  const isSigned = name !== '' && note.startsWith(name) && /[:：]/.test(note.charAt(name.length));
+  return textCell((isSigned ? note.slice(name.length + 1) : note).replace(/\r\n?/g, '\n')) ?? '';
 }
 
 export function textCell(text: string): string | null {

@@ -1,4 +1,5 @@
 /** Makes one table of the sheets of a file (FIL-4): chooses the sheets, joins their columns, and stores the rows. */
+import { isReview } from '../domain/imports/doubt.ts';
 import type { Answers } from '../domain/imports/question.ts';
 import { maskLongNumbers } from '../domain/masked.ts';
 import type { Text } from '../domain/text.ts';
@@ -6,7 +7,7 @@ import { findMonthHeadings, type Headings, isComplete } from './heading-rows.ts'
 import { type HeadingMatcher, normaliseHeading } from './headings.ts';
 import { MonthColumns } from './months/month-columns.ts';
 import { FileQuestions } from './months/reshaping.ts';
-import { ownText, ownTexts, type SheetRow, type SheetSink, shownText } from './sheet.ts';
+import { ownText, ownTexts, type SheetComment, type SheetRow, type SheetSink, shownText } from './sheet.ts';
 import { headingAt, SheetReader, type StoredRow, type TablePart } from './sheet-reader.ts';
 import type { FileTable, TableLayout, TableLimits } from './table.ts';
 import {
@@ -26,6 +27,9 @@ const GROUP_ROWS_MAX = 500;
 const GROUP_LENGTH_MAX = 2 ** 19;
 const SHEETS_MAX = 500;
 const NOTES_MAX = 30;
+/** Comments wait in memory for their rows. */
+const COMMENTS_MAX = 100_000;
+const COMMENTS_LENGTH_MAX = 5_000_000;
 
 /** Everything about a table except its rows, which are stored as JSON arrays of `StoredRow`. */
 export interface TableIndex {
@@ -66,6 +70,8 @@ export class TableBuilder implements SheetSink {
   /** Null while the sheet is hidden. */
   #sheet: SheetReader | null = null;
   #textLength = 0;
+  #commentCount = 0;
+  #commentsLength = 0;
   #hasMaskedName = false;
   /** The part of each stored group. */
   readonly #groupParts: TablePart[] = [];
@@ -78,6 +84,11 @@ export class TableBuilder implements SheetSink {
 
   get wantsRows(): boolean {
     return this.#sheet?.wantsRows ?? false;
+  }
+
+  /** Only a review asks about comments, so no other request can fail because of them (IMP-28). */
+  get addComment(): SheetSink['addComment'] {
+    return isReview(this.#settings.answers) ? (comment) => this.#addComment(comment) : undefined;
   }
 
   beginSheet({ name, isHidden, delimiter }: Parameters<SheetSink['beginSheet']>[0]): void {
@@ -172,6 +183,7 @@ export class TableBuilder implements SheetSink {
     );
     const hasUnreadParts =
       this.#hasMaskedName ||
+      this.#commentCount > 0 ||
       parts.some(({ reshaping }) => reshaping instanceof MonthColumns) ||
       this.#hiddenNames.length > 0 ||
       filled.some((sheet) => sheet.hasUnreadParts || !chosen.includes(sheet));
@@ -187,6 +199,15 @@ export class TableBuilder implements SheetSink {
       rowCount,
       groups,
     };
+  }
+
+  #addComment(comment: SheetComment): void {
+    if (this.#sheet === null || comment.text === '') return;
+    if (++this.#commentCount > COMMENTS_MAX) throw tooMany({ en: 'comments', zh: '条批注' }, COMMENTS_MAX);
+    this.#commentsLength += comment.text.length;
+    if (this.#commentsLength > COMMENTS_LENGTH_MAX)
+      throw tooMany({ en: 'characters in comments', zh: '个字符（全部批注合计）' }, COMMENTS_LENGTH_MAX);
+    this.#sheet.comments.add(comment);
   }
 
   #store(part: TablePart, row: StoredRow): void {

@@ -1,5 +1,13 @@
 /** Reads the format "XML Spreadsheet 2003", which programs often name `.xls`. */
-import { addColumns, asFormula, putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
+import {
+  addColumns,
+  asFormula,
+  putCell,
+  type SheetCell,
+  type SheetSink,
+  textCell,
+  withoutAuthor,
+} from '../sheet.ts';
 import { unreadable } from '../table-refusals.ts';
 import { type Attributes, attribute, CellText, isTrue, isZero, parseMarkup } from './markup.ts';
 import { MergedCells } from './merged-cells.ts';
@@ -41,6 +49,8 @@ export async function readSpreadsheetXml(
   let type: string | undefined;
   let isInData = false;
   let isInComment = false;
+  let author: string | undefined;
+  const comment = new CellText(cellLengthMax);
   // A sheet says only after its rows that it is hidden, so a first pass finds the hidden ones.
   const hiddenNames = await findHiddenSheets(chunks);
 
@@ -75,19 +85,24 @@ export async function readSpreadsheetXml(
         while (merged.isCovered(rowNo, position) && !attribute(attributes, 'Index')) position++;
         cell = attributes;
         type = undefined;
-      } else if (name === 'Comment') isInComment = true;
-      else if (name === 'Data' && !isInComment) {
+      } else if (name === 'Comment') {
+        isInComment = true;
+        author = attribute(attributes, 'Author');
+      } else if (name === 'Data' && !isInComment) {
         type = attribute(attributes, 'Type') ?? 'String';
         isInData = true;
       }
     },
     text(piece) {
       if (isInData) text.add(piece);
+      else if (isInComment && sink.addComment) comment.add(piece);
     },
     close(name) {
       if (name === 'Data') isInData = false;
-      else if (name === 'Comment') isInComment = false;
-      else if (name === 'Cell') {
+      else if (name === 'Comment') {
+        isInComment = false;
+        sink.addComment?.({ rowNo, position, text: withoutAuthor(comment.take(), author) });
+      } else if (name === 'Cell') {
         const numberFormat = formatOf(patterns.get(attribute(cell, 'StyleID')));
         const value = cellOf(text.take().trim(), type, numberFormat);
         if (!attribute(cell, 'Formula')) putCell(cells, position, value);

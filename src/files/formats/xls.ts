@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { type CellObject, read, SSF, set_cptable, type WorkBook } from '@e965/xlsx';
 import * as codePages from '@e965/xlsx/dist/cpexcel';
 import type { FileBytes } from '../file-bytes.ts';
-import { asFormula, putCell, type SheetCell, type SheetSink, textCell } from '../sheet.ts';
+import { asFormula, putCell, type SheetCell, type SheetSink, textCell, withoutAuthor } from '../sheet.ts';
 import { unreadable, xlsTooLarge } from '../table-refusals.ts';
 import { MergedCells } from './merged-cells.ts';
 import {
@@ -59,6 +59,8 @@ export function readXls(file: FileBytes, sink: SheetSink): void {
       const cells: SheetCell[] = [];
       const struck: number[] = [];
       row.forEach((cell, position) => {
+        for (const { a: author, t: text = '' } of cell.c ?? [])
+          sink.addComment?.({ rowNo: index + 1, position, text: withoutAuthor(text, author) });
         const key = cellKey(index, position);
         const value = cellOf(cell, formatOf(patternOf(cell)));
         const asksForCalculation = marks[at]?.formulas.get(key);

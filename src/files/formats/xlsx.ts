@@ -27,6 +27,7 @@ import {
 } from './number-formats.ts';
 import { SharedStrings } from './shared-strings.ts';
 import { positionOf, SheetSurvey } from './sheet-survey.ts';
+import { readXlsxComments } from './xlsx-comments.ts';
 import type { ZipParts } from './zip-parts.ts';
 
 const SHEET_ROWS_MAX = 1_048_576;
@@ -77,15 +78,20 @@ export async function readXlsx(
     const sheetPath = relationsById.get(id)?.path ?? '';
     const ranges = rangesByPath.get(sheetPath);
     if (isHidden || ranges === undefined) continue;
+    if (sink.addComment && zip.has(relationsPathOf(sheetPath)))
+      await readXlsxComments(zip, await readRelations(zip, sheetPath), cellLengthMax, sink.addComment);
     await parseMarkup('xml', zip.read(sheetPath), sheetHandler(workbook, new MergedCells(ranges), sink));
   }
 }
+
+const relationsPathOf = (path: string): string =>
+  posix.join(posix.dirname(path), '_rels', `${posix.basename(path)}.rels`);
 
 /** The parts to which a part refers. The empty path stands for the whole file. */
 async function readRelations(zip: ZipParts, path: string) {
   const folder = posix.dirname(path);
   const relations: { id: string; type: string; path: string }[] = [];
-  await parseMarkup('xml', zip.read(posix.join(folder, '_rels', `${posix.basename(path)}.rels`)), {
+  await parseMarkup('xml', zip.read(relationsPathOf(path)), {
     open(name, { Id = '', Type = '', Target = '' }) {
       if (name !== 'Relationship') return;
       const target = posix.resolve('/', folder, Target.replaceAll('\\', '/')).slice(1).toLowerCase();
