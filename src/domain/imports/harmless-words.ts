@@ -2,7 +2,9 @@
  * The headings and remarks of a ledger that are known to change neither a rent nor its payee (IMP-37). Each pattern must
  * match a whole text, so that 运维人员 is harmless and 运维扣款 is not.
  */
+import { REGISTER_HEADINGS } from '../register/headings.ts';
 import { MOUNTING } from '../rent-plans/lease-headings.ts';
+import { type CellForm, hasForm } from './cell-forms.ts';
 import { REFUSAL_HEADING } from './import-words.ts';
 
 /** `remarks` also has the status columns. Each of their values has its own meaning. */
@@ -15,30 +17,46 @@ const plain = (text: string) =>
     .toLowerCase()
     .replace(/[\s\p{Cf}*]/gu, '');
 
-const PERSON = '(户主|农户|业主|客户|用户|联系人?)?';
 const EQUIPMENT = '(组件|光伏板|逆变器|电表|采集器|并网箱|配电箱|支架)';
-const HARMLESS_HEADING = whole([
-  '原文件行号|rowintheuploadedfile|序号?|行号|编号|no\\.?|#',
-  // Our export of stations
-  '最近的合作方(站号)?|收款账户尾号|lastpartner(’snumber)?|payee’slastdigits',
-  // Places
-  '(所[属在])?(省份?|[地城]?市|区?县区?|区域?|地区|片区|乡镇?|镇|街道|乡?镇?/街道|(行政|自然)?村[庄名组]?|组别?|社区|省市[区县]+)(名称)?',
-  `(详细|家庭|安装|电站|项目|房屋|通讯)?${PERSON}(地址|住址|地点)|门牌号?|邮编|经纬?度|纬度|坐标`,
-  'province|city|county|township|village|address',
-  // People
-  `${PERSON}((联系)?(电话|手机)(号码?)?[12]?|联系方式|(身份证件?|证件)(号码?|类型)?)|联系人|性别|年龄|民族|出生(日期|年月)|微信号?|邮箱`,
-  '(业务|经办|录入|登记|审核|复核|制表|运维|开发|安装|勘察|创建|更新)(人员?|员)(电话)?|(客户|项目|区域)经理|负责人',
-  'phone(number)?|mobile|idnumber|e-?mail',
-  // Papers
-  '(租赁)?(合同|协议|档案|订单|进件|备案|保单|房产证)(编号|号码?|文号)|contract(no\\.?|number)',
-  '(合同)?(签约|签订|签署|并网|并网发电|安装|验收|备案|开工|完工|竣工|勘察|录入|登记|创建|更新)(日期|时间)',
-  // Equipment and the grid
-  `${EQUIPMENT}(品牌|厂家|型号|规格|规格型号|类型|功率|编号|序列号|sn[号码]?|号)|逆变器(数量|台数)`,
-  '(装机|并网|备案|电站|安装|单块)?(容量|功率)(k?wp?)?|装机规模|capacity|(屋顶|安装|房屋)(面积|结构)|倾角',
-  '安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|坡[向面]|朝向|部位|mounting',
-  '[发用]电户号|(所属)?(供电所|供电局|台区|变压器)(名称)?|并网(电压|方式)|上网(模式|方式)|(施工|安装|运维)(单位|队|商)',
-  '(累计|年|月|本月|本年)?发电量',
-]);
+const STAFF = '(业务|经办|录入|登记|审核|复核|制表|运维|开发|安装|勘察|创建|更新)(人员?|员)';
+/** By the form of their cells. A heading that the register could store comes from the register's list. */
+const HARMLESS_HEADINGS: Readonly<Record<CellForm, RegExp>> = {
+  person: whole([`联系人|${STAFF}|(客户|项目|区域)经理|负责人`]),
+  place: whole([
+    REGISTER_HEADINGS.county,
+    REGISTER_HEADINGS.township,
+    REGISTER_HEADINGS.village,
+    REGISTER_HEADINGS.address,
+    '(所[属在])?(省份?|[地城]?市|区域?|地区|片区|组别?|省市[区县]+)(名称)?|门牌号?|province|city',
+  ]),
+  number: whole([
+    REGISTER_HEADINGS.phone,
+    REGISTER_HEADINGS.idNumber,
+    `${STAFF}电话|年龄|邮编|经纬?度|纬度|坐标`,
+    `${EQUIPMENT}功率|逆变器(数量|台数)`,
+    '(装机|并网|备案|电站|安装|单块)?(容量|功率)(k?wp?)?|装机规模|capacity|(屋顶|安装|房屋)面积|倾角',
+    '(累计|年|月|本月|本年)?发电量',
+  ]),
+  code: whole([
+    '原文件行号|rowintheuploadedfile|序号?|行号|编号|no\\.?|#',
+    REGISTER_HEADINGS.contractNo,
+    '(租赁)?(档案|订单|进件|备案|保单|房产证)(编号|号码?|文号)|微信号?|邮箱|e-?mail',
+    `${EQUIPMENT}(编号|序列号|sn[号码]?|号)|[发用]电户号`,
+    // Our export of stations
+    '最近的合作方站号|收款账户尾号|lastpartner’snumber|payee’slastdigits',
+  ]),
+  date: whole([
+    '(合同)?(签约|签订|签署|并网|并网发电|安装|验收|备案|开工|完工|竣工|勘察|录入|登记|创建|更新)(日期|时间)',
+    '出生(日期|年月)',
+  ]),
+  label: whole([
+    '最近的合作方|lastpartner',
+    '性别|民族|(户主|农户|业主|客户|用户)?(身份证件?|证件)类型',
+    `${EQUIPMENT}(品牌|厂家|型号|规格|规格型号|类型)`,
+    '安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|(屋顶|安装|房屋)结构|坡[向面]|朝向|部位|mounting',
+    '(所属)?(供电所|供电局|台区|变压器)(名称)?|并网(电压|方式)|上网(模式|方式)|(施工|安装|运维)(单位|队|商)',
+  ]),
+};
 const MEASURE = /\(([km]?wp?|kwh|千瓦时?|瓦|度|m2|平方米|台|[必选]填|街道|市?、?区|[a-z]{1,2})\)$/;
 const REMARKS_HEADING =
   /备注|说明|附注|^注|状态|状况|情况|现状|标[志记识签]|原因|事由|是否|remark|note|comment|status|state/;
@@ -47,8 +65,22 @@ export function classOfColumn(heading: string): ColumnClass {
   const text = plain(heading);
   if (/\((不导入|notimported)\)$/.test(text)) return 'ignored';
   if (Object.values<string>(REFUSAL_HEADING).includes(heading)) return 'ignored';
-  if (HARMLESS_HEADING.test(text.replace(MEASURE, ''))) return 'harmless';
+  if (formOfColumn(heading) !== undefined) return 'harmless';
   return REMARKS_HEADING.test(text) ? 'remarks' : 'unknown';
+}
+
+function formOfColumn(heading: string): CellForm | undefined {
+  const text = plain(heading);
+  const forms = Object.keys(HARMLESS_HEADINGS) as CellForm[];
+  return forms.find((form) =>
+    [text, text.replace(MEASURE, '')].some((one) => HARMLESS_HEADINGS[form].test(one)),
+  );
+}
+
+/** A harmless column is harmless only while its cell looks like what the heading names. False for any other column. */
+export function hasExpectedForm(heading: string, cell: string): boolean {
+  const form = formOfColumn(heading);
+  return form !== undefined && hasForm(form, cell);
 }
 
 const HARMLESS_REMARK = whole([
