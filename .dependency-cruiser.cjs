@@ -187,6 +187,13 @@ module.exports = {
       },
       to: { path: RENEWING_STEPS },
     },
+    {
+      name: 'console-lacks-phone-tables',
+      severity: 'error',
+      comment: 'The tables of libphonenumber-js are large, so only the server reads phone numbers.',
+      from: { path: '^console/src/main\\.tsx$' },
+      to: { path: '^node_modules/libphonenumber-js/', reachable: true },
+    },
     { name: 'no-circles', severity: 'error', from: {}, to: { circular: true } },
     { name: 'nothing-unresolvable', severity: 'error', from: {}, to: { couldNotResolve: true } },
     {

@@ -19,6 +19,9 @@ const LONG_DIGITS = 12;
 const TIME_STAMP = /^20\d\d[01]\d[0-3]\d[0-2]\d[0-5]\d([0-5]\d)?$/;
 const ID_NUMBER = /^[1-8]\d{5}(19|20)\d\d[01]\d[0-3]\d{4}[\dX]$/i;
 
+/** A region code, a date and four more characters. The check digit is not tested. */
+export const hasIdForm = (digits: string): boolean => ID_NUMBER.test(digits);
+
 /** Masks every number of 12 digits or more in a free text, such as a bank's reason. Amounts and times stay. */
 export function maskLongNumbers(text: string): string {
   return maskNumbers(text, (digits) => !TIME_STAMP.test(digits));
@@ -26,7 +29,7 @@ export function maskLongNumbers(text: string): string {
 
 /** Masks only card numbers and ID numbers, for a text whose other long numbers name stations or batches. */
 export function maskCardNumbers(text: string): string {
-  return maskNumbers(text, (digits) => ID_NUMBER.test(digits) || isCardNumber(digits));
+  return maskNumbers(text, (digits) => hasIdForm(digits) || isCardNumber(digits));
 }
 
 const MOBILE_NUMBER = /(?<![\dA-Za-z])(?:\+?86)?1[3-9]\d[ -]?\d{4}[ -]?\d{4}(?!\.?\d)/g;
@@ -38,8 +41,17 @@ export const hasPhoneNumber = (text: string): boolean =>
 /** Masks card, ID and mobile numbers. */
 export function maskPersonalNumbers(text: string): string {
   // The ID number of a foreign permanent resident begins with 9.
-  const isPersonal = (digits: string) => ID_NUMBER.test(digits.replace(/^9/, '1')) || isCardNumber(digits);
+  const isPersonal = (digits: string) => hasIdForm(digits.replace(/^9/, '1')) || isCardNumber(digits);
   return maskNumbers(text, isPersonal).replace(MOBILE_NUMBER, maskedAccount);
+}
+
+const LANDLINE_NUMBER =
+  /(?<![\dA-Za-z.-])[(（]?0(?:10|2\d|[3-9]\d\d)[)）]?[ -]?[2-9]\d{2,3}[ -]?\d{4}(?!\.?\d)/g;
+
+/** Masks long numbers and phone numbers in a text that a bank or a cashier has written about a payment. */
+export function maskBankText(text: string): string {
+  const mask = (number: string) => maskedAccount(plainDigits(number));
+  return maskLongNumbers(text).replace(MOBILE_NUMBER, mask).replace(LANDLINE_NUMBER, mask);
 }
 
 /** Masks the long numbers that `isSecret` chooses. It gets their plain digits. */
@@ -69,7 +81,7 @@ export function plainDigits(text: string): string {
 }
 
 /** UnionPay cards begin with 62, and some of them fail the Luhn check. */
-function isCardNumber(digits: string): boolean {
+export function isCardNumber(digits: string): boolean {
   if (!/^[3-69]\d{15,18}$/.test(digits)) return false;
   const doubled = (digit: number) => (digit > 4 ? 2 * digit - 9 : 2 * digit);
   const sum = [...digits].reverse().reduce((total, one, at) => total + (at % 2 ? doubled(+one) : +one), 0);

@@ -2,7 +2,7 @@
 
 import { expect } from 'chai';
 import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
-import { readDetail } from '../../src/domain/register/fields.ts';
+import { readDetail } from '../../src/domain/register/read-detail.ts';
 import { xlsxOf } from '../files/write-files.ts';
 import { cardNo } from '../support/rows/payees.ts';
 import {
@@ -60,13 +60,13 @@ describe('register: households', () => {
 
   it('REG-3 malformed values are reported, and the rest of their row is written', async () => {
     const house = await world.makeHouse({
-      联系电话: `${PHONE}/${NEW_PHONE}`,
+      联系电话: PHONE.slice(1),
       身份证号: '9.90101E+17',
       手机: PHONE,
     });
     expect(house.imported.warnings.join())
       .to.contain('row 2')
-      .and.contain('several numbers')
+      .and.contain('neither a mobile number')
       .and.contain('rounded by Excel');
     expect((await world.imports.rowsOf(house.imported.id))[0]).to.include({
       outcome: 'CREATED',
@@ -91,6 +91,54 @@ describe('register: households', () => {
     expect(await codesOf('A', valid, Number(valid))).to.deep.equal([null, 'DETAILS_LEFT_OUT']);
     expect(await codesOf('B', valid, invalid)).to.deep.equal(['DETAILS_LEFT_OUT', 'DETAILS_LEFT_OUT']);
   });
+
+  it('REG-3 a long contract number is taken unless Excel has rounded it', async () => {
+    const storedOf = async (name: string, ...cells: (string | number)[]) => {
+      const { id } = await world.imports.run(
+        'kind=stations&answers=review',
+        await xlsxOf([
+          { rows: [['电站编号', '合同编号'], ...cells.map((cell, at) => [`${name}-${at}`, cell])] },
+        ]),
+      );
+      return (await world.imports.rowsOf(id)).map(({ code }) => code === null);
+    };
+    const [whole, round] = ['2024050100010011', '2024050100010010'];
+    expect(await storedOf('C', round, Number(round), 202405010001, whole, whole)).to.deep.equal([
+      true,
+      false,
+      true,
+      true,
+      true,
+    ]);
+    expect(await storedOf('D', round, round)).to.deep.equal([false, false]);
+  });
+
+  it('REG-15 REG-16 a credit code and the first of two phone numbers are stored, and found', async () => {
+    const house = await world.makeHouse({
+      身份证号: '91350100M000100Y43',
+      联系电话: '14000001234（儿子）/19900005678',
+    });
+    expect([house.imported.warnings, await house.people()]).to.deep.equal([
+      [],
+      ['孙庆梅 14000001234 91350100M000100Y43'],
+    ]);
+    for (const text of ['91350100m000100y43', '140 0000 1234']) {
+      const { items } = (await world.plane.ask('POST', '/own-station-searches', { text })).body;
+      expect(
+        items.map((one: { platformStationId: string }) => one.platformStationId),
+        text,
+      ).to.deep.equal([house.id]);
+    }
+  });
+
+  for (const cell of ['9.90101E+17', '990101198410166000', '990101********6749'])
+    it(`CHG-3 a corrected name beside the unreadable ID number ${cell} needs a second clerk`, async () => {
+      const house = await world.makeHouse();
+      await house.upload({ 户主姓名: '黄志生', 身份证号: cell }, { OTHER_OWNER: 'spelling' });
+      expect(await house.people()).to.deep.equal([FIRST]);
+      const { events } = await world.get(`${house.path}/household-events`);
+      expect(events).to.containSubset([{ status: 'WAITING', happening: { kind: 'NAME_CORRECTED' } }]);
+    });
 
   it('REG-3 without answers=review the columns stay unread, unless a person assigns one', async () => {
     const house = await world.makeHouse({ 身份证号: 'wrong', 备注: '' }, 'likely');

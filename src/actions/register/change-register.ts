@@ -3,15 +3,16 @@
  *
  * Protected by: the guard of the platform station.
  */
+
 import {
   type DetailChanges,
   isOwnerField,
   PRIVATE_FIELDS,
   type PrivateField,
   REGISTER_FIELDS,
-  readDetail,
   sentenceOf,
 } from '../../domain/register/fields.ts';
+import { readDetail } from '../../domain/register/read-detail.ts';
 import {
   findVersion,
   isSameOwner,

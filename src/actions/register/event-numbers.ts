@@ -3,8 +3,10 @@
  *
  * Protected by: the guard of the platform station, which the caller holds.
  */
+
 import { OWNER_FIELDS } from '../../domain/register/fields.ts';
-import { findOwnerNamed, judgeCell } from '../../domain/register/versions.ts';
+import { judgeCell } from '../../domain/register/judge-cell.ts';
+import { findOwnerNamed } from '../../domain/register/versions.ts';
 import { deleteDetails, insertDetails, listRegisters } from '../../store/register/registers.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { openCells, type SealedCells } from './sealed-cells.ts';

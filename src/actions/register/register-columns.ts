@@ -2,20 +2,19 @@
  * The register's columns in a ledger (REG-3). The table reader does not know them: they are taken from its unread
  * columns afterwards. So they cannot make a heading ambiguous, or a row faulty or struck through.
  */
+
 import { isReview } from '../../domain/imports/doubt.ts';
 import {
   byField,
   FIELD_NAMES,
   isPrivateField,
-  mayBeRounded,
   REGISTER_FIELDS,
   type RegisterField,
-  ROUNDED,
-  readDetail,
 } from '../../domain/register/fields.ts';
 import { saysDitto, saysNotKnown, saysNoValue } from '../../files/filler-words.ts';
 import { HeadingMatcher } from '../../files/headings.ts';
-import type { FileTable, ReadOptions, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+import type { FileTable, ReadOptions, TableColumns } from '../../files/table.ts';
+import { markWholeNumbers } from './whole-numbers.ts';
 
 const OTHER_HEADINGS: Readonly<Record<RegisterField, readonly string[]>> = {
   phone: [
@@ -89,7 +88,7 @@ export function withRegisterColumns<Read extends FileTable>(table: Read, options
   const columns = table.layout.columns.map((one, at) => ({ ...one, name: fields.get(at) ?? one.name }));
   async function* rows() {
     for await (const group of table.rows())
-      yield markTextIds(
+      yield markWholeNumbers(
         table.layout,
         group.map((row) => {
           const cells = { ...row.cells };
@@ -99,25 +98,6 @@ export function withRegisterColumns<Read extends FileTable>(table: Read, options
       );
   }
   return { ...table, layout: { ...table.layout, columns }, rows };
-}
-
-/**
- * About one real ID number in a thousand ends in 000. It is believed in a workbook's text cell, unless its neighbours
- * show that the column was rounded before it became text. It then gets the apostrophe with which Excel marks a text.
- */
-function markTextIds({ format }: TableLayout, rows: TableRow[]): TableRow[] {
-  const suspects = rows.filter(({ cells }) => mayBeRounded(cells.idNumber ?? ''));
-  const isColumnSound =
-    format.startsWith('xls') &&
-    suspects.length * 2 < rows.filter(({ cells }) => cells.idNumber != null).length &&
-    suspects.every(
-      ({ cells, hasLostDigits }) => hasLostDigits || readDetail('idNumber', cells.idNumber!) !== ROUNDED,
-    );
-  return rows.map((row) =>
-    isColumnSound && suspects.includes(row) && !row.hasLostDigits
-      ? { ...row, cells: { ...row.cells, idNumber: row.cells.idNumber!.replace(/^(?=\d)/, "'") } }
-      : row,
-  );
 }
 
 function valueIn(cell: string | null): string | null {

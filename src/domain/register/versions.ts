@@ -1,25 +1,19 @@
 /**
- * Decides whose a private detail is, and whether a file may replace it (REG-2, REG-4).
+ * Decides whose a private detail is (REG-2).
  *
  * A number belongs to an ownership period and a name together. An heir continues the period of the owner who has died,
  * and a buyer's name may be typed over the seller's, so the period alone does not identify a person.
  */
-import { lastFourOf } from '../masked.ts';
-import type { Reading } from '../spellings.ts';
 import type { Period } from '../stations/edit-periods.ts';
 import {
   byField,
   type Details,
   isOwnerField,
-  maskDetail,
-  mayBeRounded,
+  type OwnerField,
   PRIVATE_FIELDS,
   type PrivateField,
   PUBLIC_FIELDS,
   type PublicField,
-  type RegisterField,
-  ROUNDED,
-  readDetail,
 } from './fields.ts';
 
 /** `RENAME`: copied to the corrected spelling of the owner's name. */
@@ -101,57 +95,17 @@ export function findVersion(
   return versions.findLast((one) => one.field === field && (!isOwnerField(field) || isSameOwner(one, owner)));
 }
 
+/** The present and former owners whose number this is. */
+export function listOwnersWith(register: Register, field: OwnerField, value: string): Person[] {
+  return register.owners.filter((owner) => findVersion(register, field, owner)?.value === value);
+}
+
 /** All values, unmasked. */
 export function detailsOf(register: Register, owner: Person = presentOwnerOf(register)): Details {
   return {
     ...register.place,
     ...byField(PRIVATE_FIELDS, (field) => findVersion(register, field, owner)?.value ?? null),
   };
-}
-
-/** False if the present owner has no ID number, or if the cell has no usable one. */
-export function hasOtherIdNumber(register: Register, cell: string | null): boolean {
-  const [stored, read] = [detailsOf(register).idNumber, readDetail('idNumber', cell ?? '')];
-  if (stored === null || !('value' in read) || read.value === '') return false;
-  return mayBeRounded(read.value) ? !stored.startsWith(read.value.slice(0, 14)) : read.value !== stored;
-}
-
-const kept = (en: string, zh: string) => ({
-  fault: {
-    en: `${en}. If the file is right, enter the value on the household’s page`,
-    zh: `${zh}。如果文件无误，请在农户页面录入`,
-  },
-});
-const ERASED = kept('was erased in Rooftally', '已在系统中清除');
-const REPLACED = kept('has a value that a clerk has replaced in Rooftally', '是已由财务在系统中更换的旧值');
-const OTHER_OWNERS = kept('is stored for another owner of this roof', '已登记在该电站另一位户主名下');
-
-/** @returns the value to store, or why the cell is left out; null if it changes nothing */
-export function judgeCell(
-  register: Register,
-  owner: Person,
-  field: RegisterField,
-  cell: string,
-): Reading | null {
-  const read = readDetail(field, cell);
-  const stored = detailsOf(register, owner)[field];
-  // A masked export has the mask of the stored value.
-  if ('fault' in read) return cell === maskDetail(field, stored) ? null : read;
-  const { value } = read;
-  if (value === '' || value === stored) return null;
-  if (field === 'idNumber' && mayBeRounded(value) && !cell.startsWith("'")) return ROUNDED;
-
-  const versions = register.versions.filter((one) => one.field === field);
-  const isErased = (one: DetailVersion) =>
-    one.isErased && (!isOwnerField(field) || one.lastFour === lastFourOf(value));
-  if ([...versions, ...register.waiting].some((one) => one.field === field && isErased(one))) return ERASED;
-  const at = versions.findLastIndex((one) => one.value === value);
-  if (at === -1) return read;
-  const earlier = versions[at]!;
-  const later = versions.slice(at + 1).filter((one) => one.ownerId === earlier.ownerId);
-  const wasUndone = later.find((one) => isSameOwner(one, earlier))?.source === 'UNDO';
-  if (isOwnerField(field) && !hasName(earlier, owner.ownerName) && !wasUndone) return OTHER_OWNERS;
-  return later.some(({ source }) => source === 'EDIT') ? REPLACED : read;
 }
 
 /** The owners, newest first, and then everybody else for whom a number was stored. A former spelling is left out. */

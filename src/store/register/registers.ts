@@ -6,11 +6,17 @@ import {
   type Details,
   isOwnerField,
   OWNER_FIELDS,
+  type OwnerField,
   PUBLIC_FIELDS,
   type PublicField,
-  readDetail,
 } from '../../domain/register/fields.ts';
-import { type DetailVersion, findVersion, personOf, type Register } from '../../domain/register/versions.ts';
+import { storedFormsOf } from '../../domain/register/read-detail.ts';
+import {
+  type DetailVersion,
+  listOwnersWith,
+  personOf,
+  type Register,
+} from '../../domain/register/versions.ts';
 import type { Db } from '../db.ts';
 import { PrivateDetail, StationDetail } from '../entities/register.ts';
 import { lockSubjects } from '../payees/versions.ts';
@@ -89,22 +95,29 @@ const MATCHES_MAX = 500;
 
 /** The stations of which a present or former owner has this whole phone or ID number, in any spelling. */
 export async function listStationsWithNumber(db: DbWithKeys, written: string): Promise<string[]> {
-  for (const field of OWNER_FIELDS) {
-    const read = readDetail(field, written);
-    if ('fault' in read || db.secretKeys.length === 0) continue;
-    const rows = await db.many(
-      sql`SELECT ${pick(detail, 'platformStationId')} FROM ${detail.by('idx_private_detail_fingerprint')}
-           WHERE ${detail.fingerprint} IN (${fingerprintsOf(db.secretKeys, field, read.value)}) LIMIT ${MATCHES_MAX}`,
-    );
-    const registers = await listRegisters(
-      db,
-      rows.map((one) => one.platformStationId),
-    );
-    return [...registers.values()]
-      .filter((one) => one.owners.some((owner) => findVersion(one, field, owner)?.value === read.value))
-      .map((one) => one.platformStationId);
-  }
-  return [];
+  const wanted = OWNER_FIELDS.flatMap((field) =>
+    storedFormsOf(field, written).map((value) => ({ field, value })),
+  );
+  const registers = await listRegistersWithNumbers(db, wanted, MATCHES_MAX);
+  return registers
+    .filter((one) => wanted.some(({ field, value }) => listOwnersWith(one, field, value).length > 0))
+    .map((one) => one.platformStationId);
+}
+
+/** The registers that have one of these numbers, also as a former value. @param limit of the versions that are found */
+export async function listRegistersWithNumbers(
+  db: DbWithKeys,
+  wanted: readonly { readonly field: OwnerField; readonly value: string }[],
+  limit: number,
+): Promise<Register[]> {
+  const fingerprints = wanted.flatMap(({ field, value }) => fingerprintsOf(db.secretKeys, field, value));
+  if (fingerprints.length === 0) return [];
+  const rows = await db.many(
+    sql`SELECT ${pick(detail, 'platformStationId')} FROM ${detail.by('idx_private_detail_fingerprint')}
+         WHERE ${detail.fingerprint} IN (${fingerprints}) LIMIT ${limit}`,
+  );
+  const ids = rows.map((one) => one.platformStationId);
+  return [...(await listRegisters(db, ids)).values()];
 }
 
 export async function savePlaces(

@@ -8,19 +8,18 @@ import {
   DETAILS_LEFT_OUT,
   type DetailChanges,
   FIELD_NAMES,
-  MISPLACED,
   maskDetail,
   PUBLIC_FIELDS,
   REGISTER_FIELDS,
   type RegisterField,
-  readDetail,
   sentenceOf,
 } from '../../../../domain/register/fields.ts';
+import { judgeCell } from '../../../../domain/register/judge-cell.ts';
+import { MISPLACED, readDetail } from '../../../../domain/register/read-detail.ts';
 import {
   detailsOf,
   EMPTY_REGISTER,
   findOwnerNamed,
-  judgeCell,
   type Person,
   presentOwnerOf,
   type Register,
@@ -139,13 +138,11 @@ function judgeDetails(
       [maskDetail(field, before[field]), maskDetail(field, values[field]!)] as const,
     ]),
   );
+  // The cells are judged again when they are written.
+  const cells: DetailChanges = byField(changed, (field) => (row as TableRow).cells[field]);
   const details: RowDetails = {
-    // The cells are judged again when they are written.
-    ...sealCells(
-      store.secretKeys,
-      byField(changed, (field) => (row as TableRow).cells[field]),
-    ),
-    place: byField(PUBLIC_FIELDS, (field) => values[field]),
+    ...sealCells(store.secretKeys, cells),
+    place: byField(PUBLIC_FIELDS, (field) => cells[field]),
     ownerName: changesOf(verdict).householdName?.[1] ?? owner.ownerName,
     seenVersions: register.versions.length,
     faults,

@@ -1,6 +1,6 @@
 /** Reviews the roofs whose numbers are not in the file: first for a new number, then as missing (CHG-9, CHG-10). */
 import { inSteps } from '../../../../domain/in-steps.ts';
-import { readDetail } from '../../../../domain/register/fields.ts';
+import { readDetail } from '../../../../domain/register/read-detail.ts';
 import { planIn, type RentPlan } from '../../../../domain/rent-plans/rent-plan.ts';
 import {
   doubtOfMissing,

@@ -2,7 +2,7 @@
 import type { OwnerHappening } from '../../../../domain/household-events/household-event.ts';
 import { OUT_OF_DATE } from '../../../../domain/imports/difference.ts';
 import { lastFourOf } from '../../../../domain/masked.ts';
-import { hasOtherIdNumber } from '../../../../domain/register/versions.ts';
+import { mayHaveOtherIdNumber } from '../../../../domain/register/judge-cell.ts';
 import { fault } from '../../../../domain/stations/naming-faults.ts';
 import {
   hasNumberInForce,
@@ -115,7 +115,7 @@ async function askAboutOwners(review: Review, rows: readonly KnownRow[]) {
     const register = registers.get(roof.station.id);
     const changesIdentity =
       (card !== null && !hasNumberInForce(roof, card)) ||
-      (register !== undefined && hasOtherIdNumber(register, cells.idNumber ?? null));
+      (register !== undefined && mayHaveOtherIdNumber(register, cells.idNumber ?? null));
     return {
       one,
       answer: doubt.answer,
