@@ -48,11 +48,13 @@ export function maskPersonalNumbers(text: string): string {
 const LANDLINE_NUMBER =
   /(?<![\dA-Za-z.-])[(（]?0(?:10|2\d|[3-9]\d\d)[)）]?[ -]?[2-9]\d{2,3}[ -]?\d{4}(?!\.?\d)/g;
 
-/** Masks long numbers and phone numbers in a text that a bank or a cashier has written about a payment. */
-export function maskBankText(text: string): string {
+export function maskPhoneNumbers(text: string): string {
   const mask = (number: string) => maskedAccount(plainDigits(number));
-  return maskLongNumbers(text).replace(MOBILE_NUMBER, mask).replace(LANDLINE_NUMBER, mask);
+  return text.replace(MOBILE_NUMBER, mask).replace(LANDLINE_NUMBER, mask);
 }
+
+/** For a bank's reason or a cashier's remark about a payment, which every viewer can read. */
+export const maskBankText = (text: string): string => maskPhoneNumbers(maskLongNumbers(text));
 
 /** Masks the long numbers that `isSecret` chooses. It gets their plain digits. */
 export function maskNumbers(text: string, isSecret: (digits: string) => boolean): string {

@@ -35,6 +35,27 @@ describe('secrets: masks', () => {
     expect(showRaw(CARD).en).to.equal('"****1234"');
   });
 
+  it('SEC-5 a bank’s reason loses its phone numbers, also in a receipt, but keeps amounts, times and references', () => {
+    const reason = '预留手机19900001234不符，请致电0999-5550123或（010）62345678';
+    const masked = '预留手机****1234不符，请致电****0123或****5678';
+    const results = new FileMask({ reason: { kind: 'text', quotesAccounts: true } }, [
+      { heading: '失败原因', name: 'reason', samples: [reason] },
+    ]);
+    expect([cutBankReason(reason), ...results.maskWritten([reason], 'sound')]).to.deep.equal([
+      masked,
+      masked,
+    ]);
+    for (const kept of [
+      masked,
+      '19900001234.50',
+      '2026-10-31 14:30',
+      '20261031143000',
+      'RT19900001234',
+      '95580',
+    ])
+      expect(cutBankReason(kept)).to.equal(kept);
+  });
+
   it('SEC-1 a whole value shows at most the last four digits of a number', () => {
     const values = [CARD, '****1234', '齐河县 12 号', '1234', '6.21799E+18', '1965-03-12'];
     expect(values.map(maskedValue)).to.deep.equal(['****1234', '****1234', '****', '****', '****', '****']);

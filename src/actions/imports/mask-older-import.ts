@@ -1,7 +1,7 @@
 /** Masks the receipts and samples that an earlier release has stored in the clear (SEC-2). It can be repeated. */
 import { isDeepStrictEqual } from 'node:util';
 import type { FileMask, RowTexts } from '../../domain/imports/file-mask.ts';
-import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
+import { maskBankText, maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
 import { listRowTexts, recordMasked, replaceRowTexts } from '../../store/imports/import-secrets.ts';
 import { lockImport } from '../../store/imports/imports.ts';
 import type { Store } from '../../store/store.ts';
@@ -53,8 +53,6 @@ async function maskNextRows(tx: Transaction, importId: string, afterRowNo: numbe
 /** The requests of results and of earlier payments have the bank's words. */
 function maskBankTexts(requested: unknown): unknown {
   return JSON.parse(JSON.stringify(requested), (name, value) =>
-    typeof value === 'string' && (name === 'bankReason' || name === 'remark')
-      ? maskLongNumbers(value)
-      : value,
+    typeof value === 'string' && (name === 'bankReason' || name === 'remark') ? maskBankText(value) : value,
   );
 }

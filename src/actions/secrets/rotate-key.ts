@@ -5,7 +5,7 @@
  * its key, so a run after an interruption changes only what is left. Without a key, it only masks.
  */
 
-import { maskCardNumbers, maskLongNumbers } from '../../domain/masked.ts';
+import { maskBankText, maskCardNumbers } from '../../domain/masked.ts';
 import { HELD_FOR_KEY } from '../../domain/payees/bank-account.ts';
 import type { Text } from '../../domain/text.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
@@ -109,7 +109,7 @@ const TEXT_WALK: Walk = {
   columns: [...BANK_TEXTS, AUDIT_REASONS],
   rowsPerStep: 5_000,
   step: (store, column, rows, attempt) =>
-    rewriting(column === AUDIT_REASONS ? maskCardNumbers : maskLongNumbers)(store, column, rows, attempt),
+    rewriting(column === AUDIT_REASONS ? maskCardNumbers : maskBankText)(store, column, rows, attempt),
 };
 
 /** @param onProgress called after each step; a pass after the first only looks for what was written meanwhile */

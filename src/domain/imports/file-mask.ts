@@ -10,6 +10,7 @@
  * | in a doubtful row beside personal details: a mobile number, or words under a date or an amount | the whole value |
  * | a text in a file with accounts, or from a bank | long numbers |
  * | any other text | card and ID numbers |
+ * | any text in a file about payments | also phone numbers |
  * | a code or number of a doubtful row, in a file with private columns | card and ID numbers; beside accounts, also 15 digits or more |
  */
 
@@ -20,6 +21,7 @@ import {
   maskLongNumbers,
   maskNumbers,
   maskPersonalNumbers,
+  maskPhoneNumbers,
   plainDigits,
 } from '../masked.ts';
 import { classOfColumn } from './harmless-words.ts';
@@ -72,11 +74,13 @@ export class FileMask {
   readonly #columns: readonly SampledColumn[];
   readonly #firstPrivate: number;
   readonly #hasDetails: boolean;
+  readonly #isAboutPayments: boolean;
 
   constructor(ofKind: Readonly<Record<string, KindColumn>>, columns: readonly SampledColumn[]) {
     this.#ofKind = ofKind;
     this.#columns = columns;
     this.#hasDetails = columns.some(({ name }) => ofKind[name ?? '']?.isPrivate);
+    this.#isAboutPayments = Object.values(ofKind).some(({ quotesAccounts }) => quotesAccounts);
     this.#firstPrivate = columns.findIndex(
       ({ name, samples }) => samples.length > 0 && this.#isPrivate(name),
     );
@@ -156,6 +160,12 @@ export class FileMask {
   }
 
   #maskCell(value: string, name: string | null, trust: RowTrust, position: number): string {
+    const masked = this.#maskByColumn(value, name, trust, position);
+    const mayBeReason = trust === 'shifted' || this.#ofKind[name ?? '']?.kind === 'text';
+    return this.#isAboutPayments && mayBeReason ? maskPhoneNumbers(masked) : masked;
+  }
+
+  #maskByColumn(value: string, name: string | null, trust: RowTrust, position: number): string {
     if (this.#isPrivate(name)) return maskedValue(value);
     const column = this.#ofKind[name!];
     const isText = column?.kind === 'text';

@@ -3,7 +3,7 @@
 import { leftOutNote, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { consequencesOfBill } from '../../../domain/imports/outlook.ts';
-import { maskLongNumbers } from '../../../domain/masked.ts';
+import { maskBankText, maskLongNumbers } from '../../../domain/masked.ts';
 import {
   EARLIER_MISMATCHES,
   faultsOfValues,
@@ -181,7 +181,7 @@ function readRow(
     billYearMonth,
     amount,
     paidTime,
-    remark: remark && maskLongNumbers(remark),
+    remark: remark && maskBankText(remark),
     paidTo:
       householdName === null
         ? null

@@ -1,5 +1,5 @@
 /** Decides what a payment means for a bill of an order (DEC-13). Amounts are CNY with two decimals. */
-import { maskLongNumbers } from '../../masked.ts';
+import { maskBankText } from '../../masked.ts';
 import { amount, moneyText } from '../../money.ts';
 import { BANK_REASON_LENGTH_MAX } from '../../text-lengths.ts';
 import type { ReportedResult } from './result-history.ts';
@@ -53,15 +53,15 @@ export type PaymentResult =
       readonly reason?: string | undefined;
     };
 
-/** A bank's reason as it is stored: cut, and without the account number that it may quote (SEC-5). */
+/** A bank's reason as it is stored: cut, and without the account and phone numbers that it may quote (SEC-5). */
 export function cutBankReason(reason: string | null | undefined): string | null {
-  return reason == null ? null : maskLongNumbers(reason).slice(0, BANK_REASON_LENGTH_MAX).toWellFormed();
+  return reason == null ? null : maskBankText(reason).slice(0, BANK_REASON_LENGTH_MAX).toWellFormed();
 }
 
 /** The result as it is booked. Its event keeps the digest of the result as it was sent. */
 export function withMaskedReason<Result extends PaymentResult>(result: Result): Result {
   return 'reason' in result && result.reason !== undefined
-    ? { ...result, reason: maskLongNumbers(result.reason) }
+    ? { ...result, reason: maskBankText(result.reason) }
     : result;
 }
 

@@ -3,7 +3,7 @@
  * paid unless the row or a person says so.
  */
 import type { RowRefusal } from '../../imports/import.ts';
-import { maskLongNumbers } from '../../masked.ts';
+import { maskBankText } from '../../masked.ts';
 import { amount, moneyText } from '../../money.ts';
 import type { Text } from '../../text.ts';
 import { cutBankReason } from './payment-result.ts';
@@ -129,7 +129,7 @@ function readOutcome(row: ResultRow, file: ResultFile): Outcome {
     return file.hasResultColumn ? ['NONE', why.NO_RESULT] : outcomeWithoutColumn(file);
   }
   const meaning = findResultMeaning(word);
-  if (meaning === null) return ['UNCLEAR', why.resultUnknown(maskLongNumbers(word))];
+  if (meaning === null) return ['UNCLEAR', why.resultUnknown(maskBankText(word))];
   if (meaning === 'PENDING') return ['NONE', why.resultPending(word)];
   if (meaning === 'FAILED') return ['FAILED'];
   // A payment that the bank has made and then taken back often shows this in a further column.
