@@ -19,8 +19,8 @@ interface AuditedTable<Name extends string> {
   readonly name: Text;
   readonly headings: Readonly<Record<Name, Text>>;
   readonly amounts: readonly NoInfer<Name>[];
-  /** The empty columns that people fill in. */
-  readonly toFill?: readonly NoInfer<Name>[];
+  /** The columns of numbers that are no amounts. They have the format Text, so that a spreadsheet does not round them. */
+  readonly identifiers?: readonly NoInfer<Name>[];
   readonly audit: Pick<Operation, 'action' | 'target' | 'after'>;
   read(
     cursor: string | null,
@@ -32,7 +32,7 @@ export async function sendAuditedTable<Name extends string>(
   db: Db,
   call: Call,
   { format, lang, stationSelection }: FilterValues<typeof EXPORT_FILTERS>,
-  { name, headings, amounts, toFill = [], audit, read }: AuditedTable<Name>,
+  { name, headings, amounts, identifiers = [], audit, read }: AuditedTable<Name>,
 ): Promise<void> {
   if (stationSelection !== null) await requireStationList(db, stationSelection);
   const language = setLanguage(call.response, lang ?? call.language);
@@ -43,7 +43,7 @@ export async function sendAuditedTable<Name extends string>(
     format: format ?? 'xlsx',
     headings: columns.map((column) => headings[column][language]),
     hasAmounts: columns.map((column) => amounts.includes(column)),
-    textColumns: columns.flatMap((column, at) => (toFill.includes(column) ? at : [])),
+    textColumns: columns.flatMap((column, at) => (identifiers.includes(column) ? at : [])),
     async read(cursor) {
       const page = await read(cursor, language);
       // Before the first byte, so that an interrupted download is recorded too.

@@ -1,4 +1,5 @@
 /** Exports a ledger, edits single cells and imports it. The next export must be exactly the edited table. */
+import { read, utils } from '@e965/xlsx';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { LEDGER_HEADINGS } from '../../src/actions/stations/export-ledger.ts';
@@ -200,6 +201,22 @@ describe('stations: export, edit and import of the ledger', function () {
         expect(after.cells.map(String), `${column} ${story}`).to.deep.equal(cells.map(String));
       }
     });
+  });
+
+  it('REG-11 the columns of identifiers, and their cells, have the format Text', async () => {
+    const lines = ['电站编号,户主姓名,乡镇,联系电话,合同编号', `TEXT1,苗秋兰,TEXT,${PHONE},007`];
+    await imports.run('kind=stations&answers=review', lines.join('\n'));
+    const { bytes, cells } = await downloadLedger(world.plane, { township: 'TEXT', lang: 'zh' });
+    const sheet = Object.values(read(bytes, { cellNF: true, cellStyles: true }).Sheets)[0]!;
+    const headingsWhere = (isText: (at: number) => boolean) => cells[0]!.filter((_, at) => isText(at));
+    const ofCells = headingsWhere((at) => sheet[utils.encode_cell({ r: 1, c: at })]?.z === '@');
+    expect(ofCells).to.have.members(['我方站号', '联系电话', '合同编号', '我方电站ID']);
+    const styles = sheet['!cols'] as ({ style?: string } | undefined)[];
+    expect(headingsWhere((at) => styles[at]?.style === styles[0]!.style)).to.have.members([
+      ...ofCells,
+      '身份证号',
+      '合作方站号',
+    ]);
   });
 
   for (const [what, ...lines] of [

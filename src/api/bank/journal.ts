@@ -202,6 +202,7 @@ const exportTaxList = download('GET /payment-journal/tax-list', {
         isComplete: COMPLETE_COLUMN.heading,
       },
       amounts: ['amount'],
+      identifiers: ['platformStationNo', 'idNumber'],
       audit: { action: 'TAX_LIST_EXPORT', target: year, after: { projectCompanyId, stationSelection } },
       async read(cursor, language) {
         const { items, nextCursor } = await readTaxListPage(store, year, given, cursor);

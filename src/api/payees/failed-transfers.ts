@@ -94,7 +94,7 @@ const formRoute = download('GET /failed-transfers/card-form', {
       name: { en: 'new-cards', zh: '换卡表' },
       headings: FORM_HEADINGS,
       amounts: ['amount'],
-      toFill: NEW_CARD_COLUMNS,
+      identifiers: NEW_CARD_COLUMNS,
       audit: { action: 'CARD_FORM_EXPORT', target: '*', after: { isMasked, partnerOrgId, stationSelection } },
       async read(beforeId, language) {
         const page = await readFailedTransfers(store, query, { beforeId, limit: ROWS_AT_ONCE }, { isMasked });

@@ -24,6 +24,14 @@ export const exportLedger = download('GET /household-ledger', {
       name: { en: 'household-ledger', zh: '农户台账' },
       headings: LEDGER_HEADINGS,
       amounts: Object.values(PRICE_COLUMNS),
+      identifiers: [
+        'platformStationNo',
+        'phone',
+        'idNumber',
+        'contractNo',
+        'partnerStationNo',
+        'platformStationId',
+      ],
       audit: { action: 'LEDGER_EXPORT', target: '*', after: { isMasked, ...scope } },
       read: (cursor, language) =>
         readLedgerPage(store, { ...query, search: null, inNames: false }, { language, isMasked }, cursor),

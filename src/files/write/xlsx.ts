@@ -95,7 +95,9 @@ async function writeSheet(
     `${DECLARATION}<worksheet xmlns="${MAIN}"><sheetViews><sheetView workbookViewId="0">${frozenHeadings}</sheetView></sheetViews>` +
       `<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/>${formats && `<cols>${formats}</cols>`}<sheetData>${rowOf(headings, 1, () => STYLE.heading)}`,
   );
-  const styleOf = (column: number) => (hasAmounts[column] ? STYLE.amount : STYLE.plain);
+  // A cell's own format replaces the format of its column.
+  const styleOf = (column: number) =>
+    textColumns.includes(column) ? STYLE.text : hasAmounts[column] ? STYLE.amount : STYLE.plain;
   let next = first;
   for (let written = 0; !next.done && written < ROWS_OF_SHEET_MAX; next = await pages.next()) {
     // Row 1 has the headings.
