@@ -32,6 +32,7 @@ describe('stations: finding and exporting households', () => {
       'W#3,Ma Xiu Lan',
     );
     await ask(desk.world, '/own-stations', { platformStationNo: 'ALONE4', householdName: '独孤 明' });
+    await ask(desk.world, '/own-stations', { platformStationNo: 'ALONE5', householdName: '尉迟兰（一组）' });
     await enter(company, 1, {
       phone: PHONE,
       idNumber: ID_NUMBER,
@@ -45,7 +46,7 @@ describe('stations: finding and exporting households', () => {
   });
   after(() => desk.world.close());
 
-  it('REG-12 both searches find whole numbers, cardholders, and names with any spaces and dots', async () => {
+  it('REG-12 both searches find whole numbers, cardholders, and names with any spaces, dots and brackets', async () => {
     const textsByStation = {
       1: [
         PHONE,
@@ -59,6 +60,7 @@ describe('stations: finding and exporting households', () => {
       2: [CARD, CARD.replace(/\d{4}/g, '$& '), '贺小军', '贺 小军', '王芳'],
       3: ['maxiulan', 'MA.XIULAN'],
       4: ['独孤明', 'ALONE4'],
+      5: ['尉迟兰(一组)', '尉迟兰（一组）', '尉迟兰 (一组)', '尉迟兰一组', '尉迟兰'],
       '': [PHONE.slice(0, -1), CARD.slice(-8), '王芬', '%', '..'],
     };
     for (const [expected, texts] of Object.entries(textsByStation))

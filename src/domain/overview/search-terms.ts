@@ -73,12 +73,12 @@ function nameSpellingsOf(name: string): string[] {
   return [...spellingsOf(name), capitalise(LETTER_AFTER_NON_LETTER), capitalise(FIRST_LETTER_OF_WORD)];
 }
 
-/** The spaces and dots that people write within a name. */
-export const NAME_SEPARATORS = [...' \u00a0\u3000·.．•・･‧∙⋅●。'];
+/** The spaces, dots and brackets that people write within a name. */
+export const NAME_SEPARATORS = [...' \u00a0\u3000·.．•・･‧∙⋅●。()（）【】'];
 const PREFIX_LENGTH_MAX = 5;
 
 /**
- * A name without spaces, dots and case, and the prefixes by which an ordinary index finds all its spellings. A stored
+ * A name without separators and case, and the prefixes by which an ordinary index finds all its spellings. A stored
  * name either begins with the same letters, or has a separator after one of them (REG-12).
  */
 export function plainNameOf(typed: string): { letters: string; prefixes: string[] } {
