@@ -12,6 +12,8 @@ export interface Formats {
   count(value: number): string;
   /** 2026年9月, September 2026 */
   month(month: string): string;
+  /** The first and the last of some months, oldest first: July 2026 – September 2026 */
+  months(months: readonly string[]): string;
   /** 9月, Sept */
   shortMonth(month: string): string;
   day(instant: string): string;
@@ -53,13 +55,15 @@ export function formatsFor(locale: string): Formats {
     hour12: false,
     timeZone: TIME_ZONE,
   });
+  const monthText = (text: string) => month.format(new Date(`${text}-01T00:00:00Z`));
   return {
     // `format` writes a decimal text without rounding. The cast is needed because its type accepts only literals.
     money: (amount) => money.format(amount as Intl.StringNumericLiteral),
     amount: (amount) => plain.format(amount as Intl.StringNumericLiteral),
     roughly: (amount) => rough.format(Number(amount)),
     count: (value) => count.format(value),
-    month: (text) => month.format(new Date(`${text}-01T00:00:00Z`)),
+    month: monthText,
+    months: (all) => [...new Set([all[0]!, all.at(-1)!])].map(monthText).join(' – '),
     shortMonth: (text) => shortMonth.format(new Date(`${text}-01T00:00:00Z`)),
     day: (instant) => day.format(new Date(instant)),
     time: (instant) => time.format(new Date(instant)),

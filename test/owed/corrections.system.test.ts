@@ -1,5 +1,8 @@
 /** Forgotten and corrected months are settled once, through the API. Our rent is 100 a month from July. */
 import { expect } from 'chai';
+import { NO_PARTNER } from '../../src/domain/ids.ts';
+import { AllowedRelease } from '../../src/store/entities/installation.ts';
+import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
 import { type Home, type Office, openOffice, proposing, SELLER } from './decisions-set-up.ts';
@@ -69,6 +72,51 @@ describe('owed: a correction is made once', () => {
     await home.setOurRents({ 10: 100 });
     await home.push({ 10: [80, null] });
     expect(await warningsAtVerdict(home, 10), 'once it is recovered').to.deep.equal([EARLIER]);
+  });
+
+  for (const [largeExcess, payable] of [
+    ['OTHER_MONTHS', [120, 100]],
+    ['EXTRA_RENT', [120, 300]],
+    [undefined, [120, 300]],
+  ] as const)
+    it(`VER-33 a bulk verification with the answer ${largeExcess} makes ${payable} payable`, async () => {
+      const home = await office.addHome({});
+      await home.setOurRents({ 7: 100, 8: 100, 9: 100, 10: 100 });
+      await home.push({ 7: [120, null], 10: [300, null] });
+      const choice = { partnerOrgId: home.partnerOrgId, side: 'PARTNER', largeExcess };
+      const { id, pending } = await ask(office.world, '/bulk-verifications', choice);
+      const { largeExcesses } = await office.get(`/bulk-actions/${id}/warnings`);
+      expect(largeExcesses.bills.map(({ rent, unbilled }) => [rent, unbilled])).to.deep.equal([
+        ['300.00', { amount: '200.00', months: [8, 9].map(monthOf) }],
+      ]);
+      expect(Number(pending.amount)).to.equal(payable[0] + payable[1]);
+      await office.post('Lin', `/bulk-verifications/${id}/start`);
+      await office.world.turn('bulk-action', NO_PARTNER);
+      await office.settle();
+      expect(await home.states()).to.deep.equal(payable);
+    });
+
+  it('VER-33 OWE-15 our amount and a supplementary payment pay October’s 400 once, whatever is billed later', async () => {
+    const home = await office.addHome({});
+    await home.setOurRents({ 7: 100, 8: 100, 9: 100, 10: 100 });
+    await home.push({ 10: [400, null] });
+    await home.judge([10], 'VERIFIED', 'PLATFORM');
+    await home.decide('PAY', SELLER, { partReason: 'NO_BILL', amount: '300.00' });
+    await home.judge([7, 8, 9]);
+    await home.pay();
+    await home.receive({ 7: [100, null], 8: [100, null], 9: [100, null] });
+    expect([await home.received(), await home.owed()]).to.deep.equal([[400], ['']]);
+    expect(await home.states()).to.deep.equal(Array(4).fill('PAID'));
+  });
+
+  it('VER-33 RUN-56 a bulk verification with other months is refused while a worker of 0.6.0 may run', async () => {
+    const { store } = office.world;
+    await store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
+    const { body } = await office.world.plane.ask('POST', '/bulk-verifications', {
+      largeExcess: 'OTHER_MONTHS',
+    });
+    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
+    expect(body.code).to.equal('OLDER_RELEASE_RUNS');
   });
 
   it('OWE-16 a changed deduction warns although the bill matches ours', async () => {

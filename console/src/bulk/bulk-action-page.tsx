@@ -5,9 +5,11 @@
 
 import { useInfiniteQuery, useIsMutating, useQuery } from '@tanstack/react-query';
 import { Alert, Card, Descriptions, Flex, Progress } from 'antd';
+import { useState } from 'react';
 import { Link, useParams } from 'react-router';
 import { needsReason } from '../../../src/domain/bulk/bulk-action.ts';
 import { SIDES } from '../../../src/domain/ledger/difference.ts';
+import { EXCESS_MEANINGS } from '../../../src/domain/ledger/large-excess.ts';
 import { explainTaskText } from '../../../src/domain/tasks/explain-task-text.ts';
 import {
   type BulkAction,
@@ -26,6 +28,7 @@ import { optionalReason } from '../api/optional-reason.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
+import { ExcessQuestion, useUnbilledRequest } from '../ledger/excess-question.tsx';
 import { pushPath, stationPath } from '../links.ts';
 import { BillWarnings } from '../owed/warnings.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -37,13 +40,15 @@ import { LinkButton } from '../parts/link-button.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
+import { Refusal } from '../parts/refusal.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import type { BulkItemState } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { BulkStateTag } from './bulk-state-tag.tsx';
-import { ExceptionTicks, TICKING } from './exception-ticks.tsx';
+import { ExceptionTicks, TICKING, useOtherPreview } from './exception-ticks.tsx';
 
 const REFRESH_MS = 1_500;
 const CALLS_BY_KIND = {
@@ -174,6 +179,16 @@ function Preview({ action }: { action: BulkAction }) {
     staleTime: 0,
     refetchOnWindowFocus: false,
   });
+  const excesses = warnings.data?.largeExcesses ?? { count: 0, bills: [] };
+  const [paysUnbilled, setPaysUnbilled] = useState(false);
+  const meaning = EXCESS_MEANINGS.find((one) => one === action.chosenBy.largeExcess) ?? null;
+  const excess = { meaning, paysUnbilled: paysUnbilled && meaning === 'OTHER_MONTHS' };
+  const otherPreview = useOtherPreview();
+  const requestUnbilled = useUnbilledRequest();
+  const isClerk = useHasRole('clerk');
+  // Without the warnings, nobody knows whether there is a large excess to ask about (VER-33).
+  const mayHaveExcess = differing.items > 0 && side !== 'PLATFORM' && warnings.data === undefined;
+  const needsAnswer = meaning === null && (excesses.count > 0 || mayHaveExcess);
   return (
     <>
       <Alert
@@ -199,15 +214,29 @@ function Preview({ action }: { action: BulkAction }) {
       )}
       <ExceptionTicks key={id} action={action} />
       <BillWarnings query={warnings} />
+      <ExcessQuestion
+        {...excesses}
+        answer={excess}
+        disabled={!isClerk || isTicking}
+        onChange={(answer) => {
+          setPaysUnbilled(answer.paysUnbilled);
+          if (answer.meaning !== meaning)
+            otherPreview.mutate({ ...action.chosenBy, largeExcess: answer.meaning! });
+        }}
+      />
+      <Refusal error={otherPreview.error} />
       {isEmpty ? null : (
         <Card size="small">
           <ConfirmButton
             role={role}
             label={words.start[kind]}
-            disabled={warnings.isLoading || isTicking}
+            disabled={warnings.isLoading || isTicking || needsAnswer}
             about={words.startAbout[kind](formats.count(pending.items), formats.money(pending.amount))}
             reason={needsReason(action) ? 'required' : 'optional'}
-            run={(reason) => start(id, reason)}
+            run={async (reason) => {
+              await start(id, reason);
+              await requestUnbilled(excesses.bills, excess, reason);
+            }}
           />
         </Card>
       )}

@@ -14,13 +14,11 @@ import { type BillChoice, previewInSteps } from './bulk-buttons.tsx';
 
 export const TICKING = { mutationKey: ['bulk-exception'] };
 
-export function ExceptionTicks({ action: { chosenBy, leftOutReasons } }: { action: BulkAction }) {
-  const { bulk: words } = useTexts();
-  const formats = useFormats();
+/** Replaces the open preview with one for another choice. */
+export function useOtherPreview() {
   const navigate = useNavigate();
   const queries = useQueryClient();
-  const isClerk = useHasRole('clerk');
-  const preview = useSingleMutation({
+  return useSingleMutation({
     ...TICKING,
     mutationFn: (choice: BillChoice) => previewInSteps(choice, () => {}),
     async onSuccess({ id }) {
@@ -29,6 +27,13 @@ export function ExceptionTicks({ action: { chosenBy, leftOutReasons } }: { actio
       await navigate(bulkActionPath(id), { replace: true });
     },
   });
+}
+
+export function ExceptionTicks({ action: { chosenBy, leftOutReasons } }: { action: BulkAction }) {
+  const { bulk: words } = useTexts();
+  const formats = useFormats();
+  const isClerk = useHasRole('clerk');
+  const preview = useOtherPreview();
   const ticks = EXCEPTIONS.flatMap(({ name, obstacle }) => {
     const skipped = leftOutReasons.find(({ reason }) => reason === obstacle);
     if (skipped === undefined && chosenBy[name] !== 'INCLUDE') return [];

@@ -145,6 +145,56 @@ export const verifying = (t: Say) => ({
     PLATFORM: t('Verified: pay our amount', '核对通过，按我方金额付款'),
     UNQUALIFIED: t('Rejected: do not pay', '不合格，不付款'),
   },
+  excess: {
+    ofOne: t(
+      'This bill is far above ours. What is the extra amount?',
+      '这张账单比我方高出很多。多出的是什么？',
+    ),
+    ofMany: (count: string) =>
+      t(
+        `${count} bills are far above ours. What are the extra amounts?`,
+        `有 ${count} 张账单比我方高出很多。多出的是什么？`,
+      ),
+    rents: (month: string, theirs: string, ours: string) =>
+      t(
+        `${month}: the partner’s rent is ${theirs}, ours is ${ours}`,
+        `${month}：合作方 ${theirs}，我方 ${ours}`,
+      ),
+    withoutBill: (months: string, amount: string) =>
+      t(`due without a bill: ${amount} (${months})`, `已到期但没有账单：${amount}（${months}）`),
+    onlyFirst: (count: string) =>
+      t(
+        `Only the first ${count} bills are listed, and a supplementary payment is offered only for these.`,
+        `这里只列出前 ${count} 张，也只能为这些账单申请补付。`,
+      ),
+    oneAnswer: t(
+      'Your answer applies to all these bills. If they need different answers, verify them one by one first.',
+      '所选答案适用于所有这些账单。如情况不同，请先逐张核对。',
+    ),
+    meanings: {
+      OTHER_MONTHS: t('It includes other months', '其中含有其他账期的租金'),
+      EXTRA_RENT: t('It is extra rent for this month', '是本账期额外的租金'),
+    },
+    effects: {
+      OTHER_MONTHS: t(
+        'The bill is verified at our amount. The other months are paid by their own bills.',
+        '按我方金额核对通过，其他账期由各自的账单支付。',
+      ),
+      EXTRA_RENT: t(
+        'The partner’s amount is paid. All other months are still paid in full.',
+        '按合作方的金额付款，其他账期仍照常全额支付。',
+      ),
+    },
+    payUnbilled: (amount: string) =>
+      t(
+        `Also request a supplementary payment of ${amount} for the due months without a bill. A second clerk must approve it.`,
+        `同时为已到期但没有账单的账期申请补付 ${amount}，须由另一位财务批准。`,
+      ),
+    yearly: t(
+      'If the lease pays a year in advance, give the station the payment cycle “Yearly in advance”. The partner can then bill the whole year, month by month or in one row that names the period.',
+      '如果合同约定按年预付，请把该电站的付款周期改为“年初预付本年”。此后合作方可以一次报送全年账单：逐月列出，或在一行中写明起止月份。',
+    ),
+  },
   allBySide: {
     PARTNER: t('Use the partner’s amount for differing bills…', '全部按合作方金额…'),
     PLATFORM: t('Use our amount for differing bills…', '全部按我方金额…'),

@@ -5,6 +5,7 @@ import { Alert, type ButtonProps, Flex, Radio, Table } from 'antd';
 import { useState } from 'react';
 import { SIDES, type Side } from '../../../src/domain/ledger/difference.ts';
 import { causeOfDifference } from '../../../src/domain/ledger/difference-cause.ts';
+import { hasLargeExcess, paysPartnersAmount } from '../../../src/domain/ledger/large-excess.ts';
 import { VERDICTS, type Verdict } from '../../../src/domain/ledger/verification.ts';
 import { type PartnerBill, showRentPlanOptions, verifyBills } from '../api/client.ts';
 import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
@@ -16,6 +17,7 @@ import { useLanguage, useTexts } from '../texts/language.ts';
 import { BillFacts, Proposal, PushChanges, VerdictMarks } from './bill-facts.tsx';
 import { BillStateTag } from './bill-state.tsx';
 import { DifferingAmounts } from './both-sides.tsx';
+import { ExcessQuestion, NO_ANSWER, useUnbilledRequest } from './excess-question.tsx';
 
 const DIALOG_WIDTH = 860;
 
@@ -56,6 +58,16 @@ function choicesFor(bills: readonly PartnerBill[]): Choice[] {
   return lacksOurs ? ['PARTNER', 'UNQUALIFIED'] : [...SIDES, 'UNQUALIFIED'];
 }
 
+/** Whether this verdict would accept a rent that is far above ours, so that the clerk must say why (VER-33). */
+function acceptsLargeExcess(bill: PartnerBill, verdict: Choice | null): boolean {
+  if (verdict === null || verdict === 'UNQUALIFIED' || bill.comparison === null) return false;
+  const { status: diffStatus, platformRent } = bill.comparison;
+  return (
+    hasLargeExcess({ ...bill, diffStatus, platformRent }) &&
+    paysPartnersAmount(verdict === 'VERIFIED' ? undefined : verdict, bill.ourAmounts !== null)
+  );
+}
+
 interface VerdictProps {
   readonly bills: readonly PartnerBill[];
   readonly label: string;
@@ -73,6 +85,12 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
   const [partnerReason, setPartnerReason] = useState('');
   const warnings = useQuery(verdictWarningsOf(shown));
   const only = shown.length === 1 ? shown[0]! : null;
+  const [excess, setExcess] = useState(NO_ANSWER);
+  const requestUnbilled = useUnbilledRequest();
+  const askedIds = shown.filter((bill) => acceptsLargeExcess(bill, verdict)).map(({ id }) => id);
+  const excesses =
+    warnings.data?.largeExcesses.bills.filter((one) => askedIds.includes(one.partnerBillId)) ?? [];
+  const idsAtOurAmount = excess.meaning === 'OTHER_MONTHS' ? askedIds : [];
   const save = async (reason: string) => {
     const verifications = shown.map(({ id, acceptNo, comparison }) => ({
       partnerBillId: id,
@@ -80,11 +98,13 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       shown: comparison!.shown,
       partnerQueryStatus: verdict === 'UNQUALIFIED' ? verdict : ('VERIFIED' as const),
       ...((verdict === 'PARTNER' || verdict === 'PLATFORM') && { side: verdict }),
+      ...(idsAtOurAmount.includes(id) && { side: 'PLATFORM' as const }),
       reason: reason === '' ? null : reason,
       ...(verdict === 'UNQUALIFIED' ? optionalPartnerReason(partnerReason) : {}),
     }));
     try {
       await verifyBills({ body: { verifications } });
+      await requestUnbilled(excesses, excess, reason);
     } catch (error) {
       // The next dialog must show the new figures. The reload may remove the bill's row, and this dialog with it.
       void queries.invalidateQueries();
@@ -105,12 +125,13 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       width={DIALOG_WIDTH}
       button={button}
       reason={verdict !== 'UNQUALIFIED' && shown.every(isPlain) ? 'optional' : 'required'}
-      ready={verdict !== null && !warnings.isFetching}
+      ready={verdict !== null && !warnings.isFetching && (askedIds.length === 0 || excess.meaning !== null)}
       successText={words.saved}
       onOpen={() => {
         setShown(bills);
         void queries.prefetchQuery(verdictWarningsOf(bills));
         setPartnerReason('');
+        setExcess(NO_ANSWER);
         setVerdict(bills.every(isPlain) ? choicesFor(bills)[0]! : null);
       }}
       run={save}
@@ -121,9 +142,13 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
           <Radio.Group
             aria-label={labels.verification}
             value={verdict}
-            onChange={({ target }) => setVerdict(target.value as Choice)}
+            onChange={({ target }) => {
+              setVerdict(target.value as Choice);
+              setExcess(NO_ANSWER);
+            }}
             options={choicesFor(shown).map((value) => ({ value, label: words.choices[value] }))}
           />
+          <ExcessQuestion bills={excesses} answer={excess} onChange={setExcess} />
           {only !== null && only.paidAmount !== '0.00' ? (
             <span>{words.paidSoFar(formats.money(only.paidAmount))}</span>
           ) : null}

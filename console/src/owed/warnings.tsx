@@ -4,7 +4,12 @@ import { Alert, Flex } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { inSteps } from '../../../src/domain/in-steps.ts';
-import { type OwnerWarning, showVerificationWarnings, type VerificationWarnings } from '../api/client.ts';
+import {
+  type LargeExcess,
+  type OwnerWarning,
+  showVerificationWarnings,
+  type VerificationWarnings,
+} from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { LateHint } from '../parts/late-hint.tsx';
 import { LoadingFailed } from '../parts/loaded.tsx';
@@ -45,11 +50,14 @@ export function verdictWarningsOf(
   const billIds = judged.map(({ id }) => id);
   const queryFn = async () => {
     const bills: VerificationWarnings['bills'] = [];
+    const excesses: LargeExcess[] = [];
     for (const some of inSteps(billIds, BILLS_AT_ONCE)) {
       const query = { partnerBillIds: some.join() };
-      bills.push(...(await showVerificationWarnings({ query, throwOnError: true })).data.bills);
+      const { data } = await showVerificationWarnings({ query, throwOnError: true });
+      bills.push(...data.bills);
+      excesses.push(...data.largeExcesses.bills);
     }
-    return { bills, hasMore: false };
+    return { bills, hasMore: false, largeExcesses: { count: excesses.length, bills: excesses } };
   };
   return { queryKey: ['verdict warnings', billIds], queryFn, enabled: false, staleTime: 0 };
 }

@@ -5,7 +5,6 @@
  */
 
 import { EXCEPTIONS, type Inclusions } from '../../domain/bulk/bulk-action.ts';
-import type { Side } from '../../domain/ledger/difference.ts';
 import { amount } from '../../domain/money.ts';
 import type { NewItem } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
@@ -14,11 +13,12 @@ import { listPartnerBillIds, type PartnerBillFilter } from '../../store/ledger/b
 import { readOurBills } from '../../store/ledger/chosen-sides.ts';
 import { listVerifiableBills, type VerifiableBill } from '../../store/ledger/verifications.ts';
 import { findObstacles } from '../ledger/verify-bills.ts';
+import { type SideChoice, sideOfItem } from './side-of-item.ts';
 
 const BILLS_AT_ONCE = 1_000;
 
 /** The bills, and whose amount their verdict chooses. */
-type BillsToVerify = PartnerBillFilter & Inclusions & { readonly side?: Side | undefined };
+type BillsToVerify = PartnerBillFilter & Inclusions & SideChoice;
 
 /** Reads the bills that match the filter of the list of bills, page by page. */
 export async function* findBillsToVerify(db: Db, filter: BillsToVerify): AsyncGenerator<NewItem[]> {
@@ -53,13 +53,16 @@ function isMatching({ diffStatus, diffAcceptNo, acceptNo }: VerifiableBill): boo
 
 /** Applies the rules of a single verification. The reason is a placeholder: the action has one for all bills. */
 async function itemsOf(db: Db, bills: readonly VerifiableBill[], choice: BillsToVerify): Promise<NewItem[]> {
-  const { side } = choice;
-  const requests = bills.map(({ partnerBillId, acceptNo, shown }) => ({
-    partnerBillId,
-    acceptNo,
-    shown,
+  const amountOf = (bill: VerifiableBill) => {
+    const side = sideOfItem(choice, bill);
+    return (side && { PARTNER: bill.rent, PLATFORM: bill.platformRent }[side]) ?? bill.billedAmount;
+  };
+  const requests = bills.map((bill) => ({
+    partnerBillId: bill.partnerBillId,
+    acceptNo: bill.acceptNo,
+    shown: bill.shown,
     partnerQueryStatus: 'VERIFIED' as const,
-    side,
+    side: sideOfItem(choice, bill),
     reason: 'placeholder',
   }));
   const obstacles = await findObstacles(
@@ -77,7 +80,7 @@ async function itemsOf(db: Db, bills: readonly VerifiableBill[], choice: BillsTo
     partnerOrgId: bill.partnerOrgId,
     partnerStationNo: bill.partnerStationNo,
     billYearMonth: bill.billYearMonth,
-    amount: (side && { PARTNER: bill.rent, PLATFORM: bill.platformRent }[side]) ?? bill.billedAmount,
+    amount: amountOf(bill),
     bill,
   }));
 }

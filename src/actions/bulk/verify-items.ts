@@ -5,10 +5,11 @@
  * fields are null only in the items of a bulk retry.
  */
 
-import type { Side } from '../../domain/ledger/difference.ts';
 import type { ItemEnd, PendingItem, StoredAction } from '../../store/bulk/bulk-actions.ts';
+import { listVerifiableBills } from '../../store/ledger/verifications.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { verifyPossibleBills } from '../ledger/verify-bills.ts';
+import { type SideChoice, sideOfItem } from './side-of-item.ts';
 
 /** @returns for each item the reason why it was left out (`obstacle`), or null if its bill was verified */
 export async function verifyItems(
@@ -16,12 +17,16 @@ export async function verifyItems(
   { startedBy, reason, chosenBy }: StoredAction,
   items: readonly PendingItem[],
 ): Promise<readonly ItemEnd[]> {
+  const choice = chosenBy as SideChoice;
+  // No lock is needed yet: a bill whose figures differ from the preview is left out below.
+  const ids = choice.largeExcess === 'OTHER_MONTHS' ? items.map((item) => item.partnerBillId!) : [];
+  const bills = new Map((await listVerifiableBills(tx, ids)).map((bill) => [bill.partnerBillId, bill]));
   const requests = items.map((item) => ({
     partnerBillId: item.partnerBillId!,
     acceptNo: item.acceptNo!,
     shown: item.shown!,
     partnerQueryStatus: 'VERIFIED' as const,
-    side: (chosenBy as { side?: Side }).side,
+    side: sideOfItem(choice, bills.get(item.partnerBillId!)),
     reason,
   }));
   const obstacles = await verifyPossibleBills(tx, requests, startedBy!);

@@ -18,12 +18,14 @@ import { noSuchAction, startBulkAction } from '../../actions/bulk/start-action.t
 import { type BulkActionKind, bulkActionTaskCode, INCLUSIONS } from '../../domain/bulk/bulk-action.ts';
 import { isId } from '../../domain/ids.ts';
 import { SIDES } from '../../domain/ledger/difference.ts';
+import { EXCESS_MEANINGS } from '../../domain/ledger/large-excess.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { stopTask } from '../../engine/steer-task.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import { findBulkAction, findChoice } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
+import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { findStation } from '../../store/overview/station-months.ts';
 import * as fields from '../fields.ts';
 import { type Filters, type FilterValues, filter } from '../filters.ts';
@@ -69,6 +71,10 @@ const VERIFICATION_CHOICES = {
   oursHigher: filter.oneOf(
     INCLUSIONS,
     'With the side PLATFORM, SKIP leaves out bills for which our rent or amount is higher than the partner’s. Default: INCLUDE.',
+  ),
+  largeExcess: filter.oneOf(
+    EXCESS_MEANINGS,
+    'For bills whose rent exceeds ours by at least half, OTHER_MONTHS pays our amount, whatever `side` says. Default: EXTRA_RENT.',
   ),
 };
 
@@ -198,6 +204,9 @@ export const BULK_COMMAND_ROUTES = [
 async function billsOf(db: Db, chosenBy: object) {
   const given = toFilterValues(VERIFICATION_CHOICES, chosenBy);
   if (given.stationSelection !== null) await requireStationList(db, given.stationSelection);
+  // A worker of 0.6.0 would pay the partner's amount (RUN-56).
+  const refused = given.largeExcess === 'OTHER_MONTHS' && (await findOlderReleaseRefusal(db, '0.7.0'));
+  if (refused) throw refused;
   return { ...billFilter(given), side: given.side ?? undefined };
 }
 

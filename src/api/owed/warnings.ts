@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { noSuchAction } from '../../actions/bulk/start-action.ts';
 import { inSteps } from '../../domain/in-steps.ts';
+import { SIDES, type Side } from '../../domain/ledger/difference.ts';
 import { ownerIn } from '../../domain/overview/roof-periods.ts';
 import { WARNING_CODES, type Warning } from '../../domain/owed/warning-words.ts';
 import { listVerdictWarnings } from '../../domain/owed/warnings.ts';
@@ -14,6 +15,7 @@ import { readRoofs } from '../../store/owed/roofs.ts';
 import { id, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { show } from '../route.ts';
+import { largeExcesses, readLargeExcesses } from './large-excesses.ts';
 
 const BILLS_MAX = 100;
 
@@ -53,6 +55,7 @@ const answer = namedSchema(
   z.strictObject({
     bills: z.array(warnedBill).meta({ description: `Only bills with a warning, at most ${BILLS_MAX}.` }),
     hasMore: z.boolean(),
+    largeExcesses,
   }),
 );
 
@@ -61,7 +64,8 @@ const ofBills = show('GET /verification-warnings', {
   summary: 'Show warnings from the owners’ accounts against verifying these bills as they are',
   filters: { partnerBillIds: filter.ids('The bills.', BILLS_MAX) },
   answer,
-  read: ({ store }, { language }, { partnerBillIds }) => readWarnings(store, partnerBillIds ?? [], language),
+  read: ({ store }, { language }, { partnerBillIds }) =>
+    readWarnings(store, partnerBillIds ?? [], 'PARTNER', language),
 });
 
 const ofPreview = show('GET /bulk-actions/{id}/warnings', {
@@ -71,8 +75,10 @@ const ofPreview = show('GET /bulk-actions/{id}/warnings', {
   ids: { id: noSuchAction },
   answer,
   async read({ store }, { path, language }) {
-    if ((await findBulkAction(store, path.id)) === null) throw noSuchAction(path.id);
-    return readWarnings(store, await listDoubtfulBills(store, path.id), language);
+    const action = await findBulkAction(store, path.id);
+    if (action === null) throw noSuchAction(path.id);
+    const side = SIDES.find((one) => one === action.chosenBy.side);
+    return readWarnings(store, await listDoubtfulBills(store, path.id), side, language);
   },
 });
 
@@ -81,6 +87,7 @@ export const WARNING_ROUTES = [ofBills, ofPreview] as const;
 async function readWarnings(
   db: Db,
   billIds: readonly string[],
+  side: Side | undefined,
   language: Language,
 ): Promise<z.infer<typeof answer>> {
   const bills: WarnedBill[] = [];
@@ -88,7 +95,11 @@ async function readWarnings(
     bills.push(...(await listWarnedBills(db, some, language)));
     if (bills.length > BILLS_MAX) break;
   }
-  return { bills: bills.slice(0, BILLS_MAX), hasMore: bills.length > BILLS_MAX };
+  return {
+    bills: bills.slice(0, BILLS_MAX),
+    hasMore: bills.length > BILLS_MAX,
+    largeExcesses: await readLargeExcesses(db, billIds, side),
+  };
 }
 
 async function listWarnedBills(
