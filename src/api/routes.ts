@@ -32,6 +32,7 @@ import { showStationMonths } from './overview/station-months.ts';
 import { showToday } from './overview/today.ts';
 import { OWNER_BALANCE_ROUTES } from './owed/owner-balances.ts';
 import { OWNER_DECISION_ROUTES } from './owed/owner-decisions.ts';
+import { showPaidBeyondEnd } from './owed/paid-beyond-end.ts';
 import { showStationAccounts } from './owed/station-accounts.ts';
 import { WARNING_ROUTES } from './owed/warnings.ts';
 import { APPROVER_ROUTES } from './partners/approvers.ts';
@@ -114,6 +115,7 @@ const DECLARED = [
   ...CALLBACK_ROUTES,
   ...MAPPING_ROUTES,
   previewMappingEnd,
+  showPaidBeyondEnd,
   ...STATION_NUMBER_ROUTES,
   ...PUSH_ROUTES,
   ...LEDGER_ROUTES,

@@ -138,6 +138,7 @@ describe('household events: money', () => {
       unpaid: '200.00',
       months: ['2026-01', '2026-02'],
       unasked: '140.00',
+      paidBeyondEnd: { amount: '0.00', months: [] },
     });
   });
 });

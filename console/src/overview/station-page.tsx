@@ -22,6 +22,7 @@ import { Page } from '../parts/page.tsx';
 import { StationPayees } from '../payees/station-payees.tsx';
 import { StopButton, StopNotice } from '../payments/stops/payment-stops.tsx';
 import { HouseholdDetails } from '../register/household-details.tsx';
+import { BeyondEndNotice } from '../rent-plans/beyond-end-notice.tsx';
 import { StationPlan } from '../rent-plans/station-plan.tsx';
 import { ChangeHistory } from '../stations/change-history.tsx';
 import { CompleteMapping } from '../stations/change-mapping.tsx';
@@ -93,6 +94,7 @@ function Parts({ answer }: { answer: StationMonths }) {
   const months = <Months answer={answer} roof={roof.data} />;
   return (
     <>
+      {isMapped ? <BeyondEndNotice platformStationId={platformStationId} /> : null}
       {isMapped ? <StationAccounts platformStationId={platformStationId} /> : null}
       <Card size="small" title={words.periods}>
         {isMapped ? (

@@ -55,7 +55,14 @@ const isComplete = ({ firstDay, lastDay, unit, price, panels }: RentPlanRow) =>
   PRICE_PATTERN.test(price) &&
   (unit !== 'PANEL_YEAR' || panels !== null);
 
-function ChangePlan({ id, plan }: { id: string; plan: RentPlan }) {
+interface ChangeProps {
+  readonly id: string;
+  readonly plan: RentPlan;
+  /** The dialog opens with these rows instead of the stored ones. */
+  readonly preset?: { readonly label: string; readonly rows: RentPlanRow[] };
+}
+
+export function ChangePlan({ id, plan, preset }: ChangeProps) {
   const { stationPlan: words } = useTexts();
   const [body, setBody] = useState(plan);
   // `plan` may be reloaded while the dialog is open.
@@ -85,7 +92,7 @@ function ChangePlan({ id, plan }: { id: string; plan: RentPlan }) {
     .sort((one, other) => one.firstDay.localeCompare(other.firstDay))
     .find((row, at, all) => at + 1 < all.length && addDays(all[at + 1]!.firstDay, -1) > row.lastDay);
   const setRows = (changed: RentPlanRow[]) => setBody({ ...body, rows: changed });
-  const label = plan.rows.length === 0 ? words.enter : words.change;
+  const label = preset?.label ?? (plan.rows.length === 0 ? words.enter : words.change);
   const about = (
     <Flex vertical gap={12}>
       <span className="soft">{words.about}</span>
@@ -121,7 +128,7 @@ function ChangePlan({ id, plan }: { id: string; plan: RentPlan }) {
       button={{ size: 'small' }}
       onOpen={() => {
         setBasedOn(plan);
-        setBody(plan.rows.length === 0 ? { ...plan, rows: [FIRST_ROW] } : plan);
+        setBody({ ...plan, rows: preset?.rows ?? (plan.rows.length === 0 ? [FIRST_ROW] : plan.rows) });
       }}
       run={async (reason) => {
         const { data } = await changeRentPlan({
@@ -181,7 +188,7 @@ function PlanPreview({ query }: { query: UseQueryResult<RentPlanChange> }) {
   const formats = useFormats();
   if (query.isError) return <Refusal error={query.error} />;
   if (query.data === undefined) return <Skeleton active title={false} />;
-  const { months, addedRent } = query.data;
+  const { months, addedRent, paidBeyondEnd } = query.data;
   const money = (value: string | null) => (value === null ? '–' : formats.money(value));
   const paid = months.filter(({ state }) => state === 'PAID');
   return (
@@ -192,6 +199,17 @@ function PlanPreview({ query }: { query: UseQueryResult<RentPlanChange> }) {
         title={months.length === 0 ? words.noMonths : words.added(formats.money(addedRent))}
         description={paid.length === 0 ? null : words.paid(paid.length)}
       />
+      {paidBeyondEnd.months.length === 0 ? null : (
+        <Alert
+          type="warning"
+          showIcon
+          title={words.beyondEnd.paid(
+            formats.money(paidBeyondEnd.amount),
+            formats.months(paidBeyondEnd.months),
+          )}
+          description={words.beyondEnd.afterSaving}
+        />
+      )}
       {months.length === 0 ? null : (
         <Table<(typeof months)[number]>
           size="small"

@@ -42,6 +42,38 @@ export const stationPlan = (t: Say, language: Language) => ({
     t(`Our rent for these months changes by ${amount}.`, `以下账期的我方租金合计增减 ${amount}。`),
   paid: (count: number) =>
     t(`Months already paid: ${count}. They are listed first.`, `其中 ${count} 个账期已付款，列在最前面。`),
+  beyondEnd: {
+    paid: (amount: string, months: string) =>
+      t(
+        `${amount} is already paid for the time after the end (${months}).`,
+        `终止之后的租金已付 ${amount}（${months}）。`,
+      ),
+    afterSaving: t(
+      'After you save, the household’s page shows this sum, and asks for one verdict on the paid bills of these months. End the station mapping too.',
+      '保存后，农户页面会显示这笔钱，并请您对这些账期的已付账单一次核对。站号对照也请一并终止。',
+    ),
+    planRuns: t(
+      'The station mapping has ended, but the rent plan goes on. If the lease has ended too, end the plan. If another partner takes the station over, create its mapping instead.',
+      '站号对照已终止，但租金计划仍在继续。如果租约也已结束，请终止租金计划；如果由其他合作方接手，请为其建立站号对照。',
+    ),
+    endPlan: t('End the rent plan', '终止租金计划'),
+    oursRemain: t(
+      'Our own bills still count this as earned rent. If the lease has ended, remove them. If it goes on, correct the rent plan or the station mapping instead.',
+      '我方账单仍把这笔钱算作应得租金。如果租约已结束，请删除这些账单；如果租约仍在继续，请更正租金计划或站号对照。',
+    ),
+    removeOurs: t('Remove our bills', '删除我方账单'),
+    removeAbout: (months: string) =>
+      t(
+        `Our own bills for the paid months after the end are removed (${months}). The payments and the partner’s bills stay.`,
+        `将删除终止之后已付账期的我方账单（${months}）。付款记录和合作方账单保持不变。`,
+      ),
+    comparing: t('The bills are being compared again.', '正在重新比对账单。'),
+    verdictNeeded: t(
+      'These months need a new verdict. With our amount, the owner owes us this money. With the partner’s amount, the owner keeps it.',
+      '这些账期须重新核对。按我方金额，户主应退回这笔钱；按合作方的金额，这笔钱归户主。',
+    ),
+    decide: t('Verify these months', '核对这些账期'),
+  },
   month: t('Month', '账期'),
   before: t('Rent before', '原租金'),
   after: t('Rent after', '新租金'),

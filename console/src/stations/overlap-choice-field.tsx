@@ -40,6 +40,7 @@ export function OverlapChoiceField({ saving }: { saving: SavingMapping }) {
         : overlaps.map(({ partnerOrgId, partnerStationNo, sharedFromMonth }) => (
             <LeftUnpaid
               key={partnerOrgId}
+              isHandOver
               partnerOrgId={partnerOrgId}
               partnerStationNo={partnerStationNo}
               activeToMonth={monthBefore(sharedFromMonth)}

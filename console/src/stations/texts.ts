@@ -147,6 +147,14 @@ export const mappingForms = (t: Say, language: Language) => ({
   ),
   lastMonth: t('Last bill month', '最后账期'),
   leftUnpaid: {
+    decideAfterwards: t(
+      'If no other partner takes the station over, a clerk must decide whether the owner pays this back. After the mapping has ended, the household’s page asks for that decision.',
+      '如果没有其他合作方接手该电站，须由财务决定户主是否退回这笔钱。终止后，农户页面会提示处理。',
+    ),
+    handedOver: t(
+      'The owner keeps this rent. The new partner’s bills for these months will be held, so that they are not paid twice.',
+      '这笔租金仍归户主。新合作方这些账期的账单会被拦下，以免重复支付。',
+    ),
     none: t('All rent up to this month is paid.', '截至该账期的租金均已付清。'),
     some: (amount: string, month: string) =>
       t(

@@ -5,8 +5,13 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { earlierMonth } from '../../domain/month.ts';
+import type { PaidBeyondEnd } from '../../domain/owed/paid-beyond-end.ts';
 import type { RoofBooks } from '../../domain/owed/roof-books.ts';
-import { listExcusedBills, withCoveredMonths } from '../../domain/rent-plans/changed-plan.ts';
+import {
+  listExcusedBills,
+  sumPaidBeyondNewEnd,
+  withCoveredMonths,
+} from '../../domain/rent-plans/changed-plan.ts';
 import type { PLAN_OUTCOMES, PlannedMonth } from '../../domain/rent-plans/planned-month.ts';
 import {
   defaultBillFromMonth,
@@ -53,7 +58,10 @@ export interface PlanChange {
   readonly after: RentPlan;
   /** Oldest first. Empty if the plan is unchanged or refused. */
   readonly months: readonly PlannedMonth[];
+  readonly paidBeyondEnd: PaidBeyondEnd;
 }
+
+type JudgedChange = Omit<PlanChange, 'months' | 'paidBeyondEnd'>;
 
 type Author = Pick<Operation, 'actor' | 'reason'>;
 
@@ -137,13 +145,14 @@ const idsOf = (requests: readonly Pick<PlanRequest, 'platformStationId'>[]) =>
   requests.map((one) => one.platformStationId);
 
 const withMonths = (
-  changes: readonly PlanChange[],
+  changes: readonly JudgedChange[],
   roofs: ReadonlyMap<string, RoofBooks>,
   followed: ReadonlyMap<string, Followed>,
 ) =>
-  changes.map(({ platformStationId: id }, at) => ({
+  changes.map(({ platformStationId: id, before, after }, at) => ({
     ...changes[at]!,
     months: withCoveredMonths(followed.get(id)?.months ?? [], roofs.get(id)),
+    paidBeyondEnd: sumPaidBeyondNewEnd(roofs.get(id), before, after),
   }));
 
 async function judgeRequests(
@@ -153,7 +162,7 @@ async function judgeRequests(
 ) {
   const currentMonth = await readCurrentMonth(db);
   const existing = new Set(await listPlatformStationIds(db, idsOf(requests)));
-  const changes = requests.map(({ platformStationId, rows, billFromMonth, basedOn }): PlanChange => {
+  const changes = requests.map(({ platformStationId, rows, billFromMonth, basedOn }): JudgedChange => {
     const before = planIn(stored.get(platformStationId));
     const after = {
       rows: normalRows(rows),
@@ -163,7 +172,7 @@ async function judgeRequests(
       ? (faultOfVersion(basedOn, before, after) ?? faultOfRows(after.rows))
       : noSuchStation(platformStationId);
     const outcome = fault === null ? outcomeOf(before, after) : 'REFUSED';
-    return { platformStationId, outcome, fault, before, after, months: [] };
+    return { platformStationId, outcome, fault, before, after };
   });
   const toFollow = changes.flatMap(({ platformStationId, outcome, before, after }) => {
     if (outcome === 'REFUSED' || outcome === 'UNCHANGED') return [];

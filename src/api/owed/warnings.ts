@@ -1,8 +1,9 @@
 /** Warnings that a verdict or a decision may lower an owner's rent, or settle the same money twice (OWE-16, OWE-18). */
 import { z } from 'zod';
+import type { SideChoice } from '../../actions/bulk/side-of-item.ts';
 import { noSuchAction } from '../../actions/bulk/start-action.ts';
 import { inSteps } from '../../domain/in-steps.ts';
-import { SIDES, type Side } from '../../domain/ledger/difference.ts';
+import type { Side } from '../../domain/ledger/difference.ts';
 import { ownerIn } from '../../domain/overview/roof-periods.ts';
 import { WARNING_CODES, type Warning } from '../../domain/owed/warning-words.ts';
 import { listVerdictWarnings } from '../../domain/owed/warnings.ts';
@@ -77,7 +78,7 @@ const ofPreview = show('GET /bulk-actions/{id}/warnings', {
   async read({ store }, { path, language }) {
     const action = await findBulkAction(store, path.id);
     if (action === null) throw noSuchAction(path.id);
-    const side = SIDES.find((one) => one === action.chosenBy.side);
+    const { side } = action.chosenBy as SideChoice;
     return readWarnings(store, await listDoubtfulBills(store, path.id), side, language);
   },
 });

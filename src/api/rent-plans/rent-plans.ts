@@ -17,6 +17,7 @@ import { checkReason } from '../access/require-reason.ts';
 import { day } from '../bank/fields.ts';
 import { billMonth } from '../body-fields.ts';
 import { id, money, month, namedSchema, text } from '../fields.ts';
+import { paidBeyondEnd } from '../owed/paid-beyond-end.ts';
 import { authorOf, reasonForAudit } from '../reason-body.ts';
 import { command, show } from '../route.ts';
 import { message } from '../schema-texts.ts';
@@ -62,6 +63,7 @@ const planChange = namedSchema(
     ...planFields,
     outcome: z.enum(PLAN_OUTCOMES),
     addedRent: money.meta({ description: 'The sum of `after` less `before`, without KEPT months.' }),
+    paidBeyondEnd,
     months: z.array(
       z.strictObject({
         partnerOrgId: id.nullable(),
@@ -77,11 +79,12 @@ const planChange = namedSchema(
   }),
 );
 
-const viewOf = ({ outcome, after, months }: PlanChange) => ({
+const viewOf = ({ outcome, after, months, paidBeyondEnd: paid }: PlanChange) => ({
   ...after,
   outcome,
   months,
   addedRent: addedRent(months),
+  paidBeyondEnd: paid,
 });
 const stationOf = (path: { readonly id: string }) => ({ platformStationId: String(BigInt(path.id)) });
 

@@ -1,12 +1,14 @@
-/** Shows the rent that stays owed if a mapping ends (HAP-9). */
+/** Shows the rent that stays owed if a mapping ends, and the rent that is paid beyond its end (HAP-9, HAP-11). */
 import { z } from 'zod';
 import { amount, moneyText, sumOf } from '../../domain/money.ts';
 import { calculateAccounts, type Part } from '../../domain/owed/accounts.ts';
 import { UNASKED_REASONS } from '../../domain/owed/owed-words.ts';
+import { listPaidAfterMapping, sumUpPaid } from '../../domain/owed/paid-beyond-end.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { listStationMappings } from '../../store/stations/station-mappings.ts';
 import * as fields from '../body-fields.ts';
 import { money, month, namedSchema } from '../fields.ts';
+import { paidBeyondEnd } from '../owed/paid-beyond-end.ts';
 import { command } from '../route.ts';
 
 export const previewMappingEnd = command('POST /station-mapping-end-previews', {
@@ -28,6 +30,7 @@ export const previewMappingEnd = command('POST /station-mapping-end-previews', {
       unasked: money.meta({
         description: 'The part of `unpaid` that is frozen, not proposed, or has no bill.',
       }),
+      paidBeyondEnd,
     }),
   ),
   async run({ store }, { partnerOrgId, partnerStationNo, activeToMonth }) {
@@ -45,6 +48,9 @@ export const previewMappingEnd = command('POST /station-mapping-end-previews', {
       unpaid: sum(parts),
       months: [...new Set(parts.map((part) => part.month))].sort(),
       unasked: sum(parts.filter(({ reason }) => UNASKED_REASONS.includes(reason))),
+      paidBeyondEnd: sumUpPaid(
+        [...roofs.values()].flatMap((books) => listPaidAfterMapping(books, partnerOrgId, activeToMonth)),
+      ),
     };
   },
 });

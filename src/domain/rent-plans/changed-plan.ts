@@ -1,9 +1,10 @@
 /** Tells from a station's books what a change of its plan means beyond the plan's own bills. */
 import { amount } from '../money.ts';
 import { coverRents } from '../owed/cover.ts';
+import { listPaidAfterLease, type PaidBeyondEnd, sumUpPaid } from '../owed/paid-beyond-end.ts';
 import type { RoofBooks } from '../owed/roof-books.ts';
 import type { PlannedMonth } from './planned-month.ts';
-import { expectedRent, type RentPlan } from './rent-plan.ts';
+import { expectedRent, lastDayOf, type RentPlan } from './rent-plan.ts';
 
 /** A proposal pays other months than its own (PLN-5). */
 export function withCoveredMonths(
@@ -17,6 +18,17 @@ export function withCoveredMonths(
       ? { ...one, state: 'PAID' }
       : one,
   );
+}
+
+/** Nothing, unless the change ends the lease earlier (HAP-11). */
+export function sumPaidBeyondNewEnd(
+  roof: RoofBooks | undefined,
+  before: RentPlan | null,
+  after: RentPlan,
+): PaidBeyondEnd {
+  const [was, now] = [lastDayOf(before?.rows ?? []), lastDayOf(after.rows)];
+  const endsEarlier = was !== null && now !== null && now < was;
+  return sumUpPaid(roof !== undefined && endsEarlier ? listPaidAfterLease(roof, after.rows) : []);
 }
 
 /** Our bills that were above the plan, and that the change makes less so. They count as raised from the plan (PLN-7). */

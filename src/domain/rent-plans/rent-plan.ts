@@ -45,6 +45,16 @@ export function normalRows(rows: readonly PlanRow[]): PlanRow[] {
     .sort((one, other) => one.firstDay.localeCompare(other.firstDay));
 }
 
+/** The day on which the lease ends. Null without rows. */
+export function lastDayOf(rows: readonly PlanRow[]): string | null {
+  return (
+    rows
+      .map(({ lastDay }) => lastDay)
+      .sort()
+      .at(-1) ?? null
+  );
+}
+
 export function rowsBefore(rows: readonly PlanRow[], day: string): PlanRow[] {
   return rows
     .filter(({ firstDay }) => firstDay < day)

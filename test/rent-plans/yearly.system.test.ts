@@ -1,0 +1,123 @@
+/** A lease of 100 a month, whose year begins in the current month and is paid in advance. */
+import { expect } from 'chai';
+import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
+import { withFirstMonth } from '../../src/domain/ledger/payment-terms.ts';
+import { addMonths, daysOf } from '../../src/domain/month.ts';
+import { AllowedRelease } from '../../src/store/entities/installation.ts';
+import { insertInto } from '../../src/store/statement.ts';
+import { BILLS } from '../imports/office.ts';
+import { type Desk, openDesk, reason } from '../payments/audit/company-set-up.ts';
+import { assertNoFindings } from '../support/checks/verify.ts';
+import { submitAll } from '../support/worlds/payments.ts';
+import { addPlanner, monthly, NOW } from './plans-set-up.ts';
+
+const YEAR = Array.from({ length: 12 }, (_, at) => addMonths(NOW, at));
+const yearFrom = (month: string) => withFirstMonth('YEAR_AHEAD', Number(month.slice(5)));
+
+describe('rent plans: a year in advance', function () {
+  this.timeout(60_000);
+  let desk: Desk;
+  beforeEach(async () => {
+    desk = await openDesk();
+  });
+  afterEach(() => desk.world.close());
+
+  async function billYear(terms: object) {
+    const company = await addPlanner(desk, {
+      paymentCycle: yearFrom(NOW),
+      autoVerifyUpTo: '2000.00',
+      ...terms,
+    });
+    const { imports, code, start } = company.files;
+    await company.plan([monthly(100)], NOW);
+    const file = `${BILLS}\n${code}1,${NOW}~${YEAR.at(-1)},1200`;
+    const { id } = await imports.check(`kind=bills&partner=${code}&answers=review`, file);
+    await start(await imports.checkAgain(id, { answers: { SPLIT_PERIOD: 'split' } }));
+    return company;
+  }
+
+  it('AMT-3 PLN-3 IMP-61 one row for the year makes twelve months payable, and no later bill is accepted', async () => {
+    const { files, rents } = await billYear({});
+    expect(await rents()).to.deep.equal(YEAR.map((month) => `${month} 100.00`));
+    const bills = await files.list('/partner-bills');
+    expect(bills.map((one) => one.currentPayable)).to.deep.equal(Array(12).fill('100.00'));
+    for (const kind of ['bills', 'own-bills'])
+      expect(await files.codesOf(await files.check(kind, BILLS, `#1,${addMonths(NOW, 12)},100`))).to.match(
+        /^(INVALID_FIELD|MONTH_IN_FUTURE)$/,
+      );
+    await assertNoFindings(desk.world.store);
+  });
+
+  it('AMT-3 RPT-3 a station’s own year ends its bills, and the forecast has the next year in its first month', async () => {
+    const company = await addPlanner(desk);
+    const { partnerOrgId, partnerStationNo } = await company.mappingOf(1);
+    await company.plan([monthly(100)], NOW);
+    const paymentCycle = yearFrom(addMonths(NOW, 5));
+    await company.change('POST', '/station-mappings', { partnerOrgId, partnerStationNo, paymentCycle });
+    await company.runJob();
+    expect(await company.rents()).to.have.length(5);
+    await renewAllStale(desk.world.store);
+    const { total } = await desk.get('/reports/cash-forecast');
+    expect([total.neededNow, ...total.byMonth].map(Number).join(' ')).to.equal(
+      '500 0 0 0 0 1200 0 0 0 0 0 0 0',
+    );
+  });
+
+  it('HAP-11 the previews of both ends name the paid months, and an ended mapping keeps them in view', async () => {
+    const company = await billYear({});
+    const { partnerOrgId } = company.files;
+    const { partnerStationNo } = await company.mappingOf(1);
+    const { orderId, versionId } = await submitAll(desk.world, { partnerOrgId, months: YEAR });
+    await company.files.settle();
+    const results = (await desk.get(`/payment-orders/${orderId}/bills`)).items.map(
+      ({ orderBillId, amount }) => ({
+        ...{ eventId: `paid-${orderBillId}`, orderBillId, amount },
+        ...{ outcome: 'PAID', paidTime: new Date().toISOString() },
+      }),
+    );
+    const body = { paymentOrderVersionId: versionId, results };
+    expect(
+      (await desk.send('token', 'POST', `/payment-orders/${orderId}/payment-results`, body)).status,
+    ).to.equal(200);
+    await company.files.settle();
+
+    const beyond = { amount: '1100.00', months: YEAR.slice(1) };
+    const rows = [monthly(100, '2019-01-01', daysOf(NOW).lastDay)];
+    const end = { partnerOrgId, partnerStationNo, activeToMonth: NOW };
+    const preview = await desk.asLi.plane.ask('POST', '/station-mapping-end-previews', end);
+    expect([(await company.preview({ rows })).paidBeyondEnd, preview.body.paidBeyondEnd]).to.deep.equal([
+      beyond,
+      beyond,
+    ]);
+    const undecided = async () => {
+      const { amount, items } = await desk.get(`/own-stations/${company.id}/paid-beyond-end`);
+      return [amount, items.filter((one) => one.hasOurBill).length];
+    };
+    expect(await undecided()).to.deep.equal(['0.00', 0]);
+    await company.change('POST', '/station-mappings', end);
+    await company.runJob();
+    expect(await undecided()).to.deep.equal(['1100.00', 11]);
+    await company.plan(rows);
+    expect(await undecided()).to.deep.equal(['1100.00', 0]);
+    await assertNoFindings(desk.world.store);
+  });
+
+  it('AMT-3 RUN-56 the new cycles and first months are refused while a process of 0.6.0 may run', async () => {
+    const company = await addPlanner(desk);
+    const { partnerOrgId, partnerStationNo } = await company.mappingOf(1);
+    await desk.world.store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
+    const { ask } = desk.asLi.plane;
+    const codesOf = async (paymentCycle: string) => [
+      (await ask('POST', '/partners', { name: paymentCycle, paymentCycle })).body.code,
+      (await ask('PUT', `/partners/${partnerOrgId}`, { paymentCycle, reason })).body.code,
+      (await ask('POST', '/station-mappings', { partnerOrgId, partnerStationNo, paymentCycle, reason })).body
+        .code,
+      ...(await company.files.codesOf(
+        await company.files.check('stations', '电站编号,付款周期', `W#2,${paymentCycle}`),
+      )),
+    ];
+    for (const cycle of ['YEAR_AHEAD', 'THIS_YEAR', 'LAST_YEAR_07'])
+      expect(await codesOf(cycle), cycle).to.deep.equal(Array(4).fill('OLDER_RELEASE_RUNS'));
+    expect((await codesOf('LAST_YEAR')).filter(Boolean)).to.deep.equal([]);
+  });
+});
