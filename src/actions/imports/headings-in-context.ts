@@ -33,13 +33,28 @@ const LIKELY_IN_LEDGERS = [
 /** Released requests leave these unread, and warn of them (IMP-39). */
 const KNOWN_IN_REVIEWS = [
   [
+    'householdName',
+    /^((房主|房东|屋主|出租[人方])(姓名|名称)?|(户主|农户|业主)名称|owner(s?name)?)$/u,
+    /\p{L}/u,
+  ],
+  [
+    'firstDay',
+    /^((合同|协议|租赁|租约|租期|租金|[计付起]租)(起始|开始|起算|起计|生效|起)(日期?|时间)?|(起始|开始|起算)(日期?|时间)|计租(日|时间)|(lease|contract|rent)?start(date)?)$/u,
+    /[0-9]{4}/,
+  ],
+  [
+    'panels',
+    /^((实际|实装|安装|装机)?(光伏|太阳能|电池)?(组件|板子?)?总?([块片板]数|(?<=组件|板子?)(数量|数目|个数|数))|(numberof|no\.?of)(panels|modules)|(panel|module)count|modules)$/u,
+    /^[0-9]{1,4}[块片]?$/,
+  ],
+  [
     'holder',
     /^((开户人|持卡人|卡主|领款人)(姓名)?|开户(姓名|名称)|(银行卡?|账户)(户名|姓名)|账户名称)$/u,
     /./,
   ],
   [
     'lastDay',
-    /^((合同|协议|租赁|租约|租期)(有效期至|至|止|(到期|截止|结束|届满)(日期?|时间)?))$/u,
+    /^((合同|协议|租赁|租约|租期|[计付]租)(有效期至|至|止|(到期|截止|结束|届满)(日期?|时间)?)|结束(日期?|时间)|(lease|contract)?(end|expiry)date|leaseend)$/u,
     /[0-9]{4}/,
   ],
   ['term', /^((合同|协议|租赁|合作|签约)(有效期|期限?|年限)|年限)$/u, /./],
@@ -167,7 +182,7 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
       // An addition in brackets may change the meaning, as in 合同期(月). So may a second end beside the first.
       const headings = fitting
         .map((one) => one.heading)
-        .filter((one) => !/\((?!年\))/.test(normaliseHeading(one)));
+        .filter((one) => !/\((?![年块片]\))/.test(normaliseHeading(one)));
       const [heading, rival] = matching(pattern, headings);
       const isTaken = name === 'lastDay' || name === 'term' ? has('lastDay') || has('term') : has(name);
       if (heading !== undefined && rival === undefined && !isTaken) meanings.set(heading, name);

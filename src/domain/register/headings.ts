@@ -18,9 +18,13 @@ export const REGISTER_HEADINGS: Readonly<Record<RegisterField, string>> = {
 };
 
 const PATTERNS = REGISTER_FIELDS.map(
-  (field) => [field, new RegExp(`^(${REGISTER_HEADINGS[field]})(\\([必选]填\\))?$`, 'u')] as const,
+  (field) => [field, new RegExp(`^(${REGISTER_HEADINGS[field]})$`, 'u')] as const,
 );
 
 /** @param heading in lower case, without spaces */
 export const fieldOfHeading = (heading: string): RegisterField | null =>
   PATTERNS.find(([, pattern]) => pattern.test(heading))?.[0] ?? null;
+
+/** Such a heading gives way to another one for the same field, as 自然村 (hamlet) does to 行政村 (village). */
+export const isSecondChoice = (heading: string): boolean =>
+  /自然村|村组|(?<![/(])(社区|街道)|联系人|客户|用户|2$|通讯|项目|地点|联系[地住]址/.test(heading);

@@ -3,6 +3,8 @@ import { findAnswer, isReview, option, takesLikely } from '../../../../domain/im
 import type { Question } from '../../../../domain/imports/question.ts';
 import type { PaymentCycle } from '../../../../domain/ledger/payment-terms.ts';
 import { dayOf, laterMonth } from '../../../../domain/month.ts';
+import { isPriceName } from '../../../../domain/rent-plans/lease-columns.ts';
+import { HeadingMatcher } from '../../../../files/headings.ts';
 import type { FileTable, ReadOptions, Table, TableColumns, TableRow } from '../../../../files/table.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import { findPartnerTerms } from '../../../../store/ledger/difference-inputs.ts';
@@ -65,7 +67,14 @@ export async function readStationTable(read: ReadColumns, options: ReadOptions):
     const mayHaveRents = columns.some(
       ({ heading, samples }) => samples.length > 0 && RENT_HEADING.test(heading),
     );
-    if (hasAmounts) question = { ...RENT_PLANS, likely: 'take' };
+    // Such as "Price per panel per year". Other requests keep their released preset (IMP-28).
+    const matcher = new HeadingMatcher(PLAN_COLUMNS, options);
+    const hasKnownPrice =
+      isReview(options.answers) &&
+      columns.some(
+        ({ heading, samples }) => samples.length > 0 && isPriceName(matcher.meaningOf(heading).name),
+      );
+    if (hasAmounts || hasKnownPrice) question = { ...RENT_PLANS, likely: 'take' };
     else if (!mayHaveRents) return table;
     if (findAnswer(question, options.answers) !== 'take') return asking(table);
     await table[Symbol.asyncDispose]();
