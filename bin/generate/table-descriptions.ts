@@ -178,6 +178,7 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
     import_difference: 'A difference between an uploaded file and the stored data, with the user’s answer.',
     outdated_value:
       'The digest of a station’s value that is known to be out of date, so that later uploads recognise it.',
+    text_answer: 'The answer about a remark or other text beside one roof, under a digest of both.',
     import_change: 'A change that an import made, recorded so that the import can be undone.',
     former_verdict:
       'A verdict that an import may have cancelled. An undo that restores both bills restores the verdict too.',

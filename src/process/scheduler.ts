@@ -5,6 +5,7 @@ import { announceCompletion } from '../actions/events/announce.ts';
 import { forgetEvents } from '../actions/events/jobs/forget-events.ts';
 import { publishEvents } from '../actions/events/jobs/publish-events.ts';
 import { sendCallbacks } from '../actions/events/jobs/send-callbacks.ts';
+import { bindEarlierQuestions } from '../actions/imports/jobs/bind-earlier-questions.ts';
 import { rules } from '../actions/inspection/all.ts';
 import { inspect } from '../actions/inspection/inspect.ts';
 import { inspectRegularly } from '../actions/inspection/jobs/inspect.ts';
@@ -105,6 +106,7 @@ export function buildJobs(
     forgetNonces(),
     forgetWrongPasswords(),
     askPreRentChecks(),
+    bindEarlierQuestions(),
     closeStatementMonths(),
     countMonths(),
     renewStaleAccounts(),

@@ -18,7 +18,7 @@ import { allRows } from '../files/read-files.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
-import { openPayments, type Payments, ask as post, submitAll } from '../support/worlds/payments.ts';
+import { openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
 import { AUGUST, openOffice } from './office.ts';
 
 const station = alias(PropStation);
@@ -266,27 +266,16 @@ describe('imports: differences and their answers', () => {
     );
   });
 
-  it('IMP-33 the approver is warned of an unanswered change of owner, which an API client need not name', async () => {
+  it('IMP-70 the approver sees an unanswered change of owner as an obstacle', async () => {
     const { partnerOrgId } = office;
     await office.bill(AUGUST);
-    await office.start(await answerRows(await upload('甲', '乙'), 'outdated'));
-    const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, {
-      partnerOrgId,
-      months: [AUGUST],
-    });
+    const { orderId } = await submitAll(world, { partnerOrgId, months: [AUGUST] });
     await world.settle(partnerOrgId);
+    await upload('户主1', '乙', '户主3');
+    const { items } = (await world.plane.ask('GET', `/payment-orders/${orderId}/bills`)).body;
+    expect(items.flatMap(({ obstacles }) => obstacles)).to.deep.equal(['OPEN_QUESTION']);
     const { concerns } = (await world.plane.ask('GET', `/payment-orders/${orderId}`)).body;
-    expect(concerns!.reasons).to.deep.equal([{ reason: 'OWNER_IN_DOUBT', bills: 1, amount: '100.00' }]);
-    expect((await world.plane.ask('GET', `/payment-orders/${orderId}/bills`)).text).to.contain(
-      'The books had 户主2; the uploaded ledger has 乙',
-    );
-    const confirmed = { factCount: concerns!.factCount, reasons: [] };
-    await post(world, `/payment-orders/${orderId}/audit-results`, {
-      paymentOrderVersionId,
-      eventId: orderId,
-      result: 'APPROVED',
-      confirmed,
-    });
+    expect(concerns!.reasons).to.deep.equal([{ reason: 'NOT_SELECTABLE', bills: 1, amount: '100.00' }]);
   });
 
   it('IMP-33 IMP-34 each value of a column is answered and remembered on its own', async () => {

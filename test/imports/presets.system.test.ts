@@ -192,7 +192,9 @@ describe('imports: presets in a review', () => {
     const next = '类别=示范户 | 电站编号=#8 组件块数=20 类别=已回购 | 电站编号=#7 户主姓名=路长顺';
     const started = await clerk.start(await clerk.review(next, 'UNEXPLAINED=skip'));
     expect(started.rows).to.include({ CREATED: 1, UNCHANGED: 2 });
-    await clerk.review('类别=已回购 | 电站编号=#7 户主姓名=路长顺', 'STILL_BILLED=skip');
+    const boughtBack = '类别=已回购 | 电站编号=#7 户主姓名=路长顺';
+    await clerk.start(await clerk.review(boughtBack, 'UNEXPLAINED=skip STILL_BILLED=skip'));
+    await clerk.review(boughtBack, 'STILL_BILLED=skip');
     const ended = await clerk.upload('类别=已回购 解约日期=2026-11-30');
     expect(codesOf(ended), 'with its last day, the row is no longer left out').to.include('UNEXPLAINED');
   });

@@ -28,7 +28,8 @@ type Planted = ObstacleCode | null;
 const plantOf = (code: Planted): Plant => (code === null ? {} : PLANTS[code]);
 const listOf = (code: Planted) => (code === null ? [] : [code]);
 const fieldsOf = (code: Planted) => ({ state: stateOf(code), obstacles: listOf(code) });
-const releasedReason = (code: Planted) => (code === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : code);
+const releasedReason = (code: Planted) =>
+  code === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : code === 'OPEN_QUESTION' ? 'PAYMENT_STOPPED' : code;
 
 let scenes = 0;
 let office: Treasury;
@@ -217,7 +218,7 @@ describe('obstacles: every reader gives the same answer', () => {
   it('OBS-1 no reader asks for a single condition past the table', () => {
     expect(
       filesWith(
-        /(?<!function )\b(hasPaymentStop|isOutsideMapping|hasOpenResult|isPaidToOther|accountGapOf)\(/,
+        /(?<!function )\b(hasPaymentStop|hasOpenQuestion|isOutsideMapping|hasOpenResult|isPaidToOther|accountGapOf)\(/,
       ),
     ).to.have.members([
       // The list of the bills that wait for this approval.

@@ -4,6 +4,7 @@ import { addMonths } from '../../src/domain/month.ts';
 import type { ObstacleCode } from '../../src/domain/obstacles/obstacles.ts';
 import { CompanyChange, OwnerChange } from '../../src/store/entities/station-history.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
+import { plantQuestion } from '../imports/planted-question.ts';
 import type { Treasury } from '../payments/lists/transfers-set-up.ts';
 import {
   Differences,
@@ -96,6 +97,7 @@ export const PLANTS: Readonly<Record<ObstacleCode, Plant>> = {
   PAYMENT_STOPPED: later(({ world, station }) =>
     world.plane.ask('PUT', `/own-stations/${station}/payment-stop`, { stopped: true, reason: 'Dispute' }),
   ),
+  OPEN_QUESTION: later(({ store, station }) => plantQuestion(store, station, 'OTHER_OWNER')),
   MONTH_NOT_MAPPED: later(({ store, partnerOrgId, month }) =>
     store.change(
       sql`UPDATE ${Mappings} SET ${Mappings.absentMonths} = ${month} WHERE ${Mappings.partnerOrgId} = ${partnerOrgId}`,

@@ -25,7 +25,7 @@ import { STATE_TONES } from './preview.ts';
 const REFRESH_MS = 5_000;
 
 export function ImportsPage() {
-  const { imports: words, filters: labels, undo } = useTexts();
+  const { imports: words, filters: labels, undo, openQuestions } = useTexts();
   const formats = useFormats();
   const [chosen, change] = useFilters(['kind', 'partnerOrgId']);
   const filters = { ...chosen, kind: IMPORT_KINDS.find((kind) => kind === chosen.kind) };
@@ -122,6 +122,13 @@ export function ImportsPage() {
                   {isBrokenOff(one) && one.startedBy !== null && one.progress !== null ? (
                     <div className="soft">
                       {formats.count(one.progress.done)} / {formats.count(one.progress.total)}
+                    </div>
+                  ) : null}
+                  {one.review?.stoppedStations ? (
+                    <div>
+                      <StateTag tone="warn">
+                        {openQuestions.stoppedShort(formats.count(one.review.stoppedStations))}
+                      </StateTag>
                     </div>
                   ) : null}
                   {atBank === 0 ? null : (

@@ -6,6 +6,7 @@ import { Navigate, useLocation, useParams } from 'react-router';
 import { showRoofOptions } from '../api/client.ts';
 import { EventNotices } from '../household-events/event-notices.tsx';
 import { ReportEvent } from '../household-events/report-event.tsx';
+import { OpenQuestions } from '../imports/review/open-questions.tsx';
 import { stationPath } from '../links.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
@@ -45,6 +46,7 @@ export function OwnStationPage() {
             <Alert type="warning" showIcon title={roofWords.notMapped} action={<CreateMapping />} />
             <EventNotices platformStationId={id} />
             <StopNotice platformStationId={id} />
+            <OpenQuestions platformStationId={id} />
             <HouseholdDetails platformStationId={id} />
             <StationPayees platformStationId={id} />
             <StationPlan platformStationId={id} />

@@ -15,6 +15,7 @@ import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { useFilters } from '../filters.ts';
 import { EventNotices } from '../household-events/event-notices.tsx';
 import { ReportEvent } from '../household-events/report-event.tsx';
+import { OpenQuestions } from '../imports/review/open-questions.tsx';
 import { stationPath } from '../links.ts';
 import { StationAccounts } from '../owed/station-accounts.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -76,6 +77,7 @@ export function StationPage() {
       )}
       {station?.platformStationId ? <EventNotices platformStationId={station.platformStationId} /> : null}
       {station?.platformStationId ? <StopNotice platformStationId={station.platformStationId} /> : null}
+      {station?.platformStationId ? <OpenQuestions platformStationId={station.platformStationId} /> : null}
       {station?.partnerHouseholdName ? (
         <Alert type="warning" showIcon title={paymentList.otherName(station.partnerHouseholdName)} />
       ) : null}

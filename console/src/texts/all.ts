@@ -7,6 +7,7 @@ import * as bank from '../bank/texts.ts';
 import * as bulk from '../bulk/texts.ts';
 import * as events from '../events/texts.ts';
 import * as householdEvents from '../household-events/texts.ts';
+import * as openQuestions from '../imports/review/open-question-texts.ts';
 import * as review from '../imports/review/texts.ts';
 import * as imports from '../imports/texts.ts';
 import * as undo from '../imports/undo/texts.ts';
@@ -46,6 +47,7 @@ const SUBJECTS = {
   ...imports,
   ...undo,
   ...review,
+  ...openQuestions,
   ...inspection,
   ...ledger,
   ...overpayments,

@@ -105,7 +105,7 @@ export class AskedQuestions {
       const tally = this.countQuestion(own[0]!.question);
       tally.refusalCode ??= own[0]!.refusalCode;
       if (own.some(({ answer, isPassedOver }) => answer === null || isPassedOver)) tally.openRows++;
-      for (const { item } of own)
+      for (const item of new Set(own.map((one) => one.item)))
         if (item && this.#admit(item))
           tally.items.set(item.code, { ...item, rows: (tally.items.get(item.code)?.rows ?? 0) + 1 });
     }
@@ -141,7 +141,7 @@ export class AskedQuestions {
     if (difference) return this.#isReview ? this.differences.answer(doubt, difference) : passedOver;
     if (doubt.isMildOutsideReview && !this.#isReview) return passedOver;
     // The answer to a whole question does not cover values that nobody has seen.
-    if (item && this.#isReview && !this.#admit(item) && !answers?.[item.code])
+    if (item && this.#isReview && !this.#admit(item) && !this.#hasOwnAnswer(item))
       return { ...doubt, answer: null };
     const own = item ? findItemAnswer(question, item, answers) : findAnswer(question, answers);
     const answer = own ?? findAnswer(formerQuestion, answers);
@@ -150,9 +150,13 @@ export class AskedQuestions {
   }
 
   /** @returns whether the item is listed */
-  #admit({ code }: QuestionItem): boolean {
-    const listed = this.#listedItems[this.#context.statements.answers?.[code] ? 'answered' : 'others'];
-    if (listed.size < ITEMS_MAX) listed.add(code);
-    return listed.has(code);
+  #admit(item: QuestionItem): boolean {
+    const listed = this.#listedItems[this.#hasOwnAnswer(item) ? 'answered' : 'others'];
+    if (listed.size < ITEMS_MAX) listed.add(item.code);
+    return listed.has(item.code);
+  }
+
+  #hasOwnAnswer({ code, remembered }: QuestionItem): boolean {
+    return Boolean(this.#context.statements.answers?.[code] ?? remembered);
   }
 }

@@ -7,12 +7,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import { type AskedQuestion, isReview } from '../../domain/imports/doubt.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
+import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
 import { OutlookSums } from '../../domain/imports/outlook.ts';
 import { warningsOfGuesses } from '../../domain/imports/presets.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
-import { deleteSomeDifferences, insertDifferences } from '../../store/imports/differences.ts';
+import { deleteSomeDifferences } from '../../store/imports/differences.ts';
 import { countKeptChanges } from '../../store/imports/import-changes.ts';
 import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../store/imports/import-rows.ts';
 import {
@@ -24,10 +25,12 @@ import {
   recordProgress,
   type StoredImport,
 } from '../../store/imports/imports.ts';
-import { reopenReplaced } from '../../store/imports/waiting-differences.ts';
+import { setAsideOpenQuestions } from '../../store/imports/open-questions.ts';
+import { findLastLineNo, reopenReplaced } from '../../store/imports/waiting-differences.ts';
 import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { NO_SECRET_KEY } from '../payees/refusals.ts';
+import { withdrawQuestions } from './decline-import.ts';
 import { findDoubts } from './doubted-table.ts';
 import type { Findings, PlacedDoubt } from './import-kind.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
@@ -36,6 +39,7 @@ import { findMixUp, warnOfOtherSide } from './mix-ups.ts';
 import { removeImportFile } from './remove-file.ts';
 import { recallBankLayout } from './review/bank-layouts.ts';
 import { recallTableAnswers } from './review/remembered-answers.ts';
+import { RoofQuestions } from './review/roof-questions.ts';
 import { replacingEarlier } from './review/waiting-rows.ts';
 import { sealSamples } from './samples.ts';
 import { previewUndo } from './undo-rows.ts';
@@ -66,11 +70,19 @@ export async function checkImport(
   const removeRows = async () => {
     while (await write((tx) => deleteSomeImportRows(tx, stored.id)));
     if (!isReview(stored.choices?.statements.answers)) return;
-    await write((tx) => reopenReplaced(tx, stored.id));
-    while (await write((tx) => deleteSomeDifferences(tx, stored.id, 'all')));
+    await write(async (tx) => {
+      await reopenReplaced(tx, stored.id);
+      await setAsideOpenQuestions(tx, stored.id);
+    });
+    while (await write((tx) => deleteSomeDifferences(tx, stored.id, 'harmless')));
   };
   const end = (totals: RowGroup[], refusal: RowRefusal | null) =>
-    write((tx) => endCheckIfChecking(tx, stored, { totals, refusal }));
+    write(async (tx) => {
+      // A person may have declined the file while it was checked.
+      if ((await lockImport(tx, stored.id))!.choices?.declinedBy !== undefined)
+        await withdrawQuestions(tx, stored.id);
+      await endCheckIfChecking(tx, stored, { totals, refusal });
+    });
   try {
     await removeRows();
     try {
@@ -141,7 +153,13 @@ async function checkTable(
     ...(await warnOfOtherSide(run.store, stored)),
   ];
   const recordLayout = (more: Findings) => {
-    const sealed = sealSamples(run.store.secretKeys, stored, { ...layout, ...ofBasis, warnings, ...more });
+    const sealed = sealSamples(run.store.secretKeys, stored, {
+      ...layout,
+      ...ofBasis,
+      bindsQuestions: 1,
+      warnings,
+      ...more,
+    });
     return write((tx) => recordLayoutIfChecking(tx, stored, sealed, table.rowCount));
   };
   await recordLayout({});
@@ -164,10 +182,13 @@ async function checkTable(
   const ask = (doubts: readonly PlacedDoubt[]) => doubted.asked.ask(doubts);
   const context = { ...contextOf(answered), show, ask, wholeTable: doubted.wholeTable };
   const { differences } = doubted.asked;
+  const keepsQuestions = isReview(context.statements.answers) && LEDGER_KINDS.includes(stored.kind);
+  const earlierLines = { upToLineNo: keepsQuestions ? await findLastLineNo(run.store, stored.id) : 0 };
+  const roofQuestions = new RoofQuestions(stored, earlierLines.upToLineNo);
   const saveDifferences = async () => {
     while (differences.unsaved.length > 0) {
       const lines = differences.unsaved.splice(0, DIFFERENCES_AT_ONCE);
-      await write((tx) => insertDifferences(tx, stored.id, lines));
+      await write((tx) => roofQuestions.save(tx, lines));
     }
   };
   const replacement = await replacingEarlier(run.store, stored);
@@ -175,6 +196,11 @@ async function checkTable(
   const nameUnread = namingUnreadColumns(kind.columns, layout);
   let checkedCount = 0;
   try {
+    // These come first, because the kind may refuse the whole file.
+    for await (const rows of keepsQuestions && doubted.hasDoubts ? doubted.wholeTable.rows() : []) {
+      differences.unsaved.push(...(await roofQuestions.linesOf(run.store, rows)));
+      await saveDifferences();
+    }
     for await (const checked of doubted.check(run.store, context)) {
       const rows = await withBetterAdvice(run.store, stored, mixUp, checked.map(toRow).map(nameUnread));
       for (const [at, row] of rows.entries())
@@ -189,8 +215,15 @@ async function checkTable(
         await recordProgress(tx, stored.id, checkedCount);
       });
     }
+    if (keepsQuestions) await doubted.compareWaitingRows(run.store, context);
     await saveDifferences();
-    if (replacement !== null) await write((tx) => replacement.save(tx, differences));
+    while (
+      earlierLines.upToLineNo > 0 &&
+      (await write((tx) => deleteSomeDifferences(tx, stored.id, earlierLines)))
+    );
+    const released = replacement === null ? [] : await write((tx) => replacement.save(tx, differences));
+    const ofPayments = [...released, ...roofQuestions.warnings];
+    if (ofPayments.length > 0) show({ warnings: ofPayments });
     const guesses = warningsOfGuesses([...doubted.asked.questions, ...asked], context.statements.answers);
     if (guesses.length > 0) show({ warnings: guesses });
     if (doubted.asked.warnings.length > 0) show({ warnings: doubted.asked.warnings });

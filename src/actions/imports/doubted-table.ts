@@ -2,6 +2,7 @@
  * Finds the doubts of a file's rows, and applies a person's answers (IMP-7). The kind gets a table without the rows that
  * are left out or refused with a question. Their receipts are put back between the kind's verdicts.
  */
+
 import {
   type AnsweredDoubt,
   doubtsOfStrike,
@@ -10,11 +11,20 @@ import {
   refusalOfDoubts,
 } from '../../domain/imports/doubt.ts';
 import type { Continuation } from '../../domain/imports/import.ts';
-import { RefusedError } from '../../errors/errors.ts';
+import { stopsPayment } from '../../domain/imports/open-questions.ts';
+import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import type { FileTable, Table, TableRow } from '../../files/table.ts';
 import type { Store } from '../../store/store.ts';
 import { AskedQuestions } from './asked-questions.ts';
-import type { CheckedRow, DoubtedRow, ImportContext, ImportKind, RowVerdict } from './import-kind.ts';
+import type {
+  CheckedRow,
+  DoubtedRow,
+  ImportContext,
+  ImportKind,
+  PlacedDoubt,
+  RowVerdict,
+} from './import-kind.ts';
+import { likelyCellsOf } from './review/roof-questions.ts';
 import { stationNoOf } from './review/waiting-rows.ts';
 
 type Checked = CheckedRow<string, unknown>;
@@ -86,6 +96,9 @@ async function selectRows(
 const isSkipped = ({ answer }: AnsweredDoubt) => answer === 'skip';
 const isOpen = ({ answer }: AnsweredDoubt) => answer === null;
 
+const waitsOnlyForExempt = (doubts: readonly AnsweredDoubt[]) =>
+  doubts.some(isOpen) && !doubts.some((one) => isSkipped(one) || (isOpen(one) && stopsPayment(one)));
+
 function withAnswers(row: TableRow, doubts: readonly AnsweredDoubt[] = []): DoubtedRow {
   if (doubts.length === 0) return row;
   let { cells } = row;
@@ -152,6 +165,42 @@ class DoubtedTable implements AsyncDisposable {
       if (context.continues === undefined) return;
     }
     for await (const checked of this.#kind.check(store, context, this.table)) yield* this.complete(checked);
+  }
+
+  get hasDoubts(): boolean {
+    return this.#doubts.size > 0;
+  }
+
+  /**
+   * Lets the kind compare the rows that wait only for exempt questions with the books, and drops their verdicts. So an
+   * unknown column does not hide the end of a lease, which must stop the roof's payments (IMP-70).
+   */
+  async compareWaitingRows(store: Store, context: ImportContext): Promise<void> {
+    const whole = this.wholeTable;
+    const rowCount = [...this.#doubts.values()].filter(waitsOnlyForExempt).length;
+    if (rowCount === 0) return;
+    async function* select(which: 'compared' | 'all') {
+      for await (const all of whole.rows() as AsyncIterable<readonly DoubtedRow[]>) {
+        const own = all.flatMap((row) => {
+          if (waitsOnlyForExempt(row.doubts ?? [])) return { ...row, cells: likelyCellsOf(row), doubts: [] };
+          return which === 'all' ? row : [];
+        });
+        if (own.length > 0) yield own;
+      }
+    }
+    const table = { ...whole, rowCount, rows: () => select('compared') };
+    const wholeTable = { ...whole, rows: () => select('all') };
+    const ask = async (doubts: readonly PlacedDoubt[]) => {
+      const stopping = doubts.filter((one) => one.difference?.stationId != null && stopsPayment(one));
+      const answers = new Map((await this.asked.ask(stopping)).map((one, at) => [stopping[at], one]));
+      return doubts.map((one) => answers.get(one) ?? { ...one, answer: null });
+    };
+    try {
+      for await (const _ of this.#kind.check(store, { ...context, ask, show: () => {}, wholeTable }, table));
+    } catch (error) {
+      // The check of these rows says so once their questions are answered.
+      if (!isFinalRefusal(error)) throw error;
+    }
   }
 
   /** Takes the kind's next verdicts, and adds those of the withheld rows before, between and after them. */

@@ -44,7 +44,7 @@ import {
   startedAlready,
 } from './refusals.ts';
 import { requireValidAnswers } from './review/given-answers.ts';
-import { recallAnswers, rememberAnswers } from './review/remembered-answers.ts';
+import { forgetAnswers, recallAnswers, rememberAnswers } from './review/remembered-answers.ts';
 
 const HEADING_LENGTH_MAX = 190;
 
@@ -220,12 +220,14 @@ async function endBeforeUndo(tx: Transaction, undo: StoredImport, reason: string
       en: 'An undo needs a reason.',
       zh: '撤销须填写原因。',
     });
-  const { id, kind, endTime, pushId } = (await lockImport(tx, undo.undoesImportId!))!;
+  const undone = (await lockImport(tx, undo.undoesImportId!))!;
+  const { id, kind, endTime, pushId } = undone;
   if ((await countKeptChanges(tx, id)) > undo.rowCount!)
     throw new RefusedError('conflict', 'CHANGED_MEANWHILE', {
       en: 'The import has written more rows since this preview. Open the import, and undo it again.',
       zh: '生成此预览之后，导入又写入了新的行。请打开原导入，重新撤销。',
     });
+  await forgetAnswers(tx, undone);
   if (endTime !== null) return;
   if (pushId === null) await refusePendingRows(tx, id, NOT_REACHED);
   else while (await endPendingRows(tx, id));

@@ -24,7 +24,7 @@ import { findDoubts } from './doubted-table.ts';
 import type { CheckedRow, ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
 import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
 import { changedSinceCheck, paidSinceCheck } from './refusals.ts';
-import { keepUnanswered } from './review/waiting-rows.ts';
+import { endReview } from './review/end-review.ts';
 import { withBetterAdvice } from './unknown-stations.ts';
 
 /** No lock is held for long, and after a crash the work goes on where it stopped. */
@@ -54,7 +54,7 @@ export async function writeNextRows(
 ): Promise<number | null> {
   const last = (await writeRows(tx, stored, kind)).at(-1);
   if (last !== undefined) return last.rowNo;
-  await keepUnanswered(tx, stored);
+  await endReview(tx, stored);
   await endIfRunning(tx, stored.id, { totals: await countImportRows(tx, stored.id), refusal: null }, null);
   return null;
 }

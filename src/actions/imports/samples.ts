@@ -35,7 +35,12 @@ export function sealSamples(
   const values = (opened.questions ?? []).flatMap(({ items = [] }) =>
     items.flatMap(({ value }) => value ?? []),
   );
-  const samples = Buffer.from(JSON.stringify([...columns.map((column) => column.samples), values]));
+  const ofColumns = (opened.questions ?? []).flatMap(({ items = [] }) =>
+    items.flatMap((item) => item.values ?? []),
+  );
+  const samples = Buffer.from(
+    JSON.stringify([...columns.map((column) => column.samples), values, ofColumns]),
+  );
   const sealedSamples = sealSecret([key], samples, contextOf(id));
   return { ...withItemValues(layout), notes, columns: mask.maskSamples('anybody'), sealedSamples };
 }
@@ -76,13 +81,19 @@ export function showQuestions(
   return withItemValues(layout).questions!;
 }
 
-/** @param values in the order of the items that have one. Without them, the values are masked. */
-function withItemValues(layout: StoredLayout, values: readonly string[] = []): StoredLayout {
-  const rest = values.values();
+/** The values of the items, and those of their whole columns, come in the items' order. Without them, they are masked. */
+function withItemValues(
+  layout: StoredLayout,
+  values: readonly string[] = [],
+  ofColumns: readonly string[] = [],
+): StoredLayout {
+  const [rest, restOfColumns] = [values.values(), ofColumns.values()];
   const questions = layout.questions?.map((question) => {
-    const items = question.items?.map((item) =>
-      item.value === null ? item : { ...item, value: rest.next().value ?? '****' },
-    );
+    const items = question.items?.map((item) => ({
+      ...item,
+      ...(item.value !== null && { value: rest.next().value ?? '****' }),
+      ...(item.values && { values: item.values.map(() => restOfColumns.next().value ?? '****') }),
+    }));
     return { ...question, ...(items && { items }) };
   });
   return { ...layout, ...(questions && { questions }) };
@@ -99,7 +110,7 @@ function openSamples(keys: readonly SecretKey[], importId: string, layout: Store
     openSecret(keys, layout.sealedSamples, contextOf(importId)).toString(),
   );
   return {
-    ...withItemValues(layout, samples[layout.columns.length]),
+    ...withItemValues(layout, samples[layout.columns.length], samples[layout.columns.length + 1]),
     columns: layout.columns.map((column, at) => ({ ...column, samples: samples[at]! })),
   };
 }

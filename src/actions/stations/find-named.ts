@@ -102,6 +102,18 @@ export async function readForRows<Reader extends Db, Value>(
   return stations.map(({ found }) => values.get(found?.id ?? ''));
 }
 
+/** @returns for each row, the stored station that it names by our id or number, or else by the partner's number */
+export async function findStationIds(
+  db: Db,
+  partnerOrgId: string | null,
+  rows: readonly NamingCells[],
+): Promise<(string | null)[]> {
+  const ours = await readForRows(db, rows, async (_db, ids) => new Map(ids.map((id) => [id, id])));
+  const lacksOurs = (one: NamingCells) => (one.platformStationNo ?? one.platformStationId) == null;
+  const mappings = rows.some(lacksOurs) ? await findMappings(db, partnerOrgId, rows) : [];
+  return rows.map((one, at) => (lacksOurs(one) ? mappings[at]!.found?.platformStationId : ours[at]) ?? null);
+}
+
 /**
  * Finds mappings by our station or by the partner's station number. If a row has both, they must agree.
  *

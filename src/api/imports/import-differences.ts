@@ -1,15 +1,20 @@
 /** The differences between an upload and the books, and the rows that still wait for an answer (IMP-29, IMP-33). */
+
 import { z } from 'zod';
 import { KINDS } from '../../actions/imports/kinds.ts';
 import { continueImport } from '../../actions/imports/review/continue-import.ts';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import { readRowCursor } from '../../http/query.ts';
 import { listDifferences } from '../../store/imports/differences.ts';
+import { listOpenQuestions } from '../../store/imports/open-questions.ts';
+import { isoInstant } from '../../store/instant.ts';
+import { listPlatformStationIds } from '../../store/stations/station-mapping-changes.ts';
 import { checkRole } from '../access/require-role.ts';
-import { count, id, money, namedSchema, text } from '../fields.ts';
+import { count, id, instant, money, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { column } from '../headings.ts';
-import { command, list } from '../route.ts';
+import { command, list, show } from '../route.ts';
+import { notFound as noSuchStation } from '../stations/stations.ts';
 import { optionView, questionOption } from './import-questions.ts';
 import { ROW_NO_COLUMN } from './import-rows.ts';
 import { fileImport, getImport, importView } from './import-view.ts';
@@ -126,4 +131,37 @@ const continueOne = command('POST /imports/{id}/continue', {
   },
 });
 
-export const IMPORT_DIFFERENCE_ROUTES = [listAll, continueOne] as const;
+const showOfStation = show('GET /own-stations/{id}/open-questions', {
+  id: 'showOpenQuestions',
+  summary: 'Show the unanswered questions of uploads that stop a station’s payments',
+  ids: { id: noSuchStation },
+  answer: namedSchema(
+    'OpenQuestions',
+    z.strictObject({
+      questions: z.array(
+        z.strictObject({
+          importId: id,
+          fileName: text.nullable(),
+          uploadTime: instant,
+          question: text,
+          finding: text.nullable(),
+          isAnswered: z.boolean().meta({ description: 'The answer is given, but is not imported yet.' }),
+        }),
+      ),
+    }),
+  ),
+  async read({ store }, { path, language }) {
+    if ((await listPlatformStationIds(store, [path.id])).length === 0) throw noSuchStation(path.id);
+    const questions = (await listOpenQuestions(store, path.id)).map(
+      ({ shown, answer, createTime, ...line }) => ({
+        ...line,
+        uploadTime: isoInstant(createTime),
+        finding: shown?.finding[language] ?? null,
+        isAnswered: answer !== null,
+      }),
+    );
+    return { questions };
+  },
+});
+
+export const IMPORT_DIFFERENCE_ROUTES = [listAll, continueOne, showOfStation] as const;

@@ -4,7 +4,7 @@ import { answersToRemember } from '../../actions/imports/review/remembered-answe
 import { showColumns, showQuestions } from '../../actions/imports/samples.ts';
 import { type AskedQuestion, answerOf, findAnswer, isReview } from '../../domain/imports/doubt.ts';
 import { OPTION_INPUTS, type QuestionOption } from '../../domain/imports/question.ts';
-import { findItemAnswer } from '../../domain/imports/question-items.ts';
+import { findItemAnswer, optionsOfItem } from '../../domain/imports/question-items.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
 import type { Language } from '../../domain/text.ts';
 import type { ShownImport } from '../../store/imports/import-lists.ts';
@@ -29,7 +29,16 @@ const item = z.strictObject({
   value: text
     .nullable()
     .meta({ description: 'Masked unless the caller is a clerk. Null: the whole column.' }),
-  samples: z.array(text),
+  samples: z.array(text).meta({
+    description: 'For a whole column: values from it, the rarest first. Masked unless the caller is a clerk.',
+  }),
+  valueCount: count
+    .nullable()
+    .meta({ description: 'For a whole column of words: how many different values it has.' }),
+  households: z
+    .array(z.strictObject({ stationNo: text, householdName: text.nullable() }))
+    .meta({ description: 'For a remark: the first of the roofs beside which it stands.' }),
+  options: z.array(text).meta({ description: 'The values of the question’s options that this item takes.' }),
   rows: count,
   answer: text.nullable(),
   isRemembered: z.boolean(),
@@ -82,6 +91,9 @@ export const questionFields = {
       waiting: count.meta({
         description: 'After the import has ended: the differences and rows that wait for an answer.',
       }),
+      stoppedStations: count.meta({
+        description: 'The stations that are not paid while their questions wait.',
+      }),
       continuesImportId: id.nullable(),
     })
     .nullable()
@@ -122,12 +134,17 @@ export function questionsView(
       const answer = findItemAnswer(one, own, answers);
       const column = own.value === null ? columns.find(({ heading }) => heading === own.heading) : undefined;
       return {
-        ...own,
+        heading: own.heading,
+        value: own.value,
+        rows: own.rows,
         // The code is a digest, with which a guessed value could be confirmed.
         code: own.value === null || clerkKeys !== null ? own.code : null,
-        samples: [...(column?.samples ?? [])],
+        samples: [...(own.values ?? column?.samples ?? [])],
+        valueCount: own.valueCount ?? null,
+        households: [...(own.households ?? [])],
+        options: optionsOfItem(one, own).map(({ value }) => value),
         answer,
-        isRemembered: answer !== null && stored.choices?.remembered[own.code] === answer,
+        isRemembered: answer !== null && (own.remembered ?? stored.choices?.remembered[own.code]) === answer,
       };
     });
   const questions = all
@@ -153,10 +170,19 @@ export function questionsView(
     }));
   const hasNewAnswers =
     groups.some((one) => one.count > one.unanswered + one.remembered) ||
+    questions.some(({ items = [] }) =>
+      items.some(({ answer, isRemembered }) => answer !== null && !isRemembered),
+    ) ||
     Object.keys(answersToRemember(stored)).length > 0;
   const continuesImportId = stored.choices?.continues?.importId ?? null;
   return {
     questions,
-    review: { groups, hasNewAnswers, waiting: Number(stored.waitingCount), continuesImportId },
+    review: {
+      groups,
+      hasNewAnswers,
+      waiting: Number(stored.waitingCount),
+      stoppedStations: Number(stored.stoppedCount),
+      continuesImportId,
+    },
   };
 }

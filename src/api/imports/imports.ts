@@ -246,12 +246,16 @@ const start = command('POST /imports/{id}/start', {
 const decline = command('POST /imports/{id}/decline', {
   ...BEFORE_START,
   id: 'declineImport',
-  summary: 'Decline to import a file, which removes it from the inbox',
+  summary:
+    'Decline to import a file, or the remaining questions of an ended import; they leave the inbox and stop no payment',
+  body: z.strictObject({
+    reason: reasonForAudit.optional().meta({ description: 'Required if the import has ended.' }),
+  }),
   answer: fileImport,
-  async run({ store }, _body, call) {
+  async run({ store }, { reason }, call) {
     const { id, ...stored } = await getImport(store, call.path.id);
     checkPreparer(call, stored);
-    await declineImport(store, id, call.operator.name);
+    await declineImport(store, id, call.operator.name, reason);
     return importView(store, await getImport(store, id), call);
   },
 });

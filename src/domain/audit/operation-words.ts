@@ -46,6 +46,7 @@ const WORDS = {
   IMPORT_HAND_OVER: { en: 'Upload bank results for confirmation', zh: '上传回盘待财务确认' },
   IMPORT_DECLINE: { en: 'Withdraw or decline uploaded bank results', zh: '撤销或退回上传的回盘' },
   IMPORT_FILE_DOWNLOAD: { en: 'Download an uploaded file', zh: '下载上传的文件' },
+  IMPORT_QUESTIONS_DECLINE: { en: 'Decline the questions of a ledger', zh: '放弃台账中的问题' },
   IMPORT_UNDO: { en: 'Undo an import', zh: '撤销导入' },
   PARTNER_BILL_WITHDRAW: { en: 'Withdraw a partner’s bill', zh: '撤销合作方账单' },
   PARTNER_BILL_RESTORE: { en: 'Restore a partner’s bill', zh: '恢复合作方账单原值' },

@@ -45,6 +45,8 @@ export interface ShownDifference {
 export const MISSING_ROOF = 'roof';
 /** The field of a row that waits for the answer to a question without differences. */
 export const WHOLE_ROW = 'row';
+/** The field of a line that only keeps the answer about a text until the import ends. It never waits. */
+export const ANSWERED_TEXT = 'text';
 /** The row number of a roof that has no row in the file. */
 export const ABSENT_ROW_NO = 0;
 /** In place of a month or date: each difference takes its own suggestion. */

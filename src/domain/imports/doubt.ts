@@ -19,6 +19,10 @@ export interface Doubt {
   /** With `answers=review`, it is listed and can have its own answer. Other requests only get a warning (IMP-29). */
   readonly difference?: Difference;
   readonly item?: QuestionItem;
+  /** The answer is remembered under this digest of the text and its roof (IMP-71). */
+  readonly textDigest?: string | undefined;
+  /** It is about a whole column or a title, so it stops no payment (IMP-70). */
+  readonly isAboutTable?: boolean | undefined;
   /** It is asked although another answer leaves the row out. */
   readonly isAskedIfLeftOut?: boolean;
   /** The released question that included this row. Its answer counts while `question` has none. */

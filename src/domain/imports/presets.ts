@@ -4,7 +4,7 @@ import type { Text } from '../text.ts';
 import { isReview, takesLikely } from './doubt.ts';
 import { classOfColumn, isHarmlessRemark } from './harmless-words.ts';
 import type { Answers, Question } from './question.ts';
-import { itemOf } from './question-items.ts';
+import { columnCodesOf, itemOf } from './question-items.ts';
 
 interface Column {
   readonly heading: string;
@@ -40,7 +40,11 @@ export function mayBeContradicted(
     const values = samples.filter((value) => !isHarmlessRemark(heading, value));
     if (columnClass === 'harmless' || columnClass === 'ignored' || values.length === 0) return false;
     if ([heading, ...values].some(speaksOfTopic)) return true;
-    const codes = [UNEXPLAINED_CODE, ...[null, ...values].map((value) => itemOf(heading, value).code)];
+    const codes = [
+      UNEXPLAINED_CODE,
+      ...Object.values(columnCodesOf(heading)),
+      ...[null, ...values].map((value) => itemOf(heading, value).code),
+    ];
     return columnClass === 'unknown' && isReview(answers) && !codes.some((code) => answers[code]);
   };
   return columns.filter(isUnread).some(mayContradict) || margins.flat().some(speaksOfTopic);

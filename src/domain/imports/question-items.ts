@@ -2,9 +2,12 @@
 import { maskLongNumbers } from '../masked.ts';
 import { sha256Hex } from '../sha256.ts';
 import { findAnswer } from './doubt.ts';
-import type { Answers, Question, QuestionItem } from './question.ts';
+import type { Answers, Question, QuestionItem, QuestionOption } from './question.ts';
 
 const SHOWN_LENGTH_MAX = 200;
+
+/** Stands in for the heading of a text outside the table. */
+export const TITLE = '标题或附注 / Title or note';
 
 export const itemCodeOf = (digest: string): string => `ITEM_${digest.slice(0, 20).toUpperCase()}`;
 
@@ -26,15 +29,24 @@ export function itemOf(heading: string, value: string | null = null): QuestionIt
   };
 }
 
-/** The item's own answer, which may be a remembered one, or else that of its question. */
-export function findItemAnswer(
-  question: Question,
-  { code }: QuestionItem,
-  answers: Answers = {},
-): string | null {
-  return (
-    question.options.find(({ value }) => value === answers[code])?.value ?? findAnswer(question, answers)
-  );
+/**
+ * A column is asked about under one code, and its answer is remembered under another. So a later check can tell that
+ * the answer was given for other texts.
+ */
+export function columnCodesOf(heading: string): { readonly asked: string; readonly known: string } {
+  const known = itemOf(heading, '(whole column)').code;
+  return { asked: known.replace('ITEM', 'COLUMN'), known };
+}
+
+export function optionsOfItem({ options }: Question, { households = [] }: QuestionItem): QuestionOption[] {
+  return options.filter(({ needsHouseholds }) => !needsHouseholds || households.length > 0);
+}
+
+/** The item's own answer, or else a remembered one, or else the answer to its question. */
+export function findItemAnswer(question: Question, item: QuestionItem, answers: Answers = {}): string | null {
+  const offered = optionsOfItem(question, item).map(({ value }) => value);
+  const given = [answers[item.code] ?? item.remembered, findAnswer(question, answers)];
+  return given.find((answer) => answer != null && offered.includes(answer)) ?? null;
 }
 
 export function answersAboutItems(all: Readonly<Record<string, string | null>> = {}): Answers {

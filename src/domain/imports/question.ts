@@ -9,6 +9,8 @@ export interface QuestionOption {
   readonly label: Text;
   /** The answer needs a month or a date, and is written as `sale:2026-11` (IMP-30). */
   readonly takes?: (typeof OPTION_INPUTS)[number];
+  /** Only an item that names households takes it. */
+  readonly needsHouseholds?: true;
 }
 
 export interface Question {
@@ -39,6 +41,15 @@ export interface QuestionItem {
   readonly heading: string;
   /** Only a clerk sees it. Null: the whole column. */
   readonly value: string | null;
+  /** For a whole column: some of its different values, and how many it has. Only a clerk sees them. */
+  readonly values?: readonly string[];
+  readonly valueCount?: number;
+  /** For a remark: the first of the roofs beside which it stands. */
+  readonly households?: readonly { readonly stationNo: string; readonly householdName: string | null }[];
+  /** The code under which the answer is remembered, if not its own. Null: it is remembered for each roof (IMP-71). */
+  readonly rememberedAs?: string | null;
+  /** The earlier answer about the same texts and roofs. */
+  readonly remembered?: string | undefined;
 }
 
 /** The chosen values, by the codes of their questions, items or differences. */

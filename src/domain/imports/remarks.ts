@@ -90,6 +90,28 @@ export const hasRemarkBesideName = (name: string): boolean =>
 export const speaksOfNewOwner = (cell: string): boolean =>
   /过户|转让|[售卖]|[去过离]世|死亡|[已身病]故|继承/.test(cell);
 
+const GRAVE = new RegExp(
+  [
+    STOPS,
+    STOP_BESIDE_VALUE.source,
+    '[售卖]|易主|[更换]了?(名|房东|户主|业主|主人)|新(房东|房主|户主|业主|主人)|买[方家主]|赠[与予]|拍卖',
+    '亡|逝|殁|故去|不在了|没了|[已身病]故|继承|遗[产孀属]',
+    '到期|[期届]满|不(再|续)?租|拆|[倒坍]塌|征收',
+    '[停止缓扣][付发]|停止|先[别不]|[别勿]再?[付发打]|不[要用得予](再|支)?[付发打]',
+    '纠纷|争议|起诉|诉讼|打官司|法院|查封|离婚|失联',
+    '\\b(sold|sale|buyer|died|dead|death|deceased|heir|ended|terminat|cancel|stop|suspend|on hold|do not pay|disput)',
+  ].join('|'),
+  'i',
+);
+
+/** Whether a text speaks of a sale, a death, an end, a stop or a dispute. No answer about another roof covers it. */
+export function isGrave(cell: string): boolean {
+  // 未解约 and 无纠纷 say the opposite, and a place may be named after a demolition.
+  return GRAVE.test(
+    cell.replace(/(未|无|没有)(解约|终止|退租|拆除|过户|到期|纠纷|争议)|拆迁安置|[零销]售/g, ''),
+  );
+}
+
 const TERM_HEADING =
   /单价|租金|租价|元\/[年块]|[块片]数|组件总?数|[付计]租|递[增减]|[调涨降]价|涨幅|免租|[起止]租|到期|期限|租期|年限|结束|截止|(?<![0-9])[0-9]{1,2}年/;
 const OTHER_MONEY = /电价|造价|累计|已[付发]|采购|[wW瓦]/;

@@ -108,6 +108,15 @@ const TABLE = {
     words: { en: 'The station’s payments are stopped', zh: '该电站已止付' },
     cure: { words: { en: 'See the stop', zh: '查看止付' }, page: '/payment-stops', tab: 'months' },
   },
+  OPEN_QUESTION: {
+    ...BLOCKS,
+    when: 'openQuestion',
+    words: {
+      en: 'A question about this household in an uploaded ledger is open',
+      zh: '上传的台账中有关于该户的问题待确认',
+    },
+    cure: { words: { en: 'See the question', zh: '查看问题' }, page: '/imports', tab: 'months' },
+  },
   MONTH_NOT_MAPPED: {
     ...BLOCKS,
     when: 'outsideMapping',

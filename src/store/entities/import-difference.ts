@@ -43,3 +43,13 @@ export const OutdatedValue = defineTable({
     valueDigest: digest().primary(),
   },
 });
+
+export const TextAnswer = defineTable({
+  name: 'TextAnswer',
+  tableName: 'text_answer',
+  properties: {
+    /** Of the roof, the heading and the text. */
+    textDigest: digest().primary(),
+    answer: text(64),
+  },
+});

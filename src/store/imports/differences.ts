@@ -1,6 +1,6 @@
 /** The differences that the check of an import has found (IMP-29), and the remembered answers (IMP-31). */
 
-import { MISSING_ROOF, OUT_OF_DATE } from '../../domain/imports/difference.ts';
+import { ANSWERED_TEXT, MISSING_ROOF, OUT_OF_DATE } from '../../domain/imports/difference.ts';
 import type { Db } from '../db.ts';
 import { ImportDifference, OutdatedValue } from '../entities/import-difference.ts';
 import { PropStation } from '../entities/partner.ts';
@@ -19,6 +19,7 @@ import {
   where,
 } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
+import { mayStopPayment } from './open-questions.ts';
 import { recordBooks } from './waiting-differences.ts';
 
 const d = alias(ImportDifference, 'd');
@@ -43,7 +44,7 @@ export async function insertDifferences(
     ...one,
     importId,
     shown: jsonOrNull(one.shown),
-    settledBy: one.isRemembered === 1 ? importId : null,
+    settledBy: one.isRemembered === 1 || one.field === ANSWERED_TEXT ? importId : null,
   }));
   await db.changeExactly(
     lines.length,
@@ -53,15 +54,22 @@ export async function insertDifferences(
   await recordBooks(db, importId, found[0]!.lineNo);
 }
 
-/** @returns whether some may be left */
+/**
+ * @param which `harmless`: all but the lines that stop payment
+ * @returns whether some may be left
+ */
 export async function deleteSomeDifferences(
   db: Db,
   importId: string,
-  which: 'all' | 'settled',
+  which: 'all' | 'settled' | 'harmless' | { readonly upToLineNo: number },
 ): Promise<boolean> {
   const conditions = [
     sql`${differences.importId} = ${importId}`,
-    which === 'all' ? null : sql`${differences.settledBy} IS NOT NULL`,
+    which === 'settled' ? sql`${differences.settledBy} IS NOT NULL` : null,
+    which === 'harmless'
+      ? sql`NOT (${differences.settledBy} IS NULL AND ${mayStopPayment(differences)})`
+      : null,
+    typeof which === 'object' ? sql`${differences.lineNo} <= ${which.upToLineNo}` : null,
   ];
   const count = await db.change(
     sql`DELETE FROM ${differences} ${where(conditions)} ORDER BY ${differences.lineNo} LIMIT ${DELETED_AT_ONCE}`,
@@ -122,6 +130,15 @@ export async function rememberOutdated(db: Db, importId: string): Promise<void> 
     sql`INSERT IGNORE INTO ${tableName(OutdatedValue)} (${columnNames(OutdatedValue, 'field', 'platformStationId', 'valueDigest')})
         SELECT ${d.field}, ${d.platformStationId}, ${d.valueDigest} FROM ${d}
          WHERE ${d.importId} = ${importId} AND ${is(d.answer, OUT_OF_DATE.value)} AND ${d.platformStationId} IS NOT NULL`,
+  );
+}
+
+/** Forgets the values that this import was the first to call out of date. */
+export async function forgetOutdated(db: Db, importId: string): Promise<void> {
+  await db.change(
+    sql`DELETE outdated FROM ${d} STRAIGHT_JOIN ${outdated} ON ${outdated.field} = ${d.field}
+           AND ${outdated.platformStationId} = ${d.platformStationId} AND ${outdated.valueDigest} = ${d.valueDigest}
+         WHERE ${d.importId} = ${importId} AND ${d.isRemembered} = 0`,
   );
 }
 

@@ -147,3 +147,13 @@ export async function rememberAssignments(
       ON DUPLICATE KEY UPDATE ${assigned.assignedTo} = ${name}`);
   }
 }
+
+export async function forgetAssignments(
+  db: Db,
+  { kind, partnerOrgId }: HeadingOwner,
+  headings: readonly string[],
+): Promise<void> {
+  if (headings.length === 0) return;
+  await db.change(sql`DELETE FROM ${assigned}
+    WHERE ${is(assigned.kind, kind)} AND ${assigned.partnerOrgId} = ${partnerOrgId} AND ${assigned.heading} IN (${headings})`);
+}

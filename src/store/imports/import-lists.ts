@@ -34,6 +34,7 @@ import { memberText } from '../text-in-sql.ts';
 import { hasKeptChanges } from './import-changes.ts';
 import { countImportRows, ROW_PROGRESSES } from './import-rows.ts';
 import { IMPORT_COLUMNS, IS_SHOWN, type StoredImport } from './imports.ts';
+import { countStoppedBy } from './open-questions.ts';
 import { countWaitingOf } from './waiting-differences.ts';
 
 const task = alias(Task, 'task');
@@ -55,6 +56,8 @@ export interface ShownImport extends StoredImport {
   readonly hasChanges: string | number;
   /** Its differences and rows that wait for an answer, once it has ended. */
   readonly waitingCount: string | number;
+  /** The stations whose payments its questions stop. */
+  readonly stoppedCount: string | number;
   readonly state: ImportState;
   readonly groups: readonly RowGroup[];
 }
@@ -104,6 +107,7 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
     sql`SELECT ${IMPORT_COLUMNS}, ${partnerName}, ${pick(order, 'orderNo')},
                ${pushNoOf(i.pushId)} ${AS.textOrNull('pushNo')}, ${hasKeptChanges(i.id)} ${AS.numeric('hasChanges')},
                IF(${i.endTime} IS NULL, 0, ${countWaitingOf(i.id)}) ${AS.numeric('waitingCount')},
+               ${countStoppedBy(i.id)} ${AS.numeric('stoppedCount')},
                (SELECT MAX(${same.id}) FROM ${same.by('idx_import_undone')}
                  WHERE ${same.undoesImportId} = ${i.id} AND ${same.startTime} IS NOT NULL) ${AS.textOrNull('undoId')},
                (SELECT ${same.id} FROM ${same}

@@ -35,6 +35,8 @@ export interface StoredLayout {
   }[];
   /** The samples as a clerk sees them, encrypted. Then `columns` has them masked (SEC-2). */
   readonly sealedSamples?: string;
+  /** The check has stored its questions with their stations. A check of release 0.6.0 lacks this (IMP-70). */
+  readonly bindsQuestions?: 1;
   readonly missing: readonly string[];
   readonly notes: readonly Text[];
   readonly questions?: readonly AskedQuestion[];

@@ -8,6 +8,7 @@ import { deleteSomeDifferences } from './differences.ts';
 import { deleteKeptChanges } from './import-changes.ts';
 import { deletePieces } from './import-files.ts';
 import { deleteSomeImportRows } from './import-rows.ts';
+import { countStoppedBy } from './open-questions.ts';
 
 const i = alias(FileImport, 'i');
 const r = alias(FileImportRow, 'r');
@@ -22,7 +23,7 @@ const STAYS = sql`(${i.startTime} IS NOT NULL AND COALESCE(${i.fileDigest}, ${i.
 
 /**
  * Removes old imports, or only the rows of those that stay and have ended. Removes nothing while the clocks of database
- * and process disagree.
+ * and process disagree. A preview stays while one of its questions stops a payment (IMP-70).
  */
 export async function removeOldImports(db: Db): Promise<void> {
   if (!(await readClock(db)).agrees) return;
@@ -30,8 +31,8 @@ export async function removeOldImports(db: Db): Promise<void> {
     const old = await db.maybeOne(
       sql`SELECT ${pick(i, 'id')}, ${STAYS} ${AS.numeric('stays')} FROM ${i}
            WHERE COALESCE(${i.startTime}, ${i.createTime}) < NOW(3) - INTERVAL ${KEPT_DAYS} DAY
-             AND (NOT ${STAYS}
-                  OR ${i.endTime} IS NOT NULL AND EXISTS (SELECT 1 FROM ${r} WHERE ${r.importId} = ${i.id}))
+             AND (NOT ${STAYS} AND ${countStoppedBy(i.id)} = 0
+                  OR ${STAYS} AND ${i.endTime} IS NOT NULL AND EXISTS (SELECT 1 FROM ${r} WHERE ${r.importId} = ${i.id}))
            ORDER BY ${i.id} LIMIT 1`,
     );
     if (old === null) return;

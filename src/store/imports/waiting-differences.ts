@@ -1,5 +1,5 @@
 /** A difference waits until its answer is written, a later upload replaces it, or the stored value changes (IMP-33). */
-import { MISSING_ROOF, OUT_OF_DATE, WHOLE_ROW } from '../../domain/imports/difference.ts';
+import { ANSWERED_TEXT, MISSING_ROOF, OUT_OF_DATE, WHOLE_ROW } from '../../domain/imports/difference.ts';
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { HouseholdEvent } from '../entities/household-event.ts';
@@ -37,9 +37,14 @@ const PLAN_OF_NUMBER = sql`(SELECT CONCAT_WS('/', ${station.id}, ${plan.planRows
 
 const digestOf = (values: Statement) => sql`SHA2(CONCAT_WS('/', ${values}), 256)`;
 
-/** Changes whenever the stored value of the difference's field does. All fields that are not named belong to the lease. */
-const BOOKS_DIGEST = sql`CASE
+/**
+ * Changes whenever the stored value of the difference's field does. All fields that are not named belong to the lease.
+ * No stored value answers a question about the whole row of a stored roof.
+ */
+export const BOOKS_DIGEST = sql`CASE
   WHEN ${d.platformStationId} IS NULL THEN ${digestOf(PLAN_OF_NUMBER)}
+  WHEN ${is(d.field, WHOLE_ROW)} THEN ${digestOf(d.platformStationId)}
+  WHEN ${is(d.field, 'lastDay')} THEN ${digestOf(ofPlan(plan.lastDay))}
   WHEN ${is(d.field, 'householdName')}
     THEN ${digestOf(sql`${ofStation(station.householdName)}, ${ofMappings(mapping.householdName)}, ${LAST_CHANGE_OF_OWNER}`)}
   WHEN ${is(d.field, 'projectCompanyName')}
@@ -53,13 +58,24 @@ const BOOKS_DIGEST = sql`CASE
   WHEN ${is(d.field, 'paidUntil')} THEN ${digestOf(ofPlan(plan.billFromMonth))}
   ELSE ${digestOf(ofPlan(plan.planRows))} END`;
 
+/** Release 0.6.0 stored the digest of the whole plan for a lease's end. */
+const HAS_EARLIER_DIGEST = sql`${is(d.field, 'lastDay')} AND ${d.booksDigest} = ${digestOf(ofPlan(plan.planRows))}`;
+
 /** A condition on the table `ImportDifference` with the alias `import_diff`. */
-export const IS_WAITING = sql`${d.settledBy} IS NULL AND ${d.booksDigest} = ${BOOKS_DIGEST}`;
+export const IS_WAITING = sql`${d.settledBy} IS NULL AND (${d.booksDigest} = ${BOOKS_DIGEST} OR ${HAS_EARLIER_DIGEST})`;
 
 export async function recordBooks(db: Db, importId: string, fromLineNo: number): Promise<void> {
   await db.change(
-    sql`UPDATE ${d} SET ${d.booksDigest} = ${BOOKS_DIGEST} WHERE ${d.importId} = ${importId} AND ${d.lineNo} >= ${fromLineNo}`,
+    sql`UPDATE ${d} SET ${d.booksDigest} = ${BOOKS_DIGEST} WHERE ${d.importId} = ${importId} AND ${d.lineNo} >= ${fromLineNo}
+           AND ${isNot(d.field, ANSWERED_TEXT)}`,
   );
+}
+
+export async function findLastLineNo(db: Db, importId: string): Promise<number> {
+  const { lineNo } = await db.one(
+    sql`SELECT COALESCE(MAX(${d.lineNo}), 0) ${AS.numeric('lineNo')} FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId}`,
+  );
+  return Number(lineNo);
 }
 
 /** Oldest first. */
@@ -84,8 +100,8 @@ export function listWaitingOf(db: Db, importId: string) {
 /** The differences of earlier uploads that this one may replace. */
 export function listReplaceable(db: Db, { id, kind }: Pick<StoredImport, 'id' | 'kind'>) {
   return db.many(
-    sql`SELECT ${pick(d, 'importId', 'lineNo', 'field')},
-               COALESCE(${ofStation(station.stationNo)}, ${d.stationNo}) ${AS.text('stationNo')}, ${pick(d, 'platformStationId')}
+    sql`SELECT ${pick(d, 'importId', 'lineNo', 'field', 'question', 'platformStationId')}, (${IS_WAITING}) ${AS.numeric('isWaiting')},
+               IF(${is(d.field, WHOLE_ROW)}, ${d.stationNo}, COALESCE(${ofStation(station.stationNo)}, ${d.stationNo})) ${AS.text('stationNo')}
           FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}
          WHERE ${d.settledBy} IS NULL AND ${d.importId} < ${id} AND ${is(i.kind, kind)}`,
   );
@@ -122,24 +138,23 @@ const STATION_NO = sql`LEFT(COALESCE(${memberText(r.cells, 'platformStationNo')}
 const refusedRowsOf = (importId: string) =>
   sql`FROM ${r.by('idx_import_row_outcome')} WHERE ${r.importId} = ${importId} AND ${is(r.outcome, 'REFUSED')}`;
 
+export const isOfRefusedRow = (importId: string): Statement =>
+  sql`(${d.rowNo} IN (SELECT ${ROW_IN_SHEET} ${refusedRowsOf(importId)}))`;
+
 /** At the end of an import. An answer whose row was refused is not carried out, so its difference goes on waiting. */
 export async function settleAnswered(db: Db, importId: string): Promise<void> {
-  const isCarriedOut = sql`${is(d.answer, OUT_OF_DATE.value)}
-    OR ${d.answer} IS NOT NULL AND ${d.rowNo} NOT IN (SELECT ${ROW_IN_SHEET} ${refusedRowsOf(importId)})`;
+  const isCarriedOut = sql`${is(d.answer, OUT_OF_DATE.value)} OR ${is(d.field, ANSWERED_TEXT)}
+    OR ${d.answer} IS NOT NULL AND NOT ${isOfRefusedRow(importId)}`;
   await db.change(
     sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = IF(${isCarriedOut}, ${d.importId}, NULL)
          WHERE ${d.importId} = ${importId} AND COALESCE(${d.settledBy}, ${d.importId}) = ${d.importId}`,
   );
 }
 
-/** Lets the rows wait that were refused with one of these codes. @param afterLineNo the import's last difference */
-export async function keepRefusedRows(
-  db: Db,
-  importId: string,
-  codes: readonly string[],
-  afterLineNo: number,
-): Promise<void> {
+/** Lets the rows wait that were refused with one of these codes, unless they wait already. */
+export async function keepRefusedRows(db: Db, importId: string, codes: readonly string[]): Promise<void> {
   if (codes.length === 0) return;
+  const afterLineNo = await findLastLineNo(db, importId);
   const columns = columnNames(
     ImportDifference,
     'importId',
@@ -152,7 +167,9 @@ export async function keepRefusedRows(
   await db.change(
     sql`INSERT INTO ${tableName(ImportDifference)} (${columns})
         SELECT ${r.importId}, ${afterLineNo} + ${r.rowNo}, ${r.code}, ${ROW_IN_SHEET}, ${STATION_NO}, ${WHOLE_ROW}
-        ${refusedRowsOf(importId)} AND ${r.code} IN (${codes}) AND ${STATION_NO} IS NOT NULL`,
+        ${refusedRowsOf(importId)} AND ${r.code} IN (${codes}) AND ${STATION_NO} IS NOT NULL
+          AND (${ROW_IN_SHEET}, ${STATION_NO}) NOT IN (SELECT ${pick(d, 'rowNo', 'stationNo')} FROM ${d.by('PRIMARY')}
+            WHERE ${d.importId} = ${importId} AND ${is(d.field, WHOLE_ROW)})`,
   );
   await recordBooks(db, importId, afterLineNo + 1);
 }

@@ -90,6 +90,7 @@ import { Migration20270415EventUploaders } from './20270415-event-uploaders.ts';
 import { Migration20270420CardholderSearch } from './20270420-cardholder-search.ts';
 import { Migration20270425SerialNumbers } from './20270425-serial-numbers.ts';
 import { Migration20270501PresenceMarks } from './20270501-presence-marks.ts';
+import { Migration20270502TextAnswers } from './20270502-text-answers.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -182,4 +183,5 @@ export const migrations = [
   Migration20270420CardholderSearch,
   Migration20270425SerialNumbers,
   Migration20270501PresenceMarks,
+  Migration20270502TextAnswers,
 ];

@@ -1,5 +1,6 @@
 /** The conditions of the table of obstacles that other tables decide. Each stands with its own subject (OBS-1). */
 import { isLookedUp, type LookUpName, OBSTACLE_CODES, OBSTACLES } from '../../domain/obstacles/obstacles.ts';
+import { hasOpenQuestion } from '../imports/open-questions.ts';
 import { isMonthInOrder } from '../ledger/in-order-or-failed.ts';
 import { hasOpenResult } from '../payments/results/open-results.ts';
 import type { BillColumns } from '../payments/results/paid-amounts.ts';
@@ -13,6 +14,7 @@ import { isOutsideMapping } from '../stations/mapped-months.ts';
 const LOOK_UPS: Readonly<Record<LookUpName, (bill: BillColumns) => Statement>> = {
   inOrderOfOther: (bill) => isMonthInOrder(bill, 'OTHER'),
   stop: ({ station }) => hasPaymentStop(station),
+  openQuestion: ({ station }) => hasOpenQuestion(station),
   outsideMapping: ({ partner, station, month }) => isOutsideMapping(partner, station, month),
   openReport: hasOpenResult,
   paidToOther: isPaidToOther,

@@ -1,13 +1,16 @@
 /** Notices about answers that are not sent yet, and about rows that still wait for one (IMP-33, IMP-35). */
+
 import { Alert, Button, Flex } from 'antd';
 import { Link, useNavigate } from 'react-router';
-import { continueImport, type Import, type ImportKind } from '../../api/client.ts';
+import { continueImport, declineImport, type Import, type ImportKind } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { importPath } from '../../links.ts';
+import { ActionButton } from '../../parts/action-button.tsx';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { changeDrafts, useDrafts } from '../drafts.ts';
+import { removeFiles } from '../drop/dropped-files.ts';
 import type { CheckAgain } from '../use-check-again.ts';
 
 export function UnsentAnswers({
@@ -41,7 +44,9 @@ export function WaitingRows({ one, kind }: { one: Import; kind: ImportKind }) {
   const { review: words } = useTexts();
   const formats = useFormats();
   const navigate = useNavigate();
-  const { waiting = 0, continuesImportId = null } = one.review ?? {};
+  const { openQuestions } = useTexts();
+  const { waiting = 0, stoppedStations = 0, continuesImportId = null } = one.review ?? {};
+  const stopped = stoppedStations === 0 ? '' : openQuestions.stopped(formats.count(stoppedStations));
   const answerNow = async () => {
     const { data } = await continueImport({ path: { id: one.id }, body: {}, throwOnError: true });
     await navigate(importPath(data.id));
@@ -64,10 +69,34 @@ export function WaitingRows({ one, kind }: { one: Import; kind: ImportKind }) {
         <Alert
           type="warning"
           showIcon
-          title={words.waiting(formats.count(waiting))}
-          description={one.fileBytes === null ? words.uploadAgain : button}
+          title={[words.waiting(formats.count(waiting)), stopped].join(' ')}
+          description={
+            <Flex gap={8} align="center" wrap>
+              {one.fileBytes === null ? words.uploadAgain : button}
+              <DeclineQuestions one={one} kind={kind} />
+            </Flex>
+          }
         />
       )}
+      {waiting > 0 || stopped === '' || one.startedBy !== null ? null : (
+        <Alert type="warning" showIcon title={stopped} action={<DeclineQuestions one={one} kind={kind} />} />
+      )}
     </>
+  );
+}
+
+function DeclineQuestions({ one: { id }, kind }: { one: Import; kind: ImportKind }) {
+  const { openQuestions: words } = useTexts();
+  return (
+    <ActionButton
+      role={kind.role}
+      {...words.decline}
+      reason="required"
+      run={async (reason) => {
+        const declined = await declineImport({ path: { id }, body: { reason } });
+        if (declined.data !== undefined) removeFiles(({ importId }) => importId === id);
+        return declined;
+      }}
+    />
   );
 }

@@ -14,18 +14,32 @@ interface Props {
   readonly check: CheckAgain;
 }
 
+type Item = NonNullable<Props['question']['items']>[number];
+
+const VALUES_AT_FIRST = 12;
+
+const householdsOf = ({ households }: Item): string =>
+  households
+    .map(({ stationNo, householdName }) => [stationNo, householdName].filter(Boolean).join(' '))
+    .join(', ');
+
 export function QuestionItems({
   one,
   question: { code, text, options, items = [] },
   mayCheck,
   check,
 }: Props) {
-  const { review: words } = useTexts();
+  const { review: words, openQuestions } = useTexts();
   const formats = useFormats();
   const drafts = useDrafts('answers', one.id);
   const [showsAll, setShowsAll] = useState(false);
-  const shown = items.filter(({ isRemembered }) => showsAll || !isRemembered);
-  const answerOf = (item: (typeof items)[number]) => drafts[item.code ?? ''] ?? item.answer;
+  // A remark about one household matters more than a column.
+  const shown = items
+    .filter(({ isRemembered }) => showsAll || !isRemembered)
+    .sort((item, other) => Number(other.households.length > 0) - Number(item.households.length > 0));
+  const answerOf = (item: Item) => drafts[item.code ?? ''] ?? item.answer;
+  const optionsOf = (some: readonly Item[]) =>
+    options.filter(({ value }) => some.every((item) => item.options.includes(value)));
   const answers = new Set(shown.map(answerOf));
   // Each item is named, so that the answer covers no value that a later check finds.
   const answerAll = (value: string) =>
@@ -40,7 +54,7 @@ export function QuestionItems({
           <Radio.Group
             name={`${one.id} ${code}`}
             aria-label={text}
-            options={options}
+            options={optionsOf(shown)}
             value={answers.size === 1 ? [...answers][0] : null}
             disabled={!mayCheck}
             onChange={({ target }) => answerAll(target.value)}
@@ -51,16 +65,26 @@ export function QuestionItems({
         {shown.map((item, at) => (
           <li className="question-item" key={item.code ?? at}>
             <span>
-              <strong>{item.heading}</strong> {item.value ?? words.wholeColumn(item.samples)}{' '}
-              <span className="soft">{words.rows(formats.count(item.rows))}</span>
+              {item.households.length === 0 ? null : (
+                <div>
+                  <strong>{householdsOf(item)}</strong>{' '}
+                  {item.rows > item.households.length && item.households.length > 1
+                    ? openQuestions.moreHouseholds
+                    : null}
+                </div>
+              )}
+              <strong>{item.heading}</strong> {item.value ?? <Values item={item} />}{' '}
+              {item.households.length === 1 ? null : (
+                <span className="soft">{words.rows(formats.count(item.rows))}</span>
+              )}
             </span>
             {item.code === null ? (
               <span className="soft">{words.onlyClerks}</span>
             ) : (
               <Radio.Group
                 name={`${one.id} ${item.code}`}
-                aria-label={`${item.heading} ${item.value ?? ''}`}
-                options={options}
+                aria-label={[householdsOf(item), item.heading, item.value].filter(Boolean).join(' ')}
+                options={optionsOf([item])}
                 value={answerOf(item)}
                 disabled={!mayCheck}
                 onChange={({ target }) =>
@@ -73,11 +97,33 @@ export function QuestionItems({
           </li>
         ))}
       </ul>
+      {shown.some((item) => item.households.length > 0 && answerOf(item) === 'skip') ? (
+        <span className="soft">{openQuestions.skipStops}</span>
+      ) : null}
       {shown.length === items.length ? null : (
         <Button size="small" onClick={() => setShowsAll(true)}>
           {words.showRemembered(formats.count(items.length - shown.length))}
         </Button>
       )}
+    </>
+  );
+}
+
+/** The answer about a column covers these values, so a clerk can see them all. */
+function Values({ item: { samples, valueCount } }: { readonly item: Item }) {
+  const { review: words, openQuestions } = useTexts();
+  const formats = useFormats();
+  const [showsAll, setShowsAll] = useState(samples.length <= VALUES_AT_FIRST);
+  const unshown = (valueCount ?? 0) - samples.length;
+  return (
+    <>
+      {words.wholeColumn(showsAll ? samples : samples.slice(0, VALUES_AT_FIRST))}{' '}
+      {showsAll ? null : (
+        <Button size="small" onClick={() => setShowsAll(true)}>
+          {openQuestions.moreValues(formats.count(samples.length))}
+        </Button>
+      )}
+      {showsAll && unshown > 0 ? openQuestions.unshownValues(formats.count(unshown)) : null}
     </>
   );
 }

@@ -103,7 +103,7 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
           {outcome.code === 'RESULT_UNMATCHED' ? (
             <Link to={unmatchedResultsPath(outcome.parameters.paymentOrderId)}>{unmatched.handle}</Link>
           ) : null}
-          {named === undefined || named === 'PAYMENT_STOPPED' ? null : (
+          {named === undefined || named === 'PAYMENT_STOPPED' || named === 'OPEN_QUESTION' ? null : (
             <CureLink obstacle={named} platformStationId={station.platformStationId} />
           )}
           <Reasons obstacles={unnamed} platformStationId={station.platformStationId} />

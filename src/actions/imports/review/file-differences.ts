@@ -22,6 +22,12 @@ import type { ImportContext } from '../import-kind.ts';
 
 const STATION_NO_LENGTH_MAX = 64;
 
+/** It gets its line's number when it is stored. */
+export type NewDifference = Omit<StoredDifference, 'lineNo'>;
+
+export const storedStationNo = (stationNo: string): string =>
+  stationNo.slice(0, STATION_NO_LENGTH_MAX).toWellFormed();
+
 export class FileDifferences {
   readonly #store: Store;
   readonly #context: ImportContext;
@@ -30,7 +36,7 @@ export class FileDifferences {
   readonly #subjects = new Set<string>();
   readonly #questions = new Map<string, AskedQuestion>();
   /** The differences that are not stored yet. The caller removes those that it stores. */
-  readonly unsaved: StoredDifference[] = [];
+  readonly unsaved: NewDifference[] = [];
 
   constructor(store: Store, context: ImportContext) {
     this.#store = store;
@@ -43,7 +49,7 @@ export class FileDifferences {
 
   /** Whether the file differs in this field of this roof. */
   has(subject: Subject): boolean {
-    return this.#subjects.has(keyOf(subject));
+    return [subject, { ...subject, platformStationId: null }].some((one) => this.#subjects.has(keyOf(one)));
   }
 
   /** Reads the remembered answers. Call it before `answer`. */
@@ -68,12 +74,11 @@ export class FileDifferences {
     // People type card and ID numbers into any cell, and phone numbers beside a name (SEC-2).
     const mask = field === 'householdName' ? maskPersonalNumbers : maskCardNumbers;
     const line = {
-      lineNo: this.#codes.size,
       code,
       question: question.code,
       rowNo: rowNo ?? ABSENT_ROW_NO,
       platformStationId: stationId,
-      stationNo: stationNo.slice(0, STATION_NO_LENGTH_MAX).toWellFormed(),
+      stationNo: storedStationNo(stationNo),
       field,
       valueDigest,
       shown: {

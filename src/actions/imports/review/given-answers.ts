@@ -2,6 +2,7 @@
 import { readChoice, type ShownDifference, SUGGESTED } from '../../../domain/imports/difference.ts';
 import { isReview } from '../../../domain/imports/doubt.ts';
 import type { Answers, Question } from '../../../domain/imports/question.ts';
+import { optionsOfItem } from '../../../domain/imports/question-items.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { listDifferencesByCode } from '../../../store/imports/differences.ts';
@@ -16,8 +17,11 @@ export async function requireValidAnswers(
   if (!isReview(choices?.statements.answers)) return;
   const questions = layout?.questions ?? [];
   for (const question of questions) {
-    for (const { code, heading } of question.items ?? [])
-      if (given[code]) requireChoice(heading, question, given[code]);
+    for (const item of question.items ?? []) {
+      const answer = given[item.code];
+      if (answer)
+        requireChoice(item.heading, { ...question, options: optionsOfItem(question, item) }, answer);
+    }
     const answer = question.differences && given[question.code];
     if (!answer) continue;
     if (question.isRowByRow) throw answerEachRow(question.code);

@@ -1,18 +1,20 @@
 /** Remembers the answers of a review when its import is started, so that the same ledger asks nothing again (IMP-31, IMP-34). */
+
 import { isReview } from '../../../domain/imports/doubt.ts';
 import type { ImportChoices } from '../../../domain/imports/import.ts';
 import type { Answers } from '../../../domain/imports/question.ts';
 import { answersAboutItems, findItemAnswer, itemCodeOf } from '../../../domain/imports/question-items.ts';
 import { sha256Hex } from '../../../domain/sha256.ts';
 import type { Db } from '../../../store/db.ts';
-import { listGivenAnswers, rememberOutdated } from '../../../store/imports/differences.ts';
-import { rememberAssignments } from '../../../store/imports/import-files.ts';
+import { forgetOutdated, listGivenAnswers, rememberOutdated } from '../../../store/imports/differences.ts';
+import { forgetAssignments, rememberAssignments } from '../../../store/imports/import-files.ts';
 import {
   lockImport,
   recordChoices,
   type StoredImport,
   type StoredLayout,
 } from '../../../store/imports/imports.ts';
+import { forgetTexts } from '../../../store/imports/text-answers.ts';
 
 const HEADING_PREFIX = 'HEADING_';
 
@@ -20,6 +22,18 @@ const HEADING_PREFIX = 'HEADING_';
 export async function rememberAnswers(db: Db, stored: StoredImport): Promise<void> {
   if (!isReview(stored.choices?.statements.answers)) return;
   await rememberOutdated(db, stored.id);
+  await rememberAssignments(db, stored, await listNewAnswers(db, stored));
+}
+
+/** In the transaction that starts the undo of this import. The next upload asks its questions again (IMP-71). */
+export async function forgetAnswers(db: Db, undone: StoredImport): Promise<void> {
+  if (!isReview(undone.choices?.statements.answers)) return;
+  await forgetOutdated(db, undone.id);
+  await forgetTexts(db, undone.id);
+  await forgetAssignments(db, undone, Object.keys(await listNewAnswers(db, undone)));
+}
+
+async function listNewAnswers(db: Db, stored: StoredImport): Promise<ImportChoices['assignments']> {
   const codes = (stored.layout?.questions ?? []).flatMap((one) =>
     one.isRemembered && one.differences ? one.code : [],
   );
@@ -27,7 +41,7 @@ export async function rememberAnswers(db: Db, stored: StoredImport): Promise<voi
   const ofRows = Object.fromEntries(
     given.map(({ valueDigest, answer }) => [itemCodeOf(valueDigest!), answer]),
   );
-  await rememberAssignments(db, stored, { ...answersToRemember(stored), ...ofRows });
+  return { ...answersToRemember(stored), ...ofRows };
 }
 
 /** The answers about items and about the whole table that are not remembered yet. */
@@ -36,7 +50,11 @@ export function answersToRemember({ layout, choices }: StoredImport): Answers {
   const all = { ...answersAboutItems(answers) };
   for (const question of layout?.questions ?? []) {
     const { code, items, differences, isRemembered } = question;
-    for (const item of items ?? []) all[item.code] = findItemAnswer(question, item, answers) ?? '';
+    for (const item of items ?? []) {
+      const answer = findItemAnswer(question, item, answers);
+      if (item.rememberedAs === undefined) all[item.code] = answer ?? '';
+      else if (item.rememberedAs !== null && answer !== null) all[item.rememberedAs] = answer;
+    }
     if (question.isAboutHeading) all[HEADING_PREFIX + code] = answers[code] ?? '';
     if (isRemembered && !items && !differences) all[prefixOf(layout!) + code] = answers[code] ?? '';
   }

@@ -2,13 +2,17 @@
 
 import { ABSENT_ROW_NO, MISSING_ROOF, WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
-import type { ImportKindName } from '../../../domain/imports/import.ts';
+import { isExempt, LEDGER_KINDS } from '../../../domain/imports/open-questions.ts';
+import { maskCardNumbers } from '../../../domain/masked.ts';
 import { isPriceName } from '../../../domain/rent-plans/lease-columns.ts';
 import { TERM_FIELDS } from '../../../domain/stations/review/mapping-terms.ts';
+import type { Text } from '../../../domain/text.ts';
 import type { TableRow } from '../../../files/table.ts';
+import { quoted } from '../../../files/table-refusals.ts';
 import type { Db } from '../../../store/db.ts';
 import { forgetExcusedRoofs, listExcusedRoofs } from '../../../store/imports/differences.ts';
 import { findImport, type StoredImport } from '../../../store/imports/imports.ts';
+import { listStoppedBy } from '../../../store/imports/open-questions.ts';
 import {
   keepRefusedRows,
   listHandledStationNos,
@@ -19,7 +23,7 @@ import {
 import type { CheckedRow } from '../import-kind.ts';
 import type { FileDifferences } from './file-differences.ts';
 
-const LEDGER_KINDS: readonly ImportKindName[] = ['stations', 'rent-plans'];
+const NAMED_MAX = 8;
 const OWN_COLUMNS = [
   'householdName',
   'projectCompanyName',
@@ -35,8 +39,8 @@ export const stationNoOf = ({ cells }: TableRow): string | null =>
 interface Replacement {
   /** Takes the verdicts of the check, group by group. */
   see(checked: readonly CheckedRow<string, unknown>[]): void;
-  /** Called once, after the last row. */
-  save(db: Db, found: FileDifferences): Promise<void>;
+  /** Called once, after the last row. @returns a warning if payments are no longer stopped */
+  save(db: Db, found: FileDifferences): Promise<Text[]>;
 }
 
 /** An upload replaces an earlier difference if it differs there too, or if it has that value and agrees with the books. */
@@ -67,8 +71,30 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
       const replaced = earlier.filter((one) => agreeing.has(one) || found.has(one) || isRepeated(one.field));
       await settleDifferences(tx, stored.id, replaced);
       await forgetExcusedRoofs(tx, returnedIds);
+      const stopping = [...agreeing].filter(
+        (one) => one.platformStationId !== null && !isExempt(one.question) && Number(one.isWaiting) === 1,
+      );
+      if (stopping.length === 0 || stored.choices?.continues) return [];
+      const stillStopped = new Set(await listStoppedBy(tx, stored.id));
+      return warningOfReleased(
+        stopping.flatMap((one) => (stillStopped.has(one.platformStationId!) ? [] : one.stationNo)),
+      );
     },
   };
+}
+
+/** An old ledger that is uploaded by mistake agrees with the books too. */
+function warningOfReleased(all: readonly string[]): Text[] {
+  const stationNos = [...new Set(all)];
+  if (stationNos.length === 0) return [];
+  const { en, zh } = quoted(stationNos.slice(0, NAMED_MAX).map(maskCardNumbers));
+  const hasMore = stationNos.length > NAMED_MAX;
+  return [
+    {
+      en: `This file settles the questions of an earlier upload about ${en}${hasMore ? ' and more' : ''}, so they no longer stop payment. If this file is the older one, decline it.`,
+      zh: `此文件已消除先前上传的文件中关于电站${zh}${hasMore ? '等' : ''}的问题，这些问题不再阻止付款。如果此文件才是旧文件，请选择“不导入”。`,
+    },
+  ];
 }
 
 /** A file without the column "Ended on" does not take back an end date that an earlier file had there. */
@@ -103,33 +129,32 @@ export function statesField(cells: TableRow['cells'], field: string): boolean {
   );
 }
 
-/** In the transaction that ends the import. */
+/** In the transaction that ends the import of a review. */
 export async function keepUnanswered(db: Db, stored: StoredImport): Promise<void> {
-  const { id, kind, layout, choices } = stored;
-  const { answers } = choices?.statements ?? {};
-  if (!isReview(answers)) return;
+  const { id, kind, layout } = stored;
   await settleAnswered(db, id);
   if (!LEDGER_KINDS.includes(kind)) return;
-  const { listed = [], others = [] } = Object.groupBy(layout?.questions ?? [], (one) =>
-    one.differences ? 'listed' : 'others',
-  );
-  const codes = others
-    .filter((one) => answerOf(one, answers) === null)
-    .map((one) => one.refusalCode ?? one.code);
-  await keepRefusedRows(
-    db,
-    id,
-    codes,
-    listed.reduce((sum, { rows = 0 }) => sum + rows, 0),
-  );
+  await keepRowsOfOpenQuestions(db, stored);
   const earlier = (await listEarlier(db, stored)).filter(({ field }) => field === WHOLE_ROW);
   if (earlier.length === 0) return;
-  const handled = await listHandledStationNos(db, id, [...codes, ...listed.map(({ code }) => code)]);
+  const listed = (layout?.questions ?? []).flatMap(({ code, differences }) => (differences ? code : []));
+  const handled = await listHandledStationNos(db, id, [...openRefusalCodesOf(stored), ...listed]);
   await settleDifferences(
     db,
     id,
     earlier.filter(({ stationNo }) => handled.has(stationNo)),
   );
+}
+
+/** Lets the refused rows wait whose questions are no differences. */
+export function keepRowsOfOpenQuestions(db: Db, stored: StoredImport): Promise<void> {
+  return keepRefusedRows(db, stored.id, openRefusalCodesOf(stored));
+}
+
+function openRefusalCodesOf({ layout, choices }: StoredImport): string[] {
+  return (layout?.questions ?? [])
+    .filter((one) => !one.differences && answerOf(one, choices?.statements.answers) === null)
+    .map((one) => one.refusalCode ?? one.code);
 }
 
 async function listEarlier(db: Db, stored: StoredImport): ReturnType<typeof listReplaceable> {

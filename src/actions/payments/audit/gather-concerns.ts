@@ -43,6 +43,7 @@ import {
   OTHER_MONTH_ABOVE_OUR_RENT,
   OTHER_MONTH_OVERPAID,
 } from '../../../store/payments/audit/paid-with-other-month.ts';
+import { SOLD_SINCE_SUBMIT } from '../../../store/payments/audit/sold-since-submit.ts';
 import {
   type AuditedBill,
   listAuditedBills,
@@ -52,7 +53,6 @@ import {
 } from '../../../store/payments/audit/standings.ts';
 import { HELD_PAYEE, UNCONFIRMED_ACCOUNTS } from '../../../store/payments/audit/unconfirmed-accounts.ts';
 import { listUnevenRents, OUR_HIGH_RENT } from '../../../store/payments/audit/uneven-rents.ts';
-import { SOLD_SINCE_SUBMIT, UNREVIEWED_OWNER } from '../../../store/payments/audit/unreviewed-owners.ts';
 import type { BillToList } from '../../../store/payments/lists/payment-list-lines.ts';
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
@@ -154,7 +154,7 @@ async function findNewConcerns(
     [[HELD_PAYEE], asked.filter(({ payeeId }) => payeeId === null)],
     [[MISSING_DEDUCTIONS], asked.filter(isProposal)],
     // Lifting a stop lets an approved order go on (AUD-5), and a mere upload must not change one (IMP-33).
-    [[STOP_LIFTED, UNREVIEWED_OWNER, SOLD_SINCE_SUBMIT], unapproved],
+    [[STOP_LIFTED, SOLD_SINCE_SUBMIT], unapproved],
     // If both find the same month, the later one gives the concern.
     [
       [OTHER_MONTH_ABOVE_OUR_RENT],

@@ -12,6 +12,7 @@ import { caseOf, counted, type InboxSource, type Known } from './source.ts';
 /** The bills with these obstacles are a detail of the source that shows their cause. */
 const CAUSES: Partial<Record<ObstacleCode, string>> = {
   PAYMENT_STOPPED: 'PAYMENT_STOPS',
+  OPEN_QUESTION: 'IMPORT_UNANSWERED',
   UNMATCHED_RESULT: 'RESULTS_UNMATCHED',
   PAYEE_WAITING: 'ACCOUNTS_WAITING',
   PAYING_ACCOUNT_WAITING: 'ACCOUNTS_WAITING',

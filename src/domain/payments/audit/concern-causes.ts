@@ -50,6 +50,7 @@ export const CAUSE_WORDS = {
     zh: '{subject} 抵扣：合作方为 {now}，我方为 {was}',
   },
   NAME: { en: 'Pays {now}; the last approved order paid {was}', zh: '付给 {now}，上次审核时为 {was}' },
+  // Only in the stored concerns of orders from release 0.6.0.
   LEDGER_OWNER: {
     en: 'The books had {was}; the uploaded ledger has {now}',
     zh: '系统中原为 {was}，上传的台账中为 {now}',

@@ -50,8 +50,8 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
   if (bill.underWay) return refuse('WORK_UNDER_WAY');
   const { paymentStatus, currentPayable } = project(basis, bill.paymentEnabled);
   if (!isPayableStatus(paymentStatus)) return refuse(paymentStatus);
-  const [obstacle] = bill.obstacles;
-  if (obstacle !== undefined) return refuse(obstacle);
+  const obstacle = reasonAgainst(bill.obstacles);
+  if (obstacle !== null) return refuse(obstacle);
   return isOwnLock ? { kind: 'keep' } : { kind: 'reserve', amount: currentPayable };
 }
 
@@ -59,9 +59,14 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
 export const REASONS_AGAINST = ['NO_SNAPSHOT', 'BILL_GONE', 'WORK_UNDER_WAY', ...OBSTACLE_CODES] as const;
 export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
 
-/** The released field `reason`, which names any order's lock on the month alike. Null: the bill can be selected. */
+const RELEASED_REASONS: Partial<Record<ObstacleCode, ObstacleCode>> = {
+  MONTH_IN_OTHER_ORDER: 'LOCKED_BY_ORDER',
+  OPEN_QUESTION: 'PAYMENT_STOPPED',
+};
+
+/** The released field `reason`, which has only the released codes. Null: the bill can be selected. */
 export function reasonAgainst([first]: readonly ObstacleCode[]): ObstacleCode | null {
-  return first === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : (first ?? null);
+  return first === undefined ? null : (RELEASED_REASONS[first] ?? first);
 }
 
 /** The reason without the order id of `LOCKED_BY_ORDER`. */

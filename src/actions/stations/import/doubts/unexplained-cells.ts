@@ -1,8 +1,10 @@
 /** Asks one question about all unread columns, remarks and titles that are not known to be harmless (IMP-37). */
+
 import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.ts';
+import { STOP } from '../../../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem } from '../../../../domain/imports/question.ts';
-import { findItemAnswer } from '../../../../domain/imports/question-items.ts';
+import { findItemAnswer, TITLE } from '../../../../domain/imports/question-items.ts';
 import { maskCardNumbers } from '../../../../domain/masked.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { quoted, shortened } from '../../../../files/table-refusals.ts';
@@ -11,12 +13,21 @@ import type { Store } from '../../../../store/store.ts';
 import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
 import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
-import { endWordOf, findItems, placeOf, SHOWN_IN, TITLE } from './unexplained-items.ts';
+import { groupTexts } from './text-items.ts';
+import { endWordOf, findTexts, placeOf, SHOWN_IN } from './unexplained-items.ts';
 
 const NAMED_MAX = 8;
 
 const OPTIONS = [
   option('take', 'No, or the row already has the change: import', '不影响，或本行已相应修改：照常导入'),
+  {
+    ...option(
+      STOP,
+      'Yes: import the row, and stop the station’s payments',
+      '有影响：导入本行，并对该电站止付',
+    ),
+    needsHouseholds: true as const,
+  },
   option('skip', 'Yes, and the row lacks the change: leave it out', '有影响且本行尚未修改：不导入'),
 ];
 const WITHOUT_CARD = option(
@@ -28,23 +39,24 @@ const WITHOUT_CARD = option(
 const roofOf = ({ cells, sheet, rowNo }: TableRow) =>
   cells.platformStationNo ?? cells.platformStationId ?? cells.partnerStationNo ?? `${sheet}/${rowNo}`;
 
-export const unexplainedCells: DoubtFinder = async (store, _partnerOrgId, table, answers = {}) => {
+export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, answers = {}) => {
   const { columns, leaseColumns } = table.layout as LeaseLayout;
   if (leaseColumns === undefined && !isReview(answers)) return async () => [];
-  const itemsOfRows = await findItems(store, table, answers);
-  if (itemsOfRows.size === 0) return async () => [];
-  const items = [...new Set([...itemsOfRows.values()].flat())];
+  const texts = await findTexts(store, partnerOrgId, table, answers);
+  if (texts.length === 0) return async () => [];
+  const ofRows = await groupTexts(store, texts, answers, leaseColumns === undefined ? 'list' : 'ledger');
+  const items = [...new Set([...ofRows.values()].flat().map(({ item }) => item))];
   const hasCards = leaseColumns !== undefined && columns.some(({ name }) => name === 'accountNo');
   const question = questionOf(items, answers, hasCards);
   const doubts = new Map(items.map((item) => [item, doubtOf(question, item)]));
-  const itemsOf = (row: TableRow) => itemsOfRows.get(placeOf(row)) ?? [];
+  const textsOf = (row: TableRow) => ofRows.get(placeOf(row)) ?? [];
   const isLeftOut = (row: TableRow) =>
-    isReview(answers) && itemsOf(row).some((item) => findItemAnswer(question, item, answers) === 'skip');
+    isReview(answers) && textsOf(row).some(({ item }) => findItemAnswer(question, item, answers) === 'skip');
   const billed = await findBilledRoofs(store, table, isLeftOut);
   const stillBilled = askAboutBilled([...billed]);
   return async (rows) =>
     rows.map((row) => [
-      ...itemsOf(row).map((item) => doubts.get(item)!),
+      ...textsOf(row).map((text) => ({ ...doubts.get(text.item)!, ...text })),
       ...(billed.has(roofOf(row)) ? [doubtOfBilled(stillBilled, row)] : []),
     ]);
 };
@@ -72,7 +84,7 @@ function nameOf({ heading, value }: QuestionItem): string {
 }
 
 function questionOf(items: readonly QuestionItem[], answers: Answers, hasCards: boolean): Question {
-  const open = items.filter(({ code }) => !answers[code]);
+  const open = items.filter(({ code, remembered }) => !(answers[code] ?? remembered));
   const names = [...new Set((open.length > 0 ? open : items).map(nameOf))];
   const { en, zh } = quoted(names.slice(0, NAMED_MAX));
   const hasMore = names.length > NAMED_MAX;

@@ -1,19 +1,22 @@
-/** Finds the unread columns, remarks and titles of a file that are not known to be harmless (IMP-37). */
+/** Finds the unread columns, remarks, comments and titles of a file that are not known to be harmless (IMP-37). */
 
+import { hasForm } from '../../../../domain/imports/cell-forms.ts';
 import { isReview } from '../../../../domain/imports/doubt.ts';
 import {
   classOfColumn,
+  hasExpectedForm,
   isHarmlessRemark,
   isHarmlessTitle,
 } from '../../../../domain/imports/harmless-words.ts';
 import { isUnread } from '../../../../domain/imports/presets.ts';
-import type { Answers, QuestionItem } from '../../../../domain/imports/question.ts';
-import { itemOf } from '../../../../domain/imports/question-items.ts';
+import type { Answers } from '../../../../domain/imports/question.ts';
+import { TITLE } from '../../../../domain/imports/question-items.ts';
 import {
   findEnd,
   findTerm,
   hasRemarkBesideName,
   hasStopBesideValue,
+  isGrave,
   speaksOfNewOwner,
 } from '../../../../domain/imports/remarks.ts';
 import { maskPersonalNumbers } from '../../../../domain/masked.ts';
@@ -21,39 +24,60 @@ import { maskDetail } from '../../../../domain/register/fields.ts';
 import { detailsOf } from '../../../../domain/register/versions.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
+import { listStationsNamed, type StoredStation } from '../../../../store/stations/named.ts';
 import type { Store } from '../../../../store/store.ts';
 import { type LeaseLayout, leaseColumnsOf } from '../../../rent-plans/import/lease-table.ts';
-import { readForRows } from '../../find-named.ts';
+import { findStationIds, readForRows } from '../../find-named.ts';
 import { findBookedRoofs } from '../review/compared-row.ts';
 
-/** An unknown column with at most this many different words may be a status, so each word is asked about. */
-const STATUS_WORDS_MAX = 8;
 const NOT_ENDED = /^(否|未(解约|终止|退租|拆除))$/;
 /** Notes and end dates are asked about as remarks, and words in an account number refuse their row. */
 const NOT_SEARCHED: readonly string[] = ['note', 'endedOn', 'accountNo'];
 const PERSON_COLUMNS: readonly string[] = ['householdName', 'holder'];
+/** The register stores any text in these. */
+const PLACES: readonly string[] = ['county', 'township', 'village', 'address'];
+const NUMBERS: readonly string[] = ['contractNo', 'phone', 'idNumber'];
+const SAYS_NO = /^([否无不未×]|no?$)/i;
+/** Follows the heading of the cell that has the comment. */
+const COMMENT = ' (批注 / comment)';
 /** Follows a remark whose row has the change already, before the heading of that cell. */
 export const SHOWN_IN = ' (本行已更新 / updated in the row: ';
-/** Stands in for the heading of a text outside the table. */
-export const TITLE = '标题或附注 / Title or note';
+
+export interface FoundText {
+  readonly heading: string;
+  /** Null for a figure. */
+  readonly value: string | null;
+  /**
+   * `figure` and `word`: a cell of an unknown column. `grave`: a text in any place that speaks of a sale, a death, an
+   * end, a stop or a dispute.
+   */
+  readonly is: 'title' | 'figure' | 'word' | 'remark' | 'grave';
+}
+
+export interface RowTexts {
+  readonly place: string;
+  /** Names the row's roof or account, also in later files. */
+  readonly roof: string;
+  readonly isStored: boolean;
+  /** Null in a file of paying accounts. */
+  readonly stationNo: string | null;
+  readonly householdName: string | null;
+  readonly texts: readonly FoundText[];
+}
 
 export const placeOf = ({ sheet, rowNo }: TableRow): string => `${sheet}/${rowNo}`;
 export const endWordOf = (heading: string, cell: string): string | undefined =>
   (findEnd('lease', heading, cell) ?? findEnd('account', heading, cell))?.word;
 
-/** @returns by the place of the row; equal items are the same object */
-export async function findItems(
+/** @returns only the rows that have such texts */
+export async function findTexts(
   store: Store,
+  partnerOrgId: string | null,
   table: FileTable,
   answers: Answers,
-): Promise<Map<string, QuestionItem[]>> {
+): Promise<RowTexts[]> {
   const { columns, leaseColumns, questions = [] } = table.layout as LeaseLayout;
-  const known = new Map<string, QuestionItem>();
-  const shared = (heading: string, value: string | null) => {
-    const key = JSON.stringify([heading, value]);
-    if (!known.has(key)) known.set(key, itemOf(heading, value));
-    return known.get(key)!;
-  };
+  const inReview = isReview(answers);
   // A person who imports only the stations of a ledger knows that its leases are not read.
   const skipsLeases = leaseColumns === undefined && questions.some(({ code }) => code === 'RENT_PLANS');
   // Without a price, a count of panels makes no rent.
@@ -66,21 +90,17 @@ export async function findItems(
     )
     .filter(({ at, is }) => (skipsLeases ? is === 'remarks' : is !== 'ignored' && !counts.includes(at)));
   const read = [...columns.entries()].filter(
-    ([, { name }]) => isReview(answers) && name !== null && !NOT_SEARCHED.includes(name),
+    ([, { name }]) => inReview && name !== null && !NOT_SEARCHED.includes(name),
   );
   const [endHeading, ownerHeading] = ['endedOn', 'householdName'].map(
     (wanted) => columns.find(({ name }) => name === wanted)?.heading,
   );
-  const withFewWords = await findColumnsOfWords(
-    table,
-    unread.flatMap(({ at, is, heading }) => (is === 'unknown' && !answers[itemOf(heading).code] ? at : [])),
-  );
-  const itemsOfCells = (
+  const textsOfCells = (
     { cells, written }: TableRow,
     storedNote: string | null | undefined,
     hasNewOwner: boolean,
   ) =>
-    unread.flatMap(({ at, heading, name, is }) => {
+    unread.flatMap(({ at, heading, name, is }): FoundText | [] => {
       const cell = written[at];
       if (cell == null || (name === 'note' && cell === maskDetail('note', cell))) return [];
       const hasLastDay = /[0-9]/.test(cells.endedOn ?? '');
@@ -88,60 +108,101 @@ export async function findItems(
       if (name === 'endedOn')
         return hasLastDay || cells.endedOn == null || NOT_ENDED.test(cell) || isHarmlessRemark('', cell)
           ? []
-          : shared(heading, cell);
+          : { heading, value: cell, is: 'grave' };
       const hasEnd = endWordOf('', cell) !== undefined;
-      if (is === 'harmless' && !hasEnd) return [];
+      if (is === 'harmless' && !hasEnd && (!inReview || hasExpectedForm(heading, cell))) return [];
       const namesOtherHolder = cells.holder != null && cells.holder !== cells.householdName;
       if (isHarmlessRemark(heading, cell, namesOtherHolder)) return [];
       if (hasLastDay && findEnd('lease', heading, cell)?.isCertain) return [];
       // Other requests have their released questions about these.
-      if (!isReview(answers) && (endWordOf(heading, cell) || findTerm(heading, cell))) return [];
-      const isOwnItem = is === 'remarks' || hasEnd || (withFewWords.has(at) && isWord(cell));
-      const item = shared(heading, isOwnItem ? cell : null);
-      const isStored = name === 'note' && cell === storedNote;
+      if (!inReview && (endWordOf(heading, cell) || findTerm(heading, cell))) return [];
+      // The heading may be the grave part, as with 是 under 是否过户.
+      const isSerious = hasEnd || isGrave(cell) || (isGrave(heading) && !SAYS_NO.test(cell) && isWord(cell));
+      if (name === 'note' && cell === storedNote && !(isSerious && inReview)) return [];
+      if (is === 'unknown' && !isSerious)
+        return isWord(cell) ? { heading, value: cell, is: 'word' } : { heading, value: null, is: 'figure' };
       // 已回购 beside a last day, or 已过户 beside a new name, has another answer than the remark alone.
       const shownIn = hasNewOwner && speaksOfNewOwner(cell) ? ownerHeading : hasLastDay && endHeading;
-      if (shownIn && isOwnItem && answers[item.code] !== 'take')
-        return isStored ? [] : shared(heading, `${cell}${SHOWN_IN}${shownIn})`);
-      return isStored && (answers[item.code] || 'take') === 'take' ? [] : item;
+      const value = shownIn ? `${cell}${SHOWN_IN}${shownIn})` : cell;
+      return { heading, value, is: isSerious ? 'grave' : 'remark' };
     });
-  const itemsOfReadCells = ({ written }: TableRow) =>
-    read.flatMap(([at, { heading, name }]) =>
-      written[at] != null &&
-      (hasStopBesideValue(written[at]) ||
-        (PERSON_COLUMNS.includes(name!) && hasRemarkBesideName(written[at])))
-        ? shared(heading, maskPersonalNumbers(written[at]))
+  const textsOfReadCells = ({ written }: TableRow) =>
+    read.flatMap(([at, { heading, name }]) => {
+      const cell = written[at];
+      if (cell == null) return [];
+      const hasRemark =
+        hasStopBesideValue(cell) ||
+        (PERSON_COLUMNS.includes(name!) && hasRemarkBesideName(cell)) ||
+        (PLACES.includes(name!) && /\p{sc=Han}/u.test(cell) && !hasForm('place', cell)) ||
+        (NUMBERS.includes(name!) && isGrave(cell));
+      return hasRemark ? remarkOf(heading, maskPersonalNumbers(cell)) : [];
+    });
+  const textsOfComments = ({ comments = [] }: TableRow) =>
+    comments.flatMap(({ at, text }) =>
+      inReview && !isHarmlessRemark('', text)
+        ? remarkOf(`${columns[at]?.heading ?? ''}${COMMENT}`, text)
         : [],
     );
-  const titlesOf = isReview(answers) ? await readingTitles(table) : () => [];
-  const found = new Map<string, QuestionItem[]>();
+  const titlesOf = inReview ? await readingTitles(table) : () => [];
+  const found: RowTexts[] = [];
   for await (const rows of table.rows()) {
     const notes = await findStoredNotes(store, rows);
-    const withNewOwner = await findNewOwners(store, isReview(answers) ? rows : []);
-    for (const row of rows) {
-      const own = [
-        ...titlesOf(row).map((title) => shared(TITLE, title)),
-        ...itemsOfCells(row, notes.get(row), withNewOwner.has(row)),
-        ...itemsOfReadCells(row),
+    const withNewOwner = await findNewOwners(store, inReview ? rows : []);
+    const withTexts = rows.flatMap((row) => {
+      const texts: FoundText[] = [
+        ...titlesOf(row).map((value): FoundText => ({ heading: TITLE, value, is: 'title' })),
+        ...textsOfCells(row, notes.get(row), withNewOwner.has(row)),
+        ...textsOfReadCells(row),
+        ...textsOfComments(row),
       ];
-      if (own.length > 0) found.set(placeOf(row), [...new Set(own)]);
-    }
+      return texts.length === 0 ? [] : { row, texts };
+    });
+    const ids = await findStationIds(
+      store,
+      partnerOrgId,
+      inReview ? withTexts.map(({ row }) => row.cells) : [],
+    );
+    const stations = new Map(
+      (
+        await listStationsNamed(
+          store,
+          [],
+          ids.filter((id) => id !== null),
+        )
+      ).map((one) => [one.id, one]),
+    );
+    for (const [at, { row, texts }] of withTexts.entries())
+      found.push({ ...namesOf(row, partnerOrgId, stations.get(ids[at] ?? '')), texts });
   }
   return found;
 }
 
-const isWord = (cell: string) => !/^[-+¥￥0-9.,/:%元年月日 ]{2,}$/.test(cell);
+const remarkOf = (heading: string, value: string): FoundText => ({
+  heading,
+  value,
+  is: isGrave(value) ? 'grave' : 'remark',
+});
 
-async function findColumnsOfWords(table: FileTable, positions: readonly number[]): Promise<Set<number>> {
-  const words = new Map(positions.map((at) => [at, new Set<string>()]));
-  if (words.size > 0)
-    for await (const rows of table.rows())
-      for (const [at, own] of words) {
-        for (const { written } of rows) if (written[at] != null && isWord(written[at])) own.add(written[at]);
-        if (own.size > STATUS_WORDS_MAX) words.delete(at);
-      }
-  return new Set(words.keys());
+function namesOf(
+  row: TableRow,
+  partnerOrgId: string | null,
+  stored?: StoredStation,
+): Omit<RowTexts, 'texts'> {
+  const { platformStationNo, partnerStationNo, partnerName, projectCompanyName, householdName } = row.cells;
+  const ours = platformStationNo ?? stored?.stationNo;
+  const stationNo = ours ?? partnerStationNo ?? null;
+  const other =
+    partnerStationNo == null ? [projectCompanyName] : [partnerOrgId ?? partnerName, partnerStationNo];
+  return {
+    place: placeOf(row),
+    roof: JSON.stringify(ours ?? other),
+    isStored: stored !== undefined,
+    stationNo,
+    householdName: stored?.householdName ?? householdName ?? null,
+  };
 }
+
+const isWord = (cell: string) => !/^[-+¥￥0-9.,/:%元年月日 ]{2,}$/.test(cell);
 
 /** For one pass through the rows. A title holds until the next one, and a note outside the table for all rows. */
 async function readingTitles(table: FileTable): Promise<(row: TableRow) => string[]> {

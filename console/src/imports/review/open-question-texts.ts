@@ -1,0 +1,38 @@
+/** Texts for the questions of a ledger that stop payments. */
+import { counted } from '../../texts/counted.ts';
+import type { Say } from '../../texts/say.ts';
+
+export const openQuestions = (t: Say) => ({
+  ofStation: t(
+    'This household is not paid while a question about an uploaded ledger is open.',
+    '上传的台账中有关于该户的问题待确认，确认之前不会付款。',
+  ),
+  aboutRow: t('The household’s row has an unanswered question.', '该户所在的行有未回答的问题。'),
+  upload: (fileName: string | null, time: string) =>
+    t(`${fileName ?? 'File'}, uploaded ${time}`, `${fileName ?? '文件'}，上传于 ${time}`),
+  answer: t('Answer', '去回答'),
+  confirm: t('Confirm the answer', '去确认导入'),
+  stopped: (count: string) =>
+    t(
+      `${counted(count, 'station')} will not be paid until this file’s questions are answered and imported.`,
+      `在此文件的问题回答完毕并确认导入之前，${count} 个电站暂不付款。`,
+    ),
+  stoppedShort: (count: string) =>
+    t(`Stops the payments of ${counted(count, 'station')}`, `${count} 个电站暂不付款`),
+  decline: {
+    label: t('Decline the questions', '放弃这些问题'),
+    title: t('Decline the questions of this file?', '放弃此文件中的问题？'),
+    about: t(
+      'What the file says about these households is not saved, and they are paid as the books say. Do this only if the file is wrong or out of date.',
+      '文件中关于这些农户的内容不会保存，系统将按现有记录照常付款。请仅在文件有误或已过时的情况下放弃。',
+    ),
+  },
+  moreHouseholds: t('and more', '等'),
+  moreValues: (count: string) => t(`Show all ${count} values`, `查看全部 ${count} 种内容`),
+  unshownValues: (count: string) =>
+    t(`${count} more values are only in the file.`, `另有 ${count} 种内容，请在文件中查看。`),
+  skipStops: t(
+    'If a remark about an existing station affects the payment, the station’s payments are stopped, also if its row is left out.',
+    '已有电站的备注如影响付款，无论是否导入该行，都会对该电站止付。',
+  ),
+});

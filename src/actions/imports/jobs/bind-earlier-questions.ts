@@ -1,0 +1,80 @@
+/**
+ * Lets the questions that release 0.6.0 has left waiting stop payment too (IMP-70). That release stored a row's question
+ * without its station, and only when the import ended. During a rolling upgrade it may still check files, so the job
+ * repeats.
+ */
+import { WHOLE_ROW } from '../../../domain/imports/difference.ts';
+import { isExempt } from '../../../domain/imports/open-questions.ts';
+import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
+import { TITLE } from '../../../domain/imports/question-items.ts';
+import { inSteps } from '../../../domain/in-steps.ts';
+import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
+import { shortened } from '../../../files/table-refusals.ts';
+import {
+  bindLines,
+  deleteUnboundRows,
+  listEarlierReviews,
+  listUnboundLines,
+  markBound,
+} from '../../../store/imports/earlier-questions.ts';
+import { lockImport, type StoredImport } from '../../../store/imports/imports.ts';
+import type { Store } from '../../../store/store.ts';
+import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+import { findRoofsOfLines } from '../review/roof-questions.ts';
+import { keepRowsOfOpenQuestions } from '../review/waiting-rows.ts';
+
+const RUN_EVERY_MS = 300_000;
+const STEP_SIZE = 500;
+
+export function bindEarlierQuestions(): SchedulerJob {
+  return { name: 'bind-earlier-questions', everyMs: RUN_EVERY_MS, runOnce: ({ store }) => bindAll(store) };
+}
+
+export async function bindAll(store: Store): Promise<void> {
+  for (const id of await listEarlierReviews(store))
+    await store.transaction('bind earlier questions', async (tx) => {
+      const stored = await lockImport(tx, id);
+      if (stored?.isComplete === 1 && stored.layout !== null && !stored.layout.bindsQuestions)
+        await bindQuestions(tx, stored);
+    });
+}
+
+async function bindQuestions(tx: Transaction, stored: StoredImport): Promise<void> {
+  const isPreview = stored.endTime === null;
+  if (isPreview && stored.choices?.declinedBy === undefined) await keepRowsOfOpenQuestions(tx, stored);
+  const isAboutRoof = judgingMessages(stored);
+  const lines = (await listUnboundLines(tx, stored.id)).filter(
+    ({ question, field, message }) =>
+      (field === WHOLE_ROW && isAboutRoof(message)) ||
+      (!isExempt(question) && question !== UNEXPLAINED_CODE && question !== 'INVALID_FIELD'),
+  );
+  const bound = [];
+  for (const step of inSteps(lines, STEP_SIZE)) {
+    const ids = await findRoofsOfLines(tx, stored, step);
+    for (const [at, { lineNo, question, message }] of step.entries()) {
+      const stationId = ids[at]!;
+      if (stationId !== null)
+        bound.push({ lineNo, stationId, question: isAboutRoof(message) ? UNEXPLAINED_CODE : question });
+    }
+  }
+  await lockGuards(
+    tx,
+    bound.map(({ stationId }) => ({ key: platformStationGuard(stationId) })),
+  );
+  await bindLines(tx, stored.id, bound);
+  // The other rows of a preview begin to wait when its import ends.
+  if (isPreview) await deleteUnboundRows(tx, stored.id);
+  await markBound(tx, stored.id);
+}
+
+/** A row's refusal quotes the heading of each text that was not understood. It tells a remark from a column or a title. */
+function judgingMessages({ layout }: StoredImport): (message: string | null) => boolean {
+  const items = layout?.questions?.find(({ code }) => code === UNEXPLAINED_CODE)?.items ?? [];
+  const remarks = items.filter(({ heading, value }) => value !== null && heading !== TITLE);
+  const headings = new Set(remarks.map(({ heading }) => shortened(heading)));
+  return (message) =>
+    [...(message ?? '').matchAll(/“([^”]+?)(: [^”]+)?” is not understood/g)].some(([, heading]) =>
+      headings.has(heading!),
+    );
+}

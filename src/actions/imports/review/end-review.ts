@@ -1,0 +1,38 @@
+/** Carries out the answers of a review that no row carries out, in the transaction that ends its import. */
+import { isReview } from '../../../domain/imports/doubt.ts';
+import { inSteps } from '../../../domain/in-steps.ts';
+import type { StoredImport } from '../../../store/imports/imports.ts';
+import { listStoppingTexts, rememberTexts } from '../../../store/imports/text-answers.ts';
+import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
+import type { Transaction } from '../../../store/transaction.ts';
+import { setPaymentStop } from '../../payments/stops/stop-payments.ts';
+import { findRoofsOfLines } from './roof-questions.ts';
+import { keepUnanswered } from './waiting-rows.ts';
+
+const STEP_SIZE = 500;
+const REASON_LENGTH_MAX = 255;
+const STOP_REASON = '台账中的备注影响付款 / A remark in the ledger affects the payment';
+
+export async function endReview(tx: Transaction, stored: StoredImport): Promise<void> {
+  if (!isReview(stored.choices?.statements.answers)) return;
+  await stopRoofs(tx, stored);
+  await rememberTexts(tx, stored.id);
+  await keepUnanswered(tx, stored);
+}
+
+/** Stops the roofs whose remarks affect the payment. Their questions have stopped it until now (IMP-72). */
+async function stopRoofs(tx: Transaction, stored: StoredImport): Promise<void> {
+  const ids = new Set<string>();
+  for (const texts of inSteps(await listStoppingTexts(tx, stored.id), STEP_SIZE)) {
+    // A new roof has got its id since the check.
+    const found = await findRoofsOfLines(tx, stored, texts);
+    for (const id of texts.flatMap(({ platformStationId }, at) => platformStationId ?? found[at] ?? []))
+      ids.add(id);
+  }
+  await lockGuards(
+    tx,
+    [...ids].map((id) => ({ key: platformStationGuard(id) })),
+  );
+  const reason = `${STOP_REASON}: ${stored.fileName ?? stored.id}`.slice(0, REASON_LENGTH_MAX).toWellFormed();
+  for (const id of ids) await setPaymentStop(tx, id, { stopped: true, actor: stored.startedBy!, reason });
+}

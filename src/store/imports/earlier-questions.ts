@@ -1,0 +1,73 @@
+/** The waiting questions of the reviews that release 0.6.0 has checked (IMP-70). */
+import { WHOLE_ROW } from '../../domain/imports/difference.ts';
+import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
+import type { Db } from '../db.ts';
+import { FileImport, FileImportRow } from '../entities/import.ts';
+import { ImportDifference } from '../entities/import-difference.ts';
+import { AS, alias, is, pick, sql } from '../statement.ts';
+import { memberText } from '../text-in-sql.ts';
+import { BOOKS_DIGEST, IS_WAITING } from './waiting-differences.ts';
+
+const d = alias(ImportDifference, 'import_diff');
+const i = alias(FileImport, 'i');
+const r = alias(FileImportRow, 'r');
+
+export async function listEarlierReviews(db: Db): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(i, 'id')} FROM ${i}
+         WHERE ${is(i.kind, [...LEDGER_KINDS])} AND ${i.isComplete} = 1 AND ${i.layout} IS NOT NULL
+           AND ${memberText(i.choices, 'statements.answers.REVIEW')} = 'take'
+           AND ${memberText(i.layout, 'bindsQuestions')} IS NULL ORDER BY ${i.id}`,
+  );
+  return rows.map(({ id }) => id);
+}
+
+/** The waiting lines without a station, with the English refusals of their rows. */
+export async function listUnboundLines(db: Db, importId: string) {
+  const lines = await db.many(
+    sql`SELECT ${pick(d, 'lineNo', 'rowNo', 'question', 'field', 'stationNo')} FROM ${d.by('PRIMARY')}
+         WHERE ${d.importId} = ${importId} AND ${d.platformStationId} IS NULL AND ${IS_WAITING}`,
+  );
+  if (lines.length === 0) return [];
+  const rows = await db.many(
+    sql`SELECT COALESCE(${r.sheetRowNo}, ${r.rowNo}) ${AS.numeric('rowNo')}, ${pick(r, 'message')}
+          FROM ${r.by('idx_import_row_outcome')} WHERE ${r.importId} = ${importId} AND ${is(r.outcome, 'REFUSED')}`,
+  );
+  // Each sheet has its own row numbers.
+  const messages = Map.groupBy(rows, ({ rowNo }) => Number(rowNo));
+  return lines.map((line) => ({
+    ...line,
+    message:
+      messages
+        .get(line.rowNo)
+        ?.map(({ message }) => message)
+        .join(' ') ?? null,
+  }));
+}
+
+export async function bindLines(
+  db: Db,
+  importId: string,
+  lines: readonly { readonly lineNo: number; readonly stationId: string; readonly question: string }[],
+): Promise<void> {
+  for (const { lineNo, stationId, question } of lines) {
+    const line = sql`${d.importId} = ${importId} AND ${d.lineNo} = ${lineNo}`;
+    await db.change(
+      sql`UPDATE ${d} SET ${d.platformStationId} = ${stationId}, ${d.question} = ${question} WHERE ${line}`,
+    );
+    await db.change(sql`UPDATE ${d} SET ${d.booksDigest} = ${BOOKS_DIGEST} WHERE ${line}`);
+  }
+}
+
+export async function deleteUnboundRows(db: Db, importId: string): Promise<void> {
+  await db.change(
+    sql`DELETE import_diff FROM ${d}
+         WHERE ${d.importId} = ${importId} AND ${d.platformStationId} IS NULL AND ${is(d.field, WHOLE_ROW)}`,
+  );
+}
+
+export async function markBound(db: Db, importId: string): Promise<void> {
+  await db.change(
+    sql`UPDATE ${i} SET ${i.layout} = JSON_SET(${i.layout}, '$.bindsQuestions', 1) WHERE ${i.id} = ${importId}`,
+  );
+}

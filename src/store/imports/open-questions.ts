@@ -1,0 +1,56 @@
+/** The waiting questions that stop the payments of their stations (IMP-70). Whoever adds one holds the station's guard. */
+import { EXEMPT_QUESTIONS } from '../../domain/imports/open-questions.ts';
+import type { Db } from '../db.ts';
+import { FileImport } from '../entities/import.ts';
+import { ImportDifference } from '../entities/import-difference.ts';
+import { AS, alias, isNot, pick, type Statement, sql } from '../statement.ts';
+import { IS_WAITING } from './waiting-differences.ts';
+
+const d = alias(ImportDifference, 'import_diff');
+const upload = alias(FileImport, 'its_upload');
+
+const BY_STATION = d.by('idx_import_difference_settled');
+
+export const mayStopPayment = (line: Pick<typeof d, 'platformStationId' | 'question'>): Statement =>
+  sql`${line.platformStationId} IS NOT NULL AND ${isNot(line.question, [...EXEMPT_QUESTIONS])}`;
+
+const STOPS = sql`${mayStopPayment(d)} AND ${IS_WAITING}`;
+
+/** 1 or 0. The first subquery runs once, and saves a look-up for each bill in a company without questions. */
+export function hasOpenQuestion(stationId: Statement): Statement {
+  return sql`IF((SELECT MAX(${d.platformStationId}) FROM ${BY_STATION} WHERE ${d.settledBy} IS NULL) IS NULL, 0,
+    (SELECT LEAST(COUNT(*), 1) FROM ${BY_STATION} WHERE ${d.platformStationId} = ${stationId} AND ${STOPS}))`;
+}
+
+export function countStoppedBy(importId: Statement): Statement {
+  return sql`(SELECT COUNT(DISTINCT ${d.platformStationId}) FROM ${BY_STATION} WHERE ${d.importId} = ${importId} AND ${STOPS})`;
+}
+
+export async function listStoppedBy(db: Db, importId: string): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT DISTINCT ${d.platformStationId} ${AS.text('id')} FROM ${BY_STATION} WHERE ${d.importId} = ${importId} AND ${STOPS}`,
+  );
+  return rows.map(({ id }) => id);
+}
+
+const LISTED_MAX = 50;
+
+/** Oldest first. */
+export function listOpenQuestions(db: Db, stationId: string) {
+  return db.many(
+    sql`SELECT ${pick(d, 'importId', 'question', 'shown', 'answer')}, ${pick(upload, 'fileName', 'createTime')}
+          FROM ${BY_STATION} STRAIGHT_JOIN ${upload.by('PRIMARY')} ON ${upload.id} = ${d.importId}
+         WHERE ${d.platformStationId} = ${stationId} AND ${STOPS} ORDER BY ${d.importId}, ${d.lineNo} LIMIT ${LISTED_MAX}`,
+  );
+}
+
+/**
+ * Before a file is checked again: its questions that stop payment stay, unlisted and unanswered, so that no order passes
+ * while the check runs or after it has failed. The new check numbers its lines after them.
+ */
+export async function setAsideOpenQuestions(db: Db, importId: string): Promise<void> {
+  await db.change(
+    sql`UPDATE ${d.by('PRIMARY')} SET ${d.code} = NULL, ${d.answer} = NULL
+         WHERE ${d.importId} = ${importId} AND ${d.settledBy} IS NULL AND ${mayStopPayment(d)}`,
+  );
+}

@@ -1,0 +1,305 @@
+/** A question about a household stops that household's money, and an answer covers only what the clerk saw. */
+import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { globSync, readFileSync } from 'node:fs';
+import { expect } from 'chai';
+import { bindAll } from '../../../src/actions/imports/jobs/bind-earlier-questions.ts';
+import type { ImportView } from '../../../src/api/imports/import-view.ts';
+import { EXEMPT_QUESTIONS } from '../../../src/domain/imports/open-questions.ts';
+import { itemOf } from '../../../src/domain/imports/question-items.ts';
+import { addMonths, daysOf } from '../../../src/domain/month.ts';
+import { FileImport } from '../../../src/store/entities/import.ts';
+import { ImportDifference } from '../../../src/store/entities/import-difference.ts';
+import { rememberAssignments } from '../../../src/store/imports/import-files.ts';
+import { removeOldImports } from '../../../src/store/imports/old-imports.ts';
+import { recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
+import { alias, sql } from '../../../src/store/statement.ts';
+import { plantQuestion } from '../../imports/planted-question.ts';
+import { listPushedBills, verify } from '../../support/worlds/payments.ts';
+import {
+  csvOf,
+  FIRST_MONTH,
+  type LedgerOffice,
+  type LedgerRow,
+  newCard,
+  openLedgerOffice,
+  price,
+  roofOf,
+  THIS_MONTH,
+} from './ledger-office.ts';
+
+const upload = alias(FileImport);
+const line = alias(ImportDifference);
+const END = daysOf(addMonths(FIRST_MONTH, -1)).lastDay;
+const [OPEN, STOPPED, PAYABLE] = ['OPEN_QUESTION', 'PAYMENT_STOPPED', ''];
+
+describe('stations: the open questions of a ledger', () => {
+  let office: LedgerOffice;
+  let count = 0;
+  before(async () => {
+    office = await openLedgerOffice();
+  });
+  after(() => office.world.close());
+
+  /** Two roofs, each with a verified bill that could be paid. */
+  async function begin(cells: LedgerRow = {}) {
+    const { world, imports } = office;
+    const prefix = `Q${++count}-`;
+    const [one, other] = [
+      roofOf(`${prefix}1`, `乔一${count}`, cells),
+      roofOf(`${prefix}2`, `乔二${count}`, cells),
+    ];
+    const books = await office.begin([one, other]);
+    const { partnerOrgId } = books;
+    const bills = [one, other].map((row) => ({ 合作方站号: row.电站编号!, 账期: FIRST_MONTH, 租金: '120' }));
+    await imports.run(`kind=bills&partner=${partnerOrgId}`, csvOf(bills));
+    await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
+    await verify(world, await listPushedBills(world.store, partnerOrgId));
+    const obstacles = async () =>
+      (await office.get(`/partner-bills?partnerOrgId=${partnerOrgId}`)).items
+        .sort((a, b) => a.partnerStationNo!.localeCompare(b.partnerStationNo!))
+        .map((bill) => bill.obstacles.filter((code) => code !== 'NO_PAYING_ACCOUNT').join());
+    expect(await obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    return { ...books, one, other, obstacles, prefix };
+  }
+
+  const openItemsOf = ({ questions }: ImportView) =>
+    questions.flatMap(({ items = [] }) => items.filter(({ answer }) => answer === null));
+  const checkAgain = async ({ id }: ImportView, body: object) =>
+    office.imports.settle(await office.post('li', `/imports/${id}/checks`, body));
+  async function answerItems(checked: ImportView, answer: string) {
+    const items = openItemsOf(checked);
+    return checkAgain(checked, { answers: Object.fromEntries(items.map(({ code }) => [code, answer])) });
+  }
+
+  for (const [story, cells] of Object.entries<LedgerRow>({
+    'a remark says that the house is sold': { 备注: '房屋已出售' },
+    'a remark says that the owner has died': { 备注: '户主去世' },
+    'the contact column tells of a death': { 联系人: '户主已去世，联系其子' },
+    'the lease has ended': { 解约日期: END },
+    'the lease has ended, and an unknown column holds the row back': { 解约日期: END, 支架颜色: '银色' },
+    'the rent is paid already': { 租金已付至: daysOf(THIS_MONTH).lastDay },
+    'the ledger names a buyer': { 户主姓名: '买家' },
+    'the price is lower': price(30),
+  }))
+    it(`IMP-70 stops only that roof from the check on, until the file is declined, if ${story}`, async () => {
+      const books = await begin();
+      const checked = await books.check([{ ...books.one, ...cells }, books.other]);
+      expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+      expect(checked.review!.stoppedStations).to.equal(1);
+      const { questions } = await office.get(`${await office.pathOf(books.one.电站编号!)}/open-questions`);
+      expect(questions.map(({ importId }) => importId)).to.deep.equal([checked.id]);
+      expect(questions[0]!.finding).to.be.a('string');
+      await office.post('li', `/imports/${checked.id}/decline`);
+      expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    });
+
+  it('IMP-70 an unknown column, a title and an outdated card stop nothing', async () => {
+    const books = await begin();
+    await books.run([{ ...books.one, 银行卡号: newCard() }]);
+    await office.approveCards();
+    for (const rows of [
+      [books.one, books.other],
+      [books.one, books.other].map((row) => ({ ...row, 支架颜色: '银色' })),
+    ]) {
+      const checked = await books.check(rows);
+      expect(checked.questions.some(({ answer }) => answer === null)).to.equal(true);
+      expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    }
+    const file = `本表仅供内部参考，另行通知\n${csvOf([books.other])}`;
+    const titled = await office.imports.check(
+      `kind=stations&answers=review&partner=${books.partnerOrgId}`,
+      file,
+    );
+    expect(openItemsOf(titled).map(({ options }) => options.includes('stop'))).to.deep.equal([false]);
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+  });
+
+  it('IMP-70 every question stops payment unless it is listed as exempt, also one that does not exist yet', async () => {
+    const books = await begin();
+    const stationId = (await office.pathOf(books.one.电站编号!)).split('/').at(-1)!;
+    const source = globSync('src/**/*.ts').map((name) => readFileSync(name, 'utf8'));
+    const declared = source.flatMap((text) =>
+      [...text.matchAll(/code: '([A-Z_]+)',(?=(?:(?!code:)[\s\S]){0,900}?\boptions\b)/g)].map(
+        ([, code]) => code!,
+      ),
+    );
+    expect(declared).to.include.members(['OTHER_OWNER', 'LEASE_ENDS', 'SECOND_ROW', 'ROOF_MISSING']);
+    const passing = [];
+    for (const code of new Set([...declared, ...EXEMPT_QUESTIONS, 'UNEXPLAINED', 'OF_A_LATER_RELEASE'])) {
+      await plantQuestion(office.world.store, stationId, code);
+      if ((await books.obstacles())[0] !== OPEN) passing.push(code);
+      await settleAllOf(office.world.store, '999999');
+    }
+    expect(passing).to.have.members([...EXEMPT_QUESTIONS]);
+  });
+
+  it('IMP-70 neither a changed rent plan, nor a failed check, nor retention ends the question', async () => {
+    const books = await begin();
+    const rows = [
+      { ...books.one, 备注: '已过户' },
+      { ...books.other, 解约日期: END },
+    ];
+    const checked = await books.check(rows);
+    const answers = {
+      [`${books.prefix}1 OTHER_TERMS`]: 'correct',
+      [`${books.prefix}2 OTHER_TERMS`]: 'correct',
+    };
+    await books.run(
+      [books.one, books.other].map((row) => ({ ...row, ...price(39) })),
+      answers,
+    );
+    const waiting = async () => (await office.imports.show(checked.id)).review!.stoppedStations;
+    expect(await waiting()).to.equal(2);
+    expect((await checkAgain(checked, { columns: [{ heading: '电站编号', name: null }] })).state).to.equal('REFUSED');
+    expect(await waiting()).to.equal(2);
+    const { store } = office.world;
+    await store.change(
+      sql`UPDATE ${upload} SET ${upload.createTime} = NOW(3) - INTERVAL 100 DAY WHERE ${upload.id} = ${checked.id}`,
+    );
+    await removeOldImports(store);
+    expect(await waiting()).to.equal(2);
+    await checkAgain(checked, { columns: [{ heading: '电站编号', name: 'platformStationNo' }] });
+    await office.post('li', `/imports/${checked.id}/decline`);
+    await removeOldImports(store);
+    expect((await office.world.plane.ask('GET', `/imports/${checked.id}`)).status).to.equal(404);
+  });
+
+  it('IMP-70 a later upload without the remark ends the question and says so, until it is declined', async () => {
+    const books = await begin();
+    await books.check([{ ...books.one, 备注: '已过户' }, books.other]);
+    await books.check([books.one, books.other]);
+    expect(await books.obstacles(), 'the file has no remarks').to.deep.equal([OPEN, PAYABLE]);
+    const later = await books.check([{ ...books.one, 备注: '' }, books.other]);
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    expect(later.warnings.join()).to.contain(`an earlier upload about “${books.prefix}1”`);
+    await office.post('li', `/imports/${later.id}/decline`);
+    expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+  });
+
+  it('IMP-70 the remaining questions of an ended import are declined with a reason, which is audited', async () => {
+    const books = await begin();
+    const ended = await books.start(await books.check([{ ...books.one, 备注: '已过户' }, books.other]));
+    expect([ended.review!.waiting, await books.obstacles()]).to.deep.equal([1, [OPEN, PAYABLE]]);
+    const path = `/imports/${ended.id}/decline`;
+    expect((await office.tryPost('li', path)).body.code).to.equal('REASON_REQUIRED');
+    await office.post('li', path, { reason: 'The remark was meant for another roof' });
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    const [entry] = (await office.get('/operations?action=IMPORT_QUESTIONS_DECLINE')).items;
+    expect(entry).to.include({ actor: 'li', reason: 'The remark was meant for another roof' });
+  });
+
+  for (const answer of ['stop', 'skip'])
+    it(`IMP-72 the answer ${answer} hands a stored roof over to the payment stop, once for that text`, async () => {
+      const books = await begin();
+      const rows = [{ ...books.one, 备注: '产权纠纷' }, books.other];
+      const asked = await books.check(rows);
+      expect(openItemsOf(asked)[0]!.households).to.deep.equal([
+        { stationNo: books.one.电站编号, householdName: books.one.户主姓名 },
+      ]);
+      await answerItems(asked, answer);
+      const answered = await checkAgain(asked, { answers: { STILL_BILLED: 'skip' } });
+      expect(answered.warnings.join()).to.contain('Confirming stops the payments');
+      expect([answered.review!.hasNewAnswers, await books.obstacles()]).to.deep.equal([
+        true,
+        [OPEN, PAYABLE],
+      ]);
+      await books.start(answered);
+      expect(await books.obstacles()).to.deep.equal([STOPPED, PAYABLE]);
+      const path = `${await office.pathOf(books.one.电站编号!)}/payment-stop`;
+      await office.world.plane.ask('PUT', path, { stopped: false, reason: 'Settled' });
+      await books.start(await checkAgain(await books.check(rows), { answers: { STILL_BILLED: 'skip' } }));
+      expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    });
+
+  it('IMP-72 a new roof is imported with a stop, and its rent is in its account', async () => {
+    const books = await begin();
+    const stationNo = `${books.prefix}3`;
+    await books.start(
+      await answerItems(await books.check([roofOf(stationNo, '乔三', { 备注: '产权纠纷' })]), 'stop'),
+    );
+    const { items } = await office.get('/payment-stops');
+    expect(items.map(({ platformStationNo }) => platformStationNo)).to.include(stationNo);
+    expect(await office.balancesOf(stationNo)).to.deep.equal(['乔三 360.00']);
+  });
+
+  for (const [heading, text] of [
+    ['备注', '已过户'],
+    ['备注', '户主外出务工'],
+    ['走访记录', '户主外出务工'],
+  ] as const)
+    it(`IMP-71 the answer about ${text} under ${heading} covers only its roof, and an undo forgets it`, async () => {
+      const books = await begin();
+      const first = [{ ...books.one, [heading]: text, 村: '东村' }, books.other];
+      const ended = await books.start(await answerItems(await books.check(first), 'take'));
+      await books.expectSettled(first);
+      const second = await books.check([first[0]!, { ...books.other, [heading]: text }]);
+      expect(
+        openItemsOf(second).flatMap(({ households }) => households.map((one) => one.stationNo)),
+      ).to.deep.equal([books.other.电站编号]);
+      expect(await books.obstacles()).to.deep.equal([PAYABLE, OPEN]);
+      await books.undo(ended);
+      expect(openItemsOf(await books.check(first))).to.have.length(1);
+    });
+
+  it('IMP-71 a new column is one item that shows its values to a clerk alone, and its grave texts are asked singly', async () => {
+    const books = await begin();
+    const rows = ['银色', '银色', '银色', '黑色', '房子卖了'].map((cell, at) =>
+      roofOf(`${books.prefix}N${at}`, `新${at}`, { 支架颜色: cell, 起租日期: `201${at}-05-01` }),
+    );
+    const checked = await books.check(rows);
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(office.world.store, 'qian', ['viewer']));
+    const viewed = await office.world.plane.ask('GET', `/imports/${checked.id}`, undefined, { headers });
+    expect(openItemsOf(viewed.body)[0]!.samples).to.deep.equal(['****', '****']);
+    expect(openItemsOf(checked).map(({ value, samples }) => value ?? samples)).to.deep.equal([
+      ['黑色', '银色'],
+      '房子卖了',
+    ]);
+    await books.start(await answerItems(checked, 'take'));
+    const withCategory = await books.check([
+      ...rows,
+      roofOf(`${books.prefix}N9`, '新九', { 支架颜色: '银色' }),
+    ]);
+    expect(openItemsOf(withCategory)).to.deep.equal([]);
+  });
+
+  it('IMP-71 an answer that release 0.6.0 remembered for all roofs stays valid, unless its text is grave', async () => {
+    const books = await begin();
+    const answers = Object.fromEntries(['二期', '已过户'].map((text) => [itemOf('备注', text).code, 'take']));
+    await rememberAssignments(
+      office.world.store,
+      { kind: 'stations', partnerOrgId: books.partnerOrgId },
+      answers,
+    );
+    await books.check([
+      { ...books.one, 备注: '二期' },
+      { ...books.other, 备注: '已过户' },
+    ]);
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, OPEN]);
+  });
+
+  for (const isStarted of [false, true])
+    it(`IMP-70 a remark that waits at the upgrade in ${isStarted ? 'an ended import' : 'a preview'} stops payment, and a column does not`, async () => {
+      const books = await begin();
+      const checked = await books.check([
+        { ...books.one, 备注: '已过户' },
+        { ...books.other, 支架颜色: '银色' },
+      ]);
+      if (isStarted) await books.start(checked);
+      // Release 0.6.0 stored these lines at the import's end, without their stations.
+      const { store } = office.world;
+      const own = sql`${line.importId} = ${checked.id}`;
+      await store.change(
+        isStarted
+          ? sql`UPDATE ${line} SET ${line.platformStationId} = NULL, ${line.shown} = NULL WHERE ${own}`
+          : sql`DELETE FROM ${line} WHERE ${own}`,
+      );
+      await recordBooks(store, checked.id, 0);
+      await store.change(
+        sql`UPDATE ${upload} SET ${upload.layout} = JSON_REMOVE(${upload.layout}, '$.bindsQuestions') WHERE ${upload.id} = ${checked.id}`,
+      );
+      expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+      await bindAll(store);
+      expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+    });
+});
