@@ -14,7 +14,7 @@ export const today = (t: Say) => ({
   billsOf: (month: string) => t(`Bills for ${month}`, `${month}的账单`),
   billed: t('Rent billed', '账单租金'),
   missing: t('Missing', '缺报'),
-  paid: t('Paid', '已付'),
+  paid: t('Paid or waived', '已付或不再支付'),
   open: t('Unpaid', '未付'),
   inbox: t('Inbox', '待办'),
   onlyYours: (count: number) => t(`Only mine (${count})`, `只看我的（${count}）`),
@@ -40,8 +40,8 @@ export const today = (t: Say) => ({
     '各账期已付和未付租金的柱状图。数字见下表。',
   ),
   byEarningMonth: t(
-    'Rent is shown under the month for which it is owed: October’s rent appears under October, even if it is paid with December’s bill. “Paid” includes rent that was offset or waived.',
-    '租金计入所属账期，不论通过哪张账单支付。“已付”含已抵销或不再支付的租金。',
+    'Rent is shown under the month for which it is owed: October’s rent appears under October, even if it is paid with December’s bill. Rent that was offset counts as paid.',
+    '租金计入所属账期，不论通过哪张账单支付。已抵销的租金计为已付。',
   ),
   differing: t('Different from ours', '与我方不一致'),
   pushes: (count: string) =>

@@ -19,6 +19,7 @@ import { listPartnerNames } from '../../store/statements/statement-lists.ts';
 import { id, instant, money, month, namedSchema, partnerName, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column, STATION } from '../headings.ts';
+import { earlierWording } from '../released/earlier-wording.ts';
 import { releasedWord } from '../released/words.ts';
 import { list, show } from '../route.ts';
 
@@ -187,7 +188,7 @@ const listBalances = list('GET /owner-balances', {
         amountColumn(
           `byReason.${reason}`,
           releasedWord(OWED_REASON_WORDS[reason], 'en'),
-          OWED_REASON_WORDS[reason].zh,
+          earlierWording(OWED_REASON_WORDS[reason]).zh,
         ),
       ),
     ],

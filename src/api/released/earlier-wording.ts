@@ -2,6 +2,7 @@
  * The earlier wording of words that the console has renamed. Exported files keep it, because programs read them (CON-3).
  * When you reword a text that fills an exported cell or heading, add its released wording here.
  */
+
 import { AUDIT_FIELDS } from '../../domain/audit/operation-changes.ts';
 import { OPERATION_WORDS } from '../../domain/audit/operation-words.ts';
 import {
@@ -45,6 +46,7 @@ import {
 } from '../../domain/payments/results/unmatched-result-words.ts';
 import { PLACE_WORDS } from '../../domain/pushes/push-words.ts';
 import { REASON_WORDS } from '../../domain/pushes/reason-words.ts';
+import { CASH_WORDS } from '../../domain/reports/cash-figures.ts';
 import { STAGE_WORDS } from '../../domain/tasks/task-words.ts';
 import type { Text } from '../../domain/text.ts';
 import { IDENTITY_STATE_WORDS, PROGRAM_TOKEN_STATE_WORDS } from '../../domain/users/user-words.ts';
@@ -158,7 +160,9 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     SETTLED: { en: 'Settled between them' },
     WAIT: { en: 'Let it wait' },
   }),
+  ...renamed(CASH_WORDS, { blocked: { en: 'Blocked or frozen', zh: '受阻或冻结' } }),
   ...renamed(OWED_REASON_WORDS, {
+    BLOCKED: { en: 'Blocked', zh: '暂不能付' },
     NOT_PROPOSED: { en: 'Not proposed' },
     GOT_FOR_OTHER_OWNER: { en: 'Got another owner’s rent' },
   }),

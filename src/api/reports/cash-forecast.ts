@@ -16,6 +16,7 @@ import { BANK_COLUMNS } from '../bank/fields.ts';
 import { count, id, money, month, namedSchema, text } from '../fields.ts';
 import { columnOf } from '../headings.ts';
 import { reportProgress } from '../late-answers.ts';
+import { earlierWording } from '../released/earlier-wording.ts';
 import { download, show } from '../route.ts';
 import { described, FILE_FILTERS, isBehind, madeTime, sendReportFile } from './report-file.ts';
 
@@ -77,7 +78,10 @@ const exportCashForecast = download('GET /reports/cash-forecast/file', {
   filters: FILE_FILTERS,
   async send({ store }, call, query) {
     const report = await readCashForecast(store);
-    const amounts = [...CASH_FIGURES.map((name) => CASH_WORDS[name]), ...report.months.map(sameText)];
+    const amounts = [
+      ...CASH_FIGURES.map((name) => earlierWording(CASH_WORDS[name])),
+      ...report.months.map(sameText),
+    ];
     await sendReportFile(call, query, {
       ...report,
       name: { en: 'cash-forecast', zh: '资金预测' },

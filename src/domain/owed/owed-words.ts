@@ -35,7 +35,7 @@ export const OWED_REASON_WORDS: Words<OwedReason> = {
   IN_ORDER: BILL_STATE_WORDS.BEING_PAID,
   NOT_DUE: BILL_STATE_WORDS.NOT_DUE,
   TO_CHECK: BILL_STATE_WORDS.TO_CHECK,
-  BLOCKED: BILL_STATE_WORDS.BLOCKED,
+  BLOCKED: { en: 'Rent in blocked bills', zh: '暂不能付账单中的租金' },
   TO_PAY: BILL_STATE_WORDS.TO_PAY,
   FROZEN: { en: 'Frozen', zh: '已冻结' },
   NO_BILL: BILL_STATE_WORDS.NO_BILL,

@@ -9,7 +9,7 @@ export type CashNow = 'toPay' | 'blocked' | 'unbilled';
 
 export const CASH_WORDS = {
   toPay: { en: 'Billed', zh: '账单待付' },
-  blocked: { en: 'Blocked or frozen', zh: '受阻或冻结' },
+  blocked: { en: 'Blocked, frozen or misdirected', zh: '受阻、冻结或错付' },
   unbilled: { en: 'Not billed', zh: '合作方未申请' },
   neededNow: { en: 'Needed now', zh: '现在需备' },
   future: { en: 'Next 12 months', zh: '未来 12 个月' },
