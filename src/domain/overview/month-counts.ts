@@ -4,7 +4,7 @@
  */
 
 import type { PaymentCycle } from '../ledger/payment-terms.ts';
-import { monthsUpTo } from '../month.ts';
+import { earlierMonth, monthsUpTo } from '../month.ts';
 import { isLookedUp, OBSTACLES, type ObstacleCode, stateOf } from '../obstacles/obstacles.ts';
 import type { Bills, ReceivedPart } from './today.ts';
 
@@ -89,18 +89,18 @@ export interface CompanyPayments {
 }
 
 /**
- * The months that can have open work, newest first: those with bills, and recent ones for which no partner has sent any.
- * @param withBills oldest first
- * @param firstUnbilled the first month with owed rent, if it is before all bills
+ * The months that can have open work, newest first: those with bills or owed rent, and the recent ones between them.
+ * @param unbilled the past months with owed rent for which no partner has sent any bill
  */
 export function monthsToCount(
   withBills: readonly string[],
+  unbilled: readonly string[],
   defaultMonth: string,
-  firstUnbilled: string | null,
 ): string[] {
-  const first = firstUnbilled ?? withBills[0] ?? defaultMonth;
+  const known = [...withBills, ...unbilled, defaultMonth];
+  const first = known.reduce(earlierMonth);
   const recent = monthsUpTo(defaultMonth, MONTHS_IN_CHART).filter((month) => month >= first);
-  return [...new Set([...withBills, ...recent, defaultMonth])].sort().reverse();
+  return [...new Set([...known, ...recent])].sort().reverse();
 }
 
 const PAUSE_MIN_MS = 10_000;

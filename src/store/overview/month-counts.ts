@@ -6,6 +6,7 @@ import {
   type MonthFigures,
   monthsToCount,
 } from '../../domain/overview/month-counts.ts';
+import { readCurrentMonth } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { OperationAudit, StationGuard } from '../entities/engine.ts';
@@ -31,37 +32,36 @@ const HAS_PRESENT_FORM = sql`JSON_CONTAINS_PATH(${counts.figures}, 'all', '$.rea
 
 /** Newest first. */
 export async function listMonthsToCount(db: Db, defaultMonth: string): Promise<string[]> {
-  const withBills = await listBillMonths(db);
-  return monthsToCount(
-    withBills,
-    defaultMonth,
-    await findUnbilledMonthBefore(db, withBills[0] ?? defaultMonth),
-  );
+  const withBills = await listMonths(db, bill.by('idx_partner_bill_list'), bill.billYearMonth);
+  return monthsToCount(withBills, await listUnbilledMonths(db, withBills), defaultMonth);
 }
 
-/** The first month whose rent is owed without a bill. No index of the open items has it, so a cheap check comes first. */
-async function findUnbilledMonthBefore(db: Db, month: string): Promise<string | null> {
-  const earlier = await db.many(
-    sql`SELECT 1 FROM ${difference.by('idx_difference_list')} WHERE ${difference.shareMonth} < ${month} LIMIT 1`,
+/**
+ * The past months that have owed rent, but no bill of any partner. No index of the open items has the month, so the
+ * months with bills of ours are found first. Normally there is at most one, and the search ends at its first item.
+ */
+async function listUnbilledMonths(db: Db, withBills: readonly string[]): Promise<string[]> {
+  const currentMonth = await readCurrentMonth(db);
+  const candidates = (
+    await listMonths(db, difference.by('idx_difference_list'), difference.shareMonth)
+  ).filter((month) => month < currentMonth && !withBills.includes(month));
+  if (candidates.length === 0) return [];
+  const rows = await db.many(
+    sql`SELECT DISTINCT ${pick(part, 'billYearMonth')} FROM ${part.by('idx_owed_part_sums')}
+         WHERE ${is(part.reason, 'NO_BILL')} AND ${part.billYearMonth} IN (${candidates}) LIMIT ${candidates.length}`,
   );
-  if (earlier.length === 0) return null;
-  const { first } = await db.one(
-    sql`SELECT MIN(${part.billYearMonth}) ${AS.textOrNull('first')} FROM ${part.by('idx_owed_part_sums')}
-         WHERE ${is(part.reason, 'NO_BILL')} AND ${part.billYearMonth} < ${month}`,
-  );
-  return first;
+  return rows.map(({ billYearMonth }) => billYearMonth);
 }
 
 /** Oldest first. Each month takes one look-up in the index; DISTINCT may read all its entries. */
-async function listBillMonths(db: Db): Promise<string[]> {
+async function listMonths(db: Db, index: Statement, month: Statement): Promise<string[]> {
   const months: string[] = [];
   for (;;) {
     const next = await db.maybeOne(
-      sql`SELECT ${pick(bill, 'billYearMonth')} FROM ${bill.by('idx_partner_bill_list')}
-           WHERE ${bill.billYearMonth} > ${months.at(-1) ?? ''} ORDER BY ${bill.billYearMonth} LIMIT 1`,
+      sql`SELECT ${month} ${AS.text('month')} FROM ${index} WHERE ${month} > ${months.at(-1) ?? ''} ORDER BY ${month} LIMIT 1`,
     );
     if (next === null) return months;
-    months.push(next.billYearMonth);
+    months.push(next.month);
   }
 }
 
