@@ -5,7 +5,6 @@ import type { BillsOfReason, MonthFigures, PartnerFigures } from '../../domain/o
 import { type BillGroup, type Bills, NO_BILLS, partsOf, sumOfBills } from '../../domain/overview/today.ts';
 import { accountGapIn } from '../../domain/payments/account-gaps.ts';
 import type { Db } from '../../store/db.ts';
-import { sumEarnedRent } from '../../store/overview/earned-rent.ts';
 import {
   countMatchingToCheck,
   listBillGroups,
@@ -17,6 +16,7 @@ import {
   readUnfinishedBills,
 } from '../../store/overview/today.ts';
 import { ANY_PUSH, countPushes } from '../../store/pushes/push-lists.ts';
+import { sumEarnedRent } from './sum-earned-rent.ts';
 
 export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
   // The stored bills, by partner, payment status and obstacles.

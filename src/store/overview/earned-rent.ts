@@ -1,5 +1,7 @@
-/** Adds up the rent that owners have earned in one month. `domain/ledger/earnings.ts` has the same rule (INB-8, RPT-5). */
-import { moneyText, sumOf } from '../../domain/money.ts';
+/**
+ * Adds up one month's earned rent for stations whose months stand alone. `domain/ledger/earnings.ts` has the same rule,
+ * and a property compares the two (RPT-11). Callers calculate all other stations from their whole books.
+ */
 import { addMonths } from '../../domain/month.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
@@ -12,8 +14,8 @@ import { memberText } from '../text-in-sql.ts';
 
 const bill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
-const earlier = alias(StationMappingTable, 'earlier');
 const mapping = alias(StationMappingTable, 'm');
+const other = alias(StationMappingTable, 'other');
 const partner = alias(PartnerTable, 'p');
 
 const IS_VERIFIED = is(bill.partnerQueryStatus, 'VERIFIED');
@@ -29,30 +31,52 @@ const DEDUCTION = sql`CASE
   ELSE ${difference.platformDeduction} END`;
 const EARNED = sql`GREATEST(0, ${RENT} - ${DEDUCTION})`;
 
+const isOfMapping = (of: typeof mapping) =>
+  sql`${difference.partnerOrgId} = ${of.partnerOrgId} AND ${difference.stationId} = ${of.platformStationId}`;
 const isPaidByUs = (partnerOrgId: Statement) =>
   sql`${partnerOrgId} NOT IN (SELECT ${partner.partnerOrgId} FROM ${partner} WHERE ${is(partner.paymentFlow, 'DISABLED')})`;
 
-/**
- * A station with two partners in the month counts once, with the rent that was paid or else the higher rent. The
- * opening balance of a station's first mapping belongs to the month before the mapping, as in the owners' accounts.
- */
-export async function sumEarnedRent(db: Db, month: string): Promise<string> {
-  const { rent } = await db.one(
-    sql`SELECT SUM(earned) ${AS.textOrNull('rent')} FROM (
-          SELECT COALESCE(MAX(IF(${bill.paidAmount} > 0, ${EARNED}, NULL)), MAX(${EARNED})) earned
+/** The sum of all ordinary stations, or one rare station, whose amount only its whole books can tell. */
+export interface MonthSum {
+  readonly rareStationId: string | null;
+  readonly amount: string;
+}
+
+/** A station is rare if two partners have the month, or if its household may keep an excess (AMT-5). */
+export function sumEarningsOfBills(db: Db, month: string): Promise<MonthSum[]> {
+  return db.many(
+    sql`SELECT rareId ${AS.textOrNull('rareStationId')}, SUM(earned) ${AS.text('amount')} FROM (
+          SELECT IF(COUNT(*) > 1 OR COUNT(${bill.proposalApproval}) > 0, ${difference.stationId}, NULL) rareId,
+                 SUM(IF(${isPaidByUs(difference.partnerOrgId)}, ${EARNED}, 0)) earned
             FROM ${difference.by('idx_difference_list')}
             LEFT JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
-           WHERE ${difference.shareMonth} = ${month} AND ${isPaidByUs(difference.partnerOrgId)}
-           GROUP BY ${difference.stationId}) stations`,
+           WHERE ${difference.shareMonth} = ${month}
+           GROUP BY ${difference.stationId}) stations
+         GROUP BY 1`,
   );
-  const { opening } = await db.one(
-    sql`SELECT SUM(${mapping.openingBalance}) ${AS.textOrNull('opening')} FROM ${mapping}
+}
+
+/**
+ * An opening balance is rent of the month before its mapping, unless an earlier partner has rent up to that month
+ * (OWE-1). A station is rare if it has another mapping, or if the balance may include a kept excess.
+ */
+export function sumOpeningBalances(db: Db, month: string): Promise<MonthSum[]> {
+  const others = sql`${other.platformStationId} = ${mapping.platformStationId} AND ${other.id} <> ${mapping.id}`;
+  const hasApproval = sql`EXISTS (SELECT 1 FROM ${difference.by('uk_income_difference')}
+    STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${difference.partnerBillId}
+    WHERE ${isOfMapping(mapping)} AND ${bill.proposalApproval} IS NOT NULL)`;
+  return db.many(
+    sql`SELECT IF(EXISTS (SELECT 1 FROM ${other.by('idx_mapping_platform')} WHERE ${others}) OR ${hasApproval},
+                  ${mapping.platformStationId}, NULL) ${AS.textOrNull('rareStationId')},
+               SUM(${mapping.openingBalance}) ${AS.text('amount')}
+          FROM ${mapping}
          WHERE ${mapping.activeFromMonth} = ${addMonths(month, 1)} AND ${mapping.openingBalance} > 0
            AND ${mapping.platformStationId} IS NOT NULL AND ${isPaidByUs(mapping.partnerOrgId)}
-           AND NOT EXISTS (SELECT 1 FROM ${earlier.by('idx_mapping_platform')}
-             WHERE ${earlier.platformStationId} = ${mapping.platformStationId} AND ${earlier.activeFromMonth} <= ${month})`,
+           AND NOT EXISTS (SELECT 1 FROM ${other.by('idx_mapping_platform')}
+             STRAIGHT_JOIN ${difference.by('uk_income_difference')} ON ${isOfMapping(other)}
+             WHERE ${others} AND ${other.activeFromMonth} <= ${month} AND ${difference.shareMonth} <= ${month})
+         GROUP BY 1`,
   );
-  return moneyText(sumOf([rent, opening]));
 }
 
 /**
