@@ -41,7 +41,11 @@ export async function readStationsWithMoney(db: Db, stationIds: readonly string[
   return stations.map((station) => {
     const { id, mappings } = station;
     const present = mappings.findLast(({ activeToMonth }) => activeToMonth === null) ?? mappings.at(-1);
-    const owners = ownersOf(changes.get(id) ?? [], present?.householdName ?? station.householdName);
+    // A new partner's mapping may lack the name, which the owner's account then takes from an earlier mapping too.
+    const name = [present, station, ...mappings.toReversed()].find(
+      (one) => one?.householdName,
+    )?.householdName;
+    const owners = ownersOf(changes.get(id) ?? [], name ?? null);
     return { ...station, owners, ...moneyOf(rowsOf(id), owners) };
   });
 }
