@@ -5,7 +5,6 @@
 import { inSteps } from '../../domain/in-steps.ts';
 import { amount } from '../../domain/money.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
-import { companyIn, isSameMonth, mappingOf } from '../../domain/owed/roof-books.ts';
 import { listRoofEntries } from '../../domain/reports/accounting-entries.ts';
 import { type AccountingEntry, entryOfJournal, sumPeriods } from '../../domain/reports/accounting-figures.ts';
 import { byName } from '../../domain/reports/report-rows.ts';
@@ -13,11 +12,9 @@ import { isJournalComplete } from '../../store/bank/journal-sources.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { sumRentsOfMonth } from '../../store/overview/earned-rent.ts';
-import { byStation } from '../../store/owed/roof-money.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { listDuePlans } from '../../store/rent-plans/rent-plans.ts';
 import {
-  listBookedCompanies,
   listStationsToReadWhole,
   listStationsWithDecisions,
   type MonthRange,
@@ -117,16 +114,8 @@ async function readStations(
   range: MonthRange,
   wholeIds: ReadonlySet<string>,
 ): Promise<AccountingEntry[]> {
-  const booked = byStation(await listBookedCompanies(db, stationIds, range));
   return [...(await readRoofs(db, stationIds))].flatMap(([id, books]) =>
-    listRoofEntries(books, wholeIds.has(id))
-      .filter(({ month }) => range[0] <= month && month <= range[1])
-      .map(({ bookedWith, ...entry }) => ({
-        ...entry,
-        projectCompanyId:
-          booked.get(id)?.find((one) => isSameMonth(one, bookedWith))?.projectCompanyId ??
-          companyIn(mappingOf(books, entry.partnerOrgId) ?? books.mappings[0]!, entry.month),
-      })),
+    listRoofEntries(books, wholeIds.has(id)).filter(({ month }) => range[0] <= month && month <= range[1]),
   );
 }
 

@@ -20,7 +20,9 @@ import { ownerWarnings, warningsIn } from './warnings.ts';
 
 const part = z.strictObject({
   partnerOrgId: id,
-  projectCompanyId: id,
+  projectCompanyId: id.meta({
+    description: 'The project company that must pay the rent, or has paid too much.',
+  }),
   billYearMonth: month,
   dueMonth: month,
   reason: z.enum(OWED_REASONS),
@@ -91,25 +93,28 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
     if (books === undefined) return { currentMonth, isFilling, accounts: [] };
     const accounts = calculateAccounts(books).accounts.map((one) => ({
       ...one,
-      parts: one.parts.map(({ month: billYearMonth, ownerId: _, paymentId: __, workMonth, ...rest }) => {
-        const isWork = isOpenWork({ workMonth }, currentMonth);
-        const reason = reasonIn(rest, currentMonth);
-        const of = { partnerOrgId: rest.partnerOrgId, month: billYearMonth };
-        const own = billOf(books, of);
-        const bill = {
-          partnerBillId: own?.partnerBillId ?? null,
-          canBeSettled: own !== undefined && hasAgreedWorth({ ...own, partnerQueryStatus: own.verdict }),
-          isRejectedRent: hasRejectedRent(books, of),
-        };
-        return {
-          ...rest,
-          ...bill,
-          billYearMonth,
-          reason,
-          isOpenWork: isWork,
-          waitsUntil: isWork ? null : workMonth,
-        };
-      }),
+      parts: one.parts.map(
+        ({ month: billYearMonth, ownerId: _, paymentId: __, workMonth, payingCompanyId, ...rest }) => {
+          const isWork = isOpenWork({ workMonth }, currentMonth);
+          const reason = reasonIn(rest, currentMonth);
+          const of = { partnerOrgId: rest.partnerOrgId, month: billYearMonth };
+          const own = billOf(books, of);
+          const bill = {
+            partnerBillId: own?.partnerBillId ?? null,
+            canBeSettled: own !== undefined && hasAgreedWorth({ ...own, partnerQueryStatus: own.verdict }),
+            isRejectedRent: hasRejectedRent(books, of),
+          };
+          return {
+            ...rest,
+            ...bill,
+            projectCompanyId: payingCompanyId,
+            billYearMonth,
+            reason,
+            isOpenWork: isWork,
+            waitsUntil: isWork ? null : workMonth,
+          };
+        },
+      ),
       options: (isFilling ? [] : listOptions(books, one, currentMonth)).map((possible) => ({
         ...possible,
         ...effectsOf(possible, language),

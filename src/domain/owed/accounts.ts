@@ -12,6 +12,7 @@ import { type Coverage, coverRents } from './cover.ts';
 import { type CoverSource, isOwnersDebt } from './cover-sources.ts';
 import { workMonthOf } from './open-work.ts';
 import { type OwedReason, REASONS_AFTER_DUE, UNASKED_REASONS } from './owed-words.ts';
+import { payerOfBilledRent, payerOfOtherRent } from './paying-company.ts';
 import { listEarlierPartners, type OwnedAmount, ownedAmount } from './rents.ts';
 import {
   allowanceOf,
@@ -32,7 +33,10 @@ import type { Cover, CoveredRent } from './take-rent.ts';
 
 export interface Part extends PartnerMonth {
   readonly ownerId: string;
+  /** The company of its month's period, or the company that has paid a debt. Decisions go by it. */
   readonly projectCompanyId: string;
+  /** Totals and lists show it under this company. The two differ only after a move (BAL-7). */
+  readonly payingCompanyId: string;
   /** Never NOT_DUE, because parts do not depend on the date; see `reasonIn`. */
   readonly reason: OwedReason;
   /** Positive if we owe it, negative if the owner does. */
@@ -61,6 +65,8 @@ export interface RoofAccounts extends Coverage {
 
 /** A part before its months are known. */
 export interface Found extends OwnedAmount, Pick<Part, 'reason' | 'paymentId'> {
+  /** Default: `projectCompanyId`. */
+  readonly payingCompanyId?: string;
   /** An order may still fail, so it is no open work yet. */
   readonly isUnderWay?: boolean;
   /** It stands for this shortfall, and has its age. */
@@ -117,11 +123,23 @@ export function isOpenWork({ workMonth }: Pick<Part, 'workMonth'>, currentMonth:
 
 function listOwed(books: RoofBooks, rent: CoveredRent): Found[] {
   const { covers, uncovered, kind, ...owned } = rent;
+  const reason = reasonOfUncovered(books, rent);
   return [
     ...covers.flatMap((cover) =>
-      owedDespite(cover).map((one) => ({ ...owned, amount: cover.amount, ...one })),
+      owedDespite(cover).map((one) => {
+        const payingCompanyId = cover.isForOtherOwner
+          ? payerOfOtherRent(books, rent, one.reason)
+          : payerOfBilledRent(books, rent, cover.source);
+        return { ...owned, amount: cover.amount, payingCompanyId, ...one };
+      }),
     ),
-    { ...owned, amount: uncovered, reason: reasonOfUncovered(books, rent), paymentId: null },
+    {
+      ...owned,
+      amount: uncovered,
+      reason,
+      paymentId: null,
+      payingCompanyId: payerOfOtherRent(books, rent, reason),
+    },
   ];
 }
 
@@ -169,9 +187,10 @@ function takeOver(books: RoofBooks, { months, rents }: Coverage, owed: readonly 
       const taken = lesserOf(left, part.amount);
       left = left.minus(taken);
       const projectCompanyId = companyIn(mapping, part.month);
+      const taker = { partnerOrgId, projectCompanyId, payingCompanyId: projectCompanyId };
       return [
         { ...part, amount: part.amount.minus(taken) },
-        { ...part, amount: taken, partnerOrgId, projectCompanyId, reason: 'NOT_PROPOSED' },
+        { ...part, ...taker, amount: taken, reason: 'NOT_PROPOSED' },
       ];
     });
   }
@@ -258,8 +277,13 @@ function markRounding(books: RoofBooks, found: readonly Found[]): Found[] {
 
 /** An account's rounding is one part, in its newest month. */
 function joinEqual(found: readonly Found[]): Found[] {
-  const keyOf = ({ ownerId, partnerOrgId, reason, month, paymentId, isUnderWay }: Found) =>
-    [ownerId, partnerOrgId, reason, ...(reason === 'ROUNDING' ? [] : [month, paymentId, isUnderWay])].join();
+  const keyOf = ({ ownerId, partnerOrgId, reason, month, paymentId, isUnderWay, payingCompanyId }: Found) =>
+    [
+      ownerId,
+      partnerOrgId,
+      reason,
+      ...(reason === 'ROUNDING' ? [] : [month, paymentId, isUnderWay, payingCompanyId]),
+    ].join();
   return [...Map.groupBy(found, keyOf).values()].map((equal) => ({
     ...equal.at(-1)!,
     amount: equal.reduce((sum, one) => sum.plus(one.amount), NOTHING),
@@ -300,6 +324,7 @@ function toPart(books: RoofBooks, found: Found): Part[] {
   return [
     {
       ...names,
+      payingCompanyId: found.payingCompanyId ?? projectCompanyId,
       amount: moneyText(found.amount),
       dueMonth,
       workMonth: workMonth && laterMonth(workMonth, from!),

@@ -22,6 +22,8 @@ export interface RoofBooks {
   readonly payments: readonly RoofPayment[];
   /** The refunds and offsets of overpaid bills. `payments` already include their effect. */
   readonly recoveries?: readonly (PartnerMonth & { readonly amount: string })[];
+  /** The months that have kept a former project company, because they are paid or in an order (HIS-3). */
+  readonly keptCompanies?: readonly (PartnerMonth & { readonly projectCompanyId: string })[];
   /** The approved decisions, oldest first. */
   readonly decisions: readonly Decision[];
   readonly otherOwnerLimits: StoredLimits | null;
@@ -161,6 +163,14 @@ export function companyIn(
   month: string,
 ): string {
   return changeAfter(mapping.companyChanges, month)?.formerCompanyId ?? mapping.projectCompanyId;
+}
+
+/** The project company under which lists show the month, and which pays the outstanding amount of its bill (HIS-3). */
+export function bookedCompanyOf(books: RoofBooks, of: PartnerMonth): string {
+  const kept = books.keptCompanies?.find((one) => isSameMonth(one, of));
+  return (
+    kept?.projectCompanyId ?? companyIn(mappingOf(books, of.partnerOrgId) ?? books.mappings[0]!, of.month)
+  );
 }
 
 export function isSameMonth(one: PartnerMonth, other: PartnerMonth): boolean {

@@ -6,10 +6,17 @@ import { type Amount, amount, maxOfZeroAnd } from '../money.ts';
 import { type Coverage, coverRents } from '../owed/cover.ts';
 import { listSources } from '../owed/cover-sources.ts';
 import { listEarnings } from '../owed/rents.ts';
-import { isSameMonth, mappingOf, ourBillOf, type PartnerMonth, type RoofBooks } from '../owed/roof-books.ts';
+import {
+  bookedCompanyOf,
+  isSameMonth,
+  mappingOf,
+  ourBillOf,
+  type PartnerMonth,
+  type RoofBooks,
+} from '../owed/roof-books.ts';
 import type { AccountingEntry } from './accounting-figures.ts';
 
-export type RoofEntry = PartnerMonth & Pick<AccountingEntry, 'figure' | 'amount'>;
+type RoofEntry = PartnerMonth & Pick<AccountingEntry, 'figure' | 'amount'>;
 
 const entryOf = (
   { partnerOrgId, month }: PartnerMonth,
@@ -23,13 +30,10 @@ const entryOf = (
 });
 
 /**
+ * An entry belongs to the company of the bill that pays its month, or else to the month's own company.
  * @param withRent also lists the rent of the bills. `sumRentsOfMonth` does that for an ordinary station.
- * @returns `bookedWith` is the bill whose company books the entry: the bill that pays its month, or else its own
  */
-export function listRoofEntries(
-  books: RoofBooks,
-  withRent: boolean,
-): (RoofEntry & { bookedWith: PartnerMonth })[] {
+export function listRoofEntries(books: RoofBooks, withRent: boolean): AccountingEntry[] {
   const coverage = coverRents(books);
   const payingBillOf = (of: PartnerMonth) =>
     coverage.rents
@@ -44,8 +48,11 @@ export function listRoofEntries(
         paying !== undefined || mappingOf(books, entry.partnerOrgId)?.paysItself !== true,
     );
   return [
-    ...ofRent.map(({ entry, paying }) => ({ ...entry, bookedWith: paying ?? entry })),
-    ...listWriteOffs(books).map((entry) => ({ ...entry, bookedWith: entry })),
+    ...ofRent.map(({ entry, paying }) => ({
+      ...entry,
+      projectCompanyId: bookedCompanyOf(books, paying ?? entry),
+    })),
+    ...listWriteOffs(books).map((entry) => ({ ...entry, projectCompanyId: bookedCompanyOf(books, entry) })),
   ];
 }
 

@@ -16,7 +16,7 @@ import { type Change, ownerIdIn } from '../stations/periods.ts';
 import { type CashFigures, type CashNow, FORECAST_MONTHS, type ForecastGap } from './cash-figures.ts';
 
 export type ForecastMapping = Omit<RoofMapping, 'opening' | 'allowance'>;
-type OpenItem = Omit<Part, 'month' | 'workMonth' | 'paymentId'>;
+type OpenItem = Omit<Part, 'month' | 'workMonth' | 'paymentId' | 'projectCompanyId'>;
 
 /** Who pays an amount. */
 export interface Payer {
@@ -113,25 +113,34 @@ export class CashForecast {
   }
 
   #addOpenItems({ openItems }: ForecastRoof): void {
-    for (const { projectCompanyId, reason, dueMonth, amount } of openItems) {
+    for (const { payingCompanyId, reason, dueMonth, amount } of openItems) {
       const isDue = dueMonth <= this.#currentMonth;
-      if (COLUMNS[reason]) this.#add(projectCompanyId, isDue ? COLUMNS[reason] : dueMonth, toCents(amount));
-      else if (reason === 'IN_ORDER' && !isDue) this.#add(projectCompanyId, 'orderedEarly', toCents(amount));
+      if (COLUMNS[reason]) this.#add(payingCompanyId, isDue ? COLUMNS[reason] : dueMonth, toCents(amount));
+      else if (reason === 'IN_ORDER' && !isDue) this.#add(payingCompanyId, 'orderedEarly', toCents(amount));
     }
   }
 
   /** The orders say who pays the rent that is in an order. The remainder is a bank result that is not booked yet. */
   #addOrders({ openItems, orders }: ForecastRoof): void {
-    const inOrder = openItems.filter(({ reason }) => reason === 'IN_ORDER');
-    if (inOrder.length === 0) return;
-    let left = inOrder.reduce((sum, { amount }) => sum + toCents(amount), 0n);
+    const items = openItems
+      .filter(({ reason }) => reason === 'IN_ORDER')
+      .map(({ payingCompanyId, amount }) => ({ payingCompanyId, left: toCents(amount) }));
+    if (items.length === 0) return;
     // A sent order may be paid already, and only wait for the release of its locks.
-    for (const order of orders.toSorted((one, other) => Number(one.isSent) - Number(other.isSent))) {
-      const cents = lesserOf(left, toCents(order.amount));
-      left -= cents;
-      this.#add(order.projectCompanyId, order.isSent ? 'atBank' : 'toPay', cents, order.payingAccountId);
-    }
-    this.#add(inOrder[0]!.projectCompanyId, 'atBank', left);
+    const unsentFirst = orders
+      .toSorted((one, other) => Number(one.isSent) - Number(other.isSent))
+      .map((order) => ({ ...order, left: toCents(order.amount) }));
+    // Stored items that await recalculation may still name another company than their order.
+    for (const needsSameCompany of [true, false])
+      for (const order of unsentFirst)
+        for (const item of items) {
+          if (needsSameCompany && item.payingCompanyId !== order.projectCompanyId) continue;
+          const cents = lesserOf(item.left, order.left);
+          item.left -= cents;
+          order.left -= cents;
+          this.#add(order.projectCompanyId, order.isSent ? 'atBank' : 'toPay', cents, order.payingAccountId);
+        }
+    for (const { payingCompanyId, left } of items) this.#add(payingCompanyId, 'atBank', left);
   }
 
   #addFutureRent(roof: ForecastRoof): ForecastGap | null {

@@ -29,6 +29,7 @@ import { type MonthsToRead, monthsAfter } from '../ledger/carried-books.ts';
 import { lookUpObstacles } from '../obstacles/look-ups.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { AS, alias, joined, outerAlias, type Picked, pick, sql } from '../statement.ts';
+import { hasMoved, listKeptCompanies } from '../stations/company-moves.ts';
 import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
 import { NO_MONTH } from '../tasks/guards.ts';
 import { listApprovedDecisions } from './decisions.ts';
@@ -73,6 +74,8 @@ export async function readRoofs(
   const mappings = [...frames.values()].flatMap((frame) => frame.mappings);
   const bills = byStation(await listBills(db, mappings, carriedOf));
   const ourBills = byStation(await listOurBills(db, mappings, carriedOf));
+  const movedIds = mappings.filter((one) => Number(one.hasMoved) === 1).map(({ stationId }) => stationId);
+  const kept = byStation(await listKeptCompanies(db, movedIds));
   const moneyOf = await readRoofMoney(db, monthsAfter(ids, carriedOf));
   const needsName = (id: string) =>
     frames.get(id)!.owners.length > 1 ||
@@ -94,7 +97,7 @@ export async function readRoofs(
       const { live = [], deleted = [] } = Object.groupBy(ourBills.get(id) ?? [], (one) =>
         one.delFlag === 0 ? 'live' : 'deleted',
       );
-      const named = { ...frame, owners, ourBills: live };
+      const named = { ...frame, owners, ourBills: live, keptCompanies: kept.get(id) ?? [] };
       const money = { ...moneyOf(id), cards: cards.get(id) ?? [], deleted };
       return [id, { ...named, ...joinMoney(named, bills.get(id) ?? [], money) }];
     }),
@@ -173,7 +176,8 @@ async function listMappings(db: Reader, stationIds: readonly string[]) {
   const rows = await db.many(
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${mapping.openingBalance.as('opening')},
                ${pick(mapping, 'partnerOrgId', 'partnerStationNo', 'projectCompanyId', 'householdName', 'paymentCycle')},
-               ${pick(mapping, 'activeFromMonth', 'activeToMonth', 'absentMonths')}
+               ${pick(mapping, 'activeFromMonth', 'activeToMonth', 'absentMonths')},
+               ${hasMoved(mapping)} ${AS.numeric('hasMoved')}
           FROM ${mapping.by('idx_mapping_platform')} WHERE ${mapping.platformStationId} IN (${stationIds})`,
   );
   const mappings = [];

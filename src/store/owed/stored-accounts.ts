@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import { isPayableStatus } from '../../domain/ledger/payment-status.ts';
 import { amount, sumOf } from '../../domain/money.ts';
 import { calculateAccounts } from '../../domain/owed/accounts.ts';
 import { carryMonths } from '../../domain/owed/carry.ts';
@@ -20,8 +21,9 @@ const stored = alias(OwedStation);
 function rowsOf(platformStationId: string, roof: StoredRoof, calculated = calculateAccounts(roof)) {
   const parts = calculated.accounts
     .flatMap((account) => account.parts)
-    .map(({ month, paymentId: _, ...one }, partNo) => ({
+    .map(({ month, paymentId: _, payingCompanyId, ...one }, partNo) => ({
       ...one,
+      projectCompanyId: payingCompanyId,
       platformStationId,
       partNo,
       billYearMonth: month,
@@ -58,7 +60,17 @@ export async function storeOwnerAccounts(
   stationIds: readonly string[],
   openMonths?: RoofOptions['openMonths'],
 ): Promise<Map<string, StoredRoof>> {
-  const ids = [...new Set(stationIds)];
+  const { roofs, replacedIds } = await storeOnce(db, [...new Set(stationIds)], openMonths);
+  // The months that one partner's money covers can block another partner's bills, so these are looked up again (PAY-8).
+  const sharedIds = replacedIds.filter((id) => {
+    const { mappings, bills } = roofs.get(id)!;
+    return mappings.length > 1 && bills.some((one) => isPayableStatus(one.paymentStatus) && !one.isInOrder);
+  });
+  if (sharedIds.length > 0) await storeOnce(db, sharedIds, openMonths);
+  return roofs;
+}
+
+async function storeOnce(db: Db, ids: readonly string[], openMonths: RoofOptions['openMonths']) {
   const roofs = await readRoofs(db, ids, { withObstacles: true, ...(openMonths && { openMonths }) });
   await deleteAccounts(
     db,
@@ -71,7 +83,7 @@ export async function storeOwnerAccounts(
         ([name, now]) => !isDeepStrictEqual(roof.stored?.[name as keyof typeof result], now),
       ),
     );
-  if (changed.length === 0) return roofs;
+  if (changed.length === 0) return { roofs, replacedIds: [] };
 
   const replaced = changed.filter(({ roof, result }) => roof.stored?.partsDigest !== result.partsDigest);
   await deleteParts(
@@ -94,7 +106,7 @@ export async function storeOwnerAccounts(
     (column) => sql`${column} = VALUES(${column})`,
   );
   await db.change(sql`${insertInto(OwedStation, rows)} ON DUPLICATE KEY UPDATE ${joined(updates, ', ')}`);
-  return roofs;
+  return { roofs, replacedIds: replaced.map((one) => one.platformStationId) };
 }
 
 /** The stations whose stored rows differ from their books. Obstacles, and the month of a rounding, are not compared. */

@@ -1,4 +1,5 @@
 /** Reads the payment journal's sums for the accounting summary, and finds the stations whose whole books it needs. */
+import { addMonths } from '../../domain/month.ts';
 import { isInMonth } from '../bank/lines.ts';
 import type { Db } from '../db.ts';
 import { JournalLine } from '../entities/bank.ts';
@@ -10,7 +11,6 @@ import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { DoublePaymentApproval } from '../entities/payment-result.ts';
 import { MappingCompany } from '../entities/station-history.ts';
 import { AS, alias, is, pick, picked, type Statement, sql } from '../statement.ts';
-import { periodCompanyIdOf } from '../stations/periods.ts';
 
 const account = alias(PartnerAccount, 'a');
 const decision = alias(OwnerDecision, 'decision');
@@ -25,6 +25,9 @@ const shared = picked(StationMappingTable, 'shared');
 
 /** Later than every month. */
 const LAST_MONTH = '9999-12';
+
+/** Older bills are taken to pay no month of the range. Otherwise a moved station would be read whole for ever. */
+const PREPAID_MONTHS_MAX = 12;
 
 /** The first and the last month. */
 export type MonthRange = readonly [from: string, to: string];
@@ -45,7 +48,7 @@ export function sumJournalOfMonth(db: Db, month: string) {
 export async function listStationsToReadWhole(db: Db, months: MonthRange): Promise<string[]> {
   const rows = [
     ...(await listDoubleMonths(db, months)),
-    ...(await listMovedAfterPayment(db, months)),
+    ...(await listSharedByCompanies(db, months)),
     ...(await listPaidOfSelfPayingPartners(db)),
   ];
   return [...new Set(rows.map(({ stationId }) => stationId))];
@@ -64,20 +67,23 @@ function listDoubleMonths(db: Db, months: MonthRange) {
 }
 
 /**
- * A bill has paid for several months, and its company is no longer that of its month or of its quarter's end. Only the
- * paid bill has kept its company (HIS-3), so the other months must follow it.
+ * A proposal or an upward adjustment may pay a month of another project company, and that month then follows the money.
+ * Only the allocation can tell, so these are all stations that may have such a bill and have had several companies.
  */
-function listMovedAfterPayment(db: Db, [from]: MonthRange) {
-  const { shareMonth: month, projectCompanyId: booked } = difference;
-  const quarterEnd = sql`CONCAT(LEFT(${month}, 5), LPAD(3 * CEIL(RIGHT(${month}, 2) / 3), 2, '0'))`;
+function listSharedByCompanies(db: Db, [from]: MonthRange) {
+  const hasDecision = sql`EXISTS (SELECT 1 FROM ${decision.by('idx_owner_decision_station')}
+    WHERE ${decision.platformStationId} = ${shared.platformStationId})`;
   return db.many(
-    sql`SELECT DISTINCT ${pick(difference, 'stationId')}
-          FROM (SELECT DISTINCT ${pick(moved, 'platformStationId', 'partnerOrgId')} FROM ${moved}) shared
-          STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}
-             ON ${mapping.partnerOrgId} = ${shared.partnerOrgId} AND ${mapping.platformStationId} = ${shared.platformStationId}
-          STRAIGHT_JOIN ${differencesOfMapping([from, LAST_MONTH])}
-         WHERE ${difference.paidAmount} > ${difference.platformRent}
-           AND (${booked} <> ${periodCompanyIdOf(mapping, month)} OR ${booked} <> ${periodCompanyIdOf(mapping, quarterEnd)})`,
+    sql`SELECT ${pick(difference, 'stationId')}
+          FROM (SELECT ${pick(moved, 'platformStationId')} FROM ${moved}
+                UNION SELECT ${mapping.platformStationId} FROM ${mapping.by('idx_mapping_platform')}
+                       GROUP BY ${mapping.platformStationId} HAVING COUNT(*) > 1) shared
+          STRAIGHT_JOIN ${mapping.by('idx_mapping_platform')} ON ${mapping.platformStationId} = ${shared.platformStationId}
+          STRAIGHT_JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
+          STRAIGHT_JOIN ${differencesOfMapping([addMonths(from, -PREPAID_MONTHS_MAX), LAST_MONTH])}
+         GROUP BY ${difference.stationId}
+        HAVING MAX(${partner.hasProposals} = 1 OR ${hasDecision})
+           AND (COUNT(DISTINCT ${difference.projectCompanyId}) > 1 OR MAX(${difference.projectCompanyId} <> ${mapping.projectCompanyId}))`,
   );
 }
 
@@ -106,13 +112,4 @@ export async function listStationsWithDecisions(db: Db, months: MonthRange): Pro
   const [from, to] = months;
   const inMonths = decisions.filter(({ parts }) => parts.some(({ month }) => from <= month && month <= to));
   return [...inMonths, ...ofBills].map(({ platformStationId }) => platformStationId);
-}
-
-/** The company under which each of these stations' months is booked (HIS-3). A later bill may pay a month of the range. */
-export function listBookedCompanies(db: Db, stationIds: readonly string[], [from]: MonthRange) {
-  return db.many(
-    sql`SELECT ${pick(difference, 'stationId', 'partnerOrgId', 'projectCompanyId')}, ${difference.shareMonth.as('month')}
-          FROM ${mapping.by('idx_mapping_platform')} STRAIGHT_JOIN ${differencesOfMapping([from, LAST_MONTH])}
-         WHERE ${mapping.platformStationId} IN (${stationIds})`,
-  );
 }

@@ -72,13 +72,10 @@ export async function readForecastRoofs(
             FROM ${plan.by('PRIMARY')} WHERE ${inRange(plan.platformStationId)} AND ${plan.lastDay} IS NOT NULL`,
     ),
   );
-  const movedIds = [...mappings].flatMap(([id, own]) =>
-    own.some((one) => one.companyChanges.length > 0) ? id : [],
-  );
   const items = await db.many(
     sql`SELECT ${part.platformStationId.as('stationId')},
                ${pick(part, 'ownerId', 'partnerOrgId', 'reason', 'dueMonth', 'amount')},
-               ${payingCompanyIdAt(movedIds)} ${AS.text('projectCompanyId')}
+               ${part.projectCompanyId.as('payingCompanyId')}
           FROM ${part.by('PRIMARY')} WHERE ${inRange(part.platformStationId)} ORDER BY ${part.platformStationId}, ${part.partNo}`,
   );
   const stationsWith = (isMeant: (item: (typeof items)[number]) => boolean) => [
@@ -111,15 +108,6 @@ export async function readForecastRoofs(
       ];
     }),
   );
-}
-
-/** After a late move, the former company still pays the outstanding amount of a partly paid bill (HIS-3). */
-function payingCompanyIdAt(movedStationIds: readonly string[]): Statement {
-  if (movedStationIds.length === 0) return part.projectCompanyId;
-  const booked = sql`(SELECT ${bookedCompanyIdOf(mapping, part.billYearMonth)} FROM ${mapping.by('uk_mapping_partner_platform')}
-    WHERE ${mapping.partnerOrgId} = ${part.partnerOrgId} AND ${mapping.platformStationId} = ${part.platformStationId})`;
-  return sql`COALESCE(IF(${part.platformStationId} IN (${movedStationIds}) AND ${isNot(part.reason, 'NOT_PROPOSED')},
-    ${booked}, NULL), ${part.projectCompanyId})`;
 }
 
 /** By their first month. A plan writes its own removed bill again, but no withdrawn one (PLN-3). */

@@ -8,7 +8,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { MappingCompany } from '../entities/station-history.ts';
 import type { StoredDifference } from '../ledger/differences.ts';
 import { ASKED, askedMonths, type PartnerMonth, paidForMonth } from '../payments/results/paid-amounts.ts';
-import { AS, alias, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Columns, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
 import { keptByOrder, namesInOrder } from './kept-months.ts';
 import { bookedCompanyIdOf, periodCompanyIdOf } from './periods.ts';
 
@@ -54,11 +54,30 @@ export async function filterMoved<Row extends MappedStation>(db: Db, rows: reado
   return rows.filter((row) => keys.has(keyOf(row)));
 }
 
+/** Whether the mapping has ever changed its company. */
+export function hasMoved(of: Columns<'partnerOrgId' | 'platformStationId'>): Statement {
+  return sql`(SELECT COUNT(*) > 0 FROM ${moved.by('PRIMARY')}
+    WHERE ${moved.platformStationId} = ${of.platformStationId} AND ${moved.partnerOrgId} = ${of.partnerOrgId})`;
+}
+
+/** The stations' months that stand under another company than that of their period. */
+export async function listKeptCompanies(db: Pick<Db, 'many'>, stationIds: readonly string[]) {
+  if (stationIds.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(difference, 'stationId', 'partnerOrgId', 'projectCompanyId')}, ${difference.shareMonth.as('month')}
+          FROM ${mapping.by('idx_mapping_platform')}
+          STRAIGHT_JOIN ${difference.by('uk_income_difference')}
+             ON ${difference.partnerOrgId} = ${mapping.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
+         WHERE ${mapping.platformStationId} IN (${stationIds})
+           AND ${difference.projectCompanyId} <> ${periodCompanyIdOf(mapping, difference.shareMonth)}`,
+  );
+}
+
 /** The mappings that have or had this company, with `hasMoved`: 1 if their months may have other companies. */
 export function mappingsOfCompany(projectCompanyId: string): Statement {
   const columns = pick(mapping, 'partnerOrgId', 'partnerStationNo', 'platformStationId');
   const isOfMapping = sql`${moved.platformStationId} = ${mapping.platformStationId} AND ${moved.partnerOrgId} = ${mapping.partnerOrgId}`;
-  return sql`SELECT ${columns}, (SELECT COUNT(*) > 0 FROM ${moved.by('PRIMARY')} WHERE ${isOfMapping}) hasMoved
+  return sql`SELECT ${columns}, ${hasMoved(mapping)} hasMoved
       FROM ${mapping.by('idx_mapping_company')} WHERE ${mapping.projectCompanyId} = ${projectCompanyId}
     UNION ALL SELECT ${columns}, 1 FROM ${moved.by('idx_mapping_company_company')}
       STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')} ON ${isOfMapping}

@@ -31,7 +31,7 @@ const itemOf = (
   dueMonth = TODAY,
   more: Partial<Item> = {},
 ): Item => ({
-  ...{ ownerId: '0', partnerOrgId: '1', projectCompanyId: 'A', reason, dueMonth },
+  ...{ ownerId: '0', partnerOrgId: '1', payingCompanyId: 'A', reason, dueMonth },
   ...{ amount: amount.toFixed(2), ...more },
 });
 
