@@ -1,0 +1,31 @@
+/** Plays random histories of a roof on the database, and compares the figures of all pages with the domain's. */
+import { expect } from 'chai';
+import { noteFigure } from '../support/run/figures.ts';
+import { assertProperty } from '../support/run/properties.ts';
+import { HAS_FIXED_SEED } from '../support/run/seed.ts';
+import { anyHistory } from './random-history.ts';
+import { playAndCompare } from './same-figures.ts';
+
+const SIZE = {
+  runs: { short: 24, full: 300 },
+  runsMin: { short: 12, full: 30 },
+  limitMs: { short: 45_000, full: 400_000 },
+  unbiased: true,
+};
+
+/** The least number of cases must have all of these. */
+const REQUIRED = ['RENT', 'PROPOSAL', 'sale', 'move', 'return', 'waiver', 'secondPartner'];
+
+describe('reports: one set of figures', function () {
+  this.timeout(1_800_000);
+
+  it('RPT-11 BAL-7 after each step of any history, all pages have the figures of the owners’ accounts', async () => {
+    const taken: string[] = [];
+    await assertProperty('histories of a roof', SIZE, anyHistory, async (history) => {
+      taken.push(history.paymentBasis, ...(await playAndCompare(history)));
+    });
+    const counts = [...Map.groupBy(taken, (kind) => kind)].map(([kind, same]) => `${kind} ${same.length}`);
+    noteFigure('steps of these histories', counts.sort().join(', '));
+    if (HAS_FIXED_SEED) expect(taken).to.include.members(REQUIRED);
+  });
+});
