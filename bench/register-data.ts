@@ -1,6 +1,7 @@
 /** Invented households, as a ledger or written straight into the tables that a search reads. */
 import { inSteps } from '../src/domain/in-steps.ts';
-import { OWNER_FIELDS, readDetail } from '../src/domain/register/fields.ts';
+import { OWNER_FIELDS } from '../src/domain/register/fields.ts';
+import { readDetail } from '../src/domain/register/read-detail.ts';
 import { FIRST_OWNER } from '../src/domain/stations/periods.ts';
 import { BankAccount } from '../src/store/entities/bank-account.ts';
 import { PropStation, StationMappingTable } from '../src/store/entities/partner.ts';
