@@ -17,6 +17,8 @@ export interface RowDetails extends SealedCells {
   readonly ownerName: string;
   /** How many private versions the station had at the check. */
   readonly seenVersions: number;
+  /** The stored values that `place` replaces. Absent if release 0.6.0 has checked the row. */
+  readonly seenPlace?: DetailChanges;
   /** Why other cells of the row are left out. */
   readonly faults: readonly Text[];
 }

@@ -53,17 +53,18 @@ export async function writeDetails(
       (field) => values[field] !== undefined && values[field] !== before[field],
     );
     const after = { ...before, ...byField(fields, (field) => values[field] ?? null) };
-    return fields.length === 0
-      ? []
-      : { platformStationId: register.platformStationId, owner, fields, before, after };
+    return fields.length === 0 ? [] : { ...register, owner, fields, before, after };
   });
   await savePlaces(
     tx,
     changed
       .filter(({ fields }) => !fields.every(isPrivateField))
-      .map(({ platformStationId, after }) => ({
+      .map(({ platformStationId, editedPlace, fields, after }) => ({
         platformStationId,
         ...byField(PUBLIC_FIELDS, (field) => after[field]),
+        editedPlace: PUBLIC_FIELDS.filter(
+          (field) => editedPlace.includes(field) || (source === 'EDIT' && fields.includes(field)),
+        ),
       })),
   );
   const origin = { source, importId, eventId: null, enteredBy: actor };

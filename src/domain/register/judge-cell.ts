@@ -24,6 +24,12 @@ export function readCell(field: RegisterField, cell: string): Reading {
   return isSuspect ? ROUNDED : read;
 }
 
+/** Null if the cell is empty or cannot be read. */
+export function valueOfCell(field: RegisterField, cell: string | null | undefined): string | null {
+  const read = readCell(field, cell ?? '');
+  return 'value' in read && read.value !== '' ? read.value : null;
+}
+
 /** A masked export has the mask of the stored value. */
 export function isStoredValue(field: RegisterField, cell: string, stored: string | null): boolean {
   if (stored === null) return false;

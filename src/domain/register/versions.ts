@@ -9,11 +9,13 @@ import {
   byField,
   type Details,
   isOwnerField,
+  isPrivateField,
   type OwnerField,
   PRIVATE_FIELDS,
   type PrivateField,
   PUBLIC_FIELDS,
   type PublicField,
+  type RegisterField,
 } from './fields.ts';
 
 /** `RENAME`: copied to the corrected spelling of the owner's name. */
@@ -47,6 +49,8 @@ export interface Register {
   /** Oldest first, and never empty. */
   readonly owners: readonly Person[];
   readonly place: Details<PublicField>;
+  /** The public fields that a clerk has ever edited. */
+  readonly editedPlace: readonly PublicField[];
   /** Oldest first. */
   readonly versions: readonly DetailVersion[];
   readonly waiting: readonly DetailVersion[];
@@ -57,6 +61,7 @@ export const EMPTY_REGISTER: Register = {
   platformStationId: '0',
   owners: [{ ownerId: '0', ownerName: '' }],
   place: byField(PUBLIC_FIELDS, () => null),
+  editedPlace: [],
   versions: [],
   waiting: [],
 };
@@ -98,6 +103,18 @@ export function findVersion(
 /** The present and former owners whose number this is. */
 export function listOwnersWith(register: Register, field: OwnerField, value: string): Person[] {
   return register.owners.filter((owner) => findVersion(register, field, owner)?.value === value);
+}
+
+/** Whether a clerk has ever entered or emptied this detail. A number counts also under a former spelling of the name. */
+export function wasEdited(register: Register, field: RegisterField, owner: Person): boolean {
+  if (!isPrivateField(field)) return register.editedPlace.includes(field);
+  const names = spellingsOf(register, owner);
+  return register.versions.some(
+    (one) =>
+      one.field === field &&
+      one.source === 'EDIT' &&
+      (!isOwnerField(field) || names.some((name) => isSameOwner(name, one))),
+  );
 }
 
 /** All values, unmasked. */

@@ -18,6 +18,8 @@ export const StationDetail = defineTable({
     township: text(64).nullable(),
     village: text(64).nullable(),
     contractNo: text(64).nullable(),
+    /** The fields that a clerk has ever edited, with commas between them. Null in a row of release 0.6.0. */
+    editedFields: text(64).nullable(),
   },
 });
 

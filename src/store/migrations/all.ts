@@ -91,6 +91,7 @@ import { Migration20270420CardholderSearch } from './20270420-cardholder-search.
 import { Migration20270425SerialNumbers } from './20270425-serial-numbers.ts';
 import { Migration20270501PresenceMarks } from './20270501-presence-marks.ts';
 import { Migration20270502TextAnswers } from './20270502-text-answers.ts';
+import { Migration20270512EditedPlaces } from './20270512-edited-places.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -184,4 +185,5 @@ export const migrations = [
   Migration20270425SerialNumbers,
   Migration20270501PresenceMarks,
   Migration20270502TextAnswers,
+  Migration20270512EditedPlaces,
 ];

@@ -50,7 +50,7 @@ async function readRegisters(
   if (stationIds.length === 0) return new Map();
   const histories = await listHistories(db, [...new Set(stationIds)]);
   const places = await db.many(
-    sql`SELECT ${pick(place, 'platformStationId', ...PUBLIC_FIELDS)} FROM ${place}
+    sql`SELECT ${pick(place, 'platformStationId', 'editedFields', ...PUBLIC_FIELDS)} FROM ${place}
          WHERE ${place.platformStationId} IN (${stationIds})`,
   );
   const rows = await db.many(
@@ -68,10 +68,15 @@ async function readRegisters(
         isErased: isErased === 1,
         value: sealedValue === null || isGivenUp(sealedValue) ? null : open(sealedValue, row.lastFour),
       }));
+      const stored = placeOf.get(platformStationId);
       const register: Register = {
         platformStationId,
         owners: owners.map(personOf),
-        place: byField(PUBLIC_FIELDS, (field) => placeOf.get(platformStationId)?.[field] ?? null),
+        place: byField(PUBLIC_FIELDS, (field) => stored?.[field] ?? null),
+        // Release 0.6.0 did not record who entered a value, so each may be a clerk's.
+        editedPlace: PUBLIC_FIELDS.filter(
+          (field) => stored?.editedFields?.split(',').includes(field) ?? stored?.[field] != null,
+        ),
         versions: all.filter(({ eventId }) => eventId === null),
         waiting: all.filter(({ eventId }) => eventId !== null),
       };
@@ -120,12 +125,20 @@ export async function listRegistersWithNumbers(
   return [...(await listRegisters(db, ids)).values()];
 }
 
-export async function savePlaces(
-  db: Db,
-  rows: readonly (Details<PublicField> & { readonly platformStationId: string })[],
-): Promise<void> {
-  if (rows.length === 0) return;
-  const replaced = PUBLIC_FIELDS.map((field) => sql`${place[field]} = VALUES(${place[field]})`);
+export interface NewPlace extends Details<PublicField> {
+  readonly platformStationId: string;
+  readonly editedPlace?: Register['editedPlace'];
+}
+
+export async function savePlaces(db: Db, places: readonly NewPlace[]): Promise<void> {
+  if (places.length === 0) return;
+  const rows = places.map(({ editedPlace = [], ...row }) => ({
+    ...row,
+    editedFields: editedPlace.join(','),
+  }));
+  const replaced = [...PUBLIC_FIELDS, 'editedFields' as const].map(
+    (field) => sql`${place[field]} = VALUES(${place[field]})`,
+  );
   // Not counted: the database counts a replaced row twice.
   await db.change(sql`${insertInto(StationDetail, rows)} ON DUPLICATE KEY UPDATE ${joined(replaced, ', ')}`);
 }

@@ -1,9 +1,11 @@
 import { expect } from 'chai';
 import { addMonths, daysOf } from '../../../src/domain/month.ts';
+import { inLongForm } from '../../../src/domain/register/id-numbers.ts';
 import {
   csvOf,
   LAST_MONTH,
   type LedgerOffice,
+  type LedgerRow,
   newCard,
   openLedgerOffice,
   price,
@@ -15,6 +17,12 @@ const SALE = `sale:${THIS_MONTH}`;
 const END = daysOf(LAST_MONTH).lastDay;
 const [ID_NUMBER, OTHER_ID_NUMBER] = ['41999919600101001X', '419999198502020020'];
 const NUMBERS = { 联系电话: '13800000001', 身份证号: ID_NUMBER };
+
+let lastSerial = 100;
+/** One ID number for two names would be a question (CHG-16). */
+function newNumbers(): typeof NUMBERS {
+  return { ...NUMBERS, 身份证号: inLongForm(`419999600101${++lastSerial}`) };
+}
 
 describe('stations: the answers of a ledger’s review', () => {
   let office: LedgerOffice;
@@ -128,7 +136,7 @@ describe('stations: the answers of a ledger’s review', () => {
   });
 
   it('CHG-2 does not let an old ledger undo a sale or a death that was recorded in Rooftally', async () => {
-    const rows = [roofOf('D1', '丁卖', NUMBERS), roofOf('D2', '杜故')];
+    const rows = [roofOf('D1', '丁卖', newNumbers()), roofOf('D2', '杜故')];
     const books = await office.begin(rows);
     await report('D1', { kind: 'SOLD', newOwner: '邓买', fromMonth: THIS_MONTH });
     await report('D2', { kind: 'DIED', newOwner: '杜继' });
@@ -147,14 +155,14 @@ describe('stations: the answers of a ledger’s review', () => {
 
   it('CHG-3 lets a second clerk approve a correction that also changes the card or the ID number', async () => {
     const rows = [
-      roofOf('E1', '鄂一', NUMBERS),
-      roofOf('E2', '鄂二', NUMBERS),
-      roofOf('E3', '鄂三', NUMBERS),
+      roofOf('E1', '鄂一', newNumbers()),
+      roofOf('E2', '鄂二', newNumbers()),
+      roofOf('E3', '鄂三', newNumbers()),
     ];
     const books = await office.begin(rows);
     const edited = [
       { ...rows[0], 户主姓名: '鄂壹', 银行卡号: newCard() },
-      { ...rows[1], 户主姓名: '鄂贰', 身份证号: OTHER_ID_NUMBER },
+      { ...rows[1], 户主姓名: '鄂贰', 身份证号: newNumbers().身份证号 },
       { ...rows[2], 户主姓名: '额叁' },
     ];
     await books.run(edited, {
@@ -164,12 +172,12 @@ describe('stations: the answers of a ledger’s review', () => {
     });
     const owners = async () =>
       (await Promise.all(['E1', 'E2', 'E3'].map(peopleOf))).map(([present]) => present);
-    const named = (name: string, idNumber = ID_NUMBER) => `${name} 13800000001 ${idNumber}`;
-    expect(await owners()).to.deep.equal([named('鄂一'), named('鄂二'), named('额叁')]);
+    const named = ({ 户主姓名, 身份证号 }: LedgerRow) => `${户主姓名} 13800000001 ${身份证号}`;
+    expect(await owners()).to.deep.equal([rows[0]!, rows[1]!, edited[2]!].map(named));
     const stops = (await office.get('/payment-stops')).items.map((one) => one.platformStationNo);
     expect(stops).to.include.members(['E1', 'E2']).and.not.include('E3');
     for (const stationNo of ['E1', 'E2']) await office.approveEvent(stationNo);
-    expect(await owners()).to.deep.equal([named('鄂壹'), named('鄂贰', OTHER_ID_NUMBER), named('额叁')]);
+    expect(await owners()).to.deep.equal(edited.map(named));
     expect(await office.cardsOf('E1')).to.deep.equal(['鄂一 REPLACED', '鄂壹 APPROVED']);
     await books.expectSettled(edited);
   });
@@ -180,7 +188,7 @@ describe('stations: the answers of a ledger’s review', () => {
   ] as const)
     it(`CHG-4 gives the new owner nothing of the former owner that was left in the row (${answer.split(':')[0]})`, async () => {
       const name = `方${stationNo}`;
-      const row = roofOf(stationNo, name, NUMBERS);
+      const row = roofOf(stationNo, name, newNumbers());
       const books = await office.begin([row]);
       const edited = { ...row, 户主姓名: '范新' };
       const { warnings } = await books.run([edited], { [`${stationNo} OTHER_OWNER`]: answer });
@@ -303,7 +311,7 @@ describe('stations: the answers of a ledger’s review', () => {
     const rows = [
       roofOf('S1', '宋长一'),
       roofOf('S2', '苏长二'),
-      roofOf('S3', '石长三', { ...NUMBERS, 银行卡号: '' }),
+      roofOf('S3', '石长三', { ...newNumbers(), 银行卡号: '' }),
     ];
     const books = await office.begin(rows);
     const shown = await office.differencesOf(

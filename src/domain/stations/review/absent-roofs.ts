@@ -3,6 +3,7 @@ import { MISSING_ROOF } from '../../imports/difference.ts';
 import type { Doubt } from '../../imports/doubt.ts';
 import { maskCardNumbers } from '../../masked.ts';
 import { addDays, addMonths, daysOf } from '../../month.ts';
+import type { Details } from '../../register/fields.ts';
 import { isRespelling } from '../../register/versions.ts';
 import {
   type PlanRow,
@@ -21,6 +22,10 @@ import { NEW_NUMBER, ROOF_MISSING } from './questions.ts';
 const CORRECTED_DAYS_MAX = 31;
 const CORRECTED_PANELS_MAX = 2;
 
+/** The details that tell namesakes apart. */
+export const TELLING_FIELDS = ['idNumber', 'phone', 'village'] as const;
+type Telling = (typeof TELLING_FIELDS)[number];
+
 interface NewRoof {
   readonly name: string;
   readonly lease: readonly PlanRow[];
@@ -28,6 +33,8 @@ interface NewRoof {
   readonly partnerStationNo: string | null;
   /** The row's ID number is stored for the compared roof. */
   readonly hasSameIdNumber: boolean;
+  /** Of the row and of the compared roof. Null if a value is missing or unreadable. */
+  readonly details: readonly [written: Details<Telling>, stored: Details<Telling>];
 }
 
 /**
@@ -37,7 +44,7 @@ interface NewRoof {
 export function resemblanceOf(
   roof: BookedRoof,
   stored: RentPlan | null,
-  { name, lease: written, card, partnerStationNo, hasSameIdNumber }: NewRoof,
+  { name, lease: written, card, partnerStationNo, hasSameIdNumber, details }: NewRoof,
   currentMonth: string,
 ): number {
   const marks =
@@ -47,6 +54,7 @@ export function resemblanceOf(
   const owner = roof.station.householdName ?? '';
   const marksNeeded = name === owner ? 0 : isRespelling(owner, name) ? 1 : 2;
   if (marks < marksNeeded) return 0;
+  if (marks === 0 && isNamesake(details, card !== null && roof.cards.length > 0)) return 0;
   // Without a lease to compare, an ID number says no more than the name.
   if (stored === null || written.length === 0) return marks - Number(hasSameIdNumber);
   if (isSameLease({ stored, written, currentMonth })) return marks + 3;
@@ -60,6 +68,14 @@ export function resemblanceOf(
   const agreeing =
     Number(second! <= addDays(first!, CORRECTED_DAYS_MAX)) + Number(stored.rows.some(hasSameSize));
   return agreeing > 0 && agreeing + marks > 1 ? agreeing + marks : 0;
+}
+
+/** Villages are renamed and merged, and people change their phones and cards, so only the ID number decides alone. */
+function isNamesake([written, stored]: NewRoof['details'], hasOtherCard: boolean): boolean {
+  const differs = (field: Telling) =>
+    written[field] !== null && stored[field] !== null && written[field] !== stored[field];
+  if (written.phone !== null && written.phone === stored.phone) return false;
+  return differs('idNumber') || (differs('village') && (differs('phone') || hasOtherCard));
 }
 
 export function doubtOfNumber(

@@ -163,3 +163,41 @@ export const PLAN_WAS_REMOVED: Question = {
   },
   options: [option('take', 'Create the rent plan from the file', '按文件重新建立租金计划'), OUT_OF_DATE],
 };
+
+export const OTHER_ID_NUMBER: Question = {
+  code: 'OTHER_ID_NUMBER',
+  text: {
+    en: 'The file has another ID number for the same name. Is it the same person? For a new owner, write the new name too.',
+    zh: '户主姓名未变，但文件中的身份证号与系统不同，是同一个人吗？如户主已变更，请同时填写新户主的姓名。',
+  },
+  options: [
+    option('take', 'The same person: correct the ID number', '是同一个人，更正身份证号'),
+    OUT_OF_DATE,
+  ],
+};
+
+export const ID_NUMBER_OF_OTHER: Question = {
+  code: 'ID_NUMBER_OF_OTHER',
+  text: {
+    en: 'An ID number also stands beside another name. The column may have shifted. Is the number this owner’s?',
+    zh: '同一身份证号对应了不同的姓名，表格可能有错行。该号码是这位户主的吗？',
+  },
+  options: [
+    option('take', 'It is this owner’s number: store it', '是该户主的号码，予以保存'),
+    option(
+      OUT_OF_DATE.value,
+      'The file is wrong: leave the row’s phone and ID number out',
+      '文件有误，不导入此行的电话和身份证号',
+    ),
+  ],
+  isRemembered: true,
+};
+
+export const OTHER_DETAIL: Question = {
+  code: 'OTHER_DETAIL',
+  text: {
+    en: 'The file differs in a detail that may have been edited on the household’s page. Which value is right?',
+    zh: '文件中的档案信息与系统不同，而系统中的值可能已在农户页面修改过，以哪个为准？',
+  },
+  options: [option('take', 'Use the file’s value', '以文件为准'), OUT_OF_DATE],
+};

@@ -145,6 +145,7 @@ function judgeDetails(
     place: byField(PUBLIC_FIELDS, (field) => cells[field]),
     ownerName: changesOf(verdict).householdName?.[1] ?? owner.ownerName,
     seenVersions: register.versions.length,
+    seenPlace: byField(PUBLIC_FIELDS, (field) => (field in values ? before[field] : undefined)),
     faults,
   };
   return { verdict: { outcome: 'CHANGED', ...note, changes, request: { named, details } }, faults };

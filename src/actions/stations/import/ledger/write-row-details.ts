@@ -1,8 +1,21 @@
 /** Writes the register's cells of a ledger, unless a clerk has edited them since the check (REG-3, REG-4). */
 
 import { isReview } from '../../../../domain/imports/doubt.ts';
-import { byField, isOwnerField, REGISTER_FIELDS, sentenceOf } from '../../../../domain/register/fields.ts';
-import { findOwnerNamed, presentOwnerOf, type Register } from '../../../../domain/register/versions.ts';
+import {
+  byField,
+  isOwnerField,
+  isPrivateField,
+  REGISTER_FIELDS,
+  type RegisterField,
+  sentenceOf,
+} from '../../../../domain/register/fields.ts';
+import { isStoredValue } from '../../../../domain/register/judge-cell.ts';
+import {
+  detailsOf,
+  findOwnerNamed,
+  presentOwnerOf,
+  type Register,
+} from '../../../../domain/register/versions.ts';
 import type { Text } from '../../../../domain/text.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
 import type { Transaction } from '../../../../store/transaction.ts';
@@ -80,12 +93,22 @@ function judgeAgain(
   const named = findOwnerNamed(register, details.ownerName);
   const owner = named ?? presentOwnerOf(register);
   const cells = { ...details.place, ...openCells(tx.secretKeys, details) };
-  const edited = register.versions.slice(details.seenVersions).filter(({ source }) => source === 'EDIT');
-  const stale = REGISTER_FIELDS.filter(
-    (field) =>
-      cells[field] != null &&
-      ((isOwnerField(field) && named === undefined) || edited.some((one) => one.field === field)),
-  );
+  const { seenVersions, seenPlace = register.place } = details;
+  // Nobody was asked about an ID number that another import has stored since.
+  const newer = register.versions
+    .slice(seenVersions)
+    .filter(({ field, source }) => source === 'EDIT' || (field === 'idNumber' && source === 'IMPORT'));
+  const hasChanged = (field: RegisterField) =>
+    isPrivateField(field)
+      ? newer.some((one) => one.field === field)
+      : register.editedPlace.includes(field) && register.place[field] !== seenPlace[field];
+  const present = detailsOf(register, owner);
+  const stale = REGISTER_FIELDS.filter((field) => {
+    const cell = cells[field];
+    if (cell == null) return false;
+    if (isOwnerField(field) && named === undefined) return true;
+    return hasChanged(field) && !isStoredValue(field, cell, present[field]);
+  });
   const { values, faults } = judgeCells(register, owner, { ...cells, ...byField(stale, () => null) });
   return {
     register,

@@ -1,6 +1,9 @@
 /** Reviews the roofs whose numbers are not in the file: first for a new number, then as missing (CHG-9, CHG-10). */
 import { inSteps } from '../../../../domain/in-steps.ts';
+import { byField, type Details } from '../../../../domain/register/fields.ts';
+import { valueOfCell } from '../../../../domain/register/judge-cell.ts';
 import { readDetail } from '../../../../domain/register/read-detail.ts';
+import { detailsOf } from '../../../../domain/register/versions.ts';
 import { planIn, type RentPlan } from '../../../../domain/rent-plans/rent-plan.ts';
 import {
   doubtOfMissing,
@@ -8,11 +11,13 @@ import {
   findMissingRoofs,
   lastNoticeDayOf,
   resemblanceOf,
+  TELLING_FIELDS,
   warningOfMissing,
 } from '../../../../domain/stations/review/absent-roofs.ts';
 import type { BookedRoof, NamedStation } from '../../../../domain/stations/review/booked-roof.ts';
 import { endingOn } from '../../../../domain/stations/review/leases.ts';
 import type { Table } from '../../../../files/table.ts';
+import { listRegisters } from '../../../../store/register/registers.ts';
 import { fingerprintsOf } from '../../../../store/register/sealed-details.ts';
 import { listPlans } from '../../../../store/rent-plans/rent-plans.ts';
 import {
@@ -30,7 +35,7 @@ import { askAbout, type ComparedRow, type Review } from './compared-row.ts';
 const STEP_SIZE = 500;
 
 type Numbered = Pick<NamedStation, 'id' | 'stationNo'>;
-type Candidate = { readonly roof: BookedRoof; readonly plan: RentPlan | null };
+type Candidate = { readonly roof: BookedRoof; readonly plan: RentPlan | null; readonly details: Details };
 
 export class AbsentRoofs {
   readonly #review: Review;
@@ -89,13 +94,14 @@ export class AbsentRoofs {
         card,
         partnerStationNo: cells.partnerStationNo ?? null,
       };
+      const details = byField(TELLING_FIELDS, (field) => valueOfCell(field, cells[field]));
       const withIdNumber = foundBy(keys[at]!.idNumbers);
       return [...foundBy(Object.values(keys[at]!).flat())].flatMap((candidate) => {
         const [{ roof, plan }, hasSameIdNumber] = [candidate, withIdNumber.has(candidate)];
         const resemblance = resemblanceOf(
           roof,
           plan,
-          { ...written, hasSameIdNumber },
+          { ...written, hasSameIdNumber, details: [details, candidate.details] },
           this.#review.currentMonth,
         );
         return resemblance === 0 ? [] : { ...one, roof, plan, resemblance };
@@ -135,8 +141,9 @@ export class AbsentRoofs {
     const candidates = new Map<string, Candidate>();
     for (const ids of inSteps([...(await this.#absentAmong(found))], STEP_SIZE)) {
       const plans = await listPlans(store, ids);
+      const registers = await listRegisters(store, ids);
       for (const [id, roof] of await listBookedRoofs(store, ids))
-        candidates.set(id, { roof, plan: planIn(plans.get(id)) });
+        candidates.set(id, { roof, plan: planIn(plans.get(id)), details: detailsOf(registers.get(id)!) });
     }
     const groups = [...Map.groupBy(found, ({ foundBy }) => foundBy)];
     return new Map(groups.map(([key, own]) => [key, own.flatMap(({ id }) => candidates.get(id) ?? [])]));

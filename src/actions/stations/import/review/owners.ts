@@ -2,6 +2,7 @@
 import type { OwnerHappening } from '../../../../domain/household-events/household-event.ts';
 import { OUT_OF_DATE } from '../../../../domain/imports/difference.ts';
 import { lastFourOf } from '../../../../domain/masked.ts';
+import { OWNER_FIELDS, REGISTER_FIELDS } from '../../../../domain/register/fields.ts';
 import { mayHaveOtherIdNumber } from '../../../../domain/register/judge-cell.ts';
 import { fault } from '../../../../domain/stations/naming-faults.ts';
 import {
@@ -27,15 +28,22 @@ import {
 } from './compared-row.ts';
 import { EVENT_WAITS } from './row-events.ts';
 
-/** @param withheldNames by station: the name in an earlier row that is not written. This call adds to them. */
+/** A name in the file that is not written. */
+export interface WithheldName {
+  readonly name: string;
+  /** False for a new owner whose event is filed or waits. Other rows may describe another house, and bring no details. */
+  readonly isDoubted: boolean;
+}
+
+/** @param withheldNames by station, from earlier rows. This call adds to them. */
 export async function reviewOwners(
   review: Review,
   rows: readonly KnownRow[],
-  withheldNames: Map<string, string>,
+  withheldNames: Map<string, WithheldName>,
 ): Promise<void> {
-  const withhold = (one: KnownRow) => {
-    withheldNames.set(one.roof.station.id, one.cells.householdName!);
-    keepPresentOwner(one);
+  const withhold = (one: KnownRow, isDoubted: boolean) => {
+    withheldNames.set(one.roof.station.id, { name: one.cells.householdName!, isDoubted });
+    keepPresentOwner(one, isDoubted);
   };
   const differing: KnownRow[] = [];
   for (const one of rows) {
@@ -46,7 +54,7 @@ export async function reviewOwners(
     decision.seenOwner = { platformStationId: roof.station.id, ownerId, ownerName };
     if (named === 'PRESENT') continue;
     if (named === 'AWAITED' && review.isInteractive) {
-      withhold(one);
+      withhold(one, false);
       decision.note = EVENT_WAITS;
     } else if (cells.changeFromMonth != null) {
       // The row records its sale itself (HIS-7).
@@ -65,14 +73,15 @@ export async function reviewOwners(
     if (answer === OUT_OF_DATE.value && one.card !== null && isNewNumber(one.roof, one.card))
       one.decision.note = CARD_OF_OUTDATED_NAME;
     if (happening !== null) prepareEvent(review, one, happening);
-    if (happening !== null || answer !== 'spelling') withhold(one);
+    if (happening !== null || answer !== 'spelling') withhold(one, happening === null);
   }
 
   // The further rows of a roof follow its first one.
   for (const one of rows) {
     const withheld = withheldNames.get(one.roof.station.id);
     if (withheld === undefined) continue;
-    if ((one.cells.householdName ?? withheld) === withheld) keepPresentOwner(one);
+    if ((one.cells.householdName ?? withheld.name) === withheld.name)
+      keepPresentOwner(one, withheld.isDoubted);
     else one.decision.refusal = TWO_OWNERS;
   }
 }
@@ -125,12 +134,9 @@ async function askAboutOwners(review: Review, rows: readonly KnownRow[]) {
 }
 
 /** The personal cells of the row are not those of the owner in the books. */
-function keepPresentOwner(one: KnownRow): void {
-  Object.assign(one.decision.cells, {
-    householdName: one.roof.station.householdName,
-    phone: null,
-    idNumber: null,
-  });
+function keepPresentOwner(one: KnownRow, isDoubted: boolean): void {
+  one.decision.cells.householdName = one.roof.station.householdName;
+  for (const field of isDoubted ? REGISTER_FIELDS : OWNER_FIELDS) one.decision.cells[field] = null;
   leaveOutCard(one);
 }
 

@@ -28,10 +28,12 @@ import {
   type RowDecision,
   writtenCardOf,
 } from './compared-row.ts';
+import { reviewDetails } from './details.ts';
 import { reviewLeases } from './leases.ts';
 import { reviewMappingTerms } from './mapping-terms.ts';
 import { refuseMisplacedNumbers } from './misplaced-numbers.ts';
-import { refuseTwoOwners, reviewOwners } from './owners.ts';
+import { readRepeatedHolders } from './number-holders.ts';
+import { refuseTwoOwners, reviewOwners, type WithheldName } from './owners.ts';
 import { changesOfEvent } from './row-events.ts';
 import { reviewOwnersOfRefusedRows } from './withheld-owners.ts';
 
@@ -62,7 +64,8 @@ export async function reviewLedger(
 async function compareTable(review: Review, table: Table<StationColumn>, absent: AbsentRoofs) {
   const decisions = new Map<string, RowDecision>();
   const refusals = new Map<string, RowRefusal>();
-  const owners = new Map<string, string>();
+  const owners = new Map<string, WithheldName>();
+  const repeatedIds = review.isInteractive ? await readRepeatedHolders(review.store, table) : new Map();
   const withoutCard = new Map([CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME].map((note) => [note, [] as number[]]));
   for await (const tableRows of table.rows()) {
     const rows = await findRoofs(review.store, table.layout, tableRows);
@@ -84,6 +87,7 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
     await reviewCards(review, known);
     await reviewCompanies(review, known);
     if (!review.isInteractive) continue;
+    await reviewDetails(review, sound, repeatedIds);
     await reviewMappingTerms(review, known);
     await reviewLeases(review, table.layout, sound);
     for (const { row, decision } of rows) {
