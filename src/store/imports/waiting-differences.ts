@@ -1,13 +1,26 @@
 /** A difference waits until its answer is written, a later upload replaces it, or the stored value changes (IMP-33). */
 import { ANSWERED_TEXT, MISSING_ROOF, OUT_OF_DATE, WHOLE_ROW } from '../../domain/imports/difference.ts';
+import { OWNER_FIELDS, PRIVATE_FIELDS, PUBLIC_FIELDS } from '../../domain/register/fields.ts';
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { HouseholdEvent } from '../entities/household-event.ts';
 import { FileImport, FileImportRow } from '../entities/import.ts';
 import { ImportDifference } from '../entities/import-difference.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
+import { PrivateDetail, StationDetail } from '../entities/register.ts';
 import { RentPlanTable } from '../entities/rent-plan.ts';
-import { AS, alias, columnNames, is, isNot, pick, type Statement, sql, tableName } from '../statement.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  is,
+  isNot,
+  joined,
+  pick,
+  type Statement,
+  sql,
+  tableName,
+} from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 import type { StoredImport } from './imports.ts';
 
@@ -19,6 +32,8 @@ const mapping = alias(StationMappingTable, 'its_mapping');
 const plan = alias(RentPlanTable, 'its_plan');
 const card = alias(BankAccount, 'its_card');
 const event = alias(HouseholdEvent, 'its_event');
+const place = alias(StationDetail, 'its_place');
+const detail = alias(PrivateDetail, 'its_detail');
 
 const ofStation = (value: Statement) =>
   sql`(SELECT ${value} FROM ${station} WHERE ${station.id} = ${d.platformStationId})`;
@@ -32,6 +47,14 @@ const LAST_CHANGE_OF_OWNER = sql`(SELECT MAX(${event.id}) FROM ${event.by('idx_h
     AND ${memberText(event.happening, 'kind')} <> 'CARD_CLOSED')`;
 const LAST_CARD = sql`(SELECT MAX(${card.id}) FROM ${card.by('idx_bank_account_subject')}
   WHERE ${is(card.kind, 'PAYEE')} AND ${card.subjectId} = ${d.platformStationId})`;
+/** A copy for a corrected name is no new value. */
+const LAST_DETAIL = sql`(SELECT MAX(${detail.id}) FROM ${detail.by('idx_private_detail_station')}
+  WHERE ${detail.platformStationId} = ${d.platformStationId} AND ${detail.field} = ${d.field}
+    AND ${detail.eventId} IS NULL AND ${isNot(detail.source, 'RENAME')})`;
+const PLACE_OF_FIELD = sql`(SELECT CASE ${joined(
+  PUBLIC_FIELDS.map((field) => sql`WHEN ${is(d.field, field)} THEN ${place[field]}`),
+  ' ',
+)} END FROM ${place} WHERE ${place.platformStationId} = ${d.platformStationId})`;
 const PLAN_OF_NUMBER = sql`(SELECT CONCAT_WS('/', ${station.id}, ${plan.planRows}) FROM ${station.by('idx_station_no')}
   LEFT JOIN ${plan} ON ${plan.platformStationId} = ${station.id} WHERE ${station.stationNo} = ${d.stationNo} LIMIT 1)`;
 
@@ -56,6 +79,9 @@ export const BOOKS_DIGEST = sql`CASE
   WHEN ${is(d.field, 'paymentCycle')} THEN ${digestOf(ofMappings(mapping.paymentCycle))}
   WHEN ${is(d.field, 'openingBalance')} THEN ${digestOf(ofMappings(mapping.openingBalance))}
   WHEN ${is(d.field, 'paidUntil')} THEN ${digestOf(ofPlan(plan.billFromMonth))}
+  WHEN ${is(d.field, OWNER_FIELDS)} THEN ${digestOf(sql`${LAST_DETAIL}, ${LAST_CHANGE_OF_OWNER}`)}
+  WHEN ${is(d.field, PRIVATE_FIELDS)} THEN ${digestOf(LAST_DETAIL)}
+  WHEN ${is(d.field, PUBLIC_FIELDS)} THEN ${digestOf(PLACE_OF_FIELD)}
   ELSE ${digestOf(ofPlan(plan.planRows))} END`;
 
 /** Release 0.6.0 stored the digest of the whole plan for a lease's end. */

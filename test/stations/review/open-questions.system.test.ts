@@ -1,6 +1,5 @@
 /** A question about a household stops that household's money, and an answer covers only what the clerk saw. */
-import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
-import { addUser, signedInAs } from '../../support/api/users.ts';
+
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { bindAll } from '../../../src/actions/imports/jobs/bind-earlier-questions.ts';
@@ -12,9 +11,11 @@ import { FileImport } from '../../../src/store/entities/import.ts';
 import { ImportDifference } from '../../../src/store/entities/import-difference.ts';
 import { rememberAssignments } from '../../../src/store/imports/import-files.ts';
 import { removeOldImports } from '../../../src/store/imports/old-imports.ts';
-import { recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
+import { listWaitingOf, recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { plantQuestion } from '../../imports/planted-question.ts';
+import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
 import { listPushedBills, verify } from '../../support/worlds/payments.ts';
 import {
   csvOf,
@@ -134,6 +135,33 @@ describe('stations: the open questions of a ledger', () => {
     expect(passing).to.have.members([...EXEMPT_QUESTIONS]);
   });
 
+  it('CHG-16 CHG-17 a changed ID number stops payment until it is compared again or edited, and a village does not', async () => {
+    const books = await begin({ 村: '东村' });
+    const [stored, changed] = ['41999919600101001X', '419999198502020020'];
+    const withId = (身份证号: string, cells: LedgerRow = {}) => ({ ...books.one, 身份证号, ...cells });
+    const edit = async (row: LedgerRow, values: object) =>
+      office.post('li', `${await office.pathOf(row.电站编号!)}/register`, values);
+    await books.run([withId(stored)]);
+    await edit(books.other, { village: '西村' });
+    const { id } = await books.check([withId(changed), books.other]);
+    const waiting = async () => (await listWaitingOf(office.world.store, id)).length;
+    expect([await books.obstacles(), await waiting()]).to.deep.equal([[OPEN, PAYABLE], 2]);
+
+    await books.check([withId('4.19999E+17')]);
+    await books.run([withId('', price(39))], { [`${books.prefix}1 OTHER_TERMS`]: 'correct' });
+    await edit(books.one, { phone: '19900001234' });
+    await edit(books.other, { township: '城关镇' });
+    expect(await waiting()).to.equal(2);
+    await books.check([withId(stored, price(39))]);
+    await edit(books.other, { village: '东村' });
+    expect(await waiting()).to.equal(0);
+
+    const again = await books.check([withId(changed, price(39))]);
+    expect(again.review!.stoppedStations).to.equal(1);
+    await edit(books.one, { idNumber: changed });
+    expect((await office.imports.show(again.id)).review!.stoppedStations).to.equal(0);
+  });
+
   it('IMP-70 neither a changed rent plan, nor a failed check, nor retention ends the question', async () => {
     const books = await begin();
     const rows = [
@@ -151,7 +179,9 @@ describe('stations: the open questions of a ledger', () => {
     );
     const waiting = async () => (await office.imports.show(checked.id)).review!.stoppedStations;
     expect(await waiting()).to.equal(2);
-    expect((await checkAgain(checked, { columns: [{ heading: '电站编号', name: null }] })).state).to.equal('REFUSED');
+    expect((await checkAgain(checked, { columns: [{ heading: '电站编号', name: null }] })).state).to.equal(
+      'REFUSED',
+    );
     expect(await waiting()).to.equal(2);
     const { store } = office.world;
     await store.change(

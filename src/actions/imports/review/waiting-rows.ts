@@ -4,6 +4,8 @@ import { ABSENT_ROW_NO, MISSING_ROOF, WHOLE_ROW } from '../../../domain/imports/
 import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
 import { isExempt, LEDGER_KINDS } from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
+import { REGISTER_FIELDS } from '../../../domain/register/fields.ts';
+import { valueOfCell } from '../../../domain/register/judge-cell.ts';
 import { isPriceName } from '../../../domain/rent-plans/lease-columns.ts';
 import { TERM_FIELDS } from '../../../domain/stations/review/mapping-terms.ts';
 import type { Text } from '../../../domain/text.ts';
@@ -31,6 +33,7 @@ const OWN_COLUMNS = [
   'platformStationNo',
   'paidUntil',
   ...TERM_FIELDS,
+  ...REGISTER_FIELDS,
 ];
 
 export const stationNoOf = ({ cells }: TableRow): string | null =>
@@ -122,6 +125,8 @@ function agreesIn(field: string, { row: { cells }, verdict }: CheckedRow<string,
 
 /** A lease is compared with the books only if its row has a price. */
 export function statesField(cells: TableRow['cells'], field: string): boolean {
+  // An unreadable ID number does not agree with the books.
+  if (field === 'idNumber') return valueOfCell(field, cells[field]) !== null;
   if (OWN_COLUMNS.includes(field)) return cells[field] != null;
   // The cell of a price step has its column's position after its name.
   return Object.entries(cells).some(
