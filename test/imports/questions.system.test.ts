@@ -50,7 +50,9 @@ describe('imports: questions', () => {
     expect((await answer(one, { OTHER_HOUSEHOLD: 'yes' })).rows.REFUSED).to.equal(2);
     await answer(one, { OTHER_HOUSEHOLD: 'skip' });
     expect(asked(await answer(one, { NOT_ASKED: 'take' }))).to.equal('OTHER_HOUSEHOLD 2 skip');
-    expect(await endsOf(await start(one))).to.equal('LEFT_OUT CREATED LEFT_OUT');
+    const done = await start(one);
+    expect(await endsOf(done)).to.equal('LEFT_OUT CREATED LEFT_OUT');
+    expect([done.leftOutRows, done.rows.UNCHANGED]).to.deep.equal([2, 2]);
     const audited = async (action: 'IMPORT_START' | 'PARTNER_BILLS_IMPORT', target: string) =>
       (await office.world.plane.ask('GET', `/operations?action=${action}&target=${target}`)).body.items[0]!
         .after;

@@ -101,7 +101,7 @@ describe('console: the review of a ledger', () => {
     expect(browserErrors).to.deep.equal(expectedErrors);
   });
 
-  it('IMP-34 the values of an unread column are answered one by one', async () => {
+  it('IMP-34 IMP-49 the values of an unread column are answered one by one', async () => {
     await upload([
       roof(701, { partner: '', status: '邻居代管钥匙' }),
       roof(702, { partner: '', status: '另有说法' }),
@@ -112,6 +112,8 @@ describe('console: the review of a ledger', () => {
     await button('应用回答').click();
     await visit.page.getByRole('row', { name: 'QH702' }).getByText('此行不导入').waitFor();
     await visit.page.getByRole('row', { name: 'QH701' }).getByText('新建').waitFor();
+    const figures = await visit.page.locator('.figures > div').allTextContents();
+    expect(figures).to.include.members(['不变0', '不导入1']);
   });
 
   it('IMP-36 during a rolling upgrade, the console uploads with the likely answers', async () => {

@@ -20,11 +20,10 @@ import { Headings } from './headings.tsx';
 import { WaitingFiles } from './import-button.tsx';
 import { OutlookLines } from './outlook.tsx';
 import { onlyAsks, refreshOf } from './preview.ts';
-import { Questions } from './questions.tsx';
-import { Differences } from './review/differences.tsx';
 import { UnsentAnswers, WaitingRows } from './review/notices.tsx';
+import { Review } from './review/review.tsx';
+import { SavedChanges } from './review/saved-changes.tsx';
 import { Rows } from './rows.tsx';
-import { SampleRoofs } from './sample-roofs.tsx';
 import { Statements } from './statements.tsx';
 import { FileButtons, FileNotice } from './stored-file.tsx';
 import { Summary } from './summary.tsx';
@@ -121,8 +120,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         partnerOrgId={one.partnerOrgId ?? undefined}
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
       />
-      <Questions one={one} mayCheck={mayCheck} check={check} />
-      <Differences one={one} mayCheck={mayCheck} />
+      <Review one={one} mayCheck={mayCheck} check={check} />
       <UnsentAnswers one={one} mayCheck={mayCheck} check={check} />
       <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       {mayCheck ? <WholeMonths all={[one]} /> : null}
@@ -137,7 +135,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
       ) : null}
       <Warnings one={one} />
       {isLedger ? <OutlookLines one={one} /> : null}
-      <SampleRoofs one={one} />
+      <SavedChanges one={one} kind={kind} />
       <HandedOverNotice one={one} kind={kind} />
       <Summary
         one={one}

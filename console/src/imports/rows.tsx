@@ -16,7 +16,7 @@ import { ChoiceField, StationsFilter } from '../parts/filter-fields.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
-import { countRows, isAtBank, isNotReached } from './count-rows.ts';
+import { countRows, isAtBank, isLeftOut, isNotReached } from './count-rows.ts';
 
 const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
   CREATED: 'good',
@@ -62,6 +62,7 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
           choices={{
             [ALL]: words.allRows,
             ...outcomes,
+            ...(counts.leftOut > 0 ? { UNCHANGED: words.unchangedOrLeftOut } : {}),
             ...(counts.atBank > 0 ? { REFUSED: refused } : {}),
           }}
           value={filters.outcome ?? ALL}
@@ -87,6 +88,8 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
             render: (_, row) =>
               isAtBank(row) || isNotReached(row) ? (
                 <StateTag tone="neutral">{isAtBank(row) ? words.atBank : words.notReached}</StateTag>
+              ) : isLeftOut(row) ? (
+                <StateTag tone="warn">{words.leftOut}</StateTag>
               ) : row.code?.startsWith('EQUAL_') ? (
                 <StateTag tone="neutral">{outcomes.UNCHANGED!}</StateTag>
               ) : (
@@ -97,7 +100,7 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
             ? [
                 {
                   title: words.details,
-                  render: (_: unknown, row: ImportRow) => <Details row={row} kind={kind} />,
+                  render: (_: unknown, row: ImportRow) => <RowDetails row={row} kind={kind} />,
                 },
               ]
             : []),
@@ -117,18 +120,26 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
   );
 }
 
-/** The values of a new row stand in its columns already. */
-function changesOf({ changes, values, outcome }: ImportRow) {
+/** In a table with the row's values, those of a new row are not repeated. */
+function changesOf({ changes, values, outcome }: ImportRow, hasColumns = true) {
   return Object.entries(changes ?? {}).filter(
     ([name, [before, after]]) =>
       (name !== 'rentPlan' || before !== after) &&
-      (outcome !== 'CREATED' || before !== null || after !== values[name]),
+      (!hasColumns || outcome !== 'CREATED' || before !== null || after !== values[name]),
   );
 }
 
 const hasDetails = (row: ImportRow) => row.message !== null || changesOf(row).length > 0;
 
-function Details({ row, kind }: { row: ImportRow; kind: ImportKind }) {
+export function RowDetails({
+  row,
+  kind,
+  hasColumns = true,
+}: {
+  row: ImportRow;
+  kind: ImportKind;
+  hasColumns?: boolean;
+}) {
   const { imports: words } = useTexts();
   const show = useShownValue(kind);
   const labelOf = (name: string) =>
@@ -136,7 +147,7 @@ function Details({ row, kind }: { row: ImportRow; kind: ImportKind }) {
   return (
     <ul className="changes" style={{ minWidth: 220 }}>
       {row.message === null ? null : <li>{row.message}</li>}
-      {changesOf(row).map(([name, [before, after]]) => (
+      {changesOf(row, hasColumns).map(([name, [before, after]]) => (
         <li key={name}>
           <span className="soft">{labelOf(name)}</span> {before === null ? '' : `${show(name, before)} → `}
           {show(name, after)}

@@ -252,13 +252,14 @@ function Repeats({ one }: { one: Import }) {
 function Totals({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  const { atBank, notReached, ...rows } = countRows(one);
+  const { atBank, notReached, leftOut, ...rows } = countRows(one);
   const refusedAmount = atBank + notReached === 0 ? words.refusedAmount : words.unbookedAmount;
   const figures = [
     ...Object.entries(rows).map(([outcome, count]) => [
       words.outcomes[outcome as keyof Import['rows']],
       formats.count(count),
     ]),
+    ...(leftOut === 0 ? [] : [[words.leftOut, formats.count(leftOut)]]),
     ...(atBank === 0 ? [] : [[words.atBank, formats.count(atBank)]]),
     ...(notReached === 0 ? [] : [[words.notReached, formats.count(notReached)]]),
     ...(one.amount === null ? [] : [[words.kinds[one.kind].amount, formats.money(one.amount)]]),

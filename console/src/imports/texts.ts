@@ -229,6 +229,8 @@ export const imports = (t: Say, language: Language) => ({
   refusedAmount: t('Amount refused by Rooftally', '被拒绝的金额'),
   unbookedAmount: t('Amount not booked', '未入账的金额'),
   atBank: t('Pending at the bank', '银行处理中'),
+  leftOut: t('Left out', '不导入'),
+  unchangedOrLeftOut: t('Unchanged or left out', '不变或不导入'),
   notReached: t('Not processed', '未导入'),
   notImported: t('Not imported', '暂不导入'),
   failures: t('Failed or returned', '失败或退票'),

@@ -28,12 +28,14 @@ export interface RecordTableProps<Item>
   /** Shown instead of the rows when there are none. */
   readonly emptyText: string;
   readonly label: string;
+  /** Nothing stands below a complete list, because its heading has the count. */
+  readonly hidesFullCount?: boolean;
   /** Buttons above the table. */
   readonly actions?: ReactNode;
 }
 
 export function RecordTable<Item extends object>(props: RecordTableProps<Item>) {
-  const { query, emptyText, label, actions, columns, totals, ...table } = props;
+  const { query, emptyText, label, actions, columns, totals, hidesFullCount, ...table } = props;
   const { states } = useTexts();
   const formats = useFormats();
   if (query.isError && query.data === undefined) {
@@ -71,7 +73,7 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
           }}
         />
       </section>
-      {items.length === 0 ? null : (
+      {items.length === 0 || (hidesFullCount && !query.hasNextPage) ? null : (
         <Flex justify="center" align="center" gap={12}>
           <Typography.Text type="secondary">
             {states.shown(formats.count(items.length), !query.hasNextPage)}

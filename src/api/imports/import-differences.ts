@@ -7,6 +7,7 @@ import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import { readRowCursor } from '../../http/query.ts';
 import { listDifferences } from '../../store/imports/differences.ts';
 import { listOpenQuestions } from '../../store/imports/open-questions.ts';
+import { findSwappedOwners } from '../../store/imports/swapped-owners.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { listPlatformStationIds } from '../../store/stations/station-mapping-changes.ts';
 import { checkRole } from '../access/require-role.ts';
@@ -39,6 +40,9 @@ const importDifference = namedSchema(
       description: 'The effect of the given answer; before an answer, the money that depends on it.',
     }),
     finding: text,
+    swappedWith: text.nullable().meta({
+      description: 'For another owner: the number of the station with which the file has swapped owners.',
+    }),
     options: z.array(
       questionOption.extend({
         effect: money.nullable(),
@@ -80,6 +84,7 @@ const listAll = list('GET /imports/{id}/differences', {
     const { id: importId, layout, choices } = await getImport(store, path.id);
     const page = { afterLineNo: readRowCursor(cursor), limit: limit + 1 };
     const found = await listDifferences(store, importId, given, page);
+    const swappedWith = await findSwappedOwners(store, importId, found);
     const items = found.slice(0, limit).map(({ lineNo: _no, valueDigest: _digest, shown, ...line }) => {
       const { householdName, before, after, finding, effect, options: details } = shown!;
       const asked = layout?.questions?.find((one) => one.differences && one.code === line.question);
@@ -102,6 +107,7 @@ const listAll = list('GET /imports/{id}/differences', {
         after: after?.[language] ?? null,
         effect,
         finding: finding[language],
+        swappedWith: swappedWith({ ...line, shown }),
         options,
         hasOwnAnswer: Boolean(choices?.statements.answers?.[line.code!]),
         isRemembered: line.isRemembered === 1,

@@ -178,6 +178,9 @@ export const fileImport = namedSchema(
     }),
     refusedAmount: money.nullable(),
     keptRows: count.meta({ description: 'Refused rows that the import keeps as unmatched results.' }),
+    leftOutRows: count.meta({
+      description: 'The rows that count as UNCHANGED because they are left out, with the code `LEFT_OUT`.',
+    }),
     refusals: z.array(z.strictObject({ code: text, rows: count })),
     equalRows: z.strictObject({ all: count, losingVerdict: count }).meta({
       description:
@@ -281,6 +284,7 @@ export function importView(
     proposedAmount: amountOf(groups.filter(isWriting), 'proposed'),
     refusedAmount: amountOf(refused),
     keptRows: rowsOf(refused.filter(({ isKept }) => isKept)),
+    leftOutRows: rowsWith({ code: 'LEFT_OUT' }),
     refusals: [...Map.groupBy(refused, ({ code }) => code!)].map(([code, all]) => ({
       code,
       rows: rowsOf(all),

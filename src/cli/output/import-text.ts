@@ -27,6 +27,7 @@ export interface ImportReport extends Partial<Omit<Outlook, 'mixUp' | 'failures'
   readonly paymentBasis?: string | null;
   readonly warnings?: readonly string[];
   readonly rows: Readonly<Record<RowOutcome, number>>;
+  readonly leftOutRows?: number;
   readonly pendingRows: number;
   readonly amount: string | null;
   readonly refusals: readonly { readonly code: string }[];
@@ -136,9 +137,14 @@ export function resultLines(report: ImportReport): string[] {
   const title = say({ en: `${word} (import ${id}): `, zh: `${word}（导入 ${id}）：` });
   if (refusal !== null) return [title + refusal.message];
   const { CREATED, CHANGED, UNCHANGED, REFUSED } = report.rows;
+  const { leftOutRows = 0 } = report;
+  const leftOut =
+    leftOutRows === 0
+      ? { en: '', zh: '' }
+      : { en: `, ${leftOutRows} left out`, zh: `，不导入 ${leftOutRows}` };
   const counts = say({
-    en: `${CREATED} new, ${CHANGED} changed, ${UNCHANGED} unchanged, ${REFUSED} refused`,
-    zh: `新建 ${CREATED}，更改 ${CHANGED}，不变 ${UNCHANGED}，拒绝 ${REFUSED}`,
+    en: `${CREATED} new, ${CHANGED} changed, ${UNCHANGED - leftOutRows} unchanged, ${REFUSED} refused${leftOut.en}`,
+    zh: `新建 ${CREATED}，更改 ${CHANGED}，不变 ${UNCHANGED - leftOutRows}，拒绝 ${REFUSED}${leftOut.zh}`,
   });
   const money =
     amount === null ? '' : say({ en: `; new and changed: ¥${amount}`, zh: `；新建和更改的金额 ¥${amount}` });

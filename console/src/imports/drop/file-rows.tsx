@@ -14,10 +14,9 @@ import { useHasUnsentAnswers } from '../drafts.ts';
 import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
 import { hasUnreadResults, hasWork, STATE_TONES } from '../preview.ts';
-import { Questions } from '../questions.tsx';
-import { Differences } from '../review/differences.tsx';
 import { UnsentAnswers, WaitingRows } from '../review/notices.tsx';
-import { SampleRoofs } from '../sample-roofs.tsx';
+import { Review } from '../review/review.tsx';
+import { SavedChanges } from '../review/saved-changes.tsx';
 import { Statements } from '../statements.tsx';
 import { SubjectField, useTooLarge } from '../subject-field.tsx';
 import { ShortSummary } from '../summary.tsx';
@@ -211,12 +210,11 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       {needsColumns ? <Alert type="warning" showIcon title={words.chooseColumnsBelow} /> : null}
       {isOpen && !needsColumns ? (
         <>
-          <Questions one={withoutSharedQuestions(one)} mayCheck={mayCheck} check={check} />
-          <Differences one={one} mayCheck={mayCheck} />
+          <Review one={withoutSharedQuestions(one)} mayCheck={mayCheck} check={check} />
           <UnsentAnswers one={one} mayCheck={mayCheck} check={check} />
           {isRecognised ? null : <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />}
           <Warnings one={one} />
-          <SampleRoofs one={one} />
+          <SavedChanges one={one} kind={kind} />
         </>
       ) : null}
       {needsColumns || (isOpen && note === 'later' && !hasWork(one)) ? null : <ShortSummary one={one} />}

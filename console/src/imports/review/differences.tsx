@@ -1,7 +1,6 @@
 /** The differences between a file and the books, grouped by kind. Answers are collected, and sent together (IMP-35). */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Button, Card, Flex } from 'antd';
-import { useState } from 'react';
+import { Button, Flex } from 'antd';
 import { Link } from 'react-router';
 import {
   type Import,
@@ -11,51 +10,39 @@ import {
 import { PAGED } from '../../api/paged.ts';
 import { useFormats } from '../../formats.ts';
 import { Amount } from '../../parts/amount.tsx';
-import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { changeDrafts, useDrafts } from '../drafts.ts';
-import { groupsOf } from '../preview.ts';
+import type { groupsOf } from '../preview.ts';
 import { AnswerField } from './answer-field.tsx';
+import { topicOf } from './topics.ts';
 
-interface Props {
+interface GroupProps {
   readonly one: Import;
   readonly mayCheck: boolean;
-}
-
-interface GroupProps extends Props {
   readonly group: ReturnType<typeof groupsOf>[number];
 }
 
 const PAGE_SIZE = 30;
+/** A longer group is folded if one answer can settle it. */
+const UNFOLDED_ROWS_MAX = 3;
 
-export function Differences({ one, mayCheck }: Props) {
-  const { review: words } = useTexts();
-  const groups = groupsOf(one);
-  if (groups.length === 0 || one.state === 'CHECKING' || one.state === 'REFUSED') return null;
-  return (
-    <Card size="small" role="region" aria-label={words.title}>
-      <Flex justify="space-between" gap={8} wrap>
-        <h2 className="subtitle">{words.title}</h2>
-        <ExportButtons list={`imports/${one.id}/differences`} filters={{}} />
-      </Flex>
-      <span className="soft">{words.about}</span>
-      {groups.map((group) => (
-        <Group key={`${one.checkNo} ${group.code}`} one={one} group={group} mayCheck={mayCheck} />
-      ))}
-    </Card>
-  );
-}
-
-function Group({ one, group, mayCheck }: GroupProps) {
+export function DifferenceGroup({
+  one,
+  group,
+  mayCheck,
+  isUnfolded,
+  unfold,
+}: GroupProps & { isUnfolded: boolean; unfold(): void }) {
   const { review: words } = useTexts();
   const formats = useFormats();
   const answer = useDrafts('answers', one.id)[group.code] ?? group.answer;
   const asked = group.count - group.remembered;
-  const [isShown, setShown] = useState(asked > 0);
+  const isLong = group.count > UNFOLDED_ROWS_MAX && !group.isRowByRow && topicOf(group) !== 'owners';
+  const isShown = isUnfolded || (group.unanswered > 0 && !isLong);
   return (
-    <Flex vertical gap={8} className="difference-group">
+    <li className="question difference-group">
       <Flex gap="2px 12px" align="baseline" wrap>
         <strong>{group.text}</strong>
         <span className="soft">{words.count(formats.count(group.count))}</span>
@@ -64,16 +51,18 @@ function Group({ one, group, mayCheck }: GroupProps) {
             <span className="soft">{words.effect}</span> <Amount value={group.effect} />
           </span>
         )}
-        {group.unanswered === 0 ? null : (
+        {group.unanswered === 0 ? (
+          <StateTag tone="good">{asked === 0 ? words.remembered : words.answered}</StateTag>
+        ) : (
           <StateTag tone="warn">{words.unanswered(formats.count(group.unanswered))}</StateTag>
         )}
         {isShown ? null : (
-          <Button size="small" onClick={() => setShown(true)}>
-            {words.showRemembered(formats.count(group.count))}
+          <Button size="small" onClick={unfold}>
+            {(asked === 0 ? words.showRemembered : words.showRows)(formats.count(group.count))}
           </Button>
         )}
       </Flex>
-      {one.startedBy !== null || (asked < 2 && !answer) ? null : (
+      {one.startedBy !== null || (!answer && (asked < 2 || (!isShown && group.unanswered === 0))) ? null : (
         <Flex gap="2px 12px" align="center" wrap>
           <span className="soft">{group.isRowByRow ? words.rowByRow : words.wholeGroup}</span>
           {group.isRowByRow ? null : (
@@ -89,8 +78,8 @@ function Group({ one, group, mayCheck }: GroupProps) {
           )}
         </Flex>
       )}
-      {isShown ? <GroupRows one={one} group={group} mayCheck={mayCheck} /> : null}
-    </Flex>
+      {isShown ? <GroupRows key={one.checkNo} one={one} group={group} mayCheck={mayCheck} /> : null}
+    </li>
   );
 }
 
@@ -110,15 +99,19 @@ function GroupRows({ one, group, mayCheck }: GroupProps) {
       label={group.text}
       emptyText={words.none}
       rowKey="code"
+      hidesFullCount
       columns={[
-        { title: words.roof, width: '12%', render: (_, row) => <Roof row={row} /> },
-        { title: words.before, width: '16%', render: (_, { before }) => before ?? '–' },
-        { title: words.after, width: '16%', render: (_, { after }) => <strong>{after ?? '–'}</strong> },
+        { title: words.roof, width: '11%', render: (_, row) => <Roof row={row} /> },
+        { title: words.before, width: '14%', render: (_, { before }) => before ?? '–' },
+        { title: words.after, width: '14%', render: (_, { after }) => <strong>{after ?? '–'}</strong> },
         {
           title: words.effect,
-          width: '26%',
-          render: (_, { effect, finding }) => (
+          width: '34%',
+          render: (_, { effect, finding, swappedWith }) => (
             <div>
+              {swappedWith === null ? null : (
+                <div className="swapped-owners">{words.swapped(swappedWith)}</div>
+              )}
               {effect === null ? null : <Amount value={effect} strong />}
               <div className="soft">{finding}</div>
             </div>

@@ -8,6 +8,22 @@ export const review = (t: Say) => ({
     'Rows with an unanswered question are not imported, and are listed in the inbox on the “Today” page. They do not block the other rows.',
     '未回答的行不会导入，将留在待办中，不影响其他行。',
   ),
+  topics: {
+    owners: t('Owners and remarks', '户主和备注'),
+    rents: t('Rents', '租金'),
+    rest: t('Other questions', '其他问题'),
+  },
+  swapped: (stationNo: string) =>
+    t(
+      `This station and ${stationNo} have swapped their owners. Check whether the rows are mixed up.`,
+      `此电站与 ${stationNo} 的户主互换了，请检查是否填错了行。`,
+    ),
+  answered: t('Answered', '已回答'),
+  showRows: (count: string) => t(`Show ${counted(count, 'row')}`, `查看 ${count} 行`),
+  settled: t('Settled questions', '已确定的问题'),
+  answeredTexts: (count: string) =>
+    t(`${counted(count, 'answer')} about columns and remarks`, `${count} 项关于列和备注的回答`),
+  saved: t('Changes that will be saved', '将要保存的变动'),
   roof: t('Station', '电站'),
   row: (rowNo: number) => t(`Row ${rowNo}`, `第 ${rowNo} 行`),
   noRow: t('Not in the file', '文件中没有'),
@@ -46,7 +62,7 @@ export const review = (t: Say) => ({
       `Not imported: ${counted(rows, 'row')}. Rows that only lack an answer are listed on the “Today” page, where you can answer without uploading the file again.`,
       `有 ${rows} 行暂不导入。其中只差回答的行会留在待办中，无需重新上传。`,
     ),
-  nothingToAsk: t('Show how the file is read', '查看文件的读取设置'),
+  showSettled: t('Show the settled questions', '查看已确定的问题'),
   continue: t('Answer now', '继续回答'),
   uploadAgain: t('The file was removed. Upload the ledger again.', '文件已删除，请重新上传台账。'),
   continues: t(
