@@ -89,6 +89,12 @@ describe('rent plans: a year in advance', function () {
       beyond,
       beyond,
     ]);
+    const { imports, code } = company.files;
+    const ledger = `电站编号,解约日期\nW${code}1,${daysOf(NOW).lastDay}`;
+    const review = await imports.check(`kind=stations&partner=${code}&answers=review`, ledger);
+    expect(JSON.stringify(await desk.get(`/imports/${review.id}/differences`))).to.contain(
+      '1100.00 yuan are already paid',
+    );
     const undecided = async () => {
       const { amount, items } = await desk.get(`/own-stations/${company.id}/paid-beyond-end`);
       return [amount, items.filter((one) => one.hasOurBill).length];

@@ -49,8 +49,8 @@ export const stationPlan = (t: Say, language: Language) => ({
         `终止之后的租金已付 ${amount}（${months}）。`,
       ),
     afterSaving: t(
-      'After you save, the household’s page shows this sum, and asks for one verdict on the paid bills of these months. End the station mapping too.',
-      '保存后，农户页面会显示这笔钱，并请您对这些账期的已付账单一次核对。站号对照也请一并终止。',
+      'After you save, the household’s page shows this sum, and asks for one verdict if the paid bills need one. End the station mapping too.',
+      '保存后，农户页面会显示这笔钱，已付账单需要重新核对的，可以一次办理。站号对照也请一并终止。',
     ),
     planRuns: t(
       'The station mapping has ended, but the rent plan goes on. If the lease has ended too, end the plan. If another partner takes the station over, create its mapping instead.',

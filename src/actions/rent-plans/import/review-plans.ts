@@ -5,7 +5,12 @@ import { NO_END, readEnd } from '../../../domain/rent-plans/lease.ts';
 import { type PlanRow, planIn, type RentPlan } from '../../../domain/rent-plans/rent-plan.ts';
 import type { NamedStation } from '../../../domain/stations/review/booked-roof.ts';
 import { applyLeaseAnswers, compareLeases } from '../../../domain/stations/review/leases.ts';
-import { doubtOfRemovedPlan, doubtsOfPaidMonths } from '../../../domain/stations/review/unowed-rent.ts';
+import { LEASE_ENDS } from '../../../domain/stations/review/questions.ts';
+import {
+  doubtOfRemovedPlan,
+  doubtsOfPaidMonths,
+  withPaidBeyondEnd,
+} from '../../../domain/stations/review/unowed-rent.ts';
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
 import { readRoofs } from '../../../store/owed/roofs.ts';
@@ -45,8 +50,15 @@ export async function reviewPlans(
     const ofRemoved =
       stored === null && plans.has(station.id) ? [doubtOfRemovedPlan(station, plan, currentMonth)] : [];
     const doubts = leases === null ? ofRemoved : compareLeases(station, leases);
-    return { plan, leases, asked: doubts.map((doubt) => ({ ...doubt, rowNo: plan.first.rowNo })) };
+    return { plan, station, leases, asked: doubts.map((doubt) => ({ ...doubt, rowNo: plan.first.rowNo })) };
   });
+  const ending = compared.filter(({ asked }) => asked.some(({ question }) => question === LEASE_ENDS));
+  const roofs = await readRoofs(
+    db,
+    ending.map(({ station }) => station.id),
+  );
+  for (const one of ending)
+    one.asked = one.asked.map((doubt) => withPaidBeyondEnd(doubt, roofs.get(one.station.id), one.plan.rows));
   const answered = await ask!(compared.flatMap(({ asked }) => asked));
   for (const { plan, leases, asked } of compared) {
     const doubts = answered.splice(0, asked.length);

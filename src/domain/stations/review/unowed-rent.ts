@@ -1,12 +1,16 @@
 /** The file and the books disagree on whether a lease's rent is owed at all (CHG-13, CHG-14). */
 import type { Doubt } from '../../imports/doubt.ts';
+import { joinTexts } from '../../imports/doubt.ts';
 import { amount, moneyText, sumOf } from '../../money.ts';
 import { addMonths, earlierMonth } from '../../month.ts';
 import type { Part } from '../../owed/accounts.ts';
+import { listPaidAfterLease, sumUpPaid } from '../../owed/paid-beyond-end.ts';
+import type { RoofBooks } from '../../owed/roof-books.ts';
+import type { PlanRow } from '../../rent-plans/rent-plan.ts';
 import { type RentPlan, rowText } from '../../rent-plans/rent-plan.ts';
 import { doubtAbout, type NamedStation } from './booked-roof.ts';
 import { addedRentOf } from './leases.ts';
-import { PAID_IN_LEDGER, PLAN_WAS_REMOVED } from './questions.ts';
+import { LEASE_ENDS, PAID_IN_LEDGER, PLAN_WAS_REMOVED } from './questions.ts';
 
 /** Clerks mark a month as paid when they order it, so rent in a payment order raises no doubt. */
 export function doubtsOfPaidMonths(
@@ -40,4 +44,19 @@ export function doubtOfRemovedPlan(
   };
   const after = rows.map(rowText).join('; ');
   return doubtAbout(station, PLAN_WAS_REMOVED, finding, { field: 'firstDay', before: null, after, effect });
+}
+
+/** The effect of an earlier end counts only the rent up to today, and so omits rent that was paid in advance (HAP-11). */
+export function withPaidBeyondEnd<One extends Doubt>(
+  doubt: One,
+  books: RoofBooks | undefined,
+  rows: readonly PlanRow[],
+): One {
+  if (doubt.question !== LEASE_ENDS || books === undefined) return doubt;
+  const { amount: paid, months } = sumUpPaid(listPaidAfterLease(books, rows));
+  const sentence = {
+    en: `${paid} yuan are already paid for the time after the end. The household’s page will ask what happens to them.`,
+    zh: `终止之后的租金已付 ${paid} 元，农户页面会提示处理。`,
+  };
+  return months.length === 0 ? doubt : { ...doubt, finding: joinTexts([doubt.finding, sentence]) };
 }
