@@ -74,11 +74,13 @@ describe('imports: harmless words', () => {
       月结: 'LAST_MONTH',
       每3个月: 'LAST_QUARTER',
       六个月一付: 'HALF_YEAR',
-      按年支付: 'LAST_YEAR',
+      按年后付: 'LAST_YEAR',
     };
     expect(Object.keys(known).map(cycleOfWord)).to.deep.equal(Object.values(known));
     expect(
-      '每年年初支付 一年两次 5年一付 每4个月 季度预付 首年月付'.split(' ').filter(cycleOfWord),
+      '年付 按年支付 yearly 每年年初支付 一年两次 5年一付 每4个月 季度预付 首年月付'
+        .split(' ')
+        .filter(cycleOfWord),
     ).to.deep.equal([]);
   });
 });

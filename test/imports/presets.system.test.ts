@@ -61,7 +61,7 @@ const CASES: Record<string, readonly Case[]> = {
   'IMP-38 presets only from whole words that nothing contradicts': [
     ['付款方式=按月支付', '', '120 120'],
     ['付款方式=每2个月', 'WORD=LAST_MONTH', '120 120'],
-    ['付款方式=每年6月', 'WORD=LAST_YEAR PERIOD_IS_CUT=none', '0 0'],
+    ['付款方式=每年6月', 'WORD=LAST_YEAR YEAR_BEGINS=january PERIOD_IS_CUT=none', '0 0'],
     ['付款方式=季度初付', 'WORD=QUARTER_AHEAD PERIOD_IS_CUT=rest', '120 120'],
     ['付款周期（先付后用）=季付', 'WORD=QUARTER_AHEAD PERIOD_IS_CUT=rest', '120 120'],
     ['付款方式=半年一付', 'PERIOD_IS_CUT=none', '0 0'],
@@ -80,7 +80,7 @@ const CASES: Record<string, readonly Case[]> = {
     ['租期= 起租日期=2016-12-01 合作年限=十年', '', '120 0'],
     ['合同到期日=2026-11-30', 'UNEXPLAINED=skip', '0 0'],
     ['已结清至=2026年11月', '', '0 120'],
-    ['付款方式=年付 已付至=2026年底', '', '0 0'],
+    ['付款方式=年付 已付至=2026年底', 'WORD=LAST_YEAR YEAR_BEGINS=january', '0 0'],
     ['已付至=2026-11-14', 'MONTH_IS_PARTLY_PAID=next', '0 120'],
     ['已付至=第五年', '', 'INVALID_FIELD'],
   ],
@@ -128,8 +128,8 @@ describe('imports: presets in a review', () => {
   const codesOf = (checked: ImportView) =>
     openOf(checked).map(({ code }) => code.replace(/^WORD_.*/, 'WORD'));
 
-  async function openClerk() {
-    const office = await openOffice(world);
+  async function openClerk(terms: object = {}) {
+    const office = await openOffice(world, terms);
     const { imports, code } = office;
     const upload = (ledger: string, mode = 'review') =>
       imports.check(`kind=stations&partner=${code}&answers=${mode}`, fileOf(ledger).replaceAll('#', code));
@@ -176,7 +176,8 @@ describe('imports: presets in a review', () => {
     ['单价= 年租金=36', 'IMPLAUSIBLE_RENT=panel-year'],
     ['单价=3 租期= 约定=20年', 'UNEXPLAINED=take PRICE_UNIT=month LEASE_TERM=20'],
     [`${CARD} 备注=此卡已注销`, 'UNEXPLAINED=without-card'],
-    ['付款方式=年付 已付至=2026-12-31', ''],
+    ['付款方式=年付 已付至=2026-12-31', 'WORD=LAST_YEAR YEAR_BEGINS=january'],
+    ['付款方式=一年一付 已付至=2027-04-30', 'WORD=YEAR_AHEAD YEAR_BEGINS=anniversary'],
     ['合作方电站编号=P-1', 'PARTNER_NUMBER_HEADING=number'],
   ] as const)
     it(`IMP-38 IMP-39 IMP-40 IMP-41 uploaded again, it asks and changes nothing: ${ledger.replace(CARD, 'card')}`, async () => {
@@ -238,9 +239,54 @@ describe('imports: presets in a review', () => {
 
   it('IMP-38 choosing the same first month again does not make a paid period due', async () => {
     const clerk = await openClerk();
-    await clerk.start(await clerk.review('付款方式=年付', 'PERIOD_IS_CUT=none'));
-    expect(codesOf(await clerk.upload('付款方式=年付'))).to.deep.equal([]);
-    expect((await clerk.review('付款方式=年付', 'PERIOD_IS_CUT=none')).rows.UNCHANGED).to.equal(1);
+    await clerk.start(await clerk.review('付款方式=按年后付', 'YEAR_BEGINS=january PERIOD_IS_CUT=none'));
+    expect(codesOf(await clerk.upload('付款方式=按年后付'))).to.deep.equal([]);
+    expect((await clerk.review('付款方式=按年后付', 'PERIOD_IS_CUT=none')).rows.UNCHANGED).to.equal(1);
+  });
+
+  it('IMP-64 each roof’s year begins with its own lease, whatever its price steps, and a later upload keeps it', async () => {
+    const clerk = await openClerk();
+    const cycles = async () =>
+      (await clerk.list('/station-mappings')).flatMap(({ paymentCycle }) => paymentCycle ?? []).sort();
+    const ledger = [
+      '到期日期=2026-08-31 租期=',
+      '起租日期=2026-09-01 单价=42',
+      '电站编号=#8 起租日期=2022-01-10 户主姓名=#路长顺',
+      '电站编号=#7 起租日期= 租期=2023.11.1-2043.10.31 户主姓名=#冯秋实',
+    ]
+      .map((row) => `${row} 付款方式=每年支付`)
+      .join('|');
+    const answers = 'WORD=YEAR_AHEAD YEAR_BEGINS=anniversary PERIOD_IS_CUT=none';
+    expect((await clerk.start(await clerk.review(ledger, answers))).rows.REFUSED).to.equal(0);
+    const expected = ['YEAR_AHEAD', 'YEAR_AHEAD_05', 'YEAR_AHEAD_11'];
+    expect(await cycles()).to.deep.equal(expected);
+    for (const mode of ['review', 'likely']) {
+      const again = await clerk.upload(ledger, mode);
+      expect([codesOf(again), again.rows.CHANGED], mode).to.deep.equal([[], 0]);
+    }
+  });
+
+  it('IMP-64 a stored roof that changes to a yearly cycle is offered its anniversary', async () => {
+    const clerk = await openClerk();
+    await clerk.start(await clerk.review('', ''));
+    const checked = await clerk.upload('付款周期=年初预付本年');
+    expect(codesOf(checked)).to.deep.equal(['OTHER_CYCLE']);
+    const answers = { NEW_YEAR_BEGINS: 'anniversary', OTHER_CYCLE: 'take' };
+    await clerk.start(await clerk.imports.checkAgain(checked.id, { answers }));
+    expect((await clerk.list('/station-mappings')).map((one) => one.paymentCycle)).to.include(
+      'YEAR_AHEAD_05',
+    );
+  });
+
+  it('IMP-64 the partner’s yearly cycle is asked about too, but only in a review', async () => {
+    const clerk = await openClerk({ paymentCycle: 'YEAR_AHEAD' });
+    expect(codesOf(await clerk.upload('', 'likely'))).not.to.include('YEAR_BEGINS');
+    await clerk.start(await clerk.review('', 'YEAR_BEGINS=anniversary PERIOD_IS_CUT=whole'));
+    expect(
+      (await clerk.list('/station-mappings')).flatMap(({ paymentCycle }) => paymentCycle ?? []),
+    ).to.deep.equal(['YEAR_AHEAD_05']);
+    expect((await clerk.list('/platform-bills')).at(-1)!.billYearMonth).to.equal('2026-05');
+    expect(codesOf(await clerk.upload(''))).to.deep.equal([]);
   });
 
   it('IMP-40 an amendment that is added to a stored roof changes its rent from the answered day', async () => {

@@ -11,13 +11,9 @@ import { unreadReasons } from '../payments/results/unread-reasons.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { periodRows } from '../pushes/periods/split-table.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
+import { unknownCycles, yearsOfLeases } from '../stations/import/doubts/cycle-doubts.ts';
 import { ignoreOtherGridNumbers } from '../stations/import/doubts/grid-numbers.ts';
-import {
-  markedEnded,
-  oddNumbers,
-  unknownCycles,
-  unreadTerms,
-} from '../stations/import/doubts/ledger-doubts.ts';
+import { markedEnded, oddNumbers, unreadTerms } from '../stations/import/doubts/ledger-doubts.ts';
 import { otherHouseholds } from '../stations/import/doubts/other-households.ts';
 import { projectsAsCompanies } from '../stations/import/doubts/projects-as-companies.ts';
 import { similarCompanies, similarNumbers } from '../stations/import/doubts/similar-rows.ts';
@@ -43,6 +39,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
       similarNumbers('platformStationNo'),
       similarNumbers('partnerStationNo'),
       similarCompanies,
+      yearsOfLeases,
       ownersOfWithheldRows,
     ],
   },

@@ -56,7 +56,8 @@ const CYCLE_WORDS: readonly (readonly [PaymentCycle, RegExp])[] = [
   ['LAST_MONTH', cycleWord('月度?|[1一]?个月', 'monthly')],
   ['LAST_QUARTER', cycleWord('一?个?季度?|[3三]个月', 'quarterly')],
   ['HALF_YEAR', cycleWord('半年度?|[6六]个月', 'half-?yearly')],
-  ['LAST_YEAR', cycleWord('[1一]?年度?|(12|十二)个月', 'yearly|annually')],
+  // A bare 年付 is as often paid in advance.
+  ['LAST_YEAR', /^[按每]?([1一]?年度?|(12|十二)个月)后付(一次|\/次)?$/],
 ];
 
 /** Undefined unless the whole text is a known word. 每年年初支付 does not say for which year. */

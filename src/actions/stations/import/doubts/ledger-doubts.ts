@@ -2,17 +2,14 @@
 
 import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.ts';
 import { classOfColumn } from '../../../../domain/imports/harmless-words.ts';
-import { cycleOfWord } from '../../../../domain/imports/presets.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { findEnd, findTerm, isOdd, saysHint } from '../../../../domain/imports/remarks.ts';
-import { askingAboutWords } from '../../../../domain/imports/unknown-words.ts';
 import { maskLongNumbers } from '../../../../domain/masked.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { quoted, shortened } from '../../../../files/table-refusals.ts';
 import { findStoredNumbers } from '../../../../store/stations/similar-numbers.ts';
 import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
-import { CYCLE_OPTIONS, likelyCycle, readCycle } from '../mapping-rows.ts';
 
 /** `word` has at most four characters, so that it may be shown although its column is private (SEC-2). */
 interface Mention {
@@ -197,22 +194,3 @@ function askAboutNumbers(code: string, stationNos: readonly string[]): Question 
     ],
   };
 }
-
-/** 月付 does not say in which month it is paid. */
-export const unknownCycles: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }, answers) => {
-  const at = columns.findIndex(({ name }) => name === 'paymentCycle');
-  const ask = askingAboutWords(columns, CYCLE_OPTIONS, 'INVALID_FIELD', (word) => {
-    const likely = isReview(answers) ? cycleOfWord(word) : likelyCycle(word);
-    return { likely, hasNoPresetInReview: likely !== cycleOfWord(word) };
-  });
-  // Under 付款周期（预付）, 季付 has another meaning, and so needs its own answer.
-  const [qualifier = ''] =
-    (isReview(answers) && /[(（[［【](?![必选]填).+/.exec(columns[at]?.heading ?? '')) || [];
-  const cellsOf = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
-  return async (rows) =>
-    rows.map(({ cells: { paymentCycle: word } }) =>
-      word != null && readCycle(word) === undefined && /[月季年]|month|quarter|year|annual/i.test(word)
-        ? [{ ...ask(at, word + qualifier), cellsOf }]
-        : [],
-    );
-};

@@ -2,7 +2,7 @@
 import { findAnswer, isReview, option } from '../../../../domain/imports/doubt.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { inSteps } from '../../../../domain/in-steps.ts';
-import { type PaymentCycle, periodOf } from '../../../../domain/ledger/payment-terms.ts';
+import { isPaidAhead, type PaymentCycle, periodOf } from '../../../../domain/ledger/payment-terms.ts';
 import { maskLongNumbers } from '../../../../domain/masked.ts';
 import { addMonths, laterMonth } from '../../../../domain/month.ts';
 import { quoted } from '../../../../files/table-refusals.ts';
@@ -18,7 +18,7 @@ const STEP_SIZE = 500;
 const NAMED_MAX = 3;
 
 /** @param words the cycles as the file writes them */
-function questionOf(month: string, isPaidAhead: boolean, words: readonly string[]): Question {
+function questionOf(month: string, isInAdvance: boolean, words: readonly string[]): Question {
   const named = quoted([...new Set(words)].slice(0, NAMED_MAX).map(maskLongNumbers));
   const [en, zh] = words.length === 0 ? ['', ''] : [` (${named.en})`, `（${named.zh}）`];
   return {
@@ -32,7 +32,7 @@ function questionOf(month: string, isPaidAhead: boolean, words: readonly string[
       option('rest', `Only the months from ${month} on`, `${month} 之前的已付：从 ${month} 开始`),
       option('none', 'Nothing: begin with the next period', '整期都已付：从下一期开始'),
     ],
-    ...(!isPaidAhead && { likely: 'whole' }),
+    ...(!isInAdvance && { likely: 'whole' }),
     hasNoPresetInReview: true,
   };
 }
@@ -67,10 +67,10 @@ export async function beginWithPeriods(
     cut.push(...inside.filter(({ plan }) => !stored.has(plan) || movesBack(plan)));
   }
   if (cut.length === 0) return;
-  const isPaidAhead = cut.some(({ cycle }) => cycle === 'QUARTER_AHEAD');
+  const isInAdvance = cut.some(({ cycle }) => isPaidAhead(cycle));
   const cycleAt = wholeTable?.layout.columns.findIndex(({ name }) => name === 'paymentCycle') ?? -1;
   const words = cut.flatMap(({ plan }) => plan.first.written[cycleAt] ?? []);
-  const question = questionOf(cut[0]!.plan.billFromMonth, isPaidAhead, words);
+  const question = questionOf(cut[0]!.plan.billFromMonth, isInAdvance, words);
   show?.({ questions: [question] });
   const answer = findAnswer(question, answers);
   if (answer === null && isReview(answers))
