@@ -88,6 +88,7 @@ describe('ledger: verifying in the console', () => {
     for (const text of ['¥5,120.00', '¥5,000.00', '补发去年租金', '0.35', '租金: 120.00 → 5120.00'])
       await dialog.getByText(text, { exact: true }).waitFor();
     await dialog.getByRole('radio', { name: '按合作方的金额付款' }).check();
+    await dialog.getByRole('radio', { name: '是本账期额外的租金' }).check();
     await button(page, '保存结论').click();
     await dialog.getByText('请填写原因。').waitFor();
     await dialog.getByRole('textbox').fill(REASON);
