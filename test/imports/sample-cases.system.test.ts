@@ -1,9 +1,10 @@
-/** The sample ledgers, uploaded with preset answers. All data in `reviews/` and `ledgers/` is invented. */
+/** The sample ledgers, uploaded with preset answers. All data in these folders is invented. */
 import { readFileSync } from 'node:fs';
 import { RENTS } from './ledger-rents.ts';
 import { openSampleCases, type SampleCase, type SampleCases } from './sample-cases.ts';
 
-const REVIEWS = JSON.parse(readFileSync(new URL('reviews/expected.json', import.meta.url), 'utf8'));
+const expectedIn = (folder: string) =>
+  JSON.parse(readFileSync(new URL(`${folder}/expected.json`, import.meta.url), 'utf8'));
 const LEDGERS = {
   before: {
     company: { name: '白杨坡新能源有限公司', accountNo: '41050166000000004418' },
@@ -21,7 +22,8 @@ const LEDGERS = {
 };
 
 for (const [folder, mode, expected] of [
-  ['reviews', 'review', REVIEWS],
+  ['households', 'review', expectedIn('households')],
+  ['reviews', 'review', expectedIn('reviews')],
   ['ledgers', 'review', LEDGERS],
   ['ledgers', 'likely', LEDGERS],
 ])
