@@ -45,7 +45,7 @@ const rankOf = ({ code }: Coded) => (ORDER.includes(code) ? ORDER.indexOf(code) 
 export const byUrgency = (one: Coded, other: Coded): number => rankOf(one) - rankOf(other);
 
 /** These are listed like differences, but new roofs raise them too. */
-const OF_NEW_ROOFS = ['SECOND_ROW', 'IMPLAUSIBLE_RENT'];
+const OF_NEW_ROOFS = ['SECOND_ROW', 'IMPLAUSIBLE_RENT', 'ID_NUMBER_OF_OTHER'];
 
 /** A review of a file that has stored roofs. In a first upload, how the file is read matters most. */
 export const isRepeated = ({ kind, review, rows, leftOutRows, undoesImportId }: Import): boolean =>
