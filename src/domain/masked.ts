@@ -69,7 +69,8 @@ export function maskNumbers(text: string, isSecret: (digits: string) => boolean)
   });
 }
 
-const ACCOUNT_IN_CELL = /\d{7,}[\dX]|\*{4}\d{3}[\dX]/i;
+/** A credit code, a run of digits, or the mask of either. */
+const ACCOUNT_IN_CELL = /^[\dANY]\d{7}[\dA-Z]{10}$|\d{7,}[\dXx]|\*{4}[\dA-Z]{3}[\dA-Zx]/;
 
 /** Hides a whole value. Of an account or ID number in it, the last four digits stay. */
 export function maskedValue(value: string): string {

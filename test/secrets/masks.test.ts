@@ -56,6 +56,10 @@ describe('secrets: masks', () => {
       expect(cutBankReason(kept)).to.equal(kept);
   });
 
+  it('REG-7 a credit code keeps its mask in a receipt, by which an erasure finds the upload', () => {
+    expect(['91350100M000100Y43', '****0Y43'].map(maskedValue)).to.deep.equal(['****0Y43', '****0Y43']);
+  });
+
   it('SEC-1 a whole value shows at most the last four digits of a number', () => {
     const values = [CARD, '****1234', '齐河县 12 号', '1234', '6.21799E+18', '1965-03-12'];
     expect(values.map(maskedValue)).to.deep.equal(['****1234', '****1234', '****', '****', '****', '****']);
