@@ -90,7 +90,7 @@ describe('reports: rare stations', () => {
     await home.receive({ 7: [100, null] });
     await home.pay();
     await home.setOurRents({ 7: 80 });
-    expect([(await changes())[0], await warned()]).to.deep.equal([{ ourRent: 80, differences: 20 }, 1]);
+    expect([(await changes())[0], await warned()]).to.deep.equal([{ ourRent: 80, undecided: 20 }, 1]);
     await home.judge([7], 'VERIFIED', 'PLATFORM');
     expect([(await changes())[0], await warned()]).to.deep.equal([{ ourRent: 80 }, 0]);
   });

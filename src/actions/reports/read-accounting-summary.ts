@@ -6,11 +6,17 @@ import { inSteps } from '../../domain/in-steps.ts';
 import { amount } from '../../domain/money.ts';
 import { addMonths, earlierMonth, monthsUpTo, shanghaiMonth } from '../../domain/month.ts';
 import { listRoofEntries } from '../../domain/reports/accounting-entries.ts';
-import { type AccountingEntry, entryOfJournal, sumPeriods } from '../../domain/reports/accounting-figures.ts';
+import {
+  type AccountingEntry,
+  entriesOfUndecided,
+  entryOfJournal,
+  sumPeriods,
+} from '../../domain/reports/accounting-figures.ts';
 import { byName } from '../../domain/reports/report-rows.ts';
 import { isJournalComplete } from '../../store/bank/journal-sources.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
+import { sumUndecidedRents } from '../../store/ledger/undecided-differences.ts';
 import { sumRentsOfMonth } from '../../store/overview/earned-rent.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { listDuePlans } from '../../store/rent-plans/rent-plans.ts';
@@ -56,6 +62,7 @@ export async function readAccountingSummary(
     for (const id of read.approvedIds) specialIds.add(id);
     unverifiedDifferences += read.unverified;
   }
+  entries.push(...(await sumUndecidedRents(db, range)).flatMap(entriesOfUndecided));
   const steps = [...inSteps([...specialIds], STATIONS_AT_ONCE)];
   const whole = new Set(wholeIds);
   for (const [at, stationIds] of steps.entries()) {

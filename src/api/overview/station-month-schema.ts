@@ -153,10 +153,14 @@ export const stationMonth = namedSchema(
     outcome,
     passbook: passbook.nullable().meta({
       description:
-        'The month’s rent and how it is paid, through any bill. The other fields describe the month’s own bill. Null if no rent of this partner counts for the month, or if the partner pays the household itself.',
+        'The month’s rent and how it is paid, through any bill. The other fields describe the month’s own bill. Null if no rent of this partner counts for the month, or if the partner pays the household itself and no transfer of ours is under way or has failed.',
     }),
     transferred: money.meta({
       description: 'The payments less returns and reversals, without `settlements`.',
+    }),
+    undecided: money.nullable().meta({
+      description:
+        'Set while a paid RENT bill awaits a new verdict: how much more the other side’s amount would pay. Negative: less.',
     }),
     pushes: z.array(monthPush).meta({ description: 'Newest first.' }),
     partnerBill: z.strictObject({ id, ...amounts, paymentBasis, pushId: id, acceptNo: id }).nullable(),

@@ -210,6 +210,7 @@ function monthView(context: StationContext, month: string): Answer<typeof statio
         : null,
     },
     transferred: transferredOf(facts),
+    undecided: records.undecided.get(bill?.id ?? '') ?? null,
     partnerBill:
       bill === null
         ? null

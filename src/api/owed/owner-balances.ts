@@ -10,6 +10,7 @@ import { unproposedStation } from '../../domain/owed/unproposed-rent.ts';
 import { ACCOUNT_STATUSES } from '../../domain/payees/bank-account.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
+import { sumUndecided } from '../../store/ledger/undecided-differences.ts';
 import { type AccountKey, listOwnerBalances } from '../../store/owed/owner-balances.ts';
 import { listPayingCompanies, sumParts, sumRentByMonth } from '../../store/owed/part-sums.ts';
 import { readAccountsState } from '../../store/owed/stale-stations.ts';
@@ -63,6 +64,10 @@ const showSums = show('GET /owner-balance-sums', {
         description:
           'The amount paid to owners beyond their rent, as a negative number. Advances are not included.',
       }),
+      undecided: z.strictObject({ mayOwe: money, mayBeOverpaid: money }).meta({
+        description:
+          'The amounts of paid RENT bills have changed, and await a verdict. A verdict for the other side would make these positive sums payable, or overpaid. They are in no other figure.',
+      }),
       byReason,
       byAge: z
         .array(z.strictObject({ age: z.enum(AGES), amount: money }))
@@ -107,6 +112,7 @@ const showSums = show('GET /owner-balance-sums', {
     return {
       ...state,
       ...sums,
+      undecided: await sumUndecided(store, scope),
       ...(withMonths && { byMonth: await sumRentByMonth(store, scope) }),
       byPartner: byPartner.map(({ id, ...due }) => ({
         partnerOrgId: id,

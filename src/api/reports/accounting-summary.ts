@@ -29,9 +29,10 @@ const figures = namedSchema(
   z.strictObject({
     ourRent: described('The rent of our bills, by bill month.'),
     differences: described('Rent that clerks have accepted above our bills. Negative: below them.'),
+    undecided: described('The paid rent less ours, of bills that await a new verdict because an amount has changed.'),
     deductions: money,
     waivers: described('Rent of these bill months that is no longer owed.'),
-    netRent: described('`ourRent` + `differences` − `deductions` − `waivers`.'),
+    netRent: described('`ourRent` + `differences` + `undecided` − `deductions` − `waivers`.'),
     writeOffs: described('Overpayments, debts and advances of these bill months that owners may keep.'),
     payments: described('By the bank’s date, as are the following figures. Reversals are subtracted.'),
     earlierPayments: money,
@@ -65,6 +66,11 @@ const showAccountingSummary = show('GET /reports/accounting-summary', {
     readAccountingSummary(store, query.month, (share) => reportProgress(response, share)),
 });
 
+/** The columns of release 0.6.0 keep their positions. */
+const FILE_COLUMNS = PERIODS.flatMap((period) => ACCOUNTING_FIGURES.map((figure) => ({ period, figure }))).toSorted(
+  (one, other) => Number(one.figure === 'undecided') - Number(other.figure === 'undecided'),
+);
+
 const exportAccountingSummary = download('GET /reports/accounting-summary/file', {
   id: 'exportAccountingSummary',
   summary: 'Export the accounting summary of a month',
@@ -74,14 +80,12 @@ const exportAccountingSummary = download('GET /reports/accounting-summary/file',
     const rowOf = (name: string, sums: AccountingSummary['total']) => [
       name,
       report.month,
-      ...PERIODS.flatMap((period) => ACCOUNTING_FIGURES.map((figure) => sums[period][figure])),
+      ...FILE_COLUMNS.map(({ period, figure }) => sums[period][figure]),
     ];
-    const amounts = PERIODS.flatMap((period) =>
-      ACCOUNTING_FIGURES.map((figure) => ({
-        en: `${ACCOUNTING_WORDS[figure].en} (${PERIOD_WORDS[period].en.toLowerCase()})`,
-        zh: `${ACCOUNTING_WORDS[figure].zh}（${PERIOD_WORDS[period].zh}）`,
-      })),
-    );
+    const amounts = FILE_COLUMNS.map(({ period, figure }) => ({
+      en: `${ACCOUNTING_WORDS[figure].en} (${PERIOD_WORDS[period].en.toLowerCase()})`,
+      zh: `${ACCOUNTING_WORDS[figure].zh}（${PERIOD_WORDS[period].zh}）`,
+    }));
     await sendReportFile(call, query, {
       ...report,
       name: { en: 'accounting-summary', zh: '入账汇总' },

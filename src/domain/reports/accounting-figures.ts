@@ -9,6 +9,7 @@ import { IS_BEHIND } from './report-rows.ts';
 export const RENT_WORDS = {
   ourRent: { en: 'Our rent', zh: '我方租金' },
   differences: { en: 'Plus: accepted differences', zh: '加：已认可差异' },
+  undecided: { en: 'Plus: undecided differences', zh: '加：待定差异' },
   deductions: { en: 'Less: deductions', zh: '减：抵扣' },
   waivers: { en: 'Less: waivers', zh: '减：不再支付' },
   netRent: { en: 'Net rent', zh: '应付租金净额' },
@@ -58,6 +59,14 @@ export function entryOfJournal(kind: JournalKind, sum: string): Pick<AccountingE
   return { figure: FIGURE_OF_KIND[kind], amount: cameBack ? amount(sum).negated() : amount(sum) };
 }
 
+/** Until its verdict, a paid bill's difference counts in the net rent, but is not accepted (VER-22). */
+export function entriesOfUndecided(sum: Pick<AccountingEntry, 'projectCompanyId' | 'month'> & { readonly amount: string }): AccountingEntry[] {
+  return [
+    { ...sum, figure: 'differences', amount: amount(sum.amount).negated() },
+    { ...sum, figure: 'undecided', amount: amount(sum.amount) },
+  ];
+}
+
 /** @param entries of the year, up to the month */
 export function sumPeriods(
   entries: readonly AccountingEntry[],
@@ -75,7 +84,7 @@ function sumEntries(entries: readonly AccountingEntry[]): AccountingFigures {
     Amount
   >;
   for (const one of entries) sums[one.figure] = sums[one.figure].plus(one.amount);
-  sums.netRent = sums.ourRent.plus(sums.differences).minus(sums.deductions).minus(sums.waivers);
+  sums.netRent = sums.ourRent.plus(sums.differences).plus(sums.undecided).minus(sums.deductions).minus(sums.waivers);
   sums.netPaid = sums.payments.plus(sums.earlierPayments).minus(sums.returns).minus(sums.refunds);
   const texts = ACCOUNTING_FIGURES.map((name) => [name, moneyText(sums[name])]);
   return Object.fromEntries(texts) as AccountingFigures;
@@ -91,8 +100,8 @@ export const ACCOUNTING_NOTES: readonly Text[] = [
     zh: '租金、差异、抵扣、不再支付和核销按账期归属，与处理日期无关。合作方账单未到或未核对时，我方租金照常计入。',
   },
   {
-    en: 'An accepted difference is rent above or below our bill that a clerk has agreed to pay. A proposed amount is no difference.',
-    zh: '已认可差异是财务同意支付的、高于或低于我方账单的租金。拟付租金不算差异。',
+    en: 'An accepted difference is rent above or below our bill that a clerk has agreed to pay. A proposed amount is no difference. An undecided difference is the paid rent less ours, if an amount has changed since the payment was ordered and awaits a new verdict.',
+    zh: '已认可差异是财务同意支付的、高于或低于我方账单的租金。拟付租金不算差异。提交付款后金额有变、尚待核对的，已付租金减我方租金列为待定差异。',
   },
   {
     en: 'Payments, returns and refunds follow the payment journal, by the bank’s date. Until a bank statement dates them, refunds count on the day of their approval, and undated earlier payments on the day of their import.',
@@ -117,8 +126,8 @@ export function listAccountingWarnings(report: {
 }): Text[] {
   const bills = report.unverifiedDifferences;
   const unverified = {
-    en: `${bills === 1 ? '1 paid bill of this year differs from our rent and is' : `${bills} paid bills of this year differ from our rent and are`} not verified. The paid rent counts as an accepted difference until a clerk verifies the bill at our amount.`,
-    zh: `本年有 ${bills} 张已付账单与我方租金不符，且未核对通过。在财务按我方金额核对之前，其差额列为已认可差异。`,
+    en: `${bills === 1 ? '1 paid bill of this year differs from our rent and is' : `${bills} paid bills of this year differ from our rent and are`} not verified. The net rent has the rent that was paid, until a clerk verifies the bill at our amount.`,
+    zh: `本年有 ${bills} 张已付账单与我方租金不符，且未核对通过。在财务按我方金额核对之前，应付租金净额按已付租金计。`,
   };
   return [
     report.isBehind && IS_BEHIND,

@@ -98,7 +98,7 @@ export function isAskedAgain(of: Columns<'id' | 'paymentStatus' | 'partnerQueryS
   return sql`(${isPaidWithoutVerdict(of)} AND ${wasAsked(of)})`;
 }
 
-const isPaidWithoutVerdict = (of: Columns<'paymentStatus' | 'partnerQueryStatus'>) =>
+export const isPaidWithoutVerdict = (of: Columns<'paymentStatus' | 'partnerQueryStatus'>) =>
   sql`${is(of.paymentStatus, 'PAID')} AND ${is(of.partnerQueryStatus, 'NOT_VERIFIED')}`;
 
 export async function countAskedVerdicts(db: Db): Promise<number> {

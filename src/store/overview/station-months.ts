@@ -31,6 +31,7 @@ import { obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
+import { readUndecidedOfBills } from '../ledger/undecided-differences.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
 import { AS, alias, is, outerAlias, pick, sql } from '../statement.ts';
@@ -111,6 +112,7 @@ export async function readStationMonths(db: Db, station: ShownStation, months: r
       db,
       partnerBills.flatMap(({ id, ourAmounts }) => (ourAmounts ? id : [])),
     ),
+    undecided: await readUndecidedOfBills(db, billIds),
     payments: await listPayments(db, billIds),
     failedPayments: await listFailedPayments(db, billIds),
     pushes: await listPushesOf(db, station, months),

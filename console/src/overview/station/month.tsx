@@ -12,7 +12,7 @@ import { useFormats } from '../../formats.ts';
 import { ApproveDeduction } from '../../ledger/approve-deduction.tsx';
 import { ApproveProposals, approvalNeededBy } from '../../ledger/approve-proposals.tsx';
 import { BillStateTag, CureLink, Reasons } from '../../ledger/bill-state.tsx';
-import { unmatchedResultsPath } from '../../links.ts';
+import { unmatchedResultsPath, withQuery } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { AddNote } from '../../parts/note-cell.tsx';
 import { useTexts } from '../../texts/language.ts';
@@ -78,9 +78,18 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
         <Figures month={month} />
         <Flex gap="4px 12px" align="center" wrap className="words">
           <div className="rent">
-            {sentence.tellsOutcome ? tag : <RentTag entries={month.passbook!.entries} />}
+            {month.undecided !== null ? (
+              <Tag className="bill-state TO_CHECK" variant="filled">
+                {rentWords.undecided}
+              </Tag>
+            ) : sentence.tellsOutcome ? (
+              tag
+            ) : (
+              <RentTag entries={month.passbook!.entries} />
+            )}
             <span className="sentence">{sentence.forClerk}</span>
           </div>
+          <Undecided month={month} station={station} />
           {sentence.whyRent === '' ? null : <div className="soft own-line sentence">{sentence.whyRent}</div>}
           {month.passbook?.partnerReason ? (
             <div className="soft own-line">{rentWords.partnerSays(month.passbook.partnerReason)}</div>
@@ -130,6 +139,20 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
         </div>
       ) : null}
     </article>
+  );
+}
+
+function Undecided({ month: { month, undecided }, station }: Pick<MonthProps, 'month' | 'station'>) {
+  const { passbook: words } = useTexts();
+  const formats = useFormats();
+  if (undecided === null) return null;
+  const { platformStationId, partnerOrgId } = station;
+  const bill = { platformStationId, partnerOrgId, billYearMonth: month, askedAgain: 'true' };
+  return (
+    <div className="own-line">
+      {words[undecided.startsWith('-') ? 'mayBeOverpaid' : 'mayOwe'](formats.money(undecided.replace('-', '')))}{' '}
+      <Link to={withQuery('/bills', bill)}>{words.decide}</Link>
+    </div>
   );
 }
 

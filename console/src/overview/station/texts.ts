@@ -189,6 +189,18 @@ export const passbook = (t: Say, language: Language) => {
     ),
     noRent: t('this month has no rent', '本账期没有租金'),
     ownBill: t('This month’s bill', '本账期的账单'),
+    undecided: t('Difference undecided', '差异待定'),
+    mayOwe: (amount: string) =>
+      t(
+        `The amounts have changed since the payment was ordered. A verdict decides whether we owe ${amount} more.`,
+        `提交付款后金额有变，是否补付 ${amount} 待核对后确定。`,
+      ),
+    mayBeOverpaid: (amount: string) =>
+      t(
+        `The amounts have changed since the payment was ordered. A verdict decides whether ${amount} was overpaid.`,
+        `提交付款后金额有变，是否多付 ${amount} 待核对后确定。`,
+      ),
+    decide: t('Verify', '去核对'),
     partnerSays: (reason: string) => t(`The partner’s reason: ${reason}`, `合作方说明：${reason}`),
     brokenMonth: (days: number, of: number) =>
       t(`the lease covers ${days} of the month’s ${of} days`, `本月 ${of} 天中，租期只有 ${days} 天`),

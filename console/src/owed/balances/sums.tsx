@@ -1,14 +1,18 @@
 /** The one figure that we owe, its breakdowns, and beside it the amounts that are not part of it (BAL-1). */
 import { Card, Flex, Table } from 'antd';
 import type { ReactNode } from 'react';
+import { Link } from 'react-router';
 import { besideReason, DUES } from '../../../../src/domain/owed/balances.ts';
 import { type OwedReason, REASONS_OF_DEBT, REASONS_OF_RENT } from '../../../../src/domain/owed/owed-words.ts';
 import { ACCOUNT_STATUS_WORDS } from '../../../../src/domain/payees/account-words.ts';
 import type { OwnerBalanceSums } from '../../api/client.ts';
+import { useFilters } from '../../filters.ts';
+import { withQuery } from '../../links.ts';
+import { Amount } from '../../parts/amount.tsx';
 import { withHeadingsInCells } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
-import { DUE_FIELDS, FillingNotice, Line, type OwnerFilters, OwnersLink } from './figures.tsx';
+import { DUE_FIELDS, FillingNotice, Line, type OwnerFilters, OwnersLink, SCOPE } from './figures.tsx';
 import { PartnerTextButton } from './partner-text.tsx';
 
 const GROUPS_AT_ONCE = 5;
@@ -85,6 +89,7 @@ export function Sums({ sums }: { sums: OwnerBalanceSums }) {
           />
           {linesOf(REASONS_OF_DEBT, 'part')}
           {linesOf(['ADVANCE', 'ROUNDING'])}
+          <Undecided sums={sums.undecided} />
         </Lines>
       </Flex>
       {hasRent && (
@@ -95,6 +100,24 @@ export function Sums({ sums }: { sums: OwnerBalanceSums }) {
       )}
     </>
   );
+}
+
+/** These are no open items, so their links lead to the bills (VER-22). */
+function Undecided({ sums }: { sums: OwnerBalanceSums['undecided'] }) {
+  const { ownerBalances: words } = useTexts();
+  const [scope] = useFilters(SCOPE);
+  return (['mayOwe', 'mayBeOverpaid'] as const)
+    .filter((name) => Number(sums[name]) > 0)
+    .map((name) => (
+      <div key={name}>
+        <dt>{words.undecided[name]}</dt>
+        <dd>
+          <Link to={withQuery('/bills', { ...scope, askedAgain: 'true' })}>
+            <Amount value={sums[name]} />
+          </Link>
+        </dd>
+      </div>
+    ));
 }
 
 function Lines({ title, headline, children }: { title: string; headline?: ReactNode; children: ReactNode }) {

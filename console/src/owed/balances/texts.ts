@@ -20,6 +20,10 @@ export const ownerBalances = (t: Say, language: Language) => ({
   byReason: t('By reason', '按原因'),
   byAge: t('Ageing of rent due', '已到期部分的账龄'),
   apart: t('Not included in the total', '不计入应付合计'),
+  undecided: {
+    mayOwe: t('Undecided differences: we may owe more', '待定差异：可能需补付'),
+    mayBeOverpaid: t('Undecided differences: we may have overpaid', '待定差异：可能已多付'),
+  },
   byPartner: t('By partner', '按合作方'),
   byAccount: t('By paying account', '按付款账户'),
   noAccount: t('No paying account', '没有付款账户'),
