@@ -70,7 +70,7 @@ describe('architecture: the sources of the console', () => {
       'required by the API': buttons.filter(({ attributes }) =>
         changesIn(attributes.run!).some(({ needsReason }) => needsReason),
       ),
-      terms: buttons.filter(({ file }) => file === 'partners/terms.tsx'),
+      terms: buttons.filter(({ file }) => ['partners/terms.tsx', 'partners/change-flow.tsx'].includes(file)),
       'revoked keys': buttons.filter(({ attributes }) => /\brevokeCredential\b/.test(attributes.run!)),
     };
     expect(new Set(Object.values(groups).flat()).size).to.be.at.least(10);

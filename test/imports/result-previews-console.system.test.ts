@@ -90,6 +90,22 @@ describe('console: previews of result files', function () {
     expect((await options.allTextContents()).map((text) => /\d+/.exec(text)![0])).to.deep.equal(['1', '3']);
   });
 
+  it('IMP-54 PYT-7 an unknown reason column is asked about, and each failed card is listed under its offer', async () => {
+    const page = await openImport('Lin');
+    const results = ['成功,', '失败,账户已销户', '失败,'];
+    const lines = results.map((result, at) => `${large.rows[at]!.reference},110,${result}`);
+    await drop(page, { '回盘.csv': ['附言,金额,交易状态,错误信息', ...lines].join('\n') });
+    const rowsOf = (name: string) => page.getByRole('region', { name }).locator('.ant-table-row');
+    await rowsOf('其他付款失败的账户').nth(1).waitFor();
+    await page.getByRole('radio', { name: '是，读作失败原因' }).click();
+    await rowsOf('导致付款失败的账户').getByText('账户已销户').waitFor();
+    await rowsOf('其他付款失败的账户').nth(1).waitFor({ state: 'detached' });
+    await page.getByRole('radio', { name: '止付这些账户' }).click();
+    await page.getByRole('radio', { name: '止付这些账户', checked: true }).waitFor();
+    await page.getByRole('radio', { name: '先止付，待核实' }).click();
+    await page.getByRole('button', { name: '确认导入 1 个文件' }).waitFor();
+  });
+
   it('IMP-22 USR-21 a file no longer counts as waiting if it is handed over after the cashier has left', async () => {
     const page = await openImport('Xu');
     const upload = Promise.withResolvers<void>();

@@ -200,9 +200,11 @@ async function compareAccountingSummary(
   ];
   expectSame(
     'the accounting summary, by company',
-    companies.flatMap((one) =>
-      RENT_FIGURES.map((name): Entry => [`${one.projectCompanyId} ${name}`, one.yearToDate[name]]),
-    ),
+    companies.flatMap((one): Entry[] => [
+      ...RENT_FIGURES.map((name): Entry => [`${one.projectCompanyId} ${name}`, one.yearToDate[name]]),
+      // The accounts do not know which differences await a verdict (VER-22).
+      [`${one.projectCompanyId} differences`, one.yearToDate.undecided],
+    ]),
     listRoofEntries(books, true).map((one) => [`${one.projectCompanyId} ${one.figure}`, one.amount]),
   );
   expectSame(

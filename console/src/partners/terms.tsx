@@ -22,7 +22,7 @@ import { useTexts } from '../texts/language.ts';
 import { useRunsSystem } from '../use-has-role.ts';
 import { AllowanceField, isAllowance } from './allowance-field.tsx';
 import { ChangeBasis } from './change-basis.tsx';
-import { type Flow, FlowField } from './flow-field.tsx';
+import { ChangeFlow } from './change-flow.tsx';
 import { CycleField } from './payment-term-fields.tsx';
 import { areValid, VerdictFields, type VerdictTerms } from './verdict-fields.tsx';
 
@@ -150,27 +150,6 @@ function SwitchTerm({ partner, term, words }: SwitchProps) {
       reason="required"
       button={{ size: 'small' }}
       run={(reason) => change({ [term]: !partner[term] }, reason)}
-    />
-  );
-}
-
-function ChangeFlow({ partner }: PartnerProps) {
-  const { partners: words } = useTexts();
-  const change = useChange(partner);
-  const current: Flow = partner.paymentFlow ?? 'NONE';
-  const [flow, setFlow] = useState(current);
-  const effect = flow === current ? null : words.flowEffects[flow];
-  return (
-    <ActionButton
-      role="admin"
-      label={words.changeFlow}
-      title={words.flow}
-      about={<FlowField value={flow} onChange={setFlow} effect={effect} />}
-      reason="required"
-      ready={flow !== current}
-      button={{ size: 'small' }}
-      onOpen={() => setFlow(current)}
-      run={(reason) => change({ paymentFlow: flow === 'NONE' ? null : flow }, reason)}
     />
   );
 }

@@ -89,6 +89,44 @@ export const partners = (t: Say) => ({
     DISABLED: t('The partner pays', '由合作方付款'),
     NONE: t('Not decided', '尚未确定'),
   },
+  flowChange: {
+    ENABLED: {
+      title: (stations: string, amount: string) =>
+        t(
+          `${amount} of earlier rent at ${counted(stations, 'station')} would become owed by us`,
+          `${stations} 个电站以往账期的租金 ${amount} 将变为我方应付`,
+        ),
+      about: t(
+        'The change applies to all months, and Rooftally does not know what the partner has paid. Import the partner’s payments as earlier payments, also for the current month. Otherwise this rent may be paid twice.',
+        '此设置对所有账期生效，而系统不知道合作方已付了哪些。请将合作方已付的款项（含本月）作为历史付款导入，否则可能重复付款。',
+      ),
+      confirm: (amount: string) =>
+        t(
+          `Until those payments are imported, ${amount} counts as unpaid`,
+          `已知晓：导入历史付款之前，${amount} 视为未付`,
+        ),
+    },
+    DISABLED: {
+      title: (stations: string, amount: string) =>
+        t(
+          `We would no longer pay ${amount} of unpaid rent at ${counted(stations, 'station')}`,
+          `${stations} 个电站的未付租金 ${amount} 将不再由我方支付`,
+        ),
+      about: t(
+        'The change applies to all months, so this rent leaves What we owe, even if its bills are verified. Only the rent of failed transfers stays listed. Pay first what is still ours to pay.',
+        '此设置对所有账期生效，即使账单已核对，这些租金也不再列入应付农户租金；只有转账失败的租金仍会列出。应由我方支付的，请先付清。',
+      ),
+      confirm: (amount: string) =>
+        t(`The partner has agreed to pay ${amount}`, `合作方已同意支付这 ${amount}`),
+    },
+    months: t('Affected months', '受影响的账期'),
+    nothing: t('No unpaid rent is affected.', '没有未付租金受到影响。'),
+    importFirst: t('Import earlier payments first', '先导入历史付款'),
+    openOrders: t(
+      'The partner has open payment orders. Record their bank results or void them first.',
+      '该合作方还有未完成的付款单。请先录入银行结果，或将其作废。',
+    ),
+  },
   flowEffects: {
     ENABLED: t(
       'Verified bills become payable. The payable amounts of all stations of this partner are calculated again in the background.',

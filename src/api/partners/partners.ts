@@ -6,6 +6,7 @@ import { noSuchPartner } from '../../actions/ledger/refusals.ts';
 import { previewBasisChange } from '../../actions/partners/change-basis.ts';
 import { changePartner, mergeCaps } from '../../actions/partners/change-partner.ts';
 import { createPartner } from '../../actions/partners/create-partner.ts';
+import { previewFlowChange } from '../../actions/partners/preview-flow-change.ts';
 import { AMOUNT_PATTERN, toDecimals } from '../../domain/decimal-text.ts';
 import {
   basisTermsOf,
@@ -42,6 +43,7 @@ import {
 } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column } from '../headings.ts';
+import { reportProgress } from '../late-answers.ts';
 import { paymentBasis, paymentCycle } from '../ledger/fields.ts';
 import { pageOf, readIdCursor } from '../list-parameters.ts';
 import { authorOf, reasonBody, reasonForAudit } from '../reason-body.ts';
@@ -317,6 +319,33 @@ const basisChange = show('GET /partners/{partnerOrgId}/basis-change', {
   },
 });
 
+const flowChange = show('GET /partners/{partnerOrgId}/flow-change', {
+  id: 'previewFlowChange',
+  summary: 'Show the unpaid rent that a change of who pays the households would affect',
+  takesLong: true,
+  ids: { partnerOrgId: noSuchPartner },
+  filters: {
+    paymentFlow: filter.oneOf(
+      PAYMENT_FLOWS,
+      'ENABLED: the unpaid rent from before this month, which the partner may have paid. DISABLED: all unpaid rent that is in no order. Default: the opposite of the partner’s setting.',
+    ),
+  },
+  answer: namedSchema(
+    'FlowChange',
+    z.strictObject({
+      stations: count,
+      amount: money,
+      months: z.array(z.strictObject({ month, amount: money })).meta({ description: 'Oldest first.' }),
+    }),
+  ),
+  async read({ store }, { path: { partnerOrgId }, response }, query) {
+    const other = (await getPartner(store, partnerOrgId)).paymentFlow === 'ENABLED' ? 'DISABLED' : 'ENABLED';
+    return previewFlowChange(store, partnerOrgId, query.paymentFlow ?? other, (share) =>
+      reportProgress(response, share),
+    );
+  },
+});
+
 const pausePartner = command('POST /partners/{partnerOrgId}/pause', {
   id: 'pausePartner',
   summary: 'Pause a partner: its pushes are accepted, and wait',
@@ -344,6 +373,7 @@ export const PARTNER_ROUTES = [
   showOne,
   change,
   basisChange,
+  flowChange,
   pausePartner,
   resumePartner,
 ] as const;

@@ -29,7 +29,10 @@ const failedTransfer = namedSchema(
     firstMonth: month,
     lastMonth: month,
     billCount: count,
-    amount: money.meta({ description: 'The amount of the failed bills that is payable now.' }),
+    amount: money.meta({
+      description:
+        'The amount of the failed bills that is payable now, or unpaid if the partner now pays by itself.',
+    }),
     paymentOrderId: id,
     failedTime: instant,
     reason: text.nullable().meta({ description: 'In the bank’s words.' }),

@@ -52,7 +52,7 @@ export interface PassbookSources {
 
 const BARE = { billMonth: null, obstacles: [], payeeName: null, sent: null };
 
-/** @returns null if no rent of this partner counts in the month, or the partner pays it itself */
+/** @returns null if no rent of this partner counts in the month, or the partner pays it itself and no transfer of ours is open (FLW-2) */
 export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
   const { books, accounts, currentMonth } = sources;
   const mapping = mappingOf(books, of.partnerOrgId);
@@ -62,7 +62,11 @@ export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
     one.kind === 'GIVEN_BACK' ? one.month === of.month : isSameMonth(one, of),
   );
   const opening = rents.find(({ kind }) => kind === 'OPENING');
-  if (mapping === undefined || mapping.paysItself || (earned ?? opening) === undefined) return null;
+  if (mapping === undefined || (earned ?? opening) === undefined) return null;
+  const isOwed = accounts.accounts.some(({ parts }) =>
+    parts.some((part) => isSameMonth(part, of) && amount(part.amount).greaterThan(0)),
+  );
+  if (mapping.paysItself && !isOwed) return null;
 
   const dueMonth = dueMonthOf(mapping.cycle, of.month) ?? of.month;
   // A frozen amount explains why less is paid, so it keeps its reason before it is due.

@@ -69,6 +69,8 @@ export interface Found extends OwnedAmount, Pick<Part, 'reason' | 'paymentId'> {
   readonly payingCompanyId?: string;
   /** An order may still fail, so it is no open work yet. */
   readonly isUnderWay?: boolean;
+  /** The last payment of the bill that asks for it has failed. */
+  readonly hasFailed?: boolean;
   /** It stands for this shortfall, and has its age. */
   readonly shortfall?: Shortfall;
 }
@@ -87,9 +89,7 @@ export function calculateAccounts(books: RoofBooks): RoofAccounts {
     ...listAdvances(books),
   ]
     .filter((one) => !one.amount.isZero())
-    .filter(
-      (one) => one.reason === 'BILL_OVERPAID' || mappingOf(books, one.partnerOrgId)?.paysItself !== true,
-    );
+    .filter((one) => isOfOurPayment(one) || mappingOf(books, one.partnerOrgId)?.paysItself !== true);
   found.sort((one, other) => one.month.localeCompare(other.month));
   const parts = markShortfalls(books, coverage, joinEqual(markRounding(books, found))).flatMap((one) =>
     toPart(books, one),
@@ -107,6 +107,11 @@ export function calculateAccounts(books: RoofBooks): RoofAccounts {
     };
   });
   return { ...coverage, accounts };
+}
+
+/** Money that we have sent stays listed, even if its partner has begun to pay by itself (FLW-2). */
+function isOfOurPayment({ reason, isUnderWay, hasFailed }: Found): boolean {
+  return reason === 'BILL_OVERPAID' || reason === 'IN_ORDER' || isUnderWay === true || hasFailed === true;
 }
 
 /** The reason that people see in this month. */
@@ -154,7 +159,7 @@ export function reasonOfUncovered(books: RoofBooks, rent: CoveredRent): OwedReas
 function owedDespite({
   source,
   isForOtherOwner,
-}: Cover): Pick<Found, 'reason' | 'paymentId' | 'isUnderWay'>[] {
+}: Cover): Pick<Found, 'reason' | 'paymentId' | 'isUnderWay' | 'hasFailed'>[] {
   const { kind, id, bill } = source;
   if (isForOtherOwner) return [{ reason: 'PAID_TO_OTHER_OWNER', paymentId: id, isUnderWay: kind !== 'PAID' }];
   if (kind === 'ORDERED' || kind === 'REPORTED') return [{ reason: 'IN_ORDER', paymentId: null }];
@@ -162,7 +167,7 @@ function owedDespite({
   // The rent is due if this reason is shown, so a bill that is not due blocks it.
   const isPayable = isPayableStatus(bill!.paymentStatus) && !bill!.isBlocked;
   const reason = bill!.verdict !== 'VERIFIED' ? 'TO_CHECK' : isPayable ? 'TO_PAY' : 'BLOCKED';
-  return [{ reason, paymentId: null }];
+  return [{ reason, paymentId: null, hasFailed: bill!.hasFailed === true }];
 }
 
 /** Up to its opening balance, a later mapping's partner must propose the rent that the earlier ones have left. */

@@ -60,6 +60,8 @@ export interface RoofBill extends PartnerMonth, EarningBill {
   /** It would be payable, but has an obstacle such as a payment stop. */
   readonly isBlocked: boolean;
   readonly isInOrder: boolean;
+  /** Its last payment has failed or come back. This is read only if its partner now pays its households itself. */
+  readonly hasFailed?: boolean;
   readonly writtenOff: string;
   /** A clerk has approved its proposal, although the check holds it. */
   readonly isApproved: boolean;

@@ -26,6 +26,7 @@ import { PartnerTable, PropStation, StationMappingTable } from '../entities/part
 import { DoublePaymentApproval } from '../entities/payment-result.ts';
 import { isoInstant } from '../instant.ts';
 import { type MonthsToRead, monthsAfter } from '../ledger/carried-books.ts';
+import { hasFailedPayment } from '../ledger/in-order-or-failed.ts';
 import { lookUpObstacles } from '../obstacles/look-ups.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { AS, alias, joined, outerAlias, type Picked, pick, sql } from '../statement.ts';
@@ -220,18 +221,20 @@ async function listBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf) {
                  ${pick(bill, 'paymentBasis', 'rent', 'preRent', 'ourAmounts', 'raisedTo', 'cutTo', 'paymentStatus')},
                  ${bill.deductionAmount.as('deduction')}, ${bill.freezeAmount.as('freeze')},
                  ${bill.partnerQueryStatus.as('verdict')}, ${bill.proposalApproval.as('approval')}, ${pick(bill, 'createTime', 'acceptedAmounts')},
-                 ${second.amount.as('secondWorth')}, ${pick(second, 'paidToOthers')}
+                 ${second.amount.as('secondWorth')}, ${pick(second, 'paidToOthers')},
+                 ${own[0]!.paysItself ? hasFailedPayment(bill.id) : sql`0`} ${AS.numeric('failed')}
             FROM ${account.by('uk_partner_account')}
             STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0
             LEFT JOIN ${second.by('uk_double_payment_live_bill')} ON ${second.liveBillId} = ${bill.id}
            WHERE ${account.partnerOrgId} = ${partnerOrgId} AND ${account.partnerStationNo} IN (${[...stationOf.keys()]})
              AND ${toRead(account.partnerStationNo, bill.billYearMonth)}`,
     );
-    for (const { partnerStationNo, createTime, ...row } of rows)
+    for (const { partnerStationNo, createTime, failed, ...row } of rows)
       bills.push({
         ...row,
         cameMonth: shanghaiMonth(Date.parse(isoInstant(createTime))),
         verdict: row.verdict ?? null,
+        hasFailed: Number(failed) === 1,
         partnerOrgId,
         stationId: stationOf.get(partnerStationNo)!,
       });

@@ -3,6 +3,7 @@
 import { moveCutOffsTo } from '../../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { refreshAccounts } from '../../../src/actions/ledger/refresh-accounts.ts';
 import { recordEarlierPayments } from '../../../src/actions/payments/results/earlier-payments.ts';
+import { addMonths } from '../../../src/domain/month.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { PartnerBill } from '../../../src/store/entities/income.ts';
 import { listDifferencesOfBills } from '../../../src/store/ledger/difference-of-bill.ts';
@@ -14,7 +15,7 @@ import { type MadeMapping, makeMapping } from '../rows/factory.ts';
 import { ask, listPushedBills, locksOf, type OpenSubmit, type Payments, submitAll } from './payments.ts';
 import { acceptPush, makeStagedPartner } from './stages.ts';
 
-export const monthOf = (number: number) => `2025-${String(number).padStart(2, '0')}`;
+export const monthOf = (number: number) => addMonths('2024-12', number);
 
 const STAGES = [
   'bill-station',

@@ -27,6 +27,8 @@ export function useMonthSentence(platformStationId: string | null, month: Statio
   const proposal = partnerBill?.paymentBasis === 'PROPOSAL' ? partnerBill.preRent : undefined;
   const isInOutcome = ({ kind, billMonth }: PassbookEntry) =>
     !isDone &&
+    // An open transfer of ours must not read as paid by the partner (FLW-2).
+    code !== 'NOT_PAID_BY_US' &&
     proposal === undefined &&
     isOwed(kind) &&
     !['FROZEN', 'PAID_TO_OTHER_OWNER'].includes(kind) &&

@@ -57,6 +57,7 @@ import type { BillToList } from '../../../store/payments/lists/payment-list-line
 import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
 import type { Transaction } from '../../../store/transaction.ts';
+import { findRentBeforeTakeover } from './before-takeover.ts';
 import { splitByProof } from './proven-failures.ts';
 
 const BILLS_AT_ONCE = 2_000;
@@ -167,6 +168,7 @@ async function findNewConcerns(
   for (const [finders, some] of searches)
     for (const finder of some.length === 0 ? [] : finders)
       found.push(...(await runFinder(db, finder, some, versionId)));
+  found.push(...(await findRentBeforeTakeover(db, order.partnerOrgId, withLaterKinds, versionId)));
   const differing = new Set(found.flatMap((one) => (one.cause === 'DIFFERENCE' ? one.orderBillId : [])));
   found.push(
     ...(await askQuestions(db, asked)).filter(

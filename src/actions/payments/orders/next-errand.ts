@@ -1,7 +1,7 @@
 /** Says what a payment order waits for, and who can do it (ORD-2). */
 
 import { awaitedApprovers } from '../../../domain/payments/audit/approvers.ts';
-import type { NextErrand } from '../../../domain/payments/orders/order-step.ts';
+import { type NextErrand, OPEN_ORDER_STEPS } from '../../../domain/payments/orders/order-step.ts';
 import type { Db } from '../../../store/db.ts';
 import { listApprovers, listAudits } from '../../../store/payments/audit/audits.ts';
 import { findConcernFigures } from '../../../store/payments/audit/concerns.ts';
@@ -26,7 +26,7 @@ export type WaitingOrder = ListedOrder & {
 export async function listWaitingOrders(db: Db): Promise<WaitingOrder[]> {
   const { items } = await listOrders(
     db,
-    { partnerOrgId: null, status: 'OPEN', stationSelection: null, steps: ['SUBMIT', 'AUDIT', 'BANK'] },
+    { partnerOrgId: null, status: 'OPEN', stationSelection: null, steps: OPEN_ORDER_STEPS },
     { beforeId: null, limit: WAITING_ORDERS_MAX },
   );
   const waiting = [];

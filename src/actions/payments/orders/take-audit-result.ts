@@ -161,7 +161,12 @@ export async function takeAuditResult(
 }
 
 /** API clients may know only the reasons of release 0.5.0. The count of facts still includes these. */
-const LATER_REASONS: readonly ConcernReason[] = ['OWNER_IN_DOUBT', 'CYCLE_SET', 'CARD_FAILED'];
+const LATER_REASONS: readonly ConcernReason[] = [
+  'OWNER_IN_DOUBT',
+  'CYCLE_SET',
+  'CARD_FAILED',
+  'BEFORE_TAKEOVER',
+];
 
 function hasSeenAll({ confirmed }: AuditResult, factCount: number, reasons: readonly ConcernSum[]): boolean {
   if (confirmed === undefined) return true;

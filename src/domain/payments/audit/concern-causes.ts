@@ -21,6 +21,14 @@ export const CAUSE_WORDS = {
     en: '{was} was paid for {subject}, which is {now} more than its rent. That payment may include this month',
     zh: '{subject} 已付 {was}，比该月租金多 {now}，可能已包含本账期',
   },
+  PARTNER_PAID_THEN: {
+    en: 'The partner paid its households itself until we took over in {subject}',
+    zh: '{subject} 改由我方付款，此前由合作方向农户付款',
+  },
+  ABOVE_OWN_MONTH: {
+    en: 'Pays more than its own month, and rent of {now} from before the takeover in {subject} has no recorded payment',
+    zh: '金额超出本账期租金，而 {subject} 改由我方付款之前的租金 {now} 没有付款记录',
+  },
   OTHER_PROPOSAL: {
     en: 'The proposed amount of {subject} may have included this month’s rent',
     zh: '{subject} 的拟付租金可能已包含该账期',

@@ -9,6 +9,7 @@ import { CAUSE_WORDS, type ConcernCause } from './concern-causes.ts';
 
 export const CONCERN_WORDS: Words<ConcernReason> = {
   MAY_BE_PAID: { en: 'May have been paid before', zh: '可能已付过' },
+  BEFORE_TAKEOVER: { en: 'The partner may have paid this rent itself', zh: '合作方可能已自行支付' },
   DIFFERS_FROM_BOOKS: { en: 'Differs from our books', zh: '与我方账单不符' },
   OUR_BILL_CHANGED: { en: 'Our bill was changed afterwards', zh: '我方账单事后被修改' },
   ABOVE_PLAN: { en: 'Above the rent plan', zh: '高于租金计划' },
@@ -45,6 +46,10 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
       'This rent was sent to the bank before, or was reported as paid. If the bill pays several months, this may concern any ' +
       'of them. Check on the bank statement that this money is still owed.',
     zh: '该账期（或其拟付租金可能包含的账期）曾送银行，或有过付款记录。请对照银行流水，确认这笔钱确实未付。',
+  },
+  BEFORE_TAKEOVER: {
+    en: 'This rent is from the time when the partner paid its households. Ask the partner whether it is still owed. If it was paid, reject the order, have it voided, and import the partner’s payments as earlier payments.',
+    zh: '这些租金属于由合作方向农户付款的期间。请向合作方确认是否仍未支付。如已支付，请驳回并作废付款单，再将合作方已付的款项作为历史付款导入。',
   },
   DIFFERS_FROM_BOOKS: {
     en:

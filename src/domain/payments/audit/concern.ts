@@ -5,6 +5,7 @@ import type { ConcernCause } from './concern-causes.ts';
 
 export const CONCERN_REASONS = [
   'MAY_BE_PAID',
+  'BEFORE_TAKEOVER',
   'DIFFERS_FROM_BOOKS',
   'OUR_BILL_CHANGED',
   'ABOVE_PLAN',

@@ -2,7 +2,8 @@
 import type { Words } from '../../words.ts';
 import { isAmong } from '../audit/approvers.ts';
 
-export const ORDER_STEPS = ['SUBMIT', 'AUDIT', 'BANK', 'DONE', 'VOID'] as const;
+export const OPEN_ORDER_STEPS = ['SUBMIT', 'AUDIT', 'BANK'] as const;
+export const ORDER_STEPS = [...OPEN_ORDER_STEPS, 'DONE', 'VOID'] as const;
 export type OrderStep = (typeof ORDER_STEPS)[number];
 
 export const ORDER_STEP_WORDS: Words<OrderStep> = {

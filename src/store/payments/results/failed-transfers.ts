@@ -7,11 +7,12 @@ import { OrderBillNames } from '../../entities/payment-list.ts';
 import { PaymentFailure } from '../../entities/payment-result.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { hasFailedPayment, isInOrder } from '../../ledger/in-order-or-failed.ts';
+import { unpaidOf } from '../../ledger/worth.ts';
 import type { IdPageRequest } from '../../lists/id-page.ts';
 import { namesToPayIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
-import { AS, alias, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
+import { AS, alias, is, outerAlias, pick, type Statement, sql, where } from '../../statement.ts';
 import { ownerIdOf } from '../../stations/periods.ts';
 
 const bill = alias(PartnerBill, 'b');
@@ -21,6 +22,9 @@ const ordered = alias(OrderBill, 'o');
 const last = alias(PaymentFailure, 'last_failure');
 
 const BILLS_AT_ONCE = 2_000;
+
+/** A failed transfer stays listed if its partner has begun to pay by itself, although nothing is payable then (FLW-2). */
+const UNPAID = sql`IF(${is(bill.paymentStatus, 'NOT_APPLICABLE')}, ${unpaidOf(bill)}, ${bill.currentPayable})`;
 
 export interface FailedTransferFilter {
   readonly partnerOrgId: string | null;
@@ -84,7 +88,7 @@ function sumByOwner(db: Db, filter: FailedTransferFilter, stationIds: readonly s
                CONCAT(${ownerIdOf(ordered.platformStationId, ordered.billYearMonth)}) ${AS.text('ownerId')},
                MAX(${ordered.id}) ${AS.text('id')}, MAX(${bill.id}) ${AS.text('newestBillId')}, COUNT(*) ${AS.numeric('billCount')},
                MIN(${ordered.billYearMonth}) ${AS.text('firstMonth')}, MAX(${ordered.billYearMonth}) ${AS.text('lastMonth')},
-               SUM(${bill.currentPayable}) ${AS.text('amount')}
+               SUM(${UNPAID}) ${AS.text('amount')}
           FROM ${ordered.by('idx_order_bill_station')}
           STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${ordered.partnerBillId}
           ${where([sql`${ordered.platformStationId} IN (${stationIds})`, ...conditionsOf(filter)])}
@@ -96,7 +100,7 @@ function sumByOwner(db: Db, filter: FailedTransferFilter, stationIds: readonly s
 function conditionsOf({ partnerOrgId, stationSelection }: FailedTransferFilter): (Statement | null)[] {
   return [
     partnerOrgId === null ? null : sql`${bill.partnerOrgId} = ${partnerOrgId}`,
-    sql`${bill.currentPayable} > 0 AND ${hasFailedPayment(bill.id)} AND NOT ${isInOrder(bill.id)}`,
+    sql`${UNPAID} > 0 AND ${hasFailedPayment(bill.id)} AND NOT ${isInOrder(bill.id)}`,
     // A plain comparison would let MySQL use the subquery as a key, and run it several times.
     sql`(SELECT MAX(${last.orderBillId}) = ${ordered.id} FROM ${last.by('idx_payment_failure_bill')}
           WHERE ${last.partnerBillId} = ${bill.id})`,
