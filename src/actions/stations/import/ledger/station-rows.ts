@@ -9,7 +9,7 @@ import type { FilePlan, RowPlan } from '../../../rent-plans/import/rent-plan-row
 import type { WantedCompany } from '../../change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from '../history-rows.ts';
 import { MAPPING_COLUMNS } from '../mapping-rows.ts';
-import type { RowDecision } from '../review/compared-row.ts';
+import type { RowDecision } from '../review/row-decision.ts';
 import type { ReviewedRequest } from '../review/row-events.ts';
 import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from '../station-columns.ts';
 

@@ -1,7 +1,6 @@
 /** A row of a ledger beside its roof in the books, and the parts that the steps of the review share (CHG-1). */
 import { moneyOf } from '../../../../domain/household-events/event-money.ts';
 import type { AnsweredDoubt, Doubt } from '../../../../domain/imports/doubt.ts';
-import type { RowRefusal } from '../../../../domain/imports/import.ts';
 import { moneyText, sumOf } from '../../../../domain/money.ts';
 import type { Periods } from '../../../../domain/stations/edit-periods.ts';
 import type { BookedRoof } from '../../../../domain/stations/review/booked-roof.ts';
@@ -13,10 +12,9 @@ import { listBookedRoofs } from '../../../../store/stations/compared-roofs.ts';
 import type { Store } from '../../../../store/store.ts';
 import type { ImportContext } from '../../../imports/import-kind.ts';
 import type { RowPayee } from '../../../payees/payee-rows.ts';
-import type { FilePlan } from '../../../rent-plans/import/rent-plan-rows.ts';
 import { readForRows } from '../../find-named.ts';
 import type { StationRow } from '../ledger/station-rows.ts';
-import type { RowEvent, SeenOwner } from './row-events.ts';
+import type { RowDecision } from './row-decision.ts';
 
 export interface Review {
   readonly store: Store;
@@ -24,20 +22,6 @@ export interface Review {
   readonly currentMonth: string;
   /** False without `answers=review`. The differences then give warnings, and the decisions are not applied. */
   readonly isInteractive: boolean;
-}
-
-/** How a row is changed before the ordinary check gets it, and what is added to its verdict. */
-export interface RowDecision {
-  /** They replace the cells of the file. */
-  readonly cells: Record<string, string | null>;
-  readonly doubts: AnsweredDoubt[];
-  refusal?: RowRefusal;
-  note?: RowRefusal;
-  movesFromMonth?: string;
-  /** For an end date in a row without a lease. */
-  plan?: FilePlan;
-  event?: RowEvent;
-  seenOwner?: SeenOwner;
 }
 
 export interface ComparedRow {

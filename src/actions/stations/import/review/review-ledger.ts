@@ -4,6 +4,7 @@
  * An answer mostly replaces cells, so that the ordinary check and write carry it out: "the file is out of date" puts the
  * books' value into the row. The whole file is compared first, because an open question holds back all rows of its roof.
  */
+
 import { isReview, refusalOfDoubts } from '../../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../../domain/imports/import.ts';
 import type { Table, TableLayout, TableRow } from '../../../../files/table.ts';
@@ -25,7 +26,6 @@ import {
   findBookedRoofs,
   type KnownRow,
   type Review,
-  type RowDecision,
   writtenCardOf,
 } from './compared-row.ts';
 import { reviewDetails } from './details.ts';
@@ -34,6 +34,7 @@ import { reviewMappingTerms } from './mapping-terms.ts';
 import { refuseMisplacedNumbers } from './misplaced-numbers.ts';
 import { readRepeatedHolders } from './number-holders.ts';
 import { refuseTwoOwners, reviewOwners, type WithheldName } from './owners.ts';
+import type { RowDecision } from './row-decision.ts';
 import { changesOfEvent } from './row-events.ts';
 import { reviewOwnersOfRefusedRows } from './withheld-owners.ts';
 
