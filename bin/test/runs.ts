@@ -66,7 +66,7 @@ export const FULL_PARTS: Readonly<Record<string, Run>> = {
     'queues/stalled-start.system',
   ]),
   growth: fullPart(3, [
-    'growth/{payees,rent-plans,reconciliation}.system',
+    'growth/{open-questions,payees,rent-plans,reconciliation}.system',
     'payments/results/large-results.system',
     'bulk/whole-month.system',
   ]),
