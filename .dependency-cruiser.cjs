@@ -80,8 +80,8 @@ const actionsMayUse = {
   'rent-plans': ['ledger', 'stations'],
   owed: ['ledger', 'pushes', 'statements', 'users'],
   partners: ['ledger'],
-  // A review keeps its questions with their stations, and an answer may stop a station's payments.
-  imports: ['ledger', 'stations', 'payments'],
+  // A review keeps its questions with their stations.
+  imports: ['ledger', 'stations'],
   inspection: ['ledger'],
   // A village's list has the transfers of the household's page.
   reports: ['overview'],

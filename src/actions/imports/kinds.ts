@@ -1,4 +1,5 @@
 /** The kinds of import. Each stands with its subject, and so does each doubt that its rows can raise (IMP-7). */
+
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import { bankLinesKind } from '../bank/import-bank-lines.ts';
 import { unknownDirections } from '../bank/statement-rows.ts';
@@ -8,6 +9,7 @@ import { resultsImport } from '../payments/results/results-import.ts';
 import { unknownResults, unknownStates } from '../payments/results/unknown-results.ts';
 import { unpaidRows } from '../payments/results/unpaid-rows.ts';
 import { unreadReasons } from '../payments/results/unread-reasons.ts';
+import { setPaymentStop } from '../payments/stops/stop-payments.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { periodRows } from '../pushes/periods/split-table.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
@@ -26,9 +28,13 @@ import { stationsKind } from '../stations/import/import-stations.ts';
 import { ownersOfWithheldRows } from '../stations/import/review/withheld-owners.ts';
 import type { ImportKind } from './import-kind.ts';
 
+const stopPayments: NonNullable<ImportKind['stopPayments']> = (tx, stationId, author) =>
+  setPaymentStop(tx, stationId, { stopped: true, ...author });
+
 export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   stations: {
     ...stationsKind,
+    stopPayments,
     doubts: [
       oddNumbers,
       markedEnded,
@@ -56,6 +62,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   'own-bills': { ...ownBillsKind, prepareTable: ignoreOtherGridNumbers, doubts: [otherHouseholds] },
   'rent-plans': {
     ...rentPlansKind,
+    stopPayments,
     prepareTable: ignoreOtherGridNumbers,
     doubts: [markedEnded, unreadTerms, unexplainedCells, otherHouseholds],
   },
@@ -68,6 +75,7 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   results: { ...resultsImport, doubts: [unknownResults, unpaidRows, unreadReasons], unanswered: 'keep' },
   payees: {
     ...payeesKind,
+    stopPayments,
     prepareTable: ignoreOtherGridNumbers,
     doubts: [markedEnded, unexplainedCells, otherHouseholds].map(exceptUnfilled),
   },

@@ -5,7 +5,7 @@ import type { StoredImport } from '../../../store/imports/imports.ts';
 import { listStoppingTexts, rememberTexts } from '../../../store/imports/text-answers.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { setPaymentStop } from '../../payments/stops/stop-payments.ts';
+import { KINDS } from '../kinds.ts';
 import { findRoofsOfLines } from './roof-questions.ts';
 import { keepUnanswered } from './waiting-rows.ts';
 
@@ -34,5 +34,5 @@ async function stopRoofs(tx: Transaction, stored: StoredImport): Promise<void> {
     [...ids].map((id) => ({ key: platformStationGuard(id) })),
   );
   const reason = `${STOP_REASON}: ${stored.fileName ?? stored.id}`.slice(0, REASON_LENGTH_MAX).toWellFormed();
-  for (const id of ids) await setPaymentStop(tx, id, { stopped: true, actor: stored.startedBy!, reason });
+  for (const id of ids) await KINDS[stored.kind].stopPayments!(tx, id, { actor: stored.startedBy!, reason });
 }
