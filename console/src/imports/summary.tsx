@@ -28,6 +28,7 @@ import {
   hasOpenDifferences,
   hasWork,
   lacksStatement,
+  mayBeLeftOut,
   needsReason,
   onlyAsks,
   repeatsOf,
@@ -97,11 +98,7 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
             </LinkButton>
           ) : null}
           {mayStart ? <UndoButton one={one} /> : null}
-          {hasRole &&
-          (hasWork(one) || (state === 'CHECKED' && hasOpenDifferences(one))) &&
-          one.declinedBy === null ? (
-            <Decline one={one} />
-          ) : null}
+          {hasRole && mayBeLeftOut(one) ? <Decline one={one} /> : null}
         </Flex>
         {one.startTime === null ? null : (
           <span className="soft">

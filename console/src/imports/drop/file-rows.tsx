@@ -197,7 +197,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
                 {words.change}
               </Button>
             )}
-            <LeaveOut file={file} isFixed={isFixed} />
+            {one.review?.stoppedStations ? null : <LeaveOut file={file} isFixed={isFixed} />}
           </span>
         ) : null}
       </Flex>

@@ -85,6 +85,7 @@ export function WaitingRows({ one, kind }: { one: Import; kind: ImportKind }) {
   );
 }
 
+/** Declining lets the payments of these stations go on, so the person is told, and gives a reason. */
 function DeclineQuestions({ one: { id }, kind }: { one: Import; kind: ImportKind }) {
   const { openQuestions: words } = useTexts();
   return (
