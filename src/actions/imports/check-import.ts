@@ -156,7 +156,7 @@ async function checkTable(
     const sealed = sealSamples(run.store.secretKeys, stored, {
       ...layout,
       ...ofBasis,
-      bindsQuestions: 1,
+      bindsQuestions: 'check',
       warnings,
       ...more,
     });

@@ -112,7 +112,7 @@ const TABLE = {
     ...BLOCKS,
     when: 'openQuestion',
     words: {
-      en: 'A question about this household in an uploaded ledger is open',
+      en: 'An uploaded ledger has an open question about this household',
       zh: '上传的台账中有关于该户的问题待确认',
     },
     cure: { words: { en: 'See the question', zh: '查看问题' }, page: '/imports', tab: 'months' },

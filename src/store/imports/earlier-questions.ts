@@ -22,6 +22,16 @@ export async function listEarlierReviews(db: Db): Promise<string[]> {
   return rows.map(({ id }) => id);
 }
 
+/** @returns those of the imports that release 0.6.0 has checked */
+export async function listCheckedEarlier(db: Db, importIds: readonly string[]): Promise<Set<string>> {
+  if (importIds.length === 0) return new Set();
+  const rows = await db.many(
+    sql`SELECT ${pick(i, 'id')} FROM ${i}
+         WHERE ${i.id} IN (${importIds}) AND NOT (${memberText(i.layout, 'bindsQuestions')} <=> 'check')`,
+  );
+  return new Set(rows.map(({ id }) => id));
+}
+
 /** The waiting lines without a station, with the English refusals of their rows. */
 export async function listUnboundLines(db: Db, importId: string) {
   const lines = await db.many(
@@ -68,6 +78,6 @@ export async function deleteUnboundRows(db: Db, importId: string): Promise<void>
 
 export async function markBound(db: Db, importId: string): Promise<void> {
   await db.change(
-    sql`UPDATE ${i} SET ${i.layout} = JSON_SET(${i.layout}, '$.bindsQuestions', 1) WHERE ${i.id} = ${importId}`,
+    sql`UPDATE ${i} SET ${i.layout} = JSON_SET(${i.layout}, '$.bindsQuestions', 'upgrade') WHERE ${i.id} = ${importId}`,
   );
 }

@@ -35,8 +35,8 @@ export interface StoredLayout {
   }[];
   /** The samples as a clerk sees them, encrypted. Then `columns` has them masked (SEC-2). */
   readonly sealedSamples?: string;
-  /** The check has stored its questions with their stations. A check of release 0.6.0 lacks this (IMP-70). */
-  readonly bindsQuestions?: 1;
+  /** When its questions were stored with their stations. After a check of release 0.6.0, a job does that (IMP-70). */
+  readonly bindsQuestions?: 'check' | 'upgrade';
   readonly missing: readonly string[];
   readonly notes: readonly Text[];
   readonly questions?: readonly AskedQuestion[];

@@ -11,6 +11,7 @@ import { FileImport } from '../../../src/store/entities/import.ts';
 import { ImportDifference } from '../../../src/store/entities/import-difference.ts';
 import { rememberAssignments } from '../../../src/store/imports/import-files.ts';
 import { removeOldImports } from '../../../src/store/imports/old-imports.ts';
+import { forgetTexts } from '../../../src/store/imports/text-answers.ts';
 import { listWaitingOf, recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { plantQuestion } from '../../imports/planted-question.ts';
@@ -306,6 +307,23 @@ describe('stations: the open questions of a ledger', () => {
       { ...books.other, 备注: '已过户' },
     ]);
     expect(await books.obstacles()).to.deep.equal([PAYABLE, OPEN]);
+  });
+
+  it('IMP-71 a grave note that release 0.6.0 has stored is asked about, because a clerk may not have seen it', async () => {
+    const books = await begin();
+    const rows = [
+      { ...books.one, 备注: '已过户' },
+      { ...books.other, 备注: '二期' },
+    ];
+    const { id } = await books.start(await answerItems(await books.check(rows), 'take'));
+    const { store } = office.world;
+    await forgetTexts(store, id);
+    await books.expectSettled(rows);
+    await store.change(
+      sql`UPDATE ${upload} SET ${upload.layout} = JSON_REMOVE(${upload.layout}, '$.bindsQuestions') WHERE ${upload.id} = ${id}`,
+    );
+    await books.check(rows);
+    expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
   });
 
   for (const isStarted of [false, true])

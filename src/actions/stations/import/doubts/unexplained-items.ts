@@ -21,8 +21,9 @@ import {
 } from '../../../../domain/imports/remarks.ts';
 import { maskPersonalNumbers } from '../../../../domain/masked.ts';
 import { maskDetail } from '../../../../domain/register/fields.ts';
-import { detailsOf } from '../../../../domain/register/versions.ts';
+import type { DetailVersion } from '../../../../domain/register/versions.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
+import { listCheckedEarlier } from '../../../../store/imports/earlier-questions.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
 import { listStationsNamed, type StoredStation } from '../../../../store/stations/named.ts';
 import type { Store } from '../../../../store/store.ts';
@@ -118,7 +119,7 @@ export async function findTexts(
       if (!inReview && (endWordOf(heading, cell) || findTerm(heading, cell))) return [];
       // The heading may be the grave part, as with 是 under 是否过户.
       const isSerious = hasEnd || isGrave(cell) || (isGrave(heading) && !SAYS_NO.test(cell) && isWord(cell));
-      if (name === 'note' && cell === storedNote && !(isSerious && inReview)) return [];
+      if (name === 'note' && cell === storedNote) return [];
       if (is === 'unknown' && !isSerious)
         return isWord(cell) ? { heading, value: cell, is: 'word' } : { heading, value: null, is: 'figure' };
       // 已回购 beside a last day, or 已过户 beside a new name, has another answer than the remark alone.
@@ -224,6 +225,7 @@ async function readingTitles(table: FileTable): Promise<(row: TableRow) => strin
   };
 }
 
+/** The stored notes that a clerk has seen beside their roofs. Release 0.6.0 may have imported a grave note unasked. */
 async function findStoredNotes(
   store: Store,
   all: readonly TableRow[],
@@ -234,7 +236,14 @@ async function findStoredNotes(
     rows.map(({ cells }) => cells),
     listRegisters,
   );
-  return new Map(rows.map((row, at) => [row, registers[at] ? detailsOf(registers[at]).note : null]));
+  const notes = rows.map((_, at) => registers[at]?.versions.findLast(({ field }) => field === 'note'));
+  const grave = new Set(notes.filter((note) => isGrave(note?.value ?? '')));
+  const earlier = await listCheckedEarlier(
+    store,
+    [...grave].flatMap((note) => note!.importId ?? []),
+  );
+  const isSeen = (note: DetailVersion) => !grave.has(note) || !earlier.has(note.importId ?? '');
+  return new Map(rows.map((row, at) => [row, notes[at] && isSeen(notes[at]) ? notes[at].value : null]));
 }
 
 /** The rows that speak of a change of owner, and whose name or stored history shows one. */
