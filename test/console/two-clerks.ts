@@ -238,6 +238,10 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
     await sees(stepOf(clerk, '付款结果').locator('.head'), sum);
     const answers = answerAsBank(await readFile(await download.path()), month, failedHolder);
     await drop(button(stepOf(clerk, '付款结果'), '导入结果和流水'), answers, async () => {
+      if (failedHolder !== undefined) {
+        await clerk.getByRole('radio', { name: '继续向这些账户付款' }).click();
+        await clerk.getByRole('radio', { name: '继续向这些账户付款', checked: true }).waitFor();
+      }
       // A statement whose lines begin on the first of the month needs no answer.
       if (companies.every(({ debits }) => debits[0]!.day.endsWith('-01'))) return;
       await button(clerk, '是整月的流水').click();
