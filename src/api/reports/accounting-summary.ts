@@ -29,7 +29,9 @@ const figures = namedSchema(
   z.strictObject({
     ourRent: described('The rent of our bills, by bill month.'),
     differences: described('Rent that clerks have accepted above our bills. Negative: below them.'),
-    undecided: described('The paid rent less ours, of bills that await a new verdict because an amount has changed.'),
+    undecided: described(
+      'The paid rent less ours, of bills that await a new verdict because an amount has changed.',
+    ),
     deductions: money,
     waivers: described('Rent of these bill months that is no longer owed.'),
     netRent: described('`ourRent` + `differences` + `undecided` − `deductions` − `waivers`.'),
@@ -67,9 +69,9 @@ const showAccountingSummary = show('GET /reports/accounting-summary', {
 });
 
 /** The columns of release 0.6.0 keep their positions. */
-const FILE_COLUMNS = PERIODS.flatMap((period) => ACCOUNTING_FIGURES.map((figure) => ({ period, figure }))).toSorted(
-  (one, other) => Number(one.figure === 'undecided') - Number(other.figure === 'undecided'),
-);
+const FILE_COLUMNS = PERIODS.flatMap((period) =>
+  ACCOUNTING_FIGURES.map((figure) => ({ period, figure })),
+).toSorted((one, other) => Number(one.figure === 'undecided') - Number(other.figure === 'undecided'));
 
 const exportAccountingSummary = download('GET /reports/accounting-summary/file', {
   id: 'exportAccountingSummary',

@@ -60,7 +60,9 @@ export function entryOfJournal(kind: JournalKind, sum: string): Pick<AccountingE
 }
 
 /** Until its verdict, a paid bill's difference counts in the net rent, but is not accepted (VER-22). */
-export function entriesOfUndecided(sum: Pick<AccountingEntry, 'projectCompanyId' | 'month'> & { readonly amount: string }): AccountingEntry[] {
+export function entriesOfUndecided(
+  sum: Pick<AccountingEntry, 'projectCompanyId' | 'month'> & { readonly amount: string },
+): AccountingEntry[] {
   return [
     { ...sum, figure: 'differences', amount: amount(sum.amount).negated() },
     { ...sum, figure: 'undecided', amount: amount(sum.amount) },
@@ -84,7 +86,11 @@ function sumEntries(entries: readonly AccountingEntry[]): AccountingFigures {
     Amount
   >;
   for (const one of entries) sums[one.figure] = sums[one.figure].plus(one.amount);
-  sums.netRent = sums.ourRent.plus(sums.differences).plus(sums.undecided).minus(sums.deductions).minus(sums.waivers);
+  sums.netRent = sums.ourRent
+    .plus(sums.differences)
+    .plus(sums.undecided)
+    .minus(sums.deductions)
+    .minus(sums.waivers);
   sums.netPaid = sums.payments.plus(sums.earlierPayments).minus(sums.returns).minus(sums.refunds);
   const texts = ACCOUNTING_FIGURES.map((name) => [name, moneyText(sums[name])]);
   return Object.fromEntries(texts) as AccountingFigures;

@@ -19,6 +19,7 @@ import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
+import { readUndecidedOfBills } from '../ledger/undecided-differences.ts';
 import { itsShownHouseholdIn } from '../lists/month-names.ts';
 import {
   itsBasisChanges,
@@ -31,7 +32,6 @@ import { obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
-import { readUndecidedOfBills } from '../ledger/undecided-differences.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
 import { AS, alias, is, outerAlias, pick, sql } from '../statement.ts';

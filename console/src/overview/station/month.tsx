@@ -150,7 +150,9 @@ function Undecided({ month: { month, undecided }, station }: Pick<MonthProps, 'm
   const bill = { platformStationId, partnerOrgId, billYearMonth: month, askedAgain: 'true' };
   return (
     <div className="own-line">
-      {words[undecided.startsWith('-') ? 'mayBeOverpaid' : 'mayOwe'](formats.money(undecided.replace('-', '')))}{' '}
+      {words[undecided.startsWith('-') ? 'mayBeOverpaid' : 'mayOwe'](
+        formats.money(undecided.replace('-', '')),
+      )}{' '}
       <Link to={withQuery('/bills', bill)}>{words.decide}</Link>
     </div>
   );
