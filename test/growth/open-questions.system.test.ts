@@ -28,7 +28,7 @@ describe('growth: rows read for open questions', function () {
   });
   after(() => world.close());
 
-  it('RUN-35 IMP-70 a selection looks up the questions of each roof, and searches none', async () => {
+  it('RUN-35 IMP-65 a selection looks up the questions of each roof, and searches none', async () => {
     const { store } = world;
     const roofs = await makePayableRoofs(world, { stations: 2 * QUESTIONS, withoutOurBills: true });
     const lines = roofs.bills.slice(0, QUESTIONS).map(({ platformStationId }, at) => ({

@@ -266,7 +266,7 @@ describe('imports: differences and their answers', () => {
     );
   });
 
-  it('IMP-70 the approver sees an unanswered change of owner as an obstacle', async () => {
+  it('IMP-65 the approver sees an unanswered change of owner as an obstacle', async () => {
     const { partnerOrgId } = office;
     await office.bill(AUGUST);
     const { orderId } = await submitAll(world, { partnerOrgId, months: [AUGUST] });

@@ -1,6 +1,6 @@
 /**
  * A person does not want a file that was checked, or the questions that an ended import has left. They leave the inbox
- * and stop no payment, until the file is checked again (IMP-27, IMP-70).
+ * and stop no payment, until the file is checked again (IMP-27, IMP-65).
  */
 
 import { RefusedError } from '../../errors/errors.ts';

@@ -173,7 +173,7 @@ class DoubtedTable implements AsyncDisposable {
 
   /**
    * Lets the kind compare the rows that wait only for exempt questions with the books, and drops their verdicts. So an
-   * unknown column does not hide the end of a lease, which must stop the roof's payments (IMP-70).
+   * unknown column does not hide the end of a lease, which must stop the roof's payments (IMP-65).
    */
   async compareWaitingRows(store: Store, context: ImportContext): Promise<void> {
     const whole = this.wholeTable;

@@ -205,7 +205,7 @@ interface KindBase<Name extends string, Request> {
   readTable?(read: ReadColumns, options: ReadOptions): Promise<FileTable>;
   /** Rows that are struck through are in doubt in every kind (IMP-7). */
   readonly doubts?: readonly DoubtFinder[];
-  /** For a ledger whose remarks may affect the payment (IMP-72). The caller holds the station's guard. */
+  /** For a ledger whose remarks may affect the payment (IMP-67). The caller holds the station's guard. */
   stopPayments?(tx: Transaction, stationId: string, author: UndoContext['author']): Promise<unknown>;
   /** A file without rows is checked as one empty row. */
   readonly mayBeEmpty?: true;

@@ -19,9 +19,9 @@ export interface Doubt {
   /** With `answers=review`, it is listed and can have its own answer. Other requests only get a warning (IMP-29). */
   readonly difference?: Difference;
   readonly item?: QuestionItem;
-  /** The answer is remembered under this digest of the text and its roof (IMP-71). */
+  /** The answer is remembered under this digest of the text and its roof (IMP-66). */
   readonly textDigest?: string | undefined;
-  /** It is about a whole column or a title, so it stops no payment (IMP-70). */
+  /** It is about a whole column or a title, so it stops no payment (IMP-65). */
   readonly isAboutTable?: boolean | undefined;
   /** It is asked although another answer leaves the row out. */
   readonly isAskedIfLeftOut?: boolean;

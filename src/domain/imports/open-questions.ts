@@ -1,4 +1,4 @@
-/** Which questions of a review stop the payments of a stored roof while they wait (IMP-70). */
+/** Which questions of a review stop the payments of a stored roof while they wait (IMP-65). */
 import type { Doubt } from './doubt.ts';
 import type { ImportKindName } from './import.ts';
 import { isAboutWord } from './question.ts';
@@ -38,5 +38,5 @@ export const stopsPayment = ({ question, isAboutTable }: Doubt): boolean =>
 
 /** The answer that a text affects the payment, and that its row is imported nevertheless. */
 export const STOP = 'stop';
-/** Both say that a roof's remark affects the payment, so both set the payment stop (IMP-72). */
+/** Both say that a roof's remark affects the payment, so both set the payment stop (IMP-67). */
 export const STOPPING_ANSWERS: readonly string[] = [STOP, 'skip'];

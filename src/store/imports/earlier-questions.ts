@@ -1,4 +1,4 @@
-/** The waiting questions of the reviews that release 0.6.0 has checked (IMP-70). */
+/** The waiting questions of the reviews that release 0.6.0 has checked (IMP-65). */
 import { WHOLE_ROW } from '../../domain/imports/difference.ts';
 import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
 import type { Db } from '../db.ts';

@@ -35,7 +35,7 @@ export interface StoredLayout {
   }[];
   /** The samples as a clerk sees them, encrypted. Then `columns` has them masked (SEC-2). */
   readonly sealedSamples?: string;
-  /** When its questions were stored with their stations. After a check of release 0.6.0, a job does that (IMP-70). */
+  /** When its questions were stored with their stations. After a check of release 0.6.0, a job does that (IMP-65). */
   readonly bindsQuestions?: 'check' | 'upgrade';
   readonly missing: readonly string[];
   readonly notes: readonly Text[];

@@ -23,7 +23,7 @@ const STAYS = sql`(${i.startTime} IS NOT NULL AND COALESCE(${i.fileDigest}, ${i.
 
 /**
  * Removes old imports, or only the rows of those that stay and have ended. Removes nothing while the clocks of database
- * and process disagree. A preview stays while one of its questions stops a payment (IMP-70).
+ * and process disagree. A preview stays while one of its questions stops a payment (IMP-65).
  */
 export async function removeOldImports(db: Db): Promise<void> {
   if (!(await readClock(db)).agrees) return;

@@ -1,4 +1,4 @@
-/** The waiting questions that stop the payments of their stations (IMP-70). Whoever adds one holds the station's guard. */
+/** The waiting questions that stop the payments of their stations (IMP-65). Whoever adds one holds the station's guard. */
 import { EXEMPT_QUESTIONS } from '../../domain/imports/open-questions.ts';
 import type { Db } from '../db.ts';
 import { FileImport } from '../entities/import.ts';

@@ -1,4 +1,4 @@
-/** The answers about texts. A check keeps them as settled lines of its import, whose end remembers them (IMP-71). */
+/** The answers about texts. A check keeps them as settled lines of its import, whose end remembers them (IMP-66). */
 import { ANSWERED_TEXT } from '../../domain/imports/difference.ts';
 import type { Db } from '../db.ts';
 import { ImportDifference, TextAnswer } from '../entities/import-difference.ts';

@@ -1,4 +1,4 @@
-/** The answers about texts, each remembered for one roof (IMP-71). */
+/** The answers about texts, each remembered for one roof (IMP-66). */
 import { OnlineMigration } from '../online-migration.ts';
 
 export class Migration20270502TextAnswers extends OnlineMigration {

@@ -116,7 +116,7 @@ describe('console: a ledger’s questions beside a payment order', function () {
   }
 
   for (const [at, moment] of (['before', 'during', 'after'] as const).entries())
-    it(`IMP-70 IMP-72 nobody is paid wrongly if the ledger comes ${moment} the approval, and everybody after the answers`, async () => {
+    it(`IMP-65 IMP-67 nobody is paid wrongly if the ledger comes ${moment} the approval, and everybody after the answers`, async () => {
       const { page } = visit;
       const code = `OQ${at}`;
       const names = ['卖方', '故人', '争议', '平安', '买方', '继承'].map((name) => name + '甲乙丙'[at]);

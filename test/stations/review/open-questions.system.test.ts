@@ -84,7 +84,7 @@ describe('stations: the open questions of a ledger', () => {
     'the ledger names a buyer': { 户主姓名: '买家' },
     'the price is lower': price(30),
   }))
-    it(`IMP-70 stops only that roof from the check on, until the file is declined, if ${story}`, async () => {
+    it(`IMP-65 stops only that roof from the check on, until the file is declined, if ${story}`, async () => {
       const books = await begin();
       const checked = await books.check([{ ...books.one, ...cells }, books.other]);
       expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
@@ -96,7 +96,7 @@ describe('stations: the open questions of a ledger', () => {
       expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
     });
 
-  it('IMP-70 an unknown column, a title and an outdated card stop nothing', async () => {
+  it('IMP-65 an unknown column, a title and an outdated card stop nothing', async () => {
     const books = await begin();
     await books.run([{ ...books.one, 银行卡号: newCard() }]);
     await office.approveCards();
@@ -117,7 +117,7 @@ describe('stations: the open questions of a ledger', () => {
     expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
   });
 
-  it('IMP-70 every question stops payment unless it is listed as exempt, also one that does not exist yet', async () => {
+  it('IMP-65 every question stops payment unless it is listed as exempt, also one that does not exist yet', async () => {
     const books = await begin();
     const stationId = (await office.pathOf(books.one.电站编号!)).split('/').at(-1)!;
     const source = globSync('src/**/*.ts').map((name) => readFileSync(name, 'utf8'));
@@ -163,7 +163,7 @@ describe('stations: the open questions of a ledger', () => {
     expect((await office.imports.show(again.id)).review!.stoppedStations).to.equal(0);
   });
 
-  it('IMP-70 neither a changed rent plan, nor a failed check, nor retention ends the question', async () => {
+  it('IMP-65 neither a changed rent plan, nor a failed check, nor retention ends the question', async () => {
     const books = await begin();
     const rows = [
       { ...books.one, 备注: '已过户' },
@@ -196,7 +196,7 @@ describe('stations: the open questions of a ledger', () => {
     expect((await office.world.plane.ask('GET', `/imports/${checked.id}`)).status).to.equal(404);
   });
 
-  it('IMP-70 a later upload without the remark ends the question and says so, until it is declined', async () => {
+  it('IMP-65 a later upload without the remark ends the question and says so, until it is declined', async () => {
     const books = await begin();
     await books.check([{ ...books.one, 备注: '已过户' }, books.other]);
     await books.check([books.one, books.other]);
@@ -208,7 +208,7 @@ describe('stations: the open questions of a ledger', () => {
     expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
   });
 
-  it('IMP-70 the remaining questions of an ended import are declined with a reason, which is audited', async () => {
+  it('IMP-65 the remaining questions of an ended import are declined with a reason, which is audited', async () => {
     const books = await begin();
     const ended = await books.start(await books.check([{ ...books.one, 备注: '已过户' }, books.other]));
     expect([ended.review!.waiting, await books.obstacles()]).to.deep.equal([1, [OPEN, PAYABLE]]);
@@ -221,7 +221,7 @@ describe('stations: the open questions of a ledger', () => {
   });
 
   for (const answer of ['stop', 'skip'])
-    it(`IMP-72 the answer ${answer} hands a stored roof over to the payment stop, once for that text`, async () => {
+    it(`IMP-67 the answer ${answer} hands a stored roof over to the payment stop, once for that text`, async () => {
       const books = await begin();
       const rows = [{ ...books.one, 备注: '产权纠纷' }, books.other];
       const asked = await books.check(rows);
@@ -243,7 +243,7 @@ describe('stations: the open questions of a ledger', () => {
       expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
     });
 
-  it('IMP-72 a new roof is imported with a stop, and its rent is in its account', async () => {
+  it('IMP-67 a new roof is imported with a stop, and its rent is in its account', async () => {
     const books = await begin();
     const stationNo = `${books.prefix}3`;
     await books.start(
@@ -259,7 +259,7 @@ describe('stations: the open questions of a ledger', () => {
     ['备注', '户主外出务工'],
     ['走访记录', '户主外出务工'],
   ] as const)
-    it(`IMP-71 the answer about ${text} under ${heading} covers only its roof, and an undo forgets it`, async () => {
+    it(`IMP-66 the answer about ${text} under ${heading} covers only its roof, and an undo forgets it`, async () => {
       const books = await begin();
       const first = [{ ...books.one, [heading]: text, 村: '东村' }, books.other];
       const ended = await books.start(await answerItems(await books.check(first), 'take'));
@@ -273,7 +273,7 @@ describe('stations: the open questions of a ledger', () => {
       expect(openItemsOf(await books.check(first))).to.have.length(1);
     });
 
-  it('IMP-71 a new column is one item that shows its values to a clerk alone, and its grave texts are asked singly', async () => {
+  it('IMP-66 a new column is one item that shows its values to a clerk alone, and its grave texts are asked singly', async () => {
     const books = await begin();
     const rows = ['银色', '银色', '银色', '黑色', '房子卖了'].map((cell, at) =>
       roofOf(`${books.prefix}N${at}`, `新${at}`, { 支架颜色: cell, 起租日期: `201${at}-05-01` }),
@@ -294,7 +294,7 @@ describe('stations: the open questions of a ledger', () => {
     expect(openItemsOf(withCategory)).to.deep.equal([]);
   });
 
-  it('IMP-71 an answer that release 0.6.0 remembered for all roofs stays valid, unless its text is grave', async () => {
+  it('IMP-66 an answer that release 0.6.0 remembered for all roofs stays valid, unless its text is grave', async () => {
     const books = await begin();
     const answers = Object.fromEntries(['二期', '已过户'].map((text) => [itemOf('备注', text).code, 'take']));
     await rememberAssignments(
@@ -309,7 +309,7 @@ describe('stations: the open questions of a ledger', () => {
     expect(await books.obstacles()).to.deep.equal([PAYABLE, OPEN]);
   });
 
-  it('IMP-71 a grave note that release 0.6.0 has stored is asked about, because a clerk may not have seen it', async () => {
+  it('IMP-66 a grave note that release 0.6.0 has stored is asked about, because a clerk may not have seen it', async () => {
     const books = await begin();
     const rows = [
       { ...books.one, 备注: '已过户' },
@@ -327,7 +327,7 @@ describe('stations: the open questions of a ledger', () => {
   });
 
   for (const isStarted of [false, true])
-    it(`IMP-70 a remark that waits at the upgrade in ${isStarted ? 'an ended import' : 'a preview'} stops payment, and a column does not`, async () => {
+    it(`IMP-65 a remark that waits at the upgrade in ${isStarted ? 'an ended import' : 'a preview'} stops payment, and a column does not`, async () => {
       const books = await begin();
       const checked = await books.check([
         { ...books.one, 备注: '已过户' },

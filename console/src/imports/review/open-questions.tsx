@@ -1,4 +1,4 @@
-/** On a household's page: the questions of uploads that stop its payments (IMP-70). */
+/** On a household's page: the questions of uploads that stop its payments (IMP-65). */
 import { useQuery } from '@tanstack/react-query';
 import { Alert } from 'antd';
 import { Link } from 'react-router';

@@ -1,5 +1,5 @@
 /**
- * Lets the questions that release 0.6.0 has left waiting stop payment too (IMP-70). That release stored a row's question
+ * Lets the questions that release 0.6.0 has left waiting stop payment too (IMP-65). That release stored a row's question
  * without its station, and only when the import ended. During a rolling upgrade it may still check files, so the job
  * repeats.
  */

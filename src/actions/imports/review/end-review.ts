@@ -20,7 +20,7 @@ export async function endReview(tx: Transaction, stored: StoredImport): Promise<
   await keepUnanswered(tx, stored);
 }
 
-/** Stops the roofs whose remarks affect the payment. Their questions have stopped it until now (IMP-72). */
+/** Stops the roofs whose remarks affect the payment. Their questions have stopped it until now (IMP-67). */
 async function stopRoofs(tx: Transaction, stored: StoredImport): Promise<void> {
   const ids = new Set<string>();
   for (const texts of inSteps(await listStoppingTexts(tx, stored.id), STEP_SIZE)) {

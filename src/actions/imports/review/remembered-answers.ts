@@ -25,7 +25,7 @@ export async function rememberAnswers(db: Db, stored: StoredImport): Promise<voi
   await rememberAssignments(db, stored, await listNewAnswers(db, stored));
 }
 
-/** In the transaction that starts the undo of this import. The next upload asks its questions again (IMP-71). */
+/** In the transaction that starts the undo of this import. The next upload asks its questions again (IMP-66). */
 export async function forgetAnswers(db: Db, undone: StoredImport): Promise<void> {
   if (!isReview(undone.choices?.statements.answers)) return;
   await forgetOutdated(db, undone.id);

@@ -1,6 +1,6 @@
 /**
- * Stores the questions of a check with their roofs, so that they stop payment from the check on (IMP-70), and the
- * answers about texts, which the end of the import remembers (IMP-71).
+ * Stores the questions of a check with their roofs, so that they stop payment from the check on (IMP-65), and the
+ * answers about texts, which the end of the import remembers (IMP-66).
  */
 import { ANSWERED_TEXT, WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import { type AnsweredDoubt, joinTexts } from '../../../domain/imports/doubt.ts';

@@ -1,4 +1,4 @@
-/** Groups a file's unexplained texts into the items that a clerk answers, and recalls earlier answers (IMP-71). */
+/** Groups a file's unexplained texts into the items that a clerk answers, and recalls earlier answers (IMP-66). */
 
 import type { Doubt } from '../../../../domain/imports/doubt.ts';
 import { STOP } from '../../../../domain/imports/open-questions.ts';
