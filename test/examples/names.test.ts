@@ -73,7 +73,7 @@ describe('the names in the documents', () => {
   it('the commands install the package and the image of this version', () => {
     const named = WRITTEN_PAGES.flatMap((page) =>
       blocksOf(page).flatMap(({ text }) =>
-        [...text.matchAll(/rooftally(?:-|:|, tag: )(\d+\.\d+\.\d+)/g)].map(([, version]) => ({
+        [...text.matchAll(/rooftally(?:-|:|, tag: )(\d+\.\d+\.\d+(?:-dev)?)/g)].map(([, version]) => ({
           page,
           version,
         })),
