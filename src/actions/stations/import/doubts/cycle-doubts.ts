@@ -1,5 +1,6 @@
 /** The doubts about a row's payment cycle: what its word means, and in which month its year begins (IMP-38, IMP-64). */
-import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.ts';
+
+import { type Doubt, isReview, joinTexts, option } from '../../../../domain/imports/doubt.ts';
 import { cycleOfWord } from '../../../../domain/imports/presets.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { askingAboutWords } from '../../../../domain/imports/unknown-words.ts';
@@ -11,12 +12,14 @@ import {
 } from '../../../../domain/ledger/payment-terms.ts';
 import { dayOf } from '../../../../domain/month.ts';
 import { readRange } from '../../../../domain/rent-plans/lease.ts';
+import type { Text } from '../../../../domain/text.ts';
 import type { Table, TableRow } from '../../../../files/table.ts';
 import type { Db } from '../../../../store/db.ts';
 import { findPartnerTerms } from '../../../../store/ledger/difference-inputs.ts';
 import { cycleOf } from '../../../../store/stations/named.ts';
 import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
+import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findMappings, findPartners } from '../../find-named.ts';
 import { CYCLE_OPTIONS, likelyCycle, readCycle } from '../mapping-rows.ts';
 
@@ -32,6 +35,18 @@ export const unknownCycles: DoubtFinder = async (store, partnerOrgId, { layout: 
   // Under 付款周期（预付）, 季付 has another meaning, and so needs its own answer.
   const [qualifier = ''] =
     (isReview(answers) && /[(（[［【](?![必选]填).+/.exec(columns[at]?.heading ?? '')) || [];
+  // The last paid day shows whether a lease pays in advance or in arrears.
+  const paidUntil = columns.find(({ name }) => name === 'paidUntil')?.heading;
+  const hintsOf = ({ cells }: TableRow): Text[] => {
+    const day = isReview(answers) ? readPaidDay(cells.paidUntil ?? '') : null;
+    if (day === null || paidUntil === undefined) return [];
+    return [
+      {
+        en: `According to “${paidUntil}”, the rent is paid until ${day}.`,
+        zh: `按“${paidUntil}”，租金已付至 ${day}。`,
+      },
+    ];
+  };
   return async (rows) => {
     const unknown = rows.filter(
       ({ cells: { paymentCycle: word } }) =>
@@ -42,7 +57,9 @@ export const unknownCycles: DoubtFinder = async (store, partnerOrgId, { layout: 
       const cycle = stored.get(row);
       // 年付 names no first month, so a station keeps the one that it has.
       const kept = cycle && { [partsOfCycle(cycle).kind]: { paymentCycle: cycle } };
-      return { ...ask(at, row.cells.paymentCycle + qualifier), cellsOf: { ...CYCLE_CELLS, ...kept } };
+      const doubt = ask(at, row.cells.paymentCycle + qualifier);
+      const finding = joinTexts([doubt.finding, ...hintsOf(row)]);
+      return { ...doubt, finding, cellsOf: { ...CYCLE_CELLS, ...kept } };
     };
     const doubts = new Map(unknown.map((row) => [row, [doubtOf(row)]]));
     return rows.map((row) => doubts.get(row) ?? []);
