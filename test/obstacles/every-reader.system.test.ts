@@ -28,8 +28,12 @@ type Planted = ObstacleCode | null;
 const plantOf = (code: Planted): Plant => (code === null ? {} : PLANTS[code]);
 const listOf = (code: Planted) => (code === null ? [] : [code]);
 const fieldsOf = (code: Planted) => ({ state: stateOf(code), obstacles: listOf(code) });
-const releasedReason = (code: Planted) =>
-  code === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : code === 'OPEN_QUESTION' ? 'PAYMENT_STOPPED' : code;
+const RELEASED_REASONS: Partial<Record<ObstacleCode, ObstacleCode>> = {
+  MONTH_IN_OTHER_ORDER: 'LOCKED_BY_ORDER',
+  OPEN_QUESTION: 'PAYMENT_STOPPED',
+  LEASE_ENDED: 'PAYMENT_STOPPED',
+};
+const releasedReason = (code: Planted) => code && (RELEASED_REASONS[code] ?? code);
 
 let scenes = 0;
 let office: Treasury;
@@ -218,7 +222,7 @@ describe('obstacles: every reader gives the same answer', () => {
   it('OBS-1 no reader asks for a single condition past the table', () => {
     expect(
       filesWith(
-        /(?<!function )\b(hasPaymentStop|hasOpenQuestion|isOutsideMapping|hasOpenResult|isPaidToOther|accountGapOf)\(/,
+        /(?<!function )\b(hasPaymentStop|hasOpenQuestion|isBilledAfterLease|isOutsideMapping|hasOpenResult|isPaidToOther|accountGapOf)\(/,
       ),
     ).to.have.members([
       // The list of the bills that wait for this approval.

@@ -2,6 +2,7 @@
 
 import { addMonths } from '../../src/domain/month.ts';
 import type { ObstacleCode } from '../../src/domain/obstacles/obstacles.ts';
+import { RentPlanTable } from '../../src/store/entities/rent-plan.ts';
 import { CompanyChange, OwnerChange } from '../../src/store/entities/station-history.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
 import { plantQuestion } from '../imports/planted-question.ts';
@@ -98,6 +99,20 @@ export const PLANTS: Readonly<Record<ObstacleCode, Plant>> = {
     world.plane.ask('PUT', `/own-stations/${station}/payment-stop`, { stopped: true, reason: 'Dispute' }),
   ),
   OPEN_QUESTION: later(({ store, station }) => plantQuestion(store, station, 'OTHER_OWNER')),
+  LEASE_ENDED: later(({ store, station, month }) =>
+    store.change(
+      insertInto(RentPlanTable, {
+        ...{
+          platformStationId: station,
+          planRows: '[]',
+          billFromMonth: month,
+          lacksPartner: 0,
+          changedBy: 'Lin',
+        },
+        ...{ lastDay: `${addMonths(month, -1)}-28`, waitingMonths: month },
+      }),
+    ),
+  ),
   MONTH_NOT_MAPPED: later(({ store, partnerOrgId, month }) =>
     store.change(
       sql`UPDATE ${Mappings} SET ${Mappings.absentMonths} = ${month} WHERE ${Mappings.partnerOrgId} = ${partnerOrgId}`,

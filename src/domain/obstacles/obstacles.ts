@@ -117,6 +117,13 @@ const TABLE = {
     },
     cure: { words: { en: 'See the question', zh: '查看问题' }, page: '/imports', tab: 'months' },
   },
+  LEASE_ENDED: {
+    ...BLOCKS,
+    when: 'afterLease',
+    // Our bill is withdrawn as soon as the month has left its order.
+    actor: 'NOBODY',
+    words: { en: 'The lease has ended before this month', zh: '租约已在该账期之前终止' },
+  },
   MONTH_NOT_MAPPED: {
     ...BLOCKS,
     when: 'outsideMapping',

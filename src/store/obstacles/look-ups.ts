@@ -1,4 +1,5 @@
 /** The conditions of the table of obstacles that other tables decide. Each stands with its own subject (OBS-1). */
+
 import { isLookedUp, type LookUpName, OBSTACLE_CODES, OBSTACLES } from '../../domain/obstacles/obstacles.ts';
 import { hasOpenQuestion } from '../imports/open-questions.ts';
 import { isMonthInOrder } from '../ledger/in-order-or-failed.ts';
@@ -7,6 +8,7 @@ import type { BillColumns } from '../payments/results/paid-amounts.ts';
 import { accountGapOf } from '../payments/selection/account-gaps.ts';
 import { isPaidToOther } from '../payments/selection/double-payments.ts';
 import { hasPaymentStop } from '../payments/stops/payment-stops.ts';
+import { isBilledAfterLease } from '../rent-plans/ended-leases.ts';
 import { type Columns, joined, type Statement, sql } from '../statement.ts';
 import { isOutsideMapping } from '../stations/mapped-months.ts';
 
@@ -15,6 +17,7 @@ const LOOK_UPS: Readonly<Record<LookUpName, (bill: BillColumns) => Statement>> =
   inOrderOfOther: (bill) => isMonthInOrder(bill, 'OTHER'),
   stop: ({ station }) => hasPaymentStop(station),
   openQuestion: ({ station }) => hasOpenQuestion(station),
+  afterLease: ({ station, month }) => isBilledAfterLease(station, month),
   outsideMapping: ({ partner, station, month }) => isOutsideMapping(partner, station, month),
   openReport: hasOpenResult,
   paidToOther: isPaidToOther,

@@ -62,6 +62,7 @@ export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
 const RELEASED_REASONS: Partial<Record<ObstacleCode, ObstacleCode>> = {
   MONTH_IN_OTHER_ORDER: 'LOCKED_BY_ORDER',
   OPEN_QUESTION: 'PAYMENT_STOPPED',
+  LEASE_ENDED: 'PAYMENT_STOPPED',
 };
 
 /** The released field `reason`, which has only the released codes. Null: the bill can be selected. */
