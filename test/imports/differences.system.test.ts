@@ -18,7 +18,7 @@ import { allRows } from '../files/read-files.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
-import { openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
+import { openPayments, type Payments, ask as post, submitAll } from '../support/worlds/payments.ts';
 import { AUGUST, openOffice } from './office.ts';
 
 const station = alias(PropStation);
@@ -203,7 +203,9 @@ describe('imports: differences and their answers', () => {
     const one = await answerRows(await again(), 'outdated');
     expect([one.review!.hasNewAnswers, await answersOf(await again())]).to.deep.equal([true, [null]]);
     await office.start(one);
-    expect(await answersOf(await upload('乙', '甲', '户主3'))).to.deep.equal([null, null]);
+    const other = await upload('乙', '甲', '户主3');
+    expect(await answersOf(other)).to.deep.equal([null, null]);
+    await world.plane.ask('POST', `/imports/${other.id}/decline`, {});
     const later = await again();
     expect([later.questions, await waitingIn(later)]).to.deep.equal([[], [0]]);
     await office.start(await answerRows(later, 'take'));
@@ -235,9 +237,12 @@ describe('imports: differences and their answers', () => {
     await upload('', '', '');
     expect(await waitingIn(first)).to.deep.equal([2]);
     const later = await upload('甲', '户主2', '丁');
-    expect(await waitingIn(first, later)).to.deep.equal([0, 1]);
+    // The second roof agrees with the books now, but stays stopped until that is confirmed.
+    expect(await waitingIn(first, later)).to.deep.equal([0, 2]);
     await world.plane.ask('POST', `/imports/${later.id}/decline`, {});
     expect(await waitingIn(first, later)).to.deep.equal([2, 0]);
+    const confirmed = await office.start(await upload('甲', '户主2', '丁'));
+    expect(await waitingIn(first, confirmed)).to.deep.equal([0, 1]);
   });
 
   it('AUD-9 the approver must look again if the roof is sold after the submit', async () => {
@@ -266,16 +271,29 @@ describe('imports: differences and their answers', () => {
     );
   });
 
-  it('IMP-65 the approver sees an unanswered change of owner as an obstacle', async () => {
+  it('IMP-65 an unanswered change of owner is an obstacle in an order, and keeps its bill off the list', async () => {
     const { partnerOrgId } = office;
     await office.bill(AUGUST);
-    const { orderId } = await submitAll(world, { partnerOrgId, months: [AUGUST] });
+    const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, {
+      partnerOrgId,
+      months: [AUGUST],
+    });
     await world.settle(partnerOrgId);
     await upload('户主1', '乙', '户主3');
     const { items } = (await world.plane.ask('GET', `/payment-orders/${orderId}/bills`)).body;
     expect(items.flatMap(({ obstacles }) => obstacles)).to.deep.equal(['OPEN_QUESTION']);
-    const { concerns } = (await world.plane.ask('GET', `/payment-orders/${orderId}`)).body;
-    expect(concerns!.reasons).to.deep.equal([{ reason: 'NOT_SELECTABLE', bills: 1, amount: '100.00' }]);
+    const path = `/payment-orders/${orderId}` as const;
+    await post(world, `${path}/audit-results`, {
+      paymentOrderVersionId,
+      eventId: orderId,
+      result: 'APPROVED',
+    });
+    await post(world, `${path}/payment-list`, { paymentOrderVersionId });
+    const { text } = await world.plane.ask('GET', `${path}/payment-list?format=csv`);
+    expect(['户主1', '户主2', '户主3'].filter((name) => text.includes(name))).to.deep.equal([
+      '户主1',
+      '户主3',
+    ]);
   });
 
   it('IMP-33 IMP-34 each value of a column is answered and remembered on its own', async () => {

@@ -59,15 +59,11 @@ export const hasWork = (one: Import) =>
   one.fileRemovedBy === null &&
   (rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0 || savesOnlyAnswers(one));
 
-/**
- * A review without work may still have settled the questions of an earlier upload, which a warning says. Questions that
- * stop payments have their own button.
- */
+/** Questions that stop payments have their own button. */
 export const mayBeLeftOut = (one: Import) =>
   one.declinedBy === null &&
   !one.review?.stoppedStations &&
-  (hasWork(one) ||
-    (one.state === 'CHECKED' && one.review !== null && (hasOpenDifferences(one) || one.warnings.length > 0)));
+  (hasWork(one) || (one.state === 'CHECKED' && hasOpenDifferences(one)));
 
 /** Every row is refused only because a question is open, so the refusals would say nothing more. */
 export const onlyAsks = (one: Import) =>

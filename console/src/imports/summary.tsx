@@ -25,7 +25,6 @@ import { countRows } from './count-rows.ts';
 import { downloadPath } from './download-path.ts';
 import { removeFiles } from './drop/dropped-files.ts';
 import {
-  hasOpenDifferences,
   hasWork,
   lacksStatement,
   mayBeLeftOut,
@@ -203,7 +202,8 @@ function Verdict({ one }: { one: Import }) {
   const sentence = state === 'DONE' ? words.done : words.checked;
   const ofAnswers = state === 'DONE' ? review.answersSaved : review.onlyAnswers;
   const withoutRows = savesOnlyAnswers(one) ? ofAnswers : words.nothingToDo;
-  const ofLeftOut = hasOpenDifferences(one) ? review.notImported : words.refusedToo;
+  const waits = one.review !== null && one.questions.some(({ answer }) => answer === null);
+  const ofLeftOut = waits ? review.notImported : words.refusedToo;
   const withoutRefusals = state === 'DONE' ? 'success' : one.consequences.length > 0 ? 'warning' : 'info';
   return (
     <Alert

@@ -10,6 +10,7 @@ import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
 import { OutlookSums } from '../../domain/imports/outlook.ts';
 import { warningsOfGuesses } from '../../domain/imports/presets.ts';
+import { inSteps } from '../../domain/in-steps.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { requireColumns } from '../../files/read-table.ts';
@@ -40,7 +41,7 @@ import { removeImportFile } from './remove-file.ts';
 import { recallBankLayout } from './review/bank-layouts.ts';
 import { recallTableAnswers } from './review/remembered-answers.ts';
 import { RoofQuestions } from './review/roof-questions.ts';
-import { replacingEarlier } from './review/waiting-rows.ts';
+import { replacingEarlier, warningOfSettled } from './review/waiting-rows.ts';
 import { sealSamples } from './samples.ts';
 import { previewUndo } from './undo-rows.ts';
 import { withBetterAdvice } from './unknown-stations.ts';
@@ -221,9 +222,17 @@ async function checkTable(
       earlierLines.upToLineNo > 0 &&
       (await write((tx) => deleteSomeDifferences(tx, stored.id, earlierLines)))
     );
-    const released = replacement === null ? [] : await write((tx) => replacement.save(tx, differences));
-    const ofPayments = [...released, ...roofQuestions.warnings];
-    if (ofPayments.length > 0) show({ warnings: ofPayments });
+    const settled =
+      replacement === null
+        ? []
+        : await write(async (tx) => {
+            const lines = await replacement.save(tx, differences);
+            for (const step of inSteps(lines, DIFFERENCES_AT_ONCE)) await roofQuestions.save(tx, step);
+            return lines;
+          });
+    if (settled.length > 0)
+      show({ settlesEarlier: true, warnings: context.continues ? [] : [warningOfSettled(settled)] });
+    if (roofQuestions.warnings.length > 0) show({ warnings: roofQuestions.warnings });
     const guesses = warningsOfGuesses([...doubted.asked.questions, ...asked], context.statements.answers);
     if (guesses.length > 0) show({ warnings: guesses });
     if (doubted.asked.warnings.length > 0) show({ warnings: doubted.asked.warnings });

@@ -96,8 +96,10 @@ async function selectRows(
 const isSkipped = ({ answer }: AnsweredDoubt) => answer === 'skip';
 const isOpen = ({ answer }: AnsweredDoubt) => answer === null;
 
-const waitsOnlyForExempt = (doubts: readonly AnsweredDoubt[]) =>
-  doubts.some(isOpen) && !doubts.some((one) => isSkipped(one) || (isOpen(one) && stopsPayment(one)));
+/** A remark or an exempt question leaves no doubt about which roof the row means, and that it counts. */
+const mayBeCompared = (doubts: readonly AnsweredDoubt[]) =>
+  doubts.some(isOpen) &&
+  !doubts.some((one) => isSkipped(one) || (isOpen(one) && one.item === undefined && stopsPayment(one)));
 
 function withAnswers(row: TableRow, doubts: readonly AnsweredDoubt[] = []): DoubtedRow {
   if (doubts.length === 0) return row;
@@ -172,17 +174,17 @@ class DoubtedTable implements AsyncDisposable {
   }
 
   /**
-   * Lets the kind compare the rows that wait only for exempt questions with the books, and drops their verdicts. So an
-   * unknown column does not hide the end of a lease, which must stop the roof's payments (IMP-65).
+   * Lets the kind compare the rows that wait for a remark or an exempt question with the books, and drops their verdicts.
+   * So an unknown column does not hide the end of a lease, and all questions come in one round (IMP-65).
    */
   async compareWaitingRows(store: Store, context: ImportContext): Promise<void> {
     const whole = this.wholeTable;
-    const rowCount = [...this.#doubts.values()].filter(waitsOnlyForExempt).length;
+    const rowCount = [...this.#doubts.values()].filter(mayBeCompared).length;
     if (rowCount === 0) return;
     async function* select(which: 'compared' | 'all') {
       for await (const all of whole.rows() as AsyncIterable<readonly DoubtedRow[]>) {
         const own = all.flatMap((row) => {
-          if (waitsOnlyForExempt(row.doubts ?? [])) return { ...row, cells: likelyCellsOf(row), doubts: [] };
+          if (mayBeCompared(row.doubts ?? [])) return { ...row, cells: likelyCellsOf(row), doubts: [] };
           return which === 'all' ? row : [];
         });
         if (own.length > 0) yield own;

@@ -85,6 +85,7 @@ export type Findings = Pick<
   | 'doubles'
   | 'billFromMonth'
   | 'unknownPartners'
+  | 'settlesEarlier'
   | 'fittingBatchNos'
 >;
 export type ReadColumns = (columns: TableColumns, options: ReadOptions) => Promise<FileTable>;

@@ -38,6 +38,7 @@ const item = z.strictObject({
   households: z
     .array(z.strictObject({ stationNo: text, householdName: text.nullable() }))
     .meta({ description: 'For a remark: the first of the roofs beside which it stands.' }),
+  isGrave: z.boolean().meta({ description: 'It speaks of a sale, a death, an end, a stop or a dispute.' }),
   options: z.array(text).meta({ description: 'The values of the question’s options that this item takes.' }),
   rows: count,
   answer: text.nullable(),
@@ -142,6 +143,7 @@ export function questionsView(
         samples: [...(own.values ?? column?.samples ?? [])],
         valueCount: own.valueCount ?? null,
         households: [...(own.households ?? [])],
+        isGrave: own.isGrave ?? false,
         options: optionsOfItem(one, own).map(({ value }) => value),
         answer,
         isRemembered: answer !== null && (own.remembered ?? stored.choices?.remembered[own.code]) === answer,
@@ -169,6 +171,7 @@ export function questionsView(
       unanswered: one.openRows!,
     }));
   const hasNewAnswers =
+    stored.layout?.settlesEarlier === true ||
     groups.some((one) => one.count > one.unanswered + one.remembered) ||
     questions.some(({ items = [] }) =>
       items.some(({ answer, isRemembered }) => answer !== null && !isRemembered),

@@ -42,11 +42,18 @@ export interface ShownDifference {
   readonly options: Readonly<Record<string, OptionDetails>>;
 }
 
+/** For a line that is about a whole row, and has no values. */
+export function shownFinding(finding: Text): ShownDifference {
+  return { householdName: null, before: null, after: null, finding, effect: null, options: {} };
+}
+
 export const MISSING_ROOF = 'roof';
 /** The field of a row that waits for the answer to a question without differences. */
 export const WHOLE_ROW = 'row';
 /** The field of a line that only keeps the answer about a text until the import ends. It never waits. */
 export const ANSWERED_TEXT = 'text';
+/** The answer of a line that only says that a file lacks the change of an earlier upload. */
+export const AGREES = 'agrees';
 /** The row number of a roof that has no row in the file. */
 export const ABSENT_ROW_NO = 0;
 /** In place of a month or date: each difference takes its own suggestion. */

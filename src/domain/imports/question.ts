@@ -46,6 +46,8 @@ export interface QuestionItem {
   readonly valueCount?: number;
   /** For a remark: the first of the roofs beside which it stands. */
   readonly households?: readonly { readonly stationNo: string; readonly householdName: string | null }[];
+  /** It speaks of a sale, a death, an end, a stop or a dispute. */
+  readonly isGrave?: boolean;
   /** The code under which the answer is remembered, if not its own. Null: it is remembered for each roof (IMP-66). */
   readonly rememberedAs?: string | null;
   /** The earlier answer about the same texts and roofs. */

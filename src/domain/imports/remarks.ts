@@ -94,23 +94,34 @@ const GRAVE = new RegExp(
   [
     STOPS,
     STOP_BESIDE_VALUE.source,
-    '[售卖]|易主|[更换]了?(名|房东|户主|业主|主人)|新(房东|房主|户主|业主|主人)|买[方家主]|赠[与予]|拍卖',
-    '亡|逝|殁|故去|不在了|没了|[已身病]故|继承|遗[产孀属]',
-    '到期|[期届]满|不(再|续)?租|拆|[倒坍]塌|征收',
-    '[停止缓扣][付发]|停止|先[别不]|[别勿]再?[付发打]|不[要用得予](再|支)?[付发打]',
-    '纠纷|争议|起诉|诉讼|打官司|法院|查封|离婚|失联',
+    '售(?![电后])|[卖賣]|過戶|轉讓|法拍|抵债|易主|[更换]了?(名|人|房东|户主|业主|主人)|给了?([儿女侄孙]|别人)|新(房东|房主|户主|业主|主人)|买[方家主]|赠[与予]|拍卖',
+    '亡|逝|殁|故去|过世|走了|火化|不在了|没了|[已身病]故|继承|遗[产孀属]',
+    '到期|[期届]满|不(再|续)?租|拆|扒了|[倒坍]塌|[烧损]毁|征收',
+    '已(经?预?[付转打]|结清)|付清|压着|打给|[停止缓扣][付发]|停止|先[别不]|[别勿]再?[付发打]|不[要用得予](再|支)?[付发打]',
+    '纠纷|争[议房产]|异议|权属|扯皮|起诉|诉讼|打官司|法院|查封|离婚|失联',
     '\\b(sold|sale|buyer|died|dead|death|deceased|heir|ended|terminat|cancel|stop|suspend|on hold|do not pay|disput)',
   ].join('|'),
   'i',
 );
 
-/** Whether a text speaks of a sale, a death, an end, a stop or a dispute. No answer about another roof covers it. */
-export function isGrave(cell: string): boolean {
-  // 未解约 and 无纠纷 say the opposite, and a place may be named after a demolition.
-  return GRAVE.test(
-    cell.replace(/(未|无|没有)(解约|终止|退租|拆除|过户|到期|纠纷|争议)|拆迁安置|[零销]售/g, ''),
+/** Under such a heading, any date or word but "no" is grave. 到期日期 and 售电方式 are filled for every roof. */
+export const isGraveHeading = (heading: string): boolean =>
+  /死亡|[去过离]世|[已身病]故|过户|出售|转让|继承|[停止缓][付发]|暂停|纠纷|解约|退租|拆[除迁]|销户|回购/.test(
+    heading,
   );
+
+/** The word with which a text speaks of a sale, a death, an end, a stop or a dispute. It comes from our list, and is not private. */
+export function findGraveWord(cell: string): string | undefined {
+  // 未解约 and 无纠纷 say the opposite, and a place may be named after a demolition.
+  const rest = cell.replace(
+    /(未|无|没有)(解约|终止|退租|拆除|过户|到期|纠纷|争议|异议)|拆迁安置|[零销]售/g,
+    '',
+  );
+  return GRAVE.exec(rest)?.[0].replace(/[)），,]$/, '');
 }
+
+/** No answer about another roof covers such a text. */
+export const isGrave = (cell: string): boolean => findGraveWord(cell) !== undefined;
 
 const TERM_HEADING =
   /单价|租金|租价|元\/[年块]|[块片]数|组件总?数|[付计]租|递[增减]|[调涨降]价|涨幅|免租|[起止]租|到期|期限|租期|年限|结束|截止|(?<![0-9])[0-9]{1,2}年/;

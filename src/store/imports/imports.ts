@@ -37,6 +37,8 @@ export interface StoredLayout {
   readonly sealedSamples?: string;
   /** When its questions were stored with their stations. After a check of release 0.6.0, a job does that (IMP-65). */
   readonly bindsQuestions?: 'check' | 'upgrade';
+  /** Its import ends questions of earlier uploads that stop payments, even if it writes no row. */
+  readonly settlesEarlier?: true;
   readonly missing: readonly string[];
   readonly notes: readonly Text[];
   readonly questions?: readonly AskedQuestion[];

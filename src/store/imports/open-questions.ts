@@ -1,4 +1,5 @@
 /** The waiting questions that stop the payments of their stations (IMP-65). Whoever adds one holds the station's guard. */
+import { AGREES, ANSWERED_TEXT } from '../../domain/imports/difference.ts';
 import { EXEMPT_QUESTIONS } from '../../domain/imports/open-questions.ts';
 import type { Db } from '../db.ts';
 import { FileImport } from '../entities/import.ts';
@@ -52,5 +53,14 @@ export async function setAsideOpenQuestions(db: Db, importId: string): Promise<v
   await db.change(
     sql`UPDATE ${d.by('PRIMARY')} SET ${d.code} = NULL, ${d.answer} = NULL
          WHERE ${d.importId} = ${importId} AND ${d.settledBy} IS NULL AND ${mayStopPayment(d)}`,
+  );
+}
+
+/** After an undo, the answered questions are open again, as soon as the books have their former values. */
+export async function reopenAnswered(db: Db, importId: string): Promise<void> {
+  await db.change(
+    sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = NULL, ${d.answer} = NULL
+         WHERE ${d.importId} = ${importId} AND ${d.settledBy} = ${importId} AND ${mayStopPayment(d)}
+           AND ${isNot(d.field, ANSWERED_TEXT)} AND ${isNot(d.answer, AGREES)} AND ${d.isRemembered} = 0`,
   );
 }

@@ -38,7 +38,7 @@ export async function forgetTexts(db: Db, importId: string): Promise<void> {
 /** Only the texts whose answers set a payment stop have a finding. */
 export function listStoppingTexts(db: Db, importId: string) {
   return db.many(
-    sql`SELECT ${pick(d, 'platformStationId', 'stationNo')} FROM ${d.by('PRIMARY')}
+    sql`SELECT ${pick(d, 'platformStationId', 'stationNo', 'shown')} FROM ${d.by('PRIMARY')}
          WHERE ${textsOf(importId)} AND ${d.shown} IS NOT NULL`,
   );
 }

@@ -126,7 +126,7 @@ export function listWaitingOf(db: Db, importId: string) {
 /** The differences of earlier uploads that this one may replace. */
 export function listReplaceable(db: Db, { id, kind }: Pick<StoredImport, 'id' | 'kind'>) {
   return db.many(
-    sql`SELECT ${pick(d, 'importId', 'lineNo', 'field', 'question', 'platformStationId')}, (${IS_WAITING}) ${AS.numeric('isWaiting')},
+    sql`SELECT ${pick(d, 'importId', 'lineNo', 'field', 'question', 'platformStationId', 'valueDigest')}, (${IS_WAITING}) ${AS.numeric('isWaiting')},
                IF(${is(d.field, WHOLE_ROW)}, ${d.stationNo}, COALESCE(${ofStation(station.stationNo)}, ${d.stationNo})) ${AS.text('stationNo')}
           FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}
          WHERE ${d.settledBy} IS NULL AND ${d.importId} < ${id} AND ${is(i.kind, kind)}`,
@@ -153,9 +153,10 @@ export async function reopenReplaced(db: Db, importId: string): Promise<void> {
   );
 }
 
+/** Also the lines that a later upload has replaced, so that they do not return when that upload is declined. */
 export async function settleAllOf(db: Db, importId: string): Promise<void> {
   await db.change(
-    sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = ${importId} WHERE ${d.importId} = ${importId} AND ${d.settledBy} IS NULL`,
+    sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = ${importId} WHERE ${d.importId} = ${importId}`,
   );
 }
 

@@ -154,7 +154,7 @@ describe('console: a ledger’s questions beside a payment order', function () {
       await page.keyboard.press('Enter');
       await choice(`${code}-1`, '已去世').click();
       await button('应用回答').click();
-      await page.getByText(`电站“${code}-2”将止付`).waitFor();
+      await page.getByText(`电站“${code}-2”止付`).waitFor();
       await settle(page);
       expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await page.getByRole('textbox', { name: '原因' }).fill('本月台账');

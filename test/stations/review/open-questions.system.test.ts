@@ -17,7 +17,7 @@ import { alias, sql } from '../../../src/store/statement.ts';
 import { plantQuestion } from '../../imports/planted-question.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
-import { listPushedBills, verify } from '../../support/worlds/payments.ts';
+import { listPushedBills, submitAll, verify } from '../../support/worlds/payments.ts';
 import {
   csvOf,
   FIRST_MONTH,
@@ -83,6 +83,12 @@ describe('stations: the open questions of a ledger', () => {
     'the rent is paid already': { 租金已付至: daysOf(THIS_MONTH).lastDay },
     'the ledger names a buyer': { 户主姓名: '买家' },
     'the price is lower': price(30),
+    'an unknown column has the date of a death': { 去世时间: '2026-10-01' },
+    'a new column has a sentence about it': { 走访结果: '家里人说钱的事还要再商量，下月再来' },
+    'the card’s cell tells of a sale': { 银行卡号: '已过户' },
+    'the bank’s cell asks not to pay': { 开户行: '中国建设银行（先别打款）' },
+    'the lease’s end is no date': { 解约日期: '2026年7月底' },
+    'the paid-until date is a word': { 租金已付至: '已付清' },
   }))
     it(`IMP-65 stops only that roof from the check on, until the file is declined, if ${story}`, async () => {
       const books = await begin();
@@ -196,16 +202,64 @@ describe('stations: the open questions of a ledger', () => {
     expect((await office.world.plane.ask('GET', `/imports/${checked.id}`)).status).to.equal(404);
   });
 
-  it('IMP-65 a later upload without the remark ends the question and says so, until it is declined', async () => {
+  it('IMP-65 a later upload without the remark ends the question once it is confirmed, and its undo brings it back', async () => {
     const books = await begin();
     await books.check([{ ...books.one, 备注: '已过户' }, books.other]);
-    await books.check([books.one, books.other]);
+    await books.start(await books.check([books.one, books.other]));
     expect(await books.obstacles(), 'the file has no remarks').to.deep.equal([OPEN, PAYABLE]);
-    const later = await books.check([{ ...books.one, 备注: '' }, books.other]);
-    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
-    expect(later.warnings.join()).to.contain(`an earlier upload about “${books.prefix}1”`);
-    await office.post('li', `/imports/${later.id}/decline`);
+    const rows = [
+      { ...books.one, 备注: '' },
+      { ...books.other, 村: '东村' },
+    ];
+    const mistaken = await books.check(rows);
+    expect(mistaken.warnings.join()).to.contain(`an earlier upload about “${books.prefix}1”`);
+    expect([mistaken.review!.hasNewAnswers, await books.obstacles()]).to.deep.equal([true, [OPEN, PAYABLE]]);
+    await office.post('li', `/imports/${mistaken.id}/decline`);
     expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+    const ended = await books.start(await books.check(rows));
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    await books.undo(ended);
+    expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+  });
+
+  it('IMP-65 a remark and an end are asked in one round, and wait again after an undo', async () => {
+    const books = await begin();
+    const rows = [
+      { ...books.one, 备注: '房子扒了', 解约日期: END },
+      { ...books.other, 备注: '户主去世' },
+    ];
+    const checked = await books.check(rows, { [`${books.prefix}1 LEASE_ENDS`]: 'take' });
+    const ended = await books.start(await answerItems(checked, 'take'));
+    expect(ended.review).to.include({ waiting: 0, stoppedStations: 0 });
+    await books.undo(ended);
+    expect((await office.imports.show(ended.id)).review).to.include({ waiting: 3, stoppedStations: 2 });
+  });
+
+  it('IMP-65 a declined question does not return when the upload that had replaced it is declined', async () => {
+    const books = await begin();
+    const rows = [{ ...books.one, 户主姓名: '买家' }, books.other];
+    for (const { id } of [await books.check(rows), await books.check(rows)])
+      await office.post('li', `/imports/${id}/decline`);
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+  });
+
+  it('IMP-65 CHG-13 a month in an order is stopped if the ledger calls it paid, or once the lease has ended before it', async () => {
+    const { world } = office;
+    const books = await begin();
+    await submitAll(world, { partnerOrgId: books.partnerOrgId, months: [FIRST_MONTH] });
+    await world.settle(books.partnerOrgId);
+    await books.check([{ ...books.one, 租金已付至: daysOf(FIRST_MONTH).lastDay }, books.other]);
+    await books.run([{ ...books.other, 解约日期: END }], { [`${books.prefix}2 LEASE_ENDS`]: 'take' });
+    expect(await books.obstacles()).to.deep.equal([`LOCKED_BY_ORDER,${OPEN}`, 'LOCKED_BY_ORDER,LEASE_ENDED']);
+  });
+
+  it('IMP-65 a text that fills a new column freezes nobody', async () => {
+    const rows = Array.from({ length: 24 }, (_, at) => roofOf(`F-${at}`, `丰${at}`));
+    const books = await office.begin(rows);
+    const checked = await books.check(
+      rows.map((row) => ({ ...row, 售电方式: '全额上网', 运行情况: '发电良好' })),
+    );
+    expect([openItemsOf(checked).length, checked.review!.stoppedStations]).to.deep.equal([2, 0]);
   });
 
   it('IMP-65 the remaining questions of an ended import are declined with a reason, which is audited', async () => {
@@ -230,7 +284,7 @@ describe('stations: the open questions of a ledger', () => {
       ]);
       await answerItems(asked, answer);
       const answered = await checkAgain(asked, { answers: { STILL_BILLED: 'skip' } });
-      expect(answered.warnings.join()).to.contain('Confirming stops the payments');
+      expect(answered.warnings.join()).to.contain('This import stops the payments');
       expect([answered.review!.hasNewAnswers, await books.obstacles()]).to.deep.equal([
         true,
         [OPEN, PAYABLE],
@@ -250,7 +304,9 @@ describe('stations: the open questions of a ledger', () => {
       await answerItems(await books.check([roofOf(stationNo, '乔三', { 备注: '产权纠纷' })]), 'stop'),
     );
     const { items } = await office.get('/payment-stops');
-    expect(items.map(({ platformStationNo }) => platformStationNo)).to.include(stationNo);
+    expect(items.find(({ platformStationNo }) => platformStationNo === stationNo)!.reason).to.contain(
+      '备注: 纠纷',
+    );
     expect(await office.balancesOf(stationNo)).to.deep.equal(['乔三 360.00']);
   });
 

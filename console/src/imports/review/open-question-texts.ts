@@ -27,6 +27,8 @@ export const openQuestions = (t: Say) => ({
       '文件中关于这些农户的内容不会保存，系统将按现有记录照常付款。请仅在文件有误或已过时的情况下放弃。',
     ),
   },
+  grave: t('Answer this one by itself', '请单独回答'),
+  allMild: (count: string) => t(`The ${count} items without a tag`, `未标注的 ${count} 项`),
   moreHouseholds: t('and more', '等'),
   moreValues: (count: string) => t(`Show all ${count} values`, `查看全部 ${count} 种内容`),
   unshownValues: (count: string) =>

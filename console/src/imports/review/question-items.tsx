@@ -1,8 +1,10 @@
 /** The columns and values of one question, each with its own answer (IMP-34). */
+
 import { Button, Flex, Radio } from 'antd';
 import { useState } from 'react';
 import type { Import } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
+import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { changeDrafts, useDrafts } from '../drafts.ts';
 import type { CheckAgain } from '../use-check-again.ts';
@@ -17,6 +19,9 @@ interface Props {
 type Item = NonNullable<Props['question']['items']>[number];
 
 const VALUES_AT_FIRST = 12;
+
+/** Grave remarks come first, then other remarks, then whole columns. */
+const rankOf = ({ isGrave, households }: Item): number => (isGrave ? 0 : households.length > 0 ? 1 : 2);
 
 const householdsOf = ({ households }: Item): string =>
   households
@@ -33,31 +38,36 @@ export function QuestionItems({
   const formats = useFormats();
   const drafts = useDrafts('answers', one.id);
   const [showsAll, setShowsAll] = useState(false);
-  // A remark about one household matters more than a column.
   const shown = items
     .filter(({ isRemembered }) => showsAll || !isRemembered)
-    .sort((item, other) => Number(other.households.length > 0) - Number(item.households.length > 0));
+    .sort((item, other) => rankOf(item) - rankOf(other));
+  // One click must not wave a death through with ten harmless remarks.
+  const mild = shown.filter(({ isGrave }) => !isGrave);
   const answerOf = (item: Item) => drafts[item.code ?? ''] ?? item.answer;
   const optionsOf = (some: readonly Item[]) =>
     options.filter(({ value }) => some.every((item) => item.options.includes(value)));
-  const answers = new Set(shown.map(answerOf));
+  const answers = new Set(mild.map(answerOf));
   // Each item is named, so that the answer covers no value that a later check finds.
-  const answerAll = (value: string) =>
+  const answerAll = (some: readonly Item[], value: string) =>
     check.mutate({
-      answers: Object.fromEntries(shown.flatMap((item) => (item.code === null ? [] : [[item.code, value]]))),
+      answers: Object.fromEntries(some.flatMap((item) => (item.code === null ? [] : [[item.code, value]]))),
     });
   return (
     <>
-      {shown.length < 2 ? null : (
+      {mild.length < 2 ? null : (
         <Flex gap="2px 12px" wrap>
-          <span className="soft">{words.allItems}</span>
+          <span className="soft">
+            {mild.length === shown.length
+              ? words.allItems
+              : openQuestions.allMild(formats.count(mild.length))}
+          </span>
           <Radio.Group
             name={`${one.id} ${code}`}
             aria-label={text}
-            options={optionsOf(shown)}
+            options={optionsOf(mild)}
             value={answers.size === 1 ? [...answers][0] : null}
             disabled={!mayCheck}
-            onChange={({ target }) => answerAll(target.value)}
+            onChange={({ target }) => answerAll(mild, target.value)}
           />
         </Flex>
       )}
@@ -68,6 +78,7 @@ export function QuestionItems({
               {item.households.length === 0 ? null : (
                 <div>
                   <strong>{householdsOf(item)}</strong>{' '}
+                  {item.isGrave ? <StateTag tone="warn">{openQuestions.grave}</StateTag> : null}{' '}
                   {item.rows > item.households.length && item.households.length > 1
                     ? openQuestions.moreHouseholds
                     : null}
@@ -89,7 +100,7 @@ export function QuestionItems({
                 disabled={!mayCheck}
                 onChange={({ target }) =>
                   shown.length === 1
-                    ? answerAll(target.value)
+                    ? answerAll(shown, target.value)
                     : changeDrafts('answers', one.id, { [item.code!]: target.value })
                 }
               />

@@ -1,6 +1,8 @@
 /** Carries out the answers of a review that no row carries out, in the transaction that ends its import. */
+
 import { isReview } from '../../../domain/imports/doubt.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
+import type { Text } from '../../../domain/text.ts';
 import type { StoredImport } from '../../../store/imports/imports.ts';
 import { listStoppingTexts, rememberTexts } from '../../../store/imports/text-answers.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
@@ -11,7 +13,6 @@ import { keepUnanswered } from './waiting-rows.ts';
 
 const STEP_SIZE = 500;
 const REASON_LENGTH_MAX = 255;
-const STOP_REASON = '台账中的备注影响付款 / A remark in the ledger affects the payment';
 
 export async function endReview(tx: Transaction, stored: StoredImport): Promise<void> {
   if (!isReview(stored.choices?.statements.answers)) return;
@@ -22,17 +23,21 @@ export async function endReview(tx: Transaction, stored: StoredImport): Promise<
 
 /** Stops the roofs whose remarks affect the payment. Their questions have stopped it until now (IMP-67). */
 async function stopRoofs(tx: Transaction, stored: StoredImport): Promise<void> {
-  const ids = new Set<string>();
+  const findings = new Map<string, Text>();
   for (const texts of inSteps(await listStoppingTexts(tx, stored.id), STEP_SIZE)) {
     // A new roof has got its id since the check.
     const found = await findRoofsOfLines(tx, stored, texts);
-    for (const id of texts.flatMap(({ platformStationId }, at) => platformStationId ?? found[at] ?? []))
-      ids.add(id);
+    for (const [at, { platformStationId, shown }] of texts.entries()) {
+      const id = platformStationId ?? found[at];
+      if (id != null) findings.set(id, shown!.finding);
+    }
   }
   await lockGuards(
     tx,
-    [...ids].map((id) => ({ key: platformStationGuard(id) })),
+    [...findings.keys()].map((id) => ({ key: platformStationGuard(id) })),
   );
-  const reason = `${STOP_REASON}: ${stored.fileName ?? stored.id}`.slice(0, REASON_LENGTH_MAX).toWellFormed();
-  for (const id of ids) await KINDS[stored.kind].stopPayments!(tx, id, { actor: stored.startedBy!, reason });
+  for (const [id, { en, zh }] of findings) {
+    const reason = `${stored.fileName ?? stored.id}: ${zh} ${en}`.slice(0, REASON_LENGTH_MAX).toWellFormed();
+    await KINDS[stored.kind].stopPayments!(tx, id, { actor: stored.startedBy!, reason });
+  }
 }

@@ -52,6 +52,11 @@ export class FileDifferences {
     return [subject, { ...subject, platformStationId: null }].some((one) => this.#subjects.has(keyOf(one)));
   }
 
+  /** Whether the file has the same value, which a confirmed import has called out of date. */
+  isKnownOutdated(valueDigest: string | null): boolean {
+    return valueDigest !== null && this.#outdated.has(valueDigest);
+  }
+
   /** Reads the remembered answers. Call it before `answer`. */
   async recall(differences: readonly Difference[]): Promise<void> {
     const fields = differences.map(({ field }) => field);

@@ -14,7 +14,9 @@ import {
   type StoredImport,
   type StoredLayout,
 } from '../../../store/imports/imports.ts';
+import { reopenAnswered } from '../../../store/imports/open-questions.ts';
 import { forgetTexts } from '../../../store/imports/text-answers.ts';
+import { reopenReplaced } from '../../../store/imports/waiting-differences.ts';
 
 const HEADING_PREFIX = 'HEADING_';
 
@@ -25,12 +27,14 @@ export async function rememberAnswers(db: Db, stored: StoredImport): Promise<voi
   await rememberAssignments(db, stored, await listNewAnswers(db, stored));
 }
 
-/** In the transaction that starts the undo of this import. The next upload asks its questions again (IMP-66). */
+/** In the transaction that starts the undo of this import. The questions that it has settled return (IMP-65, IMP-66). */
 export async function forgetAnswers(db: Db, undone: StoredImport): Promise<void> {
   if (!isReview(undone.choices?.statements.answers)) return;
   await forgetOutdated(db, undone.id);
   await forgetTexts(db, undone.id);
   await forgetAssignments(db, undone, Object.keys(await listNewAnswers(db, undone)));
+  await reopenReplaced(db, undone.id);
+  await reopenAnswered(db, undone.id);
 }
 
 async function listNewAnswers(db: Db, stored: StoredImport): Promise<ImportChoices['assignments']> {

@@ -2,7 +2,7 @@
  * Stores the questions of a check with their roofs, so that they stop payment from the check on (IMP-65), and the
  * answers about texts, which the end of the import remembers (IMP-66).
  */
-import { ANSWERED_TEXT, WHOLE_ROW } from '../../../domain/imports/difference.ts';
+import { ANSWERED_TEXT, shownFinding, WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import { type AnsweredDoubt, joinTexts } from '../../../domain/imports/doubt.ts';
 import { isExempt, STOPPING_ANSWERS, stopsPayment } from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
@@ -63,8 +63,8 @@ export class RoofQuestions {
     const { en, zh } = quoted([...this.#toStop].slice(0, NAMED_MAX).map(maskCardNumbers));
     return [
       {
-        en: `Confirming stops the payments of ${en}${size > NAMED_MAX ? ` and more (${size} stations)` : ''}. The rent stays owed. Lift a stop on the household’s page.`,
-        zh: `确认后，电站${zh}${size > NAMED_MAX ? `等 ${size} 个` : ''}将止付，租金仍照常计入应付。可在农户页面解除止付。`,
+        en: `This import stops the payments of ${en}${size > NAMED_MAX ? ` and more (${size} stations)` : ''}. The rent stays owed. Lift a stop on the household’s page.`,
+        zh: `此导入对电站${zh}${size > NAMED_MAX ? `等 ${size} 个` : ''}止付，租金仍照常计入应付。可在农户页面解除止付。`,
       },
     ];
   }
@@ -101,7 +101,7 @@ export class RoofQuestions {
     this.#textDigests.add(one.textDigest!);
     // A new roof whose row is left out has no payments to stop.
     const exists = place.platformStationId !== null || one.answer !== 'skip';
-    const stops = exists && stopsPayment(one) && STOPPING_ANSWERS.includes(one.answer!);
+    const stops = exists && one.item?.households !== undefined && STOPPING_ANSWERS.includes(one.answer!);
     if (stops) this.#toStop.add(place.stationNo);
     return [{ ...place, ...textFields(one, stops) }];
   }
@@ -142,6 +142,5 @@ function textFields(one: AnsweredDoubt, stops: boolean) {
 
 function shownOf(doubts: readonly { readonly finding: Text }[]): StoredDifference['shown'] {
   const { en, zh } = joinTexts(doubts.map(({ finding }) => finding));
-  const finding = { en: maskCardNumbers(en), zh: maskCardNumbers(zh) };
-  return { householdName: null, before: null, after: null, finding, effect: null, options: {} };
+  return shownFinding({ en: maskCardNumbers(en), zh: maskCardNumbers(zh) });
 }

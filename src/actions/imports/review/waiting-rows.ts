@@ -1,6 +1,12 @@
 /** Decides which differences and rows wait in the inbox: after a later upload's check, and after their import (IMP-33). */
 
-import { ABSENT_ROW_NO, MISSING_ROOF, WHOLE_ROW } from '../../../domain/imports/difference.ts';
+import {
+  ABSENT_ROW_NO,
+  AGREES,
+  MISSING_ROOF,
+  shownFinding,
+  WHOLE_ROW,
+} from '../../../domain/imports/difference.ts';
 import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
 import { isExempt, LEDGER_KINDS } from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
@@ -23,7 +29,7 @@ import {
   settleDifferences,
 } from '../../../store/imports/waiting-differences.ts';
 import type { CheckedRow } from '../import-kind.ts';
-import type { FileDifferences } from './file-differences.ts';
+import type { FileDifferences, NewDifference } from './file-differences.ts';
 
 const NAMED_MAX = 8;
 const OWN_COLUMNS = [
@@ -42,8 +48,11 @@ export const stationNoOf = ({ cells }: TableRow): string | null =>
 interface Replacement {
   /** Takes the verdicts of the check, group by group. */
   see(checked: readonly CheckedRow<string, unknown>[]): void;
-  /** Called once, after the last row. @returns a warning if payments are no longer stopped */
-  save(db: Db, found: FileDifferences): Promise<Text[]>;
+  /**
+   * Called once, after the last row.
+   * @returns the lines that keep the replaced questions' roofs stopped until this import ends. The caller stores them.
+   */
+  save(db: Db, found: FileDifferences): Promise<NewDifference[]>;
 }
 
 /** An upload replaces an earlier difference if it differs there too, or if it has that value and agrees with the books. */
@@ -53,7 +62,7 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
   const byStationNo = Map.groupBy(earlier, ({ stationNo }) => stationNo);
   const excused = stored.kind === 'stations' && !stored.choices?.continues ? await listExcusedRoofs(db) : [];
   const excusedIds = new Map(excused.map(({ id, stationNo }) => [stationNo, id]));
-  const agreeing = new Set<(typeof earlier)[number]>();
+  const agreeing = new Map<(typeof earlier)[number], number>();
   const returnedIds: string[] = [];
   return {
     see(checked) {
@@ -62,42 +71,55 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
         if (stationNo === null || row.rowNo === ABSENT_ROW_NO) continue;
         if (excusedIds.has(stationNo)) returnedIds.push(excusedIds.get(stationNo)!);
         for (const one of byStationNo.get(stationNo) ?? [])
-          if (agreesIn(one.field, { row, verdict })) agreeing.add(one);
+          if (agreesIn(one.field, { row, verdict })) agreeing.set(one, row.rowNo);
       }
     },
     async save(tx, found) {
       // The same file has been searched for its missing roofs again.
       const isRepeated = (field: string) => field === MISSING_ROOF && stored.choices?.continues !== undefined;
-      const withUnreadEnds = await listImportsWithUnreadEnds(tx, stored.id, [...agreeing]);
-      for (const one of agreeing)
+      const withUnreadEnds = await listImportsWithUnreadEnds(tx, stored.id, [...agreeing.keys()]);
+      for (const one of agreeing.keys())
         if (one.field === 'lastDay' && withUnreadEnds.has(one.importId)) agreeing.delete(one);
       const replaced = earlier.filter((one) => agreeing.has(one) || found.has(one) || isRepeated(one.field));
       await settleDifferences(tx, stored.id, replaced);
       await forgetExcusedRoofs(tx, returnedIds);
       const stopping = [...agreeing].filter(
-        (one) => one.platformStationId !== null && !isExempt(one.question) && Number(one.isWaiting) === 1,
+        ([one]) =>
+          one.platformStationId !== null &&
+          !isExempt(one.question) &&
+          Number(one.isWaiting) === 1 &&
+          !found.isKnownOutdated(one.valueDigest),
       );
-      if (stopping.length === 0 || stored.choices?.continues) return [];
-      const stillStopped = new Set(await listStoppedBy(tx, stored.id));
-      return warningOfReleased(
-        stopping.flatMap((one) => (stillStopped.has(one.platformStationId!) ? [] : one.stationNo)),
-      );
+      const stopped = new Set(stopping.length === 0 ? [] : await listStoppedBy(tx, stored.id));
+      return stopping.flatMap(([{ platformStationId, stationNo, question }, rowNo]) => {
+        if (stopped.has(platformStationId!)) return [];
+        stopped.add(platformStationId!);
+        return { ...UNTIL_CONFIRMED, platformStationId, stationNo, question, rowNo };
+      });
     },
   };
 }
 
-/** An old ledger that is uploaded by mistake agrees with the books too. */
-function warningOfReleased(all: readonly string[]): Text[] {
-  const stationNos = [...new Set(all)];
-  if (stationNos.length === 0) return [];
-  const { en, zh } = quoted(stationNos.slice(0, NAMED_MAX).map(maskCardNumbers));
-  const hasMore = stationNos.length > NAMED_MAX;
-  return [
-    {
-      en: `This file settles the questions of an earlier upload about ${en}${hasMore ? ' and more' : ''}, so they no longer stop payment. If this file is the older one, decline it.`,
-      zh: `此文件已消除先前上传的文件中关于电站${zh}${hasMore ? '等' : ''}的问题，这些问题不再阻止付款。如果此文件才是旧文件，请选择“不导入”。`,
-    },
-  ];
+/** An old ledger that is uploaded by mistake agrees with the books too. So it lets no money out before it is confirmed. */
+const UNTIL_CONFIRMED = {
+  code: null,
+  field: WHOLE_ROW,
+  valueDigest: null,
+  answer: AGREES,
+  isRemembered: 0,
+  shown: shownFinding({
+    en: 'An earlier upload had a question about this household. This file no longer has that change.',
+    zh: '先前上传的文件中有关于该户的问题，此文件中已没有该变动。',
+  }),
+};
+
+export function warningOfSettled(lines: readonly NewDifference[]): Text {
+  const { en, zh } = quoted(lines.slice(0, NAMED_MAX).map(({ stationNo }) => maskCardNumbers(stationNo)));
+  const hasMore = lines.length > NAMED_MAX;
+  return {
+    en: `This file no longer has the changes that raised questions in an earlier upload about ${en}${hasMore ? ' and more' : ''}. Its import lets these households be paid as the books say. If this file is the older one, decline it.`,
+    zh: `先前上传的文件中有关于电站${zh}${hasMore ? '等' : ''}的问题，此文件中已没有这些变动。导入此文件后，系统按现有记录向这些农户付款。如果此文件才是旧文件，请放弃它。`,
+  };
 }
 
 /** A file without the column "Ended on" does not take back an end date that an earlier file had there. */

@@ -43,7 +43,7 @@ const ARREARS = {
   zh: '如仍有欠租，请选择更早的起始账期。文件显示在起始账期之前尚有未付租金的电站',
 };
 
-const readPaidDay = (text: string) =>
+export const readPaidDay = (text: string): string | null =>
   readDay(text.replace(/^(20[0-9]{2})年?[底末度]?$/, '$1-12').replace(/月[底末]$/, '月'), true);
 
 /** The payments of a roof that has a plan are in the books, so its cell only keeps the plan from moving back. */

@@ -1,4 +1,5 @@
 /** Asks about leases that differ from their stored plans. The imports of stations and of rent plans share this (CHG-5). */
+
 import type { AnsweredDoubt } from '../../../domain/imports/doubt.ts';
 import { calculateAccounts } from '../../../domain/owed/accounts.ts';
 import { NO_END, readEnd } from '../../../domain/rent-plans/lease.ts';
@@ -14,6 +15,7 @@ import {
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
 import { readRoofs } from '../../../store/owed/roofs.ts';
+import { listMonthsOnLists } from '../../../store/payments/lists/listed-months.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
 import type { ImportContext } from '../../imports/import-kind.ts';
 
@@ -83,10 +85,13 @@ async function reviewPaidMonths(
     db,
     paid.map(([, { id }]) => id),
   );
+  const listed = await listMonthsOnLists(db, [...roofs.keys()]);
   const asked = paid.flatMap(([plan, station]) => {
     const books = roofs.get(station.id);
     const parts = books === undefined ? [] : calculateAccounts(books).accounts.flatMap((one) => one.parts);
-    return doubtsOfPaidMonths(station, parts, plan.unpaidFromMonth!).map((doubt) => ({ plan, doubt }));
+    return doubtsOfPaidMonths(station, parts, plan.unpaidFromMonth!, listed.get(station.id) ?? []).map(
+      (doubt) => ({ plan, doubt }),
+    );
   });
   const answered = await ask(asked.map(({ plan, doubt }) => ({ ...doubt, rowNo: plan.first.rowNo })));
   for (const [at, { plan }] of asked.entries())

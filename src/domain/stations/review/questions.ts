@@ -152,7 +152,13 @@ export const PAID_IN_LEDGER: Question = {
     en: 'The file shows rent as paid that Rooftally would still pay. If it was paid outside Rooftally, import these earlier payments before the next payment order, and then upload the ledger again.',
     zh: '文件显示已付的租金，在系统中仍待支付。如已在系统外支付，请在生成下一张付款单之前导入这些历史付款，再重新上传台账。',
   },
-  options: [option(OUT_OF_DATE.value, 'The file is wrong: the rent is unpaid', '文件有误，租金尚未支付')],
+  options: [
+    option(
+      OUT_OF_DATE.value,
+      'The rent was not paid outside Rooftally: pay it',
+      '这些租金未在系统外支付，照常付款',
+    ),
+  ],
 };
 
 export const PLAN_WAS_REMOVED: Question = {

@@ -12,14 +12,19 @@ import { doubtAbout, type NamedStation } from './booked-roof.ts';
 import { addedRentOf } from './leases.ts';
 import { LEASE_ENDS, PAID_IN_LEDGER, PLAN_WAS_REMOVED } from './questions.ts';
 
-/** Clerks mark a month as paid when they order it, so rent in a payment order raises no doubt. */
+/**
+ * Clerks mark a month as paid when they send it to the bank, so rent on a payment list raises no doubt.
+ * @param listedMonths the station's months that are on the list of an open order
+ */
 export function doubtsOfPaidMonths(
   station: NamedStation,
   parts: readonly Part[],
   unpaidFromMonth: string,
+  listedMonths: readonly string[],
 ): Doubt[] {
+  const isAtBank = ({ reason, month }: Part) => reason === 'IN_ORDER' && listedMonths.includes(month);
   const unpaid = parts.filter(
-    (one) => one.month < unpaidFromMonth && one.reason !== 'IN_ORDER' && amount(one.amount).greaterThan(0),
+    (one) => one.month < unpaidFromMonth && !isAtBank(one) && amount(one.amount).greaterThan(0),
   );
   if (unpaid.length === 0) return [];
   const firstMonth = unpaid.map(({ month }) => month).reduce(earlierMonth);

@@ -1,5 +1,6 @@
 /** Groups a file's unexplained texts into the items that a clerk answers, and recalls earlier answers (IMP-66). */
 
+import { hasForm } from '../../../../domain/imports/cell-forms.ts';
 import type { Doubt } from '../../../../domain/imports/doubt.ts';
 import { STOP } from '../../../../domain/imports/open-questions.ts';
 import type { Answers, QuestionItem } from '../../../../domain/imports/question.ts';
@@ -16,6 +17,7 @@ const STEP_SIZE = 1_000;
 const ROOFS_ASKED_SINGLY_MAX = 20;
 /** A word that this many roofs share is one of its column's categories, such as a colour, and no text about one roof. */
 const CATEGORY_ROOFS_MIN = 3;
+const THING_FORMS = ['label', 'person', 'place', 'code'] as const;
 const HOUSEHOLDS_NAMED_MAX = 8;
 const VALUES_SHOWN_MAX = 200;
 const VALUE_LENGTH_MAX = 80;
@@ -45,7 +47,7 @@ export async function groupTexts(
   db: Db,
   rows: readonly RowTexts[],
   answers: Answers,
-  scope: string,
+  { scope, rowCount }: { readonly scope: string; readonly rowCount: number },
 ): Promise<Map<string, TextDoubt[]>> {
   const plains = new Map<string, QuestionItem>();
   const mentions = rows.flatMap((row) =>
@@ -67,15 +69,21 @@ export async function groupTexts(
     ...mentions.flatMap(({ text, digest }) => (text.value === null || text.is === 'title' ? [] : digest)),
     ...mentions.flatMap((one) => (one.text.is === 'word' ? categoryDigestOf(one) : [])),
   ]);
-  const grouped = mentions.map((one) => {
+  const needsItem = ({ text, digest, plain }: Mention) => {
+    const earlier = remembered.get(digest) ?? answers[plain.code];
+    return !text.isStoredNote || (Boolean(earlier) && earlier !== 'take' && earlier !== STOP);
+  };
+  const grouped = mentions.filter(needsItem).map((one) => {
     const roofs = roofCounts.get(one.plain.code)!;
     const ofCategory = one.text.is === 'word' ? remembered.get(categoryDigestOf(one)) : undefined;
     const isCategory = ofCategory !== undefined || roofs >= CATEGORY_ROOFS_MIN;
     const own = remembered.get(one.digest);
+    const isSingle = one.text.is === 'grave' || roofs <= ROOFS_ASKED_SINGLY_MAX;
     return group(one, answers, {
       remembered: own ?? ofCategory,
       wordDigest: isCategory && own === undefined ? categoryDigestOf(one) : one.digest,
-      isSingle: one.text.is === 'grave' || roofs <= ROOFS_ASKED_SINGLY_MAX,
+      isSingle,
+      fillsColumn: !isSingle && 2 * roofs >= rowCount,
     });
   });
   const items = new Map(
@@ -105,10 +113,16 @@ interface Known {
   /** Under which an answer about the text's whole column is remembered for this text. */
   readonly wordDigest: string;
   readonly isSingle: boolean;
+  /** Most rows have this text, so it says something about the column. */
+  readonly fillsColumn: boolean;
 }
 
 /** The first case that fits decides. */
-function group(one: Mention, answers: Answers, { remembered, wordDigest, isSingle }: Known): Grouped {
+function group(
+  one: Mention,
+  answers: Answers,
+  { remembered, wordDigest, isSingle, fillsColumn }: Known,
+): Grouped {
   const { row, text, plain } = one;
   const ofTable = { ...one, isAboutTable: true };
   const wholeColumn = itemOf(text.heading);
@@ -131,13 +145,21 @@ function group(one: Mention, answers: Answers, { remembered, wordDigest, isSingl
     const code = codeOf(wholeColumn.code, remembered);
     return { ...ofWord, item: { ...wholeColumn, code, rememberedAs: null, remembered } };
   }
-  // Once a column is known, new words beside a stored roof are remarks.
-  if (text.is === 'word' && remembered === undefined && !(row.isStored && answers[column.known]))
-    return { ...ofWord, item: asked };
+  // Beside a stored roof, a sentence is a remark, and so is any new word in a known column.
+  const isRemark = row.isStored && (Boolean(answers[column.known]) || !namesThing(text.value ?? ''));
+  if (text.is === 'word' && remembered === undefined && !isRemark) return { ...ofWord, item: asked };
   const code = codeOf(plain.code, isSingle ? row.roof : null, remembered);
-  const item = { ...plain, code, rememberedAs: null, remembered };
-  return { ...one, textDigest: one.digest, shows: 'households', item };
+  const item = {
+    ...plain,
+    code,
+    rememberedAs: null,
+    remembered,
+    ...(text.is === 'grave' && { isGrave: true }),
+  };
+  return { ...one, isAboutTable: fillsColumn, textDigest: one.digest, shows: 'households', item };
 }
+
+const namesThing = (cell: string): boolean => THING_FORMS.some((form) => hasForm(form, cell));
 
 function showItem(mentions: readonly Grouped[]): QuestionItem {
   const { item, shows } = mentions.find((one) => one.shows !== undefined) ?? mentions[0]!;

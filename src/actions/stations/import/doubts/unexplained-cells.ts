@@ -5,6 +5,7 @@ import { STOP } from '../../../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem } from '../../../../domain/imports/question.ts';
 import { findItemAnswer, TITLE } from '../../../../domain/imports/question-items.ts';
+import { findGraveWord } from '../../../../domain/imports/remarks.ts';
 import { maskCardNumbers } from '../../../../domain/masked.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { quoted, shortened } from '../../../../files/table-refusals.ts';
@@ -43,8 +44,11 @@ export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, 
   const { columns, leaseColumns } = table.layout as LeaseLayout;
   if (leaseColumns === undefined && !isReview(answers)) return async () => [];
   const texts = await findTexts(store, partnerOrgId, table, answers);
-  if (texts.length === 0) return async () => [];
-  const ofRows = await groupTexts(store, texts, answers, leaseColumns === undefined ? 'list' : 'ledger');
+  const ofRows = await groupTexts(store, texts, answers, {
+    scope: leaseColumns === undefined ? 'list' : 'ledger',
+    rowCount: table.rowCount,
+  });
+  if (ofRows.size === 0) return async () => [];
   const items = [...new Set([...ofRows.values()].flat().map(({ item }) => item))];
   const hasCards = leaseColumns !== undefined && columns.some(({ name }) => name === 'accountNo');
   const question = questionOf(items, answers, hasCards);
@@ -79,7 +83,8 @@ async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: 
 
 /** A value may be private, so only a known word of it is quoted (SEC-2). */
 function nameOf({ heading, value }: QuestionItem): string {
-  const word = endWordOf('', value?.split(SHOWN_IN)[0] ?? '');
+  const text = value?.split(SHOWN_IN)[0] ?? '';
+  const word = endWordOf('', text) ?? findGraveWord(text);
   return word === undefined ? shortened(heading) : `${shortened(heading)}: ${word}`;
 }
 

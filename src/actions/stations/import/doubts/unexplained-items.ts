@@ -17,17 +17,21 @@ import {
   hasRemarkBesideName,
   hasStopBesideValue,
   isGrave,
+  isGraveHeading,
   speaksOfNewOwner,
 } from '../../../../domain/imports/remarks.ts';
 import { maskPersonalNumbers } from '../../../../domain/masked.ts';
 import { maskDetail } from '../../../../domain/register/fields.ts';
 import type { DetailVersion } from '../../../../domain/register/versions.ts';
+import { readEnd } from '../../../../domain/rent-plans/lease.ts';
+import { identifyOwner } from '../../../../domain/stations/review/owners.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { listCheckedEarlier } from '../../../../store/imports/earlier-questions.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
 import { listStationsNamed, type StoredStation } from '../../../../store/stations/named.ts';
 import type { Store } from '../../../../store/store.ts';
 import { type LeaseLayout, leaseColumnsOf } from '../../../rent-plans/import/lease-table.ts';
+import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findStationIds, readForRows } from '../../find-named.ts';
 import { findBookedRoofs } from '../review/compared-row.ts';
 
@@ -38,7 +42,7 @@ const PERSON_COLUMNS: readonly string[] = ['householdName', 'holder'];
 /** The register stores any text in these. */
 const PLACES: readonly string[] = ['county', 'township', 'village', 'address'];
 const NUMBERS: readonly string[] = ['contractNo', 'phone', 'idNumber'];
-const SAYS_NO = /^([否无不未×]|no?$)/i;
+const SAYS_NO = /^([否无不未×]|no?$|0+(\.0+)?$)/i;
 /** Follows the heading of the cell that has the comment. */
 const COMMENT = ' (批注 / comment)';
 /** Follows a remark whose row has the change already, before the heading of that cell. */
@@ -53,6 +57,8 @@ export interface FoundText {
    * end, a stop or a dispute.
    */
   readonly is: 'title' | 'figure' | 'word' | 'remark' | 'grave';
+  /** It needs no answer, but an earlier one may still leave out its row or its card. */
+  readonly isStoredNote?: boolean;
 }
 
 export interface RowTexts {
@@ -118,14 +124,18 @@ export async function findTexts(
       // Other requests have their released questions about these.
       if (!inReview && (endWordOf(heading, cell) || findTerm(heading, cell))) return [];
       // The heading may be the grave part, as with 是 under 是否过户.
-      const isSerious = hasEnd || isGrave(cell) || (isGrave(heading) && !SAYS_NO.test(cell) && isWord(cell));
-      if (name === 'note' && cell === storedNote) return [];
+      const isSerious = hasEnd || isGrave(cell) || (isGraveHeading(heading) && !SAYS_NO.test(cell));
       if (is === 'unknown' && !isSerious)
         return isWord(cell) ? { heading, value: cell, is: 'word' } : { heading, value: null, is: 'figure' };
       // 已回购 beside a last day, or 已过户 beside a new name, has another answer than the remark alone.
       const shownIn = hasNewOwner && speaksOfNewOwner(cell) ? ownerHeading : hasLastDay && endHeading;
       const value = shownIn ? `${cell}${SHOWN_IN}${shownIn})` : cell;
-      return { heading, value, is: isSerious ? 'grave' : 'remark' };
+      return {
+        heading,
+        value,
+        is: isSerious ? 'grave' : 'remark',
+        isStoredNote: name === 'note' && cell === storedNote,
+      };
     });
   const textsOfReadCells = ({ written }: TableRow) =>
     read.flatMap(([at, { heading, name }]) => {
@@ -135,8 +145,24 @@ export async function findTexts(
         hasStopBesideValue(cell) ||
         (PERSON_COLUMNS.includes(name!) && hasRemarkBesideName(cell)) ||
         (PLACES.includes(name!) && /\p{sc=Han}/u.test(cell) && !hasForm('place', cell)) ||
-        (NUMBERS.includes(name!) && isGrave(cell));
+        (NUMBERS.includes(name!) && isGrave(cell)) ||
+        isGrave(/[(（].*/.exec(cell)?.[0] ?? '');
       return hasRemark ? remarkOf(heading, maskPersonalNumbers(cell)) : [];
+    });
+  // A new roof's row is refused for such a cell, and that is enough. A stored roof would be paid meanwhile.
+  const textsOfWrongCells = ({ cells, written, faults }: TableRow) =>
+    columns.flatMap(({ heading, name }, at): FoundText | [] => {
+      const cell = written[at];
+      if (!inReview || cell == null || name === null) return [];
+      const isRefused = name === 'accountNo' || faults.some(({ column }) => column === name);
+      const isWrong =
+        (name === 'paidUntil' &&
+          cells.paidUntil != null &&
+          readPaidDay(cells.paidUntil) === null &&
+          !isHarmlessRemark('', cell)) ||
+        (name === 'endedOn' && /[0-9]/.test(cell) && readEnd(cells.endedOn ?? cell) === null) ||
+        (isRefused && isGrave(cell));
+      return isWrong ? { heading, value: maskPersonalNumbers(cell), is: 'grave' } : [];
     });
   const textsOfComments = ({ comments = [] }: TableRow) =>
     comments.flatMap(({ at, text }) =>
@@ -156,7 +182,8 @@ export async function findTexts(
         ...textsOfReadCells(row),
         ...textsOfComments(row),
       ];
-      return texts.length === 0 ? [] : { row, texts };
+      const ifStored = textsOfWrongCells(row);
+      return texts.length + ifStored.length === 0 ? [] : { row, texts, ifStored };
     });
     const ids = await findStationIds(
       store,
@@ -172,8 +199,11 @@ export async function findTexts(
         )
       ).map((one) => [one.id, one]),
     );
-    for (const [at, { row, texts }] of withTexts.entries())
-      found.push({ ...namesOf(row, partnerOrgId, stations.get(ids[at] ?? '')), texts });
+    for (const [at, { row, texts, ifStored }] of withTexts.entries()) {
+      const stored = stations.get(ids[at] ?? '');
+      const own = stored === undefined ? texts : [...texts, ...ifStored];
+      if (own.length > 0) found.push({ ...namesOf(row, partnerOrgId, stored), texts: own });
+    }
   }
   return found;
 }
@@ -256,7 +286,7 @@ async function findNewOwners(store: Store, all: readonly TableRow[]): Promise<Se
   return new Set(
     rows.filter(({ cells: { householdName } }, at) => {
       const roof = roofs[at];
-      if (!roof || !householdName) return false;
+      if (!roof || !householdName || identifyOwner(roof, householdName) === 'FORMER') return false;
       return roof.owners.length + roof.deadOwners.length > 1 || householdName !== roof.owners[0]!.value;
     }),
   );
