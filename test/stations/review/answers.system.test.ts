@@ -243,9 +243,15 @@ describe('stations: the answers of a ledger’s review', () => {
       'CHANGED',
       'LEASE_ENDS',
       'PLAN_ENDS_BEFORE_START',
-      'INVALID_FIELD',
+      'UNEXPLAINED',
       'NO_SUCH_PLATFORM_STATION',
     ]);
+    // The date that cannot be read stops its roof, and no answer makes it a date.
+    expect(ended.review!.stoppedStations).to.equal(2);
+    const taken = await office.imports.checkAgain((await books.check([list[3]!])).id, {
+      answers: { UNEXPLAINED: 'take' },
+    });
+    expect(await office.endsOf(taken)).to.deep.equal(['INVALID_FIELD']);
     await books.expectSettled(list.slice(0, 1));
     await books.run(rows, { 'J1 LEASE_RUNS_ON': 'outdated' });
     await books.expectSettled(rows);
