@@ -23,7 +23,8 @@ export function readPeriod(written: string): string | null {
   const text = plainText(written).replace(/\s/g, '');
   const named = findNamedPeriod(text.replace(/^([0-9]{4})年$/, '$1年度'));
   if (named?.rest === '') return named.period;
-  const [, from, to] = FULL_RANGE.exec(text) ?? [];
+  // Alone, 2026.1 may be a spreadsheet's number for 2026.10. A range is text, and so has lost no zero.
+  const [, from, to] = (FULL_RANGE.exec(text) ?? []).map((end) => end.replace(/^([0-9]{4})\.1$/, '$1-01'));
   if (from && to) {
     const [firstDay, lastDay] = [readDay(from, false), readDay(to, true)];
     if (!firstDay?.endsWith('-01') || lastDay === null) return null;
