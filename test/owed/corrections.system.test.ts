@@ -96,6 +96,19 @@ describe('owed: a correction is made once', () => {
       expect(await home.states()).to.deep.equal(payable);
     });
 
+  it('VER-33 the offer covers no more than the excess of the owner’s bills', async () => {
+    const home = await office.addHome({});
+    await home.setOurRents({ 7: 100, 8: 100, 9: 100, 10: 100 });
+    await home.push({ 9: [200, null], 10: [250, null] });
+    const offersFor = async (...months: number[]) => {
+      const bills = await Promise.all(months.map((month) => home.bill(month)));
+      const path = `/verification-warnings?partnerBillIds=${bills.map(({ id }) => id)}` as const;
+      const { largeExcesses } = await office.get(path);
+      return largeExcesses.bills.map(({ unbilled }) => unbilled?.amount);
+    };
+    expect([await offersFor(10), await offersFor(9, 10)]).to.deep.equal([['100.00'], ['200.00', '200.00']]);
+  });
+
   it('VER-33 OWE-15 our amount and a supplementary payment pay October’s 400 once, whatever is billed later', async () => {
     const home = await office.addHome({});
     await home.setOurRents({ 7: 100, 8: 100, 9: 100, 10: 100 });

@@ -3,9 +3,10 @@ import { Alert, Checkbox, Flex, Radio } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import {
+  EXCESS_ADVICE,
   EXCESS_MEANINGS,
+  type ExcessAdvice,
   type ExcessMeaning,
-  looksLikeYear,
 } from '../../../src/domain/ledger/large-excess.ts';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { type LargeExcess, requestOwnerDecisions } from '../api/client.ts';
@@ -54,6 +55,17 @@ export function ExcessQuestion({
         : null}
     </div>
   );
+  const adviceOf = (advice: ExcessAdvice) => {
+    const names = bills
+      .filter((one) => one.advice === advice)
+      .map((one) => one.householdName ?? one.partnerStationNo);
+    return names.length === 0 ? null : (
+      <span key={advice}>
+        {count > 1 ? `${[...new Set(names)].join(' · ')} — ` : null}
+        {words.advice[advice]}
+      </span>
+    );
+  };
   const details = (
     <Flex vertical gap={8}>
       <div style={{ maxHeight: '25vh', overflow: 'auto' }}>{bills.map(lineOf)}</div>
@@ -76,6 +88,7 @@ export function ExcessQuestion({
           ),
         }))}
       />
+      {hasOtherMonths ? EXCESS_ADVICE.map(adviceOf) : null}
       {hasOtherMonths && owners.length > 0 ? (
         <Checkbox
           checked={answer.paysUnbilled}
@@ -86,7 +99,6 @@ export function ExcessQuestion({
         </Checkbox>
       ) : null}
       {hasOtherMonths ? <strong>{reasonIsShown}</strong> : null}
-      {hasOtherMonths && bills.some(looksLikeYear) ? <span>{words.yearly}</span> : null}
     </Flex>
   );
   return <Alert type="warning" role="note" title={<strong>{title}</strong>} description={details} />;

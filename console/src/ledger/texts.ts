@@ -187,13 +187,19 @@ export const verifying = (t: Say) => ({
     },
     payUnbilled: (amount: string) =>
       t(
-        `Also request a supplementary payment of ${amount} for the due months without a bill. A second clerk must approve it.`,
-        `同时为已到期但没有账单的账期申请补付 ${amount}，须由另一位财务批准。`,
+        `Also request a supplementary payment of ${amount} for the months without a bill that are listed above. A second clerk must approve it.`,
+        `同时为上面列出的没有账单的账期申请补付 ${amount}，须由另一位财务批准。`,
       ),
-    yearly: t(
-      'If the lease pays a year in advance, give the station the payment cycle “Yearly in advance”. The partner can then bill the whole year, month by month or in one row that names the period.',
-      '如果合同约定按年预付，请把该电站的付款周期改为“年初预付本年”。此后合作方可以一次报送全年账单：逐月列出，或在一行中写明起止月份。',
-    ),
+    advice: {
+      YEARLY_CYCLE: t(
+        'If the lease pays a year in advance, give the station the payment cycle “Yearly in advance”. The partner can then bill the whole year, month by month or in one row that names the period.',
+        '如果合同约定按年预付，请把该电站的付款周期改为“年初预付本年”。此后合作方可以一次报送全年账单：逐月列出，或在一行中写明起止月份。',
+      ),
+      NAME_PERIOD: t(
+        'This station’s rent is paid in advance, but a supplementary payment covers only past months. To pay the whole period, do not verify or pay this bill yet. Undo its import, and import the file again with the period in place of the month, such as 2026-10~2027-09; the row is then split. If the partner pushed the bill, ask for one bill for each month.',
+        '该电站的租金是预付的，但补付只能支付本月之前的账期。如需支付整期租金，请先不要核对或支付这张账单：撤销它的导入，把该行的账期写成起止月份（例如 2026-10~2027-09）后重新导入，即可按月拆分。如果是合作方通过接口报送的，请对方改为逐月报送。',
+      ),
+    },
   },
   allBySide: {
     PARTNER: t('Use the partner’s amount for differing bills…', '全部按合作方金额…'),

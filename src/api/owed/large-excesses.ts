@@ -2,10 +2,17 @@
 import { z } from 'zod';
 import { inSteps } from '../../domain/in-steps.ts';
 import type { Side } from '../../domain/ledger/difference.ts';
-import { hasLargeExcess, paysPartnersAmount } from '../../domain/ledger/large-excess.ts';
+import {
+  adviceOnExcess,
+  EXCESS_ADVICE,
+  excessOf,
+  hasLargeExcess,
+  paysPartnersAmount,
+} from '../../domain/ledger/large-excess.ts';
+import { moneyText, sumOf } from '../../domain/money.ts';
 import { ownerIn } from '../../domain/overview/roof-periods.ts';
-import { planDecision } from '../../domain/owed/plan-decision.ts';
-import type { RoofBooks } from '../../domain/owed/roof-books.ts';
+import { mappingOf } from '../../domain/owed/roof-books.ts';
+import { offerUnbilled } from '../../domain/owed/unbilled-offer.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { listVerifiableBills, type VerifiableBill } from '../../store/ledger/verifications.ts';
@@ -30,8 +37,13 @@ const largeExcess = namedSchema(
       .strictObject({ amount: money, months: z.array(month) })
       .nullable()
       .meta({
-        description: 'The owner’s due rent without a bill, which a supplementary payment can pay now.',
+        description:
+          'The owner’s due rent without a bill, which a supplementary payment can pay now. It has the oldest months, up to the excess of the owner’s listed bills.',
       }),
+    advice: z.enum(EXCESS_ADVICE).nullable().meta({
+      description:
+        'YEARLY_CYCLE: the lease may pay a year in advance. NAME_PERIOD: the cycle pays in advance already, so the row should name its period.',
+    }),
   }),
 );
 
@@ -59,38 +71,25 @@ export async function readLargeExcesses(
   const listed = found.slice(0, LISTED_MAX);
   const roofs = await readRoofs(db, [...new Set(listed.map((bill) => bill.platformStationId!))]);
   const currentMonth = await readCurrentMonth(db);
-  const bills = listed.map(({ partnerBillId, partnerStationNo, billYearMonth, rent, ...bill }) => {
+  // The excess of all listed bills of one owner limits that owner's offer.
+  const owned = listed.map((bill) => {
     const platformStationId = bill.platformStationId!;
     const roof = roofs.get(platformStationId)!;
-    const { ownerId, householdName } = ownerIn(roof.owners, billYearMonth);
-    const names = {
-      partnerBillId,
-      platformStationId,
-      ownerId,
-      partnerStationNo,
-      householdName,
-      billYearMonth,
-    };
+    const { ownerId, householdName } = ownerIn(roof.owners, bill.billYearMonth);
+    return { bill, roof, owner: { platformStationId, ownerId, householdName } };
+  });
+  const bills = owned.map(({ bill, roof, owner }) => {
+    const { partnerBillId, partnerStationNo, billYearMonth, rent } = bill;
+    const ofOwner = owned.filter((one) => one.roof === roof && one.owner.ownerId === owner.ownerId);
+    const excess = sumOf(ofOwner.map((one) => moneyText(excessOf(one.bill))));
+    const unbilled = offerUnbilled(roof, owner.ownerId, excess, currentMonth);
+    const cycle = mappingOf(roof, bill.partnerOrgId)?.cycle ?? null;
     return {
-      ...names,
-      rent,
-      platformRent: bill.platformRent!,
-      unbilled: unbilledOf(roof, ownerId, currentMonth),
+      ...{ partnerBillId, partnerStationNo, billYearMonth, rent, platformRent: bill.platformRent! },
+      ...owner,
+      unbilled,
+      advice: adviceOnExcess(bill, cycle, unbilled?.amount ?? null),
     };
   });
   return { count: found.length, bills };
-}
-
-function unbilledOf(roof: RoofBooks, ownerId: string, currentMonth: string) {
-  const request = {
-    kind: 'PAY',
-    partReason: 'NO_BILL',
-    amount: null,
-    month: null,
-    untilMonth: null,
-  } as const;
-  const plan = planDecision(roof, { ...request, ownerId }, currentMonth);
-  return 'code' in plan
-    ? null
-    : { amount: plan.amount, months: [...new Set(plan.parts.map((one) => one.month))] };
 }

@@ -1,6 +1,9 @@
 import { expect } from 'chai';
-import { hasLargeExcess, looksLikeYear } from '../../../src/domain/ledger/large-excess.ts';
+import { adviceOnExcess, hasLargeExcess } from '../../../src/domain/ledger/large-excess.ts';
+import { amount } from '../../../src/domain/money.ts';
+import { offerUnbilled } from '../../../src/domain/owed/unbilled-offer.ts';
 import { MemoryRoof } from '../../owed/domain/memory-roof.ts';
+import { monthOf } from './memory-station.ts';
 
 describe('a bill that is far above ours', () => {
   const billOf = (rent: string, more: object = {}) => ({
@@ -18,8 +21,40 @@ describe('a bill that is far above ours', () => {
       billOf('0.00', { platformRent: '0.00' }),
     ];
     expect(others.filter(hasLargeExcess)).to.deep.equal([]);
-    expect(['400.00', '1200.00'].map((rent) => looksLikeYear(billOf(rent)))).to.deep.equal([false, true]);
   });
+
+  for (const [excess, months] of [
+    [50, []],
+    [250, [7, 8]],
+    [300, [7, 8, 9]],
+    [1100, [7, 8, 9, 11, 12]],
+  ] as const)
+    it(`VER-33 an excess of ${excess} in October offers the months [${months}]`, () => {
+      const roof = new MemoryRoof({ basis: 'RENT', cycle: null }, 13);
+      for (let month = 7; month <= 13; month++) roof.plan(month, 100);
+      roof.push(10, { rent: 100 + excess });
+      const offer = offerUnbilled(roof.books(), '0', amount(String(excess)), monthOf(13));
+      expect(offer).to.deep.equal(
+        months.length === 0 ? null : { amount: `${months.length}00.00`, months: months.map(monthOf) },
+      );
+      if (offer !== null)
+        expect(roof.decide('PAY', '0', { partReason: 'NO_BILL', amount: offer.amount })).to.include({
+          amount: offer.amount,
+        });
+    });
+
+  for (const [cycle, rent, offered, advice] of [
+    [null, '400.00', '0.00', null],
+    [null, '1200.00', '200.00', 'YEARLY_CYCLE'],
+    ['QUARTER_AHEAD', '1200.00', '200.00', 'YEARLY_CYCLE'],
+    ['QUARTER_AHEAD', '300.00', '0.00', 'NAME_PERIOD'],
+    ['QUARTER_AHEAD', '300.00', '200.00', null],
+    ['YEAR_AHEAD_10', '1200.00', '200.00', 'NAME_PERIOD'],
+    ['LAST_YEAR', '1200.00', '1100.00', null],
+  ] as const)
+    it(`VER-33 with the cycle ${cycle}, a bill of ${rent} and an offer of ${offered}, the advice is ${advice}`, () => {
+      expect(adviceOnExcess(billOf(rent), cycle, offered)).to.equal(advice);
+    });
 
   // The large bill's month and rent, the months that the partner bills afterwards, and all that is paid.
   for (const [month, rent, later, asExtraRent, withOtherMonths] of [
