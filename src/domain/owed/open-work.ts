@@ -47,9 +47,17 @@ export function workMonthOf(books: RoofBooks, part: OfOwner, dueMonth: string): 
 
 const AT_ONCE = '0000-01';
 
-/** Proposals recover a debt by themselves, so the basis of the station's newest months decides. */
+/** Proposals recover a debt by themselves from later rent, so the basis of the station's newest months decides. */
 function isRecovered(books: RoofBooks, part: PartnerMonth): boolean {
-  return !isByRent(books, books.bills.at(-1) ?? part);
+  return !isByRent(books, books.bills.at(-1) ?? part) && !isLeaseBilledToEnd(books, part);
+}
+
+/** The account then has all rent of the lease, even if its last month is still to come. */
+function isLeaseBilledToEnd(books: RoofBooks, { partnerOrgId }: PartnerMonth): boolean {
+  const lastMonth = mappingOf(books, partnerOrgId)?.leaseLastDay?.slice(0, 7);
+  if (lastMonth === undefined) return false;
+  const carried = { month: books.carried?.toMonth ?? '' };
+  return [carried, ...books.ourBills, ...books.bills].some(({ month }) => month >= lastMonth);
 }
 
 /** Whether the partner has had its turn to propose the rent. No later bill proposes what a RENT bill has left. */

@@ -43,6 +43,8 @@ export interface RoofMapping extends MappingPeriod {
   readonly allowance: string;
   /** The partner pays its households itself. */
   readonly paysItself: boolean;
+  /** The last day of the station's rent plan, if it has one. */
+  readonly leaseLastDay?: string | null;
 }
 
 export interface PartnerMonth {

@@ -29,6 +29,7 @@ import { type MonthsToRead, monthsAfter } from '../ledger/carried-books.ts';
 import { hasFailedPayment } from '../ledger/in-order-or-failed.ts';
 import { lookUpObstacles } from '../obstacles/look-ups.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
+import { lastDayOfPlan } from '../rent-plans/rent-plans.ts';
 import { AS, alias, joined, outerAlias, type Picked, pick, sql } from '../statement.ts';
 import { hasMoved, listKeptCompanies } from '../stations/company-moves.ts';
 import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
@@ -178,7 +179,8 @@ async function listMappings(db: Reader, stationIds: readonly string[]) {
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')}, ${mapping.openingBalance.as('opening')},
                ${pick(mapping, 'partnerOrgId', 'partnerStationNo', 'projectCompanyId', 'householdName', 'paymentCycle')},
                ${pick(mapping, 'activeFromMonth', 'activeToMonth', 'absentMonths')},
-               ${hasMoved(mapping)} ${AS.numeric('hasMoved')}
+               ${hasMoved(mapping)} ${AS.numeric('hasMoved')},
+               ${lastDayOfPlan(mapping)} ${AS.textOrNull('leaseLastDay')}
           FROM ${mapping.by('idx_mapping_platform')} WHERE ${mapping.platformStationId} IN (${stationIds})`,
   );
   const mappings = [];

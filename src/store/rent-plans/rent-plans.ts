@@ -3,13 +3,27 @@ import { FIRST_BILL_MONTH } from '../../domain/month.ts';
 import type { RentPlan } from '../../domain/rent-plans/rent-plan.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
+import { PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { RentPlanTable } from '../entities/rent-plan.ts';
 import type { PartnerMonth } from '../payments/results/paid-amounts.ts';
-import { AS, alias, insertInto, joined, type Picked, pick, type RowOf, sql } from '../statement.ts';
+import {
+  AS,
+  alias,
+  type Columns,
+  insertInto,
+  joined,
+  type Picked,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+} from '../statement.ts';
 
 const difference = alias(IncomeDifference, 'd');
 const mapping = alias(StationMappingTable, 'm');
+const ourAccount = alias(PlatformAccount, 'our_account');
+const ourBill = alias(PlatformBill, 'our_bill');
 const partner = alias(PartnerTable, 'p');
 const plan = alias(RentPlanTable, 'rent_plan');
 
@@ -36,6 +50,12 @@ export const lockPlans = (db: Db, stationIds: readonly string[]) =>
 /** Spares a company without plans the look-up for each station. */
 async function hasPlans(db: Db): Promise<boolean> {
   return (await db.maybeOne(sql`SELECT ${pick(plan, 'platformStationId')} FROM ${plan} LIMIT 1`)) !== null;
+}
+
+/** Null without a plan. Like `hasPlans`, it first asks whether the company has any. */
+export function lastDayOfPlan(of: Columns<'platformStationId'>): Statement {
+  return sql`IF((SELECT 1 FROM ${plan} LIMIT 1) IS NULL, NULL,
+    (SELECT ${plan.lastDay} FROM ${plan.by('PRIMARY')} WHERE ${plan.platformStationId} = ${of.platformStationId}))`;
 }
 
 /** The first month to bill that most plans have: where the company's books begin. */
@@ -114,6 +134,20 @@ export function listBilledMappings(db: Db, stationIds: readonly string[]) {
                ${partner.paymentCycle.as('partnerCycle')}
           FROM ${mapping.by('idx_mapping_platform')}
           STRAIGHT_JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
+         WHERE ${mapping.platformStationId} IN (${stationIds})`,
+  );
+}
+
+/** Our bills of these stations for the months after this one. */
+export function listBillsAhead(db: Db, stationIds: readonly string[], month: string) {
+  return db.many(
+    sql`SELECT ${mapping.platformStationId} ${AS.text('platformStationId')}, ${pick(mapping, 'partnerOrgId')},
+               ${pick(ourBill, 'billYearMonth', 'paidAmount')}
+          FROM ${mapping.by('idx_mapping_platform')}
+          STRAIGHT_JOIN ${ourAccount.by('idx_platform_account')} ON ${ourAccount.partnerOrgId} = ${mapping.partnerOrgId}
+           AND ${ourAccount.smallStationId} = ${mapping.platformStationId} AND ${ourAccount.delFlag} = 0
+          STRAIGHT_JOIN ${ourBill.by('uk_platform_bill')} ON ${ourBill.customerAccountId} = ${ourAccount.id}
+           AND ${ourBill.billYearMonth} > ${month} AND ${ourBill.delFlag} = 0
          WHERE ${mapping.platformStationId} IN (${stationIds})`,
   );
 }
