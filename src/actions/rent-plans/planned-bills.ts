@@ -11,7 +11,12 @@ import { type RentPlan, rentOfMonth } from '../../domain/rent-plans/rent-plan.ts
 import { isActive } from '../../domain/stations/mapping-period.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
-import { listBilledMappings, listPaidMonths, type PlanMarks } from '../../store/rent-plans/rent-plans.ts';
+import {
+  listBilledMappings,
+  listBillsAhead,
+  listPaidMonths,
+  type PlanMarks,
+} from '../../store/rent-plans/rent-plans.ts';
 import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
@@ -49,7 +54,7 @@ interface Writer {
 }
 
 /**
- * @param isChange also tells paid months apart, and looks for bills ahead that an earlier payment cycle has allowed
+ * @param isChange also tells paid months apart
  * @returns by station
  */
 export async function followPlans(
@@ -64,21 +69,29 @@ export async function followPlans(
     await listBilledMappings(db, [...found.keys()]),
     (one) => one.platformStationId,
   );
+  const billsAhead = Map.groupBy(await listBillsAhead(db, [...found.keys()], currentMonth), keyOf);
   const lastMonth = addMonths(currentMonth, MONTHS_AHEAD_MAX);
   const wanted = plans.flatMap(({ platformStationId, rows, billFromMonth, fromMonth, enteredBy }) => {
     const own = mappings.get(platformStationId) ?? [];
     const bills = [];
     for (let month = fromMonth; month <= lastMonth; month = addMonths(month, 1)) {
       const rent = month < billFromMonth ? null : rentOfMonth(rows, month);
-      if (rent !== null && month <= currentMonth && !own.some((mapping) => isActive(mapping, month)))
+      const ahead = billsAhead.get(keyOf({ platformStationId, billYearMonth: month })) ?? [];
+      const due = own.filter(
+        (one) => month <= lastBillMonthOf(one.paymentCycle ?? one.partnerCycle, currentMonth),
+      );
+      const needsPartner =
+        month <= currentMonth || due.length > 0 || ahead.some(({ paidAmount }) => Number(paidAmount) > 0);
+      if (rent !== null && needsPartner && !own.some((mapping) => isActive(mapping, month)))
         found
           .get(platformStationId)!
           .push({ partnerOrgId: null, billYearMonth: month, state: 'NO_PARTNER', before: null, after: rent });
-      for (const { partnerOrgId, paymentCycle, partnerCycle, ...period } of own) {
-        const isDue = month <= lastBillMonthOf(paymentCycle ?? partnerCycle, currentMonth);
+      for (const mapping of own) {
+        const { partnerOrgId } = mapping;
         const bill = { partnerOrgId, platformStationId, billYearMonth: month, enteredBy };
-        if (isDue || (isChange && rent === null))
-          bills.push({ bill, rent, isMapped: isActive(period, month) });
+        // A bill that an earlier payment cycle has generated follows its plan too.
+        if (due.includes(mapping) || ahead.some((one) => one.partnerOrgId === partnerOrgId))
+          bills.push({ bill, rent, isMapped: isActive(mapping, month) });
       }
     }
     return bills;

@@ -68,8 +68,9 @@ export function faultOfPlatformBill(
   facts: PlatformBillFacts,
 ): PlatformBillFault | null {
   const isTooLate = requested.billYearMonth > lastBillMonthOf(facts.paymentCycle ?? null, facts.currentMonth);
-  // A bill that an earlier cycle has allowed can still be deleted.
-  if (isTooLate && (requested.amounts !== null || facts.bill === null))
+  // A bill that an earlier cycle has allowed can still be deleted, and still follows its plan.
+  const followsPlan = requested.fromPlan && facts.bill?.fromPlan && !facts.bill.deleted;
+  if (isTooLate && !followsPlan && (requested.amounts !== null || facts.bill === null))
     return { kind: 'invalid', code: 'MONTH_IN_FUTURE' };
   if (!facts.stationExists) return { kind: 'invalid', code: 'NO_SUCH_PLATFORM_STATION' };
   if (!facts.stationMapped) return { kind: 'invalid', code: 'STATION_NOT_MAPPED' };
