@@ -45,8 +45,11 @@ export async function followSides(
   const { differing = [], equal = [] } = Object.groupBy(bills, (bill) =>
     paysDifferently(bill, bill.ours, tolerance) ? 'differing' : 'equal',
   );
+  // Once the partner pays by itself, a paid bill's status no longer says that it is paid (FLW-2).
   const paid = differing.filter(
-    (bill) => bill.paymentStatus === 'PAID' && bill.partnerQueryStatus === 'NOT_VERIFIED',
+    ({ paymentStatus, paidAmount, partnerQueryStatus }) =>
+      partnerQueryStatus === 'NOT_VERIFIED' &&
+      (paymentStatus === 'PAID' || (paymentStatus === 'NOT_APPLICABLE' && amount(paidAmount).greaterThan(0))),
   );
   const former = new Map(
     (await listComparedAmounts(tx, partnerOrgId, paid)).map((one) => [one.partnerBillId, one]),

@@ -6,7 +6,7 @@ import { addUser } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
-import { startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+import { startTestSystem, type TestSystem, until } from '../support/system/rooftally.ts';
 import { ask, type OpenSubmit } from '../support/worlds/payments.ts';
 
 describe('console: who pays, and undecided differences', function () {
@@ -94,5 +94,31 @@ describe('console: who pays, and undecided differences', function () {
     expect(await july.locator('.bill-state').first().textContent()).to.equal('差异待定');
     await july.getByRole('link', { name: '去核对' }).click();
     await page.getByRole('row', { name: /已付款，之后金额有变/ }).waitFor();
+  });
+
+  it('FLW-1 FLW-2 the dialog asks to settle an undecided difference first, and the month still reads as paid by us', async () => {
+    const dialog = page.getByRole('dialog');
+    const confirm = dialog.getByRole('button', { name: '更改付款方' });
+    await page.goto(`/console/partners/${changed.partnerOrgId}`);
+    await page.getByRole('button', { name: '更改付款方' }).click();
+    await dialog.getByRole('radio', { name: '由合作方付款' }).check();
+    await dialog.getByLabel('原因').fill('补充协议');
+    await dialog.getByRole('row', { name: /可能应补付.*10\.42/ }).waitFor();
+    await settle(page);
+    expect([await confirm.isDisabled(), await findAccessibilityProblems(page)]).to.deep.equal([true, []]);
+    await dialog.getByRole('checkbox').check();
+    await confirm.click();
+    await dialog.waitFor({ state: 'hidden' });
+    await until(
+      'the bill to follow the change',
+      60_000,
+      async () => (await changed.states())[0] === 'NOT_APPLICABLE' || null,
+    );
+    await page.goto(`/console/stations/${(await changed.bill(7)).stationId}#2025-07`);
+    const july = page.getByRole('article', { name: '2025年7月' });
+    await july.getByText('只有由我方付款时才能核对').waitFor();
+    expect(await july.locator('.words').textContent())
+      .to.include('¥100.00')
+      .and.not.include('自行付款');
   });
 });

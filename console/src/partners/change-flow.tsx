@@ -13,7 +13,7 @@ import {
   previewFlowChange,
 } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
-import { newImportPath, orderPath } from '../links.ts';
+import { newImportPath, orderPath, withQuery } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -30,6 +30,7 @@ export function ChangeFlow({ partner: { partnerOrgId, paymentFlow } }: { partner
   const current: Flow = paymentFlow ?? 'NONE';
   const [flow, setFlow] = useState(current);
   const [confirmed, setConfirmed] = useState<string | null>(null);
+  const [acceptedOpen, setAcceptedOpen] = useState<string | null>(null);
   const wanted = flow === current || flow === 'NONE' ? null : flow;
   // A transfer that fails afterwards could not be paid again.
   const waitsForOrders = flow !== current && flow !== 'ENABLED';
@@ -50,7 +51,10 @@ export function ChangeFlow({ partner: { partnerOrgId, paymentFlow } }: { partner
     staleTime: 0,
   });
   const affected = wanted === null || !preview.data?.stations ? null : `${wanted} ${preview.data.amount}`;
-  const isSeen = wanted === null || (preview.isSuccess && !preview.isFetching && confirmed === affected);
+  const unsettled = wanted === 'DISABLED' && preview.data ? listUnsettled(preview.data) : [];
+  const stillOpen = unsettled.length === 0 ? null : unsettled.join();
+  const isConfirmed = confirmed === affected && (stillOpen === null || acceptedOpen === stillOpen);
+  const isSeen = wanted === null || (preview.isSuccess && !preview.isFetching && isConfirmed);
   const change = async (reason: string) => {
     if (waitsForOrders && (await orders.refetch({ throwOnError: true })).data?.length !== 0)
       throw new Error(words.flowChange.openOrders);
@@ -88,6 +92,17 @@ export function ChangeFlow({ partner: { partnerOrgId, paymentFlow } }: { partner
           }
         </Loaded>
       )}
+      {stillOpen === null ? null : (
+        <>
+          <Unsettled sums={unsettled} partnerOrgId={partnerOrgId} />
+          <Checkbox
+            checked={acceptedOpen === stillOpen}
+            onChange={({ target }) => setAcceptedOpen(target.checked ? stillOpen : null)}
+          >
+            {words.flowChange.settleFirst.confirm}
+          </Checkbox>
+        </>
+      )}
     </Flex>
   );
   return (
@@ -101,6 +116,7 @@ export function ChangeFlow({ partner: { partnerOrgId, paymentFlow } }: { partner
       button={{ size: 'small' }}
       onOpen={() => {
         setFlow(current);
+        setAcceptedOpen(null);
         setConfirmed(null);
       }}
       run={change}
@@ -131,6 +147,41 @@ function OpenOrders({ orders }: { orders: Awaited<ReturnType<typeof listOpenOrde
       description={
         <Flex gap={12} wrap>
           {links}
+        </Flex>
+      }
+    />
+  );
+}
+
+function listUnsettled({ ownersOwe, undecided }: FlowChange) {
+  const sums = { ownersOwe, ...undecided };
+  return (['ownersOwe', 'mayOwe', 'mayBeOverpaid'] as const)
+    .map((name) => [name, sums[name]] as const)
+    .filter(([, sum]) => Number(sum) !== 0);
+}
+
+function Unsettled({ sums, partnerOrgId }: { sums: ReturnType<typeof listUnsettled>; partnerOrgId: string }) {
+  const { settleFirst: words } = useTexts().partners.flowChange;
+  return (
+    <Alert
+      type="warning"
+      title={words.title}
+      description={
+        <Flex vertical gap={8}>
+          {words.about}
+          <table className="sum">
+            <tbody>
+              {sums.map(([name, sum]) => (
+                <tr key={name}>
+                  <th scope="row">{words[name]}</th>
+                  <td>
+                    <Amount value={sum} />
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+          <Link to={withQuery('/owner-balances', { partnerOrgId })}>{words.link}</Link>
         </Flex>
       }
     />

@@ -93,8 +93,8 @@ export const partners = (t: Say) => ({
     ENABLED: {
       title: (stations: string, amount: string) =>
         t(
-          `${amount} of earlier rent at ${counted(stations, 'station')} would become owed by us`,
-          `${stations} 个电站以往账期的租金 ${amount} 将变为我方应付`,
+          `${amount} of due or billed rent at ${counted(stations, 'station')} would become owed by us`,
+          `${stations} 个电站已到期或已出账单的租金 ${amount} 将变为我方应付`,
         ),
       about: t(
         'The change applies to all months, and Rooftally does not know what the partner has paid. Import the partner’s payments as earlier payments, also for the current month. Otherwise this rent may be paid twice.',
@@ -113,11 +113,23 @@ export const partners = (t: Say) => ({
           `${stations} 个电站的未付租金 ${amount} 将不再由我方支付`,
         ),
       about: t(
-        'The change applies to all months, so this rent leaves What we owe, even if its bills are verified. Only the rent of failed transfers stays listed. Pay first what is still ours to pay.',
-        '此设置对所有账期生效，即使账单已核对，这些租金也不再列入应付农户租金；只有转账失败的租金仍会列出。应由我方支付的，请先付清。',
+        'The change applies to all months, so this rent leaves What we owe, even if its bills are verified. Failed transfers and the rest of partly paid months stay listed, and are not in this sum. Pay first what is still ours to pay.',
+        '此设置对所有账期生效，即使账单已核对，这些租金也不再列入应付农户租金。转账失败的租金和已付一部分的账期仍会列出，不计入此金额。应由我方支付的，请先付清。',
       ),
       confirm: (amount: string) =>
         t(`The partner has agreed to pay ${amount}`, `合作方已同意支付这 ${amount}`),
+    },
+    settleFirst: {
+      title: t('Settle these amounts first', '请先处理以下款项'),
+      about: t(
+        'After the change, no bill can be verified, and we have no later rent from which to recover a debt.',
+        '更改之后无法再核对账单，我方也无法从以后的租金中扣回欠款。',
+      ),
+      ownersOwe: t('Owners owe us', '户主应退'),
+      mayOwe: t('Undecided: we may owe', '差异待定：可能应补付'),
+      mayBeOverpaid: t('Undecided: we may have overpaid', '差异待定：可能多付'),
+      link: t('Open What we owe', '查看应付农户租金'),
+      confirm: t('Change although these amounts are open', '已知晓这些款项尚未处理，仍要更改'),
     },
     months: t('Affected months', '受影响的账期'),
     nothing: t('No unpaid rent is affected.', '没有未付租金受到影响。'),

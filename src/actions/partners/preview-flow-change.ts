@@ -1,20 +1,24 @@
 /** Works out which unpaid rent changes its payer with the partner's setting, from the owners' accounts (FLW-1). */
 import { inSteps } from '../../domain/in-steps.ts';
-import { type Amount, amount, moneyText } from '../../domain/money.ts';
+import { type Amount, amount, moneyText, sumOf } from '../../domain/money.ts';
 import { calculateAccounts, type Part } from '../../domain/owed/accounts.ts';
-import { REASONS_OF_RENT } from '../../domain/owed/owed-words.ts';
-import { mappingOf, type RoofBooks } from '../../domain/owed/roof-books.ts';
+import { REASONS_OF_DEBT, REASONS_OF_RENT } from '../../domain/owed/owed-words.ts';
+import { billOf, mappingOf, type RoofBooks } from '../../domain/owed/roof-books.ts';
 import type { PaymentFlow } from '../../domain/partners/partner.ts';
-import { isBeforeTakeover } from '../../domain/partners/takeover.ts';
+import { lastMonthBeforeTakeover } from '../../domain/partners/takeover.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
+import { sumUndecided } from '../../store/ledger/undecided-differences.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { listStationsOfPartner } from '../../store/partners/payment-flow.ts';
 
 const STATIONS_AT_ONCE = 250;
 
+type MonthsRent = Pick<Part, 'month' | 'amount'>;
+
 /**
  * With `ENABLED`, the rent that the partner may have paid already. With `DISABLED`, the rent that we would no longer pay.
+ * Debts and undecided differences should be settled while we still pay.
  * @param onProgress gets the share of the work that is done, from 0 to 1
  */
 export async function previewFlowChange(
@@ -26,15 +30,19 @@ export async function previewFlowChange(
   const currentMonth = await readCurrentMonth(db);
   const steps = [...inSteps(await listStationsOfPartner(db, partnerOrgId), STATIONS_AT_ONCE)];
   const byMonth = new Map<string, Amount>();
-  let [stations, total] = [0, amount(null)];
+  let [stations, total, ownersOwe] = [0, amount(null), amount(null)];
   for (const [at, stationIds] of steps.entries()) {
     onProgress(at / steps.length);
     // The stored sums of old months call a self-paying partner's months settled, so all months are read.
-    for (const books of (await readRoofs(db, stationIds)).values()) {
-      const cycle = mappingOf(books, partnerOrgId)?.cycle ?? null;
-      const parts = listUnpaidRent(books, partnerOrgId).filter(
-        ({ month }) => wanted === 'DISABLED' || isBeforeTakeover(cycle, month, currentMonth),
-      );
+    for (const books of (await readRoofs(db, stationIds, { withFailures: wanted === 'DISABLED' })).values()) {
+      const open = listParts(books, partnerOrgId, false);
+      const debts = open.filter(({ reason }) => REASONS_OF_DEBT.some((one) => one === reason));
+      ownersOwe = ownersOwe.minus(sumOf(debts.map((part) => part.amount)));
+      const unpaid = open.filter(isUnpaidRent);
+      const parts: MonthsRent[] =
+        wanted === 'ENABLED'
+          ? unpaid.filter((part) => mayPartnerHavePaid(books, part, currentMonth))
+          : listRentHandedOver(unpaid, listParts(books, partnerOrgId, true).filter(isUnpaidRent));
       if (parts.length > 0) stations++;
       for (const part of parts) {
         byMonth.set(part.month, amount(part.amount).plus(byMonth.get(part.month) ?? 0));
@@ -45,16 +53,39 @@ export async function previewFlowChange(
   const months = [...byMonth.keys()]
     .sort()
     .map((month) => ({ month, amount: moneyText(byMonth.get(month)!) }));
-  return { stations, amount: moneyText(total), months };
+  const undecided = await sumUndecided(db, { partnerOrgId, projectCompanyId: null });
+  return { stations, amount: moneyText(total), months, ownersOwe: moneyText(ownersOwe), undecided };
 }
 
-/** As if we paid. An order goes on whoever pays, so its rent is left out. */
-function listUnpaidRent(books: RoofBooks, partnerOrgId: string): Part[] {
+/** The partner's open items, as they would be with this setting. */
+function listParts(books: RoofBooks, partnerOrgId: string, paysItself: boolean): Part[] {
   const mappings = books.mappings.map((one) =>
-    one.partnerOrgId === partnerOrgId ? { ...one, paysItself: false } : one,
+    one.partnerOrgId === partnerOrgId ? { ...one, paysItself } : one,
   );
   return calculateAccounts({ ...books, mappings })
     .accounts.flatMap(({ parts }) => parts)
-    .filter((part) => part.partnerOrgId === partnerOrgId && part.reason !== 'IN_ORDER')
-    .filter((part) => REASONS_OF_RENT.some((reason) => reason === part.reason));
+    .filter((part) => part.partnerOrgId === partnerOrgId);
+}
+
+/** An order goes on whoever pays, so its rent is left out. */
+const isUnpaidRent = ({ reason }: Part): boolean =>
+  reason !== 'IN_ORDER' && REASONS_OF_RENT.some((one) => one === reason);
+
+/** A later month is in the books only if it was billed in advance, perhaps under another cycle. */
+function mayPartnerHavePaid(books: RoofBooks, part: Part, currentMonth: string): boolean {
+  const cycle = mappingOf(books, part.partnerOrgId)?.cycle ?? null;
+  return (
+    part.month <= lastMonthBeforeTakeover(cycle, currentMonth) ||
+    part.month > currentMonth ||
+    billOf(books, part) !== undefined
+  );
+}
+
+/** By month, the rent that would leave the lists. The rest stays ours (FLW-2). */
+function listRentHandedOver(unpaid: readonly Part[], staying: readonly Part[]): MonthsRent[] {
+  const sumIn = (parts: readonly Part[], month: string) =>
+    sumOf(parts.filter((part) => part.month === month).map((part) => part.amount));
+  return [...new Set(unpaid.map(({ month }) => month))]
+    .map((month) => ({ month, amount: moneyText(sumIn(unpaid, month).minus(sumIn(staying, month))) }))
+    .filter((one) => amount(one.amount).greaterThan(0));
 }

@@ -327,7 +327,7 @@ const flowChange = show('GET /partners/{partnerOrgId}/flow-change', {
   filters: {
     paymentFlow: filter.oneOf(
       PAYMENT_FLOWS,
-      'ENABLED: the unpaid rent from before this month, which the partner may have paid. DISABLED: all unpaid rent that is in no order. Default: the opposite of the partner’s setting.',
+      'ENABLED: the unpaid rent that is over, due or billed, which the partner may have paid. DISABLED: the unpaid rent that would no longer be listed. Default: the opposite of the partner’s setting.',
     ),
   },
   answer: namedSchema(
@@ -336,6 +336,13 @@ const flowChange = show('GET /partners/{partnerOrgId}/flow-change', {
       stations: count,
       amount: money,
       months: z.array(z.strictObject({ month, amount: money })).meta({ description: 'Oldest first.' }),
+      ownersOwe: money.meta({
+        description: 'The owners’ debts, as a positive amount. Not part of `amount`.',
+      }),
+      undecided: z.strictObject({ mayOwe: money, mayBeOverpaid: money }).meta({
+        description:
+          'The differences of paid bills that await a verdict, which is possible only while we pay.',
+      }),
     }),
   ),
   async read({ store }, { path: { partnerOrgId }, response }, query) {

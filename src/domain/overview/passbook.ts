@@ -2,7 +2,7 @@
 import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { type Amount, amount, moneyText, sumOf } from '../money.ts';
 import type { ObstacleCode } from '../obstacles/obstacles.ts';
-import { type RoofAccounts, reasonIn, reasonOfUncovered } from '../owed/accounts.ts';
+import { hasOrderPaid, type RoofAccounts, reasonIn, reasonOfUncovered } from '../owed/accounts.ts';
 import type { CoverSource } from '../owed/cover-sources.ts';
 import { type OwedReason, REASONS_OF_RENT, UNASKED_REASONS } from '../owed/owed-words.ts';
 import { billOf, isSameMonth, mappingOf, type PartnerMonth, type RoofBooks } from '../owed/roof-books.ts';
@@ -52,7 +52,7 @@ export interface PassbookSources {
 
 const BARE = { billMonth: null, obstacles: [], payeeName: null, sent: null };
 
-/** @returns null if no rent of this partner counts in the month, or the partner pays it itself and no transfer of ours is open (FLW-2) */
+/** @returns null if no rent of this partner counts in the month, or the partner pays it itself and nothing of the month stays ours (FLW-2) */
 export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
   const { books, accounts, currentMonth } = sources;
   const mapping = mappingOf(books, of.partnerOrgId);
@@ -66,7 +66,7 @@ export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
   const isOwed = accounts.accounts.some(({ parts }) =>
     parts.some((part) => isSameMonth(part, of) && amount(part.amount).greaterThan(0)),
   );
-  if (mapping.paysItself && !isOwed) return null;
+  if (mapping.paysItself && !isOwed && !hasOrderPaid(accounts, of)) return null;
 
   const dueMonth = dueMonthOf(mapping.cycle, of.month) ?? of.month;
   // A frozen amount explains why less is paid, so it keeps its reason before it is due.

@@ -9,7 +9,7 @@ import { earlierMonth, laterMonth } from '../month.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import { SETTLEMENT_KINDS } from '../payments/overpayments/settlement-kinds.ts';
 import { type Coverage, coverRents } from './cover.ts';
-import { type CoverSource, isOwnersDebt } from './cover-sources.ts';
+import { type CoverSource, isOwnersDebt, isPaidByOrder } from './cover-sources.ts';
 import { workMonthOf } from './open-work.ts';
 import { type OwedReason, REASONS_AFTER_DUE, UNASKED_REASONS } from './owed-words.ts';
 import { payerOfBilledRent, payerOfOtherRent } from './paying-company.ts';
@@ -69,8 +69,8 @@ export interface Found extends OwnedAmount, Pick<Part, 'reason' | 'paymentId'> {
   readonly payingCompanyId?: string;
   /** An order may still fail, so it is no open work yet. */
   readonly isUnderWay?: boolean;
-  /** The last payment of the bill that asks for it has failed. */
-  readonly hasFailed?: boolean;
+  /** It is a debt from a payment, rent that a failed transfer should have paid, or rent of a month that we have partly paid. */
+  readonly followsPayment?: boolean;
   /** It stands for this shortfall, and has its age. */
   readonly shortfall?: Shortfall;
 }
@@ -83,7 +83,13 @@ export function calculateAccounts(books: RoofBooks): RoofAccounts {
     ...takeOver(
       books,
       coverage,
-      coverage.rents.flatMap((rent) => listOwed(books, rent)),
+      coverage.rents.flatMap((rent) =>
+        listOwed(books, rent).map((one) =>
+          mappingOf(books, rent.partnerOrgId)?.paysItself && hasOrderPaid(coverage, rent)
+            ? { ...one, followsPayment: true }
+            : one,
+        ),
+      ),
     ),
     ...listDebts(books, coverage),
     ...listAdvances(books),
@@ -110,8 +116,15 @@ export function calculateAccounts(books: RoofBooks): RoofAccounts {
 }
 
 /** Money that we have sent stays listed, even if its partner has begun to pay by itself (FLW-2). */
-function isOfOurPayment({ reason, isUnderWay, hasFailed }: Found): boolean {
-  return reason === 'BILL_OVERPAID' || reason === 'IN_ORDER' || isUnderWay === true || hasFailed === true;
+function isOfOurPayment({ reason, isUnderWay, followsPayment }: Found): boolean {
+  return reason === 'IN_ORDER' || isUnderWay === true || followsPayment === true;
+}
+
+/** Whether one of our orders has paid some of this month's rent. */
+export function hasOrderPaid({ rents }: Coverage, of: PartnerMonth): boolean {
+  return rents.some(
+    (rent) => isSameMonth(rent, of) && rent.covers.some(({ source }) => isPaidByOrder(source)),
+  );
 }
 
 /** The reason that people see in this month. */
@@ -159,15 +172,18 @@ export function reasonOfUncovered(books: RoofBooks, rent: CoveredRent): OwedReas
 function owedDespite({
   source,
   isForOtherOwner,
-}: Cover): Pick<Found, 'reason' | 'paymentId' | 'isUnderWay' | 'hasFailed'>[] {
+}: Cover): Pick<Found, 'reason' | 'paymentId' | 'isUnderWay' | 'followsPayment'>[] {
   const { kind, id, bill } = source;
-  if (isForOtherOwner) return [{ reason: 'PAID_TO_OTHER_OWNER', paymentId: id, isUnderWay: kind !== 'PAID' }];
+  if (isForOtherOwner)
+    return [
+      { reason: 'PAID_TO_OTHER_OWNER', paymentId: id, isUnderWay: kind !== 'PAID', followsPayment: true },
+    ];
   if (kind === 'ORDERED' || kind === 'REPORTED') return [{ reason: 'IN_ORDER', paymentId: null }];
   if (kind !== 'REST' && kind !== 'RAISE') return [];
   // The rent is due if this reason is shown, so a bill that is not due blocks it.
   const isPayable = isPayableStatus(bill!.paymentStatus) && !bill!.isBlocked;
   const reason = bill!.verdict !== 'VERIFIED' ? 'TO_CHECK' : isPayable ? 'TO_PAY' : 'BLOCKED';
-  return [{ reason, paymentId: null, hasFailed: bill!.hasFailed === true }];
+  return [{ reason, paymentId: null, followsPayment: bill!.hasFailed === true }];
 }
 
 /** Up to its opening balance, a later mapping's partner must propose the rent that the earlier ones have left. */
@@ -205,7 +221,8 @@ function takeOver(books: RoofBooks, { months, rents }: Coverage, owed: readonly 
 function listDebts(books: RoofBooks, { rents, sources }: Coverage): Found[] {
   const debt = (source: CoverSource, reason: OwedReason, owed: Amount): Found => {
     const { partnerOrgId, month, ownerId, projectCompanyId, id } = source;
-    return { partnerOrgId, month, ownerId, projectCompanyId, reason, paymentId: id, amount: owed.negated() };
+    const names = { partnerOrgId, month, ownerId, projectCompanyId, reason, paymentId: id };
+    return { ...names, amount: owed.negated(), followsPayment: source.kind === 'PAID' };
   };
   const got = rents.flatMap(({ covers }) =>
     covers.filter((one) => one.isForOtherOwner && one.source.kind === 'PAID'),

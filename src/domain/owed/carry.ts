@@ -20,9 +20,14 @@ export function canCarry({
   return hasOnePeriod && decisions.length === 0 && otherOwnerLimits === null;
 }
 
+/** The sums leave out the unpaid rent of a partner that pays itself, so a payment for that rent would look like a debt. */
+export function needsAllMonths({ mappings, payments, carried }: RoofBooks): boolean {
+  return mappings[0]!.paysItself && (payments.length > 0 || carried?.lastPayment != null);
+}
+
 /** @returns the sums up to the newest month before all open parts, or else those that the books have */
 export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carried | null {
-  if (!canCarry(books) || accounts.length > 1) return null;
+  if (!canCarry(books) || needsAllMonths(books) || accounts.length > 1) return null;
   const open = accounts[0]!.parts.find(({ reason }) => reason !== 'ROUNDING' && reason !== 'ADVANCE');
   const unfinished = books.bills.find(
     (bill) =>

@@ -163,6 +163,11 @@ export function isOwnersDebt({ kind, isOffset }: CoverSource): boolean {
   return kind === 'PAID' || kind === 'DEBT' || isOffset;
 }
 
+/** An earlier payment may be the partner's own. */
+export function isPaidByOrder({ kind, id }: CoverSource): boolean {
+  return kind === 'PAID' && id.startsWith('order');
+}
+
 export function isMoney({ kind }: CoverSource): boolean {
   return kind === 'PAID' || kind === 'ORDERED' || kind === 'REPORTED';
 }

@@ -62,7 +62,7 @@ export interface RoofBill extends PartnerMonth, EarningBill {
   /** It would be payable, but has an obstacle such as a payment stop. */
   readonly isBlocked: boolean;
   readonly isInOrder: boolean;
-  /** Its last payment has failed or come back. This is read only if its partner now pays its households itself. */
+  /** Its last payment has failed or come back. By default, this is read only if its partner now pays its households itself. */
   readonly hasFailed?: boolean;
   readonly writtenOff: string;
   /** A clerk has approved its proposal, although the check holds it. */

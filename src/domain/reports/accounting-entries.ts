@@ -4,7 +4,7 @@
  */
 import { type Amount, amount, maxOfZeroAnd } from '../money.ts';
 import { type Coverage, coverRents } from '../owed/cover.ts';
-import { listSources } from '../owed/cover-sources.ts';
+import { isMoney, listSources } from '../owed/cover-sources.ts';
 import { listEarnings } from '../owed/rents.ts';
 import {
   bookedCompanyOf,
@@ -35,17 +35,19 @@ const entryOf = (
  */
 export function listRoofEntries(books: RoofBooks, withRent: boolean): AccountingEntry[] {
   const coverage = coverRents(books);
-  const payingBillOf = (of: PartnerMonth) =>
+  const sourcesOf = (of: PartnerMonth) =>
     coverage.rents
       .filter((rent) => isSameMonth(rent, of))
-      .flatMap(({ covers }) => covers)
-      .find(({ source }) => source.kind === 'PAID' || source.kind === 'ORDERED')?.source;
+      .flatMap(({ covers }) => covers.map(({ source }) => source));
+  const payingBillOf = (of: PartnerMonth) =>
+    sourcesOf(of).find(({ kind }) => kind === 'PAID' || kind === 'ORDERED');
   const ofRent = [...(withRent ? listRentEntries(books, coverage) : []), ...listDecidedEntries(coverage)]
     .map((entry) => ({ entry, paying: payingBillOf(entry) }))
-    // A partner may pay by itself only now. The months that we have paid remain our rent.
+    // A partner may pay by itself only now. The months that we have paid or tried to pay remain our rent (FLW-2).
     .filter(
-      ({ entry, paying }) =>
-        paying !== undefined || mappingOf(books, entry.partnerOrgId)?.paysItself !== true,
+      ({ entry }) =>
+        mappingOf(books, entry.partnerOrgId)?.paysItself !== true ||
+        sourcesOf(entry).some((source) => isMoney(source) || source.bill?.hasFailed === true),
     );
   return [
     ...ofRent.map(({ entry, paying }) => ({

@@ -11,6 +11,7 @@ import { EnteredPush } from '../entities/owed.ts';
 import type { PartnerMonth } from '../payments/results/paid-amounts.ts';
 import { AS, alias, type Columns, insertInto, is, pick, type Statement, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
+import { unpaidOf, type ValuedColumns } from './worth.ts';
 
 const asked = alias(AskedVerdict);
 const bill = alias(PartnerBill, 'b');
@@ -94,17 +95,22 @@ export function wasAsked(of: Columns<'id'>): Statement {
 }
 
 /** A bill whose payment has come back waits for its verdict like any other. */
-export function isAskedAgain(of: Columns<'id' | 'paymentStatus' | 'partnerQueryStatus'>): Statement {
+export function isAskedAgain(of: Columns<'id'> & JudgedColumns): Statement {
   return sql`(${isPaidWithoutVerdict(of)} AND ${wasAsked(of)})`;
 }
 
-export const isPaidWithoutVerdict = (of: Columns<'paymentStatus' | 'partnerQueryStatus'>) =>
-  sql`${is(of.paymentStatus, 'PAID')} AND ${is(of.partnerQueryStatus, 'NOT_VERIFIED')}`;
+type JudgedColumns = Columns<'paymentStatus' | 'partnerQueryStatus'> & ValuedColumns;
 
+/** Once the partner pays by itself, a paid bill's status no longer says that it is paid (FLW-2). */
+export const isPaidWithoutVerdict = (of: JudgedColumns) =>
+  sql`${is(of.partnerQueryStatus, 'NOT_VERIFIED')} AND (${is(of.paymentStatus, 'PAID')}
+    OR (${is(of.paymentStatus, 'NOT_APPLICABLE')} AND ${of.paidAmount} > 0 AND ${unpaidOf(of)} = 0))`;
+
+/** Only the verdicts that a clerk can give, which are those of partners for which we pay. */
 export async function countAskedVerdicts(db: Db): Promise<number> {
   const { bills } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${asked} STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${asked.partnerBillId}
-         WHERE ${isPaidWithoutVerdict(bill)}`,
+         WHERE ${is(bill.paymentStatus, 'PAID')} AND ${is(bill.partnerQueryStatus, 'NOT_VERIFIED')}`,
   );
   return Number(bills);
 }

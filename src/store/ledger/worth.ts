@@ -6,7 +6,7 @@ import { memberText } from '../text-in-sql.ts';
 
 const zeroBill = alias(PartnerBill, 'zero_bill');
 
-type ValuedColumns = Columns<
+export type ValuedColumns = Columns<
   | 'paymentBasis'
   | 'rent'
   | 'preRent'

@@ -8,7 +8,7 @@ import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
 import { amount, moneyText, sumOf } from '../../domain/money.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { ownersOf } from '../../domain/overview/roof-periods.ts';
-import { canCarry } from '../../domain/owed/carry.ts';
+import { canCarry, needsAllMonths } from '../../domain/owed/carry.ts';
 import { joinByRecipient, type OwnersCard, recipientOf } from '../../domain/owed/recipient.ts';
 import {
   isSameMonth,
@@ -61,20 +61,22 @@ export interface RoofOptions {
   readonly openMonths?: true | ReadonlyMap<string, string>;
   /** Finds out whether payable bills are blocked. Only the reasons TO_PAY and BLOCKED depend on it. */
   readonly withObstacles?: boolean;
+  /** Reads `hasFailed` also for the partners for which we pay. */
+  readonly withFailures?: boolean;
 }
 
 /** @returns by platform station; a station without a mapping has no entry */
 export async function readRoofs(
   db: Reader,
   stationIds: readonly string[],
-  { openMonths, withObstacles = false }: RoofOptions = {},
+  { openMonths, withObstacles = false, withFailures = false }: RoofOptions = {},
 ): Promise<Map<string, StoredRoof>> {
   const frames = await readFrames(db, stationIds, openMonths);
   const ids = [...frames.keys()];
   if (ids.length === 0) return new Map();
   const carriedOf = (id: string) => frames.get(id)!.carried;
   const mappings = [...frames.values()].flatMap((frame) => frame.mappings);
-  const bills = byStation(await listBills(db, mappings, carriedOf));
+  const bills = byStation(await listBills(db, mappings, carriedOf, withFailures));
   const ourBills = byStation(await listOurBills(db, mappings, carriedOf));
   const movedIds = mappings.filter((one) => Number(one.hasMoved) === 1).map(({ stationId }) => stationId);
   const kept = byStation(await listKeptCompanies(db, movedIds));
@@ -104,6 +106,10 @@ export async function readRoofs(
       return [id, { ...named, ...joinMoney(named, bills.get(id) ?? [], money) }];
     }),
   );
+  const wholeIds = ids.filter((id) => carriedOf(id) !== null && needsAllMonths(roofs.get(id)!));
+  // An empty month lies before all others, so no stored sum is valid.
+  const fromStart = new Map(wholeIds.map((id) => [id, '']));
+  for (const [id, roof] of await readRoofs(db, wholeIds, { openMonths: fromStart })) roofs.set(id, roof);
   return withObstacles ? withBlockedBills(db, roofs) : roofs;
 }
 
@@ -213,7 +219,7 @@ type Mappings = Awaited<ReturnType<typeof listMappings>>;
 type CarriedOf = (stationId: string) => RoofBooks['carried'];
 
 /** Oldest first. */
-async function listBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf) {
+async function listBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf, withFailures: boolean) {
   const bills = [];
   for (const [partnerOrgId, own] of Map.groupBy(mappings, (one) => one.partnerOrgId)) {
     const stationOf = new Map(own.map((one) => [one.partnerStationNo, one.stationId]));
@@ -224,7 +230,7 @@ async function listBills(db: Reader, mappings: Mappings, carriedOf: CarriedOf) {
                  ${bill.deductionAmount.as('deduction')}, ${bill.freezeAmount.as('freeze')},
                  ${bill.partnerQueryStatus.as('verdict')}, ${bill.proposalApproval.as('approval')}, ${pick(bill, 'createTime', 'acceptedAmounts')},
                  ${second.amount.as('secondWorth')}, ${pick(second, 'paidToOthers')},
-                 ${own[0]!.paysItself ? hasFailedPayment(bill.id) : sql`0`} ${AS.numeric('failed')}
+                 ${withFailures || own[0]!.paysItself ? hasFailedPayment(bill.id) : sql`0`} ${AS.numeric('failed')}
             FROM ${account.by('uk_partner_account')}
             STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id} AND ${bill.delFlag} = 0
             LEFT JOIN ${second.by('uk_double_payment_live_bill')} ON ${second.liveBillId} = ${bill.id}

@@ -8,6 +8,7 @@ import { PartnerAccount } from '../entities/income.ts';
 import { SettlementEntry } from '../entities/overpayment.ts';
 import { OwnerDecision } from '../entities/owed.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
+import { OrderBill } from '../entities/payment.ts';
 import { DoublePaymentApproval } from '../entities/payment-result.ts';
 import { MappingCompany } from '../entities/station-history.ts';
 import { AS, alias, is, pick, picked, type Statement, sql } from '../statement.ts';
@@ -19,6 +20,7 @@ const entry = alias(SettlementEntry, 'w');
 const journal = alias(JournalLine, 'j');
 const mapping = alias(StationMappingTable, 'm');
 const moved = alias(MappingCompany, 'moved');
+const ordered = alias(OrderBill, 'o');
 const partner = alias(PartnerTable, 'p');
 const second = alias(DoublePaymentApproval, 'second_payment');
 const shared = picked(StationMappingTable, 'shared');
@@ -87,14 +89,16 @@ function listSharedByCompanies(db: Db, [from]: MonthRange) {
   );
 }
 
-/** We have paid some rent, although the partner now pays its households itself. */
+/** We have paid or ordered some rent, although the partner now pays its households itself. */
 function listPaidOfSelfPayingPartners(db: Db) {
   return db.many(
     sql`SELECT ${mapping.platformStationId} ${AS.text('stationId')} FROM ${partner}
           STRAIGHT_JOIN ${account.by('uk_partner_account')} ON ${account.partnerOrgId} = ${partner.partnerOrgId}
           STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
              ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-         WHERE ${is(partner.paymentFlow, 'DISABLED')} AND ${account.totalPaid} > 0 AND ${mapping.platformStationId} IS NOT NULL`,
+         WHERE ${is(partner.paymentFlow, 'DISABLED')} AND ${mapping.platformStationId} IS NOT NULL
+           AND (${account.totalPaid} > 0 OR (SELECT 1 FROM ${ordered.by('idx_order_bill_station')}
+                 WHERE ${ordered.platformStationId} = ${mapping.platformStationId} LIMIT 1) IS NOT NULL)`,
   );
 }
 

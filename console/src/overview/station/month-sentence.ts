@@ -23,7 +23,10 @@ export function useMonthSentence(platformStationId: string | null, month: Statio
   const { outcome, passbook, partnerBill } = month;
   const { code } = outcome;
   const isOpening = code === 'NOT_EXPECTED' && passbook?.rent === '0.00' && passbook.opening !== '0.00';
-  const isDone = code === 'PAID' || code === 'NOTHING_DUE' || isOpening;
+  // Another month's bill has paid this rent before the partner took over (FLW-2).
+  const isPaidByUs =
+    code === 'NOT_PAID_BY_US' && passbook?.entries.every(({ kind }) => !isOwed(kind)) === true;
+  const isDone = code === 'PAID' || code === 'NOTHING_DUE' || isOpening || isPaidByUs;
   const proposal = partnerBill?.paymentBasis === 'PROPOSAL' ? partnerBill.preRent : undefined;
   const isInOutcome = ({ kind, billMonth }: PassbookEntry) =>
     !isDone &&

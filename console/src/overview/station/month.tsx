@@ -142,7 +142,7 @@ export function Month({ month, station, headingId, namesPartner }: MonthProps) {
   );
 }
 
-function Undecided({ month: { month, undecided }, station }: Pick<MonthProps, 'month' | 'station'>) {
+function Undecided({ month: { month, undecided, payable }, station }: Pick<MonthProps, 'month' | 'station'>) {
   const { passbook: words } = useTexts();
   const formats = useFormats();
   if (undecided === null) return null;
@@ -153,7 +153,11 @@ function Undecided({ month: { month, undecided }, station }: Pick<MonthProps, 'm
       {words[undecided.startsWith('-') ? 'mayBeOverpaid' : 'mayOwe'](
         formats.money(undecided.replace('-', '')),
       )}{' '}
-      <Link to={withQuery('/bills', bill)}>{words.decide}</Link>
+      {payable?.status === 'NOT_APPLICABLE' ? (
+        words.cannotDecide
+      ) : (
+        <Link to={withQuery('/bills', bill)}>{words.decide}</Link>
+      )}
     </div>
   );
 }

@@ -201,6 +201,10 @@ export const passbook = (t: Say, language: Language) => {
         `提交付款后金额有变，是否多付 ${amount} 待核对后确定。`,
       ),
     decide: t('Verify', '去核对'),
+    cannotDecide: t(
+      'A bill can be verified only while we pay for its partner.',
+      '只有由我方付款时才能核对。',
+    ),
     partnerSays: (reason: string) => t(`The partner’s reason: ${reason}`, `合作方说明：${reason}`),
     brokenMonth: (days: number, of: number) =>
       t(`the lease covers ${days} of the month’s ${of} days`, `本月 ${of} 天中，租期只有 ${days} 天`),

@@ -1,12 +1,12 @@
 /** Warns the approver of rent from the time when the partner paid its households itself (FLW-3). */
 import { shanghaiMonth } from '../../../domain/month.ts';
-import { isBeforeTakeover } from '../../../domain/partners/takeover.ts';
+import { lastMonthBeforeTakeover } from '../../../domain/partners/takeover.ts';
 import { type Concern, NO_DETAILS } from '../../../domain/payments/audit/concern.ts';
 import type { Db } from '../../../store/db.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { findTakeover } from '../../../store/partners/payment-flow.ts';
 import { listCycles } from '../../../store/partners/payment-terms.ts';
-import { largerAfterTakeover } from '../../../store/payments/audit/before-takeover.ts';
+import { largerAfterTakeover, listBilledBefore } from '../../../store/payments/audit/before-takeover.ts';
 import { runFinder } from '../../../store/payments/audit/finder.ts';
 import type { AuditedBill } from '../../../store/payments/audit/standings.ts';
 
@@ -24,11 +24,21 @@ export async function findRentBeforeTakeover(
     partnerOrgId,
     bills.map((bill) => bill.platformStationId),
   );
-  const { before = [], after = [] } = Object.groupBy(bills, (bill) =>
-    isBeforeTakeover(cycles.get(bill.platformStationId) ?? null, bill.billYearMonth, month)
-      ? 'before'
-      : 'after',
+  const billed = await listBilledBefore(
+    db,
+    bills.map((bill) => bill.partnerBillId),
+    takeover.createTime,
   );
+  const lastMonthOf = (bill: AuditedBill) =>
+    lastMonthBeforeTakeover(cycles.get(bill.platformStationId) ?? null, month);
+  const { before = [], after = [] } = Object.groupBy(bills, (bill) =>
+    bill.billYearMonth <= lastMonthOf(bill) || billed.has(bill.partnerBillId) ? 'before' : 'after',
+  );
+  const larger: Concern[] = [];
+  for (const [lastMonth, own] of Map.groupBy(after, lastMonthOf))
+    larger.push(
+      ...(await runFinder(db, largerAfterTakeover(month, takeover.createTime, lastMonth), own, versionId)),
+    );
   return [
     ...before.map(
       ({ orderBillId }): Concern => ({
@@ -42,6 +52,6 @@ export async function findRentBeforeTakeover(
         note: takeover.reason,
       }),
     ),
-    ...(await runFinder(db, largerAfterTakeover(month, takeover.createTime), after, versionId)),
+    ...larger,
   ];
 }
