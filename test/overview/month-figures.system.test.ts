@@ -490,6 +490,7 @@ describe('control: a month with bills in every state', () => {
         householdName: 'Wang',
         paymentBasis: 'RENT',
         transferred: '3.00',
+        undecided: null,
         settlements: [],
         expected: true,
         pushes: [
@@ -604,6 +605,7 @@ describe('control: a month with bills in every state', () => {
         householdName: 'Wang',
         paymentBasis: 'RENT',
         transferred: '0.00',
+        undecided: null,
         expected: false,
         outcome: { code: 'NOT_EXPECTED', actor: 'NOBODY', parameters: {} },
       };
