@@ -22,6 +22,7 @@ import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
 import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findMappings, findPartners } from '../../find-named.ts';
 import { CYCLE_OPTIONS, likelyCycle, readCycle } from '../mapping-rows.ts';
+import { placeOf } from '../row-place.ts';
 
 const CYCLE_CELLS = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
 
@@ -134,7 +135,6 @@ interface LeaseStart {
 }
 
 const keyOf = ({ cells }: TableRow): string => `${cells.platformStationId}/${cells.platformStationNo}`;
-const placeOf = ({ sheet, rowNo }: TableRow): string => `${rowNo} ${sheet}`;
 const monthNoOf = ({ firstDay }: LeaseStart): number => Number(firstDay.slice(5, 7));
 
 /** By station. A price step does not move the anniversary. */

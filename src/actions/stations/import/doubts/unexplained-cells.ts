@@ -14,8 +14,9 @@ import type { Store } from '../../../../store/store.ts';
 import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
 import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
+import { placeOf } from '../row-place.ts';
 import { groupTexts } from './text-items.ts';
-import { endWordOf, findTexts, placeOf, SHOWN_IN } from './unexplained-items.ts';
+import { endWordOf, findTexts, SHOWN_IN } from './unexplained-items.ts';
 
 const NAMED_MAX = 8;
 

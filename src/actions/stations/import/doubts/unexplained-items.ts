@@ -34,6 +34,7 @@ import { type LeaseLayout, leaseColumnsOf } from '../../../rent-plans/import/lea
 import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findStationIds, readForRows } from '../../find-named.ts';
 import { findBookedRoofs } from '../review/compared-row.ts';
+import { placeOf } from '../row-place.ts';
 
 const NOT_ENDED = /^(否|未(解约|终止|退租|拆除))$/;
 /** Notes and end dates are asked about as remarks, and words in an account number refuse their row. */
@@ -72,7 +73,6 @@ export interface RowTexts {
   readonly texts: readonly FoundText[];
 }
 
-export const placeOf = ({ sheet, rowNo }: TableRow): string => `${sheet}/${rowNo}`;
 export const endWordOf = (heading: string, cell: string): string | undefined =>
   (findEnd('lease', heading, cell) ?? findEnd('account', heading, cell))?.word;
 

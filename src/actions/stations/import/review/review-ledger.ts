@@ -18,6 +18,7 @@ import { cellFaultsOf, refusalOf } from '../../find-named.ts';
 import { type Checked, isOpen, mapRows, type Pass, type PassVerdict } from '../ledger/pass.ts';
 import { STATION_COLUMNS, type StationColumn, type StationRow } from '../ledger/station-rows.ts';
 import { readRow } from '../mapping-rows.ts';
+import { placeOf } from '../row-place.ts';
 import { AbsentRoofs } from './absent-roofs.ts';
 import { CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME, reviewCards } from './cards.ts';
 import { reviewCompanies } from './companies.ts';
@@ -38,7 +39,6 @@ import type { RowDecision } from './row-decision.ts';
 import { changesOfEvent } from './row-events.ts';
 import { reviewOwnersOfRefusedRows } from './withheld-owners.ts';
 
-const placeOf = ({ sheet, rowNo }: TableRow) => `${sheet}/${rowNo}`;
 const roofOf = ({ cells }: TableRow) => cells.platformStationId ?? `no ${cells.platformStationNo}`;
 
 interface ReviewedLedger {
