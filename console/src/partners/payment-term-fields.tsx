@@ -42,7 +42,7 @@ export function BasisField({ value, onChange }: FieldProps<PaymentBasis>) {
 }
 
 interface CycleProps extends FieldProps<PaymentCycle | null> {
-  /** What null means, if not "no cycle". */
+  /** The label for null, instead of "no cycle". */
   readonly nullLabel?: string;
 }
 

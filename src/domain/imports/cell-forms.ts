@@ -1,5 +1,5 @@
 /**
- * What the cells of a harmless column look like (IMP-37). A cell must have the shape of its kind, and no word of a
+ * The expected forms of the cells in harmless columns (IMP-37). A cell must have the shape of its kind, and no word of a
  * statement. These words have at least two characters where one alone occurs in names, as in 未央区 or 付家庄.
  */
 import { MOUNTING } from '../rent-plans/lease-headings.ts';

@@ -46,7 +46,7 @@ export type StationRow<Name extends string = StationColumn> = TableRow<Name> & {
   readonly plan?: FilePlan | undefined;
   /** A price step, or a row of a refused lease. It says nothing about its station, mapping or payee. */
   readonly hasOnlyPlan?: true;
-  /** What the review has decided. With a refusal, the row is held back. */
+  /** The review's decision about the row. With a refusal, the row is held back. */
   readonly decision?: RowDecision;
   /** Like "New from", but only for the project company (CHG-7). */
   readonly movesFromMonth?: string | undefined;
