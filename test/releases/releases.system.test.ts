@@ -263,7 +263,10 @@ for (const commit of RELEASES)
 
     if (dump.some((text) => text.includes(PROPOSAL_PARTNER)))
       it('OWE-16 the manual’s statement lists the paid month whose deduction counts without a verification', async () => {
-        const manual = readFileSync(new URL('../../docs/operations/upgrade.md', import.meta.url), 'utf8');
+        const manual = readFileSync(
+          new URL('../../docs/operations/release-notices.md', import.meta.url),
+          'utf8',
+        );
         const listed = JSON.stringify(
           await store.many(plain(/```sql\n([^`]+accepted_amounts[^`]+)```/.exec(manual)![1]!)),
         );
