@@ -156,7 +156,7 @@ describe('console: a month with a cashier', function () {
     expect(await button(cashier!, /^确认导入/).count()).to.equal(0);
 
     await lin!.goto('/console/today');
-    await lin!.getByRole('link', { name: '确认回盘' }).click();
+    await lin!.getByRole('link', { name: '确认银行结果' }).click();
     await button(lin!, '确认导入 2 个文件').waitFor();
     // The cashier withdraws a file while the clerk looks at it.
     await Promise.all([cashier!.waitForResponse('**/decline'), button(cashier!, '不导入').last().click()]);
@@ -184,7 +184,7 @@ describe('console: a month with a cashier', function () {
     expect(await steps.getByText(/^导入/).allTextContents()).to.deep.equal(['导入银行结果']);
 
     await lin!.goto('/console/today');
-    await lin!.getByRole('link', { name: '确认回盘' }).click();
+    await lin!.getByRole('link', { name: '确认银行结果' }).click();
     await button(lin!, /^确认导入/).click();
     await lin!.getByText('已导入 1 个文件。').waitFor();
     expect((await ask('GET', '/payment-orders')).items[0]!.paidAmount).to.equal('200.00');
@@ -203,7 +203,7 @@ describe('console: a month with a cashier', function () {
     await button(lin!, /^确认导入/).click();
     await lin!.getByText(/^已导入 /).waitFor();
     await lin!.goto('/console/bank/reconciliation');
-    await lin!.getByText('您的确认将标注“经手：录入付款结果”。').waitFor();
+    await lin!.getByText('您的确认将标注“经手：录入银行结果”。').waitFor();
 
     await wang!.goto('/console/users');
     await button(wang!, '要求由他人确认').click();

@@ -72,7 +72,7 @@ describe('console: questions of an import', () => {
     await startImport(store, { importId, importer: upload.importer, reason: null });
     const { page, open } = await world.visit({ locale: 'zh-CN' });
     await open(`/imports/${importId}`);
-    await page.getByRole('alert').getByText('请核对第 3 行').waitFor();
+    await page.getByRole('alert').getByText('请检查第 3 行').waitFor();
   });
 
   it('IMP-11 the form warns of a similar number before the station is created', async () => {

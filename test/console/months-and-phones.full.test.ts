@@ -276,7 +276,7 @@ describe('console: months, companies and phones', function () {
     await manual.getByRole('link', { name: /目\s?录/ }).click();
     await manual.getByRole('link', { name: '每月的工作' }).click();
     await manual.getByRole('link', { name: '导入银行结果' }).click();
-    await manual.locator('h2[id="录入付款结果"]').waitFor();
+    await manual.locator('h2[id="录入银行结果"]').waitFor();
     await manual.getByRole('button', { name: 'English' }).click();
     await manual.getByRole('heading', { level: 1, name: 'Paying bills' }).waitFor();
     await manual.getByRole('link', { name: 'state and reason' }).click();

@@ -61,7 +61,7 @@ const LANGUAGES = [
     remove: '移除这些账单',
     again: '重新提交',
     tick: '勾选',
-    results: /录入所选 1 张的付款结果/,
+    results: /录入所选 1 张的银行结果/,
     paid: '已付',
     stations: '按站号筛选',
     filter: '筛选',
@@ -103,7 +103,7 @@ const LANGUAGES = [
     again: 'Submit again',
     tick: 'Select',
     paid: 'Paid',
-    results: /Record payment results \(1\)/,
+    results: /Record bank results \(1\)/,
     stations: 'Filter by station numbers',
     filter: 'Filter',
     file: 'Import the bank’s results',
@@ -445,7 +445,7 @@ describe('console: payments', () => {
       await page.clock.setFixedTime('2026-11-30T15:00:00Z');
       await open(`/payment-orders/${submit.orderId}`);
       await page.locator('tbody').getByRole('checkbox').click();
-      await page.getByRole('button', { name: 'Record payment results (1)' }).click();
+      await page.getByRole('button', { name: 'Record bank results (1)' }).click();
       const day = page.getByRole('dialog').getByLabel('Payment date');
       expect(await day.inputValue()).to.equal('2026-11-30');
       const untilShown = (text: string) =>
@@ -472,10 +472,7 @@ describe('console: payments', () => {
       await untilShown('2026-11-27');
       await day.fill('2026/11/28');
       const sent = page.waitForRequest(/payment-results/);
-      await page
-        .getByRole('dialog')
-        .getByRole('button', { name: 'Record payment results (1)' })
-        .press('Enter');
+      await page.getByRole('dialog').getByRole('button', { name: 'Record bank results (1)' }).press('Enter');
       const [result] = (await sent).postDataJSON().results;
       expect(Date.parse(result.paidTime)).to.be.within(
         Date.parse('2026-11-28T00:00:00+08:00'),

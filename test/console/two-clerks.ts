@@ -235,9 +235,9 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
     ]);
     await clerk.getByRole('dialog').waitFor({ state: 'hidden' });
 
-    await sees(stepOf(clerk, '付款结果').locator('.head'), sum);
+    await sees(stepOf(clerk, '银行结果').locator('.head'), sum);
     const answers = answerAsBank(await readFile(await download.path()), month, failedHolder);
-    await drop(button(stepOf(clerk, '付款结果'), '导入结果和流水'), answers, async () => {
+    await drop(button(stepOf(clerk, '银行结果'), '导入结果和流水'), answers, async () => {
       if (failedHolder !== undefined) {
         await clerk.getByRole('radio', { name: '继续向这些账户付款' }).click();
         await clerk.getByRole('radio', { name: '继续向这些账户付款', checked: true }).waitFor();

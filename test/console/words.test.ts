@@ -5,9 +5,16 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
 
-const CONSOLE = 'console/src/**/{texts,shared}.ts';
+const CONSOLE = 'console/src/**/{texts,*-texts,shared}.ts';
 const MANUALS = 'docs/{clerks,partners}/**/*.zh-CN.md';
 const ALL = [CONSOLE, MANUALS, 'src/domain/**/*-words.ts', 'src/api/overview/inbox/*.ts'];
+/** Every text for people, also messages and the demo's. Only `released/` keeps earlier words. */
+const EVERYWHERE = [
+  '{console/src,examples/demo}/**/*.{ts,tsx}',
+  'src/{actions,cli,control,domain,partner-api}/**/*.ts',
+  'src/api/{*,!(released)/**/*}.ts',
+  MANUALS,
+];
 
 /** Returns each use of the words, after its file. */
 function findUses(words: RegExp, patterns: readonly string[]): string[] {
@@ -36,6 +43,26 @@ describe('the Chinese words', () => {
 
   it('things are taken back with 撤销 or 冲销, and 取消 only closes a dialog or unticks a box', () => {
     expect(findUses(/撤回|撤销入账|取消(?!'|勾选|选择)|已取消/g, ALL)).to.deep.equal([]);
+  });
+
+  it('what the bank reports is 银行结果, and becomes 付款结果 only when it is booked', () => {
+    const uses = /回盘|(录入|登记|导入|上传|等待|确认)过?(银行的|它的)?付款结果(?!列)|张的付款结果/g;
+    expect(findUses(uses, EVERYWHERE)).to.deep.equal([]);
+  });
+
+  it('only bills are verified with 核对; anything else is checked with 检查 or compared with 比对', () => {
+    const uses = /请核对(?!通过)|核对单|与(网银|银行|身份证)核对|核对(银行|付款单|账户|总额)/g;
+    expect(findUses(uses, EVERYWHERE)).to.deep.equal([]);
+  });
+
+  it('only payment orders are approved with 审核; a request gets 批准, and 复核 names the second clerk’s part', () => {
+    const ofOthers = /审核(账单|账户|收款账户|申请)|(批准|复核)付款单|(提交|等?待)复核|复核并?批准/g;
+    expect(findUses(ofOthers, EVERYWHERE)).to.deep.equal([]);
+    expect(findUses(/审批|已复核/g, [CONSOLE, MANUALS])).to.deep.equal([]);
+  });
+
+  it('money in an order is not called 在途, because the order may not even be approved', () => {
+    expect(findUses(/在途|in transit/gi, EVERYWHERE)).to.deep.equal([]);
   });
 
   it('clerks and partners read nothing about locks', () => {

@@ -83,10 +83,12 @@ describe('console: many result files', function () {
     expect(await cashier.getByRole('region', { name: '请确认' }).count()).to.equal(0);
     await expectAccessible(cashier);
     await cashier.goto('/console/today');
-    expect(await cashier.getByText(/个出纳上传的回盘待财务确认/).textContent()).to.not.contain('待您处理');
+    expect(await cashier.getByText(/个出纳上传的银行结果待财务确认/).textContent()).to.not.contain(
+      '待您处理',
+    );
 
     const clerk = await visit('Lin');
-    await clerk.getByRole('link', { name: '确认回盘' }).click();
+    await clerk.getByRole('link', { name: '确认银行结果' }).click();
     await clerk.getByRole('checkbox', { name: '文件中的付款全部成功', checked: false }).waitFor();
     for (const [heading, meaning] of Object.entries({ 指令状态: '付款结果', 银行反馈信息: '付款失败原因' })) {
       const field = clerk.getByRole('combobox', { name: `“${heading}”读作` });

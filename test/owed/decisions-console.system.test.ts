@@ -108,14 +108,14 @@ describe('console: decisions about owners’ accounts', function () {
     await press(lin, '调减或分开支付…');
     await confirm(
       lin,
-      '提交复核',
+      '提交批准',
       /^分开支付.*2025-09 账单：300\.00 → 200\.00.*2025-07 账单：0\.00 → 100\.00/,
     );
     await lin.getByText('已提交，合计 ¥100.00').waitFor();
     await lin.goto(`/console/own-stations/${forgotten.platformStationId}`);
     const accounts = lin.getByRole('region', { name: '户主账目', exact: true });
     await press(accounts, '处理…');
-    await confirm(lin, '提交复核', /^补付/, '300');
+    await confirm(lin, '提交批准', /^补付/, '300');
     await accounts.getByRole('row', { name: /补付.*300\.00.*待批准/ }).waitFor();
 
     await wang.goto(`/console/owner-balances?platformStationId=${forgotten.platformStationId}`);
@@ -128,19 +128,19 @@ describe('console: decisions about owners’ accounts', function () {
     const approved = wang.getByRole('row', { name: /补付.*已批准/ });
     await press(approved, '撤销处理');
     expect(await sold.states()).to.deep.equal([100, 'SETTLED', 200]);
-    await confirm(wang, '提交复核');
+    await confirm(wang, '提交批准');
     await wang.getByRole('row', { name: /撤销.*补付.*待批准/ }).waitFor();
 
     await lin.reload();
     await press(accounts, '处理…');
-    await confirm(lin, '提交复核', /^补付/);
+    await confirm(lin, '提交批准', /^补付/);
     await lin.getByText('该户主已有一项处理待批准').waitFor();
 
     await lin.goto(`/console/own-stations/${repaying.platformStationId}`);
     await press(accounts, '户主退回了款项…');
     await lin.getByRole('dialog').getByLabel('账期').fill('2025-07');
     await lin.keyboard.press('Enter');
-    await confirm(lin, '提交复核', undefined, '40');
+    await confirm(lin, '提交批准', undefined, '40');
     await accounts.getByRole('row', { name: /已退回.*2025-07.*40\.00.*待批准/ }).waitFor();
 
     const warning = '2025-08 已核对通过的金额比我方多 ¥100.00';
@@ -148,7 +148,7 @@ describe('console: decisions about owners’ accounts', function () {
     await press(accounts, '处理…');
     await lin.getByRole('radio', { name: /^补付/ }).check();
     await lin.getByRole('dialog').getByText(warning).waitFor();
-    await confirm(lin, '提交复核');
+    await confirm(lin, '提交批准');
     await accounts.getByRole('row', { name: /补付.*待批准/ }).waitFor();
     await wang.reload();
     await press(wang.getByRole('row', { name: warning }), '批准');

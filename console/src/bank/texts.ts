@@ -106,11 +106,11 @@ export const reconciliation = (t: Say, language: Language) => ({
     about: {
       off: t(
         'Every clerk may sign off a reconciliation. The sign-off is flagged if the same clerk downloaded the month’s bank files or recorded its payment results.',
-        '所有财务人员都可以确认对账。确认人如下载过当月的银行文件或录入过付款结果，会加以标注。',
+        '所有财务人员都可以确认对账。确认人如下载过当月的银行文件或录入过银行结果，会加以标注。',
       ),
       on: t(
         'Only a clerk who has neither downloaded the month’s bank files nor recorded its payment results may sign off. If every clerk was involved, the least involved clerk signs off, and the sign-off is flagged.',
-        '只有未下载当月银行文件、也未录入付款结果的财务人员可以确认对账。如人人都已经手，则由经手最少的人确认，并加以标注。',
+        '只有未下载当月银行文件、也未录入银行结果的财务人员可以确认对账。如人人都已经手，则由经手最少的人确认，并加以标注。',
       ),
     },
   },

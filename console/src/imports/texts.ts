@@ -112,7 +112,7 @@ export const imports = (t: Say, language: Language) => ({
       action: t('Import the bank’s results', '导入银行结果'),
       about: t(
         'The bank’s result for each payment, one row for each bill. You can also export the order’s bills, fill in “Payment result” and “Paid at”, and upload that file.',
-        '银行结果（回盘），每张账单一行。也可以导出付款单的账单，填写“付款结果”和“付款时间”后上传。',
+        '银行结果，每张账单一行。也可以导出付款单的账单，填写“付款结果”和“付款时间”后上传。',
       ),
       see: t('Show the payment order', '查看付款单'),
       amount: t('Total paid', '已付合计'),
@@ -273,7 +273,7 @@ export const imports = (t: Say, language: Language) => ({
   sameFile: t('This file was imported before.', '这个文件之前已经导入过。'),
   sameFileOfOtherBatch: t(
     'Rows that are booked already stay with their earlier batch. If the bank’s file for this batch really is identical, export it again with transaction times or serial numbers, or tick the bills on the order’s page and record their results there.',
-    '已入账的行仍属于以前的批次。如果本批的回盘确实与之完全相同，请从网银重新导出带交易时间或流水号的文件，或在付款单中勾选账单，直接录入付款结果。',
+    '已入账的行仍属于以前的批次。如果本批的银行结果确实与之完全相同，请从网银重新导出带交易时间或流水号的文件，或在付款单中勾选账单，直接录入银行结果。',
   ),
   seeSameFile: t('Show that import', '查看那次导入'),
   questions: t('Questions', '请确认'),
@@ -358,7 +358,7 @@ export const imports = (t: Say, language: Language) => ({
   headings: t('What the columns mean', '各列的含义'),
   headingsOfBank: t(
     'Correct any column that was recognised wrongly. Your choice for a heading is remembered for all result files of this bank with the same headings.',
-    '如有不对，请在这里更改。有列名的列，以后该银行列名相同的回盘都会沿用。',
+    '如有不对，请在这里更改。有列名的列，以后该银行列名相同的结果文件都会沿用。',
   ),
   headingsAbout: t(
     'Correct any column that was recognised wrongly. The file is checked again, and your choice for a heading is remembered for the partner’s next file of this kind.',
@@ -495,7 +495,7 @@ export const drop = (t: Say) => ({
     answered: t('Results recorded', '已录入结果'),
     cancelled: t('Withdrawn or no longer approved', '已撤销或已失效'),
   },
-  allResults: t('For all result files', '回盘统一处理'),
+  allResults: t('For all result files', '银行结果统一处理'),
   sameLayout: (files: number, name: string) =>
     files === 1
       ? t(`Columns of “${name}”`, `“${name}”的格式`)
@@ -506,7 +506,7 @@ export const drop = (t: Say) => ({
   showColumns: t('Show the columns', '查看各列'),
   chooseColumnsBelow: t(
     'The column with the payment result was not recognised. Choose it below, under “For all result files”.',
-    '未能识别付款结果所在的列。请在下方的“回盘统一处理”中指定。',
+    '未能识别付款结果所在的列。请在下方的“银行结果统一处理”中指定。',
   ),
   lacksColumn: t(
     'Choose the columns with the payment result, the date and the reason for a failure. Each choice applies to all files with this layout.',

@@ -64,7 +64,7 @@ export const moneyNow = (t: Say) => ({
     about: t('Verified and ready for a payment order', '已核对，可以提交付款单'),
   },
   atBank: {
-    name: t('Payments in progress', '银行在途'),
+    name: t('Payments in progress', '正在付款'),
     about: t('Including orders not yet sent to the bank', '付款中，含尚未送银行的付款单'),
   },
   paid: t('Paid this month', '本月已付'),
@@ -152,7 +152,7 @@ export const monthSteps = (t: Say) => ({
     ORDER: t('Order', '付款单'),
     AUDIT: t('Approval', '审核'),
     BANK: t('Bank', '银行'),
-    RESULTS: t('Results', '付款结果'),
+    RESULTS: t('Results', '银行结果'),
     RECONCILE: t('Reconcile', '银行对账'),
   },
   buttons: {
@@ -167,7 +167,7 @@ export const monthSteps = (t: Say) => ({
   states: { DONE: t('Done', '已完成'), IDLE: t('Nothing to do', '暂无') },
   orders: (count: number) => t(counted(String(count), 'order'), `${count} 张付款单`),
   differences: t('Review differences', '处理差异'),
-  confirmResults: t('Confirm results', '确认回盘'),
+  confirmResults: t('Confirm results', '确认银行结果'),
   toOrder: t('Open the order', '查看付款单'),
   working: t('Working…', '正在处理，自动刷新…'),
   comparing: t('Comparing…', '正在比对…'),
@@ -268,7 +268,7 @@ export const firstSteps = (t: Say) => ({
       name: t('Approve the accounts', '批准账户'),
       about: t(
         'Payees and paying accounts can be used only after a second approval, by a clerk other than the person who entered them.',
-        '收款账户和付款账户须由经办人以外的财务复核并批准，之后才能用于付款。',
+        '收款账户和付款账户须由经办人以外的财务批准，之后才能用于付款。',
       ),
     },
     MONTH: {

@@ -49,7 +49,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
   title: t('Bank accounts', '银行账户'),
   about: t(
     'The households’ bank accounts (payees) and the project companies’ paying accounts. A change to an account takes effect after a second person approves it.',
-    '户主的收款账户和项目公司的付款账户。每次变更都是一条新记录，经另一人复核批准后生效。',
+    '户主的收款账户和项目公司的付款账户。每次变更都是一条新记录，经另一人批准后生效。',
   ),
   empty: t(
     'There are no accounts yet. Import payees, or enter one on a station’s page.',
@@ -80,7 +80,7 @@ export const bankAccounts = (t: Say, language: Language) => ({
   before: (account: string) => t(`Before: ${account}`, `原账户：${account}`),
   entered: (name: string, time: string) => t(`Entered by ${name}, ${time}`, `${name} 录入于 ${time}`),
   fromImport: t('Show the import', '查看导入'),
-  decided: (name: string, time: string) => t(`Decided by ${name}, ${time}`, `${name} 审批于 ${time}`),
+  decided: (name: string, time: string) => t(`Decided by ${name}, ${time}`, `${name} 复核于 ${time}`),
   heldBy: (name: string) => t(`Held by ${name}`, `由 ${name} 止付`),
   ownerUnclear: t('owner unclear', '户主不明'),
   ownerUnclearAbout: t(

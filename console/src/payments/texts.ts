@@ -247,8 +247,8 @@ export const payments = (t: Say, language: Language) => ({
       '审核通过。下一步：生成银行文件，由出纳付款。',
     ),
     toPay: t(
-      'The order is approved. Record the payment results when the bank has paid.',
-      '审核通过。银行付款后，请录入付款结果。',
+      'The order is approved. Record the bank results when the bank has paid.',
+      '审核通过。银行付款后，请录入银行结果。',
     ),
     rejected: t(
       'The payment order was rejected. Revise it or void it.',
@@ -299,8 +299,8 @@ export const payments = (t: Say, language: Language) => ({
       ),
     select: (household: string, month: string) =>
       t(`Select ${household} ${month}`, `勾选 ${household} ${month}`),
-    results: (count: string) => t(`Record payment results (${count})`, `录入所选 ${count} 张的付款结果`),
-    resultsTitle: t('Payment results', '付款结果'),
+    results: (count: string) => t(`Record bank results (${count})`, `录入所选 ${count} 张的银行结果`),
+    resultsTitle: t('Bank results', '银行结果'),
     resultsAbout: t('Enter the amounts that the bank has paid.', '请填写银行实际支付的金额。'),
     outcomes: { PAID: t('Paid', '已付'), FAILED: t('Payment failed', '付款失败') },
     paidDate: t('Payment date', '付款日期'),

@@ -28,7 +28,7 @@ export const people = (t: Say, language: Language) => ({
     ),
     cashier: t(
       'downloads bank files and uploads the bank’s results, which a clerk confirms',
-      '下载银行文件，上传回盘（由财务确认）',
+      '下载银行文件，上传银行结果（由财务确认）',
     ),
     operator: t(
       'maintains stations, retries tasks, pauses and resumes work',

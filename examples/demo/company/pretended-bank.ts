@@ -44,7 +44,7 @@ export async function listBankTransfers(store: Store) {
 export function resultFiles(transfers: readonly BankTransfer[]): DemoFile[] {
   const waiting = transfers.filter(({ isAnswered }) => !isAnswered);
   return [...Map.groupBy(waiting, ({ batch }) => batch)].map(([batch, own]) => ({
-    name: `银行回盘-${batch}.csv`,
+    name: `银行结果-${batch}.csv`,
     text: csvOf([
       ['流水号', '账号', '户名', '金额', '交易状态', '失败原因', '交易时间', '摘要'],
       ...own.map((one) => [

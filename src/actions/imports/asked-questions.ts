@@ -61,7 +61,7 @@ export class AskedQuestions {
       const rows = listedRows(rowNos);
       return {
         en: `Check ${rows.en}, accepted despite an unanswered question. Row ${rowNos[0]}: ${finding.en}`,
-        zh: `请核对${rows.zh}：相关问题尚未回答，按照常导入处理。第 ${rowNos[0]} 行：${finding.zh}`,
+        zh: `请检查${rows.zh}：相关问题尚未回答，按照常导入处理。第 ${rowNos[0]} 行：${finding.zh}`,
       };
     });
     const ofDifferences = [...this.#unreviewed.values()].map((findings) => {
@@ -69,7 +69,7 @@ export class AskedQuestions {
       const { size } = findings;
       return {
         en: `Check ${size} ${size === 1 ? 'roof' : 'roofs'}: ${maskCardNumbers(en)}`,
-        zh: `请核对 ${size} 个电站：${maskCardNumbers(zh)}`,
+        zh: `请检查 ${size} 个电站：${maskCardNumbers(zh)}`,
       };
     });
     return [...ofRows, ...ofDifferences];

@@ -83,7 +83,7 @@ export function warningsNotAccepted(warnings: readonly AccountWarning[]): Refuse
 export function stillRunning(): RefusedError {
   return new RefusedError('conflict', 'IMPORT_STILL_RUNNING', {
     en: 'The import, or a decision on its payees, is still running. Wait for its end.',
-    zh: '导入仍在进行，或其收款账户正在审批中。请等待结束。',
+    zh: '导入仍在进行，或其收款账户正在批准或驳回。请等待结束。',
   });
 }
 

@@ -6,7 +6,7 @@ import { RefusedError } from '../../errors/errors.ts';
 
 const ASKED = {
   en: '{} made this request. Another clerk must sign in and approve it.',
-  zh: '此项由 {} 经办，须由另一位财务人员登录后复核批准。',
+  zh: '此项由 {} 经办，须由另一位财务人员登录后批准。',
 };
 
 /**

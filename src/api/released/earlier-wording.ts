@@ -47,6 +47,7 @@ import {
 import { PLACE_WORDS } from '../../domain/pushes/push-words.ts';
 import { REASON_WORDS } from '../../domain/pushes/reason-words.ts';
 import { CASH_WORDS } from '../../domain/reports/cash-figures.ts';
+import { NO_ACCOUNT } from '../../domain/reports/report-rows.ts';
 import { STAGE_WORDS } from '../../domain/tasks/task-words.ts';
 import type { Text } from '../../domain/text.ts';
 import { IDENTITY_STATE_WORDS, PROGRAM_TOKEN_STATE_WORDS } from '../../domain/users/user-words.ts';
@@ -79,6 +80,9 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     PAYMENT_AUDIT_RESULT: { en: 'Record an audit result' },
     PAYMENT_BATCH_REWRITE: { en: 'Write a bank file again' },
     PAYMENTS_DEBITS_EXPLAIN: { en: 'Explain open debits during a hold' },
+    IMPORT_HAND_OVER: { zh: '上传回盘待财务确认' },
+    IMPORT_DECLINE: { zh: '撤销或退回上传的回盘' },
+    PAYMENT_RESULTS: { en: 'Record payment results', zh: '登记付款结果' },
     PAYMENT_RESULTS_BOOK: { en: 'Book unmatched results', zh: '不符的付款结果入账' },
     PAYMENT_RESULTS_DISMISS: { en: 'Dismiss unmatched results', zh: '忽略不符的付款结果' },
     PAYMENT_RESULTS_REOPEN: { en: 'Reopen reports of the bank', zh: '重新打开付款结果' },
@@ -98,7 +102,7 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
   }),
   ...renamed(BANK_FIGURE_WORDS, { gaps: { en: 'Missing between files' } }),
   ...renamed(LINE_ISSUE_WORDS, {
-    RESULT_MISSING: { en: 'Result missing' },
+    RESULT_MISSING: { en: 'Result missing', zh: '尚未录入付款结果' },
     SECOND_DEBIT: { en: 'Paid a second time' },
     NOT_BOOKED: { en: 'Not paid in the books, and not credited back' },
     OTHER_AMOUNT: { en: 'Not the amount that was ordered' },
@@ -112,7 +116,11 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
   }),
   ...renamed(LINE_STATE_WORDS, { OPEN: { en: 'Open' } }),
   ...renamed(MONTH_STATE_WORDS, { NO_STATEMENT: { en: 'No statement' } }),
-  ...renamed(SIGNER_PART_WORDS, { NONE: { en: 'No part in the payments' } }),
+  ...renamed(SIGNER_PART_WORDS, {
+    NONE: { en: 'No part in the payments' },
+    RECORDED: { zh: '经手：录入付款结果' },
+    BOTH: { zh: '经手：下载银行文件并录入付款结果' },
+  }),
   ...renamed(DELIVERY_STATE_WORDS, { FAILED: { en: 'Given up' } }),
   ...renamed(EVENT_TYPE_WORDS, {
     'order.awaiting_audit': { en: 'Order waits for its audit' },
@@ -161,6 +169,7 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     WAIT: { en: 'Let it wait' },
   }),
   ...renamed(CASH_WORDS, { blocked: { en: 'Blocked or frozen', zh: '受阻或冻结' } }),
+  [NO_ACCOUNT, { zh: '没有已复核的付款账户' }],
   ...renamed(OWED_REASON_WORDS, {
     BLOCKED: { en: 'Blocked', zh: '暂不能付' },
     NOT_PROPOSED: { en: 'Not proposed' },
@@ -194,7 +203,11 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     FITS: { en: 'Fits exactly' },
     OLDEST_FITS: { en: 'Several months fit; these are the oldest' },
     OTHER_REPORTS: { en: 'It has further reports, or was reopened: decide by hand' },
-    LIST_AT_BANK: { en: 'The station is on an unanswered list: import its results first' },
+    UNANSWERED: { zh: '没有明确结果：请导入银行的最终回盘，或重新导入并确认全部成功' },
+    LIST_AT_BANK: {
+      en: 'The station is on an unanswered list: import its results first',
+      zh: '该电站在尚无结果的付款清单中：请先导入它的回盘',
+    },
     NO_MONTHS: { en: 'No payable months fit: enter the lost payee, bills or verification first' },
     SEVERAL_STATIONS: { en: 'Several stations fit: name the months by hand' },
   }),
@@ -307,6 +320,7 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     preRent: { en: 'pre-rent or proposal' },
     proposalCheck: { en: 'check of proposals' },
     proposalExcess: { en: 'beyond our books' },
+    resultsConfirmedBecause: { zh: '确认付款结果的原因' },
     untilMonth: { en: 'waits until' },
     signerPart: { en: 'the signer’s part' },
     unqualifiedBills: { en: 'unqualified bills' },

@@ -17,6 +17,7 @@ import { count, id, money, month, namedSchema, text } from '../fields.ts';
 import { columnOf } from '../headings.ts';
 import { reportProgress } from '../late-answers.ts';
 import { earlierWording } from '../released/earlier-wording.ts';
+import { releasedWord } from '../released/words.ts';
 import { download, show } from '../route.ts';
 import { described, FILE_FILTERS, isBehind, madeTime, sendReportFile } from './report-file.ts';
 
@@ -103,7 +104,8 @@ export const CASH_FORECAST_ROUTES = [showCashForecast, exportCashForecast] as co
 function rowsOf({ accounts, total }: CashForecastReport, language: Language): Cell[][] {
   const amountsOf = (one: CashFigures) => [...CASH_FIGURES.map((name) => one[name]), ...one.byMonth];
   const rows = accounts.flatMap(({ account, companies, ...sums }) => {
-    const name = account === null ? NO_ACCOUNT[language] : `${account.bankName} ${account.accountNo}`;
+    const name =
+      account === null ? releasedWord(NO_ACCOUNT, language) : `${account.bankName} ${account.accountNo}`;
     return [
       ...companies.map((one) => [one.projectCompanyName, name, ...amountsOf(one)]),
       ...(companies.length > 1 ? [[ACCOUNT_TOTAL[language], name, ...amountsOf(sums)]] : []),

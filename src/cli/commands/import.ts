@@ -58,7 +58,7 @@ export function importCommand(): Command {
     )
     .argument('<file>', 'XLSX, XLS, CSV, TSV')
     .option('--partner <code>', say({ en: 'the partner to which the file belongs', zh: '文件所属的合作方' }))
-    .option('--order <number>', say({ en: 'for results: the payment order', zh: '付款结果所属的付款单' }))
+    .option('--order <number>', say({ en: 'for results: the payment order', zh: '银行结果所属的付款单' }))
     .option('--yes', say({ en: 'import the rows that are not refused', zh: '导入未被拒绝的行' }))
     .option('--reason <reason>', say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }))
     .option(

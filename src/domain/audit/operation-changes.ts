@@ -215,7 +215,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   proposalExcess: money('excess over our books', '超出我方账面'),
   rent: money('rent', '租金'),
   rentPlan: field('rent plan', '租金计划'),
-  resultsConfirmedBecause: field('results confirmed because', '确认付款结果的原因'),
+  resultsConfirmedBecause: field('results confirmed because', '确认银行结果的原因'),
   roles: field('roles', '角色', USER_ROLE_WORDS),
   selection: field('bills', '账单', SELECTIONS),
   decidedAs: field('decided as', '处理方式', DECISION_KIND_WORDS),

@@ -11,7 +11,7 @@ export type LineState = keyof typeof LINE_STATE_WORDS;
 /** Why a line of the bank is open (REC-5). */
 export const LINE_ISSUE_WORDS = {
   NEW: { en: 'Being matched', zh: '正在勾对' },
-  RESULT_MISSING: { en: 'Payment result not recorded yet', zh: '尚未录入付款结果' },
+  RESULT_MISSING: { en: 'Bank result not recorded yet', zh: '尚未录入银行结果' },
   SECOND_DEBIT: { en: 'Debited twice by the bank', zh: '银行重复扣款' },
   NOT_BOOKED: {
     en: 'Debited and not credited back, but unpaid in the books',

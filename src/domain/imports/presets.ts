@@ -74,7 +74,7 @@ export function warningsOfGuesses(questions: readonly Question[], answers: Answe
     if (!hasNoPresetInReview || preset === undefined || answers[code]) return [];
     return {
       en: `Check the preset answer “${preset.label.en}”, because the file does not confirm it. ${text.en}`,
-      zh: `请核对预设的回答“${preset.label.zh}”，文件内容不足以确认它。${text.zh}`,
+      zh: `请检查预设的回答“${preset.label.zh}”，文件内容不足以确认它。${text.zh}`,
     };
   });
 }

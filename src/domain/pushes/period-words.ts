@@ -34,7 +34,7 @@ const CAUSES = {
   },
   PERIOD_HAS_NO_RENT: {
     en: 'The row cannot be split, because our books have no rent for {months}. Check the period and the lease.',
-    zh: '我方在 {months} 没有租金，此行不能拆分。请核对结算期间和租期。',
+    zh: '我方在 {months} 没有租金，此行不能拆分。请检查结算期间和租期。',
   },
   PERIOD_HAS_UNLEASED_BILL: {
     en: 'The partner has already billed {months}, which is outside the lease. Withdraw that bill first, or write one row for each month.',

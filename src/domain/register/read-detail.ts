@@ -25,11 +25,11 @@ const NO_ID = fault(
 );
 const NO_BIRTH = fault(
   'has an impossible date of birth. Compare it with the ID card',
-  '中的出生日期不存在，请与身份证核对',
+  '中的出生日期不存在，请与身份证比对',
 );
 const CHECK_DIGIT = fault(
   'has a wrong check digit. Compare it with the ID card',
-  '校验位不符，请与身份证核对',
+  '校验位不符，请与身份证比对',
 );
 export const MISPLACED = fault(
   'contains a phone, ID or card number, which every user could read here',

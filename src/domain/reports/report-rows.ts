@@ -12,7 +12,7 @@ export function byName(
 
 export const TOTAL: Text = { en: 'Total', zh: '合计' };
 export const ACCOUNT_TOTAL: Text = { en: 'Account total', zh: '账户小计' };
-export const NO_ACCOUNT: Text = { en: 'No approved account', zh: '没有已复核的付款账户' };
+export const NO_ACCOUNT: Text = { en: 'No approved account', zh: '没有已批准的付款账户' };
 
 export const IS_BEHIND: Text = {
   en: 'Recent changes are still being processed, so figures may be incomplete. Generate the report again in a moment.',

@@ -167,7 +167,7 @@ async function payAtBanks(team: Team, month: BillMonth): Promise<ChosenFile[]> {
     expectedReceipts(company, month),
   );
 
-  await link(cashier, '出纳核对单').click();
+  await link(cashier, '出纳检查单').click();
   const files = `${company.companies.length} 个付款账户，${results.length} 个文件`;
   await sees(cashier, new RegExp(`${files}，.*共 ${totalOf(team, month)}`));
   await team.screenshot(cashier, 'checklist');
@@ -177,12 +177,12 @@ async function payAtBanks(team: Team, month: BillMonth): Promise<ChosenFile[]> {
 
 async function recordResults(team: Team, month: BillMonth, results: readonly ChosenFile[]): Promise<void> {
   const cashier = await team.openToday('cashier');
-  await choose(button(stepOf(cashier, '付款结果'), '导入银行结果'), results);
+  await choose(button(stepOf(cashier, '银行结果'), '导入银行结果'), results);
   await sees(cashier, `${results.length} 个文件已上传，等待财务人员确认`);
   await team.screenshot(cashier, 'results-uploaded');
 
   const clerk = await team.openToday('clerk');
-  await link(stepOf(clerk, '付款结果'), '确认回盘').click();
+  await link(stepOf(clerk, '银行结果'), '确认银行结果').click();
   if (month === DECEMBER) await teachColumns(clerk);
   await answer(clerk, '止付这些账户');
   await confirmFiles(team, results.length, 'results');

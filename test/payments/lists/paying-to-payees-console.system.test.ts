@@ -107,11 +107,11 @@ describe('console: paying to payees', function () {
 
     const row = page.getByRole('row').filter({ hasText: masked(otherCard!) });
     await row.getByRole('checkbox').check();
-    await page.getByRole('button', { name: '录入所选 1 张的付款结果' }).click();
+    await page.getByRole('button', { name: '录入所选 1 张的银行结果' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('radio', { name: /失败/ }).check();
     await dialog.getByRole('checkbox', { name: /账户有问题/ }).check();
-    await dialog.getByRole('button', { name: '录入所选 1 张的付款结果' }).press('Enter');
+    await dialog.getByRole('button', { name: '录入所选 1 张的银行结果' }).press('Enter');
     await row.getByText('收款账户已止付').waitFor();
     await until('both bills to be released', STEP_TIMEOUT_MS, async () =>
       (await ask('GET', `/payment-orders/${paymentOrderId}`)).locks.held === 0 ? true : null,

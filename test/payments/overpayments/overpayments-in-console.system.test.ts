@@ -122,12 +122,12 @@ describe('overpayments in the console', () => {
     await page.getByRole('radio', { name: '2026年8月，可抵减 ¥110.00' }).check();
     await page.getByRole('dialog').getByText('该账期有抵扣').waitFor();
     await isAccessible(page);
-    await confirm(page, '提交复核', '农户同意抵减');
+    await confirm(page, '提交批准', '农户同意抵减');
     await page.getByText('¥110.00 待批准').waitFor();
     await button(page, '处理多付').click();
     await page.getByRole('radio', { name: '已退回' }).check();
     expect(await page.getByRole('textbox', { name: '金额' }).inputValue()).to.equal('4890.00');
-    await confirm(page, '提交复核', '已收到退款');
+    await confirm(page, '提交批准', '已收到退款');
     await page.getByRole('row', { name: /已退回.*须由另一位财务批准/ }).waitFor();
     expect(await button(page, '批准').count()).to.equal(0);
     await isAccessible(page);
@@ -160,7 +160,7 @@ describe('overpayments in the console', () => {
     await button(page, '处理多付').click();
     await page.getByRole('radio', { name: '核销' }).check();
     expect(await page.getByRole('textbox', { name: '金额' }).inputValue()).to.equal('32.20');
-    await confirm(page, '提交复核', '金额太小');
+    await confirm(page, '提交批准', '金额太小');
     await second.page.reload();
     await button(second.page, '批准').click();
     await confirm(second.page, '批准');

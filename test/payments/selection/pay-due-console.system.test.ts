@@ -183,10 +183,10 @@ describe('console: paying everything that is due', function () {
     await ask('PUT', `/bank-accounts/${account!.id}/template`, { ...BANK_PRESETS.CCB, isOfBank: true });
     await clerk.goto('/console/today');
     await button('下载银行文件').click();
-    await clerk.getByRole('dialog').getByText('点“出纳核对单”').waitFor();
+    await clerk.getByRole('dialog').getByText('点“出纳检查单”').waitFor();
     await button('下载（¥4,000.00）').click();
     await clerk.getByRole('dialog').waitFor({ state: 'hidden' });
-    await clerk.getByRole('link', { name: '出纳核对单' }).click();
+    await clerk.getByRole('link', { name: '出纳检查单' }).click();
     await clerk.getByText('19 个付款账户，20 个文件，20 笔转账，共 ¥4,000.00').waitFor();
     await clerk.getByRole('row', { name: /2 个文件 2 ¥400\.00/ }).waitFor();
     await expectAccessible(clerk);

@@ -116,7 +116,7 @@ export const decisions = (t: Say, language: Language) => ({
   amount: t('Amount', '金额'),
   atMost: (amount: string) => t(`At most ${amount}`, `最多 ${amount}`),
   untilMonth: t('Postpone until', '延后至哪个月'),
-  request: t('Ask for approval', '提交复核'),
+  request: t('Ask for approval', '提交批准'),
   requested: t(
     'Submitted. The request takes effect when another clerk approves it.',
     '已提交，另一位财务人员批准后生效。',

@@ -41,7 +41,7 @@ export const paymentHold = (t: Say, language: Language) => ({
   import: t('3. Import the bank’s files for the missing period', '3. 导入此后的银行文件'),
   importAbout: t(
     'Import every bank result file without choosing a payment order, then import the bank statement of each paying account. Rows that belong to lost payment lists are shown as refused; confirm the import anyway. The bank statements reveal whether a result file is missing.',
-    '导入每一份回盘（不必选择付款单），再导入各付款账户的银行流水。已丢失清单的行会显示为“拒绝”，请照常确认导入。从流水可以看出是否漏了回盘。',
+    '导入每一份银行结果（不必选择付款单），再导入各付款账户的银行流水。已丢失清单的行会显示为“拒绝”，请照常确认导入。从流水可以看出是否漏了银行结果。',
   ),
   results: t('Import bank results', '导入银行结果'),
   statement: t('Import a bank statement', '导入银行流水'),
@@ -77,7 +77,7 @@ export const paymentHold = (t: Say, language: Language) => ({
   ),
   debitsOpen: t(
     'The bank statements show debits that are not in the books. Import the bank’s result files for these debits and match them, or households may be paid twice.',
-    '银行有账上没有的扣款。请导入对应的回盘并勾对，否则农户可能被重复付款。',
+    '银行有账上没有的扣款。请导入对应的银行结果并勾对，否则农户可能被重复付款。',
   ),
   noAccounts: t(
     'There is no paying account, so the books cannot be checked against a bank statement. Check the payments with the bank yourself.',

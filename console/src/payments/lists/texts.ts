@@ -43,7 +43,7 @@ export const paymentList = (t: Say) => ({
   ),
   hasResults: t(
     'Payment results have been recorded. The list still contains all of its original lines, so do not send it to the bank again.',
-    '已录入付款结果。清单仍包含全部原有各行，请勿再次提交银行。',
+    '已录入银行结果。清单仍包含全部原有各行，请勿再次提交银行。',
   ),
   download: t('Download the payment list', '下载付款清单'),
   csv: t('Download as CSV', '下载 CSV'),
@@ -96,7 +96,7 @@ export const batches = (t: Say) => ({
   inFen: (person: string) =>
     t(
       `${person}’s template writes amounts in fen (¥0.01). If the bank reads them as yuan, it will pay 100 times too much, so check the total in online banking after the upload.`,
-      `按 ${person} 设置的模板，金额以分为单位。如果银行按元读取，会付出 100 倍；上传后请核对总额。`,
+      `按 ${person} 设置的模板，金额以分为单位。如果银行按元读取，会付出 100 倍；上传后请检查总额。`,
     ),
   noTemplate: t('Set up the bank template first', '请先设置银行模板'),
   notDownloaded: t('Not downloaded yet', '尚未下载'),
@@ -162,7 +162,7 @@ export const batches = (t: Say) => ({
   ),
   noneFits: t(
     'No batch of this order fits the file’s accounts, amounts and dates. Check that the file belongs to this order.',
-    '本付款单没有账号、金额和日期与文件相符的批次，请核对文件是否属于本付款单。',
+    '本付款单没有账号、金额和日期与文件相符的批次，请检查文件是否属于本付款单。',
   ),
 });
 
@@ -173,7 +173,7 @@ export const dueFiles = (t: Say) => ({
   ),
   checklist: t(
     'After the download, click “Checklist” on Today to print the files and totals of each paying account.',
-    '下载后，可在“今日”点“出纳核对单”，打印各付款账户的文件和合计。',
+    '下载后，可在“今日”点“出纳检查单”，打印各付款账户的文件和合计。',
   ),
   makesLists: t(
     'Afterwards these orders cannot be revised or voided, unless another person confirms that the bank has not paid.',
@@ -207,11 +207,11 @@ export const dueFiles = (t: Say) => ({
 });
 
 export const checklist = (t: Say) => ({
-  title: t('Cashier’s checklist', '出纳核对单'),
-  link: t('Checklist', '出纳核对单'),
+  title: t('Cashier’s checklist', '出纳检查单'),
+  link: t('Checklist', '出纳检查单'),
   day: t('Day of the download', '下载日期'),
   ofDay: (day: string) =>
-    t(`Checklist of the bank files downloaded on ${day}`, `银行文件核对单（${day} 下载）`),
+    t(`Checklist of the bank files downloaded on ${day}`, `银行文件检查单（${day} 下载）`),
   empty: t(
     'No downloaded bank file is awaiting results. Download the bank files on Today first.',
     '没有已下载且在等待结果的银行文件。请先在“今日”下载银行文件。',
@@ -224,7 +224,7 @@ export const checklist = (t: Say) => ({
     ),
   about: t(
     'After each upload, compare the number of transfers and the total with online banking, and tick the file. Give each file to the bank only once: this list also includes files that were downloaded earlier that day, if their orders still await results.',
-    '每上传一个文件，请与网银核对笔数和金额后打勾。本单也包含当天早些时候下载、且付款单仍在等待结果的文件，每个文件只能提交银行一次。',
+    '每上传一个文件，请与网银比对笔数和金额后打勾。本单也包含当天早些时候下载、且付款单仍在等待结果的文件，每个文件只能提交银行一次。',
   ),
   columns: [t('Paying account and files', '付款账户和文件'), t('Transfers', '笔数'), t('Amount', '金额')],
   files: (count: string) => t(counted(count, 'file'), `${count} 个文件`),

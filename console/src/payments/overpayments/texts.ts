@@ -33,7 +33,7 @@ export const overpayments = (t: Say, language: Language) => ({
   settle: t('Settle', '处理多付'),
   settleTitle: (household: string, month: string) =>
     t(`Settle the overpayment of ${household} for ${month}`, `处理 ${household} ${month}的多付款`),
-  request: t('Ask for approval', '提交复核'),
+  request: t('Ask for approval', '提交批准'),
   requested: t(
     'Submitted. The request takes effect when another clerk approves it.',
     '已提交。另一位财务批准后生效。',

@@ -84,7 +84,7 @@ async function weighEvidence(tx: Transaction, actor: string): Promise<object> {
         `The books lack debits that the bank has made since ${firstDay} (${openDebits}, ` +
         `together ${openAmount}). Import their result files, and match them. Otherwise a ` +
         'clerk must explain them, and another person must resume payments.',
-      zh: `${firstDay} 以来有 ${openDebits} 笔银行扣款（共 ${openAmount} 元）账上没有。请导入对应的回盘并勾对；否则须先由财务人员说明原因，再由另一人解除止付。`,
+      zh: `${firstDay} 以来有 ${openDebits} 笔银行扣款（共 ${openAmount} 元）账上没有。请导入对应的银行结果并勾对；否则须先由财务人员说明原因，再由另一人解除止付。`,
     });
   if (openDebits > 0) requireSecondPerson('PAYMENT_HOLD', [explained!.actor], { name: actor });
   const isCovered = accounts.every(({ missingFromDay }) => missingFromDay === null);

@@ -43,7 +43,7 @@ export function rewriteBatch(store: Store, change: BatchChange): Promise<void> {
     if ((await listBillsOfBatch(tx, batch)).some(({ isAnswered }) => isAnswered))
       throw refuse('BATCH_ANSWERED', {
         en: 'This batch has results, so the bank has accepted its file. Pay failed transfers with a new order.',
-        zh: '该批次已有付款结果，说明银行已受理其文件。失败的转账请用新的付款单支付。',
+        zh: '该批次已有银行结果，说明银行已受理其文件。失败的转账请用新的付款单支付。',
       });
     await takeTemplate(tx, batch);
     await auditBatch(tx, 'PAYMENT_BATCH_REWRITE', batch, change);
@@ -73,7 +73,7 @@ export function releaseBatch(store: Store, change: BatchChange): Promise<void> {
     if (batch.withdrawnBy === null)
       throw refuse('SENT_TO_BANK', {
         en: 'This batch may be at the bank. Record its results, or ask another clerk to state that the bank has not paid it.',
-        zh: '该批次可能已提交银行。请录入付款结果，或请其他财务人员确认银行未付款。',
+        zh: '该批次可能已提交银行。请录入银行结果，或请其他财务人员确认银行未付款。',
       });
     requireSecondPerson('WITHDRAWAL', [batch.withdrawnBy], { name: actor });
     if (batch.releasedBy !== null) return;

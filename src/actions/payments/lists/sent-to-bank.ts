@@ -41,7 +41,7 @@ export async function requireNotAtBank(
       en:
         `Payment order ${orderNo} has its payment list, and may be at the bank. Record the ` +
         'bank results, or ask another clerk to state that the bank has not paid.',
-      zh: `付款单 ${orderNo} 已生成付款清单，可能已提交银行。请录入银行的付款结果，或请其他财务人员确认银行未付款。`,
+      zh: `付款单 ${orderNo} 已生成付款清单，可能已提交银行。请录入银行结果，或请其他财务人员确认银行未付款。`,
     });
   // One statement by somebody else is enough.
   const refusals = withdrawals.map(({ statedBy }) =>

@@ -50,6 +50,6 @@ async function requireNotDebited(
     en:
       `The bank statement shows that ${yuan} of these transfers has left the account, first on ` +
       `${day}. Record the bank results instead, or the households may be paid twice.`,
-    zh: `银行流水显示其中 ${yuan} 元已转出（最早为 ${day}）。请改为录入银行的付款结果，否则可能重复付款。`,
+    zh: `银行流水显示其中 ${yuan} 元已转出（最早为 ${day}）。请改为录入银行结果，否则可能重复付款。`,
   });
 }

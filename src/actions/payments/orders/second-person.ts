@@ -26,6 +26,6 @@ export function refuseUnapproved(order: OrderRow, requester: Requester): Refused
     en:
       `Payment order ${order.orderNo} has not been approved. Record ` +
       'payment results after another clerk has approved it.',
-    zh: `付款单 ${order.orderNo} 尚未通过审核。请在其他财务人员审核通过后录入付款结果。`,
+    zh: `付款单 ${order.orderNo} 尚未通过审核。请在其他财务人员审核通过后录入银行结果。`,
   });
 }

@@ -126,7 +126,7 @@ function findingsOfEarlyDates({ answers }: ImportStatements, rowNos: number[], f
   if (isReview(answers)) return { questions: [{ ...BEFORE_ORDER, rows: rowNos.length }] };
   const rows = listedRows(rowNos);
   const en = `Check the date in ${rows.en}. Row ${rowNos[0]}: ${first.en}`;
-  return { warnings: [{ en, zh: `请核对${rows.zh}的日期。第 ${rowNos[0]} 行：${first.zh}` }] };
+  return { warnings: [{ en, zh: `请检查${rows.zh}的日期。第 ${rowNos[0]} 行：${first.zh}` }] };
 }
 
 interface HoldOffer {

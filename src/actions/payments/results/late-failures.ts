@@ -26,7 +26,7 @@ import { resultRowOf } from './result-columns.ts';
 
 export const MAY_HAVE_LATE_FAILURES: Text = {
   en: 'Check that the failures and returns without a reference belong to this batch. An earlier batch has transfers with the same accounts and amounts.',
-  zh: '请核对没有付款参考号的失败和退票是否属于本批次：此前的批次中有账号和金额相同的转账。',
+  zh: '请检查没有付款参考号的失败和退票是否属于本批次：此前的批次中有账号和金额相同的转账。',
 };
 
 export async function findLateFailures(

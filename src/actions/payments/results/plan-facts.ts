@@ -63,7 +63,7 @@ async function requireNoOtherOrder(db: Db, { bill, order, isLocked, closedBecaus
     en:
       `Payment order ${orderNo} contains this month and would pay it again. Remove the ` +
       'bill from that order, or record its result there. Then book this payment.',
-    zh: `该账期已在付款单 ${orderNo} 中，可能再次付款。请先将账单移出该付款单，或录入它的付款结果，再将这笔付款入账。`,
+    zh: `该账期已在付款单 ${orderNo} 中，可能再次付款。请先将账单移出该付款单，或录入它的银行结果，再将这笔付款入账。`,
   });
 }
 

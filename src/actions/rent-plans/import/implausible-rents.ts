@@ -101,7 +101,7 @@ function doubtOf(row: TableRow, lease: Lease, odd: PlanRow, read: ReadLease): Pl
     rowNo: row.rowNo,
     finding: {
       en: `The station “${stationNo}” would get ${yearly} yuan a year. Check the unit.`,
-      zh: `电站“${stationNo}”的年租金将是 ${yearly} 元，请核对单位。`,
+      zh: `电站“${stationNo}”的年租金将是 ${yearly} 元，请检查单位。`,
     },
     difference: {
       stationId: null,

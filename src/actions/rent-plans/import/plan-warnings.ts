@@ -32,7 +32,7 @@ export function warningOfIgnored(roofs: ReadonlyMap<string, LeaseTableRow>): Tex
   const { en, zh } = quoted([...new Set([...roofs.values()].flatMap((row) => row.ignoredHeadings ?? []))]);
   return warningOf(roofs, {
     en: `Check ${en}. Roofs whose plan ignores these cells, because they are unclear or do not fit the lease`,
-    zh: `请核对${zh}。这些单元格含义不明或与租约不符，租金计划未予采用的电站`,
+    zh: `请检查${zh}。这些单元格含义不明或与租约不符，租金计划未予采用的电站`,
   });
 }
 

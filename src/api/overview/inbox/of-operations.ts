@@ -75,7 +75,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'RESULTS_HANDED_OVER',
     actor: 'CLERK',
-    words: counted('result file', 'from a cashier to confirm', '个出纳上传的回盘待财务确认'),
+    words: counted('result file', 'from a cashier to confirm', '个出纳上传的银行结果待财务确认'),
     async read({ store }) {
       const waiting = (await listHandedOver(store)).filter(
         (one) => isUndecided(one) && (hasWork(one) || hasOpenQuestion(one) || lacksStatement(one)),

@@ -117,7 +117,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
       const waiting = await countHeldWithWaitingReplacement(store);
       const subject = {
         en: `${waiting} of them with a replacement awaiting approval`,
-        zh: `其中 ${waiting} 个已录入新账户，等待复核`,
+        zh: `其中 ${waiting} 个已录入新账户，等待批准`,
       };
       return {
         ...(await countAccounts(store, 'HELD')),

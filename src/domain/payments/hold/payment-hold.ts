@@ -28,7 +28,7 @@ export const LOST_PAYMENT_WORDS = {
   },
   UNANSWERED: {
     en: 'No clear result: import the bank’s final file, or import it again and state that all were paid',
-    zh: '没有明确结果：请导入银行的最终回盘，或重新导入并确认全部成功',
+    zh: '没有明确结果：请导入最终的银行结果，或重新导入并确认全部成功',
   },
   OTHER_REPORTS: {
     en: 'The transfer has other bank results, or this result was reopened: decide by hand',
@@ -41,7 +41,7 @@ export const LOST_PAYMENT_WORDS = {
   },
   LIST_AT_BANK: {
     en: 'The station is on a payment list that has no results yet: import that list’s result file first',
-    zh: '该电站在尚无结果的付款清单中：请先导入它的回盘',
+    zh: '该电站在尚无结果的付款清单中：请先导入它的银行结果',
   },
   NO_MONTHS: {
     en: 'No payable months match: enter the lost payee, bills or verification first',

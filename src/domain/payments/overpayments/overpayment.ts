@@ -221,7 +221,7 @@ function monthIsLocked({ billYearMonth: month, lockedBy }: SettlingBill): Settle
     'PAYMENT_LOCKED',
     `Payment order ${lockedBy} contains ${month} of this station. First ` +
       'remove the bill from the order, or wait for its result.',
-    `该电站 ${month} 账期已在付款单 ${lockedBy} 中。请先从付款单中移除该账单，或等待付款结果。`,
+    `该电站 ${month} 账期已在付款单 ${lockedBy} 中。请先从付款单中移除该账单，或等待银行结果。`,
   );
 }
 

@@ -152,7 +152,7 @@ export function refuseIfLocked(month: string, { lockedBy }: Pick<MonthState, 'lo
     'PAYMENT_LOCKED',
     `Payment order ${lockedBy} contains ${month} of this station. First remove the bill ` +
       'from the order, or record the bank result if the order is with the bank.',
-    `该电站 ${month} 已在付款单 ${lockedBy} 中。请先从付款单中移除该账单；如付款单已交银行，请先录入付款结果。`,
+    `该电站 ${month} 已在付款单 ${lockedBy} 中。请先从付款单中移除该账单；如付款单已交银行，请先录入银行结果。`,
   );
 }
 

@@ -101,7 +101,7 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
   for (const [{ message }, rowNos] of withoutCard) {
     if (rowNos.length === 0) continue;
     const [rows, { en, zh }] = [listedRows(rowNos), message];
-    review.context.show?.({ warnings: [{ en: `Check ${rows.en}. ${en}`, zh: `请核对${rows.zh}：${zh}` }] });
+    review.context.show?.({ warnings: [{ en: `Check ${rows.en}. ${en}`, zh: `请检查${rows.zh}：${zh}` }] });
   }
   return (row: StationRow): StationRow => {
     const [decision, refusal] = [decisions.get(placeOf(row)), refusals.get(roofOf(row))];
