@@ -1,9 +1,9 @@
-/** Relative links in the Markdown files lead to files and headings that exist. */
+/** Relative links in the Markdown files lead to files and headings that exist, and readers can reach every page. */
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
-import { PAGES } from '../support/checks/pages.ts';
+import { PAGES, readPage } from '../support/checks/pages.ts';
 
 const proseOf = (file: string) => readFileSync(file, 'utf8').replace(/^ *```[\s\S]*?^ *```$/gm, '');
 
@@ -31,6 +31,19 @@ function leadsSomewhere(file: string, link: string): boolean {
   return anchor === undefined || !target.endsWith('.md') || anchorsOf(target).includes(anchor);
 }
 
+/** Returns the pages that a reader can reach from the first one by following links. */
+function reachableFrom(first: string): Set<string> {
+  const reached = new Set([first]);
+  for (const page of reached)
+    for (const link of relativeLinksOf(join(PROJECT_FOLDER, page))) {
+      const target = join(dirname(page), decodeURI(link).split('#')[0]!);
+      // GitHub shows a folder's README below its files.
+      const linked = [target, join(target, 'README.md')].find((path) => PAGES.includes(path));
+      if (linked !== undefined) reached.add(linked);
+    }
+  return reached;
+}
+
 describe('links in the documents', () => {
   it('each relative link leads to a file, and its anchor to a heading', () => {
     const links = PAGES.flatMap((page) =>
@@ -39,6 +52,26 @@ describe('links in the documents', () => {
     expect(links).to.not.be.empty;
     const broken = links.filter(({ page, link }) => !leadsSomewhere(join(PROJECT_FOLDER, page), link));
     expect(broken.map(({ page, link }) => `${page}: ${link}`)).to.deep.equal([]);
+  });
+
+  it('links lead from the README to every page under docs/', () => {
+    const reached = reachableFrom('README.md');
+    expect(PAGES.filter((page) => page.startsWith('docs/') && !reached.has(page))).to.deep.equal([]);
+  });
+
+  it('the index of the rules has each page once, with the prefixes of its rules', () => {
+    const index = 'docs/development/rules/README.md';
+    const listed = [...readPage(index).matchAll(/^\| \[.+?\]\((.+?)\) \| (.+?) \|/gm)].map(
+      ([, name, prefixes]) => `${name}: ${prefixes!.split(', ').toSorted()}`,
+    );
+    const existing = PAGES.filter((page) => dirname(page) === dirname(index) && page !== index).map(
+      (page) => {
+        const prefixes = new Set(readPage(page).match(/(?<=^### )[A-Z]{3}(?=-\d+: )/gm));
+        return `${basename(page)}: ${[...prefixes].toSorted()}`;
+      },
+    );
+    expect(existing).to.not.be.empty;
+    expect(listed.toSorted()).to.deep.equal(existing.toSorted());
   });
 
   it('a missing file and a missing heading are noticed', () => {
