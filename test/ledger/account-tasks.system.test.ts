@@ -586,7 +586,7 @@ describe('actors: account', () => {
       expect(await outcomesOf(world)).to.deep.equal([]);
     });
 
-    it('ACC-11 a stop request ends the run after the current account and does not count as a failure', async () => {
+    it('ACC-11 a stop request ends the run before its next group of accounts, and does not count as a failure', async () => {
       const world = await makeWorld(store, OURS);
       const made = await pushAndCompare(world, [bill('2026-01')]);
       const { id } = await taskOf(world);

@@ -610,7 +610,7 @@ describe('actors: full refresh', () => {
   describe('steps and failures', () => {
     const makeDue = ({ taskCode }: RequestedFullRefresh) => makeTasksDue(store, { taskCode });
 
-    it('ACC-11 ACC-14 a stop request ends the refresh after the current account; when resumed, it continues with the next one', async () => {
+    it('ACC-11 ACC-14 a stop request ends the refresh after the current group; when resumed, it continues with the next account', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const stations = await makeOwnStations(partnerOrgId, 3, 240);
       // A step takes up to 500 differences. With 240 each, the third account needs a second step.
