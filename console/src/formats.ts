@@ -1,5 +1,6 @@
 /** Formats numbers, money, months and times in the user's language. Amounts are decimal texts and never floats. */
 import { useMemo } from 'react';
+import { monthRangeText } from '../../src/domain/month.ts';
 import { TIME_ZONE } from './shanghai-time.ts';
 import { LOCALES, useLanguage } from './texts/language.ts';
 
@@ -12,7 +13,7 @@ export interface Formats {
   count(value: number): string;
   /** 2026年9月, September 2026 */
   month(month: string): string;
-  /** The first and the last of some months, oldest first: July 2026 – September 2026 */
+  /** The first and the last of some months, oldest first: July 2026 to September 2026 */
   months(months: readonly string[]): string;
   /** 9月, Sept */
   shortMonth(month: string): string;
@@ -55,6 +56,7 @@ export function formatsFor(locale: string): Formats {
     hour12: false,
     timeZone: TIME_ZONE,
   });
+  const language = locale === LOCALES.zh ? 'zh' : 'en';
   const monthText = (text: string) => month.format(new Date(`${text}-01T00:00:00Z`));
   return {
     // `format` writes a decimal text without rounding. The cast is needed because its type accepts only literals.
@@ -63,7 +65,7 @@ export function formatsFor(locale: string): Formats {
     roughly: (amount) => rough.format(Number(amount)),
     count: (value) => count.format(value),
     month: monthText,
-    months: (all) => [...new Set([all[0]!, all.at(-1)!])].map(monthText).join(' – '),
+    months: (all) => monthRangeText(monthText(all[0]!), monthText(all.at(-1)!))[language],
     shortMonth: (text) => shortMonth.format(new Date(`${text}-01T00:00:00Z`)),
     day: (instant) => day.format(new Date(instant)),
     time: (instant) => time.format(new Date(instant)),

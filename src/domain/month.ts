@@ -1,4 +1,6 @@
 /** Bill months: `YYYY-MM` in Asia/Shanghai, which has been UTC+8 without summer time since 1991 (DEC-2, DIF-3). */
+import type { Text } from './text.ts';
+
 const SHANGHAI_OFFSET_MS = 8 * 60 * 60 * 1000;
 export const MONTH_PATTERN = /^[0-9]{4}-(0[1-9]|1[0-2])$/;
 /** Times from 2000-01-01 until before 2100-01-01 are valid (DIF-3). */
@@ -56,6 +58,16 @@ export function earlierMonth(one: string, other: string): string {
 
 export function laterMonth(one: string, other: string): string {
   return one > other ? one : other;
+}
+
+/**
+ * "2027-01 to 2027-03". A range of one month is just that month.
+ * @param first like `last`, as the reader sees it: `2027-01`, `2027年1月` or `January 2027`
+ */
+export function monthRangeText(first: string, last: string): Text {
+  if (first === last) return { en: first, zh: first };
+  // Chinese has spaces around a word only beside digits.
+  return { en: `${first} to ${last}`, zh: first + (first.endsWith('月') ? '至' : ' 至 ') + last };
 }
 
 /** @param epochMs milliseconds since 1970 in UTC */

@@ -2,7 +2,7 @@
 import type { Request } from 'express';
 import { z } from 'zod';
 import { openStatementMonth, parseBillCursor, readBillPage } from '../actions/statements/read-statements.ts';
-import { isMonth, MONTH_PATTERN } from '../domain/month.ts';
+import { isMonth, MONTH_PATTERN, monthRangeText } from '../domain/month.ts';
 import { addFigures, FIGURES, figuresFrom } from '../domain/statements/figures.ts';
 import { FIGURE_WORDS } from '../domain/statements/statement-words.ts';
 import { RefusedError } from '../errors/errors.ts';
@@ -91,10 +91,11 @@ async function readScope(store: Store, request: Request) {
   if (asked !== null && !isMonth(asked))
     throw malformed('month', { en: 'as a month such as 2026-05', zh: '月份，例如 2026-05' });
   const { month, isFinal, hasStatement, firstMonth, currentMonth } = await openStatementMonth(store, asked);
+  const months = monthRangeText(firstMonth, currentMonth);
   if (!hasStatement)
     throw new RefusedError('not-found', 'NO_SUCH_STATEMENT', {
-      en: `There is no statement for ${month}. The statements go from ${firstMonth} to ${currentMonth}.`,
-      zh: `${month} 没有应付月报。现有月报从 ${firstMonth} 到 ${currentMonth}。`,
+      en: `There is no statement for ${month}. There are statements for ${months.en}.`,
+      zh: `${month} 没有应付月报。现有 ${months.zh} 的月报。`,
     });
   return { month, isFinal, partnerOrgId: partnerOf(request).partnerOrgId, projectCompanyId: null };
 }

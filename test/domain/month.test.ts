@@ -1,10 +1,27 @@
 import { expect } from 'chai';
-import { eventMonth, isBillMonth, isMonth, monthSpellings, shanghaiMonth } from '../../src/domain/month.ts';
+import {
+  eventMonth,
+  isBillMonth,
+  isMonth,
+  monthRangeText,
+  monthSpellings,
+  shanghaiMonth,
+} from '../../src/domain/month.ts';
 
 const MARCH = Date.UTC(2026, 2, 15);
 const APRIL = Date.UTC(2026, 3, 15);
 
 describe('months', () => {
+  it('a range of one month is that month, in both languages', () => {
+    expect(monthRangeText('2027年1月', '2027年1月').zh).to.equal('2027年1月');
+    expect(monthRangeText('January 2027', 'January 2027').en).to.equal('January 2027');
+    expect(monthRangeText('2027年1月', '2027年3月').zh).to.equal('2027年1月至2027年3月');
+    expect(monthRangeText('2027-01', '2027-03')).to.deep.equal({
+      en: '2027-01 to 2027-03',
+      zh: '2027-01 至 2027-03',
+    });
+  });
+
   it('DEC-2 a month has the form YYYY-MM and must exist', () => {
     for (const text of ['2026-01', '2026-12', '1999-09']) expect(isMonth(text), text).to.equal(true);
     for (const text of [

@@ -60,7 +60,6 @@ interface LinesProps {
 }
 
 export function Lines({ lines, causes, label, isOpen = false }: LinesProps) {
-  const { today } = useTexts();
   const { language } = useLanguage();
   const formats = useFormats();
   return (
@@ -77,9 +76,7 @@ export function Lines({ lines, causes, label, isOpen = false }: LinesProps) {
                 <summary className="entry">
                   <span>
                     {head.words[language]}{' '}
-                    <span className="soft">
-                      {today.months(formats.month(first.month!), formats.month(last.month!))}
-                    </span>
+                    <span className="soft">{formats.months([first.month!, last.month!])}</span>
                   </span>
                   <LineAmount {...head} />
                 </summary>

@@ -25,7 +25,6 @@ export const today = (t: Say) => ({
       `For ${isYours ? 'you' : people.join(' and ') || (except.length > 0 ? 'another clerk' : ACTORS[actor].en)}`,
       `待${isYours ? '您' : people.join('、') || (except.length > 0 ? '另一位' : '') + ACTORS[actor].zh}处理`,
     ),
-  months: (first: string, last: string) => t(`${first} to ${last}`, `${first}至${last}`),
   counting: (count: number) =>
     t(
       `Still counting ${counted(String(count), 'other month')}. The page updates by itself.`,

@@ -85,12 +85,12 @@ function Account({
       </Flex>
       {[...groups].map(([key, parts]) => {
         const { reason, isOpenWork, waitsUntil } = parts[0]!;
-        const months = new Set([parts[0]!, parts.at(-1)!].map((part) => formats.month(part.billYearMonth)));
+        const months = formats.months(parts.map((part) => part.billYearMonth));
         return (
           <Flex key={key} gap="0 12px" align="center" wrap>
             <span>{words.reasons[reason]}</span>
             <Amount value={besideReason(reason, totalOf(parts))} />
-            <span className="soft">{[...months].join(' – ')}</span>
+            <span className="soft">{months}</span>
             {isOpenWork ? <StateTag tone="warn">{words.openWork}</StateTag> : null}
             {waitsUntil === null ? null : (
               <span className="soft">{words.until(formats.month(waitsUntil))}</span>

@@ -1,5 +1,6 @@
 /** Texts for our stations, project companies and station mappings. */
 import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../../src/domain/ledger/term-words.ts';
+import { monthRangeText } from '../../../src/domain/month.ts';
 import type { Language } from '../../../src/domain/text.ts';
 import { wordsIn } from '../../../src/domain/words.ts';
 import { counted } from '../texts/counted.ts';
@@ -186,8 +187,8 @@ export const mappingForms = (t: Say, language: Language) => ({
     ),
     overlapWith: (partner: string, station: string, from: string, to: string | null) =>
       t(
-        `station ${station} of ${partner} (${to === null ? `since ${from}` : `${from} to ${to}`})`,
-        `${partner}的电站 ${station}（${to === null ? `${from}起` : `${from}至${to}`}）`,
+        `station ${station} of ${partner} (${to === null ? `since ${from}` : monthRangeText(from, to).en})`,
+        `${partner}的电站 ${station}（${to === null ? `${from}起` : monthRangeText(from, to).zh}）`,
       ),
     MAPPING_HAS_BILLS: t(
       'This station has bills, so it cannot be mapped to a different station of ours. If its number is wrong or was swapped, use “Change number”. If the partner has no such station, also end this mapping. You can then map the number to the correct station.',

@@ -1,7 +1,7 @@
 /** The lines of a village's payment list. They leave the company, so they have no contact details or reasons (RPT-7). */
 import { maskPersonalNumbers } from '../masked.ts';
 import { moneyText, sumOf } from '../money.ts';
-import { addMonths, dayOf } from '../month.ts';
+import { addMonths, dayOf, monthRangeText } from '../month.ts';
 import type { Owner } from '../overview/roof-periods.ts';
 import type { TRANSFER_KINDS } from '../overview/transfers.ts';
 import type { OwnerAccount } from '../owed/accounts.ts';
@@ -170,14 +170,13 @@ export function monthsText(
 ): string {
   const firsts = months.filter((month) => !months.includes(addMonths(month, -1)));
   const lasts = months.filter((month) => !months.includes(addMonths(month, 1)));
-  const [to, and, opening] =
-    language === 'zh' ? [' 至 ', '、', '期初余额'] : [' to ', ', ', 'Opening balance'];
-  const ranges = firsts.map((first, at) => (first === lasts[at] ? first : first + to + lasts[at]));
+  const [and, opening] = language === 'zh' ? ['、', '期初余额'] : [', ', 'Opening balance'];
+  const ranges = firsts.map((first, at) => monthRangeText(first, lasts[at]!)[language]);
   return [...(hasOpeningBalance ? [opening] : []), ...ranges].join(and);
 }
 
 const periodText = ({ monthFrom, monthTo }: VillagePeriod, language: Language): string =>
-  monthFrom === monthTo ? monthTo : [monthFrom, monthTo].join(language === 'zh' ? ' 至 ' : ' to ');
+  monthRangeText(monthFrom, monthTo)[language];
 
 export function placeText({ county, township, village }: Place & { readonly village: string }): string {
   return [county, township, village].filter(Boolean).join(' ');

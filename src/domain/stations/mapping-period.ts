@@ -1,5 +1,5 @@
 /** The months in which a station mapping is valid, including the first and the last month (DEC-3). */
-import { addMonths, earlierMonth, laterMonth } from '../month.ts';
+import { addMonths, earlierMonth, laterMonth, monthRangeText } from '../month.ts';
 import type { Text } from '../text.ts';
 
 export interface MappingPeriod {
@@ -87,10 +87,10 @@ export function spansOf(period: MappingPeriod): MappingPeriod[] {
 }
 
 export function periodText(period: MappingPeriod): Text {
-  const texts = spansOf(period).map(({ activeFromMonth, activeToMonth }) =>
-    activeToMonth === null
-      ? { en: `from ${activeFromMonth}`, zh: `${activeFromMonth} 起` }
-      : { en: `from ${activeFromMonth} to ${activeToMonth}`, zh: `${activeFromMonth} 至 ${activeToMonth}` },
-  );
+  const texts = spansOf(period).map(({ activeFromMonth: first, activeToMonth: last }) => {
+    if (last === null) return { en: `from ${first}`, zh: `${first} 起` };
+    const { en, zh } = monthRangeText(first, last);
+    return { en: `${first === last ? 'in' : 'from'} ${en}`, zh };
+  });
   return { en: texts.map(({ en }) => en).join(' and '), zh: texts.map(({ zh }) => zh).join('、') };
 }

@@ -1,4 +1,6 @@
 /** Texts for a household’s page: its passbook, the sentence for each month, and its transfers. */
+
+import { monthRangeText } from '../../../../src/domain/month.ts';
 import type { ObstacleCode } from '../../../../src/domain/obstacles/obstacles.ts';
 import { OWED_REASON_WORDS } from '../../../../src/domain/owed/owed-words.ts';
 import type { Language } from '../../../../src/domain/text.ts';
@@ -41,10 +43,9 @@ export const station = (t: Say) => ({
   noPlatform: t('Not mapped to one of our stations yet', '尚未对应我方电站'),
   company: t('Project company', '项目公司'),
   active: (from: string, to: string | null) =>
-    t(
-      to === null ? `since ${from}` : from === to ? from : `${from} to ${to}`,
-      to === null ? `${from}起` : from === to ? from : `${from}至${to}`,
-    ),
+    to === null
+      ? t(`since ${from}`, `${from}起`)
+      : t(monthRangeText(from, to).en, monthRangeText(from, to).zh),
   period: t('Active', '启用账期'),
   booksBegin: (month: string) =>
     t(`Any rent before ${month} is settled outside Rooftally.`, `${month}之前如有租金，不在本系统结算。`),
