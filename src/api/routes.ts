@@ -18,6 +18,7 @@ import { IMPORT_ROUTES } from './imports/imports.ts';
 import { recogniseImport } from './imports/recognition.ts';
 import { UNDO_ROUTES } from './imports/undo.ts';
 import { INSPECTION_ROUTES } from './inspection/inspections.ts';
+import { showUpgrade } from './installation/upgrade.ts';
 import { LEDGER_ROUTES } from './ledger/routes.ts';
 import { listCompanyMonths } from './overview/company-months.ts';
 import { showDemo } from './overview/demo.ts';
@@ -105,6 +106,7 @@ const DECLARED = [
   ...MANUAL_RUN_ROUTES,
   ...STAGE_ROUTES,
   ...WORKLOAD_ROUTES,
+  showUpgrade,
   ...CONCURRENCY_ROUTES,
   ...INSPECTION_ROUTES,
   ...RETENTION_ROUTES,

@@ -205,8 +205,8 @@ describe('the rooftally command', () => {
     const [shown, piped] = [await onTerminal(['status', ...asAdmin]), await linesOf('status')];
     await linesOf(`resume --partner ${partnerOrgId}`);
     for (const [lines, titles, partner] of [
-      [shown, ['stage', 'paused', 'worker', 'push'], orgCode],
-      [piped, ['push', 'stage', 'paused', 'worker'], partnerOrgId],
+      [shown, ['stage', 'paused', 'worker', 'push', 'Only'], orgCode],
+      [piped, ['push', 'stage', 'paused', 'worker', 'Only'], partnerOrgId],
     ] as const) {
       const tables = lines.slice(1).join('\n').split('\n\n');
       expect(tables.map((table) => table.split(' ')[0])).to.deep.equal(titles);
@@ -233,7 +233,16 @@ describe('the rooftally command', () => {
     const watched = await rooftally(['watch', '1', '--json', ...asPartner]);
     expect(JSON.parse(watched.out)).to.deep.include({ state: 'COMPLETE', notes: [] });
     const status = await jsonOf('status');
-    expect(status).to.have.keys('url', 'status', 'pushes', 'stages', 'partners', 'pauses', 'workers');
+    expect(status).to.have.keys(
+      'url',
+      'status',
+      'pushes',
+      'stages',
+      'partners',
+      'pauses',
+      'workers',
+      'upgrade',
+    );
     expect(status.workers).to.have.length(1);
     await addUser(system.store, 'sun', ['admin']);
     expect((await jsonOf('users list', [])).items[0]).to.deep.include({

@@ -1,5 +1,6 @@
 /** Reads the state of the cluster from the operators' API. */
 import type { z } from 'zod';
+import type { upgrade } from '../../api/installation/upgrade.ts';
 import type { liveWorker, workload } from '../../api/tasks/workload.ts';
 import { type ApiClient, ApiError } from './api-client.ts';
 
@@ -16,24 +17,31 @@ interface PushItem {
 }
 
 export type WorkerItem = z.infer<typeof liveWorker>;
+export type Upgrade = z.infer<typeof upgrade>;
 
 export interface ClusterStatus extends z.infer<typeof workload> {
   readonly pushes: readonly PushItem[];
   /** Null if Redis does not answer, or if the server's release cannot list its workers. */
   readonly workers: readonly WorkerItem[] | null;
+  /** Null if the server's release cannot report an upgrade. */
+  readonly upgrade: Upgrade | null;
 }
 
 export async function readStatus(client: ApiClient): Promise<ClusterStatus> {
   // This request comes first and alone, so that a wrong token counts as one failed attempt.
   const { items: pushes } = await client.get<{ items: PushItem[] }>('/admin/api/v1/pushes');
-  const [load, workers] = await Promise.all([
+  const [load, workers, upgrade] = await Promise.all([
     client.get<z.infer<typeof workload>>('/admin/api/v1/workload'),
     readWorkers(client).catch((error: unknown) => {
       if (error instanceof ApiError && (error.code === 'REDIS_AWAY' || error.status === 404)) return null;
       throw error;
     }),
+    client.get<Upgrade>('/admin/api/v1/upgrade').catch((error: unknown) => {
+      if (error instanceof ApiError && error.status === 404) return null;
+      throw error;
+    }),
   ]);
-  return { pushes, ...load, workers };
+  return { pushes, ...load, workers, upgrade };
 }
 
 export async function readWorkers(client: ApiClient): Promise<WorkerItem[]> {

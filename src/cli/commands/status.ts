@@ -1,4 +1,4 @@
-/** `rooftally status`: shows whether the server is ready, the tasks, the pauses, the workers and the latest pushes. */
+/** `rooftally status`: shows whether the server is ready, the tasks, the pauses, the workers, the latest pushes, and how far an upgrade is. */
 import { Command } from 'commander';
 import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
 import { readPartnerCodes } from '../client/read-partners.ts';
@@ -12,8 +12,8 @@ export function statusCommand(): Command {
   return withAdminOptions(new Command('status'))
     .description(
       say({
-        en: 'Show the server state, the tasks of each stage, the pauses, the live workers and the latest pushes. Uses the running Rooftally or demo unless --url is given',
-        zh: '显示服务器状态、各阶段的任务、暂停情况、在线的工作进程和最近的报送。未指定 --url 时使用正在运行的 Rooftally 或演示环境',
+        en: 'Show the server state, the tasks of each stage, the pauses, the live workers, the latest pushes, and how far an upgrade is. Uses the running Rooftally or demo unless --url is given',
+        zh: '显示服务器状态、各阶段的任务、暂停情况、在线的工作进程、最近的报送和升级进度。未指定 --url 时使用正在运行的 Rooftally 或演示环境',
       }),
     )
     .addOption(jsonOption())

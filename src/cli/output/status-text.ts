@@ -5,18 +5,23 @@ import type { PartnerCodes } from '../client/read-partners.ts';
 import type { ClusterStatus } from '../client/read-status.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
+import { upgradeText } from './upgrade-text.ts';
 
 export function statusText(status: ClusterStatus, codes: PartnerCodes): string[] {
-  return [...workLines(status, codes), '', ...pushLines(status, codes)];
+  return [...workLines(status, codes), '', ...pushLines(status, codes), ...upgradeLines(status)];
 }
 
 /** Scripts read the pushes by their line numbers, and the partners by their ids. */
 export function pipedStatusText(status: ClusterStatus): string[] {
-  return [...pushLines(status, new Map()), '', ...workLines(status, new Map())];
+  return [...pushLines(status, new Map()), '', ...workLines(status, new Map()), ...upgradeLines(status)];
 }
 
 function workLines(status: ClusterStatus, codes: PartnerCodes): string[] {
   return [...stageLines(status), '', ...pauseLines(status, codes), '', ...workerLines(status)];
+}
+
+function upgradeLines({ upgrade }: ClusterStatus): string[] {
+  return ['', say(upgradeText(upgrade))];
 }
 
 function pushLines({ pushes }: ClusterStatus, codes: PartnerCodes): string[] {

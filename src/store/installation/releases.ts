@@ -6,6 +6,7 @@ import { compareReleases, RELEASE } from '../../telemetry/release.ts';
 import { orNoneIfOlder } from '../backups/whole-database.ts';
 import type { Db } from '../db.ts';
 import { AllowedRelease } from '../entities/installation.ts';
+import { isoInstant } from '../instant.ts';
 import { requestWalksOfAllPartners } from '../owed/stale-stations.ts';
 import { noteKeys } from '../secrets/used-keys.ts';
 import { AS, alias, insertInto, is, pick, sql } from '../statement.ts';
@@ -14,6 +15,8 @@ import type { Store } from '../store.ts';
 const allowed = alias(AllowedRelease);
 export const NOTE_EVERY_MS = 10_000;
 const UNSEEN_MINUTES = 10;
+/** A release counts as running until it has missed three notes. */
+const RUNNING_SECONDS = (3 * NOTE_EVERY_MS) / 1_000;
 const TOO_OLD = 'RELEASE_TOO_OLD';
 
 /** Oldest first. */
@@ -23,6 +26,27 @@ export async function listAllowedReleases(db: Db) {
           FROM ${allowed}`,
   );
   return (await orNoneIfOlder(rows)).sort((one, other) => compareReleases(one.name, other.name));
+}
+
+/** The newest release that has worked on the database, and the older ones that are not shut out yet, oldest first (RUN-58). */
+export async function readReleasesAtWork(db: Db) {
+  const rows = await db.many(
+    sql`SELECT ${pick(allowed, 'name', 'seenTime')},
+               ${allowed.seenTime} > NOW(3) - INTERVAL ${RUNNING_SECONDS} SECOND ${AS.numeric('isRunning')}
+          FROM ${allowed}`,
+  );
+  rows.sort((one, other) => compareReleases(one.name, other.name));
+  const newest = rows.findLast(({ name }) => compareReleases(name, RELEASE) > 0)?.name ?? RELEASE;
+  const older = rows
+    .filter(({ name }) => compareReleases(name, newest) < 0)
+    .map((row) => ({
+      release: row.name,
+      lastSeenAt: isoInstant(row.seenTime),
+      isRunning: Number(row.isRunning) === 1,
+    }));
+  const lastSeenMs = Math.max(...older.map(({ lastSeenAt }) => Date.parse(lastSeenAt)));
+  const shutOutAt = older.length === 0 ? null : new Date(lastSeenMs + UNSEEN_MINUTES * 60_000).toISOString();
+  return { newest, older, shutOutAt };
 }
 
 /** @throws Failure `RELEASE_TOO_OLD` */
