@@ -6,7 +6,7 @@ import { CONTENDERS } from './contenders.ts';
 import { connect, type Database } from './databases.ts';
 import { effectStatementOf } from './effects.ts';
 import { shareWrites } from './shared-writes.ts';
-import type { Command, Report } from './worker.ts';
+import type { BankResult, Command } from './worker.ts';
 
 const SLOW_TASK_MS = 5;
 
@@ -14,8 +14,8 @@ const contender = CONTENDERS.find(({ name }) => name === process.argv[2])!;
 const spared = Promise.withResolvers<void>();
 let running = new AsyncDisposableStack();
 
-function report(name: Report['name'], backlogLeft = 0): void {
-  process.send!({ name, atMs: machineMs(), backlogLeft } satisfies Report);
+function report(name: BankResult['name'], backlogLeft = 0): void {
+  process.send!({ name, atMs: machineMs(), backlogLeft } satisfies BankResult);
 }
 
 async function follow(command: Command): Promise<void> {

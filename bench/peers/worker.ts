@@ -10,7 +10,7 @@ export type Command =
   | { readonly name: 'stop' }
   | { readonly name: 'survive' };
 
-export interface Report {
+export interface BankResult {
   readonly name: 'loaded' | 'started' | 'began' | 'probed' | 'drained' | 'reached the fatal task' | 'stopped';
   readonly atMs: number;
   /** Only with `probed`. */
@@ -24,7 +24,7 @@ export interface WorkerProcess {
   survive(): void;
   kill(): Promise<void>;
   /** Call it before the report's cause. */
-  next(name: Report['name']): Promise<Report>;
+  next(name: BankResult['name']): Promise<BankResult>;
 }
 
 export async function forkWorker(
@@ -39,16 +39,16 @@ export async function forkWorker(
   const reports = new EventEmitter();
   const ended = new AbortController();
   const exited = once(child, 'exit').then(() => ended.abort());
-  child.on('message', (report: Report) => reports.emit(report.name, report));
+  child.on('message', (report: BankResult) => reports.emit(report.name, report));
   const kill = () => {
     child.kill('SIGKILL');
     return exited;
   };
   cleanups.defer(kill);
-  const next = (name: Report['name']) => {
+  const next = (name: BankResult['name']) => {
     const signal = AbortSignal.any([ended.signal, AbortSignal.timeout(REPORT_TIMEOUT_MS)]);
     const reported = once(reports, name, { signal }).then(
-      ([report]) => report as Report,
+      ([report]) => report as BankResult,
       () => {
         const problem = ended.signal.aborted ? 'has ended' : 'took too long';
         throw new Error(`The worker of ${contender.name} ${problem} before the report "${name}"`);
@@ -59,7 +59,7 @@ export async function forkWorker(
     return reported;
   };
   const send = (command: Command) => void child.send(command, () => {});
-  const call = (command: Command, answer: Report['name']) => {
+  const call = (command: Command, answer: BankResult['name']) => {
     send(command);
     return next(answer);
   };

@@ -100,7 +100,7 @@ export const router = createBrowserRouter(
         {
           path: 'unmatched-results',
           lazy: async () => ({
-            Component: (await import('./payments/results/reports-page.tsx')).ReportsPage,
+            Component: (await import('./payments/results/bank-results-page.tsx')).BankResultsPage,
           }),
         },
         {

@@ -8,7 +8,7 @@ import { AS, alias, joined, type Statement, sql } from './statement.ts';
 const audit = alias(OperationAudit);
 const guard = alias(StationGuard);
 const push = alias(Push);
-const report = alias(UnmatchedResult);
+const bankResult = alias(UnmatchedResult);
 const slot = alias(StageSlot);
 const task = alias(Task);
 
@@ -26,7 +26,7 @@ export function readRequestMark(db: Db): Promise<string> {
 export function readActivityMark(db: Db): Promise<string> {
   return readMark(db, [
     ...REQUESTS,
-    sql`(SELECT MAX(${report.id}) FROM ${report})`,
+    sql`(SELECT MAX(${bankResult.id}) FROM ${bankResult})`,
     sql`(SELECT MAX(${guard.lastPeriod}) FROM ${guard})`,
     sql`MONTH(UTC_TIMESTAMP() + INTERVAL 8 HOUR)`,
     sql`(SELECT NOW(6) FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1 LIMIT 1)`,

@@ -272,7 +272,7 @@ describe('bank: the reconciliation', () => {
     ]).to.deep.equal(['-110.00', '110.00']);
   });
 
-  it('REC-6 a return’s report ends when the result file brings the return', async () => {
+  it('REC-6 the bank result of a return ends when the result file brings the return', async () => {
     const { first, debits } = await sendPaid();
     await books.statement([...debits, creditOf(first)]);
     await expectOpen(['RETURN_NOT_BOOKED 110.00'], ['BANK RETURNED 110.00']);
@@ -280,7 +280,7 @@ describe('bank: the reconciliation', () => {
     await expectOpen([]);
   });
 
-  it('REC-6 a batch’s return that names nobody waits as a report too, unlike a refunded fee', async () => {
+  it('REC-6 a batch’s return that names nobody waits as a bank result too, unlike a refunded fee', async () => {
     const { first } = await sendPaid();
     const back = { ...sumLine(110, '2026-04-12'), text: '代发退回' };
     await books.statement([sumLine(-220), back, { ...back, fen: 150, text: '手续费退回' }]);

@@ -224,7 +224,7 @@ describe('bank: the import of statements', () => {
     for (const secret of [accountNo, books.company.paying.accountNo]) expect(shown).not.to.include(secret);
   });
 
-  it('REC-7 a wrong file is removed with its matches and reports, after the files that share its days', async () => {
+  it('REC-7 a wrong file is removed with its matches and bank results, after the files that share its days', async () => {
     const { first } = await books.send();
     await books.answer([first]);
     const twice = [debitOf(first), debitOf(first)];

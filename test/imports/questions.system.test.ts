@@ -34,7 +34,7 @@ describe('imports: questions', () => {
   const asked = ({ questions }: ImportView) =>
     questions.map(({ code, rows, answer }) => `${code} ${rows} ${answer}`).join();
   const namesOf = ({ columns }: ImportView) => columns.map(({ name }) => name);
-  const countOpenReports = async () =>
+  const countOpenBankResults = async () =>
     (await office.world.plane.ask('GET', '/payment-reports?status=OPEN')).body.items.length;
 
   it('IMP-7 one answer covers all its rows, can be changed, and is audited; a push leaves the rows out', async () => {
@@ -117,13 +117,13 @@ describe('imports: questions', () => {
     const upload = () =>
       office.check('earlier-payments', readSample('earlier-payments/paid-column-says-no.csv'));
     expect(await endsOf(await answer(await upload(), { NOT_PAID: 'skip' }))).to.equal('CREATED LEFT_OUT');
-    const before = await countOpenReports();
+    const before = await countOpenBankResults();
     await start(await upload());
-    expect(await countOpenReports()).to.equal(before + 1);
+    expect(await countOpenBankResults()).to.equal(before + 1);
     expect(await endsOf(await start(await answer(await upload(), { NOT_PAID: 'take' })))).to.equal(
       'UNCHANGED CREATED',
     );
-    expect(await countOpenReports()).to.equal(before);
+    expect(await countOpenBankResults()).to.equal(before);
   });
 
   it('IMP-8 an earlier payment is not booked beside its return', async () => {
@@ -146,13 +146,13 @@ describe('imports: questions', () => {
     const upload = (remark: string) =>
       check('results', '附言,金额,交易状态,备注', `RT000000000004,131.88,成功,${remark}`);
     await start(await upload(''));
-    const before = await countOpenReports();
+    const before = await countOpenBankResults();
     await start(await upload('户名不符已退票'));
-    expect(await countOpenReports()).to.equal(before + 1);
+    expect(await countOpenBankResults()).to.equal(before + 1);
     expect(
       await endsOf(await start(await answer(await upload('户名不符已退票'), { CAME_BACK: 'returned' }))),
     ).to.equal('CREATED');
-    expect(await countOpenReports()).to.equal(before);
+    expect(await countOpenBankResults()).to.equal(before);
   });
 
   it('IMP-8 IMP-5 the reason in a download of refused rows is no mark', async () => {

@@ -402,7 +402,7 @@ describe('inspection: each rule', () => {
         expect(await foundAfter(plant(reason)), reason).to.deep.equal([]);
     });
 
-    it('INV-1 RES-1 REPORTS_DIFFER: a report in none of the four places is found', async () => {
+    it('INV-1 RES-1 REPORTS_DIFFER: a bank result in none of the four places is found', async () => {
       const { partnerOrgId } = bill;
       const report = {
         id: '5',

@@ -237,12 +237,12 @@ function KeptRows({ one: { keptRows, state, questions } }: { one: Import }) {
 }
 
 function Repeats({ one }: { one: Import }) {
-  const { imports: words, reports } = useTexts();
+  const { imports: words, bankResults } = useTexts();
   const rows = useFormats().count(repeatsOf(one));
   if (repeatsOf(one) === 0) return null;
   if (one.state !== 'DONE') return <Alert type="info" showIcon title={words.repeats(rows)} />;
   const path = reportsPath({ status: 'REPEAT', paymentOrderId: one.paymentOrderId });
-  const action = <LinkButton to={path}>{reports.title}</LinkButton>;
+  const action = <LinkButton to={path}>{bankResults.title}</LinkButton>;
   return <Alert type="info" showIcon title={words.repeatsStored(rows)} action={action} />;
 }
 

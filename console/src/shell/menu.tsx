@@ -66,7 +66,7 @@ const MENU: readonly Entry[] = [
     roles: PAYING,
     views: (texts) => ({
       '/payment-orders': texts.orders.title,
-      '/unmatched-results': texts.reports.title,
+      '/unmatched-results': texts.bankResults.title,
       '/failed-transfers': texts.failedTransfers.title,
       '/earlier-payments': texts.earlierPayments.title,
       '/double-payment-approvals': texts.approvals.title,

@@ -29,7 +29,7 @@ import * as payments from '../payments/texts.ts';
 import * as pushes from '../pushes/texts.ts';
 import * as register from '../register/texts.ts';
 import * as rentPlans from '../rent-plans/texts.ts';
-import * as reports from '../reports/texts.ts';
+import * as bankResults from '../reports/texts.ts';
 import * as transferTrail from '../reports/transfer-trail-texts.ts';
 import * as statements from '../statements/texts.ts';
 import * as stations from '../stations/texts.ts';
@@ -69,7 +69,7 @@ const SUBJECTS = {
   ...bank,
   ...register,
   ...rentPlans,
-  ...reports,
+  ...bankResults,
   ...transferTrail,
   ...stations,
   ...tasks,

@@ -19,9 +19,9 @@ import {
   VERSION_STATUS_WORDS,
 } from '../../../src/domain/payments/payment-words.ts';
 import {
+  BANK_RESULT_SOURCE_WORDS,
+  BANK_RESULT_STATUS_WORDS,
   MISMATCH_WORDS,
-  REPORT_SOURCE_WORDS,
-  REPORT_STATUS_WORDS,
   RESULT_OUTCOME_WORDS,
 } from '../../../src/domain/payments/results/unmatched-result-words.ts';
 import {
@@ -68,8 +68,8 @@ export function codeWords(language: Language) {
     orderStatuses: wordsIn(language, ORDER_STATUS_WORDS),
     earlierPaymentStatuses: wordsIn(language, EARLIER_PAYMENT_STATUS_WORDS),
     resultOutcomes: wordsIn(language, RESULT_OUTCOME_WORDS),
-    reportStatuses: wordsIn(language, REPORT_STATUS_WORDS),
-    reportSources: wordsIn(language, REPORT_SOURCE_WORDS),
+    bankResultStatuses: wordsIn(language, BANK_RESULT_STATUS_WORDS),
+    bankResultSources: wordsIn(language, BANK_RESULT_SOURCE_WORDS),
     columnContents: wordsIn(language, COLUMN_CONTENT_WORDS),
     mismatches: wordsIn(language, MISMATCH_WORDS),
     versionStatuses: wordsIn(language, VERSION_STATUS_WORDS),

@@ -38,7 +38,7 @@ import {
 import type { Db } from '../../store/db.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { dismissReportsOf } from './close-reports.ts';
+import { dismissBankResultsOf } from './close-bank-results.ts';
 import { entryFrom } from './read-books.ts';
 import {
   accountNotNamed,
@@ -209,7 +209,7 @@ export async function removeStatement(
   );
   const listSome = (db: Db) => listLinesBy(db, 'importId', [importId], STEP_SIZE);
   for (let isLeft = true; isLeft; ) {
-    await dismissReportsOf(store, await listSome(store), author.actor, author.reason);
+    await dismissBankResultsOf(store, await listSome(store), author.actor, author.reason);
     isLeft = await store.transaction('remove statement', async (tx) => {
       await lockReconciliation(tx);
       const lines = await listSome(tx);
@@ -227,7 +227,7 @@ export async function removeDoubles(
 ): Promise<void> {
   const account = await getAccount(store, accountId);
   for (const ids of inSteps(lineIds, STEP_SIZE)) {
-    await dismissReportsOf(store, await listLinesBy(store, 'id', ids), author.actor, author.reason);
+    await dismissBankResultsOf(store, await listLinesBy(store, 'id', ids), author.actor, author.reason);
     await changeAccount(store, account, 'BANK_DOUBLES_REMOVE', author, async (tx) => {
       const lines = await listLinesBy(tx, 'id', ids);
       if (lines.length < ids.length) throw linesChanged();

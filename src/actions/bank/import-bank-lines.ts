@@ -29,7 +29,7 @@ import { readToday } from '../../store/clock.ts';
 import type { StoredImport } from '../../store/imports/imports.ts';
 import { compareWithStored, fingerprintOf, openNumber } from '../../store/payees/account-numbers.ts';
 import { listLinesByReference } from '../../store/payments/lists/payment-list-lines.ts';
-import { listPayeesEndingIn } from '../../store/payments/results/report-holds.ts';
+import { listPayeesEndingIn } from '../../store/payments/results/bank-result-holds.ts';
 import { isGivenUp } from '../../store/secret-box.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';

@@ -6,15 +6,15 @@ import { movementOf, type StoredLine } from '../../store/bank/lines.ts';
 import { saveMatches } from '../../store/bank/matches.ts';
 import type { Db } from '../../store/db.ts';
 import {
-  listReportsBy,
-  listReportsOfMonths,
-  type StoredReport,
-} from '../../store/payments/results/reports.ts';
+  listBankResultsBy,
+  listBankResultsOfMonths,
+  type StoredBankResult,
+} from '../../store/payments/results/bank-results.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { digestOf } from './line-reports.ts';
+import { digestOf } from './bank-results-of-line.ts';
 import { entryFrom } from './read-books.ts';
 
-export async function matchBookedReports(tx: Transaction, all: StoredLine[]): Promise<void> {
+export async function matchBookedBankResults(tx: Transaction, all: StoredLine[]): Promise<void> {
   const lines = all.filter(({ issue }) => issue !== 'UNDONE');
   const booked = Map.groupBy(
     await listEntriesBy(
@@ -38,25 +38,28 @@ export async function matchBookedReports(tx: Transaction, all: StoredLine[]): Pr
 }
 
 /** A line's report may repeat a result that a person has given months (RES-12). @returns the report of the first month */
-async function findAssigned(db: Db, lines: readonly StoredLine[]): Promise<Map<string | null, StoredReport>> {
-  const follow = async (reports: readonly (readonly [string | null, StoredReport])[]) => {
-    const found = await listReportsBy(
+async function findAssigned(
+  db: Db,
+  lines: readonly StoredLine[],
+): Promise<Map<string | null, StoredBankResult>> {
+  const follow = async (bankResults: readonly (readonly [string | null, StoredBankResult])[]) => {
+    const found = await listBankResultsBy(
       db,
       'id',
-      reports.flatMap(([, { repeatOfId }]) => repeatOfId ?? []),
+      bankResults.flatMap(([, { repeatOfId }]) => repeatOfId ?? []),
     );
-    return reports.flatMap(([digest, { repeatOfId }]) =>
+    return bankResults.flatMap(([digest, { repeatOfId }]) =>
       found.flatMap((one) =>
         one.id === repeatOfId && one.mismatch === 'ASSIGNED' ? [[digest, one] as const] : [],
       ),
     );
   };
-  const own = await listReportsBy(db, 'rowDigest', lines.map(digestOf));
+  const own = await listBankResultsBy(db, 'rowDigest', lines.map(digestOf));
   return new Map(await follow(await follow(own.map((one) => [one.rowDigest, one]))));
 }
 
 /** The months of one result have its origin, and follow the first. */
-async function listEntriesOfAssigned(db: Db, first: StoredReport): Promise<StoredEntry[]> {
+async function listEntriesOfAssigned(db: Db, first: StoredBankResult): Promise<StoredEntry[]> {
   const platformStationId = first.platformStationId!;
   const open = (await listEntriesBy(db, 'platformStationId', [platformStationId], 'open')).filter(
     ({ amount, bankLineId }) => bankLineId === null && amount.startsWith('-') !== (first.outcome === 'PAID'),
@@ -64,9 +67,9 @@ async function listEntriesOfAssigned(db: Db, first: StoredReport): Promise<Store
   const asked = open.flatMap(({ months }) =>
     months.split(' ').map((billYearMonth) => ({ platformStationId, billYearMonth })),
   );
-  const originOf = (one: StoredReport) =>
+  const originOf = (one: StoredBankResult) =>
     [one.mismatch, one.fileDigest, one.fileRow, one.time, one.wholeAmount].join();
-  const months = (await listReportsOfMonths(db, asked))
+  const months = (await listBankResultsOfMonths(db, asked))
     .filter(
       (one) =>
         one.status === 'BOOKED' && originOf(one) === originOf(first) && compareIds(one.id, first.id) >= 0,

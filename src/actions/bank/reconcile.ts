@@ -27,7 +27,7 @@ import { listBankStatements } from '../../store/bank/statements.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { forgetProvedPeriod } from '../payments/hold/bank-evidence.ts';
-import { matchBookedReports } from './match-booked.ts';
+import { matchBookedBankResults } from './match-booked.ts';
 import { type RecentLists, readBooks, readSums } from './read-books.ts';
 import { reportLines } from './report-lines.ts';
 import { writeJournal } from './write-journal.ts';
@@ -97,7 +97,7 @@ async function reconcileAccount(store: Store, account: Account, stopping?: Abort
   if (oldest !== undefined) {
     const sent = await listSumsSince(store, account, addDays(oldest.day, -SEARCHED_DAYS));
     let sums: Promise<Sum[]> | undefined;
-    await forPages({ isReported: 1 }, locked(matchBookedReports));
+    await forPages({ isReported: 1 }, locked(matchBookedBankResults));
     const judgeAll = locked((tx, lines) =>
       judge(tx, account, { sent, sums: () => (sums ??= readSums(tx, sent)) }, lines),
     );

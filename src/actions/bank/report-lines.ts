@@ -13,23 +13,23 @@ import { listLinesBy, type StoredLine, withPayees } from '../../store/bank/lines
 import { changeLines } from '../../store/bank/matches.ts';
 import { listSentBills } from '../../store/bank/sent-payments.ts';
 import type { Db } from '../../store/db.ts';
-import { insertHolds } from '../../store/payments/results/report-holds.ts';
+import { insertHolds } from '../../store/payments/results/bank-result-holds.ts';
 import {
-  insertReport,
-  insertReports,
-  listReportsBy,
-  moveReport,
-  type NewReport,
-  type StoredReport,
-} from '../../store/payments/results/reports.ts';
+  insertBankResult,
+  insertBankResults,
+  listBankResultsBy,
+  moveBankResult,
+  type NewBankResult,
+  type StoredBankResult,
+} from '../../store/payments/results/bank-results.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { announceUnmatchedResults } from '../events/announce.ts';
 import { afterPayment } from '../ledger/after-change.ts';
-import { monthsOf } from '../payments/results/decide-reports.ts';
+import { monthsOf } from '../payments/results/decide-bank-results.ts';
 import { lockPayments, type OrderPayments } from '../payments/results/read-payments.ts';
-import { closeExplained, dismissReportsOf, isOver, SYSTEM } from './close-reports.ts';
-import { digestOf, reportsOfLine, type Wanted } from './line-reports.ts';
+import { bankResultsOfLine, digestOf, type Wanted } from './bank-results-of-line.ts';
+import { closeExplained, dismissBankResultsOf, isOver, SYSTEM } from './close-bank-results.ts';
 
 const STEP_SIZE = 500;
 
@@ -41,14 +41,14 @@ export async function reportLines(
   const closed = lines.filter(({ state }) => state !== 'OPEN');
   const { OTHER = [], MATCHED = [] } = Object.groupBy(closed, ({ state }) => state);
   for (const own of Map.groupBy(OTHER, (one) => `${one.decidedBy} ${one.reason}`).values())
-    await dismissReportsOf(store, own, own[0]!.decidedBy, own[0]!.reason);
+    await dismissBankResultsOf(store, own, own[0]!.decidedBy, own[0]!.reason);
   const ofMatched = Map.groupBy(
-    await listReportsBy(store, 'rowDigest', MATCHED.map(digestOf)),
+    await listBankResultsBy(store, 'rowDigest', MATCHED.map(digestOf)),
     (one) => one.rowDigest,
   );
   for (const line of MATCHED) await closeExplained(store, line, ofMatched.get(digestOf(line)) ?? []);
   const open = lines.filter(({ issue }) => REPORTED_ISSUES.includes(issue));
-  const stored = await listReportsBy(store, 'rowDigest', open.map(digestOf));
+  const stored = await listBankResultsBy(store, 'rowDigest', open.map(digestOf));
   const storedOf = Map.groupBy(stored, (one) => one.rowDigest);
   const due = await withPayees(
     store,
@@ -63,7 +63,7 @@ export async function reportLines(
   );
   const wanted: Wanted[][] = [];
   for (const line of due) {
-    const all = await reportsOfLine(store, account, line, billsOf.get(line.subject));
+    const all = await bankResultsOfLine(store, account, line, billsOf.get(line.subject));
     const own = (storedOf.get(digestOf(line)) ?? []).filter(
       (one) => one.mismatch !== 'EXPLAINED' && (line.hasReports === 1 || !isOver(one)),
     );
@@ -76,7 +76,7 @@ export async function reportLines(
     wanted.push(all.filter(({ orderBillId }) => !made!.has(orderBillId)));
   }
   for (const some of inSteps(wanted.flat(), STEP_SIZE))
-    await store.transaction('report bank lines', (tx) => storeReports(tx, some));
+    await store.transaction('report bank lines', (tx) => storeBankResults(tx, some));
   await store.transaction('mark reported lines', async (tx) => {
     await lockReconciliation(tx);
     const again = (some: readonly StoredLine[]) =>
@@ -95,8 +95,8 @@ export async function reportLines(
     await closeRepeats(store, some);
 }
 
-async function storeReports(tx: Transaction, wanted: readonly Wanted[]): Promise<void> {
-  const payments = await lockReports(
+async function storeBankResults(tx: Transaction, wanted: readonly Wanted[]): Promise<void> {
+  const payments = await lockBankResults(
     tx,
     wanted,
     wanted.flatMap(({ holds }) => holds),
@@ -110,13 +110,13 @@ async function storeReports(tx: Transaction, wanted: readonly Wanted[]): Promise
     (one): Wanted =>
       originals.has(one) ? { ...one, status: 'REPEAT', repeatOfId: originals.get(one)! } : one,
   );
-  await insertReports(
+  await insertBankResults(
     tx,
     rows.filter(({ holds }) => holds.length === 0),
     SYSTEM,
   );
   for (const row of rows)
-    if (row.holds.length > 0) await insertHolds(tx, await insertReport(tx, row, SYSTEM), row.holds);
+    if (row.holds.length > 0) await insertHolds(tx, await insertBankResult(tx, row, SYSTEM), row.holds);
   const waiting = rows.flatMap(
     ({ status, orderBillId }) => (status === 'OPEN' && payments.get(orderBillId ?? '')) || [],
   );
@@ -126,48 +126,48 @@ async function storeReports(tx: Transaction, wanted: readonly Wanted[]): Promise
 }
 
 /** A result that came after the statement, and waits too, takes over. Otherwise the money would wait twice. */
-async function closeRepeats(store: Store, seen: readonly StoredReport[]): Promise<void> {
+async function closeRepeats(store: Store, seen: readonly StoredBankResult[]): Promise<void> {
   const repeats = [...findOriginals(seen, await listBeside(store, seen)).keys()];
   if (repeats.length === 0) return;
   await store.transaction('close repeated reports', async (tx) => {
-    await lockReports(tx, repeats, []);
+    await lockBankResults(tx, repeats, []);
     const open = (
-      await listReportsBy(
+      await listBankResultsBy(
         tx,
         'id',
         repeats.map(({ id }) => id),
       )
     ).filter(({ status }) => status === 'OPEN');
-    for (const [report, repeatOfId] of findOriginals(open, await listBeside(tx, open)))
-      await moveReport(tx, report, { status: 'REPEAT', repeatOfId }, { actor: SYSTEM, reason: null });
+    for (const [bankResult, repeatOfId] of findOriginals(open, await listBeside(tx, open)))
+      await moveBankResult(tx, bankResult, { status: 'REPEAT', repeatOfId }, { actor: SYSTEM, reason: null });
     await afterPayment(tx, { pending: monthsOf(open) });
   });
 }
 
-async function lockReports(
+async function lockBankResults(
   tx: Transaction,
-  reports: readonly NewReport[],
+  bankResults: readonly NewBankResult[],
   stationIds: readonly string[],
 ): Promise<OrderPayments> {
   await lockReconciliation(tx);
   return lockPayments(
     tx,
-    reports.flatMap(({ orderBillId }) => orderBillId ?? []),
+    bankResults.flatMap(({ orderBillId }) => orderBillId ?? []),
     [],
     stationIds.map((platformStationId) => ({ platformStationId })),
   );
 }
 
 /** Gives the stored reports of the same bill, or with the same name. */
-type Beside = (report: NewReport) => readonly StoredReport[];
+type Beside = (bankResult: NewBankResult) => readonly StoredBankResult[];
 
-async function listBeside(db: Db, reports: readonly NewReport[]): Promise<Beside> {
+async function listBeside(db: Db, bankResults: readonly NewBankResult[]): Promise<Beside> {
   const read = async (name: 'orderBillId' | 'namedAs') =>
     Map.groupBy(
-      await listReportsBy(
+      await listBankResultsBy(
         db,
         name,
-        reports.flatMap((one) => one[name] ?? []),
+        bankResults.flatMap((one) => one[name] ?? []),
       ),
       (one) => one[name],
     );
@@ -176,28 +176,31 @@ async function listBeside(db: Db, reports: readonly NewReport[]): Promise<Beside
 }
 
 /** A person has booked this unknown payment to months, and only one transfer can have its reference (RES-12). */
-function isBookedByReference({ status, mismatch, namedAs }: StoredReport): boolean {
+function isBookedByReference({ status, mismatch, namedAs }: StoredBankResult): boolean {
   return status === 'REPEAT' && mismatch === 'ASSIGNED' && findReferences(namedAs ?? '').length > 0;
 }
 
 /** A waiting result stands for only one line. */
-function findOriginals<One extends NewReport>(reports: readonly One[], beside: Beside): Map<One, string> {
+function findOriginals<One extends NewBankResult>(
+  bankResults: readonly One[],
+  beside: Beside,
+): Map<One, string> {
   const taken = new Set(
-    reports.flatMap(beside).map((one) => one.source === 'BANK' && !isOver(one) && one.repeatOfId),
+    bankResults.flatMap(beside).map((one) => one.source === 'BANK' && !isOver(one) && one.repeatOfId),
   );
   const originals = new Map<One, string>();
-  for (const report of reports.filter(({ doubt }) => doubt !== 'REOPENED')) {
-    const original = beside(report).find(
+  for (const bankResult of bankResults.filter(({ doubt }) => doubt !== 'REOPENED')) {
+    const original = beside(bankResult).find(
       (one) =>
         (one.status === 'OPEN' || isBookedByReference(one)) &&
         one.source !== 'BANK' &&
         !taken.has(one.id) &&
-        one.amount === report.amount &&
-        (one.outcome === 'PAID') === (report.outcome === 'PAID'),
+        one.amount === bankResult.amount &&
+        (one.outcome === 'PAID') === (bankResult.outcome === 'PAID'),
     );
     if (original === undefined) continue;
     taken.add(original.id);
-    originals.set(report, original.id);
+    originals.set(bankResult, original.id);
   }
   return originals;
 }

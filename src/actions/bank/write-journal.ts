@@ -10,7 +10,7 @@ import { compareIds } from '../../domain/ids.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { dayOf } from '../../domain/month.ts';
 import { isRestEvent, reversalOf } from '../../domain/payments/results/payment-result.ts';
-import { CORRECTION_EVENT } from '../../domain/payments/results/unreported-results.ts';
+import { CORRECTION_EVENT } from '../../domain/payments/results/reconstruct-bank-results.ts';
 import { plus } from '../../domain/statements/figures.ts';
 import { type Account, listAccounts, lockReconciliation } from '../../store/bank/accounts.ts';
 import { listEntriesBy, type NewEntry } from '../../store/bank/journal.ts';

@@ -2,6 +2,7 @@
 
 import { accountsNotBooks } from './checks/accounts-not-books.ts';
 import { bankLinesTwice } from './checks/bank-lines-twice.ts';
+import { bankResultsDiffer } from './checks/bank-results-differ.ts';
 import { billWithoutDifference } from './checks/bill-without-difference.ts';
 import { coverageConserved } from './checks/coverage-conserved.ts';
 import { differenceWithoutTask } from './checks/difference-without-task.ts';
@@ -24,7 +25,6 @@ import { projectionTablesDiffer } from './checks/projection-tables-differ.ts';
 import { proposalCheckOutdated } from './checks/proposal-check-outdated.ts';
 import { publishedLockReleased } from './checks/published-lock-released.ts';
 import { pushTotals } from './checks/push-totals.ts';
-import { reportsDiffer } from './checks/reports-differ.ts';
 import { runningWithoutSlot } from './checks/running-without-slot.ts';
 import { slotWithoutOwner } from './checks/slot-without-owner.ts';
 import { snapshotBehind } from './checks/snapshot-behind.ts';
@@ -44,7 +44,7 @@ export const rules: readonly InvariantRule[] = [
   publishedLockReleased,
   listedBillReleased,
   unmatchedResultIgnored,
-  reportsDiffer,
+  bankResultsDiffer,
   bankLinesTwice,
   monthPaidTwice,
   earlierPaymentIgnored,

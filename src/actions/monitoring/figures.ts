@@ -29,7 +29,7 @@ import {
   readLockedOrFailed,
   readUnfinishedBills,
 } from '../../store/overview/today.ts';
-import { sumOpenResults } from '../../store/payments/results/reports.ts';
+import { sumOpenResults } from '../../store/payments/results/bank-results.ts';
 import {
   countFailedTasks,
   countLaneSlots,

@@ -40,9 +40,9 @@ import {
   SESSION_STATUS_WORDS,
 } from '../../domain/payments/payment-words.ts';
 import {
+  BANK_RESULT_SOURCE_WORDS,
+  BANK_RESULT_STATUS_WORDS,
   MISMATCH_WORDS,
-  REPORT_SOURCE_WORDS,
-  REPORT_STATUS_WORDS,
 } from '../../domain/payments/results/unmatched-result-words.ts';
 import { PLACE_WORDS } from '../../domain/pushes/push-words.ts';
 import { REASON_WORDS } from '../../domain/pushes/reason-words.ts';
@@ -244,11 +244,11 @@ const EARLIER_WORDING = new Map<Text, Partial<Text>>([
     NOT_SAVED: { en: 'Booking it failed' },
     MARKED_UNPAID: { en: 'Marked as not paid or returned, or struck through' },
   }),
-  ...renamed(REPORT_SOURCE_WORDS, {
+  ...renamed(BANK_RESULT_SOURCE_WORDS, {
     API: { en: 'Program (API)' },
     BANK: { en: 'Account statement' },
   }),
-  ...renamed(REPORT_STATUS_WORDS, { REPEAT: { en: 'Repeat' } }),
+  ...renamed(BANK_RESULT_STATUS_WORDS, { REPEAT: { en: 'Repeat' } }),
   ...renamed(PLACE_WORDS, {
     STATION_PENDING: { en: 'Waits to be stored' },
     STALE: { en: 'Older than what is there' },

@@ -133,7 +133,7 @@ const TABLE = {
   },
   UNMATCHED_RESULT: {
     ...BLOCKS,
-    when: 'openReport',
+    when: 'openBankResult',
     words: { en: 'An unmatched bank result needs a decision', zh: '有不符的银行结果待处理' },
     cure: { words: { en: 'Decide the result', zh: '去处理' }, page: '/unmatched-results?status=OPEN' },
   },

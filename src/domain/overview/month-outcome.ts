@@ -151,8 +151,8 @@ function unpaidOf(bill: MonthBill): Amount {
 
 /** The books may be wrong about this month, so this comes even before a payment. */
 function outcomeIfUnmatched({ openResult, fitsUnknownPayment, bill }: MonthFacts): MonthOutcome | null {
-  const awaitsReport = fitsUnknownPayment && bill !== null && unpaidOf(bill).greaterThan(0);
-  if (openResult === undefined && !awaitsReport) return null;
+  const awaitsBankResult = fitsUnknownPayment && bill !== null && unpaidOf(bill).greaterThan(0);
+  if (openResult === undefined && !awaitsBankResult) return null;
   const { paymentOrderId, orderNo } = openResult ?? {};
   return outcome('RESULT_UNMATCHED', 'CLERK', paymentOrderId && orderNo ? { paymentOrderId, orderNo } : {});
 }

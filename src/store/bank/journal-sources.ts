@@ -41,7 +41,7 @@ const bill = alias(OrderBill, 'o');
 const listed = outerAlias(PaymentListLine, 'listed');
 const failure = outerAlias(PaymentFailure, 'x');
 const payee = outerAlias(BankAccount, 'payee');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const entry = alias(JournalLine, 'j');
 const audit = alias(OperationAudit, 'a');
 const bankLine = alias(BankLine, 'l');
@@ -83,20 +83,20 @@ export function listNewFacts(db: Db, limit: number): Promise<NewFact[]> {
   );
 }
 
-const ORIGIN = sql`${pick(report, 'bookedEventId', 'serialNo', 'fileRow')}, COALESCE(${report.decidedBy}, ${report.receivedFrom}) ${AS.text('recordedBy')}`;
+const ORIGIN = sql`${pick(bankResult, 'bookedEventId', 'serialNo', 'fileRow')}, COALESCE(${bankResult.decidedBy}, ${bankResult.receivedFrom}) ${AS.text('recordedBy')}`;
 
 export function listOriginsOfFacts(db: Db, facts: readonly NewFact[]): Promise<RowOf<typeof ORIGIN>[]> {
   return db.many(
-    sql`SELECT ${ORIGIN} FROM ${report.by('idx_unmatched_order_bill')}
-         WHERE ${report.orderBillId} IN (${facts.map((one) => one.orderBillId)}) AND ${report.bookedEventId} IS NOT NULL`,
+    sql`SELECT ${ORIGIN} FROM ${bankResult.by('idx_unmatched_order_bill')}
+         WHERE ${bankResult.orderBillId} IN (${facts.map((one) => one.orderBillId)}) AND ${bankResult.bookedEventId} IS NOT NULL`,
   );
 }
 
 const EARLIER = sql`${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'recordedBy', 'reversedBy', 'reversedTime', 'journaled', 'importId')},
   ${subjectOf(earlier, sql`IF(${earlier.importId} = 0, ${holderOf(earlier)}, NULL), ${earlier.householdName}`)},
-  (SELECT MAX(${report.fileRow}) FROM ${report.by('idx_unmatched_month')}
-    WHERE ${report.platformStationId} = ${earlier.platformStationId} AND ${report.billYearMonth} = ${earlier.billYearMonth}
-      AND ${is(report.status, 'BOOKED')} AND ${is(report.source, 'EARLIER')}) ${AS.textOrNull('fileRow')}`;
+  (SELECT MAX(${bankResult.fileRow}) FROM ${bankResult.by('idx_unmatched_month')}
+    WHERE ${bankResult.platformStationId} = ${earlier.platformStationId} AND ${bankResult.billYearMonth} = ${earlier.billYearMonth}
+      AND ${is(bankResult.status, 'BOOKED')} AND ${is(bankResult.source, 'EARLIER')}) ${AS.textOrNull('fileRow')}`;
 
 export function listNewEarlierPayments(db: Db, limit: number): Promise<RowOf<typeof EARLIER>[]> {
   return db.many(
@@ -158,7 +158,7 @@ export async function isJournalComplete(db: Db): Promise<boolean> {
 
 /** Changes whenever an open line may have to be judged again. Decisions, withdrawals and new payees are all audited. */
 export function readChangeMark(db: Db): Promise<string> {
-  const lastIds = [audit, report, entry, bankLine].map((one) => sql`(SELECT MAX(${one.id}) FROM ${one})`);
+  const lastIds = [audit, bankResult, entry, bankLine].map((one) => sql`(SELECT MAX(${one.id}) FROM ${one})`);
   return readMark(db, lastIds);
 }
 

@@ -7,7 +7,7 @@ import { isSameName } from '../../domain/payments/results/row-doubts.ts';
 import type { Db } from '../db.ts';
 import { BankLine } from '../entities/bank.ts';
 import { BankAccount } from '../entities/bank-account.ts';
-import { listPayeesEndingIn } from '../payments/results/report-holds.ts';
+import { listPayeesEndingIn } from '../payments/results/bank-result-holds.ts';
 import {
   AS,
   alias,

@@ -1,7 +1,7 @@
 import type {
+  BankResultSource,
+  BankResultStatus,
   Mismatch,
-  ReportSource,
-  ReportStatus,
   ResultOutcome,
 } from '../../domain/payments/results/unmatched-result.ts';
 import { createdAt, digest, flag, id, instant, money, month, text } from './columns.ts';
@@ -52,14 +52,14 @@ export const UnmatchedResult = defineTable({
     mismatch: text(32).$type<Mismatch>().nullable(),
     receivedFrom: text(80),
     createTime: createdAt(),
-    status: text(16).$type<ReportStatus>().default('OPEN'),
+    status: text(16).$type<BankResultStatus>().default('OPEN'),
     decidedBy: text(80).nullable(),
     decidedTime: instant().nullable(),
     decisionReason: text(500).nullable(),
     /** The event of the payment, reversal or failure that booked the result. */
     bookedEventId: text(64).nullable(),
-    /** These are explained in `Report`. */
-    source: text(8).$type<ReportSource>().nullable(),
+    /** These are explained in `BankResult`. */
+    source: text(8).$type<BankResultSource>().nullable(),
     serialNo: text(64).nullable(),
     fileDigest: digest().nullable(),
     fileRow: text(80).nullable(),
@@ -79,8 +79,8 @@ export const UnmatchedResult = defineTable({
 });
 
 /** A station that a report of an unknown payment fits. While the report is open, none of its months is paid (RES-8). */
-export const ReportHold = defineTable({
-  name: 'ReportHold',
+export const BankResultHold = defineTable({
+  name: 'BankResultHold',
   tableName: 'report_hold',
   indexes: [{ name: 'idx_report_hold_report', properties: ['reportId'] }],
   properties: { platformStationId: id().primary(), reportId: id().primary() },

@@ -43,7 +43,7 @@ const ownBill = alias(PlatformBill, 'own_bill');
 const difference = alias(IncomeDifference, 'd');
 const lock = alias(BillLock, 'l');
 const mapping = alias(StationMappingTable, 'm');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const summary = alias(ProjectIncomeDifference);
 const snapshot = alias(BillSnapshot, 's');
 
@@ -128,9 +128,9 @@ const KEYS_BY_STATION = new Map<ScanKey, KeysOfStations>([
   ],
   [
     UNMATCHED_RESULTS,
-    byMonth(STATION_IDS, report, report.by('idx_unmatched_month'), {
-      owner: [report.platformStationId],
-      month: report.billYearMonth,
+    byMonth(STATION_IDS, bankResult, bankResult.by('idx_unmatched_month'), {
+      owner: [bankResult.platformStationId],
+      month: bankResult.billYearMonth,
     }),
   ],
   [ORDER_BILLS_BY_STATION, { select: STATION_IDS }],
@@ -152,7 +152,7 @@ export async function* listChangedRanges(reader: Reader, key: ScanKey): AsyncGen
   else if (key === PROJECT_COMPANIES) yield* listRangesOfCompanies(reader);
   else yield* listRangesOfStations(reader, key);
   if (key === UNMATCHED_RESULTS)
-    for (const keys of chunksOf(await listReportsWithoutStation(reader))) yield { keys };
+    for (const keys of chunksOf(await listBankResultsWithoutStation(reader))) yield { keys };
 }
 
 async function* listRangesOfStations(reader: Reader, key: ScanKey): AsyncGenerator<KeyRange> {
@@ -204,10 +204,10 @@ async function* listRangesOfCompanies(reader: Reader): AsyncGenerator<KeyRange> 
 }
 
 /** No guard shows a change of such a report. */
-async function listReportsWithoutStation(reader: Reader): Promise<string[]> {
+async function listBankResultsWithoutStation(reader: Reader): Promise<string[]> {
   const rows = await reader.many(
-    sql`SELECT ${pick(report, 'id')} FROM ${report.by('idx_unmatched_month')}
-         WHERE ${report.platformStationId} IS NULL`,
+    sql`SELECT ${pick(bankResult, 'id')} FROM ${bankResult.by('idx_unmatched_month')}
+         WHERE ${bankResult.platformStationId} IS NULL`,
   );
   return rows.map(({ id }) => id);
 }

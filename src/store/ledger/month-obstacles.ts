@@ -15,7 +15,7 @@ const earlier = alias(EarlierPayment, 'e');
 const line = alias(PaymentListLine, 'line');
 const orderBill = alias(OrderBill, 'o');
 const payment = alias(PaymentFact, 'f');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const settled = alias(SettlementEntry, 's');
 const settlement = alias(OverpaymentSettlement, 'request');
 
@@ -41,7 +41,7 @@ const NEEDS_BILL = hasAnyRow(
   PAYMENTS,
   SETTLED,
   sql`${ORDERED} STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${orderBill.id} WHERE ${isOfMonth(orderBill)}`,
-  sql`${report.by('idx_unmatched_month')} WHERE ${isOfMonth(report)} AND ${report.orderBillId} IS NOT NULL`,
+  sql`${bankResult.by('idx_unmatched_month')} WHERE ${isOfMonth(bankResult)} AND ${bankResult.orderBillId} IS NOT NULL`,
   sql`${settlement.by('idx_settlement_station')} WHERE ${settlement.platformStationId} = ${ASKED.station}
     AND ${is(settlement.status, 'PENDING')} AND ${ASKED.month} IN (${settlement.billYearMonth}, ${settlement.offsetMonth})`,
 );

@@ -19,7 +19,7 @@ const LOOK_UPS: Readonly<Record<LookUpName, (bill: BillColumns) => Statement>> =
   openQuestion: ({ station }) => hasOpenQuestion(station),
   afterLease: ({ station, month }) => isBilledAfterLease(station, month),
   outsideMapping: ({ partner, station, month }) => isOutsideMapping(partner, station, month),
-  openReport: hasOpenResult,
+  openBankResult: hasOpenResult,
   paidToOther: isPaidToOther,
   accounts: accountGapOf,
 };

@@ -105,7 +105,7 @@ async function listMoneyOutsideOrders(db: Pick<Db, 'many'>, isRead: IsRead): Pro
     sql`SELECT ${placeOf(earlier)}, ${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'householdName', 'assumedOwners', 'paidTo')}
           FROM ${earlier.by('uk_earlier_payment')} WHERE ${isRead(earlier)} AND ${earlier.live} = 1`,
   );
-  const reports = await db.many(
+  const bankResults = await db.many(
     sql`SELECT ${placeOf(unmatched)}, ${pick(unmatched, 'id', 'amount')} FROM ${unmatched.by('idx_unmatched_month')}
          WHERE ${isRead(unmatched)} AND ${is(unmatched.status, 'OPEN')} AND ${is(unmatched.outcome, 'PAID')}`,
   );
@@ -114,7 +114,7 @@ async function listMoneyOutsideOrders(db: Pick<Db, 'many'>, isRead: IsRead): Pro
       const times = { time: instantOrNull(paidTime), bookedTime: isoInstant(createTime) };
       return { ...NO_PAYEE, ...one, ...times, id: `earlier ${id}`, state: 'PAID' };
     }),
-    ...reports.map(({ id, ...one }): BookedPayment => {
+    ...bankResults.map(({ id, ...one }): BookedPayment => {
       const money = { state: 'REPORTED', amount: one.amount ?? '0.00', time: null, bookedTime: '' } as const;
       return { ...NO_PAYEE, ...one, ...money, id: `report ${id}` };
     }),

@@ -64,7 +64,7 @@ const orderBill = alias(OrderBill, 'later_bill');
 const ourAccount = alias(PlatformAccount, 'our_account');
 const ours = alias(PlatformBill, 'ours');
 const period = alias(StatementPeriod, 'period');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const stop = alias(PaymentStop);
 const task = alias(Task, 't');
 
@@ -115,7 +115,7 @@ const IS_USED = hasAnyRow(
     WHERE ${isOfMapping(difference, difference.stationId)} AND ${entry.bookedMonth} < (SELECT ${period.openMonth} FROM ${period})`,
   sql`${orderBill.by('idx_order_bill_station')} WHERE ${isOfMapping(orderBill, orderBill.platformStationId)}`,
   sql`${earlier.by('uk_earlier_payment')} WHERE ${isOfMapping(earlier, earlier.platformStationId)}`,
-  sql`${report.by('idx_unmatched_month')} WHERE ${isOfMapping(report, report.platformStationId)}`,
+  sql`${bankResult.by('idx_unmatched_month')} WHERE ${isOfMapping(bankResult, bankResult.platformStationId)}`,
 );
 
 /** Comparisons and refreshes name differences, and would fail without them. */

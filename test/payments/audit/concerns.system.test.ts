@@ -77,7 +77,7 @@ describe('the concerns of an audit', () => {
     expect(codeOf(await order.post('Lin', 'payment-results', { results }))).to.equal(200);
   }
 
-  async function decideReports(order: Order, decision: string) {
+  async function decideBankResults(order: Order, decision: string) {
     const { items } = await office.get(`/unmatched-results?status=OPEN&paymentOrderId=${order.orderId}`);
     const ids = items.map(({ id }) => id);
     expect(
@@ -253,7 +253,7 @@ describe('the concerns of an audit', () => {
     ]);
     await second.audit();
     await home.report(first, paid('132.20'));
-    await decideReports(first, 'DISMISS');
+    await decideBankResults(first, 'DISMISS');
     await second.makeList();
     expect(await second.listed()).to.deep.equal([8]);
     expect((await second.show()).concerns!.leftOff).to.deep.equal([

@@ -1,14 +1,18 @@
 /** The state of a payment, and the places of its reports, without a database. */
 import { expect } from 'chai';
+import { type BankResult, newBankResult } from '../../../src/domain/payments/results/bank-result.ts';
 import { stateOfPayment } from '../../../src/domain/payments/results/payment-state.ts';
-import { placeReports } from '../../../src/domain/payments/results/place-reports.ts';
-import { newReport, type Report } from '../../../src/domain/payments/results/report.ts';
+import { placeBankResults } from '../../../src/domain/payments/results/place-bank-results.ts';
 
 /** `PAID 50 S1` is a row of one file, with its amount and serial number. */
-function rowsOf(text: string): Report[] {
+function rowsOf(text: string): BankResult[] {
   return text.split(', ').map((row, at) => {
-    const [outcome, amount = null, serialNo = null] = row.split(' ') as [Report['outcome'], string?, string?];
-    return newReport({ outcome, amount, serialNo, source: 'FILE', fileDigest: 'F', fileRow: `${at}` });
+    const [outcome, amount = null, serialNo = null] = row.split(' ') as [
+      BankResult['outcome'],
+      string?,
+      string?,
+    ];
+    return newBankResult({ outcome, amount, serialNo, source: 'FILE', fileDigest: 'F', fileRow: `${at}` });
   });
 }
 
@@ -21,10 +25,10 @@ const UNANSWERED = {
   amount: '100',
   closedBecause: null,
   history: { payments: [], failures: [] },
-  reports: [],
+  bankResults: [],
 };
-const placesOf = (reports: Report[]) =>
-  placeReports(UNANSWERED, reports)
+const placesOf = (bankResults: BankResult[]) =>
+  placeBankResults(UNANSWERED, bankResults)
     .places.map(({ outcome, status }) => `${outcome} ${status}`)
     .sort()
     .join(', ');
@@ -46,21 +50,31 @@ describe('payments: the state of a payment', () => {
   ] as const;
   for (const [rows, state, places] of cases)
     it(`RES-9 ${rows} is ${state}, in every order of the rows`, () => {
-      for (const reports of permutations(rowsOf(rows)))
-        expect([stateOfPayment(reports, '100').state, placesOf(reports)]).to.deep.equal([state, places]);
+      for (const bankResults of permutations(rowsOf(rows)))
+        expect([stateOfPayment(bankResults, '100').state, placesOf(bankResults)]).to.deep.equal([
+          state,
+          places,
+        ]);
     });
 
   it('RES-2 another kind of source confirms one payment, and no more', () => {
-    const call = newReport({ outcome: 'PAID', amount: '100', source: 'API', eventId: 'E1' });
-    for (const reports of permutations([call, ...rowsOf('PAID 100 S1, PAID 100 S2')]))
-      expect(placesOf(reports)).to.equal('PAID BOOKED, PAID OPEN, PAID REPEAT');
+    const call = newBankResult({ outcome: 'PAID', amount: '100', source: 'API', eventId: 'E1' });
+    for (const bankResults of permutations([call, ...rowsOf('PAID 100 S1, PAID 100 S2')]))
+      expect(placesOf(bankResults)).to.equal('PAID BOOKED, PAID OPEN, PAID REPEAT');
   });
 });
 
 describe('payments: a result of the API beside a waiting one', () => {
   it('RES-2 a refused event with a new id is its repeat only at the same time', () => {
     const paid = (eventId: string, time: string) =>
-      newReport({ outcome: 'PAID', source: 'API', amount: '120.00', eventId, contentDigest: eventId, time });
+      newBankResult({
+        outcome: 'PAID',
+        source: 'API',
+        amount: '120.00',
+        eventId,
+        contentDigest: eventId,
+        time,
+      });
     const refused = {
       id: '1',
       status: 'OPEN',
@@ -74,10 +88,10 @@ describe('payments: a result of the API beside a waiting one', () => {
       amount: '120.00',
       closedBecause: null,
       history: { payments: [], failures: [] },
-      reports: [{ ...paid('a', times[0]!), ...refused }],
+      bankResults: [{ ...paid('a', times[0]!), ...refused }],
     };
     expect(
-      times.map((time) => placeReports(payment, [paid('b', time)], true).places[0]!.status),
+      times.map((time) => placeBankResults(payment, [paid('b', time)], true).places[0]!.status),
     ).to.deep.equal(['REPEAT', 'OPEN']);
   });
 });

@@ -4,10 +4,10 @@ import { withDoubtsOfSiblings } from '../../../src/actions/payments/results/chec
 import type { OrderPayment } from '../../../src/actions/payments/results/read-payments.ts';
 import { type Check, readRow } from '../../../src/actions/payments/results/read-result-rows.ts';
 import { endOfRow } from '../../../src/actions/payments/results/row-ends.ts';
-import { placeReports } from '../../../src/domain/payments/results/place-reports.ts';
+import { placeBankResults } from '../../../src/domain/payments/results/place-bank-results.ts';
+import { reconstructBankResults } from '../../../src/domain/payments/results/reconstruct-bank-results.ts';
 import type { ResultFile, ResultRow } from '../../../src/domain/payments/results/result-claim.ts';
 import { mayBeOld } from '../../../src/domain/payments/results/row-doubts.ts';
-import { reportsOfUnreported } from '../../../src/domain/payments/results/unreported-results.ts';
 import type { FoundOrderBill } from '../../../src/store/payments/results/named-order-bills.ts';
 
 type Cells = Partial<ResultRow['cells']>;
@@ -59,11 +59,11 @@ function judgeRows(rows: ResultRow[], state: Partial<BillState> = {}, file: Part
     failures: hasResult && paid === '0.00' ? [failure] : [],
   };
   const closedBecause = isLocked && !isExcluded ? null : 'BILL_NOT_HELD';
-  const reports = reportsOfUnreported(history, []);
+  const bankResults = reconstructBankResults(history, []);
   const payment = {
     amount: '100.00',
     history,
-    reports,
+    bankResults,
     closedBecause,
     isExcluded,
   } as unknown as OrderPayment;
@@ -88,13 +88,16 @@ function judgeRows(rows: ResultRow[], state: Partial<BillState> = {}, file: Part
   const readings = withDoubtsOfSiblings(
     rows.map((row, at) => readRow(check, row, `${at}`, { bill, refusals: [] }, null)),
   );
-  const arrivals = readings.flatMap(({ report }) => report ?? []);
-  const { ofArrivals } = placeReports(payment, arrivals);
-  return readings.map(({ report, refusal }) => {
-    if (report === null) return refusal!.code;
-    const end = endOfRow({ report, place: ofArrivals[arrivals.indexOf(report)]!, doubt: refusal }, payment);
+  const arrivals = readings.flatMap(({ bankResult }) => bankResult ?? []);
+  const { ofArrivals } = placeBankResults(payment, arrivals);
+  return readings.map(({ bankResult, refusal }) => {
+    if (bankResult === null) return refusal!.code;
+    const end = endOfRow(
+      { bankResult, place: ofArrivals[arrivals.indexOf(bankResult)]!, doubt: refusal },
+      payment,
+    );
     if (end.outcome === 'REFUSED') return end.refusal.code;
-    return end.outcome === 'UNCHANGED' ? 'known' : report.outcome === 'PAID' ? 'PAID' : 'FAILED';
+    return end.outcome === 'UNCHANGED' ? 'known' : bankResult.outcome === 'PAID' ? 'PAID' : 'FAILED';
   });
 }
 

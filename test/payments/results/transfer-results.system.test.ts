@@ -346,7 +346,7 @@ describe('payment: results of transfers', () => {
     ]);
   });
 
-  it('RES-7 a report that waits after a mistaken entry counts once when it is sent again', async () => {
+  it('RES-7 a bank result that waits after a mistaken entry counts once when it is sent again', async () => {
     const sent = await send(['2026-01']);
     const { order, first } = sent;
     const paid = {
@@ -389,7 +389,7 @@ describe('payment: results of transfers', () => {
     expect([body.decided, await company.paid()]).to.deep.equal([3, [PAID, UNPAID]]);
   });
 
-  it('SEC-2 reports mask an account that stands as result, serial number or reference', async () => {
+  it('SEC-2 bank results mask an account that stands as result, serial number or reference', async () => {
     const { order, first } = await send();
     const { accountNo } = first;
     const { id } = await office.imports.run(

@@ -13,8 +13,8 @@ import { ProposalSum } from '../../ledger/proposal-sum.tsx';
 import { billPath, orderPath, pushPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { LockReleasesButton } from '../../payments/locks/lock-releases-button.tsx';
+import { BankResultsOfMonth } from '../../payments/results/bank-results-of-month.tsx';
 import { EarlierPaymentLine } from '../../payments/results/earlier-payment.tsx';
-import { ReportsOfMonth } from '../../payments/results/reports-of-month.tsx';
 import { TakeBackPayment } from '../../payments/results/take-back-payment.tsx';
 import { useTexts } from '../../texts/language.ts';
 
@@ -117,7 +117,7 @@ export function MonthHistory({ month, station }: MonthHistoryProps) {
         {month.earlierPayments.map((payment) => (
           <EarlierPaymentLine key={payment.id} payment={payment} />
         ))}
-        {hasPayments ? <ReportsOfMonth station={station} month={month.month} /> : null}
+        {hasPayments ? <BankResultsOfMonth station={station} month={month.month} /> : null}
       </Section>
     </Flex>
   );

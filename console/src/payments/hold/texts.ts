@@ -117,10 +117,10 @@ export const paymentHold = (t: Say, language: Language) => ({
   keys: t('Partners’ keys', '合作方密钥'),
   callbacks: t('Callbacks', '回调'),
   end: t('7. An admin resumes payments', '7. 由管理员解除全部止付'),
-  waiting: (reports: number) =>
+  waiting: (bankResults: number) =>
     t(
-      `Unidentified payments that must be resolved first: ${reports}.`,
-      `须先处理 ${reports} 条找不到账单的付款。`,
+      `Unidentified payments that must be resolved first: ${bankResults}.`,
+      `须先处理 ${bankResults} 条找不到账单的付款。`,
     ),
   resume: t('Resume payments', '解除全部止付'),
   resumeAbout: t(

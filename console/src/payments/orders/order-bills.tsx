@@ -41,7 +41,7 @@ interface BillsProps {
 export function OrderBills({ order, version, acceptsResults }: BillsProps) {
   const { orders: words, payments, bills, reason, needsErrorText } = useTexts();
   const [ticked, setTicked] = useState<readonly PaymentOrderBill[]>([]);
-  const { paymentList, ownStations, paying, reports, auditing } = useTexts();
+  const { paymentList, ownStations, paying, bankResults, auditing } = useTexts();
   const formats = useFormats();
   const [{ otherName }, changeOtherName] = useFilters(['otherName']);
   const mayPay = useHasRole('clerk');
@@ -148,7 +148,7 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
             {order.auditStatus === 'APPROVED' || Number(order.currentPublishVersion) > 1 ? (
               <>
                 {mayUpload ? <ImportButton kind="results" paymentOrderId={order.id} /> : null}
-                <LinkButton to={reportsPath({ paymentOrderId: order.id })}>{reports.title}</LinkButton>
+                <LinkButton to={reportsPath({ paymentOrderId: order.id })}>{bankResults.title}</LinkButton>
               </>
             ) : null}
             <ExportButtons list={`payment-orders/${order.id}/bills`} filters={filters} />

@@ -16,30 +16,33 @@ import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { useTexts } from '../../texts/language.ts';
-import { Reported, ReportTag } from './report-cells.tsx';
+import { BankResultTag, Reported } from './bank-result-cells.tsx';
 
 type Fact = NonNullable<StateReportFactsData['body']>['facts'][number];
-type Report = TransferReports['reports'][number];
+type BankResult = TransferReports['reports'][number];
 
 const TABLE = { size: 'small', pagination: false, scroll: { x: 560 } } as const;
 
-export function DecideTransfer({ report }: { report: PaymentReport }) {
-  const { transferReports: words } = useTexts();
+export function DecideTransfer({ bankResult }: { bankResult: PaymentReport }) {
+  const { transferBankResults: words } = useTexts();
   const [facts, setFacts] = useState<Fact[]>([]);
   return (
     <ActionButton
       role="clerk"
       label={words.decide}
       confirmLabel={words.save}
-      title={words.title(report.householdName ?? report.partnerStationNo ?? '', report.orderNo ?? '')}
+      title={words.title(
+        bankResult.householdName ?? bankResult.partnerStationNo ?? '',
+        bankResult.orderNo ?? '',
+      )}
       width={900}
       reason="required"
       ready={facts.length > 0}
       button={{ size: 'small' }}
       successText={words.saved}
       onOpen={() => setFacts([])}
-      run={(reason) => stateReportFacts({ path: { id: report.id }, body: { facts, reason } })}
-      about={<Transfer id={report.id} facts={facts} onChange={setFacts} />}
+      run={(reason) => stateReportFacts({ path: { id: bankResult.id }, body: { facts, reason } })}
+      about={<Transfer id={bankResult.id} facts={facts} onChange={setFacts} />}
     />
   );
 }
@@ -51,11 +54,11 @@ interface FactsProps {
 
 function Transfer({ id, facts, onChange }: FactsProps & { readonly id: string }) {
   const {
-    transferReports: words,
+    transferBankResults: words,
     unmatched,
     filters,
-    reports: names,
-    reportSources,
+    bankResults: names,
+    bankResultSources,
     mismatches,
   } = useTexts();
   const query = useQuery({
@@ -71,7 +74,7 @@ function Transfer({ id, facts, onChange }: FactsProps & { readonly id: string })
   });
   return (
     <Loaded query={query}>
-      {({ reports, lines, months, refusal }) => (
+      {({ reports: bankResults, lines, months, refusal }) => (
         <Flex vertical gap={8}>
           <strong>{words.statement}</strong>
           {lines.length === 0 ? (
@@ -88,28 +91,28 @@ function Transfer({ id, facts, onChange }: FactsProps & { readonly id: string })
               ]}
             />
           )}
-          <strong>{words.reports}</strong>
+          <strong>{words.bankResults}</strong>
           <Table
             {...TABLE}
             rowKey="id"
-            dataSource={reports}
+            dataSource={bankResults}
             columns={[
               {
                 title: names.source,
                 render: (_, one) => (
                   <>
-                    {names.report(one.id)}
-                    <div className="soft">{one.source && reportSources[one.source]}</div>
+                    {names.bankResult(one.id)}
+                    <div className="soft">{one.source && bankResultSources[one.source]}</div>
                   </>
                 ),
               },
-              { title: unmatched.reported, render: (_, one) => <Reported report={one} /> },
+              { title: unmatched.reported, render: (_, one) => <Reported bankResult={one} /> },
               money(unmatched.amount, 'amount'),
               {
                 title: words.fact,
                 render: (_, one) =>
                   one.isOfTransfer ? (
-                    <FactField report={one} all={reports} facts={facts} onChange={onChange} />
+                    <FactField bankResult={one} all={bankResults} facts={facts} onChange={onChange} />
                   ) : (
                     <span className="soft">{words.ofOtherPayment}</span>
                   ),
@@ -121,7 +124,7 @@ function Transfer({ id, facts, onChange }: FactsProps & { readonly id: string })
                   const why = isTrue && refusal === null ? 'AWAITS_PAYMENT' : mismatch;
                   return (
                     <>
-                      <ReportTag status={statusAfter} />
+                      <BankResultTag status={statusAfter} />
                       {statusAfter === 'OPEN' && why ? (
                         <div className="soft marks">{mismatches[why]}</div>
                       ) : null}
@@ -132,7 +135,7 @@ function Transfer({ id, facts, onChange }: FactsProps & { readonly id: string })
             ]}
           />
           <strong>{words.books}</strong>
-          {lines.length > 0 && reports.some((one) => deniesPayment(one, facts)) ? (
+          {lines.length > 0 && bankResults.some((one) => deniesPayment(one, facts)) ? (
             <Alert type="warning" showIcon title={words.deniesDebit} />
           ) : null}
           {refusal === null ? null : <Alert type="error" showIcon title={refusal} />}
@@ -155,12 +158,12 @@ function Transfer({ id, facts, onChange }: FactsProps & { readonly id: string })
   );
 }
 
-function deniesPayment({ id, outcome }: Report, facts: readonly Fact[]): boolean {
+function deniesPayment({ id, outcome }: BankResult, facts: readonly Fact[]): boolean {
   return outcome === 'PAID' && facts.some(({ reportId, says }) => reportId === id && says === 'FALSE');
 }
 
 function Outlook({ month }: { month: TransferReports['months'][number] }) {
-  const { transferReports: words } = useTexts();
+  const { transferBankResults: words } = useTexts();
   const formats = useFormats();
   const rest = centsOf(month.billAmount) - centsOf(month.paidAfter);
   if (month.isHeldAfter) return words.held;
@@ -174,24 +177,24 @@ function Outlook({ month }: { month: TransferReports['months'][number] }) {
 
 const keyOf = ({ says, repeatsId }: Omit<Fact, 'reportId'>) => `${says} ${repeatsId ?? ''}`;
 
-function storedFactOf({ status, isConfirmed, repeatOfId }: Report): Omit<Fact, 'reportId'> {
+function storedFactOf({ status, isConfirmed, repeatOfId }: BankResult): Omit<Fact, 'reportId'> {
   if (status === 'REPEAT') return { says: 'REPEATS', repeatsId: repeatOfId! };
   if (status === 'DISMISSED') return { says: 'FALSE' };
   return { says: status === 'BOOKED' || isConfirmed ? 'TRUE' : 'OPEN' };
 }
 
 function FactField({
-  report,
+  bankResult,
   all,
   facts,
   onChange,
-}: FactsProps & { report: Report; all: readonly Report[] }) {
-  const { transferReports: words, reports: names } = useTexts();
-  const { id: reportId, outcome } = report;
-  const stored = storedFactOf(report);
+}: FactsProps & { bankResult: BankResult; all: readonly BankResult[] }) {
+  const { transferBankResults: words, bankResults: names } = useTexts();
+  const { id: reportId, outcome } = bankResult;
+  const stored = storedFactOf(bankResult);
   const originals = all.filter(
     (one) =>
-      one !== report && one.statusAfter !== 'REPEAT' && (one.outcome === 'PAID') === (outcome === 'PAID'),
+      one !== bankResult && one.statusAfter !== 'REPEAT' && (one.outcome === 'PAID') === (outcome === 'PAID'),
   );
   const chosen = facts.find((one) => one.reportId === reportId) ?? stored;
   const repeatIds = new Set(
@@ -206,7 +209,7 @@ function FactField({
   ].map((one) => ({ ...one, value: keyOf(one.fact) }));
   return (
     <Select
-      aria-label={`${words.fact} ${names.report(reportId)}`}
+      aria-label={`${words.fact} ${names.bankResult(reportId)}`}
       style={{ width: 220 }}
       options={options}
       value={keyOf(chosen)}

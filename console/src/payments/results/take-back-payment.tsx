@@ -51,7 +51,7 @@ export function TakeBackPayment({
 }
 
 function ReturnButton({ payment, transfer }: PaymentProps) {
-  const { takeBack: words, paying, reports } = useTexts();
+  const { takeBack: words, paying, bankResults } = useTexts();
   const formats = useFormats();
   const [eventId, setEventId] = useState('');
   const [date, setDate] = useState(nowInShanghai());
@@ -101,7 +101,7 @@ function ReturnButton({ payment, transfer }: PaymentProps) {
           {words.returnAbout}
           {transfer === undefined ? null : (
             <Checkbox checked={isWhole} onChange={({ target }) => setWhole(target.checked)}>
-              {reports.wholeReturned(transfer.months.join(' '), formats.money(transfer.amount))}
+              {bankResults.wholeReturned(transfer.months.join(' '), formats.money(transfer.amount))}
             </Checkbox>
           )}
           <PastDayField label={words.returnDate} value={date} onChange={setDate} />
@@ -125,7 +125,7 @@ function ReturnButton({ payment, transfer }: PaymentProps) {
 }
 
 function ReverseButton({ payment, transfer }: PaymentProps) {
-  const { takeBack: words, reports } = useTexts();
+  const { takeBack: words, bankResults } = useTexts();
   const formats = useFormats();
   const [event, setEvent] = useState({ eventId: '', paidTime: '' });
   const { paymentOrderId, paymentOrderVersionId, eventId: reversedEventId } = payment;
@@ -136,7 +136,7 @@ function ReverseButton({ payment, transfer }: PaymentProps) {
       title={words.reverseTitle(formats.money(payment.amount))}
       about={
         <>
-          {words.reverseAbout} {transfer && <strong>{reports.partOfTransfer}</strong>}
+          {words.reverseAbout} {transfer && <strong>{bankResults.partOfTransfer}</strong>}
         </>
       }
       reason="required"

@@ -2,7 +2,7 @@
 import { counted } from '../../texts/counted.ts';
 import type { Say } from '../../texts/say.ts';
 
-export const reports = (t: Say) => ({
+export const bankResults = (t: Say) => ({
   title: t('Bank results', '银行结果'),
   about: t(
     'Every payment, failure and return that the bank has reported. A bank result that does not match the books stays open, and nothing more is paid for that station and month until a clerk resolves it. Check the bank statement first.',
@@ -15,7 +15,7 @@ export const reports = (t: Say) => ({
   empty: t('There are no such bank results.', '没有符合条件的银行结果。'),
   all: t('All results', '全部结果'),
   source: t('Source', '来源'),
-  report: (id: string) => t(`Result ${id}`, `结果 ${id}`),
+  bankResult: (id: string) => t(`Result ${id}`, `结果 ${id}`),
   fileRow: (row: string) => t(`row ${row}`, `第 ${row} 行`),
   serialNo: (serialNo: string) => t(`Serial number ${serialNo}`, `流水号 ${serialNo}`),
   holder: (name: string) => t(`Name given by the bank: ${name}`, `银行所列姓名：${name}`),
@@ -45,7 +45,7 @@ export const reports = (t: Say) => ({
   },
 });
 
-export const transferReports = (t: Say) => ({
+export const transferBankResults = (t: Say) => ({
   decide: t('Decide', '处理'),
   save: t('Save', '保存'),
   saved: t('Saved', '已保存'),
@@ -59,7 +59,7 @@ export const transferReports = (t: Say) => ({
   day: t('Date', '日期'),
   lineText: t('Counterparty and description', '对方与摘要'),
   lineAmount: t('Amount (money out is negative)', '金额（转出为负）'),
-  reports: t('Bank results', '银行结果'),
+  bankResults: t('Bank results', '银行结果'),
   fact: t('Decision', '认定'),
   facts: {
     TRUE: t('True: the bank did this', '属实：银行确实如此'),

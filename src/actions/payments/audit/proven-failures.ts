@@ -49,7 +49,7 @@ async function findProven(
   const failures = (await listFailures(tx, failed)).map((one) => ({
     ...one,
     isMatched: matched.has(one.orderBillId),
-    isReported: Number(one.bankReports) > 0,
+    isReported: Number(one.resultsFromBank) > 0,
     sumKey: sumKeyOf(one),
     cents: toCents(one.amount),
     batchCents: toCents(one.batchAmount),

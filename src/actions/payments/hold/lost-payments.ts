@@ -15,39 +15,53 @@ import type { Db } from '../../../store/db.ts';
 import { findPaymentHold, type Hold } from '../../../store/installation/payment-holds.ts';
 import { listPayableMonths } from '../../../store/payments/hold/recovery.ts';
 import {
+  listBankResultIdsOfStations,
   listHolds,
   listPayeesEndingIn,
-  listReportIdsOfStations,
-} from '../../../store/payments/results/report-holds.ts';
+} from '../../../store/payments/results/bank-result-holds.ts';
 import {
-  listReportsBy,
-  listReportsNamedLike,
-  listUnknownReports,
-  type StoredReport,
-} from '../../../store/payments/results/reports.ts';
+  listBankResultsBy,
+  listBankResultsNamedLike,
+  listUnknownBankResults,
+  type StoredBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import type { Store } from '../../../store/store.ts';
 import { refuse } from '../refusals.ts';
-import { assignReport } from '../results/assign-report.ts';
-import { type Decision, decideReports } from '../results/decide-reports.ts';
+import { assignBankResult } from '../results/assign-bank-result.ts';
+import { type Decision, decideBankResults } from '../results/decide-bank-results.ts';
 
-const REPORTS_PER_REQUEST = 100;
+const BANK_RESULTS_PER_REQUEST = 100;
 
 export const NOT_ON_HOLD = refuse('PAYMENTS_NOT_HELD', {
   en: 'Payments are not on hold.',
   zh: '当前未启用全部止付。',
 });
 
-export async function planReport(db: Db, hold: Hold | null, report: StoredReport): Promise<LostPaymentPlan> {
-  const named = await listReportsNamedLike(db, findReferences(report.namedAs!)[0] ?? report.namedAs!);
-  const suspected = (await listHolds(db, [report.id])).map((one) => one.platformStationId);
+export async function planBankResult(
+  db: Db,
+  hold: Hold | null,
+  bankResult: StoredBankResult,
+): Promise<LostPaymentPlan> {
+  const named = await listBankResultsNamedLike(
+    db,
+    findReferences(bankResult.namedAs!)[0] ?? bankResult.namedAs!,
+  );
+  const suspected = (await listHolds(db, [bankResult.id])).map((one) => one.platformStationId);
   // The payee may have been lost too, and entered again since the report came.
-  const payees = await listPayeesEndingIn(db, suspected.length === 0 ? [report.accountLastFour ?? ''] : []);
-  const entered = payees.flatMap(({ holder, subjectId }) => (holder === report.holder ? subjectId : []));
-  const near = await listReportsBy(db, 'id', await listReportIdsOfStations(db, [...suspected, ...entered]));
+  const payees = await listPayeesEndingIn(
+    db,
+    suspected.length === 0 ? [bankResult.accountLastFour ?? ''] : [],
+  );
+  const entered = payees.flatMap(({ holder, subjectId }) => (holder === bankResult.holder ? subjectId : []));
+  const near = await listBankResultsBy(
+    db,
+    'id',
+    await listBankResultIdsOfStations(db, [...suspected, ...entered]),
+  );
   return planLostPayment({
-    report,
-    others: [...named, ...near.filter((one) => mayBeSamePayment(one, report))].filter(
-      ({ id }) => id !== report.id,
+    bankResult,
+    others: [...named, ...near.filter((one) => mayBeSamePayment(one, bankResult))].filter(
+      ({ id }) => id !== bankResult.id,
     ),
     months: await listPayableMonths(db, [...suspected, ...entered]),
     missingSince: hold?.missingSince ?? null,
@@ -71,29 +85,33 @@ export async function bookLostPayments(
 ): Promise<Step> {
   const hold = await findPaymentHold(store);
   if (hold === null) throw NOT_ON_HOLD;
-  const reports = await listUnknownReports(store, afterId, REPORTS_PER_REQUEST);
-  const nextCursor = reports[REPORTS_PER_REQUEST - 1]?.id ?? null;
+  const bankResults = await listUnknownBankResults(store, afterId, BANK_RESULTS_PER_REQUEST);
+  const nextCursor = bankResults[BANK_RESULTS_PER_REQUEST - 1]?.id ?? null;
   const step: Step = { booked: 0, dismissed: 0, left: 0, refused: [], nextCursor };
-  for (const report of reports) {
-    const { verdict, months } = await planReport(store, hold, report);
+  for (const bankResult of bankResults) {
+    const { verdict, months } = await planBankResult(store, hold, bankResult);
     try {
       if (verdict === 'FITS' || (verdict === 'OLDEST_FITS' && takesOldest)) {
-        await assignReport(store, report.id, { ...months[0]!, ...decision, months, isExact: true });
+        await assignBankResult(store, bankResult.id, { ...months[0]!, ...decision, months, isExact: true });
         step.booked += 1;
       } else if (verdict === 'MOVED_NOTHING') {
-        const undecided = await decideReports(store, { ...decision, ids: [report.id], decision: 'DISMISS' });
+        const undecided = await decideBankResults(store, {
+          ...decision,
+          ids: [bankResult.id],
+          decision: 'DISMISS',
+        });
         step.dismissed += 1 - undecided.length;
       }
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error;
-      step.refused.push({ id: report.id, code: error.code, message: error.detail });
+      step.refused.push({ id: bankResult.id, code: error.code, message: error.detail });
     }
   }
   // Another clerk may have decided some meanwhile.
-  const now = await listReportsBy(
+  const now = await listBankResultsBy(
     store,
     'id',
-    reports.map(({ id }) => id),
+    bankResults.map(({ id }) => id),
   );
   return { ...step, left: now.filter(({ status }) => status === 'OPEN').length };
 }

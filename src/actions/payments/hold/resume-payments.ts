@@ -6,7 +6,7 @@ import { restartWaitingDeliveries } from '../../../store/events/deliveries.ts';
 import { clearHold, findPaymentHold, noticeLoadedDump } from '../../../store/installation/payment-holds.ts';
 import { saveUnprovedPeriod } from '../../../store/payments/hold/evidence.ts';
 import { hasRunningBankImport } from '../../../store/payments/hold/recovery.ts';
-import { countUnknownReports } from '../../../store/payments/results/reports.ts';
+import { countUnknownBankResults } from '../../../store/payments/results/bank-results.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { requireSecondPerson } from '../../users/second-person.ts';
@@ -53,7 +53,7 @@ export function resumePayments(store: Store, actor: string, reason: string): Pro
         en: 'A file of the bank is still being imported. Wait until it has ended.',
         zh: '银行文件仍在导入，请等待导入结束。',
       });
-    const waiting = await countUnknownReports(tx);
+    const waiting = await countUnknownBankResults(tx);
     if (waiting > 0)
       throw refuse('UNKNOWN_PAYMENTS_WAIT', {
         en: `Bank results that match no bill still need a decision (${waiting}). A clerk must book or dismiss them first.`,

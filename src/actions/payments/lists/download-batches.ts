@@ -155,8 +155,10 @@ export async function warnOfWrongPayment(db: Db, files: readonly FileForBank[]):
     // The download of a list from before a restore may be lost.
     const isOld = await isListBeforeHold(db, file.paymentOrderVersionId);
     const bills = await file.listBills();
-    const hasReport = bills.some((bill) => bill.isAnswered || bill.obstacles.includes('UNMATCHED_RESULT'));
-    if (isOld || file.downloads > 0 || hasReport) warned.push(whyAtBank(file, isOld));
+    const hasBankResult = bills.some(
+      (bill) => bill.isAnswered || bill.obstacles.includes('UNMATCHED_RESULT'),
+    );
+    if (isOld || file.downloads > 0 || hasBankResult) warned.push(whyAtBank(file, isOld));
     // The file pays the accounts that the order has kept, even if others have replaced them since.
     const changes = await findAccountChanges(
       db,

@@ -17,16 +17,16 @@ import { randomUUID } from 'node:crypto';
 import { amount, moneyText, sumOf } from '../../../domain/money.ts';
 import type { PaidTo } from '../../../domain/owed/roof-books.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
+import type { PlacedBankResult } from '../../../domain/payments/results/bank-result.ts';
+import { paidToOf } from '../../../domain/payments/results/bank-result.ts';
 import {
   type PaymentReason,
   restEventId,
   reversalOf,
 } from '../../../domain/payments/results/payment-result.ts';
-import { findTakenBack, isUnbooked, type ReportPlace } from '../../../domain/payments/results/place.ts';
-import type { PlacedReport } from '../../../domain/payments/results/report.ts';
-import { paidToOf } from '../../../domain/payments/results/report.ts';
+import { type BankResultPlace, findTakenBack, isUnbooked } from '../../../domain/payments/results/place.ts';
+import { CORRECTION_EVENT } from '../../../domain/payments/results/reconstruct-bank-results.ts';
 import { standingPayments } from '../../../domain/payments/results/result-history.ts';
-import { CORRECTION_EVENT } from '../../../domain/payments/results/unreported-results.ts';
 import type { NewFailure, NewPayment } from '../../../store/payments/results/payment-facts.ts';
 import { refuse } from '../refusals.ts';
 import type { OrderPayment } from './read-payments.ts';
@@ -96,35 +96,36 @@ export class BillBooks {
    * @param reason of the person who has decided
    */
   follow(
-    places: readonly ReportPlace[],
-    eventIdOf: (place: ReportPlace) => string,
+    places: readonly BankResultPlace[],
+    eventIdOf: (place: BankResultPlace) => string,
     reason: string | null,
-  ): { readonly all: Booking[]; readonly ofPlaces: Map<ReportPlace, Booking> } {
+  ): { readonly all: Booking[]; readonly ofPlaces: Map<BankResultPlace, Booking> } {
     const all: Booking[] = [];
-    const ofPlaces = new Map<ReportPlace, Booking>();
+    const ofPlaces = new Map<BankResultPlace, Booking>();
     const ended = places.filter(isUnbooked).map(({ before }) => before!);
     const bookAll = (isPaid: boolean) => {
       for (const place of places.filter(
         (one) => one.toBook !== null && (one.outcome === 'PAID') === isPaid,
       )) {
         const [eventId, { toBook, outcome }] = [eventIdOf(place), place];
-        const report = {
+        const bankResult = {
           ...place,
           contentDigest: toBook!.contentDigest,
           time: toBook!.time ?? place.time ?? (place.isConfirmed ? place.createTime! : null),
           bankReason: toBook!.bankReason ?? place.bankReason ?? (outcome === 'REVERSED' ? reason : null),
         };
-        all.push(...this.book(report, eventId, place.takesBack));
+        all.push(...this.book(bankResult, eventId, place.takesBack));
         ofPlaces.set(place, all.findLast((one) => one.eventId === eventId)!);
       }
     };
-    for (const report of ended) {
-      const payment = findTakenBack(this.#of.history, report);
+    for (const bankResult of ended) {
+      const payment = findTakenBack(this.#of.history, bankResult);
       if (payment !== undefined)
-        all.push(this.redoPayment({ ...payment, amount: report.amount ?? payment.amount }));
+        all.push(this.redoPayment({ ...payment, amount: bankResult.amount ?? payment.amount }));
     }
     bookAll(true);
-    for (const report of ended) if (report.outcome === 'PAID') all.push(...this.undoPayment(report, reason));
+    for (const bankResult of ended)
+      if (bankResult.outcome === 'PAID') all.push(...this.undoPayment(bankResult, reason));
     bookAll(false);
     return { all, ofPlaces };
   }
@@ -136,36 +137,43 @@ export class BillBooks {
    * @returns the bookings; exactly one of them has `eventId`
    * @throws RefusedError if more would be taken back than is paid
    */
-  book(report: PlacedReport, eventId: string, takesBack = true): Booking[] {
-    const { contentDigest } = report;
-    return this.#book(report, eventId, takesBack).map((one) =>
+  book(bankResult: PlacedBankResult, eventId: string, takesBack = true): Booking[] {
+    const { contentDigest } = bankResult;
+    return this.#book(bankResult, eventId, takesBack).map((one) =>
       one.eventId === eventId ? { ...one, contentDigest } : one,
     );
   }
 
-  #book(report: PlacedReport, eventId: string, takesBack: boolean): Booking[] {
-    const { outcome, time, bankReason: reason } = report;
+  #book(bankResult: PlacedBankResult, eventId: string, takesBack: boolean): Booking[] {
+    const { outcome, time, bankReason: reason } = bankResult;
     if (outcome === 'PAID')
-      return [this.#pay({ eventId, amount: report.amount!, time, paidTo: paidToOf(report) }, this.releases)];
+      return [
+        this.#pay({ eventId, amount: bankResult.amount!, time, paidTo: paidToOf(bankResult) }, this.releases),
+      ];
     if (outcome === 'REVERSED') {
-      const named = this.#standing.find((one) => one.eventId === report.reversedEventId);
+      const named = this.#standing.find((one) => one.eventId === bankResult.reversedEventId);
       // A payment that was booked again has another event.
-      const moved = named?.amount ?? report.amount;
+      const moved = named?.amount ?? bankResult.amount;
       if (moved === null) throw NOTHING_TO_TAKE_BACK;
-      return this.#takeBack(moved, eventId, { time, reason, isReturn: false }, report.reversedEventId);
+      return this.#takeBack(moved, eventId, { time, reason, isReturn: false }, bankResult.reversedEventId);
     }
     const isReturn = outcome === 'RETURNED';
     const last = this.#standing.at(-1);
-    if (last === undefined || !takesBack || (!isReturn && report.amount === null))
+    if (last === undefined || !takesBack || (!isReturn && bankResult.amount === null))
       return [this.#fail(eventId, { time, reason, isReturn })];
     // Release 0.3.0 finds the rest by the id of its report. A report that is booked anew needs another.
-    const isUsed = this.#of.history.payments.some((one) => one.eventId === restEventId(report.id ?? ''));
-    const restOf = isUsed ? null : report.id;
-    return this.#takeBack(report.amount ?? last.amount, eventId, { time, reason, isReturn: true, restOf });
+    const isUsed = this.#of.history.payments.some((one) => one.eventId === restEventId(bankResult.id ?? ''));
+    const restOf = isUsed ? null : bankResult.id;
+    return this.#takeBack(bankResult.amount ?? last.amount, eventId, {
+      time,
+      reason,
+      isReturn: true,
+      restOf,
+    });
   }
 
   /** Reverses the payment of a booked report (RES-10). */
-  undoPayment({ amount: paid, bookedEventId }: PlacedReport, reason: string | null): Booking[] {
+  undoPayment({ amount: paid, bookedEventId }: PlacedBankResult, reason: string | null): Booking[] {
     return this.#takeBack(paid!, correctionId(), { time: null, reason, isReturn: false }, bookedEventId);
   }
 

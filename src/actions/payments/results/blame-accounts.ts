@@ -11,7 +11,7 @@ import { listPayeeIdsUnlessKnown } from '../../../store/payees/versions.ts';
 import { readKeptAccountIds } from '../../../store/payments/orders/kept-accounts.ts';
 import { listBillsOfOrder } from '../../../store/payments/orders/order-bills.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
-import type { StoredReport } from '../../../store/payments/results/reports.ts';
+import type { StoredBankResult } from '../../../store/payments/results/bank-results.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -38,12 +38,12 @@ export async function holdBlamedPayees(
 /** For reports that a person has booked. If the bank names a card that the books lack, ours may be outdated (PYT-8). */
 export async function holdOutdatedPayees(
   tx: Transaction,
-  booked: readonly StoredReport[],
+  booked: readonly StoredBankResult[],
   actor: string,
 ): Promise<void> {
-  for (const report of booked) {
-    const { platformStationId: stationId, billYearMonth: month } = report;
-    const lastFour = findPaidAccount(report);
+  for (const bankResult of booked) {
+    const { platformStationId: stationId, billYearMonth: month } = bankResult;
+    const lastFour = findPaidAccount(bankResult);
     if (lastFour === null || stationId === null || month === null) continue;
     const ids = await listPayeeIdsUnlessKnown(tx, stationId, month, lastFour);
     const reason = `银行结果中是另一个账户 / The bank names another account: ${maskedAccount(lastFour)}`;

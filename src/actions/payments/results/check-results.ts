@@ -9,12 +9,12 @@ import { findAnswer, isReview, OTHER_HOUSEHOLD_IN_RESULTS } from '../../../domai
 import type { ImportStatements } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { amount } from '../../../domain/money.ts';
+import { type BankResult, fileRowOf } from '../../../domain/payments/results/bank-result.ts';
 import { findHoldQuestion, HOLD_CARDS, holdMarkOf } from '../../../domain/payments/results/blamed-account.ts';
 import { BEFORE_ORDER } from '../../../domain/payments/results/early-date.ts';
 import type { LateResults } from '../../../domain/payments/results/match-transfer.ts';
 import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
-import { placeReports } from '../../../domain/payments/results/place-reports.ts';
-import { fileRowOf, type Report } from '../../../domain/payments/results/report.ts';
+import { placeBankResults } from '../../../domain/payments/results/place-bank-results.ts';
 import type { ResultColumn, ResultFile } from '../../../domain/payments/results/result-claim.ts';
 import {
   fileOfOtherOrder,
@@ -44,7 +44,7 @@ import { type Check, type Reading, readRows } from './read-result-rows.ts';
 import { type RowSource, resolveRows } from './resolve-rows.ts';
 import { describeHeadings } from './result-columns.ts';
 import { foundOf, joinVerdicts, type Verdict, verdictOf } from './row-verdicts.ts';
-import { placeUnknown } from './take-reports.ts';
+import { placeUnknown } from './take-bank-results.ts';
 import type { ResultRequest } from './write-results.ts';
 
 export type CheckedResult = CheckedRow<ResultColumn, ResultRequest>;
@@ -91,7 +91,8 @@ export async function* checkResults(
   for await (const group of table.rows()) {
     const readings = await readRows(db, check, group);
     takesFailureByAccount ||= readings.some(
-      ({ report }) => report?.isByAccount && report.doubt === null && report.outcome !== 'PAID',
+      ({ bankResult }) =>
+        bankResult?.isByAccount && bankResult.doubt === null && bankResult.outcome !== 'PAID',
     );
     const single = await judgeReadings(
       db,
@@ -135,10 +136,10 @@ interface HoldOffer {
 }
 
 function findHoldOffer(readings: readonly Reading[], { answers }: ImportStatements): HoldOffer | null {
-  for (const { bill, report } of readings) {
-    const question = bill?.sealedNumber && report ? findHoldQuestion(report) : null;
+  for (const { bill, bankResult } of readings) {
+    const question = bill?.sealedNumber && bankResult ? findHoldQuestion(bankResult) : null;
     if (question !== null && (question === HOLD_CARDS || isReview(answers)))
-      return { question, failureReason: report!.bankReason };
+      return { question, failureReason: bankResult!.bankReason };
   }
   return null;
 }
@@ -253,17 +254,17 @@ async function judgeRepeated(
 export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
   if (rows.length === 1) return [...rows];
   const hasFaulty = rows.some(
-    ({ report, isPending }) => !isPending && (report === null || report.outcome === 'UNCLEAR'),
+    ({ bankResult, isPending }) => !isPending && (bankResult === null || bankResult.outcome === 'UNCLEAR'),
   );
   const hasPending = rows.some(({ isPending }) => isPending);
   return rows.map((row) => {
-    const { report, bill } = row;
-    const isFaulty = !row.isPending && (report === null || report.outcome === 'UNCLEAR');
+    const { bankResult, bill } = row;
+    const isFaulty = !row.isPending && (bankResult === null || bankResult.outcome === 'UNCLEAR');
     if (isFaulty && bill !== null) return { ...row, refusal: joinRefusals([row.refusal!, ROWS_CONTRADICT]) };
-    if (report === null || report.doubt !== null) return row;
-    const isWhole = report.outcome === 'PAID' && amount(report.amount).equals(bill!.amount);
+    if (bankResult === null || bankResult.doubt !== null) return row;
+    const isWhole = bankResult.outcome === 'PAID' && amount(bankResult.amount).equals(bill!.amount);
     return hasFaulty || (hasPending && !isWhole)
-      ? { ...row, report: { ...report, doubt: 'CONTRADICTED' }, refusal: ROWS_CONTRADICT }
+      ? { ...row, bankResult: { ...bankResult, doubt: 'CONTRADICTED' }, refusal: ROWS_CONTRADICT }
       : row;
   });
 }
@@ -271,11 +272,11 @@ export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
 /** @returns by `keyOf` */
 async function judgeReadings(db: Db, order: PublishedOrder | null, readings: readonly Reading[]) {
   const verdicts = new Map<string, Verdict>();
-  const arrivals: (Reading & { readonly report: Report })[] = [];
+  const arrivals: (Reading & { readonly bankResult: BankResult })[] = [];
   for (const one of readings)
-    if (one.report === null)
+    if (one.bankResult === null)
       verdicts.set(keyOf(one), { outcome: 'REFUSED', refusal: one.refusal!, found: foundOf(one) });
-    else arrivals.push({ ...one, report: one.report });
+    else arrivals.push({ ...one, bankResult: one.bankResult });
   const payments = await readPayments(
     db,
     arrivals.flatMap(({ orderBillId }) => orderBillId ?? []),
@@ -283,17 +284,17 @@ async function judgeReadings(db: Db, order: PublishedOrder | null, readings: rea
   const unknown = await placeUnknown(db, order?.paymentOrderId ?? null, arrivals);
   for (const [orderBillId, own] of Map.groupBy(arrivals, (one) => one.orderBillId)) {
     const payment = payments.get(orderBillId ?? '');
-    const reports = own.map(({ report }) => report);
+    const bankResults = own.map(({ bankResult }) => bankResult);
     const { places, ofArrivals } =
       payment === undefined
         ? { places: [], ofArrivals: own.map((one) => unknown.placeOf.get(one)!) }
-        : placeReports(payment, reports);
+        : placeBankResults(payment, bankResults);
     const isPaid = places.some(({ outcome, status }) => outcome === 'PAID' && status === 'BOOKED');
     // The rows of a file that was recorded before need no second run, unless a statement has changed their places.
     const isKnown =
       ofArrivals.every(({ id }) => id !== null) && places.every(({ toBook }) => toBook === null);
     for (const [at, reading] of own.entries()) {
-      const further = payment !== undefined && at === 0 ? reports.slice(1) : [];
+      const further = payment !== undefined && at === 0 ? bankResults.slice(1) : [];
       verdicts.set(
         keyOf(reading),
         verdictOf(reading, ofArrivals[at]!, payment, { further, isFirst: at === 0, isPaid, isKnown }),

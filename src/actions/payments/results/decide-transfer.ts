@@ -6,7 +6,7 @@
  */
 import { lineIdOf, sumKeyOf } from '../../../domain/bank/candidate.ts';
 import { compareIds } from '../../../domain/ids.ts';
-import type { Fact } from '../../../domain/payments/results/place-reports.ts';
+import type { Fact } from '../../../domain/payments/results/place-bank-results.ts';
 import { isSameAmount, paidAmountOf } from '../../../domain/payments/results/result-history.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { listEntriesBy } from '../../../store/bank/journal.ts';
@@ -15,18 +15,18 @@ import { listSentBills } from '../../../store/bank/sent-payments.ts';
 import type { Db } from '../../../store/db.ts';
 import { readListReferences } from '../../../store/payments/lists/payment-list-lines.ts';
 import {
-  listReportsBy,
-  listReportsOfMonths,
-  type StoredReport,
-} from '../../../store/payments/results/reports.ts';
+  listBankResultsBy,
+  listBankResultsOfMonths,
+  type StoredBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
-import { type Author, noSuchReport, noteFacts } from './decide-reports.ts';
+import { joinShares, listBillsOfTransfers, rowKeyOf } from './bank-results-of-transfer.ts';
+import { type Author, noSuchBankResult, noteFacts } from './decide-bank-results.ts';
 import { planFacts, type StatedFact } from './plan-facts.ts';
 import { lockPayments, type OrderPayments, readPayments } from './read-payments.ts';
-import { joinShares, listBillsOfTransfers, rowKeyOf } from './reports-of-transfer.ts';
-import { writePlaces } from './take-reports.ts';
+import { writePlaces } from './take-bank-results.ts';
 
 /** The debit of a batch may have a thousand credits. */
 const LINES_MAX = 30;
@@ -66,14 +66,14 @@ export async function checkTransfer(db: Db, id: string, facts: readonly Fact[], 
     return {
       ...{ billYearMonth: payment.bill.billYearMonth, billAmount: payment.amount, paidAmount },
       paidAfter: after?.paid ?? paidAmount,
-      isHeldAfter: (after?.places ?? payment.reports).some(({ status }) => status === 'OPEN'),
+      isHeldAfter: (after?.places ?? payment.bankResults).some(({ status }) => status === 'OPEN'),
     };
   });
   return {
     refusal: refusal?.detail ?? null,
     months: months.sort((one, other) => one.billYearMonth.localeCompare(other.billYearMonth)),
     lines: await listLinesOf(db, payments, rows.flat()),
-    reports: rows.map((shares) => ({
+    bankResults: rows.map((shares) => ({
       ...joinShares(shares),
       isOfTransfer: payments.has(shares[0]!.orderBillId ?? ''),
       statusAfter: (places.find((one) => one.id === shares[0]!.id) ?? shares[0]!).status,
@@ -82,20 +82,20 @@ export async function checkTransfer(db: Db, id: string, facts: readonly Fact[], 
 }
 
 async function getBillIds(db: Db, id: string): Promise<string[]> {
-  const reports = await listReportsBy(db, 'id', [id]);
-  if (reports.length === 0) throw noSuchReport(id);
-  if (reports[0]!.orderBillId === null) throw NO_TRANSFER;
-  return listBillsOfTransfers(db, reports);
+  const bankResults = await listBankResultsBy(db, 'id', [id]);
+  if (bankResults.length === 0) throw noSuchBankResult(id);
+  if (bankResults[0]!.orderBillId === null) throw NO_TRANSFER;
+  return listBillsOfTransfers(db, bankResults);
 }
 
 /** The reports of the transfer's months, also in other orders, as the shares of each row. */
-async function listRows(db: Db, payments: OrderPayments): Promise<StoredReport[][]> {
+async function listRows(db: Db, payments: OrderPayments): Promise<StoredBankResult[][]> {
   const months = [...payments.values()].map(({ bill }) => bill);
-  return [...Map.groupBy(await listReportsOfMonths(db, months), rowKeyOf).values()];
+  return [...Map.groupBy(await listBankResultsOfMonths(db, months), rowKeyOf).values()];
 }
 
 function factsOfShares(
-  rows: readonly StoredReport[][],
+  rows: readonly StoredBankResult[][],
   payments: OrderPayments,
   facts: readonly Fact[],
 ): StatedFact[] {
@@ -103,28 +103,30 @@ function factsOfShares(
   if (new Set(facts.map(({ reportId }) => rowOf(reportId) ?? reportId)).size < facts.length) throw TWO_FACTS;
   return facts.flatMap(({ reportId, says, repeatsId }) => {
     const shares = rowOf(reportId)?.filter(({ orderBillId }) => payments.has(orderBillId ?? '')) ?? [];
-    if (shares.length === 0) throw noSuchReport(reportId);
-    return shares.map((report) => {
-      if (says !== 'REPEATS') return { report, reportId: report.id, says };
-      const original = rowOf(repeatsId)?.find(({ billYearMonth }) => billYearMonth === report.billYearMonth);
+    if (shares.length === 0) throw noSuchBankResult(reportId);
+    return shares.map((bankResult) => {
+      if (says !== 'REPEATS') return { bankResult, reportId: bankResult.id, says };
+      const original = rowOf(repeatsId)?.find(
+        ({ billYearMonth }) => billYearMonth === bankResult.billYearMonth,
+      );
       const itsFact = facts.find((one) => rowOf(one.reportId) === rowOf(repeatsId))?.says;
       const isHead = itsFact === undefined ? original?.status !== 'REPEAT' : itsFact !== 'REPEATS';
-      if (original === undefined || !isHead || !mayRepeat(report, original)) throw NO_REPEAT;
-      return { report, reportId: report.id, says, repeatsId: original.id };
+      if (original === undefined || !isHead || !mayRepeat(bankResult, original)) throw NO_REPEAT;
+      return { bankResult, reportId: bankResult.id, says, repeatsId: original.id };
     });
   });
 }
 
 /** Money that has moved must not vanish as the repeat of less, or of the opposite. */
-function mayRepeat(report: StoredReport, original: StoredReport): boolean {
-  if (report.outcome === 'UNCLEAR') return true;
-  if ((report.outcome === 'PAID') !== (original.outcome === 'PAID')) return false;
-  return report.outcome === 'FAILED' || isSameAmount(report.amount, original.amount);
+function mayRepeat(bankResult: StoredBankResult, original: StoredBankResult): boolean {
+  if (bankResult.outcome === 'UNCLEAR') return true;
+  if ((bankResult.outcome === 'PAID') !== (original.outcome === 'PAID')) return false;
+  return bankResult.outcome === 'FAILED' || isSameAmount(bankResult.amount, original.amount);
 }
 
 async function planAll(db: Db, payments: OrderPayments, facts: readonly StatedFact[], requester: Requester) {
   const groups = [];
-  for (const id of new Set(facts.map(({ report }) => report.orderBillId!)))
+  for (const id of new Set(facts.map(({ bankResult }) => bankResult.orderBillId!)))
     groups.push(await planFacts(db, payments.get(id)!, facts, requester));
   return groups;
 }
@@ -133,7 +135,7 @@ async function planAll(db: Db, payments: OrderPayments, facts: readonly StatedFa
 async function listLinesOf(
   db: Db,
   payments: OrderPayments,
-  reports: readonly StoredReport[],
+  bankResults: readonly StoredBankResult[],
 ): Promise<StoredLine[]> {
   const references = await readListReferences(db, [...payments.keys()]);
   const sums = (await listSentBills(db, references)).map(sumKeyOf);
@@ -141,7 +143,7 @@ async function listLinesOf(
     ...(await listLinesBy(
       db,
       'id',
-      reports.flatMap((one) => lineIdOf(one) ?? []),
+      bankResults.flatMap((one) => lineIdOf(one) ?? []),
     )),
     ...(await listLinesBy(db, 'countsFor', references)),
     ...(await listLinesBy(db, 'countsFor', sums, LINES_MAX)),

@@ -4,6 +4,7 @@ import { leftOutNote, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { consequencesOfBill } from '../../../domain/imports/outlook.ts';
 import { maskBankText, maskLongNumbers } from '../../../domain/masked.ts';
+import { fileRowOf } from '../../../domain/payments/results/bank-result.ts';
 import {
   EARLIER_MISMATCHES,
   faultsOfValues,
@@ -11,7 +12,6 @@ import {
   type NewEarlierPayment,
   withoutOurStation,
 } from '../../../domain/payments/results/earlier-payment.ts';
-import { fileRowOf } from '../../../domain/payments/results/report.ts';
 import { asKept } from '../../../domain/payments/results/result-refusals.ts';
 import { isActive } from '../../../domain/stations/mapping-period.ts';
 import { monthNotMapped } from '../../../domain/stations/naming-faults.ts';

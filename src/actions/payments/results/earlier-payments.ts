@@ -6,6 +6,7 @@
  * so each of these either sees the payment or is seen by it.
  */
 
+import { newBankResult, paidToOf } from '../../../domain/payments/results/bank-result.ts';
 import {
   EARLIER_MISMATCHES,
   type EarlierPaymentVerdict,
@@ -14,14 +15,21 @@ import {
   refuseIfLocked,
 } from '../../../domain/payments/results/earlier-payment.ts';
 import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
-import { newReport, paidToOf } from '../../../domain/payments/results/report.ts';
 import { asKept } from '../../../domain/payments/results/result-refusals.ts';
-import { isSameArrival, isSameMovement } from '../../../domain/payments/results/same-report.ts';
+import { isSameArrival, isSameMovement } from '../../../domain/payments/results/same-movement.ts';
 import { assert, RefusedError } from '../../../errors/errors.ts';
 import { recordOperations } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import { reduceWriteOffs } from '../../../store/payments/overpayments/reduce-write-offs.ts';
+import {
+  type BankResultSubject,
+  insertBankResults,
+  listEarlierBankResults,
+  moveBankResult,
+  type NewBankResult,
+  type StoredBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import {
   findEarlierPayment,
   findValidEarlierPayment,
@@ -32,14 +40,6 @@ import {
   type StoredEarlierPayment,
 } from '../../../store/payments/results/earlier-payments.ts';
 import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.ts';
-import {
-  insertReports,
-  listEarlierReports,
-  moveReport,
-  type NewReport,
-  type ReportSubject,
-  type StoredReport,
-} from '../../../store/payments/results/reports.ts';
 import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -67,33 +67,36 @@ export async function recordEarlierPayments(
 ): Promise<RowEnd[]> {
   await lockStations(tx, payments);
   const verdicts = await judgeEarlierPayments(tx, payments);
-  const storedOf = Map.groupBy(await listEarlierReports(tx, payments), monthKey);
-  const fresh: NewReport[] = [];
+  const storedOf = Map.groupBy(await listEarlierBankResults(tx, payments), monthKey);
+  const fresh: NewBankResult[] = [];
   const ends: RowEnd[] = [];
   for (const [at, payment] of payments.entries()) {
     const verdict = verdicts[at]!;
     const mismatch =
       verdict.outcome === 'REFUSED' ? (EARLIER_MISMATCHES[verdict.refusal.code] ?? null) : null;
-    const report = { ...reportOfEarlier(payment, origin.fileDigest ?? null), importId: origin.importId };
+    const bankResult = {
+      ...bankResultOfEarlier(payment, origin.fileDigest ?? null),
+      importId: origin.importId,
+    };
     const stored = storedOf.get(monthKey(payment)) ?? [];
     const same = stored.find(
       (one) =>
         one.partnerOrgId === payment.partnerOrgId &&
         (one.status === 'OPEN' ||
           (one.status === 'DISMISSED' && mismatch !== null && one.bookedEventId === null)) &&
-        isSameMovement(one, report),
+        isSameMovement(one, bankResult),
     );
     const booked = { status: 'BOOKED', bookedEventId: earlierEventId(origin.importId) } as const;
     if (verdict.outcome === 'CREATED' && same !== undefined)
-      await moveReport(tx, same, booked, { ...origin, reason: null });
-    else if (verdict.outcome === 'CREATED') fresh.push({ ...report, ...booked });
-    else if (mismatch !== null && same === undefined) fresh.push({ ...report, mismatch });
-    else if (mismatch !== null && same !== undefined && !stored.some((one) => isSameArrival(one, report)))
-      fresh.push({ ...report, status: 'REPEAT', repeatOfId: same.id });
+      await moveBankResult(tx, same, booked, { ...origin, reason: null });
+    else if (verdict.outcome === 'CREATED') fresh.push({ ...bankResult, ...booked });
+    else if (mismatch !== null && same === undefined) fresh.push({ ...bankResult, mismatch });
+    else if (mismatch !== null && same !== undefined && !stored.some((one) => isSameArrival(one, bankResult)))
+      fresh.push({ ...bankResult, status: 'REPEAT', repeatOfId: same.id });
     const isKept = verdict.outcome === 'REFUSED' && mismatch !== null && same?.status !== 'DISMISSED';
     ends.push(isKept ? { outcome: 'REFUSED', refusal: asKept(verdict.refusal), isKept } : verdict);
   }
-  await insertReports(tx, fresh, origin.actor);
+  await insertBankResults(tx, fresh, origin.actor);
   const accepted = payments.filter((_, at) => verdicts[at]!.outcome === 'CREATED');
   await insertEarlierPayments(tx, accepted, origin);
   await announceAndRefresh(tx, 'bills.paid', accepted);
@@ -101,7 +104,7 @@ export async function recordEarlierPayments(
   return ends;
 }
 
-export function monthKey(month: Pick<ReportSubject, 'platformStationId' | 'billYearMonth'>): string {
+export function monthKey(month: Pick<BankResultSubject, 'platformStationId' | 'billYearMonth'>): string {
   return `${month.platformStationId}/${month.billYearMonth}`;
 }
 
@@ -110,7 +113,7 @@ function earlierEventId(importId: string): string {
   return `earlier-${importId}`;
 }
 
-function reportOfEarlier(payment: NewEarlierPayment, fileDigest: string | null): NewReport {
+function bankResultOfEarlier(payment: NewEarlierPayment, fileDigest: string | null): NewBankResult {
   const {
     partnerOrgId,
     platformStationId,
@@ -121,7 +124,7 @@ function reportOfEarlier(payment: NewEarlierPayment, fileDigest: string | null):
     fileRow = null,
   } = payment;
   return {
-    ...newReport({
+    ...newBankResult({
       outcome: 'PAID',
       source: 'EARLIER',
       amount,
@@ -136,7 +139,7 @@ function reportOfEarlier(payment: NewEarlierPayment, fileDigest: string | null):
   };
 }
 
-function monthOf({ partnerOrgId, platformStationId, billYearMonth }: StoredReport): PartnerMonth {
+function monthOf({ partnerOrgId, platformStationId, billYearMonth }: StoredBankResult): PartnerMonth {
   return { partnerOrgId, platformStationId: platformStationId!, billYearMonth: billYearMonth! };
 }
 
@@ -146,12 +149,12 @@ interface Command {
 }
 
 /** Books it also above the bill's amount. The caller has locked the guard. @throws RefusedError */
-export async function bookEarlierReport(
+export async function bookEarlierBankResult(
   tx: Transaction,
-  report: StoredReport,
+  bankResult: StoredBankResult,
   command: Command,
 ): Promise<void> {
-  const month = monthOf(report);
+  const month = monthOf(bankResult);
   const [state] = await listMonthStates(tx, [month]);
   const refusal = refuseIfLocked(month.billYearMonth, state!);
   if (refusal !== null) throw new RefusedError('conflict', 'MONTH_IN_PAYMENT', refusal.message);
@@ -162,27 +165,32 @@ export async function bookEarlierReport(
         'with the total that was paid, and dismiss this result.',
       zh: '该账期已有历史付款。请先冲销，再导入一行已付总额，然后忽略该结果。',
     });
-  const importId = report.importId!;
-  await moveReport(tx, report, { status: 'BOOKED', bookedEventId: earlierEventId(importId) }, command);
+  const importId = bankResult.importId!;
+  await moveBankResult(
+    tx,
+    bankResult,
+    { status: 'BOOKED', bookedEventId: earlierEventId(importId) },
+    command,
+  );
   const payment = {
     ...month,
-    amount: report.amount!,
-    paidTime: report.time,
-    remark: report.bankReason,
-    paidTo: paidToOf(report),
+    amount: bankResult.amount!,
+    paidTime: bankResult.time,
+    remark: bankResult.bankReason,
+    paidTo: paidToOf(bankResult),
   };
   await insertEarlierPayments(tx, [payment], { importId, actor: command.actor });
   await announceAndRefresh(tx, 'bills.paid', [month]);
 }
 
 /** The caller has locked the guard. @throws RefusedError */
-export async function takeBackEarlierReport(
+export async function takeBackEarlierBankResult(
   tx: Transaction,
-  report: StoredReport,
+  bankResult: StoredBankResult,
   command: Command,
 ): Promise<void> {
-  const payment = await findValidEarlierPayment(tx, monthOf(report));
-  if (payment === null) await moveReport(tx, report, { status: 'DISMISSED' }, command);
+  const payment = await findValidEarlierPayment(tx, monthOf(bankResult));
+  if (payment === null) await moveBankResult(tx, bankResult, { status: 'DISMISSED' }, command);
   else await reverse(tx, payment, command);
 }
 
@@ -215,9 +223,9 @@ export async function reverseEarlierPayments(
   if (payments.length === 0) return;
   for (const { id } of payments) await markReversed(tx, id, { actor, reason });
   const months = new Set(payments.map(monthKey));
-  for (const report of await listEarlierReports(tx, payments))
-    if (report.status === 'BOOKED' && months.has(monthKey(report)))
-      await moveReport(tx, report, { status: 'DISMISSED' }, { actor, reason });
+  for (const bankResult of await listEarlierBankResults(tx, payments))
+    if (bankResult.status === 'BOOKED' && months.has(monthKey(bankResult)))
+      await moveBankResult(tx, bankResult, { status: 'DISMISSED' }, { actor, reason });
   await markDoubtful(tx, payments);
   await reduceWriteOffs(tx, payments);
   await recordOperations(

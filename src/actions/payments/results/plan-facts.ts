@@ -1,19 +1,19 @@
 /** Works out what the books of an order bill say once a person's facts are added, and refuses facts that must not be (RES-4). */
 import { lineIdOf, SUM_KEY } from '../../../domain/bank/candidate.ts';
 import { amount, sumOf } from '../../../domain/money.ts';
-import { type Fact, placeFacts } from '../../../domain/payments/results/place-reports.ts';
+import { type Fact, placeFacts } from '../../../domain/payments/results/place-bank-results.ts';
 import { listLinesBy } from '../../../store/bank/lines.ts';
 import type { Db } from '../../../store/db.ts';
+import { listBankResultsBy, type StoredBankResult } from '../../../store/payments/results/bank-results.ts';
 import { listMonthStates } from '../../../store/payments/results/earlier-payments.ts';
-import { listReportsBy, type StoredReport } from '../../../store/payments/results/reports.ts';
 import { type Requester, requireApproved } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import { BillBooks } from './bill-books.ts';
 import type { OrderPayment } from './read-payments.ts';
-import type { Group } from './take-reports.ts';
+import type { Group } from './take-bank-results.ts';
 
 export interface StatedFact extends Fact {
-  readonly report: StoredReport;
+  readonly bankResult: StoredBankResult;
 }
 
 /**
@@ -27,13 +27,13 @@ export async function planFacts(
   facts: readonly StatedFact[],
   requester: Requester,
 ): Promise<Group & { readonly paid: string }> {
-  const own = facts.filter(({ report }) => report.orderBillId === payment.bill.orderBillId);
-  const confirmed = own.flatMap(({ says, report }) => (says === 'TRUE' ? report : []));
+  const own = facts.filter(({ bankResult }) => bankResult.orderBillId === payment.bill.orderBillId);
+  const confirmed = own.flatMap(({ says, bankResult }) => (says === 'TRUE' ? bankResult : []));
   if (confirmed.some(({ outcome }) => outcome === 'UNCLEAR')) throw UNREADABLE;
-  for (const report of confirmed) await requireNotCounted(db, report);
+  for (const bankResult of confirmed) await requireNotCounted(db, bankResult);
   const books = new BillBooks(payment, requester.name);
   if (books.releases && confirmed.length > 0) requireApproved(payment.order, requester);
-  for (const report of confirmed) await requireRoomInSum(db, report, facts);
+  for (const bankResult of confirmed) await requireRoomInSum(db, bankResult, facts);
   const [before, places] = [books.paid, placeFacts(payment, own)];
   books.follow(places, ({ id }) => `planned-${id}`, null);
   if (amount(books.paid).greaterThan(before)) await requireNoOtherOrder(db, payment);
@@ -41,9 +41,9 @@ export async function planFacts(
 }
 
 /** The money of a report that was booked to months, or whose line is matched, is in the books already. */
-async function requireNotCounted(db: Db, { status, mismatch, repeatOfId }: StoredReport): Promise<void> {
+async function requireNotCounted(db: Db, { status, mismatch, repeatOfId }: StoredBankResult): Promise<void> {
   if (status !== 'REPEAT' || (mismatch !== 'ASSIGNED' && mismatch !== 'EXPLAINED')) return;
-  const [original] = await listReportsBy(db, 'id', [repeatOfId!]);
+  const [original] = await listBankResultsBy(db, 'id', [repeatOfId!]);
   if (original?.status === 'BOOKED')
     throw refuse('ALREADY_DECIDED', {
       en:
@@ -68,22 +68,27 @@ async function requireNoOtherOrder(db: Db, { bill, order, isLocked, closedBecaus
 }
 
 /** A batch was debited, two of its transfers of 110 have failed, and one credit of 110 names nobody. Only one of them was paid. */
-async function requireRoomInSum(db: Db, report: StoredReport, facts: readonly StatedFact[]): Promise<void> {
-  if (report.rowDigest === null || report.outcome !== 'PAID' || report.status === 'BOOKED') return;
-  const [line] = await listLinesBy(db, 'id', [lineIdOf(report) ?? []].flat());
+async function requireRoomInSum(
+  db: Db,
+  bankResult: StoredBankResult,
+  facts: readonly StatedFact[],
+): Promise<void> {
+  if (bankResult.rowDigest === null || bankResult.outcome !== 'PAID' || bankResult.status === 'BOOKED')
+    return;
+  const [line] = await listLinesBy(db, 'id', [lineIdOf(bankResult) ?? []].flat());
   if (line === undefined || !SUM_KEY.test(line.subject ?? '') || line.issue === 'SECOND_DEBIT') return;
-  const wholeOf = (one: StoredReport) => one.wholeAmount ?? one.amount;
+  const wholeOf = (one: StoredBankResult) => one.wholeAmount ?? one.amount;
   const credits = (await listLinesBy(db, 'countsFor', [line.subject!])).filter(
-    (one) => one.subject === line.subject && one.amount === wholeOf(report),
+    (one) => one.subject === line.subject && one.amount === wholeOf(bankResult),
   );
   if (credits.length === 0) return;
   // A repeat's money is booked, or waits, with its original.
-  const isTrue = ({ id, status }: StoredReport) => {
+  const isTrue = ({ id, status }: StoredBankResult) => {
     const says = facts.find(({ reportId }) => reportId === id)?.says;
     return says === undefined ? status === 'BOOKED' || status === 'REPEAT' : says === 'TRUE';
   };
-  const equal = (await listReportsBy(db, 'rowDigest', [report.rowDigest])).filter(
-    (one) => wholeOf(one) === wholeOf(report) && (one.mismatch !== 'EXPLAINED' || isTrue(one)),
+  const equal = (await listBankResultsBy(db, 'rowDigest', [bankResult.rowDigest])).filter(
+    (one) => wholeOf(one) === wholeOf(bankResult) && (one.mismatch !== 'EXPLAINED' || isTrue(one)),
   );
   const unpaid = [...Map.groupBy(equal, (one) => one.orderBillId).values()].filter(
     (own) => !own.some(isTrue),
@@ -92,9 +97,9 @@ async function requireRoomInSum(db: Db, report: StoredReport, facts: readonly St
     throw refuse('MORE_THAN_THE_STATEMENT', {
       en:
         `The bank statement shows that ${credits.length} of this batch’s transfers ` +
-        `of ${wholeOf(report)} came back, but does not name the payees. Ask the ` +
+        `of ${wholeOf(bankResult)} came back, but does not name the payees. Ask the ` +
         'bank which transfers came back, and book only the others.',
-      zh: `银行流水显示，本批 ${wholeOf(report)} 元的转账有 ${credits.length} 笔已退回，但未写明户名。请向银行核实是哪几笔，只将其余的入账。`,
+      zh: `银行流水显示，本批 ${wholeOf(bankResult)} 元的转账有 ${credits.length} 笔已退回，但未写明户名。请向银行核实是哪几笔，只将其余的入账。`,
     });
 }
 

@@ -6,7 +6,7 @@
 import { compareIds } from '../../../domain/ids.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Payment } from '../../../domain/payments/results/place.ts';
-import { reportsOfUnreported } from '../../../domain/payments/results/unreported-results.ts';
+import { reconstructBankResults } from '../../../domain/payments/results/reconstruct-bank-results.ts';
 import type { Db } from '../../../store/db.ts';
 import { PaymentOrder, PaymentOrderVersion } from '../../../store/entities/payment.ts';
 import {
@@ -21,8 +21,8 @@ import {
   type OrderRow,
   type VersionRow,
 } from '../../../store/payments/orders/payment-orders.ts';
+import { listBankResultsBy } from '../../../store/payments/results/bank-results.ts';
 import { type BillWithOrder, listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
-import { listReportsBy } from '../../../store/payments/results/reports.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { lockGuardsOfBills } from '../orders/lock-order.ts';
@@ -78,7 +78,10 @@ async function readPaymentsOf(
 ): Promise<OrderPayments> {
   const histories = await readHistories(db, bills);
   const allIds = bills.map((bill) => bill.orderBillId);
-  const reportsOf = Map.groupBy(await listReportsBy(db, 'orderBillId', allIds), (one) => one.orderBillId);
+  const bankResultsOf = Map.groupBy(
+    await listBankResultsBy(db, 'orderBillId', allIds),
+    (one) => one.orderBillId,
+  );
   const payments = new Map<string, OrderPayment>();
   for (const [versionId, ofVersion] of Map.groupBy(bills, (bill) => bill.paymentOrderVersionId)) {
     const order = (await findOrder(db, ofVersion[0]!.paymentOrderId))!;
@@ -89,16 +92,16 @@ async function readPaymentsOf(
     for (const bill of ofVersion) {
       const id = bill.orderBillId;
       const history = histories.get(id)!;
-      const stored = reportsOf.get(id) ?? [];
+      const stored = bankResultsOf.get(id) ?? [];
       const standing = { order, version, isLocked: locked.has(id), isExcluded: excluded.has(id) };
-      const reports = [...reportsOfUnreported(history, stored), ...stored];
+      const bankResults = [...reconstructBankResults(history, stored), ...stored];
       payments.set(id, {
         ...standing,
         isOrderShared,
         bill,
         amount: bill.amount,
         history,
-        reports,
+        bankResults,
         closedBecause: whyClosed(standing),
       });
     }

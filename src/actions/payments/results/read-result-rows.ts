@@ -6,18 +6,18 @@ import { amount } from '../../../domain/money.ts';
 import { NO_RESULT_YET } from '../../../domain/payments/hold/payment-hold.ts';
 import { findReferences } from '../../../domain/payments/lists/payment-reference.ts';
 import { findPurposeMonths } from '../../../domain/payments/lists/transfer.ts';
+import { type BankResult, newBankResult } from '../../../domain/payments/results/bank-result.ts';
 import { findEarlyDate } from '../../../domain/payments/results/early-date.ts';
 import { amountIn, holderIn, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
 import { type NamedBill, namesOrder, unknownNameOf } from '../../../domain/payments/results/name-bill.ts';
 import { cutBankReason } from '../../../domain/payments/results/payment-result.ts';
-import { newReport, type Report } from '../../../domain/payments/results/report.ts';
 import {
   type ResultClaim,
   type ResultColumn,
   type ResultFile,
   type ResultRow,
   readClaim,
-  reportOfRow,
+  reportedResultOfRow,
 } from '../../../domain/payments/results/result-claim.ts';
 import * as why from '../../../domain/payments/results/result-refusals.ts';
 import { isReturnWord } from '../../../domain/payments/results/result-words.ts';
@@ -31,7 +31,7 @@ import {
   mayBeOld,
   withPaidPart,
 } from '../../../domain/payments/results/row-doubts.ts';
-import { isSameDay } from '../../../domain/payments/results/same-report.ts';
+import { isSameDay } from '../../../domain/payments/results/same-movement.ts';
 import type { Mismatch } from '../../../domain/payments/results/unmatched-result.ts';
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
@@ -79,7 +79,7 @@ export interface Reading {
   readonly hasOtherHousehold: boolean;
   readonly earlyDate: RowRefusal | null;
   /** Null if the row is no report. Then it has a refusal. */
-  readonly report: Report | null;
+  readonly bankResult: BankResult | null;
   /** Why the row is no report, or why its report is in doubt. */
   readonly refusal: RowRefusal | null;
   /** The row has only station and month, so its file belongs to one order. */
@@ -119,13 +119,22 @@ export async function readRows(
       own && !isNamelessReturn(row) ? null : (others?.at(-1) ?? null),
     );
     const holds = fitting.get(row);
-    if (reading.report === null || (holds ?? row.referredBillId) === undefined) return reading;
+    if (reading.bankResult === null || (holds ?? row.referredBillId) === undefined) return reading;
     const isByAccount = row.byAccount !== undefined;
-    if (holds?.length === 0 && isByAccount && reading.report.outcome === 'UNCLEAR' && row.doubt === undefined)
-      return { ...reading, report: null };
+    if (
+      holds?.length === 0 &&
+      isByAccount &&
+      reading.bankResult.outcome === 'UNCLEAR' &&
+      row.doubt === undefined
+    )
+      return { ...reading, bankResult: null };
     if (holds?.length === 0 && isOtherBusiness(check, row))
-      return { ...reading, report: null, refusal: why.OTHER_BUSINESS };
-    return { ...reading, ...(holds && { holds }), report: { ...reading.report, rowDigest, isByAccount } };
+      return { ...reading, bankResult: null, refusal: why.OTHER_BUSINESS };
+    return {
+      ...reading,
+      ...(holds && { holds }),
+      bankResult: { ...reading.bankResult, rowDigest, isByAccount },
+    };
   });
 }
 
@@ -216,24 +225,27 @@ export function readRow(
     } as const;
     // The console asks for the statement only if a row is refused for its lack.
     const refusal = reading.isPending ? reading.refusal : why.ALL_PAID_NOT_STATED;
-    return { ...reading, refusal, report: newReport({ ...pending, ...origin }) };
+    return { ...reading, refusal, bankResult: newBankResult({ ...pending, ...origin }) };
   }
-  if (isUnanswered || barriers.length > 0) return { ...reading, report: null };
-  const clear = reportOfRow(row, claim);
+  if (isUnanswered || barriers.length > 0) return { ...reading, bankResult: null };
+  const clear = reportedResultOfRow(row, claim);
   if (faults.length === 0)
-    return { ...reading, report: newReport({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? null }) };
+    return { ...reading, bankResult: newBankResult({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? null }) };
   if (bill !== null && faults.length === future.length)
-    return { ...reading, report: newReport({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? 'IN_FUTURE' }) };
+    return {
+      ...reading,
+      bankResult: newBankResult({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? 'IN_FUTURE' }),
+    };
   const unreadable = { outcome: 'UNCLEAR', bankReason: cutBankReason(cells.paymentResult) } as const;
   if (row.referredBillId !== undefined || (bill !== null && row.doubt !== undefined))
-    return { ...reading, report: newReport({ ...unreadable, ...origin, doubt: 'UNREADABLE' }) };
+    return { ...reading, bankResult: newBankResult({ ...unreadable, ...origin, doubt: 'UNREADABLE' }) };
   const unknown = bill === null ? readUnknown(check, row, claim, naming) : null;
   const isLost = namedAs !== undefined && unknown !== null && unknown.outcome !== 'UNCLEAR';
   const refusal = isLost ? { ...reading.refusal!, message: why.LOST_LIST } : reading.refusal;
   return {
     ...reading,
     refusal,
-    report: unknown && newReport({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }),
+    bankResult: unknown && newBankResult({ ...unknown, ...origin, doubt: 'UNKNOWN_BILL' }),
   };
 }
 
@@ -250,7 +262,7 @@ function explainNaming(
   );
 }
 
-function namesOf(row: ResultRow): Partial<Pick<Report, 'serialNo' | 'holder' | 'accountLastFour'>> {
+function namesOf(row: ResultRow): Partial<Pick<BankResult, 'serialNo' | 'holder' | 'accountLastFour'>> {
   const { cells, faults } = row;
   // If the cells have shifted, an account number may stand in any column (SEC-2).
   if (faults.some(({ column }) => column === null)) return {};
@@ -315,7 +327,7 @@ function readUnknown(
   row: ResultRow,
   claim: ResultClaim,
   naming: readonly RowRefusal[],
-): (Pick<Report, 'outcome' | 'namedAs'> & Partial<Report>) | null {
+): (Pick<BankResult, 'outcome' | 'namedAs'> & Partial<BankResult>) | null {
   const { doubt, ...undoubted } = row;
   if (doubt !== undefined) {
     const paid = { ...undoubted, isPaidStated: true };
@@ -326,12 +338,12 @@ function readUnknown(
     findFutureTime(claim, check.now).length + findMissingAmount(row, claim, check.file).length === 0;
   if (row.byAccount !== undefined) {
     const { accountLastFour, holder } = namesOf(row);
-    const read = isSound && claim.refusals.length === 0 ? reportOfRow(row, claim) : null;
+    const read = isSound && claim.refusals.length === 0 ? reportedResultOfRow(row, claim) : null;
     const namedAs = `${holder ?? ''} ${maskedAccount(accountLastFour ?? '')}`.trim();
     return { ...(read ?? { outcome: 'UNCLEAR' as const }), namedAs };
   }
   const namedAs = isSound ? unknownNameOf(row, claim, naming) : null;
-  const clear = namedAs === null ? null : reportOfRow(row, claim);
+  const clear = namedAs === null ? null : reportedResultOfRow(row, claim);
   const [reference] = findReferences(row.unknownReference ?? '');
   if (reference !== undefined && clear?.outcome === 'PAID')
     return {

@@ -11,7 +11,7 @@ import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { type ListLine, listLinesByReference } from '../../../store/payments/lists/payment-list-lines.ts';
-import { listReportsBy } from '../../../store/payments/results/reports.ts';
+import { listBankResultsBy } from '../../../store/payments/results/bank-results.ts';
 
 type Named<Result> = Result extends { readonly orderBillId: string }
   ? Omit<Result, 'orderBillId'> & {
@@ -106,7 +106,7 @@ async function countParts(db: Db, eventIds: readonly string[]): Promise<Map<stri
   const counts = new Map<string, number>();
   for (let left = eventIds, at = 0; left.length > 0; at++) {
     const wholeOf = new Map(left.map((id) => [partEventId(id, at), id]));
-    left = (await listReportsBy(db, 'eventId', [...wholeOf.keys()])).map(
+    left = (await listBankResultsBy(db, 'eventId', [...wholeOf.keys()])).map(
       ({ eventId }) => wholeOf.get(eventId!)!,
     );
     for (const id of left) counts.set(id, at + 1);

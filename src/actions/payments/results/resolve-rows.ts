@@ -5,6 +5,7 @@
 import { amount, moneyText, sumOf } from '../../../domain/money.ts';
 import { findPossibleReferences, findReferences } from '../../../domain/payments/lists/payment-reference.ts';
 import { sharesOf } from '../../../domain/payments/lists/transfer.ts';
+import { fileRowOf } from '../../../domain/payments/results/bank-result.ts';
 import {
   digestOfRow,
   hasNoBillName,
@@ -14,7 +15,6 @@ import {
   type NamedBatch,
 } from '../../../domain/payments/results/match-transfer.ts';
 import { orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
-import { fileRowOf } from '../../../domain/payments/results/report.ts';
 import type { ResultColumn, ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import type { Text } from '../../../domain/text.ts';
 import type { TableLayout, TableRow } from '../../../files/table.ts';
@@ -24,7 +24,7 @@ import {
   listLinesByReference,
   readTransferReferences,
 } from '../../../store/payments/lists/payment-list-lines.ts';
-import { listReportsBy } from '../../../store/payments/results/reports.ts';
+import { listBankResultsBy } from '../../../store/payments/results/bank-results.ts';
 import { ofOtherBill, unknownReference } from './resolve-references.ts';
 import { resultRowOf } from './result-columns.ts';
 
@@ -39,7 +39,7 @@ export interface RowSource {
 export interface ResolvedRow {
   readonly fileRow: string;
   readonly row: ResultRow;
-  /** See `Report`. */
+  /** See `BankResult`. */
   readonly rowDigest: string | null;
 }
 
@@ -88,7 +88,7 @@ async function resolveByAccount(
       hasNoBillName(row) &&
       (row.cells.payeeAccountNo ?? row.cells.holder) !== null,
   );
-  const stored = await listReportsBy(
+  const stored = await listBankResultsBy(
     db,
     'rowDigest',
     [...nameless, ...rows.filter(({ row }) => row.cells.serialNo !== null)].flatMap(
@@ -102,9 +102,9 @@ async function resolveByAccount(
   const storedOf = Map.groupBy(stored, ({ rowDigest }) => rowDigest);
   const matches = new Map(
     nameless.map((one) => {
-      const equal = (storedOf.get(one.rowDigest) ?? []).map((report) => ({
-        ...report,
-        reference: references.get(report.orderBillId),
+      const equal = (storedOf.get(one.rowDigest) ?? []).map((bankResult) => ({
+        ...bankResult,
+        reference: references.get(bankResult.orderBillId),
       }));
       return [one, matchRow(one.row, { fileDigest, fileRow: one.fileRow }, batch, equal)];
     }),
@@ -118,7 +118,7 @@ async function resolveByAccount(
     if (found === undefined) {
       const assigned = storedOf
         .get(one.rowDigest)
-        ?.find((report) => isAssigned(one.row, report) && hasSerialOf(one.row, report));
+        ?.find((bankResult) => isAssigned(one.row, bankResult) && hasSerialOf(one.row, bankResult));
       return assigned === undefined ? one : { ...one, row: { ...one.row, assignedAs: assigned.id } };
     }
     const row = { ...one.row, byAccount: found.match };

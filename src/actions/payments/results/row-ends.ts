@@ -3,25 +3,25 @@
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { amount } from '../../../domain/money.ts';
 import { shanghaiTime } from '../../../domain/month.ts';
-import { headOf, type ReportPlace } from '../../../domain/payments/results/place.ts';
-import type { Report } from '../../../domain/payments/results/report.ts';
+import type { BankResult } from '../../../domain/payments/results/bank-result.ts';
+import { type BankResultPlace, headOf } from '../../../domain/payments/results/place.ts';
 import { paidAmountOf, standingPayments } from '../../../domain/payments/results/result-history.ts';
 import * as why from '../../../domain/payments/results/result-refusals.ts';
 import { MISMATCH_WORDS } from '../../../domain/payments/results/unmatched-result-words.ts';
 import type { RowEnd } from '../../imports/import-kind.ts';
 import type { OrderPayment } from './read-payments.ts';
-import { isBookedBy } from './take-reports.ts';
+import { isBookedBy } from './take-bank-results.ts';
 
 /** @param doubt the row's own refusal, if it has one */
 export function endOfRow(
   {
-    report,
+    bankResult,
     place,
     doubt,
-  }: { readonly report: Report; readonly place: ReportPlace; readonly doubt: RowRefusal | null },
+  }: { readonly bankResult: BankResult; readonly place: BankResultPlace; readonly doubt: RowRefusal | null },
   payment: OrderPayment | undefined,
 ): RowEnd {
-  if (isBookedBy(place, report)) return { outcome: 'CREATED' };
+  if (isBookedBy(place, bankResult)) return { outcome: 'CREATED' };
   const head = headOf(place);
   if (head.status === 'OPEN') {
     const refusal = doubt ?? explain(head, payment!);
@@ -49,7 +49,7 @@ export function joinEnds<End extends RowEnd>(ends: readonly End[]): End {
 }
 
 function explain(
-  place: ReportPlace,
+  place: BankResultPlace,
   { history, amount: ordered, isLocked, isExcluded }: OrderPayment,
 ): RowRefusal {
   const standing = standingPayments(history);

@@ -1,7 +1,7 @@
 /** Says in the preview what would become of a row in a file of payment results, and what is to be written for it (PAY-10). */
 import { amount, moneyText, sumOf } from '../../../domain/money.ts';
-import type { ReportPlace } from '../../../domain/payments/results/place.ts';
-import type { Report } from '../../../domain/payments/results/report.ts';
+import type { BankResult } from '../../../domain/payments/results/bank-result.ts';
+import type { BankResultPlace } from '../../../domain/payments/results/place.ts';
 import type { RowVerdict } from '../../imports/import-kind.ts';
 import type { OrderPayment } from './read-payments.ts';
 import type { Reading } from './read-result-rows.ts';
@@ -11,24 +11,24 @@ import type { ResultRequest } from './write-results.ts';
 export type Verdict = RowVerdict<ResultRequest>;
 
 interface RowOfBill {
-  readonly further: readonly Report[];
+  readonly further: readonly BankResult[];
   readonly isFirst: boolean;
   readonly isPaid: boolean;
   readonly isKnown: boolean;
 }
 
 export function verdictOf(
-  reading: Reading & { readonly report: Report },
-  place: ReportPlace,
+  reading: Reading & { readonly bankResult: BankResult },
+  place: BankResultPlace,
   payment: OrderPayment | undefined,
   { further, isFirst, isPaid, isKnown }: RowOfBill,
 ): Verdict {
-  const { orderBillId, report, refusal, needsOrder, needsConfirmation } = reading;
-  const end = endOfRow({ report, place, doubt: refusal }, payment);
+  const { orderBillId, bankResult, refusal, needsOrder, needsConfirmation } = reading;
+  const end = endOfRow({ bankResult, place, doubt: refusal }, payment);
   const found = foundOf(reading);
   const request: ResultRequest = {
     orderBillId,
-    report,
+    report: bankResult,
     refusal,
     needsOrder,
     needsConfirmation,
@@ -36,7 +36,7 @@ export function verdictOf(
     further,
     expected: end,
     isFurther: !isFirst && orderBillId !== null,
-    takesBack: isPaid && report.outcome === 'RETURNED',
+    takesBack: isPaid && bankResult.outcome === 'RETURNED',
   };
   const toStore = isKnown ? {} : { request };
   if (end.outcome === 'REFUSED') return { outcome: end.outcome, refusal: end.refusal, found, ...toStore };
@@ -44,23 +44,24 @@ export function verdictOf(
   const created = {
     outcome: 'CREATED',
     request,
-    found: { ...found, paymentResult: report.outcome },
+    found: { ...found, paymentResult: bankResult.outcome },
   } as const;
-  if (report.outcome !== 'PAID') return { ...created, failedAmount: report.amount ?? payment!.amount };
+  if (bankResult.outcome !== 'PAID')
+    return { ...created, failedAmount: bankResult.amount ?? payment!.amount };
   // The rest of a bill that is paid in part becomes payable again, so the preview shows both amounts.
-  const isWhole = amount(report.amount).equals(payment!.amount);
+  const isWhole = amount(bankResult.amount).equals(payment!.amount);
   return {
     ...created,
-    amount: report.amount,
-    ...(isWhole ? {} : { changes: { amount: [payment!.amount, report.amount] } }),
+    amount: bankResult.amount,
+    ...(isWhole ? {} : { changes: { amount: [payment!.amount, bankResult.amount] } }),
   };
 }
 
 /** A row that names another person shows that name, and not ours. */
-export function foundOf({ bill, report }: Reading): Record<string, string | null> {
+export function foundOf({ bill, bankResult }: Reading): Record<string, string | null> {
   if (bill === null) return {};
   const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = bill;
-  const householdName = report?.doubt === 'OTHER_PERSON' ? report.holder : bill.householdName;
+  const householdName = bankResult?.doubt === 'OTHER_PERSON' ? bankResult.holder : bill.householdName;
   return { orderBillId, partnerStationNo, platformStationNo, householdName, billYearMonth };
 }
 

@@ -9,23 +9,27 @@
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import { amount } from '../../../domain/money.ts';
 import { dayOf } from '../../../domain/month.ts';
+import { type BankResult, newBankResult } from '../../../domain/payments/results/bank-result.ts';
 import {
   type PaymentResult,
-  reportOf,
+  reportedResultOf,
   withMaskedReason,
 } from '../../../domain/payments/results/payment-result.ts';
 import { headOf } from '../../../domain/payments/results/place.ts';
-import { newReport, type Report } from '../../../domain/payments/results/report.ts';
 import { isSameAmount } from '../../../domain/payments/results/result-history.ts';
 import { IS_KEPT } from '../../../domain/payments/results/result-refusals.ts';
 import { isFinalRefusal, RefusedError } from '../../../errors/errors.ts';
 import { readToday } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
+import {
+  attachBill,
+  listBankResultsBy,
+  moveBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { listEvents } from '../../../store/payments/results/payment-events.ts';
 import { listPaymentsAndReversals } from '../../../store/payments/results/payment-facts.ts';
-import { attachBill, listReportsBy, moveReport } from '../../../store/payments/results/reports.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { saveReturnReasons } from '../../events/announce.ts';
@@ -37,7 +41,7 @@ import { holdBlamedPayees } from './blame-accounts.ts';
 import { digestOf, findAnswers, type IncomingEvent } from './events.ts';
 import { lockPayments, type OrderPayments, readPayments } from './read-payments.ts';
 import { resolveResults, type SentResult } from './resolve-references.ts';
-import { type Arrival, takeReports } from './take-reports.ts';
+import { type Arrival, takeBankResults } from './take-bank-results.ts';
 
 export interface PaymentResults {
   readonly paymentOrderId: string;
@@ -108,12 +112,12 @@ async function answerResults(
     const today = await readToday(tx);
     const arrivals = results.map((result, at) => ({
       orderBillId: ids[at]!,
-      report: asReport(request, result, requester, today),
+      bankResult: asBankResult(request, result, requester, today),
     }));
     const payments = await attachEarlyReversals(tx, arrivals, locked);
     const masked = results.map(withMaskedReason);
     const intake = { order, payments, requester, reason: firstReason(masked), isPromised: true };
-    for (const [at, { booking }] of (await takeReports(tx, intake, arrivals)).entries()) {
+    for (const [at, { booking }] of (await takeBankResults(tx, intake, arrivals)).entries()) {
       const { eventId, outcome } = results[at]!;
       answers.set(eventId, booking?.answer ?? { eventId, outcome, orderBillId: ids[at], waits: 'IN_FUTURE' });
     }
@@ -157,9 +161,9 @@ function keepRefusedRequest(store: Store, request: PaymentResults, requester: Se
       [order.id],
     );
     const payments = await attachEarlyReversals(tx, arrivals, locked);
-    const taken = await takeReports(tx, { order, payments, requester, reason: null }, arrivals);
-    return arrivals.flatMap(({ report }, at) =>
-      headOf(taken[at]!.place).status === 'OPEN' ? report.eventId! : [],
+    const taken = await takeBankResults(tx, { order, payments, requester, reason: null }, arrivals);
+    return arrivals.flatMap(({ bankResult }, at) =>
+      headOf(taken[at]!.place).status === 'OPEN' ? bankResult.eventId! : [],
     );
   });
 }
@@ -182,34 +186,34 @@ async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender
     ...(await listPaymentsAndReversals(db, paymentOrderId, reversedIds)).filter(
       (one) => one.reversedEventId === null,
     ),
-    ...(await listReportsBy(db, 'eventId', reversedIds)).filter(
+    ...(await listBankResultsBy(db, 'eventId', reversedIds)).filter(
       (one) => one.outcome === 'PAID' && one.paymentOrderId === paymentOrderId,
     ),
   ];
   const today = await readToday(db);
   return results.flatMap((result): Arrival | [] => {
-    const sent = asReport(request, result, sender, today);
-    const report: Report = {
+    const sent = asBankResult(request, result, sender, today);
+    const bankResult: BankResult = {
       ...sent,
       doubt: 'insteadOf' in result ? 'OTHER_AMOUNT' : (sent.doubt ?? 'REFUSED_WITH_OTHERS'),
     };
-    if (booked.get(result.eventId)?.contentDigest === report.contentDigest) return [];
-    if (report.amount !== null && !amount(report.amount).greaterThan(0)) return [];
+    if (booked.get(result.eventId)?.contentDigest === bankResult.contentDigest) return [];
+    if (bankResult.amount !== null && !amount(bankResult.amount).greaterThan(0)) return [];
     if (result.outcome === 'REVERSED') {
       const payment = reversible.find(({ eventId }) => eventId === result.reversedEventId);
       return {
         orderBillId: payment?.orderBillId ?? null,
-        report: { ...report, amount: payment?.amount ?? null },
+        bankResult: { ...bankResult, amount: payment?.amount ?? null },
       };
     }
     if (!result.isUnknown && known.has(result.orderBillId))
-      return { orderBillId: result.orderBillId, report };
+      return { orderBillId: result.orderBillId, bankResult };
     // A failure of a bill that we do not know has moved no money.
     if (result.outcome === 'FAILED') return [];
     return {
       orderBillId: null,
-      report: {
-        ...report,
+      bankResult: {
+        ...bankResult,
         namedAs: maskCardNumbers(result.orderBillId.toWellFormed()),
         doubt: 'UNKNOWN_BILL',
       },
@@ -217,9 +221,14 @@ async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender
   });
 }
 
-function asReport(request: PaymentResults, result: PaymentResult, sender: Sender, today: string): Report {
-  return newReport({
-    ...reportOf(result),
+function asBankResult(
+  request: PaymentResults,
+  result: PaymentResult,
+  sender: Sender,
+  today: string,
+): BankResult {
+  return newBankResult({
+    ...reportedResultOf(result),
     // Only the days are compared, because a sender's clock may be ahead of ours.
     doubt: result.outcome === 'PAID' && dayOf(result.paidTime ?? today) > today ? 'IN_FUTURE' : null,
     source: sender.isAdminToken || sender.isProgramToken ? 'API' : 'HAND',
@@ -246,15 +255,15 @@ async function attachEarlyReversals(
   payments: OrderPayments,
 ): Promise<OrderPayments> {
   const paid = arrivals.filter(
-    ({ orderBillId, report }) => orderBillId !== null && report.outcome === 'PAID',
+    ({ orderBillId, bankResult }) => orderBillId !== null && bankResult.outcome === 'PAID',
   );
-  const byEvent = new Map(paid.map((one) => [one.report.eventId!, one]));
+  const byEvent = new Map(paid.map((one) => [one.bankResult.eventId!, one]));
   const changed: string[] = [];
-  for (const reversal of await listReportsBy(tx, 'reversedEventId', [...byEvent.keys()])) {
-    const { orderBillId, report } = byEvent.get(reversal.reversedEventId!)!;
+  for (const reversal of await listBankResultsBy(tx, 'reversedEventId', [...byEvent.keys()])) {
+    const { orderBillId, bankResult } = byEvent.get(reversal.reversedEventId!)!;
     const { bill, order } = payments.get(orderBillId!)!;
     if (reversal.orderBillId !== null || reversal.paymentOrderId !== order.id) continue;
-    await attachBill(tx, reversal.id, bill, report.amount);
+    await attachBill(tx, reversal.id, bill, bankResult.amount);
     changed.push(bill.orderBillId);
   }
   return new Map([...payments, ...(await readPayments(tx, changed))]);
@@ -262,8 +271,8 @@ async function attachEarlyReversals(
 
 /** A waiting event may come again with the bill of a later version, or with a bill instead of an unknown name (RES-8). */
 async function closeMisnamed(tx: Transaction, orderId: string, arrivals: readonly Arrival[], actor: string) {
-  const eventIds = arrivals.map(({ report }) => report.eventId!);
-  const stored = (await listReportsBy(tx, 'eventId', eventIds)).filter(
+  const eventIds = arrivals.map(({ bankResult }) => bankResult.eventId!);
+  const stored = (await listBankResultsBy(tx, 'eventId', eventIds)).filter(
     (one) => one.paymentOrderId === orderId,
   );
   for (const waiting of stored.filter(({ status }) => status === 'OPEN')) {
@@ -275,6 +284,6 @@ async function closeMisnamed(tx: Transaction, orderId: string, arrivals: readonl
       booked.platformStationId === waiting.platformStationId &&
       booked.billYearMonth === waiting.billYearMonth;
     if (isOfMonth || waiting.namedAs !== null)
-      await moveReport(tx, waiting, { status: 'REPEAT', repeatOfId: booked.id }, { actor, reason: null });
+      await moveBankResult(tx, waiting, { status: 'REPEAT', repeatOfId: booked.id }, { actor, reason: null });
   }
 }

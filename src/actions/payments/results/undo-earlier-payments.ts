@@ -5,12 +5,12 @@ import type { NewEarlierPayment } from '../../../domain/payments/results/earlier
 import { RefusedError } from '../../../errors/errors.ts';
 import { keepChanges } from '../../../store/imports/import-changes.ts';
 import { listMonthObstacles } from '../../../store/ledger/month-obstacles.ts';
+import { listEarlierBankResults } from '../../../store/payments/results/bank-results.ts';
 import { listPaymentsOfImport } from '../../../store/payments/results/earlier-payments.ts';
 import type { PartnerMonth } from '../../../store/payments/results/paid-amounts.ts';
-import { listEarlierReports } from '../../../store/payments/results/reports.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import type { RowEnd, UndoContext, UndoEnd } from '../../imports/import-kind.ts';
-import { decideStep } from './decide-reports.ts';
+import { decideStep } from './decide-bank-results.ts';
 import { lockStations, monthKey, reverseEarlierPayments } from './earlier-payments.ts';
 
 /** @param ends of `recordEarlierPayments`, which are passed on */
@@ -44,7 +44,7 @@ export async function undoEarlierPayments(
   const obstacles = await listMonthObstacles(tx, months, undone);
   const payments = Map.groupBy(await listPaymentsOfImport(tx, undone.id, months), monthKey);
   const waiting = Map.groupBy(
-    (await listEarlierReports(tx, months)).filter(
+    (await listEarlierBankResults(tx, months)).filter(
       (one) => one.importId === undone.id && one.status === 'OPEN',
     ),
     monthKey,
@@ -61,9 +61,9 @@ export async function undoEarlierPayments(
     keys.flatMap((key) => payments.get(key) ?? []),
     author,
   );
-  const reports = keys.flatMap((key) => waiting.get(key) ?? []);
-  if (reports.length === 0) return ends;
-  const [left] = await decideStep(tx, reports, {
+  const bankResults = keys.flatMap((key) => waiting.get(key) ?? []);
+  if (bankResults.length === 0) return ends;
+  const [left] = await decideStep(tx, bankResults, {
     ids: [],
     decision: 'DISMISS',
     reason: author.reason,

@@ -1,6 +1,7 @@
 /** Finds the stations that a row of an unknown payment fits, and ends its wait when the row has found its transfer (RES-8, TRF-8). */
+
+import { type BankResult, hasMovedOn } from '../../../domain/payments/results/bank-result.ts';
 import { holderIn, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
-import { hasMovedOn, type Report } from '../../../domain/payments/results/report.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import { isSameName } from '../../../domain/payments/results/row-doubts.ts';
 import {
@@ -8,17 +9,21 @@ import {
   isSameDay,
   isSameMovement,
   isSameRow,
-} from '../../../domain/payments/results/same-report.ts';
+} from '../../../domain/payments/results/same-movement.ts';
 import type { Db } from '../../../store/db.ts';
 import { compareWithStored } from '../../../store/payees/account-numbers.ts';
-import { listPayeesEndingIn } from '../../../store/payments/results/report-holds.ts';
-import { listReportsBy, moveReport, type StoredReport } from '../../../store/payments/results/reports.ts';
+import { listPayeesEndingIn } from '../../../store/payments/results/bank-result-holds.ts';
+import {
+  listBankResultsBy,
+  moveBankResult,
+  type StoredBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import type { SecretKey } from '../../../store/secret-box.ts';
 import { listMappingsNamed, listStationsNamed } from '../../../store/stations/named.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { afterPayment } from '../../ledger/after-change.ts';
-import { monthsOf } from './decide-reports.ts';
-import type { Arrival } from './take-reports.ts';
+import { monthsOf } from './decide-bank-results.ts';
+import type { Arrival } from './take-bank-results.ts';
 
 /** By a station number, or by an account. If a masked one fits several payees, the holder chooses. */
 export async function findFittingStations(
@@ -54,34 +59,34 @@ export async function findFittingStations(
 }
 
 /** The stored reports that say the same as those of the arrivals that have found a transfer. */
-export function listEqualReports(db: Db, arrivals: readonly Arrival[]): Promise<StoredReport[]> {
-  const digests = arrivals.flatMap(({ orderBillId, report }) =>
-    orderBillId === null ? [] : (report.rowDigest ?? []),
+export function listEqualBankResults(db: Db, arrivals: readonly Arrival[]): Promise<StoredBankResult[]> {
+  const digests = arrivals.flatMap(({ orderBillId, bankResult }) =>
+    orderBillId === null ? [] : (bankResult.rowDigest ?? []),
   );
-  return listReportsBy(db, 'rowDigest', [...new Set(digests)]);
+  return listBankResultsBy(db, 'rowDigest', [...new Set(digests)]);
 }
 
 /**
  * A row may wait as unknown, or at the wrong transfer, because it came with another batch. It then repeats the report
- * that has just been stored, or its money would count twice. The caller has locked the bills of `listEqualReports`.
+ * that has just been stored, or its money would count twice. The caller has locked the bills of `listEqualBankResults`.
  */
 export async function closeMisplaced(
   tx: Transaction,
   arrivals: readonly Arrival[],
   actor: string,
 ): Promise<void> {
-  const storedOf = Map.groupBy(await listEqualReports(tx, arrivals), ({ rowDigest }) => rowDigest);
-  const closed = new Set<StoredReport>();
-  for (const parts of Map.groupBy(arrivals, ({ report }) => report.fileRow).values()) {
-    const { report } = parts[0]!;
-    const { own = [], others = [] } = Object.groupBy(storedOf.get(report.rowDigest) ?? [], (one) =>
+  const storedOf = Map.groupBy(await listEqualBankResults(tx, arrivals), ({ rowDigest }) => rowDigest);
+  const closed = new Set<StoredBankResult>();
+  for (const parts of Map.groupBy(arrivals, ({ bankResult }) => bankResult.fileRow).values()) {
+    const { bankResult } = parts[0]!;
+    const { own = [], others = [] } = Object.groupBy(storedOf.get(bankResult.rowDigest) ?? [], (one) =>
       parts.some(({ orderBillId }) => orderBillId !== null && orderBillId === one.orderBillId)
         ? 'own'
         : 'others',
     );
-    const isSame = (one: Report) =>
-      one.outcome === report.outcome &&
-      (isSameRow(one, report) || (hasSameId(one, report) && isSameDay(one.time, report.time)));
+    const isSame = (one: BankResult) =>
+      one.outcome === bankResult.outcome &&
+      (isSameRow(one, bankResult) || (hasSameId(one, bankResult) && isSameDay(one.time, bankResult.time)));
     const here = own.find((one) => isSame(one) && !hasMovedOn(one));
     if (here === undefined) continue;
     const repeatOfId = here.repeatOfId ?? here.id;
@@ -93,17 +98,17 @@ export async function closeMisplaced(
         !closed.has(one),
     );
     const same = waiting.filter(isSame);
-    const whole = { ...report, amount: report.wholeAmount ?? report.amount };
+    const whole = { ...bankResult, amount: bankResult.wholeAmount ?? bankResult.amount };
     const mayBeEqual =
       same.length === 0 &&
-      report.isByAccount &&
-      report.time !== null &&
+      bankResult.isByAccount &&
+      bankResult.time !== null &&
       others.every((one) => one.repeatOfId !== repeatOfId);
     const equal = mayBeEqual
       ? waiting.filter((one) => one.orderBillId === null && isSameMovement(one, whole))
       : [];
     for (const one of [...same, ...equal.slice(0, 1)]) {
-      await moveReport(tx, one, { status: 'REPEAT', repeatOfId }, { actor, reason: null });
+      await moveBankResult(tx, one, { status: 'REPEAT', repeatOfId }, { actor, reason: null });
       closed.add(one);
     }
   }

@@ -5,8 +5,8 @@
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
+import type { BankResult } from '../../../domain/payments/results/bank-result.ts';
 import { findHoldQuestion } from '../../../domain/payments/results/blamed-account.ts';
-import type { Report } from '../../../domain/payments/results/report.ts';
 import { fileOfOtherOrder } from '../../../domain/payments/results/result-refusals.ts';
 import type { Ties } from '../../../domain/tasks/parts.ts';
 import type { Db } from '../../../store/db.ts';
@@ -20,16 +20,18 @@ import { refuse } from '../refusals.ts';
 import { holdBlamedPayees } from './blame-accounts.ts';
 import { lockPayments } from './read-payments.ts';
 import { endOfRow, joinEnds } from './row-ends.ts';
-import { type Arrival, takeReports } from './take-reports.ts';
-import { closeMisplaced, listEqualReports } from './unknown-payments.ts';
+import { type Arrival, takeBankResults } from './take-bank-results.ts';
+import { closeMisplaced, listEqualBankResults } from './unknown-payments.ts';
 
-/** The fields are those of `Reading`. */
-export interface ResultRequest extends Arrival {
+/** A checked row, as the import stores it until a clerk confirms the file. See `Reading` for the other fields. */
+export interface ResultRequest extends Omit<Arrival, 'bankResult'> {
+  /** The bank result. Stored import rows have it under this key, so the key must not be renamed. */
+  readonly report: BankResult;
   readonly refusal: RowRefusal | null;
   readonly needsOrder: boolean;
   readonly needsConfirmation: boolean;
   /** The first row of a bill brings its further rows, so that all are judged together, in whichever steps they stand. */
-  readonly further: readonly Report[];
+  readonly further: readonly BankResult[];
   /** The row's outcome in the check. A further row keeps it if an earlier step has stored the row already. */
   readonly expected: RowEnd;
   readonly isFurther: boolean;
@@ -37,6 +39,13 @@ export interface ResultRequest extends Arrival {
   readonly takesBack: boolean;
   /** For the other bills of the row's transfer. */
   readonly otherBills?: readonly ResultRequest[];
+}
+
+type RequestedArrival = ResultRequest & Arrival;
+
+/** One arrival for each bill that the row is about. */
+function arrivalsOf(row: ResultRequest): RequestedArrival[] {
+  return [row, ...(row.otherBills ?? [])].map((request) => ({ ...request, bankResult: request.report }));
 }
 
 export interface ResultSource {
@@ -56,18 +65,18 @@ export interface ResultSource {
  * row waits, because it may be closed (TRF-8). All rows of unknown payments stay together.
  */
 export async function tiesOfResults(db: Db, rows: readonly ResultRequest[]): Promise<Ties[]> {
-  const ofRows = rows.map((row) => [row, ...(row.otherBills ?? [])]);
+  const ofRows = rows.map(arrivalsOf);
   const found = await listOrdersOfBills(
     db,
     ofRows.flat().flatMap(({ orderBillId }) => orderBillId ?? []),
   );
   const bills = new Map<string | null, BillWithOrder>(found.map((bill) => [bill.orderBillId, bill]));
-  const equal = Map.groupBy(await listEqualReports(db, ofRows.flat()), ({ rowDigest }) => rowDigest);
+  const equal = Map.groupBy(await listEqualBankResults(db, ofRows.flat()), ({ rowDigest }) => rowDigest);
   const stationOf = (one?: { readonly platformStationId: string | null }) =>
     one?.platformStationId ?? 'unknown';
   return ofRows.map((requests) => ({
     partnerOrgId: bills.get(requests[0]!.orderBillId)?.partnerOrgId ?? null,
-    keys: requests.flatMap(({ orderBillId, holds = [], report: { rowDigest } }) => [
+    keys: requests.flatMap(({ orderBillId, holds = [], bankResult: { rowDigest } }) => [
       stationOf(bills.get(orderBillId)),
       ...holds,
       ...(rowDigest === null ? [] : [rowDigest, ...(equal.get(rowDigest) ?? []).map(stationOf)]),
@@ -80,21 +89,21 @@ export async function writeResults(
   source: ResultSource,
   rows: readonly ResultRequest[],
 ): Promise<RowEnd[]> {
-  const ofRows = rows.map((row) => [row, ...(row.otherBills ?? [])]);
+  const ofRows = rows.map(arrivalsOf);
   const ends = await writeOfBills(tx, source, ofRows.flat());
   return ofRows.map(({ length }) => joinEnds(ends.splice(0, length)));
 }
 
-const keyOf = ({ orderBillId, report }: Arrival): string => `${orderBillId} ${report.fileRow}`;
+const keyOf = ({ orderBillId, bankResult }: Arrival): string => `${orderBillId} ${bankResult.fileRow}`;
 
 async function writeOfBills(
   tx: Transaction,
   source: ResultSource,
-  requests: readonly ResultRequest[],
+  requests: readonly RequestedArrival[],
 ): Promise<RowEnd[]> {
   if (requests.length === 0) return [];
   const { paymentOrderId, requester } = source;
-  const misplaced = (await listEqualReports(tx, requests)).filter(({ status }) => status === 'OPEN');
+  const misplaced = (await listEqualBankResults(tx, requests)).filter(({ status }) => status === 'OPEN');
   const suspectedStations = requests.flatMap(({ holds = [] }) =>
     holds.map((platformStationId) => ({ platformStationId })),
   );
@@ -113,17 +122,17 @@ async function writeOfBills(
   const admitted = requests.filter(({ needsOrder }) => refusal === null || !needsOrder);
   const all = admitted.flatMap((request) => [
     request,
-    ...request.further.map((report) => ({ orderBillId: request.orderBillId, report })),
+    ...request.further.map((bankResult) => ({ orderBillId: request.orderBillId, bankResult })),
   ]);
   const arrivals = [...Map.groupBy(all, keyOf).values()].map(([first]) => first!);
   const order = paymentOrderId === null ? null : await findOrder(tx, paymentOrderId);
   const reason = admitted.some(({ needsConfirmation }) => needsConfirmation) ? source.confirmedBecause : null;
-  const taken = await takeReports(tx, { order, payments, requester, reason }, arrivals);
-  const blaming = arrivals.flatMap(({ orderBillId, report }) =>
+  const taken = await takeBankResults(tx, { order, payments, requester, reason }, arrivals);
+  const blaming = arrivals.flatMap(({ orderBillId, bankResult }) =>
     orderBillId !== null &&
-    report.doubt === null &&
-    source.holds?.some((one) => one === findHoldQuestion(report))
-      ? { orderBillId, reason: report.bankReason }
+    bankResult.doubt === null &&
+    source.holds?.some((one) => one === findHoldQuestion(bankResult))
+      ? { orderBillId, reason: bankResult.bankReason }
       : [],
   );
   await holdBlamedPayees(tx, blaming, requester.name);
@@ -135,14 +144,14 @@ async function writeOfBills(
       requests.some(({ needsOrder }) => needsOrder),
     );
   const placed = new Map(
-    arrivals.map((one, at) => [keyOf(one), { report: one.report, place: taken[at]!.place }]),
+    arrivals.map((one, at) => [keyOf(one), { bankResult: one.bankResult, place: taken[at]!.place }]),
   );
   return requests.map((request): RowEnd => {
     if (refusal !== null && request.needsOrder) return { outcome: 'REFUSED', refusal };
-    const { report, place } = placed.get(keyOf(request))!;
+    const { bankResult, place } = placed.get(keyOf(request))!;
     const isAsChecked = place.status === (request.expected.outcome === 'CREATED' ? 'BOOKED' : 'OPEN');
     if (request.isFurther && place.id !== null && isAsChecked) return request.expected;
-    return endOfRow({ report, place, doubt: request.refusal }, payments.get(request.orderBillId ?? ''));
+    return endOfRow({ bankResult, place, doubt: request.refusal }, payments.get(request.orderBillId ?? ''));
   });
 }
 

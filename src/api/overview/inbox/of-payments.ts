@@ -21,7 +21,7 @@ import {
   listRequestersOfSettlements,
 } from '../../../store/overview/waiting.ts';
 import { sumPendingSettlements } from '../../../store/payments/overpayments/settlements.ts';
-import { sumOpenResults } from '../../../store/payments/results/reports.ts';
+import { sumOpenResults } from '../../../store/payments/results/bank-results.ts';
 import { counted, type InboxSource, namedInAll, subjectOf } from './source.ts';
 
 export const PAYMENT_HOLD: InboxSource = {

@@ -1,7 +1,7 @@
 /** The hold of all payments after a restore, and the way out of it (HLD). */
 import { z } from 'zod';
 import { readBankEvidence } from '../../../actions/payments/hold/bank-evidence.ts';
-import { bookLostPayments, planReport } from '../../../actions/payments/hold/lost-payments.ts';
+import { bookLostPayments, planBankResult } from '../../../actions/payments/hold/lost-payments.ts';
 import { explainDebits, resumePayments } from '../../../actions/payments/hold/resume-payments.ts';
 import {
   HOLD_CAUSES,
@@ -10,7 +10,10 @@ import {
 } from '../../../domain/payments/hold/payment-hold.ts';
 import { findPaymentHold, holdPayments } from '../../../store/installation/payment-holds.ts';
 import { countBankImports, listAccess, listUnansweredOrders } from '../../../store/payments/hold/recovery.ts';
-import { countUnknownReports, listUnknownReports } from '../../../store/payments/results/reports.ts';
+import {
+  countUnknownBankResults,
+  listUnknownBankResults,
+} from '../../../store/payments/results/bank-results.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, month, namedSchema, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
@@ -127,7 +130,7 @@ const showOpenItems = show('GET /payment-hold/open-items', {
   ),
   read: async ({ store }) => ({
     orders: await listUnansweredOrders(store),
-    unknownReports: await countUnknownReports(store),
+    unknownReports: await countUnknownBankResults(store),
     importedFiles: await countBankImports(store),
     evidence: await readBankEvidence(store),
     access: await listAccess(store),
@@ -165,18 +168,23 @@ const listUnknown = list('GET /unknown-payments', {
   },
   async read({ store }, { stationSelection }, { cursor, limit }) {
     const hold = await findPaymentHold(store);
-    const reports = await listUnknownReports(store, readIdCursor(cursor) ?? '0', limit + 1, stationSelection);
+    const bankResults = await listUnknownBankResults(
+      store,
+      readIdCursor(cursor) ?? '0',
+      limit + 1,
+      stationSelection,
+    );
     const items = [];
-    for (const report of reports.slice(0, limit)) {
-      const { verdict, months } = await planReport(store, hold, report);
-      const { namedAs, holder, amount } = report;
+    for (const bankResult of bankResults.slice(0, limit)) {
+      const { verdict, months } = await planBankResult(store, hold, bankResult);
+      const { namedAs, holder, amount } = bankResult;
       const found = {
         platformStationId: months[0]?.platformStationId ?? null,
         months: months.map((one) => one.billYearMonth),
       };
-      items.push({ id: report.id, namedAs: namedAs!, holder, amount, verdict, ...found });
+      items.push({ id: bankResult.id, namedAs: namedAs!, holder, amount, verdict, ...found });
     }
-    return { items, nextCursor: reports.length > limit ? items.at(-1)!.id : null };
+    return { items, nextCursor: bankResults.length > limit ? items.at(-1)!.id : null };
   },
 });
 

@@ -1,25 +1,28 @@
 /** Lists and decides the bank's reports (RES-1 to RES-5, RES-10). */
 
 import { z } from 'zod';
-import { assignReport } from '../../../actions/payments/results/assign-report.ts';
-import { decideReports, noSuchReport } from '../../../actions/payments/results/decide-reports.ts';
-import { withOtherMonths } from '../../../actions/payments/results/reports-of-transfer.ts';
+import { assignBankResult } from '../../../actions/payments/results/assign-bank-result.ts';
+import { withOtherMonths } from '../../../actions/payments/results/bank-results-of-transfer.ts';
 import {
+  decideBankResults,
+  noSuchBankResult,
+} from '../../../actions/payments/results/decide-bank-results.ts';
+import {
+  BANK_RESULT_DECISIONS,
+  BANK_RESULT_SOURCES,
+  BANK_RESULT_STATUSES,
   MISMATCHES,
-  REPORT_DECISIONS,
-  REPORT_SOURCES,
-  REPORT_STATUSES,
   RESULT_OUTCOMES,
   UNMATCHED_STATUSES,
 } from '../../../domain/payments/results/unmatched-result.ts';
 import {
+  BANK_RESULT_SOURCE_WORDS,
+  BANK_RESULT_STATUS_WORDS,
   MISMATCH_WORDS,
-  REPORT_SOURCE_WORDS,
-  REPORT_STATUS_WORDS,
   RESULT_OUTCOME_WORDS,
   UNMATCHED_STATUS_WORDS,
 } from '../../../domain/payments/results/unmatched-result-words.ts';
-import { listReports } from '../../../store/payments/results/unmatched-result-lists.ts';
+import { listBankResults } from '../../../store/payments/results/unmatched-result-lists.ts';
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
@@ -28,7 +31,7 @@ import { readIdCursor } from '../../list-parameters.ts';
 import { reasonForAudit } from '../../reason-body.ts';
 import { command, list } from '../../route.ts';
 import { message } from '../../schema-texts.ts';
-import { TRANSFER_REPORT_ROUTES } from './transfer-reports.ts';
+import { TRANSFER_BANK_RESULT_ROUTES } from './transfer-bank-results.ts';
 
 const DECIDED_MAX = 1000;
 const MONTHS_MAX = 60;
@@ -126,7 +129,11 @@ const listResults = list('GET /unmatched-results', {
     const statuses =
       status === null ? null : status === 'BOOKED' ? (['BOOKED', 'REPEAT'] as const) : [status];
     const page = { beforeId: readIdCursor(cursor), limit };
-    const { items, nextCursor } = await listReports(store, { ...given, statuses, onlyUnmatched: true }, page);
+    const { items, nextCursor } = await listBankResults(
+      store,
+      { ...given, statuses, onlyUnmatched: true },
+      page,
+    );
     return {
       nextCursor,
       items: items.map(
@@ -154,10 +161,10 @@ const listResults = list('GET /unmatched-results', {
   },
 });
 
-const listAllReports = list('GET /payment-reports', {
+const listAllBankResults = list('GET /payment-reports', {
   id: 'listPaymentReports',
   summary: 'List all bank results (payments, failures and returns), each with its status',
-  filters: { status: filter.oneOf(REPORT_STATUSES, 'Only bank results in this status.'), ...FILTERS },
+  filters: { status: filter.oneOf(BANK_RESULT_STATUSES, 'Only bank results in this status.'), ...FILTERS },
   item: namedSchema(
     'PaymentReport',
     z.strictObject({
@@ -172,10 +179,10 @@ const listAllReports = list('GET /payment-reports', {
         .nullable()
         .meta({ description: 'Why the bank result needs or needed a decision.' }),
       status: z
-        .enum(REPORT_STATUSES)
+        .enum(BANK_RESULT_STATUSES)
         .meta({ description: 'While the bank result is OPEN, its month cannot be paid.' }),
       source: z
-        .enum(REPORT_SOURCES)
+        .enum(BANK_RESULT_SOURCES)
         .nullable()
         .meta({ description: 'Null: an earlier release has recorded the bank result.' }),
       serialNo: text.nullable(),
@@ -209,13 +216,16 @@ const listAllReports = list('GET /payment-reports', {
     words: {
       outcome: RESULT_OUTCOME_WORDS,
       mismatch: MISMATCH_WORDS,
-      status: REPORT_STATUS_WORDS,
-      source: REPORT_SOURCE_WORDS,
+      status: BANK_RESULT_STATUS_WORDS,
+      source: BANK_RESULT_SOURCE_WORDS,
     },
   },
   async read({ store }, { status, ...given }, { cursor, limit }) {
     const wanted = { ...given, statuses: status === null ? null : [status], onlyUnmatched: false };
-    const { items, nextCursor } = await listReports(store, wanted, { beforeId: readIdCursor(cursor), limit });
+    const { items, nextCursor } = await listBankResults(store, wanted, {
+      beforeId: readIdCursor(cursor),
+      limit,
+    });
     return { items: items.map(({ originalEventId, ...one }) => one), nextCursor };
   },
 });
@@ -230,7 +240,7 @@ const decideResults = command('POST /unmatched-results/decisions', {
       .boolean()
       .optional()
       .meta({ description: 'True: also apply the decision to the other months of the same row or event.' }),
-    decision: z.enum(REPORT_DECISIONS).meta({
+    decision: z.enum(BANK_RESULT_DECISIONS).meta({
       description:
         'BOOK: the bank did what the result says. DISMISS: it did not, and the books stay as they are. TAKE_BACK: reverses the booking of a bank result. REOPEN: a duplicate or dismissed bank result awaits a decision again.',
     }),
@@ -251,7 +261,7 @@ const decideResults = command('POST /unmatched-results/decisions', {
   ),
   async run({ store }, body, { operator, language }) {
     const ids = [...new Set(body.withTransfer ? await withOtherMonths(store, body.ids) : body.ids)];
-    const undecided = await decideReports(store, { ...body, ids, requester: operator });
+    const undecided = await decideBankResults(store, { ...body, ids, requester: operator });
     return {
       decided: ids.length - undecided.length,
       refused: undecided.map((one) => ({ ...one, message: one.message[language] })),
@@ -263,7 +273,7 @@ const assign = command('POST /payment-reports/{id}/months', {
   id: 'assignReport',
   summary: 'Book a pending bank result to months of a station',
   role: 'clerk',
-  ids: { id: noSuchReport },
+  ids: { id: noSuchBankResult },
   body: z.strictObject({
     partnerOrgId: fields.id,
     platformStationId: fields.id,
@@ -282,14 +292,14 @@ const assign = command('POST /payment-reports/{id}/months', {
   }),
   answer: namedSchema('AssignedReports', z.strictObject({ reportIds: z.array(id) })),
   run: async ({ store }, body, { path, operator }) => ({
-    reportIds: await assignReport(store, path.id, { ...body, requester: operator }),
+    reportIds: await assignBankResult(store, path.id, { ...body, requester: operator }),
   }),
 });
 
 export const UNMATCHED_RESULT_ROUTES = [
   listResults,
-  listAllReports,
+  listAllBankResults,
   decideResults,
   assign,
-  ...TRANSFER_REPORT_ROUTES,
+  ...TRANSFER_BANK_RESULT_ROUTES,
 ] as const;

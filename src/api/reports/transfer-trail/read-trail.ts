@@ -15,9 +15,9 @@ import { type Batch, listBatches } from '../../../store/payments/lists/batches.t
 import { findPaymentListOfVersion } from '../../../store/payments/lists/sent-orders.ts';
 import {
   findSubmitter,
-  listBankResults,
   listBookings,
   listLog,
+  listTrailBankResults,
   listTrailLines,
   type TrailLine,
 } from '../../../store/reports/transfer-trail/records.ts';
@@ -39,7 +39,7 @@ export async function readTrail(store: Store, reference: string): Promise<Trail>
   const first = lines.find((one) => one.reference === reference)!;
   const amount = moneyText(sumOf(lines.map((one) => one.amount)));
   const bookings = await listBookings(store, lines);
-  const results = await listBankResults(store, lines);
+  const results = await listTrailBankResults(store, lines);
   const sent = await readSendingFacts(store, first);
   const facts = [
     fact('TRANSFER', 'THEN', [first.purpose ?? reference], { amount }),

@@ -4,8 +4,8 @@ import { amount, sumOf } from '../../money.ts';
 import { dayOf } from '../../month.ts';
 import { findReferences } from '../lists/payment-reference.ts';
 import { type PaidMonth, purposeOf, purposeOfRent } from '../lists/transfer.ts';
-import type { PlacedReport } from '../results/report.ts';
-import { isSameDay } from '../results/same-report.ts';
+import type { PlacedBankResult } from '../results/bank-result.ts';
+import { isSameDay } from '../results/same-movement.ts';
 import { type LostPaymentVerdict, NO_RESULT_YET } from './payment-hold.ts';
 
 export interface PayableMonth {
@@ -22,9 +22,9 @@ export interface PayableMonth {
 }
 
 export interface LostPayment {
-  readonly report: PlacedReport;
+  readonly bankResult: PlacedBankResult;
   /** The other reports with its reference, or else with its name, and those of `mayBeSamePayment`. */
-  readonly others: readonly PlacedReport[];
+  readonly others: readonly PlacedBankResult[];
   /** Of the stations that it fits, oldest first. */
   readonly months: readonly PayableMonth[];
   readonly missingSince: string | null;
@@ -48,7 +48,7 @@ export function planLostPayment(payment: LostPayment): LostPaymentPlan {
 }
 
 /** For two reports of one station. A bank may give the reference in one of its exports, and not in another. */
-export function mayBeSamePayment(one: PlacedReport, other: PlacedReport): boolean {
+export function mayBeSamePayment(one: PlacedBankResult, other: PlacedBankResult): boolean {
   const lacksReference = [one, other].some(
     ({ namedAs }) => namedAs !== null && findReferences(namedAs).length === 0,
   );
@@ -58,13 +58,13 @@ export function mayBeSamePayment(one: PlacedReport, other: PlacedReport): boolea
 }
 
 /** The first case that fits applies. */
-function findObstacle({ report, others, months, missingSince }: LostPayment): LostPaymentVerdict | null {
-  const { outcome, time, namedAs, doubt } = report;
+function findObstacle({ bankResult, others, months, missingSince }: LostPayment): LostPaymentVerdict | null {
+  const { outcome, time, namedAs, doubt } = bankResult;
   const hasReference = findReferences(namedAs!).length > 0;
-  const clear = others.filter((one) => one.outcome !== 'UNCLEAR' && !namesOtherMonth(one, report));
+  const clear = others.filter((one) => one.outcome !== 'UNCLEAR' && !namesOtherMonth(one, bankResult));
   const standing = clear.filter((one) => one.status === 'OPEN' || one.mismatch === 'ASSIGNED');
   if (doubt === 'REOPENED') return 'OTHER_REPORTS';
-  if (isPending(report)) return clear.length > 0 ? 'MOVED_NOTHING' : 'UNANSWERED';
+  if (isPending(bankResult)) return clear.length > 0 ? 'MOVED_NOTHING' : 'UNANSWERED';
   if (outcome === 'UNCLEAR') return 'UNANSWERED';
   if (standing.some((one) => one.outcome !== 'FAILED' || outcome !== 'FAILED')) return 'OTHER_REPORTS';
   if (outcome === 'FAILED' && hasReference) return 'MOVED_NOTHING';
@@ -75,28 +75,28 @@ function findObstacle({ report, others, months, missingSince }: LostPayment): Lo
   return months.some(({ isOnList }) => isOnList) ? 'LIST_AT_BANK' : null;
 }
 
-function isPending({ outcome, bankReason }: PlacedReport): boolean {
+function isPending({ outcome, bankReason }: PlacedBankResult): boolean {
   return outcome === 'UNCLEAR' && bankReason === NO_RESULT_YET;
 }
 
 /** A row of our own list is named by reference, station and month. */
-function monthIn({ namedAs }: PlacedReport): string | undefined {
+function monthIn({ namedAs }: PlacedBankResult): string | undefined {
   return / (\d{4}-\d\d)$/.exec(namedAs!)?.[1];
 }
 
-function namesOtherMonth(one: PlacedReport, other: PlacedReport): boolean {
-  return new Set([one, other].flatMap((report) => monthIn(report) ?? [])).size > 1;
+function namesOtherMonth(one: PlacedBankResult, other: PlacedBankResult): boolean {
+  return new Set([one, other].flatMap((bankResult) => monthIn(bankResult) ?? [])).size > 1;
 }
 
 const stationOf = (month: PayableMonth): string => `${month.partnerOrgId}/${month.platformStationId}`;
 
 /** The runs of a station's payable months that have the report's payee and sum, and the months that its row names. */
-function listFittingRuns({ report, months }: LostPayment): PayableMonth[][] {
-  const { accountLastFour, bankReason, namedAs } = report;
+function listFittingRuns({ bankResult, months }: LostPayment): PayableMonth[][] {
+  const { accountLastFour, bankReason, namedAs } = bankResult;
   const [reference] = findReferences(namedAs!);
   const own = months.filter(
     ({ lastFour, billYearMonth }) =>
-      (accountLastFour ?? lastFour) === lastFour && (monthIn(report) ?? billYearMonth) === billYearMonth,
+      (accountLastFour ?? lastFour) === lastFour && (monthIn(bankResult) ?? billYearMonth) === billYearMonth,
   );
   // Lists of earlier releases name the bills' own months.
   const hasPurpose = (run: readonly PayableMonth[]): boolean =>
@@ -116,5 +116,7 @@ function listFittingRuns({ report, months }: LostPayment): PayableMonth[][] {
     .flatMap((all) =>
       all.flatMap((_, from) => all.slice(from).map((_, at) => all.slice(from, from + at + 1))),
     )
-    .filter((run) => sumOf(run.map((one) => one.amount)).equals(amount(report.amount)) && hasPurpose(run));
+    .filter(
+      (run) => sumOf(run.map((one) => one.amount)).equals(amount(bankResult.amount)) && hasPurpose(run),
+    );
 }

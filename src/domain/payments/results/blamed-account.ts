@@ -1,13 +1,13 @@
 /** Offers to hold the payee's account after a failure or return, because paying it again may fail too (PYT-7). */
 import type { Question } from '../../imports/question.ts';
-import type { PlacedReport, Report } from './report.ts';
+import type { BankResult, PlacedBankResult } from './bank-result.ts';
 
 const OF_PAYER = /付款(?:方|人|账|帐)|余额|限额|payer|balance|limit/i;
 const OF_ACCOUNT =
   /销户|销卡|注销|挂失|冻结|睡眠|久悬|不动户|无此|查无|(?:户名|姓名|[账帐卡][号户]).{0,6}(?:不符|不一致|不匹配|有误|错误|不正确|不存在|无效|异常|不正常|过期)|closed|frozen|dormant|(?:name|account|card).{0,20}(?:mismatch|not match|invalid|not found|not exist)|(?:invalid|unknown|wrong|no such) (?:name|account|card)/i;
 
 /** The question that offers to hold the report's account. Null unless the payment has failed or come back. */
-export function findHoldQuestion({ outcome, bankReason }: Report): Question | null {
+export function findHoldQuestion({ outcome, bankReason }: BankResult): Question | null {
   if (outcome !== 'FAILED' && outcome !== 'RETURNED') return null;
   const blamesAccount = OF_ACCOUNT.test(bankReason ?? '') && !OF_PAYER.test(bankReason ?? '');
   return blamesAccount ? HOLD_CARDS : HOLD_OTHER_CARDS;
@@ -53,7 +53,12 @@ export const holdMarkOf = (code: string) => (code === HOLD_CARDS.code ? 'blamesA
  * The last digits of the household's account, if the report shows them (PYT-8). A credit or a batch in a statement
  * names an account of the bank itself, and a spreadsheet turns the end of a long number into zeros.
  */
-export function findPaidAccount({ source, outcome, mismatch, accountLastFour }: PlacedReport): string | null {
+export function findPaidAccount({
+  source,
+  outcome,
+  mismatch,
+  accountLastFour,
+}: PlacedBankResult): string | null {
   const isOfPayee =
     source !== 'BANK' || (outcome === 'PAID' && (mismatch === 'OTHER_PERSON' || mismatch === 'ASSIGNED'));
   return isOfPayee && accountLastFour !== '0000' ? accountLastFour : null;

@@ -11,13 +11,13 @@
  */
 import { type Amount, amount, lesserOf, moneyText } from '../../money.ts';
 import { dayOf, startOfDay } from '../../month.ts';
+import type { BankResult } from './bank-result.ts';
 import { byTime } from './payment-state.ts';
-import { book, isUnbooked, type Payment, type ReportPlace } from './place.ts';
-import type { Report } from './report.ts';
+import { type BankResultPlace, book, isUnbooked, type Payment } from './place.ts';
 import { isEarlier, standingPayments } from './result-history.ts';
 
 interface Standing {
-  readonly payment: ReportPlace;
+  readonly payment: BankResultPlace;
   left: Amount;
 }
 
@@ -28,27 +28,27 @@ export interface Occasion {
   readonly believesReturns?: boolean;
 }
 
-const isTrue = ({ status, isConfirmed }: ReportPlace) =>
+const isTrue = ({ status, isConfirmed }: BankResultPlace) =>
   status === 'BOOKED' || (status === 'OPEN' && isConfirmed);
 
 /**
  * Marks the places whose bookings differ from what the true reports say.
  * @returns the rests of the payments, oldest first
  */
-export function followTrueReports(
+export function followTrueBankResults(
   of: Payment,
-  places: readonly ReportPlace[],
+  places: readonly BankResultPlace[],
   { isDecided = false, believesReturns = false }: Occasion,
-): Pick<Report, 'amount' | 'time'>[] {
+): Pick<BankResult, 'amount' | 'time'>[] {
   const { payments = [], backs = [] } = Object.groupBy(places.toSorted(byTime), ({ outcome }) =>
     outcome === 'PAID' ? 'payments' : 'backs',
   );
   const standing = payments.filter(isTrue).map((payment) => ({ payment, left: amount(payment.amount) }));
   for (const { payment } of standing) if (payment.status === 'OPEN') book(payment);
-  const isStored = ({ before }: ReportPlace) => !isDecided && before?.status === 'BOOKED';
+  const isStored = ({ before }: BankResultPlace) => !isDecided && before?.status === 'BOOKED';
   // Money that was taken back stays so, whatever the times say, unless a payment has turned out to be false.
   const areKept = !payments.some(isUnbooked);
-  const reachOf = (back: ReportPlace) =>
+  const reachOf = (back: BankResultPlace) =>
     standing.filter(
       ({ payment, left }) =>
         !left.isZero() &&
@@ -85,14 +85,14 @@ export function followTrueReports(
   );
 }
 
-function bookAs(back: ReportPlace, taken: string | null): void {
+function bookAs(back: BankResultPlace, taken: string | null): void {
   book(back);
   back.takesBack = taken !== null;
   back.amount = taken ?? (back.outcome === 'FAILED' ? null : back.amount);
 }
 
 /** Whether a return, reversal or failure can be about this payment. The first case that fits decides. */
-export function mayTakeBack({ history }: Payment, back: ReportPlace, payment: ReportPlace): boolean {
+export function mayTakeBack({ history }: Payment, back: BankResultPlace, payment: BankResultPlace): boolean {
   // A reversal names its payment. The rest of a payment, or one that was booked again, has no report of its own.
   if (back.outcome === 'REVERSED')
     return isNamed(back, payment) || standingPayments(history).some((one) => isNamed(back, one));
@@ -111,13 +111,13 @@ export function mayTakeBack({ history }: Payment, back: ReportPlace, payment: Re
   return !(isBelievedAlone && payment.source === 'BANK') || isEarlier(payment.time, time);
 }
 
-function hasOtherSerial({ serialNo }: Report, other: Report): boolean {
+function hasOtherSerial({ serialNo }: BankResult, other: BankResult): boolean {
   return serialNo !== null && other.serialNo !== null && serialNo !== other.serialNo;
 }
 
 function isNamed(
-  { reversedEventId }: ReportPlace,
-  payment: Pick<ReportPlace, 'eventId'> & Partial<ReportPlace>,
+  { reversedEventId }: BankResultPlace,
+  payment: Pick<BankResultPlace, 'eventId'> & Partial<BankResultPlace>,
 ): boolean {
   return (payment.toBook?.eventId ?? payment.bookedEventId ?? payment.eventId ?? '') === reversedEventId;
 }
@@ -126,7 +126,7 @@ function isNamed(
  * Takes from the newest payments, because an older return could not reach them. Without an amount, it takes one whole.
  * @returns the amount, or null if the payments do not cover it
  */
-function take(back: ReportPlace, reach: readonly Standing[]): string | null {
+function take(back: BankResultPlace, reach: readonly Standing[]): string | null {
   const stated = back.outcome === 'FAILED' && !back.takesBack ? null : back.amount;
   const rankOf = ({ payment, left }: Standing) =>
     [
@@ -149,13 +149,13 @@ function take(back: ReportPlace, reach: readonly Standing[]): string | null {
 /** For a report that no true payment covers. Only a failure, or the return of the whole, says that nothing was paid. */
 function awaitsPayment(
   of: Payment,
-  back: ReportPlace,
-  payments: readonly ReportPlace[],
+  back: BankResultPlace,
+  payments: readonly BankResultPlace[],
   reach: readonly Standing[],
 ): boolean {
   const isPart = back.outcome === 'RETURNED' && !amount(back.amount ?? of.amount).equals(of.amount);
   // A statement's debit is not waited for, because the credit will explain it.
-  const mayBeIts = (one: ReportPlace) =>
+  const mayBeIts = (one: BankResultPlace) =>
     one.status === 'OPEN' && one.source !== 'BANK' && mayTakeBack(of, back, one);
   return back.outcome === 'REVERSED' || isPart || reach.length > 0 || payments.some(mayBeIts);
 }

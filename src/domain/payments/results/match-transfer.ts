@@ -4,11 +4,11 @@ import { amount } from '../../money.ts';
 import { dayOf } from '../../month.ts';
 import { sha256Hex } from '../../sha256.ts';
 import type { OpenTransfer } from '../lists/batch-rows.ts';
-import { hasMovedOn, type PlacedReport, type Report } from './report.ts';
+import { type BankResult, hasMovedOn, type PlacedBankResult } from './bank-result.ts';
 import type { ResultRow } from './result-claim.ts';
 import { findResultMeaning, isReturnWord } from './result-words.ts';
 import { isSameName } from './row-doubts.ts';
-import { isSameDay, isSameRow } from './same-report.ts';
+import { isSameDay, isSameRow } from './same-movement.ts';
 import type { AccountMatch } from './unmatched-result.ts';
 
 /** A spreadsheet keeps 15 digits, and may round the last of them. */
@@ -82,7 +82,7 @@ export function amountIn({ cells }: ResultRow): string {
 }
 
 /** A bank may use a serial number again on another day. But a return has that of its payment, on any day. */
-export function hasSerialOf({ cells }: ResultRow, stored: Report): boolean {
+export function hasSerialOf({ cells }: ResultRow, stored: BankResult): boolean {
   if (cells.serialNo === null) return false;
   if (stored.outcome === 'PAID' && isReturnWord(cells.paymentResult)) return true;
   return isSameDay(cells.paidTime, stored.time);
@@ -110,14 +110,14 @@ interface TransferMatch {
 }
 
 /** A stored report with the row's digest, and its transfer if it has one. */
-type EqualReport = PlacedReport & { readonly reference: string | undefined };
+type EqualBankResult = PlacedBankResult & { readonly reference: string | undefined };
 
 /** A file with several batches is uploaded once for each. So a row that has found its transfer before keeps it. */
 export function matchRow(
   row: ResultRow,
-  origin: Pick<Report, 'fileDigest' | 'fileRow'>,
+  origin: Pick<BankResult, 'fileDigest' | 'fileRow'>,
   batch: NamedBatch | null,
-  equal: readonly EqualReport[],
+  equal: readonly EqualBankResult[],
 ): TransferMatch {
   const same = equal.filter((one) => hasSerialOf(row, one) || isSameRow(one, origin));
   if (same.some((one) => isAssigned(row, one))) return { match: 'NO_SUCH_TRANSFER' };
@@ -146,13 +146,13 @@ function hasLongSerial({ cells: { serialNo, payeeAccountNo } }: ResultRow): bool
   return serialNo !== payeeAccountNo && (serialNo ?? '').replace(/^0+/, '').length >= LONG_SERIAL_MIN;
 }
 
-function soleTransferOf(reports: readonly EqualReport[]): string | undefined {
-  const [first, second] = new Set(reports.flatMap(({ reference }) => reference ?? []));
+function soleTransferOf(bankResults: readonly EqualBankResult[]): string | undefined {
+  const [first, second] = new Set(bankResults.flatMap(({ reference }) => reference ?? []));
   return second === undefined ? first : undefined;
 }
 
 /** Whether a person has booked the row's movement to months (RES-12). */
-export function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }: PlacedReport): boolean {
+export function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }: PlacedBankResult): boolean {
   return (
     mismatch === 'ASSIGNED' &&
     namedAs !== null &&

@@ -65,10 +65,10 @@ export function withMaskedReason<Result extends PaymentResult>(result: Result): 
     : result;
 }
 
-export function reportOf(result: PaymentResult): ReportedResult {
-  const report = { outcome: result.outcome, amount: null, bankReason: null, reversedEventId: null };
-  if (result.outcome === 'PAID') return { ...report, amount: result.amount, time: result.paidTime };
-  const explained = { ...report, bankReason: cutBankReason(result.reason) };
+export function reportedResultOf(result: PaymentResult): ReportedResult {
+  const bankResult = { outcome: result.outcome, amount: null, bankReason: null, reversedEventId: null };
+  if (result.outcome === 'PAID') return { ...bankResult, amount: result.amount, time: result.paidTime };
+  const explained = { ...bankResult, bankReason: cutBankReason(result.reason) };
   if (result.outcome === 'FAILED') return { ...explained, time: result.failedTime ?? null };
   if (result.outcome === 'RETURNED')
     return { ...explained, amount: result.amount ?? null, time: result.returnedTime };

@@ -3,9 +3,9 @@
  * of the reports. Where only their order could decide, nothing is accepted, and a person decides.
  */
 import { amount, sumOf } from '../../money.ts';
-import type { Report } from './report.ts';
+import type { BankResult } from './bank-result.ts';
 import { isSameAmount } from './result-history.ts';
-import { areProvenTwo } from './same-report.ts';
+import { areProvenTwo } from './same-movement.ts';
 
 interface Movements<Movement> {
   readonly payments: readonly Movement[];
@@ -17,9 +17,9 @@ interface Movements<Movement> {
 
 interface Case {
   readonly state: string;
-  when(movements: Movements<Report>): boolean;
+  when(movements: Movements<BankResult>): boolean;
   /** The reports that answer the payment. */
-  accepts<Movement extends Report>(movements: Movements<Movement>): readonly Movement[];
+  accepts<Movement extends BankResult>(movements: Movements<Movement>): readonly Movement[];
 }
 
 const nothing = (): never[] => [];
@@ -67,23 +67,23 @@ export interface PaymentState<Movement> {
 }
 
 /** @param reports one for each movement: no repeats, and none that is dismissed or in doubt */
-export function stateOfPayment<Movement extends Report>(
-  reports: readonly Movement[],
+export function stateOfPayment<Movement extends BankResult>(
+  bankResults: readonly Movement[],
   ordered: string,
 ): PaymentState<Movement> {
   const {
     PAID = [],
     RETURNED = [],
     FAILED = [],
-  } = Object.groupBy(reports.toSorted(byTime), (one) => one.outcome);
+  } = Object.groupBy(bankResults.toSorted(byTime), (one) => one.outcome);
   const movements = { payments: PAID, returns: RETURNED, failures: FAILED, ordered };
   const { state, accepts } = CASES.find(({ when }: Case) => when(movements))!;
   return { state, accepted: (accepts as Case['accepts'])(movements) };
 }
 
 /** Reports of the same time stand by their other values, so that the order of rows never chooses one. */
-export function byTime(one: Report, other: Report): number {
-  const keyOf = (report: Report) =>
-    [report.time ?? 'none', report.serialNo, report.eventId, report.amount].join(' ');
+export function byTime(one: BankResult, other: BankResult): number {
+  const keyOf = (bankResult: BankResult) =>
+    [bankResult.time ?? 'none', bankResult.serialNo, bankResult.eventId, bankResult.amount].join(' ');
   return keyOf(one).localeCompare(keyOf(other), 'en');
 }

@@ -4,7 +4,7 @@
  * A movement is one thing that the bank has done, such as a payment or a return. Several reports may tell of it. One of
  * them, the head, is booked or waits, and the others are its repeats.
  */
-import type { PlacedReport, Report } from './report.ts';
+import type { BankResult, PlacedBankResult } from './bank-result.ts';
 import type { ResultHistory } from './result-history.ts';
 
 export interface Payment {
@@ -13,35 +13,35 @@ export interface Payment {
   /** Why its order expects no result for it; null if it does. */
   readonly closedBecause: 'ORDER_VOID' | 'OTHER_VERSION' | 'BILL_NOT_HELD' | null;
   readonly history: ResultHistory;
-  readonly reports: readonly PlacedReport[];
+  readonly bankResults: readonly PlacedBankResult[];
 }
 
 type Changeable<Of> = { -readonly [Name in keyof Of]: Of[Name] };
 
 /** The caller stores the fields that have changed. A waiting failure or return gets the amount that it would take back. */
-export interface ReportPlace extends Changeable<PlacedReport> {
+export interface BankResultPlace extends Changeable<PlacedBankResult> {
   /** For a repeat, the head of its movement, unless that belongs to another bill. */
-  original: ReportPlace | null;
+  original: BankResultPlace | null;
   /** Set if the movement is to be booked now. The booking takes its event id and time from this report. */
-  toBook: Report | null;
+  toBook: BankResult | null;
   /** Its booking takes money back. Otherwise a return is booked as a mere failure. */
   takesBack: boolean;
   /** The first arrival that reports this waiting movement and has no doubt itself. */
-  clearedBy: Report | null;
+  clearedBy: BankResult | null;
   /** As it was stored; null for a report that has just come. */
-  readonly before: PlacedReport | null;
+  readonly before: PlacedBankResult | null;
 }
 
-export function placeOf(report: Report, before: PlacedReport | null = null): ReportPlace {
+export function placeOf(bankResult: BankResult, before: PlacedBankResult | null = null): BankResultPlace {
   return {
     ...{ id: null, status: 'OPEN', mismatch: null, repeatOfId: null, bookedEventId: null },
-    ...report,
+    ...bankResult,
     ...{ original: null, toBook: null, takesBack: false, clearedBy: null, before },
   };
 }
 
-export function placesOf({ reports, history }: Payment): ReportPlace[] {
-  const places = reports.map((report) => placeOf(report, report));
+export function placesOf({ bankResults, history }: Payment): BankResultPlace[] {
+  const places = bankResults.map((bankResult) => placeOf(bankResult, bankResult));
   for (const place of places) {
     place.original = places.find(({ id }) => id !== null && id === place.repeatOfId) ?? null;
     place.takesBack = findTakenBack(history, place) !== undefined;
@@ -52,48 +52,52 @@ export function placesOf({ reports, history }: Payment): ReportPlace[] {
 /** The payment that a booked report has taken back. */
 export function findTakenBack(
   { payments }: ResultHistory,
-  { status, bookedEventId }: PlacedReport,
+  { status, bookedEventId }: PlacedBankResult,
 ): ResultHistory['payments'][number] | undefined {
   return payments.find(({ takenBack }) => status === 'BOOKED' && takenBack?.eventId === bookedEventId);
 }
 
 /** Whether a booked return or reversal is about the payment of this report. */
-export function hasComeBack({ history, reports }: Payment, paid: PlacedReport): boolean {
+export function hasComeBack({ history, bankResults }: Payment, paid: PlacedBankResult): boolean {
   const back = history.payments.find(({ eventId }) => eventId === paid.bookedEventId)?.takenBack;
   // A return is booked against the last of two equal payments, but its serial number may name the first.
-  const isAboutIt = ({ bookedEventId, outcome, serialNo }: PlacedReport) =>
+  const isAboutIt = ({ bookedEventId, outcome, serialNo }: PlacedBankResult) =>
     bookedEventId === back?.eventId ||
     (outcome === 'RETURNED' && serialNo !== null && serialNo === paid.serialNo);
-  return paid.outcome === 'PAID' && reports.some((one) => one.status === 'BOOKED' && isAboutIt(one));
+  return paid.outcome === 'PAID' && bankResults.some((one) => one.status === 'BOOKED' && isAboutIt(one));
 }
 
 /** The head of the report's movement: its original if it is a repeat, and otherwise the report itself. */
-export function headOf(place: ReportPlace): ReportPlace {
+export function headOf(place: BankResultPlace): BankResultPlace {
   return place.original ?? place;
 }
 
 /** Whether the booking that it has had ends now. It may get another one. */
-export function isUnbooked({ before, status, toBook }: ReportPlace): boolean {
+export function isUnbooked({ before, status, toBook }: BankResultPlace): boolean {
   return before?.status === 'BOOKED' && (status !== 'BOOKED' || toBook !== null);
 }
 
 /** Only a person's decision ends these doubts. Any other doubt ends when a report without one confirms the movement. */
-export function isForPerson({ doubt }: Report): boolean {
+export function isForPerson({ doubt }: BankResult): boolean {
   return (
     doubt === 'TAKEN_BACK' || doubt === 'REOPENED' || doubt === 'OTHER_PERSON' || doubt === 'OTHER_AMOUNT'
   );
 }
 
-export function book(place: ReportPlace): void {
+export function book(place: BankResultPlace): void {
   Object.assign(place, { status: 'BOOKED', toBook: place.clearedBy ?? place });
 }
 
-export function makeRepeat(places: readonly ReportPlace[], repeat: ReportPlace, original: ReportPlace): void {
+export function makeRepeat(
+  places: readonly BankResultPlace[],
+  repeat: BankResultPlace,
+  original: BankResultPlace,
+): void {
   for (const one of places) if (one.original === repeat) one.original = original;
   Object.assign(repeat, { status: 'REPEAT', original });
 }
 
-export function reopen(place: ReportPlace, mismatch: ReportPlace['mismatch'] = 'REOPENED'): void {
+export function reopen(place: BankResultPlace, mismatch: BankResultPlace['mismatch'] = 'REOPENED'): void {
   Object.assign(place, { status: 'OPEN', mismatch, doubt: 'REOPENED', original: null, repeatOfId: null });
 }
 
@@ -102,9 +106,9 @@ export function reopen(place: ReportPlace, mismatch: ReportPlace['mismatch'] = '
  * has paid, so its report is no longer a repeat, and waits (RES-7, RES-10).
  */
 export function reopenWitness(
-  places: readonly ReportPlace[],
-  head: ReportPlace,
-  mismatch?: ReportPlace['mismatch'],
+  places: readonly BankResultPlace[],
+  head: BankResultPlace,
+  mismatch?: BankResultPlace['mismatch'],
 ): void {
   // The reconciliation reports a line again that the books no longer explain.
   const [witness, ...others] = places.filter(

@@ -90,19 +90,20 @@ export function readClaim(row: ResultRow, file: ResultFile): ResultClaim {
 }
 
 /** The row as a result, or null if it has no clear one. */
-export function reportOfRow({ cells }: ResultRow, claim: ResultClaim): ReportedResult | null {
-  const report = { time: claim.time, bankReason: null, reversedEventId: null };
+export function reportedResultOfRow({ cells }: ResultRow, claim: ResultClaim): ReportedResult | null {
+  const bankResult = { time: claim.time, bankReason: null, reversedEventId: null };
   if (claim.outcome === 'PAID') {
     const isClear = claim.otherAmount === null && amount(claim.amount).greaterThan(0);
-    return isClear ? { ...report, outcome: 'PAID', amount: claim.amount } : null;
+    return isClear ? { ...bankResult, outcome: 'PAID', amount: claim.amount } : null;
   }
   if (claim.outcome !== 'FAILED') return null;
   const bankReason = cutBankReason(cells.failureReason);
-  if (!isReturnWord(cells.paymentResult)) return { ...report, outcome: 'FAILED', amount: null, bankReason };
+  if (!isReturnWord(cells.paymentResult))
+    return { ...bankResult, outcome: 'FAILED', amount: null, bankReason };
   // Some banks write a return as a negative amount, or as 0.
   const returned = amount(claim.otherAmount ?? claim.amount).abs();
   return {
-    ...report,
+    ...bankResult,
     outcome: 'RETURNED',
     amount: returned.isZero() ? null : moneyText(returned),
     bankReason,

@@ -1,9 +1,9 @@
 /** Words for payment results that did not fit the books. */
 import type { Words } from '../../words.ts';
 import type {
+  BankResultSource,
+  BankResultStatus,
   Mismatch,
-  ReportSource,
-  ReportStatus,
   ResultOutcome,
   UnmatchedStatus,
 } from './unmatched-result.ts';
@@ -22,12 +22,12 @@ export const UNMATCHED_STATUS_WORDS: Words<UnmatchedStatus> = {
   DISMISSED: { en: 'Dismissed', zh: '已忽略' },
 };
 
-export const REPORT_STATUS_WORDS: Words<ReportStatus> = {
+export const BANK_RESULT_STATUS_WORDS: Words<BankResultStatus> = {
   ...UNMATCHED_STATUS_WORDS,
   REPEAT: { en: 'Duplicate', zh: '重复' },
 };
 
-export const REPORT_SOURCE_WORDS: Words<ReportSource> = {
+export const BANK_RESULT_SOURCE_WORDS: Words<BankResultSource> = {
   FILE: { en: 'Result file', zh: '结果文件' },
   API: { en: 'Sent by an API client', zh: '接口' },
   HAND: { en: 'Entered by hand', zh: '手工录入' },

@@ -8,19 +8,19 @@ export const UNMATCHED_STATUSES = ['OPEN', 'BOOKED', 'DISMISSED'] as const;
 export type UnmatchedStatus = (typeof UNMATCHED_STATUSES)[number];
 
 /** The four places of a report. */
-export const REPORT_STATUSES = ['OPEN', 'BOOKED', 'REPEAT', 'DISMISSED'] as const;
-export type ReportStatus = (typeof REPORT_STATUSES)[number];
+export const BANK_RESULT_STATUSES = ['OPEN', 'BOOKED', 'REPEAT', 'DISMISSED'] as const;
+export type BankResultStatus = (typeof BANK_RESULT_STATUSES)[number];
 
 /** HAND: entered by a person who is signed in. EARLIER: a row in a file of earlier payments (PAY-13). BANK: a line of an account statement (REC-6). */
-export const REPORT_SOURCES = ['FILE', 'API', 'HAND', 'EARLIER', 'BANK'] as const;
-export type ReportSource = (typeof REPORT_SOURCES)[number];
+export const BANK_RESULT_SOURCES = ['FILE', 'API', 'HAND', 'EARLIER', 'BANK'] as const;
+export type BankResultSource = (typeof BANK_RESULT_SOURCES)[number];
 
-export const REPORT_DECISIONS = ['BOOK', 'DISMISS', 'TAKE_BACK', 'REOPEN'] as const;
-export type ReportDecision = (typeof REPORT_DECISIONS)[number];
+export const BANK_RESULT_DECISIONS = ['BOOK', 'DISMISS', 'TAKE_BACK', 'REOPEN'] as const;
+export type BankResultDecision = (typeof BANK_RESULT_DECISIONS)[number];
 
 /** The things that a person can say about a report. With OPEN, it is not known yet. */
-export const REPORT_FACTS = ['TRUE', 'FALSE', 'REPEATS', 'OPEN'] as const;
-export type ReportFact = (typeof REPORT_FACTS)[number];
+export const BANK_RESULT_FACTS = ['TRUE', 'FALSE', 'REPEATS', 'OPEN'] as const;
+export type BankResultFact = (typeof BANK_RESULT_FACTS)[number];
 
 /** Why a result did not fit. `unmatched-result-words.ts` explains each. */
 export const MISMATCHES = [

@@ -2,10 +2,14 @@
 import { amount, moneyText, sumOf } from '../../money.ts';
 import { dayOf } from '../../month.ts';
 import { isRestEvent } from '../../payments/results/payment-result.ts';
-import type { ReportSource, ReportStatus, ResultOutcome } from '../../payments/results/unmatched-result.ts';
+import type {
+  BankResultSource,
+  BankResultStatus,
+  ResultOutcome,
+} from '../../payments/results/unmatched-result.ts';
 import {
-  REPORT_SOURCE_WORDS,
-  REPORT_STATUS_WORDS,
+  BANK_RESULT_SOURCE_WORDS,
+  BANK_RESULT_STATUS_WORDS,
   RESULT_OUTCOME_WORDS,
 } from '../../payments/results/unmatched-result-words.ts';
 import type { Text } from '../../text.ts';
@@ -25,15 +29,15 @@ interface Result {
 /** A payment, a reversal (negative) or a failure in the books. */
 export type Booking = Result & { readonly eventId: string };
 
-export interface BankResult extends Result {
-  readonly status: ReportStatus;
-  readonly source: ReportSource | null;
+export interface TrailBankResult extends Result {
+  readonly status: BankResultStatus;
+  readonly source: BankResultSource | null;
   readonly serialNo: string | null;
   readonly bookedEventId: string | null;
 }
 
 /** @param bookings oldest first; earlier releases have stored some without a bank result */
-export function resultFacts(bookings: readonly Booking[], results: readonly BankResult[]): Fact[] {
+export function resultFacts(bookings: readonly Booking[], results: readonly TrailBankResult[]): Fact[] {
   const booked = withoutRests(bookings).map((booking) => {
     const result = results.find(({ bookedEventId }) => bookedEventId === booking.eventId);
     const one = { ...booking, source: result?.source ?? null, serialNo: result?.serialNo ?? null };
@@ -45,7 +49,7 @@ export function resultFacts(bookings: readonly Booking[], results: readonly Bank
   const unbooked = results
     .filter(({ status }) => status !== 'BOOKED')
     .map((one) => ({
-      ...fact('UNBOOKED_RESULT', 'TODAY', [REPORT_STATUS_WORDS[one.status], ...partsOf(one)], one),
+      ...fact('UNBOOKED_RESULT', 'TODAY', [BANK_RESULT_STATUS_WORDS[one.status], ...partsOf(one)], one),
       bill: one.orderBillId,
     }));
   return [
@@ -54,12 +58,12 @@ export function resultFacts(bookings: readonly Booking[], results: readonly Bank
   ];
 }
 
-function partsOf(one: Result & Pick<BankResult, 'source' | 'serialNo'>): (Text | string | null)[] {
+function partsOf(one: Result & Pick<TrailBankResult, 'source' | 'serialNo'>): (Text | string | null)[] {
   return [
     RESULT_OUTCOME_WORDS[one.outcome],
     one.resultTime && dayOf(one.resultTime),
     labelled('serial number', '流水号', one.serialNo),
-    one.source && REPORT_SOURCE_WORDS[one.source],
+    one.source && BANK_RESULT_SOURCE_WORDS[one.source],
     freeText(one.reason),
   ];
 }
@@ -97,7 +101,7 @@ function joinBills(facts: readonly (Fact & { readonly bill: string })[]): Fact[]
 export function stateFact(
   ordered: string,
   bookings: readonly Booking[],
-  results: readonly BankResult[],
+  results: readonly TrailBankResult[],
   isWithdrawn: boolean,
 ): Fact {
   const paid = sumOf(bookings.map((one) => one.amount));

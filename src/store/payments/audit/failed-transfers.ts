@@ -17,15 +17,15 @@ const failure = alias(PaymentFailure, 'failure');
 const line = alias(PaymentListLine, 'line');
 const list = alias(PaymentList, 'pl');
 const payee = alias(BankAccount, 'payee');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const transfer = alias(PaymentTransfer, 't');
 
 const FAILURE = sql`${pick(line, 'orderBillId')}, ${pick(transfer, 'reference', 'amount')}, ${pick(payee, 'holder', 'lastFour')},
   ${pick(batch, 'paymentOrderVersionId', 'projectCompanyId', 'batchNo', 'payingAccountId')}, ${batch.amount.as('batchAmount')},
   ${list.createTime.as('sentTime')}, ${pick(failure, 'failedTime')},
-  (SELECT COUNT(*) FROM ${report.by('idx_unmatched_order_bill')}
-    WHERE ${report.orderBillId} = ${bill.id} AND ${report.bookedEventId} = ${failure.eventId}
-      AND ${is(report.source, ['FILE', 'API'])} AND ${failure.returned} = 0) ${AS.numeric('bankReports')}`;
+  (SELECT COUNT(*) FROM ${bankResult.by('idx_unmatched_order_bill')}
+    WHERE ${bankResult.orderBillId} = ${bill.id} AND ${bankResult.bookedEventId} = ${failure.eventId}
+      AND ${is(bankResult.source, ['FILE', 'API'])} AND ${failure.returned} = 0) ${AS.numeric('resultsFromBank')}`;
 
 /** Leaves out the bills of lists without accounts, which have no transfers. */
 export function listFailures(db: Db, orderBillIds: readonly string[]): Promise<RowOf<typeof FAILURE>[]> {

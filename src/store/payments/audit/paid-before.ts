@@ -11,13 +11,13 @@ import {
   PaymentFact,
   PaymentFailure,
 } from '../../entities/payment-result.ts';
-import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { BankResultHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { AS, alias, type Columns, is, isNot, outerAlias, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 import { referenceOf } from '../lists/payment-list-lines.ts';
 import { isLive } from '../locks/bill-locks.ts';
+import { isDismissedByPerson } from '../results/bank-results.ts';
 import { isShortPaid, paidFor } from '../results/payment-facts.ts';
-import { isDismissedByPerson } from '../results/reports.ts';
 import { auditedBill as bill, type Finder, forLargerProposals, isUnpaidSince } from './finder.ts';
 
 const answer = alias(UnmatchedResult, 'answer');
@@ -28,10 +28,10 @@ const earlier = alias(EarlierPayment, 'e');
 const failure = outerAlias(PaymentFailure, 'failure');
 const former = alias(OrderBill, 'former_bill');
 const formerOrder = alias(PaymentOrderTable, 'former_order');
-const hold = alias(ReportHold, 'h');
+const hold = alias(BankResultHold, 'h');
 const lock = alias(BillLock, 'l');
 const line = outerAlias(PaymentListLine, 'line');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const reversal = outerAlias(PaymentFact, 'reversal');
 
 const reason = 'MAY_BE_PAID';
@@ -40,8 +40,8 @@ const isOfMonth = (row: Columns<'platformStationId' | 'billYearMonth'>): Stateme
   sql`${row.platformStationId} = ${bill.platformStationId} AND ${row.billYearMonth} = ${bill.billYearMonth}`;
 
 const ofFailure = (column: Statement): Statement => sql`(SELECT MAX(${column})
-  FROM ${report.by('idx_unmatched_order_bill')}
- WHERE ${report.orderBillId} = ${former.id} AND ${report.bookedEventId} = ${failure.eventId})`;
+  FROM ${bankResult.by('idx_unmatched_order_bill')}
+ WHERE ${bankResult.orderBillId} = ${former.id} AND ${bankResult.bookedEventId} = ${failure.eventId})`;
 
 const ofReversal = (member: string): Statement => sql`NULLIF(${memberText(reversal.detail, member)}, 'null')`;
 
@@ -52,7 +52,7 @@ const evidenceOf = (
   key: Statement,
 ): Statement => sql`(SELECT COALESCE(MAX(IF(${isNot(bankLine.state, 'MATCHED')}, 2,
     ${bankLine.decidedBy} IS NULL AND IF(${bankLine.subject} = ${referenceOf(line)}, ${bankLine.amount} >= ${former.amount},
-      ${bankLine.subject} = ${SUM_KEY} AND ${failure.returned} = 0 AND ${ofFailure(report.source)} <> 'HAND'))), 0)
+      ${bankLine.subject} = ${SUM_KEY} AND ${failure.returned} = 0 AND ${ofFailure(bankResult.source)} <> 'HAND'))), 0)
   FROM ${bankLine.by('idx_bank_line_counts')} WHERE ${bankLine.countsFor} = ${key})`;
 
 /**
@@ -71,12 +71,12 @@ const IS_FAILURE = sql`${failure.eventId} IS NOT NULL AND COALESCE(${reversal.ev
 const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
   reason,
   cause: sql`CASE WHEN ${reversal.id} IS NOT NULL THEN 'TAKEN_BACK' WHEN ${failure.eventId} IS NULL THEN 'LISTED'
-    WHEN ${ofFailure(report.source)} = 'HAND' THEN 'FAILED_BY_HAND' ELSE 'FAILED' END`,
+    WHEN ${ofFailure(bankResult.source)} = 'HAND' THEN 'FAILED_BY_HAND' ELSE 'FAILED' END`,
   fact: sql`COALESCE(${reversal.id}, ${former.id})`,
   subject: formerOrder.orderNo,
   was: sql`COALESCE(-${reversal.amount}, ${former.amount})`,
   now: paidFor(former),
-  actor: sql`COALESCE(${ofReversal('actor')}, ${ofFailure(report.receivedFrom)})`,
+  actor: sql`COALESCE(${ofReversal('actor')}, ${ofFailure(bankResult.receivedFrom)})`,
   note: sql`COALESCE(${ofReversal('reason')}, ${failure.reason})`,
   joins: sql`STRAIGHT_JOIN ${former.by('idx_order_bill_station')} ON ${isOfMonths} AND ${former.id} < ${bill.id}
     LEFT JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${former.id}
@@ -92,35 +92,35 @@ const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
 });
 
 /** A report that was booked before its dismissal has a reversal. */
-const IS_DISMISSED = sql`${isDismissedByPerson(report)} AND ${is(report.outcome, ['PAID', 'UNCLEAR'])}
-  AND ${report.bookedEventId} IS NULL`;
+const IS_DISMISSED = sql`${isDismissedByPerson(bankResult)} AND ${is(bankResult.outcome, ['PAID', 'UNCLEAR'])}
+  AND ${bankResult.bookedEventId} IS NULL`;
 
 const DISMISSED: Finder = {
   reason,
   cause: 'DISMISSED',
-  fact: report.id,
-  was: report.amount,
-  actor: report.decidedBy,
-  note: report.decisionReason,
+  fact: bankResult.id,
+  was: bankResult.amount,
+  actor: bankResult.decidedBy,
+  note: bankResult.decisionReason,
   rare: {
     key: 'platformStationId',
-    column: report.platformStationId,
-    from: () => sql`${report.by('idx_unmatched_status')} WHERE ${is(report.status, 'DISMISSED')}`,
+    column: bankResult.platformStationId,
+    from: () => sql`${bankResult.by('idx_unmatched_status')} WHERE ${is(bankResult.status, 'DISMISSED')}`,
   },
-  joins: sql`STRAIGHT_JOIN ${report.by('idx_unmatched_month')} ON ${isOfMonth(report)} AND ${IS_DISMISSED}`,
+  joins: sql`STRAIGHT_JOIN ${bankResult.by('idx_unmatched_month')} ON ${isOfMonth(bankResult)} AND ${IS_DISMISSED}`,
 };
 
 /** A pending row whose result has come (HLD-4). */
-const IS_ANSWERED = sql`${report.bankReason} <=> ${NO_RESULT_YET} AND (SELECT COUNT(*) FROM ${answer.by('idx_unmatched_named')}
-  WHERE ${answer.namedAs} = ${report.namedAs} AND ${isNot(answer.outcome, 'UNCLEAR')}) > 0`;
+const IS_ANSWERED = sql`${bankResult.bankReason} <=> ${NO_RESULT_YET} AND (SELECT COUNT(*) FROM ${answer.by('idx_unmatched_named')}
+  WHERE ${answer.namedAs} = ${bankResult.namedAs} AND ${isNot(answer.outcome, 'UNCLEAR')}) > 0`;
 
 /** Such a payment names no month. It had blocked all months of the stations that it fits (RES-8). */
 const UNKNOWN_DISMISSED: Finder = {
   ...DISMISSED,
   rare: { key: 'platformStationId', column: hold.platformStationId, from: () => sql`${hold}` },
   joins: sql`STRAIGHT_JOIN ${hold.by('PRIMARY')} ON ${hold.platformStationId} = ${bill.platformStationId}
-    STRAIGHT_JOIN ${report.by('PRIMARY')} ON ${report.id} = ${hold.reportId} AND ${IS_DISMISSED} AND NOT (${IS_ANSWERED})
-     AND ${isUnpaidSince(report.decidedTime)}`,
+    STRAIGHT_JOIN ${bankResult.by('PRIMARY')} ON ${bankResult.id} = ${hold.reportId} AND ${IS_DISMISSED} AND NOT (${IS_ANSWERED})
+     AND ${isUnpaidSince(bankResult.decidedTime)}`,
 };
 
 const EARLIER_REVERSED: Finder = {
@@ -179,8 +179,8 @@ export const OTHER_MONTHS_PAID_BEFORE: readonly Finder[] = [
   },
   {
     ...DISMISSED,
-    joins: sql`STRAIGHT_JOIN ${report.by('idx_unmatched_month')}
-      ON ${isOfOtherMonth(report)} AND ${IS_DISMISSED} AND ${isUnpaidSince(report.decidedTime)}`,
+    joins: sql`STRAIGHT_JOIN ${bankResult.by('idx_unmatched_month')}
+      ON ${isOfOtherMonth(bankResult)} AND ${IS_DISMISSED} AND ${isUnpaidSince(bankResult.decidedTime)}`,
   },
   {
     ...EARLIER_REVERSED,

@@ -31,7 +31,7 @@ const bill = alias(OrderBill, 'o');
 const company = alias(PaymentListCompany, 'company');
 const line = alias(PaymentListLine, 'line');
 const order = alias(PaymentOrderTable, 'its_order');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const transfer = alias(PaymentTransfer, 't');
 
 export interface BatchKey {
@@ -143,8 +143,8 @@ export async function listApprovedOrderIds(db: Db): Promise<string[]> {
 async function listBills(db: Db, lines: Statement, condition: Statement) {
   const rows = await db.many(
     sql`SELECT ${pick(line, 'orderBillId', 'platformStationNo')},
-               (SELECT COUNT(${report.bookedEventId}) FROM ${report.by('idx_unmatched_order_bill')}
-                 WHERE ${report.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
+               (SELECT COUNT(${bankResult.bookedEventId}) FROM ${bankResult.by('idx_unmatched_order_bill')}
+                 WHERE ${bankResult.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
                ${obstaclesInOrder(bill)} ${AS.text('obstacles')}
           FROM ${lines} STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${line.orderBillId}
          WHERE ${condition}`,

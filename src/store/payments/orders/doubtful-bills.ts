@@ -23,8 +23,8 @@ import {
   where,
 } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
+import { isDismissedByPerson } from '../results/bank-results.ts';
 import { isTakenBack } from '../results/paid-amounts.ts';
-import { isDismissedByPerson } from '../results/reports.ts';
 import { isOfStations } from '../results/unmatched-result-lists.ts';
 import { findStoredFigures } from './order-figures.ts';
 

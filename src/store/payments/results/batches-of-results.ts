@@ -18,15 +18,15 @@ const batch = alias(PaymentBatch, 'payment_batch');
 const company = alias(PaymentListCompany, 'company');
 const line = alias(PaymentListLine, 'line');
 const order = alias(PaymentOrderTable, 'its_order');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 const transfer = alias(PaymentTransfer, 't');
 
 const IS_OF_BATCH = sql`${transfer.paymentOrderId} = ${batch.paymentOrderId} AND ${transfer.batchNo} = ${batch.batchNo}`;
 const IS_APPROVED = sql`${is(order.orderStatus, 'OPEN')} AND ${is(order.auditStatus, 'APPROVED')} AND ${order.deleted} = 0`;
-const FIRST_RESULT_TIME = sql`(SELECT MIN(COALESCE(${report.resultTime}, ${report.createTime}))
+const FIRST_RESULT_TIME = sql`(SELECT MIN(COALESCE(${bankResult.resultTime}, ${bankResult.createTime}))
   FROM ${line.by('idx_list_line_transfer')}
-  STRAIGHT_JOIN ${report.by('idx_unmatched_order_bill')} ON ${report.orderBillId} = ${line.orderBillId}
- WHERE ${line.transferReference} = ${transfer.reference} AND ${is(report.status, 'BOOKED')})`;
+  STRAIGHT_JOIN ${bankResult.by('idx_unmatched_order_bill')} ON ${bankResult.orderBillId} = ${line.orderBillId}
+ WHERE ${line.transferReference} = ${transfer.reference} AND ${is(bankResult.status, 'BOOKED')})`;
 
 export interface MatchingBatch extends BatchKey, DownloadedBatch {
   readonly orderNo: string;

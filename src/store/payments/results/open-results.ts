@@ -1,11 +1,11 @@
 /** The condition that keeps a month out of new orders and payment lists while a payment result waits (RES-3). */
-import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { BankResultHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { alias, is, type Statement, sql } from '../../statement.ts';
 import type { BillColumns } from './paid-amounts.ts';
 
 /** They have long SQL names, because they occur inside other statements. */
 const openResult = alias(UnmatchedResult, 'open_result');
-const hold = alias(ReportHold, 'open_hold');
+const hold = alias(BankResultHold, 'open_hold');
 
 /** The open reports of unknown payments that fit the station (RES-8). */
 export function countHolds(station: Statement | string): Statement {

@@ -1,9 +1,9 @@
 /** Lists of reports for people (RES-3). */
 
-import type { ReportStatus } from '../../../domain/payments/results/unmatched-result.ts';
+import type { BankResultStatus } from '../../../domain/payments/results/unmatched-result.ts';
 import type { Db } from '../../db.ts';
 import { OrderBill, PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
-import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { BankResultHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../../lists/id-page.ts';
@@ -12,8 +12,8 @@ import { namesInOrderOf } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
 import { byPlatformStations, stationsOfSelection } from '../../lists/of-stations.ts';
 import { AS, alias, is, outerAlias, pick, type Statement, sql } from '../../statement.ts';
+import { listHolds } from './bank-result-holds.ts';
 import { paidFor } from './payment-facts.ts';
-import { listHolds } from './report-holds.ts';
 
 const itsBill = outerAlias(OrderBill, 'its_bill');
 const itsOrder = outerAlias(PaymentOrderTable, 'its_order');
@@ -21,12 +21,12 @@ const order = alias(PaymentOrderTable, 'o');
 const original = outerAlias(UnmatchedResult, 'original');
 const version = alias(PaymentOrderVersionTable, 'v');
 const ordered = alias(OrderBill, 'ordered');
-const hold = alias(ReportHold, 'h');
+const hold = alias(BankResultHold, 'h');
 const unmatched = alias(UnmatchedResult, 'u');
 
 /** Null: any. */
-export interface ReportFilter {
-  readonly statuses: readonly ReportStatus[] | null;
+export interface BankResultFilter {
+  readonly statuses: readonly BankResultStatus[] | null;
   /** Only the reports of orders that wait or have waited. */
   readonly onlyUnmatched: boolean;
   readonly partnerOrgId: string | null;
@@ -37,7 +37,7 @@ export interface ReportFilter {
 }
 
 /** Newest first. */
-export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequest) {
+export async function listBankResults(db: Db, filter: BankResultFilter, page: IdPageRequest) {
   const {
     statuses,
     onlyUnmatched,
@@ -94,7 +94,7 @@ export async function listReports(db: Db, filter: ReportFilter, page: IdPageRequ
 }
 
 /** Nearly all reports were booked without waiting, so the other conditions are the narrower ones. */
-function indexFor({ statuses, onlyUnmatched, paymentOrderId }: ReportFilter): Statement {
+function indexFor({ statuses, onlyUnmatched, paymentOrderId }: BankResultFilter): Statement {
   if (statuses?.every((status) => status === 'OPEN' || status === 'DISMISSED'))
     return unmatched.by('idx_unmatched_status');
   if (onlyUnmatched) return unmatched.by('idx_unmatched_waited');

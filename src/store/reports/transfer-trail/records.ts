@@ -2,7 +2,7 @@
 import type { OperationAction } from '../../../domain/audit/operation-words.ts';
 import { addMonths } from '../../../domain/month.ts';
 import type { LogEntry } from '../../../domain/reports/transfer-trail/audit-log.ts';
-import type { BankResult, Booking } from '../../../domain/reports/transfer-trail/result-facts.ts';
+import type { Booking, TrailBankResult } from '../../../domain/reports/transfer-trail/result-facts.ts';
 import type { Db } from '../../db.ts';
 import { ApprovedOrderBill } from '../../entities/approved-order-bill.ts';
 import { IncomeDifference } from '../../entities/difference.ts';
@@ -214,7 +214,7 @@ export async function listOtherFailures(db: Db, lines: readonly TrailLine[]) {
   return rows.map(({ failedTime, ...one }) => ({ ...one, time: isoInstant(failedTime) }));
 }
 
-export async function listBankResults(db: Db, lines: readonly TrailLine[]): Promise<BankResult[]> {
+export async function listTrailBankResults(db: Db, lines: readonly TrailLine[]): Promise<TrailBankResult[]> {
   const rows = await db.many(
     sql`SELECT ${pick(result, 'outcome', 'amount', 'resultTime', 'status', 'source', 'serialNo', 'bookedEventId', 'createTime')},
                ${result.orderBillId} ${AS.text('orderBillId')}, ${result.bankReason.as('reason')},

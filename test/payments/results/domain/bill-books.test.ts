@@ -4,23 +4,23 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { type Booking, NOTHING_TO_TAKE_BACK } from '../../../../src/actions/payments/results/bill-books.ts';
 import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
+import type { BankResult } from '../../../../src/domain/payments/results/bank-result.ts';
 import { isRestEvent } from '../../../../src/domain/payments/results/payment-result.ts';
 import { hasComeBack } from '../../../../src/domain/payments/results/place.ts';
-import type { Report } from '../../../../src/domain/payments/results/report.ts';
 import { standingPayments } from '../../../../src/domain/payments/results/result-history.ts';
 import { assertPromise } from '../../../support/run/promises.ts';
-import { Bill, timeOf, waitingReport } from './bill.ts';
+import { Bill, timeOf, waitingBankResult } from './bill.ts';
 
 /** `PAID 70` has an amount, and `REVERSED 0` names the first of the earlier reports. */
-function reportOf(text: string) {
-  const [outcome, value] = text.split(' ') as [Report['outcome'], string?];
-  if (outcome === 'REVERSED') return waitingReport({ outcome, reversedEventId: `earlier-${value}` });
-  return waitingReport({ outcome, amount: value === undefined ? null : Number(value).toFixed(2) });
+function bankResultOf(text: string) {
+  const [outcome, value] = text.split(' ') as [BankResult['outcome'], string?];
+  if (outcome === 'REVERSED') return waitingBankResult({ outcome, reversedEventId: `earlier-${value}` });
+  return waitingBankResult({ outcome, amount: value === undefined ? null : Number(value).toFixed(2) });
 }
 
-function billAfter(reports: readonly string[], bill = new Bill()): Bill {
-  for (const [at, text] of reports.entries())
-    bill.write(bill.openBooks().book(reportOf(text), `earlier-${at}`));
+function billAfter(bankResults: readonly string[], bill = new Bill()): Bill {
+  for (const [at, text] of bankResults.entries())
+    bill.write(bill.openBooks().book(bankResultOf(text), `earlier-${at}`));
   return bill;
 }
 
@@ -40,7 +40,7 @@ function refusalOf(work: () => unknown): unknown {
   }
 }
 
-describe('payments: the bookings of a report', () => {
+describe('payments: the bookings of a bank result', () => {
   // biome-ignore format: a table
   const cases = [
     // title, earlier reports, the report, its rows, the paid amount
@@ -61,26 +61,26 @@ describe('payments: the bookings of a report', () => {
     ['RES-4 a return may end within a second payment', ['PAID 70', 'PAID 40'], 'RETURNED 100', ['-40.00 return', '10.00', '-70.00'], '10.00'],
     ['RES-4 a reversal takes the named payment, without a failure', ['PAID 70', 'PAID 40'], 'REVERSED 0', ['-70.00'], '40.00'],
   ] as const;
-  for (const [title, earlier, report, rows, paid] of cases)
+  for (const [title, earlier, bankResult, rows, paid] of cases)
     it(title, () => {
       const books = billAfter(earlier).openBooks();
-      expect([rowsOf(books.book(reportOf(report), 'new')), books.paid]).to.deep.equal([rows, paid]);
+      expect([rowsOf(books.book(bankResultOf(bankResult), 'new')), books.paid]).to.deep.equal([rows, paid]);
     });
 
-  for (const [title, earlier, report] of [
+  for (const [title, earlier, bankResult] of [
     ['a return of one fen more than was paid', ['PAID 110'], 'RETURNED 110.01'],
     ['the reversal of an unknown payment', ['PAID 110'], 'REVERSED 7'],
     ['a second reversal of a payment', ['PAID 110', 'PAID 110', 'REVERSED 0'], 'REVERSED 0'],
   ] as const)
     it(`RES-4 ${title} is refused`, () => {
       const books = billAfter(earlier).openBooks();
-      expect(refusalOf(() => books.book(reportOf(report), 'new'))).to.equal(NOTHING_TO_TAKE_BACK);
+      expect(refusalOf(() => books.book(bankResultOf(bankResult), 'new'))).to.equal(NOTHING_TO_TAKE_BACK);
     });
 
   for (const closedBecause of ['ORDER_VOID', 'OTHER_VERSION', 'BILL_NOT_HELD'] as const)
     it(`DEC-13 a result releases nothing if its order expects none: ${closedBecause}`, () => {
       const rows = ['PAID 110', 'FAILED'].flatMap((text) =>
-        rowsOf(new Bill('110.00', closedBecause).openBooks().book(reportOf(text), 'new')),
+        rowsOf(new Bill('110.00', closedBecause).openBooks().book(bankResultOf(text), 'new')),
       );
       expect(rows).to.deep.equal(['110.00', 'failure']);
     });
@@ -88,26 +88,26 @@ describe('payments: the bookings of a report', () => {
   for (const back of ['RETURNED 110', 'RETURNED 40', 'REVERSED 0'])
     it(`RES-10 a payment is not taken back at the cost of a later one while this is booked: ${back}`, () => {
       const bill = billAfter(['PAID 110', back, 'PAID 110']);
-      const payment = { ...reportOf('PAID 110'), bookedEventId: 'earlier-0' };
+      const payment = { ...bankResultOf('PAID 110'), bookedEventId: 'earlier-0' };
       const isRefusedWhile = (status: 'BOOKED' | 'DISMISSED') => {
-        bill.reports[0] = { ...reportOf(back), status, bookedEventId: 'earlier-1' };
+        bill.bankResults[0] = { ...bankResultOf(back), status, bookedEventId: 'earlier-1' };
         return hasComeBack(bill.read(), payment);
       };
       expect(isRefusedWhile('BOOKED')).to.equal(true);
       bill.write([
         bill
           .openBooks()
-          .redoPayment({ amount: reportOf(back).amount ?? '110.00', time: timeOf(1), paidTo: null }),
+          .redoPayment({ amount: bankResultOf(back).amount ?? '110.00', time: timeOf(1), paidTo: null }),
       ]);
       expect(isRefusedWhile('DISMISSED')).to.equal(false);
     });
 
   it('RES-10 of two equal payments, the one whose serial number the booked return has is not taken back', () => {
     const bill = billAfter(['PAID 110', 'PAID 110', 'RETURNED 110']);
-    const payment = { ...reportOf('PAID 110'), bookedEventId: 'earlier-0', serialNo: 'SN001' };
+    const payment = { ...bankResultOf('PAID 110'), bookedEventId: 'earlier-0', serialNo: 'SN001' };
     const isRefusedAfterReturnOf = (serialNo: string) => {
-      bill.reports[0] = {
-        ...reportOf('RETURNED 110'),
+      bill.bankResults[0] = {
+        ...bankResultOf('RETURNED 110'),
         status: 'BOOKED',
         bookedEventId: 'earlier-2',
         serialNo,
@@ -118,9 +118,12 @@ describe('payments: the bookings of a report', () => {
     expect(isRefusedAfterReturnOf('SN002')).to.equal(false);
   });
 
-  it('RES-10 of two equal payments, the one of the report is taken back', () => {
+  it('RES-10 of two equal payments, the one of the bank result is taken back', () => {
     const books = billAfter(['PAID 110', 'PAID 110']).openBooks();
-    const bookings = books.undoPayment({ ...reportOf('PAID 110'), bookedEventId: 'earlier-0' }, 'A mistake');
+    const bookings = books.undoPayment(
+      { ...bankResultOf('PAID 110'), bookedEventId: 'earlier-0' },
+      'A mistake',
+    );
     expect(rowsOf(bookings)).to.deep.equal(['-110.00']);
     expect(bookings[0]!.payment).to.deep.include({
       reversedEventId: 'earlier-0',
@@ -139,8 +142,8 @@ describe('payments: any series of bookings of a bill', () => {
   });
   type Step = typeof anyStep extends fc.Arbitrary<infer One> ? One : never;
   const anySteps = fc.array(anyStep, { minLength: 2, maxLength: 8 });
-  const reportOfStep = ({ outcome, cents, stepNo }: Step) =>
-    waitingReport({
+  const bankResultOfStep = ({ outcome, cents, stepNo }: Step) =>
+    waitingBankResult({
       outcome,
       contentDigest: 'digest',
       ...(outcome === 'REVERSED' ? { reversedEventId: `step-${stepNo}` } : { amount: centsText(cents) }),
@@ -163,7 +166,7 @@ describe('payments: any series of bookings of a bill', () => {
           FAILED: back,
           REVERSED: -centsOf(named?.amount ?? null),
         }[step.outcome];
-        const book = () => bill.write(books.book(reportOfStep(step), eventId));
+        const book = () => bill.write(books.book(bankResultOfStep(step), eventId));
         if (step.outcome === 'REVERSED' ? named === undefined : before + change < 0n) {
           expect(refusalOf(book)).to.equal(NOTHING_TO_TAKE_BACK);
           expect(centsOf(books.paid), 'paid after a refusal').to.equal(before);
@@ -221,12 +224,12 @@ describe('payments: any series of bookings of a bill', () => {
       ({ earlier, paid, returned }) => {
         const bill = billAfter(earlier.map((cents) => `PAID ${centsText(cents)}`));
         const before = bill.paidCents;
-        const payment = { ...reportOf(`PAID ${centsText(paid)}`), bookedEventId: 'payment' };
+        const payment = { ...bankResultOf(`PAID ${centsText(paid)}`), bookedEventId: 'payment' };
         bill.write(bill.openBooks().book(payment, 'payment'));
         const corrections: Booking[] = [];
         const hasReturn = returned !== null && returned <= before + paid;
         if (hasReturn) {
-          bill.write(bill.openBooks().book(reportOf(`RETURNED ${centsText(returned)}`), 'return'));
+          bill.write(bill.openBooks().book(bankResultOf(`RETURNED ${centsText(returned)}`), 'return'));
           corrections.push(
             ...bill.write([
               bill.openBooks().redoPayment({ amount: centsText(returned), time: timeOf(1), paidTo: null }),

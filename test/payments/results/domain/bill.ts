@@ -1,14 +1,22 @@
-/** An order bill in memory, with its reports and bookings. It stands in for the store of `takeReports`. */
+/** An order bill in memory, with its reports and bookings. It stands in for the store of `takeBankResults`. */
 import { BillBooks, type Booking } from '../../../../src/actions/payments/results/bill-books.ts';
 import type { OrderPayment } from '../../../../src/actions/payments/results/read-payments.ts';
 import { centsOf } from '../../../../src/domain/decimal-text.ts';
-import { isUnbooked, type Payment, type ReportPlace } from '../../../../src/domain/payments/results/place.ts';
+import {
+  type BankResult,
+  newBankResult,
+  type PlacedBankResult,
+} from '../../../../src/domain/payments/results/bank-result.ts';
+import {
+  type BankResultPlace,
+  isUnbooked,
+  type Payment,
+} from '../../../../src/domain/payments/results/place.ts';
 import {
   type Fact,
+  placeBankResults,
   placeFacts,
-  placeReports,
-} from '../../../../src/domain/payments/results/place-reports.ts';
-import { newReport, type PlacedReport, type Report } from '../../../../src/domain/payments/results/report.ts';
+} from '../../../../src/domain/payments/results/place-bank-results.ts';
 import type { ResultHistory } from '../../../../src/domain/payments/results/result-history.ts';
 
 /** The time of a booking whose report has none. */
@@ -18,13 +26,15 @@ const UNPLACED = { id: null, status: 'OPEN', mismatch: null, repeatOfId: null, b
 /** In Shanghai, on this day of February. */
 export const timeOf = (day: number, hour = 10) => new Date(Date.UTC(2026, 1, day, hour - 8)).toISOString();
 
-export function waitingReport(values: Pick<Report, 'outcome'> & Partial<PlacedReport>): PlacedReport {
-  return { ...newReport({ source: 'FILE', outcome: values.outcome }), ...UNPLACED, ...values };
+export function waitingBankResult(
+  values: Pick<BankResult, 'outcome'> & Partial<PlacedBankResult>,
+): PlacedBankResult {
+  return { ...newBankResult({ source: 'FILE', outcome: values.outcome }), ...UNPLACED, ...values };
 }
 
 export class Bill {
   readonly amount: string;
-  readonly reports: PlacedReport[] = [];
+  readonly bankResults: PlacedBankResult[] = [];
   /** The rows of payments and reversals. */
   readonly payments: NonNullable<Booking['payment']>[] = [];
   failures: NonNullable<Booking['failure']>[] = [];
@@ -43,7 +53,12 @@ export class Bill {
 
   read(): OrderPayment {
     const { amount, closedBecause } = this;
-    const payment: Payment = { amount, closedBecause, reports: [...this.reports], history: this.#history() };
+    const payment: Payment = {
+      amount,
+      closedBecause,
+      bankResults: [...this.bankResults],
+      history: this.#history(),
+    };
     return {
       ...payment,
       bill: { orderBillId: '1', partnerBillId: '2', billYearMonth: '2026-01' },
@@ -73,33 +88,33 @@ export class Bill {
   }
 
   /** Places the arrivals, books what fits, and stores all. @returns the stored report of each arrival */
-  take(arrivals: readonly Report[], isPromised = false): PlacedReport[] {
-    const { places, ofArrivals } = placeReports(this.read(), arrivals, isPromised);
+  take(arrivals: readonly BankResult[], isPromised = false): PlacedBankResult[] {
+    const { places, ofArrivals } = placeBankResults(this.read(), arrivals, isPromised);
     const ids = this.#follow(places);
-    return ofArrivals.map((place) => this.reports[Number(ids.get(place)) - 1]!);
+    return ofArrivals.map((place) => this.bankResults[Number(ids.get(place)) - 1]!);
   }
 
   state(...facts: readonly Fact[]): void {
     this.#follow(placeFacts(this.read(), facts));
   }
 
-  book(report: PlacedReport): void {
-    this.state({ reportId: report.id!, says: 'TRUE' });
+  book(bankResult: PlacedBankResult): void {
+    this.state({ reportId: bankResult.id!, says: 'TRUE' });
   }
 
-  dismiss(report: PlacedReport): void {
-    this.state({ reportId: report.id!, says: 'FALSE' });
+  dismiss(bankResult: PlacedBankResult): void {
+    this.state({ reportId: bankResult.id!, says: 'FALSE' });
   }
 
-  #follow(places: readonly ReportPlace[]): Map<ReportPlace, string> {
+  #follow(places: readonly BankResultPlace[]): Map<BankResultPlace, string> {
     const used = new Set([...this.payments, ...this.failures].map(({ eventId }) => eventId));
-    const eventIdOf = ({ toBook }: ReportPlace) =>
+    const eventIdOf = ({ toBook }: BankResultPlace) =>
       toBook!.eventId === null || used.has(toBook!.eventId) ? this.#newEventId() : toBook!.eventId;
     const { all, ofPlaces } = this.openBooks().follow(places, eventIdOf, 'Asked the bank');
     const ended = places.filter(isUnbooked).map(({ before }) => before!.bookedEventId);
     this.failures = this.failures.filter(({ eventId }) => !ended.includes(eventId));
     this.write(all);
-    let lastId = this.reports.length;
+    let lastId = this.bankResults.length;
     const ids = new Map(places.map((place) => [place, place.id ?? String(++lastId)]));
     for (const place of places) {
       const {
@@ -108,16 +123,16 @@ export class Bill {
         clearedBy: _clearedBy,
         takesBack: _takesBack,
         before: _before,
-        ...report
+        ...bankResult
       } = place;
       const booking = ofPlaces.get(place);
       this.#store({
-        ...report,
+        ...bankResult,
         id: ids.get(place)!,
         createTime: NOW,
-        amount: booking?.moved ?? report.amount,
-        repeatOfId: original === null ? report.repeatOfId : ids.get(original)!,
-        bookedEventId: booking?.eventId ?? (report.status === 'BOOKED' ? report.bookedEventId : null),
+        amount: booking?.moved ?? bankResult.amount,
+        repeatOfId: original === null ? bankResult.repeatOfId : ids.get(original)!,
+        bookedEventId: booking?.eventId ?? (bankResult.status === 'BOOKED' ? bankResult.bookedEventId : null),
       });
     }
     return ids;
@@ -125,8 +140,8 @@ export class Bill {
 
   #newEventId = () => `event-${++this.#lastEventNo}`;
 
-  #store(report: PlacedReport): void {
-    this.reports[Number(report.id) - 1] = report;
+  #store(bankResult: PlacedBankResult): void {
+    this.bankResults[Number(bankResult.id) - 1] = bankResult;
   }
 
   #history(): ResultHistory {

@@ -1,12 +1,12 @@
 /** Reports of a bill of 110 yuan and a clerk's facts about them, in any order. The bank's sum shares no code with the product. */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import type { Fact } from '../../../../src/domain/payments/results/place-reports.ts';
-import { newReport, type Report } from '../../../../src/domain/payments/results/report.ts';
+import { type BankResult, newBankResult } from '../../../../src/domain/payments/results/bank-result.ts';
+import type { Fact } from '../../../../src/domain/payments/results/place-bank-results.ts';
 import { assertPromise } from '../../../support/run/promises.ts';
 import { Bill, timeOf } from './bill.ts';
 
-interface Told extends Pick<Report, 'outcome' | 'source'> {
+interface Told extends Pick<BankResult, 'outcome' | 'source'> {
   readonly yuan: number | null;
   readonly day: number;
   readonly says: Fact['says'];
@@ -74,21 +74,21 @@ const cases = fc.record({
 });
 
 function arrive(bill: Bill, { outcome, source, yuan, day }: Told, no: number): string {
-  const report = newReport({
+  const bankResult = newBankResult({
     ...{ outcome, source, time: timeOf(day, source === 'BANK' ? 0 : 10) },
     amount: outcome === 'FAILED' ? null : yuan!.toFixed(2),
     ...(source === 'API' || source === 'HAND'
       ? { eventId: `E${no}`, contentDigest: 'digest', doubt: 'REFUSED_WITH_OTHERS' }
       : { fileDigest: `file-${no}`, fileRow: '1', serialNo: `S${no}` }),
   });
-  if (source !== 'BANK') return bill.take([report])[0]!.id!;
-  const id = String(bill.reports.length + 1);
+  if (source !== 'BANK') return bill.take([bankResult])[0]!.id!;
+  const id = String(bill.bankResults.length + 1);
   const waiting = { status: 'OPEN', mismatch: 'IN_STATEMENT', doubt: 'IN_STATEMENT' } as const;
-  bill.reports.push({ ...report, ...waiting, id, repeatOfId: null, bookedEventId: null });
+  bill.bankResults.push({ ...bankResult, ...waiting, id, repeatOfId: null, bookedEventId: null });
   return id;
 }
 
-describe('payments: reports and facts in any order', () => {
+describe('payments: bank results and facts in any order', () => {
   const percentsMin = {
     'a part came back': 15,
     'waited for its payment': 15,
@@ -96,7 +96,7 @@ describe('payments: reports and facts in any order', () => {
     'paid twice': 8,
   };
 
-  it('RES-4 RES-13 the books say what the bank has kept, and each report has the place of its last fact', () =>
+  it('RES-4 RES-13 the books say what the bank has kept, and each bank result has the place of its last fact', () =>
     assertPromise('reports and facts in any order', { runs: 600, cases, percentsMin }, (one) => {
       const { all, kept } = tell(one.bank);
       const bill = new Bill();
@@ -116,7 +116,7 @@ describe('payments: reports and facts in any order', () => {
         if (told.repeats !== undefined) come(told.repeats);
         bill.state(...(told.repeats === undefined ? [] : [factOf(told.repeats)]), factOf(told));
         // A failure that was booked holds its month once more (RES-10).
-        if (bill.reports[Number(ids.get(told)) - 1]!.mismatch === 'TAKEN_BACK') bill.state(factOf(told));
+        if (bill.bankResults[Number(ids.get(told)) - 1]!.mismatch === 'TAKEN_BACK') bill.state(factOf(told));
       };
       const queues = all.map((told, at) => {
         // A report that others repeat takes them along when it is taken back.
@@ -129,14 +129,14 @@ describe('payments: reports and facts in any order', () => {
         if (one.isReleasedAtOnce) bill.finishRelease();
         expect(bill.paidCents >= 0n, 'never less than nothing is paid').to.equal(true);
         seen.push(
-          bill.reports.some(({ status, isConfirmed }) => status === 'OPEN' && isConfirmed) &&
+          bill.bankResults.some(({ status, isConfirmed }) => status === 'OPEN' && isConfirmed) &&
             'waited for its payment',
         );
       }
 
       expect(Number(bill.paidCents) / 100, 'paid').to.equal(kept);
       const places = { TRUE: 'BOOKED', FALSE: 'DISMISSED', REPEATS: 'REPEAT', OPEN: 'OPEN' };
-      expect(all.map((told) => bill.reports[Number(ids.get(told)) - 1]!.status)).to.deep.equal(
+      expect(all.map((told) => bill.bankResults[Number(ids.get(told)) - 1]!.status)).to.deep.equal(
         all.map(({ says }) => places[says]),
       );
       return [

@@ -2,7 +2,11 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { centsOf } from '../../../../src/domain/decimal-text.ts';
-import { newReport, type PlacedReport, type Report } from '../../../../src/domain/payments/results/report.ts';
+import {
+  type BankResult,
+  newBankResult,
+  type PlacedBankResult,
+} from '../../../../src/domain/payments/results/bank-result.ts';
 import { assertPromise } from '../../../support/run/promises.ts';
 import { Bill, timeOf } from './bill.ts';
 
@@ -18,23 +22,26 @@ const anyClosing = fc.constantFrom(
   'BILL_NOT_HELD',
 );
 
-function fileOf(rows: readonly (Pick<Report, 'outcome'> & Partial<Report>)[], no: number): Report[] {
+function fileOf(
+  rows: readonly (Pick<BankResult, 'outcome'> & Partial<BankResult>)[],
+  no: number,
+): BankResult[] {
   return rows.map((row, at) =>
-    newReport({ ...row, source: 'FILE', fileDigest: `file-${no}`, fileRow: `${at}` }),
+    newBankResult({ ...row, source: 'FILE', fileDigest: `file-${no}`, fileRow: `${at}` }),
   );
 }
 
 /** The money that has left the bank. */
-function moneyOf(reports: readonly Pick<Report, 'outcome' | 'amount'>[]): bigint {
-  return reports.reduce(
+function moneyOf(bankResults: readonly Pick<BankResult, 'outcome' | 'amount'>[]): bigint {
+  return bankResults.reduce(
     (sum, { outcome, amount }) => sum + (outcome === 'PAID' ? 1n : -1n) * centsOf(amount),
     0n,
   );
 }
-const withStatus = ({ reports }: Bill, status: PlacedReport['status']) =>
-  reports.filter((one) => one.status === status);
+const withStatus = ({ bankResults }: Bill, status: PlacedBankResult['status']) =>
+  bankResults.filter((one) => one.status === status);
 
-describe('payments: the places of any reports', () => {
+describe('payments: the places of any bank results', () => {
   /** Few values, so that many reports repeat or contradict each other. */
   const anyRow = fc
     .record({
@@ -58,25 +65,25 @@ describe('payments: the places of any reports', () => {
   });
   type Delivery = typeof anyDelivery extends fc.Arbitrary<infer One> ? One : never;
 
-  function reportsOf({ rows, isRefusedCall }: Delivery, no: number): Report[] {
+  function bankResultsOf({ rows, isRefusedCall }: Delivery, no: number): BankResult[] {
     if (!isRefusedCall) return fileOf(rows, no);
     const event = { eventId: `call-${no}`, contentDigest: 'digest', serialNo: null };
-    return [newReport({ ...rows[0]!, ...event, source: 'API', doubt: 'REFUSED_WITH_OTHERS' })];
+    return [newBankResult({ ...rows[0]!, ...event, source: 'API', doubt: 'REFUSED_WITH_OTHERS' })];
   }
 
   function prepare(bill: Bill, { isAfterRelease, isAfterDismissal }: Delivery): void {
     if (isAfterRelease) bill.finishRelease();
-    if (isAfterDismissal) for (const report of withStatus(bill, 'OPEN')) bill.dismiss(report);
+    if (isAfterDismissal) for (const bankResult of withStatus(bill, 'OPEN')) bill.dismiss(bankResult);
   }
 
   const kindsOf = (bill: Bill) => [
-    ...bill.reports.map(({ status }) => status),
+    ...bill.bankResults.map(({ status }) => status),
     bill.paidCents > 0n && 'paid',
     bill.payments.some(({ reversedEventId }) => reversedEventId !== null) && 'payment taken back',
   ];
   const percentsMin = { OPEN: 45, REPEAT: 20, DISMISSED: 14, paid: 9, 'payment taken back': 7 };
 
-  it('RES-1 RES-9 RES-11 no report is dropped, and only clear reports of an expected result pay, at most the bill', async () => {
+  it('RES-1 RES-9 RES-11 no bank result is dropped, and only clear bank results of an expected result pay, at most the bill', async () => {
     await assertPromise(
       'places of any reports',
       { runs: 2_000, cases, percentsMin },
@@ -84,27 +91,27 @@ describe('payments: the places of any reports', () => {
         const bill = new Bill('110.00', closedBecause);
         for (const [no, delivery] of deliveries.entries()) {
           prepare(bill, delivery);
-          const [before, arrivals] = [[...bill.reports], reportsOf(delivery, no)];
+          const [before, arrivals] = [[...bill.bankResults], bankResultsOf(delivery, no)];
           bill.take(arrivals);
-          expect(bill.reports.length, 'stored reports').to.equal(before.length + arrivals.length);
+          expect(bill.bankResults.length, 'stored reports').to.equal(before.length + arrivals.length);
           for (const [at, { status, outcome }] of before.entries())
             if (status === 'DISMISSED' || (status === 'BOOKED' && outcome === 'PAID'))
-              expect(bill.reports[at]!.status, 'only a person changes this').to.equal(status);
+              expect(bill.bankResults[at]!.status, 'only a person changes this').to.equal(status);
           expect(bill.paidCents >= 0n && bill.paidCents <= BILL_CENTS, `paid ${bill.paidCents}`).to.equal(
             true,
           );
         }
-        for (const { status, mismatch, repeatOfId, doubt } of bill.reports) {
+        for (const { status, mismatch, repeatOfId, doubt } of bill.bankResults) {
           if (status === 'OPEN') expect(mismatch, 'why it waits').not.to.equal(null);
           if (status === 'BOOKED') expect(doubt, 'the doubt of a booked report').to.equal(null);
           if (status !== 'REPEAT') continue;
-          const original = bill.reports.find(({ id }) => id === repeatOfId)!;
+          const original = bill.bankResults.find(({ id }) => id === repeatOfId)!;
           expect(original.status, 'the original').not.to.equal('REPEAT');
           expect(original.doubt === 'OTHER_PERSON', 'about another person').to.equal(
             doubt === 'OTHER_PERSON',
           );
         }
-        const hasMovedMoney = ({ bookedEventId }: PlacedReport) =>
+        const hasMovedMoney = ({ bookedEventId }: PlacedBankResult) =>
           bill.payments.some((one) => one.eventId === bookedEventId);
         expect(moneyOf(withStatus(bill, 'BOOKED').filter(hasMovedMoney)), 'booked reports').to.equal(
           bill.paidCents,
@@ -122,13 +129,13 @@ describe('payments: the places of any reports', () => {
       ({ closedBecause, deliveries }) => {
         const bill = new Bill('110.00', closedBecause);
         const state = () =>
-          `${bill.reports.map(({ status }) => status)}; ${bill.payments.map(({ amount }) => amount)}`;
+          `${bill.bankResults.map(({ status }) => status)}; ${bill.payments.map(({ amount }) => amount)}`;
         for (const [no, delivery] of deliveries.entries()) {
           prepare(bill, delivery);
-          bill.take(reportsOf(delivery, no));
+          bill.take(bankResultsOf(delivery, no));
           bill.finishRelease();
           const before = state();
-          bill.take(reportsOf(delivery, no));
+          bill.take(bankResultsOf(delivery, no));
           expect(state()).to.equal(before);
         }
         return kindsOf(bill);
@@ -137,7 +144,7 @@ describe('payments: the places of any reports', () => {
   });
 });
 
-describe('payments: the places of an honest bank’s reports', () => {
+describe('payments: the places of an honest bank’s results', () => {
   /** The bank pays whole, in parts or twice, and some payments come back. Each movement has a serial number. */
   const anyMovements = fc
     .array(
@@ -174,7 +181,7 @@ describe('payments: the places of an honest bank’s reports', () => {
   }
 
   const kindsOf = (bill: Bill, { files }: Case) => [
-    ...bill.reports.map(({ outcome, status }) => `${outcome} ${status}`),
+    ...bill.bankResults.map(({ outcome, status }) => `${outcome} ${status}`),
     files[0]?.every(({ outcome }) => outcome === 'RETURNED') === true && 'return before its payment',
   ];
   const percentsMin = {
@@ -188,7 +195,7 @@ describe('payments: the places of an honest bank’s reports', () => {
       const [waiting, kinds] = [withStatus(bill, 'OPEN'), kindsOf(bill, one)];
       expect(bill.paidCents + moneyOf(waiting), 'booked and waiting').to.equal(moneyOf(one.last));
       for (const outcome of ['PAID', 'RETURNED'])
-        for (const report of waiting) if (report.outcome === outcome) bill.book(report);
+        for (const bankResult of waiting) if (bankResult.outcome === outcome) bill.book(bankResult);
       expect(bill.paidCents, 'after booking all').to.equal(moneyOf(one.last));
       return kinds;
     });
@@ -196,7 +203,7 @@ describe('payments: the places of an honest bank’s reports', () => {
 
   it('RES-9 the order of the rows in each file changes neither what is booked nor what waits', async () => {
     const placesOf = (bill: Bill) =>
-      bill.reports
+      bill.bankResults
         .map(({ serialNo, status }) => `${serialNo} ${status}`)
         .sort()
         .join();

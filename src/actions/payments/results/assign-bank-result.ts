@@ -11,27 +11,27 @@ import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import { findLockedOrderBillId } from '../../../store/payments/hold/recovery.ts';
+import {
+  insertBankResult,
+  listBankResultsBy,
+  moveBankResult,
+  type NewBankResult,
+  type StoredBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import { listMonthStates } from '../../../store/payments/results/earlier-payments.ts';
 import {
   type BillWithOrder,
   listListedBills,
   listOrdersOfBills,
 } from '../../../store/payments/results/named-order-bills.ts';
-import {
-  insertReport,
-  listReportsBy,
-  moveReport,
-  type NewReport,
-  type StoredReport,
-} from '../../../store/payments/results/reports.ts';
 import type { Store } from '../../../store/store.ts';
 import { afterPayment } from '../../ledger/after-change.ts';
 import { refuse } from '../refusals.ts';
+import { joinShares, withOtherMonths } from './bank-results-of-transfer.ts';
 import { NOTHING_TO_TAKE_BACK } from './bill-books.ts';
-import { type Decision, decideStep, monthsOf } from './decide-reports.ts';
+import { type Decision, decideStep, monthsOf } from './decide-bank-results.ts';
 import { lockPayments, type OrderPayment } from './read-payments.ts';
-import { joinShares, withOtherMonths } from './reports-of-transfer.ts';
-import { subjectOf } from './take-reports.ts';
+import { subjectOf } from './take-bank-results.ts';
 
 /** A month without a list is booked like an earlier payment, which normally has an import. */
 const NO_IMPORT = '0';
@@ -46,22 +46,22 @@ interface Assignment extends Pick<Decision, 'reason' | 'requester'> {
 }
 
 /** @returns the new reports. @throws RefusedError */
-export function assignReport(store: Store, id: string, assignment: Assignment): Promise<string[]> {
+export function assignBankResult(store: Store, id: string, assignment: Assignment): Promise<string[]> {
   const { partnerOrgId, platformStationId, months, reason, requester } = assignment;
   const station = { partnerOrgId, platformStationId };
   return store.transaction('assign report', async (tx) => {
     const listed = await listTakingBills(tx, assignment);
-    const seen = await listReportsBy(tx, 'id', await withOtherMonths(tx, [id]));
+    const seen = await listBankResultsBy(tx, 'id', await withOtherMonths(tx, [id]));
     const bills = [...listed, ...seen].flatMap((one) => one.orderBillId ?? []);
     const payments = await lockPayments(tx, bills, [], [station]);
-    const shares = await listReportsBy(
+    const shares = await listBankResultsBy(
       tx,
       'id',
       seen.map((one) => one.id),
     );
     if (shares.length === 0 || !shares.every(isAssignable)) throw NOT_UNKNOWN;
-    const report = joinShares(shares);
-    requireSum(report, months);
+    const bankResult = joinShares(shares);
+    requireSum(bankResult, months);
     const states = await listMonthStates(
       tx,
       months.map((one) => ({ ...station, ...one })),
@@ -73,10 +73,10 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
       const own = listed
         .filter((one) => one.billYearMonth === billYearMonth)
         .map((one) => payments.get(one.orderBillId)!);
-      const payment = choosePayment(report, own);
-      if (payment === undefined && (report.outcome !== 'PAID' || billAmount === null))
+      const payment = choosePayment(bankResult, own);
+      if (payment === undefined && (bankResult.outcome !== 'PAID' || billAmount === null))
         throw noBill(billYearMonth);
-      const subject: Partial<NewReport> =
+      const subject: Partial<NewBankResult> =
         payment === undefined
           ? {
               ...station,
@@ -85,12 +85,12 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
               orderBillId: null,
               source: 'EARLIER',
               importId: NO_IMPORT,
-              bankReason: report.namedAs,
+              bankReason: bankResult.namedAs,
             }
           : subjectOf(payment.order, payment);
       const share = {
-        amount: report.amount && amount,
-        wholeAmount: months.length > 1 ? report.amount : null,
+        amount: bankResult.amount && amount,
+        wholeAmount: months.length > 1 ? bankResult.amount : null,
       };
       const fresh = {
         namedAs: null,
@@ -101,9 +101,9 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
         isConfirmed: false,
       };
       ids.push(
-        await insertReport(
+        await insertBankResult(
           tx,
-          { ...report, ...subject, ...share, ...fresh, mismatch: 'ASSIGNED' },
+          { ...bankResult, ...subject, ...share, ...fresh, mismatch: 'ASSIGNED' },
           requester.name,
         ),
       );
@@ -114,9 +114,9 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
       repeatOfId: ids[0]!,
       isConfirmed: false,
     } as const;
-    for (const share of shares) await moveReport(tx, share, moved, { actor: requester.name, reason });
+    for (const share of shares) await moveBankResult(tx, share, moved, { actor: requester.name, reason });
     await afterPayment(tx, { pending: monthsOf(shares) });
-    const undecided = await decideStep(tx, await listReportsBy(tx, 'id', ids), {
+    const undecided = await decideStep(tx, await listBankResultsBy(tx, 'id', ids), {
       ids,
       decision: 'BOOK',
       reason,
@@ -129,7 +129,7 @@ export function assignReport(store: Store, id: string, assignment: Assignment): 
   });
 }
 
-function isAssignable({ status, outcome, namedAs, orderBillId }: StoredReport): boolean {
+function isAssignable({ status, outcome, namedAs, orderBillId }: StoredBankResult): boolean {
   return status === 'OPEN' && (namedAs !== null || (orderBillId !== null && outcome !== 'REVERSED'));
 }
 
@@ -150,14 +150,14 @@ async function listTakingBills(db: Db, assignment: Assignment): Promise<BillWith
 
 /** A return goes to the last payment that stands, and anything else to the month's last list. */
 function choosePayment(
-  { outcome }: StoredReport,
+  { outcome }: StoredBankResult,
   payments: readonly OrderPayment[],
 ): OrderPayment | undefined {
   const paid = payments.findLast(({ history }) => standingPayments(history).length > 0);
   return (outcome === 'RETURNED' ? paid : undefined) ?? payments.at(-1);
 }
 
-function requireSum({ amount }: StoredReport, months: Assignment['months']): void {
+function requireSum({ amount }: StoredBankResult, months: Assignment['months']): void {
   const sum = sumOf(months.map((one) => one.amount));
   if (amount === null || (sum.equals(amount) && months.every((one) => one.amount !== undefined))) return;
   throw new RefusedError('invalid', 'SUM_DIFFERS', {

@@ -8,10 +8,12 @@
  * 4. Every other movement waits, with a reason.
  */
 import { amount } from '../../money.ts';
+import type { BankResult } from './bank-result.ts';
 import { findOriginal } from './find-original.ts';
-import { followTrueReports, mayTakeBack, type Occasion } from './kept-money.ts';
+import { followTrueBankResults, mayTakeBack, type Occasion } from './kept-money.ts';
 import { stateOfPayment } from './payment-state.ts';
 import {
+  type BankResultPlace,
   book,
   headOf,
   isForPerson,
@@ -19,30 +21,32 @@ import {
   type Payment,
   placeOf,
   placesOf,
-  type ReportPlace,
   reopen,
   reopenWitness,
 } from './place.ts';
-import type { Report } from './report.ts';
 import { isEarlier, isSameAmount, standingPayments } from './result-history.ts';
-import { isSameArrival, isSameMovement } from './same-report.ts';
-import type { Mismatch, ReportFact } from './unmatched-result.ts';
+import { isSameArrival, isSameMovement } from './same-movement.ts';
+import type { BankResultFact, Mismatch } from './unmatched-result.ts';
 
 export interface Placement {
-  readonly places: readonly ReportPlace[];
+  readonly places: readonly BankResultPlace[];
   /** The place of each arrival. An arrival that was stored before has that report's place. */
-  readonly ofArrivals: readonly ReportPlace[];
+  readonly ofArrivals: readonly BankResultPlace[];
 }
 
 /** @param isPromised the arrivals have passed the checks of the API, so those without a doubt are true */
-export function placeReports(payment: Payment, arrivals: readonly Report[], isPromised = false): Placement {
+export function placeBankResults(
+  payment: Payment,
+  arrivals: readonly BankResult[],
+  isPromised = false,
+): Placement {
   // The reconciliation finds the repeats of a statement's reports, until they are true (REC-6).
-  const reports = payment.reports.filter(
+  const bankResults = payment.bankResults.filter(
     ({ source, status, isConfirmed }) => source !== 'BANK' || status === 'BOOKED' || isConfirmed,
   );
-  const places = placesOf({ ...payment, reports });
-  const ofArrivals = arrivals.map((report) =>
-    (isPromised && report.doubt === null ? promise : admit)(places, report),
+  const places = placesOf({ ...payment, bankResults });
+  const ofArrivals = arrivals.map((bankResult) =>
+    (isPromised && bankResult.doubt === null ? promise : admit)(places, bankResult),
   );
   believeAnswer(payment, places);
   // An entry by hand may be a mistake, and could no longer be reversed once it had come back (RES-6).
@@ -52,13 +56,13 @@ export function placeReports(payment: Payment, arrivals: readonly Report[], isPr
 
 export interface Fact {
   readonly reportId: string;
-  readonly says: ReportFact;
+  readonly says: BankResultFact;
   /** With REPEATS: a head, of this bill or of the same month in another order. */
   readonly repeatsId?: string | undefined;
 }
 
 /** A fact replaces the one that was stated before about its report (RES-4). */
-export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly ReportPlace[] {
+export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly BankResultPlace[] {
   const places = placesOf(payment);
   const find = (id: string | undefined) => places.find((one) => one.id === id);
   for (const { reportId, says, repeatsId } of facts) {
@@ -88,71 +92,73 @@ export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly R
  * Adds an arrival as a new movement or as a repeat, unless the same row or event is stored already. If it repeats a
  * waiting row that could not be read or has a mistyped date, the arrival becomes the head.
  */
-function admit(places: ReportPlace[], report: Report): ReportPlace {
-  let place = places.find((one) => isSameArrival(report, one));
+function admit(places: BankResultPlace[], bankResult: BankResult): BankResultPlace {
+  let place = places.find((one) => isSameArrival(bankResult, one));
   if (place === undefined) {
-    const original = findOriginal(places, report);
-    place = placeOf(report);
+    const original = findOriginal(places, bankResult);
+    place = placeOf(bankResult);
     places.push(place);
-    if (original?.status === 'OPEN' && corrects(report, original))
+    if (original?.status === 'OPEN' && corrects(bankResult, original))
       makeRepeat(places, Object.assign(original, { mismatch: null }), place);
     else if (original !== undefined) makeRepeat(places, place, original);
   }
   const head = headOf(place);
-  if (head.status === 'OPEN') head.partnerReason = report.partnerReason ?? head.partnerReason;
-  if (head.status === 'OPEN' && report.doubt === null && !isForPerson(head))
-    Object.assign(head, { doubt: null, clearedBy: head.clearedBy ?? report });
+  if (head.status === 'OPEN') head.partnerReason = bankResult.partnerReason ?? head.partnerReason;
+  if (head.status === 'OPEN' && bankResult.doubt === null && !isForPerson(head))
+    Object.assign(head, { doubt: null, clearedBy: head.clearedBy ?? bankResult });
   return place;
 }
 
-function corrects(report: Report, waiting: Report): boolean {
-  if (waiting.outcome === 'UNCLEAR') return report.outcome !== 'UNCLEAR';
-  return waiting.doubt === 'BEFORE_ORDER' && report.doubt === null;
+function corrects(bankResult: BankResult, waiting: BankResult): boolean {
+  if (waiting.outcome === 'UNCLEAR') return bankResult.outcome !== 'UNCLEAR';
+  return waiting.doubt === 'BEFORE_ORDER' && bankResult.doubt === null;
 }
 
 /** Marks an arrival of the API for booking. A waiting report of the same movement becomes its repeat. */
-function promise(places: ReportPlace[], report: Report): ReportPlace {
+function promise(places: BankResultPlace[], bankResult: BankResult): BankResultPlace {
   const waiting = places.filter(
     (one) => one.status === 'OPEN' && (one.doubt === 'REOPENED' || !isForPerson(one)),
   );
   // A sender may send a refused result again with a new event id. That is the same movement only if the times agree.
   const same =
-    waiting.find((one) => isSameArrival(report, one)) ??
-    waiting.find((one) => isSameMovement(report, one) || isSameMovement({ ...report, eventId: null }, one));
-  const place = same !== undefined && isSameArrival(report, same) ? same : placeOf(report);
+    waiting.find((one) => isSameArrival(bankResult, one)) ??
+    waiting.find(
+      (one) => isSameMovement(bankResult, one) || isSameMovement({ ...bankResult, eventId: null }, one),
+    );
+  const place = same !== undefined && isSameArrival(bankResult, same) ? same : placeOf(bankResult);
   if (place !== same) places.push(place);
   if (same !== undefined && place !== same) makeRepeat(places, same, place);
   const reversed = places.find(
-    (one) => one.source === 'HAND' && one.bookedEventId === report.reversedEventId,
+    (one) => one.source === 'HAND' && one.bookedEventId === bankResult.reversedEventId,
   );
-  if (report.outcome === 'REVERSED' && reversed) reopenWitness(places, reversed, 'PAID_AFTER_FAILURE');
-  const takesBack = report.outcome === 'RETURNED' || report.outcome === 'REVERSED';
+  if (bankResult.outcome === 'REVERSED' && reversed) reopenWitness(places, reversed, 'PAID_AFTER_FAILURE');
+  const takesBack = bankResult.outcome === 'RETURNED' || bankResult.outcome === 'REVERSED';
   return Object.assign(place, {
     status: 'BOOKED',
     doubt: null,
     isConfirmed: false,
-    toBook: report,
+    toBook: bankResult,
     takesBack,
   });
 }
 
-const isLive = ({ status }: ReportPlace) => status === 'BOOKED' || status === 'OPEN';
+const isLive = ({ status }: BankResultPlace) => status === 'BOOKED' || status === 'OPEN';
 
-function hasResult({ history }: Payment, places: readonly ReportPlace[]): boolean {
+function hasResult({ history }: Payment, places: readonly BankResultPlace[]): boolean {
   return (
     history.payments.length + history.failures.length > 0 || places.some(({ toBook }) => toBook !== null)
   );
 }
 
 /** Books the reports that answer an order which still waits for the bank (RES-9). */
-function believeAnswer(payment: Payment, places: readonly ReportPlace[]): void {
+function believeAnswer(payment: Payment, places: readonly BankResultPlace[]): void {
   const live = places.filter(isLive);
   const clear = live.filter((one) => one.status === 'BOOKED' || one.doubt === null);
   const { state, accepted } = stateOfPayment(clear, payment.amount);
   const [paid, second] = live.filter(({ outcome }) => outcome === 'PAID');
   const isExpected = payment.closedBecause === null && !hasResult(payment, places);
   // If 110 came back first and their payment is reported now, nothing is paid. So the order need not expect a result.
-  const undoes = (one: ReportPlace) =>
+  const undoes = (one: BankResultPlace) =>
     one.outcome === 'RETURNED' &&
     one.status === 'BOOKED' &&
     !one.takesBack &&
@@ -164,10 +170,10 @@ function believeAnswer(payment: Payment, places: readonly ReportPlace[]): void {
 }
 
 /** Lets the books follow the true reports, and gives each waiting one its amount and reason. */
-function settle(payment: Payment, places: readonly ReportPlace[], occasion: Occasion): void {
+function settle(payment: Payment, places: readonly BankResultPlace[], occasion: Occasion): void {
   const live = places.filter(isLive);
   const isAnswered = hasResult(payment, places);
-  const standing = followTrueReports(payment, places, occasion);
+  const standing = followTrueBankResults(payment, places, occasion);
   const isPaid = live.some((one) => one.outcome === 'PAID' && one.toBook !== null);
   const waiting = live.filter(
     (one) => one.outcome === 'PAID' && one.status === 'OPEN' && one.source !== 'HAND',
@@ -189,8 +195,8 @@ function settle(payment: Payment, places: readonly ReportPlace[], occasion: Occa
  * take back 110, and without a payment before it nothing.
  */
 function amountOfWaiting(
-  { outcome, amount, time }: ReportPlace,
-  payments: readonly Pick<Report, 'amount' | 'time'>[],
+  { outcome, amount, time }: BankResultPlace,
+  payments: readonly Pick<BankResult, 'amount' | 'time'>[],
 ): string | null {
   if (outcome === 'FAILED') return payments.findLast((one) => !isEarlier(time, one.time))?.amount ?? null;
   return outcome === 'RETURNED' ? (amount ?? payments.at(-1)?.amount ?? null) : amount;
@@ -198,7 +204,7 @@ function amountOfWaiting(
 
 /** Why a report waits. If several reasons apply, the first one here is the most useful for the clerk. */
 function mismatchOf(
-  { outcome, doubt, amount: reported }: ReportPlace,
+  { outcome, doubt, amount: reported }: BankResultPlace,
   payment: Payment,
   { isPaid, isAnswered }: { readonly isPaid: boolean; readonly isAnswered: boolean },
 ): Mismatch {

@@ -8,18 +8,21 @@
 import { inSteps } from '../../../domain/in-steps.ts';
 import { findEarlierReturn } from '../../../domain/payments/results/find-original.ts';
 import { hasComeBack } from '../../../domain/payments/results/place.ts';
-import type { ReportDecision, ReportStatus } from '../../../domain/payments/results/unmatched-result.ts';
+import type {
+  BankResultDecision,
+  BankResultStatus,
+} from '../../../domain/payments/results/unmatched-result.ts';
 import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
-import { listHolds } from '../../../store/payments/results/report-holds.ts';
+import { listHolds } from '../../../store/payments/results/bank-result-holds.ts';
 import {
-  listReportsBy,
-  listReportsOfMonths,
-  moveReport,
-  type StoredReport,
-} from '../../../store/payments/results/reports.ts';
+  listBankResultsBy,
+  listBankResultsOfMonths,
+  moveBankResult,
+  type StoredBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { afterPayment } from '../../ledger/after-change.ts';
@@ -27,10 +30,10 @@ import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import { NOTHING_TO_TAKE_BACK } from './bill-books.ts';
 import { holdOutdatedPayees } from './blame-accounts.ts';
-import { bookEarlierReport, takeBackEarlierReport } from './earlier-payments.ts';
+import { bookEarlierBankResult, takeBackEarlierBankResult } from './earlier-payments.ts';
 import { planFacts, type StatedFact, UNREADABLE } from './plan-facts.ts';
 import { lockPayments, type OrderPayment } from './read-payments.ts';
-import { type Group, writePlaces } from './take-reports.ts';
+import { type Group, writePlaces } from './take-bank-results.ts';
 
 const BILLS_PER_STEP = 100;
 
@@ -41,7 +44,7 @@ export interface Author {
 
 export interface Decision extends Author {
   readonly ids: readonly string[];
-  readonly decision: ReportDecision;
+  readonly decision: BankResultDecision;
 }
 
 export interface Undecided {
@@ -58,14 +61,14 @@ const RULES = {
 } as const;
 
 /** @returns the reports that were not decided, and why */
-export async function decideReports(store: Store, decision: Decision): Promise<Undecided[]> {
-  const reports = await listReportsBy(store, 'id', decision.ids);
-  const known = new Set(reports.map(({ id }) => id));
+export async function decideBankResults(store: Store, decision: Decision): Promise<Undecided[]> {
+  const bankResults = await listBankResultsBy(store, 'id', decision.ids);
+  const known = new Set(bankResults.map(({ id }) => id));
   const undecided = decision.ids
     .filter((id) => !known.has(id))
-    .map((id) => undecidedOf(id, noSuchReport(id)));
+    .map((id) => undecidedOf(id, noSuchBankResult(id)));
   // A step ends only with a row, because the reports of a statement's line are checked together.
-  const rows = Map.groupBy(reports, (one) =>
+  const rows = Map.groupBy(bankResults, (one) =>
     one.source === 'BANK' ? one.fileRow : (one.orderBillId ?? one),
   );
   for (const step of inSteps([...rows.values()], BILLS_PER_STEP))
@@ -77,7 +80,7 @@ export async function decideReports(store: Store, decision: Decision): Promise<U
 
 export async function decideStep(
   tx: Transaction,
-  step: readonly StoredReport[],
+  step: readonly StoredBankResult[],
   decision: Decision,
 ): Promise<Undecided[]> {
   const valuesOf = (name: 'id' | 'orderBillId' | 'paymentOrderId') => step.flatMap((one) => one[name] ?? []);
@@ -97,11 +100,13 @@ export async function decideStep(
   };
 
   const facts: StatedFact[] = [];
-  for (const report of await listReportsBy(tx, 'id', valuesOf('id'))) {
-    const payment = payments.get(report.orderBillId ?? '');
-    facts.push(...(await attempt([{ reportId: report.id }], () => factOf(tx, report, payment, decision))));
+  for (const bankResult of await listBankResultsBy(tx, 'id', valuesOf('id'))) {
+    const payment = payments.get(bankResult.orderBillId ?? '');
+    facts.push(
+      ...(await attempt([{ reportId: bankResult.id }], () => factOf(tx, bankResult, payment, decision))),
+    );
   }
-  const ofBills = Map.groupBy(facts, ({ report }) => report.orderBillId);
+  const ofBills = Map.groupBy(facts, ({ bankResult }) => bankResult.orderBillId);
   const groups: Group[] = [];
   for (const [id, own] of ofBills)
     if (id !== null)
@@ -127,42 +132,49 @@ export async function decideStep(
 /** @throws RefusedError */
 async function factOf(
   tx: Transaction,
-  report: StoredReport,
+  bankResult: StoredBankResult,
   payment: OrderPayment | undefined,
   { decision, ids }: Decision,
 ): Promise<StatedFact> {
   const { from, says } = RULES[decision];
-  if (!(from as readonly ReportStatus[]).includes(report.status)) throw wrongPlace(decision);
-  const fact = { report, reportId: report.id, says };
+  if (!(from as readonly BankResultStatus[]).includes(bankResult.status)) throw wrongPlace(decision);
+  const fact = { bankResult, reportId: bankResult.id, says };
   if (payment === undefined) return fact;
-  const staying = payment.reports.filter(({ id }) => !ids.includes(id!));
-  if (decision === 'TAKE_BACK' && hasComeBack({ ...payment, reports: staying }, report)) throw CAME_BACK;
-  if (decision !== 'BOOK' || !report.isByAccount || report.doubt === 'REOPENED') return fact;
-  const others = (await listReportsOfMonths(tx, monthsOf([report]))).filter(
-    ({ orderBillId }) => orderBillId !== report.orderBillId,
+  const staying = payment.bankResults.filter(({ id }) => !ids.includes(id!));
+  if (decision === 'TAKE_BACK' && hasComeBack({ ...payment, bankResults: staying }, bankResult))
+    throw CAME_BACK;
+  if (decision !== 'BOOK' || !bankResult.isByAccount || bankResult.doubt === 'REOPENED') return fact;
+  const others = (await listBankResultsOfMonths(tx, monthsOf([bankResult]))).filter(
+    ({ orderBillId }) => orderBillId !== bankResult.orderBillId,
   );
-  const earlier = findEarlierReturn(report, others);
+  const earlier = findEarlierReturn(bankResult, others);
   if (earlier === undefined) return fact;
-  if (report.time === null) throw mayRepeat(earlier.id);
+  if (bankResult.time === null) throw mayRepeat(earlier.id);
   return { ...fact, says: 'REPEATS', repeatsId: earlier.id };
 }
 
 /** For an earlier payment, and for a report whose bill is unknown. It refuses before its first write. */
 async function decideWithoutBill(
   tx: Transaction,
-  { report, says }: StatedFact,
+  { bankResult, says }: StatedFact,
   { requester, reason }: Author,
 ): Promise<void> {
   const by = { actor: requester.name, reason };
   if (says === 'OPEN') {
-    const mismatch = report.namedAs === null ? 'REOPENED' : 'UNKNOWN_BILL';
-    return moveReport(tx, report, { status: 'OPEN', mismatch, doubt: 'REOPENED', repeatOfId: null }, by);
+    const mismatch = bankResult.namedAs === null ? 'REOPENED' : 'UNKNOWN_BILL';
+    return moveBankResult(
+      tx,
+      bankResult,
+      { status: 'OPEN', mismatch, doubt: 'REOPENED', repeatOfId: null },
+      by,
+    );
   }
-  if (report.status === 'BOOKED') return takeBackEarlierReport(tx, report, by);
-  if (says === 'FALSE') return moveReport(tx, report, { status: 'DISMISSED', bookedEventId: null }, by);
-  if (report.source === 'EARLIER') return bookEarlierReport(tx, report, by);
-  if (report.outcome === 'UNCLEAR') throw UNREADABLE;
-  throw report.namedAs === null ? NOTHING_TO_TAKE_BACK : UNKNOWN_BILL;
+  if (bankResult.status === 'BOOKED') return takeBackEarlierBankResult(tx, bankResult, by);
+  if (says === 'FALSE')
+    return moveBankResult(tx, bankResult, { status: 'DISMISSED', bookedEventId: null }, by);
+  if (bankResult.source === 'EARLIER') return bookEarlierBankResult(tx, bankResult, by);
+  if (bankResult.outcome === 'UNCLEAR') throw UNREADABLE;
+  throw bankResult.namedAs === null ? NOTHING_TO_TAKE_BACK : UNKNOWN_BILL;
 }
 
 const ACTIONS = {
@@ -178,11 +190,12 @@ export async function noteFacts(
   facts: readonly StatedFact[],
   { requester, reason }: Author,
 ): Promise<void> {
-  const actionOf = ({ says, report }: StatedFact) =>
-    says === 'FALSE' && report.status === 'BOOKED' ? 'PAYMENT_RESULTS_TAKE_BACK' : ACTIONS[says];
-  const targetOf = ({ report }: StatedFact) => report.paymentOrderId ?? `partner ${report.partnerOrgId}`;
+  const actionOf = ({ says, bankResult }: StatedFact) =>
+    says === 'FALSE' && bankResult.status === 'BOOKED' ? 'PAYMENT_RESULTS_TAKE_BACK' : ACTIONS[says];
+  const targetOf = ({ bankResult }: StatedFact) =>
+    bankResult.paymentOrderId ?? `partner ${bankResult.partnerOrgId}`;
   for (const own of Map.groupBy(facts, (one) => `${actionOf(one)} ${targetOf(one)}`).values()) {
-    const results = own.map(({ report: { id, outcome, amount, orderBillId } }) => ({
+    const results = own.map(({ bankResult: { id, outcome, amount, orderBillId } }) => ({
       ...{ id, outcome, amount, orderBillId },
     }));
     const [action, target] = [actionOf(own[0]!), targetOf(own[0]!)] as const;
@@ -197,18 +210,18 @@ export async function noteFacts(
   }
   await holdOutdatedPayees(
     tx,
-    facts.flatMap(({ says, report }) => (says === 'TRUE' ? report : [])),
+    facts.flatMap(({ says, bankResult }) => (says === 'TRUE' ? bankResult : [])),
     requester.name,
   );
-  const dismissed = facts.filter(({ says, report }) => says === 'FALSE' && report.outcome === 'PAID');
-  await markDoubtful(tx, monthsOf(dismissed.map(({ report }) => report)));
-  await afterPayment(tx, { pending: monthsOf(facts.map(({ report }) => report)) });
+  const dismissed = facts.filter(({ says, bankResult }) => says === 'FALSE' && bankResult.outcome === 'PAID');
+  await markDoubtful(tx, monthsOf(dismissed.map(({ bankResult }) => bankResult)));
+  await afterPayment(tx, { pending: monthsOf(facts.map(({ bankResult }) => bankResult)) });
 }
 
 export function monthsOf(
-  reports: readonly StoredReport[],
+  bankResults: readonly StoredBankResult[],
 ): Record<'platformStationId' | 'billYearMonth', string>[] {
-  return reports.flatMap(({ platformStationId, billYearMonth }) =>
+  return bankResults.flatMap(({ platformStationId, billYearMonth }) =>
     platformStationId === null || billYearMonth === null ? [] : { platformStationId, billYearMonth },
   );
 }
@@ -217,10 +230,10 @@ function undecidedOf(id: string, { code, detail }: RefusedError): Undecided {
   return { id, code, message: detail };
 }
 
-export const noSuchReport = (id: string) =>
+export const noSuchBankResult = (id: string) =>
   refuse('NO_SUCH_RESULT', { en: `There is no bank result ${id}.`, zh: `银行结果 ${id} 不存在。` });
 
-function wrongPlace(decision: ReportDecision): RefusedError {
+function wrongPlace(decision: BankResultDecision): RefusedError {
   if (decision === 'TAKE_BACK')
     return refuse('NOT_BOOKED', { en: 'This bank result is not booked.', zh: '该结果未入账。' });
   return decision === 'REOPEN'

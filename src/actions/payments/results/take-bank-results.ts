@@ -7,24 +7,24 @@
 
 import { randomUUID } from 'node:crypto';
 import { NO_PARTNER } from '../../../domain/ids.ts';
-import { headOf, isUnbooked, type ReportPlace } from '../../../domain/payments/results/place.ts';
-import { placeReports } from '../../../domain/payments/results/place-reports.ts';
-import type { Report } from '../../../domain/payments/results/report.ts';
+import type { BankResult } from '../../../domain/payments/results/bank-result.ts';
+import { type BankResultPlace, headOf, isUnbooked } from '../../../domain/payments/results/place.ts';
+import { placeBankResults } from '../../../domain/payments/results/place-bank-results.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
+import { insertHolds } from '../../../store/payments/results/bank-result-holds.ts';
+import {
+  type BankResultSubject,
+  insertBankResult,
+  insertBankResults,
+  listBankResultsBy,
+  moveBankResult,
+  type NewBankResult,
+  type StoredBankResult,
+} from '../../../store/payments/results/bank-results.ts';
 import { listEvents } from '../../../store/payments/results/payment-events.ts';
 import { deleteFailure } from '../../../store/payments/results/payment-facts.ts';
-import { insertHolds } from '../../../store/payments/results/report-holds.ts';
-import {
-  insertReport,
-  insertReports,
-  listReportsBy,
-  moveReport,
-  type NewReport,
-  type ReportSubject,
-  type StoredReport,
-} from '../../../store/payments/results/reports.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceUnmatchedResults } from '../../events/announce.ts';
 import { afterPayment } from '../../ledger/after-change.ts';
@@ -36,7 +36,7 @@ import type { OrderPayment, OrderPayments } from './read-payments.ts';
 export interface Arrival {
   /** Null if the payment is unknown. Then the report has `namedAs` or `reversedEventId`. */
   readonly orderBillId: string | null;
-  readonly report: Report;
+  readonly bankResult: BankResult;
   /** The platform stations that an unknown payment fits. The caller has locked their guards. */
   readonly holds?: readonly string[];
 }
@@ -48,12 +48,12 @@ export interface Intake {
   readonly requester: Requester;
   /** For the audit. */
   readonly reason: string | null;
-  /** See `placeReports`. */
+  /** See `placeBankResults`. */
   readonly isPromised?: boolean;
 }
 
 export interface Taken {
-  readonly place: ReportPlace;
+  readonly place: BankResultPlace;
   /** The booking of this arrival; null if it waits, repeats another report, or was stored before. */
   readonly booking: Booking | null;
 }
@@ -61,11 +61,11 @@ export interface Taken {
 export interface Group {
   readonly order: OrderRow | null;
   readonly payment: OrderPayment | null;
-  readonly places: readonly ReportPlace[];
+  readonly places: readonly BankResultPlace[];
 }
 
 /** @returns for each arrival, in their order, what has become of it */
-export async function takeReports(
+export async function takeBankResults(
   tx: Transaction,
   intake: Intake,
   arrivals: readonly Arrival[],
@@ -76,9 +76,9 @@ export async function takeReports(
   for (const [orderBillId, own] of Map.groupBy(arrivals, (one) => one.orderBillId)) {
     if (orderBillId === null) continue;
     const payment = intake.payments.get(orderBillId)!;
-    const { places, ofArrivals } = placeReports(
+    const { places, ofArrivals } = placeBankResults(
       payment,
-      own.map(({ report }) => report),
+      own.map(({ bankResult }) => bankResult),
       intake.isPromised,
     );
     groups.push({ order: payment.order, payment, places });
@@ -92,12 +92,12 @@ export async function takeReports(
   await auditBookings(tx, [...bookings.values()], intake);
   return arrivals.map((arrival) => {
     const place = placed.get(arrival)!;
-    return { place, booking: isBookedBy(place, arrival.report) ? bookings.get(headOf(place))! : null };
+    return { place, booking: isBookedBy(place, arrival.bankResult) ? bookings.get(headOf(place))! : null };
   });
 }
 
 interface Writing extends Pick<Intake, 'requester' | 'reason'> {
-  readonly holds?: ReadonlyMap<ReportPlace, readonly string[]>;
+  readonly holds?: ReadonlyMap<BankResultPlace, readonly string[]>;
   /** The reports about which the requester has stated a fact. */
   readonly decidedIds?: readonly string[];
 }
@@ -107,7 +107,7 @@ export async function writePlaces(
   tx: Transaction,
   groups: readonly Group[],
   writing: Writing,
-): Promise<Map<ReportPlace, Booking>> {
+): Promise<Map<BankResultPlace, Booking>> {
   const planned = await planBookings(tx, groups, writing);
   const bookings = new Map(planned.flatMap(({ ofPlaces }) => [...ofPlaces]));
   // The places come first. Otherwise the refresh would count a payment both as booked and as waiting (AMT-4).
@@ -122,9 +122,9 @@ export async function writePlaces(
 }
 
 /** Whether this arrival has its movement booked now. It may be the repeat that has removed a doubt. */
-export function isBookedBy(place: ReportPlace, report: Report): boolean {
+export function isBookedBy(place: BankResultPlace, bankResult: BankResult): boolean {
   const { toBook } = headOf(place);
-  return toBook === report || toBook === place;
+  return toBook === bankResult || toBook === place;
 }
 
 const NO_PAYMENT = {
@@ -133,7 +133,7 @@ const NO_PAYMENT = {
   history: { payments: [], failures: [] },
 } as const;
 
-function unknownKeyOf({ namedAs, reversedEventId }: Report): string {
+function unknownKeyOf({ namedAs, reversedEventId }: BankResult): string {
   return namedAs === null ? `event ${reversedEventId}` : `name ${namedAs}`;
 }
 
@@ -141,24 +141,24 @@ function unknownKeyOf({ namedAs, reversedEventId }: Report): string {
 export async function placeUnknown(db: Db, orderId: string | null, arrivals: readonly Arrival[]) {
   const unknown = arrivals.filter(({ orderBillId }) => orderBillId === null);
   const valuesOf = (name: 'namedAs' | 'reversedEventId') =>
-    unknown.flatMap(({ report }) => report[name] ?? []);
+    unknown.flatMap(({ bankResult }) => bankResult[name] ?? []);
   const stored = [
-    ...(await listReportsBy(db, 'namedAs', valuesOf('namedAs'))),
-    ...(await listReportsBy(db, 'reversedEventId', valuesOf('reversedEventId'))),
+    ...(await listBankResultsBy(db, 'namedAs', valuesOf('namedAs'))),
+    ...(await listBankResultsBy(db, 'reversedEventId', valuesOf('reversedEventId'))),
   ];
   // A row that says too little about itself may be another payment in each order.
-  const isKnownAnywhere = ({ rowDigest, time, serialNo, fileDigest }: Report) =>
-    rowDigest !== null && ((time ?? serialNo) !== null || fileDigest === unknown[0]!.report.fileDigest);
+  const isKnownAnywhere = ({ rowDigest, time, serialNo, fileDigest }: BankResult) =>
+    rowDigest !== null && ((time ?? serialNo) !== null || fileDigest === unknown[0]!.bankResult.fileDigest);
   const storedOf = Map.groupBy(
     stored.filter((one) => one.paymentOrderId === orderId || isKnownAnywhere(one)),
     unknownKeyOf,
   );
-  const placeOf = new Map<Arrival, ReportPlace>();
-  const groups = [...Map.groupBy(unknown, ({ report }) => unknownKeyOf(report))].map(([key, own]) => {
-    const payment = { ...NO_PAYMENT, reports: storedOf.get(key) ?? [] };
-    const { places, ofArrivals } = placeReports(
+  const placeOf = new Map<Arrival, BankResultPlace>();
+  const groups = [...Map.groupBy(unknown, ({ bankResult }) => unknownKeyOf(bankResult))].map(([key, own]) => {
+    const payment = { ...NO_PAYMENT, bankResults: storedOf.get(key) ?? [] };
+    const { places, ofArrivals } = placeBankResults(
       payment,
-      own.map(({ report }) => report),
+      own.map(({ bankResult }) => bankResult),
     );
     for (const [at, arrival] of own.entries()) placeOf.set(arrival, ofArrivals[at]!);
     return places;
@@ -171,7 +171,7 @@ export async function placeUnknown(db: Db, orderId: string | null, arrivals: rea
  * choose their own ids, so any id may be taken.
  */
 async function planBookings(tx: Transaction, groups: readonly Group[], { requester, reason }: Writing) {
-  const wished = new Map<ReportPlace, string>();
+  const wished = new Map<BankResultPlace, string>();
   for (const { payment, places } of groups)
     for (const place of places.filter(({ toBook }) => toBook !== null)) {
       const { bill, history } = payment!;
@@ -181,7 +181,7 @@ async function planBookings(tx: Transaction, groups: readonly Group[], { request
       wished.set(place, place.toBook!.eventId ?? ours);
     }
   const taken = new Set((await listEvents(tx, [...wished.values()])).keys());
-  const eventIdOf = (place: ReportPlace) => {
+  const eventIdOf = (place: BankResultPlace) => {
     const eventId = taken.has(wished.get(place)!) ? `report-${randomUUID()}` : wished.get(place)!;
     taken.add(eventId);
     return eventId;
@@ -191,7 +191,7 @@ async function planBookings(tx: Transaction, groups: readonly Group[], { request
   );
 }
 
-export function subjectOf(order: OrderRow | null, payment: OrderPayment | null): ReportSubject {
+export function subjectOf(order: OrderRow | null, payment: OrderPayment | null): BankResultSubject {
   const { orderBillId = null, platformStationId = null, billYearMonth = null } = payment?.bill ?? {};
   return {
     partnerOrgId: order?.partnerOrgId ?? NO_PARTNER,
@@ -205,10 +205,10 @@ export function subjectOf(order: OrderRow | null, payment: OrderPayment | null):
 async function storePlaces(
   tx: Transaction,
   groups: readonly Group[],
-  bookings: ReadonlyMap<ReportPlace, Booking>,
+  bookings: ReadonlyMap<BankResultPlace, Booking>,
   { holds = new Map(), decidedIds = [], requester: { name: actor }, reason }: Writing,
 ): Promise<void> {
-  const fresh: NewReport[] = [];
+  const fresh: NewBankResult[] = [];
   for (const { order, payment, places } of groups) {
     const ids = new Map(places.map((place) => [place, place.id]));
     for (const place of places.toSorted(
@@ -221,7 +221,7 @@ async function storePlaces(
       // Only a report that was taken back keeps the event of its former booking (RES-5).
       const keepsEvent =
         status === before?.status || (ended !== null && status === 'DISMISSED') || place.id === null;
-      const row: NewReport = {
+      const row: NewBankResult = {
         ...place,
         ...subjectOf(order, payment),
         amount: booking?.moved ?? place.amount,
@@ -231,14 +231,17 @@ async function storePlaces(
       if (place.id !== null) {
         const isDecided = decidedIds.includes(place.id);
         if (isDecided || PLACE_FIELDS.some((name) => row[name] !== before![name]))
-          await moveReport(tx, before as StoredReport, row, { actor, reason: isDecided ? reason : null });
+          await moveBankResult(tx, before as StoredBankResult, row, {
+            actor,
+            reason: isDecided ? reason : null,
+          });
       } else if (holds.has(place) || places.some(({ original }) => original === place)) {
-        ids.set(place, await insertReport(tx, row, actor));
+        ids.set(place, await insertBankResult(tx, row, actor));
         await insertHolds(tx, ids.get(place)!, holds.get(place) ?? []);
       } else fresh.push(row);
     }
   }
-  await insertReports(tx, fresh, actor);
+  await insertBankResults(tx, fresh, actor);
 }
 
 const PLACE_FIELDS = [

@@ -11,7 +11,7 @@ import { paidFor } from '../../../store/payments/results/payment-facts.ts';
 import { alias, is, outerAlias, pick, sql } from '../../../store/statement.ts';
 import type { InvariantRule } from '../rule.ts';
 
-export const reportsDiffer: InvariantRule = {
+export const bankResultsDiffer: InvariantRule = {
   code: 'REPORTS_DIFFER',
   targetType: 'UNMATCHED_RESULT',
   shortName: { en: 'Bank results that disagree with the books', zh: '银行结果与账面不符' },
@@ -40,37 +40,37 @@ export const reportsDiffer: InvariantRule = {
       zh: '对该电站止付，查看银行流水，并报告系统故障。',
     },
   },
-  find: (reader) => findInRanges(reader, UNMATCHED_RESULTS, listDifferingReports),
+  find: (reader) => findInRanges(reader, UNMATCHED_RESULTS, listDifferingBankResults),
 };
 
 const bill = outerAlias(OrderBill, 'b');
 const booking = outerAlias(PaymentFact, 'booking');
 const earlier = alias(EarlierPayment, 'e');
 const other = alias(UnmatchedResult, 'other');
-const report = alias(UnmatchedResult, 'u');
+const bankResult = alias(UnmatchedResult, 'u');
 
 /** A failure, and a return before its payment, have no booking with an amount. */
 const BOOKED_SUM = sql`(SELECT COALESCE(SUM(IF(${is(other.outcome, 'PAID')}, ${other.amount}, -COALESCE(${other.amount}, -${booking.amount}))
          * (${booking.id} IS NOT NULL)), 0)
     FROM ${other.by('idx_unmatched_order_bill')} LEFT JOIN ${booking} ON ${booking.eventId} = ${other.bookedEventId}
-   WHERE ${other.orderBillId} = ${report.orderBillId} AND ${is(other.status, 'BOOKED')})`;
+   WHERE ${other.orderBillId} = ${bankResult.orderBillId} AND ${is(other.status, 'BOOKED')})`;
 
 const EARLIER_AMOUNT = sql`(SELECT ${earlier.amount} FROM ${earlier.by('uk_earlier_payment')}
-   WHERE ${isValidFor(earlier, { station: report.platformStationId, month: report.billYearMonth })})`;
+   WHERE ${isValidFor(earlier, { station: bankResult.platformStationId, month: bankResult.billYearMonth })})`;
 
 /** A bill that has only results of an earlier release lacks reports, so it is not added up. */
-function listDifferingReports(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+function listDifferingBankResults(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
-    sql`SELECT ${report.id.as('targetId')}, ${TOTAL_COUNT}, ${pick(report, 'status', 'outcome', 'amount')},
-               ${pick(report, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'paymentOrderId')}
-          FROM ${report.by('PRIMARY')} LEFT JOIN ${bill} ON ${bill.id} = ${report.orderBillId}
-         WHERE ${inRange([report.id], range)} AND (CASE ${report.status}
-               WHEN 'OPEN' THEN ${report.mismatch} IS NULL
-               WHEN 'BOOKED' THEN ${report.source} <=> 'EARLIER' AND NOT (${EARLIER_AMOUNT} <=> ${report.amount})
-               WHEN 'REPEAT' THEN (SELECT COUNT(*) FROM ${other} WHERE ${other.id} = ${report.repeatOfId}) = 0
-               WHEN 'DISMISSED' THEN ${report.decisionReason} IS NULL
+    sql`SELECT ${bankResult.id.as('targetId')}, ${TOTAL_COUNT}, ${pick(bankResult, 'status', 'outcome', 'amount')},
+               ${pick(bankResult, 'partnerOrgId', 'platformStationId', 'billYearMonth', 'paymentOrderId')}
+          FROM ${bankResult.by('PRIMARY')} LEFT JOIN ${bill} ON ${bill.id} = ${bankResult.orderBillId}
+         WHERE ${inRange([bankResult.id], range)} AND (CASE ${bankResult.status}
+               WHEN 'OPEN' THEN ${bankResult.mismatch} IS NULL
+               WHEN 'BOOKED' THEN ${bankResult.source} <=> 'EARLIER' AND NOT (${EARLIER_AMOUNT} <=> ${bankResult.amount})
+               WHEN 'REPEAT' THEN (SELECT COUNT(*) FROM ${other} WHERE ${other.id} = ${bankResult.repeatOfId}) = 0
+               WHEN 'DISMISSED' THEN ${bankResult.decisionReason} IS NULL
                ELSE TRUE END
-            OR ${report.source} IS NOT NULL AND ${bill.id} IS NOT NULL AND ${BOOKED_SUM} <> ${paidFor(bill)})
-         ORDER BY ${report.id} ${FINDINGS_LIMIT}`,
+            OR ${bankResult.source} IS NOT NULL AND ${bill.id} IS NOT NULL AND ${BOOKED_SUM} <> ${paidFor(bill)})
+         ORDER BY ${bankResult.id} ${FINDINGS_LIMIT}`,
   );
 }

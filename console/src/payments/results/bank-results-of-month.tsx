@@ -7,8 +7,8 @@ import { reportsPath } from '../../links.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useTexts } from '../../texts/language.ts';
 
-export function ReportsOfMonth({ station, month }: { station: StationMonths['station']; month: string }) {
-  const { reports: words } = useTexts();
+export function BankResultsOfMonth({ station, month }: { station: StationMonths['station']; month: string }) {
+  const { bankResults: words } = useTexts();
   const navigate = useNavigate();
   // The list finds a station only through a saved selection.
   const select = useMutation({

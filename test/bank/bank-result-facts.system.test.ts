@@ -10,7 +10,7 @@ import type { Moved } from './statement-files.ts';
 const JANUARY = ['2026-01'];
 const sumLine = (yuan: number, day = PAY_DAY): Moved => ({ day, fen: yuan * 100, text: '代发' });
 
-describe('bank: facts about reports', () => {
+describe('bank: facts about bank results', () => {
   let office: Treasury;
   let books: Books;
   before(async () => {
@@ -223,7 +223,7 @@ describe('bank: facts about reports', () => {
     expect([await paid(), await books.open()]).to.deep.equal([[110, 0, 0], []]);
   });
 
-  it('REC-6 a statement’s report that a result explains is its repeat, and waits again when that is taken back', async () => {
+  it('REC-6 a statement’s bank result that another one explains is its repeat, and waits again when that is taken back', async () => {
     const { first } = await books.send(JANUARY);
     await books.answer([first]);
     await books.statement([debitOf(first), creditOf(first)]);

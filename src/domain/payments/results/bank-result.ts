@@ -1,11 +1,11 @@
 /** A report says that money has moved, or that a payment has failed. It is stored as it came (RES-1). */
 import type { PaidTo } from '../../owed/roof-books.ts';
 import type { ReportedResult } from './result-history.ts';
-import type { Mismatch, ReportSource, ReportStatus } from './unmatched-result.ts';
+import type { BankResultSource, BankResultStatus, Mismatch } from './unmatched-result.ts';
 
-export interface Report extends ReportedResult {
+export interface BankResult extends ReportedResult {
   /** Null: a result that an earlier release has recorded. */
-  readonly source: ReportSource | null;
+  readonly source: BankResultSource | null;
   /** The sender's event and the hash of its content. */
   readonly eventId: string | null;
   readonly contentDigest: string | null;
@@ -32,10 +32,10 @@ export interface Report extends ReportedResult {
 }
 
 /** A report with its place. */
-export interface PlacedReport extends Report {
+export interface PlacedBankResult extends BankResult {
   /** Null until it is stored. */
   readonly id: string | null;
-  readonly status: ReportStatus;
+  readonly status: BankResultStatus;
   /** Why it waits or has waited. */
   readonly mismatch: Mismatch | null;
   readonly repeatOfId: string | null;
@@ -45,11 +45,13 @@ export interface PlacedReport extends Report {
 }
 
 /** A repeat that has waited is one whose row has since found another transfer (TRF-8). */
-export function hasMovedOn({ status, mismatch }: PlacedReport): boolean {
+export function hasMovedOn({ status, mismatch }: PlacedBankResult): boolean {
   return status === 'REPEAT' && mismatch !== null;
 }
 
-export function newReport(values: Pick<Report, 'outcome' | 'source'> & Partial<Report>): Report {
+export function newBankResult(
+  values: Pick<BankResult, 'outcome' | 'source'> & Partial<BankResult>,
+): BankResult {
   return {
     amount: null,
     time: null,
@@ -87,6 +89,6 @@ export function fileRowOf({
 export function paidToOf({
   holder,
   accountLastFour,
-}: Pick<Report, 'holder' | 'accountLastFour'>): PaidTo | null {
+}: Pick<BankResult, 'holder' | 'accountLastFour'>): PaidTo | null {
   return holder === null && accountLastFour === null ? null : { name: holder, lastFour: accountLastFour };
 }

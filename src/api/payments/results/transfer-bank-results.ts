@@ -1,13 +1,13 @@
 /** Shows the reports of a transfer together, and takes a person's facts about them (RES-4). */
 import { z } from 'zod';
-import { noSuchReport } from '../../../actions/payments/results/decide-reports.ts';
+import { noSuchBankResult } from '../../../actions/payments/results/decide-bank-results.ts';
 import { checkTransfer, decideTransfer } from '../../../actions/payments/results/decide-transfer.ts';
-import type { Fact } from '../../../domain/payments/results/place-reports.ts';
+import type { Fact } from '../../../domain/payments/results/place-bank-results.ts';
 import {
+  BANK_RESULT_FACTS,
+  BANK_RESULT_SOURCES,
+  BANK_RESULT_STATUSES,
   MISMATCHES,
-  REPORT_FACTS,
-  REPORT_SOURCES,
-  REPORT_STATUSES,
   RESULT_OUTCOMES,
 } from '../../../domain/payments/results/unmatched-result.ts';
 import type { Language } from '../../../domain/text.ts';
@@ -24,7 +24,7 @@ const facts = z
   .array(
     z.strictObject({
       reportId: fields.id,
-      says: z.enum(REPORT_FACTS).meta({
+      says: z.enum(BANK_RESULT_FACTS).meta({
         description:
           'TRUE: the bank result is correct. FALSE: the bank did not do what the result says. REPEATS: it describes the same event as the result `repeatsId`. OPEN: not known yet.',
       }),
@@ -33,14 +33,14 @@ const facts = z
   )
   .max(FACTS_MAX);
 
-const report = z.strictObject({
+const bankResult = z.strictObject({
   id,
   outcome: z.enum(RESULT_OUTCOMES),
   amount: money
     .nullable()
     .meta({ description: 'The total for all months in the file row or event of this bank result.' }),
   resultTime: instant.nullable(),
-  source: z.enum(REPORT_SOURCES).nullable(),
+  source: z.enum(BANK_RESULT_SOURCES).nullable(),
   serialNo: text.nullable(),
   bankReason: text.nullable(),
   mismatch: z.enum(MISMATCHES).nullable(),
@@ -49,14 +49,14 @@ const report = z.strictObject({
   isOfTransfer: z
     .boolean()
     .meta({ description: 'False: the bank result belongs to another payment of the same month.' }),
-  status: z.enum(REPORT_STATUSES),
-  statusAfter: z.enum(REPORT_STATUSES),
+  status: z.enum(BANK_RESULT_STATUSES),
+  statusAfter: z.enum(BANK_RESULT_STATUSES),
 });
 
 const transfer = namedSchema(
   'TransferReports',
   z.strictObject({
-    reports: z.array(report),
+    reports: z.array(bankResult),
     lines: z
       .array(
         z.strictObject({
@@ -84,11 +84,16 @@ async function show(
   stated: readonly Fact[],
   call: { readonly path: { readonly id: string }; readonly operator: Operator; readonly language: Language },
 ): Promise<Answer<typeof transfer>> {
-  const { reports, lines, months, refusal } = await checkTransfer(store, call.path.id, stated, call.operator);
+  const { bankResults, lines, months, refusal } = await checkTransfer(
+    store,
+    call.path.id,
+    stated,
+    call.operator,
+  );
   return {
     months,
     refusal: refusal?.[call.language] ?? null,
-    reports: reports.map((one) => report.strip().parse({ ...one, resultTime: one.time })),
+    reports: bankResults.map((one) => bankResult.strip().parse({ ...one, resultTime: one.time })),
     lines: lines.map(({ id, day, amount, counterparty, remark }) => ({
       id,
       day,
@@ -104,7 +109,7 @@ const checkRoute = command('POST /payment-reports/{id}/fact-checks', {
   summary:
     'Show the transfer of a bank result, and preview the books with the given facts; nothing is stored',
   role: 'clerk',
-  ids: { id: noSuchReport },
+  ids: { id: noSuchBankResult },
   body: z.strictObject({ facts }),
   answer: transfer,
   run: ({ store }, body, call) => show(store, body.facts, call),
@@ -114,7 +119,7 @@ const stateRoute = command('POST /payment-reports/{id}/facts', {
   id: 'stateReportFacts',
   summary: 'State which bank results of a transfer are correct, incorrect or duplicates',
   role: 'clerk',
-  ids: { id: noSuchReport },
+  ids: { id: noSuchBankResult },
   body: z.strictObject({ facts: facts.min(1), reason: reasonForAudit }),
   answer: transfer,
   async run({ store }, body, call) {
@@ -123,4 +128,4 @@ const stateRoute = command('POST /payment-reports/{id}/facts', {
   },
 });
 
-export const TRANSFER_REPORT_ROUTES = [checkRoute, stateRoute] as const;
+export const TRANSFER_BANK_RESULT_ROUTES = [checkRoute, stateRoute] as const;

@@ -4,14 +4,14 @@
  */
 import { expect } from 'chai';
 import { centsText } from '../../../../src/domain/decimal-text.ts';
+import { type BankResult, newBankResult } from '../../../../src/domain/payments/results/bank-result.ts';
 import type { Payment } from '../../../../src/domain/payments/results/place.ts';
-import { newReport, type Report } from '../../../../src/domain/payments/results/report.ts';
 import { MISMATCHES } from '../../../../src/domain/payments/results/unmatched-result.ts';
 import { Bill, timeOf } from './bill.ts';
 
 /** `PAID 110 day=2 hour=9 serial=S1 OTHER_PERSON`. Only the outcome is needed. Hour 0 is a row with only a date. */
 function valuesOf(text: string) {
-  const [outcome, ...words] = text.split(' ') as [Report['outcome'], ...string[]];
+  const [outcome, ...words] = text.split(' ') as [BankResult['outcome'], ...string[]];
   const named = (name: string) => words.find((one) => one.startsWith(`${name}=`))?.split('=')[1] ?? null;
   const amount = words.find((one) => /^\d/.test(one));
   return {
@@ -32,7 +32,7 @@ const file =
   (bill) =>
     bill.take(
       rows.map((row, at) =>
-        newReport({ ...valuesOf(row), source: 'FILE', fileDigest: rows.join(), fileRow: `${at}` }),
+        newBankResult({ ...valuesOf(row), source: 'FILE', fileDigest: rows.join(), fileRow: `${at}` }),
       ),
     );
 /** A result with a doubt was refused; one without has passed the checks of the API. */
@@ -41,7 +41,7 @@ const sentBy =
   (eventId: string, text: string): Step =>
   (bill) => {
     const values = valuesOf(text);
-    bill.take([newReport({ ...values, source, eventId, contentDigest: eventId })], values.doubt === null);
+    bill.take([newBankResult({ ...values, source, eventId, contentDigest: eventId })], values.doubt === null);
   };
 const [call, byHand] = [sentBy('API'), sentBy('HAND')];
 const closed =
@@ -54,11 +54,11 @@ const release: Step = (bill) => bill.finishRelease();
 const dismiss =
   (at: number): Step =>
   (bill) =>
-    bill.dismiss(bill.reports[at]!);
+    bill.dismiss(bill.bankResults[at]!);
 const book =
   (at: number): Step =>
   (bill) =>
-    bill.book(bill.reports[at]!);
+    bill.book(bill.bankResults[at]!);
 
 interface Case {
   readonly title: string;
@@ -311,7 +311,7 @@ for (const [subject, cases] of Object.entries(CASES))
         const bill = new Bill();
         for (const step of steps) step(bill);
         expect({
-          places: bill.reports.map(({ status, mismatch }) => (status === 'OPEN' ? mismatch : status)),
+          places: bill.bankResults.map(({ status, mismatch }) => (status === 'OPEN' ? mismatch : status)),
           paid: centsText(bill.paidCents),
         }).to.deep.equal({ places, paid });
       });

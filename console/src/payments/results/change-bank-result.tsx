@@ -5,16 +5,16 @@ import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { useTexts } from '../../texts/language.ts';
 
-export function ChangeReport({ report }: { report: PaymentReport }) {
-  const { reports: words, resultOutcomes } = useTexts();
+export function ChangeBankResult({ bankResult }: { bankResult: PaymentReport }) {
+  const { bankResults: words, resultOutcomes } = useTexts();
   const formats = useFormats();
-  const { id, status, outcome, amount } = report;
+  const { id, status, outcome, amount } = bankResult;
   if (status === 'OPEN') return null;
   const isTakeBack = status === 'BOOKED';
   const { label, about, done } = isTakeBack ? words.takeBackPayment : words.reopen;
   const facts = [
-    report.householdName ?? report.partnerStationNo ?? report.namedAs,
-    report.billYearMonth,
+    bankResult.householdName ?? bankResult.partnerStationNo ?? bankResult.namedAs,
+    bankResult.billYearMonth,
     resultOutcomes[outcome],
     amount && formats.money(amount),
   ];
@@ -22,7 +22,7 @@ export function ChangeReport({ report }: { report: PaymentReport }) {
     <ActionButton
       role="clerk"
       label={label}
-      title={`${words.report(id)} · ${label}`}
+      title={`${words.bankResult(id)} · ${label}`}
       about={
         <Flex vertical gap={8}>
           <strong>{facts.filter((fact) => fact !== null).join(' · ')}</strong>

@@ -5,7 +5,7 @@ import { Checkbox, Flex } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { maskedAccount } from '../../../../src/domain/masked.ts';
-import { REPORT_STATUSES } from '../../../../src/domain/payments/results/unmatched-result.ts';
+import { BANK_RESULT_STATUSES } from '../../../../src/domain/payments/results/unmatched-result.ts';
 import { listPaymentReportsInfiniteOptions, type PaymentReport } from '../../api/client.ts';
 import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
@@ -19,17 +19,17 @@ import { RecordTable } from '../../parts/record-table.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
-import { AssignReport } from './assign-report.tsx';
-import { ChangeReport } from './change-report.tsx';
+import { AssignBankResult } from './assign-bank-result.tsx';
+import { BankResultTag, Reported } from './bank-result-cells.tsx';
+import { ChangeBankResult } from './change-bank-result.tsx';
 import { DecideButtons, type Decided, DecidedNotice } from './decide-results.tsx';
 import { DecideTransfer } from './decide-transfer.tsx';
-import { Reported, ReportTag } from './report-cells.tsx';
 
 /** In the address: reports in every status. */
 const ALL = 'ALL';
 
-export function ReportsPage() {
-  const { unmatched: words, reports, filters: labels, reportStatuses } = useTexts();
+export function BankResultsPage() {
+  const { unmatched: words, bankResults, filters: labels, bankResultStatuses } = useTexts();
   const formats = useFormats();
   const [chosen, change] = useFilters([
     'status',
@@ -40,7 +40,7 @@ export function ReportsPage() {
   ]);
   const filters = {
     ...chosen,
-    status: REPORT_STATUSES.find((status) => status === (chosen.status ?? 'OPEN')),
+    status: BANK_RESULT_STATUSES.find((status) => status === (chosen.status ?? 'OPEN')),
   };
   const query = useInfiniteQuery({ ...listPaymentReportsInfiniteOptions({ query: filters }), ...PAGED });
   const [tickedIds, setTickedIds] = useState<ReadonlySet<string>>(new Set());
@@ -64,7 +64,7 @@ export function ReportsPage() {
       result.status === 'OPEN' ? (
         <Checkbox
           aria-label={words.select(
-            result.householdName ?? result.partnerStationNo ?? reports.report(result.id),
+            result.householdName ?? result.partnerStationNo ?? bankResults.bankResult(result.id),
             result.billYearMonth ?? '',
           )}
           checked={tickedIds.has(result.id)}
@@ -76,14 +76,14 @@ export function ReportsPage() {
   };
   return (
     <Page
-      title={reports.title}
-      about={reports.about}
+      title={bankResults.title}
+      about={bankResults.about}
       actions={<ExportButtons list="payment-reports" filters={filters} />}
     >
       <div className="filters">
         <ChoiceField
           label={labels.state}
-          choices={{ [ALL]: reports.all, ...reportStatuses }}
+          choices={{ [ALL]: bankResults.all, ...bankResultStatuses }}
           value={filters.status ?? ALL}
           onChange={(status) => change({ status: status ?? ALL })}
         />
@@ -99,8 +99,8 @@ export function ReportsPage() {
       {decided === null ? null : <DecidedNotice decided={decided} />}
       <RecordTable<PaymentReport>
         query={query}
-        label={reports.title}
-        emptyText={filters.status === 'OPEN' ? words.empty : reports.empty}
+        label={bankResults.title}
+        emptyText={filters.status === 'OPEN' ? words.empty : bankResults.empty}
         rowKey="id"
         actions={
           open.length === 0 ? undefined : (
@@ -116,7 +116,7 @@ export function ReportsPage() {
         }
         columns={[
           ...(isClerk && open.length > 0 ? [tickColumn] : []),
-          { title: words.station, render: (_, report) => <Household report={report} /> },
+          { title: words.station, render: (_, bankResult) => <Household bankResult={bankResult} /> },
           { title: labels.month, render: (_, { billYearMonth }) => billYearMonth ?? '–' },
           {
             title: words.order,
@@ -127,7 +127,7 @@ export function ReportsPage() {
               </>
             ),
           },
-          { title: words.reported, render: (_, report) => <Reported report={report} /> },
+          { title: words.reported, render: (_, bankResult) => <Reported bankResult={bankResult} /> },
           {
             title: words.amount,
             total: ({ amount }) => amount,
@@ -136,7 +136,7 @@ export function ReportsPage() {
               <>
                 <Amount value={amount} />
                 {wholeAmount === null ? null : (
-                  <div className="soft">{reports.whole(formats.money(wholeAmount))}</div>
+                  <div className="soft">{bankResults.whole(formats.money(wholeAmount))}</div>
                 )}
               </>
             ),
@@ -154,21 +154,21 @@ export function ReportsPage() {
                 </>
               ),
           },
-          { title: labels.state, render: (_, report) => <Status report={report} /> },
-          { title: reports.source, render: (_, report) => <Source report={report} /> },
+          { title: labels.state, render: (_, bankResult) => <Status bankResult={bankResult} /> },
+          { title: bankResults.source, render: (_, bankResult) => <Source bankResult={bankResult} /> },
         ]}
       />
     </Page>
   );
 }
 
-function Household({ report }: { report: PaymentReport }) {
-  const { reports: words, unknownPayment } = useTexts();
-  const { billYearMonth, namedAs, holder, accountLastFour, status, fittingStations } = report;
+function Household({ bankResult }: { bankResult: PaymentReport }) {
+  const { bankResults: words, unknownPayment } = useTexts();
+  const { billYearMonth, namedAs, holder, accountLastFour, status, fittingStations } = bankResult;
   return (
     <>
-      {billYearMonth === null ? (namedAs ?? '–') : <StationCell {...report} month={billYearMonth} />}
-      {holder === null || (status === 'BOOKED' && holder === report.householdName) ? null : (
+      {billYearMonth === null ? (namedAs ?? '–') : <StationCell {...bankResult} month={billYearMonth} />}
+      {holder === null || (status === 'BOOKED' && holder === bankResult.householdName) ? null : (
         <div className="soft marks">
           {words.holder(holder)} {accountLastFour && maskedAccount(accountLastFour)}
         </div>
@@ -187,14 +187,18 @@ function Household({ report }: { report: PaymentReport }) {
   );
 }
 
-function Source({ report: { id, source, fileRow, receivedFrom, createTime } }: { report: PaymentReport }) {
-  const { reports: words, unmatched, reportSources } = useTexts();
+function Source({
+  bankResult: { id, source, fileRow, receivedFrom, createTime },
+}: {
+  bankResult: PaymentReport;
+}) {
+  const { bankResults: words, unmatched, bankResultSources } = useTexts();
   const formats = useFormats();
   return (
     <>
-      {words.report(id)}{' '}
+      {words.bankResult(id)}{' '}
       <span className="soft">
-        {source && reportSources[source]} {fileRow && source !== 'BANK' && words.fileRow(fileRow)}
+        {source && bankResultSources[source]} {fileRow && source !== 'BANK' && words.fileRow(fileRow)}
       </span>
       <div className="soft">{unmatched.received(receivedFrom, formats.time(createTime))}</div>
     </>
@@ -206,14 +210,14 @@ function isAssignable({ namedAs, orderBillId, outcome }: PaymentReport): boolean
   return namedAs === null ? orderBillId !== null && outcome === 'PAID' : outcome !== 'UNCLEAR';
 }
 
-function Status({ report }: { report: PaymentReport }) {
-  const { reports: words, unmatched, mismatches } = useTexts();
+function Status({ bankResult }: { bankResult: PaymentReport }) {
+  const { bankResults: words, unmatched, mismatches } = useTexts();
   const formats = useFormats();
-  const { status, mismatch, repeatOfId, decidedBy, decidedTime, decisionReason } = report;
+  const { status, mismatch, repeatOfId, decidedBy, decidedTime, decisionReason } = bankResult;
   return (
     <Flex gap="0 6px" align="center" wrap className="marks">
-      <ReportTag status={status} />
-      {status === 'OPEN' && report.outcome === 'UNCLEAR' ? <div>{words.ifCorrected}</div> : null}
+      <BankResultTag status={status} />
+      {status === 'OPEN' && bankResult.outcome === 'UNCLEAR' ? <div>{words.ifCorrected}</div> : null}
       {status === 'REPEAT' && repeatOfId !== null ? <div>{words.repeats(repeatOfId)}</div> : null}
       {mismatch === null ? null : (
         <div className={status === 'OPEN' ? undefined : 'soft'}>{mismatches[mismatch]}</div>
@@ -225,8 +229,12 @@ function Status({ report }: { report: PaymentReport }) {
         </div>
       )}
       <Flex gap={4} wrap>
-        {report.orderBillId === null ? <ChangeReport report={report} /> : <DecideTransfer report={report} />}
-        {status === 'OPEN' && isAssignable(report) ? <AssignReport report={report} /> : null}
+        {bankResult.orderBillId === null ? (
+          <ChangeBankResult bankResult={bankResult} />
+        ) : (
+          <DecideTransfer bankResult={bankResult} />
+        )}
+        {status === 'OPEN' && isAssignable(bankResult) ? <AssignBankResult bankResult={bankResult} /> : null}
       </Flex>
     </Flex>
   );

@@ -2,10 +2,10 @@
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { PropStation } from '../../entities/partner.ts';
-import { ReportHold } from '../../entities/unmatched-result.ts';
+import { BankResultHold } from '../../entities/unmatched-result.ts';
 import { alias, insertInto, is, isNot, type Picked, pick, type RowOf, sql } from '../../statement.ts';
 
-const hold = alias(ReportHold, 'h');
+const hold = alias(BankResultHold, 'h');
 const payee = alias(BankAccount, 'payee');
 const station = alias(PropStation, 's');
 
@@ -24,22 +24,23 @@ export async function listPayeesEndingIn(
 /** The caller holds the guards of the stations. */
 export async function insertHolds(db: Db, reportId: string, stationIds: readonly string[]): Promise<void> {
   const rows = stationIds.map((platformStationId) => ({ platformStationId, reportId }));
-  if (rows.length > 0) await db.changeExactly(rows.length, 'holding stations', insertInto(ReportHold, rows));
+  if (rows.length > 0)
+    await db.changeExactly(rows.length, 'holding stations', insertInto(BankResultHold, rows));
 }
 
 const HOLD = sql`${pick(hold, 'reportId', 'platformStationId')}, ${station.stationNo.as('platformStationNo')}`;
 
-export async function listHolds(db: Db, reportIds: readonly string[]): Promise<RowOf<typeof HOLD>[]> {
-  if (reportIds.length === 0) return [];
+export async function listHolds(db: Db, bankResultIds: readonly string[]): Promise<RowOf<typeof HOLD>[]> {
+  if (bankResultIds.length === 0) return [];
   return db.many(
     sql`SELECT ${HOLD} FROM ${hold.by('idx_report_hold_report')}
           STRAIGHT_JOIN ${station.by('PRIMARY')} ON ${station.id} = ${hold.platformStationId}
-         WHERE ${hold.reportId} IN (${reportIds})`,
+         WHERE ${hold.reportId} IN (${bankResultIds})`,
   );
 }
 
 /** Also of reports that are decided. */
-export async function listReportIdsOfStations(db: Db, stationIds: readonly string[]): Promise<string[]> {
+export async function listBankResultIdsOfStations(db: Db, stationIds: readonly string[]): Promise<string[]> {
   if (stationIds.length === 0) return [];
   const rows = await db.many(
     sql`SELECT ${pick(hold, 'reportId')} FROM ${hold.by('PRIMARY')} WHERE ${hold.platformStationId} IN (${stationIds})`,

@@ -2,9 +2,9 @@
  * Stores the bank's reports, and moves them between their places (RES-1). Every write needs the guard of the report's
  * platform station, or the row of its order if it has no station.
  */
-import type { PlacedReport } from '../../../domain/payments/results/report.ts';
+import type { PlacedBankResult } from '../../../domain/payments/results/bank-result.ts';
 import type { Db } from '../../db.ts';
-import { ReportHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
+import { BankResultHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { instantOrNull, isoInstant } from '../../instant.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { stationsOfSelection } from '../../lists/of-stations.ts';
@@ -21,11 +21,11 @@ import {
 } from '../../statement.ts';
 import { beginningWith, toDatetime } from '../../text-in-sql.ts';
 
-const hold = alias(ReportHold, 'h');
-const report = alias(UnmatchedResult, 'u');
+const hold = alias(BankResultHold, 'h');
+const bankResult = alias(UnmatchedResult, 'u');
 
 /** The partner, order, bill and month of a report. Each may be unknown; the partner is then 0. */
-export interface ReportSubject {
+export interface BankResultSubject {
   readonly partnerOrgId: string;
   readonly paymentOrderId: string | null;
   readonly orderBillId: string | null;
@@ -35,7 +35,7 @@ export interface ReportSubject {
   readonly importId?: string | null;
 }
 
-export interface StoredReport extends PlacedReport, ReportSubject {
+export interface StoredBankResult extends PlacedBankResult, BankResultSubject {
   readonly id: string;
   readonly createTime: string;
 }
@@ -45,14 +45,14 @@ async function read(
   indexedTable: Statement,
   condition: Statement,
   limit: Statement = sql``,
-): Promise<StoredReport[]> {
+): Promise<StoredBankResult[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(report, 'id', 'partnerOrgId', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
-               ${pick(report, 'outcome', 'amount', 'resultTime', 'bankReason', 'partnerReason', 'holder', 'namedAs')},
-               ${pick(report, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
-               ${pick(report, 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount', 'isConfirmed')},
-               ${pick(report, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
-          FROM ${indexedTable} WHERE ${condition} ORDER BY ${report.id} ${limit}`,
+    sql`SELECT ${pick(bankResult, 'id', 'partnerOrgId', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
+               ${pick(bankResult, 'outcome', 'amount', 'resultTime', 'bankReason', 'partnerReason', 'holder', 'namedAs')},
+               ${pick(bankResult, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
+               ${pick(bankResult, 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount', 'isConfirmed')},
+               ${pick(bankResult, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
+          FROM ${indexedTable} WHERE ${condition} ORDER BY ${bankResult.id} ${limit}`,
   );
   return rows.map(({ resultTime, createTime, doubt, ...row }) => ({
     ...row,
@@ -66,46 +66,46 @@ async function read(
 }
 
 const INDEXES = {
-  id: report.by('PRIMARY'),
-  orderBillId: report.by('idx_unmatched_order_bill'),
-  eventId: report.by('idx_unmatched_event'),
-  reversedEventId: report.by('idx_unmatched_reversed'),
-  rowDigest: report.by('idx_unmatched_row'),
-  namedAs: report.by('idx_unmatched_named'),
+  id: bankResult.by('PRIMARY'),
+  orderBillId: bankResult.by('idx_unmatched_order_bill'),
+  eventId: bankResult.by('idx_unmatched_event'),
+  reversedEventId: bankResult.by('idx_unmatched_reversed'),
+  rowDigest: bankResult.by('idx_unmatched_row'),
+  namedAs: bankResult.by('idx_unmatched_named'),
 } as const;
 
-export async function listReportsBy(
+export async function listBankResultsBy(
   db: Db,
   column: keyof typeof INDEXES,
   values: readonly string[],
-): Promise<StoredReport[]> {
-  return values.length === 0 ? [] : read(db, INDEXES[column], sql`${report[column]} IN (${values})`);
+): Promise<StoredBankResult[]> {
+  return values.length === 0 ? [] : read(db, INDEXES[column], sql`${bankResult[column]} IN (${values})`);
 }
 
 type Month = Readonly<Record<'platformStationId' | 'billYearMonth', string>>;
 
 /** Of any order or none, and perhaps also of further months of the same stations. */
-export async function listReportsOfMonths(
+export async function listBankResultsOfMonths(
   db: Db,
   months: readonly Month[],
   condition: Statement = sql`TRUE`,
-): Promise<StoredReport[]> {
+): Promise<StoredBankResult[]> {
   if (months.length === 0) return [];
   return read(
     db,
-    report.by('idx_unmatched_month'),
-    sql`${report.platformStationId} IN (${[...new Set(months.map((one) => one.platformStationId))]})
-        AND ${report.billYearMonth} IN (${[...new Set(months.map((one) => one.billYearMonth))]}) AND ${condition}`,
+    bankResult.by('idx_unmatched_month'),
+    sql`${bankResult.platformStationId} IN (${[...new Set(months.map((one) => one.platformStationId))]})
+        AND ${bankResult.billYearMonth} IN (${[...new Set(months.map((one) => one.billYearMonth))]}) AND ${condition}`,
   );
 }
 
-export function listEarlierReports(db: Db, months: readonly Month[]): Promise<StoredReport[]> {
-  return listReportsOfMonths(db, months, is(report.source, 'EARLIER'));
+export function listEarlierBankResults(db: Db, months: readonly Month[]): Promise<StoredBankResult[]> {
+  return listBankResultsOfMonths(db, months, is(bankResult.source, 'EARLIER'));
 }
 
-export type NewReport = Omit<PlacedReport, 'id'> & ReportSubject;
+export type NewBankResult = Omit<PlacedBankResult, 'id'> & BankResultSubject;
 
-function rowOf(one: NewReport, receivedFrom: string) {
+function rowOf(one: NewBankResult, receivedFrom: string) {
   return {
     partnerOrgId: one.partnerOrgId,
     paymentOrderId: one.paymentOrderId,
@@ -134,7 +134,7 @@ function rowOf(one: NewReport, receivedFrom: string) {
   };
 }
 
-function placeOf(one: NewReport) {
+function placeOf(one: NewBankResult) {
   const { status, mismatch, doubt, amount, partnerReason, repeatOfId, bookedEventId } = one;
   const hasWaited = mismatch !== null && one.paymentOrderId !== null ? 1 : 0;
   const isConfirmed = Number(one.isConfirmed);
@@ -151,18 +151,18 @@ function placeOf(one: NewReport) {
   };
 }
 
-export async function insertReports(
+export async function insertBankResults(
   db: Db,
-  reports: readonly NewReport[],
+  bankResults: readonly NewBankResult[],
   receivedFrom: string,
 ): Promise<void> {
-  if (reports.length === 0) return;
-  const rows = reports.map((one) => rowOf(one, receivedFrom));
+  if (bankResults.length === 0) return;
+  const rows = bankResults.map((one) => rowOf(one, receivedFrom));
   await db.changeExactly(rows.length, 'storing reports', insertInto(UnmatchedResult, rows));
 }
 
 /** For a report that another one repeats. @returns its id */
-export function insertReport(db: Db, one: NewReport, receivedFrom: string): Promise<string> {
+export function insertBankResult(db: Db, one: NewBankResult, receivedFrom: string): Promise<string> {
   return db.insert(insertInto(UnmatchedResult, rowOf(one, receivedFrom)));
 }
 
@@ -173,23 +173,23 @@ export interface Decider {
 }
 
 /** The report must still be in the place where it was read. */
-export async function moveReport(
+export async function moveBankResult(
   db: Db,
-  stored: StoredReport,
-  change: Partial<NewReport>,
+  stored: StoredBankResult,
+  change: Partial<NewBankResult>,
   { actor, reason }: Decider,
 ): Promise<void> {
   const moved = { ...stored, ...change };
-  const decision = assign(report, { decidedBy: actor, decidedTime: sql`NOW(3)`, decisionReason: reason });
+  const decision = assign(bankResult, { decidedBy: actor, decidedTime: sql`NOW(3)`, decisionReason: reason });
   // A person's reason stays when the report that they have confirmed is booked later.
   const isNews =
     reason !== null || (moved.status !== stored.status && !(moved.isConfirmed && moved.status === 'BOOKED'));
   await db.changeExactly(
     1,
     'moving a report',
-    sql`UPDATE ${report} SET ${assign(report, placeOf(moved))}
+    sql`UPDATE ${bankResult} SET ${assign(bankResult, placeOf(moved))}
                ${isNews ? sql`, ${decision}` : sql``}
-         WHERE ${report.id} = ${stored.id} AND ${is(report.status, stored.status)}`,
+         WHERE ${bankResult.id} = ${stored.id} AND ${is(bankResult.status, stored.status)}`,
   );
 }
 
@@ -197,24 +197,24 @@ export async function moveReport(
 export async function attachBill(
   db: Db,
   id: string,
-  bill: Pick<ReportSubject, 'orderBillId' | 'platformStationId' | 'billYearMonth'>,
+  bill: Pick<BankResultSubject, 'orderBillId' | 'platformStationId' | 'billYearMonth'>,
   amount: string | null,
 ): Promise<void> {
   const { orderBillId, platformStationId, billYearMonth } = bill;
   await db.changeExactly(
     1,
     'naming the bill of a report',
-    sql`UPDATE ${report} SET ${assign(report, { orderBillId, platformStationId, billYearMonth, amount })}
-         WHERE ${report.id} = ${id} AND ${report.orderBillId} IS NULL`,
+    sql`UPDATE ${bankResult} SET ${assign(bankResult, { orderBillId, platformStationId, billYearMonth, amount })}
+         WHERE ${bankResult.id} = ${id} AND ${bankResult.orderBillId} IS NULL`,
   );
 }
 
 /** All open reports, of any month. `amount` adds up payments and returns alike. */
 export async function sumOpenResults(db: Db) {
   const { count, amount, since } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${report.amount}), 0.00) ${AS.text('amount')},
-               MIN(${report.createTime}) ${AS.textOrNull('since')}
-          FROM ${report.by('idx_unmatched_status')} WHERE ${is(report.status, 'OPEN')}`,
+    sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${bankResult.amount}), 0.00) ${AS.text('amount')},
+               MIN(${bankResult.createTime}) ${AS.textOrNull('since')}
+          FROM ${bankResult.by('idx_unmatched_status')} WHERE ${is(bankResult.status, 'OPEN')}`,
   );
   return { count: Number(count), amount, since: instantOrNull(since) };
 }
@@ -224,35 +224,35 @@ export function isDismissedByPerson(one: Columns<'status' | 'mismatch' | 'decide
   return sql`${is(one.status, 'DISMISSED')} AND NOT (${one.mismatch} <=> 'EXPLAINED' AND ${is(one.decidedBy, 'system')})`;
 }
 
-const IS_OPEN_AND_UNKNOWN = sql`${is(report.status, 'OPEN')} AND ${report.namedAs} IS NOT NULL`;
+const IS_OPEN_AND_UNKNOWN = sql`${is(bankResult.status, 'OPEN')} AND ${bankResult.namedAs} IS NOT NULL`;
 
 /** Waiting reports of unknown payments, oldest first. */
-export function listUnknownReports(
+export function listUnknownBankResults(
   db: Db,
   afterId: string,
   limit: number,
   stationSelection: string | null = null,
-): Promise<StoredReport[]> {
+): Promise<StoredBankResult[]> {
   const fits =
     stationSelection === null
       ? sql`TRUE`
-      : sql`${report.id} IN (SELECT ${hold.reportId} FROM ${stationsOfSelection(stationSelection)}
+      : sql`${bankResult.id} IN (SELECT ${hold.reportId} FROM ${stationsOfSelection(stationSelection)}
           JOIN ${hold} ON ${hold.platformStationId} = ${wanted.platformStationId})`;
   return read(
     db,
-    report.by('idx_unmatched_status'),
-    sql`${IS_OPEN_AND_UNKNOWN} AND ${report.id} > ${afterId} AND ${fits}`,
+    bankResult.by('idx_unmatched_status'),
+    sql`${IS_OPEN_AND_UNKNOWN} AND ${bankResult.id} > ${afterId} AND ${fits}`,
     sql`LIMIT ${limit}`,
   );
 }
 
-export async function countUnknownReports(db: Db): Promise<number> {
-  const { reports } = await db.one(
-    sql`SELECT COUNT(*) ${AS.numeric('reports')} FROM ${report.by('idx_unmatched_status')} WHERE ${IS_OPEN_AND_UNKNOWN}`,
+export async function countUnknownBankResults(db: Db): Promise<number> {
+  const { bankResults } = await db.one(
+    sql`SELECT COUNT(*) ${AS.numeric('bankResults')} FROM ${bankResult.by('idx_unmatched_status')} WHERE ${IS_OPEN_AND_UNKNOWN}`,
   );
-  return Number(reports);
+  return Number(bankResults);
 }
 
-export function listReportsNamedLike(db: Db, beginning: string): Promise<StoredReport[]> {
-  return read(db, INDEXES.namedAs, sql`${report.namedAs} LIKE ${beginningWith(beginning)}`);
+export function listBankResultsNamedLike(db: Db, beginning: string): Promise<StoredBankResult[]> {
+  return read(db, INDEXES.namedAs, sql`${bankResult.namedAs} LIKE ${beginningWith(beginning)}`);
 }

@@ -7,7 +7,7 @@ import { maskedAccount } from '../../domain/masked.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { addDays, startOfDay } from '../../domain/month.ts';
 import { findPurposeMonths, sharesOf } from '../../domain/payments/lists/transfer.ts';
-import { newReport } from '../../domain/payments/results/report.ts';
+import { newBankResult } from '../../domain/payments/results/bank-result.ts';
 import { sha256Hex } from '../../domain/sha256.ts';
 import type { Account } from '../../store/bank/accounts.ts';
 import { listEntriesBy } from '../../store/bank/journal.ts';
@@ -21,25 +21,25 @@ import {
   type SentSum,
 } from '../../store/bank/sent-payments.ts';
 import type { Db } from '../../store/db.ts';
-import type { NewReport } from '../../store/payments/results/reports.ts';
-import { subjectOf } from '../payments/results/take-reports.ts';
+import type { NewBankResult } from '../../store/payments/results/bank-results.ts';
+import { subjectOf } from '../payments/results/take-bank-results.ts';
 
 const STEP_SIZE = 500;
 
-export type Wanted = NewReport & { readonly holds: readonly string[] };
+export type Wanted = NewBankResult & { readonly holds: readonly string[] };
 
 export function digestOf({ id }: StoredLine): string {
   return sha256Hex(LINE_ROW + id);
 }
 
 /** @param bills those of the transfer that the line is about */
-export async function reportsOfLine(
+export async function bankResultsOfLine(
   db: Db,
   account: Account,
   line: StoredLine & Line,
   bills: readonly SentBill[] | undefined,
 ): Promise<Wanted[]> {
-  if (SUM_KEY.test(line.subject ?? '')) return reportsOfSum(db, line);
+  if (SUM_KEY.test(line.subject ?? '')) return bankResultsOfSum(db, line);
   const stationIds = new Set(line.payees.map(({ subjectId }) => subjectId));
   if (line.issue === 'SEVERAL_UNPAID' && stationIds.size === 0)
     for (const sum of await listSumsSince(db, account, addDays(line.day, -SEARCHED_DAYS)))
@@ -50,19 +50,23 @@ export async function reportsOfLine(
     line.cents < 0n &&
     (line.reference === null || line.issue === 'SECOND_DEBIT' || line.issue === 'OTHER_ACCOUNT');
   const holds = bills === undefined || isOfAnyMonth ? [...stationIds] : [];
-  return reportsOf(line, bills, line.amount.replace('-', '')).map((one) => ({ ...one, holds }));
+  return bankResultsOf(line, bills, line.amount.replace('-', '')).map((one) => ({ ...one, holds }));
 }
 
 /** @param bills those of one transfer; none if the payment is unknown */
-function reportsOf(line: StoredLine & Line, bills: readonly SentBill[] | undefined, moved: string): Wanted[] {
+function bankResultsOf(
+  line: StoredLine & Line,
+  bills: readonly SentBill[] | undefined,
+  moved: string,
+): Wanted[] {
   const mismatch =
     line.issue === 'SECOND_DEBIT'
       ? 'SECOND_PAYMENT'
       : line.issue === 'OTHER_PAYEE'
         ? 'OTHER_PERSON'
         : 'IN_STATEMENT';
-  const report = {
-    ...newReport({
+  const bankResult = {
+    ...newBankResult({
       outcome: line.cents < 0n ? 'PAID' : 'RETURNED',
       source: 'BANK',
       amount: moved,
@@ -81,7 +85,7 @@ function reportsOf(line: StoredLine & Line, bills: readonly SentBill[] | undefin
       line.reference ?? `${line.counterparty ?? ''} ${maskedAccount(line.lastFour ?? '')}`.trim();
     return [
       {
-        ...report,
+        ...bankResult,
         ...subjectOf(null, null),
         mismatch: 'UNKNOWN_BILL',
         namedAs,
@@ -97,7 +101,13 @@ function reportsOf(line: StoredLine & Line, bills: readonly SentBill[] | undefin
   return bills.flatMap((bill, at) =>
     toCents(shares[at]!) === 0n
       ? []
-      : { ...bill, ...report, amount: shares[at]!, wholeAmount: bills.length > 1 ? moved : null, holds: [] },
+      : {
+          ...bill,
+          ...bankResult,
+          amount: shares[at]!,
+          wholeAmount: bills.length > 1 ? moved : null,
+          holds: [],
+        },
   );
 }
 
@@ -138,7 +148,7 @@ async function listTransfersOf(db: Db, sum: SentSum): Promise<SentTransfer[]> {
 }
 
 /** The transfers that the debit contains, and that have not come back. Unless it is a second debit, only the unpaid ones. */
-async function reportsOfSum(db: Db, line: StoredLine & Line): Promise<Wanted[]> {
+async function bankResultsOfSum(db: Db, line: StoredLine & Line): Promise<Wanted[]> {
   const key = line.subject!;
   const sum = (await findSentSums(db, [key])).get(key)!;
   const credits = (await listLinesBy(db, 'countsFor', [key])).filter(
@@ -163,7 +173,7 @@ async function reportsOfSum(db: Db, line: StoredLine & Line): Promise<Wanted[]> 
   return transfers
     .filter((one) => !isBack(one))
     .flatMap(({ bills, unpaid, amount }) =>
-      reportsOf({ ...line, counterparty: null, lastFour: null }, bills, amount).filter(
+      bankResultsOf({ ...line, counterparty: null, lastFour: null }, bills, amount).filter(
         (one) =>
           line.issue === 'SECOND_DEBIT' || unpaid.some(({ orderBillId }) => orderBillId === one.orderBillId),
       ),

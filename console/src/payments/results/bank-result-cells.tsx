@@ -6,16 +6,16 @@ import { useTexts } from '../../texts/language.ts';
 
 const TONES = { OPEN: 'warn', BOOKED: 'good', REPEAT: 'neutral', DISMISSED: 'neutral' } as const;
 
-export function ReportTag({ status }: Pick<PaymentReport, 'status'>) {
-  return <StateTag tone={TONES[status]}>{useTexts().reportStatuses[status]}</StateTag>;
+export function BankResultTag({ status }: Pick<PaymentReport, 'status'>) {
+  return <StateTag tone={TONES[status]}>{useTexts().bankResultStatuses[status]}</StateTag>;
 }
 
 export function Reported({
-  report: { outcome, resultTime, bankReason, serialNo },
+  bankResult: { outcome, resultTime, bankReason, serialNo },
 }: {
-  report: Pick<PaymentReport, 'outcome' | 'resultTime' | 'bankReason' | 'serialNo'>;
+  bankResult: Pick<PaymentReport, 'outcome' | 'resultTime' | 'bankReason' | 'serialNo'>;
 }) {
-  const { reports: words, resultOutcomes } = useTexts();
+  const { bankResults: words, resultOutcomes } = useTexts();
   const formats = useFormats();
   return (
     <>

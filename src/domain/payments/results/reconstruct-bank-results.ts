@@ -1,22 +1,26 @@
 /** An earlier release has booked results without storing their reports. They get one when the next report comes (RES-2). */
+
+import { type BankResult, newBankResult, type PlacedBankResult } from './bank-result.ts';
 import { isRestEvent } from './payment-result.ts';
-import { newReport, type PlacedReport, type Report } from './report.ts';
 import { isSameTime, type ResultHistory } from './result-history.ts';
 
-/** @returns a booked report for each booking that none of `reports` names */
-export function reportsOfUnreported(
+/** @returns a booked report for each booking that none of `bankResults` names */
+export function reconstructBankResults(
   { payments, failures }: ResultHistory,
-  reports: readonly PlacedReport[],
-): PlacedReport[] {
+  bankResults: readonly PlacedBankResult[],
+): PlacedBankResult[] {
   // This release gives every booking of a bill its report before it changes anything there.
   const eventIds = payments.flatMap(({ eventId, takenBack }) => [eventId, takenBack?.eventId ?? '']);
-  if (reports.some(({ source }) => source !== null) || eventIds.some((id) => id.startsWith(CORRECTION_EVENT)))
+  if (
+    bankResults.some(({ source }) => source !== null) ||
+    eventIds.some((id) => id.startsWith(CORRECTION_EVENT))
+  )
     return [];
   const booked = (
     bookedEventId: string,
-    values: Pick<Report, 'outcome'> & Partial<Report>,
-  ): PlacedReport => ({
-    ...newReport({ ...values, source: null }),
+    values: Pick<BankResult, 'outcome'> & Partial<BankResult>,
+  ): PlacedBankResult => ({
+    ...newBankResult({ ...values, source: null }),
     id: null,
     status: 'BOOKED',
     mismatch: null,
@@ -37,11 +41,13 @@ export function reportsOfUnreported(
     // Such a release kept a copy of an early return when its payment came.
     const hasCopy =
       isReturn &&
-      reports.some((one) => one.source === null && one.outcome === 'RETURNED' && isSameTime(one.time, time));
+      bankResults.some(
+        (one) => one.source === null && one.outcome === 'RETURNED' && isSameTime(one.time, time),
+      );
     if (!tookPaymentBack && !hasCopy)
       found.push(booked(eventId, { outcome: isReturn ? 'RETURNED' : 'FAILED', time, bankReason: reason }));
   }
-  return found.filter(({ bookedEventId }) => !reports.some((one) => one.bookedEventId === bookedEventId));
+  return found.filter(({ bookedEventId }) => !bankResults.some((one) => one.bookedEventId === bookedEventId));
 }
 
 /** The prefix of a booking that belongs to no report of its own, such as the one that takes a report back. */

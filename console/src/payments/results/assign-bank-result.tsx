@@ -22,7 +22,7 @@ type Station = Record<'partnerOrgId' | 'platformStationId', string>;
 /** The amounts of the ticked months, as they were typed. */
 type Shares = Readonly<Record<string, string>>;
 
-export function AssignReport({ report }: { report: PaymentReport }) {
+export function AssignBankResult({ bankResult }: { bankResult: PaymentReport }) {
   const { unknownPayment: words, resultOutcomes } = useTexts();
   const formats = useFormats();
   const [station, setStation] = useState<Station | null>(null);
@@ -31,7 +31,7 @@ export function AssignReport({ report }: { report: PaymentReport }) {
     setStation(chosen);
     setShares({});
   };
-  const whole = report.wholeAmount ?? report.amount;
+  const whole = bankResult.wholeAmount ?? bankResult.amount;
   const sum = centsText(Object.values(shares).reduce((all, one) => all + centsOf(one), 0n));
   const months = Object.entries(shares).map(([billYearMonth, amount]) => ({
     billYearMonth,
@@ -41,17 +41,17 @@ export function AssignReport({ report }: { report: PaymentReport }) {
     <ActionButton
       role="clerk"
       label={words.assign}
-      title={`${report.namedAs ?? report.householdName} · ${resultOutcomes[report.outcome]} ${whole === null ? '' : formats.money(whole)}`}
+      title={`${bankResult.namedAs ?? bankResult.householdName} · ${resultOutcomes[bankResult.outcome]} ${whole === null ? '' : formats.money(whole)}`}
       width={620}
       reason="required"
       ready={months.length > 0 && (whole ?? sum) === sum}
       button={{ size: 'small' }}
       onOpen={() => choose(null)}
-      run={(reason) => assignReport({ path: { id: report.id }, body: { ...station!, months, reason } })}
+      run={(reason) => assignReport({ path: { id: bankResult.id }, body: { ...station!, months, reason } })}
       about={
         <Flex vertical gap={12}>
           {words.about}
-          <StationField report={report} onChange={choose} />
+          <StationField bankResult={bankResult} onChange={choose} />
           {station === null ? null : (
             <Months station={station} hasAmounts={whole !== null} shares={shares} onChange={setShares} />
           )}
@@ -62,15 +62,21 @@ export function AssignReport({ report }: { report: PaymentReport }) {
   );
 }
 
-function StationField({ report, onChange }: { report: PaymentReport; onChange: (station: Station) => void }) {
+function StationField({
+  bankResult,
+  onChange,
+}: {
+  bankResult: PaymentReport;
+  onChange: (station: Station) => void;
+}) {
   const { unknownPayment: words } = useTexts();
   const [typed, setTyped] = useState('');
-  const [fitting, second] = report.fittingStations;
+  const [fitting, second] = bankResult.fittingStations;
   const text =
     typed.trim() ||
     (second === undefined && fitting?.platformStationNo) ||
-    report.platformStationNo ||
-    report.holder ||
+    bankResult.platformStationNo ||
+    bankResult.holder ||
     '';
   const { found, isFetching } = useFound(text);
   const options = (found?.stations ?? []).flatMap(

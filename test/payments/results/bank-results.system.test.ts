@@ -4,7 +4,7 @@
  */
 
 import { expect } from 'chai';
-import { reportsDiffer } from '../../../src/actions/inspection/checks/reports-differ.ts';
+import { bankResultsDiffer } from '../../../src/actions/inspection/checks/bank-results-differ.ts';
 import { unmatchedResultIgnored } from '../../../src/actions/inspection/checks/unmatched-result-ignored.ts';
 import { OrderBillNames } from '../../../src/store/entities/payment-list.ts';
 import { UnmatchedResult } from '../../../src/store/entities/unmatched-result.ts';
@@ -27,7 +27,7 @@ const HEADINGS = '附言,金额,交易状态,交易日期,流水号,姓名';
 const names = alias(OrderBillNames);
 const stored = alias(UnmatchedResult);
 
-describe('payments: every report of the bank has a place', () => {
+describe('payments: every bank result has a place', () => {
   let world: Payments;
   let roofs: PayableRoofs;
   let order: OpenSubmit;
@@ -49,7 +49,7 @@ describe('payments: every report of the bank has a place', () => {
   const settle = () => world.settle(roofs.partnerOrgId);
   const findings = async () =>
     (
-      await Promise.all([reportsDiffer, unmatchedResultIgnored].map((rule) => rule.find(world.store)))
+      await Promise.all([bankResultsDiffer, unmatchedResultIgnored].map((rule) => rule.find(world.store)))
     ).flatMap(({ rows }) => rows);
   async function sendToBank() {
     order = await submitAll(world, roofs);
@@ -87,12 +87,12 @@ describe('payments: every report of the bank has a place', () => {
     expect(answer.status, answer.text).to.equal(200);
     await settle();
   }
-  const listReports = async (): Promise<Record<string, string>[]> =>
+  const listBankResults = async (): Promise<Record<string, string>[]> =>
     (await get(`/payment-reports?partnerOrgId=${roofs.partnerOrgId}`)).items.toReversed();
-  const places = async () => (await listReports()).map(({ outcome, status }) => `${outcome} ${status}`);
+  const places = async () => (await listBankResults()).map(({ outcome, status }) => `${outcome} ${status}`);
   /** @param at counts from the oldest report */
   async function decide(decision: string, at: number) {
-    const ids = [(await listReports()).at(at)!.id];
+    const ids = [(await listBankResults()).at(at)!.id];
     const { refused } = await ask(world, '/unmatched-results/decisions', {
       ids,
       decision,
@@ -108,7 +108,7 @@ describe('payments: every report of the bank has a place', () => {
     const rows = ['110,成功,2026-02-01,S1,', '110,成功,2026-02-01,S2,'];
     await upload(rows[0]!);
     expect(await upload(...rows)).to.deep.equal(['REPEAT', 'DIFFERS_FROM_RECORDED']);
-    const after = await listReports();
+    const after = await listBankResults();
     expect(after.map(({ serialNo, status }) => `${serialNo} ${status}`)).to.have.members([
       'S1 BOOKED',
       'S1 REPEAT',
@@ -116,7 +116,7 @@ describe('payments: every report of the bank has a place', () => {
     ]);
     expect(after.find(({ status }) => status === 'REPEAT')!.repeatOfId).to.equal(after[0]!.id);
     await upload(...rows);
-    expect(await listReports()).to.deep.equal(after);
+    expect(await listBankResults()).to.deep.equal(after);
   });
 
   it('RES-9 two equal halves of one day pay the bill', async () => {
@@ -161,7 +161,7 @@ describe('payments: every report of the bank has a place', () => {
     await upload('110,退票,2026-02-03,R,');
     await upload('70,成功,2026-02-01,S1,');
     await upload('40,成功,2026-02-01,S2,');
-    expect((await listReports())[0]).to.include({ status: 'OPEN', amount: '110.00' });
+    expect((await listBankResults())[0]).to.include({ status: 'OPEN', amount: '110.00' });
     for (const at of [1, 2, 0]) expect(await decide('BOOK', at)).to.equal('done');
     expect(await paid()).to.equal('0.00');
   });
@@ -172,24 +172,23 @@ describe('payments: every report of the bank has a place', () => {
     );
     expect(await upload('110,成功,2026-02-01,,孙*禾')).to.deep.equal(['CREATED']);
     expect(await upload('110,成功,2026-02-01,,钱某某')).to.deep.equal(['OTHER_PERSON']);
-    expect((await listReports())[1]).to.include({
+    expect((await listBankResults())[1]).to.include({
       status: 'OPEN',
       mismatch: 'OTHER_PERSON',
       holder: '钱某某',
     });
   });
 
-  it('RES-1 RES-8 an unreadable row with a reference waits; a pending row and other business are no reports', async () => {
+  it('RES-1 RES-8 an unreadable row with a reference waits; a pending row and other business are no bank results', async () => {
     await upload(
       '110,冲正,2026-02-01,,',
       `${bills[1]!.reference},110,处理中,,,`,
       'RT000000000000,9,退票,,,',
       'RT 手续费,2,成功,,,',
     );
-    expect((await listReports()).map(({ outcome, mismatch }) => `${outcome} ${mismatch}`)).to.have.members([
-      'UNCLEAR UNREADABLE',
-      'RETURNED UNKNOWN_BILL',
-    ]);
+    expect(
+      (await listBankResults()).map(({ outcome, mismatch }) => `${outcome} ${mismatch}`),
+    ).to.have.members(['UNCLEAR UNREADABLE', 'RETURNED UNKNOWN_BILL']);
     expect(await decide('BOOK', 1)).to.equal('RESULT_UNCLEAR');
   });
 
@@ -221,7 +220,7 @@ describe('payments: every report of the bank has a place', () => {
   it('RES-10 RES-3 a failure that is taken back holds its month, because the bank may still pay', async () => {
     await byHand({ outcome: 'FAILED' });
     await decide('TAKE_BACK', 0);
-    expect((await listReports())[0]).to.include({ status: 'OPEN', mismatch: 'TAKEN_BACK' });
+    expect((await listBankResults())[0]).to.include({ status: 'OPEN', mismatch: 'TAKEN_BACK' });
     await upload('110,成功,2026-02-01,,');
     expect([await decide('BOOK', 1), await decide('DISMISS', 0), await paid()]).to.deep.equal([
       'done',
@@ -251,7 +250,7 @@ describe('payments: every report of the bank has a place', () => {
     expect([await decide('TAKE_BACK', 0), await earlier()]).to.deep.equal(['done', ['REVERSED']]);
   });
 
-  it('RES-2 INV-1 a payment that an earlier release has booked gets its report; a lost report is found', async () => {
+  it('RES-2 INV-1 a payment that an earlier release has booked gets its bank result; a lost bank result is found', async () => {
     await upload('110,成功,2026-02-01,,');
     const ofOrder = sql`${stored.paymentOrderId} = ${order.orderId}`;
     await world.store.change(sql`UPDATE ${stored} SET ${stored.amount} = 1 WHERE ${ofOrder}`);
