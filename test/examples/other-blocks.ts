@@ -88,9 +88,9 @@ export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
     reason: 'The last line replaces files of the repository. The others are steps of npm test',
   },
   {
-    page: 'docs/performance.md',
+    page: 'bench/README.md',
     part: 'npm run bench',
-    reason: 'It needs the whole machine for long, and rewrites its page. test/growth runs the same month',
+    reason: 'It needs the whole machine for long. test/growth runs the same month',
   },
   {
     page: KUBERNETES,

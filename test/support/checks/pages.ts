@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT_FOLDER } from '../../../src/cli/folders.ts';
 
-export const PAGES = globSync(['*.md', 'console/*.md', '{deploy,docs,examples,test}/**/*.md'], {
+export const PAGES = globSync(['*.md', 'console/*.md', 'bench/*.md', '{deploy,docs,examples,test}/**/*.md'], {
   cwd: PROJECT_FOLDER,
 }).toSorted();
 
