@@ -1,4 +1,5 @@
-// Writes test/test-full.md, in which each part of the full run has a section of its own.
+// Writes test/test-full.md, which says when each part of the full run last ran. The figures that tests measure are only
+// printed: they come from busy lanes, and would contradict those of docs/performance.md.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -11,8 +12,7 @@ const HEAD =
   '# The full run of the tests\n\nEach section is the last run of `npm run test:full -- <part>`.\n';
 export const NOT_RUN = 'This part has not run yet.';
 
-/** Lines that test/support/run/figures.ts and test/support/run/stack.ts print. */
-const FIGURE = /^Measured: (.+) → (.+)$/gm;
+/** A line that test/support/run/stack.ts prints. */
 const SERVERS = /^ +Tests run on (.+)$/m;
 
 export interface PartResult {
@@ -46,10 +46,8 @@ export function withSection(report: string, part: string, result: PartResult): s
 
 function describe({ commit, passed, failed, durationMs, output }: PartResult): string {
   const day = new Date().toISOString().slice(0, 10);
-  const figures = [...output.matchAll(FIGURE)].map(([, what, figure]) => `| ${what} | ${figure} |`);
   return [
     `${day}, commit ${commit}: ${passed} passed, ${failed} failed, in ${(durationMs / 60_000).toFixed(1)} minutes.`,
     `${availableParallelism()} cores; ${SERVERS.exec(output)?.[1] ?? 'no servers'}; Node ${process.versions.node}.`,
-    ...(figures.length > 0 ? ['', '| measured | figure |', '|---|---|', ...figures] : []),
   ].join('\n');
 }

@@ -47,13 +47,13 @@ describe('architecture: the runs of the tests', () => {
     ).to.deep.equal([]);
   });
 
-  it('a part writes its own section of the report, with its commit, and leaves the others', () => {
+  it('a part writes its own section of the report, with its commit and without figures, and leaves the others', () => {
     const result = { passed: 3, failed: 0, durationMs: 90_000, output: 'Measured: rows → 7' };
     const first = withSection('', 'lists', { ...result, commit: 'aaaa' });
     const second = withSection(first, 'faults', { ...result, commit: 'bbbb' });
     expect(sectionIn(second, 'lists'))
       .to.contain('commit aaaa: 3 passed, 0 failed, in 1.5 minutes')
-      .and.to.contain('| rows | 7 |');
+      .and.not.to.contain('rows');
     expect(sectionIn(second, 'faults')).to.contain('commit bbbb');
     expect(sectionIn(second, 'growth')).to.equal(NOT_RUN);
   });

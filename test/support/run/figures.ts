@@ -1,4 +1,4 @@
-/** Figures that tests have measured. The full run prints them, and writes them to `test/test-full.md`. */
+/** Figures that tests have measured. The full run prints them. */
 import { FULL_RUN } from './full-run.ts';
 
 const figures: { readonly what: string; readonly figure: string }[] = [];
