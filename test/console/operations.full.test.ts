@@ -279,6 +279,7 @@ describe('console: operations', function () {
         { stage: 'bill-station', ...busy, waitingS: 300 },
         { stage: 'income-diff', ...idle, failed: 2, waitingS: 299 },
         { stage: 'account-shard', ...idle, running: 1, waitingS: 600 },
+        { stage: 'bill-snapshot', ...idle, due: 5, waitingS: 12 },
       ],
       partners: [
         { partnerOrgId: '7', partnerName: 'Green', running: 1, due: 10_000, dueIsMore: true, waitingS: 30 },
@@ -303,6 +304,7 @@ describe('console: operations', function () {
       ['Working', '1', '2 of 3', '4', '5 min', '6', '7', 'Pause'],
       ['Idle', '–', '0 of 4', '–', '4 min', '–', '2', 'Pause'],
       ['Paused', '1', '0 of 4', '–', '10 min', '–', '–', 'Resume'],
+      ['Waiting', '–', '0 of 4', '5', '12 s', '–', '–', 'Pause'],
     ]);
     expect(await cellsOf('Work by partner')).to.deep.equal([
       ['GreenPaused', '1', '10,000+', '30 s', 'Resume'],

@@ -140,10 +140,10 @@ function Stages({ workload }: { workload: Workload }) {
             title: words.stage,
             // Bull Board's menu, the metrics and the commands have only the code.
             render: (_, { stage }) => (
-              <>
+              <Flex gap="0 8px" align="baseline" wrap>
                 <Link to={`/tasks?stage=${stage}`}>{stageName(stage)}</Link>
-                <div className="soft">{stage}</div>
-              </>
+                <span className="soft">{stage}</span>
+              </Flex>
             ),
           },
           {
@@ -185,6 +185,7 @@ function StageState({ workload, paused }: { workload: StageLoad; paused: boolean
   const { operations: words } = useTexts();
   if (paused) return <StateTag tone="warn">{words.isPaused}</StateTag>;
   if (workload.running > 0) return <StateTag tone="good">{words.works}</StateTag>;
+  if (workload.due > 0) return <StateTag tone="warn">{words.due}</StateTag>;
   return <StateTag tone="neutral">{words.idle}</StateTag>;
 }
 
