@@ -21,6 +21,7 @@ const { listBillsToPush, readOffers } = await import('../examples/demo/company/o
 const { AdminClient } = await import('../examples/errands/client.ts');
 const errands = await import('../examples/errands/errands.ts');
 const { until, untilIdle } = await import('../examples/errands/wait.ts');
+const { shanghaiMonth } = await import('../src/domain/month.ts');
 const { ApiClient } = await import('../src/cli/client/api-client.ts');
 const { findBrowser } = await import('../test/support/browser/find-browser.ts');
 const { chromium } = await import('playwright-core');
@@ -72,7 +73,6 @@ async function showCompany(world) {
       await page.getByRole('row').nth(3).waitFor();
     },
   );
-  await take('statement', `/statements?month=${signed.month}`, 640);
   await take('household', `/own-stations/${CASES.isNew.platformStationId}`, 760);
 
   const [{ name, text }] = (await readOffers(store)).bills;
@@ -106,11 +106,13 @@ async function showCompany(world) {
   await errands.importFile(lin, `kind=earlier-payments&partner=${QINGGENG.orgCode}`, overpaid);
   await untilAccountsAreCurrent(lin);
   await take('overpayments', '/owner-balances?reason=BILL_OVERPAID', 400);
+  await take('statement', `/statements?month=${shanghaiMonth(Date.now())}`, 560);
 
   await gao.post(`/partners/${QINGGENG.partnerOrgId}/pause`, { reason: '合作方升级系统' });
   const [{ text: bills }] = await listBillsToPush(store);
   const headers = { 'content-type': 'text/csv', 'idempotency-key': randomUUID() };
   await new ApiClient(url, QINGGENG.demoKey).send('/api/v1/pushes', bills, headers);
+  await (await cameraOf(world, 'gao'))('operations', '/operations', 860);
   for (const { page, ending } of await openWindows(world, 'gao')) {
     await page.setViewportSize({ width: WIDTH, height: 760 });
     await page.goto(`${url}/admin/board/queue/bill-station?status=waiting`);

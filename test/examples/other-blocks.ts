@@ -78,8 +78,8 @@ const SCRIPTS =
   'They use data/, .stack/demo and port 8080 of the clone. start-command.system.test.ts and story.system.test.ts do the same elsewhere';
 
 export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
-  { page: 'README.md', part: 'npm start', reason: SCRIPTS },
-  { page: 'README.zh-CN.md', part: 'npm start', reason: SCRIPTS },
+  { page: 'README.md', part: 'npm run demo', reason: SCRIPTS },
+  { page: 'README.zh-CN.md', part: 'npm run demo', reason: SCRIPTS },
   { page: 'docs/demo.md', part: 'npm run demo', reason: SCRIPTS },
   { page: 'console/README.md', part: 'npx vite', reason: 'Both programs run until a person stops them' },
   {
