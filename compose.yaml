@@ -190,7 +190,7 @@ services:
     volumes: ["backups:/backups"]
 
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.5
     restart: unless-stopped
     command: ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"]
     ports: ["127.0.0.1:9090:9090"]
@@ -198,7 +198,7 @@ services:
 
   # Dashboards "Money", "Engine" and "Platform", without a login: it is bound to loopback like everything here.
   grafana:
-    image: grafana/grafana:12.2.0
+    image: grafana/grafana:13.4.1
     restart: unless-stopped
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
