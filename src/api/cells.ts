@@ -70,7 +70,8 @@ const AUDIT_FORMATS = {
   month: (month: string) => month,
   time: shanghaiTime,
   word: releasedWord,
-};
+  showsIds: true,
+} as const;
 
 /**
  * @param item one item of the list, as the JSON answer has it

@@ -9,6 +9,8 @@ import { AutoComplete, Button, DatePicker, Flex, Select, Tag } from 'antd';
 import dayjs, { type Dayjs } from 'dayjs';
 import { Link } from 'react-router';
 import { describeChanges } from '../../../src/domain/audit/operation-changes.ts';
+import { nameOfTarget } from '../../../src/domain/audit/operation-subject.ts';
+import { reasonInLanguage } from '../../../src/domain/audit/system-reasons.ts';
 import { listOperationsInfiniteOptions, listUsersOptions, type Operation } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -17,7 +19,7 @@ import { subjectPath } from '../links.ts';
 import { StationsFilter } from '../parts/filter-fields.tsx';
 import { ListPage } from '../parts/list-page.tsx';
 import { instantOf } from '../shanghai-time.ts';
-import { useLanguage, useTexts } from '../texts/language.ts';
+import { type Language, useLanguage, useTexts } from '../texts/language.ts';
 
 const DAY_FORMAT = 'YYYY-MM-DD';
 const startOfDay = (day: Dayjs) => instantOf(day.startOf('day'));
@@ -25,6 +27,7 @@ const startOfDay = (day: Dayjs) => instantOf(day.startOf('day'));
 export function AuditPage() {
   const { audit: words } = useTexts();
   const formats = useFormats();
+  const { language } = useLanguage();
   const [filters, change] = useFilters([
     'actor',
     'action',
@@ -46,6 +49,7 @@ export function AuditPage() {
     to: to === undefined ? undefined : startOfDay(dayjs(to).add(1, 'day')),
   };
   const query = useInfiniteQuery({ ...listOperationsInfiniteOptions({ query: listFilters }), ...PAGED });
+  const newest = query.data?.pages[0]?.items[0];
   return (
     <ListPage<Operation>
       words={words}
@@ -68,7 +72,11 @@ export function AuditPage() {
           dataIndex: 'reason',
           render: (reason: string | null) => (
             <div style={{ maxWidth: 320, whiteSpace: 'normal' }}>
-              {reason ?? <span className="soft">{words.noReason}</span>}
+              {reason === null ? (
+                <span className="soft">{words.noReason}</span>
+              ) : (
+                reasonInLanguage(reason, language)
+              )}
             </div>
           ),
         },
@@ -89,7 +97,7 @@ export function AuditPage() {
         <StationsFilter />
         {filters.target === undefined ? null : (
           <Tag closable onClose={() => change({ target: null, subjectKind: null })}>
-            {words.onlyAbout(query.data?.pages[0]?.items[0]?.subject.name ?? filters.target)}
+            {words.onlyAbout(newest === undefined ? '…' : subjectName(newest, language))}
           </Tag>
         )}
       </div>
@@ -154,12 +162,17 @@ function historyOf({ subject: { kind, id }, target }: Operation) {
   return isOfOrder ? { target: id, subjectKind: 'ORDER' } : { target, subjectKind: kind };
 }
 
+function subjectName({ subject, action, target }: Operation, language: Language): string {
+  return subject.name ?? nameOfTarget(action, target)[language];
+}
+
 /** The name of the changed thing, as a link to its page, with a button that shows everything that was done to it. */
 function Subject({ operation, onShowHistory }: { operation: Operation; onShowHistory: () => void }) {
   const { audit: words } = useTexts();
   const { subject, target } = operation;
   const path = subjectPath(subject, target);
-  const name = subject.name ?? (target === 'console' ? words.console : target);
+  const { language } = useLanguage();
+  const name = subject.kind === 'TASK' ? <code>{target}</code> : subjectName(operation, language);
   return (
     <Flex
       vertical

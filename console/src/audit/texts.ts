@@ -5,6 +5,13 @@ import { type Words, wordsIn } from '../../../src/domain/words.ts';
 import type { Say } from '../texts/say.ts';
 
 const ACTIONS: Words = OPERATION_WORDS;
+/** The names under which the audit records work that no user has done. */
+const ACTORS: Words = {
+  'admin-token': { en: 'an API client (admin token)', zh: '程序（管理令牌）' },
+  'command-line': { en: 'the command line', zh: '命令行' },
+  scheduler: { en: 'the system (scheduled)', zh: '系统（定时）' },
+  system: { en: 'the system', zh: '系统' },
+};
 
 export const audit = (t: Say, language: Language) => ({
   title: t('Audit log', '操作记录'),
@@ -19,15 +26,10 @@ export const audit = (t: Say, language: Language) => ({
   change: t('Change', '更改内容'),
   anyTime: t('Time', '时间'),
   onlyAbout: (name: string) => t(`Only ${name}`, `仅看：${name}`),
-  console: t('Console', '控制台'),
   showHistory: t('related changes', '相关操作'),
   actions: wordsIn(language, ACTIONS),
   actionName: (code: string) => ACTIONS[code]?.[language] ?? code,
-  actorName: (name: string) =>
-    t(
-      name === 'admin-token' ? 'an API client (admin token)' : name,
-      name === 'admin-token' ? '程序（管理令牌）' : name,
-    ),
+  actorName: (name: string) => (Object.hasOwn(ACTORS, name) ? ACTORS[name]![language] : name),
   releaseEarlier: t('Earlier payment orders', '以前所在的付款单'),
   releaseQuestion: t('Who removed the bill from the order, and why?', '谁移出的？为什么？'),
   releasedBy: (who: string, time: string) =>

@@ -14,6 +14,7 @@ import {
   DIFFERENCE_STATUS_WORDS,
   PAYMENT_STATUS_WORDS,
   RELEASE_REASON_WORDS,
+  SIDE_WORDS,
   VERIFICATION_WORDS,
 } from '../ledger/bill-words.ts';
 import { PAYMENT_BASIS_WORDS, PAYMENT_CYCLE_WORDS, PROPOSAL_RESULT_WORDS } from '../ledger/term-words.ts';
@@ -51,6 +52,8 @@ export interface ReadableFormats {
   month(month: string): string;
   time(instant: string): string;
   word?(word: Text, language: Language): string;
+  /** For exports. On a page, an internal id tells a person nothing. */
+  readonly showsIds?: true;
 }
 
 interface Field {
@@ -58,6 +61,7 @@ interface Field {
   /** The words for the field's codes. */
   readonly words?: Words;
   readonly isMoney?: true;
+  readonly isId?: true;
 }
 
 const field = (en: string, zh: string, words?: Words): Field => ({
@@ -65,6 +69,7 @@ const field = (en: string, zh: string, words?: Words): Field => ({
   ...(words === undefined ? {} : { words }),
 });
 const money = (en: string, zh: string): Field => ({ name: { en, zh }, isMoney: true });
+const id = (en: string, zh: string): Field => ({ name: { en, zh }, isId: true });
 
 const SELECTION_CHANGES: Words = {
   ADD: { en: 'add', zh: '添加' },
@@ -97,6 +102,7 @@ const PAYMENT_OUTCOMES: Words = {
   RETURNED: { en: 'Returned', zh: '退票' },
   REVERSED: { en: 'Reversed', zh: '已冲销' },
 };
+const CHANGED: Text = { en: 'changed', zh: '已更改' };
 const YES: Text = { en: 'yes', zh: '是' };
 const NO: Text = { en: 'no', zh: '否' };
 
@@ -140,6 +146,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   bills: field('selected bills', '所选账单'),
   caps: field('slots', '并发数'),
   change: field('selection', '选择', SELECTION_CHANGES),
+  chosenSide: field('amount to pay', '按哪一方的金额付款', SIDE_WORDS),
   clean: field('nothing found', '无异常'),
   companies: field('project companies', '历任项目公司'),
   creatorUserId: field('responsible', '负责人'),
@@ -162,6 +169,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   happened: field('Event', '变动', HOUSEHOLD_EVENT_WORDS),
   historyAction: field('kind of change', '变更方式', HISTORY_ACTIONS),
   hours: field('hours', '有效小时数'),
+  id: id('id', 'id'),
   clientAddress: field('IP address', 'IP 地址'),
   issuer: field('issuer', '登录服务'),
   subject: field('subject', '账号标识'),
@@ -207,9 +215,9 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   paymentFlow: field('payment flow', '付款流程', PAYMENT_FLOW_WORDS),
   paymentStatus: field('payment', '付款状态', PAYMENT_STATUS_WORDS),
   platformRent: money('our rent', '我方租金'),
-  platformStationId: field('our station', '我方电站'),
+  platformStationId: id('our station', '我方电站'),
   preRent: money('advance or proposed amount', '预付或拟付租金'),
-  projectCompanyIds: field('project company ids', '项目公司编号'),
+  projectCompanyIds: id('project company ids', '项目公司编号'),
   projectCompanyName: field('project company', '项目公司'),
   proposalCheck: field('proposal check', '拟付租金检查', PROPOSAL_RESULT_WORDS),
   proposalExcess: money('excess over our books', '超出我方账面'),
@@ -232,6 +240,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
     ...TASK_STATUS_WORDS,
     ...SESSION_STATUS_WORDS,
   }),
+  stations: field('stations', '电站数'),
   stopRequested: field('stops soon', '即将停止'),
   toChange: field('to change', '将更改'),
   templateColumns: field('columns', '各列内容', COLUMN_CONTENT_WORDS),
@@ -246,10 +255,11 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   verifiedDespite: field('verified despite a difference', '带差异核对', DIFFERENCE_STATUS_WORDS),
   versioned: field('bills need a version number', '账单须带版本号'),
   verdictReset: field('verification lost', '核对已失效'),
+  was: field('previously', '原为', VERIFICATION_WORDS),
 };
 
 /** Fields whose names match this are technical and are hidden, unless `AUDIT_FIELDS` has a word for them. */
-const TECHNICAL = /(Id|Ids|No|Code|Codes|Keys|Count|Selection|replaced)$/;
+const TECHNICAL = /(Id|Ids|No|Code|Codes|Keys|Count|Selection|replaced|updateTime)$/;
 const INSTANT = /^\d{4}-\d{2}-\d{2}T/;
 
 export function describeChanges(
@@ -266,11 +276,18 @@ export function describeChanges(
   const format = (name: string, value: unknown) => formatValue(value, AUDIT_FIELDS[name], language, formats);
   return [
     ...describeResults(after.results, language, formats),
-    ...names.map((name) => ({
-      field: nameOf(name, language, formats),
-      before: name in before ? format(name, before[name]) : null,
-      after: format(name, after[name]),
-    })),
+    ...names.flatMap((name): ChangedField[] => {
+      const field = nameOf(name, language, formats);
+      if (!AUDIT_FIELDS[name]?.isId || formats.showsIds)
+        return [
+          {
+            field,
+            before: name in before ? format(name, before[name]) : null,
+            after: format(name, after[name]),
+          },
+        ];
+      return name in before && name in after ? [{ field, before: null, after: CHANGED[language] }] : [];
+    }),
   ];
 }
 

@@ -1,4 +1,7 @@
 /** The subject of an audit entry, such as a partner or a bill. It follows from the action's name. */
+import { STAGE_WORDS } from '../tasks/task-words.ts';
+import { sameText, type Text } from '../text.ts';
+import type { Words } from '../words.ts';
 import { OPERATION_WORDS, type OperationAction } from './operation-words.ts';
 
 export const SUBJECT_KINDS = [
@@ -59,4 +62,28 @@ export function actionsOn(kind: SubjectKind): OperationAction[] {
 
 export function subjectKind(action: string): SubjectKind {
   return KINDS.find(([prefix]) => action.startsWith(prefix))?.[1] ?? 'OTHER';
+}
+
+/** The targets of these actions are names or numbers that people know. */
+const NAMED_TARGETS =
+  /^(USER_|PROGRAM_TOKEN_|VILLAGE_LIST_|TAX_LIST_|PLATFORM_STATION_WITHDRAW|TASK_(?!RUN))/;
+
+const UNNAMED_SUBJECTS: readonly (readonly [actions: RegExp, name: Text])[] = [
+  [/SIGN_IN$/, { en: 'Console', zh: '控制台' }],
+  [/^IMPORT_/, { en: 'Import', zh: '导入' }],
+  [/^BULK_/, { en: 'Bulk action', zh: '批量操作' }],
+  [/^CALLBACK_/, { en: 'Callback', zh: '回调' }],
+  [/^PAYMENTS_/, { en: 'All payments', zh: '全部付款' }],
+];
+
+/** What to call a subject that has no name, or no longer exists. Most targets are internal ids, which are not shown. */
+export function nameOfTarget(action: string, target: string): Text {
+  if (NAMED_TARGETS.test(action)) return sameText(target);
+  const kind = subjectKind(action);
+  // The target is `partner:station number`.
+  if (kind === 'STATION') return sameText(target.slice(target.indexOf(':') + 1));
+  // The target of a manual run begins with its stage.
+  if (kind === 'STAGE' || action === 'TASK_RUN')
+    return (STAGE_WORDS as Words)[target.split(' ')[0]!] ?? sameText(target);
+  return UNNAMED_SUBJECTS.find(([actions]) => actions.test(action))?.[1] ?? sameText('–');
 }

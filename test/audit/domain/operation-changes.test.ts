@@ -5,7 +5,8 @@
  */
 import { expect } from 'chai';
 import { describeChanges, type ReadableFormats } from '../../../src/domain/audit/operation-changes.ts';
-import { actionsOn, subjectKind } from '../../../src/domain/audit/operation-subject.ts';
+import { actionsOn, nameOfTarget, subjectKind } from '../../../src/domain/audit/operation-subject.ts';
+import { reasonInLanguage } from '../../../src/domain/audit/system-reasons.ts';
 
 const formats: ReadableFormats = {
   money: (amount) => `¥${amount}`,
@@ -19,6 +20,26 @@ const wordsOf = (after: object, before: object | null = null, language: 'en' | '
   );
 
 describe('domain: changes in an entry of the audit', () => {
+  it('a subject without a name is never called by an internal id', () => {
+    for (const [action, target, name] of [
+      ['IMPORT_START', '80000000000004', '导入'],
+      ['PAYEE_ENTER', '80000000000004', '–'],
+      ['STATION_MAPPING_WITHDRAW', '80000000000001:QH102', 'QH102'],
+      ['STAGE_PAUSE', 'income-diff', '差异比对'],
+      ['USER_CREATE', '徐出纳', '徐出纳'],
+    ] as const)
+      expect(nameOfTarget(action, target).zh).to.equal(name);
+  });
+
+  it('the system’s reasons are given in the reader’s language, and a person’s as they were written', () => {
+    const stored = ['The cut-offs of 2026-03 apply', '密钥已丢失 / The key is lost', '已确认 / OK'];
+    expect(stored.map((reason) => reasonInLanguage(reason, 'zh'))).to.deep.equal([
+      '进入 2026-03，更新截止账期',
+      '密钥已丢失',
+      '已确认 / OK',
+    ]);
+  });
+
   for (const [what, after, before, en, zh] of [
     [
       'an audit result',
@@ -26,6 +47,34 @@ describe('domain: changes in an entry of the audit', () => {
       { auditStatus: 'PENDING' },
       ['approval: Awaiting approval → Rejected'],
       ['审核: 审核中 → 审核未通过'],
+    ],
+    [
+      'a change of our bill that ended a verification',
+      { verdictReset: { partnerBillId: '80000000000004', was: 'VERIFIED' } },
+      null,
+      ['verification lost: previously Verified'],
+      ['核对已失效: 原为 已核对'],
+    ],
+    [
+      'a verification at our amount',
+      { chosenSide: 'PLATFORM' },
+      null,
+      ['amount to pay: Ours'],
+      ['按哪一方的金额付款: 我方'],
+    ],
+    [
+      'a new row, without its ids',
+      { id: '80000000000004', platformStationId: '80000000000005', stationNo: 'W1' },
+      null,
+      ['our station number: W1'],
+      ['我方站号: W1'],
+    ],
+    [
+      'a mapping to another station',
+      { platformStationId: '80000000000005' },
+      { platformStationId: '80000000000006' },
+      ['our station: changed'],
+      ['我方电站: 已更改'],
     ],
     [
       'the answers of an import',
@@ -82,7 +131,7 @@ describe('domain: changes in an entry of the audit', () => {
       expect(wordsOf(after, before, 'zh')).to.deep.equal(zh);
     });
 
-  it('USR-8 removed values, zeros, times, lists and unknown fields are shown; of the ids only those with a name', () => {
+  it('USR-8 removed values, zeros, times, lists and unknown fields are shown; ids are not', () => {
     const after = {
       platformStationId: '7',
       findings: 0,
@@ -98,10 +147,10 @@ describe('domain: changes in an entry of the audit', () => {
       businessKeys: ['K'],
       rowCount: 1,
       replaced: ['T'],
+      updateTime: '2026-01-02 03:04:00.000',
     };
     expect(wordsOf({ ...after, ...technical }, { label: 'old' })).to.deep.equal([
       'name: old → –',
-      'our station: 7',
       'findings: 0',
       'until: time 03:04',
       'rejected bills: 2',
