@@ -13,9 +13,11 @@ import { startAsCompany } from '../support/system/started-rooftally.ts';
 import { fromCondaForge, PROJECT_FOLDER, run } from './programs.ts';
 
 const OTHER_USER = 65_534;
+const INSTALL = 'docs/operations/install.md';
+const HTTPS = 'docs/operations/unattended.md';
 
-function blockOfManual(language: string): string {
-  const page = readFileSync(join(PROJECT_FOLDER, 'docs/operations/unattended.md'), 'utf8');
+function blockOfManual(path: string, language: string): string {
+  const page = readFileSync(join(PROJECT_FOLDER, path), 'utf8');
   return page.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!;
 }
 
@@ -32,8 +34,8 @@ describe('an office server', () => {
       writeFileSync(unit, text);
       return (await run('systemd-analyze', ['verify', unit])).stderr;
     };
-    expect(await verify(blockOfManual('ini'))).to.not.contain('rooftally');
-    expect(await verify(blockOfManual('ini').replace('KillMode', 'Kill'))).to.contain('rooftally');
+    expect(await verify(blockOfManual(INSTALL, 'ini'))).to.not.contain('rooftally');
+    expect(await verify(blockOfManual(INSTALL, 'ini').replace('KillMode', 'Kill'))).to.contain('rooftally');
   });
 
   it('RUN-54 through the proxy, a person signs in and makes a change, and gets no metrics', async () => {
@@ -44,7 +46,7 @@ describe('an office server', () => {
     const started = await startAsCompany({ environment: { ROOFTALLY_TRUST_PROXY: '1' } });
     cleanUp.defer(async () => void (await started.stop()));
     const port = await findFreePort();
-    const site = blockOfManual('caddyfile')
+    const site = blockOfManual(HTTPS, 'caddyfile')
       .replace(HOST_NAME, `${HOST_NAME}:${port}`)
       .replace(/tls .*/, `tls ${certFile} ${keyFile}`)
       .replace('127.0.0.1:8080', new URL(started.url).host);

@@ -12,6 +12,7 @@ const KUBERNETES = 'docs/operations/kubernetes.md';
 const BACKUP = 'docs/operations/backup.md';
 const DOCUMENTS_TEST = 'test/examples/documents.system.test.ts';
 const OWN_SERVERS_TEST = 'test/examples/own-servers.full.test.ts';
+const OFFICE_TEST = 'test/deploy/office-server.deploy.ts';
 const CHART_TEST = 'test/deploy/chart.deploy.ts';
 
 /** A test takes each of these from its page, and fills in its own addresses. */
@@ -39,7 +40,7 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
     part: 'npm install',
     test: 'test/start/package-install.full.test.ts',
   },
-  { page: 'docs/operations/running.md', part: 'serve --role', test: OWN_SERVERS_TEST },
+  { page: 'docs/operations/install.md', part: 'serve --role', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'rooftally backup', test: 'test/backups/bad-day.full.test.ts' },
   { page: BACKUP, part: 'rooftally restore', test: 'test/backups/bad-day.full.test.ts' },
   { page: 'docs/operations/keys.md', part: 'give-up-key', test: 'test/secrets/lost-key.full.test.ts' },
@@ -49,11 +50,8 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
   { page: BACKUP, part: 'mysqldump', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'DROP DATABASE', test: OWN_SERVERS_TEST },
   { page: BACKUP, part: 'renumber', test: OWN_SERVERS_TEST },
-  ...['reverse_proxy', '[Service]'].map((part) => ({
-    page: 'docs/operations/unattended.md',
-    part,
-    test: 'test/deploy/office-server.deploy.ts',
-  })),
+  { page: 'docs/operations/unattended.md', part: 'reverse_proxy', test: OFFICE_TEST },
+  { page: 'docs/operations/install.md', part: '[Service]', test: OFFICE_TEST },
   { page: KUBERNETES, part: 'CREATE USER', test: OWN_SERVERS_TEST },
   { page: KUBERNETES, part: 'kind: ScaledObject', test: 'test/monitoring/autoscaler.full.test.ts' },
   { page: KUBERNETES, part: 'create secret', test: CHART_TEST },
@@ -102,6 +100,6 @@ export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
     part: 'helm upgrade',
     reason: '--wait needs a cluster with nodes. test/deploy installs the chart without it',
   },
-  { page: 'docs/operations/unattended.md', part: 'systemd-run', reason: 'It needs a running systemd' },
+  { page: 'docs/operations/install.md', part: 'systemd-run', reason: 'It needs a running systemd' },
   { page: KUBERNETES, part: 'kubectl logs', reason: 'It needs a cluster with nodes' },
 ];

@@ -65,7 +65,7 @@ describe("the manual's commands for a company's own MySQL", function () {
 
   function serve(): Promise<string> {
     const addresses = { 'mysql://…': `'${databaseUrl}'`, 'redis://…': `'${getStack().redisUrl}'` };
-    const line = getBlock('docs/operations/running.md', 'serve --role', addresses);
+    const line = getBlock('docs/operations/install.md', 'serve --role', addresses);
     const env = {
       ...BARE_ENVIRONMENT,
       ROOFTALLY_PORT: '0',
