@@ -10,6 +10,25 @@ const load = (name: string) => import(`../../console/src/${name}.ts`);
 /** The year 2027 has begun in Shanghai, but not in Europe. */
 const NEW_YEAR = '2026-12-31T16:30:00.000Z';
 
+describe('console: a busy server', () => {
+  it('INB-9 a read is repeated, but neither a change nor the download of a bank file', async () => {
+    const { isRead } = await load('api/busy-reads');
+    const requests = {
+      'GET /due-bank-files': true,
+      'POST /household-events/1/reveal': true,
+      'POST /payee-phone-reveals': true,
+      'POST /household-events/1/previews': true,
+      'POST /household-events/1/approve': false,
+      'POST /imports/1/checks': false,
+      'GET /bank-files': false,
+      'GET /payment-orders/1/bank-files': false,
+      'GET /payment-orders/1/payment-list': false,
+    };
+    for (const [request, expected] of Object.entries(requests))
+      expect(isRead(...request.split(' ')), request).to.equal(expected);
+  });
+});
+
 describe('console: time in Shanghai', () => {
   it('CON-12 days and times are shown as in Shanghai', async () => {
     const { day, time, month } = (await load('formats')).formatsFor('zh-CN');

@@ -6,6 +6,7 @@ import { rotateKey } from '../../src/actions/secrets/rotate-key.ts';
 import { findEvent } from '../../src/store/household-events/household-events.ts';
 import { payeeIdOf } from '../../src/store/payees/in-force.ts';
 import { AS, sql } from '../../src/store/statement.ts';
+import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -148,6 +149,16 @@ describe('household events: requests', () => {
     expect(JSON.stringify(audit)).to.not.contain(card.accountNo);
     await house.approve(id);
     expect((await house.reveal(id)).body).to.deep.equal({ accountNo: null });
+  });
+
+  it('PYE-9 the number of a waiting card is shown while other work holds its station', async () => {
+    const card = cardOf('李四');
+    const id = await fileId(SOLD, card);
+    const { body } = await office.world.store.transaction('test', async (tx) => {
+      await lockGuards(tx, [{ key: platformStationGuard(house.id) }]);
+      return house.reveal(id);
+    });
+    expect(body).to.deep.equal({ accountNo: card.accountNo });
   });
 
   it('HAP-3 an approval needs another user who accepts the card’s warnings, and otherwise does nothing', async () => {

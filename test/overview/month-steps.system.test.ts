@@ -161,6 +161,57 @@ describe('the steps of the month', function () {
     await row.waitFor({ state: 'detached' });
   });
 
+  it('INB-9 a busy server is asked again for a card number, but not for a change, whose dialog keeps its input', async () => {
+    const [payee] = await givePayees(office.world.store, [first.company.stations[0]!], { isWaiting: true });
+    const page = await openToday();
+    const sent = { reveal: 0, approve: 0 };
+    for (const name of ['reveal', 'approve'] as const)
+      await page.route(`**/bank-accounts/*/${name}`, (route) =>
+        ++sent[name] > 1
+          ? route.continue()
+          : route.fulfill({ status: 503, json: { code: 'BUSY', detail: '相同数据正被其他请求修改' } }),
+      );
+    await page.goto('/console/bank-accounts?status=WAITING');
+    await press(page, '批准');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText(payee!.accountNo).waitFor();
+    for (const box of await dialog.getByRole('checkbox').all()) await box.check();
+    await dialog.getByRole('textbox').fill('已核对存折');
+    await dialog.getByRole('button', { name: '批准' }).click();
+    await dialog.getByText('正被其他请求修改').waitFor();
+    await settle(page);
+    expect([sent, await dialog.getByRole('textbox').inputValue()]).to.deep.equal([
+      { reveal: 2, approve: 1 },
+      '已核对存折',
+    ]);
+    await dialog.getByRole('button', { name: '批准' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+  });
+
+  it('INB-9 after a conflict, a dialog stays open with its input, and shows the new figures', async () => {
+    const { all } = await first.send();
+    await first.answer(all);
+    await first.statement([...all.map((one) => debitOf(one)), FEE, { ...FEE, fen: -700 }]);
+    const page = await openToday();
+    const { accountId, month } = await first.month();
+    await page.goto(`/console/bank/reconciliation?accountId=${accountId}&month=${month}`);
+    for (const at of [0, 1]) await page.locator('.ant-table-row').nth(at).getByRole('checkbox').check();
+    await press(page, '标为其他业务');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('textbox').fill('银行手续费');
+    await first.decide(
+      'OTHER',
+      (await first.lines()).filter(({ amount }) => amount !== '-7.00'),
+    );
+    const confirm = dialog.getByRole('button', { name: '标为其他业务' });
+    await confirm.click();
+    await dialog.getByText('¥7.00').waitFor();
+    expect(await dialog.getByRole('textbox').inputValue()).to.equal('银行手续费');
+    await confirm.click();
+    await dialog.waitFor({ state: 'hidden' });
+    expect(await first.lines()).to.deep.equal([]);
+  });
+
   it('INB-9 if a conflict removes the row of a dialog, a notice keeps the refusal and the typed reason', async () => {
     const [payee] = await givePayees(office.world.store, [first.company.stations[0]!], { isWaiting: true });
     const page = await openToday();
@@ -168,8 +219,6 @@ describe('the steps of the month', function () {
     await press(page, '驳回');
     await page.getByRole('dialog').getByRole('textbox').fill('卡号与存折不符');
     await office.post('Wang', `/bank-accounts/${payee!.id}/reject`);
-    // Only stale data is loaded again when the refresh resumes.
-    await page.clock.setSystemTime(Date.now() + 60_000);
     await page.getByRole('dialog').getByRole('button', { name: '驳回' }).click();
     await page.getByText('您填写的原因：卡号与存折不符').waitFor();
     expect(await page.getByRole('dialog').count()).to.equal(0);

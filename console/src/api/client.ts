@@ -2,11 +2,12 @@
  * Sets up the generated API client: an error answer becomes a `RefusedError`. Pages import the API's calls from here.
  */
 import { NO_ANSWER, PROXY_GAVE_UP } from '../../../src/domain/no-answer.ts';
+import { repeatingBusyReads } from './busy-reads.ts';
 import { client } from './generated/client.gen.ts';
 import { fetchPatiently } from './late-answers.ts';
 import { NoAnswerError, RefusedError } from './refused-error.ts';
 
-client.setConfig({ baseUrl: '/', throwOnError: true, fetch: fetchPatiently });
+client.setConfig({ baseUrl: '/', throwOnError: true, fetch: repeatingBusyReads(fetchPatiently) });
 client.interceptors.error.use((problem, response, request) => {
   // `fetch` reports a failure of the network as a TypeError.
   if (response === undefined ? problem instanceof TypeError : PROXY_GAVE_UP.includes(response.status))

@@ -21,7 +21,7 @@ const SIDES = {
 } as const;
 export type Shown = keyof typeof SIDES;
 
-export function BothSides({ one: { accountId, month, version } }: { one: Reconciliation }) {
+export function BothSides({ one: { accountId, month } }: { one: Reconciliation }) {
   const { reconciliation: words } = useTexts();
   const [{ shown = 'open', matchId }, change] = useFilters(['shown', 'matchId']);
   const [ofAllMonths, setAllMonths] = useState(false);
@@ -49,7 +49,7 @@ export function BothSides({ one: { accountId, month, version } }: { one: Reconci
           {words.ofAllMonths}
         </Checkbox>
         {sides === SIDES.open ? (
-          <OpenItems key={version} scope={scope} />
+          <OpenItems scope={scope} />
         ) : (
           <>
             {'bank' in sides ? <BankLinesTable filters={{ ...scope, ...sides.bank }} /> : null}
@@ -69,8 +69,10 @@ function OpenItems({ scope }: { scope: { accountId: string; month: string | unde
   const [takesBatches, setTakesBatches] = useState(false);
   const sum = (some: readonly { amount: string }[], sign = 1n) =>
     formats.money(centsText(some.reduce((all, { amount }) => all + sign * centsOf(amount), 0n)));
-  const decide = (decision: 'MATCH' | 'OTHER') => (reason: string) =>
-    decideBankLines({
+  // Each decision clears the ticks.
+  const [decisions, setDecisions] = useState(0);
+  const decide = (decision: 'MATCH' | 'OTHER') => async (reason: string) => {
+    await decideBankLines({
       body: {
         ...{ accountId: scope.accountId, decision, reason },
         lineIds: lines.map(({ id }) => id),
@@ -79,6 +81,9 @@ function OpenItems({ scope }: { scope: { accountId: string; month: string | unde
       },
       throwOnError: true,
     });
+    setTakesBatches(false);
+    setDecisions(decisions + 1);
+  };
   const warning = lines.some(({ hasReports }) => hasReports) ? (
     <Alert type="warning" title={words.endsReports} />
   ) : null;
@@ -86,6 +91,7 @@ function OpenItems({ scope }: { scope: { accountId: string; month: string | unde
     role: 'clerk',
     reason: 'required',
     button: { disabled: lines.length === 0 },
+    ready: lines.length > 0,
     afterReason: warning,
   } as const;
   return (
@@ -114,9 +120,17 @@ function OpenItems({ scope }: { scope: { accountId: string; month: string | unde
           run={decide('OTHER')}
         />
       </Flex>
-      <BankLinesTable filters={{ ...scope, ...SIDES.open.bank }} onChoose={setLines} />
+      <BankLinesTable
+        key={`bank ${decisions}`}
+        filters={{ ...scope, ...SIDES.open.bank }}
+        onChoose={setLines}
+      />
       <h2 className="subtitle">{words.figures.openJournal}</h2>
-      <JournalTable filters={{ ...scope, ...SIDES.open.books }} onChoose={setEntries} />
+      <JournalTable
+        key={`books ${decisions}`}
+        filters={{ ...scope, ...SIDES.open.books }}
+        onChoose={setEntries}
+      />
     </>
   );
 }

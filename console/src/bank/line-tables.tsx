@@ -2,7 +2,7 @@
 
 import { useInfiniteQuery } from '@tanstack/react-query';
 import type { TableProps } from 'antd';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { REPORTED_ISSUES } from '../../../src/domain/bank/candidate.ts';
 import type { ListBankLinesData, ListJournalData } from '../api/client.ts';
@@ -24,7 +24,7 @@ import {
 } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
-import { amountColumn, RecordTable } from '../parts/record-table.tsx';
+import { amountColumn, type ListQuery, RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { AddRule } from './files-and-rules.tsx';
@@ -34,13 +34,20 @@ interface LinesProps<Query, Item> {
   readonly onChoose?: (chosen: Item[]) => void;
 }
 
+/** A tick counts only while its line is in the list, so a reload need not close the dialog about the ticked lines. */
 function useChoice<Item extends BankLine | JournalLine>(
+  { data }: ListQuery<Item>,
   onChoose: LinesProps<never, Item>['onChoose'],
 ): TableProps<Item>['rowSelection'] {
   const { reconciliation: words } = useTexts();
+  const [ids, setIds] = useState<string[]>([]);
+  useEffect(() => {
+    onChoose?.(data?.pages.flatMap(({ items }) => items.filter(({ id }) => ids.includes(id))) ?? []);
+  }, [data, ids, onChoose]);
   return (
     onChoose && {
-      onChange: (_, chosen) => onChoose(chosen),
+      selectedRowKeys: ids,
+      onChange: (chosen) => setIds(chosen.map(String)),
       getCheckboxProps: ({ day, amount }) => ({
         name: 'chosen',
         'aria-label': words.choose(`${day} ${amount}`),
@@ -96,7 +103,7 @@ export function BankLinesTable({ filters, onChoose }: LinesProps<ListBankLinesDa
       label={words.atBank}
       emptyText={words.noLines}
       rowKey="id"
-      rowSelection={useChoice(onChoose)}
+      rowSelection={useChoice(query, onChoose)}
       columns={[
         { title: words.day, dataIndex: 'day', className: 'figure' },
         amountColumn(words.amount, (one) => one.amount),
@@ -153,7 +160,7 @@ export function JournalTable({ filters, onChoose }: LinesProps<ListJournalData['
       label={words.journal}
       emptyText={words.noLines}
       rowKey="id"
-      rowSelection={useChoice(onChoose)}
+      rowSelection={useChoice(query, onChoose)}
       columns={[
         { title: words.day, dataIndex: 'day', className: 'figure' },
         {

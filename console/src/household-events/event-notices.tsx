@@ -16,6 +16,7 @@ import {
   showHouseholdEventsOptions,
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
+import { RefusedError } from '../api/refused-error.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { LoadingFailed } from '../parts/loaded.tsx';
@@ -167,7 +168,8 @@ function Approve({ event }: { event: HouseholdEvent }) {
       run={(reason) => {
         const body = { acceptedWarnings: accepted, shown: preview.data!.shown, ...optionalReason(reason) };
         return approveHouseholdEvent({ path: { id }, body, throwOnError: true }).catch((error) => {
-          lookAgain();
+          // The shared reload leaves the preview alone, because it must not change unnoticed.
+          if (error instanceof RefusedError && error.status < 500) lookAgain();
           throw error;
         });
       }}

@@ -102,14 +102,8 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       reason: reason === '' ? null : reason,
       ...(verdict === 'UNQUALIFIED' ? optionalPartnerReason(partnerReason) : {}),
     }));
-    try {
-      await verifyBills({ body: { verifications } });
-      await requestUnbilled(excesses, excess, reason);
-    } catch (error) {
-      // The next dialog must show the new figures. The reload may remove the bill's row, and this dialog with it.
-      void queries.invalidateQueries();
-      throw error;
-    }
+    await verifyBills({ body: { verifications } });
+    await requestUnbilled(excesses, excess, reason);
     onSaved?.();
   };
   return (

@@ -38,13 +38,7 @@ export function ChangeBasis({ partner: { partnerOrgId, paymentBasis } }: { partn
   const change = async (reason: string) => {
     const { fromMonth: paymentBasisFrom, withheld } = preview!;
     const body = { paymentBasis: other, paymentBasisFrom, withheldRent: withheld.amount, reason } as const;
-    try {
-      await changePartner({ path, body, throwOnError: true });
-    } catch (error) {
-      // A payment or a push may have changed the month or the amount.
-      void query.refetch();
-      throw error;
-    }
+    await changePartner({ path, body, throwOnError: true });
     setOpened(false);
   };
   const about = (

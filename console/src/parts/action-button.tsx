@@ -1,7 +1,6 @@
 import { Button, type ButtonProps, Flex, Modal } from 'antd';
 import { type ReactNode, useState } from 'react';
 import type { UserRole } from '../api/client.ts';
-import { RefusedError } from '../api/refused-error.ts';
 import { usePausedRefresh } from '../api/use-paused-refresh.ts';
 import { useTexts } from '../texts/language.ts';
 import { useMayDo } from './missing-roles.tsx';
@@ -71,8 +70,7 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
     },
     open,
   );
-  // After a conflict, the next attempt needs the page's new data.
-  usePausedRefresh(open && !(change.error instanceof RefusedError && change.error.status === 409));
+  usePausedRefresh(open);
   useNoticeIfRemoved(open && change.error !== null ? { label, error: change.error, reason } : null);
   // If the change cannot be undone, the Enter key alone must not confirm it, so the focus is on Cancel.
   const initialFocus = action.reason === 'none' ? (danger ? 'cancel' : 'ok') : 'reason';

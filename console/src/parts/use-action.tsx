@@ -1,10 +1,11 @@
-/** Runs a user's change once, with its reason, and then reloads the page's data. */
+/** Runs a user's change once, with its reason, and then reloads the page's data, also after a refusal. */
 import { useQueryClient } from '@tanstack/react-query';
 import { App, Input } from 'antd';
 import type { TextAreaRef } from 'antd/es/input/TextArea';
 import { type Ref, useEffect, useId, useRef, useState } from 'react';
 import { isBlank } from '../../../src/domain/blank-text.ts';
 import { REASON_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
+import { RefusedError } from '../api/refused-error.ts';
 import { useTexts } from '../texts/language.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
 
@@ -35,6 +36,7 @@ export function useAction(action: Action, onChanged: () => void, isOpen?: boolea
     },
     isOpen,
   );
+  useReloadAfterFailure(change.error);
   const confirm = () => {
     const missing = action.reason === 'required' && isBlank(reason);
     setReasonMissing(missing);
@@ -58,6 +60,19 @@ export function useAction(action: Action, onChanged: () => void, isOpen?: boolea
       />
     );
   return { change, confirm, clear, reason, reasonField };
+}
+
+/**
+ * After a refusal, the next attempt needs the page's new data (INB-9). After a busy server or an outage, the same attempt
+ * may succeed, so a reload, which could remove the dialog, waits until the dialog is closed.
+ */
+function useReloadAfterFailure(error: Error | null): void {
+  const queries = useQueryClient();
+  useEffect(() => {
+    if (error === null) return;
+    const isRefusal = error instanceof RefusedError && error.status < 500;
+    void queries.invalidateQueries({ refetchType: isRefusal ? 'active' : 'none' });
+  }, [error, queries]);
 }
 
 interface ReasonProps {

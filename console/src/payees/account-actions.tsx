@@ -1,6 +1,6 @@
 /** The buttons that approve, reject, withdraw, hold and free one version of a bank account. */
 
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { Alert, Checkbox, Descriptions, Flex } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { canBeHeld, extraDetailsOf, hasEntered } from '../../../src/domain/payees/bank-account.ts';
@@ -73,16 +73,6 @@ export function AccountActions({ account }: { account: BankAccount }) {
   );
 }
 
-/** After a refusal, the page shows what has changed since it was loaded. */
-export function useReloadIfRefused(): (request: Promise<unknown>) => Promise<unknown> {
-  const queries = useQueryClient();
-  return (request) =>
-    request.catch((error) => {
-      void queries.invalidateQueries();
-      throw error;
-    });
-}
-
 /** Reads the whole number when a dialog opens, which the audit log records. No cache keeps it after the page is left. */
 export function useWholeNumber(reveal: () => Promise<{ data: { accountNo: string | null } }>) {
   const { data, error, mutate, isSuccess } = useMutation({ mutationFn: reveal, gcTime: 0 });
@@ -96,7 +86,6 @@ export function useWholeNumber(reveal: () => Promise<{ data: { accountNo: string
 
 function Approve({ account }: { account: BankAccount }) {
   const { bankAccounts: words } = useTexts();
-  const reloadIfRefused = useReloadIfRefused();
   // A warning that arrives while the dialog is open must be ticked anew.
   const [accepted, setAccepted] = useState<BankAccount['warnings']>([]);
   const { id, warnings, replaces } = account;
@@ -153,13 +142,11 @@ function Approve({ account }: { account: BankAccount }) {
         phones.read(() => revealPayeePhones({ body: { accountIds: [id] }, throwOnError: true }));
       }}
       run={(reason) =>
-        reloadIfRefused(
-          approveBankAccount({
-            path: { id },
-            body: { acceptedWarnings: accepted, ...optionalReason(reason) },
-            throwOnError: true,
-          }),
-        )
+        approveBankAccount({
+          path: { id },
+          body: { acceptedWarnings: accepted, ...optionalReason(reason) },
+          throwOnError: true,
+        })
       }
     />
   );

@@ -27,7 +27,6 @@ import { StateTag } from '../parts/state-tag.tsx';
 import { Phone, Phones } from '../register/owner-phones.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
-import { useReloadIfRefused } from './account-actions.tsx';
 import { approveListed, loadWaitingAccounts, mayApprove, type WaitingAccounts } from './waiting-accounts.ts';
 
 const PAGE_SIZE = 200;
@@ -60,7 +59,6 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
   const formats = useFormats();
   const me = useMe();
   const { message } = App.useApp();
-  const reloadIfRefused = useReloadIfRefused();
   const query = { ...filters, status: 'WAITING', limit: APPROVED_TOGETHER_MAX } as const;
   const { data } = useQuery({ ...listBankAccountsOptions({ query }), staleTime: 0 });
   const userName = me?.name ?? '';
@@ -146,7 +144,7 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
         setLoadedCount(0);
         loading.mutate(ofImport);
       }}
-      run={(reason) => reloadIfRefused(approve(reason))}
+      run={approve}
     />
   );
 }
@@ -219,7 +217,6 @@ export function RejectAll({
 }) {
   const { ofImport: words } = useTexts().bankAccounts;
   const formats = useFormats();
-  const reloadIfRefused = useReloadIfRefused();
   const isOperator = useMe()?.roles.includes('operator') ?? false;
   const label = isOwn ? words.withdraw : words.reject;
   return (
@@ -228,9 +225,7 @@ export function RejectAll({
       label={label}
       about={words.rejectAbout(formats.count(waiting))}
       reason="required"
-      run={(reason) =>
-        reloadIfRefused(rejectImportedPayees({ path: { id }, body: { shown, reason }, throwOnError: true }))
-      }
+      run={(reason) => rejectImportedPayees({ path: { id }, body: { shown, reason }, throwOnError: true })}
     />
   );
 }

@@ -154,10 +154,15 @@ async function ownsStop(tx: Transaction, { platformStationId, stopTime }: Stored
   return stopTime !== null && stopTime === (await findStopTime(tx, platformStationId));
 }
 
-/** The number is returned only after the audit's entry is committed (PYE-9). @throws RefusedError */
+/**
+ * The number is returned only after the audit's entry is committed (PYE-9). This needs no guard, because the number of a
+ * request is never replaced by another. @throws RefusedError
+ */
 export function revealCard(store: Store, id: string, author: Author): Promise<string | null> {
   return store.transaction('reveal account number', async (tx) => {
-    const { sealedNumber } = await lockEvent(tx, id);
+    const event = await findEvent(tx, id);
+    if (event === null) throw refusals.noSuchEvent();
+    const { sealedNumber } = event;
     if (sealedNumber !== null) await recordEvent(tx, id, 'HOUSEHOLD_EVENT_REVEAL', author);
     return sealedNumber && openNumber(tx.secretKeys, sealedNumber);
   });

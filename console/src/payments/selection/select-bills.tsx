@@ -302,14 +302,9 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
   const { chosen } = session.selection;
   const maySelect = useMaySelect(session);
   const path = { id: session.id };
-  const queries = useQueryClient();
   // The server compares the shown figures with the selection (LST-9).
   const { toSubmit: expected } = session;
-  const submitExpected = () =>
-    submitSession({ path, body: { expected } }).catch((error: unknown) => {
-      void queries.invalidateQueries();
-      throw error;
-    });
+  const submitExpected = () => submitSession({ path, body: { expected } });
   return (
     <Card size="small" className="payment-sum">
       <Flex justify="space-between" align="center" gap={12} wrap>
