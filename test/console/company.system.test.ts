@@ -7,6 +7,7 @@ import { noteFigure } from '../support/run/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/run/full-run.ts';
 import { type CompanySize, DECEMBER, expectedReceipts, JANUARY } from './company/company.ts';
 import { runMonth } from './company/month.ts';
+import { expectShortPages } from './company/pages.ts';
 import { setUp } from './company/set-up.ts';
 import { openTeam, type Team } from './company/team.ts';
 
@@ -38,6 +39,7 @@ describe('console: two months of a company with three banks and four partners', 
     const steps = Object.entries(clicks).map((step) => step.join(' '));
     noteFigure(`clicks of the second month, ${name}`, `${sumOf(clicks)}: ${steps.join(', ')}`);
     await expectBooksToAgree(team);
+    await expectShortPages(team);
     expect(team.browserErrors.flat()).to.deep.equal([]);
     expect(sumOf(clicks), steps.join(', ')).to.be.within(1, CLICKS_MAX);
     await closeTeam();
@@ -50,7 +52,7 @@ describe('console: two months of a company with three banks and four partners', 
       expect(await runTwoMonths({ roofs: 300, companies: 5 })).to.deep.equal(withTwenty);
     });
   else
-    it(`CON-63 REC-14 each person receives the lease’s rent, and the second month takes at most ${CLICKS_MAX} clicks`, async () => {
+    it(`CON-63 CON-68 REC-14 each person receives the lease’s rent, and the second month takes at most ${CLICKS_MAX} clicks`, async () => {
       await runTwoMonths({ roofs: 60, companies: 3 });
     });
 });

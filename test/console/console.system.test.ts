@@ -201,7 +201,8 @@ describe('console', () => {
       });
 
       it('CON-7 CON-3 "Send me all differences over 100 yuan as Excel": the right rows, numbers of stations as text', async () => {
-        await openBills(words.differences);
+        await openFromMenu(page, words.bills);
+        await page.getByRole('checkbox', { name: words.differences, exact: true }).click();
         await page.getByText(words.hundred, { exact: true }).click();
         const excel = await offerExport(page);
         await page.locator('a[href*="diffAtLeast=100"][href*="format=xlsx"]').waitFor();

@@ -17,8 +17,9 @@ import { askControlOrThrow } from '../support/system/rooftally.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 const TEST_TIMEOUT_MS = 180_000;
 const ENTRIES = ['今日', '文件', '账单', '付款', '银行', '农户', '合作方', '应付租金', '报表', '记录'];
-/** Buttons and links on other pages lead to these. */
+/** Buttons, filters and links on other pages lead to these. */
 const WITHOUT_TAB = [
+  'differences',
   'pay',
   'payment-audit',
   'bank-checklist',
@@ -100,11 +101,20 @@ describe('console: the menu', function () {
   it('CON-64 the views of Bills keep the partner and the month, and name the same states', async () => {
     await clerk.open('/missing?month=2026-10&partnerOrgId=860101');
     await page.getByRole('cell', { name: '未收到账单' }).first().waitFor();
-    for (const [view, list] of Object.entries({ 差异: 'differences', 全部账单: 'partner-bills' })) {
+    const filter = page.getByRole('checkbox', { name: '差异', exact: true });
+    for (const [opener, list] of [
+      [viewsOf(page).getByText('全部账单'), 'partner-bills'],
+      [filter, 'differences'],
+    ] as const) {
       const asked = new RegExp(`/${list}\\?(?=.*partnerOrgId=860101)(?=.*billYearMonth=2026-10)`);
-      await Promise.all([page.waitForRequest(asked), viewsOf(page).getByText(view).click()]);
+      await Promise.all([page.waitForRequest(asked), opener.click()]);
       await page.locator('.bill-state.TO_CHECK').first().waitFor();
     }
+    await heading('差异');
+    expect(await viewsOf(page).locator('[aria-current]').textContent()).to.equal('全部账单');
+    await filter.click();
+    await heading('账单');
+    expect(page.url()).to.include('partnerOrgId=860101');
   });
 
   it('CON-3 the one export button also works with the keyboard', async () => {

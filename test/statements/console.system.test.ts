@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
-import { offerExport } from '../support/browser/menu.ts';
+import { offerExport, openFromMenu } from '../support/browser/menu.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { askControlOrThrow, push, until, untilDone } from '../support/system/rooftally.ts';
 
@@ -17,7 +17,7 @@ describe('console: the monthly statement', function () {
   });
   after(() => world?.stop());
 
-  it('STM-1 a clerk goes from the menu to a partner’s statement, to the bills of an amount, and to Excel', async () => {
+  it('STM-1 CON-68 a clerk goes from the menu to a partner’s statement, to the bills of an amount, and to Excel', async () => {
     const { url, store } = world.system;
     const { partner, pushOf } = await makeRoofs(store, { stations: 3, months: ['2026-09'] });
     await untilDone(url, partner.key, (await push(url, partner.key, pushOf())).body.pushId);
@@ -36,7 +36,7 @@ describe('console: the monthly statement', function () {
     });
 
     const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
-    await page.getByRole('link', { name: '报表', exact: true }).click();
+    await openFromMenu(page, '报表', '应付月报');
     await page.getByRole('link', { name: items[0]!.partnerName! }).waitFor();
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
@@ -44,6 +44,9 @@ describe('console: the monthly statement', function () {
     await page.getByText(`· ${items[0]!.partnerName}`).waitFor();
     // The second sum is that of the owners' balances (STM-10). It follows the calculation of the accounts.
     expect(await page.locator('.statement .closing').first().textContent()).to.match(/期末应付\s*¥220\.00/);
+    expect(await page.locator('.statement .returned').count()).to.equal(0);
+    await page.getByRole('checkbox', { name: '显示金额为零的行' }).check();
+    await page.locator('.statement .returned').getByText('¥0.00').waitFor();
     const download = page.waitForEvent('download');
     await (await offerExport(page)).click();
     expect((await download).suggestedFilename()).to.match(/^月度对账单-\d{4}-\d\d\.xlsx$/);

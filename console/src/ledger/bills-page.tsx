@@ -28,7 +28,7 @@ import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { ApproveProposals, approvalNeededBy } from './approve-proposals.tsx';
 import { BillFacts, Proposal, VerdictMarks } from './bill-facts.tsx';
-import { BillFilters, useBillFilters } from './bill-filters.tsx';
+import { BillFilters, DifferencesFilter, useBillFilters } from './bill-filters.tsx';
 import { PaymentState, stoppedBillsOf } from './payment-state.tsx';
 import { UndecidedNotice, useUndecidedBills, VerifyTogetherButton } from './undecided-bills.tsx';
 import { BillDifference, householdOf, takesVerdict, VerdictButton } from './verdict-button.tsx';
@@ -189,6 +189,7 @@ export function BillsPage() {
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <BillFilters>
+        <DifferencesFilter isSet={false} />
         <ChoiceField
           label={words.state}
           choices={states}

@@ -20,7 +20,7 @@ import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { DifferenceStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
-import { BillFilters, useBillFilters } from './bill-filters.tsx';
+import { BillFilters, DifferencesFilter, useBillFilters } from './bill-filters.tsx';
 import { StateAndReasons } from './bill-state.tsx';
 import { BothSides, DifferingAmounts } from './both-sides.tsx';
 import { WithdrawBills } from './withdraw-bills.tsx';
@@ -81,6 +81,7 @@ export function DifferencesPage() {
     >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <BillFilters>
+        <DifferencesFilter isSet />
         <ChoiceField
           label={bulk.compared}
           choices={differenceStatuses}

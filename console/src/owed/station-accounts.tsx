@@ -5,7 +5,7 @@ import { Alert, Card, Flex } from 'antd';
 import { Link } from 'react-router';
 import { amount } from '../../../src/domain/money.ts';
 import { besideReason, totalOf } from '../../../src/domain/owed/balances.ts';
-import { type StationOwnerAccount, showStationAccountsOptions } from '../api/client.ts';
+import { type StationOwnerAccount, showRoofOptions, showStationAccountsOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { withQuery } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
@@ -53,6 +53,16 @@ function Account({
   const { decisions: words } = useTexts();
   const formats = useFormats();
   const { ownerId, householdName, balance, lastPayment, options } = account;
+  // `lastPayment` has the amount of one bill, but the owner knows the amount of the transfer (BAL-2).
+  const transfers = useQuery(showRoofOptions({ path: { id: platformStationId } })).data?.transfers;
+  const dayOf = ({ time }: { time: string | null }) => time && formats.day(time);
+  const transfer =
+    lastPayment &&
+    transfers &&
+    (transfers.findLast(
+      (one) => one.ownerId === ownerId && !one.amount.startsWith('-') && dayOf(one) === dayOf(lastPayment),
+    ) ??
+      lastPayment);
   const groups = Map.groupBy(account.parts, (part) =>
     [part.reason, part.isOpenWork, part.waitsUntil, hasOwnCure(part) && part.partnerBillId].join(),
   );
@@ -65,10 +75,10 @@ function Account({
         <strong className="lead">
           {balance === '0.00' ? even : owes(formats.money(balance.replace('-', '')))}
         </strong>
-        {lastPayment === null ? null : (
+        {!transfer ? null : (
           <span>
-            {words.lastPayment(formats.money(lastPayment.amount))}{' '}
-            <span className="soft">{lastPayment.time && formats.day(lastPayment.time)}</span>
+            {words.lastPayment(formats.money(transfer.amount))}{' '}
+            <span className="soft">{dayOf(transfer)}</span>
           </span>
         )}
         {options.length === 0 ? null : (

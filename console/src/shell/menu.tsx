@@ -15,15 +15,16 @@ import {
 } from '@ant-design/icons';
 import { Button } from 'antd';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { Link, NavLink, useLocation } from 'react-router';
+import { Link, useLocation } from 'react-router';
 import type { UserRole } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
 import { BILL_FILTERS } from '../ledger/bill-filters.tsx';
 import { withQuery } from '../links.ts';
+import { lastEndedMonth } from '../shanghai-time.ts';
 import type { Texts } from '../texts/all.ts';
 import { useTexts } from '../texts/language.ts';
 import { useMe, useRunsSystem } from '../use-has-role.ts';
-import { useUnusedViews } from './unused-views.ts';
+import { useMayGetPushes, useUnusedViews } from './unused-views.ts';
 
 interface Entry {
   readonly name: keyof Texts['shell'];
@@ -52,8 +53,6 @@ const MENU: readonly Entry[] = [
     roles: MONTHLY,
     views: (texts) => ({
       '/bills': texts.shell.allBills,
-      // Differences below 1 yuan are hidden at first, because clerks look for larger ones.
-      '/differences?diffAtLeast=1&hideNotDue=true': texts.differences.title,
       '/partner-differences': texts.differences.forPartners.title,
       '/missing?hideNotDue=true': texts.missing.title,
       '/pushes': texts.pushes.title,
@@ -119,9 +118,9 @@ const MENU: readonly Entry[] = [
     icon: <AccountBookOutlined />,
     roles: EVERYBODY,
     views: (texts) => ({
-      '/statements': texts.monthlyStatement.title,
-      '/project-company-months': texts.companyMonths.title,
       '/cash-forecast': texts.cashForecast.title,
+      '/statements': texts.monthlyStatement.title,
+      [`/project-company-months?billYearMonth=${lastEndedMonth()}`]: texts.companyMonths.title,
       '/accounting-summary': texts.accountingSummary.title,
       '/transfer-trail': texts.transferTrail.title,
       '/village-list': texts.villageList.title,
@@ -152,9 +151,15 @@ const MENU: readonly Entry[] = [
 
 const pathOf = (address: string) => address.split('?')[0]!;
 
+/** The differences are a filter of the bills, although they have their own address. */
+function useViewPath(): string {
+  const { pathname } = useLocation();
+  return pathname === '/differences' ? '/bills' : pathname;
+}
+
 function useCurrentEntry(): Entry | undefined {
   const texts = useTexts();
-  const section = `/${useLocation().pathname.split('/')[1]}`;
+  const section = `/${useViewPath().split('/')[1]}`;
   return MENU.find(({ views, pages = [] }) =>
     [...Object.keys(views(texts)), ...pages].map(pathOf).includes(section),
   );
@@ -201,15 +206,18 @@ export function Menu() {
 /** The page of a single order or household has no tabs. */
 export function Views() {
   const texts = useTexts();
-  const { pathname } = useLocation();
+  const pathname = useViewPath();
   const entry = useCurrentEntry();
   const [kept] = useFilters(entry?.keeps ?? []);
   const [allOf, setAllOf] = useState<Entry>();
   const showsAll = allOf === entry;
   const runsSystem = useRunsSystem();
-  const views = Object.entries(entry?.views(texts) ?? {}).filter(
-    ([address]) => address !== '/callbacks' || runsSystem,
-  );
+  const mayGetPushes = useMayGetPushes(entry?.name === 'bills');
+  const isOffered: Readonly<Record<string, boolean>> = {
+    '/callbacks': runsSystem,
+    '/pushes': mayGetPushes || pathname === '/pushes',
+  };
+  const views = Object.entries(entry?.views(texts) ?? {}).filter(([address]) => isOffered[address] ?? true);
   const unused = useUnusedViews(views.map(([address]) => address)).filter((address) => address !== pathname);
   if (views.length < 2 || !views.some(([address]) => pathOf(address) === pathname)) return null;
   return (
@@ -217,9 +225,13 @@ export function Views() {
       {views
         .filter(([address]) => showsAll || !unused.includes(address))
         .map(([address, name]) => (
-          <NavLink key={address} end to={withQuery(address, kept)}>
+          <Link
+            key={address}
+            to={withQuery(address, kept)}
+            aria-current={pathOf(address) === pathname ? 'page' : undefined}
+          >
             {name}
-          </NavLink>
+          </Link>
         ))}
       {showsAll || unused.length === 0 ? null : (
         <Button type="text" size="small" onClick={() => setAllOf(entry)}>

@@ -1,5 +1,5 @@
 /** Finds the tabs that a company has never used, because their lists are empty (CON-64). */
-import { useQueries } from '@tanstack/react-query';
+import { useQueries, useQuery } from '@tanstack/react-query';
 import {
   listBulkActions,
   listCallbacks,
@@ -9,6 +9,7 @@ import {
   listOverpaymentSettlements,
   listOwnerDecisions,
 } from '../api/client.ts';
+import { listAllPartners } from '../partners/all-partners.ts';
 
 const ONE_ROW = { query: { limit: 1 }, throwOnError: true } as const;
 
@@ -32,4 +33,14 @@ export function useUnusedViews(addresses: readonly string[]): string[] {
     })),
   });
   return rare.filter((_, at) => !answers[at]!.data && !answers[at]!.isError);
+}
+
+/** Without a key, no partner can push, so all bills come in files. False until the answer is there, and true if it fails. */
+export function useMayGetPushes(enabled: boolean): boolean {
+  const { data, isError } = useQuery({
+    queryKey: ['a partner has a key'],
+    queryFn: async () => (await listAllPartners()).some(({ liveKeyCount }) => liveKeyCount > 0),
+    enabled,
+  });
+  return data ?? isError;
 }

@@ -1,6 +1,7 @@
 /** The statement of a month: of one partner or project company, or of all with a row for each. */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { Card, Empty, Flex, Segmented } from 'antd';
+import { Card, Checkbox, Empty, Flex, Segmented } from 'antd';
+import { useState } from 'react';
 import { Link } from 'react-router';
 import { BESIDE, closingOf, type Figure, ZERO } from '../../../src/domain/statements/figures.ts';
 import {
@@ -34,6 +35,7 @@ export function StatementPage() {
   const [scope] = useFilters(SCOPE);
   const query = useQuery(listStatementLinesOptions({ query: scope }));
   const month = query.data?.month;
+  const [showsZeros, setShowsZeros] = useState(false);
   const isOfAll = scope.partnerOrgId === undefined && scope.projectCompanyId === undefined;
   return (
     <Page
@@ -43,11 +45,14 @@ export function StatementPage() {
     >
       <div className="filters">
         <ScopeFields shownMonth={month} />
+        <Checkbox checked={showsZeros} onChange={({ target }) => setShowsZeros(target.checked)}>
+          {words.showZeros}
+        </Checkbox>
       </div>
       <Loaded query={query}>
         {(statement) => (
           <>
-            <Statement statement={statement} />
+            <Statement statement={statement} showsZeros={showsZeros} />
             {isOfAll && statement.items.length > 0 ? <Overview month={statement.month} /> : null}
           </>
         )}
@@ -56,7 +61,8 @@ export function StatementPage() {
   );
 }
 
-function Statement({ statement: { items, month, firstMonth, isFinal } }: { statement: StatementLines }) {
+function Statement({ statement, showsZeros }: { statement: StatementLines; showsZeros: boolean }) {
+  const { items, month, firstMonth, isFinal } = statement;
   const { monthlyStatement: words } = useTexts();
   const formats = useFormats();
   const [first] = items;
@@ -64,6 +70,10 @@ function Statement({ statement: { items, month, firstMonth, isFinal } }: { state
     return <Empty description={words.none(formats.month(firstMonth))} image={Empty.PRESENTED_IMAGE_SIMPLE} />;
   const amountOf = (name: StatementLine['figure']) =>
     items.find(({ figure }) => figure === name)?.amount ?? '0.00';
+  const shown = items.filter(
+    ({ figure, amount }) => showsZeros || amount !== ZERO || figure === 'opening' || figure === 'closing',
+  );
+  const beside = shown.filter(({ figure }) => isBeside(figure));
   const owner = [first.partnerName, first.projectCompanyName].filter((name) => name !== null).join(' · ');
   return (
     <Flex gap={14} wrap align="flex-start">
@@ -72,15 +82,18 @@ function Statement({ statement: { items, month, firstMonth, isFinal } }: { state
         title={`${formats.month(month)} · ${owner || words.all}`}
         style={{ flex: '3 1 320px', minWidth: 0 }}
       >
-        <Lines lines={items.filter(({ figure }) => !isBeside(figure))} />
+        <Lines lines={shown.filter(({ figure }) => !isBeside(figure))} />
         <StateTag tone={isFinal ? 'good' : 'warn'}>{isFinal ? words.final : words.open}</StateTag>
       </Card>
       <Flex vertical gap={14} style={{ flex: '2 1 280px' }}>
-        <Card size="small" title={words.beside}>
-          <Lines lines={items.filter(({ figure }) => isBeside(figure))} />
-        </Card>
+        {beside.length === 0 ? null : (
+          <Card size="small" title={words.beside}>
+            <Lines lines={beside} />
+          </Card>
+        )}
         {isFinal ? null : (
           <Bridge
+            showsZeros={showsZeros}
             figures={{
               closing: amountOf('closing'),
               frozen: amountOf('frozen'),
@@ -88,7 +101,7 @@ function Statement({ statement: { items, month, firstMonth, isFinal } }: { state
             }}
           />
         )}
-        <UnaskedRent />
+        <UnaskedRent showsZeros={showsZeros} />
       </Flex>
     </Flex>
   );

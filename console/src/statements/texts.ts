@@ -20,6 +20,7 @@ export const monthlyStatement = (t: Say, language: Language) => ({
       `There is no monthly statement for this selection. Statements are available from ${first} to the current month.`,
       `所选月份或对象没有应付月报。月报从 ${first} 起，到本月止。`,
     ),
+  showZeros: t('Show lines with 0.00', '显示金额为零的行'),
   beside: t('Other amounts at month end', '期末其他金额'),
   otherMovements: t('Plus: other movements', '加：其他变动'),
   by: { PARTNER: t('By partner', '按合作方'), PROJECT_COMPANY: t('By project company', '按项目公司') },

@@ -7,6 +7,7 @@ import { Link } from 'react-router';
 import type { Due } from '../../../../src/domain/owed/balances.ts';
 import { bridgeOf } from '../../../../src/domain/owed/bridge.ts';
 import type { OwedReason } from '../../../../src/domain/owed/owed-words.ts';
+import { ZERO } from '../../../../src/domain/statements/figures.ts';
 import { type OwnerBalanceSums, showOwnerBalanceSumsOptions } from '../../api/client.ts';
 import { type FilterValues, useFilters } from '../../filters.ts';
 import { withQuery } from '../../links.ts';
@@ -81,11 +82,13 @@ export function FillingNotice({ isFilling }: { isFilling: boolean }) {
   return isFilling ? <Alert type="warning" showIcon title={words.filling} /> : null;
 }
 
-export function UnaskedRent() {
+export function UnaskedRent({ showsZeros }: { showsZeros: boolean }) {
   const { ownerBalances: words } = useTexts();
+  const query = useSums();
+  if (!showsZeros && query.data?.unasked === ZERO && !query.data.isFilling) return null;
   return (
     <Card size="small" title={words.today}>
-      <Loaded query={useSums()}>
+      <Loaded query={query}>
         {({ unasked, isFilling }) => (
           <>
             <dl className="statement">
@@ -103,14 +106,26 @@ export function UnaskedRent() {
 const BRIDGE = ['closing', 'frozen', 'overpaid', 'beyond', 'otherRent', 'debts', 'balances'] as const;
 
 /** From the closing balance of the current month's statement to the owners' balances (STM-10). */
-export function Bridge({ figures }: { figures: Parameters<typeof bridgeOf>[0] }) {
+export function Bridge({
+  figures,
+  showsZeros,
+}: {
+  figures: Parameters<typeof bridgeOf>[0];
+  showsZeros: boolean;
+}) {
   const { ownerBalances: words } = useTexts();
   return (
     <Card size="small" title={words.bridgeTitle}>
       <Loaded query={useSums()}>
         {(sums) => (
           <dl className="statement">
-            {BRIDGE.map((name) => (
+            {BRIDGE.filter(
+              (name) =>
+                showsZeros ||
+                name === 'closing' ||
+                name === 'balances' ||
+                bridgeOf(figures, sums)[name] !== ZERO,
+            ).map((name) => (
               <div key={name} className={name === 'balances' ? 'closing' : undefined}>
                 <dt>{words.bridge[name]}</dt>
                 <dd>

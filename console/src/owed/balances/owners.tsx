@@ -139,13 +139,13 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
         { title: words.reason, render: (_, one) => <Reasons owner={one} /> },
         {
           title: words.lastPayment,
-          align: 'right',
-          render: (_, { lastPayment }) => (
-            <div>
+          // Its amount is that of one bill, which readers would take for the transfer's (BAL-2).
+          render: (_, { lastPayment }) =>
+            lastPayment?.time ? (
+              formats.day(lastPayment.time)
+            ) : (
               <Amount value={lastPayment?.amount ?? null} />
-              {lastPayment?.time && <div className="soft">{formats.day(lastPayment.time)}</div>}
-            </div>
-          ),
+            ),
         },
       ]}
     />
