@@ -146,6 +146,9 @@ const SHOWN_FOR: Readonly<Record<BankFigure, Shown>> = {
   timing: 'timing',
 };
 
+/** An ordinary month has none of these. */
+const EXCEPTIONS: readonly BankFigure[] = ['gaps', 'openLines', 'openJournal', 'timing'];
+
 function Figures({ one }: { one: Reconciliation }) {
   const { reconciliation: words } = useTexts();
   const formats = useFormats();
@@ -153,14 +156,16 @@ function Figures({ one }: { one: Reconciliation }) {
   const movement = formats.money(centsText(centsOf(figures.credits) + centsOf(figures.debits)));
   const card = (title: string, names: readonly BankFigure[], extra?: string) => (
     <Card size="small" title={title} extra={extra} style={{ flex: '1 1 320px' }}>
-      {names.map((name) => (
-        <Flex key={name} justify="space-between" gap={12} style={{ paddingBlock: 3 }}>
-          {words.figures[name]}
-          <Link to={reconciliationPath(one, { shown: SHOWN_FOR[name] })}>
-            <Amount value={figures[name]} strong={name === 'closing'} />
-          </Link>
-        </Flex>
-      ))}
+      {names
+        .filter((name) => !EXCEPTIONS.includes(name) || centsOf(figures[name]) !== 0n)
+        .map((name) => (
+          <Flex key={name} justify="space-between" gap={12} style={{ paddingBlock: 3 }}>
+            {words.figures[name]}
+            <Link to={reconciliationPath(one, { shown: SHOWN_FOR[name] })}>
+              <Amount value={figures[name]} strong={name === 'closing'} />
+            </Link>
+          </Flex>
+        ))}
     </Card>
   );
   if (one.upToDay === null) return null;

@@ -1,5 +1,7 @@
 /** The start page: four figures, the steps and the inbox for all months, and the bills of the latest months. */
 
+import { Button } from 'antd';
+import { useState } from 'react';
 import type { Today } from '../api/client.ts';
 import { BackupNotices } from '../backups/backup-notices.tsx';
 import { useFilters } from '../filters.ts';
@@ -8,6 +10,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useIsOnlyCashier } from '../use-has-role.ts';
 import { DiskNotice } from './disk-notice.tsx';
 import { FirstStepsGuide, useFirstSteps } from './first-steps.tsx';
 import { Inbox } from './inbox.tsx';
@@ -43,6 +46,10 @@ function CountedAt({ answer }: { answer: Today }) {
 }
 
 function Overview({ answer }: { answer: Today }) {
+  const { shell } = useTexts();
+  const [isUnfolded, setUnfolded] = useState(false);
+  // A cashier has nothing to do with the months' bills.
+  const isFolded = useIsOnlyCashier() && !isUnfolded;
   return (
     <>
       <PauseNotice />
@@ -50,12 +57,20 @@ function Overview({ answer }: { answer: Today }) {
       <div className="today">
         <div>
           <MonthSteps answer={answer} />
-          <TwelveMonths answer={answer} />
+          {isFolded ? (
+            <div>
+              <Button type="text" size="small" onClick={() => setUnfolded(true)}>
+                {shell.moreViews}
+              </Button>
+            </div>
+          ) : (
+            <TwelveMonths answer={answer} />
+          )}
         </div>
         <div>
           <Inbox answer={answer} />
           <OwedByReason />
-          <PartnerBills answer={answer} />
+          {isFolded ? null : <PartnerBills answer={answer} />}
         </div>
       </div>
     </>

@@ -27,7 +27,7 @@ export function CopyableText({ name, about, text }: CopyableTextProps) {
       </Flex>
       {about === undefined ? null : <div className="soft">{about}</div>}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
-      <pre className="secret" tabIndex={0}>
+      <pre className="secret" tabIndex={0} style={{ whiteSpace: 'pre-wrap' }}>
         {text}
       </pre>
     </section>

@@ -101,7 +101,7 @@ export function ChoiceField({ value, onChange, label, choices }: ChoiceProps) {
       value={value ?? null}
       onChange={(next) => onChange(next ?? null)}
       options={Object.entries(choices).map(([key, text]) => ({ value: key, label: text }))}
-      style={{ width: 130 }}
+      style={{ minWidth: 110, maxWidth: 280 }}
       popupMatchSelectWidth={false}
     />
   );

@@ -1,7 +1,6 @@
 /** The frame of a page: its title (also in the browser's tab), a text below it, buttons, and missing roles. */
 import { Flex, Typography } from 'antd';
 import { type ReactNode, useEffect } from 'react';
-import { useHasRole } from '../use-has-role.ts';
 import { MissingRoles } from './missing-roles.tsx';
 
 interface PageProps {
@@ -14,8 +13,6 @@ interface PageProps {
 }
 
 export function Page({ title, about, actions, children }: PageProps) {
-  // A clerk lacks only rare buttons, and need not read about them first on every page.
-  const isClerk = useHasRole('clerk');
   useEffect(() => {
     document.title = `${title} · Rooftally`;
   }, [title]);
@@ -39,9 +36,8 @@ export function Page({ title, about, actions, children }: PageProps) {
               </Flex>
             )}
           </Flex>
-          {isClerk ? null : notice}
           {children}
-          {isClerk ? notice : null}
+          {notice}
         </Flex>
       )}
     </MissingRoles>

@@ -1,4 +1,4 @@
-import { Button, Empty, Flex, Skeleton, Table, type TableProps, Typography } from 'antd';
+import { Button, Flex, Skeleton, Table, type TableProps, Typography } from 'antd';
 import type { HTMLAttributes, ReactNode } from 'react';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { useFormats } from '../formats.ts';
@@ -68,7 +68,9 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
             emptyText: query.isPending ? (
               <Skeleton active title={false} paragraph={{ rows: 6, width: '100%' }} />
             ) : (
-              <Empty description={emptyText} image={Empty.PRESENTED_IMAGE_SIMPLE} />
+              <div className="soft" style={{ paddingBlock: 8, fontSize: 'inherit' }}>
+                {emptyText}
+              </div>
             ),
           }}
         />

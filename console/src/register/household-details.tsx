@@ -76,14 +76,14 @@ function Values({ details }: { details: HouseholdRegister }) {
   const { register: words, stationHistory } = useTexts();
   const [owner, ...others] = details.people;
   const values = { ...details, ...owner! };
-  const items = SHOWN_FIELDS.map((field) => ({
+  const items = SHOWN_FIELDS.filter((field) => values[field] !== null).map((field) => ({
     key: field,
     label: words.fields[field],
-    children: values[field] ?? '–',
+    children: values[field],
   }));
   return (
     <>
-      {SHOWN_FIELDS.every((field) => values[field] === null) ? (
+      {items.length === 0 ? (
         <span className="soft">{words.empty}</span>
       ) : (
         <Descriptions size="small" column={{ xs: 1, sm: 2, md: 2, lg: 3, xl: 4, xxl: 4 }} items={items} />

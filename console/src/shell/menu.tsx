@@ -79,7 +79,7 @@ const MENU: readonly Entry[] = [
     roles: MONTHLY,
     views: ({ reconciliation }) => ({
       '/bank': reconciliation.title,
-      '/bank/journal': reconciliation.journal,
+      [`/bank/journal?month=${lastEndedMonth()}`]: reconciliation.journal,
     }),
   },
   {

@@ -55,6 +55,7 @@ export function ProjectCompaniesPage() {
         },
         {
           title: words.mappings,
+          hidden: !isOperator,
           align: 'right',
           render: (_, { mappingCount }) => <span className="figure">{formats.count(mappingCount)}</span>,
         },

@@ -175,6 +175,7 @@ export function HouseholdsPage() {
             { title: bankAccounts.ofStation.title, render: (_, station) => <Payee station={station} /> },
             {
               title: stops.title,
+              hidden: !query.data?.pages.some(({ items }) => items.some(({ stop }) => stop)),
               render: (_, { stop, platformStationId }) =>
                 stop && (
                   <div className="concern-cell">

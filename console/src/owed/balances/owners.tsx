@@ -72,9 +72,11 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
     ...PAGED,
     refetchInterval: ({ state }) => (state.data?.pages[0]?.isBehind ? REFRESH_MS : false),
   });
-  const ticked = (query.data?.pages.flatMap(({ items }) => items) ?? []).filter((one) =>
-    tickedKeys.includes(keyOf(one)),
-  );
+  const rows = query.data?.pages.flatMap(({ items }) => items) ?? [];
+  const ticked = rows.filter((one) => tickedKeys.includes(keyOf(one)));
+  // Without a filter, the two amounts of a row are the same.
+  const isWhole =
+    OF_LIST.every((name) => filters[name] === undefined) && rows.every((one) => one.amount === one.balance);
   const total = sumOfFilter(useSums().data, filters);
   const reasons = [...new Set(ticked.flatMap(reasonsOf))];
   return (
@@ -123,8 +125,13 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
           ),
         },
         { title: labels.partner, dataIndex: 'partnerName' },
-        { title: words.balance, align: 'right', render: (_, one) => <Amount value={one.balance} /> },
-        amountColumn(words.amount, (one) => one.amount, true),
+        {
+          title: words.balance,
+          hidden: isWhole,
+          align: 'right',
+          render: (_, one) => <Amount value={one.balance} />,
+        },
+        amountColumn(isWhole ? words.balance : words.amount, (one) => one.amount, true),
         {
           title: words.oldestMonth,
           render: (_, one) => (

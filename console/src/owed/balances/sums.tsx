@@ -5,6 +5,7 @@ import { Link } from 'react-router';
 import { besideReason, DUES } from '../../../../src/domain/owed/balances.ts';
 import { type OwedReason, REASONS_OF_DEBT, REASONS_OF_RENT } from '../../../../src/domain/owed/owed-words.ts';
 import { ACCOUNT_STATUS_WORDS } from '../../../../src/domain/payees/account-words.ts';
+import { ZERO } from '../../../../src/domain/statements/figures.ts';
 import type { OwnerBalanceSums } from '../../api/client.ts';
 import { useFilters } from '../../filters.ts';
 import { withQuery } from '../../links.ts';
@@ -64,6 +65,10 @@ export function Sums({ sums }: { sums: OwnerBalanceSums }) {
     }),
   );
   const hasRent = partners.length > 0;
+  const ages = sums.byAge.filter(({ amount }) => amount !== ZERO);
+  const hasOthers =
+    [...REASONS_OF_DEBT, 'ADVANCE', 'ROUNDING'].some((reason) => reason in sums.byReason) ||
+    [sums.ownersOwe, sums.undecided.mayOwe, sums.undecided.mayBeOverpaid].some((one) => Number(one) !== 0);
   return (
     <>
       <FillingNotice isFilling={sums.isFilling} />
@@ -74,23 +79,25 @@ export function Sums({ sums }: { sums: OwnerBalanceSums }) {
           ))}
         </Lines>
         {hasRent && <Lines title={words.byReason}>{linesOf(REASONS_OF_RENT)}</Lines>}
-        {hasRent && (
+        {ages.length > 0 && (
           <Lines title={words.byAge}>
-            {sums.byAge.map(({ age, amount }) => (
+            {ages.map(({ age, amount }) => (
               <Line key={age} label={words.ages[age]} of={{ age }} amount={amount} />
             ))}
           </Lines>
         )}
-        <Lines title={words.apart}>
-          <Line
-            label={words.directions.OWNERS_OWE}
-            of={{ direction: 'OWNERS_OWE' }}
-            amount={sums.ownersOwe.replace('-', '')}
-          />
-          {linesOf(REASONS_OF_DEBT, 'part')}
-          {linesOf(['ADVANCE', 'ROUNDING'])}
-          <Undecided sums={sums.undecided} />
-        </Lines>
+        {hasOthers && (
+          <Lines title={words.apart}>
+            <Line
+              label={words.directions.OWNERS_OWE}
+              of={{ direction: 'OWNERS_OWE' }}
+              amount={sums.ownersOwe.replace('-', '')}
+            />
+            {linesOf(REASONS_OF_DEBT, 'part')}
+            {linesOf(['ADVANCE', 'ROUNDING'])}
+            <Undecided sums={sums.undecided} />
+          </Lines>
+        )}
       </Flex>
       {hasRent && (
         <Flex gap={12} wrap>
