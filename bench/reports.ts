@@ -12,7 +12,7 @@ import type { Db } from '../src/store/db.ts';
 import { JournalLine } from '../src/store/entities/bank.ts';
 import { IncomeDifference } from '../src/store/entities/difference.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../src/store/entities/income.ts';
-import { OwedPart } from '../src/store/entities/owed.ts';
+import { StoredOpenItem } from '../src/store/entities/owed.ts';
 import { PropStation, StationMappingTable } from '../src/store/entities/partner.ts';
 import { StationDetail } from '../src/store/entities/register.ts';
 import { RentPlanTable } from '../src/store/entities/rent-plan.ts';
@@ -29,7 +29,7 @@ const VILLAGE = { name: '柳树村', roofs: 100 };
 const DECEMBER = monthAt(11);
 const COPIED_TABLES: readonly Table<unknown>[] = [
   ...[PartnerBill, IncomeDifference, JournalLine, PlatformBill, PlatformAccount],
-  ...[PropStation, StationMappingTable, StationDetail, RentPlanTable, OwedPart],
+  ...[PropStation, StationMappingTable, StationDetail, RentPlanTable, StoredOpenItem],
 ];
 /** The ids of a roof's own rows, and the texts that no two villages share. */
 const OWN_ID = /^(id|(platform|small)?StationId|\w+(Account|Bill)Id|matchId)$/i;

@@ -19,7 +19,7 @@ import { shanghaiMonth } from '../../src/domain/month.ts';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { NO_FIGURES } from '../../src/domain/statements/figures.ts';
 import { BankLine, JournalLine } from '../../src/store/entities/bank.ts';
-import { OwedPart } from '../../src/store/entities/owed.ts';
+import { StoredOpenItem } from '../../src/store/entities/owed.ts';
 import { PaymentStop } from '../../src/store/entities/payment-stop.ts';
 import { insertDifferences } from '../../src/store/imports/differences.ts';
 import { insertInto, sql } from '../../src/store/statement.ts';
@@ -103,7 +103,9 @@ export function setUpLists(): void {
       [rows, 'FROZEN'],
       [other, 'TO_PAY'],
     ] as const)
-      await test.store.change(insertInto(OwedPart, { ...part, partnerOrgId, platformStationId, reason }));
+      await test.store.change(
+        insertInto(StoredOpenItem, { ...part, partnerOrgId, platformStationId, reason }),
+      );
     const entry = {
       bookedMonth: shanghaiMonth(Date.now()),
       projectCompanyId: '1',

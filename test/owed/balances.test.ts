@@ -6,8 +6,8 @@ import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { totalOf } from '../../src/domain/owed/balances.ts';
 import type { OwedReason } from '../../src/domain/owed/owed-words.ts';
 import { unproposedRentSchema } from '../../src/partner-api/list-unproposed-rent.ts';
-import { OwedPart, OwedStation, OwedWalk } from '../../src/store/entities/owed.ts';
-import { sumOpenWork, WORK_IN_REQUEST_MAX } from '../../src/store/owed/part-sums.ts';
+import { OwedStation, OwedWalk, StoredOpenItem } from '../../src/store/entities/owed.ts';
+import { sumOpenWork, WORK_IN_REQUEST_MAX } from '../../src/store/owed/open-item-sums.ts';
 import { insertInto } from '../../src/store/statement.ts';
 import { expectSameInPages } from '../support/api/control-plane.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
@@ -32,14 +32,14 @@ const get = async <Path extends string>(path: Path) => (await world.plane.ask('G
 const listOwners = async (query: string) => (await get(`/owner-balances?${query}`)).items;
 const listLines = async () => (await get('/inbox')).lines.filter(({ code }) => code.startsWith('OWNER'));
 
-describe('what we owe: the lists of stored parts', () => {
+describe('what we owe: the lists of stored open items', () => {
   let api: PartnerApi;
   let sun: Awaited<ReturnType<typeof makePartner>>;
   let moon: typeof sun;
   let stations: MadeMapping[];
 
   /** The amounts are powers of two, so that a sum shows which parts it has. */
-  const PARTS: [
+  const OPEN_ITEMS: [
     station: number,
     reason: OwedReason,
     amount: number,
@@ -63,7 +63,7 @@ describe('what we owe: the lists of stored parts', () => {
     [3, 'NOT_PROPOSED', 8192, 1, { workMonth: ago(1) }],
   ];
   const rowOf = (
-    [station, reason, amount, monthsSinceDue, more]: (typeof PARTS)[number],
+    [station, reason, amount, monthsSinceDue, more]: (typeof OPEN_ITEMS)[number],
     partNo: number,
   ) => ({
     platformStationId: stations[station]!.platformStationId!,
@@ -93,7 +93,7 @@ describe('what we owe: the lists of stored parts', () => {
       { id: 2, name: 'West' },
     ]);
     await givePayingAccounts(store, ['1']);
-    await store.change(insertInto(OwedPart, PARTS.map(rowOf)));
+    await store.change(insertInto(StoredOpenItem, OPEN_ITEMS.map(rowOf)));
     const owners = JSON.stringify([{ ownerId: '9', householdName: '买方', lastPayment: null }]);
     await store.change(
       insertInto(OwedStation, {
@@ -150,7 +150,7 @@ describe('what we owe: the lists of stored parts', () => {
     }
   });
 
-  it('BAL-2 an owner has the whole balance, and the oldest of the parts that fit', async () => {
+  it('BAL-2 an owner has the whole balance, and the oldest of the open items that fit', async () => {
     const ofStation = `platformStationId=${stations[1]!.platformStationId}`;
     expect((await listOwners(ofStation))[0]).to.include({
       balance: '2016.00',
@@ -211,10 +211,10 @@ describe('what we owe: the lists of stored parts', () => {
 
   it('BAL-4 little open work is counted for each request, and much of it only once in a while', () =>
     withRollback(world.store, async (tx) => {
-      let partNo = PARTS.length;
+      let partNo = OPEN_ITEMS.length;
       const sumWith = async (length: number) => {
         const rows = Array.from({ length }, () => rowOf([2, 'FROZEN', 1, 0, { workMonth: NOW }], partNo++));
-        await tx.change(insertInto(OwedPart, rows));
+        await tx.change(insertInto(StoredOpenItem, rows));
         return Number((await sumOpenWork(tx, NOW)).find(({ reason }) => reason === 'FROZEN')!.amount);
       };
       expect([await sumWith(1), await sumWith(1)]).to.deep.equal([1, 2]);

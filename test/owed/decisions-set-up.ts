@@ -112,9 +112,9 @@ export async function openOffice() {
       },
       /** For each owner, the sum of each reason. `!` marks open work. */
       async owed(): Promise<string[]> {
-        return (await accounts()).map(({ parts }) =>
-          [...Map.groupBy(parts, (part) => part.reason + (part.isOpenWork ? '!' : ''))]
-            .map(([reason, same]) => `${reason} ${sumOf(same.map((part) => part.amount))}`)
+        return (await accounts()).map(({ parts: openItems }) =>
+          [...Map.groupBy(openItems, (item) => item.reason + (item.isOpenWork ? '!' : ''))]
+            .map(([reason, same]) => `${reason} ${sumOf(same.map((item) => item.amount))}`)
             .join(', '),
         );
       },

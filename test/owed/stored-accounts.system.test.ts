@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { accountsNotBooks } from '../../src/actions/inspection/checks/accounts-not-books.ts';
 import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
 import { StationGuard } from '../../src/store/entities/engine.ts';
-import { OwedPart, OwedStation, OwedWalk } from '../../src/store/entities/owed.ts';
+import { OwedStation, OwedWalk, StoredOpenItem } from '../../src/store/entities/owed.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { deleteAccounts } from '../../src/store/owed/stored-accounts.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
@@ -12,7 +12,7 @@ import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.t
 import { monthOf } from '../support/worlds/household.ts';
 import { type Home, type Office, openOffice, proposing } from './decisions-set-up.ts';
 
-const [guard, part, station] = [alias(StationGuard), alias(OwedPart), alias(OwedStation)];
+const [guard, item, station] = [alias(StationGuard), alias(StoredOpenItem), alias(OwedStation)];
 
 describe('the stored accounts', () => {
   let office: Office;
@@ -31,8 +31,8 @@ describe('the stored accounts', () => {
 
   async function stored(): Promise<string[]> {
     const rows = await store.many(
-      sql`SELECT ${pick(part, 'billYearMonth', 'reason', 'amount')} FROM ${part}
-           WHERE ${part.platformStationId} = ${home.platformStationId} ORDER BY ${part.partNo}`,
+      sql`SELECT ${pick(item, 'billYearMonth', 'reason', 'amount')} FROM ${item}
+           WHERE ${item.platformStationId} = ${home.platformStationId} ORDER BY ${item.partNo}`,
     );
     return rows.map((row) => `${Number(row.billYearMonth.slice(5))} ${row.reason} ${Number(row.amount)}`);
   }
@@ -45,7 +45,7 @@ describe('the stored accounts', () => {
       )
     ).carried?.toMonth;
 
-  it('OWE-8 the parts follow a stop, an order and its failure', async () => {
+  it('OWE-8 the open items follow a stop, an order and its failure', async () => {
     expect(await readAccountsState(store)).to.deep.equal({ isFilling: false, isBehind: true });
     expect(await renewed()).to.deep.equal(quarter('TO_PAY'));
     expect(await readAccountsState(store)).to.include({ isBehind: false });

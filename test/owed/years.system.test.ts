@@ -43,7 +43,7 @@ describe('the owners’ accounts, through the API', function () {
       life.workOffInbox(years.lastChoice);
       await compare();
       expect(
-        (await real.accounts()).flatMap(({ parts }) => parts.filter((one) => one.isOpenWork)),
+        (await real.accounts()).flatMap(({ parts: openItems }) => openItems.filter((one) => one.isOpenWork)),
       ).to.deep.equal([]);
       await assertNoFindings(office.world.store, ['OVERPAID']);
     }));
@@ -58,9 +58,11 @@ describe('the owners’ accounts, through the API', function () {
         clerk.act();
         const real = new RealRoof(office);
         for (const step of clerk.roof.steps) await real.repeat(step);
-        const partsOf = (accounts: readonly { parts: readonly { reason: string; amount: string }[] }[]) =>
-          accounts.map(({ parts }) => parts.map(({ reason, amount }) => `${reason} ${amount}`));
-        expect(partsOf(await real.accounts())).to.deep.equal(partsOf(clerk.roof.accounts()));
+        const textsOf = (items: readonly { reason: string; amount: string }[]) =>
+          items.map(({ reason, amount }) => `${reason} ${amount}`);
+        expect((await real.accounts()).map(({ parts }) => textsOf(parts))).to.deep.equal(
+          clerk.roof.accounts().map(({ openItems }) => textsOf(openItems)),
+        );
         const { items } = await office.get(`/statement-lines?partnerOrgId=${real.partnerOrgId}`);
         const figure = (name: string) => items.find((one) => one.figure === name)!.amount;
         const figures = {

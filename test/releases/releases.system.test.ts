@@ -17,7 +17,7 @@ import { openApiDocument } from '../../src/partner-api/openapi.ts';
 import { BankAccount } from '../../src/store/entities/bank-account.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { StatementEntry } from '../../src/store/entities/monthly-statement.ts';
-import { OwedPart } from '../../src/store/entities/owed.ts';
+import { StoredOpenItem } from '../../src/store/entities/owed.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { placeOfBill } from '../../src/store/inspection/work-under-way.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
@@ -137,7 +137,7 @@ for (const commit of RELEASES)
       await until('the accounts', DEADLINE_MS, async () =>
         (await readAccountsState(store)).isBehind ? null : true,
       );
-      const part = alias(OwedPart, 'p');
+      const part = alias(StoredOpenItem, 'p');
       const reasons = await store.many(sql`SELECT DISTINCT ${pick(part, 'reason')} FROM ${part}`);
       expect(reasons.map(({ reason }) => reason)).to.include.members(['IN_ORDER', 'TO_CHECK']);
       await verify();

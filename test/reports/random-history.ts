@@ -314,7 +314,7 @@ export class PlayedRoof {
 
   async #settleOverpayment(home: Home, choice: number): Promise<boolean> {
     const overpaid = (await home.accounts())
-      .flatMap(({ parts }) => parts)
+      .flatMap(({ parts: openItems }) => openItems)
       .find(({ reason }) => reason === 'BILL_OVERPAID');
     if (overpaid === undefined) return false;
     const request = await this.#office.post('Lin', '/overpayment-settlements', {

@@ -6,7 +6,7 @@ import { remainderOf } from '../../src/domain/ledger/worth.ts';
 import { type Amount, amount, moneyText, sumOf } from '../../src/domain/money.ts';
 import { shanghaiMonth } from '../../src/domain/month.ts';
 import { lastExpectedMonthOf } from '../../src/domain/overview/late-bills.ts';
-import { calculateAccounts, type Part, reasonIn } from '../../src/domain/owed/accounts.ts';
+import { calculateAccounts, type OpenItem, reasonIn } from '../../src/domain/owed/accounts.ts';
 import { type OwedReason, REASONS_OF_RENT } from '../../src/domain/owed/owed-words.ts';
 import { listEarnings } from '../../src/domain/owed/rents.ts';
 import { billOf, bookedCompanyOf, mappingOf, type RoofBooks } from '../../src/domain/owed/roof-books.ts';
@@ -37,12 +37,12 @@ function expectSame(what: string, shown: readonly Entry[], calculated: readonly 
   expect(sumByKey(shown), what).to.deep.equal(sumByKey(calculated));
 }
 
-const listRentOwed = (books: RoofBooks): Part[] =>
+const listRentOwed = (books: RoofBooks): OpenItem[] =>
   calculateAccounts(books)
-    .accounts.flatMap(({ parts }) => parts)
+    .accounts.flatMap(({ openItems }) => openItems)
     .filter(({ reason }) => REASONS_OF_RENT.some((one) => one === reason));
 
-const isDue = ({ dueMonth }: Part) => dueMonth <= TODAY;
+const isDue = ({ dueMonth }: OpenItem) => dueMonth <= TODAY;
 
 /** Each history has a database of its own, because the reports cover all stations. @returns the steps that were taken */
 export async function playAndCompare(history: History): Promise<StepKind[]> {
@@ -100,8 +100,8 @@ async function compareWhatWeOwe(office: Office, books: RoofBooks): Promise<void>
       ...sums.byMonth!.map((one): Entry => [one.month, one.amount]),
     ],
     [
-      ...calculateAccounts(books).accounts.flatMap(({ parts }) =>
-        parts.map((one): Entry => [reasonIn(one, TODAY), one.amount]),
+      ...calculateAccounts(books).accounts.flatMap(({ openItems }) =>
+        openItems.map((one): Entry => [reasonIn(one, TODAY), one.amount]),
       ),
       ...owed.map((one): Entry => [one.month, one.amount]),
     ],
@@ -122,7 +122,7 @@ async function compareForecast(office: Office, books: RoofBooks): Promise<void> 
   const companies = (await office.get('/reports/cash-forecast')).accounts.flatMap((one) => one.companies);
   const owed = listRentOwed(books);
   const columns = Object.keys(REASONS_OF_COLUMN) as (keyof typeof REASONS_OF_COLUMN)[];
-  const reasonOf = (one: Part) =>
+  const reasonOf = (one: OpenItem) =>
     one.reason === 'PAID_TO_OTHER_OWNER' && !isDue(one) ? 'NOT_DUE' : reasonIn(one, TODAY);
   expectSame(
     'the forecast, by company and column',
@@ -179,7 +179,9 @@ async function compareToday(office: Office, books: RoofBooks): Promise<void> {
 /** By company: the payments, less the refunds that have changed only an owner's account. */
 function listMoneyMoved(books: RoofBooks): Entry[] {
   const paid = books.payments.filter(({ state }) => state === 'PAID');
-  const refunded = books.decisions.flatMap(({ kind, parts }) => (kind === 'REFUNDED' ? parts : []));
+  const refunded = books.decisions.flatMap(({ kind, parts: openItems }) =>
+    kind === 'REFUNDED' ? openItems : [],
+  );
   return [
     ...paid.map((one): Entry => [one.projectCompanyId ?? bookedCompanyOf(books, one), one.amount]),
     ...refunded.map((one): Entry => [bookedCompanyOf(books, one), amount(one.amount).negated()]),

@@ -171,7 +171,7 @@ function ChoicesOfOne({ account, reason, month, ...chosen }: OneProps) {
         if (isFilling) return <Alert type="info" showIcon title={words.filling} />;
         const owner = accounts.find(({ ownerId }) => ownerId === (account.ownerId ?? ownerId));
         const entersBill = chosen.value?.kind === 'PAY' && chosen.value.partReason === 'NO_BILL';
-        const advance = owner?.parts.find((part) => part.reason === 'ADVANCE');
+        const advance = owner?.parts.find((item) => item.reason === 'ADVANCE');
         const writtenOff = decided.filter(
           (one) =>
             !isSettlement(one) &&

@@ -21,8 +21,8 @@ type Decision = Pick<StoredDecision, 'id' | 'kind' | 'parts' | 'platformStationI
 /** Nothing is written until this function of a plan is called. */
 type Write = () => Promise<void>;
 
-function partsByPartner({ kind, parts }: Decision) {
-  const missing = kind === 'PAY' ? parts.filter(({ reason }) => reason === 'NO_BILL') : [];
+function itemsByPartner({ kind, parts: openItems }: Decision) {
+  const missing = kind === 'PAY' ? openItems.filter(({ reason }) => reason === 'NO_BILL') : [];
   return Map.groupBy(missing, ({ partnerOrgId }) => partnerOrgId);
 }
 
@@ -34,11 +34,11 @@ export async function planEnteredBills(
 ): Promise<Write[] | Refusal> {
   const { id, platformStationId } = decision;
   const writes: Write[] = [];
-  for (const [partnerOrgId, parts] of partsByPartner(decision)) {
+  for (const [partnerOrgId, openItems] of itemsByPartner(decision)) {
     const refused = await findOlderReleaseRefusal(tx, '0.5.0');
     if (refused !== null) return { code: refused.code, message: refused.detail };
     const { partnerStationNo } = (await findPartnersStation(tx, partnerOrgId, platformStationId))!;
-    const months = [...new Set(parts.map(({ month }) => month))];
+    const months = [...new Set(openItems.map(({ month }) => month))];
     if (await isUnderWay(tx, partnerOrgId, partnerStationNo, months)) return BILL_UNDER_WAY;
     const placed = months.map((billYearMonth) => ({ partnerOrgId, platformStationId, billYearMonth }));
     const ourBillOf = await readOurBills(tx, placed);
@@ -46,7 +46,7 @@ export async function planEnteredBills(
     const bills = placed.map((one) => {
       const { billYearMonth, settlementAmount, rent, deduction, freeze } = ourBillOf(one)!;
       const isProposal = basisOfMonth(terms.basisChanges, billYearMonth) === 'PROPOSAL';
-      const preRent = isProposal ? totalOf(parts.filter(({ month }) => month === billYearMonth)) : null;
+      const preRent = isProposal ? totalOf(openItems.filter(({ month }) => month === billYearMonth)) : null;
       return {
         billYearMonth,
         settlementAmount,
@@ -70,10 +70,10 @@ export async function planWithdrawal(
   author: { readonly actor: string; readonly reason: string },
 ): Promise<Write[] | Refusal> {
   const writes: Write[] = [];
-  for (const [partnerOrgId, parts] of partsByPartner(decision)) {
+  for (const [partnerOrgId, openItems] of itemsByPartner(decision)) {
     const station = await findPartnersStation(tx, partnerOrgId, decision.platformStationId);
     if (station === null) continue;
-    const months = [...new Set(parts.map(({ month }) => month))];
+    const months = [...new Set(openItems.map(({ month }) => month))];
     if (await isUnderWay(tx, partnerOrgId, station.partnerStationNo, months)) return BILL_UNDER_WAY;
     const { customerAccountId } = station;
     if (customerAccountId === null) continue;

@@ -1,7 +1,7 @@
 /** Works out which unpaid rent changes its payer with the partner's setting, from the owners' accounts (FLW-1). */
 import { inSteps } from '../../domain/in-steps.ts';
 import { type Amount, amount, moneyText, sumOf } from '../../domain/money.ts';
-import { calculateAccounts, type Part } from '../../domain/owed/accounts.ts';
+import { calculateAccounts, type OpenItem } from '../../domain/owed/accounts.ts';
 import { REASONS_OF_DEBT, REASONS_OF_RENT } from '../../domain/owed/owed-words.ts';
 import { billOf, mappingOf, type RoofBooks } from '../../domain/owed/roof-books.ts';
 import type { PaymentFlow } from '../../domain/partners/partner.ts';
@@ -14,7 +14,7 @@ import { listStationsOfPartner } from '../../store/partners/payment-flow.ts';
 
 const STATIONS_AT_ONCE = 250;
 
-type MonthsRent = Pick<Part, 'month' | 'amount'>;
+type MonthsRent = Pick<OpenItem, 'month' | 'amount'>;
 
 /**
  * With `ENABLED`, the rent that the partner may have paid already. With `DISABLED`, the rent that we would no longer pay.
@@ -35,18 +35,18 @@ export async function previewFlowChange(
     onProgress(at / steps.length);
     // The stored sums of old months call a self-paying partner's months settled, so all months are read.
     for (const books of (await readRoofs(db, stationIds, { withFailures: wanted === 'DISABLED' })).values()) {
-      const open = listParts(books, partnerOrgId, false);
+      const open = listOpenItems(books, partnerOrgId, false);
       const debts = open.filter(({ reason }) => REASONS_OF_DEBT.some((one) => one === reason));
-      ownersOwe = ownersOwe.minus(sumOf(debts.map((part) => part.amount)));
+      ownersOwe = ownersOwe.minus(sumOf(debts.map((item) => item.amount)));
       const unpaid = open.filter(isUnpaidRent);
-      const parts: MonthsRent[] =
+      const openItems: MonthsRent[] =
         wanted === 'ENABLED'
-          ? unpaid.filter((part) => mayPartnerHavePaid(books, part, currentMonth))
-          : listRentHandedOver(unpaid, listParts(books, partnerOrgId, true).filter(isUnpaidRent));
-      if (parts.length > 0) stations++;
-      for (const part of parts) {
-        byMonth.set(part.month, amount(part.amount).plus(byMonth.get(part.month) ?? 0));
-        total = total.plus(part.amount);
+          ? unpaid.filter((item) => mayPartnerHavePaid(books, item, currentMonth))
+          : listRentHandedOver(unpaid, listOpenItems(books, partnerOrgId, true).filter(isUnpaidRent));
+      if (openItems.length > 0) stations++;
+      for (const item of openItems) {
+        byMonth.set(item.month, amount(item.amount).plus(byMonth.get(item.month) ?? 0));
+        total = total.plus(item.amount);
       }
     }
   }
@@ -58,33 +58,33 @@ export async function previewFlowChange(
 }
 
 /** The partner's open items, as they would be with this setting. */
-function listParts(books: RoofBooks, partnerOrgId: string, paysItself: boolean): Part[] {
+function listOpenItems(books: RoofBooks, partnerOrgId: string, paysItself: boolean): OpenItem[] {
   const mappings = books.mappings.map((one) =>
     one.partnerOrgId === partnerOrgId ? { ...one, paysItself } : one,
   );
   return calculateAccounts({ ...books, mappings })
-    .accounts.flatMap(({ parts }) => parts)
-    .filter((part) => part.partnerOrgId === partnerOrgId);
+    .accounts.flatMap(({ openItems }) => openItems)
+    .filter((item) => item.partnerOrgId === partnerOrgId);
 }
 
 /** An order goes on whoever pays, so its rent is left out. */
-const isUnpaidRent = ({ reason }: Part): boolean =>
+const isUnpaidRent = ({ reason }: OpenItem): boolean =>
   reason !== 'IN_ORDER' && REASONS_OF_RENT.some((one) => one === reason);
 
 /** A later month is in the books only if it was billed in advance, perhaps under another cycle. */
-function mayPartnerHavePaid(books: RoofBooks, part: Part, currentMonth: string): boolean {
-  const cycle = mappingOf(books, part.partnerOrgId)?.cycle ?? null;
+function mayPartnerHavePaid(books: RoofBooks, item: OpenItem, currentMonth: string): boolean {
+  const cycle = mappingOf(books, item.partnerOrgId)?.cycle ?? null;
   return (
-    part.month <= lastMonthBeforeTakeover(cycle, currentMonth) ||
-    part.month > currentMonth ||
-    billOf(books, part) !== undefined
+    item.month <= lastMonthBeforeTakeover(cycle, currentMonth) ||
+    item.month > currentMonth ||
+    billOf(books, item) !== undefined
   );
 }
 
 /** By month, the rent that would leave the lists. The rest stays ours (FLW-2). */
-function listRentHandedOver(unpaid: readonly Part[], staying: readonly Part[]): MonthsRent[] {
-  const sumIn = (parts: readonly Part[], month: string) =>
-    sumOf(parts.filter((part) => part.month === month).map((part) => part.amount));
+function listRentHandedOver(unpaid: readonly OpenItem[], staying: readonly OpenItem[]): MonthsRent[] {
+  const sumIn = (openItems: readonly OpenItem[], month: string) =>
+    sumOf(openItems.filter((item) => item.month === month).map((item) => item.amount));
   return [...new Set(unpaid.map(({ month }) => month))]
     .map((month) => ({ month, amount: moneyText(sumIn(unpaid, month).minus(sumIn(staying, month))) }))
     .filter((one) => amount(one.amount).greaterThan(0));

@@ -8,7 +8,7 @@ import { arrangeInbox, type FoundCase, INBOX_ACTORS } from '../../domain/overvie
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { listImports } from '../../store/imports/import-lists.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
-import { sumOpenWork } from '../../store/owed/part-sums.ts';
+import { sumOpenWork } from '../../store/owed/open-item-sums.ts';
 import { count, instant, money, month, namedSchema, text } from '../fields.ts';
 import { show } from '../route.ts';
 import { type Known, NEWEST } from './inbox/source.ts';

@@ -11,8 +11,8 @@ import { ACCOUNT_STATUSES } from '../../domain/payees/bank-account.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import { sumUndecided } from '../../store/ledger/undecided-differences.ts';
+import { listPayingCompanies, sumOpenItems, sumRentByMonth } from '../../store/owed/open-item-sums.ts';
 import { type AccountKey, listOwnerBalances } from '../../store/owed/owner-balances.ts';
-import { listPayingCompanies, sumParts, sumRentByMonth } from '../../store/owed/part-sums.ts';
 import { readAccountsState } from '../../store/owed/stale-stations.ts';
 import { listUnproposedRent } from '../../store/owed/unproposed-rent.ts';
 import { findPartner } from '../../store/partners/partners.ts';
@@ -96,7 +96,7 @@ const showSums = show('GET /owner-balance-sums', {
   async read({ store }, _call, { withMonths, ...scope }) {
     const state = await readAccountsState(store);
     const { byPartner, byCompany, ...sums } = sumBalances(
-      await sumParts(store, scope, await readCurrentMonth(store)),
+      await sumOpenItems(store, scope, await readCurrentMonth(store)),
     );
     const partners = await listPartnerNames(
       store,

@@ -59,7 +59,7 @@ export const effectFields = {
 
 export function effectsOf(plan: Omit<Plan, 'amount'>, language: Language) {
   return {
-    parts: plan.parts.map(({ month: billYearMonth, paymentId: _, ...part }) => ({ ...part, billYearMonth })),
+    parts: plan.parts.map(({ month: billYearMonth, paymentId: _, ...item }) => ({ ...item, billYearMonth })),
     bills: plan.bills.map(worthsOf),
     effects: describeEffects(plan, language),
   };

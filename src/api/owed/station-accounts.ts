@@ -18,7 +18,7 @@ import { notFound } from '../stations/stations.ts';
 import { effectFields, effectsOf } from './owner-decisions.ts';
 import { ownerWarnings, warningsIn } from './warnings.ts';
 
-const part = z.strictObject({
+const openItem = z.strictObject({
   partnerOrgId: id,
   projectCompanyId: id.meta({
     description: 'The project company that must pay the rent, or has paid too much.',
@@ -62,7 +62,7 @@ const account = namedSchema(
     balance: money.meta({
       description: 'The rent earned less the payments received. Advances are not included.',
     }),
-    parts: z.array(part).meta({ description: 'Oldest first.' }),
+    parts: z.array(openItem).meta({ description: 'Oldest first.' }),
     lastPayment: z.strictObject({ time: instant.nullable(), amount: money }).nullable(),
     options: z
       .array(option)
@@ -92,8 +92,10 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
     const { isFilling } = await readAccountsState(store);
     if (books === undefined) return { currentMonth, isFilling, accounts: [] };
     const accounts = calculateAccounts(books).accounts.map((one) => ({
-      ...one,
-      parts: one.parts.map(
+      ownerId: one.ownerId,
+      householdName: one.householdName,
+      balance: one.balance,
+      parts: one.openItems.map(
         ({ month: billYearMonth, ownerId: _, paymentId: __, workMonth, payingCompanyId, ...rest }) => {
           const isWork = isOpenWork({ workMonth }, currentMonth);
           const reason = reasonIn(rest, currentMonth);
@@ -115,6 +117,7 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
           };
         },
       ),
+      lastPayment: one.lastPayment,
       options: (isFilling ? [] : listOptions(books, one, currentMonth)).map((possible) => ({
         ...possible,
         ...effectsOf(possible, language),

@@ -1,7 +1,7 @@
 /** Shows the rent that stays owed if a mapping ends, and the rent that is paid beyond its end (HAP-9, HAP-11). */
 import { z } from 'zod';
 import { amount, moneyText, sumOf } from '../../domain/money.ts';
-import { calculateAccounts, type Part } from '../../domain/owed/accounts.ts';
+import { calculateAccounts, type OpenItem } from '../../domain/owed/accounts.ts';
 import { UNASKED_REASONS } from '../../domain/owed/owed-words.ts';
 import { listPaidAfterMapping, sumUpPaid } from '../../domain/owed/paid-beyond-end.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
@@ -39,15 +39,15 @@ export const previewMappingEnd = command('POST /station-mapping-end-previews', {
       store,
       stored.flatMap((one) => one.platformStationId ?? []),
     );
-    const parts = [...roofs.values()]
-      .flatMap((books) => calculateAccounts(books).accounts.flatMap((account) => account.parts))
-      .filter((part) => part.partnerOrgId === partnerOrgId && part.month <= activeToMonth)
-      .filter((part) => amount(part.amount).greaterThan(0) && part.reason !== 'ROUNDING');
-    const sum = (some: readonly Part[]) => moneyText(sumOf(some.map((part) => part.amount)));
+    const openItems = [...roofs.values()]
+      .flatMap((books) => calculateAccounts(books).accounts.flatMap((account) => account.openItems))
+      .filter((item) => item.partnerOrgId === partnerOrgId && item.month <= activeToMonth)
+      .filter((item) => amount(item.amount).greaterThan(0) && item.reason !== 'ROUNDING');
+    const sum = (some: readonly OpenItem[]) => moneyText(sumOf(some.map((item) => item.amount)));
     return {
-      unpaid: sum(parts),
-      months: [...new Set(parts.map((part) => part.month))].sort(),
-      unasked: sum(parts.filter(({ reason }) => UNASKED_REASONS.includes(reason))),
+      unpaid: sum(openItems),
+      months: [...new Set(openItems.map((item) => item.month))].sort(),
+      unasked: sum(openItems.filter(({ reason }) => UNASKED_REASONS.includes(reason))),
       paidBeyondEnd: sumUpPaid(
         [...roofs.values()].flatMap((books) => listPaidAfterMapping(books, partnerOrgId, activeToMonth)),
       ),

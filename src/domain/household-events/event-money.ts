@@ -1,6 +1,6 @@
 /** The money that a household event concerns, from the books after its change of owner (HAP-4, HAP-8). */
 import { moneyText, sumOf } from '../money.ts';
-import { calculateAccounts, type Part } from '../owed/accounts.ts';
+import { calculateAccounts, type OpenItem } from '../owed/accounts.ts';
 import { type DecisionRequest, listExcesses, planDecision, withDecision } from '../owed/plan-decision.ts';
 import type { RoofBooks } from '../owed/roof-books.ts';
 import type { Sale } from './household-event.ts';
@@ -19,10 +19,13 @@ const ALL = { amount: null, partReason: null, month: null, untilMonth: null } as
 
 /** @param books undefined for a station without a mapping */
 export function moneyOf(books: RoofBooks | undefined, people: readonly Person[], currentMonth: string) {
-  const parts = books === undefined ? [] : calculateAccounts(books).accounts.flatMap((one) => one.parts);
-  const sum = (ownerId: string | undefined, counts: (part: Part) => boolean) =>
-    moneyText(sumOf(parts.map((one) => (one.ownerId === ownerId && counts(one) ? one.amount : null))).abs());
-  const isMisdirected = ({ reason }: Part) => reason === 'PAID_TO_OTHER_OWNER';
+  const openItems =
+    books === undefined ? [] : calculateAccounts(books).accounts.flatMap((one) => one.openItems);
+  const sum = (ownerId: string | undefined, counts: (item: OpenItem) => boolean) =>
+    moneyText(
+      sumOf(openItems.map((one) => (one.ownerId === ownerId && counts(one) ? one.amount : null))).abs(),
+    );
+  const isMisdirected = ({ reason }: OpenItem) => reason === 'PAID_TO_OTHER_OWNER';
   const [sellerId, buyerId] = ['SELLER', 'BUYER'].map(
     (role) => people.find((one) => one.role === role)?.ownerId,
   );
@@ -32,13 +35,13 @@ export function moneyOf(books: RoofBooks | undefined, people: readonly Person[],
   const figures = {
     owners: people.map(({ ownerId, ...person }) => ({
       ...person,
-      unpaid: sum(ownerId, (part) => !part.amount.startsWith('-') && !isMisdirected(part)),
+      unpaid: sum(ownerId, (item) => !item.amount.startsWith('-') && !isMisdirected(item)),
       inOrder: sum(ownerId, ({ reason }) => reason === 'IN_ORDER'),
       advanced: sum(ownerId, ({ reason }) => reason === 'ADVANCE'),
       paidTooMuch: sum(ownerId, ({ reason }) => reason === 'PAID_TOO_MUCH' || reason === 'BILL_OVERPAID'),
     })),
-    paidToSeller: sum(buyerId, (part) => isMisdirected(part) && part.workMonth !== null),
-    orderedForSeller: sum(buyerId, (part) => isMisdirected(part) && part.workMonth === null),
+    paidToSeller: sum(buyerId, (item) => isMisdirected(item) && item.workMonth !== null),
+    orderedForSeller: sum(buyerId, (item) => isMisdirected(item) && item.workMonth === null),
     toDivide: sumOfSteps('DIVIDE'),
     toPay: sumOfSteps('PAY'),
   };
@@ -57,7 +60,7 @@ function planUnproposed(books: RoofBooks, sellerId: string, buyerId: string, cur
     const plan = planDecision(after, request, currentMonth);
     if ('code' in plan) return [];
     after = withDecision(after, { ...request, ...plan, id: `new ${at}` });
-    return { request, paid: plan.parts.map((part) => part.amount) };
+    return { request, paid: plan.parts.map((item) => item.amount) };
   });
 }
 

@@ -63,8 +63,8 @@ export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
   );
   const opening = rents.find(({ kind }) => kind === 'OPENING');
   if (mapping === undefined || (earned ?? opening) === undefined) return null;
-  const isOwed = accounts.accounts.some(({ parts }) =>
-    parts.some((part) => isSameMonth(part, of) && amount(part.amount).greaterThan(0)),
+  const isOwed = accounts.accounts.some(({ openItems }) =>
+    openItems.some((item) => isSameMonth(item, of) && amount(item.amount).greaterThan(0)),
   );
   if (mapping.paysItself && !isOwed && !hasOrderPaid(accounts, of)) return null;
 
@@ -79,7 +79,7 @@ export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
   const uncovered = others.reduce((sum, one) => sum.plus(one.uncovered), amount(null));
   // A later partner may have taken the rent over, so the parts of all partners count.
   const unasked = accounts.accounts
-    .flatMap(({ parts }) => parts)
+    .flatMap(({ openItems }) => openItems)
     .filter(({ month, reason }) => month === of.month && UNASKED_REASONS.includes(reason));
   const entries = [
     ...rents.flatMap(({ covers }) => covers.map((cover) => entryOf(sources, cover, dated))),
@@ -90,12 +90,12 @@ export function passbookOf(sources: PassbookSources, of: PartnerMonth) {
       amount: moneyText(rent.uncovered),
       billMonth: of.month,
     })),
-    ...unasked.map((part) => ({ ...BARE, id: '', kind: dated(part.reason), amount: part.amount })),
+    ...unasked.map((item) => ({ ...BARE, id: '', kind: dated(item.reason), amount: item.amount })),
     {
       ...BARE,
       id: '',
       kind: 'ROUNDING' as const,
-      amount: moneyText(uncovered.minus(sumOf(unasked.map((part) => part.amount)))),
+      amount: moneyText(uncovered.minus(sumOf(unasked.map((item) => item.amount)))),
     },
   ].filter((entry) => amount(entry.amount).greaterThan(0));
   const text = (value: Amount | undefined) => moneyText(value ?? amount(null));

@@ -19,7 +19,7 @@ import {
   awaitsVerdict,
   billOf,
   companyIn,
-  type DecidedPart,
+  type DecidedItem,
   isSameMonth,
   type LastPayment,
   mappingOf,
@@ -31,7 +31,7 @@ import { isOffset } from './settled-payments.ts';
 import { findOpenShortfall, type Shortfall } from './shortfall.ts';
 import type { Cover, CoveredRent } from './take-rent.ts';
 
-export interface Part extends PartnerMonth {
+export interface OpenItem extends PartnerMonth {
   readonly ownerId: string;
   /** The company of its month's period, or the company that has paid a debt. Decisions go by it. */
   readonly projectCompanyId: string;
@@ -54,7 +54,7 @@ export interface OwnerAccount {
   /** Earned less received. Advances are not in it. */
   readonly balance: string;
   /** Oldest first. */
-  readonly parts: readonly Part[];
+  readonly openItems: readonly OpenItem[];
   readonly lastPayment: LastPayment | null;
 }
 
@@ -64,7 +64,7 @@ export interface RoofAccounts extends Coverage {
 }
 
 /** A part before its months are known. */
-export interface Found extends OwnedAmount, Pick<Part, 'reason' | 'paymentId'> {
+export interface Found extends OwnedAmount, Pick<OpenItem, 'reason' | 'paymentId'> {
   /** Default: `projectCompanyId`. */
   readonly payingCompanyId?: string;
   /** An order may still fail, so it is no open work yet. */
@@ -97,18 +97,18 @@ export function calculateAccounts(books: RoofBooks): RoofAccounts {
     .filter((one) => !one.amount.isZero())
     .filter((one) => isOfOurPayment(one) || mappingOf(books, one.partnerOrgId)?.paysItself !== true);
   found.sort((one, other) => one.month.localeCompare(other.month));
-  const parts = markShortfalls(books, coverage, joinEqual(markRounding(books, found))).flatMap((one) =>
-    toPart(books, one),
+  const openItems = markShortfalls(books, coverage, joinEqual(markRounding(books, found))).flatMap((one) =>
+    toOpenItem(books, one),
   );
-  const ownerIds = new Set([...books.owners, ...parts].map(({ ownerId }) => ownerId));
+  const ownerIds = new Set([...books.owners, ...openItems].map(({ ownerId }) => ownerId));
   const accounts = [...ownerIds].map((ownerId): OwnerAccount => {
-    const own = parts.filter((part) => part.ownerId === ownerId);
+    const own = openItems.filter((item) => item.ownerId === ownerId);
     const named = [...books.owners, ...books.payments].find((one) => one.ownerId === ownerId);
     return {
       ownerId,
       householdName: named?.householdName ?? null,
-      balance: moneyText(sumOf(own.map((part) => (part.reason === 'ADVANCE' ? null : part.amount)))),
-      parts: own,
+      balance: moneyText(sumOf(own.map((item) => (item.reason === 'ADVANCE' ? null : item.amount)))),
+      openItems: own,
       lastPayment: lastPaymentOf(books, ownerId),
     };
   });
@@ -129,13 +129,13 @@ export function hasOrderPaid({ rents }: Coverage, of: PartnerMonth): boolean {
 
 /** The reason that people see in this month. */
 export function reasonIn(
-  { reason, dueMonth }: Pick<Part, 'reason' | 'dueMonth'>,
+  { reason, dueMonth }: Pick<OpenItem, 'reason' | 'dueMonth'>,
   currentMonth: string,
 ): OwedReason {
   return dueMonth > currentMonth && REASONS_AFTER_DUE.includes(reason) ? 'NOT_DUE' : reason;
 }
 
-export function isOpenWork({ workMonth }: Pick<Part, 'workMonth'>, currentMonth: string): boolean {
+export function isOpenWork({ workMonth }: Pick<OpenItem, 'workMonth'>, currentMonth: string): boolean {
   return workMonth !== null && workMonth <= currentMonth;
 }
 
@@ -188,7 +188,7 @@ function owedDespite({
 
 /** Up to its opening balance, a later mapping's partner must propose the rent that the earlier ones have left. */
 function takeOver(books: RoofBooks, { months, rents }: Coverage, owed: readonly Found[]): Found[] {
-  let parts = [...owed];
+  let openItems = [...owed];
   for (const mapping of books.mappings.filter(({ opening }) => amount(opening).greaterThan(0))) {
     const { partnerOrgId } = mapping;
     const earlier = listEarlierPartners(books, mapping, months);
@@ -198,24 +198,24 @@ function takeOver(books: RoofBooks, { months, rents }: Coverage, owed: readonly 
       .filter((rent) => rent.partnerOrgId !== partnerOrgId)
       .flatMap(({ covers }) => covers.filter(({ source }) => source.partnerOrgId === partnerOrgId))
       .reduce((rest, cover) => maxOfZeroAnd(rest.minus(cover.amount)), amount(mapping.opening));
-    parts = parts.flatMap((part): Found[] => {
+    openItems = openItems.flatMap((item): Found[] => {
       if (
-        part.ownerId !== ownerId ||
-        !earlier.includes(part.partnerOrgId) ||
-        !UNASKED_REASONS.includes(part.reason)
+        item.ownerId !== ownerId ||
+        !earlier.includes(item.partnerOrgId) ||
+        !UNASKED_REASONS.includes(item.reason)
       )
-        return [part];
-      const taken = lesserOf(left, part.amount);
+        return [item];
+      const taken = lesserOf(left, item.amount);
       left = left.minus(taken);
-      const projectCompanyId = companyIn(mapping, part.month);
+      const projectCompanyId = companyIn(mapping, item.month);
       const taker = { partnerOrgId, projectCompanyId, payingCompanyId: projectCompanyId };
       return [
-        { ...part, amount: part.amount.minus(taken) },
-        { ...part, ...taker, amount: taken, reason: 'NOT_PROPOSED' },
+        { ...item, amount: item.amount.minus(taken) },
+        { ...item, ...taker, amount: taken, reason: 'NOT_PROPOSED' },
       ];
     });
   }
-  return parts;
+  return openItems;
 }
 
 function listDebts(books: RoofBooks, { rents, sources }: Coverage): Found[] {
@@ -246,12 +246,12 @@ function listDebts(books: RoofBooks, { rents, sources }: Coverage): Found[] {
 function overpaidOf({ decisions }: RoofBooks, bill: RoofBill): Amount {
   const settled = decisions
     .filter(({ kind }) => SETTLEMENT_KINDS.some((one) => one === kind))
-    .flatMap(({ parts }) =>
-      parts.filter((part) => isSameMonth(part, bill) && /^(order|earlier)/.test(part.paymentId ?? '')),
+    .flatMap(({ parts: openItems }) =>
+      openItems.filter((item) => isSameMonth(item, bill) && /^(order|earlier)/.test(item.paymentId ?? '')),
     );
   return amount(bill.paid)
     .minus(worthOf({ ...bill, cutTo: null }))
-    .minus(sumOf([bill.writtenOff, ...settled.map((part) => part.amount)]));
+    .minus(sumOf([bill.writtenOff, ...settled.map((item) => item.amount)]));
 }
 
 /** An owner's advances less its deductions, in bills with the basis RENT. The result may be negative. */
@@ -259,7 +259,7 @@ export function advanceOf(books: RoofBooks, ownerId: string): Amount {
   const bills = listRentBills(books, ownerId);
   const decided = books.decisions
     .filter((one) => one.ownerId === ownerId && one.kind !== 'WAIT')
-    .flatMap(({ parts }) => parts.filter(({ reason }) => reason === 'ADVANCE'));
+    .flatMap(({ parts: openItems }) => openItems.filter(({ reason }) => reason === 'ADVANCE'));
   return sumOf([books.carried?.advance, ...bills.map(({ preRent }) => preRent)]).minus(
     sumOf([...bills.map((bill) => countedOf(bill).deduction), ...decided.map((one) => one.amount)]),
   );
@@ -317,18 +317,18 @@ function markShortfalls(books: RoofBooks, { rents }: Coverage, found: readonly F
   const keyOf = (one: Found) => `${one.ownerId} ${one.partnerOrgId}`;
   const unasked = found.filter(({ reason }) => reason === 'NOT_PROPOSED' || reason === 'NO_BILL');
   const marked = new Map<Found, Found>();
-  for (const parts of Map.groupBy(unasked, keyOf).values()) {
-    const shortfall = findOpenShortfall(books, rents, parts[0]!);
+  for (const openItems of Map.groupBy(unasked, keyOf).values()) {
+    const shortfall = findOpenShortfall(books, rents, openItems[0]!);
     let left = shortfall?.amount ?? NOTHING;
-    for (const part of parts) {
-      if (left.greaterThan(0)) marked.set(part, { ...part, shortfall: shortfall! });
-      left = left.minus(part.amount);
+    for (const item of openItems) {
+      if (left.greaterThan(0)) marked.set(item, { ...item, shortfall: shortfall! });
+      left = left.minus(item.amount);
     }
   }
   return found.map((one) => marked.get(one) ?? one);
 }
 
-function toPart(books: RoofBooks, found: Found): Part[] {
+function toOpenItem(books: RoofBooks, found: Found): OpenItem[] {
   const { ownerId, partnerOrgId, projectCompanyId, month, reason, paymentId, shortfall } = found;
   if (found.amount.isZero()) return [];
   const cycle = mappingOf(books, partnerOrgId)?.cycle ?? null;
@@ -336,10 +336,10 @@ function toPart(books: RoofBooks, found: Found): Part[] {
   const dueMonth = earlierMonth(ownDueMonth, shortfall?.dueMonth ?? ownDueMonth);
   const from = shortfall === undefined ? workMonthOf(books, found, dueMonth) : dueMonth;
   // A shortfall moves to the next month with each bill, and its wait goes with it.
-  const isMeant = (part: DecidedPart) =>
-    part.reason === reason &&
-    part.month <= month &&
-    part.month >= earlierMonth(month, shortfall?.month ?? month);
+  const isMeant = (item: DecidedItem) =>
+    item.reason === reason &&
+    item.month <= month &&
+    item.month >= earlierMonth(month, shortfall?.month ?? month);
   const waits = books.decisions.filter((one) => one.ownerId === ownerId && one.parts.some(isMeant));
   const workMonth = from && (waits.findLast(({ kind }) => kind === 'WAIT')?.untilMonth ?? from);
   const names = { ownerId, partnerOrgId, projectCompanyId, month, reason, paymentId };

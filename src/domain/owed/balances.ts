@@ -48,7 +48,7 @@ export function dueMonthsOf(band: Age | Due, currentMonth: string): { from: stri
 }
 
 /** The sum of a partner's parts with one reason, as people see it; or, without a reason, of a company's rent. */
-export interface PartSum {
+export interface OpenItemSum {
   readonly reason: OwedReason | null;
   /** The partner or the project company. */
   readonly id: string;
@@ -58,11 +58,11 @@ export interface PartSum {
   readonly billed: string;
 }
 
-export function sumBalances(all: readonly PartSum[]) {
-  const sums = all.filter((one): one is PartSum & OfReason => one.reason !== null);
+export function sumBalances(all: readonly OpenItemSum[]) {
+  const sums = all.filter((one): one is OpenItemSum & OfReason => one.reason !== null);
   const ofReasons = (reasons: readonly OwedReason[]) => sums.filter(({ reason }) => reasons.includes(reason));
   const rent = ofReasons(REASONS_OF_RENT);
-  const byId = (some: readonly PartSum[]) =>
+  const byId = (some: readonly OpenItemSum[]) =>
     [...Map.groupBy(some, ({ id }) => id)]
       .map(([id, own]) => ({ id, ...sumByDue(own) }))
       .sort((one, other) => Number(other.owed) - Number(one.owed) || compareIds(one.id, other.id));
@@ -84,8 +84,8 @@ interface OfReason {
 }
 
 /** Has only the reasons that occur. */
-export function sumByReason(parts: readonly OfReason[]): Partial<Record<OwedReason, string>> {
-  const groups = Map.groupBy(parts, ({ reason }) => reason);
+export function sumByReason(openItems: readonly OfReason[]): Partial<Record<OwedReason, string>> {
+  const groups = Map.groupBy(openItems, ({ reason }) => reason);
   return Object.fromEntries(
     OWED_REASONS.filter((reason) => groups.has(reason)).map((reason) => [
       reason,
@@ -95,12 +95,12 @@ export function sumByReason(parts: readonly OfReason[]): Partial<Record<OwedReas
 }
 
 /** As in a balance, advances are left out. */
-export function balanceOf(parts: readonly OfReason[]): string {
-  return totalOf(parts.filter(({ reason }) => reason !== 'ADVANCE'));
+export function balanceOf(openItems: readonly OfReason[]): string {
+  return totalOf(openItems.filter(({ reason }) => reason !== 'ADVANCE'));
 }
 
-export function totalOf(parts: readonly { readonly amount: string }[]): string {
-  return moneyText(sumOf(parts.map(({ amount }) => amount)));
+export function totalOf(openItems: readonly { readonly amount: string }[]): string {
+  return moneyText(sumOf(openItems.map(({ amount }) => amount)));
 }
 
 /** People see no sign beside a reason that says who owes the amount. */
@@ -108,7 +108,7 @@ export function besideReason(reason: OwedReason, amount: string): string {
   return reason === 'ROUNDING' ? amount : amount.replace('-', '');
 }
 
-function sumByDue(rent: readonly PartSum[]) {
+function sumByDue(rent: readonly OpenItemSum[]) {
   const groups = Map.groupBy(
     rent,
     ({ band }): Due => (band === 'LATER' || band === 'NEXT_MONTH' ? band : 'NOW'),

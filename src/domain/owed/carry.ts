@@ -28,7 +28,7 @@ export function needsAllMonths({ mappings, payments, carried }: RoofBooks): bool
 /** @returns the sums up to the newest month before all open parts, or else those that the books have */
 export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carried | null {
   if (!canCarry(books) || needsAllMonths(books) || accounts.length > 1) return null;
-  const open = accounts[0]!.parts.find(({ reason }) => reason !== 'ROUNDING' && reason !== 'ADVANCE');
+  const open = accounts[0]!.openItems.find(({ reason }) => reason !== 'ROUNDING' && reason !== 'ADVANCE');
   const unfinished = books.bills.find(
     (bill) =>
       !books.mappings[0]!.paysItself && (bill.isInOrder || !isAgreed(bill) || !remainderOf(bill).isZero()),
@@ -47,7 +47,7 @@ export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carri
   } = calculateAccounts(old);
   // A frozen amount is allocated last, so its money may have to go to a later month first.
   if (months.some(({ freeze }) => !amount(freeze).isZero())) return books.carried;
-  const isEven = account!.parts.every(({ reason }) => reason === 'ROUNDING' || reason === 'ADVANCE');
+  const isEven = account!.openItems.every(({ reason }) => reason === 'ROUNDING' || reason === 'ADVANCE');
   if (!isEven || old.payments.some(({ state }) => state !== 'PAID')) return books.carried;
   const { balance, lastPayment } = account!;
   return { toMonth, balance, lastPayment, advance: moneyText(advanceOf(old, FIRST_OWNER)) };

@@ -25,6 +25,8 @@ export function paidToOtherOwnerWith(books: RoofBooks, periods: Periods): string
     };
     return { ...one, ...recipientOf(owners, [], evidence, !isByRent(books, one)) };
   });
-  const parts = calculateAccounts({ ...books, owners, payments }).accounts.flatMap((one) => one.parts);
-  return totalOf(parts.filter(({ reason }) => reason === 'PAID_TO_OTHER_OWNER'));
+  const openItems = calculateAccounts({ ...books, owners, payments }).accounts.flatMap(
+    (one) => one.openItems,
+  );
+  return totalOf(openItems.filter(({ reason }) => reason === 'PAID_TO_OTHER_OWNER'));
 }

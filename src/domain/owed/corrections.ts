@@ -67,7 +67,9 @@ export function findSettled(
   const kinds: readonly DecisionKind[] = direction === 'MORE' ? ['PAY'] : ['OFFSET', 'REFUNDED'];
   const decided = books.decisions
     .filter((one) => one.ownerId === ownerId && kinds.includes(one.kind))
-    .map(({ parts }) => parts.filter(({ reason }) => CORRECTED_REASONS[direction].includes(reason)));
+    .map(({ parts: openItems }) =>
+      openItems.filter(({ reason }) => CORRECTED_REASONS[direction].includes(reason)),
+    );
   const recovered = (direction === 'LESS' && books.recoveries) || [];
   return [...decided, recovered.filter(({ month }) => ownerIn(books.owners, month).ownerId === ownerId)]
     .map((items: readonly MonthAmount[]) => items.filter(({ month }) => month < bill.month))

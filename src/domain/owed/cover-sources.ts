@@ -5,7 +5,7 @@ import { UNASKED_REASONS } from './owed-words.ts';
 import { type Earnings, type OwnedAmount, ownedAmount } from './rents.ts';
 import {
   billOf,
-  type DecidedPart,
+  type DecidedItem,
   type Decision,
   isByRent,
   isSameMonth,
@@ -37,7 +37,7 @@ export interface CoverSource extends Omit<OwnedAmount, 'amount'> {
   /** The amount that covers no rent yet. Negative if more has come back than was sent. */
   left: Amount;
   /** The other owners' rent that it covers no longer, because the right owner is paid. */
-  released: readonly Pick<DecidedPart, 'month' | 'amount'>[];
+  released: readonly Pick<DecidedItem, 'month' | 'amount'>[];
 }
 
 /** The id of a part of a payment is the payment's id with a suffix. */
@@ -94,15 +94,15 @@ export function listSources(books: RoofBooks, { debts, months }: Earnings): Cove
     );
   }
   for (const decision of books.decisions.filter(({ kind }) => kind !== 'WAIT'))
-    for (const [at, part] of decision.parts.entries()) {
+    for (const [at, item] of decision.parts.entries()) {
       const { id, kind, ownerId } = decision;
-      const owned = { ...ownedAmount(books, part, amount(part.amount)), ownerId };
+      const owned = { ...ownedAmount(books, item, amount(item.amount)), ownerId };
       const own = {
         ...source(`decision ${id}.${at}`, 'GIVEN_UP', owned),
-        isOfFrozen: part.reason === 'FROZEN',
+        isOfFrozen: item.reason === 'FROZEN',
       };
-      if (part.paymentId !== null) sources.push(...applyToPayment(sources, decision, part, own));
-      else if (UNASKED_REASONS.includes(part.reason) && (kind === 'GIVEN_UP' || kind === 'OFFSET'))
+      if (item.paymentId !== null) sources.push(...applyToPayment(sources, decision, item, own));
+      else if (UNASKED_REASONS.includes(item.reason) && (kind === 'GIVEN_UP' || kind === 'OFFSET'))
         sources.push({ ...own, isOffset: kind === 'OFFSET' });
     }
   return sources.filter(({ left }) => !left.isZero());
@@ -134,19 +134,19 @@ function takeFrom(sources: readonly CoverSource[], wanted: Amount): void {
 function applyToPayment(
   sources: readonly CoverSource[],
   { id, kind, ownerId }: Decision,
-  part: DecidedPart,
+  item: DecidedItem,
   own: CoverSource,
 ): CoverSource[] {
   const payment = sources.find(
     (one) =>
-      one.id === part.paymentId && (one.kind === 'PAID' || (isOwnersDebt(one) && one.ownerId === ownerId)),
+      one.id === item.paymentId && (one.kind === 'PAID' || (isOwnersDebt(one) && one.ownerId === ownerId)),
   );
-  const isDebt = part.reason !== 'PAID_TO_OTHER_OWNER';
+  const isDebt = item.reason !== 'PAID_TO_OTHER_OWNER';
   const decided = own.left;
   if (payment === undefined)
     return isDebt && kind !== 'WRITTEN_OFF' ? [{ ...own, kind: 'PAID', left: decided.negated() }] : [];
   const available = lesserOf(decided, maxOfZeroAnd(payment.left));
-  if (kind === 'PAY_RIGHT_OWNER') payment.released = [...payment.released, part];
+  if (kind === 'PAY_RIGHT_OWNER') payment.released = [...payment.released, item];
   else if (kind === 'SETTLED') {
     payment.left = payment.left.minus(available);
     // A payment's parts of several months are one source, so that a later decision finds all of it.

@@ -23,7 +23,7 @@ export interface DecisionOption extends Plan {
 
 /** One for each kind and reason, and for each bill that can be cut. Its amount is the most that it can take. */
 export function listOptions(books: RoofBooks, account: OwnerAccount, currentMonth: string): DecisionOption[] {
-  const { ownerId, parts } = account;
+  const { ownerId, openItems } = account;
   const candidates = DECISION_KINDS.flatMap((kind): Omit<DecisionOption, keyof Plan>[] =>
     kind === 'CUT' || kind === 'DIVIDE'
       ? listCuttable(books, { kind, ownerId }, currentMonth).map(({ bill }) => ({
@@ -32,7 +32,7 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
           month: bill.month,
         }))
       : DECIDED_REASONS[kind]
-          .filter((reason) => parts.some((part) => part.reason === reason))
+          .filter((reason) => openItems.some((item) => item.reason === reason))
           .map((partReason) => ({ kind, partReason, month: null })),
   );
   return candidates.flatMap((one) => {
@@ -40,8 +40,8 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
       planDecision(books, { ...one, ownerId, amount: sum, untilMonth: null }, currentMonth);
     let plan = planFor(null);
     // The rent of a rejected bill is paid by a verdict, and not through another bill.
-    if (one.kind === 'PAY' && !('code' in plan) && plan.parts.some((part) => hasRejectedRent(books, part))) {
-      const others = plan.parts.filter((part) => !hasRejectedRent(books, part));
+    if (one.kind === 'PAY' && !('code' in plan) && plan.parts.some((item) => hasRejectedRent(books, item))) {
+      const others = plan.parts.filter((item) => !hasRejectedRent(books, item));
       if (others.length === 0) return [];
       plan = planFor(totalOf(others));
     }
@@ -65,11 +65,14 @@ export function worthsOf({ partnerBillId, partnerOrgId, month, raisedTo, cutTo, 
 }
 
 /** One short text for the parts of each reason, and then one for each bill. */
-export function describeEffects({ parts, bills }: Omit<Plan, 'amount'>, language: Language): string[] {
+export function describeEffects(
+  { parts: openItems, bills }: Omit<Plan, 'amount'>,
+  language: Language,
+): string[] {
   return [
-    ...[...Map.groupBy(parts, ({ reason }) => reason)].map(([reason, same]) => {
+    ...[...Map.groupBy(openItems, ({ reason }) => reason)].map(([reason, same]) => {
       const months = [...new Set([same[0]!.month, same.at(-1)!.month])].join(' – ');
-      return `${months} ${OWED_REASON_WORDS[reason][language]} ${moneyText(sumOf(same.map((part) => part.amount)))}`;
+      return `${months} ${OWED_REASON_WORDS[reason][language]} ${moneyText(sumOf(same.map((item) => item.amount)))}`;
     }),
     ...bills.map(worthsOf).map(({ billYearMonth, from, to }) => {
       const en = `Bill of ${billYearMonth}: ${from} → ${to ?? 'the partner’s amount'}`;

@@ -24,21 +24,21 @@ interface OfOwner extends PartnerMonth {
 const BILLS_WITHOUT_CYCLE = 3;
 
 /** @returns null if it waits for something other than time, or is nobody's work */
-export function workMonthOf(books: RoofBooks, part: OfOwner, dueMonth: string): string | null {
-  switch (part.reason) {
+export function workMonthOf(books: RoofBooks, item: OfOwner, dueMonth: string): string | null {
+  switch (item.reason) {
     case 'PAID_TO_OTHER_OWNER':
-      return part.isUnderWay ? null : AT_ONCE;
+      return item.isUnderWay ? null : AT_ONCE;
     case 'BILL_OVERPAID':
       return AT_ONCE;
     case 'NOT_PROPOSED':
-      return wasPassedOver(books, part, dueMonth) ? dueMonth : endOfTime(books, part, dueMonth);
+      return wasPassedOver(books, item, dueMonth) ? dueMonth : endOfTime(books, item, dueMonth);
     case 'FROZEN':
     case 'NO_BILL':
     case 'ADVANCE':
-      return endOfTime(books, part, dueMonth);
+      return endOfTime(books, item, dueMonth);
     case 'PAID_TOO_MUCH':
-      return isRecovered(books, part) || awaitsVerdict(books, part)
-        ? endOfTime(books, part, dueMonth)
+      return isRecovered(books, item) || awaitsVerdict(books, item)
+        ? endOfTime(books, item, dueMonth)
         : AT_ONCE;
     default:
       return null;
@@ -48,8 +48,8 @@ export function workMonthOf(books: RoofBooks, part: OfOwner, dueMonth: string): 
 const AT_ONCE = '0000-01';
 
 /** Proposals recover a debt by themselves from later rent, so the basis of the station's newest months decides. */
-function isRecovered(books: RoofBooks, part: PartnerMonth): boolean {
-  return !isByRent(books, books.bills.at(-1) ?? part) && !isLeaseBilledToEnd(books, part);
+function isRecovered(books: RoofBooks, item: PartnerMonth): boolean {
+  return !isByRent(books, books.bills.at(-1) ?? item) && !isLeaseBilledToEnd(books, item);
 }
 
 /** The account then has all rent of the lease, even if its last month is still to come. */
@@ -75,8 +75,8 @@ function wasPassedOver(books: RoofBooks, { partnerOrgId, month }: PartnerMonth, 
  * The month in which the owner's time with the partner has ended: its last month is due and has a verified bill, or
  * should have had one a month ago. A bill is expected in the month after its own.
  */
-function endOfTime(books: RoofBooks, part: OfOwner, dueMonth: string): string | null {
-  const { partnerOrgId, ownerId, month } = part;
+function endOfTime(books: RoofBooks, item: OfOwner, dueMonth: string): string | null {
+  const { partnerOrgId, ownerId, month } = item;
   const owner = books.owners.find((one) => one.ownerId === ownerId);
   const mapping = mappingOf(books, partnerOrgId);
   if (owner === undefined || mapping === undefined) return AT_ONCE;

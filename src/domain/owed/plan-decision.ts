@@ -4,14 +4,14 @@ import { remainderOf, worthOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import type { Text } from '../text.ts';
-import { calculateAccounts, type Part } from './accounts.ts';
+import { calculateAccounts, type OpenItem } from './accounts.ts';
 import { coverRents } from './cover.ts';
 import { type DecisionKind, type OwedReason, UNASKED_REASONS } from './owed-words.ts';
 import { booksOfPartner } from './partner-books.ts';
 import {
   billOf,
   companyIn,
-  type DecidedPart,
+  type DecidedItem,
   type Decision,
   isByRent,
   mappingOf,
@@ -43,7 +43,7 @@ export interface BillChange extends PartnerMonth, Limits {
 
 export interface Plan {
   readonly amount: string;
-  readonly parts: readonly DecidedPart[];
+  readonly parts: readonly DecidedItem[];
   readonly bills: readonly BillChange[];
 }
 
@@ -74,27 +74,28 @@ export function planDecision(
   const { kind, ownerId } = request;
   if (kind === 'CUT' || kind === 'DIVIDE') return planCut(books, request, currentMonth);
   if (kind === 'REFUNDED' && request.partReason === 'NOT_PROPOSED') return planReturnOfRent(books, request);
-  const all = partsOf(books, ownerId);
-  let parts = DECIDED_REASONS[kind]
+  const all = openItemsOf(books, ownerId);
+  let openItems = DECIDED_REASONS[kind]
     .filter((reason) => reason === (request.partReason ?? reason))
-    .flatMap((reason) => all.filter((part) => part.reason === reason))
-    .filter((part) => part.month === (request.month ?? part.month) && canDecide(request, part, currentMonth));
-  if (parts.length === 0) return NOTHING_TO_DECIDE;
+    .flatMap((reason) => all.filter((item) => item.reason === reason))
+    .filter((item) => item.month === (request.month ?? item.month) && canDecide(request, item, currentMonth));
+  if (openItems.length === 0) return NOTHING_TO_DECIDE;
   const raises = kind === 'PAY' && request.partReason !== 'NO_BILL';
   // A rejected bill may still be corrected, so its month comes last. The console offers a verdict for it instead.
   if (raises)
-    parts = parts
-      .filter((part) => listRaisable(books, part).length > 0)
+    openItems = openItems
+      .filter((item) => listRaisable(books, item).length > 0)
       .toSorted((one, other) => Number(hasRejectedRent(books, one)) - Number(hasRejectedRent(books, other)));
-  if (parts.length === 0) return NO_BILL_TO_RAISE;
+  if (openItems.length === 0) return NO_BILL_TO_RAISE;
 
   const unasked = all.filter(({ reason }) => UNASKED_REASONS.includes(reason));
-  const most = kind === 'OFFSET' ? lesserOf(sumOfParts(parts), sumOfParts(unasked)) : sumOfParts(parts);
+  const most =
+    kind === 'OFFSET' ? lesserOf(sumOfItems(openItems), sumOfItems(unasked)) : sumOfItems(openItems);
   if (most.isZero()) return NOTHING_TO_OFFSET;
   const decided = request.amount === null ? most : amount(request.amount);
   if (decided.greaterThan(most)) return exceeds(most);
-  const taken = takeUpTo(parts, decided);
-  const last = parts[taken.length - 1]!;
+  const taken = takeUpTo(openItems, decided);
+  const last = openItems[taken.length - 1]!;
   if (kind === 'PAY' && !raises && isByRent(books, last) && last.amount !== taken.at(-1)!.amount)
     return WHOLE_MONTHS;
   const plan = {
@@ -104,10 +105,10 @@ export function planDecision(
   };
   if (kind !== 'PAY_RIGHT_OWNER') return plan;
   const after = withDecision(books, { ...request, ...plan, id: 'new' });
-  const isFreed = (part: Part) =>
-    part.reason === 'NOT_PROPOSED' && part.dueMonth <= latestDue(taken, currentMonth);
-  const freed = partsOf(after, ownerId).filter(
-    (part) => isFreed(part) && listRaisable(after, part).length > 0,
+  const isFreed = (item: OpenItem) =>
+    item.reason === 'NOT_PROPOSED' && item.dueMonth <= latestDue(taken, currentMonth);
+  const freed = openItemsOf(after, ownerId).filter(
+    (item) => isFreed(item) && listRaisable(after, item).length > 0,
   );
   return { ...plan, bills: raiseBills(after, takeUpTo(freed, decided), currentMonth) };
 }
@@ -134,7 +135,7 @@ function planReturnOfRent(books: RoofBooks, request: DecisionRequest): Plan | Re
       const { partnerOrgId, month, id: paymentId } = source;
       return { reason: 'NOT_PROPOSED' as const, partnerOrgId, month, paymentId, amount: moneyText(sum) };
     });
-  if (asked === null || amount(asked).greaterThan(sumOfParts(received))) return exceeds(sumOfParts(received));
+  if (asked === null || amount(asked).greaterThan(sumOfItems(received))) return exceeds(sumOfItems(received));
   return { amount: moneyText(amount(asked)), parts: takeUpTo(received, amount(asked)), bills: [] };
 }
 
@@ -210,7 +211,7 @@ export function listCuttable(
 ) {
   const excesses = listExcesses(books, ownerId, currentMonth);
   const debtIn = (some: RoofBooks) =>
-    sumOfParts(partsOf(some, ownerId).filter(({ reason }) => reason === 'PAID_TOO_MUCH'));
+    sumOfItems(openItemsOf(some, ownerId).filter(({ reason }) => reason === 'PAID_TOO_MUCH'));
   const debt = kind === 'CUT' ? debtIn(books) : amount(null);
   for (const bill of debt.isZero() ? [] : books.bills) {
     const isFree =
@@ -249,15 +250,15 @@ function planCut(books: RoofBooks, request: DecisionRequest, currentMonth: strin
   const after = withDecision(books, { ...request, ...plan, id: 'new' });
   const company = companyIn(mappingOf(books, bill.partnerOrgId)!, bill.month);
   const others = calculateAccounts(after)
-    .accounts.flatMap(({ parts }) => parts)
-    .filter((part) => part.reason === 'NOT_PROPOSED' && part.month <= reachOf(books, bill))
+    .accounts.flatMap(({ openItems }) => openItems)
+    .filter((item) => item.reason === 'NOT_PROPOSED' && item.month <= reachOf(books, bill))
     .filter(
-      (part) =>
-        part.ownerId !== request.ownerId ||
-        part.projectCompanyId !== company ||
-        part.partnerOrgId !== bill.partnerOrgId,
+      (item) =>
+        item.ownerId !== request.ownerId ||
+        item.projectCompanyId !== company ||
+        item.partnerOrgId !== bill.partnerOrgId,
     )
-    .filter((part) => listRaisable(after, part).length > 0);
+    .filter((item) => listRaisable(after, item).length > 0);
   if (others.length === 0) return NOTHING_TO_DIVIDE;
   const taken = takeUpTo(others, cut);
   const raised = raiseBills(after, taken, currentMonth);
@@ -266,34 +267,38 @@ function planCut(books: RoofBooks, request: DecisionRequest, currentMonth: strin
   return { ...plan, parts: taken.map(asDecided), bills: [...plan.bills, ...raised] };
 }
 
-function canDecide({ kind, month, partReason }: DecisionRequest, part: Part, currentMonth: string): boolean {
-  if (kind === 'WAIT') return part.workMonth !== null;
+function canDecide(
+  { kind, month, partReason }: DecisionRequest,
+  item: OpenItem,
+  currentMonth: string,
+): boolean {
+  if (kind === 'WAIT') return item.workMonth !== null;
   // A bill is entered only on request, because a program may mean the released decision.
-  if (kind === 'PAY' && part.reason === 'NO_BILL' && partReason === null) return false;
+  if (kind === 'PAY' && item.reason === 'NO_BILL' && partReason === null) return false;
   // The bill of the running month is not late yet.
-  if (kind === 'PAY' && part.reason === 'NO_BILL' && part.month >= currentMonth && month === null)
+  if (kind === 'PAY' && item.reason === 'NO_BILL' && item.month >= currentMonth && month === null)
     return false;
   // An advance is decided by itself, and only when no later bill of its owner can deduct it.
-  if (part.reason === 'ADVANCE') return partReason === 'ADVANCE' && part.workMonth !== null;
-  if (part.reason === 'PAID_TO_OTHER_OWNER') return part.workMonth !== null;
+  if (item.reason === 'ADVANCE') return partReason === 'ADVANCE' && item.workMonth !== null;
+  if (item.reason === 'PAID_TO_OTHER_OWNER') return item.workMonth !== null;
   return (
-    part.dueMonth <= currentMonth ||
-    amount(part.amount).isNegative() ||
+    item.dueMonth <= currentMonth ||
+    amount(item.amount).isNegative() ||
     (kind === 'GIVEN_UP' && month !== null)
   );
 }
 
 /** The owner's bills that could pay the part: of its partner and company, verified, free, and not before its month. */
-function listRaisable(books: RoofBooks, part: Part): RoofBill[] {
-  const mapping = mappingOf(books, part.partnerOrgId)!;
+function listRaisable(books: RoofBooks, item: OpenItem): RoofBill[] {
+  const mapping = mappingOf(books, item.partnerOrgId)!;
   return books.bills.filter(
     (bill) =>
-      bill.partnerOrgId === part.partnerOrgId &&
+      bill.partnerOrgId === item.partnerOrgId &&
       bill.verdict === 'VERIFIED' &&
       !bill.isInOrder &&
-      reachOf(books, bill) >= part.month &&
-      ownerIn(books.owners, bill.month).ownerId === part.ownerId &&
-      companyIn(mapping, bill.month) === part.projectCompanyId,
+      reachOf(books, bill) >= item.month &&
+      ownerIn(books.owners, bill.month).ownerId === item.ownerId &&
+      companyIn(mapping, bill.month) === item.projectCompanyId,
   );
 }
 
@@ -301,11 +306,11 @@ function listRaisable(books: RoofBooks, part: Part): RoofBill[] {
  * A RENT month raises its own bill. For the other parts of each period, it is the oldest bill that may pay them all and
  * passes the check, because a later bill might not be due.
  */
-function raiseBills(books: RoofBooks, parts: readonly Part[], currentMonth: string): BillChange[] {
-  const hasOwnBill = (part: Part) =>
-    isByRent(books, part) && listRaisable(books, part).some(({ month }) => month === part.month);
-  const groups = Map.groupBy(parts, (part) =>
-    [part.ownerId, part.partnerOrgId, part.projectCompanyId, hasOwnBill(part) && part.month].join(),
+function raiseBills(books: RoofBooks, openItems: readonly OpenItem[], currentMonth: string): BillChange[] {
+  const hasOwnBill = (item: OpenItem) =>
+    isByRent(books, item) && listRaisable(books, item).some(({ month }) => month === item.month);
+  const groups = Map.groupBy(openItems, (item) =>
+    [item.ownerId, item.partnerOrgId, item.projectCompanyId, hasOwnBill(item) && item.month].join(),
   );
   const changes = new Map<string, BillChange>();
   for (const own of groups.values()) {
@@ -315,7 +320,7 @@ function raiseBills(books: RoofBooks, parts: readonly Part[], currentMonth: stri
     const raises = (later.length > 0 ? later : usable.slice(-1)).map((bill) => {
       const worth = amount(changes.get(bill.partnerBillId)?.raisedTo ?? moneyText(worthOf(bill)));
       const from = worth.greaterThan(bill.paid) ? worth : amount(bill.paid);
-      return changeOf(bill, { raisedTo: moneyText(from.plus(sumOfParts(own))), cutTo: bill.cutTo });
+      return changeOf(bill, { raisedTo: moneyText(from.plus(sumOfItems(own))), cutTo: bill.cutTo });
     });
     const isOnly = raises.length === 1 || hasOwnBill(last);
     const raise =
@@ -345,29 +350,29 @@ function changeOf(bill: RoofBill, limits: Limits): BillChange {
   };
 }
 
-function partsOf(books: RoofBooks, ownerId: string): readonly Part[] {
-  return calculateAccounts(books).accounts.find((one) => one.ownerId === ownerId)?.parts ?? [];
+function openItemsOf(books: RoofBooks, ownerId: string): readonly OpenItem[] {
+  return calculateAccounts(books).accounts.find((one) => one.ownerId === ownerId)?.openItems ?? [];
 }
 
-function latestDue(parts: readonly Part[], currentMonth: string): string {
-  return [currentMonth, ...parts.map(({ dueMonth }) => dueMonth)].sort().at(-1)!;
+function latestDue(openItems: readonly OpenItem[], currentMonth: string): string {
+  return [currentMonth, ...openItems.map(({ dueMonth }) => dueMonth)].sort().at(-1)!;
 }
 
-function sumOfParts(parts: readonly DecidedPart[]): Amount {
-  return sumOf(parts.map((part) => part.amount)).abs();
+function sumOfItems(openItems: readonly DecidedItem[]): Amount {
+  return sumOf(openItems.map((item) => item.amount)).abs();
 }
 
 /** The first parts that add up to this amount, with positive amounts. */
-function takeUpTo<One extends DecidedPart>(parts: readonly One[], wanted: Amount): One[] {
+function takeUpTo<One extends DecidedItem>(openItems: readonly One[], wanted: Amount): One[] {
   let left = wanted;
-  return parts.flatMap((part) => {
-    const taken = lesserOf(left, amount(part.amount).abs());
+  return openItems.flatMap((item) => {
+    const taken = lesserOf(left, amount(item.amount).abs());
     left = left.minus(taken);
-    return taken.isZero() ? [] : { ...part, amount: moneyText(taken) };
+    return taken.isZero() ? [] : { ...item, amount: moneyText(taken) };
   });
 }
 
-function asDecided({ reason, partnerOrgId, month, paymentId, amount: decided }: Part): DecidedPart {
+function asDecided({ reason, partnerOrgId, month, paymentId, amount: decided }: OpenItem): DecidedItem {
   return { reason, partnerOrgId, month, paymentId, amount: decided };
 }
 

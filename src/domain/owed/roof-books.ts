@@ -103,7 +103,7 @@ export interface PaidTo {
 }
 
 /** The part of an account to which a decision applies. Its amount is positive. */
-export interface DecidedPart extends PartnerMonth {
+export interface DecidedItem extends PartnerMonth {
   readonly reason: OwedReason;
   readonly paymentId: string | null;
   readonly amount: string;
@@ -113,7 +113,8 @@ export interface Decision {
   readonly id: string;
   readonly kind: DecisionKind;
   readonly ownerId: string;
-  readonly parts: readonly DecidedPart[];
+  /** The open items that the decision is about. The column and the API field are named `parts` too. */
+  readonly parts: readonly DecidedItem[];
   /** With WAIT: the month in which its parts are open work again. */
   readonly untilMonth: string | null;
 }
@@ -155,10 +156,10 @@ export function allowanceOf(books: RoofBooks, { partnerOrgId }: Pick<PartnerMont
 /** The months of the payments that a decision has refunded or written off. */
 export function listSettledMonths({
   kind,
-  parts,
+  parts: openItems,
 }: Pick<Decision, 'kind' | 'parts'>): readonly PartnerMonth[] {
   return kind === 'REFUNDED' || kind === 'WRITTEN_OFF'
-    ? parts.filter(({ paymentId }) => paymentId !== null)
+    ? openItems.filter(({ paymentId }) => paymentId !== null)
     : [];
 }
 

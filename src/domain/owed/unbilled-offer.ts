@@ -26,7 +26,7 @@ export function offerUnbilled(
   const plan = planDecision(books, { ...PAY_UNBILLED, ownerId }, currentMonth);
   if ('code' in plan) return null;
   const sumUpTo = (last: string) =>
-    sumOf(plan.parts.map((part) => (part.month <= last ? part.amount : null)));
+    sumOf(plan.parts.map((item) => (item.month <= last ? item.amount : null)));
   const months = [...new Set(plan.parts.map(({ month }) => month))].filter((month) =>
     sumUpTo(month).lessThanOrEqualTo(excess),
   );

@@ -3,7 +3,7 @@ import { hasAccepted, listUnaccepted, withheldOf } from '../ledger/earnings.ts';
 import { countedOf, remainderOf } from '../ledger/worth.ts';
 import { amount } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
-import { calculateAccounts, type Part } from './accounts.ts';
+import { calculateAccounts, type OpenItem } from './accounts.ts';
 import {
   CORRECTED_REASONS,
   type Direction,
@@ -85,12 +85,12 @@ function warnOfLaterBills(books: RoofBooks, bill: RoofBill, ownerId: string): Wa
 /** For a supplementary payment, and for each decision that recovers an owner's debt. */
 export function listDecisionWarnings(
   books: RoofBooks,
-  { kind, ownerId, parts }: Pick<Decision, 'kind' | 'ownerId' | 'parts'>,
+  { kind, ownerId, parts: openItems }: Pick<Decision, 'kind' | 'ownerId' | 'parts'>,
 ): Warning[] {
   if (!['PAY', 'OFFSET', 'REFUNDED', 'CUT'].includes(kind)) return [];
   const direction = kind === 'PAY' ? 'MORE' : 'LESS';
   // A cut names its bill, and not the debt that it recovers.
-  const items = kind === 'CUT' ? listDebts(books).filter((one) => one.ownerId === ownerId) : parts;
+  const items = kind === 'CUT' ? listDebts(books).filter((one) => one.ownerId === ownerId) : openItems;
   const oldest = items.find(({ reason }) => CORRECTED_REASONS[direction].includes(reason));
   return oldest === undefined ? [] : warnOfAccepted(books, { ownerId, month: oldest.month }, direction);
 }
@@ -101,23 +101,23 @@ export function listRecoveryWarnings(books: RoofBooks, overpaid: PartnerMonth): 
   if (debt === undefined) return [];
   const waived = books.decisions
     .filter(({ kind, ownerId }) => kind === 'GIVEN_UP' && ownerId === debt.ownerId)
-    .flatMap(({ parts }) => parts.filter(({ month }) => month < debt.month));
+    .flatMap(({ parts: openItems }) => openItems.filter(({ month }) => month < debt.month));
   return [...warnOfAccepted(books, debt, 'LESS'), ...(waived.length === 0 ? [] : [waivedBefore(waived)])];
 }
 
 function warnOfAccepted(
   books: RoofBooks,
-  item: Pick<Part, 'ownerId' | 'month'>,
+  item: Pick<OpenItem, 'ownerId' | 'month'>,
   direction: Direction,
 ): Warning[] {
   const later = listLaterDifferences(books, item, direction);
   return later.length === 0 ? [] : [acceptedDifference(later)];
 }
 
-function listDebts(books: RoofBooks): Part[] {
+function listDebts(books: RoofBooks): OpenItem[] {
   return listOpenItems(books).filter(({ reason }) => CORRECTED_REASONS.LESS.includes(reason));
 }
 
-function listOpenItems(books: RoofBooks): Part[] {
-  return calculateAccounts(books).accounts.flatMap(({ parts }) => parts);
+function listOpenItems(books: RoofBooks): OpenItem[] {
+  return calculateAccounts(books).accounts.flatMap(({ openItems }) => openItems);
 }

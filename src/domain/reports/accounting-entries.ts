@@ -100,7 +100,7 @@ function listWriteOffs(books: RoofBooks): RoofEntry[] {
     ...sourcesOf({ ...books, bills, decisions: others }).map((one) => entryOf(one, 'writeOffs', one.left)),
     ...sourcesOf(books).map((one) => entryOf(one, 'writeOffs', one.left.negated())),
     ...writeOffs
-      .flatMap(({ parts }) => parts.filter(({ reason }) => reason === 'ADVANCE'))
-      .map((part) => entryOf(part, 'writeOffs', amount(part.amount))),
+      .flatMap(({ parts: openItems }) => openItems.filter(({ reason }) => reason === 'ADVANCE'))
+      .map((item) => entryOf(item, 'writeOffs', amount(item.amount))),
   ];
 }

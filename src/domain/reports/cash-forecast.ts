@@ -7,7 +7,7 @@
 import { centsText, toCents } from '../decimal-text.ts';
 import { basisOfMonth, dueMonthOf, MONTHS_AHEAD_MAX, type PaymentCycle } from '../ledger/payment-terms.ts';
 import { addMonths, daysOf } from '../month.ts';
-import type { Part } from '../owed/accounts.ts';
+import type { OpenItem } from '../owed/accounts.ts';
 import type { OwedReason } from '../owed/owed-words.ts';
 import { companyIn, type RoofMapping } from '../owed/roof-books.ts';
 import { type PlanRow, type RentPlan, rentOfMonth } from '../rent-plans/rent-plan.ts';
@@ -16,7 +16,7 @@ import { type Change, ownerIdIn } from '../stations/periods.ts';
 import { type CashFigures, type CashNow, FORECAST_MONTHS, type ForecastGap } from './cash-figures.ts';
 
 export type ForecastMapping = Omit<RoofMapping, 'opening' | 'allowance'>;
-type OpenItem = Omit<Part, 'month' | 'workMonth' | 'paymentId' | 'projectCompanyId'>;
+type ForecastItem = Omit<OpenItem, 'month' | 'workMonth' | 'paymentId' | 'projectCompanyId'>;
 
 /** Who pays an amount. */
 export interface Payer {
@@ -38,7 +38,7 @@ export interface ForecastRoof {
   /** The months from the current one on that the plan will not bill: they have our bill, or it was withdrawn. */
   readonly billedMonths: readonly string[];
   /** Oldest first. */
-  readonly openItems: readonly OpenItem[];
+  readonly openItems: readonly ForecastItem[];
   readonly orders: readonly OrderedAmount[];
   /** Oldest first. They matter only if an owner has a debt. */
   readonly ownerChanges: readonly (Change & { readonly id: string })[];

@@ -143,14 +143,14 @@ function isInPeriod({ time, billYearMonth, coveredMonths }: Transfer, period: Vi
 }
 
 /** Rent from before the period counts too, so that a short period hides no arrears. */
-function unpaidOf({ parts }: OwnerAccount, { monthTo }: VillagePeriod, currentMonth: string) {
-  const due = parts.filter(
+function unpaidOf({ openItems }: OwnerAccount, { monthTo }: VillagePeriod, currentMonth: string) {
+  const due = openItems.filter(
     ({ reason, month, dueMonth }) =>
       REASONS_OF_RENT.some((one) => one === reason) && month <= monthTo && dueMonth <= currentMonth,
   );
   if (due.length === 0) return null;
   const months = [...new Set(due.map(({ month }) => month))].sort();
-  return { months, unpaid: moneyText(sumOf(due.map((part) => part.amount))) };
+  return { months, unpaid: moneyText(sumOf(due.map((item) => item.amount))) };
 }
 
 /** A ledger's cell for the name may also hold a phone number. */

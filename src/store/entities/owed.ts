@@ -2,7 +2,7 @@
 import { p } from '@mikro-orm/core';
 import type { DecisionKind, OwedReason } from '../../domain/owed/owed-words.ts';
 import type { BillChange } from '../../domain/owed/plan-decision.ts';
-import type { Carried, DecidedPart, LastPayment, StoredLimits } from '../../domain/owed/roof-books.ts';
+import type { Carried, DecidedItem, LastPayment, StoredLimits } from '../../domain/owed/roof-books.ts';
 import type { SettlementStatus } from '../../domain/payments/overpayments/overpayment.ts';
 import { createdAt, digest, flag, id, instant, money, month, sumOfMoney, text } from './columns.ts';
 import { defineTable } from './define-table.ts';
@@ -29,8 +29,8 @@ export const OwedStation = defineTable({
 });
 
 /** An open part of an owner's account. The columns are those of `Part`. */
-export const OwedPart = defineTable({
-  name: 'OwedPart',
+export const StoredOpenItem = defineTable({
+  name: 'StoredOpenItem',
   tableName: 'owed_part',
   indexes: [
     {
@@ -105,7 +105,7 @@ export const OwnerDecision = defineTable({
     billYearMonth: month().nullable(),
     untilMonth: month().nullable(),
     /** Both as they were at the request, and then at the approval. */
-    parts: p.json<readonly DecidedPart[]>(),
+    parts: p.json<readonly DecidedItem[]>(),
     bills: p.json<readonly BillChange[]>(),
     /** If set, this row undoes that one, and decides nothing itself. */
     undoesDecisionId: id().nullable(),

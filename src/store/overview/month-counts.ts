@@ -12,7 +12,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { OperationAudit, StationGuard } from '../entities/engine.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { MonthCount } from '../entities/month-count.ts';
-import { OwedPart } from '../entities/owed.ts';
+import { StoredOpenItem } from '../entities/owed.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { Push } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
@@ -25,7 +25,7 @@ const counts = alias(MonthCount);
 const difference = alias(IncomeDifference, 'd');
 const guard = alias(StationGuard);
 const mapping = alias(StationMappingTable);
-const part = alias(OwedPart, 'part');
+const openItem = alias(StoredOpenItem, 'part');
 const push = alias(Push);
 
 const HAS_PRESENT_FORM = sql`JSON_CONTAINS_PATH(${counts.figures}, 'all', '$.reasons', '$.billed', '$.missingByCycle')`;
@@ -47,8 +47,8 @@ async function listUnbilledMonths(db: Db, withBills: readonly string[]): Promise
   ).filter((month) => month < currentMonth && !withBills.includes(month));
   if (candidates.length === 0) return [];
   const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(part, 'billYearMonth')} FROM ${part.by('idx_owed_part_sums')}
-         WHERE ${is(part.reason, 'NO_BILL')} AND ${part.billYearMonth} IN (${candidates}) LIMIT ${candidates.length}`,
+    sql`SELECT DISTINCT ${pick(openItem, 'billYearMonth')} FROM ${openItem.by('idx_owed_part_sums')}
+         WHERE ${is(openItem.reason, 'NO_BILL')} AND ${openItem.billYearMonth} IN (${candidates}) LIMIT ${candidates.length}`,
   );
   return rows.map(({ billYearMonth }) => billYearMonth);
 }

@@ -14,22 +14,22 @@ import {
 } from '../../domain/owed/balances.ts';
 import { type OwedReason, UNASKED_REASONS } from '../../domain/owed/owed-words.ts';
 import type { Db } from '../db.ts';
-import { OwedPart, OwedStation } from '../entities/owed.ts';
+import { OwedStation, StoredOpenItem } from '../entities/owed.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { byPlatformStations } from '../lists/of-stations.ts';
 import { AS, alias, joined, pick, picked, type Statement, sql } from '../statement.ts';
 import { listOwnerChanges } from '../stations/periods.ts';
 import { listDecisionsAt } from './decisions.ts';
-import { isInScope, type PartScope, shownReasonOf } from './part-sums.ts';
+import { isInScope, type OpenItemScope, shownReasonOf } from './open-item-sums.ts';
 
-const found = picked(OwedPart, 'found');
+const found = picked(StoredOpenItem, 'found');
 const mapping = alias(StationMappingTable, 'm');
-const part = alias(OwedPart, 'part');
+const openItem = alias(StoredOpenItem, 'part');
 const stored = alias(OwedStation, 'w');
 
 /** An owner is listed if one of its parts fits all of these. */
-export interface BalanceFilter extends PartScope {
+export interface BalanceFilter extends OpenItemScope {
   readonly direction: Direction | null;
   readonly reason: OwedReason | null;
   readonly age: Age | null;
@@ -53,8 +53,8 @@ export async function listOwnerBalances(
   { after, limit }: { readonly after: AccountKey | null; readonly limit: number },
 ) {
   // The cursor's station may have no further owner, and one more owner shows that there is a next page.
-  const parts = await listParts(db, filter, currentMonth, after?.platformStationId ?? '0', limit + 2);
-  const accounts = [...Map.groupBy(parts, (one) => `${one.platformStationId} ${one.ownerId}`).values()]
+  const openItems = await listOpenItems(db, filter, currentMonth, after?.platformStationId ?? '0', limit + 2);
+  const accounts = [...Map.groupBy(openItems, (one) => `${one.platformStationId} ${one.ownerId}`).values()]
     .map((all) => ({ all, fitting: all.filter(({ fits }) => Number(fits) === 1) }))
     .filter(({ fitting: [oldest] }) => oldest !== undefined && isAfter(oldest, after));
   const shown = accounts.slice(0, limit);
@@ -93,42 +93,50 @@ function isAfter({ platformStationId, ownerId }: AccountKey, after: AccountKey |
  * All parts of the first stations that have a fitting one, each owner's oldest first. It is one statement, because a
  * station that is calculated again between two would shorten the page, and so end an export early.
  */
-function listParts(db: Db, filter: BalanceFilter, currentMonth: string, fromId: string, stations: number) {
+function listOpenItems(
+  db: Db,
+  filter: BalanceFilter,
+  currentMonth: string,
+  fromId: string,
+  stations: number,
+) {
   const fits = joined(conditionsOf(filter, currentMonth), ' AND ');
-  const table = part.by('PRIMARY');
+  const table = openItem.by('PRIMARY');
   const { stationSelection } = filter;
   const source =
-    stationSelection === null ? table : byPlatformStations(stationSelection, table, part.platformStationId);
+    stationSelection === null
+      ? table
+      : byPlatformStations(stationSelection, table, openItem.platformStationId);
   return db.many(
-    sql`SELECT ${pick(part, 'platformStationId', 'ownerId', 'partnerOrgId', 'billYearMonth', 'dueMonth', 'reason', 'amount')},
+    sql`SELECT ${pick(openItem, 'platformStationId', 'ownerId', 'partnerOrgId', 'billYearMonth', 'dueMonth', 'reason', 'amount')},
                ${fits} ${AS.numericOrNull('fits')}
-          FROM (SELECT DISTINCT ${pick(part, 'platformStationId')} FROM ${source}
-                 WHERE ${part.platformStationId} >= ${fromId} AND ${fits}
-                 ORDER BY ${part.platformStationId} LIMIT ${stations}) found
-          STRAIGHT_JOIN ${table} ON ${part.platformStationId} = ${found.platformStationId}
-         ORDER BY ${part.platformStationId}, ${part.ownerId}, ${part.billYearMonth}, ${part.partNo}`,
+          FROM (SELECT DISTINCT ${pick(openItem, 'platformStationId')} FROM ${source}
+                 WHERE ${openItem.platformStationId} >= ${fromId} AND ${fits}
+                 ORDER BY ${openItem.platformStationId} LIMIT ${stations}) found
+          STRAIGHT_JOIN ${table} ON ${openItem.platformStationId} = ${found.platformStationId}
+         ORDER BY ${openItem.platformStationId}, ${openItem.ownerId}, ${openItem.billYearMonth}, ${openItem.partNo}`,
   );
 }
 
 function conditionsOf(filter: BalanceFilter, currentMonth: string): Statement[] {
   const { direction, reason, age, due, earnedIn, unasked, openWork, platformStationId } = filter;
-  const shownReason = shownReasonOf(part, currentMonth);
-  const hasDirection = (wanted: Direction) => sql`${part.reason} IN (${REASONS_OF_DIRECTION[wanted]})`;
+  const shownReason = shownReasonOf(openItem, currentMonth);
+  const hasDirection = (wanted: Direction) => sql`${openItem.reason} IN (${REASONS_OF_DIRECTION[wanted]})`;
   const fallsDue = (band: Age | Due) => {
     const { from, to } = dueMonthsOf(band, currentMonth);
-    return sql`${part.dueMonth} BETWEEN ${from} AND ${to} AND ${hasDirection('WE_OWE')}`;
+    return sql`${openItem.dueMonth} BETWEEN ${from} AND ${to} AND ${hasDirection('WE_OWE')}`;
   };
   return [
     sql`TRUE`,
     ...isInScope(filter),
-    platformStationId === null ? null : sql`${part.platformStationId} = ${platformStationId}`,
+    platformStationId === null ? null : sql`${openItem.platformStationId} = ${platformStationId}`,
     age && fallsDue(age),
     due && fallsDue(due),
-    earnedIn === null ? null : sql`${part.billYearMonth} = ${earnedIn} AND ${hasDirection('WE_OWE')}`,
+    earnedIn === null ? null : sql`${openItem.billYearMonth} = ${earnedIn} AND ${hasDirection('WE_OWE')}`,
     direction && hasDirection(direction),
     reason && sql`${shownReason} = ${reason}`,
     unasked === null ? null : sql`(${shownReason} IN (${UNASKED_REASONS})) = ${unasked}`,
-    openWork === null ? null : sql`((${part.workMonth} <= ${currentMonth}) IS TRUE) = ${openWork}`,
+    openWork === null ? null : sql`((${openItem.workMonth} <= ${currentMonth}) IS TRUE) = ${openWork}`,
   ].filter((condition) => condition !== null);
 }
 

@@ -8,19 +8,19 @@ import { calculateAccounts } from '../../domain/owed/accounts.ts';
 import { carryMonths } from '../../domain/owed/carry.ts';
 import { listMonthsOfOtherBills } from '../../domain/owed/covered-months.ts';
 import type { Db } from '../db.ts';
-import { CoveredMonth, OwedPart, OwedStation } from '../entities/owed.ts';
+import { CoveredMonth, OwedStation, StoredOpenItem } from '../entities/owed.ts';
 import { alias, insertInto, joined, pick, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 import { type RoofOptions, readRoofs, type StoredRoof } from './roofs.ts';
 
 const covered = alias(CoveredMonth);
-const part = alias(OwedPart);
+const openItem = alias(StoredOpenItem);
 const stored = alias(OwedStation);
 
 /** The rows that stand for a station's books. */
 function rowsOf(platformStationId: string, roof: StoredRoof, calculated = calculateAccounts(roof)) {
-  const parts = calculated.accounts
-    .flatMap((account) => account.parts)
+  const openItems = calculated.accounts
+    .flatMap((account) => account.openItems)
     .map(({ month, paymentId: _, payingCompanyId, ...one }, partNo) => ({
       ...one,
       projectCompanyId: payingCompanyId,
@@ -33,13 +33,13 @@ function rowsOf(platformStationId: string, roof: StoredRoof, calculated = calcul
     platformStationId,
     billYearMonth: month,
   }));
-  return { parts, months };
+  return { openItems, months };
 }
 
 /** These rows, and the station's row in `owed_station`. */
 function resultOf(platformStationId: string, roof: StoredRoof) {
   const calculated = calculateAccounts(roof);
-  const { parts, months } = rowsOf(platformStationId, roof, calculated);
+  const { openItems, months } = rowsOf(platformStationId, roof, calculated);
   const owners = calculated.accounts.map(({ ownerId, householdName, lastPayment }) => ({
     ownerId,
     lastPayment,
@@ -47,11 +47,11 @@ function resultOf(platformStationId: string, roof: StoredRoof) {
   }));
   const result = {
     owners,
-    partsDigest: hash('sha256', JSON.stringify([parts, months])),
+    partsDigest: hash('sha256', JSON.stringify([openItems, months])),
     crossings: calculated.otherOwnerLimits,
     carried: carryMonths(roof, calculated),
   };
-  return { platformStationId, roof, parts, months, result };
+  return { platformStationId, roof, openItems, months, result };
 }
 
 /** @returns the books that were read */
@@ -86,13 +86,16 @@ async function storeOnce(db: Db, ids: readonly string[], openMonths: RoofOptions
   if (changed.length === 0) return { roofs, replacedIds: [] };
 
   const replaced = changed.filter(({ roof, result }) => roof.stored?.partsDigest !== result.partsDigest);
-  await deleteParts(
+  await deleteOpenItems(
     db,
     replaced.flatMap((one) => (one.roof.stored === null ? [] : one.platformStationId)),
   );
-  const [parts, months] = [replaced.flatMap((one) => one.parts), replaced.flatMap((one) => one.months)];
-  if (parts.length > 0)
-    await db.changeExactly(parts.length, 'storing open parts', insertInto(OwedPart, parts));
+  const [openItems, months] = [
+    replaced.flatMap((one) => one.openItems),
+    replaced.flatMap((one) => one.months),
+  ];
+  if (openItems.length > 0)
+    await db.changeExactly(openItems.length, 'storing open parts', insertInto(StoredOpenItem, openItems));
   if (months.length > 0)
     await db.changeExactly(months.length, 'storing covered months', insertInto(CoveredMonth, months));
   const rows = changed.map(({ platformStationId, result }) => ({
@@ -118,48 +121,48 @@ export async function listOutdatedStations(
   const roofs = await readRoofs(db, stationIds, options);
   if (roofs.size === 0) return [];
   const names = ['platformStationId', 'partnerOrgId', 'billYearMonth', 'amount'] as const;
-  const ofParts = ['ownerId', 'projectCompanyId', 'reason', 'dueMonth', 'workMonth'] as const;
+  const ofOpenItems = ['ownerId', 'projectCompanyId', 'reason', 'dueMonth', 'workMonth'] as const;
   const storedRows: Compared[] = [
     ...(await db.many(
-      sql`SELECT ${pick(part, ...names, ...ofParts)} FROM ${part.by('PRIMARY')} WHERE ${part.platformStationId} IN (${stationIds})`,
+      sql`SELECT ${pick(openItem, ...names, ...ofOpenItems)} FROM ${openItem.by('PRIMARY')} WHERE ${openItem.platformStationId} IN (${stationIds})`,
     )),
     ...(await db.many(
       sql`SELECT ${pick(covered, ...names)} FROM ${covered.by('PRIMARY')} WHERE ${covered.platformStationId} IN (${stationIds})`,
     )),
   ];
-  type Compared = Partial<Record<(typeof names | typeof ofParts)[number], string | null>>;
+  type Compared = Partial<Record<(typeof names | typeof ofOpenItems)[number], string | null>>;
   const textOf = (row: Compared) =>
     row.reason === 'ROUNDING'
       ? `${row.ownerId} ${row.amount}`
-      : [...names, ...ofParts]
+      : [...names, ...ofOpenItems]
           .map((name) => row[name])
           .join()
           .replace('BLOCKED', 'TO_PAY');
   const textsOf = (rows: readonly Compared[]) => rows.map(textOf).sort().join(';');
   const byStation = Map.groupBy(storedRows, (row) => row.platformStationId);
   return [...roofs].flatMap(([id, roof]) => {
-    const { parts, months } = rowsOf(id, roof);
+    const { openItems, months } = rowsOf(id, roof);
     // A carried rounding does not say in which month it arose, so it may stand in another part.
     if (!amount(roof.stored?.carried?.balance).isZero()) {
       const sum = (rows: readonly Compared[]) => sumOf(rows.map((row) => row.amount));
-      return sum(parts).equals(sum(byStation.get(id) ?? [])) ? [] : id;
+      return sum(openItems).equals(sum(byStation.get(id) ?? [])) ? [] : id;
     }
-    return textsOf([...parts, ...months]) === textsOf(byStation.get(id) ?? []) ? [] : id;
+    return textsOf([...openItems, ...months]) === textsOf(byStation.get(id) ?? []) ? [] : id;
   });
 }
 
 export async function deleteAccounts(db: Db, stationIds: readonly string[]): Promise<void> {
   if (stationIds.length === 0) return;
-  await deleteParts(db, stationIds);
+  await deleteOpenItems(db, stationIds);
   await db.change(
     sql`DELETE ${stored} FROM ${stored.by('PRIMARY')} WHERE ${stored.platformStationId} IN (${stationIds})`,
   );
 }
 
 /** With a list of ids, MySQL would read a small table whole, and wait for the rows that other workers have locked. */
-async function deleteParts(db: Db, stationIds: readonly string[]): Promise<void> {
+async function deleteOpenItems(db: Db, stationIds: readonly string[]): Promise<void> {
   if (stationIds.length === 0) return;
-  for (const table of [part, covered])
+  for (const table of [openItem, covered])
     await db.change(
       sql`DELETE ${table} FROM JSON_TABLE(${JSON.stringify(stationIds)}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) v
           STRAIGHT_JOIN ${table.by('PRIMARY')} ON ${table.platformStationId} = v.id`,

@@ -6,7 +6,7 @@ import {
 } from '../../domain/reports/cash-forecast.ts';
 import type { Db } from '../db.ts';
 import { PlatformAccount, PlatformBill } from '../entities/income.ts';
-import { OwedPart } from '../entities/owed.ts';
+import { StoredOpenItem } from '../entities/owed.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import { PaymentBatch } from '../entities/payment-batch.ts';
@@ -26,7 +26,7 @@ const mapping = alias(StationMappingTable, 'm');
 const orderBill = alias(OrderBill, 'o');
 const ourAccount = alias(PlatformAccount, 'our_account');
 const ourBill = alias(PlatformBill, 'our_bill');
-const part = alias(OwedPart, 'part');
+const openItem = alias(StoredOpenItem, 'part');
 const partner = alias(PartnerTable, 'p');
 const plan = alias(RentPlanTable, 'rent_plan');
 const station = alias(PropStation, 's');
@@ -73,10 +73,10 @@ export async function readForecastRoofs(
     ),
   );
   const items = await db.many(
-    sql`SELECT ${part.platformStationId.as('stationId')},
-               ${pick(part, 'ownerId', 'partnerOrgId', 'reason', 'dueMonth', 'amount')},
-               ${part.projectCompanyId.as('payingCompanyId')}
-          FROM ${part.by('PRIMARY')} WHERE ${inRange(part.platformStationId)} ORDER BY ${part.platformStationId}, ${part.partNo}`,
+    sql`SELECT ${openItem.platformStationId.as('stationId')},
+               ${pick(openItem, 'ownerId', 'partnerOrgId', 'reason', 'dueMonth', 'amount')},
+               ${openItem.projectCompanyId.as('payingCompanyId')}
+          FROM ${openItem.by('PRIMARY')} WHERE ${inRange(openItem.platformStationId)} ORDER BY ${openItem.platformStationId}, ${openItem.partNo}`,
   );
   const stationsWith = (isMeant: (item: (typeof items)[number]) => boolean) => [
     ...new Set(items.filter(isMeant).map(({ stationId }) => stationId)),

@@ -21,18 +21,18 @@ function assertPassbooks(years: Years) {
     return accounts.months.flatMap((of) => {
       const { entries } = passbookOf(sources, of)!;
       const rents = accounts.rents.filter(({ month }) => month === of.month);
-      const parts = accounts.accounts
-        .flatMap((account) => account.parts)
+      const openItems = accounts.accounts
+        .flatMap((account) => account.openItems)
         .filter(({ month, reason }) => month === of.month && isOwed(reason));
       expect(total(entries)).to.equal(total(rents.map((one) => ({ amount: moneyText(one.amount) }))));
-      expect(total(entries.filter(({ kind }) => isOwed(kind)))).to.equal(total(parts));
+      expect(total(entries.filter(({ kind }) => isOwed(kind)))).to.equal(total(openItems));
       return entries.map(({ kind }) => kind);
     });
   });
 }
 
 describe('a passbook, over any years', () => {
-  it('ROF-5 a month’s entries add up to its rent, and its unpaid ones to the parts of the accounts', () =>
+  it('ROF-5 a month’s entries add up to its rent, and its unpaid ones to the open items of the accounts', () =>
     assertPromise(
       'passbooks',
       { runs: 60, cases: anyYears(12), percentsMin: { PAID: 50, NOT_PROPOSED: 10 } },

@@ -28,8 +28,8 @@ const offeredOf = (roof: MemoryRoof) =>
 describe('only an accepted deduction counts', () => {
   it('OWE-16 90 stay owed when a paid July is sent again with that deduction, until a clerk accepts it', () => {
     const roof = paidJuly().push(7, DEDUCTED).receive(8, { preRent: 10 }).pay(8);
-    expect([roof.parts(), offeredOf(roof)]).to.deep.equal([['8 NOT_PROPOSED 90'], 0]);
-    expect(roof.judge(7, 'VERIFIED').parts()).to.deep.equal([]);
+    expect([roof.itemsOfOwner(), offeredOf(roof)]).to.deep.equal([['8 NOT_PROPOSED 90'], 0]);
+    expect(roof.judge(7, 'VERIFIED').itemsOfOwner()).to.deep.equal([]);
   });
 
   it('OWE-16 August’s 100 are held while July’s deduction is undecided, and payable once it is rejected', () => {
@@ -59,7 +59,7 @@ describe('only an accepted deduction counts', () => {
 
   it('OWE-16 OWE-9 an accepted frozen amount stays frozen, and its month is not carried', () => {
     const roof = paidJuly({ preRent: 60, freeze: 40 }).push(7, { preRent: 60 });
-    expect(roof.parts()).to.deep.equal(['7 FROZEN 40']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 FROZEN 40']);
     const books = roof.receive(8, { preRent: 140 }).pay(8).books();
     expect(carryMonths(books, calculateAccounts(books))).to.equal(null);
   });
@@ -79,7 +79,7 @@ describe('only an accepted deduction counts', () => {
 
   it('AMT-4 after a RENT bill of 130 or 90 was accepted and paid, August may propose exactly 100', () => {
     for (const rent of [130, 90]) {
-      expect(paidRent(rent).receive(8, FULL).pay(8).parts()).to.deep.equal([]);
+      expect(paidRent(rent).receive(8, FULL).pay(8).itemsOfOwner()).to.deep.equal([]);
       expect(excessOfAugust(paidRent(rent).receive(8, { preRent: 101 }))).to.equal(1);
     }
   });

@@ -28,19 +28,19 @@ describe('the details of an account', () => {
     const roof = station().book(7, 100, '9');
     roof.payments[0]!.householdName = 'Zhao';
     expect(roof.accounts().map(({ householdName }) => householdName)).to.deep.equal([null, 'Zhao']);
-    expect(roof.parts('9')).to.deep.equal(['7 PAID_TOO_MUCH -100!']);
+    expect(roof.itemsOfOwner('9')).to.deep.equal(['7 PAID_TOO_MUCH -100!']);
   });
 
   it('OWE-3 rent is due in its due month, and is still owed while its bank result waits', () => {
     const roof = station({ cycle: 'LAST_MONTH' }).receive(9).receive(10).payByHand(9, 140);
     roof.payments[0]!.state = 'REPORTED';
-    expect(roof.parts()).to.deep.equal(['9 IN_ORDER 100', '10 IN_ORDER 40', '10 NOT_PROPOSED 60']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['9 IN_ORDER 100', '10 IN_ORDER 40', '10 NOT_PROPOSED 60']);
   });
 
   it('OWE-3 of a partner that pays its households itself, only our overpayment is open', () => {
     const roof = station({ basis: 'RENT' }).propose([0, 0]).payByHand(7, 120);
     roof.mappings[0]!.paysItself = true;
-    expect(roof.parts()).to.deep.equal(['7 BILL_OVERPAID -20!']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 BILL_OVERPAID -20!']);
   });
 
   it('OVP-1 a bill’s write-off lowers its newest payment, and only while the bill is overpaid', () => {
@@ -52,13 +52,13 @@ describe('the details of an account', () => {
 
   it('OWE-1 of two partners’ rents for one month, the paid one counts, unless its payment comes back', () => {
     const roof = station().propose([100, 100]).pay(7).pay(8).handOver({ from: 8 }).plan(8, 60);
-    expect(roof.parts()).to.deep.equal([]);
+    expect(roof.itemsOfOwner()).to.deep.equal([]);
     expect(roof.settle(roof.payments[1]!, 0).accounts()[0]!.balance).to.equal('60.00');
   });
 
   it('OWE-2 OWE-7 a prepaid 0.50 is allocated to a later opening balance', () => {
     const roof = station({ allowance: 1, opening: 50 }).payByHand(5, 0.5);
-    expect(roof.parts()).to.deep.equal(['6 NOT_PROPOSED 49.5']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['6 NOT_PROPOSED 49.5']);
   });
 
   it('PAY-8 a second payment is earned only up to the approved amount', () => {
@@ -68,9 +68,9 @@ describe('the details of an account', () => {
       .handOver({ from: 8 })
       .receive(8, { preRent: 100 });
     roof.billOf(8)!.second = { worth: '100.00', paidToOthers: '100.00' };
-    expect(roof.refresh().parts()).to.deep.equal([]);
+    expect(roof.refresh().itemsOfOwner()).to.deep.equal([]);
     expect(roof.checks()).to.deep.equal({ B8: 'PASSED 0' });
-    expect(roof.payByHand(8, 70).payByHand(8, 50).parts()).to.deep.equal(['8 BILL_OVERPAID -20!']);
+    expect(roof.payByHand(8, 70).payByHand(8, 50).itemsOfOwner()).to.deep.equal(['8 BILL_OVERPAID -20!']);
   });
 
   it('PAY-8 an ordered or paid quarter keeps its earlier months from the next partner', () => {
@@ -85,7 +85,7 @@ describe('the details of an account', () => {
 
   it('OWE-4 OWE-7 a rounding of 0.50 is no payment of the buyer’s rent', () => {
     const roof = station({ allowance: 1 }).propose([0, 100.5]).pay(8).sellFrom(8);
-    expect(roof.parts()).to.deep.equal(['8 ROUNDING -0.5']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['8 ROUNDING -0.5']);
   });
 
   it('OWE-4 a payment to the seller after the sale pays the buyer’s rent as it is then', () => {
@@ -95,7 +95,7 @@ describe('the details of an account', () => {
 
   it('OWE-5 the rent of a last month is open work as soon as its bill is verified', () => {
     const roof = station().endMapping(10).plan(10, 100).push(10);
-    expect([roof.parts(), roof.judge(10, 'VERIFIED').parts()]).to.deep.equal([
+    expect([roof.itemsOfOwner(), roof.judge(10, 'VERIFIED').itemsOfOwner()]).to.deep.equal([
       ['10 NOT_PROPOSED 100'],
       ['10 NOT_PROPOSED 100!'],
     ]);

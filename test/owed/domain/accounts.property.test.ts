@@ -17,7 +17,7 @@ describe('the owners’ accounts, over any years', () => {
   it('OWE-14 VER-20 STM-10 whatever a clerk does, no list exceeds the known rent, and the statement leads to the accounts', () =>
     assertAnyClerk(150)).timeout(180_000);
 
-  it('OWE-9 carried months give the parts of all months', () =>
+  it('OWE-9 carried months give the open items of all months', () =>
     assertPromise(
       'carried accounts',
       { runs: 200, cases: anyYears(12), percentsMin: { carried: 25, rounding: 1 } },
@@ -30,8 +30,8 @@ describe('the owners’ accounts, over any years', () => {
           if (carried !== null && monthOf(month) <= carried.toMonth) carried = null;
         };
         // The month of a rounding is not carried.
-        const partsOf = (books: RoofBooks) =>
-          calculateAccounts(books).accounts[0]!.parts.map((one) =>
+        const openItemsOf = (books: RoofBooks) =>
+          calculateAccounts(books).accounts[0]!.openItems.map((one) =>
             one.reason === 'ROUNDING' ? one.amount : one,
           );
         for (const [at, month] of years.months.entries()) {
@@ -48,7 +48,7 @@ describe('the owners’ accounts, over any years', () => {
           const open = carried === null ? all : withCarried(all, carried);
           // A carried rounding may stand in another part.
           if (Number(open.carried?.balance ?? 0) === 0 && !seen.includes('rounding'))
-            expect(partsOf(open)).to.have.deep.members(partsOf(all));
+            expect(openItemsOf(open)).to.have.deep.members(openItemsOf(all));
           expect(calculateAccounts(open).accounts[0]!.balance).to.equal(
             calculateAccounts(all).accounts[0]!.balance,
           );

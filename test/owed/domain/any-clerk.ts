@@ -308,17 +308,17 @@ export class AnyClerk {
 
   #refund(): void {
     const { roof } = this;
-    const part = roof
+    const item = roof
       .accounts()
-      .flatMap(({ parts }) => parts)
+      .flatMap(({ openItems }) => openItems)
       .find(({ reason }) => reason === 'BILL_OVERPAID');
-    const payment = roof.payments.find(({ id }) => id === part?.paymentId);
+    const payment = roof.payments.find(({ id }) => id === item?.paymentId);
     if (payment === undefined || roof.billOf(numberOf(payment.month))!.verdict !== 'VERIFIED') return;
     // The product takes a bill's refund from its newest payment.
     if (roof.payments.findLast((one) => one.month === payment.month && one.state === 'PAID') !== payment)
       return;
-    add(this.#purses, part!.ownerId, Number(part!.amount));
-    roof.refund(payment, -Number(part!.amount));
+    add(this.#purses, item!.ownerId, Number(item!.amount));
+    roof.refund(payment, -Number(item!.amount));
   }
 
   #listOptions() {
@@ -342,7 +342,7 @@ export class AnyClerk {
     const { roof } = this;
     const givers = roof
       .accounts()
-      .flatMap(({ parts }) => parts.filter(({ reason }) => reason === 'GOT_FOR_OTHER_OWNER'));
+      .flatMap(({ openItems }) => openItems.filter(({ reason }) => reason === 'GOT_FOR_OTHER_OWNER'));
     const plan = roof.decide(kind, ownerId, more);
     if (typeof plan === 'string') return;
     if (plan.bills.some(({ raisedTo }) => raisedTo !== null)) this.#seen.add('a raise');
@@ -379,7 +379,7 @@ export class AnyClerk {
   /** Every yuan beyond or below the known rent stands in its person's account. */
   #assertAccounts(): void {
     const { roof } = this;
-    for (const { ownerId, balance, parts } of roof.accounts()) {
+    for (const { ownerId, balance, openItems } of roof.accounts()) {
       const rents = MONTHS.map((month) => (roof.ownerIn(month) === ownerId ? this.#rentOf(month) : 0));
       const open = total([
         ...rents,
@@ -388,16 +388,16 @@ export class AnyClerk {
       ]);
       const range = [-(this.#givenUp.get(ownerId) ?? 0), this.#writtenOff.get(ownerId) ?? 0] as const;
       expect(rounded(Number(balance) - open), `the balance of ${ownerId}`).to.be.within(...range);
-      if (parts.some(({ amount }) => amount.startsWith('-'))) this.#seen.add('a debt');
+      if (openItems.some(({ amount }) => amount.startsWith('-'))) this.#seen.add('a debt');
     }
   }
 
   bridge() {
-    const parts = this.roof.accounts().flatMap((account) => account.parts);
-    const billed = totalOf(parts.filter(({ reason }) => BILLED_REASONS.includes(reason)));
+    const openItems = this.roof.accounts().flatMap((account) => account.openItems);
+    const billed = totalOf(openItems.filter(({ reason }) => BILLED_REASONS.includes(reason)));
     const entries = this.roof.bills.flatMap((bill) => bookBill(this.#factsOf(bill), [], '2026-01'));
     return bridgeOf(addFigures(entries.map(({ figures }) => figures)), {
-      byReason: sumByReason(parts),
+      byReason: sumByReason(openItems),
       billed,
     });
   }
@@ -423,8 +423,8 @@ export class AnyClerk {
   #factsOf(bill: RoofBill): BillFacts {
     const settled = (wanted: DecisionKind) =>
       totalOf(
-        this.roof.decisions.flatMap(({ kind, parts }) =>
-          parts.filter(
+        this.roof.decisions.flatMap(({ kind, parts: openItems }) =>
+          openItems.filter(
             (one) =>
               kind === wanted && one.month === bill.month && /^(order|earlier)/.test(one.paymentId ?? ''),
           ),

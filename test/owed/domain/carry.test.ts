@@ -95,13 +95,13 @@ describe('the carried months of an account', () => {
     const roof = station({ allowance: 1 }).receive(7, { preRent: 100.5 }).pay(7);
     const carried = carriedOf(roof)!;
     const books = withCarried(roof.receive(8, { preRent: 99.5 }).pay(8).books(), carried);
-    expect(calculateAccounts(books).accounts[0]!.parts).to.deep.equal([]);
+    expect(calculateAccounts(books).accounts[0]!.openItems).to.deep.equal([]);
   });
 
   it('OWE-9 an advance of 30 is still open after its month is carried', () => {
     const books = openBooksOf(station({ basis: 'RENT' }).receive(7, { preRent: 30 }).pay(7));
-    const { parts, balance } = calculateAccounts(books).accounts[0]!;
-    expect([balance, ...parts.map(({ reason, amount }) => `${reason} ${amount}`)]).to.deep.equal([
+    const { openItems, balance } = calculateAccounts(books).accounts[0]!;
+    expect([balance, ...openItems.map(({ reason, amount }) => `${reason} ${amount}`)]).to.deep.equal([
       '0.00',
       'ADVANCE -30.00',
     ]);

@@ -14,26 +14,26 @@ describe('which rent is covered, in rare cases', () => {
   it('OWE-4 once the buyer has got August too, the seller’s 100 are no longer the buyer’s rent', () => {
     const roof = byRent().receive(8).pay(8);
     const buyer = roof.sell(8);
-    expect(roof.parts(buyer)).to.deep.equal(['8 PAID_TO_OTHER_OWNER 100!']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal(['8 PAID_TO_OTHER_OWNER 100!']);
     roof.book(8, 100, buyer);
-    expect(roof.parts(buyer)).to.deep.equal([]);
-    expect(roof.parts(SELLER)).to.deep.equal(['8 BILL_OVERPAID -100!']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([]);
+    expect(roof.itemsOfOwner(SELLER)).to.deep.equal(['8 BILL_OVERPAID -100!']);
   });
 
   it('OWE-2 a proposal that a payment displaces from August covers September', () => {
     const roof = byProposal().propose([0, 0, 100]).book(7, 200, SELLER);
-    expect(roof.parts()).to.deep.equal(['9 TO_PAY 100']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['9 TO_PAY 100']);
   });
 
   it('OWE-2 a payment displaces the newest proposal from August, because that one can cover September', () => {
     const roof = byProposal().propose([100, 70, 100]).book(7, 130, SELLER);
     expect(roof.payable()).to.deep.equal({ A8: 70, A9: 100 });
-    expect(roof.parts().filter((part) => !part.includes('TO_PAY'))).to.deep.equal([]);
+    expect(roof.itemsOfOwner().filter((item) => !item.includes('TO_PAY'))).to.deep.equal([]);
   });
 
   it('OWE-2 a debt of 50 displaces its own company’s proposal, before it takes the rent of the next company', () => {
     const roof = byProposal().receive(7, { preRent: 100 }).receive(8, { deduction: 150 }).receive(9);
-    expect(roof.changeCompany(9).parts()).to.deep.equal(['7 BLOCKED 50', '9 NOT_PROPOSED 100']);
+    expect(roof.changeCompany(9).itemsOfOwner()).to.deep.equal(['7 BLOCKED 50', '9 NOT_PROPOSED 100']);
   });
 
   it('OWE-2 a company’s payment displaces its own proposal, before it takes the rent of the former company', () => {
@@ -42,7 +42,7 @@ describe('which rent is covered, in rare cases', () => {
       .receive(8, { preRent: 100 })
       .receive(9, { rent: 0 })
       .changeCompany(8);
-    expect(roof.book(9, 100, SELLER).parts()).to.deep.equal(['7 BLOCKED 100']);
+    expect(roof.book(9, 100, SELLER).itemsOfOwner()).to.deep.equal(['7 BLOCKED 100']);
   });
 
   it('OWE-4 of a bill’s payments, that to the former owner covers first', () => {
@@ -50,24 +50,24 @@ describe('which rent is covered, in rare cases', () => {
     const buyer = roof.sell(8);
     // Nobody has recorded who got the first 200. They could pay both months, and the seller would be paid twice.
     roof.book(8, 200, null).book(8, 100, SELLER);
-    expect(roof.parts(SELLER)).to.deep.equal([]);
-    expect(roof.parts(buyer)).to.deep.equal(['8 BILL_OVERPAID -100!']);
+    expect(roof.itemsOfOwner(SELLER)).to.deep.equal([]);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal(['8 BILL_OVERPAID -100!']);
   });
 
   it('OWE-4 of the buyer’s payments, that which may also be the seller’s covers last', () => {
     const roof = byProposal().propose([0, 200]);
     const buyer = roof.sell(8);
     roof.book(8, 100, null).book(8, 100, buyer);
-    expect([roof.parts(SELLER), roof.parts(buyer)]).to.deep.equal([[], []]);
+    expect([roof.itemsOfOwner(SELLER), roof.itemsOfOwner(buyer)]).to.deep.equal([[], []]);
   });
 
-  it('OWE-4 OWE-8 the calculation that finds a payment’s limits has the same parts as the later ones', () => {
+  it('OWE-4 OWE-8 the calculation that finds a payment’s limits has the same open items as the later ones', () => {
     const roof = byProposal().propose([0, 0, 0, 260]).pay(10);
     const buyer = roof.sell(10);
     const { otherOwnerLimits } = roof.books();
     // Only 40 of the 300 are the seller’s. Without that limit, they take all the seller’s rent before their own.
     roof.book(9, 300, buyer);
-    expect(roof.parts(buyer)).to.deep.equal(['9 GOT_FOR_OTHER_OWNER -40', '9 BILL_OVERPAID -160!']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal(['9 GOT_FOR_OTHER_OWNER -40', '9 BILL_OVERPAID -160!']);
     expect(calculateAccounts({ ...roof.books(), otherOwnerLimits }).accounts).to.deep.equal(roof.accounts());
   });
 
@@ -76,7 +76,7 @@ describe('which rent is covered, in rare cases', () => {
     const buyer = roof.sell(8);
     // The first payment now needs all its money for July, and leaves September to the buyer’s bill.
     roof.setOurs(7, { rent: 200 }).refresh().order(9);
-    expect(roof.parts(buyer)).to.deep.equal([
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
       '8 IN_ORDER 100',
       '9 PAID_TO_OTHER_OWNER 100!',
       '10 PAID_TO_OTHER_OWNER 100!',

@@ -73,7 +73,7 @@ describe('the scope of a decision', () => {
   it('OWE-6 a waiver of plain rent leaves the frozen amount', () => {
     const roof = station().receive(7, { freeze: 40 });
     roof.decide('GIVEN_UP', '0', { partReason: 'NOT_PROPOSED' });
-    expect(roof.parts()).to.deep.equal(['7 FROZEN 40']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 FROZEN 40']);
   });
 
   it('OWE-5 OWE-6 waiting postpones only open work of its own month and reason', () => {
@@ -82,7 +82,7 @@ describe('the scope of a decision', () => {
     const august = { month: monthOf(8), partReason: 'NOT_PROPOSED' } as const;
     roof.endMapping(9).decide('WAIT', '0', { ...NEXT_YEAR, ...august });
     roof.decide('GIVEN_UP', '0', { ...august, amount: '10.00' });
-    expect(roof.parts()).to.deep.equal([
+    expect(roof.itemsOfOwner()).to.deep.equal([
       '7 NOT_PROPOSED 100!',
       '8 NOT_PROPOSED 50',
       '8 FROZEN 40!',
@@ -94,7 +94,7 @@ describe('the scope of a decision', () => {
   it('OWE-6 waiting does not lower a debt', () => {
     const roof = station().receive(7, { deduction: 150 }).endMapping(7);
     roof.decide('WAIT', '0', NEXT_YEAR);
-    expect(roof.parts()).to.deep.equal(['7 PAID_TOO_MUCH -50']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 PAID_TOO_MUCH -50']);
   });
 
   it('OWE-6 an advance falls by deductions, and by its own owner’s refund after the ownership has ended', () => {

@@ -29,72 +29,74 @@ function monthsPaidBy(roof: MemoryRoof, billMonth: number): number[] {
 describe('an owner’s account: which rent is covered', () => {
   it('OWE-1 OWE-2 a paid quarter covers each of its months, and nothing is owed', () => {
     const roof = paidQuarter();
-    expect(roof.parts()).to.deep.equal([]);
+    expect(roof.itemsOfOwner()).to.deep.equal([]);
     expect(monthsPaidBy(roof, 9)).to.deep.equal([7, 8, 9]);
   });
 
   it('OWE-3 OWE-5 a quarter that nobody proposes is due since October, and open work with October’s bill', () => {
     const roof = new MemoryRoof().propose([0, 0, 0]);
-    expect(roof.parts()).to.deep.equal(unproposedQuarter(''));
-    expect(roof.accounts()[0]!.parts.map(({ dueMonth }) => numberOf(dueMonth))).to.deep.equal([10, 10, 10]);
-    expect(roof.receive(10).parts()).to.deep.equal([...unproposedQuarter('!'), '10 NOT_DUE 100']);
+    expect(roof.itemsOfOwner()).to.deep.equal(unproposedQuarter(''));
+    expect(roof.accounts()[0]!.openItems.map(({ dueMonth }) => numberOf(dueMonth))).to.deep.equal([
+      10, 10, 10,
+    ]);
+    expect(roof.receive(10).itemsOfOwner()).to.deep.equal([...unproposedQuarter('!'), '10 NOT_DUE 100']);
   });
 
   it('OWE-2 a forgotten proposal moves forward', () => {
-    expect(new MemoryRoof().propose([0, 0, 0, 300]).pay(10).parts()).to.deep.equal(['10 NOT_DUE 100']);
+    expect(new MemoryRoof().propose([0, 0, 0, 300]).pay(10).itemsOfOwner()).to.deep.equal(['10 NOT_DUE 100']);
   });
 
   it('OWE-2 a month whose transfer has failed is payable again, although a later one is paid', () => {
     const roof = new MemoryRoof({ cycle: 'LAST_MONTH' }).propose([100, 100]);
     const july = roof.order(7);
-    expect(roof.parts()).to.deep.equal(['7 IN_ORDER 100', '8 TO_PAY 100']);
-    expect(roof.pay(8).settle(july, 0).parts()).to.deep.equal(['7 TO_PAY 100']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 IN_ORDER 100', '8 TO_PAY 100']);
+    expect(roof.pay(8).settle(july, 0).itemsOfOwner()).to.deep.equal(['7 TO_PAY 100']);
   });
 
   it('OWE-2 OWE-5 proposals that are too low leave the newest months owed', () => {
     const roof = new MemoryRoof({ cycle: 'LAST_MONTH' }).propose([60, 60, 60]).pay(7).pay(8).pay(9);
-    expect(roof.parts()).to.deep.equal(['8 NOT_PROPOSED 20!', '9 NOT_PROPOSED 100']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['8 NOT_PROPOSED 20!', '9 NOT_PROPOSED 100']);
   });
 
   it('OWE-5 without a cycle, rent is open work three bills later', () => {
     const roof = new MemoryRoof({ cycle: null }).propose([0, 0, 0]);
-    expect(roof.parts()).to.deep.equal(unproposedQuarter(''));
-    expect(roof.receive(10).parts()[0]).to.equal('7 NOT_PROPOSED 100!');
+    expect(roof.itemsOfOwner()).to.deep.equal(unproposedQuarter(''));
+    expect(roof.receive(10).itemsOfOwner()[0]).to.equal('7 NOT_PROPOSED 100!');
   });
 
   it('OWE-1 OWE-3 our rent counts until a RENT bill is verified, and all of it waits for the check', () => {
     const roof = new MemoryRoof({ basis: 'RENT' }).receive(7, { rent: 90 }).setOurs(7);
-    expect(roof.parts()).to.deep.equal(['7 TO_PAY 90']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 TO_PAY 90']);
     roof.billOf(7)!.verdict = 'NOT_VERIFIED';
-    expect(roof.refresh().parts()).to.deep.equal(['7 TO_CHECK 100']);
+    expect(roof.refresh().itemsOfOwner()).to.deep.equal(['7 TO_CHECK 100']);
   });
 
   it('OWE-3 a frozen amount is not "not proposed"', () => {
     const roof = new MemoryRoof().propose([0, 0]).receive(9, { freeze: 40, preRent: 260 }).pay(9);
-    expect(roof.parts()).to.deep.equal(['9 FROZEN 40']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['9 FROZEN 40']);
   });
 
   it('OWE-3 OWE-5 a month without a bill is open work a month after the owner’s time has ended', () => {
     const roof = new MemoryRoof({ cycle: null }, 8).setOurs(7).endMapping(7);
-    expect(roof.parts()).to.deep.equal(['7 NO_BILL 100']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 NO_BILL 100']);
     roof.today = 9;
-    expect(roof.parts()).to.deep.equal(['7 NO_BILL 100!']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 NO_BILL 100!']);
   });
 
   it('OWE-2 a negative opening balance covers the oldest rent', () => {
-    expect(new MemoryRoof({ opening: -120 }).propose([0, 0, 180]).pay(9).parts()).to.deep.equal([]);
+    expect(new MemoryRoof({ opening: -120 }).propose([0, 0, 180]).pay(9).itemsOfOwner()).to.deep.equal([]);
   });
 
   it('OWE-3 OWE-5 a correction after the last proposal leaves the owner paid too much', () => {
     const roof = paidQuarter().endMapping(9).receive(7, { rent: 56.97 });
-    expect(roof.parts()).to.deep.equal(['9 PAID_TOO_MUCH -43.03!']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['9 PAID_TOO_MUCH -43.03!']);
   });
 
   it('OWE-7 a proposal within the allowance is payable, is no open work, and covers no further month', () => {
     const roof = new MemoryRoof({ allowance: 1 }).propose([0, 0, 542.5], { rent: 180.83 });
     expect(roof.payable()).to.deep.equal({ A9: 542.5 });
     roof.pay(9).receive(10, { rent: 180.83 }).endMapping(10);
-    expect(roof.parts()).to.deep.equal(['9 ROUNDING -0.01', '10 NOT_DUE 180.83']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['9 ROUNDING -0.01', '10 NOT_DUE 180.83']);
     expect(monthsPaidBy(roof, 9)).to.deep.equal([7, 8, 9]);
   });
 
@@ -109,7 +111,7 @@ describe('an owner’s account: sales', () => {
   it('OWE-5 OWE-6 the seller’s month that nobody proposes is paid by a decision, and only once', () => {
     const roof = new MemoryRoof();
     roof.sell(8);
-    expect(roof.propose([0, 0, 200]).pay(9).parts(SELLER)).to.deep.equal(['7 NOT_PROPOSED 100!']);
+    expect(roof.propose([0, 0, 200]).pay(9).itemsOfOwner(SELLER)).to.deep.equal(['7 NOT_PROPOSED 100!']);
     roof.decide('PAY', SELLER);
     expect(roof.payable()).to.deep.equal({ A7: 100 });
     expect(roof.pay(7).receive(7, { preRent: 100 }).payable()).to.deep.equal({});
@@ -128,20 +130,29 @@ describe('an owner’s account: sales', () => {
   it('OWE-4 after a late sale the buyer is owed what the seller got, and a correction goes to the buyer', () => {
     const roof = paidQuarter();
     const buyer = roof.sell(8);
-    expect(roof.parts(buyer)).to.deep.equal(['8 PAID_TO_OTHER_OWNER 100!', '9 PAID_TO_OTHER_OWNER 100!']);
-    expect(roof.parts(SELLER)).to.deep.equal(['9 GOT_FOR_OTHER_OWNER -200']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
+      '8 PAID_TO_OTHER_OWNER 100!',
+      '9 PAID_TO_OTHER_OWNER 100!',
+    ]);
+    expect(roof.itemsOfOwner(SELLER)).to.deep.equal(['9 GOT_FOR_OTHER_OWNER -200']);
     expect(roof.payable()).to.deep.equal({});
     expect(roof.receive(8, { rent: 150 }).receive(9, { preRent: 350 }).payable()).to.deep.equal({ A9: 50 });
     expect(balances(roof.pay(9))).to.deep.equal([-200, 200]);
-    expect(roof.parts(buyer)).to.deep.equal(['8 PAID_TO_OTHER_OWNER 100!', '9 PAID_TO_OTHER_OWNER 100!']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
+      '8 PAID_TO_OTHER_OWNER 100!',
+      '9 PAID_TO_OTHER_OWNER 100!',
+    ]);
   });
 
-  it('OWE-4 the buyer’s later payments do not end the part, even if the history changes again', () => {
+  it('OWE-4 the buyer’s later payments do not end the open item, even if the history changes again', () => {
     const roof = paidQuarter();
     const buyer = roof.sell(8);
     roof.today = 13;
     roof.propose([0, 0, 300, 0, 0, 300]).pay(12).sell(13);
-    expect(roof.parts(buyer)).to.deep.equal(['8 PAID_TO_OTHER_OWNER 100!', '9 PAID_TO_OTHER_OWNER 100!']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
+      '8 PAID_TO_OTHER_OWNER 100!',
+      '9 PAID_TO_OTHER_OWNER 100!',
+    ]);
   });
 
   it('OWE-4 OWE-6 with RENT, the right owner is paid, and the seller’s refund makes nothing payable', () => {
@@ -150,7 +161,7 @@ describe('an owner’s account: sales', () => {
     expect(balances(roof)).to.deep.equal([-200, 200]);
     roof.decide('PAY_RIGHT_OWNER', buyer);
     expect(roof.payable()).to.deep.equal({ A8: 100, A9: 100 });
-    expect(roof.pay(8).pay(9).parts(SELLER)).to.deep.equal([
+    expect(roof.pay(8).pay(9).itemsOfOwner(SELLER)).to.deep.equal([
       '8 PAID_TOO_MUCH -100!',
       '9 PAID_TOO_MUCH -100!',
     ]);
@@ -181,10 +192,10 @@ describe('an owner’s account: sales', () => {
     expect(roof.payable()).to.deep.equal({ A8: 200 });
   });
 
-  it('OWE-4 OWE-6 a part that the owners have settled counts as paid to the right one', () => {
+  it('OWE-4 OWE-6 an open item that the owners have settled counts as paid to the right one', () => {
     const roof = paidQuarter();
     roof.decide('SETTLED', roof.sell(8));
-    expect(roof.accounts().flatMap(({ parts }) => parts)).to.deep.equal([]);
+    expect(roof.accounts().flatMap(({ openItems }) => openItems)).to.deep.equal([]);
   });
 
   it('OWE-4 OWE-6 settled money of several months can be settled again after a second sale', () => {
@@ -192,14 +203,14 @@ describe('an owner’s account: sales', () => {
     roof.decide('SETTLED', roof.sell(8));
     roof.sales.clear();
     roof.decide('SETTLED', roof.sell(8));
-    expect(roof.accounts().flatMap(({ parts }) => parts)).to.deep.equal([]);
+    expect(roof.accounts().flatMap(({ openItems }) => openItems)).to.deep.equal([]);
   });
 
-  it('OWE-4 a refund or a return ends the part as far as it reaches', () => {
+  it('OWE-4 a refund or a return ends the open item as far as it reaches', () => {
     const roof = paidQuarter();
     const buyer = roof.sell(8);
     roof.decide('REFUNDED', SELLER, { amount: '150.00' });
-    expect(roof.parts(buyer)).to.deep.equal([
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
       '8 PAID_TO_OTHER_OWNER 50!',
       '8 NOT_PROPOSED 50',
       '9 NOT_PROPOSED 100',
@@ -213,14 +224,17 @@ describe('an owner’s account: sales', () => {
     roof.order(7);
     const buyer = roof.sell(8);
     expect(roof.receive(8, { preRent: 200 }).payable()).to.deep.equal({});
-    expect(roof.parts(buyer)).to.deep.equal(['8 PAID_TO_OTHER_OWNER 100', '9 PAID_TO_OTHER_OWNER 100']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
+      '8 PAID_TO_OTHER_OWNER 100',
+      '9 PAID_TO_OTHER_OWNER 100',
+    ]);
   });
 
   it('OWE-1 an account with money stays when its sale is taken back', () => {
     const roof = new MemoryRoof();
     const buyer = roof.sell(8);
     roof.propose([100, 0, 200]).pay(7).pay(9).sales.clear();
-    expect(roof.refresh().parts(buyer)).to.deep.equal(['9 GOT_FOR_OTHER_OWNER -200']);
+    expect(roof.refresh().itemsOfOwner(buyer)).to.deep.equal(['9 GOT_FOR_OTHER_OWNER -200']);
     expect(balances(roof)).to.deep.equal([200, -200]);
   });
 
@@ -228,7 +242,7 @@ describe('an owner’s account: sales', () => {
     const roof = new MemoryRoof().propose([0, 0, 300]);
     roof.sell(8);
     roof.book(9, 300, null);
-    expect(roof.accounts().flatMap(({ parts }) => parts)).to.deep.equal([]);
+    expect(roof.accounts().flatMap(({ openItems }) => openItems)).to.deep.equal([]);
   });
 
   it('OWE-1 an offset stays money of the owner who was paid before it', () => {
@@ -256,12 +270,12 @@ describe('an owner’s account: sales', () => {
 
   it('OWE-5 an advance that the seller’s bills have not deducted is open work', () => {
     const roof = new MemoryRoof({ basis: 'RENT' }).receive(7, { preRent: 80 }).pay(7);
-    expect(roof.parts(SELLER)).to.deep.equal(['7 ADVANCE -80']);
+    expect(roof.itemsOfOwner(SELLER)).to.deep.equal(['7 ADVANCE -80']);
     roof.sell(8);
-    expect(roof.receive(8, { deduction: 80 }).parts(SELLER)).to.deep.equal(['7 ADVANCE -80!']);
+    expect(roof.receive(8, { deduction: 80 }).itemsOfOwner(SELLER)).to.deep.equal(['7 ADVANCE -80!']);
     expect(balances(roof)[0]).to.equal(0);
     roof.decide('REFUNDED', SELLER, { partReason: 'ADVANCE' });
-    expect(roof.parts(SELLER)).to.deep.equal([]);
+    expect(roof.itemsOfOwner(SELLER)).to.deep.equal([]);
   });
 });
 
@@ -270,7 +284,7 @@ describe('an owner’s account: several partners', () => {
     new MemoryRoof().propose([0, 0]).handOver({ from: 9, cycle: 'LAST_QUARTER', opening });
 
   it('OWE-5 the months that the former partner has not proposed are open work', () => {
-    expect(handedOver(0).parts()).to.deep.equal(['7 NOT_PROPOSED 100!', '8 NOT_PROPOSED 100!']);
+    expect(handedOver(0).itemsOfOwner()).to.deep.equal(['7 NOT_PROPOSED 100!', '8 NOT_PROPOSED 100!']);
   });
 
   for (const [first, month, left] of [
@@ -279,7 +293,7 @@ describe('an owner’s account: several partners', () => {
   ] as const)
     it(`OWE-1 months that both partners propose are paid once, if ${first} is paid first`, () => {
       const roof = handedOver(200);
-      expect(roof.accounts()[0]!.parts.map(({ partnerOrgId }) => partnerOrgId)).to.deep.equal(['B', 'B']);
+      expect(roof.accounts()[0]!.openItems.map(({ partnerOrgId }) => partnerOrgId)).to.deep.equal(['B', 'B']);
       roof.receive(8, { preRent: 200 }, 'A').receive(9, { preRent: 300 });
       expect(roof.payable()).to.deep.equal({ A8: 200, B9: 300 });
       expect(roof.pay(month, first).payable()).to.deep.equal(left);
@@ -290,13 +304,13 @@ describe('an owner’s account: several partners', () => {
   it('OWE-2 PAY-8 a month that another partner’s proposal has covered is held back', () => {
     const roof = paidQuarter().handOver({ from: 8, basis: 'RENT' }).receive(8);
     expect(roof.billOf(8)).to.include({ paymentStatus: 'PAYABLE', isBlocked: true });
-    expect(roof.parts()).to.deep.equal([]);
+    expect(roof.itemsOfOwner()).to.deep.equal([]);
   });
 
   it('OWE-1 PAY-8 an approved second payment is earned', () => {
     const roof = paidQuarter().handOver({ from: 8, basis: 'RENT' }).receive(8);
     Object.assign(roof.billOf(8)!, { isBlocked: false, second: { worth: '100.00', paidToOthers: '100.00' } });
-    expect(roof.pay(8).parts()).to.deep.equal([]);
+    expect(roof.pay(8).itemsOfOwner()).to.deep.equal([]);
   });
 });
 
@@ -305,7 +319,7 @@ describe('an owner’s account: decisions', () => {
     it(`OWE-6 rent that is given up holds a later bill with the basis ${basis}`, () => {
       const roof = new MemoryRoof({ basis }).setOurs(7).setOurs(8).setOurs(9);
       roof.decide('GIVEN_UP', SELLER);
-      expect(roof.parts()).to.deep.equal([]);
+      expect(roof.itemsOfOwner()).to.deep.equal([]);
       expect(roof.propose([0, 0, basis === 'RENT' ? 0 : 300]).judgementOf(9)).to.include({ result: 'HELD' });
       expect(roof.payable()).to.deep.equal({});
     });
@@ -340,7 +354,7 @@ describe('an owner’s account: decisions', () => {
     const roof = new MemoryRoof({ cycle: null }).receive(7, { freeze: 100 });
     roof.handOver({ from: 8, opening: 100 }).receive(8, { deduction: 200 });
     roof.handOver({ from: 9 }).receive(9);
-    expect(roof.parts()).to.deep.equal(['7 FROZEN 100!']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 FROZEN 100!']);
   });
 
   it('OWE-6 rent is paid with a later bill if a deduction would hold the oldest', () => {
@@ -353,7 +367,7 @@ describe('an owner’s account: decisions', () => {
   it('OWE-6 money that is written off covers no later rent', () => {
     const roof = paidQuarter().receive(7, { rent: 60 });
     roof.decide('WRITTEN_OFF', SELLER);
-    expect(roof.receive(10).parts()).to.deep.equal(['10 NOT_DUE 100']);
+    expect(roof.receive(10).itemsOfOwner()).to.deep.equal(['10 NOT_DUE 100']);
   });
 
   it('OWE-6 a deduction above the rent that is refunded holds no later proposal', () => {
@@ -370,9 +384,9 @@ describe('an owner’s account: decisions', () => {
       .handOver({ from: 10 })
       .receive(10, { preRent: 60 })
       .pay(10);
-    expect(roof.parts()).to.deep.equal(['9 PAID_TOO_MUCH -40!', '10 NOT_PROPOSED 40']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['9 PAID_TOO_MUCH -40!', '10 NOT_PROPOSED 40']);
     roof.decide('OFFSET', SELLER);
-    expect(roof.parts()).to.deep.equal([]);
+    expect(roof.itemsOfOwner()).to.deep.equal([]);
   });
 
   it('OWE-9 a month without a bill is not carried if ours freezes an amount, which later money must release', () => {
@@ -380,16 +394,16 @@ describe('an owner’s account: decisions', () => {
       .setOurs(7, { freeze: 40 })
       .receive(8, { preRent: 200 })
       .pay(8);
-    expect(roof.parts()).to.deep.equal([]);
+    expect(roof.itemsOfOwner()).to.deep.equal([]);
     expect(carryMonths(roof.books(), calculateAccounts(roof.books()))).to.equal(null);
   });
 
   it('OWE-5 open work can wait until a month, and stays in the account', () => {
     const roof = new MemoryRoof().propose([0, 0, 0]).endMapping(9);
     roof.decide('WAIT', SELLER, { untilMonth: monthOf(13) });
-    expect(roof.parts()).to.deep.equal(unproposedQuarter(''));
+    expect(roof.itemsOfOwner()).to.deep.equal(unproposedQuarter(''));
     roof.today = 13;
-    expect(roof.parts()).to.deep.equal(unproposedQuarter('!'));
+    expect(roof.itemsOfOwner()).to.deep.equal(unproposedQuarter('!'));
   });
 
   it('OWE-6 a decision cannot take more than is open, or rent that is not due', () => {

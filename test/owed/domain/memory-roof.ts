@@ -367,12 +367,12 @@ export class MemoryRoof {
     for (const { partnerBillId, raisedTo, cutTo } of plan.bills)
       Object.assign(this.bills.find((one) => one.partnerBillId === partnerBillId)!, { raisedTo, cutTo });
     const missing = kind === 'PAY' ? plan.parts.filter(({ reason }) => reason === 'NO_BILL') : [];
-    for (const part of missing) {
-      const { rent, deduction, freeze } = this.ourBills.find((one) => isSameMonth(one, part))!;
-      const preRent = isByRent(this.books(), part) ? 0 : Number(part.amount);
+    for (const item of missing) {
+      const { rent, deduction, freeze } = this.ourBills.find((one) => isSameMonth(one, item))!;
+      const preRent = isByRent(this.books(), item) ? 0 : Number(item.amount);
       const figures = { rent: Number(rent), preRent, deduction: Number(deduction), freeze: Number(freeze) };
-      this.#store(numberOf(part.month), figures, part.partnerOrgId);
-      const bill = this.billOf(numberOf(part.month), part.partnerOrgId)!;
+      this.#store(numberOf(item.month), figures, item.partnerOrgId);
+      const bill = this.billOf(numberOf(item.month), item.partnerOrgId)!;
       if (bill.paymentBasis !== 'RENT') continue;
       this.entered.add(bill);
       bill.ourAmounts = this.#ourAmountsOf(bill);
@@ -386,12 +386,12 @@ export class MemoryRoof {
   }
 
   /** An owner's parts as `8 NOT_PROPOSED 20`, with `!` behind open work. */
-  parts(ownerId = '0'): string[] {
+  itemsOfOwner(ownerId = '0'): string[] {
     const now = monthOf(this.today);
-    const { parts } = this.accounts().find((one) => one.ownerId === ownerId)!;
-    return parts.map(
-      (part) =>
-        `${numberOf(part.month)} ${reasonIn(part, now)} ${Number(part.amount)}${isOpenWork(part, now) ? '!' : ''}`,
+    const { openItems } = this.accounts().find((one) => one.ownerId === ownerId)!;
+    return openItems.map(
+      (item) =>
+        `${numberOf(item.month)} ${reasonIn(item, now)} ${Number(item.amount)}${isOpenWork(item, now) ? '!' : ''}`,
     );
   }
 

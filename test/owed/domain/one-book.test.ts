@@ -47,9 +47,9 @@ describe('no month is paid through two bills', () => {
   it('OWE-5 OWE-14 a debt holds no RENT bill, is open work at once, and a cut recovers it', () => {
     const roof = byRent({ opening: -50 }).receive(7);
     expect(roof.payable()).to.deep.equal({ A7: 100 });
-    expect(roof.parts()).to.deep.equal(['6 PAID_TOO_MUCH -50!', '7 TO_PAY 100']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['6 PAID_TOO_MUCH -50!', '7 TO_PAY 100']);
     roof.decide('CUT', SELLER);
-    expect(roof.parts()).to.deep.equal(['7 TO_PAY 50']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 TO_PAY 50']);
   });
 
   it('AMT-6 AMT-10 a raise that is payable gets onto the list, although its order keeps the former company', () => {
@@ -59,7 +59,7 @@ describe('no month is paid through two bills', () => {
     expect(roof.changeCompany(9).payable()).to.deep.equal({ A9: 100 });
     const order = roof.order(9);
     expect(roof.judgementOf(9)!.result).to.equal('PASSED');
-    expect(roof.settle(order).parts()).to.deep.equal([]);
+    expect(roof.settle(order).itemsOfOwner()).to.deep.equal([]);
   });
 });
 
@@ -69,13 +69,13 @@ describe('our amount can be paid', () => {
 
   it('VER-20 after 110/100 was paid by our amount, the partner’s 120 pay 20 more', () => {
     const roof = paidByOurs(110).push(7, { rent: 120 });
-    expect([roof.billOf(7)!.paid, roof.parts()]).to.deep.equal(['100.00', []]);
+    expect([roof.billOf(7)!.paid, roof.itemsOfOwner()]).to.deep.equal(['100.00', []]);
     expect(roof.judge(7, 'VERIFIED').payable()).to.deep.equal({});
     expect(roof.judge(7, 'PARTNER').payable()).to.deep.equal({ A7: 20 });
   });
 
   it('VER-20 92.50/100 is not overpaid when the partner sends it again', () => {
-    expect(paidByOurs(92.5).push(7, { rent: 92.5 }).parts()).to.deep.equal([]);
+    expect(paidByOurs(92.5).push(7, { rent: 92.5 }).itemsOfOwner()).to.deep.equal([]);
   });
 
   it('VER-20 the partner’s deduction counts, unless our bill states one', () => {
@@ -98,7 +98,7 @@ describe('our amount can be paid', () => {
     const roof = byRent({ opening: -50 }).plan(7, 100).push(7).judge(7, 'UNQUALIFIED').receive(8);
     roof.decide('CUT', SELLER);
     roof.decide('PAY', SELLER);
-    expect([roof.payable(), roof.pay(8).parts()]).to.deep.equal([{ A8: 150 }, []]);
+    expect([roof.payable(), roof.pay(8).itemsOfOwner()]).to.deep.equal([{ A8: 150 }, []]);
   });
 
   it('OWE-15 a missing bill is entered only on request and whole, and the partner’s own pays nothing more', () => {
@@ -107,7 +107,7 @@ describe('our amount can be paid', () => {
     expect(roof.decide('PAY', SELLER, { partReason: 'NO_BILL', amount: '60' })).to.equal('WHOLE_MONTHS_ONLY');
     roof.decide('PAY', SELLER, { partReason: 'NO_BILL' });
     roof.judge(7, 'VERIFIED').pay(7).push(7).judge(7, 'VERIFIED');
-    expect([roof.payable(), roof.parts()]).to.deep.equal([{}, []]);
+    expect([roof.payable(), roof.itemsOfOwner()]).to.deep.equal([{}, []]);
   });
 
   it('OWE-15 the bill of the running month is entered only if the request names that month', () => {
@@ -122,7 +122,7 @@ describe('our amount can be paid', () => {
     const roof = byRent().receive(7).receive(8).pay(8);
     const buyer = roof.sell(8);
     roof.decide('REFUNDED', SELLER);
-    expect(roof.parts(buyer)).to.deep.equal(['8 NOT_PROPOSED 100!']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal(['8 NOT_PROPOSED 100!']);
   });
 
   it('OWE-15 of September’s 300, the seller is paid July with an entered bill, and the buyer 200', () => {
@@ -141,7 +141,7 @@ describe('a change reaches a paid month', () => {
     );
 
   it('VER-21 our amount makes three months of a lowered plan overpaid by 60', () => {
-    expect(replanned([7, 8, 9], 80).parts()).to.deep.equal(
+    expect(replanned([7, 8, 9], 80).itemsOfOwner()).to.deep.equal(
       [7, 8, 9].map((month) => `${month} BILL_OVERPAID -20!`),
     );
   });
@@ -164,7 +164,7 @@ describe('a change reaches a paid month', () => {
   it('OWE-1 an earlier payment counts when its month loses our bill, but not in a month that never had one', () => {
     const roof = byRent().plan(7, 100).plan(8, 100).plan(9, 100);
     roof.book(7, 100, null).book(8, 100, null).book(9, 40, null).book(10, 100, null);
-    expect(roof.plan(8, 48.39).plan(9, null).parts()).to.deep.equal([
+    expect(roof.plan(8, 48.39).plan(9, null).itemsOfOwner()).to.deep.equal([
       '8 PAID_TOO_MUCH -51.61!',
       '9 PAID_TOO_MUCH -40!',
     ]);
@@ -217,9 +217,12 @@ describe('a payment keeps its recipient', () => {
   it('OWE-4 OWE-13 a sale that is recorded after an earlier payment of 300 leaves the buyer’s 200 with the seller', () => {
     const roof = new MemoryRoof().propose([0, 0, 300]).book(9, 300, null);
     const buyer = roof.sell(8);
-    expect(roof.parts(buyer)).to.deep.equal(['8 PAID_TO_OTHER_OWNER 100!', '9 PAID_TO_OTHER_OWNER 100!']);
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
+      '8 PAID_TO_OTHER_OWNER 100!',
+      '9 PAID_TO_OTHER_OWNER 100!',
+    ]);
     roof.decide('SETTLED', buyer);
-    expect([roof.parts(SELLER), roof.parts(buyer)]).to.deep.equal([[], []]);
+    expect([roof.itemsOfOwner(SELLER), roof.itemsOfOwner(buyer)]).to.deep.equal([[], []]);
   });
 });
 
@@ -231,7 +234,7 @@ describe('a shortfall keeps its age', () => {
       roof.today = 4 + at + late;
       roof.receive(4 + at, { preRent });
       for (const { month } of roof.bills) if (roof.payableOf(numberOf(month)) > 0) roof.pay(numberOf(month));
-      const open = roof.accounts()[0]!.parts.find(({ workMonth }) => workMonth !== null);
+      const open = roof.accounts()[0]!.openItems.find(({ workMonth }) => workMonth !== null);
       return open === undefined ? null : numberOf(open.dueMonth);
     });
   }
@@ -258,25 +261,25 @@ describe('a shortfall keeps its age', () => {
 
   it('OWE-5 OWE-12 a month without its RENT bill is open work three bills after the next', () => {
     const roof = byRent().plan(7, 100).receive(8).receive(9).receive(10);
-    expect(roof.parts()[0]).to.equal('7 NO_BILL 100');
-    expect(roof.receive(11).parts()[0]).to.equal('7 NO_BILL 100!');
+    expect(roof.itemsOfOwner()[0]).to.equal('7 NO_BILL 100');
+    expect(roof.receive(11).itemsOfOwner()[0]).to.equal('7 NO_BILL 100!');
   });
 
   it('OWE-5 a debt waits while its RENT bill waits for a verdict', () => {
     const roof = byRent().plan(7, 100).push(7, { rent: 130 }).book(7, 120, null);
-    expect(roof.parts()).to.deep.equal(['7 PAID_TOO_MUCH -20']);
-    expect(roof.judge(7, 'UNQUALIFIED').parts()).to.deep.equal(['7 PAID_TOO_MUCH -20!']);
+    expect(roof.itemsOfOwner()).to.deep.equal(['7 PAID_TOO_MUCH -20']);
+    expect(roof.judge(7, 'UNQUALIFIED').itemsOfOwner()).to.deep.equal(['7 PAID_TOO_MUCH -20!']);
   });
 });
 
 describe('only money that covers no rent is overpaid', () => {
   it('OVP-1 a payment of 100 for a proposal of 50 leaves the account even', () => {
-    expect(new MemoryRoof({ cycle: null }).propose([50]).book(7, 100, null).parts()).to.deep.equal([]);
+    expect(new MemoryRoof({ cycle: null }).propose([50]).book(7, 100, null).itemsOfOwner()).to.deep.equal([]);
   });
 
   it('OVP-1 July’s 200 are overpaid by 100, although the unpaid August makes the balance 0', () => {
     const roof = byRent().receive(7).receive(8).book(7, 200, null);
-    expect([roof.accounts()[0]!.balance, ...roof.parts()]).to.deep.equal([
+    expect([roof.accounts()[0]!.balance, ...roof.itemsOfOwner()]).to.deep.equal([
       '0.00',
       '7 BILL_OVERPAID -100!',
       '8 TO_PAY 100',
@@ -289,7 +292,7 @@ describe('only money that covers no rent is overpaid', () => {
       roof.decide('REFUNDED', SELLER, { partReason: 'NOT_PROPOSED', amount });
     expect(cameBack('100.01')).to.equal('AMOUNT_TOO_HIGH');
     cameBack('40');
-    expect([roof.payable(), roof.parts()]).to.deep.equal([{}, ['7 NOT_PROPOSED 40!']]);
+    expect([roof.payable(), roof.itemsOfOwner()]).to.deep.equal([{}, ['7 NOT_PROPOSED 40!']]);
   });
 });
 
@@ -313,7 +316,7 @@ describe('one book: rent that the seller has got', () => {
     roof.decide('CUT', buyer, { month: monthOf(8) });
     expect(roof.payableOf(8)).to.equal(100);
     roof.book(9, 100, buyer);
-    expect(roof.parts(buyer)).to.include('9 PAID_TO_OTHER_OWNER 20');
+    expect(roof.itemsOfOwner(buyer)).to.include('9 PAID_TO_OTHER_OWNER 20');
     expect(roof.payableOf(8)).to.equal(0);
   });
 
@@ -340,7 +343,11 @@ describe('one book: rent that the seller has got', () => {
   it('OWE-6 no option raises a bill by what a cut would take back, because of a debt to the former partner', () => {
     const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 100).book(7, 250, SELLER);
     roof.handOver({ from: 8 }).receive(8).receive(9);
-    expect(roof.parts()).to.deep.equal(['7 PAID_TOO_MUCH -150!', '8 NOT_PROPOSED 100', '9 NOT_PROPOSED 100']);
+    expect(roof.itemsOfOwner()).to.deep.equal([
+      '7 PAID_TOO_MUCH -150!',
+      '8 NOT_PROPOSED 100',
+      '9 NOT_PROPOSED 100',
+    ]);
     expect(optionsOf(roof)).to.include('PAY 50');
     roof.decide('PAY', SELLER, { amount: '50.00' });
     expect(roof.payable()).to.deep.equal({ B9: 50 });
@@ -354,17 +361,17 @@ describe('one book: rent that the seller has got', () => {
     order.ownerId = roof.sell(8);
     roof.settle(order, 100);
     roof.receive(9, { preRent: 100 }).order(9);
-    expect(roof.parts(order.ownerId)).to.deep.equal(['8 IN_ORDER 100', '10 NOT_PROPOSED 100']);
+    expect(roof.itemsOfOwner(order.ownerId)).to.deep.equal(['8 IN_ORDER 100', '10 NOT_PROPOSED 100']);
   });
 
-  it('OWE-4 OWE-6 the order for a part that the right owner is to get covers that part, and no other', () => {
+  it('OWE-4 OWE-6 the order for an open item that the right owner is to get covers that item, and no other', () => {
     const roof = new MemoryRoof({ cycle: null }, 13).plan(7, 80).plan(8, 100);
     roof.receive(9, { preRent: 100 }).pay(9).receive(10, { preRent: 100 }).pay(10);
     const buyer = roof.sell(8);
     roof.decide('GIVEN_UP', buyer, { partReason: 'NOT_PROPOSED' });
     roof.decide('PAY_RIGHT_OWNER', buyer, { month: monthOf(9) });
     roof.order(9);
-    expect(roof.parts(buyer)).to.deep.equal([
+    expect(roof.itemsOfOwner(buyer)).to.deep.equal([
       '8 PAID_TO_OTHER_OWNER 20!',
       '8 PAID_TO_OTHER_OWNER 80!',
       '9 IN_ORDER 20',

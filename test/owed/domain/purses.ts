@@ -46,7 +46,7 @@ export function assertLife(years: Years): string[] {
   const isHeldBack = life.roof.bills.some((one) => one.isBlocked && one.paymentStatus !== 'PAID');
   const unexplained = life.roof
     .accounts()
-    .flatMap(({ parts }) => parts)
+    .flatMap(({ openItems }) => openItems)
     .filter(
       ({ reason, workMonth }) =>
         reason !== 'ROUNDING' && workMonth === null && !(reason === 'BLOCKED' && isHeldBack),

@@ -36,7 +36,7 @@ class Story extends MemoryRoof {
   }
 
   openItems(): string[] {
-    return this.accounts().map(({ ownerId }) => this.parts(ownerId).join(', '));
+    return this.accounts().map(({ ownerId }) => this.itemsOfOwner(ownerId).join(', '));
   }
 
   checks(): Record<string, string> {

@@ -44,7 +44,7 @@ describe('a correction inside a later bill', () => {
     expect(warnedOptions(roof)).to.deep.equal(['PAY']);
     expect(atVerdict(roof.push(7), 7)).to.match(/For 2025-08, the verified amount is ¥100.00 more/);
     roof.judge(7, 'UNQUALIFIED').decide('GIVEN_UP', '0');
-    expect(roof.parts()).to.deep.equal([]);
+    expect(roof.itemsOfOwner()).to.deep.equal([]);
     roof.receive(8);
     expect(textOf(listRecoveryWarnings(roof.books(), roof.billOf(8)!))).to.match(
       /¥100.00 for 2025-07 was waived/,

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { CYCLE_KINDS, dueMonthOf } from '../../../src/domain/ledger/payment-terms.ts';
-import { isOpenWork, type Part } from '../../../src/domain/owed/accounts.ts';
+import { isOpenWork, type OpenItem } from '../../../src/domain/owed/accounts.ts';
 import type { DecisionKind } from '../../../src/domain/owed/owed-words.ts';
 import { monthOf, numberOf, rounded, total } from '../../ledger/domain/memory-station.ts';
 import { MemoryRoof, type Payment } from './memory-roof.ts';
@@ -151,9 +151,9 @@ export class Life {
     return Object.fromEntries(balances);
   }
 
-  listOpenWork(): Part[] {
+  listOpenWork(): OpenItem[] {
     const now = monthOf(this.roof.today);
-    return this.roof.accounts().flatMap(({ parts }) => parts.filter((part) => isOpenWork(part, now)));
+    return this.roof.accounts().flatMap(({ openItems }) => openItems.filter((item) => isOpenWork(item, now)));
   }
 
   workOffInbox(choice: number): void {
@@ -163,14 +163,14 @@ export class Life {
       for (const { ownerId } of roof.accounts())
         for (let cuts = 0; this.#decide('DIVIDE', ownerId) || this.#decide('CUT', ownerId); cuts++)
           if (cuts > 2 * roof.bills.length) throw new Error('Dividing and cutting do not come to an end');
-      const work = new Map(this.listOpenWork().map((part) => [`${part.ownerId} ${part.reason}`, part]));
-      for (const part of work.values()) this.#workOff(part, choice + round);
+      const work = new Map(this.listOpenWork().map((item) => [`${item.ownerId} ${item.reason}`, item]));
+      for (const item of work.values()) this.#workOff(item, choice + round);
       this.#pay('pays');
       if (before === roof.decisions.length + roof.payments.length && work.size === 0) return;
     }
   }
 
-  #workOff({ ownerId, reason, paymentId, amount }: Part, choice: number): void {
+  #workOff({ ownerId, reason, paymentId, amount }: OpenItem, choice: number): void {
     if (reason === 'BILL_OVERPAID') {
       const payment = this.roof.payments.find(({ id }) => id === paymentId!.split('/')[0]);
       const isStill = this.listOpenWork().some(
@@ -181,7 +181,7 @@ export class Life {
       this.roof.refund(payment, -Number(amount));
       return;
     }
-    const kinds: Partial<Record<Part['reason'], DecisionKind[]>> = {
+    const kinds: Partial<Record<OpenItem['reason'], DecisionKind[]>> = {
       PAID_TO_OTHER_OWNER: choice % 2 === 0 ? ['SETTLED'] : ['PAY_RIGHT_OWNER'],
       NOT_PROPOSED: choice % 6 === 5 ? ['GIVEN_UP'] : ['PAY', 'WAIT'],
       FROZEN: choice % 2 === 0 ? ['GIVEN_UP'] : ['WAIT'],
@@ -192,13 +192,13 @@ export class Life {
   }
 
   /** Makes the decision, and moves the money that moves with it in real life. */
-  #decide(kind: DecisionKind, ownerId: string, partReason: Part['reason'] | null = null): boolean {
+  #decide(kind: DecisionKind, ownerId: string, partReason: OpenItem['reason'] | null = null): boolean {
     const { roof } = this;
     const givers = new Map(
       roof
         .accounts()
-        .flatMap(({ parts }) =>
-          parts.flatMap((one) =>
+        .flatMap(({ openItems }) =>
+          openItems.flatMap((one) =>
             one.reason === 'GOT_FOR_OTHER_OWNER' ? [[one.paymentId, one.ownerId]] : [],
           ),
         ),
@@ -309,7 +309,9 @@ export class Life {
       this.#settle(order, bank === 'fails' ? 0 : Number(order.amount));
     const isDecided = ({ id }: Payment) =>
       roof.steps.some((step) => step.kind === 'refund' && step.id === id) ||
-      roof.decisions.some(({ parts }) => parts.some(({ paymentId }) => paymentId?.startsWith(id)));
+      roof.decisions.some(({ parts: openItems }) =>
+        openItems.some(({ paymentId }) => paymentId?.startsWith(id)),
+      );
     const returned = roof.payments.findLast((one) => Number(one.amount) > 0 && !isDecided(one));
     if (bank === 'returns' && returned !== undefined) this.#settle(returned, 0);
   }

@@ -8,7 +8,7 @@ import { ItemState } from '../../../src/domain/bulk/bulk-action.ts';
 import { Place } from '../../../src/domain/pushes/place.ts';
 import { stationTaskCode } from '../../../src/domain/tasks/task-codes.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
-import { OwedPart } from '../../../src/store/entities/owed.ts';
+import { StoredOpenItem } from '../../../src/store/entities/owed.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { plain } from '../database/plain-sql.ts';
@@ -143,7 +143,7 @@ function tablesOf(bills: number, stations: number) {
       project_company_name: "'Company'",
       active_from_month: "'2020-01'",
     }),
-    tablePlan(alias(OwedPart), stations * 3, {
+    tablePlan(alias(StoredOpenItem), stations * 3, {
       platform_station_id: 'n DIV 3 + 1',
       part_no: 'n % 3',
       owner_id: '0',

@@ -49,8 +49,8 @@ export function useOpenOverpayment(
 ): string | null {
   const path = { id: platformStationId ?? '' };
   const { data } = useQuery({ ...showStationAccountsOptions({ path }), enabled: platformStationId !== null });
-  const parts = (data?.accounts ?? [])
+  const openItems = (data?.accounts ?? [])
     .flatMap((account) => account.parts)
-    .filter((part) => part.reason === 'BILL_OVERPAID' && part.partnerBillId === partnerBillId);
-  return parts.length === 0 ? null : besideReason('BILL_OVERPAID', totalOf(parts));
+    .filter((item) => item.reason === 'BILL_OVERPAID' && item.partnerBillId === partnerBillId);
+  return openItems.length === 0 ? null : besideReason('BILL_OVERPAID', totalOf(openItems));
 }

@@ -228,12 +228,13 @@ export async function readRecoveryWarnings(
 async function leavesOwnerShort(tx: Transaction, terms: Terms): Promise<boolean> {
   const { platformStationId, partnerOrgId, billYearMonth: month } = terms;
   const roof = (await readRoofs(tx, [platformStationId])).get(platformStationId);
-  const parts = roof === undefined ? [] : calculateAccounts(roof).accounts.flatMap((one) => one.parts);
-  const owedBack = parts.filter(
+  const openItems =
+    roof === undefined ? [] : calculateAccounts(roof).accounts.flatMap((one) => one.openItems);
+  const owedBack = openItems.filter(
     (one) => one.reason === 'BILL_OVERPAID' && isSameMonth(one, { partnerOrgId, month }),
   );
   // The same money may have come back under another month already.
-  const short = parts.filter(
+  const short = openItems.filter(
     ({ reason, ownerId }) =>
       terms.kind === 'REFUNDED' && reason === 'NOT_PROPOSED' && ownerId === owedBack[0]?.ownerId,
   );

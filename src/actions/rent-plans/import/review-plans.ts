@@ -88,8 +88,9 @@ async function reviewPaidMonths(
   const listed = await listMonthsOnLists(db, [...roofs.keys()]);
   const asked = paid.flatMap(([plan, station]) => {
     const books = roofs.get(station.id);
-    const parts = books === undefined ? [] : calculateAccounts(books).accounts.flatMap((one) => one.parts);
-    return doubtsOfPaidMonths(station, parts, plan.unpaidFromMonth!, listed.get(station.id) ?? []).map(
+    const openItems =
+      books === undefined ? [] : calculateAccounts(books).accounts.flatMap((one) => one.openItems);
+    return doubtsOfPaidMonths(station, openItems, plan.unpaidFromMonth!, listed.get(station.id) ?? []).map(
       (doubt) => ({ plan, doubt }),
     );
   });

@@ -7,7 +7,7 @@ import type { Bills } from '../../../domain/overview/today.ts';
 import { isAmong } from '../../../domain/payments/audit/approvers.ts';
 import { sameText, type Text } from '../../../domain/text.ts';
 import type { ShownImport } from '../../../store/imports/import-lists.ts';
-import type { OpenWork } from '../../../store/owed/part-sums.ts';
+import type { OpenWork } from '../../../store/owed/open-item-sums.ts';
 import type { Store } from '../../../store/store.ts';
 
 /** The data that all sources share. It is read once. */

@@ -3,7 +3,7 @@ import type { Doubt } from '../../imports/doubt.ts';
 import { joinTexts } from '../../imports/doubt.ts';
 import { amount, moneyText, sumOf } from '../../money.ts';
 import { addMonths, earlierMonth } from '../../month.ts';
-import type { Part } from '../../owed/accounts.ts';
+import type { OpenItem } from '../../owed/accounts.ts';
 import { listPaidAfterLease, sumUpPaid } from '../../owed/paid-beyond-end.ts';
 import type { RoofBooks } from '../../owed/roof-books.ts';
 import type { PlanRow } from '../../rent-plans/rent-plan.ts';
@@ -18,12 +18,12 @@ import { LEASE_ENDS, PAID_IN_LEDGER, PLAN_WAS_REMOVED } from './questions.ts';
  */
 export function doubtsOfPaidMonths(
   station: NamedStation,
-  parts: readonly Part[],
+  openItems: readonly OpenItem[],
   unpaidFromMonth: string,
   listedMonths: readonly string[],
 ): Doubt[] {
-  const isAtBank = ({ reason, month }: Part) => reason === 'IN_ORDER' && listedMonths.includes(month);
-  const unpaid = parts.filter(
+  const isAtBank = ({ reason, month }: OpenItem) => reason === 'IN_ORDER' && listedMonths.includes(month);
+  const unpaid = openItems.filter(
     (one) => one.month < unpaidFromMonth && !isAtBank(one) && amount(one.amount).greaterThan(0),
   );
   if (unpaid.length === 0) return [];

@@ -2,14 +2,14 @@
 
 import type { SettlementKind } from '../../../domain/payments/overpayments/overpayment.ts';
 import { SETTLEMENT_KINDS } from '../../../domain/payments/overpayments/settlement-kinds.ts';
-import { OwedPart, OwedStation, OwnerDecision } from '../../entities/owed.ts';
+import { OwedStation, OwnerDecision, StoredOpenItem } from '../../entities/owed.ts';
 import { askedAmountOf } from '../../ledger/worth.ts';
 import { alias, type Columns, is, type Statement, sql } from '../../statement.ts';
 import { type BillColumns, paidForMonth, writtenOffForMonth } from '../results/paid-amounts.ts';
 
 const decision = alias(OwnerDecision, 'settling_decision');
 const calculated = alias(OwedStation, 'calculated');
-const part = alias(OwedPart, 'overpaid_part');
+const openItem = alias(StoredOpenItem, 'overpaid_part');
 
 type Bill = Parameters<typeof askedAmountOf>[0] & Columns<'raisedTo'>;
 
@@ -43,6 +43,6 @@ export function coversRent(
   const isDecided = sql`EXISTS (SELECT 1 FROM ${decision.by('idx_owner_decision_station')} WHERE ${decision.platformStationId} = ${station})`;
   return sql`((${is(bill.paymentBasis, 'PROPOSAL')} OR ${isDecided})
     AND EXISTS (SELECT 1 FROM ${calculated} WHERE ${calculated.platformStationId} = ${station})
-    AND NOT EXISTS (SELECT 1 FROM ${part.by('PRIMARY')} WHERE ${part.platformStationId} = ${station}
-      AND ${part.partnerOrgId} = ${partner} AND ${part.billYearMonth} = ${month} AND ${is(part.reason, 'BILL_OVERPAID')}))`;
+    AND NOT EXISTS (SELECT 1 FROM ${openItem.by('PRIMARY')} WHERE ${openItem.platformStationId} = ${station}
+      AND ${openItem.partnerOrgId} = ${partner} AND ${openItem.billYearMonth} = ${month} AND ${is(openItem.reason, 'BILL_OVERPAID')}))`;
 }

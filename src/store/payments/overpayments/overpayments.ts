@@ -7,7 +7,7 @@ import type { Bills } from '../../../domain/overview/today.ts';
 import type { Db } from '../../db.ts';
 import { StationSelectionItem } from '../../entities/console.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
-import { OwedPart } from '../../entities/owed.ts';
+import { StoredOpenItem } from '../../entities/owed.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
 import { payableValueOf } from '../../ledger/worth.ts';
 import { stationNamesIn } from '../../lists/month-names.ts';
@@ -21,7 +21,7 @@ const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
 const item = alias(StationSelectionItem, 'item');
 const mapping = alias(StationMappingTable, 'm');
-const part = alias(OwedPart, 'part');
+const openItem = alias(StoredOpenItem, 'part');
 
 const MONTH = {
   partner: bill.partnerOrgId,
@@ -33,15 +33,15 @@ const OVERPAID = overpaidAmountOf(bill, MONTH);
 const IS_OVERPAID = sql`(${bill.paidTooMuch} = 1 OR ${bill.ourAmounts} IS NOT NULL) AND ${OVERPAID} > 0`;
 const IS_MAPPING_OF_ACCOUNT = sql`${mapping.partnerOrgId} = ${account.partnerOrgId}
   AND ${mapping.partnerStationNo} = ${account.partnerStationNo}`;
-const IS_MAPPING_OF_PART = sql`${mapping.partnerOrgId} = ${part.partnerOrgId}
-  AND ${mapping.platformStationId} = ${part.platformStationId}`;
+const IS_MAPPING_OF_ITEM = sql`${mapping.partnerOrgId} = ${openItem.partnerOrgId}
+  AND ${mapping.platformStationId} = ${openItem.platformStationId}`;
 const BILLS_OF_MAPPING = sql`STRAIGHT_JOIN ${account} ON ${IS_MAPPING_OF_ACCOUNT}
   STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}`;
 /** The index knows only the partner's amounts. A bill that is overpaid by ours is found through its owner's account. */
 const FROM_BILLS = sql`(SELECT ${bill.id} billId FROM ${bill.by('idx_partner_bill_overpaid')} WHERE ${bill.paidTooMuch} = 1
-   UNION SELECT ${bill.id} FROM ${part.by('idx_owed_part_sums')}
-     STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')} ON ${IS_MAPPING_OF_PART} ${BILLS_OF_MAPPING}
-    WHERE ${is(part.reason, 'BILL_OVERPAID')} AND ${bill.billYearMonth} = ${part.billYearMonth}) found
+   UNION SELECT ${bill.id} FROM ${openItem.by('idx_owed_part_sums')}
+     STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')} ON ${IS_MAPPING_OF_ITEM} ${BILLS_OF_MAPPING}
+    WHERE ${is(openItem.reason, 'BILL_OVERPAID')} AND ${bill.billYearMonth} = ${openItem.billYearMonth}) found
   STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = found.billId
   STRAIGHT_JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
   STRAIGHT_JOIN ${mapping} ON ${IS_MAPPING_OF_ACCOUNT}`;
@@ -117,9 +117,9 @@ export async function sumOverpaymentsByStation(
   const stationIds = rows.flatMap(({ stationId }) => stationId ?? []);
   if (stationIds.length === 0) return new Map();
   const sums = await db.many(
-    sql`SELECT ${pick(mapping, 'id')}, 0 - SUM(${part.amount}) ${AS.text('amount')}
-          FROM ${mapping} STRAIGHT_JOIN ${part.by('PRIMARY')} ON ${IS_MAPPING_OF_PART}
-         WHERE ${mapping.id} IN (${stationIds}) AND ${is(part.reason, 'BILL_OVERPAID')} GROUP BY ${mapping.id}`,
+    sql`SELECT ${pick(mapping, 'id')}, 0 - SUM(${openItem.amount}) ${AS.text('amount')}
+          FROM ${mapping} STRAIGHT_JOIN ${openItem.by('PRIMARY')} ON ${IS_MAPPING_OF_ITEM}
+         WHERE ${mapping.id} IN (${stationIds}) AND ${is(openItem.reason, 'BILL_OVERPAID')} GROUP BY ${mapping.id}`,
   );
   return new Map(sums.map(({ id, amount }) => [id, amount]));
 }

@@ -1,11 +1,11 @@
 /** Adds up the stored open parts, for the page of balances and for the inbox. Each sum reads one index (BAL-1, BAL-4). */
 
-import { BANDS, dueMonthsOf, type PartSum } from '../../domain/owed/balances.ts';
+import { BANDS, dueMonthsOf, type OpenItemSum } from '../../domain/owed/balances.ts';
 import { BILLED_REASONS } from '../../domain/owed/bridge.ts';
 import { REASONS_AFTER_DUE, REASONS_OF_RENT } from '../../domain/owed/owed-words.ts';
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
-import { OwedPart } from '../entities/owed.ts';
+import { StoredOpenItem } from '../entities/owed.ts';
 import { ProjectCompanyTable } from '../entities/partner.ts';
 import { KeptCounts } from '../kept-counts.ts';
 import { payingAccountIdOf } from '../payees/in-force.ts';
@@ -25,10 +25,10 @@ import {
 
 const company = alias(ProjectCompanyTable, 'c');
 const paying = outerAlias(BankAccount, 'paying');
-const part = alias(OwedPart, 'part');
-const summed = picked(OwedPart, 'summed');
+const openItem = alias(StoredOpenItem, 'part');
+const summed = picked(StoredOpenItem, 'summed');
 
-export interface PartScope {
+export interface OpenItemScope {
   readonly partnerOrgId: string | null;
   readonly projectCompanyId: string | null;
 }
@@ -39,10 +39,10 @@ export function shownReasonOf(of: Columns<'reason' | 'dueMonth'>, currentMonth: 
 }
 
 /** Conditions on the alias `part`. */
-export function isInScope({ partnerOrgId, projectCompanyId }: PartScope): (Statement | null)[] {
+export function isInScope({ partnerOrgId, projectCompanyId }: OpenItemScope): (Statement | null)[] {
   return [
-    partnerOrgId === null ? null : sql`${part.partnerOrgId} = ${partnerOrgId}`,
-    projectCompanyId === null ? null : sql`${part.projectCompanyId} = ${projectCompanyId}`,
+    partnerOrgId === null ? null : sql`${openItem.partnerOrgId} = ${partnerOrgId}`,
+    projectCompanyId === null ? null : sql`${openItem.projectCompanyId} = ${projectCompanyId}`,
   ];
 }
 
@@ -50,16 +50,16 @@ export function isInScope({ partnerOrgId, projectCompanyId }: PartScope): (State
  * `summed` groups in the order of the index, and needs no sorting. Partners and companies are then added up apart,
  * because their pairs can be thousands.
  */
-export function sumParts(db: Db, scope: PartScope, currentMonth: string): Promise<PartSum[]> {
+export function sumOpenItems(db: Db, scope: OpenItemScope, currentMonth: string): Promise<OpenItemSum[]> {
   const cases = BANDS.map(
     (band) => sql`WHEN ${summed.dueMonth} >= ${dueMonthsOf(band, currentMonth).from} THEN ${band}`,
   );
   const figures = sql`CASE ${joined(cases, ' ')} END ${AS.text('band')}, SUM(${summed.amount}) ${AS.text('amount')}`;
-  return db.many<PartSum>(
+  return db.many<OpenItemSum>(
     sql`WITH summed AS (
-          SELECT ${pick(part, 'reason', 'partnerOrgId', 'projectCompanyId', 'dueMonth')}, SUM(${part.amount}) ${AS.text('amount')}
-            FROM ${part.by('idx_owed_part_sums')} ${where(isInScope(scope))}
-           GROUP BY ${part.reason}, ${part.partnerOrgId}, ${part.projectCompanyId}, ${part.dueMonth})
+          SELECT ${pick(openItem, 'reason', 'partnerOrgId', 'projectCompanyId', 'dueMonth')}, SUM(${openItem.amount}) ${AS.text('amount')}
+            FROM ${openItem.by('idx_owed_part_sums')} ${where(isInScope(scope))}
+           GROUP BY ${openItem.reason}, ${openItem.partnerOrgId}, ${openItem.projectCompanyId}, ${openItem.dueMonth})
         SELECT ${shownReasonOf(summed, currentMonth)} ${AS.textOrNull('reason')}, ${summed.partnerOrgId} ${AS.text('id')}, ${figures},
                SUM(IF(${is(summed.reason, BILLED_REASONS)}, ${summed.amount}, 0)) ${AS.text('billed')}
           FROM summed GROUP BY 1, 2, 3
@@ -69,10 +69,10 @@ export function sumParts(db: Db, scope: PartScope, currentMonth: string): Promis
 }
 
 /** The rent that we owe, by the month that earned it. No index has this month, so the parts themselves are read. */
-export function sumRentByMonth(db: Db, scope: PartScope) {
+export function sumRentByMonth(db: Db, scope: OpenItemScope) {
   return db.many(
-    sql`SELECT ${part.billYearMonth.as('month')}, SUM(${part.amount}) ${AS.text('amount')}
-          FROM ${part.by('PRIMARY')} ${where([is(part.reason, REASONS_OF_RENT), ...isInScope(scope)])}
+    sql`SELECT ${openItem.billYearMonth.as('month')}, SUM(${openItem.amount}) ${AS.text('amount')}
+          FROM ${openItem.by('PRIMARY')} ${where([is(openItem.reason, REASONS_OF_RENT), ...isInScope(scope)])}
          GROUP BY 1 ORDER BY 1`,
   );
 }
@@ -96,7 +96,7 @@ const keptWork = new KeptCounts<OpenWork[]>();
 export type OpenWork = Awaited<ReturnType<typeof countWork>>[number];
 
 export async function sumOpenWork(db: Db, currentMonth: string) {
-  const work = sql`${part.by('idx_owed_part_work')} WHERE ${part.workMonth} <= ${currentMonth}`;
+  const work = sql`${openItem.by('idx_owed_part_work')} WHERE ${openItem.workMonth} <= ${currentMonth}`;
   const beyond = await db.many(sql`SELECT 1 FROM ${work} LIMIT 1 OFFSET ${WORK_IN_REQUEST_MAX}`);
   return beyond.length === 0
     ? countWork(db, work)
@@ -105,8 +105,8 @@ export async function sumOpenWork(db: Db, currentMonth: string) {
 
 function countWork(db: Db, work: Statement) {
   return db.many(
-    sql`SELECT ${pick(part, 'reason')}, COUNT(DISTINCT ${part.platformStationId}, ${part.ownerId}) ${AS.text('owners')},
-               COUNT(*) ${AS.text('parts')},               ABS(SUM(${part.amount})) ${AS.text('amount')}, MIN(${part.dueMonth}) ${AS.text('dueMonth')}
-          FROM ${work} GROUP BY ${part.reason}`,
+    sql`SELECT ${pick(openItem, 'reason')}, COUNT(DISTINCT ${openItem.platformStationId}, ${openItem.ownerId}) ${AS.text('owners')},
+               COUNT(*) ${AS.text('parts')},               ABS(SUM(${openItem.amount})) ${AS.text('amount')}, MIN(${openItem.dueMonth}) ${AS.text('dueMonth')}
+          FROM ${work} GROUP BY ${openItem.reason}`,
   );
 }
