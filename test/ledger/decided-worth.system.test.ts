@@ -34,7 +34,7 @@ describe('a raised or cut bill', () => {
   const overpaidOf = async ({ partnerOrgId }: Household) =>
     (await office.get(`/overpayments?partnerOrgId=${partnerOrgId}`)).items.map((one) => one.overpaid);
 
-  it('AMT-1 AUD-1 a paid RENT bill is raised: the rest is paid, and is overpaid only without the raise', async () => {
+  it('AMT-1 AUD-1 a paid RENT bill is raised: the outstanding amount is paid, and is overpaid only without the raise', async () => {
     const home = await makeHousehold(office.world, {});
     await home.receive({ 1: [100, 10, 10] });
     await pay(home, 1, '90.00');

@@ -371,7 +371,7 @@ describe('the check of proposals', () => {
     expect(await listOperations(world, 'PROPOSAL_APPROVAL_END', (await home.bill(8)).id)).to.have.length(1);
   });
 
-  it('AMT-6 a bill in an order claims its rest until the order is void', async () => {
+  it('AMT-6 a bill in an order claims its outstanding amount until the order is void', async () => {
     await home.receive({ 7: [100, 100], 8: [100, 200] });
     await home.judge([7], 'UNQUALIFIED');
     const { orderId } = await home.order(8);

@@ -62,7 +62,7 @@ function deductionOf({ verdict, deduction, accepted }: Bill): number {
   return { VERIFIED: deduction, UNQUALIFIED: before, NOT_VERIFIED: Math.max(before, deduction) }[verdict];
 }
 
-export function restOf({ proposal, paid }: Bill): number {
+export function outstandingOf({ proposal, paid }: Bill): number {
   return Math.max(0, (proposal ?? 0) - paid);
 }
 
@@ -88,7 +88,7 @@ export function check(books: Books, today: number): Map<Bill, Result> {
   const results = new Map<Bill, Result>();
   let claimed = 0;
   for (const bill of bills) {
-    const rest = restOf(bill);
+    const rest = outstandingOf(bill);
     if (rest === 0 || bill.verdict === 'UNQUALIFIED') continue;
     const upToIt = bills.filter(({ month }) => month <= bill.month);
     const byItsMonth =
@@ -108,7 +108,7 @@ export function check(books: Books, today: number): Map<Bill, Result> {
       ) -
       sum(bills, ({ paid }) => paid) -
       claimed -
-      sum(bills, (other) => (other.month > bill.month && other.isInOrder ? restOf(other) : 0));
+      sum(bills, (other) => (other.month > bill.month && other.isInOrder ? outstandingOf(other) : 0));
     const rentNotDue = ourRentUpTo(books, bill.month) - ourRentUpTo(books, cutOff);
     let result: Result = 'PRE_RENT_FAILED';
     if (rest <= byItsMonth && rest <= byToday) result = 'PASSED';
@@ -120,7 +120,7 @@ export function check(books: Books, today: number): Map<Bill, Result> {
 }
 
 export function statusOf(bill: Bill, result: Result | undefined): { status: string; payable: number } {
-  const rest = restOf(bill);
+  const rest = outstandingOf(bill);
   if (bill.paid > 0 && rest === 0) return { status: 'PAID', payable: 0 };
   if (bill.verdict !== 'VERIFIED') return { status: bill.verdict, payable: 0 };
   if (bill.proposal === null) return { status: 'NO_PROPOSAL', payable: 0 };

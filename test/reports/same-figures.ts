@@ -2,7 +2,7 @@
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import { isPayableStatus } from '../../src/domain/ledger/payment-status.ts';
-import { remainderOf } from '../../src/domain/ledger/worth.ts';
+import { outstandingOf } from '../../src/domain/ledger/worth.ts';
 import { type Amount, amount, moneyText, sumOf } from '../../src/domain/money.ts';
 import { shanghaiMonth } from '../../src/domain/month.ts';
 import { lastExpectedMonthOf } from '../../src/domain/overview/late-bills.ts';
@@ -155,7 +155,7 @@ async function compareToday(office: Office, books: RoofBooks): Promise<void> {
   const payable = books.bills.filter(
     (bill) => isPayableStatus(bill.paymentStatus) && !bill.isBlocked && !bill.isInOrder,
   );
-  expect(toPay.amount, 'Today’s amount to pay').to.equal(moneyText(total(payable.map(remainderOf))));
+  expect(toPay.amount, 'Today’s amount to pay').to.equal(moneyText(total(payable.map(outstandingOf))));
 
   // A missing bill is late even if its month was waived or paid otherwise, so Today may count more bills, never fewer.
   const shownByDefault = (await office.get('/today?condensed=true')).inbox;

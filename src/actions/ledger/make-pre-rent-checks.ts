@@ -5,7 +5,7 @@
 
 import { checkPreRent, hasDeduction, PASSED, type PreRentCheck } from '../../domain/ledger/pre-rent-check.ts';
 import type { ProposalResult } from '../../domain/ledger/proposal-check.ts';
-import { remainderOf } from '../../domain/ledger/worth.ts';
+import { outstandingOf } from '../../domain/ledger/worth.ts';
 import { amount } from '../../domain/money.ts';
 import type { Db } from '../../store/db.ts';
 import type { DifferenceWithBill } from '../../store/ledger/account-scopes.ts';
@@ -58,5 +58,5 @@ function isCheckDue({ push }: AccountToRefresh, difference: DifferenceWithBill, 
   if (rent === null || paymentBasis !== 'RENT') return false;
   if (preRentCheckResult === null)
     return push === null ? hasDeduction(difference) : push.acceptNo === difference.acceptNo;
-  return amount(paid).isZero() || !remainderOf({ ...difference, rent, paymentBasis, paid }).isZero();
+  return amount(paid).isZero() || !outstandingOf({ ...difference, rent, paymentBasis, paid }).isZero();
 }

@@ -84,9 +84,9 @@ function sumByReason(groups: readonly ObstacleGroup[], position: number): BillsO
   const byObstacle = Map.groupBy(groups, (group) => readObstacles(group.obstacles)[position] ?? null);
   return [null, ...OBSTACLE_CODES].flatMap((obstacle) => {
     const some = byObstacle.get(obstacle) ?? [];
-    const amounts = some.map(({ bills, paid, rest }) => ({
+    const amounts = some.map(({ bills, paid, outstanding }) => ({
       bills,
-      amount: obstacle === 'PAID' ? paid : rest,
+      amount: obstacle === 'PAID' ? paid : outstanding,
     }));
     return some.length === 0 ? [] : { obstacle, ...sumOfBills(amounts) };
   });

@@ -17,7 +17,7 @@ export async function readPassbook(
   const books = (await readRoofs(db, [platformStationId])).get(platformStationId);
   if (books === undefined) return null;
   const accounts = calculateAccounts(books);
-  const asking = accounts.sources.filter(({ kind }) => kind === 'REST' || kind === 'RAISE');
+  const asking = accounts.sources.filter(({ kind }) => kind === 'NOT_ORDERED' || kind === 'RAISE');
   const obstacles = await readObstaclesOfBills(
     db,
     asking.map(({ bill }) => bill!.partnerBillId),

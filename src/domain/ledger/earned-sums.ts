@@ -9,12 +9,12 @@ import type { RoofBooks } from '../owed/roof-books.ts';
 import { isActive, type MappingPeriod } from '../stations/mapping-period.ts';
 import type { EarningBill } from './earnings.ts';
 import { cutOffOf, type PaymentCycle } from './payment-terms.ts';
-import { lacksProposal, remainderOf } from './worth.ts';
+import { lacksProposal, outstandingOf } from './worth.ts';
 
 /** The figures that an approval covers. It ends when one of the first three grows, or the excess does (AMT-5). */
 export interface ApprovedFigures {
   readonly worth: string;
-  /** By how much the bill's rest exceeds the sum by its month. */
+  /** By how much the bill's outstanding amount exceeds the sum by its month. */
   readonly overByMonth: string;
   /** By how much it exceeds the sum by today. */
   readonly overByToday: string;
@@ -81,7 +81,7 @@ export interface StationBooks<Bill extends CheckedBill = CheckedBill> {
   readonly carried?: CarriedBills;
   /** The partner's own payments, unless the books are shared. In any order; a month can have several. */
   readonly payments: readonly MonthAmount[];
-  /** A rest may exceed our books by this amount in all (OWE-7). */
+  /** An outstanding amount may exceed our books by this amount in all (OWE-7). */
   readonly allowance: string;
   /** Set if several owners, companies or partners, or a decision, have a part in the station's money (AMT-10). */
   readonly shared: { readonly roof: RoofBooks; readonly partnerOrgId: string } | null;
@@ -114,20 +114,22 @@ export interface EarnedSum {
   readonly ourRent: string;
   readonly deductions: string;
   readonly paid: string;
-  /** The rests of other bills that have priority over this one. */
+  /** The outstanding amounts of other bills that have priority over this one. */
   readonly claimed: string;
   readonly available: string;
 }
 
-/** Whether the bill has a rest to judge. A rejected bill has one only while it is in an order. */
+/** Whether the bill has an outstanding amount to judge. A rejected bill has one only while it is in an order. */
 export function isOpen(bill: CheckedBill): boolean {
   return (
-    (bill.verdict !== 'UNQUALIFIED' || bill.isInOrder) && !lacksProposal(bill) && !remainderOf(bill).isZero()
+    (bill.verdict !== 'UNQUALIFIED' || bill.isInOrder) &&
+    !lacksProposal(bill) &&
+    !outstandingOf(bill).isZero()
   );
 }
 
-export function sumOfRests(bills: readonly CheckedBill[]): Amount {
-  return bills.reduce((sum, bill) => sum.plus(remainderOf(bill)), amount(null));
+export function sumOfOutstanding(bills: readonly CheckedBill[]): Amount {
+  return bills.reduce((sum, bill) => sum.plus(outstandingOf(bill)), amount(null));
 }
 
 /**

@@ -9,7 +9,7 @@
  * | any other, or no bill    | ours            | ours                                              |
  */
 import { amount } from '../money.ts';
-import { countedOf, type OurAmounts, remainderOf, type ValuedBill } from './worth.ts';
+import { countedOf, type OurAmounts, outstandingOf, type ValuedBill } from './worth.ts';
 
 /** The amounts that a bill withholds from its rent. */
 export type Withheld = Pick<OurAmounts, 'deduction' | 'freeze'>;
@@ -33,7 +33,7 @@ export function keepsRulesOf050({ acceptedAmounts }: Pick<EarningBill, 'accepted
 /** Whether the bill is verified or paid in full. A push ends a verification, but not a payment. */
 export function isAgreed(bill: EarningBill): boolean {
   // The stored status is that from before the change which is being checked, so the figures decide.
-  return bill.verdict === 'VERIFIED' || (amount(bill.paid).greaterThan(0) && remainderOf(bill).isZero());
+  return bill.verdict === 'VERIFIED' || (amount(bill.paid).greaterThan(0) && outstandingOf(bill).isZero());
 }
 
 /** @returns null if neither side has a bill that counts */

@@ -8,7 +8,7 @@ import { amount, moneyText } from '../money.ts';
 import type { PaymentStatus } from './payment-status.ts';
 import { failsPreRentCheck, lacksPreRentCheck } from './pre-rent-check.ts';
 import type { ProposalResult } from './proposal-check.ts';
-import { lacksProposal, remainderOf, type ValuedBill } from './worth.ts';
+import { lacksProposal, outstandingOf, type ValuedBill } from './worth.ts';
 
 /** The data of the partner's bill from which the payment status is computed. */
 export interface ProjectionBasis extends ValuedBill {
@@ -39,15 +39,15 @@ export function project(basis: ProjectionBasis | null, paymentEnabled: boolean):
   });
   if (!paymentEnabled) return nothingPayable('NOT_APPLICABLE');
   if (basis === null) return nothingPayable('NOT_VERIFIED');
-  const remainder = remainderOf(basis);
+  const outstanding = outstandingOf(basis);
   const isPaid = amount(basis.paid).greaterThan(0);
   // A push ends the verification, but not the payment (VER-10).
-  if (isPaid && remainder.isZero()) return nothingPayable('PAID');
+  if (isPaid && outstanding.isZero()) return nothingPayable('PAID');
   if (basis.partnerQueryStatus === 'UNQUALIFIED') return nothingPayable('UNQUALIFIED');
   if (basis.partnerQueryStatus !== 'VERIFIED') return nothingPayable('NOT_VERIFIED');
   if (lacksProposal(basis)) return nothingPayable('NO_PROPOSAL');
   // SETTLED: nothing is due, although nothing was paid. For example, the deduction covers the whole rent.
-  if (remainder.isZero()) return nothingPayable('SETTLED');
+  if (outstanding.isZero()) return nothingPayable('SETTLED');
   const isByRent = basis.paymentBasis === 'RENT';
   if (isByRent ? lacksPreRentCheck(basis) : basis.proposalCheck === null)
     return nothingPayable('PRE_RENT_NOT_CHECKED');
@@ -57,7 +57,7 @@ export function project(basis: ProjectionBasis | null, paymentEnabled: boolean):
   return {
     paymentStatus: isPaid ? 'PARTIALLY_PAID' : 'PAYABLE',
     paidAmount,
-    currentPayable: moneyText(remainder),
+    currentPayable: moneyText(outstanding),
   };
 }
 

@@ -29,11 +29,11 @@ import {
   type StationBooks,
   sumByMonth,
   sumByToday,
-  sumOfRests,
+  sumOfOutstanding,
   sumWhere,
 } from './earned-sums.ts';
 import { lastBillMonthOf } from './payment-terms.ts';
-import { remainderOf, worthOf } from './worth.ts';
+import { outstandingOf, worthOf } from './worth.ts';
 
 /** One round is usually enough. If more would lapse after the last, the next refresh continues. */
 const LAPSE_ROUNDS_MAX = 200;
@@ -55,7 +55,7 @@ export interface Judgement {
   readonly sum: EarnedSum;
   /** The amount that our books lack even when the bill is due: 30 for 100/130. */
   readonly excess: string;
-  /** The part of the rest that our books cover only after a later cut-off. An approval pays it early. */
+  /** The part of the outstanding amount that our books cover only after a later cut-off. An approval pays it early. */
   readonly early: string;
   /** The last month whose rent covers `early`. */
   readonly waitsFor: string;
@@ -65,7 +65,7 @@ export interface Judgement {
 }
 
 export interface StationVerdict {
-  /** By month. Rejected bills, and bills without a rest or a proposal, have none. */
+  /** By month. Rejected bills, and bills without an outstanding amount or a proposal, have none. */
   readonly judgements: ReadonlyMap<string, Judgement>;
   /** The months whose approval has ended. */
   readonly endedApprovals: ReadonlySet<string>;
@@ -157,7 +157,7 @@ function findLapsed(books: PeriodBooks, isApproved: (bill: CheckedBill) => boole
     const without = { ...books, cycle, opening: moneyText(opening) };
     let unneeded = amount(bill.kept);
     for (const month of listMonthsThatMayNeed(books, bill, isApproved(bill))) {
-      const claimed = sumOfRests(claiming.filter((one) => one.month <= month));
+      const claimed = sumOfOutstanding(claiming.filter((one) => one.month <= month));
       const { available } = sumByMonth(without, month, claimed);
       unneeded = lesserOf(unneeded, maxOfZeroAnd(amount(bill.kept).plus(available)));
     }
@@ -220,7 +220,9 @@ function hasUnclaimedRent(
   const lackingOurs = bills.filter(
     (bill) => bill.verdict !== 'UNQUALIFIED' && !books.ourRents.some(({ month }) => month === bill.month),
   );
-  const claimed = sumOfRests(bills.filter(isClaiming)).minus(sumOf(lackingOurs.map(({ rent }) => rent)));
+  const claimed = sumOfOutstanding(bills.filter(isClaiming)).minus(
+    sumOf(lackingOurs.map(({ rent }) => rent)),
+  );
   return amount(sumByMonth({ ...books, cycle: null }, upToMonth, claimed).available).greaterThan(
     books.allowance,
   );
@@ -234,20 +236,20 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
   const beyondAllowance = (over: Amount) => (over.greaterThan(books.allowance) ? over : amount(null));
   let claimed = amount(null);
   for (const bill of open) {
-    const rest = remainderOf(bill);
+    const outstanding = outstandingOf(bill);
     // Later bills come first if they are ordered or approved: with August's 100/200 in an order, July's 100/100 is held.
     const reserved = open.filter(
       (later) => later.month > bill.month && (later.isInOrder || isApproved(later)),
     );
     const byMonth = sumByMonth(books, bill.month, claimed);
-    const byToday = sumByToday(books, claimed.plus(sumOfRests(reserved)));
+    const byToday = sumByToday(books, claimed.plus(sumOfOutstanding(reserved)));
     const overOf = (sum: EarnedSum) => {
       // A station without proposals is not compared with our books. Only rent that is taken holds its bills (OWE-14).
       const taken = lesserOf(
-        rest,
+        outstanding,
         sumWhere(books.taken, (month) => month === bill.month),
       );
-      return beyondAllowance(hasProposals ? rest.minus(sum.available) : taken);
+      return beyondAllowance(hasProposals ? outstanding.minus(sum.available) : taken);
     };
     const [overByMonth, overByToday] = [overOf(byMonth), overOf(byToday)];
     const isAfterCutOff = !isUpTo(bill.month, cutOff);
@@ -258,14 +260,14 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
     if (isApproved(bill)) result = 'APPROVED';
     else if (!overByMonth.isZero()) result = 'HELD';
     else if (!overByToday.isZero())
-      result = rest.lessThanOrEqualTo(comingRent.plus(books.allowance)) ? 'NOT_DUE' : 'HELD';
+      result = outstanding.lessThanOrEqualTo(comingRent.plus(books.allowance)) ? 'NOT_DUE' : 'HELD';
     else if (bill.paymentBasis === 'RENT' && isAfterCutOff) result = 'NOT_DUE';
 
     // A later bill that was paid or ordered before it was due has used this bill's rent. That is no excess as far as its
     // own rent will replace the money. Example: only August is due, and September's 100/100 is paid. August's 100/130
     // then lacks 130 today, of which 100 are early and 30 are its excess.
     const isEarly = (month: string) => month > bill.month && !isUpTo(month, cutOff);
-    const takenEarly = sumOfRests(reserved.filter(({ month }) => isEarly(month))).plus(
+    const takenEarly = sumOfOutstanding(reserved.filter(({ month }) => isEarly(month))).plus(
       sumWhere(books.payments, isEarly),
     );
     const overForGood = beyondAllowance(
@@ -273,11 +275,12 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
     );
     const isTodayDecisive = overByMonth.isZero() || overForGood.greaterThan(overByMonth);
     const excess = isTodayDecisive ? overForGood : overByMonth;
-    const notCovered = bill.paymentBasis === 'RENT' && isAfterCutOff ? rest : lesserOf(rest, overByToday);
+    const notCovered =
+      bill.paymentBasis === 'RENT' && isAfterCutOff ? outstanding : lesserOf(outstanding, overByToday);
     const ahead = [...reserved, ...books.payments.filter((one) => !amount(one.amount).isZero())];
     judgements.set(bill.month, {
       result,
-      rest: moneyText(rest),
+      rest: moneyText(outstanding),
       sum: isTodayDecisive ? byToday : byMonth,
       excess: moneyText(excess),
       early: moneyText(maxOfZeroAnd(notCovered.minus(excess))),
@@ -293,7 +296,7 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
         overForGood: moneyText(overForGood),
       },
     });
-    if (bill.isInOrder || result === 'PASSED' || result === 'APPROVED') claimed = claimed.plus(rest);
+    if (bill.isInOrder || result === 'PASSED' || result === 'APPROVED') claimed = claimed.plus(outstanding);
   }
   return judgements;
 }
@@ -310,7 +313,7 @@ export function endedApprovalOf(approval: ProposalApproval, kept: string): Propo
 
 /**
  * An approval covers only the figures that the clerk saw. It ends if 100/130 becomes 110/140, or 99.99/130. It stays if
- * a figure falls, and once the bill has no rest.
+ * a figure falls, and once the bill has no outstanding amount.
  */
 function hasEnded(approved: ApprovedFigures, now: Judgement | undefined): boolean {
   if (now === undefined) return false;

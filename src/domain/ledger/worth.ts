@@ -49,8 +49,8 @@ export function askedOf(bill: AskingBill): Amount {
   return maxOfZeroAnd(amount(bill.preRent ?? bill.paid));
 }
 
-/** The amount of the bill that is not paid yet, whether it can be paid now or not. */
-export function remainderOf(bill: ValuedBill): Amount {
+/** The outstanding amount: the amount due less the amount paid, whether the bill can be paid now or not. */
+export function outstandingOf(bill: ValuedBill): Amount {
   return maxOfZeroAnd(worthOf(bill).minus(amount(bill.paid)));
 }
 

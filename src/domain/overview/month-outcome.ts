@@ -4,7 +4,7 @@
  */
 
 import type { DifferenceStatus } from '../ledger/difference.ts';
-import { remainderOf, type ValuedBill } from '../ledger/worth.ts';
+import { outstandingOf, type ValuedBill } from '../ledger/worth.ts';
 import { type Amount, amount, moneyText, sumOf } from '../money.ts';
 import type { BillState } from '../obstacles/bill-state.ts';
 import { isLookedUp, OBSTACLES, type ObstacleCode, stateOf } from '../obstacles/obstacles.ts';
@@ -145,13 +145,13 @@ export function stateOfMonth(facts: MonthFacts): { state: BillState | null; obst
   return { state: expected || pushes.length > 0 ? 'NO_BILL' : null, obstacles: [] };
 }
 
-function unpaidOf(bill: MonthBill): Amount {
-  return remainderOf({ ...bill, paid: bill.paidAmount });
+function outstandingOfMonthBill(bill: MonthBill): Amount {
+  return outstandingOf({ ...bill, paid: bill.paidAmount });
 }
 
 /** The books may be wrong about this month, so this comes even before a payment. */
 function outcomeIfUnmatched({ openResult, fitsUnknownPayment, bill }: MonthFacts): MonthOutcome | null {
-  const awaitsBankResult = fitsUnknownPayment && bill !== null && unpaidOf(bill).greaterThan(0);
+  const awaitsBankResult = fitsUnknownPayment && bill !== null && outstandingOfMonthBill(bill).greaterThan(0);
   if (openResult === undefined && !awaitsBankResult) return null;
   const { paymentOrderId, orderNo } = openResult ?? {};
   return outcome('RESULT_UNMATCHED', 'CLERK', paymentOrderId && orderNo ? { paymentOrderId, orderNo } : {});
@@ -162,7 +162,7 @@ function outcomeIfPaid(facts: MonthFacts): MonthOutcome | null {
   const { bill, payments } = facts;
   const paidAmount = bill === null ? sumOf(payments.map((one) => one.amount)) : amount(bill.paidAmount);
   if (!paidAmount.greaterThan(0)) return null;
-  if (bill !== null && !unpaidOf(bill).isZero()) return null;
+  if (bill !== null && !outstandingOfMonthBill(bill).isZero()) return null;
   return outcome('PAID', 'NOBODY', transferOf(facts));
 }
 
@@ -201,7 +201,7 @@ function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): Mon
     return outcome('PUSH_BLOCKED_BY_PAYMENT', 'NOBODY', { ...holder, pushId: latest.pushId });
   // The month may be in an order with another partner's bill.
   if (bill?.obstacles.length && bill.obstacles[0] !== 'LOCKED_BY_ORDER') return null;
-  const unpaid = bill === null ? undefined : moneyText(unpaidOf(bill));
+  const unpaid = bill === null ? undefined : moneyText(outstandingOfMonthBill(bill));
   return outcome('IN_PAYMENT', 'NOBODY', { ...holder, amount: unpaid });
 }
 
@@ -259,7 +259,7 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
         difference: difference?.diffRent,
       });
     case 'PRE_RENT_NOT_CHECKED':
-      return outcome('PRE_RENT_NOT_CHECKED', 'NOBODY', { amount: moneyText(unpaidOf(bill)) });
+      return outcome('PRE_RENT_NOT_CHECKED', 'NOBODY', { amount: moneyText(outstandingOfMonthBill(bill)) });
     case 'NO_PROPOSAL':
       return outcome('NO_PROPOSAL', 'PARTNER', { partnerName });
     case 'NOT_DUE':
@@ -267,7 +267,7 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
       if (proposalCheck?.crossesPeriods)
         return outcome('PROPOSAL_CROSSES_PERIODS', 'PARTNER', {
           partnerName,
-          amount: moneyText(unpaidOf(bill)),
+          amount: moneyText(outstandingOfMonthBill(bill)),
         });
       // A bill that is held without an excess only waits for the next cut-off.
       if (
@@ -275,12 +275,12 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
         (proposalCheck?.result === 'HELD' && proposalCheck.excess === '0.00')
       )
         return outcome('BILL_NOT_DUE', 'NOBODY', {
-          amount: moneyText(unpaidOf(bill)),
+          amount: moneyText(outstandingOfMonthBill(bill)),
           month: proposalCheck?.dueMonth ?? undefined,
         });
       if (proposalCheck?.result === 'HELD')
         return outcome('PROPOSAL_HELD', 'CLERK', {
-          amount: moneyText(unpaidOf(bill)),
+          amount: moneyText(outstandingOfMonthBill(bill)),
           difference: proposalCheck.excess,
         });
       return outcome('PRE_RENT_CHECK_FAILED', 'CLERK', {

@@ -123,7 +123,7 @@ function entryOf(
 ): PassbookEntry & { readonly id: string } {
   const { id, kind, bill } = source;
   const entry = { ...BARE, id, amount: moneyText(covered), billMonth: source.month };
-  if (kind === 'REST' || kind === 'RAISE') {
+  if (kind === 'NOT_ORDERED' || kind === 'RAISE') {
     const obstacles = sources.obstacles.get(bill!.partnerBillId) ?? [];
     const reason = bill!.verdict !== 'VERIFIED' ? 'TO_CHECK' : obstacles.length > 0 ? 'BLOCKED' : 'TO_PAY';
     return { ...entry, id: bill!.partnerBillId, kind: dated(reason), obstacles };

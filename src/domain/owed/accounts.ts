@@ -179,7 +179,7 @@ function owedDespite({
       { reason: 'PAID_TO_OTHER_OWNER', paymentId: id, isUnderWay: kind !== 'PAID', followsPayment: true },
     ];
   if (kind === 'ORDERED' || kind === 'REPORTED') return [{ reason: 'IN_ORDER', paymentId: null }];
-  if (kind !== 'REST' && kind !== 'RAISE') return [];
+  if (kind !== 'NOT_ORDERED' && kind !== 'RAISE') return [];
   // The rent is due if this reason is shown, so a bill that is not due blocks it.
   const isPayable = isPayableStatus(bill!.paymentStatus) && !bill!.isBlocked;
   const reason = bill!.verdict !== 'VERIFIED' ? 'TO_CHECK' : isPayable ? 'TO_PAY' : 'BLOCKED';

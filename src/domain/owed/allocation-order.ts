@@ -6,7 +6,7 @@ import type { Rent } from './rents.ts';
 type Comparator<Item> = (one: Item, other: Item) => number;
 
 /** The order among the sources of one month. */
-const TURNS: readonly SourceKind[] = ['DEBT', 'PAID', 'REPORTED', 'ORDERED', 'REST', 'RAISE'];
+const TURNS: readonly SourceKind[] = ['DEBT', 'PAID', 'REPORTED', 'ORDERED', 'NOT_ORDERED', 'RAISE'];
 
 const oldestFirst: Comparator<CoverSource> = (one, other) => one.month.localeCompare(other.month);
 const byKind: Comparator<CoverSource> = (one, other) => TURNS.indexOf(one.kind) - TURNS.indexOf(other.kind);

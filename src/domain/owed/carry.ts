@@ -1,7 +1,7 @@
 /** Replaces the oldest months of a station by their sums once its account is even, so that they are not read again (OWE-9). */
 
 import { isAgreed } from '../ledger/earnings.ts';
-import { remainderOf } from '../ledger/worth.ts';
+import { outstandingOf } from '../ledger/worth.ts';
 import { amount, moneyText } from '../money.ts';
 import { FIRST_OWNER } from '../stations/periods.ts';
 import { advanceOf, calculateAccounts, type RoofAccounts } from './accounts.ts';
@@ -31,7 +31,7 @@ export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carri
   const open = accounts[0]!.openItems.find(({ reason }) => reason !== 'ROUNDING' && reason !== 'ADVANCE');
   const unfinished = books.bills.find(
     (bill) =>
-      !books.mappings[0]!.paysItself && (bill.isInOrder || !isAgreed(bill) || !remainderOf(bill).isZero()),
+      !books.mappings[0]!.paysItself && (bill.isInOrder || !isAgreed(bill) || !outstandingOf(bill).isZero()),
   );
   const last = books.bills.findLast(({ month }) =>
     [open, unfinished].every((one) => !one || month < one.month),

@@ -1,5 +1,5 @@
 /** Lists everything that can cover rent: payments, orders, debts, the rests of bills, and decisions (OWE-2, OWE-6). */
-import { remainderOf, worthOf } from '../ledger/worth.ts';
+import { outstandingOf, worthOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, maxOfZeroAnd } from '../money.ts';
 import { UNASKED_REASONS } from './owed-words.ts';
 import { type Earnings, type OwnedAmount, ownedAmount } from './rents.ts';
@@ -15,7 +15,11 @@ import {
   reachOf,
 } from './roof-books.ts';
 
-export type SourceKind = RoofPayment['state'] | 'DEBT' | 'GIVEN_UP' | 'REST' | 'RAISE';
+/**
+ * A bill's outstanding amount is split among several kinds. ORDERED is in a payment order, and REPORTED is in a bank
+ * result that waits for a clerk. Of what is left, RAISE comes from an upward adjustment, and the remainder is NOT_ORDERED.
+ */
+export type SourceKind = RoofPayment['state'] | 'DEBT' | 'GIVEN_UP' | 'NOT_ORDERED' | 'RAISE';
 
 /** An amount that can cover rent. Its owner is the payee, and its month that of its bill. */
 export interface CoverSource extends Omit<OwnedAmount, 'amount'> {
@@ -86,10 +90,10 @@ export function listSources(books: RoofBooks, { debts, months }: Earnings): Cove
     const underWay = own
       .filter(({ kind }) => kind !== 'PAID')
       .reduce((sum, { left }) => sum.plus(left), NOTHING);
-    const rest = maxOfZeroAnd(remainderOf(bill).minus(underWay));
-    const raise = lesserOf(rest, raiseOf(bill));
+    const notOrdered = maxOfZeroAnd(outstandingOf(bill).minus(underWay));
+    const raise = lesserOf(notOrdered, raiseOf(bill));
     sources.push(
-      source(`rest ${bill.partnerBillId}`, 'REST', ownedAmount(books, bill, rest.minus(raise))),
+      source(`rest ${bill.partnerBillId}`, 'NOT_ORDERED', ownedAmount(books, bill, notOrdered.minus(raise))),
       source(`raise ${bill.partnerBillId}`, 'RAISE', ownedAmount(books, bill, raise)),
     );
   }

@@ -1,6 +1,6 @@
 /**
  * Allocates each payment, order and bill to rent (OWE-2, OWE-4). The allocation is calculated, and never booked. In the
- * code, an allocation is a `Cover`, and a bill's outstanding amount is its `REST`.
+ * code, an allocation is a `Cover`.
  *
  * A RENT bill is allocated to its own month, and everything else to its owner's oldest rent first. So with a rent of 100
  * a month from July, a paid proposal of 300 for October is allocated to July to September, and October is still owed.
@@ -25,7 +25,15 @@ import {
   type RoofBooks,
   type StoredLimits,
 } from './roof-books.ts';
-import { type CoveredRent, cover, displace, RESTS, type Rents, take, UNDER_WAY } from './take-rent.ts';
+import {
+  type CoveredRent,
+  cover,
+  displace,
+  OUTSTANDING_KINDS,
+  type Rents,
+  take,
+  UNDER_WAY,
+} from './take-rent.ts';
 
 export interface Coverage extends Pick<Earnings, 'months' | 'debts'> {
   readonly rents: Rents;
@@ -191,12 +199,12 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
     const isOwn = (one: CoverSource | Rent) =>
       one.ownerId === source.ownerId && one.partnerOrgId === source.partnerOrgId;
     const ahead = sources
-      .filter((one) => !RESTS.includes(one.kind) && isOwn(one))
+      .filter((one) => !OUTSTANDING_KINDS.includes(one.kind) && isOwn(one))
       .reduce((sum, { left }) => sum.plus(left), NOTHING);
     const own = rents.filter(isOwn).toSorted(frozenLast);
     const isBegun = ({ kind, covers }: CoveredRent) =>
       kind === 'OPENING' || covers.some((one) => one.source.kind === 'PAID');
-    if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, RESTS);
+    if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, OUTSTANDING_KINDS);
     else displace(source, own.filter(isBegun), []);
   }
 }
@@ -207,7 +215,7 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
  */
 function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
   for (const source of [...sources, ...sources]) {
-    if (RESTS.includes(source.kind) || source.left.isZero()) continue;
+    if (OUTSTANDING_KINDS.includes(source.kind) || source.left.isZero()) continue;
     const payable = actsAsProposal(source)
       ? listOldestFirst(source, covering)
       : listOwnMonth(source, covering.rents);
@@ -220,7 +228,7 @@ function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
 /** An unpaid proposal that has lost its rent to a payment may find other rent, or else take that of a raise. */
 function coverUnpaidProposals(covering: Covering, sources: Sources): void {
   for (const source of sources) {
-    if (source.kind !== 'REST' || source.isByRent || source.left.isZero()) continue;
+    if (source.kind !== 'NOT_ORDERED' || source.isByRent || source.left.isZero()) continue;
     const rents = listOwnersRents(source, covering);
     cover(source, rents);
     takeOverRaises(covering.books, source, rents);
@@ -278,7 +286,7 @@ function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimit
 /** Money for a raised RENT bill covers further months, as far as its own month does not need it. */
 function actsAsProposal(source: CoverSource): boolean {
   const { kind, bill } = source;
-  return !source.isByRent || (kind !== 'REST' && bill !== undefined && !raiseOf(bill).isZero());
+  return !source.isByRent || (kind !== 'NOT_ORDERED' && bill !== undefined && !raiseOf(bill).isZero());
 }
 
 function listOwnMonth(source: CoverSource, rents: Rents): Rents {

@@ -6,7 +6,7 @@ import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '.
 import { ownerIn } from '../overview/roof-periods.ts';
 import { type CoverSource, isMoney } from './cover-sources.ts';
 import { allowanceOf, isSameMonth, type RoofBooks, type StoredLimits } from './roof-books.ts';
-import { type CoveredRent, cover, RESTS, type Rents } from './take-rent.ts';
+import { type CoveredRent, cover, OUTSTANDING_KINDS, type Rents } from './take-rent.ts';
 
 const NOTHING = amount(null);
 
@@ -29,11 +29,11 @@ export class OtherOwnerLimits {
   /** The part of this rent that the waiting payments leave to others. */
   roomIn({ month, ownerId, uncovered, covers, amount: whole }: CoveredRent): Amount {
     if (this.#waiting.size === 0) return whole;
-    const rests = covers.filter(({ source }) => RESTS.includes(source.kind));
+    const byUnpaidBills = covers.filter(({ source }) => OUTSTANDING_KINDS.includes(source.kind));
     // An order keeps its limits when it is paid by hand to the month's owner.
     const toOthers = [...this.#waiting].filter((source) => source.ownerId !== ownerId);
     const awaited = toOthers.reduce((sum, one) => sum.plus(maxOfZeroAnd(this.#limitOf(one, month))), NOTHING);
-    return rests.reduce((sum, one) => sum.plus(one.amount), uncovered).minus(awaited);
+    return byUnpaidBills.reduce((sum, one) => sum.plus(one.amount), uncovered).minus(awaited);
   }
 
   /** Without the part that a decision has released. */

@@ -39,7 +39,7 @@ export function listPaidInPeriod(
   const { partnerOrgId } = mapping;
   const isOwnBill = (source: CoverSource) => source.partnerOrgId === partnerOrgId && includes(source.month);
   const isCounted = (source: CoverSource) =>
-    source.kind !== 'REST' &&
+    source.kind !== 'NOT_ORDERED' &&
     source.kind !== 'RAISE' &&
     !(isOwnBill(source) && ['ORDERED', 'DEBT'].includes(source.kind));
   const gotByOthers = rents.filter(
@@ -152,7 +152,8 @@ export function usableOpeningOf(
     return stillOwedOf(`opening ${mapping.partnerOrgId}`, { rents, sources }).negated();
   if (earlier.length === 0) return opening;
   const isOthers = ({ partnerOrgId, kind }: CoverSource) =>
-    kind === 'GIVEN_UP' || (partnerOrgId !== mapping.partnerOrgId && kind !== 'REST' && kind !== 'RAISE');
+    kind === 'GIVEN_UP' ||
+    (partnerOrgId !== mapping.partnerOrgId && kind !== 'NOT_ORDERED' && kind !== 'RAISE');
   const left = rents
     .filter((rent) => earlier.includes(rent.partnerOrgId) && rent.ownerId === ownerId && includes(rent.month))
     .filter((rent) => !period.hasOurRent(rent.month))
@@ -172,7 +173,7 @@ export function usableOpeningOf(
  */
 export function listTakenRent({ rents, sources }: Coverage, partnerOrgId: string): MonthAmount[] {
   const asking = sources.filter(
-    (one) => one.partnerOrgId === partnerOrgId && ['REST', 'ORDERED'].includes(one.kind),
+    (one) => one.partnerOrgId === partnerOrgId && ['NOT_ORDERED', 'ORDERED'].includes(one.kind),
   );
   return asking.map(({ month, left }) => {
     const takes = (source: CoverSource) =>

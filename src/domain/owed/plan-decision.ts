@@ -1,6 +1,6 @@
 /** Works out to which parts a clerk's decision applies, and how it changes the worth of bills (OWE-6). It writes nothing. */
 import { judgeBills } from '../ledger/proposal-check.ts';
-import { remainderOf, worthOf } from '../ledger/worth.ts';
+import { outstandingOf, worthOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import type { Text } from '../text.ts';
@@ -191,7 +191,9 @@ export function listExcesses(books: RoofBooks, ownerId: string, currentMonth: st
       const isCuttable = bill.verdict === 'VERIFIED' && !bill.isInOrder && !bill.isApproved;
       if (!isCuttable || judgement === undefined) return [];
       // The check does not compare a RENT bill with our books, but other money may have covered its month.
-      const unfounded = sources.find((one) => one.kind === 'REST' && one.isByRent && one.bill === bill)?.left;
+      const unfounded = sources.find(
+        (one) => one.kind === 'NOT_ORDERED' && one.isByRent && one.bill === bill,
+      )?.left;
       const excess = lesserOf(
         unfounded?.greaterThan(judgement.excess) ? unfounded : amount(judgement.excess),
         amount(judgement.rest),
@@ -216,7 +218,7 @@ export function listCuttable(
   for (const bill of debt.isZero() ? [] : books.bills) {
     const isFree =
       bill.verdict === 'VERIFIED' && !bill.isInOrder && !excesses.some((one) => one.bill === bill);
-    const excess = lesserOf(debt, remainderOf(bill));
+    const excess = lesserOf(debt, outstandingOf(bill));
     if (
       !isFree ||
       excess.isZero() ||

@@ -46,7 +46,7 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
 /** The newest proposal bears the shortage, so that its own state decides whether a raise gives way. */
 function takeFromLaterProposals(proposal: CoverSource, rents: Rents): void {
   const isLater = ({ source }: Cover) =>
-    source.kind === 'REST' && !source.isByRent && source.month > proposal.month;
+    source.kind === 'NOT_ORDERED' && !source.isByRent && source.month > proposal.month;
   for (const rent of rents)
     for (const later of rent.covers.filter(isLater)) release(later, rent, later.amount);
   cover(proposal, rents);

@@ -1,7 +1,7 @@
 /** Lists the rent that the owners of a station have earned, and the deductions that exceed it (OWE-1). */
 
 import { earningsOf, isAgreed } from '../ledger/earnings.ts';
-import { countedOf, remainderOf } from '../ledger/worth.ts';
+import { countedOf, outstandingOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, maxOfZeroAnd, sumOf } from '../money.ts';
 import { addMonths } from '../month.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
@@ -72,7 +72,7 @@ export function listEarnings(books: RoofBooks): Earnings {
         ? amount(countedOf(bill).rent).minus(amount(ours?.rent))
         : amount(null);
     const kept = maxOfZeroAnd(amount(bill.kept).minus(maxOfZeroAnd(earned)));
-    const unpaid = lesserOf(lesserOf(kept, amount(bill.keptNow)), remainderOf(bill));
+    const unpaid = lesserOf(lesserOf(kept, amount(bill.keptNow)), outstandingOf(bill));
     rents.push({ ...own(bill, kept.minus(unpaid)), kind: 'PLAIN' }, { ...own(bill, unpaid), kind: 'KEPT' });
   }
   const isPositive = (one: OwnedAmount) => one.amount.greaterThan(0);

@@ -22,7 +22,7 @@ export type Rents = readonly CoveredRent[];
 
 /** The covers that a source may displace. A displaced source has that amount left again. */
 export type Weaker = readonly (SourceKind | 'FOR_OTHER_OWNER')[];
-export const RESTS: Weaker = ['REST', 'RAISE'];
+export const OUTSTANDING_KINDS: Weaker = ['NOT_ORDERED', 'RAISE'];
 export const UNDER_WAY: Weaker = ['ORDERED', 'REPORTED'];
 
 /**
@@ -36,7 +36,7 @@ export function cover(
   roomIn?: (rent: CoveredRent) => Amount,
   isForOtherOwner = false,
 ): void {
-  const rounds: readonly Weaker[] = RESTS.includes(source.kind) ? [[]] : [[], RESTS];
+  const rounds: readonly Weaker[] = OUTSTANDING_KINDS.includes(source.kind) ? [[]] : [[], OUTSTANDING_KINDS];
   for (const weaker of rounds)
     for (const rent of rents) {
       if (source.left.isZero()) return;

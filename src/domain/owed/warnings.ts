@@ -1,6 +1,6 @@
 /** Chooses the warnings that a clerk sees before a verdict or a decision. None of them refuses anything (OWE-16, OWE-18). */
 import { hasAccepted, listUnaccepted, withheldOf } from '../ledger/earnings.ts';
-import { countedOf, remainderOf } from '../ledger/worth.ts';
+import { countedOf, outstandingOf } from '../ledger/worth.ts';
 import { amount } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
 import { calculateAccounts, type OpenItem } from './accounts.ts';
@@ -70,7 +70,7 @@ function warnOfLaterBills(books: RoofBooks, bill: RoofBill, ownerId: string): Wa
   const listLater = (direction: Direction) =>
     listLaterDifferences(books, { ownerId, month: bill.month }, direction);
   const own = findDifference(books, bill, countedOf(bill));
-  const unpaid = remainderOf(bill).minus(own?.direction === 'MORE' ? own.amount : 0);
+  const unpaid = outstandingOf(bill).minus(own?.direction === 'MORE' ? own.amount : 0);
   const including = listLater('MORE').filter((one) => one.amount.greaterThanOrEqualTo(unpaid));
   if (unpaid.greaterThan(0) && including.length > 0) return [billedLater(including)];
   const opposite =

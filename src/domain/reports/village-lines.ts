@@ -127,7 +127,7 @@ export function listVillageLines(
       })),
     ...roof.accounts
       .filter((account) => account.ownerId === ownerId)
-      .flatMap((account) => unpaidOf(account, period, currentMonth) ?? [])
+      .flatMap((account) => unpaidDueRentOf(account, period, currentMonth) ?? [])
       .map((unpaid) => ({ ...lineOf(householdName, 'UNPAID'), ...unpaid, ...rentOf(unpaid.months) })),
   ]);
   const lastOwner = roof.owners.findLast(({ fromMonth }) => (fromMonth ?? '') <= period.monthTo)!;
@@ -143,7 +143,7 @@ function isInPeriod({ time, billYearMonth, coveredMonths }: Transfer, period: Vi
 }
 
 /** Rent from before the period counts too, so that a short period hides no arrears. */
-function unpaidOf({ openItems }: OwnerAccount, { monthTo }: VillagePeriod, currentMonth: string) {
+function unpaidDueRentOf({ openItems }: OwnerAccount, { monthTo }: VillagePeriod, currentMonth: string) {
   const due = openItems.filter(
     ({ reason, month, dueMonth }) =>
       REASONS_OF_RENT.some((one) => one === reason) && month <= monthTo && dueMonth <= currentMonth,

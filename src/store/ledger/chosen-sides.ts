@@ -11,7 +11,7 @@ import { EnteredPush } from '../entities/owed.ts';
 import type { PartnerMonth } from '../payments/results/paid-amounts.ts';
 import { AS, alias, type Columns, insertInto, is, pick, type Statement, sql } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
-import { unpaidOf, type ValuedColumns } from './worth.ts';
+import { outstandingOf, type ValuedColumns } from './worth.ts';
 
 const asked = alias(AskedVerdict);
 const bill = alias(PartnerBill, 'b');
@@ -104,7 +104,7 @@ type JudgedColumns = Columns<'paymentStatus' | 'partnerQueryStatus'> & ValuedCol
 /** Once the partner pays by itself, a paid bill's status no longer says that it is paid (FLW-2). */
 export const isPaidWithoutVerdict = (of: JudgedColumns) =>
   sql`${is(of.partnerQueryStatus, 'NOT_VERIFIED')} AND (${is(of.paymentStatus, 'PAID')}
-    OR (${is(of.paymentStatus, 'NOT_APPLICABLE')} AND ${of.paidAmount} > 0 AND ${unpaidOf(of)} = 0))`;
+    OR (${is(of.paymentStatus, 'NOT_APPLICABLE')} AND ${of.paidAmount} > 0 AND ${outstandingOf(of)} = 0))`;
 
 /** Only the verdicts that a clerk can give, which are those of partners for which we pay. */
 export async function countAskedVerdicts(db: Db): Promise<number> {

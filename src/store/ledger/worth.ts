@@ -24,7 +24,7 @@ export function payableValueOf(bill: ValuedColumns): Statement {
   return sql`GREATEST(LEAST(${asked}, COALESCE(${bill.cutTo}, ${asked})), COALESCE(${bill.raisedTo}, 0))`;
 }
 
-export function unpaidOf(bill: ValuedColumns): Statement {
+export function outstandingOf(bill: ValuedColumns): Statement {
   return sql`GREATEST(0, ${payableValueOf(bill)} - ${bill.paidAmount})`;
 }
 

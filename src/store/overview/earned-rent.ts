@@ -8,7 +8,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { keepsRulesOf050 } from '../ledger/accepted-amounts.ts';
-import { countedOf, unpaidOf } from '../ledger/worth.ts';
+import { countedOf, outstandingOf } from '../ledger/worth.ts';
 import { AS, alias, integers, is, pick, type Statement, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
@@ -19,7 +19,7 @@ const other = alias(StationMappingTable, 'other');
 const partner = alias(PartnerTable, 'p');
 
 const IS_VERIFIED = is(bill.partnerQueryStatus, 'VERIFIED');
-const IS_AGREED = sql`(${IS_VERIFIED} OR (${bill.paidAmount} > 0 AND ${unpaidOf(bill)} = 0))`;
+const IS_AGREED = sql`(${IS_VERIFIED} OR (${bill.paidAmount} > 0 AND ${outstandingOf(bill)} = 0))`;
 const ACCEPTED_DEDUCTION = memberText(bill.acceptedAmounts, 'deduction');
 const IS_AGREED_RENT = sql`${is(bill.paymentBasis, 'RENT')} AND ${IS_AGREED}`;
 const RENT = sql`IF(${IS_AGREED_RENT}, ${countedOf(bill, 'rent')}, ${difference.platformRent})`;

@@ -15,7 +15,7 @@ import { BillLock } from '../entities/payment.ts';
 import { PaymentFailure } from '../entities/payment-result.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { hasFailedPayment, isInOrder } from '../ledger/in-order-or-failed.ts';
-import { billedAmountOf, unpaidOf } from '../ledger/worth.ts';
+import { billedAmountOf, outstandingOf } from '../ledger/worth.ts';
 import { hasFirstObstacle, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
@@ -114,9 +114,9 @@ export async function readExpected(
   };
 }
 
-/** Bills with the same partner, payment status and obstacles. `rest` is their worth less what is paid, and `billed` their own rent. */
+/** Bills with the same partner, payment status and obstacles. `billed` is their own rent. */
 export type ObstacleGroup = BillGroup &
-  Readonly<Record<'partnerOrgId' | 'obstacles' | 'rest' | 'billed', string>>;
+  Readonly<Record<'partnerOrgId' | 'obstacles' | 'outstanding' | 'billed', string>>;
 
 /** @param by the metrics need no obstacles, and save their look-ups */
 export async function listBillGroups(
@@ -129,7 +129,7 @@ export async function listBillGroups(
                ${by === 'STATUS' ? '' : obstaclesOfBill(monthBill, 'ALL')} ${AS.text('obstacles')},
                COUNT(*) ${AS.text('bills')}, SUM(${BILLED}) ${AS.text('rent')},
                SUM(GREATEST(0, ${monthBill.paidAmount} - ${BILLED})) ${AS.text('paidBeyondRent')},
-               SUM(${unpaidOf(monthBill)}) ${AS.text('rest')}, SUM(${monthBill.rent}) ${AS.text('billed')},
+               SUM(${outstandingOf(monthBill)}) ${AS.text('outstanding')}, SUM(${monthBill.rent}) ${AS.text('billed')},
                SUM(${monthBill.paidAmount}) ${AS.text('paid')}, SUM(${monthBill.currentPayable}) ${AS.text('payable')}
           FROM ${monthBill.by('idx_partner_bill_list')} WHERE ${monthBill.billYearMonth} = ${month}
          GROUP BY 1, 2, 3`,

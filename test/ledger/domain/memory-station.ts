@@ -141,7 +141,7 @@ export class MemoryStation {
   order(month: number): this {
     this.orders.push({
       month,
-      amount: this.restOf(month),
+      amount: this.outstandingOf(month),
       ...this.partiesIn(month),
       paid: 0,
       isLocked: true,
@@ -236,7 +236,7 @@ export class MemoryStation {
     return total([this.earlierPayments.get(month) ?? 0, ...byOrders]);
   }
 
-  restOf(month: number): number {
+  outstandingOf(month: number): number {
     const { basis, rent, proposal, deduction } = this.bills.get(month)!;
     return Math.max(
       0,
@@ -315,7 +315,8 @@ export class MemoryStation {
         partnerOrgId: PARTNER,
         partnerBillId: bill.month,
         cameMonth: bill.month,
-        paymentStatus: Number(bill.paid) > 0 && this.restOf(numberOf(bill.month)) === 0 ? 'PAID' : 'PAYABLE',
+        paymentStatus:
+          Number(bill.paid) > 0 && this.outstandingOf(numberOf(bill.month)) === 0 ? 'PAID' : 'PAYABLE',
         isBlocked: false,
         isApproved: false,
         keptNow: bill.approval?.keepsExcess && !bill.approval.isEnded ? bill.approval.excess : '0.00',

@@ -30,7 +30,7 @@ function committedOf(station: MemoryStation, includes: (month: number) => boolea
   const isClaiming = (month: number) => station.canPay(month) || station.findOrder(month) !== undefined;
   const months = [...station.bills.keys()].filter(includes);
   return total(
-    months.map((month) => station.paidFor(month) + (isClaiming(month) ? station.restOf(month) : 0)),
+    months.map((month) => station.paidFor(month) + (isClaiming(month) ? station.outstandingOf(month) : 0)),
   );
 }
 

@@ -228,7 +228,7 @@ describe('the check of proposals, over any history', () => {
             reach('a bill that is not due', result === 'NOT_DUE');
           }
           for (const month of [...station.bills.keys()].filter((one) => station.canPay(one)))
-            if (share !== null) station.pay(month, rounded(station.restOf(month) * share));
+            if (share !== null) station.pay(month, rounded(station.outstandingOf(month) * share));
             else if (station.findOrder(month) === undefined) station.order(month);
         };
         for (const { rent, deduction, share, change } of months) {
@@ -239,7 +239,9 @@ describe('the check of proposals, over any history', () => {
           if (!waits) unproposed = 0;
           // A quarter across a change would have to be proposed apart.
           // Money for the seller first covers the seller's own months, so a late sale may hold the bills of these (OWE-4).
-          const isOwed = [...station.bills.keys()].some((one) => one < month && station.restOf(one) > 0);
+          const isOwed = [...station.bills.keys()].some(
+            (one) => one < month && station.outstandingOf(one) > 0,
+          );
           const monthsAgo = change?.subject === 'OWNER' && isOwed ? 0 : change?.monthsAgo;
           if (change !== null && !isQuarterly) station.change(change.subject, month - monthsAgo!);
           payAll(share);

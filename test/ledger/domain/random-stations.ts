@@ -67,7 +67,9 @@ function propose(
   const unclaimed =
     station.opening +
     ourRentOf(station, (one) => one <= lastMonthPaidBy(station, month)) -
-    total(earlier.map((bill) => bill.deduction + station.paidFor(bill.month) + station.restOf(bill.month))) -
+    total(
+      earlier.map((bill) => bill.deduction + station.paidFor(bill.month) + station.outstandingOf(bill.month)),
+    ) -
     deduction;
   const amounts = { NET: rent - deduction, UNCLAIMED: unclaimed, 'UNCLAIMED + 0.01': unclaimed + 0.01 };
   const isNamed = typeof kind === 'string' && kind !== 'RENT';
@@ -130,7 +132,7 @@ export function makeStation(drawn: RandomBooks): MemoryStation {
   for (const { month, proposal, deduction, approval, ...one } of months) {
     if (one.lacking === 'theirs') continue;
     propose(station, month, proposal, deduction);
-    const rest = station.restOf(month);
+    const rest = station.outstandingOf(month);
     if (rest === 0) continue;
     if (approval !== null && station.refresh().canApprove(month))
       station.approve(month, { keepsExcess: approval === 'keeping' });
@@ -229,7 +231,7 @@ export function playEvent(
       return pick(
         station.orders.filter(({ isLocked }) => isLocked),
         ({ month, amount }) => {
-          const isListed = station.canPay(month) && amount <= station.restOf(month);
+          const isListed = station.canPay(month) && amount <= station.outstandingOf(month);
           if (isListed) onRelease(month);
           station.pay(month, isListed ? rounded(amount * event.share) : 0);
         },
@@ -265,7 +267,7 @@ export function ourRentOf({ ourRents }: MemoryStation, includes: (month: number)
 
 /** A RENT bill that is paid in full counts although it is rejected. */
 function listCounting(station: MemoryStation, includes: (month: number) => boolean): Bill[] {
-  const isPaid = (month: number) => station.paidFor(month) > 0 && station.restOf(month) === 0;
+  const isPaid = (month: number) => station.paidFor(month) > 0 && station.outstandingOf(month) === 0;
   return [...station.bills.values()].filter(
     ({ month, isRejected, basis }) => includes(month) && (!isRejected || (basis === 'RENT' && isPaid(month))),
   );

@@ -283,7 +283,7 @@ export class AnyClerk {
   #uncoveredMoney(): number {
     const { sources } = coverRents(this.roof.books());
     return total(
-      sources.map(({ kind, left }) => (kind === 'REST' || kind === 'RAISE' ? 0 : left.toNumber())),
+      sources.map(({ kind, left }) => (kind === 'NOT_ORDERED' || kind === 'RAISE' ? 0 : left.toNumber())),
     );
   }
 
@@ -406,7 +406,7 @@ export class AnyClerk {
   #assertBridge(): void {
     const { sources, rents } = coverRents(this.roof.books());
     const isAsking = ({ kind, bill }: (typeof sources)[number]) =>
-      ['REST', 'RAISE', 'ORDERED'].includes(kind) && bill!.verdict === 'VERIFIED';
+      ['NOT_ORDERED', 'RAISE', 'ORDERED'].includes(kind) && bill!.verdict === 'VERIFIED';
     const forOthers = rents.flatMap(({ covers }) =>
       covers.filter((one) => one.isForOtherOwner && isAsking(one.source)),
     );

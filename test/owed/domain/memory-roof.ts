@@ -6,7 +6,7 @@ import { NOTHING_OF_OURS } from '../../../src/domain/ledger/chosen-side.ts';
 import type { PaymentCycle } from '../../../src/domain/ledger/payment-terms.ts';
 import { project } from '../../../src/domain/ledger/projection.ts';
 import { type Judgement, judgeBills } from '../../../src/domain/ledger/proposal-check.ts';
-import { remainderOf } from '../../../src/domain/ledger/worth.ts';
+import { outstandingOf } from '../../../src/domain/ledger/worth.ts';
 import { ownerIn, ownersOf } from '../../../src/domain/overview/roof-periods.ts';
 import { calculateAccounts, isOpenWork, reasonIn } from '../../../src/domain/owed/accounts.ts';
 import { coverRents } from '../../../src/domain/owed/cover.ts';
@@ -291,7 +291,7 @@ export class MemoryRoof {
   payableOf(month: number, partner = this.partner): number {
     const bill = this.billOf(month, partner);
     const isPayable = bill !== undefined && ['PAYABLE', 'PARTIALLY_PAID'].includes(bill.paymentStatus);
-    return isPayable && !bill.isInOrder && !bill.isBlocked ? remainderOf(bill).toNumber() : 0;
+    return isPayable && !bill.isInOrder && !bill.isBlocked ? outstandingOf(bill).toNumber() : 0;
   }
 
   /** By partner and month, such as `A9`. */

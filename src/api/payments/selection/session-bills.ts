@@ -210,8 +210,8 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
         'payable',
       ),
       notSelectable: totalsByReason(groups, 'rent'),
-      notPayable: totalsByReason(others, 'rest'),
-      nothingDue: totalsByReason(nothingDue, 'rest'),
+      notPayable: totalsByReason(others, 'outstanding'),
+      nothingDue: totalsByReason(nothingDue, 'outstanding'),
       differingChosen: figures.differingChosen,
       blockedChosen: groups.reduce(
         (sum, group) => sum + (reasonOf(group) === null ? 0 : Number(group.chosenBills)),
@@ -223,7 +223,7 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
       unfinishedBills: Math.max(0, figures.partnerBills - totalOf(groups, 'rent').bills),
       byObstacle: OBSTACLE_CODES.flatMap((obstacle) => {
         const some = groups.filter((group) => readObstacles(group.obstacles)[0] === obstacle);
-        return some.length === 0 ? [] : { obstacle, ...totalOf(some, 'rest') };
+        return some.length === 0 ? [] : { obstacle, ...totalOf(some, 'outstanding') };
       }),
     };
   },
@@ -314,13 +314,13 @@ function filterOf(
 const reasonOf = (row: { readonly obstacles: string }) => reasonAgainst(readObstacles(row.obstacles));
 
 /** Of the bills that cannot be selected, the most frequent reason first. */
-function totalsByReason(groups: readonly CandidateGroup[], money: 'rent' | 'rest') {
+function totalsByReason(groups: readonly CandidateGroup[], money: 'rent' | 'outstanding') {
   return [...Map.groupBy(groups, reasonOf)]
     .flatMap(([reason, ofReason]) => (reason === null ? [] : { reason, ...totalOf(ofReason, money) }))
     .sort((one, other) => other.bills - one.bills);
 }
 
-function totalOf(groups: readonly CandidateGroup[], money: 'payable' | 'rent' | 'rest') {
+function totalOf(groups: readonly CandidateGroup[], money: 'payable' | 'rent' | 'outstanding') {
   return {
     bills: groups.reduce((sum, { bills }) => sum + Number(bills), 0),
     amount: moneyText(sumOf(groups.map((group) => group[money]))),

@@ -67,7 +67,7 @@ export async function listPayableMonths(db: Db, stationIds: readonly string[]): 
         HAVING amount > 0 ORDER BY ${month}`,
   );
   const paid = await readPaidMonths(db, rows, ({ kind }) =>
-    ['REST', 'RAISE', 'ORDERED', 'REPORTED'].includes(kind),
+    ['NOT_ORDERED', 'RAISE', 'ORDERED', 'REPORTED'].includes(kind),
   );
   return [...paid].map(([{ listedId, ...row }, paidMonths]) => ({
     ...row,

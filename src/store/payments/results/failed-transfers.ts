@@ -7,7 +7,7 @@ import { OrderBillNames } from '../../entities/payment-list.ts';
 import { PaymentFailure } from '../../entities/payment-result.ts';
 import { wanted } from '../../ledger/bill-page.ts';
 import { hasFailedPayment, isInOrder } from '../../ledger/in-order-or-failed.ts';
-import { unpaidOf } from '../../ledger/worth.ts';
+import { outstandingOf } from '../../ledger/worth.ts';
 import type { IdPageRequest } from '../../lists/id-page.ts';
 import { namesToPayIn } from '../../lists/month-names.ts';
 import { joinByPlatformStation } from '../../lists/names.ts';
@@ -24,7 +24,7 @@ const last = alias(PaymentFailure, 'last_failure');
 const BILLS_AT_ONCE = 2_000;
 
 /** A failed transfer stays listed if its partner has begun to pay by itself, although nothing is payable then (FLW-2). */
-const UNPAID = sql`IF(${is(bill.paymentStatus, 'NOT_APPLICABLE')}, ${unpaidOf(bill)}, ${bill.currentPayable})`;
+const UNPAID = sql`IF(${is(bill.paymentStatus, 'NOT_APPLICABLE')}, ${outstandingOf(bill)}, ${bill.currentPayable})`;
 
 export interface FailedTransferFilter {
   readonly partnerOrgId: string | null;

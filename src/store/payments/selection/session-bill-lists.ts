@@ -71,7 +71,7 @@ function proposalOf(partnerOrgId: string): Statement {
  * The worth of the snapshot's bill less its paid amount, whether it can be paid now or not (AMT-1). To save a look-up
  * for each bill, an unpaid bill of a partner without proposals counts with a raise or cut only while it is payable.
  */
-function restOf(partnerOrgId: string): Statement {
+function outstandingOfSnapshot(partnerOrgId: string): Statement {
   const byRent = sql`${snapshot.partnerRent} - ${snapshot.deductionAmount} - ${snapshot.freezeAmount}`;
   const byBill = sql`IF(${snapshot.paidAmount} > 0 OR ${hasProposals(partnerOrgId)},
     (SELECT ${payableValueOf(bill)} FROM ${ITS_BILL}), NULL)`;
@@ -176,7 +176,7 @@ export function sumCandidates(db: Db, session: SelectingSession, filter: BillsOf
     sql`SELECT ${pick(snapshot, 'paymentStatus')}, ${obstaclesOfSnapshot(session, 'UP_TO_ORDER')} ${AS.text('obstacles')},
                COUNT(*) ${AS.text('bills')}, SUM(${countChosen(session.sessionId)}) ${AS.text('chosenBills')},
                SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')},
-               SUM(${restOf(session.partnerOrgId)}) ${AS.text('rest')}
+               SUM(${outstandingOfSnapshot(session.partnerOrgId)}) ${AS.text('outstanding')}
         ${candidatesOf(session, filter)} GROUP BY 1, 2`,
   );
 }

@@ -106,10 +106,10 @@ async function askAboutReplacedCards<Row extends CardRow>(
     (one) => one.card !== null && isReplacedCard(one.roof, one.card, ownerOf(one).id),
   );
   if (replaced.length === 0) return [];
-  const unpaidOf = await readUnpaidRent(review, replaced);
+  const unpaidRentOf = await readUnpaidRent(review, replaced);
   const answered = await review.context.ask!(
     replaced.map((one) => ({
-      ...doubtOfCard(one.roof, one.card!, ownerOf(one).id, unpaidOf(one.roof, [ownerOf(one)])),
+      ...doubtOfCard(one.roof, one.card!, ownerOf(one).id, unpaidRentOf(one.roof, [ownerOf(one)])),
       rowNo: one.row.rowNo,
     })),
   );

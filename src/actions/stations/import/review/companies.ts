@@ -13,12 +13,12 @@ export async function reviewCompanies(review: Review, rows: readonly KnownRow[])
   });
   const isFormer = ({ mapping, name }: (typeof moved)[number]) =>
     mapping.companies.slice(0, -1).some(({ value }) => known.withId(value!)?.name === name);
-  const unpaidOf = await readUnpaidRent(review, moved);
+  const unpaidRentOf = await readUnpaidRent(review, moved);
   // Other requests refuse a former company, and change no mapping without a partner (HIS-7).
   const asked = moved.filter((one) => isInteractive || (one.hasPartner && !isFormer(one)));
   const answered = await askAbout(review, asked, (one) => {
     const { roof, mapping, name } = one;
-    const unpaid = unpaidOf(roof, roof.owners);
+    const unpaid = unpaidRentOf(roof, roof.owners);
     return doubtOfCompany(roof, mapping, { name, isFormer: isFormer(one), unpaid, currentMonth });
   });
   for (const [{ decision, mapping, hasPartner }, { answer, when }] of answered) {

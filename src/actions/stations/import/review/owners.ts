@@ -97,7 +97,7 @@ export function refuseTwoOwners(rows: readonly ComparedRow[]): void {
 async function askAboutOwners(review: Review, rows: readonly KnownRow[]) {
   if (rows.length === 0) return [];
   const { store, currentMonth } = review;
-  const unpaidOf = await readUnpaidRent(review, rows);
+  const unpaidRentOf = await readUnpaidRent(review, rows);
   const registers = await listRegisters(
     store,
     rows.flatMap(({ roof, cells }) => (cells.idNumber == null ? [] : roof.station.id)),
@@ -106,7 +106,7 @@ async function askAboutOwners(review: Review, rows: readonly KnownRow[]) {
     doubtOfOwner(roof, {
       newAccountNo: card !== null && isNewNumber(roof, card) ? card.accountNo : undefined,
       name: cells.householdName!,
-      unpaid: unpaidOf(roof, roof.owners.slice(-1)),
+      unpaid: unpaidRentOf(roof, roof.owners.slice(-1)),
       currentMonth,
     }),
   );

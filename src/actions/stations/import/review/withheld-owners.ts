@@ -41,7 +41,7 @@ export const ownersOfWithheldRows: DoubtFinder = async (store, _partnerOrgId, _t
       return roof && name && identifyOwner(roof, name) === 'OTHER' ? { row, roof, name } : [];
     });
     if (differing.length === 0) return [];
-    const unpaidOf = await readUnpaidRent({ store, currentMonth }, differing);
+    const unpaidRentOf = await readUnpaidRent({ store, currentMonth }, differing);
     const doubts = new Map(
       differing.map(({ row, roof, name }) => {
         // The review must find the same difference, so that the answer still holds when the row is released.
@@ -50,7 +50,7 @@ export const ownersOfWithheldRows: DoubtFinder = async (store, _partnerOrgId, _t
           newAccountNo:
             payee !== null && isNewNumber(roof, writtenCardOf(store, payee)) ? payee.accountNo : undefined,
           name,
-          unpaid: unpaidOf(roof, roof.owners.slice(-1)),
+          unpaid: unpaidRentOf(roof, roof.owners.slice(-1)),
           currentMonth,
         });
         return [row, [skippedIn(row) === undefined ? doubt : ofUnwrittenRow(doubt, LEFT_OUT)]];
@@ -67,13 +67,13 @@ export async function reviewOwnersOfRefusedRows(review: Review, rows: readonly C
       one.roof !== null && identifyOwner(one.roof, one.cells.householdName ?? null) === 'OTHER',
   );
   if (differing.length === 0) return;
-  const unpaidOf = await readUnpaidRent(review, differing);
+  const unpaidRentOf = await readUnpaidRent(review, differing);
   await review.context.ask!(
     differing.map(({ row, roof, cells }) => {
       const doubt = doubtOfOwner(roof, {
         newAccountNo: undefined,
         name: cells.householdName!,
-        unpaid: unpaidOf(roof, roof.owners.slice(-1)),
+        unpaid: unpaidRentOf(roof, roof.owners.slice(-1)),
         currentMonth: review.currentMonth,
       });
       return { ...ofUnwrittenRow(doubt, REFUSED), rowNo: row.rowNo };
