@@ -1,4 +1,7 @@
-/** Turns a station's coverage into one account for each owner, with its open parts and their reasons (OWE-3). */
+/**
+ * Calculates an account for each owner of a station. The allocation of payments to rent (`cover.ts`) shows what is
+ * still unsettled, and each unsettled amount becomes an open item with a reason (OWE-3).
+ */
 
 import { isAgreed } from '../ledger/earnings.ts';
 import { isPayableStatus } from '../ledger/payment-status.ts';
@@ -33,25 +36,34 @@ import type { Cover, CoveredRent } from './take-rent.ts';
 
 export interface OpenItem extends PartnerMonth {
   readonly ownerId: string;
-  /** The company of its month's period, or the company that has paid a debt. Decisions go by it. */
+  /**
+   * The project company that owns the plant in the item's month. For an owner's debt, it is the company that made the
+   * payment. Clerks' decisions use this company to choose a bill.
+   */
   readonly projectCompanyId: string;
-  /** Totals and lists show it under this company. The two differ only after a move (BAL-7). */
+  /**
+   * The project company under which totals and lists show the item. It differs from `projectCompanyId` only after the
+   * station has moved to another company (BAL-7).
+   */
   readonly payingCompanyId: string;
-  /** Never NOT_DUE, because parts do not depend on the date; see `reasonIn`. */
+  /** Never NOT_DUE, because open items are calculated without today's date. `reasonIn` adds that reason for display. */
   readonly reason: OwedReason;
   /** Positive if we owe it, negative if the owner does. */
   readonly amount: string;
   readonly dueMonth: string;
-  /** It is open work from this month on. Null: not until something else happens. */
+  /**
+   * The month from which the item needs a clerk's action and appears in the inbox. Null if the passing of time alone
+   * will not put it there.
+   */
   readonly workMonth: string | null;
-  /** The payment or debt that has gone to the wrong owner, or is too much. */
+  /** The id of the payment or debt behind the item, if money went to the wrong owner or the owner has a debt. */
   readonly paymentId: string | null;
 }
 
 export interface OwnerAccount {
   readonly ownerId: string;
   readonly householdName: string | null;
-  /** Earned less received. Advances are not in it. */
+  /** The owner's rent less deductions and the money received. Advances are not included. */
   readonly balance: string;
   /** Oldest first. */
   readonly openItems: readonly OpenItem[];
@@ -59,19 +71,24 @@ export interface OwnerAccount {
 }
 
 export interface RoofAccounts extends Coverage {
-  /** All present owners, oldest first, and then those with money whose sale was taken back. */
+  /** First the station's owners, oldest first. Then the buyers of cancelled sales who still have open items. */
   readonly accounts: readonly OwnerAccount[];
 }
 
-/** A part before its months are known. */
+/** An open item whose `dueMonth` and `workMonth` are not calculated yet. */
 export interface Found extends OwnedAmount, Pick<OpenItem, 'reason' | 'paymentId'> {
   /** Default: `projectCompanyId`. */
   readonly payingCompanyId?: string;
-  /** An order may still fail, so it is no open work yet. */
+  /** The payment to the wrong owner is not booked yet and may still fail, so the item does not go to the inbox. */
   readonly isUnderWay?: boolean;
-  /** It is a debt from a payment, rent that a failed transfer should have paid, or rent of a month that we have partly paid. */
+  /**
+   * The item results from one of our payments: it is an overpayment, rent paid to the wrong owner, the rent of a failed
+   * transfer, or the unpaid rent of a month that we have partly paid.
+   */
   readonly followsPayment?: boolean;
-  /** It stands for this shortfall, and has its age. */
+  /**
+   * Set if the item represents a shortfall (see `shortfall.ts`). The item is then aged from the shortfall's beginning.
+   */
   readonly shortfall?: Shortfall;
 }
 
@@ -115,7 +132,10 @@ export function calculateAccounts(books: RoofBooks): RoofAccounts {
   return { ...coverage, accounts };
 }
 
-/** Money that we have sent stays listed, even if its partner has begun to pay by itself (FLW-2). */
+/**
+ * Whether the item results from a payment or order of ours. Such items stay in the account even after the partner has
+ * begun to pay its households itself (FLW-2).
+ */
 function isOfOurPayment({ reason, isUnderWay, followsPayment }: Found): boolean {
   return reason === 'IN_ORDER' || isUnderWay === true || followsPayment === true;
 }
@@ -127,7 +147,7 @@ export function hasOrderPaid({ rents }: Coverage, of: PartnerMonth): boolean {
   );
 }
 
-/** The reason that people see in this month. */
+/** The reason to display in the current month. Unpaid rent is shown as NOT_DUE until its due month. */
 export function reasonIn(
   { reason, dueMonth }: Pick<OpenItem, 'reason' | 'dueMonth'>,
   currentMonth: string,
@@ -164,11 +184,15 @@ function listOwed(books: RoofBooks, rent: CoveredRent): Found[] {
 export function reasonOfUncovered(books: RoofBooks, rent: CoveredRent): OwedReason {
   if (rent.kind !== 'PLAIN') return rent.kind === 'FROZEN' ? 'FROZEN' : 'NOT_PROPOSED';
   if (billOf(books, rent) === undefined) return 'NO_BILL';
-  // Our rent counts only until the verdict, so the amount that a RENT bill lacks waits for that too.
+  // A rent-based bill that awaits verification may ask for less than our rent. The missing amount awaits the
+  // verification too, because the clerk may accept the lower rent.
   return awaitsVerdict(books, rent) ? 'TO_CHECK' : 'NOT_PROPOSED';
 }
 
-/** Rent that a payment, a debt or a decision covers is not owed. A bill's rent stands under the bill's partner. */
+/**
+ * The open item that remains although the rent is allocated: the rent went to another owner, is in a payment order, or
+ * is in an unpaid bill. Returns no item if a payment, a debt or a waiver has settled the rent.
+ */
 function owedDespite({
   source,
   isForOtherOwner,
@@ -180,19 +204,23 @@ function owedDespite({
     ];
   if (kind === 'ORDERED' || kind === 'REPORTED') return [{ reason: 'IN_ORDER', paymentId: null }];
   if (kind !== 'NOT_ORDERED' && kind !== 'RAISE') return [];
-  // The rent is due if this reason is shown, so a bill that is not due blocks it.
+  // TO_PAY is displayed only once the rent is due. If its bill is still not payable then, the rent is BLOCKED.
   const isPayable = isPayableStatus(bill!.paymentStatus) && !bill!.isBlocked;
   const reason = bill!.verdict !== 'VERIFIED' ? 'TO_CHECK' : isPayable ? 'TO_PAY' : 'BLOCKED';
   return [{ reason, paymentId: null, followsPayment: bill!.hasFailed === true }];
 }
 
-/** Up to its opening balance, a later mapping's partner must propose the rent that the earlier ones have left. */
+/**
+ * When a station passes to a new partner, the new partner takes over the earlier partners' rent that no bill asks for,
+ * up to the opening balance of its station mapping. This function moves those open items to the new partner (OWE-1).
+ */
 function takeOver(books: RoofBooks, { months, rents }: Coverage, owed: readonly Found[]): Found[] {
   let openItems = [...owed];
   for (const mapping of books.mappings.filter(({ opening }) => amount(opening).greaterThan(0))) {
     const { partnerOrgId } = mapping;
     const earlier = listEarlierPartners(books, mapping, months);
-    // The partner has no bill of an earlier owner.
+    // Only the rent of the owner at the mapping's start is taken over. The new partner has no bill with which it could
+    // pay a previous owner.
     const { ownerId } = ownerIn(books.owners, mapping.activeFromMonth);
     let left = rents
       .filter((rent) => rent.partnerOrgId !== partnerOrgId)
@@ -231,7 +259,8 @@ function listDebts(books: RoofBooks, { rents, sources }: Coverage): Found[] {
   const tooMuch = sources.flatMap((source) => {
     const { kind, bill, left } = source;
     if (!isOwnersDebt(source)) return [];
-    // A bill's refund goes back to its payee, so money that the owners have settled is refunded in the account.
+    // Only a payment to the bill's payee can count as an overpaid bill, because a bill's refund comes from that payee.
+    // Money that a decision has moved to another owner (SETTLED) is PAID_TOO_MUCH instead.
     const isPayees = books.payments.some(({ id }) => id === source.id);
     const overpaid = kind === 'PAID' && isPayees && bill ? overpaidOf(books, bill) : NOTHING;
     const before = explained.get(bill) ?? NOTHING;
@@ -242,7 +271,10 @@ function listDebts(books: RoofBooks, { rents, sources }: Coverage): Found[] {
   return [...got.map((one) => debt(one.source, 'GOT_FOR_OTHER_OWNER', one.amount)), ...tooMuch];
 }
 
-/** As OVP-1: a cut makes no bill overpaid, and money that a decision has settled in the account is not settled again. */
+/**
+ * The amount by which a bill is overpaid, as in OVP-1; zero or negative if it is not. A downward adjustment is ignored,
+ * so it makes no bill overpaid. Money that clerks have already refunded, offset or written off is subtracted.
+ */
 function overpaidOf({ decisions }: RoofBooks, bill: RoofBill): Amount {
   const settled = decisions
     .filter(({ kind }) => SETTLEMENT_KINDS.some((one) => one === kind))
@@ -254,7 +286,10 @@ function overpaidOf({ decisions }: RoofBooks, bill: RoofBill): Amount {
     .minus(sumOf([bill.writtenOff, ...settled.map((item) => item.amount)]));
 }
 
-/** An owner's advances less its deductions, in bills with the basis RENT. The result may be negative. */
+/**
+ * The advances that the owner's rent-based bills have not yet recovered through deductions, less those that clerks have
+ * settled. Negative if the deductions are higher.
+ */
 export function advanceOf(books: RoofBooks, ownerId: string): Amount {
   const bills = listRentBills(books, ownerId);
   const decided = books.decisions
@@ -284,7 +319,10 @@ function listAdvances(books: RoofBooks): Found[] {
   });
 }
 
-/** The oldest parts that are not proposed or paid too much are rounding, as long as their sum is within the allowance. */
+/**
+ * Gives small differences the reason ROUNDING. For each owner and partner, unproposed rent is added up from the oldest
+ * item on, and so are debts. Items count as rounding while that sum is within the partner's rounding allowance.
+ */
 function markRounding(books: RoofBooks, found: readonly Found[]): Found[] {
   const sums = new Map<string, Amount>();
   return found.map((one) => {
@@ -297,7 +335,10 @@ function markRounding(books: RoofBooks, found: readonly Found[]): Found[] {
   });
 }
 
-/** An account's rounding is one part, in its newest month. */
+/**
+ * Merges the items that differ only in their amounts. An owner's ROUNDING items with one partner are merged across
+ * months too, into the newest of those months.
+ */
 function joinEqual(found: readonly Found[]): Found[] {
   const keyOf = ({ ownerId, partnerOrgId, reason, month, paymentId, isUnderWay, payingCompanyId }: Found) =>
     [
@@ -312,7 +353,10 @@ function joinEqual(found: readonly Found[]): Found[] {
   }));
 }
 
-/** The oldest rent that no bill asks for stands for a shortfall that is open work (OWE-12). */
+/**
+ * If a partner's shortfall needs a clerk's action, marks the owner's oldest unproposed or unbilled items, up to the
+ * shortfall's amount. The marked items appear in the inbox (OWE-12).
+ */
 function markShortfalls(books: RoofBooks, { rents }: Coverage, found: readonly Found[]): Found[] {
   const keyOf = (one: Found) => `${one.ownerId} ${one.partnerOrgId}`;
   const unasked = found.filter(({ reason }) => reason === 'NOT_PROPOSED' || reason === 'NO_BILL');
@@ -335,7 +379,8 @@ function toOpenItem(books: RoofBooks, found: Found): OpenItem[] {
   const ownDueMonth = found.amount.isNegative() ? month : (dueMonthOf(cycle, month) ?? month);
   const dueMonth = earlierMonth(ownDueMonth, shortfall?.dueMonth ?? ownDueMonth);
   const from = shortfall === undefined ? workMonthOf(books, found, dueMonth) : dueMonth;
-  // A shortfall moves to the next month with each bill, and its wait goes with it.
+  // With each new bill, a shortfall passes to a later month's rent. So a postponement (WAIT) applies to the item if it
+  // was given for any month since the shortfall began.
   const isMeant = (item: DecidedItem) =>
     item.reason === reason &&
     item.month <= month &&

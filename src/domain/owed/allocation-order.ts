@@ -5,7 +5,7 @@ import type { Rent } from './rents.ts';
 
 type Comparator<Item> = (one: Item, other: Item) => number;
 
-/** The order among the sources of one month. */
+/** Sources of the same month are allocated in this order of their kinds. */
 const TURNS: readonly SourceKind[] = ['DEBT', 'PAID', 'REPORTED', 'ORDERED', 'NOT_ORDERED', 'RAISE'];
 
 const oldestFirst: Comparator<CoverSource> = (one, other) => one.month.localeCompare(other.month);
@@ -14,7 +14,10 @@ const keptExcessFirst = first<Rent>(({ kind }) => kind === 'KEPT');
 export const frozenFirst = first<Rent>(({ kind }) => kind === 'FROZEN');
 export const frozenLast = last<Rent>(({ kind }) => kind === 'FROZEN');
 
-/** Negative opening balances come before all months. Waivers have no turn, and are left out. */
+/**
+ * Sorts the sources into the order of allocation: negative opening balances first, and then the others by month.
+ * Waivers are left out, because they are allocated separately.
+ */
 export function sortByTurn(sources: readonly CoverSource[], limits: OtherOwnerLimits): CoverSource[] {
   const paidToFormerOwnerFirst = first<CoverSource>((source) => limits.isMisdirected(source));
   const sharedWithOtherOwnersLast = last<CoverSource>(

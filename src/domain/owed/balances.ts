@@ -1,4 +1,7 @@
-/** Adds up open parts. Our debts, the owners' debts, advances and rounding are never set off in these sums (BAL-1). */
+/**
+ * Adds up open items. The rent that we owe, the owners' debts, advances and rounding have separate sums, and are never
+ * netted against each other (BAL-1).
+ */
 import { compareIds } from '../ids.ts';
 import { moneyText, sumOf } from '../money.ts';
 import { addMonths } from '../month.ts';
@@ -17,7 +20,7 @@ export const REASONS_OF_DIRECTION: Readonly<Record<Direction, readonly OwedReaso
   OWNERS_OWE: REASONS_OF_DEBT,
 };
 
-/** Only rent that is due has an age. */
+/** The ageing groups, by the number of months since the rent fell due. Rent that is not due yet has no age. */
 export const AGES = ['THIS_MONTH', 'MONTHS_1_2', 'MONTHS_3_5', 'MONTHS_6_11', 'MONTHS_12_UP'] as const;
 export const DUES = ['NOW', 'NEXT_MONTH', 'LATER'] as const;
 export type Age = (typeof AGES)[number];
@@ -47,14 +50,17 @@ export function dueMonthsOf(band: Age | Due, currentMonth: string): { from: stri
   };
 }
 
-/** The sum of a partner's parts with one reason, as people see it; or, without a reason, of a company's rent. */
+/**
+ * A sum of open items in one band of due months. If `reason` is set, it is the sum of one partner's items with that
+ * displayed reason. If `reason` is null, it is the sum of all rent that one project company owes.
+ */
 export interface OpenItemSum {
   readonly reason: OwedReason | null;
   /** The partner or the project company. */
   readonly id: string;
   readonly band: Band;
   readonly amount: string;
-  /** The part of it that verified bills ask for. */
+  /** The portion of `amount` that verified bills ask for. */
   readonly billed: string;
 }
 
@@ -83,7 +89,7 @@ interface OfReason {
   readonly amount: string;
 }
 
-/** Has only the reasons that occur. */
+/** The total for each reason. A reason without open items is absent from the result. */
 export function sumByReason(openItems: readonly OfReason[]): Partial<Record<OwedReason, string>> {
   const groups = Map.groupBy(openItems, ({ reason }) => reason);
   return Object.fromEntries(
@@ -94,7 +100,7 @@ export function sumByReason(openItems: readonly OfReason[]): Partial<Record<Owed
   );
 }
 
-/** As in a balance, advances are left out. */
+/** The balance of these open items. An advance is not part of a balance, so it is left out. */
 export function balanceOf(openItems: readonly OfReason[]): string {
   return totalOf(openItems.filter(({ reason }) => reason !== 'ADVANCE'));
 }
@@ -103,7 +109,10 @@ export function totalOf(openItems: readonly { readonly amount: string }[]): stri
   return moneyText(sumOf(openItems.map(({ amount }) => amount)));
 }
 
-/** People see no sign beside a reason that says who owes the amount. */
+/**
+ * Formats an amount for display beside its reason. The minus sign is dropped, because the reason already says who owes
+ * the money. ROUNDING can go either way, so it keeps its sign.
+ */
 export function besideReason(reason: OwedReason, amount: string): string {
   return reason === 'ROUNDING' ? amount : amount.replace('-', '');
 }

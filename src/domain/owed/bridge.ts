@@ -1,18 +1,23 @@
-/** Leads from the closing balance of the current month's statement to the owners' balances (STM-10). */
+/** Reconciles the closing balance of the current monthly statement with the total of the owners' balances (STM-10). */
 import { amount, moneyText, sumOf } from '../money.ts';
 import type { Figures } from '../statements/figures.ts';
 import { type OwedReason, REASONS_OF_RENT } from './owed-words.ts';
 
-/** The stored reasons of the rent that a verified bill asks for. */
+/** The reasons of the open items that a verified bill asks for, as they are stored (that is, without NOT_DUE). */
 export const BILLED_REASONS: readonly OwedReason[] = ['TO_PAY', 'BLOCKED', 'IN_ORDER'];
 
 export interface AccountSums {
   readonly byReason: Partial<Record<OwedReason, string | undefined>>;
-  /** The parts with one of `BILLED_REASONS`, due or not. */
+  /** The total of the open items that have one of the `BILLED_REASONS`, whether they are due or not. */
   readonly billed: string;
 }
 
-/** closing − frozen + overpaid − beyond + otherRent − debts = balances */
+/**
+ * Returns the terms of this equation: closing − frozen + overpaid − beyond + otherRent − debts = balances.
+ *
+ * `beyond` is the amount that verified bills ask for beyond the rent owed. `otherRent` is owed rent that no verified
+ * bill asks for.
+ */
 export function bridgeOf(
   { closing, frozen, overpaid }: Pick<Figures, 'closing' | 'frozen' | 'overpaid'>,
   { byReason, billed }: AccountSums,

@@ -1,4 +1,7 @@
-/** Replaces the oldest months of a station by their sums once its account is even, so that they are not read again (OWE-9). */
+/**
+ * Once a station's oldest months are fully settled, their totals are stored ("carried forward"), so that later
+ * calculations need not read those months again (OWE-9).
+ */
 
 import { isAgreed } from '../ledger/earnings.ts';
 import { outstandingOf } from '../ledger/worth.ts';
@@ -8,7 +11,10 @@ import { advanceOf, calculateAccounts, type RoofAccounts } from './accounts.ts';
 import type { Carried, RoofBooks } from './roof-books.ts';
 import { isOffset } from './settled-payments.ts';
 
-/** Between owners, companies and partners, money counts across months, so such a station is always read whole. */
+/**
+ * Only a station with one owner, one partner and one project company, and without clerks' decisions, can carry months
+ * forward. At other stations, an old payment may be allocated differently later, so all months are always read.
+ */
 export function canCarry({
   owners,
   mappings,
@@ -20,12 +26,19 @@ export function canCarry({
   return hasOnePeriod && decisions.length === 0 && otherOwnerLimits === null;
 }
 
-/** The sums leave out the unpaid rent of a partner that pays itself, so a payment for that rent would look like a debt. */
+/**
+ * Whether all months must be read because the partner pays its households itself, and we have made a payment too. The
+ * carried totals omit such a partner's unpaid rent, so our payment of that rent would look like the owner's debt.
+ */
 export function needsAllMonths({ mappings, payments, carried }: RoofBooks): boolean {
   return mappings[0]!.paysItself && (payments.length > 0 || carried?.lastPayment != null);
 }
 
-/** @returns the sums up to the newest month before all open parts, or else those that the books have */
+/**
+ * Carries forward as many months as possible: those before the first open item and the first unfinished bill.
+ * @returns the new totals; the stored totals if no further month can be carried; null if the station cannot carry
+ *   months
+ */
 export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carried | null {
   if (!canCarry(books) || needsAllMonths(books) || accounts.length > 1) return null;
   const open = accounts[0]!.openItems.find(({ reason }) => reason !== 'ROUNDING' && reason !== 'ADVANCE');
@@ -39,13 +52,14 @@ export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carri
   if (last === undefined) return books.carried;
   const toMonth = last.month;
   const old = withMonths(books, (month) => month <= toMonth);
-  // An offset against a later month may come from these.
+  // An offset in a later month may have taken its money from one of the old months, so these must still be read.
   if (books.payments.some((one) => isOffset(one) && one.month > toMonth)) return books.carried;
   const {
     accounts: [account],
     months,
   } = calculateAccounts(old);
-  // A frozen amount is allocated last, so its money may have to go to a later month first.
+  // A frozen amount is allocated last, so a payment of an old month may belong to a later month's rent instead. Months
+  // with a frozen amount are therefore not carried.
   if (months.some(({ freeze }) => !amount(freeze).isZero())) return books.carried;
   const isEven = account!.openItems.every(({ reason }) => reason === 'ROUNDING' || reason === 'ADVANCE');
   if (!isEven || old.payments.some(({ state }) => state !== 'PAID')) return books.carried;

@@ -1,4 +1,7 @@
-/** Calculates, before a change of the owners is saved, how much rent is then paid to another owner (HIS-2, OWE-4). */
+/**
+ * Previews a change of a station's owners: calculates how much rent would then count as paid to the wrong owner (HIS-2,
+ * OWE-4).
+ */
 import { ownersOf } from '../overview/roof-periods.ts';
 import { changesOf, type Periods } from '../stations/edit-periods.ts';
 import { calculateAccounts } from './accounts.ts';
@@ -10,7 +13,8 @@ export function paidToOtherOwnerWith(books: RoofBooks, periods: Periods): string
   const changes = changesOf(periods).map((one) => ({ ...one, id: one.id ?? 'new', formerName: one.former }));
   const owners = ownersOf(changes, periods.at(-1)!.value);
   const payments = books.payments.map((one) => {
-    // The change fixes the owners and the name that an earlier payment has had so far (OWE-13).
+    // Saving the change would store each payment's assumed recipients and household name as they are now, so that the
+    // payment does not move to the new owner. The preview does the same in memory (OWE-13).
     const known = books.owners.filter(({ fromMonth }) => (fromMonth ?? '') <= one.month);
     const isAssumed = one.ownerId === null || one.earlierOwnerIds !== undefined;
     const assumed =

@@ -14,7 +14,7 @@ import { allowanceOf, ourBillOf, type RoofBill, type RoofBooks } from './roof-bo
 /** Whether a bill pays more or less than our own bill. */
 export type Direction = 'MORE' | 'LESS';
 
-/** The open items that a difference in each direction could settle. */
+/** For a bill that is higher or lower than ours: the reasons of the earlier open items that it may be correcting. */
 export const CORRECTED_REASONS: Readonly<Record<Direction, readonly OwedReason[]>> = {
   MORE: ['NO_BILL', 'NOT_PROPOSED'],
   LESS: ['BILL_OVERPAID', 'PAID_TOO_MUCH'],
@@ -25,11 +25,18 @@ export interface BillDifference {
   readonly direction: Direction;
   /** Positive. */
   readonly amount: Amount;
-  /** False if it is a deduction that "our amount" would keep, because our bill states none (VER-20). */
+  /**
+   * Whether the difference disappears if the clerk chooses to pay our amount. False if the bill is lower and has a
+   * deduction while our bill states none, because the partner's deduction then still applies (VER-20).
+   */
   readonly endsWithOurAmount: boolean;
 }
 
-/** @param figures the partner's, or those of the chosen side */
+/**
+ * Compares a rent-based bill with our own bill, by rent less deduction. Null if they agree within the rounding
+ * allowance, or cannot be compared.
+ * @param figures the figures to compare: the partner's own, or those that the clerk has chosen to pay
+ */
 export function findDifference(books: RoofBooks, bill: RoofBill, figures: OurAmounts): BillDifference | null {
   const ours = ourBillOf(books, bill);
   if (bill.paymentBasis !== 'RENT' || ours === undefined) return null;
@@ -43,7 +50,7 @@ export function findDifference(books: RoofBooks, bill: RoofBill, figures: OurAmo
   };
 }
 
-/** The accepted differences of the owner's bills after this month, oldest first. */
+/** The differences from our own bills in the owner's verified or fully paid bills after this month, oldest first. */
 export function listLaterDifferences(
   books: RoofBooks,
   { ownerId, month }: Readonly<Record<'ownerId' | 'month', string>>,

@@ -1,4 +1,7 @@
-/** Lists everything that can cover rent: payments, orders, debts, the rests of bills, and decisions (OWE-2, OWE-6). */
+/**
+ * Lists a station's sources. A source is any amount that can be allocated to rent: a payment, a bill's amount in an
+ * order, an owner's debt, a bill's outstanding amount, or a waiver (OWE-2, OWE-6).
+ */
 import { outstandingOf, worthOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, maxOfZeroAnd } from '../money.ts';
 import { UNASKED_REASONS } from './owed-words.ts';
@@ -21,30 +24,39 @@ import {
  */
 export type SourceKind = RoofPayment['state'] | 'DEBT' | 'GIVEN_UP' | 'NOT_ORDERED' | 'RAISE';
 
-/** An amount that can cover rent. Its owner is the payee, and its month that of its bill. */
+/**
+ * An amount that can be allocated to rent. `ownerId` is the owner who receives the money, and `month` is its bill's
+ * month.
+ */
 export interface CoverSource extends Omit<OwnedAmount, 'amount'> {
   readonly id: string;
   readonly kind: SourceKind;
-  /** The last month that it may pay. */
+  /** The last month to whose rent the source may normally be allocated. Only a prepayment goes further. */
   readonly reach: string;
   readonly bill: RoofBill | undefined;
-  /** The bill's basis is RENT, so it covers its own month. */
+  /** The source belongs to a rent-based bill, so it is allocated to the bill's own month. */
   readonly isByRent: boolean;
-  /** Nobody has recorded its payee, and no change of the owners has fixed one. */
+  /** The source is a payment whose recipient is unknown. The owner in the bill's month is assumed. */
   readonly lacksPayee: boolean;
-  /** If its payee is only assumed, its rest belongs to these owners before. */
+  /**
+   * If the recipient is only assumed: the previous owners. Any amount above the assumed recipient's own rent counts as
+   * paid to them.
+   */
   readonly earlierOwnerIds: readonly string[];
-  /** With GIVEN_UP: it means the month's frozen amount. */
+  /** For a waiver (GIVEN_UP): the waived rent is the month's frozen amount. */
   readonly isOfFrozen: boolean;
-  /** With GIVEN_UP: the rent is set against money that the owner was paid too much. */
+  /** For the kind GIVEN_UP: the rent is not waived, but offset against the owner's debt or advance. */
   readonly isOffset: boolean;
-  /** The amount that covers no rent yet. Negative if more has come back than was sent. */
+  /** The amount that is not allocated yet. It starts negative if more money has come back than was paid. */
   left: Amount;
-  /** The other owners' rent that it covers no longer, because the right owner is paid. */
+  /**
+   * Rent of other owners to which this payment may no longer be allocated, because clerks have decided to pay the right
+   * owner (PAY_RIGHT_OWNER).
+   */
   released: readonly Pick<DecidedItem, 'month' | 'amount'>[];
 }
 
-/** The id of a part of a payment is the payment's id with a suffix. */
+/** When a payment is split, the pieces get the payment's id plus a suffix after "." or "/". This removes the suffix. */
 export const paymentIdOf = ({ id }: Pick<CoverSource, 'id'>): string => id.split(/[./]/)[0]!;
 
 const NOTHING = amount(null);
@@ -69,7 +81,8 @@ export function listSources(books: RoofBooks, { debts, months }: Earnings): Cove
   }
   for (const { id, state, ownerId, projectCompanyId, ...payment } of books.payments) {
     const one = source(id, state, ownedAmount(books, payment, amount(payment.amount)));
-    // Nothing is known of a RENT month that never had a bill, so its earlier payment stays outside.
+    // If a rent-based month never had a bill, its rent is unknown. A payment from before Rooftally for that month is
+    // ignored, because it would look like an overpayment.
     const hadBill =
       one.bill !== undefined || payment.hasLostOurBill || months.some(({ month }) => month === one.month);
     if (one.isByRent && !hadBill && !id.startsWith('order')) continue;
@@ -115,7 +128,7 @@ export function listSources(books: RoofBooks, { debts, months }: Earnings): Cove
 /** Later than every month. */
 const LAST_MONTH = '9999-12';
 
-/** By how much a decision has raised the bill's worth. */
+/** The amount that an upward adjustment adds to the bill's amount due. */
 export function raiseOf(bill: RoofBill): Amount {
   return bill.raisedTo === null ? NOTHING : worthOf(bill).minus(worthOf({ ...bill, raisedTo: null }));
 }
@@ -130,10 +143,12 @@ function takeFrom(sources: readonly CoverSource[], wanted: Amount): void {
 }
 
 /**
- * Money that the owner has given back or set off stays so, whatever becomes of the payment or debt that it was for. A
- * write-off ends with that.
- * @param own a source of the decision's owner, with the part's month and amount
- * @returns new sources
+ * Applies one item of a clerks' decision to the payment or debt that the item names.
+ *
+ * A refund or offset counts in full even if that payment has since shrunk or disappeared, because the owner really has
+ * given the money back. A write-off counts only as far as the payment or debt still exists.
+ * @param own a source for the decision's owner, with the item's month and amount
+ * @returns the sources to add
  */
 function applyToPayment(
   sources: readonly CoverSource[],
@@ -153,7 +168,8 @@ function applyToPayment(
   if (kind === 'PAY_RIGHT_OWNER') payment.released = [...payment.released, item];
   else if (kind === 'SETTLED') {
     payment.left = payment.left.minus(available);
-    // A payment's parts of several months are one source, so that a later decision finds all of it.
+    // A decision has one item for each month. All money that it moves from one payment goes into a single source, so
+    // that a later decision finds the whole amount under one id.
     const moved = sources.find((one) => one.id === `${payment.id}/${id}`);
     if (moved === undefined)
       return [{ ...payment, id: `${payment.id}/${id}`, ownerId, left: available, released: [] }];
@@ -162,12 +178,15 @@ function applyToPayment(
   return [];
 }
 
-/** Whether the owner owes us the part of the source that covers no rent. */
+/** Whether any unallocated amount of this source is a debt of the owner. */
 export function isOwnersDebt({ kind, isOffset }: CoverSource): boolean {
   return kind === 'PAID' || kind === 'DEBT' || isOffset;
 }
 
-/** An earlier payment may be the partner's own. */
+/**
+ * Whether the source was paid through one of our payment orders. An imported earlier payment was not, and may have been
+ * made by the partner.
+ */
 export function isPaidByOrder({ kind, id }: CoverSource): boolean {
   return kind === 'PAID' && id.startsWith('order');
 }

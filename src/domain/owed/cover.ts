@@ -1,12 +1,16 @@
 /**
- * Allocates each payment, order and bill to rent (OWE-2, OWE-4). The allocation is calculated, and never booked. In the
- * code, an allocation is a `Cover`.
+ * Allocates each payment, order and bill to rent (OWE-2, OWE-4). The allocation is calculated, and never booked.
  *
- * A RENT bill is allocated to its own month, and everything else to its owner's oldest rent first. So with a rent of 100
- * a month from July, a paid proposal of 300 for October is allocated to July to September, and October is still owed.
+ * In the code, an allocation is a `Cover`, and the amount that is allocated is its *source* (`cover-sources.ts`). A
+ * *raise* is an upward adjustment, and a *cut* is a downward adjustment. A source *displaces* another source when it
+ * takes over that source's rent.
  *
- * Each pass lowers what its sources have `left` and what the rents have `uncovered`. `cover.test.ts` has examples of
- * the rules that only rare stations meet.
+ * A RENT bill is allocated to its own month, and everything else to its owner's oldest rent first. So with a rent of
+ * 100 a month from July, a paid proposal of 300 for October is allocated to July to September, and October is still
+ * owed.
+ *
+ * `coverOnce` runs several passes. Each pass lowers the sources' `left` amounts and the rents' `uncovered` amounts.
+ * `cover.test.ts` has examples of the rules that apply only to rare stations.
  */
 
 import { amount, lesserOf } from '../money.ts';
@@ -37,9 +41,12 @@ import {
 
 export interface Coverage extends Pick<Earnings, 'months' | 'debts'> {
   readonly rents: Rents;
-  /** Each with its unallocated amount. */
+  /** All sources. The `left` of each source is the amount that could not be allocated. */
   readonly sources: readonly CoverSource[];
-  /** The limits to store; null if the station needs none. */
+  /**
+   * How much of each payment may count as other owners' rent. The caller stores it. Null if the station needs no
+   * limits.
+   */
   readonly otherOwnerLimits: StoredLimits | null;
 }
 
@@ -55,7 +62,10 @@ type Sources = readonly CoverSource[];
 
 const NOTHING = amount(null);
 
-/** New limits can change the allocation, so it is repeated within them. Storing them then changes nothing (OWE-4). */
+/**
+ * Allocates a station's sources to its rents. If the first run sets new limits for payments to the wrong owner, it is
+ * repeated with those limits. The result then equals that of later calculations, which read the stored limits (OWE-4).
+ */
 export function coverRents(books: RoofBooks): Coverage {
   const coverage = coverOnce(books);
   const { otherOwnerLimits } = coverage;
@@ -76,7 +86,8 @@ function coverOnce(books: RoofBooks): Coverage {
     all.filter((one) => one.kind !== 'RAISE' || comesBeforeProposals(books, one)),
     limits,
   );
-  // An approved second payment comes last, so that it does not take the rent that the first has paid.
+  // If clerks have approved paying a month again through another partner, that bill's sources are allocated last.
+  // Otherwise they could take the rent that the first payment has paid.
   const { first = [], second = [] } = Object.groupBy(sources, ({ bill }) =>
     bill?.second == null ? 'first' : 'second',
   );
@@ -95,7 +106,10 @@ function coverOnce(books: RoofBooks): Coverage {
   return { ...earnings, rents, sources: all, otherOwnerLimits: limits.toStore(sources, rents) };
 }
 
-/** A negative payment is money that we owe its payee. It stands in a month of the payee, whose bills can then pay it. */
+/**
+ * A payment is negative if more money has come back than was paid, so we owe the recipient the difference. This turns
+ * the difference into rent, in a month in which the recipient owned the roof, so that the recipient's bills can pay it.
+ */
 function takeGivenBack(books: RoofBooks, sources: Sources): Rent[] {
   return sources
     .filter(({ left }) => left.isNegative())
@@ -120,7 +134,8 @@ function coverGivenUp({ rents }: Covering, sources: Sources): void {
 
 function coverOwnMonths({ rents, limits }: Covering, sources: Sources): void {
   for (const source of sources.filter((one) => one.isByRent)) {
-    // The raise of a bill that was cut does not fill the cut, which may recover a debt.
+    // If a bill was adjusted both downward and upward, the upward amount is kept away from the bill's own month. The
+    // rent that the downward adjustment has freed may be needed to recover a debt.
     const isCutAndRaised = source.bill?.cutTo != null && actsAsProposal(source);
     const forOthers = isCutAndRaised ? lesserOf(source.left, raiseOf(source.bill!)) : NOTHING;
     source.left = source.left.minus(forOthers);
@@ -136,15 +151,17 @@ function coverOldestMonths(covering: Covering, sources: Sources): void {
     if (source.kind === 'RAISE') coverBeforeRaise(source, covering, sources.slice(0, at));
     if (source.kind === 'DEBT' && !isByRent(covering.books, source)) coverTakenOver(covering, source);
     coverInOrder(source, listOldestFirst(source, covering), covering.limits);
-    // A raise that has just lost rent looks for other rent at once, before the next bill takes it.
+    // This source may have displaced an upward adjustment. The adjustment is allocated again at once, before the next
+    // bill takes the remaining rent.
     if (source.kind === 'RAISE') raises.push(source);
     else coverRaises(covering, raises);
   }
 }
 
 /**
- * A prepayment is allocated to its later months before the next partner or company has its turn. Otherwise the next
- * bill would take the rent that a downward adjustment has freed, and the adjusted bill would ask for too much again.
+ * Before the first source of another partner or project company is allocated, the earlier prepayments are allocated to
+ * their later months. Otherwise the next bill would take the rent that a downward adjustment has freed, and the
+ * adjusted bill would ask for too much again.
  */
 function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): void {
   const rents = covering.rents.filter((rent) => rent.month < next.month && isElsewhere(rent, next));
@@ -154,7 +171,10 @@ function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): v
   );
 }
 
-/** Prepayments are allocated now. Later they would take the raise's rent, when further bills have left it no other. */
+/**
+ * Finishes allocating the earlier sources, including their prepayments, before an upward adjustment is allocated. If
+ * the prepayments came last, they could displace the adjustment after later bills had taken all other rent.
+ */
 function coverBeforeRaise(raise: CoverSource, covering: Covering, earlier: Sources): void {
   const rents = covering.rents.filter(({ month }) => month <= raise.reach);
   coverLaterMonths({ ...covering, rents }, earlier);
@@ -162,7 +182,10 @@ function coverBeforeRaise(raise: CoverSource, covering: Covering, earlier: Sourc
   coverRaises(covering, earlier);
 }
 
-/** The rent that a partner has taken over is its oldest, so its debts lower that first, as in the check of its proposals. */
+/**
+ * Sets a debt against the rent that its partner has taken over from earlier partners, up to the mapping's opening
+ * balance. That rent is the partner's oldest, and the proposal check also deducts from it first.
+ */
 function coverTakenOver({ books, rents }: Covering, debt: CoverSource): void {
   const { partnerOrgId } = debt;
   const { opening, activeFromMonth } = mappingOf(books, partnerOrgId)!;
@@ -175,7 +198,10 @@ function coverTakenOver({ books, rents }: Covering, debt: CoverSource): void {
   }
 }
 
-/** A second payment that a clerk has approved is earned as far as it finds no rent (PAY-8). */
+/**
+ * Clerks can approve paying a month a second time, through another partner. Any amount of that payment that finds no
+ * unpaid rent is added as extra rent, up to the approved amount, so that it is not the owner's debt (PAY-8).
+ */
 function earnSecondPayments({ rents }: Covering, sources: Sources): void {
   for (const source of sources.filter(isMoney)) {
     const { partnerOrgId, month, ownerId, projectCompanyId, bill } = source;
@@ -192,7 +218,11 @@ function earnSecondPayments({ rents }: Covering, sources: Sources): void {
   }
 }
 
-/** A sum within the rounding allowance only makes up for a payment that was short. It begins no further month. */
+/**
+ * Allocates the surplus of payments to the owner's later months with the same partner, as a prepayment. A surplus
+ * within the rounding allowance is no prepayment: it only fills up the opening balance or a month that is already
+ * partly paid.
+ */
 function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
   for (const source of sources.filter((one) => isMoney(one) && actsAsProposal(one))) {
     if (source.left.isZero()) continue;
@@ -210,8 +240,8 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
 }
 
 /**
- * Only money that finds no rent at all displaces money that another owner has got for this one. The displaced money may
- * have had its turn already, so there are two rounds.
+ * A payment or debt that finds no other rent takes over rent of its owner that was paid to the wrong owner. The wrongly
+ * paid money is then unallocated again, and may come earlier in the list, so the list is processed twice.
  */
 function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
   for (const source of [...sources, ...sources]) {
@@ -225,7 +255,10 @@ function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
   }
 }
 
-/** An unpaid proposal that has lost its rent to a payment may find other rent, or else take that of a raise. */
+/**
+ * Allocates unpaid proposals again, because payments may have displaced them. A proposal that finds no free rent may
+ * take over the rent of an upward adjustment.
+ */
 function coverUnpaidProposals(covering: Covering, sources: Sources): void {
   for (const source of sources) {
     if (source.kind !== 'NOT_ORDERED' || source.isByRent || source.left.isZero()) continue;
@@ -252,7 +285,11 @@ function coverCutRents({ books, rents }: Covering, sources: Sources): void {
     );
 }
 
-/** The source's own owner comes first. Money that has moved can then displace money that is under way. */
+/**
+ * Allocates a source to the given rents: first to those of its own owner, and then to those of other owners. If a
+ * booked payment or a debt still has an amount left, it takes over rent from orders and from bank results that are not
+ * booked.
+ */
 function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimits): void {
   if (source.left.isZero()) return;
   const { own = [], others = [] } = Object.groupBy(rents, ({ ownerId }) =>
@@ -260,18 +297,21 @@ function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimit
   );
   const near = own.filter((rent) => !isElsewhere(rent, source));
   const roomIn = (rent: CoveredRent) => limits.roomIn(rent);
-  // A debt stays with its partner and company if it can. Otherwise it would wait for rent that is not due.
+  // A debt is first set against the rent of its own partner and project company, even if that rent is in an order.
+  // Otherwise the debt could be set against rent that is not due yet, and its recovery would be delayed.
   if (source.kind === 'DEBT') {
     cover(source, near);
     displace(source, near, UNDER_WAY);
   }
   if (isMoney(source)) {
-    // A company's money goes to another company's rent only if its own has none, or if its month has moved there.
+    // A payment goes to the rent of its own project company first. This preference does not apply if the payment's own
+    // month has since moved to another company.
     const moved = own.filter(
       (rent) => rent.partnerOrgId === source.partnerOrgId && isElsewhere(rent, source),
     );
     if (moved.length > 0 && !moved.some(({ month }) => month === source.month)) cover(source, near, roomIn);
-    // A payment takes over the rent of an unpaid bill before it takes rent that another owner was paid for.
+    // `roomIn` leaves out the rent that was paid to another owner, so the payment takes over the rent of unpaid bills
+    // before it takes that rent.
     cover(source, own, roomIn);
   }
   cover(source, own);
@@ -283,7 +323,10 @@ function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimit
   if (source.kind === 'PAID' || source.kind === 'DEBT') displace(source, own, UNDER_WAY);
 }
 
-/** Money for a raised RENT bill covers further months, as far as its own month does not need it. */
+/**
+ * Whether the source is allocated to the oldest rent, as a proposal is. This also applies to the payments and the
+ * upward adjustment of an adjusted rent-based bill, for the amount that the bill's own month does not need.
+ */
 function actsAsProposal(source: CoverSource): boolean {
   const { kind, bill } = source;
   return !source.isByRent || (kind !== 'NOT_ORDERED' && bill !== undefined && !raiseOf(bill).isZero());
@@ -297,8 +340,9 @@ function listOwnMonth(source: CoverSource, rents: Rents): Rents {
 }
 
 /**
- * The months that the source may pay: first those of its partner and paying company, each with frozen amounts last. Only
- * proposals recover a debt by themselves. A RENT bill is paid in full, so the debt must stay in view (OWE-5).
+ * The rents to which the source may be allocated, in its order of preference (`preferredBy`). A debt is not set against
+ * the monthly rent of rent-based bills: such a bill is paid in full anyway, so the debt must remain an open item
+ * (OWE-5).
  */
 function listOldestFirst(source: CoverSource, { books, rents }: Covering): Rents {
   const recoversDebt = (rent: Rent) =>

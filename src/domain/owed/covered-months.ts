@@ -1,4 +1,7 @@
-/** Reads from a coverage which months a bill pays, and how much of its raise it still needs. */
+/**
+ * Answers two questions from the allocation: which months a bill pays, and how much of an upward adjustment is still
+ * needed.
+ */
 import { worthOf } from '../ledger/worth.ts';
 import { amount, moneyText } from '../money.ts';
 import { type Coverage, coverRents } from './cover.ts';
@@ -6,7 +9,10 @@ import { type CoverSource, isMoney } from './cover-sources.ts';
 import type { PartnerMonth, RoofBooks } from './roof-books.ts';
 import { allowanceOf } from './roof-books.ts';
 
-/** The rent that these sources cover, by month and partner of the source. Sums within the rounding allowance are left out. */
+/**
+ * Adds up the rent to which the included sources are allocated, by the rent's month and the source's partner. Sums
+ * within the rounding allowance are left out.
+ */
 export function listCoveredMonths(
   books: RoofBooks,
   { rents }: Coverage,
@@ -35,7 +41,10 @@ export function isRentCommitted(books: RoofBooks, month: string): boolean {
   );
 }
 
-/** The months that a partner's money covers through a bill of another month. No other partner may pay them (PAY-8). */
+/**
+ * The months that a partner's payment or order pays through the bill of a different month, such as a quarterly
+ * proposal. No other partner may pay these months (PAY-8).
+ */
 export function listMonthsOfOtherBills(books: RoofBooks, coverage: Coverage) {
   if (books.mappings.length === 1) return [];
   const isPaidOrOrdered = ({ kind }: CoverSource) => kind === 'PAID' || kind === 'ORDERED';
@@ -47,8 +56,9 @@ export function listMonthsOfOtherBills(books: RoofBooks, coverage: Coverage) {
 }
 
 /**
- * A raise shrinks by the part that finds no rent any more, unless its bill is in an order (OWE-6).
- * @returns the new `raisedTo` of the bills that change, by their ids
+ * Reduces each upward adjustment by the amount for which no unpaid rent remains. The adjustment of a bill in a payment
+ * order is not changed (OWE-6).
+ * @returns the new `raisedTo` of the bills that change, by their ids; null removes the adjustment
  */
 export function listShrunkRaises(books: RoofBooks): Map<string, string | null> {
   const sources = books.bills.some(({ raisedTo }) => raisedTo !== null) ? coverRents(books).sources : [];

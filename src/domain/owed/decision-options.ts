@@ -21,7 +21,10 @@ export interface DecisionOption extends Plan {
   readonly month: string | null;
 }
 
-/** One for each kind and reason, and for each bill that can be cut. Its amount is the most that it can take. */
+/**
+ * Returns one option for each possible pair of decision kind and reason, and options for each bill that can be adjusted
+ * downward or split. An option's amount is the highest amount that is suggested for it.
+ */
 export function listOptions(books: RoofBooks, account: OwnerAccount, currentMonth: string): DecisionOption[] {
   const { ownerId, openItems } = account;
   const candidates = DECISION_KINDS.flatMap((kind): Omit<DecisionOption, keyof Plan>[] =>
@@ -39,13 +42,15 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
     const planFor = (sum: string | null) =>
       planDecision(books, { ...one, ownerId, amount: sum, untilMonth: null }, currentMonth);
     let plan = planFor(null);
-    // The rent of a rejected bill is paid by a verdict, and not through another bill.
+    // No supplementary payment is offered for the rent of a rejected bill. The clerk can verify that bill at our amount
+    // instead.
     if (one.kind === 'PAY' && !('code' in plan) && plan.parts.some((item) => hasRejectedRent(books, item))) {
       const others = plan.parts.filter((item) => !hasRejectedRent(books, item));
       if (others.length === 0) return [];
       plan = planFor(totalOf(others));
     }
-    // A raise that the check holds would be offered for a cut, and after the cut for the same raise.
+    // Offer only the amount that passes the proposal check. Otherwise the bill would be held, a downward adjustment
+    // would be offered, and after that the same supplementary payment again.
     if (one.kind === 'PAY' && !('code' in plan)) {
       const passing = plan.bills.reduce(
         (left, raise) => left.minus(excessAfter(books, raise, currentMonth)),
@@ -58,13 +63,16 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
   });
 }
 
-/** @returns the bill's worth before and after. `to` is null if an undoing gives it back to the partner's figures. */
+/**
+ * The bill's amount due before and after a decision. `to` is null if undoing a decision removes the adjustment, so that
+ * the partner's figures apply again.
+ */
 export function worthsOf({ partnerBillId, partnerOrgId, month, raisedTo, cutTo, before }: BillChange) {
   const to = cutTo === before.cutTo ? raisedTo : cutTo;
   return { partnerBillId, partnerOrgId, billYearMonth: month, from: before.worth, to };
 }
 
-/** One short text for the parts of each reason, and then one for each bill. */
+/** Describes a decision: one short text for the open items of each reason, and then one for each adjusted bill. */
 export function describeEffects(
   { parts: openItems, bills }: Omit<Plan, 'amount'>,
   language: Language,

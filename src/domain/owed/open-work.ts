@@ -1,4 +1,7 @@
-/** Says from which month a part of an account is open work for a clerk (OWE-5). */
+/**
+ * Decides from which month an open item needs a clerk's action, and so appears in the inbox. The code calls such an
+ * item "open work" (OWE-5).
+ */
 
 import { isAgreed } from '../ledger/earnings.ts';
 import { dueMonthOf } from '../ledger/payment-terms.ts';
@@ -20,10 +23,13 @@ interface OfOwner extends PartnerMonth {
   readonly isUnderWay?: boolean;
 }
 
-/** Without a cycle, a partner may collect a quarter before it proposes. */
+/** A partner without a payment cycle may wait this many months, and then propose a whole quarter's rent at once. */
 const BILLS_WITHOUT_CYCLE = 3;
 
-/** @returns null if it waits for something other than time, or is nobody's work */
+/**
+ * The month from which the item appears in the inbox. Null if the normal payment run is expected to clear the item, or
+ * if the item needs no action.
+ */
 export function workMonthOf(books: RoofBooks, item: OfOwner, dueMonth: string): string | null {
   switch (item.reason) {
     case 'PAID_TO_OTHER_OWNER':
@@ -47,12 +53,18 @@ export function workMonthOf(books: RoofBooks, item: OfOwner, dueMonth: string): 
 
 const AT_ONCE = '0000-01';
 
-/** Proposals recover a debt by themselves from later rent, so the basis of the station's newest months decides. */
+/**
+ * Whether later proposals will recover the owner's debt automatically. That is so if the station's newest bill is a
+ * proposal, and the lease still has months to bill.
+ */
 function isRecovered(books: RoofBooks, item: PartnerMonth): boolean {
   return !isByRent(books, books.bills.at(-1) ?? item) && !isLeaseBilledToEnd(books, item);
 }
 
-/** The account then has all rent of the lease, even if its last month is still to come. */
+/**
+ * Whether the lease's last month has a bill. No further rent will then be added to the account, even if that month is
+ * still in the future.
+ */
 function isLeaseBilledToEnd(books: RoofBooks, { partnerOrgId }: PartnerMonth): boolean {
   const lastMonth = mappingOf(books, partnerOrgId)?.leaseLastDay?.slice(0, 7);
   if (lastMonth === undefined) return false;
@@ -60,7 +72,10 @@ function isLeaseBilledToEnd(books: RoofBooks, { partnerOrgId }: PartnerMonth): b
   return [carried, ...books.ourBills, ...books.bills].some(({ month }) => month >= lastMonth);
 }
 
-/** Whether the partner has had its turn to propose the rent. No later bill proposes what a RENT bill has left. */
+/**
+ * Whether the partner should have proposed this month's rent by now, because the bill that was expected to include the
+ * rent, or a later bill, is verified or paid. For a rent-based month, that is the month's own bill.
+ */
 function wasPassedOver(books: RoofBooks, { partnerOrgId, month }: PartnerMonth, dueMonth: string): boolean {
   const own = billOf(books, { partnerOrgId, month });
   if (own?.paymentBasis === 'RENT' && isAgreed(own)) return true;
@@ -72,8 +87,11 @@ function wasPassedOver(books: RoofBooks, { partnerOrgId, month }: PartnerMonth, 
 }
 
 /**
- * The month in which the owner's time with the partner has ended: its last month is due and has a verified bill, or
- * should have had one a month ago. A bill is expected in the month after its own.
+ * The month in which billing ends for this owner and partner, after a sale or the end of the station mapping. Null if
+ * there is no such end.
+ *
+ * If the bill of the owner's last month is verified or paid, billing ends when that month is due. Otherwise the partner
+ * gets one more month, counted from the due month or from the month after the last month, whichever is later.
  */
 function endOfTime(books: RoofBooks, item: OfOwner, dueMonth: string): string | null {
   const { partnerOrgId, ownerId, month } = item;

@@ -1,6 +1,9 @@
 /**
- * Money beyond its payee's rent belongs to the other owners' months that its bill may pay. The first calculation after a
- * change of the owners finds these parts. Later ones keep within them, so that they do not grow with later rents (OWE-4).
+ * Limits how much of a payment counts as another owner's rent (OWE-4).
+ *
+ * If a payment exceeds its recipient's own rent, the surplus is allocated to other owners' months, as when a seller was
+ * paid for the buyer's months. The first calculation after a change of owners stores these amounts by payment and
+ * month. Later calculations treat them as upper limits, so that the amounts do not grow when rents rise.
  */
 import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
@@ -15,7 +18,7 @@ export class OtherOwnerLimits {
   readonly #owners: string;
   readonly #stored: StoredLimits['limits'] | null;
   readonly #limited: readonly CoverSource[];
-  /** The payments with limits that have not had their turn. */
+  /** The payments that have stored limits and are not allocated yet. */
   readonly #waiting: Set<CoverSource>;
 
   constructor(books: RoofBooks, sources: readonly CoverSource[]) {
@@ -26,17 +29,23 @@ export class OtherOwnerLimits {
     this.#waiting = new Set(this.#limited);
   }
 
-  /** The part of this rent that the waiting payments leave to others. */
+  /**
+   * How much of this rent another payment may take. The rent that the `#waiting` payments have paid to the wrong owner
+   * is reserved for those payments.
+   */
   roomIn({ month, ownerId, uncovered, covers, amount: whole }: CoveredRent): Amount {
     if (this.#waiting.size === 0) return whole;
     const byUnpaidBills = covers.filter(({ source }) => OUTSTANDING_KINDS.includes(source.kind));
-    // An order keeps its limits when it is paid by hand to the month's owner.
+    // A payment to the rent's own owner reserves nothing. It can still have limits, if its order was for another owner
+    // and the money was then paid manually to the right one.
     const toOthers = [...this.#waiting].filter((source) => source.ownerId !== ownerId);
     const awaited = toOthers.reduce((sum, one) => sum.plus(maxOfZeroAnd(this.#limitOf(one, month))), NOTHING);
     return byUnpaidBills.reduce((sum, one) => sum.plus(one.amount), uncovered).minus(awaited);
   }
 
-  /** Without the part that a decision has released. */
+  /**
+   * The payment's stored limit for this month, less the amount for which clerks have decided to pay the right owner.
+   */
   #limitOf(source: CoverSource, month: string): Amount {
     return amount(this.#stored![source.id]![month]).minus(releasedOf(source, month));
   }
@@ -49,7 +58,10 @@ export class OtherOwnerLimits {
     return ownerId !== ownerIn(this.#books.owners, month).ownerId;
   }
 
-  /** A payment that is booked after the change gets its limits then, if it has gone to another month's owner. */
+  /**
+   * Whether the payment's limits must be calculated now. That is so after a change of owners, and for a later payment
+   * whose recipient did not own the roof in the bill's month.
+   */
   #isNew(source: CoverSource): boolean {
     return this.#stored === null || (this.isMisdirected(source) && !this.has(source));
   }
@@ -74,7 +86,8 @@ export class OtherOwnerLimits {
         (sum, one) => sum.plus(this.#limitOf(one, month)).minus(coveredForOthers(one.id, month, theirs)),
         NOTHING,
       );
-    // One bill's payments to one person are alike. So after its own limits, one may use those that another has left.
+    // The payments of one bill to one person share their limits. After using its own limits, a payment may use the
+    // limits that the other payments have left unused.
     const alike = this.#limited.filter(
       (one) =>
         one.ownerId === source.ownerId &&
@@ -102,7 +115,10 @@ export class OtherOwnerLimits {
   }
 }
 
-/** While the owners stay the same, limits are only added, and never changed. */
+/**
+ * Whether the calculated limits differ from the stored limits. While the owners stay the same, limits are only added
+ * and never changed, so it is enough to look for new payment ids.
+ */
 export function areNewLimits(found: StoredLimits | null, stored: StoredLimits | null): boolean {
   if (found === null) return false;
   return found.owners !== stored?.owners || Object.keys(found.limits).some((id) => !(id in stored.limits));

@@ -1,8 +1,8 @@
-/** The reasons of an account's parts and the kinds of decisions, with their words. */
+/** The reasons of open items and the kinds of clerks' decisions, with their English and Chinese labels. */
 import { BILL_STATE_WORDS } from '../obstacles/bill-state.ts';
 import type { Words } from '../words.ts';
 
-/** Rent that we owe. A part has the first reason that fits (OWE-3). */
+/** The reasons for rent that we owe. An open item has the first reason that applies (OWE-3). */
 export const REASONS_OF_RENT = [
   'PAID_TO_OTHER_OWNER',
   'IN_ORDER',
@@ -15,7 +15,7 @@ export const REASONS_OF_RENT = [
   'NOT_PROPOSED',
 ] as const;
 
-/** Money that an owner owes us. These parts are negative. */
+/** The reasons for money that an owner owes us. These open items have negative amounts. */
 export const REASONS_OF_DEBT = ['GOT_FOR_OTHER_OWNER', 'BILL_OVERPAID', 'PAID_TOO_MUCH'] as const;
 
 /** ROUNDING has either sign. ADVANCE is negative, and is not part of the balance. */
@@ -27,7 +27,10 @@ const UNASKED = ['FROZEN', 'NO_BILL', 'NOT_PROPOSED'] as const;
 export type UnaskedReason = (typeof UNASKED)[number];
 export const UNASKED_REASONS: readonly OwedReason[] = UNASKED;
 
-/** Parts are stored without regard to the date. Those with these reasons are shown as NOT_DUE before their due month. */
+/**
+ * Open items are stored without regard to today's date. Before its due month, an item with one of these reasons is
+ * displayed as NOT_DUE.
+ */
 export const REASONS_AFTER_DUE: readonly OwedReason[] = ['TO_CHECK', 'BLOCKED', 'TO_PAY', ...UNASKED_REASONS];
 
 export const OWED_REASON_WORDS: Words<OwedReason> = {

@@ -10,18 +10,25 @@ import { billOf, isSameMonth, ourBillOf, type PartnerMonth, type RoofBooks } fro
 
 export interface PaidMonth extends PartnerMonth {
   readonly amount: string;
-  /** False for the month in which a lease ends before the last day. */
+  /** The whole month lies after the end. False if the lease ends in the middle of this month. */
   readonly isWhole: boolean;
 }
 
-/** The part of a month's rent that lies before the end. Null if all of it does. */
+/**
+ * Returns the rent that a month has earned before the lease or mapping ended. Null if the whole month lies before the
+ * end.
+ */
 type RentBeforeEnd = (of: PartnerMonth) => Amount | null;
 
 export function listPaidAfterLease(books: RoofBooks, rows: readonly PlanRow[]): PaidMonth[] {
   return listPaid(books, beforeEndOfLease(rows));
 }
 
-/** As long as another partner's mapping runs or will begin, the lease goes on, and the rent is the owner's. */
+/**
+ * The rent that would count as paid too much if this partner's mapping ended with `activeToMonth`. A month counts only
+ * if all of the station's mappings have ended before it; otherwise the lease continues, and the owner has earned the
+ * rent.
+ */
 export function listPaidAfterMapping(
   books: RoofBooks,
   partnerOrgId: string,
@@ -34,11 +41,18 @@ export function listPaidAfterMapping(
 }
 
 export interface UndecidedMonth extends PaidMonth {
-  /** Our bill still says that the whole month has rent, so a verdict at our amount would change nothing. */
+  /**
+   * Our own bill still has rent for this month, although the month lies after the end. Verifying the partner's bill at
+   * our amount would therefore not remove the rent.
+   */
   readonly hasOurBill: boolean;
 }
 
-/** @param rows the station's rent plan; empty if it has none */
+/**
+ * The paid months after the end that a clerk must still correct: our bill still has rent, or the partner's rent-based
+ * bill awaits a new verification.
+ * @param rows the station's rent plan; empty if it has none
+ */
 export function listUndecidedAfterEnd(books: RoofBooks, rows: readonly PlanRow[]): UndecidedMonth[] {
   const [ofMapping, ofLease] = [beforeEndOfMapping(books), beforeEndOfLease(rows)];
   return listPaid(books, (of) => ofMapping(of) ?? ofLease(of)).flatMap((one) => {
@@ -78,7 +92,8 @@ function listPaid(books: RoofBooks, rentBeforeEnd: RentBeforeEnd): PaidMonth[] {
       .filter((rent) => isSameMonth(rent, of))
       .flatMap(({ covers }) => covers.filter(({ source }) => source.kind === 'PAID'))
       .reduce((sum, cover) => sum.plus(cover.amount), amount(null));
-    // If a bill was paid at our amount, its month has no rent any more, and its payment is allocated to nothing.
+    // A rent-based bill's own paid amount counts too. Once the bill is verified at our amount, a month after the end
+    // has no rent, so the allocation would not show the payment.
     const ofBill = bill?.paymentBasis === 'RENT' ? amount(bill.paid).minus(bill.writtenOff) : allocated;
     const beyond = maxOfZeroAnd((ofBill.greaterThan(allocated) ? ofBill : allocated).minus(kept));
     return beyond.isZero() ? [] : { ...of, amount: moneyText(beyond), isWhole: kept.isZero() };

@@ -1,4 +1,7 @@
-/** Tells the check of proposals what a period of one partner has been paid, from the station's coverage (AMT-10). */
+/**
+ * Gives the proposal check the amounts that count as paid in one period of one partner. A period is a run of months
+ * with the same owner and project company. The amounts come from the station's allocation (AMT-10).
+ */
 
 import type { MonthAmount } from '../ledger/earned-sums.ts';
 import { worthOf } from '../ledger/worth.ts';
@@ -15,19 +18,23 @@ const NOTHING = amount(null);
 export interface CheckedPeriod {
   readonly mapping: RoofMapping;
   readonly ownerId: string;
-  /** Whether money that the owner is paid too much for this month counts in this period. */
+  /** Whether an overpayment or debt that the owner has from this month counts in this period. */
   hasDebtOf(month: string): boolean;
   includes(month: string): boolean;
-  /** Whether the period's money counts as its own for now, if it covers this month of another period. */
+  /**
+   * Whether this month of another period is not due yet. Money of this period that is allocated to such a month still
+   * counts as paid in this period.
+   */
   isAhead(month: string): boolean;
-  /** Whether this month's rent is among those that the check adds up. */
+  /** Whether we have a bill for this month, so that the proposal check includes its rent. */
   hasOurRent(month: string): boolean;
 }
 
 /**
- * The period has been paid whatever covers its months, and whatever its owner is or will be paid too much. The check itself
- * counts rests, and the period's own orders, deductions and opening balance.
- * @param opening the period's usable opening balance. Up to it, other partners' months are the period's too.
+ * Lists by month the amounts that count as paid in the period: everything that is allocated to the period's rent, and
+ * any amount by which its owner is or will be overpaid. Unpaid bills and the period's own orders, deductions and
+ * opening balance are left out, because the proposal check counts them itself.
+ * @param opening the result of `usableOpeningOf`. Payments of earlier partners' months count up to this amount.
  */
 export function listPaidInPeriod(
   books: RoofBooks,
@@ -45,7 +52,10 @@ export function listPaidInPeriod(
   const gotByOthers = rents.filter(
     (rent) => rent.ownerId === ownerId && rent.covers.some((one) => one.isForOtherOwner),
   );
-  // Money counts in its bill's month, because an earlier bill can push it on. Not so onto rent that another owner has got.
+  // The portion of an allocation that counts in the rent's month. Normally a payment counts in its bill's month
+  // instead, because an earlier bill can still shift it to later rent. It cannot be shifted if it went to another owner
+  // or comes from another period. Nor can the portion that displaced other sources, if some rent within its reach went
+  // to another owner.
   const fixedPartOf = ({ source, isForOtherOwner, amount: covered, displaced }: Cover) => {
     if (isForOtherOwner || !includes(source.month)) return covered;
     return gotByOthers.some((rent) => rent.month <= source.reach) ? displaced : NOTHING;
@@ -61,7 +71,8 @@ export function listPaidInPeriod(
     let approved = approvedThroughOthers(books, rent, partnerOrgId);
     for (const cover of rent.covers) {
       const { source, amount: covered, isForOtherOwner } = cover;
-      // Every bill that may pay this month must find it paid, also one that pays in advance.
+      // Use the earlier of the rent's month and the bill's month. Every bill that could pay this rent then sees it as
+      // paid, even a bill that pays in advance.
       const earlier = earlierMonth(month, source.month);
       if (source.partnerOrgId !== partnerOrgId || source.kind === 'GIVEN_UP') {
         if (!isHere || !isChecked || !isCounted(source)) continue;
@@ -70,7 +81,8 @@ export function listPaidInPeriod(
         paid.push({ month: earlier, amount: covered.minus(excused) });
         continue;
       }
-      // A month of the owner's next company that is not due yet frees no rent here, and recovers no deduction.
+      // Skip a debt that is set against another period's rent that is not due yet. The debt is not recovered until
+      // then, so it still counts in full in this period.
       if (source.kind === 'DEBT' && isOwnBill(source) && !includes(month) && period.isAhead(month)) continue;
       if (
         !isHere &&
@@ -87,13 +99,15 @@ export function listPaidInPeriod(
         toTakeOver = toTakeOver.minus(here);
       }
       const fixed = lesserOf(here, fixedPartOf(cover));
-      // The check has the period's own order in its bill's month.
+      // The proposal check counts the period's own order in its bill's month. These two entries move the fixed portion
+      // to the rent's month.
       if (source.kind === 'ORDERED' && isOwnBill(source) && earlier < source.month)
         paid.push({ month: earlier, amount: fixed }, { month: source.month, amount: fixed.negated() });
       if (isCounted(source))
         paid.push({ month: earlier, amount: fixed }, { month: source.month, amount: here.minus(fixed) });
-      // The period's own deduction is subtracted in full, although a part of it may have been recovered elsewhere.
-      // So is its own order, although the company that this has kept may pay its own rent of another period with it.
+      // The proposal check subtracts the period's own deductions and orders in full. This negative entry gives back the
+      // portion that is allocated to another period's rent. For an order, that applies only if the rent has the order's
+      // owner, partner and project company.
       else if (source.kind === 'DEBT' || (source.kind === 'ORDERED' && paysOwnCompany(source, rent, ownerId)))
         paid.push({ month: source.month, amount: here.minus(covered) });
     }
@@ -105,7 +119,8 @@ export function listPaidInPeriod(
     const counts = !isOthers || source.left.greaterThan(allowanceOf(books, source));
     if (counts && period.hasDebtOf(source.month)) paid.push({ month: source.month, amount: source.left });
   }
-  // A deduction that was refunded or written off is not taken from the rent any more.
+  // The proposal check subtracts each deduction in full. These negative entries give back the amount that clerks have
+  // since settled, for example by a refund or write-off.
   for (const debt of debts.filter(
     ({ id, month, ...of }) =>
       id.startsWith('deduction') && of.partnerOrgId === partnerOrgId && includes(month),
@@ -121,7 +136,7 @@ function paysOwnCompany(order: CoverSource, rent: CoveredRent, ownerId: string):
   );
 }
 
-/** A debt after the decisions about it, whether it covers rent or not. */
+/** The amount of a debt that remains after clerks' decisions, including the portion that is set against rent. */
 function stillOwedOf(debtId: string, { rents, sources }: Pick<Coverage, 'rents' | 'sources'>): Amount {
   const debt = sources.find(({ id }) => id === debtId);
   return rents
@@ -129,7 +144,10 @@ function stillOwedOf(debtId: string, { rents, sources }: Pick<Coverage, 'rents' 
     .reduce((sum, one) => (one.source === debt ? sum.plus(one.amount) : sum), debt?.left ?? NOTHING);
 }
 
-/** The approval of a second payment covers the bill only up to the amount that the clerk saw (PAY-8). */
+/**
+ * The amount of other partners' payments that the proposal check ignores, because a clerk has approved paying this
+ * month a second time. It is 0 if the bill's amount due has risen since the approval (PAY-8).
+ */
 function approvedThroughOthers(books: RoofBooks, { month }: CoveredRent, partnerOrgId: string): Amount {
   const bill = billOf(books, { partnerOrgId, month });
   const isCovered = bill?.second != null && worthOf(bill).lessThanOrEqualTo(bill.second.worth);
@@ -137,8 +155,11 @@ function approvedThroughOthers(books: RoofBooks, { month }: CoveredRent, partner
 }
 
 /**
- * The opening balance that the check may count. That of a later mapping is no rent: it counts as far as others have
- * left the rent of the earlier mappings uncovered. A negative one is among the station's debts.
+ * The opening balance that the proposal check may count for this period.
+ *
+ * The opening balance of a later mapping only repeats the earlier partners' unpaid rent. So it counts only as far as
+ * that rent is not waived, and not paid or ordered through other partners. A negative opening balance is a debt, and
+ * counts with the amount that remains after clerks' decisions.
  */
 export function usableOpeningOf(
   books: RoofBooks,
@@ -168,8 +189,9 @@ export function usableOpeningOf(
 }
 
 /**
- * By month: the part of the partner's bill that finds no rent, because that was given up, or because the money of another
- * of its bills covers it (OWE-14). Another partner's money has its own obstacle (PAY-8).
+ * For each of the partner's unpaid bills: the amount that finds no rent, because the month's rent was waived or is paid
+ * through another bill of the same partner (OWE-14). Payments through other partners are left out, because a separate
+ * obstacle blocks those bills (PAY-8).
  */
 export function listTakenRent({ rents, sources }: Coverage, partnerOrgId: string): MonthAmount[] {
   const asking = sources.filter(

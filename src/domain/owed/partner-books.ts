@@ -1,9 +1,12 @@
-/** Takes one partner's books, as the check of proposals reads them, from those of its station (AMT-4). */
+/** Extracts one partner's data from a station's books, in the form that the proposal check reads (AMT-4). */
 import { coveringRents, type StationBooks } from '../ledger/earned-sums.ts';
 import { moneyText, sumOf } from '../money.ts';
 import type { RoofBooks, RoofMapping } from './roof-books.ts';
 
-/** The bills have no approvals. Judge them with `judgeBills`. */
+/**
+ * The returned bills have `approval: null`. So check them with `judgeBills`, whose caller says which bills are
+ * approved.
+ */
 export function booksOfPartner(roof: RoofBooks, mapping: RoofMapping, currentMonth: string): StationBooks {
   const isOwn = ({ partnerOrgId }: { readonly partnerOrgId: string }) =>
     partnerOrgId === mapping.partnerOrgId;

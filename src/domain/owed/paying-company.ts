@@ -1,4 +1,7 @@
-/** Says which project company must pay an open item. What we owe and the cash forecast both show it there (BAL-7). */
+/**
+ * Decides which project company must pay an open item. The lists of owed rent and the cash forecast both show the item
+ * under that company (BAL-7).
+ */
 import { isPayableStatus } from '../ledger/payment-status.ts';
 import type { CoverSource } from './cover-sources.ts';
 import type { OwedReason } from './owed-words.ts';
@@ -8,7 +11,8 @@ import { bookedCompanyOf, isByRent, type RoofBooks } from './roof-books.ts';
 /** Rent that a bill asks for, or that is in an order, is paid by the company of that bill. */
 export function payerOfBilledRent(books: RoofBooks, rent: OwnedAmount, source: CoverSource): string {
   if (source.kind === 'ORDERED') return source.projectCompanyId;
-  // A bill that includes another company's rent is held until clerks split it.
+  // A bill that includes another company's rent is held until clerks split it. After the split, the rent's own company
+  // will pay, so the item is shown under that company already.
   const awaitsSplit =
     source.kind !== 'REPORTED' &&
     source.projectCompanyId !== rent.projectCompanyId &&
@@ -16,7 +20,11 @@ export function payerOfBilledRent(books: RoofBooks, rent: OwnedAmount, source: C
   return awaitsSplit ? rent.projectCompanyId : bookedCompanyOf(books, source);
 }
 
-/** Rent that was not proposed waits for a later proposal. All other rent waits for the bill of its own month. */
+/**
+ * The company that pays rent which no bill asks for, or which went to another owner. Unproposed rent will be paid by a
+ * later proposal, so by the rent's own company. Any other rent will be paid by its own month's bill, so by that bill's
+ * company.
+ */
 export function payerOfOtherRent(books: RoofBooks, rent: OwnedAmount, reason: OwedReason): string {
   return reason === 'NOT_PROPOSED' && !isByRent(books, rent)
     ? rent.projectCompanyId

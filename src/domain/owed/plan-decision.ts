@@ -1,4 +1,7 @@
-/** Works out to which parts a clerk's decision applies, and how it changes the worth of bills (OWE-6). It writes nothing. */
+/**
+ * Works out to which open items a clerk's decision applies, and how it changes the amount due of bills (OWE-6). It
+ * writes nothing.
+ */
 import { judgeBills } from '../ledger/proposal-check.ts';
 import { outstandingOf, worthOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, moneyText, sumOf } from '../money.ts';
@@ -24,13 +27,16 @@ import {
 export interface DecisionRequest {
   readonly kind: DecisionKind;
   readonly ownerId: string;
-  /** Null: all that the decision can take. */
+  /** Null means the highest possible amount. */
   readonly amount: string | null;
-  /** Only the parts with this reason. */
+  /** If set, the decision applies only to open items with this reason. */
   readonly partReason: OwedReason | null;
-  /** Only the parts of this month. With CUT and DIVIDE: the bill's month; null means the oldest that asks for too much. */
+  /**
+   * If set, the decision applies only to open items of this month. For CUT and DIVIDE, it is the month of the bill to
+   * adjust, and null means the oldest bill that asks for too much.
+   */
   readonly month: string | null;
-  /** Given exactly with WAIT. */
+  /** The month until which the items are postponed. It is set for WAIT, and null for all other kinds. */
   readonly untilMonth: string | null;
 }
 
@@ -52,7 +58,10 @@ export interface Refusal {
   readonly message: Text;
 }
 
-/** The reasons that each kind can decide, in the order in which it takes them. CUT and DIVIDE decide on a bill. */
+/**
+ * For each kind of decision: the reasons of the open items to which it applies, in the order in which it uses them. CUT
+ * and DIVIDE have none, because they apply to a bill.
+ */
 export const DECIDED_REASONS: Readonly<Record<DecisionKind, readonly OwedReason[]>> = {
   PAY: ['NOT_PROPOSED', 'NO_BILL'],
   GIVEN_UP: UNASKED_REASONS,
@@ -117,7 +126,10 @@ export function hasRejectedRent(books: RoofBooks, of: PartnerMonth): boolean {
   return billOf(books, of)?.verdict === 'UNQUALIFIED' && isByRent(books, of);
 }
 
-/** Money has come back that was not too much. It leaves that month's payments, or the newest, whose rent is then owed again. */
+/**
+ * Plans the refund of money that the owner was entitled to. The amount is subtracted from the payments of the requested
+ * month, or else from the newest payments. The rent of those payments is then owed again.
+ */
 function planReturnOfRent(books: RoofBooks, request: DecisionRequest): Plan | Refusal {
   const { ownerId, amount: asked } = request;
   const { sources, rents } = coverRents(books);
@@ -152,7 +164,10 @@ function withLimits(books: RoofBooks, changes: readonly BillChange[]): RoofBooks
   return { ...books, bills };
 }
 
-/** @returns the limits that the decision's bills get back */
+/**
+ * Plans the undoing of a decision. It is refused if a payment order or a later decision relies on the decision.
+ * @returns the changes that restore the earlier adjustments (`raisedTo`, `cutTo`) of the decision's bills
+ */
 export function planUndoing(
   books: RoofBooks,
   decision: Decision & Pick<Plan, 'bills'>,
@@ -164,7 +179,7 @@ export function planUndoing(
     if (bill.isInOrder || (isRaise && amount(bill.paid).greaterThan(before.worth))) return ORDER_RELIES;
     if (bill.cutTo !== change.cutTo || amount(bill.raisedTo).greaterThan(amount(change.raisedTo)))
       return LATER_DECISION;
-    // The raise may have shrunk below the earlier one since.
+    // The upward adjustment may have been reduced automatically since the decision. Undoing must not increase it again.
     const raisedTo = amount(bill.raisedTo).lessThan(amount(before.raisedTo))
       ? bill.raisedTo
       : before.raisedTo;
@@ -190,7 +205,8 @@ export function listExcesses(books: RoofBooks, ownerId: string, currentMonth: st
       const judgement = judged.get(bill.month);
       const isCuttable = bill.verdict === 'VERIFIED' && !bill.isInOrder && !bill.isApproved;
       if (!isCuttable || judgement === undefined) return [];
-      // The check does not compare a RENT bill with our books, but other money may have covered its month.
+      // The proposal check does not compare a rent-based bill with our own bills. But another payment may already have
+      // paid the bill's month, and the amount that finds no rent is then an excess too.
       const unfounded = sources.find(
         (one) => one.kind === 'NOT_ORDERED' && one.isByRent && one.bill === bill,
       )?.left;
@@ -205,7 +221,10 @@ export function listExcesses(books: RoofBooks, ownerId: string, currentMonth: st
   return excesses.sort((one, other) => one.bill.month.localeCompare(other.bill.month));
 }
 
-/** The bills that can be cut or divided. A cut also recovers a debt from the oldest RENT bill at which it can. */
+/**
+ * The bills that can be adjusted downward or split: those that ask for more than is owed. For CUT, the list also has
+ * the oldest rent-based bill whose adjustment would recover a debt of the owner.
+ */
 export function listCuttable(
   books: RoofBooks,
   { kind, ownerId }: Pick<DecisionRequest, 'kind' | 'ownerId'>,
@@ -264,7 +283,8 @@ function planCut(books: RoofBooks, request: DecisionRequest, currentMonth: strin
   if (others.length === 0) return NOTHING_TO_DIVIDE;
   const taken = takeUpTo(others, cut);
   const raised = raiseBills(after, taken, currentMonth);
-  // An owner's overpayment holds the bills of all that owner's periods. Dividing would only move the excess among them.
+  // Refuse the split if a bill that it adjusts upward would be held. If an owner is overpaid, the bills of all that
+  // owner's periods are held, so a split would only move the excess to another bill.
   if (raised.some((one) => !excessAfter(after, one, currentMonth).isZero())) return NOTHING_TO_DIVIDE;
   return { ...plan, parts: taken.map(asDecided), bills: [...plan.bills, ...raised] };
 }
@@ -275,12 +295,14 @@ function canDecide(
   currentMonth: string,
 ): boolean {
   if (kind === 'WAIT') return item.workMonth !== null;
-  // A bill is entered only on request, because a program may mean the released decision.
+  // PAY creates a missing bill only if the request names the reason NO_BILL. API clients of earlier releases expect PAY
+  // only to adjust existing bills.
   if (kind === 'PAY' && item.reason === 'NO_BILL' && partReason === null) return false;
-  // The bill of the running month is not late yet.
+  // The current month's bill is not late yet, so it is created only if the request names that month.
   if (kind === 'PAY' && item.reason === 'NO_BILL' && item.month >= currentMonth && month === null)
     return false;
-  // An advance is decided by itself, and only when no later bill of its owner can deduct it.
+  // A decision applies to an advance only if the request names that reason, and only once the owner's last month is
+  // known. Until then, a later bill may still deduct the advance.
   if (item.reason === 'ADVANCE') return partReason === 'ADVANCE' && item.workMonth !== null;
   if (item.reason === 'PAID_TO_OTHER_OWNER') return item.workMonth !== null;
   return (
@@ -290,7 +312,10 @@ function canDecide(
   );
 }
 
-/** The owner's bills that could pay the part: of its partner and company, verified, free, and not before its month. */
+/**
+ * The bills that could be adjusted upward to pay the open item. They have the item's owner, partner and project
+ * company, are verified and not in a payment order, and may pay the item's month.
+ */
 function listRaisable(books: RoofBooks, item: OpenItem): RoofBill[] {
   const mapping = mappingOf(books, item.partnerOrgId)!;
   return books.bills.filter(
@@ -305,8 +330,9 @@ function listRaisable(books: RoofBooks, item: OpenItem): RoofBill[] {
 }
 
 /**
- * A RENT month raises its own bill. For the other parts of each period, it is the oldest bill that may pay them all and
- * passes the check, because a later bill might not be due.
+ * Chooses the bills to adjust upward, so that they pay these open items. A rent-based month uses its own bill if
+ * possible. The other items of one owner, partner and project company use the oldest bill that may pay them all and
+ * passes the proposal check, because a later bill might not be due yet.
  */
 function raiseBills(books: RoofBooks, openItems: readonly OpenItem[], currentMonth: string): BillChange[] {
   const hasOwnBill = (item: OpenItem) =>
@@ -332,7 +358,7 @@ function raiseBills(books: RoofBooks, openItems: readonly OpenItem[], currentMon
   return [...changes.values()];
 }
 
-/** The amount by which the check would hold the raised bill. */
+/** The excess that the bill would have after this upward adjustment. Zero if the bill would not be held. */
 export function excessAfter(books: RoofBooks, raise: BillChange, currentMonth: string): Amount {
   const { ownerId } = ownerIn(books.owners, raise.month);
   const held = listExcesses(withLimits(books, [raise]), ownerId, currentMonth).find(
@@ -364,7 +390,10 @@ function sumOfItems(openItems: readonly DecidedItem[]): Amount {
   return sumOf(openItems.map((item) => item.amount)).abs();
 }
 
-/** The first parts that add up to this amount, with positive amounts. */
+/**
+ * Takes open items in the given order until they add up to `wanted`. The last item may be taken in part. The returned
+ * amounts are positive.
+ */
 function takeUpTo<One extends DecidedItem>(openItems: readonly One[], wanted: Amount): One[] {
   let left = wanted;
   return openItems.flatMap((item) => {

@@ -1,8 +1,9 @@
 /**
- * Keeps an approved upward adjustment (a raise) payable when further proposals come (OWE-17).
+ * Keeps an approved upward adjustment (a raise) payable when further proposals arrive (OWE-17).
  *
  * A proposal is allocated to the oldest rent, which is the rent that the raise was approved for. So the raise is
- * allocated first, in its bill's turn, and gives way only to a proposal that finds no other rent.
+ * allocated together with its bill, before later proposals. A later proposal takes over the raise's rent only if it
+ * finds no other rent.
  */
 
 import { keepsRulesOf050 } from '../ledger/earnings.ts';
@@ -12,7 +13,10 @@ import type { CoverSource } from './cover-sources.ts';
 import { allowanceOf, mappingOf, ourBillOf, type RoofBooks } from './roof-books.ts';
 import { type Cover, cover, displace, type Rents, release } from './take-rent.ts';
 
-/** Release 0.5.0 allocated every raise last, and its bills keep that order (RUN-56). */
+/**
+ * Whether the raise is allocated before the later proposals. Release 0.5.0 allocated every raise last, and that order
+ * still applies if all later proposals follow the rules of that release (RUN-56).
+ */
 export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): boolean {
   return bills.some(
     (bill) => bill.month > raise.month && bill.paymentBasis === 'PROPOSAL' && !keepsRulesOf050(bill),
@@ -20,8 +24,10 @@ export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): 
 }
 
 /**
- * A partner that catches up takes the raise's place. The raise then shrinks for good, so it stays while the proposal
- * may lack rent for another reason: our own bill has not come yet, or the proposal is unverified, or too high anyway.
+ * Lets a proposal take over the rent of raises, when the partner proposes the forgotten rent after all.
+ *
+ * This reduces the raise permanently. So it is not done while the proposal may lack rent for another reason: our own
+ * bill is still missing, the proposal is not verified, or the proposal would be too high even without the raise.
  * @param rents the owner's rents that the proposal may pay
  */
 export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
@@ -43,7 +49,10 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
   displace(proposal, rents, ['RAISE']);
 }
 
-/** The newest proposal bears the shortage, so that its own state decides whether a raise gives way. */
+/**
+ * Lets the proposal take rent from later unpaid proposals. In the end only the newest proposal lacks rent, so the state
+ * of that bill decides whether a raise is reduced.
+ */
 function takeFromLaterProposals(proposal: CoverSource, rents: Rents): void {
   const isLater = ({ source }: Cover) =>
     source.kind === 'NOT_ORDERED' && !source.isByRent && source.month > proposal.month;
@@ -53,8 +62,11 @@ function takeFromLaterProposals(proposal: CoverSource, rents: Rents): void {
 }
 
 /**
- * A partner that catches up in the middle of a cycle means the rent that is due. If October's 300 kept October's own
- * rent, the check would hold that bill until the quarter ends. A bill is expected in the month after its own.
+ * Frees the proposal's rent that is not due when the bill is expected, in the month after the bill's own.
+ *
+ * A partner that proposes forgotten rent in the middle of a payment cycle means rent that is due. For example,
+ * October's bill proposes 300 for the third quarter. If it stayed allocated to October's rent, it would be held until
+ * the quarter ends.
  */
 function releaseRentNotDue(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
   const cycle = mappingOf(books, proposal.partnerOrgId)?.cycle ?? null;

@@ -1,4 +1,7 @@
-/** Says which owner has got a payment. A later sale moves rent, never payments (OWE-13). */
+/**
+ * Decides which owner has received a payment. A sale that is recorded later changes who has earned the rent, but never
+ * who has received a payment (OWE-13).
+ */
 
 import { shanghaiMonth } from '../month.ts';
 import { type Owner, ownerIn } from '../overview/roof-periods.ts';
@@ -6,7 +9,7 @@ import { isSameName } from '../payments/results/row-doubts.ts';
 import { totalOf } from './balances.ts';
 import type { PaidTo, RoofPayment } from './roof-books.ts';
 
-/** A version of an owner's payee. */
+/** One version of the bank account into which an owner's rent is paid. */
 export interface OwnersCard {
   readonly id: string;
   readonly ownerId: string;
@@ -16,18 +19,22 @@ export interface OwnersCard {
 
 /** All that a payment stores about who got it. */
 export interface PaymentEvidence extends Pick<RoofPayment, 'month' | 'time' | 'ownerId' | 'householdName'> {
-  /** The card to which its order sent it. */
+  /** The id of the bank account (`OwnersCard`) that the payment order named. */
   readonly payeeId?: string | null;
   readonly paidTo?: PaidTo | null | undefined;
-  /** Of an earlier payment: the owners up to its month, as they were before the first later change. With commas. */
+  /**
+   * For a payment from before Rooftally: the ids of the owners up to its month, separated by commas. They are saved
+   * when the station's owners next change, so that the change does not move the payment.
+   */
   readonly assumedOwners?: string | null;
 }
 
 export type Recipient = Pick<RoofPayment, 'ownerId' | 'earlierOwnerIds' | 'paidTo'>;
 
 /**
- * @param isProposal the payment may have paid several owners' months
- * @returns an `ownerId` of null if the payment is that of its month's owner, whoever this is
+ * Applies the rules of OWE-13 to one payment.
+ * @param isProposal the payment's basis is PROPOSAL, so it may have paid the months of several owners
+ * @returns an `ownerId` of null if nothing identifies the recipient. The owner in the bill's month is then assumed.
  */
 export function recipientOf(
   owners: readonly Owner[],
@@ -46,7 +53,10 @@ export function recipientOf(
   return { ownerId: assumed.at(-1) ?? null, earlierOwnerIds: assumed.slice(0, -1), paidTo };
 }
 
-/** The payments of one order's bill are one, unless they have gone to several owners. */
+/**
+ * Merges the payments of one order bill into one payment for each recipient. Further recipients get an id with a
+ * suffix.
+ */
 export function joinByRecipient<Payment extends RoofPayment>(payments: readonly Payment[]): Payment[] {
   return [...Map.groupBy(payments, ({ id }) => id).values()].flatMap((ofBill) =>
     ofBill.length === 1
@@ -59,7 +69,10 @@ export function joinByRecipient<Payment extends RoofPayment>(payments: readonly 
   );
 }
 
-/** Money that went where its order sent it is that owner's, whoever holds the card. */
+/**
+ * Whether the bank paid the account or person that the payment order named. The payment then belongs to the order's
+ * owner, even if another person holds that account.
+ */
 function wentWhereSent(
   { ownerId, householdName, payeeId, paidTo }: PaymentEvidence,
   cards: readonly OwnersCard[],
@@ -71,7 +84,10 @@ function wentWhereSent(
   return name !== null && paidTo.name !== null && isSameName(paidTo.name, name);
 }
 
-/** The one owner whom the row's account, or else its name, fits. Nobody fits before the first month of the ownership. */
+/**
+ * Finds the only owner who matches the account number in the bank result, or else the name. An owner never matches a
+ * payment that was made before that owner's first month.
+ */
 function findNamedOwner(
   owners: readonly Owner[],
   cards: readonly OwnersCard[],
@@ -91,15 +107,19 @@ function findNamedOwner(
 
 type Kept = Pick<PaymentEvidence, 'month' | 'ownerId' | 'householdName'>;
 
-/** An owner whose sale was taken back keeps the money, unless a present owner has the same name. */
+/**
+ * The recipient according to the owner and name that were saved with the payment. A buyer whose sale was cancelled
+ * remains the recipient, unless one of the station's owners has the saved name.
+ */
 function keptOwnerOf(owners: readonly Owner[], kept: Kept): string | null {
   const isKnown = owners.some((one) => one.ownerId === kept.ownerId || hasKeptName(one, kept));
   return isKnown ? presentOwnerOf(owners, kept) : kept.ownerId;
 }
 
 /**
- * The kept name decides first, because a change of owner may have been recorded after the payment. Then comes the owner
- * that the order has kept, and then the month's owner.
+ * Chooses among the station's owners. The name that was saved with the payment decides first, because a sale may have
+ * been recorded after the payment. Next comes the owner saved in the payment order, and last the owner in the bill's
+ * month.
  */
 export function presentOwnerOf(owners: readonly Owner[], kept: Kept): string {
   const likely = [...owners.filter(({ ownerId }) => ownerId === kept.ownerId), ownerIn(owners, kept.month)];

@@ -22,16 +22,23 @@ export interface OwnedAmount extends PartnerMonth {
   readonly amount: Amount;
 }
 
-/** A month's rent less its deduction. Its frozen amount is a rent of its own. */
+/**
+ * An amount that an owner has earned, normally a month's rent less its deduction. A frozen amount is split off as a
+ * separate `Rent`.
+ */
 export interface Rent extends OwnedAmount {
   /**
-   * OPENING: an opening or carried balance. GIVEN_BACK: a refund of a payment that has then come back too. SECOND: an
-   * approved second payment. KEPT: a kept excess that its bill has not paid yet.
+   * - PLAIN and FROZEN: the payable and the frozen portion of a month's rent.
+   * - OPENING: an opening balance, or the balance of the carried months.
+   * - GIVEN_BACK: money that we owe because more came back than was paid, such as a refunded payment that the bank then
+   *   returned too.
+   * - SECOND: an approved second payment of a month.
+   * - KEPT: an excess that a clerk has allowed the household to keep, and that is not paid yet.
    */
   readonly kind: 'PLAIN' | 'FROZEN' | 'OPENING' | 'GIVEN_BACK' | 'SECOND' | 'KEPT';
 }
 
-/** The figures that count for a month. */
+/** The figures that the account uses for a month. They come from our bill or from the partner's bill (`earningsOf`). */
 export interface EarnedMonth extends PartnerMonth {
   readonly rent: string;
   readonly deduction: string | null;
@@ -65,7 +72,8 @@ export function listEarnings(books: RoofBooks): Earnings {
     debts.push({ ...own(one, net.negated()), id: `deduction ${one.month}` });
   }
   for (const bill of books.bills.filter(({ kept }) => !amount(kept).isZero())) {
-    // The rent by which a RENT bill exceeds ours is earned already.
+    // An excess that the household may keep counts as extra rent. If a rent-based bill is above ours, that difference
+    // is already in the month's rent, so it is not added again.
     const ours = ourBillOf(books, bill);
     const earned =
       bill.paymentBasis === 'RENT' && isAgreed(bill)
@@ -89,7 +97,10 @@ export function ownedAmount(
   return { partnerOrgId, month, ownerId, projectCompanyId: companyIn(mapping, month), amount: value };
 }
 
-/** A month counts once. Of two partners' rents that is the paid one, else that of the partner who had the station. */
+/**
+ * Lists each month once. If two partners have rent for a month, the preference is: the partner through which the month
+ * was paid, the partner whose mapping includes the month, a partner whose households we pay, and then the higher rent.
+ */
 function listEarnedMonths(books: RoofBooks): EarnedMonth[] {
   const months = [...new Set([...books.ourBills, ...books.bills].map(({ month }) => month))].sort();
   return months.flatMap((month) => {
@@ -115,7 +126,7 @@ function earnedIn(books: RoofBooks, of: PartnerMonth): EarnedMonth | null {
   return earned && { ...of, ...earned };
 }
 
-/** The mappings that began before this one, and have earned months. */
+/** The ids of the partners whose mappings began before this mapping, and that have rent or an opening balance. */
 export function listEarlierPartners(
   books: RoofBooks,
   mapping: RoofMapping,
@@ -130,7 +141,11 @@ export function listEarlierPartners(
     .map(({ partnerOrgId }) => partnerOrgId);
 }
 
-/** A later mapping's balance repeats what the earlier ones have left. Only a debt that they do not explain is new. */
+/**
+ * The amount that a mapping's opening balance adds to the account. The balance of a later mapping repeats what the
+ * earlier mappings left unpaid, so it adds no rent. If it is negative, only the amount beyond the earlier partners'
+ * overpayments is a new debt.
+ */
 function openingOf(books: RoofBooks, mapping: RoofMapping, months: Earnings['months']): Amount {
   if (books.carried !== null) return maxOfZeroAnd(amount(books.carried.balance));
   const opening = amount(mapping.opening);

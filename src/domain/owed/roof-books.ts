@@ -1,4 +1,7 @@
-/** The books of one of our stations, across its partners and owners. Its owners' accounts follow from them (OWE-1). */
+/**
+ * All data of one of our stations from which its owners' accounts are calculated, across all its partners and owners
+ * (OWE-1).
+ */
 
 import { type EarningBill, isAgreed } from '../ledger/earnings.ts';
 import type { PaymentStatus } from '../ledger/payment-status.ts';
@@ -14,7 +17,7 @@ import type { DecisionKind, OwedReason } from './owed-words.ts';
 export interface RoofBooks {
   /** Oldest first, and at least one. */
   readonly owners: readonly Owner[];
-  /** By their first month. */
+  /** Sorted by their first month. */
   readonly mappings: readonly RoofMapping[];
   readonly ourBills: readonly OurBill[];
   /** Oldest first. */
@@ -22,12 +25,12 @@ export interface RoofBooks {
   readonly payments: readonly RoofPayment[];
   /** The refunds and offsets of overpaid bills. `payments` already include their effect. */
   readonly recoveries?: readonly (PartnerMonth & { readonly amount: string })[];
-  /** The months that have kept a former project company, because they are paid or in an order (HIS-3). */
+  /** The months that stay with a former project company after a move, because they were paid or in an order (HIS-3). */
   readonly keptCompanies?: readonly (PartnerMonth & { readonly projectCompanyId: string })[];
   /** The approved decisions, oldest first. */
   readonly decisions: readonly Decision[];
   readonly otherOwnerLimits: StoredLimits | null;
-  /** If set, the lists above have only the later months. */
+  /** The totals of the settled old months. If set, the bills and payments above are only those of later months. */
   readonly carried: Carried | null;
 }
 
@@ -38,7 +41,7 @@ export interface RoofMapping extends MappingPeriod {
   readonly companyChanges: readonly (Change & { readonly formerCompanyId: string })[];
   readonly cycle: PaymentCycle | null;
   readonly basisChanges: BasisChanges;
-  /** Without kept excesses. */
+  /** The opening balance, without the excesses that the household may keep. Those are in each bill's `kept`. */
   readonly opening: string;
   readonly allowance: string;
   /** The partner pays its households itself. */
@@ -56,42 +59,57 @@ export interface OurBill extends PartnerMonth, Pick<ValuedBill, 'rent' | 'deduct
 
 export interface RoofBill extends PartnerMonth, EarningBill {
   readonly partnerBillId: string;
-  /** The month in which it first came. */
+  /** The month in which the bill first arrived. */
   readonly cameMonth: string;
   readonly paymentStatus: PaymentStatus;
   /** It would be payable, but has an obstacle such as a payment stop. */
   readonly isBlocked: boolean;
   readonly isInOrder: boolean;
-  /** Its last payment has failed or come back. By default, this is read only if its partner now pays its households itself. */
+  /**
+   * The bill's last payment has failed or was returned. By default, this is read only if the partner now pays its
+   * households itself.
+   */
   readonly hasFailed?: boolean;
   readonly writtenOff: string;
-  /** A clerk has approved its proposal, although the check holds it. */
+  /** A clerk has approved the bill for payment, although it did not pass the proposal check. */
   readonly isApproved: boolean;
   /** An approved excess that the household keeps (AMT-5). */
   readonly kept: string;
-  /** The part of `kept` that the present approval has added. An ended one keeps only money that has left. */
+  /**
+   * The excess that the bill's current approval lets the household keep. It is 0 once the approval has ended; `kept`
+   * then includes only money that is already paid or in an order.
+   */
   readonly keptNow: string;
-  /** The amounts of the bill and of other partners' payments that an approval of a second payment covers (PAY-8). */
+  /**
+   * Set if a clerk has approved paying this month a second time. It has the bill's amount due and the other partners'
+   * payments at the time of the approval (PAY-8).
+   */
   readonly second: { readonly worth: string; readonly paidToOthers: string } | null;
 }
 
-/** The money of one bill of an order, an earlier payment, an offset or a report that waits for a person. */
+/**
+ * Money for one month: a bill in a payment order (paid or not), a payment from before Rooftally, an offset, or a bank
+ * result that awaits a clerk's decision.
+ */
 export interface RoofPayment extends PartnerMonth {
-  /** An order's bill has the same id before and after it is paid. */
+  /** A bill in a payment order keeps the same id when it is paid, so stored limits and decisions still refer to it. */
   readonly id: string;
   readonly state: 'PAID' | 'ORDERED' | 'REPORTED';
   /** After returns, refunds and offsets. Negative if more has come back than was sent. */
   readonly amount: string;
-  /** The payee. Null if nobody has recorded it. It may be an owner whose sale was taken back. */
+  /** The owner who received the money; null if nobody has recorded it. It may be a buyer whose sale was cancelled. */
   readonly ownerId: string | null;
-  /** If the payee is only assumed: the owners before, to whom the rest belongs (OWE-13). */
+  /**
+   * If the recipient is only assumed: the previous owners. Any amount above the assumed recipient's own rent counts as
+   * paid to them (OWE-13).
+   */
   readonly earlierOwnerIds?: readonly string[];
-  /** The person whom the bank's row names, unless the order has sent the money there. */
+  /** The recipient as the bank result names them. Null if the money went where the payment order sent it. */
   readonly paidTo?: PaidTo | null;
   /** Our bill of its month was deleted. */
   readonly hasLostOurBill?: boolean;
   readonly householdName: string | null;
-  /** Null: that of its month. */
+  /** The project company that paid. Null means the company of the payment's month. */
   readonly projectCompanyId: string | null;
   /** ISO 8601. */
   readonly time: string | null;
@@ -102,7 +120,7 @@ export interface PaidTo {
   readonly lastFour: string | null;
 }
 
-/** The part of an account to which a decision applies. Its amount is positive. */
+/** An open item to which a decision applies. `amount` is the decided amount, and is always positive. */
 export interface DecidedItem extends PartnerMonth {
   readonly reason: OwedReason;
   readonly paymentId: string | null;
@@ -115,19 +133,22 @@ export interface Decision {
   readonly ownerId: string;
   /** The open items that the decision is about. The column and the API field are named `parts` too. */
   readonly parts: readonly DecidedItem[];
-  /** With WAIT: the month in which its parts are open work again. */
+  /** For a postponement (WAIT): the month in which the open items return to the inbox. */
   readonly untilMonth: string | null;
 }
 
-/** The most that each payment may cover of other owners' months. It is fixed when the owners change (OWE-4). */
+/**
+ * For each payment, the highest amount that may count as other owners' rent. It is calculated when the owners change
+ * (OWE-4).
+ */
 export interface StoredLimits {
-  /** The owners for whom it was calculated. */
+  /** The station's owners at the time of the calculation, as JSON. The limits are void once the owners differ. */
   readonly owners: string;
   /** By payment and month. */
   readonly limits: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-/** Replaces the oldest months of a station whose account was even after them (OWE-9). */
+/** The totals that replace a station's oldest months once those months are fully settled (OWE-9). */
 export interface Carried {
   readonly toMonth: string;
   /** The balance, which lies within the rounding allowance. */
@@ -201,7 +222,10 @@ export function awaitsVerdict(books: RoofBooks, of: PartnerMonth): boolean {
   return bill?.paymentBasis === 'RENT' && !isAgreed(bill) && bill.verdict !== 'UNQUALIFIED';
 }
 
-/** The last month that a proposal of this month may pay: its own, or the cut-off in that month if this is later. */
+/**
+ * The last month whose rent a proposal of this month may pay. It is the bill's own month, unless the payment cycle has
+ * a later cut-off month, as when rent is paid in advance.
+ */
 export function reachOf(books: RoofBooks, { partnerOrgId, month }: PartnerMonth): string {
   const cycle = mappingOf(books, partnerOrgId)?.cycle ?? null;
   const ours = cycle === 'LAST_BILL' ? books.ourBills.filter((one) => one.partnerOrgId === partnerOrgId) : [];

@@ -5,15 +5,15 @@ import { isSameMonth, type PartnerMonth, type RoofPayment } from './roof-books.t
 export interface BillSettlement extends PartnerMonth {
   readonly id: string;
   readonly amount: string;
-  /** Null for a refund. */
+  /** The month against which the overpayment is offset. Null for a refund. */
   readonly offsetMonth: string | null;
-  /** Of its approval, in ISO 8601. */
+  /** When the settlement was approved, in ISO 8601. */
   readonly time: string;
 }
 
 /**
- * A settlement takes its amount from the payments that its month had then, newest first. An offset gives it to the other
- * month, where it stays money that the same owner has got.
+ * Subtracts each refund or offset from the payments that its month had at the time, newest first. An offset also adds
+ * the amount to the other month, as a payment to the same owner.
  * @param payments oldest first, with the time of their first booking
  */
 export function applySettlements(

@@ -1,6 +1,9 @@
 /**
- * A forgotten proposal moves forward, so the rent that is left is always young. Its age is that of the *shortfall*: the
- * rent that was due when a bill came, and that the bills up to this one leave unproposed (OWE-12).
+ * Tracks how long a partner has been behind with its proposals (OWE-12).
+ *
+ * Payments are allocated to the oldest rent first. So after one forgotten proposal, the unpaid rent always belongs to
+ * the newest month, and never looks overdue. It is therefore aged by the *shortfall*: the rent that was due when a bill
+ * arrived, and that neither this bill nor an earlier bill has proposed.
  */
 
 import { isAgreed } from '../ledger/earnings.ts';
@@ -10,26 +13,29 @@ import { allowanceOf, mappingOf, type RoofBill, type RoofBooks } from './roof-bo
 import type { Rents } from './take-rent.ts';
 
 const IDLE_BILLS = 3;
-/** A bill that lowers the shortfall by no more than this is idle. */
+/**
+ * A bill is "idle" if it lowers the shortfall by no more than this. After `IDLE_BILLS` idle bills in a row, clerks must
+ * act.
+ */
 const IDLE_YUAN = 1;
 const NOTHING = amount(null);
 
 export interface Shortfall {
-  /** By how much it exceeds what it was before it began. */
+  /** The current shortfall, less its level before the partner fell behind. */
   readonly amount: Amount;
-  /** The month of the bill with which it began. */
+  /** The month of the bill with which the partner fell behind. */
   readonly month: string;
-  /** The due month of the oldest rent that this bill has left. */
+  /** The due month of the oldest rent that was still unproposed after that bill. */
   readonly dueMonth: string;
 }
 
 interface Rise extends Omit<Shortfall, 'amount'> {
   readonly before: Amount;
-  /** The position of its bill. */
+  /** The index of the bill with which the shortfall rose. */
   readonly at: number;
 }
 
-/** @returns the shortfall of this owner and partner, if it is open work */
+/** Returns the shortfall of this owner and partner if it needs a clerk's action, and otherwise null. */
 export function findOpenShortfall(
   books: RoofBooks,
   allRents: Rents,
@@ -52,7 +58,8 @@ export function findOpenShortfall(
     level = sum;
     if (open !== undefined && rises.includes(open)) continue;
     const isIdle = rises.length > 0 && at - Math.max(lastLowered, rises[0]!.at) >= IDLE_BILLS;
-    // A partner that is always one bill behind has a lasting shortfall. Only what it has added since is its fault.
+    // A partner that is always one bill behind has a permanent shortfall. So prefer a rise that came after the
+    // shortfall last fell, and report only that increase.
     open = isIdle ? (rises.find((one) => one.at > lastLowered) ?? rises[0]) : undefined;
   }
   return open === undefined ? null : { ...open, amount: level.minus(open.before) };

@@ -1,4 +1,7 @@
-/** The one step of all covering: a source takes a part of a rent, and may displace weaker sources from it (OWE-2). */
+/**
+ * The basic step of the allocation: a source, such as a payment, is allocated to some of a month's rent. It may
+ * displace sources of lower priority from that rent (OWE-2).
+ */
 import { type Amount, lesserOf, maxOfZeroAnd } from '../money.ts';
 import type { CoverSource, SourceKind } from './cover-sources.ts';
 import type { Rent } from './rents.ts';
@@ -6,9 +9,9 @@ import { isSameMonth } from './roof-books.ts';
 
 export interface Cover {
   readonly source: CoverSource;
-  /** The source's money has gone to another owner than the rent's. */
+  /** The money was paid to someone other than the owner who earned this rent. */
   readonly isForOtherOwner: boolean;
-  /** The part that the source has taken from weaker sources, and not from uncovered rent. */
+  /** The portion of `amount` that the source took over from other sources. The remainder was unallocated rent. */
   readonly displaced: Amount;
   amount: Amount;
 }
@@ -20,14 +23,14 @@ export interface CoveredRent extends Rent {
 
 export type Rents = readonly CoveredRent[];
 
-/** The covers that a source may displace. A displaced source has that amount left again. */
+/** The kinds of allocation that a source may displace. The displaced amount goes back to its source's `left`. */
 export type Weaker = readonly (SourceKind | 'FOR_OTHER_OWNER')[];
 export const OUTSTANDING_KINDS: Weaker = ['NOT_ORDERED', 'RAISE'];
 export const UNDER_WAY: Weaker = ['ORDERED', 'REPORTED'];
 
 /**
- * Takes unallocated rent in this order. If that is not enough, a payment or debt takes over rent that was allocated to
- * unpaid bills. So a bill is held only if it must be.
+ * Allocates a source to the unallocated rent in `rents`, in the given order. If that is not enough, a payment or debt
+ * takes over rent that was allocated to unpaid bills. Such a bill is then held, so this is the last resort.
  * @param roomIn the most that the source may take of a rent
  */
 export function cover(
@@ -56,7 +59,8 @@ export function take(
   isForOtherOwner = false,
 ): void {
   if (!most.greaterThan(0)) return;
-  // An excess that was approved for a bill's rest is not for earlier money.
+  // An excess that the household may keep was approved for one bill's outstanding amount. Existing payments, debts and
+  // other bills must not use it.
   if (
     rent.kind === 'KEPT' &&
     (source.kind === 'PAID' || source.kind === 'DEBT' || !isSameMonth(rent, source))
@@ -66,7 +70,7 @@ export function take(
   const giving = rent.covers.filter((one) =>
     weaker.includes(one.isForOtherOwner ? 'FOR_OTHER_OWNER' : one.source.kind),
   );
-  // The last to come gives way first. It is of a later bill, which may find other rent.
+  // The newest allocation is displaced first. It belongs to a later bill, which may find other rent.
   for (const other of giving.reverse())
     release(other, rent, lesserOf(other.amount, maxOfZeroAnd(most.minus(rent.uncovered))));
   const taken = lesserOf(most, rent.uncovered);

@@ -16,7 +16,10 @@ const PAY_UNBILLED = {
   untilMonth: null,
 } as const;
 
-/** The oldest whole months without a bill that fit into the excess, because the partner has asked for no more. */
+/**
+ * Offers to pay the oldest months that have no bill. Only whole months are offered, and only up to the bill's excess,
+ * because the partner has not asked for more.
+ */
 export function offerUnbilled(
   books: RoofBooks,
   ownerId: string,

@@ -1,4 +1,7 @@
-/** The texts of the warnings before a verdict or a decision: the facts, and the way that settles the money once. */
+/**
+ * The texts of the warnings that a clerk sees before a verification or a decision. Each warning states the facts, and
+ * advises how to avoid settling the same money twice.
+ */
 import type { Withheld } from '../ledger/earnings.ts';
 import { type Amount, amount, lesserOf, moneyText } from '../money.ts';
 import type { Text } from '../text.ts';

@@ -65,7 +65,7 @@ function warnOfDifference(books: RoofBooks, bill: RoofBill, ownerId: string): Wa
   return difference.direction === 'MORE' && unpaid.length > 0 ? [billedBefore(difference, unpaid)] : [];
 }
 
-/** A later bill may have paid this bill's rent already, or have made up for its difference. */
+/** Warns if a later bill may already have paid this bill's rent, or may have made up for this bill's difference. */
 function warnOfLaterBills(books: RoofBooks, bill: RoofBill, ownerId: string): Warning[] {
   const listLater = (direction: Direction) =>
     listLaterDifferences(books, { ownerId, month: bill.month }, direction);
@@ -82,20 +82,26 @@ function warnOfLaterBills(books: RoofBooks, bill: RoofBill, ownerId: string): Wa
   return opposite.length === 0 ? [] : [balancedLater(opposite)];
 }
 
-/** For a supplementary payment, and for each decision that recovers an owner's debt. */
+/**
+ * Warns before a supplementary payment, or a decision that recovers a debt, if a later bill may already have settled
+ * the same amount.
+ */
 export function listDecisionWarnings(
   books: RoofBooks,
   { kind, ownerId, parts: openItems }: Pick<Decision, 'kind' | 'ownerId' | 'parts'>,
 ): Warning[] {
   if (!['PAY', 'OFFSET', 'REFUNDED', 'CUT'].includes(kind)) return [];
   const direction = kind === 'PAY' ? 'MORE' : 'LESS';
-  // A cut names its bill, and not the debt that it recovers.
+  // A downward adjustment names only its bill, so the debt that it recovers is looked up in the owner's account.
   const items = kind === 'CUT' ? listDebts(books).filter((one) => one.ownerId === ownerId) : openItems;
   const oldest = items.find(({ reason }) => CORRECTED_REASONS[direction].includes(reason));
   return oldest === undefined ? [] : warnOfAccepted(books, { ownerId, month: oldest.month }, direction);
 }
 
-/** For the offset or refund of this overpaid bill. */
+/**
+ * Warns before the offset or refund of an overpaid bill, if a later bill may already have recovered the money, or if
+ * earlier rent was waived.
+ */
 export function listRecoveryWarnings(books: RoofBooks, overpaid: PartnerMonth): Warning[] {
   const debt = listDebts(books).find((one) => isSameMonth(one, overpaid));
   if (debt === undefined) return [];
