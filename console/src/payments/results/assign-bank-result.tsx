@@ -1,4 +1,4 @@
-/** The dialog that books a waiting report to months of a station (RES-12). */
+/** The dialog that books an open bank result to months of a station (RES-12). */
 import { useQuery } from '@tanstack/react-query';
 import { Checkbox, Flex, Input } from 'antd';
 import { useState } from 'react';

@@ -1,4 +1,4 @@
-/** The cells that the list of reports and the dialog of a transfer share. */
+/** The table cells that the list of bank results and the dialog of a transfer share. */
 import type { PaymentReport } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { StateTag } from '../../parts/state-tag.tsx';

@@ -1,4 +1,4 @@
-/** Leads from a household's month to the bank's reports for it. */
+/** The link from a household's month to the bank results of that month. */
 import { useMutation } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { useNavigate } from 'react-router';
@@ -10,7 +10,7 @@ import { useTexts } from '../../texts/language.ts';
 export function BankResultsOfMonth({ station, month }: { station: StationMonths['station']; month: string }) {
   const { bankResults: words } = useTexts();
   const navigate = useNavigate();
-  // The list finds a station only through a saved selection.
+  // The list can filter by station only through a station selection, so one is saved first.
   const select = useMutation({
     ...createStationSelectionMutation(),
     onSuccess: ({ stationSelection }) => navigate(reportsPath({ stationSelection, billYearMonth: month })),

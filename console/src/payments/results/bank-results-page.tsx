@@ -1,4 +1,7 @@
-/** The bank's reports, newest first. The page opens on those that wait for a clerk to book or dismiss them (RES-4). */
+/**
+ * The list of bank results, newest first. By default it shows the open results, which a clerk must book or dismiss
+ * (RES-4).
+ */
 
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Checkbox, Flex } from 'antd';
@@ -25,7 +28,7 @@ import { ChangeBankResult } from './change-bank-result.tsx';
 import { DecideButtons, type Decided, DecidedNotice } from './decide-results.tsx';
 import { DecideTransfer } from './decide-transfer.tsx';
 
-/** In the address: reports in every status. */
+/** The value of the URL's `status` parameter that shows bank results in every status. */
 const ALL = 'ALL';
 
 export function BankResultsPage() {
@@ -205,7 +208,10 @@ function Source({
   );
 }
 
-/** A payment that equals one of an order may be another month's, made by hand. */
+/**
+ * Whether "Book to months" is offered. A payment that matches an order's bill has it too, because it may really be a
+ * manual payment for another month.
+ */
 function isAssignable({ namedAs, orderBillId, outcome }: PaymentReport): boolean {
   return namedAs === null ? orderBillId !== null && outcome === 'PAID' : outcome !== 'UNCLEAR';
 }

@@ -1,4 +1,7 @@
-/** The dialog that takes back or reopens a report without a transfer: an earlier payment, or an unknown one. */
+/**
+ * The dialog that undoes the booking of a bank result, or reopens it. It is for results without a transfer: earlier
+ * payments and unknown payments.
+ */
 import { Flex } from 'antd';
 import { decideUnmatchedResults, type PaymentReport } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';

@@ -17,7 +17,10 @@ const RESULTS_PER_REQUEST = 200;
 
 export type Decided = UnmatchedResultDecisions;
 
-/** All open results of a list. Results that arrive after `newestId` have not been seen, and are left alone. */
+/**
+ * All open results that match a list's filters, up to `newestId`. Newer results are left alone, because the clerk has
+ * not seen them.
+ */
 interface AllOpen {
   readonly filters: NonNullable<ListPaymentReportsData['query']>;
   readonly newestId: string;
@@ -25,7 +28,10 @@ interface AllOpen {
 
 interface DecideProps {
   readonly ticked: readonly PaymentReport[];
-  /** Null if the whole list is shown, so that it can be ticked. */
+  /**
+   * Null if the whole list is loaded. The clerk then ticks the results, and "Book all" and "Dismiss all" are not
+   * offered.
+   */
   readonly all: AllOpen | null;
   readonly onDecided: (decided: Decided) => void;
 }
@@ -65,7 +71,10 @@ export function DecideButtons({ ticked, all, onDecided }: DecideProps) {
   });
 }
 
-/** A booked payment corrects no earlier one, so each bill with more than one is shown with the total that will result. */
+/**
+ * Booking a payment adds to the bill's payments, and replaces none. So this warns of each bill that would have several
+ * payments, and shows its new total.
+ */
 function AddedPayments({ results, takesAll }: { results: readonly PaymentReport[]; takesAll: boolean }) {
   const { unmatched: words } = useTexts();
   const formats = useFormats();
@@ -115,7 +124,8 @@ async function decideInPieces(
     const body = { ids: ids.slice(from, from + RESULTS_PER_REQUEST), decision, reason, withTransfer: true };
     const { data } = await decideUnmatchedResults({ body, throwOnError: true });
     total.decided += data.decided;
-    // An earlier piece has decided the whole transfer at which it ended.
+    // A request also decides the other months of its transfers. So a later request may find some results already
+    // decided, which is no error.
     total.refused.push(...data.refused.filter(({ code }) => from === 0 || code !== 'ALREADY_DECIDED'));
   }
   return total;

@@ -1,4 +1,7 @@
-/** The dialog in which a clerk decides all reports of a transfer, beside its statement and the books that would result (RES-4). */
+/**
+ * The dialog in which a clerk decides all bank results of a transfer. It also shows the related bank statement lines,
+ * and the books that would result (RES-4).
+ */
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Alert, Flex, Select, Table } from 'antd';

@@ -1,4 +1,4 @@
-/** The parts of an earlier payment that its list and the household's page both show. */
+/** The components that show an earlier payment, both in its list and on the household's page. */
 import { type EarlierPayment, reverseEarlierPayment } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';

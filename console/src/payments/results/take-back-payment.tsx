@@ -15,7 +15,7 @@ import { newEventId } from './order-results.tsx';
 
 interface PaymentProps {
   readonly payment: StationMonth['payments'][number];
-  /** The transfer that has paid it, if that has other months too. */
+  /** The transfer that made this payment. Set only if the transfer also pays other months. */
   readonly transfer?: Roof['transfers'][number] | undefined;
 }
 
@@ -81,7 +81,8 @@ function ReturnButton({ payment, transfer }: PaymentProps) {
         setWhole(true);
       }}
       run={() => {
-        // A bank's notice has only the day, so its later report of the same return counts as a repeat.
+        // The return is recorded with its day only, so that it matches the bank's later result for the same return at
+        // any time of that day.
         const returnedTime = instantOf(date.startOf('day'));
         const result = { eventId, outcome: 'RETURNED', ...returned, reason, returnedTime } as const;
         const body = {

@@ -1,4 +1,4 @@
-/** Texts for the bank's reports, unmatched results, returns and reversals. */
+/** Texts for bank results, unmatched results, returns and reversals. */
 import { counted } from '../../texts/counted.ts';
 import type { Say } from '../../texts/say.ts';
 

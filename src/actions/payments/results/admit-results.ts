@@ -1,6 +1,6 @@
 /**
- * The checks that a request with payment results must pass to be booked whole, and the refusal that each gives its sender
- * (DEC-13, DEC-26, RES-6). They write nothing.
+ * The checks that an API request with payment results must pass before any of its results is booked (DEC-13, DEC-26,
+ * RES-6). A failed check throws the refusal for the sender. Nothing is written here.
  */
 
 import { amount as money } from '../../../domain/money.ts';
@@ -44,7 +44,11 @@ export async function findBillsOfResults(
   return ids;
 }
 
-/** @param payments one for each result. @throws RefusedError */
+/**
+ * Refuses the request unless every result fits its bill.
+ * @param payments the payment of each result, in the same order
+ * @throws RefusedError
+ */
 export function admitResults(
   {
     version,
@@ -58,12 +62,13 @@ export function admitResults(
   results: readonly PaymentResult[],
   payments: readonly OrderPayment[],
 ): void {
-  // A payment or failure needs a bill lock of the published version. A reversal or return does not, because it may come
-  // after the release.
+  // A payment or failure is accepted only while the published version has locked the bill. A reversal or return may
+  // arrive after the lock was released.
   const paidOrFailed = payments.filter((_, at) => ['PAID', 'FAILED'].includes(results[at]!.outcome));
   if (paidOrFailed.length > 0) {
     requirePublishedVersion(version, order);
-    // A person may record results only after the order has passed its audit. A program need not wait for the audit.
+    // A signed-in user may record results only after the order is approved. An API client need not wait for the
+    // approval.
     requireApproved(order, requester);
   }
   const notLocked = paidOrFailed.find((one) => !one.isLocked || one.version.id !== version.id);
@@ -114,8 +119,8 @@ function requireDistinctBills(ids: readonly string[]): void {
 }
 
 /**
- * A bill that the audit has excluded stays locked until its release is done. It takes no result in this time either, or
- * a file with all bills of the order would record it as paid.
+ * A bill that the approver has excluded stays locked until a task releases it. Its results are refused during that time
+ * too. Otherwise a file with all bills of the order would record it as paid.
  */
 function refuseExcluded(order: OrderRow, { orderBillId }: BillOfOrder): RefusedError {
   return refuse(
@@ -163,7 +168,10 @@ function refuseReturn({ orderBillId }: BillOfOrder, isRepeat: boolean): RefusedE
   return refuse(isRepeat ? 'ALREADY_REVERSED' : 'NO_SUCH_PAYMENT', detail, { orderBillId });
 }
 
-/** Until the bill's release is done, a repeat of the payment that came back would count as paid. */
+/**
+ * A returned bill stays locked until a task releases it. Without this refusal, the returned payment could be sent again
+ * in that time, and would count as paid.
+ */
 function refusePaymentAfterReturn({ orderBillId }: BillOfOrder): RefusedError {
   const detail = {
     en: 'The payment of this bill was returned. Pay the bill with a new payment order.',
@@ -180,7 +188,10 @@ function refuseAmount(code: string, amount: string, bill: BillOfOrder, paid: str
   return new RefusedError('invalid', code, detail, { orderBillId: bill.orderBillId });
 }
 
-/** If this were accepted, the payment would still count, and the household would never get the money. */
+/**
+ * Refuses a failure for a bill that has a payment. Otherwise the payment would still count, and the household would
+ * never get the money.
+ */
 function refuseFailure(bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
     en:
@@ -192,9 +203,9 @@ function refuseFailure(bill: BillOfOrder, paid: string): RefusedError {
 }
 
 /**
- * After a payment in part, the bill is released, and its remainder is paid with another order. Until the release is
- * done, this order would still accept a second payment. Most likely it is the first one, recorded again by somebody
- * else.
+ * After a partial payment, the bill lock is released, and the outstanding amount is paid with another order. Until the
+ * release is done, this order would still accept a second payment. That is most likely the first payment, recorded
+ * again by somebody else.
  */
 function refuseSecondPayment(bill: BillOfOrder, paid: string): RefusedError {
   const detail = {

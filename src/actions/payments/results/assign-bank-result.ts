@@ -1,8 +1,8 @@
 /**
- * Books a waiting report to the months that a person names, wholly or not at all (RES-12). Each month gets a report of its
- * own, which the waiting one then repeats.
+ * Books an open bank result to the months that a clerk names, either to all of them or to none (RES-12). Each month
+ * gets a new bank result, and the open result becomes a duplicate, so that the money counts once.
  *
- * Protected by: versions, orders and the station's guard.
+ * Protected by: the locks of the versions and orders, and the station's guard.
  */
 
 import { moneyText, sumOf } from '../../../domain/money.ts';
@@ -33,19 +33,22 @@ import { type Decision, decideStep, monthsOf } from './decide-bank-results.ts';
 import { lockPayments, type OrderPayment } from './read-payments.ts';
 import { subjectOf } from './take-bank-results.ts';
 
-/** A month without a list is booked like an earlier payment, which normally has an import. */
+/**
+ * A month that was never on a payment list is booked as an earlier payment. That needs an import id, and this one means
+ * "no import".
+ */
 const NO_IMPORT = '0';
 
 interface Assignment extends Pick<Decision, 'reason' | 'requester'> {
   readonly partnerOrgId: string;
   readonly platformStationId: string;
-  /** Each amount must be all that is unpaid of its month. */
+  /** If set, each amount must equal the outstanding amount of its month. */
   readonly isExact?: boolean;
-  /** Different months. Amounts are above 0. */
+  /** Each month occurs once. Amounts are above 0. */
   readonly months: readonly { readonly billYearMonth: string; readonly amount?: string | undefined }[];
 }
 
-/** @returns the new reports. @throws RefusedError */
+/** @returns the ids of the new bank results. @throws RefusedError */
 export function assignBankResult(store: Store, id: string, assignment: Assignment): Promise<string[]> {
   const { partnerOrgId, platformStationId, months, reason, requester } = assignment;
   const station = { partnerOrgId, platformStationId };
@@ -122,7 +125,7 @@ export function assignBankResult(store: Store, id: string, assignment: Assignmen
       reason,
       requester,
     });
-    // A part that came back may wait for its payment in its month.
+    // A partial return whose payment is not booked yet is no error. It stays open in its month.
     const refused = undecided.find(({ code }) => code !== NOTHING_TO_TAKE_BACK.code);
     if (refused !== undefined) throw refuse(refused.code, refused.message);
     return ids;
@@ -133,7 +136,11 @@ function isAssignable({ status, outcome, namedAs, orderBillId }: StoredBankResul
   return status === 'OPEN' && (namedAs !== null || (orderBillId !== null && outcome !== 'REVERSED'));
 }
 
-/** Oldest first. After a restore, an order may have lost its list, so the bill that holds a month counts too (HLD-5). */
+/**
+ * The order bills to which the result can be booked: those that were on a payment list, oldest first. While all
+ * payments are on hold after a restore, a list may be lost, so the order bills that have locked the months count too
+ * (HLD-5).
+ */
 async function listTakingBills(db: Db, assignment: Assignment): Promise<BillWithOrder[]> {
   const months = assignment.months.map((one) => one.billYearMonth);
   const listed = await listListedBills(db, assignment, months);
@@ -148,7 +155,10 @@ async function listTakingBills(db: Db, assignment: Assignment): Promise<BillWith
   return [...listed, ...inOrders.filter(({ partnerOrgId }) => partnerOrgId === assignment.partnerOrgId)];
 }
 
-/** A return goes to the last payment that stands, and anything else to the month's last list. */
+/**
+ * Chooses among a month's order bills. A return goes to the latest one that is still paid, and anything else to the
+ * latest one.
+ */
 function choosePayment(
   { outcome }: StoredBankResult,
   payments: readonly OrderPayment[],

@@ -1,4 +1,7 @@
-/** Finds the bills of a transfer, and the reports that one row or event has given for its months (TRF-7). */
+/**
+ * A file row or API event about a transfer is stored as one bank result (a "share") for each of the transfer's bills.
+ * These functions find the shares that belong together (TRF-7).
+ */
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import type { Db } from '../../../store/db.ts';
 import {
@@ -8,7 +11,7 @@ import {
 import { listBankResultsBy, type StoredBankResult } from '../../../store/payments/results/bank-results.ts';
 import { wholeEventOf } from './resolve-references.ts';
 
-/** Equal for the shares of one row or event that are in the same place. */
+/** A key that is equal for all shares of one row or event, as long as they have the same status. */
 export function rowKeyOf(bankResult: StoredBankResult): string {
   const { id, fileDigest, fileRow, eventId, outcome, status, wholeAmount, platformStationId } = bankResult;
   if (wholeAmount === null) return id;
@@ -23,13 +26,13 @@ export function rowKeyOf(bankResult: StoredBankResult): string {
   ].join();
 }
 
-/** The first share of a row, with the amount of all. */
+/** Merges the shares of a row: returns the first share, with the total amount of all shares. */
 export function joinShares(shares: readonly StoredBankResult[]): StoredBankResult {
   const first = shares[0]!;
   return { ...first, amount: first.amount && moneyText(sumOf(shares.map((one) => one.amount))) };
 }
 
-/** The order bills of these reports, and the others of their transfers. */
+/** The ids of these results' order bills, and of the other order bills in the same transfers. */
 export async function listBillsOfTransfers(
   db: Db,
   bankResults: readonly StoredBankResult[],
@@ -40,7 +43,7 @@ export async function listBillsOfTransfers(
   return [...new Set([...own, ...lines.map(({ orderBillId }) => orderBillId)])];
 }
 
-/** @returns the ids, and those of the other shares of their rows */
+/** @returns the given ids, and the ids of the other shares of the same rows or events */
 export async function withOtherMonths(db: Db, ids: readonly string[]): Promise<string[]> {
   const shares = (await listBankResultsBy(db, 'id', ids)).filter(({ wholeAmount }) => wholeAmount !== null);
   const keys = new Set(shares.map(rowKeyOf));

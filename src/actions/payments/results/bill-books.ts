@@ -1,10 +1,10 @@
 /**
- * Works out the rows that book the reports of one order bill (DEC-13, RES-4). It writes nothing.
+ * Works out the payment and failure rows that book the bank results of one order bill (DEC-13, RES-4). It writes nothing.
  *
- * A row of a payment is never changed. A reversal cancels one whole payment with a negative row. So if only a part comes
- * back, the rest is booked as a new payment. The examples are in yuan.
+ * A payment row is never changed. A reversal cancels one whole payment with a negative row. So if only part of a payment
+ * comes back, the remainder is booked as a new payment. The examples are in yuan.
  *
- * | paid before | report          | rows                         | paid after |
+ * | paid before | bank result     | rows                         | paid after |
  * |-------------|-----------------|------------------------------|------------|
  * | 0           | 110 paid        | +110                         | 110        |
  * | 0           | failed          | a failure                    | 0          |
@@ -33,7 +33,10 @@ import type { OrderPayment } from './read-payments.ts';
 
 export type PaymentAnswer = Readonly<Record<string, unknown>>;
 
-/** One event of a bill: the rows to write, the release of the bill lock to request, and the answer for the sender. */
+/**
+ * One booking for a bill: the rows to write, the reason to release the bill lock (if any), and the response for the
+ * sender.
+ */
 export interface Booking {
   readonly eventId: string;
   readonly contentDigest: string | null;
@@ -60,7 +63,7 @@ interface TakingBack {
   readonly time: string | null;
   readonly reason: string | null;
   readonly isReturn: boolean;
-  /** The report after which the rest of a payment is named. */
+  /** The id of the bank result from which the remainder's event id is built (`restEventId`). */
   readonly restOf?: string | null;
 }
 
@@ -71,12 +74,18 @@ export const NOTHING_TO_TAKE_BACK = refuse('NO_SUCH_PAYMENT', {
   zh: '没有足额的已入账付款可以冲销。请先将对应的付款入账，或忽略该结果。',
 });
 
-/** It remembers its own bookings, so a payment and then its return can be booked with one instance. */
+/**
+ * The books of one order bill, in memory. An instance remembers its bookings, so it can book a payment and then its
+ * return.
+ */
 export class BillBooks {
   readonly #of: OrderPayment;
   readonly #actor: string;
   #standing: readonly Standing[];
-  /** Whether a result releases the bill lock. Not in a void order, because the void has requested the release already. */
+  /**
+   * Whether booking a result releases the bill lock. False for a void order, because voiding has already requested the
+   * release.
+   */
   readonly releases: boolean;
 
   constructor(payment: OrderPayment, actor: string) {
@@ -92,8 +101,9 @@ export class BillBooks {
   }
 
   /**
-   * Brings the books to what the places say. Money is added before any is taken back, so that it always suffices.
-   * @param reason of the person who has decided
+   * Returns the bookings that make the books agree with the results' new statuses. Payments are booked before anything
+   * is taken back, so that there is always enough money to take back.
+   * @param reason the clerk's reason, if a clerk has decided
    */
   follow(
     places: readonly BankResultPlace[],
@@ -131,9 +141,9 @@ export class BillBooks {
   }
 
   /**
-   * After a payment, a failure with an amount is booked as a return of that amount. A return without an amount takes back
-   * the last payment.
-   * @param takesBack false: a return is about a payment that was never reported
+   * Books one bank result. After a payment, a failure with an amount is booked as a return of that amount. A return
+   * without an amount takes back the last payment.
+   * @param takesBack false if a return is about a payment that was never reported; it is then booked only as a failure
    * @returns the bookings; exactly one of them has `eventId`
    * @throws RefusedError if more would be taken back than is paid
    */
@@ -152,7 +162,7 @@ export class BillBooks {
       ];
     if (outcome === 'REVERSED') {
       const named = this.#standing.find((one) => one.eventId === bankResult.reversedEventId);
-      // A payment that was booked again has another event.
+      // The named payment may have been booked again under another event id. The reversal's own amount is used then.
       const moved = named?.amount ?? bankResult.amount;
       if (moved === null) throw NOTHING_TO_TAKE_BACK;
       return this.#takeBack(moved, eventId, { time, reason, isReturn: false }, bankResult.reversedEventId);
@@ -161,7 +171,8 @@ export class BillBooks {
     const last = this.#standing.at(-1);
     if (last === undefined || !takesBack || (!isReturn && bankResult.amount === null))
       return [this.#fail(eventId, { time, reason, isReturn })];
-    // Release 0.3.0 finds the rest by the id of its report. A report that is booked anew needs another.
+    // The remainder's event id contains the bank result's id, because release 0.3.0 finds it that way. If the result is
+    // booked a second time, that event id is taken, and a random one is used.
     const isUsed = this.#of.history.payments.some((one) => one.eventId === restEventId(bankResult.id ?? ''));
     const restOf = isUsed ? null : bankResult.id;
     return this.#takeBack(bankResult.amount ?? last.amount, eventId, {
@@ -172,20 +183,20 @@ export class BillBooks {
     });
   }
 
-  /** Reverses the payment of a booked report (RES-10). */
+  /** Reverses the payment that this bank result has booked (RES-10). */
   undoPayment({ amount: paid, bookedEventId }: PlacedBankResult, reason: string | null): Booking[] {
     return this.#takeBack(paid!, correctionId(), { time: null, reason, isReturn: false }, bookedEventId);
   }
 
-  /** Books a payment again after a person has taken back its return or reversal (RES-10). It releases no lock. */
+  /** Books a payment again after a clerk has marked its return or reversal as false (RES-10). It releases no lock. */
   redoPayment(payment: Omit<Standing, 'eventId'>): Booking {
     return this.#pay({ ...payment, eventId: correctionId() }, false);
   }
 
   /**
-   * Reverses whole payments until `moved` is covered, and books any rest again. It takes the payment with the event id
-   * `preferred`, else one of exactly the amount, else a larger one, else the last. Of payments of 70 and 40, a return of
-   * 50 reverses the 70 and books 20 again. A return of 100 reverses both and books 10 again.
+   * Reverses whole payments until `moved` is covered, and books any remainder again. It takes the payment with the
+   * event id `preferred`, else one of exactly the amount, else a larger one, else the last. Of payments of 70 and 40, a
+   * return of 50 reverses the 70 and books 20 again. A return of 100 reverses both and books 10 again.
    */
   #takeBack(moved: string, eventId: string, back: TakingBack, preferred: string | null = null): Booking[] {
     if (amount(moved).greaterThan(this.paid)) throw NOTHING_TO_TAKE_BACK;
@@ -201,7 +212,7 @@ export class BillBooks {
           ? { ...this.#reverse(eventId, payment, back), moved }
           : this.#reverse(correctionId(), payment, { ...back, isReturn: false });
       left = left.minus(payment.amount);
-      // The household's page expects the row of the rest directly before the row of its reversal (ROF-2).
+      // The household's page expects the remainder's row directly before the row of its reversal (ROF-2).
       if (left.lessThan(0))
         bookings.push(
           this.#pay(
@@ -272,8 +283,8 @@ export class BillBooks {
   }
 
   /**
-   * A reversal releases no lock, because its payment has requested the release. A return is a reversal and a failure
-   * with one event id, so the bill is listed among the failed payments (RES-6).
+   * Reverses one payment. This releases no lock, because the payment has already requested the release. A return is
+   * booked as a reversal and a failure with one event id, so the bill is listed among the failed payments (RES-6).
    */
   #reverse(eventId: string, payment: Standing, back: TakingBack): Booking {
     const { ids, empty, paymentOrderVersionId } = this.#entry(eventId);

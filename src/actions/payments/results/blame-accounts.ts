@@ -1,8 +1,8 @@
 /**
- * Holds the payees to which failed or returned payments were sent (PYT-7). This is the version that the order has kept,
- * which need not be the one in force.
+ * Puts the payee accounts of failed or returned payments on hold (PYT-7). It holds the version of the account that was
+ * saved with the order, which need not be the current version.
  *
- * Protected by: the guards of the stations. A recorded failure and a kept version never change.
+ * Protected by: the guards of the stations. A recorded failure and an order's saved account never change.
  */
 
 import { maskedAccount } from '../../../domain/masked.ts';
@@ -19,7 +19,10 @@ import type { Author } from '../../payees/account-audit.ts';
 import { holdPayees } from '../../payees/decide-accounts.ts';
 import { noSuchOrder, refuse } from '../refusals.ts';
 
-/** For results that were just booked. A bill without a payee is passed over, because its result must still count. */
+/**
+ * Puts the payee accounts of just booked failures on hold. A bill without a saved account is skipped and not refused,
+ * because its result must still be booked.
+ */
 export async function holdBlamedPayees(
   tx: Transaction,
   blaming: readonly { readonly orderBillId: string; readonly reason?: string | null | undefined }[],
@@ -35,7 +38,10 @@ export async function holdBlamedPayees(
   }
 }
 
-/** For reports that a person has booked. If the bank names a card that the books lack, ours may be outdated (PYT-8). */
+/**
+ * Called for bank results that a clerk has confirmed. If the bank names an account that we do not know, our payee
+ * account may be outdated, and is put on hold (PYT-8).
+ */
 export async function holdOutdatedPayees(
   tx: Transaction,
   booked: readonly StoredBankResult[],
@@ -52,9 +58,9 @@ export async function holdOutdatedPayees(
 }
 
 /**
- * For failures that were recorded before, for example from a file.
- * @returns the versions that it has suspended; the others were suspended or replaced already
- * @throws RefusedError `OTHER_ORDER_BILL`, `NO_FAILED_PAYMENT`, `NO_KEPT_PAYEE`; then nothing was suspended
+ * Puts payee accounts on hold for failures that were recorded earlier, for example from a file.
+ * @returns the account versions that were put on hold; the others were already on hold or replaced
+ * @throws RefusedError `OTHER_ORDER_BILL`, `NO_FAILED_PAYMENT`, `NO_KEPT_PAYEE`; then nothing was changed
  */
 export function holdPayeesOfOrder(
   store: Store,

@@ -1,6 +1,6 @@
 /**
- * Writes bookings with everything that follows from them (DEC-13): the release of their bills, the refresh of their
- * accounts, and the answers for their senders. The caller has locked versions, orders and guards.
+ * Writes bookings with everything that follows from them (DEC-13): the release of their bill locks, the refresh of
+ * their accounts, and the responses for their senders. The caller has locked the versions, orders and guards.
  */
 import { PAYMENT_REASONS } from '../../../domain/payments/results/payment-result.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
@@ -27,7 +27,8 @@ export async function writeBookings(
     kind: 'PAYMENT_RESULT' as const,
     paymentOrderId: of.order.id,
     contentDigest: contentDigest ?? '',
-    // Only a program can ask for its answer again. The rest is the evidence for a release (`release-evidence.ts`).
+    // The full response is stored only for an API event, which its sender may repeat. Other bookings store only the
+    // fields that justify the lock release (`release-evidence.ts`).
     answer:
       contentDigest === null
         ? { orderBillId: answer.orderBillId, lockReleaseReason: answer.lockReleaseReason }
@@ -53,7 +54,8 @@ async function writeOfVersion(
     order.id,
     bookings.flatMap(({ payment }) => payment ?? []),
   );
-  // Payments of a shared order commit in any sequence. The release of their bills adds them (ORD-1).
+  // If other transactions are booking this order too, their payments commit in any sequence. The order's paid sum is
+  // then updated later, when the bill locks are released (ORD-1).
   if (!isOrderShared) await advancePaidSum(tx, order.id);
   await insertFailures(
     tx,
@@ -66,7 +68,7 @@ async function writeOfVersion(
   await reduceWriteOffs(tx, reversed);
   // A failure changes no amount, so only payments and reversals need a refresh.
   const changed = billsOf(bookings.filter(({ payment }) => payment !== null));
-  // Of several parts, the last one says whether the bill is paid in full.
+  // If a bill has several bookings, the last one decides the reason of the release, such as paid in full or in part.
   const releasing = [
     ...new Map(bookings.flatMap((one) => (one.release === null ? [] : [[one.of, one]]))).values(),
   ];

@@ -117,12 +117,16 @@ export async function* checkResults(
     });
   }
   if (firstEarly !== undefined) show?.(findingsOfEarlyDates(statements, earlyRowNos, firstEarly));
-  // Only a review keeps late failures back; other requests book them with a warning (IMP-28).
+  // Only an import with `answers=review` keeps failures open that may belong to an earlier batch. Other requests book
+  // them with a warning (IMP-28).
   if (takesFailureByAccount && !isReview(statements.answers) && (await source.findLate?.())?.size)
     show?.({ warnings: [MAY_HAVE_LATE_FAILURES] });
 }
 
-/** Only a review asks; other requests book the rows with a warning (IMP-28). */
+/**
+ * For rows that are dated before their order: an import with `answers=review` asks a question, and other requests book
+ * the rows with a warning (IMP-28).
+ */
 function findingsOfEarlyDates({ answers }: ImportStatements, rowNos: number[], first: Text): Findings {
   if (isReview(answers)) return { questions: [{ ...BEFORE_ORDER, rows: rowNos.length }] };
   const rows = listedRows(rowNos);
@@ -144,14 +148,16 @@ function findHoldOffer(readings: readonly Reading[], { answers }: ImportStatemen
   return null;
 }
 
-/** The mark lets a preview list the accounts that the question is about (IMP-53). */
+/**
+ * Marks the row's verdict, so that the preview can list the accounts that the question offers to put on hold (IMP-53).
+ */
 function markForHold(verdict: Verdict, { question, failureReason }: HoldOffer): Verdict {
   return { ...verdict, found: { ...verdict.found, failureReason, [holdMarkOf(question.code)]: 'true' } };
 }
 
 const keyOf = ({ fileRow, orderBillId }: Reading): string => `${orderBillId} ${fileRow}`;
 
-/** A person who names an order with only one batch has named that batch. */
+/** Reads the batch that the file is about. If the order has only one batch, the uploader need not name it. */
 async function readBatch(
   db: Db,
   keys: readonly SecretKey[],
@@ -173,7 +179,10 @@ async function readBatch(
   return { batch, mayHaveTransfers: true, findLate };
 }
 
-/** Without a result column, every row is looked at: one failure among thousands of payments is enough. */
+/**
+ * If the file has no result column, all rows are searched for results in unread columns. A sample would not do, because
+ * it could miss a single failure among thousands of payments.
+ */
 async function describeFile(table: Table<ResultColumn>, statements: ImportStatements): Promise<ResultFile> {
   const file = {
     ...describeHeadings(table.layout),
@@ -193,7 +202,11 @@ async function describeFile(table: Table<ResultColumn>, statements: ImportStatem
   return { ...file, hasSeveralSheets: sheets.size > 1 };
 }
 
-/** `needsOrder`: no row names its bill by a reference, its id or the order's number. `needsBatch`: a row has only its payee. */
+/**
+ * A first pass through the file. `repeated` has the bills with several rows. `needsOrder` means that no row identifies
+ * its order by a payment reference, an order bill id or the order's number. `needsBatch` means that some row names only
+ * its payee.
+ */
 async function surveyRows(
   db: Db,
   order: PublishedOrder | null,
@@ -231,7 +244,10 @@ async function surveyRows(
 
 const BILLS_AT_ONCE = 1000;
 
-/** The rows of one bill are judged together, wherever they stand in the file (RES-9). */
+/**
+ * Judges the bills that have several rows. All rows of one bill are judged together, wherever they are in the file
+ * (RES-9).
+ */
 async function judgeRepeated(
   db: Db,
   check: Check,
@@ -250,7 +266,10 @@ async function judgeRepeated(
   return verdicts;
 }
 
-/** A faulty row may say anything. A row without an answer may be a second attempt, so only a payment in full stands. */
+/**
+ * Puts the rows of one bill in doubt because of each other. If one row is faulty, it could mean anything, so all are in
+ * doubt. If one row is pending, it may be a second attempt, so only a payment in full is trusted.
+ */
 export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
   if (rows.length === 1) return [...rows];
   const hasFaulty = rows.some(
@@ -269,7 +288,7 @@ export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
   });
 }
 
-/** @returns by `keyOf` */
+/** @returns the verdict of each reading, by `keyOf` */
 async function judgeReadings(db: Db, order: PublishedOrder | null, readings: readonly Reading[]) {
   const verdicts = new Map<string, Verdict>();
   const arrivals: (Reading & { readonly bankResult: BankResult })[] = [];
@@ -290,7 +309,8 @@ async function judgeReadings(db: Db, order: PublishedOrder | null, readings: rea
         ? { places: [], ofArrivals: own.map((one) => unknown.placeOf.get(one)!) }
         : placeBankResults(payment, bankResults);
     const isPaid = places.some(({ outcome, status }) => outcome === 'PAID' && status === 'BOOKED');
-    // The rows of a file that was recorded before need no second run, unless a statement has changed their places.
+    // Nothing needs writing if all of the bill's rows are already stored, unless a new confirmation by the uploader now
+    // lets one be booked.
     const isKnown =
       ofArrivals.every(({ id }) => id !== null) && places.every(({ toBook }) => toBook === null);
     for (const [at, reading] of own.entries()) {

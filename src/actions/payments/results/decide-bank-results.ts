@@ -1,9 +1,9 @@
 /**
- * Books, dismisses, takes back or reopens reports, as a person has decided (RES-4, RES-10). For the report of an order
- * bill, each of these is a fact. The reports of one bill go through together or stay as they are, whatever becomes of the
- * other bills. After an interruption, the same request is sent again.
+ * Applies a clerk's decision to bank results: book, dismiss, undo the booking, or reopen (RES-4, RES-10). For a result
+ * with an order bill, the decision is translated into a fact (`RULES`). The results of one bill are decided together or
+ * not at all, independently of other bills. After an interruption, the same request can be sent again.
  *
- * Protected by: versions, orders and guards.
+ * Protected by: the locks of the versions and orders, and the stations' guards.
  */
 import { inSteps } from '../../../domain/in-steps.ts';
 import { findEarlierReturn } from '../../../domain/payments/results/find-original.ts';
@@ -60,14 +60,15 @@ const RULES = {
   REOPEN: { from: ['REPEAT', 'DISMISSED'], says: 'OPEN' },
 } as const;
 
-/** @returns the reports that were not decided, and why */
+/** @returns the bank results that were not decided, and why */
 export async function decideBankResults(store: Store, decision: Decision): Promise<Undecided[]> {
   const bankResults = await listBankResultsBy(store, 'id', decision.ids);
   const known = new Set(bankResults.map(({ id }) => id));
   const undecided = decision.ids
     .filter((id) => !known.has(id))
     .map((id) => undecidedOf(id, noSuchBankResult(id)));
-  // A step ends only with a row, because the reports of a statement's line are checked together.
+  // The results of one bill, or of one bank statement line, are checked together, so they must be in the same
+  // transaction.
   const rows = Map.groupBy(bankResults, (one) =>
     one.source === 'BANK' ? one.fileRow : (one.orderBillId ?? one),
   );
@@ -153,7 +154,10 @@ async function factOf(
   return { ...fact, says: 'REPEATS', repeatsId: earlier.id };
 }
 
-/** For an earlier payment, and for a report whose bill is unknown. It refuses before its first write. */
+/**
+ * Decides a result that has no order bill: an earlier payment, or a payment whose bill is unknown. Any refusal is
+ * thrown before the first write.
+ */
 async function decideWithoutBill(
   tx: Transaction,
   { bankResult, says }: StatedFact,
@@ -184,7 +188,10 @@ const ACTIONS = {
   OPEN: 'PAYMENT_RESULTS_REOPEN',
 } as const;
 
-/** Call this after the facts are written. It audits them, holds outdated payees, and lets their months be judged again. */
+/**
+ * Call this after the facts are written. It records them in the audit log, puts outdated payee accounts on hold, and
+ * has the affected months checked again.
+ */
 export async function noteFacts(
   tx: Transaction,
   facts: readonly StatedFact[],

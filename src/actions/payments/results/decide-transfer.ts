@@ -1,8 +1,9 @@
 /**
- * Shows all reports of a transfer beside the lines of its statement, and takes a person's facts about them, all or none
- * (RES-4). A fact about a row is one about its share in each month.
+ * Shows all bank results of a transfer beside the related bank statement lines, and records a clerk's decisions
+ * ("facts") about them, either all or none (RES-4). A decision about a file row applies to the row's share in each
+ * month.
  *
- * Protected by: versions, orders and guards.
+ * Protected by: the locks of the versions and orders, and the stations' guards.
  */
 import { lineIdOf, sumKeyOf } from '../../../domain/bank/candidate.ts';
 import { compareIds } from '../../../domain/ids.ts';
@@ -28,7 +29,7 @@ import { planFacts, type StatedFact } from './plan-facts.ts';
 import { lockPayments, type OrderPayments, readPayments } from './read-payments.ts';
 import { writePlaces } from './take-bank-results.ts';
 
-/** The debit of a batch may have a thousand credits. */
+/** Limits the related bank statement lines, because a batch's one debit may be matched with a thousand credits. */
 const LINES_MAX = 30;
 
 /** @throws RefusedError; then nothing has changed */
@@ -47,7 +48,7 @@ export function decideTransfer(
   });
 }
 
-/** The transfer as it is, and as it would be with these facts. It writes nothing. */
+/** A preview: the transfer as it is, and as it would be after these decisions. It writes nothing. */
 export async function checkTransfer(db: Db, id: string, facts: readonly Fact[], requester: Requester) {
   const payments = await readPayments(db, await getBillIds(db, id));
   const rows = await listRows(db, payments);
@@ -88,7 +89,10 @@ async function getBillIds(db: Db, id: string): Promise<string[]> {
   return listBillsOfTransfers(db, bankResults);
 }
 
-/** The reports of the transfer's months, also in other orders, as the shares of each row. */
+/**
+ * The bank results of the transfer's months, including those in other orders, grouped by the file row or event they
+ * came from.
+ */
 async function listRows(db: Db, payments: OrderPayments): Promise<StoredBankResult[][]> {
   const months = [...payments.values()].map(({ bill }) => bill);
   return [...Map.groupBy(await listBankResultsOfMonths(db, months), rowKeyOf).values()];
@@ -117,7 +121,10 @@ function factsOfShares(
   });
 }
 
-/** Money that has moved must not vanish as the repeat of less, or of the opposite. */
+/**
+ * A result can be a duplicate only of one with the same direction and amount. Otherwise money that has moved would
+ * disappear from the books.
+ */
 function mayRepeat(bankResult: StoredBankResult, original: StoredBankResult): boolean {
   if (bankResult.outcome === 'UNCLEAR') return true;
   if ((bankResult.outcome === 'PAID') !== (original.outcome === 'PAID')) return false;
@@ -131,7 +138,10 @@ async function planAll(db: Db, payments: OrderPayments, facts: readonly StatedFa
   return groups;
 }
 
-/** The lines that name the transfer or its batch, have given one of the reports, or are matched with its bookings. */
+/**
+ * The bank statement lines to show for a transfer: those that name the transfer or its batch, those from which one of
+ * its bank results came, and those that are matched with its bookings.
+ */
 async function listLinesOf(
   db: Db,
   payments: OrderPayments,

@@ -33,7 +33,8 @@ const COLUMNS = {
   platformStationNo: NAMING_COLUMNS.platformStationNo,
   householdName: NAMING_COLUMNS.householdName,
   billYearMonth: BILL_COLUMNS.billYearMonth,
-  // Headings such as 金额 and 租金 may mean what was due, so a person must assign them.
+  // The headings 金额 (amount) and 租金 (rent) are not listed, because they may mean the amount due. A person must assign
+  // such a column.
   amount: {
     kind: 'amount',
     heading: { en: 'Paid amount', zh: '已付金额' },
@@ -117,7 +118,10 @@ function findMappingsOf(db: Db, partnerOrgId: string | null, rows: readonly Tabl
   );
 }
 
-/** A first pass through the file, so that the first of two rows for a month is refused too. */
+/**
+ * Counts the rows of each station and month in a first pass, so that the first of two rows for a month can be refused
+ * too.
+ */
 async function countRowsByMonth(
   db: Db,
   partnerOrgId: string | null,
@@ -193,13 +197,14 @@ function readRow(
   return { row, mapping, payment, faults };
 }
 
-/** Rows with faults are judged too, so that their refusal also names a lock or a payment of the month. */
+/** Rows with faults are judged too, so that their refusal also says if the month is locked or already paid. */
 async function checkRows(db: Db, rows: readonly ReadRow[]): Promise<CheckedRow<Name, NewEarlierPayment>[]> {
   const payments = rows.flatMap(({ payment }) => payment ?? []);
   const verdicts = await judgeEarlierPayments(db, payments);
   const verdictOf = new Map(payments.map((payment, at) => [payment, verdicts[at]!]));
   return rows.map(({ row, mapping, payment, faults }) => {
-    // The row still counts among the rows of its month: another one may be the payment that came back.
+    // A row that a person has declared returned is left out. It still counts as a row of its month, so the month's
+    // other row is refused: that may be the very payment that came back.
     const returned = row.doubts?.find(({ answer }) => answer === 'returned');
     if (returned !== undefined)
       return { row, verdict: { outcome: 'UNCHANGED', note: leftOutNote(returned) } };

@@ -1,9 +1,9 @@
 /**
  * Records and reverses payments that were made before Rooftally (PAY-13). The same transaction requests the refresh of
- * months that have a difference. The other months are refreshed anyway when their first bill is compared.
+ * months whose bills have been compared. The other months are refreshed anyway when their first bill is compared.
  *
- * Protected by: the guards of the platform stations. A submit, a comparison and a change of the mapping hold them too,
- * so each of these either sees the payment or is seen by it.
+ * Protected by: the guards of our stations. A submission, a comparison and a change of the station mapping lock them
+ * too, so none of these runs at the same time as a payment is recorded.
  */
 
 import { newBankResult, paidToOf } from '../../../domain/payments/results/bank-result.ts';
@@ -57,8 +57,9 @@ export async function judgeEarlierPayments(
 }
 
 /**
- * Stores a report of each payment that is recorded or does not fit (RES-1).
- * @returns an end for each payment, in the same order
+ * Records the payments that fit. Each is also stored as a booked bank result, and a payment that conflicts with the
+ * books as an open one (RES-1).
+ * @returns the outcome of each payment, in the same order
  */
 export async function recordEarlierPayments(
   tx: Transaction,
@@ -108,7 +109,7 @@ export function monthKey(month: Pick<BankResultSubject, 'platformStationId' | 'b
   return `${month.platformStationId}/${month.billYearMonth}`;
 }
 
-/** An earlier payment has no event. This marks that its report was booked. */
+/** An earlier payment has no event id. This substitute marks its bank result as booked. */
 function earlierEventId(importId: string): string {
   return `earlier-${importId}`;
 }
@@ -148,7 +149,11 @@ interface Command {
   readonly reason: string;
 }
 
-/** Books it also above the bill's amount. The caller has locked the guard. @throws RefusedError */
+/**
+ * Books an open bank result as an earlier payment, even if it exceeds the bill. The caller has locked the station's
+ * guard.
+ * @throws RefusedError
+ */
 export async function bookEarlierBankResult(
   tx: Transaction,
   bankResult: StoredBankResult,
@@ -183,7 +188,11 @@ export async function bookEarlierBankResult(
   await announceAndRefresh(tx, 'bills.paid', [month]);
 }
 
-/** The caller has locked the guard. @throws RefusedError */
+/**
+ * Reverses the earlier payment that this bank result has booked, and dismisses the result. The caller has locked the
+ * station's guard.
+ * @throws RefusedError
+ */
 export async function takeBackEarlierBankResult(
   tx: Transaction,
   bankResult: StoredBankResult,
@@ -214,7 +223,7 @@ async function reverse(tx: Transaction, payment: StoredEarlierPayment, command: 
   await reverseEarlierPayments(tx, [payment], command);
 }
 
-/** The caller has locked the guards, and found the months in no order. */
+/** The caller has locked the stations' guards, and has checked that none of the months is in a payment order. */
 export async function reverseEarlierPayments(
   tx: Transaction,
   payments: readonly StoredEarlierPayment[],

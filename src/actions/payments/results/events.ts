@@ -1,7 +1,7 @@
 /**
- * Shared steps for recording audit results and payment results. Each result is an event with an id that its sender
- * chooses. Its answer is stored with a hash of its content, so a repeated event gets the first answer and changes
- * nothing (PAY-6, DEC-26).
+ * Shared steps for recording approval results and payment results. Each result is an event with an id that its sender
+ * chooses. The response is stored with a hash of the event's content, so a repeated event gets the first response and
+ * changes nothing (PAY-6, DEC-26).
  */
 
 import { sha256Hex } from '../../../domain/sha256.ts';

@@ -16,7 +16,10 @@ import type { PublishedOrder } from './published-order.ts';
 
 type NamingVersion = Pick<PublishedOrder, 'paymentOrderId' | 'orderNo' | 'partnerOrgId' | 'versionId'>;
 
-/** An id finds its bill in any order. Station and month are searched in the order's versions, newest first. */
+/**
+ * Finds the bill of each row. An order bill id is looked up in all orders. A station and month are searched only in
+ * this order's versions, newest first.
+ */
 export async function findBillsOfRows(
   db: Db,
   order: PublishedOrder | null,
@@ -56,7 +59,10 @@ function withoutOrder({ referredBillId, unknownReference }: ResultRow): NamedBil
   };
 }
 
-/** The order bill's id decides, else the partner's station number, else ours. The other cells must agree. */
+/**
+ * Finds each row's bill by the order bill id, else by the partner's station number, else by our station number. The
+ * row's other cells must agree with that bill.
+ */
 async function findInVersion(
   db: Db,
   order: NamingVersion,
@@ -96,8 +102,9 @@ async function findInVersion(
 }
 
 /**
- * The bank repeats the number of the payment list, which may have changed since (NUM-4). If another station has that
- * number now, the list decides.
+ * Replaces former station numbers in the rows with the current numbers. The bank repeats the number from the payment
+ * list, which may have changed since (NUM-4). If another station has that number now, the station on the payment list
+ * is meant.
  */
 async function withPresentNumbers(
   db: Db,

@@ -9,7 +9,10 @@ import { listMatchingBatches } from '../../../store/payments/results/batches-of-
 import type { Findings } from '../../imports/import-kind.ts';
 import { resultRowOf } from './result-columns.ts';
 
-/** Finds nothing if a row shows only three digits of its account, because its batch could then be left out. */
+/**
+ * Returns no selection of batches if a row shows only three digits of its account. Batches are searched by four digits,
+ * so the right batch could be missing.
+ */
 export async function findFittingBatches(
   db: Db,
   paymentOrderId: string,

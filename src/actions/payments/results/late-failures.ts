@@ -1,4 +1,6 @@
-/** Finds the rows of a file that may concern an earlier batch than the named one (IMP-51). */
+/**
+ * Finds the rows of a result file that may belong to an earlier batch than the batch that the uploader chose (IMP-51).
+ */
 
 import { dayOf } from '../../../domain/month.ts';
 import {
@@ -37,7 +39,8 @@ export async function findLateFailures(
 ): Promise<LateResults> {
   if (named.downloadTime === null) return new Map();
   const downloadDay = dayOf(isoInstant(named.downloadTime));
-  // A row also finds its transfer if it shows only three digits of the account.
+  // A row that shows only three digits of the account gets the full number from its transfer, because the comparison
+  // needs four.
   const withAccount = (row: ResultRow): ResultRow => {
     if (lastFourIn(row.cells.payeeAccountNo) !== null) return row;
     return {

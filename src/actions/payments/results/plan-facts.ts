@@ -1,4 +1,7 @@
-/** Works out what the books of an order bill say once a person's facts are added, and refuses facts that must not be (RES-4). */
+/**
+ * Works out an order bill's books after a clerk's decisions ("facts") about its bank results, and refuses decisions
+ * that would count money twice (RES-4).
+ */
 import { lineIdOf, SUM_KEY } from '../../../domain/bank/candidate.ts';
 import { amount, sumOf } from '../../../domain/money.ts';
 import { type Fact, placeFacts } from '../../../domain/payments/results/place-bank-results.ts';
@@ -17,8 +20,8 @@ export interface StatedFact extends Fact {
 }
 
 /**
- * It writes nothing.
- * @param facts all of the request, also those about other bills
+ * Plans the decisions about one bill. It writes nothing.
+ * @param facts all decisions of the request, including those about other bills
  * @throws RefusedError
  */
 export async function planFacts(
@@ -40,7 +43,10 @@ export async function planFacts(
   return { order: payment.order, payment, places, paid: books.paid };
 }
 
-/** The money of a report that was booked to months, or whose line is matched, is in the books already. */
+/**
+ * Refuses to book a duplicate whose money is already in the books, because a clerk has booked it to months or its bank
+ * statement line is matched.
+ */
 async function requireNotCounted(db: Db, { status, mismatch, repeatOfId }: StoredBankResult): Promise<void> {
   if (status !== 'REPEAT' || (mismatch !== 'ASSIGNED' && mismatch !== 'EXPLAINED')) return;
   const [original] = await listBankResultsBy(db, 'id', [repeatOfId!]);
@@ -53,7 +59,10 @@ async function requireNotCounted(db: Db, { status, mismatch, repeatOfId }: Store
     });
 }
 
-/** Another order has fixed its amount without this payment, and would pay the month again. */
+/**
+ * Refuses a higher paid amount while another order contains the month. That order's amount was fixed without this
+ * payment, so it would pay the month again.
+ */
 async function requireNoOtherOrder(db: Db, { bill, order, isLocked, closedBecause }: OrderPayment) {
   if (isLocked && closedBecause !== 'OTHER_VERSION') return;
   const [state] = await listMonthStates(db, [{ ...bill, partnerOrgId: order.partnerOrgId }]);
@@ -67,7 +76,11 @@ async function requireNoOtherOrder(db: Db, { bill, order, isLocked, closedBecaus
   });
 }
 
-/** A batch was debited, two of its transfers of 110 have failed, and one credit of 110 names nobody. Only one of them was paid. */
+/**
+ * Refuses to confirm more of a batch's payments than the bank statement allows. For example, a batch was debited in
+ * full, two of its transfers of 110 are booked as failed, and one credit of 110 names no payee. Only one of the two can
+ * then be confirmed as paid.
+ */
 async function requireRoomInSum(
   db: Db,
   bankResult: StoredBankResult,
@@ -82,7 +95,7 @@ async function requireRoomInSum(
     (one) => one.subject === line.subject && one.amount === wholeOf(bankResult),
   );
   if (credits.length === 0) return;
-  // A repeat's money is booked, or waits, with its original.
+  // A duplicate counts as paid here, because its original accounts for the money.
   const isTrue = ({ id, status }: StoredBankResult) => {
     const says = facts.find(({ reportId }) => reportId === id)?.says;
     return says === undefined ? status === 'BOOKED' || status === 'REPEAT' : says === 'TRUE';

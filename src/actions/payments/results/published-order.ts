@@ -1,4 +1,4 @@
-/** Finds the version of a payment order for which a file can bring results. */
+/** Finds the published version of the payment order for which a result file is uploaded. */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
@@ -18,7 +18,10 @@ export interface PublishedOrder {
   readonly earlierVersionIds: readonly string[];
   /** ISO 8601. */
   readonly publishedTime: string;
-  /** If set, only rows of earlier versions are taken, because this version is not approved. */
+  /**
+   * Set if this version is not approved. Its rows are then refused with this reason, and only rows of earlier versions
+   * are accepted.
+   */
   readonly auditRefusal: RowRefusal | null;
 }
 
@@ -43,7 +46,8 @@ export async function getPublishedOrder(
     .filter((one) => one !== version && one.versionBuildStatus === 'PUBLISHED')
     .map((one) => one.id)
     .reverse();
-  // The bank may have paid a withdrawn list. Its results must not wait for the audit, which may never approve.
+  // The bank may have paid the withdrawn list of an earlier version. Those results must not wait for the approval of
+  // this version, which may never come.
   const unapproved = refuseUnapproved(order, requester);
   if (unapproved !== null && !(await hasPaymentList(db, earlierVersionIds))) throw unapproved;
   return {

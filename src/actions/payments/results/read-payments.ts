@@ -1,7 +1,7 @@
 /**
- * Reads everything by which the reports of some order bills are judged, whichever orders they belong to (RES-1).
+ * Reads all data that is needed to judge the bank results of some order bills, whichever orders they belong to (RES-1).
  *
- * Protected by: versions, orders and guards, if they are read with `lockPayments`.
+ * Protected by: the locks of the versions and orders, and the stations' guards, if it is read with `lockPayments`.
  */
 import { compareIds } from '../../../domain/ids.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
@@ -31,14 +31,14 @@ export interface OrderPayment extends Payment {
   readonly bill: BillOfOrder;
   readonly order: OrderRow;
   readonly version: VersionRow;
-  /** The version has a bill lock on it. */
+  /** The order's version still has its bill lock on this bill. */
   readonly isLocked: boolean;
   readonly isExcluded: boolean;
   /** Other transactions may be booking results of the order too. */
   readonly isOrderShared: boolean;
 }
 
-/** By order bill. An unknown id has no entry. */
+/** The payments by order bill id. An unknown id has no entry. */
 export type OrderPayments = ReadonlyMap<string, OrderPayment>;
 
 export async function readPayments(db: Db, orderBillIds: readonly string[]): Promise<OrderPayments> {
@@ -49,7 +49,8 @@ export async function readPayments(db: Db, orderBillIds: readonly string[]): Pro
  * Locks all versions, then all orders, then the guards, each in ascending order (ENG-17).
  * @param orderIds further orders to lock
  * @param stations further stations whose guards are locked
- * @param isShared other results of the orders may be booked meanwhile, under other guards. All other changes still wait
+ * @param isShared takes shared locks on the versions and orders, so that other transactions can book results for other
+ *   stations meanwhile. All other changes of the orders still wait.
  */
 export async function lockPayments(
   tx: Transaction,

@@ -1,4 +1,7 @@
-/** Finds the payment order and the batch that a bank's file answers (IMP-21). The check then judges every row. */
+/**
+ * Finds the payment order and the batch to which a bank's result file belongs (IMP-21). The import's check then judges
+ * every row.
+ */
 
 import { findOwnerOfMost } from '../../../domain/imports/recognition.ts';
 import { findPossibleReferences, findReferences } from '../../../domain/payments/lists/payment-reference.ts';
@@ -24,7 +27,8 @@ export async function findOrderOfResults(
   const { rows: values, texts } = table;
   const lines = await listLinesByReference(db, texts.flatMap(findPossibleReferences));
   if (lines.size > 0 || texts.some((text) => findReferences(text).length > 0)) {
-    // References need no order. The partner only brings its remembered headings.
+    // Rows with payment references find their own orders. The partner is returned only so that its remembered column
+    // assignments are used.
     const bills = await listOrdersOfBills(
       db,
       [...lines.values()].map(([line]) => line!.orderBillId),

@@ -1,6 +1,6 @@
 /**
- * Finds the order bills that results of the API name by the reference of a list's line (LST-6). Afterwards, such a result
- * is treated like one that names the order bill, also if its list was withdrawn or belongs to another order.
+ * Finds the order bills of API results that give a payment reference instead of an order bill id (LST-6). Such a result
+ * is then treated as if it named the order bill, even if its payment list was withdrawn or belongs to another order.
  */
 
 import { amount, moneyText, sumOf } from '../../../domain/money.ts';
@@ -22,13 +22,19 @@ type Named<Result> = Result extends { readonly orderBillId: string }
 export type SentResult = Named<PaymentResult>;
 
 interface Resolved {
-  /** For each sent result, one for each of its bills. A reference that no list has stands as the bill. */
+  /**
+   * For each sent result: one result for each of its bills. If the reference is unknown, it takes the place of the
+   * order bill id.
+   */
   readonly parts: readonly (readonly PaymentResult[])[];
-  /** The first `NO_SUCH_REFERENCE` or `REFERENCE_OF_OTHER_BILL`. */
+  /** The refusal of the first result whose reference is unknown or belongs to another bill; null if there is none. */
   readonly refusal: RefusedError | null;
 }
 
-/** The reference is removed, so a result counts once however it names its bill. */
+/**
+ * Replaces each payment reference with order bill ids. The reference is dropped, so that a repeated event has the same
+ * content whether it names the reference or the bill.
+ */
 export async function resolveResults(db: Db, sent: readonly SentResult[]): Promise<Resolved> {
   const references = sent.flatMap((one) =>
     one.outcome === 'REVERSED' ? [] : (one.reference?.toUpperCase() ?? []),
@@ -68,7 +74,7 @@ export async function resolveResults(db: Db, sent: readonly SentResult[]): Promi
   return { parts, refusal: refusals[0] ?? null };
 }
 
-/** The result of a transfer is that of all its bills (TRF-7). */
+/** Divides the result of a transfer into one result for each of the transfer's bills (TRF-7). */
 function divide(
   result: Exclude<PaymentResult, { outcome: 'REVERSED' }>,
   lines: readonly ListLine[],
@@ -91,17 +97,20 @@ function divide(
     }));
 }
 
-/** The sender's id may have the greatest length already, so it cannot be extended. */
+/**
+ * The event id of one bill's share of a result. It uses a hash, because the sender's id may already have the maximum
+ * length.
+ */
 function partEventId(eventId: string, at: number): string {
   return `part-${at + 1}-${sha256Hex(eventId).slice(0, 40)}`;
 }
 
-/** Equal for all parts of one event. */
+/** A key that is equal for all shares of one divided event. */
 export function wholeEventOf(eventId: string): string {
   return eventId.replace(/^part-\d+-/, '');
 }
 
-/** The number of parts of those events that were divided. */
+/** For each of these events that was divided among a transfer's bills: the number of its shares. */
 async function countParts(db: Db, eventIds: readonly string[]): Promise<Map<string, number>> {
   const counts = new Map<string, number>();
   for (let left = eventIds, at = 0; left.length > 0; at++) {

@@ -32,7 +32,7 @@ export interface RowSource {
   readonly layout: TableLayout<ResultColumn>;
   readonly fileDigest: string;
   readonly batch: NamedBatch | null;
-  /** False for an order without batches. */
+  /** False if the order has no batches. Rows are then not matched by the payee's account. */
   readonly mayHaveTransfers: boolean;
 }
 
@@ -127,7 +127,10 @@ async function resolveByAccount(
   });
 }
 
-/** A row of our own list has the transfer's reference too, but beside the month and the amount of one bill. */
+/**
+ * Converts a row about a transfer into one row for each of the transfer's bills. A row of our own payment list also has
+ * the transfer's reference, but with one bill's month and amount, and stays a row of that bill.
+ */
 function rowsOfBills(row: ResultRow, lines: readonly ListLine[]): ResultRow[] {
   const { cells } = row;
   if (lines.length === 1) return [rowOfLine(row, lines[0]!)];
@@ -162,7 +165,8 @@ function rowOfLine(written: ResultRow, line: ListLine): ResultRow {
   const { cells } = row;
   if (cells.orderBillId !== null && orderBillIdOf(row) !== line.orderBillId)
     return wrong(row, ofOtherBill(line));
-  // A station may have got another number since the list was made. The list's own numbers are not checked again.
+  // A station's number may have changed since the payment list was made. So a number that equals the list's is not
+  // compared with the current number.
   const unlessListed = (name: 'partnerStationNo' | 'platformStationNo') =>
     cells[name] === line[name] ? null : cells[name];
   return {
@@ -184,7 +188,7 @@ const SEVERAL_REFERENCES: Text = {
 function wrong(row: ResultRow, message: Text): ResultRow {
   return {
     ...row,
-    // Without these cells, the row is not taken for another bill than the one that its reference was meant for.
+    // Clear these cells, so that the row cannot match a different bill than the one that its reference was meant for.
     cells: { ...row.cells, orderBillId: null, billYearMonth: null },
     faults: [...row.faults, { column: 'orderBillId', message }],
   };

@@ -101,7 +101,10 @@ function toKeep(request: ResultRequest): ResultRequest {
   };
 }
 
-/** A row that is already recorded writes nothing, so no answer would hold its account (IMP-53). */
+/**
+ * Removes the question about holding the account from a row that is already recorded. Such a row writes nothing, so the
+ * answer would have no effect (IMP-53).
+ */
 function withoutNeedlessHold(checked: CheckedResult): CheckedResult {
   const { row, question, verdict } = checked;
   if (question === undefined || !isAboutHold(question.code) || 'request' in verdict) return checked;

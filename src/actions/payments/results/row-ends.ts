@@ -1,4 +1,4 @@
-/** Says in a row's receipt where its report has come to lie (PAY-10). */
+/** Builds the outcome that a file row's receipt shows, from the status that its bank result has got (PAY-10). */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { amount } from '../../../domain/money.ts';
@@ -40,7 +40,7 @@ export function endOfRow(
     : { outcome: 'UNCHANGED', note: why.repeats(head.id, 'BOOKED') };
 }
 
-/** A row about several bills shows the end that matters most to a clerk. */
+/** Chooses one outcome for a row about several bills: a refusal comes first, then a booking, then "unchanged". */
 export function joinEnds<End extends RowEnd>(ends: readonly End[]): End {
   const created = ends.find(({ outcome }) => outcome === 'CREATED');
   const refused = ends.find((one) => 'isKept' in one) ?? ends.find(({ outcome }) => outcome === 'REFUSED');

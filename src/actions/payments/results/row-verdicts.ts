@@ -48,7 +48,7 @@ export function verdictOf(
   } as const;
   if (bankResult.outcome !== 'PAID')
     return { ...created, failedAmount: bankResult.amount ?? payment!.amount };
-  // The rest of a bill that is paid in part becomes payable again, so the preview shows both amounts.
+  // After a partial payment, the outstanding amount becomes payable again, so the preview shows both amounts.
   const isWhole = amount(bankResult.amount).equals(payment!.amount);
   return {
     ...created,
@@ -57,7 +57,10 @@ export function verdictOf(
   };
 }
 
-/** A row that names another person shows that name, and not ours. */
+/**
+ * The details of the row's bill for the preview. If the row names another person, that name is shown instead of the
+ * household's.
+ */
 export function foundOf({ bill, bankResult }: Reading): Record<string, string | null> {
   if (bill === null) return {};
   const { orderBillId, partnerStationNo, platformStationNo, billYearMonth } = bill;
@@ -65,7 +68,7 @@ export function foundOf({ bill, bankResult }: Reading): Record<string, string | 
   return { orderBillId, partnerStationNo, platformStationNo, householdName, billYearMonth };
 }
 
-/** The verdict of a row from those of its bills (TRF-7). */
+/** Combines the verdicts for a transfer's bills into the verdict of its one file row (TRF-7). */
 export function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
   if (verdicts.length === 1) return verdicts[0]!;
   const joined = joinEnds(verdicts);

@@ -1,8 +1,9 @@
 /**
- * The one way into the books for the reports of orders: rows of files, calls of the API and entries by hand. Each report
- * is stored with its place, in the transaction that books what fits (RES-1).
+ * Books the bank results of payment orders. File rows, API requests and manual entries all go through this file. One
+ * transaction stores each result with its status, and books the results that fit (RES-1).
  *
- * Protected by: versions, orders and guards, which the caller has locked with `lockPayments`.
+ * Protected by: the locks of the versions and orders, and the stations' guards, which the caller has taken with
+ * `lockPayments`.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -34,19 +35,19 @@ import { writeBookings } from './book-results.ts';
 import type { OrderPayment, OrderPayments } from './read-payments.ts';
 
 export interface Arrival {
-  /** Null if the payment is unknown. Then the report has `namedAs` or `reversedEventId`. */
+  /** Null if the payment is unknown. The bank result then has `namedAs` or `reversedEventId`. */
   readonly orderBillId: string | null;
   readonly bankResult: BankResult;
-  /** The platform stations that an unknown payment fits. The caller has locked their guards. */
+  /** For an unknown payment: the ids of our stations to which it may belong. The caller has locked their guards. */
   readonly holds?: readonly string[];
 }
 
 export interface Intake {
-  /** Reports of unknown payments stay with this order. */
+  /** The order under which the results of unknown payments are stored. */
   readonly order: OrderRow | null;
   readonly payments: OrderPayments;
   readonly requester: Requester;
-  /** For the audit. */
+  /** The reason for the audit log. */
   readonly reason: string | null;
   /** See `placeBankResults`. */
   readonly isPromised?: boolean;
@@ -54,7 +55,7 @@ export interface Intake {
 
 export interface Taken {
   readonly place: BankResultPlace;
-  /** The booking of this arrival; null if it waits, repeats another report, or was stored before. */
+  /** The booking of this arrival; null if it stays open, is a duplicate, or was stored before. */
   readonly booking: Booking | null;
 }
 
@@ -98,11 +99,14 @@ export async function takeBankResults(
 
 interface Writing extends Pick<Intake, 'requester' | 'reason'> {
   readonly holds?: ReadonlyMap<BankResultPlace, readonly string[]>;
-  /** The reports about which the requester has stated a fact. */
+  /** The ids of the bank results about which a clerk has just decided. */
   readonly decidedIds?: readonly string[];
 }
 
-/** Stores the places, and books what they say. @returns the booking of each place that has got one */
+/**
+ * Stores the bank results with their new statuses, and writes the bookings that follow from them.
+ * @returns the booking of each result that was booked
+ */
 export async function writePlaces(
   tx: Transaction,
   groups: readonly Group[],
@@ -110,7 +114,8 @@ export async function writePlaces(
 ): Promise<Map<BankResultPlace, Booking>> {
   const planned = await planBookings(tx, groups, writing);
   const bookings = new Map(planned.flatMap(({ ofPlaces }) => [...ofPlaces]));
-  // The places come first. Otherwise the refresh would count a payment both as booked and as waiting (AMT-4).
+  // The statuses are stored before the bookings. Otherwise the refresh would count a payment both as booked and as open
+  // (AMT-4).
   await storePlaces(tx, groups, bookings, writing);
   await writeBookings(
     tx,
@@ -121,7 +126,10 @@ export async function writePlaces(
   return bookings;
 }
 
-/** Whether this arrival has its movement booked now. It may be the repeat that has removed a doubt. */
+/**
+ * Whether this arrival causes its transaction to be booked now. That can also be a duplicate, if it confirms an
+ * original that was in doubt.
+ */
 export function isBookedBy(place: BankResultPlace, bankResult: BankResult): boolean {
   const { toBook } = headOf(place);
   return toBook === bankResult || toBook === place;
@@ -137,7 +145,10 @@ function unknownKeyOf({ namedAs, reversedEventId }: BankResult): string {
   return namedAs === null ? `event ${reversedEventId}` : `name ${namedAs}`;
 }
 
-/** Places those of the arrivals whose payment is unknown. They wait, unless they repeat a report with the same name. */
+/**
+ * Gives a status to the arrivals whose payment is unknown. Each stays open, unless it duplicates a stored result that
+ * identifies the payment in the same way.
+ */
 export async function placeUnknown(db: Db, orderId: string | null, arrivals: readonly Arrival[]) {
   const unknown = arrivals.filter(({ orderBillId }) => orderBillId === null);
   const valuesOf = (name: 'namedAs' | 'reversedEventId') =>
@@ -146,7 +157,8 @@ export async function placeUnknown(db: Db, orderId: string | null, arrivals: rea
     ...(await listBankResultsBy(db, 'namedAs', valuesOf('namedAs'))),
     ...(await listBankResultsBy(db, 'reversedEventId', valuesOf('reversedEventId'))),
   ];
-  // A row that says too little about itself may be another payment in each order.
+  // A result stored under another order counts only if it has a time or serial number, or comes from the same file.
+  // Otherwise equal rows in two orders may be two payments.
   const isKnownAnywhere = ({ rowDigest, time, serialNo, fileDigest }: BankResult) =>
     rowDigest !== null && ((time ?? serialNo) !== null || fileDigest === unknown[0]!.bankResult.fileDigest);
   const storedOf = Map.groupBy(
@@ -167,8 +179,9 @@ export async function placeUnknown(db: Db, orderId: string | null, arrivals: rea
 }
 
 /**
- * With its sender's event id, a repeat gets the answer of a booked result, and a reversal finds its payment. Programs
- * choose their own ids, so any id may be taken.
+ * Chooses an event id for each booking, and plans the bookings. The sender's event id is used if there is one, so that
+ * a repeated request gets its response and a reversal finds its payment. API clients choose their ids freely, so any id
+ * may already be in use; a random id then replaces it.
  */
 async function planBookings(tx: Transaction, groups: readonly Group[], { requester, reason }: Writing) {
   const wished = new Map<BankResultPlace, string>();
@@ -218,7 +231,8 @@ async function storePlaces(
       const { before, status } = place;
       const ended = isUnbooked(place) ? before!.bookedEventId : null;
       if (payment?.history.failures.some(({ eventId }) => eventId === ended)) await deleteFailure(tx, ended!);
-      // Only a report that was taken back keeps the event of its former booking (RES-5).
+      // If a result's status changes, it loses its former booking's event id. The exception is a booked result that is
+      // dismissed, because later approvers are warned of it (RES-5).
       const keepsEvent =
         status === before?.status || (ended !== null && status === 'DISMISSED') || place.id === null;
       const row: NewBankResult = {

@@ -1,9 +1,9 @@
 /**
- * Takes the payment results of a request: paid, failed, returned or reversed (PAY-6). A request is booked whole or not at
- * all. If it is refused, its reports wait for a person, because the bank may have moved the money (RES-1). A payment that
- * is dated after today refuses nothing, and waits alone.
+ * Takes the payment results of an API request: paid, failed, returned or reversed (PAY-6). Either all results of a
+ * request are booked, or none. If the request is refused, its results are kept as open bank results, because the bank
+ * may have moved the money (RES-1). A payment that is dated after today stays open, without causing a refusal.
  *
- * Each result has an event id. A result that was booked before gets its first answer again, and changes nothing.
+ * Each result has an event id. A result that was booked before gets its first response again, and changes nothing.
  */
 
 import { maskCardNumbers } from '../../../domain/masked.ts';
@@ -129,7 +129,10 @@ async function answerResults(
   return request.results.map((result) => answers.get(result.eventId)!);
 }
 
-/** A version is not paid before its audit, but the bank may have paid an earlier one. */
+/**
+ * Keeps only the results that are not about the request's version. That version is not approved, so the bank cannot
+ * have paid it, but it may have paid an earlier version.
+ */
 async function ofOtherVersions(db: Db, request: PaymentResults): Promise<PaymentResults> {
   const named = request.results.filter((result) => 'orderBillId' in result);
   const bills = await listOrdersOfBills(
@@ -141,7 +144,7 @@ async function ofOtherVersions(db: Db, request: PaymentResults): Promise<Payment
   return { ...request, results: named.filter(({ orderBillId }) => !ownIds.has(orderBillId)) };
 }
 
-/** For the audit. Each reversal and return also keeps its own reason. */
+/** The reason for the audit log. Each reversal and return also stores its own reason. */
 function firstReason(results: readonly PaymentResult[]): string | null {
   const reasons = results.map((one) =>
     one.outcome === 'REVERSED' || one.outcome === 'RETURNED' ? one.reason : undefined,
@@ -149,7 +152,10 @@ function firstReason(results: readonly PaymentResult[]): string | null {
   return reasons.find((reason) => reason !== undefined) ?? null;
 }
 
-/** @returns the events that wait for a person */
+/**
+ * Stores the results of a refused request as bank results.
+ * @returns the event ids of those that are now open
+ */
 function keepRefusedRequest(store: Store, request: PaymentResults, requester: Sender): Promise<string[]> {
   return store.transaction('keep refused results', async (tx) => {
     const order = await findOrder(tx, request.paymentOrderId);
@@ -168,7 +174,10 @@ function keepRefusedRequest(store: Store, request: PaymentResults, requester: Se
   });
 }
 
-/** A late result may be sent to the order that has its month now. It stays with the order of the bill that it names. */
+/**
+ * Converts the results of a refused request into bank results to keep. A late result may have been sent to the order
+ * that contains its month now; it is stored with the order of the bill that it names.
+ */
 async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender): Promise<Arrival[]> {
   const { paymentOrderId, results } = request;
   const booked = await listEvents(
@@ -208,7 +217,7 @@ async function arrivalsOfRefused(db: Db, request: PaymentResults, sender: Sender
     }
     if (!result.isUnknown && known.has(result.orderBillId))
       return { orderBillId: result.orderBillId, bankResult };
-    // A failure of a bill that we do not know has moved no money.
+    // A failure of an unknown bill is not kept, because no money has moved.
     if (result.outcome === 'FAILED') return [];
     return {
       orderBillId: null,
@@ -248,7 +257,10 @@ function eventOf(
   return { eventId: result.eventId, kind: 'PAYMENT_RESULT', paymentOrderId, content };
 }
 
-/** A reversal that came before its payment learns its bill from the payment. @returns the payments with these reversals */
+/**
+ * Gives reversals that arrived before their payments the bill of the payment that has now arrived.
+ * @returns `payments`, read again where a reversal was attached
+ */
 async function attachEarlyReversals(
   tx: Transaction,
   arrivals: readonly Arrival[],
@@ -269,7 +281,10 @@ async function attachEarlyReversals(
   return new Map([...payments, ...(await readPayments(tx, changed))]);
 }
 
-/** A waiting event may come again with the bill of a later version, or with a bill instead of an unknown name (RES-8). */
+/**
+ * An open result may be sent again under the same event id with a corrected bill: that of a later version, or a known
+ * bill instead of an unknown one. Once that is booked, the open result becomes its duplicate (RES-8).
+ */
 async function closeMisnamed(tx: Transaction, orderId: string, arrivals: readonly Arrival[], actor: string) {
   const eventIds = arrivals.map(({ bankResult }) => bankResult.eventId!);
   const stored = (await listBankResultsBy(tx, 'eventId', eventIds)).filter(

@@ -1,6 +1,6 @@
 /**
- * Checks or records a small file of payment results at once, without an import (PAY-17). Nothing is kept but the reports
- * and the file's digest. After an interruption, the same file is sent again.
+ * Checks or records a small file of payment results within one request, without an import (PAY-17). The file is not
+ * stored; only its bank results and its hash are. After an interruption, the same file can be sent again.
  */
 import { createHash } from 'node:crypto';
 import type { ImportStatements } from '../../../domain/imports/import.ts';
@@ -16,7 +16,7 @@ import { describeHeadings, isFreeText, RESULT_COLUMNS } from './result-columns.t
 import { withOpenDoubts } from './unpaid-rows.ts';
 import { type ResultSource, writeResults } from './write-results.ts';
 
-/** The answer has a receipt for each row, and the sender waits for it. */
+/** The file must be small, because the sender waits for the response, which has a receipt for each row. */
 const ROWS_MAX = 10_000;
 
 export interface SentResultFile {
@@ -58,8 +58,9 @@ export async function takeResultFile(
 }
 
 /**
- * Programs send such a list to report payments. It can hide no result, because every column was read, and the
- * reader has met nothing unusual, such as hidden rows. An order's downloaded list only says what is to be paid.
+ * Whether a file without a result column can be taken as a list of successful payments, as API clients send it. It must
+ * be unable to hide a failure: every column was read, no title says "unpaid", and nothing is unusual, such as hidden
+ * rows. Our own export of an order does not count, because it only says what is to be paid.
  */
 function isPlainList({ layout, titles }: FileTable<ResultColumn>): boolean {
   const isAllRead = !layout.columns.some(isFreeText) && layout.notes.length === 0;

@@ -1,4 +1,7 @@
-/** Undoes an import of earlier payments: reverses those that it has recorded, and dismisses those that wait (UND-4). */
+/**
+ * Undoes an import of earlier payments: reverses the payments that it recorded, and dismisses its open bank results
+ * (UND-4).
+ */
 
 import type { KeptChange } from '../../../domain/imports/undo.ts';
 import type { NewEarlierPayment } from '../../../domain/payments/results/earlier-payment.ts';
@@ -13,7 +16,10 @@ import type { RowEnd, UndoContext, UndoEnd } from '../../imports/import-kind.ts'
 import { decideStep } from './decide-bank-results.ts';
 import { lockStations, monthKey, reverseEarlierPayments } from './earlier-payments.ts';
 
-/** @param ends of `recordEarlierPayments`, which are passed on */
+/**
+ * Saves what the import has written, so that it can be undone.
+ * @param ends the outcomes from `recordEarlierPayments`; they are returned unchanged
+ */
 export async function keepEarlierPayments(
   tx: Transaction,
   importId: string,

@@ -1,4 +1,7 @@
-/** Finds the stations that a row of an unknown payment fits, and ends its wait when the row has found its transfer (RES-8, TRF-8). */
+/**
+ * Finds the stations to which an unknown payment may belong, and closes its open bank result once the same row is
+ * matched to a transfer (RES-8, TRF-8).
+ */
 
 import { type BankResult, hasMovedOn } from '../../../domain/payments/results/bank-result.ts';
 import { holderIn, lastFourIn } from '../../../domain/payments/results/match-transfer.ts';
@@ -25,7 +28,10 @@ import { afterPayment } from '../../ledger/after-change.ts';
 import { monthsOf } from './decide-bank-results.ts';
 import type { Arrival } from './take-bank-results.ts';
 
-/** By a station number, or by an account. If a masked one fits several payees, the holder chooses. */
+/**
+ * Finds each row's possible stations by its station number or its account. If a masked account matches several payees,
+ * those with the row's holder name are preferred.
+ */
 export async function findFittingStations(
   db: Db,
   keys: readonly SecretKey[],
@@ -50,7 +56,8 @@ export async function findFittingStations(
     );
     return new Set([
       ...ours,
-      // Other partners may use the same number.
+      // Other partners may use the same station number. Their stations are left out if our own station number confirms
+      // one of the matches.
       ...(ours.some((id) => theirs.includes(id)) ? [] : theirs),
       ...paid.map(({ subjectId }) => subjectId),
     ]);
@@ -58,7 +65,7 @@ export async function findFittingStations(
   return new Map(rows.map((row) => [row, [...stationsOf(row)]]));
 }
 
-/** The stored reports that say the same as those of the arrivals that have found a transfer. */
+/** For the arrivals that were matched to a bill: the stored bank results with the same row content (`rowDigest`). */
 export function listEqualBankResults(db: Db, arrivals: readonly Arrival[]): Promise<StoredBankResult[]> {
   const digests = arrivals.flatMap(({ orderBillId, bankResult }) =>
     orderBillId === null ? [] : (bankResult.rowDigest ?? []),
@@ -67,8 +74,9 @@ export function listEqualBankResults(db: Db, arrivals: readonly Arrival[]): Prom
 }
 
 /**
- * A row may wait as unknown, or at the wrong transfer, because it came with another batch. It then repeats the report
- * that has just been stored, or its money would count twice. The caller has locked the bills of `listEqualBankResults`.
+ * A row may be open as an unknown payment, or at the wrong transfer, because it was first uploaded for another batch.
+ * Now that the row is stored for the right transfer, the open result becomes a duplicate, so that its money does not
+ * count twice. The caller has locked the bills of `listEqualBankResults`.
  */
 export async function closeMisplaced(
   tx: Transaction,

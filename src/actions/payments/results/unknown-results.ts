@@ -1,4 +1,4 @@
-/** Asks what a bank's or an office's own word for the result of a payment means (IMP-15). */
+/** Asks the uploader what an unknown word in the result column means, such as a bank's own code (IMP-15). */
 import { NOT_PAID, option } from '../../../domain/imports/doubt.ts';
 import { askingAboutWords } from '../../../domain/imports/unknown-words.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
@@ -41,7 +41,10 @@ export const unknownResults: DoubtFinder = async (_store, _partnerOrgId, { layou
     });
 };
 
-/** For a file whose bank is not known yet: replaces each result by a known word, or by null if its meaning is not certain. */
+/**
+ * For a file whose bank is not known yet: replaces each row's result with a known word, or with null if its meaning is
+ * not certain.
+ */
 export async function withKnownResults(
   db: Db,
   columns: UpperTable['columns'],
@@ -49,7 +52,8 @@ export async function withKnownResults(
 ): Promise<ResultRow[]> {
   const columnAt = columns.findIndex(({ name }) => name === 'paymentResult');
   const ask = askingAboutWords(columns, RESULTS, 'RESULT_UNKNOWN');
-  // The answers, such as `paid`, are known words themselves.
+  // Looks up how people have explained this word before, and uses their answer only if all agree. An answer such as
+  // `paid` is itself a known result word.
   const recall = async (word: string) => {
     const all = await listOwnersOfHeading(db, ask(columnAt, word).question.code);
     const owners = all.some(isOfBankLayout)
@@ -69,7 +73,10 @@ export async function withKnownResults(
   }));
 }
 
-/** Earlier payments have no column for the result, but their file may have one. */
+/**
+ * An import of earlier payments reads no result column, but its file may have one. This asks about unknown values in
+ * such a column.
+ */
 export const unknownStates: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }) => {
   const ask = askingAboutWords(columns, NOT_PAID.options, 'RESULT_UNCLEAR');
   const tests = columns.map(({ name, heading }) => (name === null ? unknownStatesUnder(heading) : null));

@@ -11,7 +11,10 @@ export const unpaidRows: DoubtFinder = async (_store, _partnerOrgId, table) => {
   return async (rows) => rows.map(marksOf);
 };
 
-/** For a file that is recorded in one request, where nobody can be asked. */
+/**
+ * Adds the doubts to each row as unanswered questions. It is for a file that is recorded in one request, where nobody
+ * can be asked.
+ */
 export function withOpenDoubts<Name extends string>(table: FileTable<Name>): Table<Name> {
   return {
     ...table,
@@ -24,7 +27,7 @@ export function withOpenDoubts<Name extends string>(table: FileTable<Name>): Tab
   };
 }
 
-/** The function must get all rows, in their order. */
+/** The returned function must be called for every row in order, because a title applies to the rows below it. */
 function marksIn({ layout, titles: [firstName = ''] }: FileTable): (row: TableRow) => Doubt[] {
   const ofColumns = layout.columns.map(({ name, heading }) =>
     name === null || name === 'remark' ? marksUnder(heading) : null,

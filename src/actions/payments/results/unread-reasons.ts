@@ -1,4 +1,7 @@
-/** In a review, asks whether an unread column that only failed rows fill has the bank's reason (IMP-54). */
+/**
+ * In an import with `answers=review`: if an unread column is filled only in failed rows, asks whether it contains the
+ * bank's reason for the failure (IMP-54).
+ */
 import { type Doubt, findAnswer, isReview, option } from '../../../domain/imports/doubt.ts';
 import type { Answers, Question } from '../../../domain/imports/question.ts';
 import { wordCodeOf } from '../../../domain/imports/unknown-words.ts';
@@ -39,7 +42,7 @@ export const unreadReasons: DoubtFinder = async (store, partnerOrgId, table, ans
       const filled = asked.filter(({ at }) => isFailureReason(row.written[at] ?? null));
       const { paymentResult, failureReason } = resultCellsOf(row, layout);
       if (findResultMeaning(paymentResult ?? '') !== 'FAILED') return [];
-      // A bank may have a code in one column and its text in the next.
+      // The columns are joined, because a bank may put an error code in one column and its text in the next.
       const reasons = [failureReason, ...confirmed.map(({ at }) => row.written[at] ?? null)];
       const reason = cutBankReason(reasons.filter(isFailureReason).join(' '));
       return filled.map(({ at: _, ...doubt }) => ({
@@ -49,7 +52,10 @@ export const unreadReasons: DoubtFinder = async (store, partnerOrgId, table, ans
     });
 };
 
-/** Without a payment to compare with, every column is filled only in failed rows, so it must also look like a reason. */
+/**
+ * Finds the unread columns that are filled in failed rows and empty in paid rows. If the file has no paid rows, that
+ * proves nothing, so the heading or a cell must also look like a reason.
+ */
 async function findColumnsOfFailures(
   table: FileTable,
   findWords: FindWords,
@@ -77,7 +83,10 @@ async function findColumnsOfFailures(
   return unread.filter((at) => (hasPayments ? ofFailures.has(at) && !ofPayments.has(at) : likely.has(at)));
 }
 
-/** @param word the question about the row's result, if that is a bank's own word */
+/**
+ * The meaning of the row's result, using the uploader's answer if the result is an unknown word.
+ * @param word the question about that unknown word, if there is one
+ */
 function meaningOf(
   row: TableRow,
   layout: FileTable['layout'],
@@ -88,7 +97,9 @@ function meaningOf(
   return findResultMeaning((answered ?? resultCellsOf(row, layout)).paymentResult ?? '');
 }
 
-/** The failure itself is certain, so it is booked even without an answer. */
+/**
+ * The question about one column. It is "mild": the failure itself is certain, so it is booked even without an answer.
+ */
 function doubtOf({ columns }: FileTable['layout'], at: number): Doubt {
   const heading = maskLongNumbers(columns[at]!.heading).slice(0, 60).toWellFormed();
   const question: Question = {

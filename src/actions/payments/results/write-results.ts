@@ -1,6 +1,6 @@
 /**
- * Takes the reports of checked rows, in the caller's transaction (PAY-10). They are judged again, because results, the
- * audit or a revision may have come since the check.
+ * Writes the bank results of checked rows, in the caller's transaction (PAY-10). They are judged again, because other
+ * results, an approval or a revision may have arrived since the check.
  */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
@@ -30,14 +30,20 @@ export interface ResultRequest extends Omit<Arrival, 'bankResult'> {
   readonly refusal: RowRefusal | null;
   readonly needsOrder: boolean;
   readonly needsConfirmation: boolean;
-  /** The first row of a bill brings its further rows, so that all are judged together, in whichever steps they stand. */
+  /**
+   * In the first row of a bill: the results of the bill's other rows. All are then judged together, even if the import
+   * writes the rows in different steps.
+   */
   readonly further: readonly BankResult[];
-  /** The row's outcome in the check. A further row keeps it if an earlier step has stored the row already. */
+  /**
+   * The row's outcome in the check. If the row was already stored with its bill's first row, its receipt shows this
+   * outcome instead of "unchanged".
+   */
   readonly expected: RowEnd;
   readonly isFurther: boolean;
   /** The row is a return of a payment. */
   readonly takesBack: boolean;
-  /** For the other bills of the row's transfer. */
+  /** If the row is about a transfer with several bills: the requests for the other bills. */
   readonly otherBills?: readonly ResultRequest[];
 }
 
@@ -52,17 +58,20 @@ export interface ResultSource {
   readonly paymentOrderId: string | null;
   readonly fileDigest: string;
   readonly requester: Requester;
-  /** For the audit: why results that may be old are taken. */
+  /** For the audit log: the uploader's reason for accepting results that may be old. */
   readonly confirmedBecause: string | null;
-  /** The offers to hold the payees of failed rows that a person has accepted (PYT-7). */
+  /**
+   * The questions about putting failed rows' payee accounts on hold that the uploader has answered with "hold" (PYT-7).
+   */
   readonly holds?: readonly Question[];
-  /** Other rows of the file are written at the same time. */
+  /** The rows belong to a subtask, so other workers are writing other rows of the file at the same time. */
   readonly isPart?: boolean;
 }
 
 /**
- * Rows depend on each other if they concern one station, or say the same. That includes the stations at which an equal
- * row waits, because it may be closed (TRF-8). All rows of unknown payments stay together.
+ * Says which rows must be written by the same subtask: rows about the same station, and rows with the same content. A
+ * row is also tied to the stations that have a stored result with its content, because writing the row may close that
+ * result (TRF-8). All rows of unknown payments stay together.
  */
 export async function tiesOfResults(db: Db, rows: readonly ResultRequest[]): Promise<Ties[]> {
   const ofRows = rows.map(arrivalsOf);
@@ -113,7 +122,8 @@ async function writeOfBills(
     ids,
     paymentOrderId === null ? [] : [paymentOrderId],
     suspectedStations,
-    // The report of an unknown payment has no guard, so only its order keeps two equal ones apart.
+    // Subtasks share the order's lock, unless a row is an unknown payment. Such a row has no station guard, so only an
+    // exclusive lock on the order keeps two equal rows from both being stored as new.
     source.isPart && (paymentOrderId === null || requests.every(({ orderBillId }) => orderBillId !== null)),
   );
   const owner = await findOrderOfFile(tx, source.fileDigest);
@@ -155,7 +165,10 @@ async function writeOfBills(
   });
 }
 
-/** Rows with only station and month belong to the first order that books a row of their file (PAY-16). */
+/**
+ * Records that the file belongs to this order. Rows with only a station and month are accepted only for the first order
+ * that books a row of their file (PAY-16).
+ */
 async function claimFile(
   tx: Transaction,
   { fileDigest, paymentOrderId }: ResultSource,

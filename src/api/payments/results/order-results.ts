@@ -1,8 +1,7 @@
 /**
- * Records the audit result and the payment results of an order (PAY-6).
+ * Records the approval result and the payment results of an order (PAY-6).
  *
- * The audit of an order is its approval or rejection by a second person. It is not the log of changes, which is also
- * called audit (`reasonForAudit`).
+ * The API calls an order's approval or rejection its "audit". That is unrelated to the audit log (`reasonForAudit`).
  */
 
 import { z } from 'zod';

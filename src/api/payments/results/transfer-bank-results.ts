@@ -1,4 +1,4 @@
-/** Shows the reports of a transfer together, and takes a person's facts about them (RES-4). */
+/** Shows all bank results of a transfer together, and records a clerk's decisions ("facts") about them (RES-4). */
 import { z } from 'zod';
 import { noSuchBankResult } from '../../../actions/payments/results/decide-bank-results.ts';
 import { checkTransfer, decideTransfer } from '../../../actions/payments/results/decide-transfer.ts';

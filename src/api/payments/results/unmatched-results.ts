@@ -1,4 +1,4 @@
-/** Lists and decides the bank's reports (RES-1 to RES-5, RES-10). */
+/** Lists bank results, and records clerks' decisions about them (RES-1 to RES-5, RES-10). */
 
 import { z } from 'zod';
 import { assignBankResult } from '../../../actions/payments/results/assign-bank-result.ts';
@@ -125,7 +125,7 @@ const listResults = list('GET /unmatched-results', {
     words: { outcome: RESULT_OUTCOME_WORDS, mismatch: MISMATCH_WORDS, status: UNMATCHED_STATUS_WORDS },
   },
   async read({ store }, { status, ...given }, { cursor, limit }) {
-    // A result that has waited, and was then booked by its repeat, counts as booked here.
+    // This list has no status REPEAT. A result that was open and then became a duplicate is shown as BOOKED.
     const statuses =
       status === null ? null : status === 'BOOKED' ? (['BOOKED', 'REPEAT'] as const) : [status];
     const page = { beforeId: readIdCursor(cursor), limit };

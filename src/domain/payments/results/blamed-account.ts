@@ -6,7 +6,10 @@ const OF_PAYER = /付款(?:方|人|账|帐)|余额|限额|payer|balance|limit/i;
 const OF_ACCOUNT =
   /销户|销卡|注销|挂失|冻结|睡眠|久悬|不动户|无此|查无|(?:户名|姓名|[账帐卡][号户]).{0,6}(?:不符|不一致|不匹配|有误|错误|不正确|不存在|无效|异常|不正常|过期)|closed|frozen|dormant|(?:name|account|card).{0,20}(?:mismatch|not match|invalid|not found|not exist)|(?:invalid|unknown|wrong|no such) (?:name|account|card)/i;
 
-/** The question that offers to hold the report's account. Null unless the payment has failed or come back. */
+/**
+ * Chooses the question that offers to put the payee's account on hold. It is HOLD_CARDS if the bank's reason blames
+ * that account. Null unless the payment has failed or was returned.
+ */
 export function findHoldQuestion({ outcome, bankReason }: BankResult): Question | null {
   if (outcome !== 'FAILED' && outcome !== 'RETURNED') return null;
   const blamesAccount = OF_ACCOUNT.test(bankReason ?? '') && !OF_PAYER.test(bankReason ?? '');
@@ -27,7 +30,10 @@ export const HOLD_CARDS: Question = {
   ],
 };
 
-/** Only a review asks it. It is separate, so that a failure of the whole bank need not hold every account. */
+/**
+ * Asked only in an import with `answers=review`. It is a separate question, so that a clerk can put closed accounts on
+ * hold without also holding every account that a general bank failure has affected.
+ */
 export const HOLD_OTHER_CARDS: Question = {
   code: 'HOLD_OTHER_CARDS',
   text: {
@@ -46,12 +52,16 @@ export const HOLD_QUESTIONS: readonly Question[] = [HOLD_CARDS, HOLD_OTHER_CARDS
 
 export const isAboutHold = (code: string): boolean => HOLD_QUESTIONS.some((one) => one.code === code);
 
-/** The value that marks a receipt for this question, and the filter that lists such receipts (IMP-53). */
+/**
+ * The name of the field that marks the rows' receipts for this question. The filter that lists these receipts has the
+ * same name (IMP-53).
+ */
 export const holdMarkOf = (code: string) => (code === HOLD_CARDS.code ? 'blamesAccount' : 'failsOtherwise');
 
 /**
- * The last digits of the household's account, if the report shows them (PYT-8). A credit or a batch in a statement
- * names an account of the bank itself, and a spreadsheet turns the end of a long number into zeros.
+ * The last four digits of the household's account, if the bank result shows them (PYT-8). In a bank statement, a credit
+ * or a batch's total names the bank's own account, so it is ignored. "0000" is ignored too, because spreadsheets turn
+ * the end of a long number into zeros.
  */
 export function findPaidAccount({
   source,

@@ -11,20 +11,23 @@ export interface PayeeRow {
   readonly lastFour: string;
   readonly amount: string;
   readonly day: string | null;
-  /** The dates in its other columns and in the titles above it, such as the day on which the batch was submitted. */
+  /**
+   * The dates in the row's other columns and in the titles above the row, such as the day on which the batch was
+   * submitted.
+   */
   readonly otherDays?: readonly string[];
-  /** The months that its purpose names. */
+  /** The rent months that the row's payment purpose names, such as `7-9月`. */
   readonly rentMonths?: string | undefined;
   readonly outcome: ResultMeaning | 'RETURNED' | 'UNKNOWN';
 }
 
 export interface DownloadedBatch {
-  /** Of the first download, in ISO 8601. */
+  /** When the batch's bank file was first downloaded, in ISO 8601. */
   readonly downloadTime: string;
   readonly transferCount: number;
   /** The batch was withdrawn, or its order is no longer approved. */
   readonly isCancelled: boolean;
-  /** At least the transfers that match a row. `resultDay` is null while no result is booked. */
+  /** The batch's transfers; those that match no row may be missing. `resultDay` is null while no result is booked. */
   readonly transfers: readonly {
     readonly lastFour: string;
     readonly amount: string;
@@ -33,7 +36,10 @@ export interface DownloadedBatch {
   }[];
 }
 
-/** Only the upper rows of a file are read, so a larger batch counts as one of this size. */
+/**
+ * Only the first rows of a file are read. When their number is compared with a batch's size, the size is therefore
+ * capped at this.
+ */
 const ENOUGH_TRANSFERS = 400;
 
 /** Leaves out the rows without an account or an amount. */
@@ -53,7 +59,8 @@ export function payeeRowsOf(rows: readonly ResultRow[]): PayeeRow[] {
 }
 
 /**
- * @param isWhole false if the file has further rows
+ * Lists the batches that the rows may belong to, and proposes one if it is certain.
+ * @param isWhole false if the file has more rows than were read
  * @returns `proposed` is null if a person must choose among `fitting`, which has the newest batch first
  */
 export function chooseBatch<Batch extends DownloadedBatch>(
@@ -67,7 +74,8 @@ export function chooseBatch<Batch extends DownloadedBatch>(
     .sort((one, other) => other.downloadTime.localeCompare(one.downloadTime));
   const matchMost = batches.filter((batch) => rowsOf(batch, rows).length * 2 > rows.length);
   const fitMost = fitSome.filter((batch) => possibleRowsOf(batch).length * 2 > rows.length);
-  // If only one batch has these payees, the check says what is wrong with the dates.
+  // If only one batch matches most rows, it is chosen even if the dates do not fit. The check of the rows then reports
+  // the wrong dates.
   const [newest, ...earlier] = matchMost.length === 1 ? matchMost : fitMost;
   const isCertain =
     newest !== undefined &&
@@ -76,15 +84,17 @@ export function chooseBatch<Batch extends DownloadedBatch>(
     findLateRows(rows, newest, batches, isWhole).length === 0 &&
     (matchMost.length === 1 || !hasSurplusRows(rows, newest)) &&
     (earlier.length === 0 || excludesEarlier(rows, newest, earlier));
-  // A file with the rows of several batches is uploaded once for each.
+  // If the file has rows of several batches, all of these batches are listed, because it must be uploaded once for
+  // each.
   const isOfOneBatch = matchMost.some((batch) => rowsOf(batch, rows).length === rows.length);
   const fitting = fitSome.filter((batch) => !isOfOneBatch || matchMost.includes(batch));
   return { proposed: isCertain ? newest : null, fitting };
 }
 
 /**
- * The failures and returns that may concern an equal transfer of an earlier batch. A date proves nothing here, because
- * a bank may report them weeks later. But a file with payments and one row for each transfer is the batch's own result.
+ * The failures and returns that could also be about an earlier batch's transfer with the same account and amount. Their
+ * dates prove nothing, because a bank may report them weeks later. Failures are trusted only if the file is clearly
+ * this batch's own result: it has dated payments, and one row for each transfer.
  */
 export function findLateRows(
   rows: readonly PayeeRow[],
@@ -107,8 +117,8 @@ export function findLateRows(
 }
 
 /**
- * The rows that fit an earlier batch, if one of them has a further date in that batch's time, or names that batch's rent
- * months. The bank may have dated an old file anew.
+ * Detects an old file to which the bank has given new dates. If a row names an earlier batch's rent months, or has
+ * another date from that batch's time, this returns all rows that match that batch.
  */
 export function findRedatedRows(
   rows: readonly PayeeRow[],
@@ -132,7 +142,11 @@ export function findRedatedRows(
     });
 }
 
-/** @param earlier the newest first */
+/**
+ * Whether the rows can only belong to the newest batch: they are dated on or after its download, and the earlier
+ * batches had their results before then.
+ * @param earlier the newest first
+ */
 function excludesEarlier(
   rows: readonly PayeeRow[],
   newest: DownloadedBatch,
@@ -148,7 +162,7 @@ function excludesEarlier(
   return (
     own.some(({ outcome }) => outcome === 'PAID') &&
     own.every(({ day, outcome }) => day !== null && day >= downloadDay && outcome !== 'UNKNOWN') &&
-    // A cancelled batch never gets results. It stays a candidate only until a later batch has them.
+    // A cancelled batch never gets results. So it is ruled out once a later one of these batches has its results.
     earlier.every((batch, at) => wasAnswered(batch) || (batch.isCancelled && at > 0))
   );
 }

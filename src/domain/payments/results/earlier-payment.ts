@@ -2,7 +2,7 @@
  * Decides whether a payment that was made before Rooftally can be recorded (PAY-13).
  *
  * A payment above its bill is not refused: the money has left, and a refusal would leave the month payable. The
- * inspection reports it as `OVERPAID`, also if the bill comes later.
+ * consistency check reports it as `OVERPAID`, even if the bill arrives later.
  */
 
 import type { RowRefusal } from '../../imports/import.ts';
@@ -27,19 +27,24 @@ export interface NewEarlierPayment {
   /** ISO 8601 in UTC; null if it is not known. */
   readonly paidTime: string | null;
   readonly remark: string | null;
-  /** The person whom its row names (OWE-13). */
+  /** The recipient that the file row names (OWE-13). */
   readonly paidTo?: PaidTo | null;
-  /** Where it stands in its file. */
+  /** The row's position in the file; see `fileRowOf`. */
   readonly fileRow?: string;
-  /** Set if its file has several rows for the month. */
+  /** The number of rows that the file has for this station and month. Set only if there are several. */
   readonly rowsOfMonth?: number;
-  /** The row's unanswered question (IMP-7). */
+  /**
+   * Set if the import has a question about the row that nobody has answered. The row is then refused with this reason
+   * (IMP-7).
+   */
   readonly doubt?: RowRefusal;
 }
 
 type GivenValues = Readonly<Record<'billYearMonth' | 'amount' | 'paidTime' | 'remark', string | null>>;
 
-/** The faults of the values themselves. A value that is null is not checked. */
+/**
+ * Checks a row's month, amount, time and remark, without looking at stored data. A value that is null is not checked.
+ */
 export function faultsOfValues(given: GivenValues, nowMs: number, cycle: PaymentCycle | null): RowRefusal[] {
   const { billYearMonth: month, paidTime, remark } = given;
   const lastMonth = lastBillMonthOf(cycle, shanghaiMonth(nowMs));
@@ -71,15 +76,15 @@ export function faultsOfValues(given: GivenValues, nowMs: number, cycle: Payment
 
 /** The stored facts about a partner's month of a platform station. */
 export interface MonthState {
-  /** The partner's number for the platform station; null if they have no mapping. */
+  /** The partner's station number for our station; null if there is no station mapping. */
   readonly partnerStationNo: string | null;
-  /** The partner's valid earlier payment. */
+  /** The amount of the partner's earlier payment for the month. Null if there is none, or if it was reversed. */
   readonly earlierAmount: string | null;
   /** Whether the partner had an earlier payment that was reversed. */
   readonly hasReversal: boolean;
   readonly paid: string;
   readonly paidToOthers: string;
-  /** The rent of the partner's bill minus deduction and frozen amount; null without a bill. */
+  /** The amount due of the partner's bill; null without a bill. */
   readonly billAmount: string | null;
   /** The number of the payment order that has locked the month, for any partner. */
   readonly lockedBy: string | null;
@@ -96,14 +101,15 @@ export function judgeEarlierPayment(payment: NewEarlierPayment, state: MonthStat
   if (payment.doubt !== undefined) return { outcome: 'REFUSED', refusal: payment.doubt };
   if (payment.rowsOfMonth !== undefined)
     return { outcome: 'REFUSED', refusal: monthInSeveralRows(payment.billYearMonth, payment.rowsOfMonth) };
-  // This comes before the lock, so that a file can be sent again while an order pays the remainder.
+  // An unchanged row is accepted before the bill lock is checked, so that a file can be sent again while an order pays
+  // the outstanding amount.
   if (state.earlierAmount !== null && amount(state.earlierAmount).equals(amount(payment.amount)))
     return { outcome: 'UNCHANGED' };
   const refusal = refuseIfPaid(payment, state) ?? refuseIfLocked(payment.billYearMonth, state);
   return refusal === null ? { outcome: 'CREATED' } : { outcome: 'REFUSED', refusal };
 }
 
-/** Why a payment with a refusal of one of these codes waits for a person (RES-1). */
+/** A row that is refused with one of these codes is still stored, as an open bank result with this reason (RES-1). */
 export const EARLIER_MISMATCHES: Readonly<Record<string, Mismatch | undefined>> = {
   ALREADY_PAID: 'SECOND_PAYMENT',
   MONTH_PAID_TO_OTHER_PARTNER: 'SECOND_PAYMENT',
@@ -138,14 +144,17 @@ function refuseIfPaid(payment: NewEarlierPayment, state: MonthState): RowRefusal
 }
 
 /**
- * An order has paid the remainder, and then the earlier payment was found to be wrong and was reversed. If the corrected
- * one were refused, its amount would be paid again.
+ * Whether the row corrects a reversed earlier payment. An order may have paid the outstanding amount before the earlier
+ * payment was found to be wrong. If the corrected row were then refused, its amount would be paid again.
  */
 function isCorrection(payment: NewEarlierPayment, { hasReversal, paid, billAmount }: MonthState): boolean {
   return hasReversal && amount(paid).plus(amount(payment.amount)).lessThanOrEqualTo(amount(billAmount));
 }
 
-/** The order has fixed its amount, so the paid amount of its month must not change, by a payment or by a reversal. */
+/**
+ * Refuses a payment or reversal for a month that is in a payment order. The order's amount was fixed from the month's
+ * paid amount, so that must not change.
+ */
 export function refuseIfLocked(month: string, { lockedBy }: Pick<MonthState, 'lockedBy'>): RowRefusal | null {
   if (lockedBy === null) return null;
   return fault(
@@ -169,7 +178,10 @@ export const withoutOurStation = (partnerStationNo: string) =>
     `合作方电站 ${partnerStationNo} 尚未关联到我方电站。请先补全站号对照。`,
   );
 
-/** Two rows may be two instalments or one payment twice. Only a person knows, so neither is recorded. */
+/**
+ * Two rows for one month may be two instalments, or one payment listed twice. Only a person can tell, so neither is
+ * recorded.
+ */
 export const monthInSeveralRows = (month: string, rowCount: number) =>
   fault(
     'DUPLICATE_IN_FILE',

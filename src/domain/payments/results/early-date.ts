@@ -4,7 +4,7 @@ import type { RowRefusal } from '../../imports/import.ts';
 import type { Question } from '../../imports/question.ts';
 import { dayOf } from '../../month.ts';
 
-/** The bank has moved this money, so no answer leaves the rows out (RES-1). */
+/** The question has no option to leave the rows out, because a bank result is never dropped (RES-1). */
 export const BEFORE_ORDER: Question = {
   code: 'BEFORE_ORDER',
   text: {

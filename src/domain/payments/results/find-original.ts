@@ -1,4 +1,4 @@
-/** Finds the movement that a report repeats (RES-2). */
+/** Decides whether a new bank result is a duplicate, and finds its original (RES-2). `place.ts` explains the terms. */
 
 import type { BankResult, PlacedBankResult } from './bank-result.ts';
 import { type BankResultPlace, headOf, isForPerson } from './place.ts';
@@ -7,9 +7,12 @@ import { areProvenTwo, hasSameId, isSameDay, isSameMovement } from './same-movem
 
 type Places = readonly BankResultPlace[];
 
-/** @returns the head that the first fitting case finds */
+/**
+ * Tries three cases in turn: the same id, the same content, and a failure of an attempt that has already ended.
+ * @returns the original; undefined if the bank result is about a new transaction
+ */
 export function findOriginal(places: Places, bankResult: BankResult): BankResultPlace | undefined {
-  // A repeat whose original belongs to another bill counts as the head here (RES-12).
+  // A duplicate whose original belongs to another bill is treated as an original here (RES-12).
   const heads = places.filter(({ original }) => original === null);
   return (
     findById(places, bankResult) ??
@@ -24,11 +27,12 @@ function findById(places: Places, bankResult: BankResult): BankResultPlace | und
 }
 
 /**
- * The report must agree with the head and all its repeats. A row with only a date agrees with payments at 9:00 and at
- * 15:00, but these are still two payments.
+ * Whether the new bank result agrees with the original and with all its duplicates. Comparing with the original is not
+ * enough: a row with only a date agrees with payments at 9:00 and at 15:00, but these are two payments.
  */
 function isConfirmedBy(places: Places, head: BankResultPlace, bankResult: BankResult): boolean {
-  // A failure that repeats a return need not have its time and serial number.
+  // Failures that are stored as duplicates of a return are not compared, because their time and serial number may
+  // differ from the return's.
   const witnesses = places.filter(
     (one) => headOf(one) === head && (one.outcome !== 'FAILED' || head.outcome === 'FAILED'),
   );
@@ -40,8 +44,9 @@ function isConfirmedBy(places: Places, head: BankResultPlace, bankResult: BankRe
 }
 
 /**
- * A payment that was reversed or dismissed as a mistake may really be made later, and must not vanish as a repeat. So a
- * reversed payment takes none, and a dismissed report only those of its own kind of source.
+ * Whether this original may get the new bank result as a duplicate. A payment that was reversed or dismissed as a
+ * mistake may really be made later, and that result must not be hidden as a duplicate. So a reversed payment gets no
+ * duplicates, and a dismissed result only those from the same type of source.
  */
 function takesRepeat(heads: Places, head: BankResultPlace, bankResult: BankResult): boolean {
   if (head.status === 'DISMISSED')
@@ -56,9 +61,12 @@ function takesRepeat(heads: Places, head: BankResultPlace, bankResult: BankResul
 }
 
 /**
- * A failure moves no money, so it repeats an earlier failure or return. But it is a movement of its own if it may take a
- * payment back: one that still stands, or, if the failure has a new serial number, one that is reported later. Failed
- * (S1), failed (S2) and 110 paid (S2) leave nothing paid.
+ * Finds the earlier failure or return of which a new failure is a duplicate. A failure moves no money, so it is
+ * normally a duplicate.
+ *
+ * It is not a duplicate if it could cancel a payment: one that is not yet returned or reversed, or, if the failure has
+ * a new serial number, one that is reported later. For example, after the results "S1 failed", "S2 failed" and "S2 paid
+ * 110", the second failure may be needed to cancel the payment.
  */
 function findEndedAttempt(
   places: Places,
@@ -85,8 +93,9 @@ function findEndedAttempt(
 }
 
 /**
- * A return that was found only by its account may be the one for which the month was ordered again (TRF-8).
- * @param others the reports of the same month in other orders
+ * Finds the booked return that this return may duplicate. A return that was matched only by the payee's account may be
+ * the old return because of which the month was paid again (TRF-8).
+ * @param others the bank results of the same month in other orders
  */
 export function findEarlierReturn<One extends PlacedBankResult>(
   bankResult: BankResult,

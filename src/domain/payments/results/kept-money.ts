@@ -1,13 +1,14 @@
 /**
- * Works out from all true reports of a payment how much the household has kept (RES-13). A report is true if it is
- * booked, or a person has confirmed it. Neither the order of the reports nor that of the decisions is looked at.
+ * Works out how much of a payment the household has kept, from all of the payment's true bank results (RES-13). A bank
+ * result is true if it is booked, or a clerk has confirmed it. The sequence in which the results arrived or were decided
+ * does not matter. Returns, reversals and failures are called `backs`, because they can take money back.
  *
- * | true reports, for a bill of 100        | kept | the return or failure                |
+ * | true results, for a bill of 100        | kept | the return or failure                |
  * |----------------------------------------|------|--------------------------------------|
  * | 100 paid, 30 returned                  | 70   | takes 30 back                        |
- * | 30 returned                            | 0    | waits for the report of its payment  |
- * | 100 returned                           | 0    | is a mere failure                    |
- * | 100 returned, 100 paid on a later day  | 100  | is a mere failure                    |
+ * | 30 returned                            | 0    | stays open until the payment arrives |
+ * | 100 returned                           | 0    | is booked only as a failure          |
+ * | 100 returned, 100 paid on a later day  | 100  | is booked only as a failure          |
  */
 import { type Amount, amount, lesserOf, moneyText } from '../../money.ts';
 import { dayOf, startOfDay } from '../../month.ts';
@@ -22,9 +23,15 @@ interface Standing {
 }
 
 export interface Occasion {
-  /** A person has decided. Otherwise two stored bookings are not set against each other. */
+  /**
+   * A clerk has just decided about the bill's results. Only then may an already booked return cancel an already booked
+   * payment that it did not cancel before.
+   */
   readonly isDecided?: boolean;
-  /** A waiting return or reversal without a doubt is booked if it takes a whole payment back. */
+  /**
+   * If set, an open return or reversal that is not in doubt is booked automatically, provided that it cancels one whole
+   * payment.
+   */
   readonly believesReturns?: boolean;
 }
 
@@ -32,8 +39,9 @@ const isTrue = ({ status, isConfirmed }: BankResultPlace) =>
   status === 'BOOKED' || (status === 'OPEN' && isConfirmed);
 
 /**
- * Marks the places whose bookings differ from what the true reports say.
- * @returns the rests of the payments, oldest first
+ * Sets the true returns, reversals and failures against the true payments, and marks the results that must be booked or
+ * booked again.
+ * @returns what remains of each payment, oldest first
  */
 export function followTrueBankResults(
   of: Payment,
@@ -46,7 +54,8 @@ export function followTrueBankResults(
   const standing = payments.filter(isTrue).map((payment) => ({ payment, left: amount(payment.amount) }));
   for (const { payment } of standing) if (payment.status === 'OPEN') book(payment);
   const isStored = ({ before }: BankResultPlace) => !isDecided && before?.status === 'BOOKED';
-  // Money that was taken back stays so, whatever the times say, unless a payment has turned out to be false.
+  // A return that has already cancelled a payment keeps doing so regardless of the dates, unless a payment's booking is
+  // being undone.
   const areKept = !payments.some(isUnbooked);
   const reachOf = (back: BankResultPlace) =>
     standing.filter(
@@ -56,7 +65,7 @@ export function followTrueBankResults(
           (!(isStored(back) && isStored(payment)) && mayTakeBack(of, back, payment))),
     );
 
-  // Those that have taken money come first, so that no booking changes without need.
+  // Results that have already taken money back are handled first, so that existing bookings change only if they must.
   for (const back of backs.filter(isTrue).sort((one, other) => +other.takesBack - +one.takesBack)) {
     const taken = take(back, reachOf(back));
     const waits = taken === null && awaitsPayment(of, back, payments, reachOf(back));
@@ -65,7 +74,8 @@ export function followTrueBankResults(
       Object.assign(back, { status: 'OPEN', mismatch, toBook: null, takesBack: false });
     } else if (back.status === 'OPEN' || back.takesBack !== (taken !== null)) bookAs(back, taken);
   }
-  // What is left of one payment may equal another payment, and is not booked for that reason.
+  // Whether the remaining amount of a payment is in the books. A remainder that merely equals the booking of another
+  // payment does not count.
   const isBooked = ({ payment, left }: Standing) =>
     standingPayments(of.history).some(
       (one) =>
@@ -91,22 +101,27 @@ function bookAs(back: BankResultPlace, taken: string | null): void {
   back.amount = taken ?? (back.outcome === 'FAILED' ? null : back.amount);
 }
 
-/** Whether a return, reversal or failure can be about this payment. The first case that fits decides. */
+/** Whether a return, reversal or failure can cancel this payment. The first case that applies decides. */
 export function mayTakeBack({ history }: Payment, back: BankResultPlace, payment: BankResultPlace): boolean {
-  // A reversal names its payment. The rest of a payment, or one that was booked again, has no report of its own.
+  // A reversal names its payment by event id. It may also name a booking that has no bank result of its own: the
+  // remainder after a partial return, or a payment that was booked again.
   if (back.outcome === 'REVERSED')
     return isNamed(back, payment) || standingPayments(history).some((one) => isNamed(back, one));
-  // A failure moves no money, unless a person says so. Money that a statement shows comes back only as a return.
+  // A failure cancels a payment only if a clerk has confirmed the failure. It never cancels a debit on a bank
+  // statement, because that money did leave and can come back only as a return.
   if (back.outcome === 'FAILED' && (!back.isConfirmed || payment.source === 'BANK')) return false;
-  // With another serial number, a failure on the day of a payment is the attempt before it.
+  // A failure with a different serial number cancels only a strictly earlier payment. On the same day, the payment
+  // counts as a successful second attempt.
   if (back.outcome === 'FAILED' && hasOtherSerial(back, payment)) return isEarlier(payment.time, back.time);
-  // The transfer's own result, if a program or a clerk has sent it, may bear the day of its entry.
+  // An API client or a clerk may have dated a payment with the day of data entry. So a return cancels such a payment
+  // whatever its date, unless the return was matched only by the payee's account.
   const isOwnResult = payment.status === 'BOOKED' && payment.mismatch === null && payment.source !== 'FILE';
   if (back.outcome === 'RETURNED' && isOwnResult && !back.isByAccount) return true;
-  // A later payment is a new attempt. A report without a time is about something that happened before it came.
+  // A payment after the return is a new attempt. If the return has no time, the day of its arrival is used.
   const time = back.time ?? (back.createTime === undefined ? null : startOfDay(dayOf(back.createTime)));
   if (isEarlier(time, payment.time)) return false;
-  // A statement has only days. A debit on the day of a return that we have believed alone is a new attempt too.
+  // A bank statement has dates but no times. If a return was booked without a clerk's confirmation, a debit on the same
+  // day counts as a new attempt too.
   const isBelievedAlone = back.before?.status === 'BOOKED' && !back.isConfirmed;
   return !(isBelievedAlone && payment.source === 'BANK') || isEarlier(payment.time, time);
 }
@@ -123,8 +138,9 @@ function isNamed(
 }
 
 /**
- * Takes from the newest payments, because an older return could not reach them. Without an amount, it takes one whole.
- * @returns the amount, or null if the payments do not cover it
+ * Subtracts a return, reversal or failure from the payments that it may cancel. The newest payments are used first,
+ * which leaves the older payments for older returns. A result without an amount cancels one whole payment.
+ * @returns the amount taken back, or null if the payments do not cover it
  */
 function take(back: BankResultPlace, reach: readonly Standing[]): string | null {
   const stated = back.outcome === 'FAILED' && !back.takesBack ? null : back.amount;
@@ -146,7 +162,10 @@ function take(back: BankResultPlace, reach: readonly Standing[]): string | null 
   return moneyText(wanted);
 }
 
-/** For a report that no true payment covers. Only a failure, or the return of the whole, says that nothing was paid. */
+/**
+ * Whether a return, reversal or failure that no true payment covers must stay open until its payment is reported. Only
+ * a failure, or a return of the whole amount, can be booked without a payment.
+ */
 function awaitsPayment(
   of: Payment,
   back: BankResultPlace,
@@ -154,7 +173,8 @@ function awaitsPayment(
   reach: readonly Standing[],
 ): boolean {
   const isPart = back.outcome === 'RETURNED' && !amount(back.amount ?? of.amount).equals(of.amount);
-  // A statement's debit is not waited for, because the credit will explain it.
+  // The result also waits while a payment that it could cancel is open. An open debit on a bank statement is ignored,
+  // because the reconciliation will match it with the return's credit.
   const mayBeIts = (one: BankResultPlace) =>
     one.status === 'OPEN' && one.source !== 'BANK' && mayTakeBack(of, back, one);
   return back.outcome === 'REVERSED' || isPart || reach.length > 0 || payments.some(mayBeIts);

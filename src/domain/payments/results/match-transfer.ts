@@ -11,7 +11,7 @@ import { isSameName } from './row-doubts.ts';
 import { isSameDay, isSameRow } from './same-movement.ts';
 import type { AccountMatch } from './unmatched-result.ts';
 
-/** A spreadsheet keeps 15 digits, and may round the last of them. */
+/** An account number that a spreadsheet has rounded: it keeps 15 digits, and turns the others into zeros. */
 const ROUNDED = /^\d{15}0+$/;
 const MASKED = /^(\d*)(?:[*×•#]+|[xX]{2,}|\.{3,}|尾号)(\d*)$/;
 const LONG_SERIAL_MIN = 8;
@@ -64,7 +64,10 @@ export function hasNoBillName({ cells }: ResultRow): boolean {
   return cells.orderBillId === null && !hasStationAndMonth;
 }
 
-/** Equal for the same movement in two files. It has only the last digits of the account, so it is no secret. */
+/**
+ * A hash that is equal for the same transaction in two files. It uses only the last four digits of the account, so it
+ * reveals no account number.
+ */
 export function digestOfRow(row: ResultRow): string {
   const { payeeAccountNo, paymentResult, paidTime, serialNo } = row.cells;
   const identity = serialNo ?? [
@@ -81,26 +84,33 @@ export function amountIn({ cells }: ResultRow): string {
   return (cells.amount ?? cells.paidAmount ?? '').replace('-', '');
 }
 
-/** A bank may use a serial number again on another day. But a return has that of its payment, on any day. */
+/**
+ * Whether the row's serial number identifies the stored bank result, which must have the row's digest. A bank may reuse
+ * a serial number on another day, so the days must agree. But a return carries the serial number of its payment,
+ * whatever the day.
+ */
 export function hasSerialOf({ cells }: ResultRow, stored: BankResult): boolean {
   if (cells.serialNo === null) return false;
   if (stored.outcome === 'PAID' && isReturnWord(cells.paymentResult)) return true;
   return isSameDay(cells.paidTime, stored.time);
 }
 
-/** Equal for a household's transfers of the same amount in all months, and for the rows about them. */
+/**
+ * A key of account digits and amount. A household's transfers of the same amount have the same key in every month, and
+ * so do the file rows about them.
+ */
 export function paymentKeyOf(payment: { readonly lastFour: string; readonly amount: string }): string {
   return `${payment.lastFour} ${payment.amount}`;
 }
 
-/** By `paymentKeyOf`: which of the file's rows about a transfer may concern an earlier batch (IMP-51). */
+/** For each `paymentKeyOf`: whether only the failures, or all rows, may be about an earlier batch (IMP-51). */
 export type LateResults = ReadonlyMap<string, 'failures' | 'all'>;
 
 export interface NamedBatch {
   readonly lateResults?: LateResults;
-  /** Of the first download; null before it. */
+  /** When the batch's bank file was first downloaded; null if it has not been. */
   readonly downloadTime: string | null;
-  /** Answered or not, by their amounts. */
+  /** All transfers of the batch by amount, including those that already have a result. */
   readonly transfers: ReadonlyMap<string, readonly OpenTransfer[]>;
 }
 
@@ -109,10 +119,15 @@ interface TransferMatch {
   readonly reference?: string;
 }
 
-/** A stored report with the row's digest, and its transfer if it has one. */
+/**
+ * A stored bank result with the same `rowDigest` as the row, and the payment reference of its transfer, if it has one.
+ */
 type EqualBankResult = PlacedBankResult & { readonly reference: string | undefined };
 
-/** A file with several batches is uploaded once for each. So a row that has found its transfer before keeps it. */
+/**
+ * Finds the transfer of a row. A file that covers several batches is uploaded once for each, so a row that was matched
+ * in an earlier upload keeps that transfer.
+ */
 export function matchRow(
   row: ResultRow,
   origin: Pick<BankResult, 'fileDigest' | 'fileRow'>,
@@ -126,7 +141,8 @@ export function matchRow(
   const found = matchTransfer(row, batch);
   const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
   if (found.reference !== undefined) {
-    // Only a review has `lateResults`, and may keep more rows back than a release did (IMP-28).
+    // An old row may come again with a new date, but the same long serial number. Only imports with `answers=review`
+    // have `lateResults` and look for this, because other requests must book what earlier releases booked (IMP-28).
     const mayBeRedated = batch?.lateResults !== undefined && hasLongSerial(row);
     const isSeen = (mayBeRedated ? equal : standing).some(
       (one) =>
@@ -137,11 +153,15 @@ export function matchRow(
   const own = same.filter((one) => one.reference !== undefined && !hasMovedOn(one));
   const mayRepeat = found.match !== 'SEVERAL_TRANSFERS' && row.cells.paidTime !== null;
   const before = own.at(-1)?.reference ?? (mayRepeat ? soleTransferOf(standing) : undefined);
-  // Coming again with another batch does not remove a row's doubt.
+  // The row keeps the transfer of its earlier upload, but stays in doubt: uploading it for another batch proves
+  // nothing.
   return before === undefined ? found : { match: 'SEEN_ELSEWHERE', reference: before };
 }
 
-/** A bank may count its rows anew each day, but does not give so long a number to the same payee and amount again. */
+/**
+ * Whether the serial number is long enough to be unique across days. Short numbers may be row counters that restart
+ * each day.
+ */
 function hasLongSerial({ cells: { serialNo, payeeAccountNo } }: ResultRow): boolean {
   return serialNo !== payeeAccountNo && (serialNo ?? '').replace(/^0+/, '').length >= LONG_SERIAL_MIN;
 }
@@ -151,7 +171,7 @@ function soleTransferOf(bankResults: readonly EqualBankResult[]): string | undef
   return second === undefined ? first : undefined;
 }
 
-/** Whether a person has booked the row's movement to months (RES-12). */
+/** Whether a clerk has already booked the row's transaction to specific months (RES-12). */
 export function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }: PlacedBankResult): boolean {
   return (
     mismatch === 'ASSIGNED' &&
@@ -160,7 +180,10 @@ export function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }:
   );
 }
 
-/** Rents are often equal each month. So only the batch and the day tell this month's transfer from the last one's. */
+/**
+ * Matches the row within the chosen batch. A household's rent is often the same each month, so only the batch and the
+ * date distinguish this month's transfer from last month's.
+ */
 function matchTransfer(row: ResultRow, batch: NamedBatch | null): TransferMatch {
   if (batch === null) return { match: 'BATCH_NOT_NAMED' };
   const { paidTime } = row.cells;

@@ -28,7 +28,8 @@ export function orderBillIdOf({ cells }: ResultRow): string | null {
 }
 
 /**
- * @param candidates the bill with the row's id; for a row without one, the bills of its station and month
+ * Picks the row's bill, and checks that the row's other cells agree with it.
+ * @param candidates the bill with the row's order bill id; if the row has no id, the bills of its station and month
  */
 export function nameBill<Bill extends BillNames>(
   row: ResultRow,
@@ -56,12 +57,13 @@ export function nameBill<Bill extends BillNames>(
 }
 
 const NAME_LENGTH_MAX = 200;
-/** Leaves room for the station and the month. */
+/** The reference is cut to this length, so that the station number and the month still fit into `NAME_LENGTH_MAX`. */
 const REFERENCE_LENGTH_MAX = 100;
 
 /**
- * How a row without a bill names it, if the unknown name is the row's only fault; otherwise null (RES-8).
- * @param refusals those of `nameBill`
+ * For a row that matches no bill: the text (reference or id, station number, month) under which it is kept as an
+ * unknown payment. Null if the row has other faults too (RES-8).
+ * @param refusals the refusals that `nameBill` gave for the row
  */
 export function unknownNameOf(
   row: ResultRow,

@@ -11,11 +11,14 @@ export type PaymentOutcome = (typeof PAYMENT_OUTCOMES)[number];
 interface OfBill {
   readonly eventId: string;
   readonly orderBillId: string;
-  /** Only in a refused request: `orderBillId` is a reference that no list has (RES-8). */
+  /**
+   * Set if the sender gave a payment reference that identifies no bill. `orderBillId` then holds that reference, and
+   * the request is refused (RES-8).
+   */
   readonly isUnknown?: true;
   /** The amount that was reported for the transfer, if the result has only a share of it (TRF-7). */
   readonly wholeAmount?: string;
-  /** The amount of the transfer, if another one was reported. */
+  /** Set if the reported amount differs from the transfer: the amount that should have been transferred. */
   readonly insteadOf?: string;
 }
 
@@ -30,9 +33,9 @@ export type PaymentResult =
       readonly outcome: 'FAILED';
       /** The reason that the bank gave. */
       readonly reason?: string | undefined;
-      /** The present time if it is missing. */
+      /** If it is missing, the present time is booked. */
       readonly failedTime?: string | undefined;
-      /** Holds the payee that the order has kept (PYT-7). */
+      /** If true, the payee's account that was saved with the order is put on hold (PYT-7). */
       readonly blamesAccount?: boolean | undefined;
     })
   | (OfBill & {
@@ -53,12 +56,17 @@ export type PaymentResult =
       readonly reason?: string | undefined;
     };
 
-/** A bank's reason as it is stored: cut, and without the account and phone numbers that it may quote (SEC-5). */
+/**
+ * A bank's reason in the form in which it is stored: shortened, and with any account and phone numbers masked (SEC-5).
+ */
 export function cutBankReason(reason: string | null | undefined): string | null {
   return reason == null ? null : maskBankText(reason).slice(0, BANK_REASON_LENGTH_MAX).toWellFormed();
 }
 
-/** The result as it is booked. Its event keeps the digest of the result as it was sent. */
+/**
+ * Masks account and phone numbers in the result's reason. The event's digest is still calculated from the unmasked
+ * result.
+ */
 export function withMaskedReason<Result extends PaymentResult>(result: Result): Result {
   return 'reason' in result && result.reason !== undefined
     ? { ...result, reason: maskBankText(result.reason) }
@@ -105,8 +113,9 @@ export function reversalOf(paymentAmount: string): string {
 }
 
 /**
- * A partial return is stored as the reversal of the whole payment, and a payment of the rest (RES-4). The bank has not
- * paid that rest again. Its event id begins and ends with these two texts.
+ * A partial return is stored as the reversal of the whole payment, plus a new payment of the amount that the household
+ * has kept (RES-4). This "rest" is only a booking, not a second transfer. It is recognised by this prefix and suffix of
+ * its event id.
  */
 const REST_EVENT = { prefix: 'unmatched-', suffix: '-rest' } as const;
 

@@ -1,6 +1,6 @@
 /**
- * Turns the reports of one payment into its state, as a table of cases (RES-9). The result does not depend on the order
- * of the reports. Where only their order could decide, nothing is accepted, and a person decides.
+ * Decides from a payment's bank results which of them can be booked automatically, as a table of cases (RES-9). The
+ * sequence of the results does not matter. If they contradict each other, none is accepted, and a clerk decides.
  */
 import { amount, sumOf } from '../../money.ts';
 import type { BankResult } from './bank-result.ts';
@@ -18,7 +18,7 @@ interface Movements<Movement> {
 interface Case {
   readonly state: string;
   when(movements: Movements<BankResult>): boolean;
-  /** The reports that answer the payment. */
+  /** The bank results that are booked automatically in this case. */
   accepts<Movement extends BankResult>(movements: Movements<Movement>): readonly Movement[];
 }
 
@@ -66,7 +66,7 @@ export interface PaymentState<Movement> {
   readonly accepted: readonly Movement[];
 }
 
-/** @param reports one for each movement: no repeats, and none that is dismissed or in doubt */
+/** @param bankResults one for each transaction: no duplicates, and none that is dismissed or in doubt */
 export function stateOfPayment<Movement extends BankResult>(
   bankResults: readonly Movement[],
   ordered: string,
@@ -81,7 +81,10 @@ export function stateOfPayment<Movement extends BankResult>(
   return { state, accepted: (accepts as Case['accepts'])(movements) };
 }
 
-/** Reports of the same time stand by their other values, so that the order of rows never chooses one. */
+/**
+ * Sorts bank results by time. Ties are broken by their other values, so that the outcome never depends on the order of
+ * a file's rows.
+ */
 export function byTime(one: BankResult, other: BankResult): number {
   const keyOf = (bankResult: BankResult) =>
     [bankResult.time ?? 'none', bankResult.serialNo, bankResult.eventId, bankResult.amount].join(' ');

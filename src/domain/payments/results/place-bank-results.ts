@@ -1,11 +1,11 @@
 /**
- * Decides for each report of one payment whether it is booked, repeats another report, or waits for a person (RES-1).
- * It writes nothing. Reports that arrive and facts that a person states take the same way:
+ * Decides for each bank result of one payment whether it is booked, is a duplicate, or stays open for a clerk (RES-1).
+ * It writes nothing. New results ("arrivals") and clerks' decisions ("facts") go through the same steps:
  *
- * 1. An arrival is a new movement, or repeats one (`find-original.ts`). A fact says which.
- * 2. A movement is true if it answers the order without contradiction (`payment-state.ts`), or if a person says so.
- * 3. The books follow all true movements together (`kept-money.ts`).
- * 4. Every other movement waits, with a reason.
+ * 1. A result is about a new transaction, or is a duplicate (`find-original.ts`). A clerk can also say which.
+ * 2. A result is true if it fits the order and nothing contradicts it (`payment-state.ts`), or if a clerk says so.
+ * 3. The bookings are calculated from all true results together (`kept-money.ts`).
+ * 4. Every other result stays open, with a reason.
  */
 import { amount } from '../../money.ts';
 import type { BankResult } from './bank-result.ts';
@@ -30,17 +30,22 @@ import type { BankResultFact, Mismatch } from './unmatched-result.ts';
 
 export interface Placement {
   readonly places: readonly BankResultPlace[];
-  /** The place of each arrival. An arrival that was stored before has that report's place. */
+  /** The place of each arrival, in the same order. An arrival that was stored before gets the stored result's place. */
   readonly ofArrivals: readonly BankResultPlace[];
 }
 
-/** @param isPromised the arrivals have passed the checks of the API, so those without a doubt are true */
+/**
+ * Gives the arriving bank results their status, and updates that of the stored results.
+ * @param isPromised the arrivals have passed the API's checks (`admitResults`), so those that are not in doubt are
+ *   booked
+ */
 export function placeBankResults(
   payment: Payment,
   arrivals: readonly BankResult[],
   isPromised = false,
 ): Placement {
-  // The reconciliation finds the repeats of a statement's reports, until they are true (REC-6).
+  // Results from a bank statement are left out until they are booked or confirmed. Until then, the reconciliation finds
+  // their duplicates (REC-6).
   const bankResults = payment.bankResults.filter(
     ({ source, status, isConfirmed }) => source !== 'BANK' || status === 'BOOKED' || isConfirmed,
   );
@@ -49,7 +54,8 @@ export function placeBankResults(
     (isPromised && bankResult.doubt === null ? promise : admit)(places, bankResult),
   );
   believeAnswer(payment, places);
-  // An entry by hand may be a mistake, and could no longer be reversed once it had come back (RES-6).
+  // A manually entered payment does not get an open return booked with it. The entry may be a mistake, and could no
+  // longer be reversed once it was returned (RES-6).
   settle(payment, places, { believesReturns: arrivals.some(({ source }) => source !== 'HAND') });
   return { places, ofArrivals };
 }
@@ -57,11 +63,14 @@ export function placeBankResults(
 export interface Fact {
   readonly reportId: string;
   readonly says: BankResultFact;
-  /** With REPEATS: a head, of this bill or of the same month in another order. */
+  /** For REPEATS: the id of the original. It belongs to this bill, or to the same month in another order. */
   readonly repeatsId?: string | undefined;
 }
 
-/** A fact replaces the one that was stated before about its report (RES-4). */
+/**
+ * Applies a clerk's decisions ("facts") to a payment's bank results. Each replaces any earlier decision about its
+ * result (RES-4).
+ */
 export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly BankResultPlace[] {
   const places = placesOf(payment);
   const find = (id: string | undefined) => places.find((one) => one.id === id);
@@ -80,7 +89,8 @@ export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly B
   const undecided = places.filter((one) => !facts.some(({ reportId }) => reportId === one.id));
   for (const place of facts.flatMap(({ reportId, says }) => (says === 'FALSE' ? find(reportId)! : []))) {
     reopenWitness(undecided, place);
-    // Without its failure the bill has no result, and the bank may still pay it. So the report holds the month.
+    // If the bill's only booked result, a failure, is marked as false, the bank may still pay the bill. So the result
+    // stays open, which blocks a new payment of the month.
     if (place.before!.status === 'BOOKED' && place.outcome !== 'PAID' && !place.takesBack && !isAnswered)
       Object.assign(place, { status: 'OPEN', mismatch: 'TAKEN_BACK', doubt: 'TAKEN_BACK' });
   }
@@ -89,8 +99,8 @@ export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly B
 }
 
 /**
- * Adds an arrival as a new movement or as a repeat, unless the same row or event is stored already. If it repeats a
- * waiting row that could not be read or has a mistyped date, the arrival becomes the head.
+ * Adds an arrival as a new transaction or as a duplicate, unless the same row or event is already stored. If the
+ * arrival corrects an open row that was unreadable or had a mistyped date, the arrival becomes the original.
  */
 function admit(places: BankResultPlace[], bankResult: BankResult): BankResultPlace {
   let place = places.find((one) => isSameArrival(bankResult, one));
@@ -114,12 +124,16 @@ function corrects(bankResult: BankResult, waiting: BankResult): boolean {
   return waiting.doubt === 'BEFORE_ORDER' && bankResult.doubt === null;
 }
 
-/** Marks an arrival of the API for booking. A waiting report of the same movement becomes its repeat. */
+/**
+ * Marks a result that the API has accepted for booking. An open result about the same transaction becomes its
+ * duplicate.
+ */
 function promise(places: BankResultPlace[], bankResult: BankResult): BankResultPlace {
   const waiting = places.filter(
     (one) => one.status === 'OPEN' && (one.doubt === 'REOPENED' || !isForPerson(one)),
   );
-  // A sender may send a refused result again with a new event id. That is the same movement only if the times agree.
+  // A sender may send a refused result again with a new event id. It is then the same transaction only if the times
+  // agree.
   const same =
     waiting.find((one) => isSameArrival(bankResult, one)) ??
     waiting.find(
@@ -150,14 +164,15 @@ function hasResult({ history }: Payment, places: readonly BankResultPlace[]): bo
   );
 }
 
-/** Books the reports that answer an order which still waits for the bank (RES-9). */
+/** Books the results that `stateOfPayment` accepts, if the order is still waiting for this bill's result (RES-9). */
 function believeAnswer(payment: Payment, places: readonly BankResultPlace[]): void {
   const live = places.filter(isLive);
   const clear = live.filter((one) => one.status === 'BOOKED' || one.doubt === null);
   const { state, accepted } = stateOfPayment(clear, payment.amount);
   const [paid, second] = live.filter(({ outcome }) => outcome === 'PAID');
   const isExpected = payment.closedBecause === null && !hasResult(payment, places);
-  // If 110 came back first and their payment is reported now, nothing is paid. So the order need not expect a result.
+  // A return may have been booked before its payment was reported. That payment is booked even though the order no
+  // longer waits for a result, because the two cancel each other.
   const undoes = (one: BankResultPlace) =>
     one.outcome === 'RETURNED' &&
     one.status === 'BOOKED' &&
@@ -169,7 +184,10 @@ function believeAnswer(payment: Payment, places: readonly BankResultPlace[]): vo
     for (const place of accepted) if (place.status === 'OPEN') book(place);
 }
 
-/** Lets the books follow the true reports, and gives each waiting one its amount and reason. */
+/**
+ * Marks the bookings that the true results require. Then gives each open result its amount, and the reason why it is
+ * open.
+ */
 function settle(payment: Payment, places: readonly BankResultPlace[], occasion: Occasion): void {
   const live = places.filter(isLive);
   const isAnswered = hasResult(payment, places);
@@ -185,14 +203,15 @@ function settle(payment: Payment, places: readonly BankResultPlace[], occasion: 
       isPaid: isPaid || standingPayments(payment.history).length > 0,
       isAnswered,
     });
-    // A return that was refused only because its payment was missing loses its doubt, and so is booked with that payment.
+    // A return that is open only because its payment is missing is no longer in doubt, so it will be booked when that
+    // payment arrives.
     if (place.mismatch === 'NO_SUCH_PAYMENT') place.doubt = null;
   }
 }
 
 /**
- * The amount that booking a waiting report would move. A failure has none of its own: after a payment of 110 it would
- * take back 110, and without a payment before it nothing.
+ * The amount that booking an open result would move. A failure has no amount of its own: after a payment of 110 it
+ * would take back 110, and without an earlier payment nothing.
  */
 function amountOfWaiting(
   { outcome, amount, time }: BankResultPlace,
@@ -202,7 +221,7 @@ function amountOfWaiting(
   return outcome === 'RETURNED' ? (amount ?? payments.at(-1)?.amount ?? null) : amount;
 }
 
-/** Why a report waits. If several reasons apply, the first one here is the most useful for the clerk. */
+/** Why a bank result stays open. If several reasons apply, the first one here is the most useful for the clerk. */
 function mismatchOf(
   { outcome, doubt, amount: reported }: BankResultPlace,
   payment: Payment,

@@ -1,8 +1,11 @@
 /**
- * A report while it is being placed (RES-1).
+ * The working state of a payment's bank results while their status is decided (RES-1). These terms are used throughout
+ * the folder:
  *
- * A movement is one thing that the bank has done, such as a payment or a return. Several reports may tell of it. One of
- * them, the head, is booked or waits, and the others are its repeats.
+ * - A *place* is a changeable copy of a bank result with its status. To *place* a result is to decide that status.
+ * - A *movement* is one transaction of the bank, such as a payment or a return. Several bank results may report it.
+ * - The *head* is the original among these results, and is the one that is booked, open or dismissed.
+ * - A *repeat* is a duplicate of the head.
  */
 import type { BankResult, PlacedBankResult } from './bank-result.ts';
 import type { ResultHistory } from './result-history.ts';
@@ -10,7 +13,7 @@ import type { ResultHistory } from './result-history.ts';
 export interface Payment {
   /** The amount that was ordered. */
   readonly amount: string;
-  /** Why its order expects no result for it; null if it does. */
+  /** Why the order no longer waits for this payment's result; null if it still does. */
   readonly closedBecause: 'ORDER_VOID' | 'OTHER_VERSION' | 'BILL_NOT_HELD' | null;
   readonly history: ResultHistory;
   readonly bankResults: readonly PlacedBankResult[];
@@ -18,17 +21,20 @@ export interface Payment {
 
 type Changeable<Of> = { -readonly [Name in keyof Of]: Of[Name] };
 
-/** The caller stores the fields that have changed. A waiting failure or return gets the amount that it would take back. */
+/**
+ * A changeable copy of a bank result; the caller stores the fields that have changed. For an open failure or return,
+ * `amount` is set to the amount that it would take back.
+ */
 export interface BankResultPlace extends Changeable<PlacedBankResult> {
-  /** For a repeat, the head of its movement, unless that belongs to another bill. */
+  /** For a duplicate: its original. Null for any other result, and if the original belongs to another bill. */
   original: BankResultPlace | null;
-  /** Set if the movement is to be booked now. The booking takes its event id and time from this report. */
+  /** Set if the transaction is to be booked now: the bank result from which the booking takes its event id and time. */
   toBook: BankResult | null;
-  /** Its booking takes money back. Otherwise a return is booked as a mere failure. */
+  /** Booking this result cancels a payment. If false, a return is booked only as a failure. */
   takesBack: boolean;
-  /** The first arrival that reports this waiting movement and has no doubt itself. */
+  /** The first new result that confirmed this open transaction and was not in doubt itself. */
   clearedBy: BankResult | null;
-  /** As it was stored; null for a report that has just come. */
+  /** The bank result as it was stored; null if it has just arrived. */
   readonly before: PlacedBankResult | null;
 }
 
@@ -49,7 +55,7 @@ export function placesOf({ bankResults, history }: Payment): BankResultPlace[] {
   return places;
 }
 
-/** The payment that a booked report has taken back. */
+/** The payment that this booked return or reversal has cancelled, if any. */
 export function findTakenBack(
   { payments }: ResultHistory,
   { status, bookedEventId }: PlacedBankResult,
@@ -57,27 +63,30 @@ export function findTakenBack(
   return payments.find(({ takenBack }) => status === 'BOOKED' && takenBack?.eventId === bookedEventId);
 }
 
-/** Whether a booked return or reversal is about the payment of this report. */
+/** Whether this bank result is a payment for which a return or reversal is booked. */
 export function hasComeBack({ history, bankResults }: Payment, paid: PlacedBankResult): boolean {
   const back = history.payments.find(({ eventId }) => eventId === paid.bookedEventId)?.takenBack;
-  // A return is booked against the last of two equal payments, but its serial number may name the first.
+  // Of two equal payments, a return is booked against the later one, but its serial number may name the earlier one.
   const isAboutIt = ({ bookedEventId, outcome, serialNo }: PlacedBankResult) =>
     bookedEventId === back?.eventId ||
     (outcome === 'RETURNED' && serialNo !== null && serialNo === paid.serialNo);
   return paid.outcome === 'PAID' && bankResults.some((one) => one.status === 'BOOKED' && isAboutIt(one));
 }
 
-/** The head of the report's movement: its original if it is a repeat, and otherwise the report itself. */
+/** The original if the bank result is a duplicate, and otherwise the result itself. */
 export function headOf(place: BankResultPlace): BankResultPlace {
   return place.original ?? place;
 }
 
-/** Whether the booking that it has had ends now. It may get another one. */
+/** Whether the result's existing booking is being undone, either for good or to book it again differently. */
 export function isUnbooked({ before, status, toBook }: BankResultPlace): boolean {
   return before?.status === 'BOOKED' && (status !== 'BOOKED' || toBook !== null);
 }
 
-/** Only a person's decision ends these doubts. Any other doubt ends when a report without one confirms the movement. */
+/**
+ * Whether the result has a doubt that only a clerk can resolve. Any other doubt ends when a result without doubts
+ * confirms the same transaction.
+ */
 export function isForPerson({ doubt }: BankResult): boolean {
   return (
     doubt === 'TAKEN_BACK' || doubt === 'REOPENED' || doubt === 'OTHER_PERSON' || doubt === 'OTHER_AMOUNT'
@@ -102,15 +111,17 @@ export function reopen(place: BankResultPlace, mismatch: BankResultPlace['mismat
 }
 
 /**
- * A clerk enters 110 by hand, the bank's file confirms it, and the clerk takes the entry back. The bank still says that it
- * has paid, so its report is no longer a repeat, and waits (RES-7, RES-10).
+ * When a bank result turns out to be false, reopens its duplicate from another source (RES-7, RES-10). For example, a
+ * clerk enters a payment of 110 manually, the bank's file confirms it, and the clerk reverses the entry. The bank still
+ * says that it has paid, so the file's row becomes open.
  */
 export function reopenWitness(
   places: readonly BankResultPlace[],
   head: BankResultPlace,
   mismatch?: BankResultPlace['mismatch'],
 ): void {
-  // The reconciliation reports a line again that the books no longer explain.
+  // A duplicate from a matched bank statement line (EXPLAINED) is skipped. The reconciliation reports that line again
+  // itself.
   const [witness, ...others] = places.filter(
     (one) => one.original === head && one.source !== head.source && one.mismatch !== 'EXPLAINED',
   );

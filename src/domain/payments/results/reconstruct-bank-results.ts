@@ -1,15 +1,19 @@
-/** An earlier release has booked results without storing their reports. They get one when the next report comes (RES-2). */
+/**
+ * Early releases booked payment results without storing bank results. The missing bank results are reconstructed from
+ * the bookings when the bill's next result arrives (RES-2).
+ */
 
 import { type BankResult, newBankResult, type PlacedBankResult } from './bank-result.ts';
 import { isRestEvent } from './payment-result.ts';
 import { isSameTime, type ResultHistory } from './result-history.ts';
 
-/** @returns a booked report for each booking that none of `bankResults` names */
+/** @returns a booked bank result for each booking to which none of `bankResults` refers */
 export function reconstructBankResults(
   { payments, failures }: ResultHistory,
   bankResults: readonly PlacedBankResult[],
 ): PlacedBankResult[] {
-  // This release gives every booking of a bill its report before it changes anything there.
+  // A result with a source, or a correction, shows that a newer release has handled this bill. It has then already
+  // stored the missing results.
   const eventIds = payments.flatMap(({ eventId, takenBack }) => [eventId, takenBack?.eventId ?? '']);
   if (
     bankResults.some(({ source }) => source !== null) ||
@@ -38,7 +42,8 @@ export function reconstructBankResults(
     return [...paid, booked(takenBack.eventId, { ...back, amount, time: takenBack.time })];
   });
   for (const { eventId, time, reason, isReturn, tookPaymentBack } of failures) {
-    // Such a release kept a copy of an early return when its payment came.
+    // If a return came before its payment, an early release stored a copy of the return when the payment arrived. No
+    // second one is needed.
     const hasCopy =
       isReturn &&
       bankResults.some(
@@ -50,5 +55,5 @@ export function reconstructBankResults(
   return found.filter(({ bookedEventId }) => !bankResults.some((one) => one.bookedEventId === bookedEventId));
 }
 
-/** The prefix of a booking that belongs to no report of its own, such as the one that takes a report back. */
+/** The event id prefix of a booking that has no bank result of its own, such as the booking that undoes a result. */
 export const CORRECTION_EVENT = 'correction-';

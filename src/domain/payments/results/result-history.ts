@@ -20,7 +20,7 @@ export interface BookedPayment {
   readonly amount: string;
   readonly time: string;
   readonly paidTo: PaidTo | null;
-  /** The reversal or return that has taken it back. Null: the payment stands. */
+  /** The reversal or return that has cancelled the payment. Null if the payment still counts. */
   readonly takenBack: { readonly eventId: string; readonly time: string } | null;
 }
 
@@ -29,11 +29,13 @@ export interface BookedFailure {
   readonly time: string;
   readonly reason: string | null;
   readonly isReturn: boolean;
-  /** False for a return that was recorded before any payment, and for a plain failure. */
+  /**
+   * Whether the return cancelled a payment. False for a return that was recorded before any payment, and for a failure.
+   */
   readonly tookPaymentBack: boolean;
 }
 
-/** Each list has the oldest first. A return is among the failures. */
+/** Both lists are sorted oldest first. Returns are listed among the failures. */
 export interface ResultHistory {
   readonly payments: readonly BookedPayment[];
   readonly failures: readonly BookedFailure[];
@@ -47,12 +49,12 @@ export function paidAmountOf(history: ResultHistory): string {
   return moneyText(sumOf(standingPayments(history).map((one) => one.amount)));
 }
 
-/** A missing amount agrees with any. */
+/** A missing amount counts as equal to any amount. */
 export function isSameAmount(one: string | null, other: string | null): boolean {
   return one === null || other === null || amount(one).equals(other);
 }
 
-/** A missing time agrees with any. */
+/** A missing time counts as equal to any time. */
 export function isSameTime(one: string | null, other: string | null): boolean {
   return one === null || other === null || compareTimes(one, other) === 0;
 }

@@ -8,7 +8,10 @@ function refusal(code: string, en: string, zh: string): RowRefusal {
   return { code, message: { en, zh } };
 }
 
-/** A person's statement answers these codes. They are a row's code only if nothing else is wrong with the row. */
+/**
+ * A person can clear these refusals by confirming something about the file. A row gets one of these codes only if it
+ * has no other fault.
+ */
 const ANSWERABLE: ReadonlySet<string> = new Set(['ALL_PAID_NOT_STATED', 'RESULT_MAY_BE_OLD']);
 
 /** @param refusals at least one */
@@ -254,7 +257,11 @@ export const ORDER_VOID = refusal(
 
 export const waitsBecause = ({ en, zh }: Text) => refusal('DIFFERS_FROM_RECORDED', `${en}.`, `${zh}。`);
 
-/** @param id null if the other report is not stored yet */
+/**
+ * The note for a row that duplicates another bank result.
+ * @param id of the other result; null if it is not stored yet
+ * @param fate what has become of the other result
+ */
 export const repeats = (id: string | null, fate: 'BOOKED' | 'DISMISSED' | 'TAKEN_BACK') => {
   const other =
     id === null

@@ -3,7 +3,10 @@
 /** `PENDING`: the bank may still pay the bill, so recording a failure would allow a second payment. */
 export type ResultMeaning = 'PAID' | 'FAILED' | 'PENDING';
 
-/** Each of these is followed by 成功 or 失败. 受理 (accepted) and 提交 (submitted) are no payment yet. */
+/**
+ * Verbs for paying, which banks combine with 成功 (succeeded) or 失败 (failed). 受理 (accepted) and 提交 (submitted) are left
+ * out, because they do not mean that the money was paid.
+ */
 const PAYING = [
   ...['', '付款', '支付', '交易', '处理', '银行处理', '转账', '代发', '代付', '入账', '到账'],
   ...['汇款', '发放', '划款', '打款'],
@@ -55,7 +58,7 @@ export function isReturnWord(text: string | null): boolean {
 
 const TAKEN_BACK = /^(已?(冲正|冲销|撤销|作废|退回|退款)|未(到账|入账)|reversed|refunded|cancell?ed)$/u;
 
-/** `8月租金，已退票` has two parts. */
+/** Splits a text at its punctuation, so that `8月租金，已退票` (August's rent, returned) gives two parts. */
 function partsOf(text: string): string[] {
   return normalise(text).split(/[:,;。()[\]【】-]/u);
 }
@@ -100,7 +103,7 @@ export function isFailureReason(text: string | null): text is string {
   );
 }
 
-/** Beside these words, a failure may not be the end of the payment. */
+/** If a cell has one of these words beside a failure, the payment may still have succeeded, for example on a retry. */
 const NOT_FINAL =
   /成功|[重补][发付试汇]|重新|再次|部分|已付|未知|超时|处理中|待|\?|^(无|否|0|not?)$|succe|retr|resent|paid|part|pending|time/iu;
 

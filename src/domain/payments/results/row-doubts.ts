@@ -1,4 +1,7 @@
-/** Finds what keeps a row of a result file from being believed, apart from its own cells (PAY-10, PAY-16, RES-11). */
+/**
+ * Finds reasons not to trust a row of a result file although its cells are readable, such as a wrong amount, a future
+ * date or another person's name (PAY-10, PAY-16, RES-11).
+ */
 import type { RowRefusal } from '../../imports/import.ts';
 import { amount } from '../../money.ts';
 import { namesOrder, type OrderNames } from './name-bill.ts';
@@ -13,7 +16,7 @@ export interface EarlierResult extends OrderNames {
   readonly time: string;
 }
 
-/** A payment never counts as one in full because its amount is missing or was not read. */
+/** Refuses a paid row without an amount. The bill's full amount is never assumed. */
 export function findMissingAmount(row: ResultRow, claim: ResultClaim, file: ResultFile): RowRefusal[] {
   if (claim.outcome !== 'PAID' || claim.amount !== null || isWrong(row, 'amount', 'paidAmount')) return [];
   return [file.hasAmountColumn ? why.AMOUNT_MISSING : why.AMOUNT_NOT_READ];
@@ -26,8 +29,8 @@ export function findFutureTime({ time }: ResultClaim, now: string): RowRefusal[]
 }
 
 /**
- * Whether the row may be the result that its bill had before it came into this version. A date without a time of day
- * is midnight, so on the day of the publication it proves nothing.
+ * Whether the row may be an old result, from before its bill came into this version of the order. A date without a time
+ * is read as midnight, so a row dated on the day of the publication may still be old.
  */
 export function mayBeOld(
   row: ResultRow,
@@ -35,14 +38,18 @@ export function mayBeOld(
   order: OrderNames & { readonly publishedTime: string },
 ): boolean {
   if (earlierResult === null || row.cells.orderBillId !== null) return false;
-  // All versions of an order have the same number.
+  // A row that names this order is new if the earlier result was in another order. The number cannot tell the versions
+  // of one order apart.
   if (earlierResult.paymentOrderId !== order.paymentOrderId && namesOrder(row, order)) return false;
   const { paidTime } = row.cells;
   const isAfter = (time: string) => paidTime !== null && Date.parse(paidTime) > Date.parse(time);
   return !(isAfter(order.publishedTime) && isAfter(earlierResult.time));
 }
 
-/** After a payment in part, the order's downloaded list has the bill's amount, and beside it the paid one. */
+/**
+ * After a partial payment, our export of the order shows both the bill's amount and the paid amount. If the row has
+ * exactly these two, it is read as the partial payment, not as a contradiction.
+ */
 export function withPaidPart(claim: ResultClaim, bill: Record<'amount' | 'paid', string>): ResultClaim {
   const isDownloaded =
     claim.otherAmount !== null &&
@@ -62,17 +69,23 @@ export function findWrongAmount(
   return amount(paid).greaterThan(0) ? [] : [why.amountNotPayable('AMOUNT_NOT_POSITIVE', paid, ordered)];
 }
 
-/** A bank pays a transfer whole (TRF-7). A failure or return may have no amount, or 0, or a negative one. */
+/**
+ * Refuses an amount that differs from the transfer, because a bank never pays part of a transfer (TRF-7). A missing or
+ * zero amount and a minus sign are accepted, because banks write failures and returns in that way.
+ */
 export function findOtherAmount({ whole }: ResultRow, claim: ResultClaim, ofBill: string): RowRefusal[] {
   const { reported, ordered } = whole ?? { reported: claim.otherAmount ?? claim.amount, ordered: ofBill };
   const moved = amount(reported).abs();
   return moved.isZero() || moved.equals(ordered) ? [] : [why.otherAmount(reported!, ordered)];
 }
 
-/** Characters that stand for one that the bank's encoding lacks. Two may stand for one. */
+/** Placeholders for a rare character that the bank's encoding lacks. One character may become two placeholders. */
 const LOST = /[?\uFFFD□〓\p{Co}]/gu;
 
-/** A bank may mask a part of the name with stars, write another dot, or lose a rare character. */
+/**
+ * Compares a name in a bank's file with ours. The bank may mask part of the name with stars, use a different separator
+ * dot, or lose a rare character.
+ */
 export function isSameName(inRow: string, ours: string): boolean {
   const plain = (name: string) =>
     name

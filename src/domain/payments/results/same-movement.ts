@@ -1,25 +1,29 @@
-/** Decides whether two reports of a payment tell of the same movement of money (RES-2). */
+/** Decides whether two bank results of a payment report the same transaction (RES-2). */
 import { dayOf } from '../../month.ts';
 import type { BankResult } from './bank-result.ts';
 import { isSameAmount, isSameTime } from './result-history.ts';
 
-/** A spreadsheet drops the seconds when it saves a CSV file. */
+/** Times within a minute count as equal, because a spreadsheet drops the seconds when it saves a CSV file. */
 const SAME_MINUTE_MS = 60_000;
 
-/** The same row of the same file, or the same event. It is stored only once. */
+/** Whether both are the same row of the same file, or the same API event. Such a result is stored only once. */
 export function isSameArrival(one: BankResult, other: BankResult): boolean {
   if (one.contentDigest !== null)
     return one.eventId === other.eventId && one.contentDigest === other.contentDigest;
   return isSameRow(one, other) && isSameContent(one, other) && one.time === other.time;
 }
 
-/** A row is read anew when a person has assigned its columns. So its unreadable report is the same movement. */
+/**
+ * Whether both results report the same transaction. An unreadable result matches a later reading of the same file row,
+ * as after a person has corrected the column assignment.
+ */
 export function isSameMovement(one: BankResult, other: BankResult): boolean {
   if (one.outcome === 'UNCLEAR' || other.outcome === 'UNCLEAR')
     return isSameRow(one, other) || (one.outcome === other.outcome && hasSameId(one, other));
-  // A report about another person must not vanish as the confirmation of a payment to the right one.
+  // A result that names another person must not be hidden as the duplicate of a payment to the right person.
   if ((one.doubt === 'OTHER_PERSON') !== (other.doubt === 'OTHER_PERSON')) return false;
-  // The share of another amount may equal the bill by chance.
+  // If a wrong total was divided among a transfer's bills, one share may equal its bill by chance. It must not count as
+  // the duplicate of a correct result.
   if ((one.doubt === 'OTHER_AMOUNT') !== (other.doubt === 'OTHER_AMOUNT')) return false;
   if (!isSameContent(one, other)) return false;
   return (
@@ -27,7 +31,10 @@ export function isSameMovement(one: BankResult, other: BankResult): boolean {
   );
 }
 
-/** Two ids of one kind of source, or two rows of one file. */
+/**
+ * Whether the results are certainly two transactions: they have different ids from the same type of source, or are two
+ * rows of one file.
+ */
 export function areProvenTwo(one: BankResult, other: BankResult): boolean {
   if (one.source === other.source && idOf(one) !== null && idOf(other) !== null)
     return !hasSameId(one, other);
@@ -52,7 +59,10 @@ function isSameContent(one: BankResult, other: BankResult): boolean {
   return one.outcome === 'FAILED' || isSameAmount(one.amount, other.amount);
 }
 
-/** Kinds of source have different clocks, so only their days are compared. A clerk's entry may be days late. */
+/**
+ * Different types of source have different clocks, so only their days are compared. A manual entry matches any time,
+ * because a clerk may enter it days later.
+ */
 function isSameMoment(one: BankResult, other: BankResult): boolean {
   if (one.time === null || other.time === null) return true;
   if (one.source !== other.source)
@@ -61,7 +71,7 @@ function isSameMoment(one: BankResult, other: BankResult): boolean {
   return apartMs < SAME_MINUTE_MS || isSameTime(one.time, other.time);
 }
 
-/** A missing time agrees with any. */
+/** A missing time counts as the same day as any time. */
 export function isSameDay(one: string | null, other: string | null): boolean {
   return one === null || other === null || dayOf(one) === dayOf(other);
 }

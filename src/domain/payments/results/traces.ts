@@ -3,7 +3,10 @@ import { addDays, dayOf } from '../../month.ts';
 import { plainText, readTime } from '../../spellings.ts';
 
 const TEXT_LENGTH_MAX = 200;
-/** The start of a range is left out, because a bank's query may begin weeks before the batch. */
+/**
+ * Matches a date in free text. The start date of a range is skipped, because the bank's query period may begin weeks
+ * before the batch.
+ */
 const WRITTEN_DAY =
   /(?<![\d.])(?:\d{1,4}[-/.年]\d{1,2}[-/.月]\d{1,4}|\d{1,2}月\d{1,2}(?=[日号])|20\d{6}(?:\d{6})?)(?![\d月]|[日号]?[ \d:]*[-至到~—])/g;
 const LABELLED_START = /(起始|开始|起止|\bfrom\b|\bstart)\D{0,8}[-\d/.年月]+/gi;

@@ -1,24 +1,36 @@
-/** The codes of reports. An unmatched result is a report of an order that waits for a person, or has waited (RES-1). */
+/**
+ * The codes of bank results. An unmatched result is a bank result that belongs to an order and is open, or once was
+ * (RES-1).
+ */
 
-/** RETURNED: the bank has sent a payment back. REVERSED: a payment is taken back, named by its event. UNCLEAR: the row could not be read. */
+/**
+ * RETURNED: the bank has sent a payment back. REVERSED: a booked payment, named by its event id, is cancelled. UNCLEAR:
+ * the file row could not be read.
+ */
 export const RESULT_OUTCOMES = ['PAID', 'FAILED', 'RETURNED', 'REVERSED', 'UNCLEAR'] as const;
 export type ResultOutcome = (typeof RESULT_OUTCOMES)[number];
 
 export const UNMATCHED_STATUSES = ['OPEN', 'BOOKED', 'DISMISSED'] as const;
 export type UnmatchedStatus = (typeof UNMATCHED_STATUSES)[number];
 
-/** The four places of a report. */
+/** The four statuses of a bank result. REPEAT means a duplicate. */
 export const BANK_RESULT_STATUSES = ['OPEN', 'BOOKED', 'REPEAT', 'DISMISSED'] as const;
 export type BankResultStatus = (typeof BANK_RESULT_STATUSES)[number];
 
-/** HAND: entered by a person who is signed in. EARLIER: a row in a file of earlier payments (PAY-13). BANK: a line of an account statement (REC-6). */
+/**
+ * HAND: entered by a signed-in user. EARLIER: a row in a file of payments from before Rooftally (PAY-13). BANK: a line
+ * of a bank statement (REC-6).
+ */
 export const BANK_RESULT_SOURCES = ['FILE', 'API', 'HAND', 'EARLIER', 'BANK'] as const;
 export type BankResultSource = (typeof BANK_RESULT_SOURCES)[number];
 
 export const BANK_RESULT_DECISIONS = ['BOOK', 'DISMISS', 'TAKE_BACK', 'REOPEN'] as const;
 export type BankResultDecision = (typeof BANK_RESULT_DECISIONS)[number];
 
-/** The things that a person can say about a report. With OPEN, it is not known yet. */
+/**
+ * The decisions ("facts") that a clerk can record about a bank result: it is true, false, a duplicate, or still
+ * undecided.
+ */
 export const BANK_RESULT_FACTS = ['TRUE', 'FALSE', 'REPEATS', 'OPEN'] as const;
 export type BankResultFact = (typeof BANK_RESULT_FACTS)[number];
 
@@ -55,7 +67,10 @@ export const MISMATCHES = [
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
 
-/** The result of looking for a transfer by its account (TRF-8). The first four have found one. */
+/**
+ * The outcome of searching for a row's transfer by the payee's account (TRF-8). With the first four values, a transfer
+ * was found.
+ */
 export type AccountMatch =
   | 'FOUND'
   | 'UNDATED'

@@ -27,9 +27,15 @@ const CREDIT_AMOUNT = /^(贷方(发生额|金额)?|转入金额|credit( amount)?
 
 const BACK_WORD = new RegExp(`${BACK}|(?:${PAY}|交易)失败|payment failed`, 'u');
 const UNPAID_WORD = new RegExp(`${UNPAID}|^(暂缓|待批准)$`, 'u');
-/** 无退票, 如有退票, 补发上月退票 */
+/**
+ * Words before a mark that cancel it, as in 无退票 (no return), 如有退票 (in case of a return) and 补发上月退票 (paying last month's
+ * return again).
+ */
 const HARMLESS_BEFORE = /(无|未|非|没|不|如|若)(有|遇|被|予|发生|出现|存在)?$|\b(not?|never) $|[重补][发付]/u;
-/** The words are about the rest of a partial payment, or about other money. */
+/**
+ * A clause with one of these words is not about this payment, but about an outstanding amount, a deposit, a fee or a
+ * document.
+ */
 const OTHER_MONEY = /余款|其余|剩余|尾款|差额|押金|保证金|手续费|电费|发票|合同|资料/u;
 const PAID_AGAIN = /(?<![待未需将拟再]|[下次]月)([重补][发付打汇]|重新|再次)(?!.*(失败|退))|re-?(sent|paid)/u;
 
@@ -42,15 +48,17 @@ const plain = (text: string) =>
 const plainHeading = (heading: string) => plain(heading).replace(/\([^()]*\)|[*?:]/g, '');
 
 /**
- * Returns a function for the cells of one column of free text.
- * Its `hasResult` says that the row reports a success in words. A mere "not yet" beside these is out of date.
+ * Returns a function that checks one cell of the column with this heading for a sign that the row was not paid.
+ *
+ * The function's `hasResult` means that the row's result column says "paid". A mere "not yet paid" in the cell is then
+ * ignored as outdated.
  */
 export function marksUnder(heading: string): (cell: string, hasResult: boolean) => Doubt | null {
   if (Object.values(REFUSAL_HEADING).some((one) => heading.startsWith(one))) return markOfRefusal;
   const key = plainHeading(heading);
   const cases: [RegExp, (cell: string) => boolean, Question][] = [
     [PAID_FLAG, (cell) => NO.test(cell) || UNPAID_WORD.test(cell), NOT_PAID],
-    // As a code of a state, 0 often means success.
+    // In a status column, the code 0 often means success, so it is not read as "no".
     [PAID_STATE, (cell) => cell !== '0' && NO.test(cell), NOT_PAID],
     [UNPAID_FLAG, (cell) => YES.test(cell), NOT_PAID],
     [UNPAID_REASON, isFailureReason, NOT_PAID],
@@ -87,7 +95,10 @@ export function marksUnder(heading: string): (cell: string, hasResult: boolean) 
 
 const STATE_HEADING = new RegExp(`(${PAY}|交易|处理|代发|代付)(状态|结果)$`, 'u');
 
-/** Returns a test for the cells that say neither "paid" nor "not paid" in a known way. Null if the column has no results. */
+/**
+ * For a column of payment statuses, returns a test for the cells that say neither "paid" nor "not paid" in a known way.
+ * Null for any other column.
+ */
 export function unknownStatesUnder(heading: string): ((cell: string) => boolean) | null {
   const key = plainHeading(heading);
   if (!STATE_HEADING.test(key) && !PAID_FLAG.test(key)) return null;
@@ -112,20 +123,25 @@ function findWord(cell: string, words: RegExp): string | undefined {
   return undefined;
 }
 
-/** A title of a mixed list, a count, or an instruction. */
+/**
+ * Words in a title that do not mark the rows below as unpaid: the title of a mixed list, a count, or an instruction.
+ */
 const OTHER_TITLE = new RegExp(
   `已${PAY}|(?<![未不])成功|含|注|说明|笔数|金额|合计|(失败|退票|未付):?\\d`,
   'u',
 );
 
 const BACK_TITLE = new RegExp(`${BACK_FLAG.source}|拒绝|被拒|异常|错误|撤销|rejected|failure|returns`, 'u');
-/** The name of a list, without the count and sum that may follow it. */
+/** Matches the name of a list within a title, without the count and sum that may follow the name. */
 const LIST_NAME = /^.*?(明细|名单|清单)(?!数|:?[0无])/u;
 const PAID_TITLE = new RegExp(`已${PAY}|(?<![未不])成功|(?<!un|not )(paid|succe)`, 'u');
 const NO_PAID_TITLE = new RegExp(`${BACK_TITLE.source}|${UNPAID}|注|说明|笔数|金额|合计|\\d[笔户]`, 'u');
 const PAYING_TITLE = new RegExp(`${PAY}.*(明细|名单|清单|表)`, 'u');
 
-/** Returns a function for the titles above each row of a sheet, in their order. A mark holds until another list begins. */
+/**
+ * Returns a function to call for each row of a sheet in turn, with the titles above that row. A title such as "failed
+ * payments" marks all following rows as unpaid, until another title begins a new list.
+ */
 export function followTitles(hasResult: boolean): (titles: readonly string[]) => Doubt | null {
   const seen = new Set<string>();
   let mark: Doubt | null = null;
@@ -134,7 +150,8 @@ export function followTitles(hasResult: boolean): (titles: readonly string[]) =>
     for (const title of titles) {
       const own = markOfTitle(title, hasResult);
       const name = LIST_NAME.exec(plain(title))?.[0] ?? plain(title);
-      // Each printed page repeats the title of the whole table, which begins no list.
+      // A title that was seen before is the table's heading, repeated on each printed page. It does not begin a new
+      // list.
       const mayBegin = PAID_TITLE.test(name) || (PAYING_TITLE.test(name) && !seen.has(name));
       const isMeant = !isMarkNew || (PAID_TITLE.test(name) && LIST_NAME.test(name));
       if (own !== null || (mayBegin && isMeant && !NO_PAID_TITLE.test(name))) mark = own;
@@ -149,12 +166,13 @@ export function followTitles(hasResult: boolean): (titles: readonly string[]) =>
 export function markOfTitle(title: string, hasResult: boolean): Doubt | null {
   const whole = plain(title);
   const text = [whole, LIST_NAME.exec(whole)?.[0]].find((one) => one && !OTHER_TITLE.test(one));
-  // Without a result in each row, a count of failures says that they may be among the rows.
+  // If the rows have no result column, a title that counts failures means that any row may be one of them.
   const count = hasResult ? undefined : /(失败|退票)(总?[笔户]数|共)?[:(]?共?[1-9]/u.exec(whole)?.[1];
   const back = findWord(text ?? '', BACK_TITLE) ?? count;
   const pending = hasResult ? undefined : findWord(text ?? '', /处理中|待(处理|审核|授权|复核)|落地/u);
   const word = back ?? findWord(text ?? '', UNPAID_WORD) ?? pending;
-  // A clerk may fill the results into the list of what was to be paid.
+  // A title such as 待付 (to be paid) is ignored if the rows have results, because a clerk may have filled them into that
+  // list.
   if (word === undefined || (hasResult && word.startsWith('待'))) return null;
   return {
     question: back === undefined ? NOT_PAID : CAME_BACK,
@@ -165,15 +183,21 @@ export function markOfTitle(title: string, hasResult: boolean): Doubt | null {
   };
 }
 
-/** In a download of refused rows, the cells may be corrected by now. But only the reason still tells of the row's sheet. */
+/**
+ * Reads the reason column of a file of refused rows that is uploaded again. Reasons about cells are ignored, because
+ * the cells may have been corrected. But if the reason quotes the original sheet's name or title, that still counts.
+ */
 function markOfRefusal(reason: string, hasResult: boolean): Doubt | null {
   return markOfTitle(/(?:of the sheet says |标题写有)“([^”]+)”/u.exec(reason)?.[1] ?? '', hasResult);
 }
 
-/** The result that 是 or 否 means under this heading. "Not paid" is no failure: the bank may still pay. */
+/**
+ * Translates a yes or no in a column such as 是否成功 (succeeded?) into a result word. "No" means a failure only if the
+ * heading asks about success. Under "paid?" it means pending, because the bank may still pay.
+ */
 export function resultOfFlag(heading: string, cell: string): string | null {
   const key = plainHeading(heading);
-  // Banks disagree about which of 0 and 1 is the success.
+  // Digits are not translated, because banks disagree about whether 0 or 1 means success.
   if (!PAID_FLAG.test(key) || /\d|无/u.test(plain(cell))) return null;
   if (YES.test(plain(cell))) return '成功';
   const no = NO.exec(plain(cell));

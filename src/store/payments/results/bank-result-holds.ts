@@ -1,4 +1,7 @@
-/** Finds, stores and reads the stations that a report of an unknown payment fits (RES-8). */
+/**
+ * Finds, stores and reads the stations to which an unknown payment may belong. While its bank result is open, these
+ * stations cannot be paid (RES-8).
+ */
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { PropStation } from '../../entities/partner.ts';
@@ -9,7 +12,9 @@ const hold = alias(BankResultHold, 'h');
 const payee = alias(BankAccount, 'payee');
 const station = alias(PropStation, 's');
 
-/** Also replaced versions, because the payment may be an old one. */
+/**
+ * The payee accounts that end in these digits. Replaced versions are included, because the payment may be an old one.
+ */
 export async function listPayeesEndingIn(
   db: Db,
   lastFours: readonly string[],
@@ -39,7 +44,9 @@ export async function listHolds(db: Db, bankResultIds: readonly string[]): Promi
   );
 }
 
-/** Also of reports that are decided. */
+/**
+ * The ids of the unknown payments that may belong to these stations, including those that a clerk has already decided.
+ */
 export async function listBankResultIdsOfStations(db: Db, stationIds: readonly string[]): Promise<string[]> {
   if (stationIds.length === 0) return [];
   const rows = await db.many(

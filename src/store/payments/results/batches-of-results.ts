@@ -34,7 +34,10 @@ export interface MatchingBatch extends BatchKey, DownloadedBatch {
   readonly amount: string;
 }
 
-/** The downloaded batches, with the transfers that have one of the rows' amounts and one of their last digits. */
+/**
+ * The downloaded batches that may match the rows. Each has only the transfers whose amount and last four account digits
+ * occur among the rows.
+ */
 export async function listMatchingBatches(
   db: Db,
   rows: readonly PayeeRow[],

@@ -1,4 +1,4 @@
-/** Statements on payments that were made before Rooftally (PAY-13). `paid-amounts.ts` makes them count as paid. */
+/** SQL statements for payments that were made before Rooftally (PAY-13). `paid-amounts.ts` makes them count as paid. */
 
 import type {
   EarlierPaymentStatus,
@@ -138,7 +138,7 @@ export async function findEarlierPayment(db: Db, id: string): Promise<StoredEarl
   return (await listWhere(db, sql`${earlier.id} = ${id}`))[0] ?? null;
 }
 
-/** Of any partner. */
+/** The station's earlier payment for this month that is not reversed, whichever partner it belongs to. */
 export async function findValidEarlierPayment(
   db: Db,
   month: PartnerMonth,
@@ -178,7 +178,7 @@ export async function listMonthsPaidEarlier(
   );
 }
 
-/** Null: any. */
+/** A field that is null does not filter. */
 export interface EarlierPaymentFilter {
   readonly partnerOrgId: string | null;
   readonly billYearMonth: string | null;
@@ -205,7 +205,10 @@ export async function listEarlierPayments(db: Db, filter: EarlierPaymentFilter, 
   return { items: ids.length === 0 ? [] : await listWhere(db, sql`${earlier.id} IN (${ids})`), nextCursor };
 }
 
-/** Those that stand, for these months and perhaps for further months of the same stations. */
+/**
+ * The payments of this import that are not reversed. Every station is combined with every month, so payments of other
+ * pairs may be included.
+ */
 export function listPaymentsOfImport(
   db: Db,
   importId: string,

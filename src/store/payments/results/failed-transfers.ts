@@ -23,7 +23,10 @@ const last = alias(PaymentFailure, 'last_failure');
 
 const BILLS_AT_ONCE = 2_000;
 
-/** A failed transfer stays listed if its partner has begun to pay by itself, although nothing is payable then (FLW-2). */
+/**
+ * The amount to show for a failed bill. If the partner now pays its households itself, nothing is payable, so the
+ * outstanding amount is used and the transfer stays listed (FLW-2).
+ */
 const UNPAID = sql`IF(${is(bill.paymentStatus, 'NOT_APPLICABLE')}, ${outstandingOf(bill)}, ${bill.currentPayable})`;
 
 export interface FailedTransferFilter {
@@ -34,8 +37,8 @@ export interface FailedTransferFilter {
 type OwnerSum = Awaited<ReturnType<typeof sumByOwner>>[number];
 
 /**
- * Ordered by each row's newest failed bill, whose id is the cursor. A row's id is that of its newest failed order bill,
- * whose failure the row shows.
+ * Returns one page, sorted by the id of each row's newest failed bill. That id is also the cursor. A row's own `id` is
+ * that of its newest failed order bill, and the row shows that order bill's failure.
  */
 export async function listFailedTransfers(db: Db, filter: FailedTransferFilter, page: IdPageRequest) {
   const found = await findOwners(db, filter, page);
@@ -50,7 +53,10 @@ export async function listFailedTransfers(db: Db, filter: FailedTransferFilter, 
   };
 }
 
-/** Walks down the failed bills until it has more rows than the page, and adds up only the stations that it meets. */
+/**
+ * Reads the failed bills, newest first, until it has found more owners than the page needs. Sums are calculated only
+ * for the stations of the bills read.
+ */
 async function findOwners(db: Db, filter: FailedTransferFilter, page: IdPageRequest): Promise<OwnerSum[]> {
   const summed = new Set<string>();
   const sums: OwnerSum[] = [];
@@ -65,7 +71,8 @@ async function findOwners(db: Db, filter: FailedTransferFilter, page: IdPageRequ
     if (stationIds.length > 0)
       sums.push(...(await sumByOwner(db, filter, stationIds)).filter((one) => isBefore(page.beforeId, one)));
     beforeId = bills.length < limit ? null : bills.at(-1)!.id;
-    // A station's other owner may belong further down than the walk has come.
+    // A station's sums include all its owners. An owner whose newest failed bill has not been read yet is left out for
+    // now, to keep the sort order.
     const reached = sums.filter((one) => beforeId === null || !isBefore(beforeId, one));
     if (beforeId === null || reached.length > page.limit)
       return reached.sort((one, other) => compareIds(other.newestBillId, one.newestBillId));
@@ -96,12 +103,16 @@ function sumByOwner(db: Db, filter: FailedTransferFilter, stationIds: readonly s
   );
 }
 
-/** The bill belongs on the list, and the order bill is its last one that failed. */
+/**
+ * The conditions that a bill is listed (failed, unpaid and not in an order), and that the joined order bill is its
+ * latest failed one.
+ */
 function conditionsOf({ partnerOrgId, stationSelection }: FailedTransferFilter): (Statement | null)[] {
   return [
     partnerOrgId === null ? null : sql`${bill.partnerOrgId} = ${partnerOrgId}`,
     sql`${UNPAID} > 0 AND ${hasFailedPayment(bill.id)} AND NOT ${isInOrder(bill.id)}`,
-    // A plain comparison would let MySQL use the subquery as a key, and run it several times.
+    // The comparison is inside the subquery. Outside, MySQL would use the subquery as an index key, and run it several
+    // times.
     sql`(SELECT MAX(${last.orderBillId}) = ${ordered.id} FROM ${last.by('idx_payment_failure_bill')}
           WHERE ${last.partnerBillId} = ${bill.id})`,
     stationSelection === null

@@ -1,6 +1,6 @@
 /**
- * Finds the bills of a payment order's version that a file of payment results names, by their ids or by station
- * numbers of either side. Each is returned with its paid amount and its names.
+ * Finds the order bills that a file of payment results names: by id, by the partner's station number or by ours. Each
+ * bill is returned with its paid amount, its station numbers and its household's name.
  */
 
 import type { Db } from '../../db.ts';
@@ -25,7 +25,7 @@ const payee = outerAlias(BankAccount, 'payee');
 const station = outerAlias(PropStation, 's');
 const namedStation = alias(PropStation, 'named');
 
-/** `holder` and `sealedNumber` are those of the payee that the order has kept. */
+/** `holder` and `sealedNumber` come from the payee's account that was saved with the order. */
 export type FoundOrderBill = RowOf<typeof COLUMNS>;
 
 const orderBill = alias(OrderBill, 'o');
@@ -73,8 +73,8 @@ export function listOrderBillsByStation(
 }
 
 /**
- * The version's bills whose stations have had one of these numbers (NUM-4). `isListed` is 1 if the payment list shows the
- * former number, and `isInUse` is 1 if a station has it now.
+ * The version's bills whose stations formerly had one of these numbers (NUM-4). `isListed` is 1 if the payment list
+ * shows the former number, and `isInUse` is 1 if a station has that number now.
  */
 export async function listBillsOfFormerNumbers(
   db: Db,
@@ -115,7 +115,7 @@ const WITH_ORDER = sql`${orderBill.id.as('orderBillId')}, ${pick(order, 'orderNo
   ${pick(orderBill, 'platformStationId', 'billYearMonth', 'amount')}`;
 export type BillWithOrder = RowOf<typeof WITH_ORDER>;
 
-/** These order bills, of any orders. */
+/** The order bills with these ids, each with its payment order. They may belong to different orders. */
 export async function listOrdersOfBills(db: Db, ids: readonly string[]): Promise<BillWithOrder[]> {
   if (ids.length === 0) return [];
   return db.many(
@@ -123,7 +123,7 @@ export async function listOrdersOfBills(db: Db, ids: readonly string[]): Promise
   );
 }
 
-/** The bills that payment lists have had for these months of a partner's station, oldest first. */
+/** The order bills of these months of a partner's station that have been on a payment list, oldest first. */
 export function listListedBills(
   db: Db,
   { partnerOrgId, platformStationId }: Record<'partnerOrgId' | 'platformStationId', string>,

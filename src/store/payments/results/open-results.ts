@@ -1,23 +1,28 @@
-/** The condition that keeps a month out of new orders and payment lists while a payment result waits (RES-3). */
+/**
+ * The SQL condition that keeps a month out of new orders and payment lists while it has an open bank result (RES-3).
+ */
 import { BankResultHold, UnmatchedResult } from '../../entities/unmatched-result.ts';
 import { alias, is, type Statement, sql } from '../../statement.ts';
 import type { BillColumns } from './paid-amounts.ts';
 
-/** They have long SQL names, because they occur inside other statements. */
+/**
+ * These aliases are long, so that they cannot clash with the aliases of the SQL statements in which they are embedded.
+ */
 const openResult = alias(UnmatchedResult, 'open_result');
 const hold = alias(BankResultHold, 'open_hold');
 
-/** The open reports of unknown payments that fit the station (RES-8). */
+/** Counts the open bank results of unknown payments that may belong to the station (RES-8). */
 export function countHolds(station: Statement | string): Statement {
-  // The first subquery runs once, and saves a look-up for each bill in a company that has had no such report.
+  // The first subquery runs only once. If there has never been such a result, it saves a look-up for each bill.
   return sql`IF((SELECT MAX(${hold.reportId}) FROM ${hold}) IS NULL, 0, (SELECT COUNT(*) FROM ${hold.by('PRIMARY')}
     STRAIGHT_JOIN ${openResult.by('PRIMARY')} ON ${openResult.id} = ${hold.reportId}
     WHERE ${hold.platformStationId} = ${station} AND ${is(openResult.status, 'OPEN')}))`;
 }
 
 /**
- * Whether this month of the platform station has an open unmatched result, of any partner. Results are kept and decided
- * under the station's guard. A count cannot become a semi-join, so the plan is one look-up for each bill.
+ * Whether this month of our station has an open bank result, through any partner. The answer cannot change while the
+ * station's guard is locked. It uses COUNT because MySQL may turn EXISTS into a semi-join; a count is always one index
+ * look-up for each bill.
  */
 export function hasOpenResult({ station, month }: Pick<BillColumns, 'station' | 'month'>): Statement {
   return sql`(${countHolds(station)} + (SELECT COUNT(*) FROM ${openResult.by('idx_unmatched_month')}

@@ -1,7 +1,8 @@
 /**
  * Defines what counts as paid for a month of a station: the payments of orders, in which reversals are negative
  * (DEC-13), the earlier payment unless it was reversed (PAY-13), and approved refunds and offsets (OVP-4). All amounts
- * are CNY, and 0 if nothing was paid. A paid amount is negative if money was settled and its payment then reversed.
+ * are CNY, and 0 if nothing was paid. A paid amount is negative if an overpayment was refunded or offset, and its
+ * payment was then reversed.
  *
  * A payment of an order names its bill. An earlier payment may precede its bill, so it names the partner, the platform
  * station and the month instead.
@@ -15,7 +16,9 @@ import { OrderBill } from '../../entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
 import { AS, alias, type Columns, type Statement, sql, verbatim } from '../../statement.ts';
 
-/** These have long SQL names, because they occur inside other statements. */
+/**
+ * These aliases are long, so that they cannot clash with the aliases of the SQL statements in which they are embedded.
+ */
 const covered = alias(CoveredMonth, 'covered_by_other');
 const earlier = alias(EarlierPayment, 'paid_earlier');
 const paidBill = alias(OrderBill, 'paid_bill');
@@ -38,7 +41,10 @@ export function isValidFor(
   return sql`${row.platformStationId} = ${station} AND ${row.billYearMonth} = ${month} AND ${row.live} = 1`;
 }
 
-/** The condition that a payment is a reversal, or the rest of a partial return. Together they are what came back, negated. */
+/**
+ * The condition that a payment row is a reversal, or the remainder that is booked again after a partial return. The sum
+ * of these rows is the amount taken back, as a negative number.
+ */
 export function isTakenBack(row: Columns<'amount' | 'eventId'>): Statement {
   return sql`(${row.amount} < 0 OR ${row.eventId} LIKE ${restEventId('%')})`;
 }
@@ -51,8 +57,9 @@ export function paidForMonth(columns: BillColumns): Statement {
 }
 
 /**
- * The amount that other partners were paid for the month (PAY-8). Their payments are found by the order bills that were
- * paid, so later changes of the station mapping do not matter. Their proposals of other months may cover it too.
+ * The amount that was paid for the month through other partners (PAY-8). Their payments are found by the paid order
+ * bills, so later changes of the station mapping do not matter. It includes their proposals of other months that are
+ * allocated to this month.
  */
 export function paidToOthers(columns: Omit<BillColumns, 'bill'>): Statement {
   return sql`(COALESCE((SELECT SUM(${payment.amount})
@@ -71,7 +78,7 @@ function coveredByOthers({ partner, station, month }: Omit<BillColumns, 'bill'>)
        AND ${covered.partnerOrgId} <> ${partner}), 0)`;
 }
 
-/** The first subquery runs once, and saves a look-up for each bill in a company that has no such rows. */
+/** Skips `sum` if the table is empty. That test runs only once, and saves a look-up for each bill. */
 function unlessEmpty(table: Statement, sum: Statement): Statement {
   return sql`IF((SELECT 1 FROM ${table} LIMIT 1) IS NULL, 0, ${sum})`;
 }
@@ -81,7 +88,7 @@ export function settledForMonth(columns: Omit<BillColumns, 'bill'>): Statement {
   return sumOfEntries('paidChange', columns, '=');
 }
 
-/** The part of the paid amount that the household may keep although it exceeds the bill. */
+/** The amount of the month's overpayment that was written off, so that the household may keep it. */
 export function writtenOffForMonth(columns: Omit<BillColumns, 'bill'>): Statement {
   return sumOfEntries('writtenOffChange', columns, '=');
 }

@@ -1,4 +1,7 @@
-/** Stores the reports of payment and audit results (events), each with the answer that it got (DEC-26). */
+/**
+ * Stores the events that report payment results and approval results, each with the response that its sender got
+ * (DEC-26).
+ */
 
 import type { Db } from '../../db.ts';
 import { hitsUniqueKey } from '../../duplicate-key.ts';

@@ -1,6 +1,6 @@
 /**
- * Statements on the payments and the failed payments of an order's bills (DEC-13). A payment (`PaymentFact`) is never
- * changed: a reversal is another row, with a negative amount.
+ * SQL statements for the payments and the failed payments of an order's bills (DEC-13). A payment (`PaymentFact`) is
+ * never changed: a reversal is another row, with a negative amount.
  */
 
 import type { Db } from '../../db.ts';
@@ -19,7 +19,10 @@ export type StoredPayment = Picked<
   'eventId' | 'orderBillId' | 'partnerBillId' | 'paymentOrderVersionId' | 'amount' | 'reversedEventId'
 >;
 
-/** These payments of the order, and their reversals. A reversal is of the same bill, and is found by it. */
+/**
+ * The order's payments with these event ids, and their reversals. A reversal has the same bill as its payment, so it is
+ * found through the bill's index.
+ */
 export async function listPaymentsAndReversals(
   db: Db,
   orderId: string,
@@ -69,7 +72,7 @@ export interface NewPayment
   > {
   /** ISO 8601 in UTC; null: now. */
   readonly paidTime: string | null;
-  /** Who has taken a payment back, and why. Null for a payment. */
+  /** For a reversal: who made it, and why. Null for a payment. */
   readonly detail: { readonly actor: string; readonly reason: string | null } | null;
 }
 
@@ -140,7 +143,7 @@ export async function insertFailures(
   );
 }
 
-/** The report and the audit keep what the failure said. */
+/** Deletes a failure whose booking is undone. Its details remain in the bank result and in the audit log. */
 export async function deleteFailure(db: Db, eventId: string): Promise<void> {
   await db.changeExactly(
     1,

@@ -24,7 +24,10 @@ export function findOrderOfFile(
   );
 }
 
-/** Changes nothing if the file belongs to an order already. It waits for a transaction that inserts the same file. */
+/**
+ * Records that the file belongs to this order, unless it already belongs to an order. If another transaction is
+ * inserting the same file, this waits for it.
+ */
 export async function insertFileIfNew(db: Db, fileDigest: string, paymentOrderId: string): Promise<void> {
   await hitsUniqueKey(() =>
     db.changeExactly(
@@ -35,7 +38,7 @@ export async function insertFileIfNew(db: Db, fileDigest: string, paymentOrderId
   );
 }
 
-/** ISO 8601. The version must be published. */
+/** When the version was published, in ISO 8601. The version must be published. */
 export async function getPublishedTime(db: Db, versionId: string): Promise<string> {
   const { publishedTime, createTime } = await db.one(
     sql`SELECT ${pick(version, 'publishedTime', 'createTime')} FROM ${version} WHERE ${version.id} = ${versionId}`,

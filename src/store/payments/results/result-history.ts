@@ -8,7 +8,10 @@ import { alias, pick, sql } from '../../statement.ts';
 const failure = alias(PaymentFailure, 'x');
 const payment = alias(PaymentFact, 'f');
 
-/** By order bill; each of these bills has an entry. Payments and failures are found by the index of the partner's bill. */
+/**
+ * The history of each order bill, by its id; an order bill without results gets an empty history. The rows are read by
+ * the partner's bill, because that column has the index.
+ */
 export async function readHistories(
   db: Db,
   bills: readonly { readonly orderBillId: string; readonly partnerBillId: string }[],

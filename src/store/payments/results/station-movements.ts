@@ -1,6 +1,7 @@
 /**
- * All money that has left for some stations, or is about to, in all months and through all partners (AMT-4).
- * `paid-amounts.ts` has the same paid amounts for single months; this reads each table once for a whole station.
+ * Reads all money that was paid or ordered for some stations, in all months and through all partners (AMT-4).
+ * `paid-amounts.ts` calculates the same paid amounts for single months; this file reads each table once for a whole
+ * station.
  */
 import type { MonthPayments } from '../../../domain/ledger/counted-as-paid.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
@@ -29,7 +30,7 @@ export interface Movement {
   readonly amount: string | null;
 }
 
-/** @param ofOrders limits the payments of orders to some months */
+/** @param ofOrders if given, the payments of orders are read only for these months */
 export function listStationMovements(
   db: Pick<Db, 'many'>,
   stationIds: readonly string[],

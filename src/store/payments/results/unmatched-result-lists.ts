@@ -1,4 +1,4 @@
-/** Lists of reports for people (RES-3). */
+/** The lists of bank results that the operators' API shows (RES-3). */
 
 import type { BankResultStatus } from '../../../domain/payments/results/unmatched-result.ts';
 import type { Db } from '../../db.ts';
@@ -24,10 +24,10 @@ const ordered = alias(OrderBill, 'ordered');
 const hold = alias(BankResultHold, 'h');
 const unmatched = alias(UnmatchedResult, 'u');
 
-/** Null: any. */
+/** A field that is null does not filter. */
 export interface BankResultFilter {
   readonly statuses: readonly BankResultStatus[] | null;
-  /** Only the reports of orders that wait or have waited. */
+  /** Only the results that belong to an order and are open, or once were. */
   readonly onlyUnmatched: boolean;
   readonly partnerOrgId: string | null;
   readonly paymentOrderId: string | null;
@@ -93,7 +93,10 @@ export async function listBankResults(db: Db, filter: BankResultFilter, page: Id
   return { items, nextCursor };
 }
 
-/** Nearly all reports were booked without waiting, so the other conditions are the narrower ones. */
+/**
+ * Chooses the most selective index. Nearly all results were booked at once, so the status helps only if it is OPEN or
+ * DISMISSED, or if there is no other filter.
+ */
 function indexFor({ statuses, onlyUnmatched, paymentOrderId }: BankResultFilter): Statement {
   if (statuses?.every((status) => status === 'OPEN' || status === 'DISMISSED'))
     return unmatched.by('idx_unmatched_status');
@@ -120,7 +123,10 @@ export function isOfStations(
     (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`;
 }
 
-/** The open results of these months of a platform station, of any partner, and the unknown payments that fit it. */
+/**
+ * The open bank results of these months of our station, through any partner, and the open unknown payments that may
+ * belong to the station.
+ */
 export function listOpenResultsOfStation(db: Db, platformStationId: string, months: readonly string[]) {
   const select = (from: Statement, condition: Statement) =>
     sql`SELECT ${pick(unmatched, 'id', 'billYearMonth', 'paymentOrderId')}, ${pick(itsOrder, 'orderNo')}

@@ -1,4 +1,4 @@
-/** Finds payments that a confirmed file of results reports, but that its import has not reached (TRF-6). */
+/** Finds payments in a confirmed result file that its import has not written yet (TRF-6). */
 import type { Db } from '../../db.ts';
 import { FileImport, FileImportRow } from '../../entities/import.ts';
 import { PaymentListLine } from '../../entities/payment-list.ts';
@@ -10,11 +10,15 @@ const file = alias(FileImport, 'i');
 const line = alias(PaymentListLine, 'line');
 const row = alias(FileImportRow);
 
-/** Members of the row's `ResultRequest`. */
+/** Fields of the `ResultRequest` that the import row stores as JSON. */
 const REPORTED_BILL = memberText(row.requested, 'orderBillId');
 const REPORTED_OUTCOME = memberText(memberText(row.requested, 'report'), 'outcome');
 
-/** @param batchNo null for the whole list @returns the id of one such import */
+/**
+ * Looks for an unfinished import that still has to write a payment of this version's payment list.
+ * @param batchNo null for the whole list
+ * @returns the id of one such import, or null
+ */
 export async function findUnwrittenPayments(
   db: Db,
   paymentOrderVersionId: string,
