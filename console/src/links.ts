@@ -27,7 +27,7 @@ export function withQuery(path: string, values: Readonly<Record<string, string |
 export const unmatchedResultsPath = (paymentOrderId?: string | null) =>
   withQuery('/unmatched-results', { status: 'OPEN', paymentOrderId });
 
-/** The bank's reports in every status. */
+/** The bank results in every status. */
 export const reportsPath = (filters: Readonly<Record<string, string | null>>) =>
   withQuery('/unmatched-results', { status: 'ALL', ...filters });
 

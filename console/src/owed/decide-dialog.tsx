@@ -31,7 +31,7 @@ interface Account {
 
 interface DecideProps {
   readonly accounts: readonly Account[];
-  /** Only the parts with this reason. */
+  /** Only the open items with this reason. */
   readonly reason: OwedReason | null;
   /** Only cutting or dividing the bill of this month. */
   readonly month?: string;

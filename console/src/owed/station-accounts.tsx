@@ -1,4 +1,4 @@
-/** The account of each owner on the household's page, with its open parts and its decisions (OWE-1, OWE-6). */
+/** The account of each owner on the household's page, with its open items and its decisions (OWE-1, OWE-6). */
 
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Card, Flex } from 'antd';
@@ -63,8 +63,8 @@ function Account({
       (one) => one.ownerId === ownerId && !one.amount.startsWith('-') && dayOf(one) === dayOf(lastPayment),
     ) ??
       lastPayment);
-  const groups = Map.groupBy(account.parts, (part) =>
-    [part.reason, part.isOpenWork, part.waitsUntil, hasOwnCure(part) && part.partnerBillId].join(),
+  const groups = Map.groupBy(account.parts, (item) =>
+    [item.reason, item.isOpenWork, item.waitsUntil, hasOwnCure(item) && item.partnerBillId].join(),
   );
   const even = groups.size === 0 ? words.even : words.evenButOpen;
   const owes = balance.startsWith('-') ? words.ownerOwes : words.weOwe;
@@ -93,21 +93,21 @@ function Account({
           <ReturnedMoney {...{ platformStationId, ownerId, householdName }} />
         )}
       </Flex>
-      {[...groups].map(([key, parts]) => {
-        const { reason, isOpenWork, waitsUntil } = parts[0]!;
-        const months = formats.months(parts.map((part) => part.billYearMonth));
+      {[...groups].map(([key, openItems]) => {
+        const { reason, isOpenWork, waitsUntil } = openItems[0]!;
+        const months = formats.months(openItems.map((item) => item.billYearMonth));
         return (
           <Flex key={key} gap="0 12px" align="center" wrap>
             <span>{words.reasons[reason]}</span>
-            <Amount value={besideReason(reason, totalOf(parts))} />
+            <Amount value={besideReason(reason, totalOf(openItems))} />
             <span className="soft">{months}</span>
             {isOpenWork ? <StateTag tone="warn">{words.openWork}</StateTag> : null}
             {waitsUntil === null ? null : (
               <span className="soft">{words.until(formats.month(waitsUntil))}</span>
             )}
-            {hasOwnCure(parts[0]!) ? (
+            {hasOwnCure(openItems[0]!) ? (
               <Cure
-                parts={parts}
+                openItems={openItems}
                 platformStationId={platformStationId}
                 household={householdName ?? words.unnamed}
               />
@@ -119,28 +119,28 @@ function Account({
   );
 }
 
-type Part = StationOwnerAccount['parts'][number];
+type OpenItem = StationOwnerAccount['parts'][number];
 
-const isDebt = ({ reason, amount: owed }: Part) =>
+const isDebt = ({ reason, amount: owed }: OpenItem) =>
   owed.startsWith('-') && reason !== 'ADVANCE' && reason !== 'ROUNDING';
 
 /** An overpaid bill is settled, and a rejected one gets another verdict. Each is a line of its own. */
-function hasOwnCure({ reason, isRejectedRent }: Part): boolean {
+function hasOwnCure({ reason, isRejectedRent }: OpenItem): boolean {
   return reason === 'BILL_OVERPAID' || (reason === 'NOT_PROPOSED' && isRejectedRent);
 }
 
 function Cure({
-  parts,
+  openItems,
   platformStationId,
   household,
 }: {
-  parts: readonly Part[];
+  openItems: readonly OpenItem[];
   platformStationId: string;
   household: string;
 }) {
   const { decisions: words, overpayments } = useTexts();
   const formats = useFormats();
-  const { reason, partnerOrgId, billYearMonth, partnerBillId, canBeSettled } = parts[0]!;
+  const { reason, partnerOrgId, billYearMonth, partnerBillId, canBeSettled } = openItems[0]!;
   const waiting = (useDecisions({ platformStationId }).data?.pages[0]?.items ?? []).filter(
     (one) =>
       isSettlement(one) &&
@@ -151,7 +151,7 @@ function Cure({
   const toBill = withQuery('/bills', { partnerOrgId, platformStationId, billYearMonth });
   if (reason !== 'BILL_OVERPAID') return <Link to={toBill}>{words.payOurAmount}</Link>;
   if (!canBeSettled) return <Link to={toBill}>{words.verifyFirst}</Link>;
-  const open = amount(totalOf(parts)).negated().minus(totalOf(waiting));
+  const open = amount(totalOf(openItems)).negated().minus(totalOf(waiting));
   return (
     <>
       {waiting.length === 0 ? null : (

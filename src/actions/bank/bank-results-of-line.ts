@@ -1,4 +1,4 @@
-/** Works out which reports a line of a statement needs, and which stations they hold (REC-6). It writes nothing. */
+/** Works out which bank results a line of a statement needs, and which stations they hold (REC-6). It writes nothing. */
 
 import { LINE_ROW, type Line, SEARCHED_DAYS, SUM_KEY } from '../../domain/bank/candidate.ts';
 import { toCents } from '../../domain/decimal-text.ts';

@@ -1,5 +1,5 @@
 /**
- * Ends the waiting reports of lines that are explained (REC-6). Such a report repeats the booked one that has its money.
+ * Ends the open bank results of lines that are explained (REC-6). Such a bank result repeats the booked one that has its money.
  * Without one, the statement itself shows that the money came back, or a refund has it.
  *
  * Protected by: the lock of the reconciliation, then versions, orders and guards.

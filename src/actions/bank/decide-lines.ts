@@ -176,7 +176,9 @@ export async function removeRule(store: Store, id: string, author: Author): Prom
   );
 }
 
-/** Removes a wrong file's lines with their matches and waiting reports. After an interruption, it is requested again. */
+/**
+ * Removes a wrong file's lines with their matches and open bank results. After an interruption, it is requested again.
+ */
 export async function removeStatement(
   store: Store,
   importId: string,

@@ -1,4 +1,4 @@
-/** A person who books a line's report, or the report that it repeats, has said what the line is (REC-6). */
+/** A person who books a line's bank result, or the bank result that it repeats, has said what the line is (REC-6). */
 import { type Match, total } from '../../domain/bank/candidate.ts';
 import { compareIds } from '../../domain/ids.ts';
 import { listEntriesBy, type StoredEntry } from '../../store/bank/journal.ts';
@@ -37,7 +37,7 @@ export async function matchBookedBankResults(tx: Transaction, all: StoredLine[])
   await saveMatches(tx, all[0]!.accountId, matches);
 }
 
-/** A line's report may repeat a result that a person has given months (RES-12). @returns the report of the first month */
+/** A line's bank result may repeat a result that a person has given months (RES-12). @returns the bank result of the first month */
 async function findAssigned(
   db: Db,
   lines: readonly StoredLine[],

@@ -1,6 +1,6 @@
 /**
- * Keeps a waiting report for each line with which the bank has moved a household's money unknown to the books (REC-6).
- * The reports hold their months. They end when a person decides them, or when their line is explained.
+ * Keeps an open bank result for each line with which the bank has moved a household's money unknown to the books (REC-6).
+ * The bank results hold their months. They end when a person decides them, or when their line is explained.
  *
  * Protected by: the lock of the reconciliation, then versions, orders and guards.
  */
@@ -158,7 +158,7 @@ async function lockBankResults(
   );
 }
 
-/** Gives the stored reports of the same bill, or with the same name. */
+/** Gives the stored bank results of the same bill, or with the same name. */
 type Beside = (bankResult: NewBankResult) => readonly StoredBankResult[];
 
 async function listBeside(db: Db, bankResults: readonly NewBankResult[]): Promise<Beside> {

@@ -104,7 +104,7 @@ async function takeBookings(tx: Transaction): Promise<NewEntry[]> {
         one.journaled === 0
           ? entryOf(accounts, 'EARLIER', one)
           : entryOf(accounts, 'EARLIER', { ...one, ...reversal });
-      // Without a date, no statement can be expected to show an imported payment. Any other comes from the bank's report.
+      // Without a date, no statement can be expected to show an imported payment. Any other comes from a bank result.
       return { ...line, matchId: one.paidTime === null && one.importId !== '0' ? '0' : null };
     }),
     ...refunds.map((one) => entryOf(accounts, 'REFUNDED', one)),

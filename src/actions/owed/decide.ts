@@ -1,6 +1,6 @@
 /**
  * A clerk asks for decisions about owners' accounts, or to undo one. Nothing counts until a second person has approved
- * it; only letting a part wait counts at once (OWE-6). The approval plans the decision again from the present books.
+ * it; only letting an open item wait counts at once (OWE-6). The approval plans the decision again from the present books.
  *
  * Protected by: the guards of the platform stations.
  */
@@ -148,7 +148,7 @@ const SAME_REQUEST = [
 async function saveRequest(tx: Transaction, terms: NewDecision): Promise<Outcome> {
   const standing = await listDecisionsAt(tx, [terms.platformStationId], ['PENDING', 'APPROVED']);
   const pending = standing.filter(({ status }) => status === 'PENDING');
-  // Letting parts wait is approved at once, and a later wait replaces an earlier one.
+  // Letting open items wait is approved at once, and a later wait replaces an earlier one.
   const lastWait = standing.findLast(({ kind, ownerId }) => kind === 'WAIT' && ownerId === terms.ownerId);
   const same = [pending, lastWait && isDeepStrictEqual(lastWait.parts, terms.parts) ? lastWait : []]
     .flat()

@@ -26,7 +26,7 @@ import { list, show } from '../route.ts';
 
 const SCOPE = { partnerOrgId: filter.partnerOrgId, projectCompanyId: filter.projectCompanyId };
 
-/** Handlers read these before the parts, so that an answer that is not behind has the latest parts. */
+/** Handlers read these before the open items, so that an answer that is not behind has the latest open items. */
 const stateFields = {
   isFilling: z.boolean().meta({
     description:

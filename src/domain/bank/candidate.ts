@@ -91,7 +91,7 @@ export const REPORTED_ISSUES: readonly (LineIssue | null)[] = [
 /** Lists are searched this far back for a line without a reference. */
 export const SEARCHED_DAYS = 92;
 
-/** The `fileRow` of a line's reports begins with this, and ends with the line's id. */
+/** The `fileRow` of a line's bank results begins with this, and ends with the line's id. */
 export const LINE_ROW = 'bank-line-';
 
 export function lineIdOf({ fileRow }: { readonly fileRow?: string | null }): string | null {

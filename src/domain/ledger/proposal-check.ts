@@ -3,8 +3,9 @@
  * person has approved the excess (AMT-4). It also finds the bills that are not due under a payment cycle (AMT-3).
  *
  * The check is made for one partner, one of our stations, and each period of owner and project company (AMT-10). It
- * takes the bills with an unpaid rest, oldest first, and compares each rest with two sums: what the period had earned
- * by the bill's month, and what it has earned by today. A bill that passes claims its rest, so later bills have less.
+ * takes the bills with an outstanding amount, oldest first, and compares each amount with two sums: what the period had
+ * earned by the bill's month, and what it has earned by today. A bill that passes claims its outstanding amount, so
+ * later bills have less.
  *
  * Examples are in yuan, and "100/130" is our rent of 100 with a proposal of 130. With 100/100 in July and 100/200 in
  * August, July passes, and August is held with an excess of 100.

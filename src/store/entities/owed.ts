@@ -28,7 +28,7 @@ export const OwedStation = defineTable({
   },
 });
 
-/** An open part of an owner's account. The columns are those of `Part`. */
+/** An open item of an owner's account. The columns are those of `OpenItem`. */
 export const StoredOpenItem = defineTable({
   name: 'StoredOpenItem',
   tableName: 'owed_part',

@@ -203,7 +203,7 @@ async function* listRangesOfCompanies(reader: Reader): AsyncGenerator<KeyRange> 
   for (const { projectCompanyId } of companies) yield { keys: [projectCompanyId], fromMonth };
 }
 
-/** No guard shows a change of such a report. */
+/** No guard shows a change of such a bank result. */
 async function listBankResultsWithoutStation(reader: Reader): Promise<string[]> {
   const rows = await reader.many(
     sql`SELECT ${pick(bankResult, 'id')} FROM ${bankResult.by('idx_unmatched_month')}

@@ -1,4 +1,4 @@
-/** Adds up the stored open parts, for the page of balances and for the inbox. Each sum reads one index (BAL-1, BAL-4). */
+/** Adds up the stored open items, for the page of balances and for the inbox. Each sum reads one index (BAL-1, BAL-4). */
 
 import { BANDS, dueMonthsOf, type OpenItemSum } from '../../domain/owed/balances.ts';
 import { BILLED_REASONS } from '../../domain/owed/bridge.ts';
@@ -38,7 +38,7 @@ export function shownReasonOf(of: Columns<'reason' | 'dueMonth'>, currentMonth: 
   return sql`IF(${of.dueMonth} > ${currentMonth} AND ${is(of.reason, REASONS_AFTER_DUE)}, 'NOT_DUE', ${of.reason})`;
 }
 
-/** Conditions on the alias `part`. */
+/** Conditions on the alias `openItem`. */
 export function isInScope({ partnerOrgId, projectCompanyId }: OpenItemScope): (Statement | null)[] {
   return [
     partnerOrgId === null ? null : sql`${openItem.partnerOrgId} = ${partnerOrgId}`,
@@ -68,7 +68,7 @@ export function sumOpenItems(db: Db, scope: OpenItemScope, currentMonth: string)
   );
 }
 
-/** The rent that we owe, by the month that earned it. No index has this month, so the parts themselves are read. */
+/** The rent that we owe, by the month that earned it. No index has this month, so the open items themselves are read. */
 export function sumRentByMonth(db: Db, scope: OpenItemScope) {
   return db.many(
     sql`SELECT ${openItem.billYearMonth.as('month')}, SUM(${openItem.amount}) ${AS.text('amount')}
@@ -88,7 +88,7 @@ export async function listPayingCompanies(db: Db, ids: readonly string[]) {
   );
 }
 
-/** Every view of Today asks for the open work. So with more parts than this, a count answers for a while. */
+/** Every view of Today asks for the open work. So with more open items than this, a count answers for a while. */
 export const WORK_IN_REQUEST_MAX = 2_000;
 const WORK_KEPT_MS = 60_000;
 const keptWork = new KeptCounts<OpenWork[]>();

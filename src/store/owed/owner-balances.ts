@@ -1,4 +1,4 @@
-/** Lists the owners who have open parts, in the order of our stations (BAL-2). */
+/** Lists the owners who have open items, in the order of our stations (BAL-2). */
 import { compareIds } from '../../domain/ids.ts';
 import { ownersOf } from '../../domain/overview/roof-periods.ts';
 import { reasonIn } from '../../domain/owed/accounts.ts';
@@ -28,7 +28,7 @@ const mapping = alias(StationMappingTable, 'm');
 const openItem = alias(StoredOpenItem, 'part');
 const stored = alias(OwedStation, 'w');
 
-/** An owner is listed if one of its parts fits all of these. */
+/** An owner is listed if one of its open items fits all of these. */
 export interface BalanceFilter extends OpenItemScope {
   readonly direction: Direction | null;
   readonly reason: OwedReason | null;
@@ -90,7 +90,7 @@ function isAfter({ platformStationId, ownerId }: AccountKey, after: AccountKey |
 }
 
 /**
- * All parts of the first stations that have a fitting one, each owner's oldest first. It is one statement, because a
+ * All open items of the first stations that have a fitting one, each owner's oldest first. It is one statement, because a
  * station that is calculated again between two would shorten the page, and so end an export early.
  */
 function listOpenItems(
@@ -150,7 +150,7 @@ const NO_NAMES = {
   platformStationName: null,
 };
 
-/** @returns a function that gives a part the names of its station and owner, the owner's last payment, and whether a decision waits */
+/** @returns a function that gives an open item the names of its station and owner, the owner's last payment, and whether a decision waits */
 async function readNames(db: Db, ids: readonly string[]) {
   const read = async <Row extends { readonly platformStationId: string | null }>(rows: Statement<Row>) =>
     Map.groupBy(ids.length === 0 ? [] : await db.many(rows), (row) => row.platformStationId);

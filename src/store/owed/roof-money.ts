@@ -99,7 +99,7 @@ async function listMoneyOfOrders(
   });
 }
 
-/** Earlier payments, and reports of payments that wait for a person. */
+/** Earlier payments, and bank results of payments that wait for a person. */
 async function listMoneyOutsideOrders(db: Pick<Db, 'many'>, isRead: IsRead): Promise<BookedPayment[]> {
   const earlierPayments = await db.many(
     sql`SELECT ${placeOf(earlier)}, ${pick(earlier, 'id', 'amount', 'paidTime', 'createTime', 'householdName', 'assumedOwners', 'paidTo')}

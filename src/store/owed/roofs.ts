@@ -1,6 +1,6 @@
 /**
  * Reads the books of stations, from which their owners' accounts follow (OWE-1). It reads bills and payments themselves,
- * not the stored parts. The caller holds the stations' guards, unless it only shows the result.
+ * not the stored open items. The caller holds the stations' guards, unless it only shows the result.
  */
 
 import { isPayableStatus } from '../../domain/ledger/payment-status.ts';

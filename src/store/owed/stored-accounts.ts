@@ -1,4 +1,4 @@
-/** Calculates the accounts of stations, and stores their open parts (OWE-8). The caller holds the stations' guards. */
+/** Calculates the accounts of stations, and stores their open items (OWE-8). The caller holds the stations' guards. */
 
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
@@ -142,7 +142,7 @@ export async function listOutdatedStations(
   const byStation = Map.groupBy(storedRows, (row) => row.platformStationId);
   return [...roofs].flatMap(([id, roof]) => {
     const { openItems, months } = rowsOf(id, roof);
-    // A carried rounding does not say in which month it arose, so it may stand in another part.
+    // A carried rounding does not say in which month it arose, so it may stand in another open item.
     if (!amount(roof.stored?.carried?.balance).isZero()) {
       const sum = (rows: readonly Compared[]) => sumOf(rows.map((row) => row.amount));
       return sum(openItems).equals(sum(byStation.get(id) ?? [])) ? [] : id;

@@ -10,7 +10,7 @@ const found = picked(StationMappingTable, 'found');
 const mapping = alias(StationMappingTable, 'm');
 const openItem = alias(StoredOpenItem, 'part');
 
-/** Up to so many parts name their stations. With more, testing each station fills a page soon. */
+/** Up to so many open items name their stations. With more, testing each station fills a page soon. */
 const FEW_ITEMS_MAX = 1_000;
 
 /** @param afterNo the partner's number of the last station of the page before */

@@ -1,4 +1,4 @@
-/** Inspection rule. Calculates the owners' accounts again, and compares them with the stored parts (OWE-11). */
+/** Inspection rule. Calculates the owners' accounts again, and compares them with the stored open items (OWE-11). */
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { OwedWalk } from '../../../store/entities/owed.ts';
 import { StationMappingTable } from '../../../store/entities/partner.ts';

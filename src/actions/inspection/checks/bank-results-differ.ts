@@ -1,4 +1,4 @@
-/** Inspection rule. Each report has one of four places, and the booked ones add up to the books (RES-1). */
+/** Inspection rule. Each bank result has one of four statuses, and the booked ones add up to the books (RES-1). */
 import { OrderBill } from '../../../store/entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../../store/entities/payment-result.ts';
 import { UnmatchedResult } from '../../../store/entities/unmatched-result.ts';
@@ -58,7 +58,7 @@ const BOOKED_SUM = sql`(SELECT COALESCE(SUM(IF(${is(other.outcome, 'PAID')}, ${o
 const EARLIER_AMOUNT = sql`(SELECT ${earlier.amount} FROM ${earlier.by('uk_earlier_payment')}
    WHERE ${isValidFor(earlier, { station: bankResult.platformStationId, month: bankResult.billYearMonth })})`;
 
-/** A bill that has only results of an earlier release lacks reports, so it is not added up. */
+/** A bill that has only results of an earlier release lacks bank results, so it is not added up. */
 function listDifferingBankResults(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
     sql`SELECT ${bankResult.id.as('targetId')}, ${TOTAL_COUNT}, ${pick(bankResult, 'status', 'outcome', 'amount')},

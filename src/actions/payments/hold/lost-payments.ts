@@ -1,6 +1,6 @@
 /**
- * Finds the months of the unknown payments that wait after a restore, and books those that fit (HLD-5). Each report is
- * decided in a transaction of its own, as if a clerk had done it by hand.
+ * Finds the months of the unknown payments that wait after a restore, and books those that fit (HLD-5). Each bank
+ * result is decided in a transaction of its own, as if a clerk had done it by hand.
  */
 
 import {
@@ -47,7 +47,7 @@ export async function planBankResult(
     findReferences(bankResult.namedAs!)[0] ?? bankResult.namedAs!,
   );
   const suspected = (await listHolds(db, [bankResult.id])).map((one) => one.platformStationId);
-  // The payee may have been lost too, and entered again since the report came.
+  // The payee may have been lost too, and entered again since the bank result came.
   const payees = await listPayeesEndingIn(
     db,
     suspected.length === 0 ? [bankResult.accountLastFour ?? ''] : [],

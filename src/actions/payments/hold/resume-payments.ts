@@ -1,4 +1,7 @@
-/** Ends the hold of payments (HLD-6). A report that comes a moment later still holds the stations that it fits (RES-8). */
+/**
+ * Ends the hold of payments (HLD-6). A bank result that comes a moment later still holds the stations that it fits
+ * (RES-8).
+ */
 
 import { type Operation, recordOperation } from '../../../store/audit/operation-audit.ts';
 import { lockReconciliation } from '../../../store/bank/accounts.ts';

@@ -23,7 +23,7 @@ export interface PayableMonth {
 
 export interface LostPayment {
   readonly bankResult: PlacedBankResult;
-  /** The other reports with its reference, or else with its name, and those of `mayBeSamePayment`. */
+  /** The other bank results with its reference, or else with its name, and those of `mayBeSamePayment`. */
   readonly others: readonly PlacedBankResult[];
   /** Of the stations that it fits, oldest first. */
   readonly months: readonly PayableMonth[];
@@ -47,7 +47,7 @@ export function planLostPayment(payment: LostPayment): LostPaymentPlan {
   return { verdict: runs.length === 1 ? 'FITS' : 'OLDEST_FITS', months: first };
 }
 
-/** For two reports of one station. A bank may give the reference in one of its exports, and not in another. */
+/** For two bank results of one station. A bank may give the reference in one of its exports, and not in another. */
 export function mayBeSamePayment(one: PlacedBankResult, other: PlacedBankResult): boolean {
   const lacksReference = [one, other].some(
     ({ namedAs }) => namedAs !== null && findReferences(namedAs).length === 0,
@@ -90,7 +90,9 @@ function namesOtherMonth(one: PlacedBankResult, other: PlacedBankResult): boolea
 
 const stationOf = (month: PayableMonth): string => `${month.partnerOrgId}/${month.platformStationId}`;
 
-/** The runs of a station's payable months that have the report's payee and sum, and the months that its row names. */
+/**
+ * The runs of a station's payable months that have the bank result's payee and sum, and the months that its row names.
+ */
 function listFittingRuns({ bankResult, months }: LostPayment): PayableMonth[][] {
   const { accountLastFour, bankReason, namedAs } = bankResult;
   const [reference] = findReferences(namedAs!);

@@ -15,10 +15,10 @@ export const HOLD_CAUSE_WORDS: Readonly<Record<HoldCause, Text>> = {
   },
 };
 
-/** Stands as the bank's reason in the report of a pending row (HLD-4). */
+/** Stands as the bank's reason in the bank result of a pending row (HLD-4). */
 export const NO_RESULT_YET = '尚无最终结果 / No final result yet';
 
-/** The verdicts on reports of unknown payments, each with its next step (HLD-5). */
+/** The verdicts on bank results of unknown payments, each with its next step (HLD-5). */
 export const LOST_PAYMENT_WORDS = {
   FITS: { en: 'Exact match', zh: '完全吻合' },
   OLDEST_FITS: { en: 'Several months match; the oldest are shown', zh: '多个账期吻合，所列为最早的账期' },

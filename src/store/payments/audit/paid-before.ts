@@ -91,7 +91,7 @@ const inFormerOrder = (isOfMonths: Statement, counts: Statement): Finder => ({
     IF(${IS_FAILURE}, ${MATCHED_DAY}, NULL) ${AS.textOrNull('matchedDay')}`,
 });
 
-/** A report that was booked before its dismissal has a reversal. */
+/** A bank result that was booked before its dismissal has a reversal. */
 const IS_DISMISSED = sql`${isDismissedByPerson(bankResult)} AND ${is(bankResult.outcome, ['PAID', 'UNCLEAR'])}
   AND ${bankResult.bookedEventId} IS NULL`;
 
