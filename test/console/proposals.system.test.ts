@@ -136,7 +136,7 @@ describe('console: a quarterly partner with proposals', () => {
   }
 
   async function verifyListed(count: number): Promise<void> {
-    await page.getByRole('checkbox').first().check();
+    await page.getByRole('table').getByRole('checkbox').first().check();
     await button(`核对所选的 ${count} 张…`).click();
     await dialog().getByRole('columnheader', { name: '拟付租金' }).waitFor();
     await settle(page);
