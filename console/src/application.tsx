@@ -6,7 +6,7 @@ import enLocale from 'antd/locale/en_GB';
 import zhLocale from 'antd/locale/zh_CN';
 import dayjs from 'dayjs';
 import 'dayjs/locale/zh-cn';
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { RouterProvider } from 'react-router/dom';
 import { queryClient } from './api/query-client.ts';
 import { useMode } from './mode.ts';
@@ -24,7 +24,8 @@ export function Application() {
   const [language, setLanguage] = useState<Language>(readLanguage);
   const [mode, setMode] = useMode();
   const theme = useMemo(() => themeFor(mode), [mode]);
-  useEffect(() => {
+  // The page's language changes together with its texts, not a moment later.
+  useLayoutEffect(() => {
     document.documentElement.lang = LOCALES[language];
     dayjs.locale(language === 'zh' ? 'zh-cn' : 'en');
   }, [language]);

@@ -5,7 +5,7 @@ import { Link, Outlet } from 'react-router';
 import { ManualLink } from '../manual/manual-link.tsx';
 import { DemoGuide } from '../overview/demo-guide.tsx';
 import { HoldBanner } from '../payments/hold/hold-banner.tsx';
-import { useLanguage, useTexts } from '../texts/language.ts';
+import { LOCALES, useLanguage, useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 import { Menu, Views } from './menu.tsx';
 import { useColourMode } from './mode-context.ts';
@@ -37,11 +37,12 @@ function Preferences() {
   const { language, texts, choose } = useLanguage();
   const colours = useColourMode();
   const dark = colours.mode === 'dark';
+  const other = language === 'zh' ? 'en' : 'zh';
   return (
     <Flex gap={4}>
       <ManualLink />
-      <Button type="text" icon={<GlobalOutlined />} onClick={() => choose(language === 'zh' ? 'en' : 'zh')}>
-        {texts.shell.otherLanguage}
+      <Button type="text" icon={<GlobalOutlined />} onClick={() => choose(other)}>
+        <span lang={LOCALES[other]}>{texts.shell.otherLanguage}</span>
       </Button>
       <Tooltip title={texts.shell.theme}>
         <Button

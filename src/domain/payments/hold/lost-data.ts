@@ -91,8 +91,8 @@ export const LOST_DATA: Readonly<Record<string, Record<'what' | 'todo', Text>>> 
       en:
         'Enter the payment stops, earlier payments, settlements, templates and ' +
         'approvals again. Do not resubmit a lost order: steps 3 and 4 book its ' +
-        'payments. An API client resends its results with the same eventId.',
-      zh: '前五项重新录入。丢失的付款单不要重新提交，其付款在第 3、4 步入账。程序用原 eventId 重发结果。',
+        'payments. An API client resends its results with the same event id (eventId).',
+      zh: '前五项重新录入。丢失的付款单不要重新提交，其付款在第 3、4 步入账。程序用原事件编号（eventId）重发结果。',
     },
   },
   bank: {
