@@ -14,6 +14,7 @@ import {
   startConsoleWorld,
   type Visit,
 } from '../support/browser/console-world.ts';
+import { listPageRules, printPages } from '../support/browser/printing.ts';
 import { Mappings } from '../support/database/tables.ts';
 import { changeRow, makeMapping, makePartner } from '../support/rows/factory.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
@@ -154,6 +155,8 @@ describe('a roof in the console', function () {
     expect(printed).to.match(/2026年2月10日\s+2025年12月\s+付款\s+张三.*2026年实收合计\s+¥110\.00/s);
     expect(printed).to.not.match(/李四|2026年1月|¥220/);
     expect(await page.title()).to.contain('李四');
+    expect(await listPageRules(page)).to.deep.equal(['@page']);
+    expect(await printPages(page, 'owner-sheet')).to.deep.equal(['A4 portrait']);
   });
 
   it('ROF-1 a station without a mapping says so', async () => {

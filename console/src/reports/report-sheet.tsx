@@ -4,6 +4,7 @@ import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import { shanghaiTime } from '../../../src/domain/month.ts';
 import { madeText } from '../../../src/domain/reports/report-rows.ts';
+import { usePaper } from '../parts/use-paper.ts';
 import { useTitleInPrint } from '../parts/use-title-in-print.ts';
 import { useLanguage, useTexts } from '../texts/language.ts';
 import '../parts/sheet.css';
@@ -21,6 +22,7 @@ interface SheetProps {
 export function ReportSheet({ title, madeTime, isLandscape = false, className = '', children }: SheetProps) {
   const { language } = useLanguage();
   useTitleInPrint(title);
+  usePaper(isLandscape ? 'landscape' : 'portrait');
   return (
     <section
       className={`sheet report ${isLandscape ? 'landscape' : ''} ${className}`}

@@ -9,6 +9,7 @@ import type { Roof, RoofTransfer } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath, transferTrailPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
+import { usePaper } from '../../parts/use-paper.ts';
 import { useTitleInPrint } from '../../parts/use-title-in-print.ts';
 import { useTexts } from '../../texts/language.ts';
 import '../../parts/sheet.css';
@@ -33,6 +34,7 @@ export function OwnerSheet({ roof, owner, year }: { roof: Roof; owner: Owner; ye
   const months = useOwnerMonths()(owner);
   const title = words.sheet(owner.householdName ?? words.noName, year);
   useTitleInPrint(title);
+  usePaper('printersOwn');
   const isShown = (one: { ownerId: string; year: string }) =>
     one.ownerId === owner.ownerId && (year === null || one.year === year);
   const totals = roof.years.filter(isShown);

@@ -11,6 +11,7 @@ import { Amount } from '../../parts/amount.tsx';
 import { LinkButton } from '../../parts/link-button.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { Page } from '../../parts/page.tsx';
+import { usePaper } from '../../parts/use-paper.ts';
 import { useTexts } from '../../texts/language.ts';
 import { accountText } from '../accounts/kept-accounts.tsx';
 import '../../parts/sheet.css';
@@ -58,6 +59,7 @@ export function ChecklistPage() {
 function Sheet({ title, files }: { title: string; files: Files }) {
   const { checklist: words } = useTexts();
   const formats = useFormats();
+  usePaper('printersOwn');
   const accounts = [...Map.groupBy(files, ({ folder, batch }) => folder + batch.projectCompanyId)].sort(
     ([one], [other]) => one.localeCompare(other, 'zh', { numeric: true }),
   );
