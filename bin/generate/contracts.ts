@@ -46,7 +46,8 @@ function describeDownloads(): string[] {
       // The `Content-Disposition` header for Chinese has the file names of both languages.
       const files = decodeURIComponent(dispositionOf(list.name, null, 'csv', 'zh'));
       const headings = LANGUAGES.map((language) => list.columns.map(({ heading }) => heading[language]));
-      return `GET ${path}${indented([files, ...[list.columns.map(({ field }) => field), ...headings].map((row) => row.join(', '))])}`;
+      const fields = list.columns.map(({ field, isDate }) => (isDate ? `${field} (date)` : field));
+      return `GET ${path}${indented([files, ...[fields, ...headings].map((row) => row.join(', '))])}`;
     })
     .sort();
 }

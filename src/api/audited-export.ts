@@ -12,6 +12,7 @@ import { sendTable } from './serve-list.ts';
 export const EXPORT_FILTERS = {
   format: filter.oneOf(['xlsx', 'csv'], 'Default: xlsx.'),
   lang: filter.oneOf(LANGUAGES, 'The language of the headings.'),
+  dateCells: filter.dateCells,
   stationSelection: filter.stationSelection,
 };
 
@@ -21,6 +22,8 @@ interface AuditedTable<Name extends string> {
   readonly amounts: readonly NoInfer<Name>[];
   /** The columns of numbers that are no amounts. They have the format Text, so that a spreadsheet does not round them. */
   readonly identifiers?: readonly NoInfer<Name>[];
+  /** The columns of days and times. */
+  readonly dates?: readonly NoInfer<Name>[];
   readonly audit: Pick<Operation, 'action' | 'target' | 'after'>;
   read(
     cursor: string | null,
@@ -31,8 +34,8 @@ interface AuditedTable<Name extends string> {
 export async function sendAuditedTable<Name extends string>(
   db: Db,
   call: Call,
-  { format, lang, stationSelection }: FilterValues<typeof EXPORT_FILTERS>,
-  { name, headings, amounts, identifiers = [], audit, read }: AuditedTable<Name>,
+  { format, lang, dateCells, stationSelection }: FilterValues<typeof EXPORT_FILTERS>,
+  { name, headings, amounts, identifiers = [], dates = [], audit, read }: AuditedTable<Name>,
 ): Promise<void> {
   if (stationSelection !== null) await requireStationList(db, stationSelection);
   const language = setLanguage(call.response, lang ?? call.language);
@@ -44,6 +47,7 @@ export async function sendAuditedTable<Name extends string>(
     headings: columns.map((column) => headings[column][language]),
     hasAmounts: columns.map((column) => amounts.includes(column)),
     textColumns: columns.flatMap((column, at) => (identifiers.includes(column) ? at : [])),
+    dateColumns: columns.flatMap((column, at) => (dateCells && dates.includes(column) ? at : [])),
     async read(cursor) {
       const page = await read(cursor, language);
       // Before the first byte, so that an interrupted download is recorded too.

@@ -78,6 +78,7 @@ export const filter = {
   time,
   oneOf,
   flag,
+  dateCells: flag('True: an XLSX file has days and times as date cells, in Shanghai time. Default: as text.'),
   hideNotDue: flag(
     'True: a bill that the partner has not sent is listed only if it is late: its month has ended, and is due by the payment cycle.',
   ),
@@ -111,7 +112,8 @@ export function readQuery<Spec extends Filters>(request: Request, spec: Spec): F
   return readFilterValues(request, spec);
 }
 
-function readFilterValues<Spec extends Filters>(request: Request, spec: Spec): FilterValues<Spec> {
+/** Reads only these parameters, and refuses no other. */
+export function readFilterValues<Spec extends Filters>(request: Request, spec: Spec): FilterValues<Spec> {
   return Object.fromEntries(
     Object.entries(spec).map(([name, schema]) => [name, readFilter(request, name, schema)]),
   ) as FilterValues<Spec>;

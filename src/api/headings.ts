@@ -10,6 +10,8 @@ export interface Column {
   readonly heading: Text;
   /** An XLSX file stores amounts as numbers. */
   readonly isAmount: boolean;
+  /** It has days or times. A list sets this itself if the schema of its item says so. */
+  readonly isDate?: boolean;
   /** The cell is empty if this other field is null. */
   readonly emptyWithout?: string;
 }

@@ -39,8 +39,10 @@ import type { DiskReader } from '../telemetry/disk.ts';
 import { getOperator } from './access/authenticate.ts';
 import type { SessionKeys } from './access/session.ts';
 import type { Operator } from './access/signed-in.ts';
+import { isDateField } from './date-fields.ts';
 import { cursor, namedSchema } from './fields.ts';
 import { type Filters, type FilterValues, readFilters, readQuery } from './filters.ts';
+import { columnOf } from './headings.ts';
 import { answerLate } from './late-answers.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
@@ -203,7 +205,11 @@ export function list<
     >;
   },
 ): Route<Address, Page<Item, Extra>> {
-  const { filters = {} as Query, extra = {} as Extra, item, file, pageSizes } = parts;
+  const { filters = {} as Query, extra = {} as Extra, item, pageSizes } = parts;
+  const columns = parts.file.columns
+    .map(columnOf)
+    .map((one) => ({ isDate: isDateField(item, one.field), ...one }));
+  const file = { ...parts.file, columns };
   const page = z.strictObject({ ...extra, items: z.array(item), nextCursor: cursor }) as Page<Item, Extra>;
   const serve = (context: Context) =>
     serveList(context.store, {
@@ -213,7 +219,15 @@ export function list<
       read: (filter, wanted, request, language) =>
         parts.read(context as ContextWith<Needed>, filter, wanted, callOf(parts, request.res!, language)),
     });
-  return { ...parts, address, role: 'viewer', paged: true, answer: namedSchema(parts.pageName, page), serve };
+  return {
+    ...parts,
+    file,
+    address,
+    role: 'viewer',
+    paged: true,
+    answer: namedSchema(parts.pageName, page),
+    serve,
+  };
 }
 
 /** A read whose answer is a file. The handler sends it through `call.response`. By default, every user may call it. */

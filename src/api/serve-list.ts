@@ -10,13 +10,13 @@ import { type Cell, writeCsv } from '../files/write/csv.ts';
 import { EXPORT_TYPES, type ExportFormat } from '../files/write/formats.ts';
 import { safeName } from '../files/write/names.ts';
 import { ClientDisconnectedError } from '../files/write/write.ts';
-import { writeXlsx } from '../files/write/xlsx.ts';
+import { type SheetLayout, writeXlsx } from '../files/write/xlsx.ts';
 import { languageOf, setLanguage } from '../http/language.ts';
 import { malformed, readLimit, readText } from '../http/query.ts';
 import type { Db } from '../store/db.ts';
 import { findPartner } from '../store/partners/partners.ts';
 import { type ColumnWords, readCell } from './cells.ts';
-import { type Filters, type FilterValues, readFilters } from './filters.ts';
+import { type Filters, type FilterValues, filter, readFilters, readFilterValues } from './filters.ts';
 import { columnOf, type ExportColumn } from './headings.ts';
 import { readOneOf } from './list-parameters.ts';
 import { requireStationList } from './refusals.ts';
@@ -69,7 +69,8 @@ export interface ListDefinition<Spec extends Filters> extends ListFile {
 export function serveList<Spec extends Filters>(db: Db, list: ListDefinition<Spec>): RequestHandler {
   const columns = list.columns.map(columnOf);
   return async (request, response) => {
-    const given = readFilters(request, list.filters, ['format', 'lang']);
+    const given = readFilters(request, list.filters, ['format', 'lang', 'dateCells']);
+    const { dateCells } = readFilterValues(request, { dateCells: filter.dateCells });
     const format = readOneOf(request, 'format', Object.keys(EXPORT_TYPES) as ExportFormat[]);
     const language = readLanguage(request);
     // Many lists can be filtered by a saved station list.
@@ -90,6 +91,7 @@ export function serveList<Spec extends Filters>(db: Db, list: ListDefinition<Spe
         language,
         headings: columns.map(({ heading }) => heading[language]),
         hasAmounts: columns.map(({ isAmount }) => isAmount),
+        dateColumns: columns.flatMap(({ isDate }, at) => (dateCells && isDate ? at : [])),
         read: (after) => list.read(given, { cursor: after, limit: EXPORT_PAGE_SIZE }, request, language),
         cellsOf: (item) =>
           columns.map(({ field, emptyWithout }) =>
@@ -112,17 +114,13 @@ const WHOLE_LIST = {
 
 let runningExports = 0;
 
-export interface TableToSend<Item> {
+export interface TableToSend<Item> extends SheetLayout {
   readonly name: Text;
   /** It becomes part of the file's name. */
   readonly month?: string | null;
   readonly format: ExportFormat;
   readonly language: Language;
   readonly headings: readonly string[];
-  readonly hasAmounts?: readonly boolean[];
-  /** The positions of the columns that a workbook formats as text. */
-  readonly textColumns?: readonly number[];
-  readonly sheetName?: string | undefined;
   read(
     cursor: string | null,
   ): Promise<{ readonly items: readonly Item[]; readonly nextCursor: string | null }>;
@@ -141,8 +139,7 @@ export async function sendTable<Item>(response: Response, table: TableToSend<Ite
       'Content-Type': format === 'csv' ? 'text/csv; charset=utf-8' : EXPORT_TYPES[format],
       'Content-Disposition': dispositionOf(table.name, table.month ?? null, format, language),
     });
-    if (format === 'xlsx')
-      await writeXlsx(response, headings, rows, table.hasAmounts, table.sheetName, table.textColumns);
+    if (format === 'xlsx') await writeXlsx(response, headings, rows, table);
     else {
       await writeCsv(response, headings, rows);
       response.end();

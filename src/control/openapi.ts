@@ -6,6 +6,7 @@
 import { z } from 'zod';
 import { COOKIE_NAME } from '../api/access/session.ts';
 import { components } from '../api/fields.ts';
+import { filter } from '../api/filters.ts';
 import { type Route, rolesOf } from '../api/route.ts';
 import { ROUTES } from '../api/routes.ts';
 import { EXPORT_TYPES } from '../files/write/formats.ts';
@@ -98,16 +99,18 @@ const FILE_CONTENT: Json = Object.fromEntries(
 
 function parametersOf({ address, filters = {}, paged = false, file }: Route): Json[] {
   const inPath = parseAddress(address).parameterNames.map(pathParameter);
-  const inQuery = Object.entries(filters).map(([name, filter]) => {
-    const { description = '', ...schema } = jsonSchema(filter);
-    return query(name, String(description), schema);
-  });
+  const inQuery = Object.entries(filters).map(([name, one]) => filterParameter(name, one));
   return [
     ...inPath,
     ...inQuery,
     ...(paged ? paging() : []),
     ...(file === undefined ? [] : exportParameters()),
   ];
+}
+
+function filterParameter(name: string, given: z.ZodType): Json {
+  const { description = '', ...schema } = jsonSchema(given);
+  return query(name, String(description), schema);
 }
 
 const exportParameters = (): Json[] => [
@@ -119,4 +122,5 @@ const exportParameters = (): Json[] => [
     type: 'string',
     enum: ['en', 'zh'],
   }),
+  filterParameter('dateCells', filter.dateCells),
 ];

@@ -115,6 +115,36 @@ describe('control: exports', () => {
     });
   });
 
+  it('CON-3 times are date cells only on request, and a name that looks like a day stays text', async () => {
+    await makePartner(testStore.store, { name: '2026-10-01', create_time: '2026-09-30 16:30:00' });
+    const path = '/partners?search=2026-10-01&lang=en';
+    const rowOf = async (query: string) =>
+      (await readXlsx(Buffer.from(await (await download(`${path}&format=xlsx${query}`)).arrayBuffer())))[0]!
+        .data[1]!;
+    const [released, withDates] = [await rowOf(''), await rowOf('&dateCells=true')];
+    expect(released).to.include('2026-10-01').and.include('2026-10-01 00:30:00');
+    expect(withDates).to.deep.equal(
+      released.map((cell) => (cell === '2026-10-01 00:30:00' ? new Date('2026-10-01T00:30:00Z') : cell)),
+    );
+    const csvOf = async (query: string) => (await download(`${path}&format=csv${query}`)).text();
+    expect(await csvOf('&dateCells=true')).to.equal(await csvOf(''));
+    expect((await download(`${path}&format=xlsx&dateCells=yes`)).status).to.equal(400);
+  });
+
+  it('CON-3 each file that the console’s export button offers accepts its request for date cells', async () => {
+    const files = [
+      'import-kinds/stations/template',
+      'household-ledger',
+      'payment-journal/tax-list',
+      'reports/cash-forecast/file',
+      'reports/accounting-summary/file',
+    ];
+    for (const path of files) {
+      const answer = await download(`/${path}?format=xlsx&lang=zh&dateCells=true`);
+      expect(await readXlsx(Buffer.from(await answer.arrayBuffer())), path).to.have.length(1);
+    }
+  });
+
   it('CON-3 a station number that looks like an amount stays text in an XLSX file', async () => {
     const other = await makePartner(testStore.store);
     await makeMapping(testStore.store, other.partnerOrgId, { partner_station_no: '123.40' });
@@ -132,7 +162,10 @@ describe('control: exports', () => {
       yield [['99999999999999.99']];
     }
     const output = new PassThrough();
-    const [file] = await Promise.all([buffer(output), writeXlsx(output, headings, pages(), [true])]);
+    const [file] = await Promise.all([
+      buffer(output),
+      writeXlsx(output, headings, pages(), { hasAmounts: [true] }),
+    ]);
     const [first, ...rows] = (await readXlsx(file))[0]!.data;
     expect(first).to.deep.equal(headings);
     expect(rows.map(([cell]) => cell)).to.deep.equal(['<a> &amp; b', '\ufffd', 7, '99999999999999.99']);
@@ -141,7 +174,10 @@ describe('control: exports', () => {
   it('CON-3 an XLSX file has bold headings that stay visible, and amounts with two decimals', async () => {
     const output = new PassThrough();
     const pages = ReadableStream.from([[['9999999999999.99', '1.5', '', null, 0]]]);
-    const [file] = await Promise.all([buffer(output), writeXlsx(output, ['Rent'], pages, [true, true])]);
+    const [file] = await Promise.all([
+      buffer(output),
+      writeXlsx(output, ['Rent'], pages, { hasAmounts: [true, true] }),
+    ]);
     expect((await readXlsx(file))[0]!.data[1]).to.deep.equal([9999999999999.99, '1.5', null, null, 0]);
     const parts: Record<string, string> = {};
     const zip = await fromBufferPromise(file, { lazyEntries: true });

@@ -203,6 +203,18 @@ describe('stations: export, edit and import of the ledger', function () {
     });
   });
 
+  it('REG-11 an export with date cells changes and asks nothing', async () => {
+    const roof = { partners: 2, isSold: false, hasDefaultCompany: true, note: null };
+    const township = await addRoofs(Object.keys(PLANS).map(() => roof));
+    for (const lang of ['zh', 'en']) {
+      const { bytes, cells } = await downloadLedger(world.plane, { township, lang, dateCells: 'true' });
+      // A workbook stores 15 March 2019 and 14 March 2039 as these numbers.
+      const periods = cells.map((row) => [row[COLUMNS.indexOf('firstDay')], row[COLUMNS.indexOf('lastDay')]]);
+      expect(periods).to.deep.include([43_539, 50_843]);
+      await expectUnchanged(bytes);
+    }
+  });
+
   it('REG-11 the columns of identifiers, and their cells, have the format Text', async () => {
     const lines = ['电站编号,户主姓名,乡镇,联系电话,合同编号', `TEXT1,苗秋兰,TEXT,${PHONE},007`];
     await imports.run('kind=stations&answers=review', lines.join('\n'));

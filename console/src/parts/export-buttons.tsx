@@ -21,7 +21,11 @@ export function ExportButtons({ label, also = [], ...first }: ExportProps) {
   const itemsOf = ({ list, filters }: ExportedList, prefix = '') =>
     Object.entries({ xlsx: 'Excel', csv: 'CSV' }).map(([format, name]) => ({
       key: `${prefix}${format}`,
-      label: <a href={withQuery(`/admin/api/v1/${list}`, { ...filters, format, lang })}>{prefix + name}</a>,
+      label: (
+        <a href={withQuery(`/admin/api/v1/${list}`, { ...filters, format, lang, dateCells: 'true' })}>
+          {prefix + name}
+        </a>
+      ),
     }));
   const items = [...itemsOf(first), ...also.flatMap((one) => itemsOf(one, `${one.name} · `))];
   // Enter on an item of the menu does not follow the link within it.

@@ -20,7 +20,7 @@ export const ACCOUNT_AND_MONTH = {
 };
 
 export const BANK_COLUMNS = {
-  day: column('day', 'Bank’s date', '银行日期'),
+  day: { ...column('day', 'Bank’s date', '银行日期'), isDate: true },
   month: column('month', 'Month', '月份'),
   accountNo: column('accountNo', 'Paying account', '付款账户'),
   holder: column('holder', 'Holder', '户名'),

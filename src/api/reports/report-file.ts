@@ -11,7 +11,11 @@ import type { FilterValues } from '../filters.ts';
 import type { Call } from '../route.ts';
 import { sendTable } from '../serve-list.ts';
 
-export const FILE_FILTERS = { format: EXPORT_FILTERS.format, lang: EXPORT_FILTERS.lang };
+export const FILE_FILTERS = {
+  format: EXPORT_FILTERS.format,
+  lang: EXPORT_FILTERS.lang,
+  dateCells: EXPORT_FILTERS.dateCells,
+};
 
 export const madeTime = instant.meta({ description: 'When the report was generated.' });
 export const isBehind = z
@@ -27,13 +31,15 @@ export interface ReportFile {
   readonly headings: readonly Text[];
   /** The headings of the columns with amounts. */
   readonly amounts: readonly Text[];
+  /** The headings of the columns with days or times. */
+  readonly dates?: readonly Text[];
   readonly notes: readonly Text[];
   rowsIn(language: Language): Cell[][];
 }
 
 export function sendReportFile(
   call: Call,
-  { format, lang }: FilterValues<typeof FILE_FILTERS>,
+  { format, lang, dateCells }: FilterValues<typeof FILE_FILTERS>,
   file: ReportFile,
 ): Promise<void> {
   const language = setLanguage(call.response, lang ?? call.language);
@@ -48,6 +54,7 @@ export function sendReportFile(
     language,
     headings: columns.map((heading) => heading[language]),
     hasAmounts: columns.map((heading) => file.amounts.includes(heading)),
+    dateColumns: columns.flatMap((heading, at) => (dateCells && file.dates?.includes(heading) ? at : [])),
     read: async () => ({ items, nextCursor: null }),
     cellsOf: (row) => row,
   });

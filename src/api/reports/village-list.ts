@@ -115,6 +115,7 @@ const exportVillageList = download('GET /reports/village-list/file', {
         name: { en: `village-payments-${ending}`, zh: `村租金发放表-${ending}` },
         headings: VILLAGE_HEADINGS,
         amounts: ['paid', 'unpaid'],
+        dates: ['day'],
         audit: { action: 'VILLAGE_LIST_EXPORT', target: scope.village, after: auditStateOf(scope) },
         async read(cursor, language) {
           const { items, nextCursor, roofsLeftOut, ...page } = await readVillagePage(store, scope, cursor);

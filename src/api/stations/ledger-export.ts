@@ -32,6 +32,7 @@ export const exportLedger = download('GET /household-ledger', {
         'partnerStationNo',
         'platformStationId',
       ],
+      dates: ['firstDay', 'lastDay'],
       audit: { action: 'LEDGER_EXPORT', target: '*', after: { isMasked, ...scope } },
       read: (cursor, language) =>
         readLedgerPage(store, { ...query, search: null, inNames: false }, { language, isMasked }, cursor),

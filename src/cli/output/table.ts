@@ -1,7 +1,7 @@
 /** Formats rows as a table in which each column is as wide as its widest cell. Pure functions. */
+import { widthOf } from '../../domain/text-width.ts';
+
 const GAP = '  ';
-/** Characters that take two columns on a terminal. */
-const WIDE = /[\p{Script=Han}\u3000-\u303f\uff00-\uff60]/gu;
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const widths = head.map((title, column) =>
@@ -28,8 +28,4 @@ export function cutTo(text: string, width: number): string {
     cut += character;
   }
   return cut;
-}
-
-function widthOf(text: string): number {
-  return text.length + (text.match(WIDE)?.length ?? 0);
 }

@@ -82,6 +82,7 @@ export function paymentListTable(
     language,
     headings: names.map((name) => COLUMNS[name].heading[language]),
     hasAmounts: names.map((name) => name === 'amount'),
+    hasEqualWidths: true,
     async read() {
       // The generator keeps the position, so the cursor only says whether more follows.
       const { value, done } = await pages.next();

@@ -92,6 +92,7 @@ const showTrail = show('GET /reports/transfer-trail', {
 });
 
 const AMOUNT: Text = { en: 'Amount', zh: '金额' };
+const TIME: Text = { en: 'Time', zh: '时间' };
 const HEADINGS: readonly Text[] = [
   { en: 'Section', zh: '部分' },
   { en: 'Item', zh: '项目' },
@@ -99,7 +100,7 @@ const HEADINGS: readonly Text[] = [
   { en: 'Details', zh: '内容' },
   AMOUNT,
   { en: 'Person', zh: '操作人' },
-  { en: 'Time', zh: '时间' },
+  TIME,
   { en: 'Source', zh: '依据' },
 ];
 
@@ -120,6 +121,7 @@ const exportTrail = download('GET /reports/transfer-trail/file', {
       madeTime,
       headings: HEADINGS,
       amounts: [AMOUNT],
+      dates: [TIME],
       notes: [],
       rowsIn: (language) =>
         trail.facts.map(({ name, month, text, amount, actor, time, known }) => [
