@@ -3,7 +3,10 @@
  * each page is read with its own statement. So a slow download holds neither a database connection nor a long
  * transaction.
  */
+import { PassThrough, type Writable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import type { Request, RequestHandler, Response } from 'express';
+import type { LateFile } from '../domain/no-answer.ts';
 import { LANGUAGES, type Language, type Text } from '../domain/text.ts';
 import { RefusedError } from '../errors/errors.ts';
 import { type Cell, writeCsv } from '../files/write/csv.ts';
@@ -129,27 +132,44 @@ export interface TableToSend<Item> extends SheetLayout {
 
 /** Sends all pages as one file. */
 export async function sendTable<Item>(response: Response, table: TableToSend<Item>): Promise<void> {
-  const { format, language, headings } = table;
   if (runningExports >= EXPORTS_AT_ONCE_MAX) throw tooManyExports();
   runningExports += 1;
   try {
     // The first page is read before headers are sent, so that a failure can still be answered properly.
     const rows = readAllPages(await table.read(null), table);
-    response.set({
-      'Content-Type': format === 'csv' ? 'text/csv; charset=utf-8' : EXPORT_TYPES[format],
-      'Content-Disposition': dispositionOf(table.name, table.month ?? null, format, language),
-    });
-    if (format === 'xlsx') await writeXlsx(response, headings, rows, table);
-    else {
-      await writeCsv(response, headings, rows);
-      response.end();
-    }
+    response.set(headersOf(table));
+    await writeTable(response, table, rows);
   } catch (error) {
     // If the client closed the connection, this is no failure.
     if (!(error instanceof ClientDisconnectedError)) throw error;
   } finally {
     runningExports -= 1;
   }
+}
+
+/** Writes a small table into memory, for an answer that may come late. */
+export async function writeLateFile<Item>(table: TableToSend<Item>): Promise<LateFile> {
+  const output = new PassThrough();
+  const rows = readAllPages(await table.read(null), table);
+  const [bytes] = await Promise.all([buffer(output), writeTable(output, table, rows)]);
+  return { headers: headersOf(table), base64: bytes.toString('base64') };
+}
+
+async function writeTable<Item>(
+  output: Writable,
+  table: TableToSend<Item>,
+  rows: AsyncIterable<Cell[][]>,
+): Promise<void> {
+  if (table.format === 'xlsx') return writeXlsx(output, table.headings, rows, table);
+  await writeCsv(output, table.headings, rows);
+  output.end();
+}
+
+function headersOf<Item>({ name, month = null, format, language }: TableToSend<Item>): LateFile['headers'] {
+  return {
+    'Content-Type': format === 'csv' ? 'text/csv; charset=utf-8' : EXPORT_TYPES[format],
+    'Content-Disposition': dispositionOf(name, month, format, language),
+  };
 }
 
 /**

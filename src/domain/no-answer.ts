@@ -18,3 +18,9 @@ export interface LateAnswer {
   readonly progress: number | null;
   readonly ended: { readonly status: number; readonly body: unknown } | null;
 }
+
+/** The body of a late answer to a request for a file. */
+export interface LateFile {
+  readonly headers: Readonly<Record<'Content-Type' | 'Content-Disposition', string>>;
+  readonly base64: string;
+}

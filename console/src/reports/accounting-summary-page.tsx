@@ -15,10 +15,10 @@ import { type AccountingSummary, showAccountingSummaryOptions } from '../api/cli
 import { useProgress } from '../api/late-answers.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Page } from '../parts/page.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
+import { CalculatedExport } from './calculated-export.tsx';
 import {
   AmountCell,
   AmountHeadings,
@@ -44,7 +44,7 @@ export function AccountingSummaryPage() {
       actions={
         <>
           <RefreshButton query={query} />
-          <ExportButtons list="reports/accounting-summary/file" filters={{ month }} />
+          <CalculatedExport list="reports/accounting-summary/file" filters={{ month }} />
           <PrintButton disabled={!isReady(query)} />
         </>
       }

@@ -16,9 +16,9 @@ import { type CashForecast, showCashForecastOptions } from '../api/client.ts';
 import { useProgress } from '../api/late-answers.ts';
 import { useFormats } from '../formats.ts';
 import { roofPath } from '../links.ts';
-import { ExportButtons } from '../parts/export-buttons.tsx';
 import { Page } from '../parts/page.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
+import { CalculatedExport } from './calculated-export.tsx';
 import { CashChart } from './cash-chart.tsx';
 import {
   AmountCell,
@@ -46,7 +46,7 @@ export function CashForecastPage() {
       actions={
         <>
           <RefreshButton query={query} />
-          <ExportButtons list="reports/cash-forecast/file" filters={{}} />
+          <CalculatedExport list="reports/cash-forecast/file" filters={{}} />
           <PrintButton disabled={!isReady(query)} />
         </>
       }

@@ -6,6 +6,8 @@ export const reportSheet = (t: Say) => ({
   print: t('Print', '打印'),
   refresh: t('Generate again', '重新生成'),
   calculating: t('Generating the report…', '正在生成报表…'),
+  exporting: (percent: number) => t(`Exporting ${percent}%`, `正在导出 ${percent}%`),
+  exportFailed: t('The export failed. Try again.', '导出失败，请重试。'),
   inYuan: (title: string) => t(`${title} (CNY)`, `${title}（单位：元）`),
 });
 

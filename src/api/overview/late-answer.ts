@@ -17,7 +17,7 @@ export const showLateAnswer = show('GET /late-answers/{id}', {
       progress: z.number().nullable().meta({ description: 'From 0 to 1. Null: unknown.' }),
       ended: z.strictObject({ status: z.int(), body: z.unknown() }).nullable().meta({
         description:
-          'The response that the request would have received synchronously. It is kept for a minute. Null: the request is still running, so ask again.',
+          'The response that the request would have received synchronously. For a file, `body` has its `headers`, and its bytes as `base64`. It is kept for a minute. Null: the request is still running, so ask again.',
       }),
     }),
   ),

@@ -20,7 +20,14 @@ import { filter } from '../filters.ts';
 import { columnOf } from '../headings.ts';
 import { reportProgress } from '../late-answers.ts';
 import { download, show } from '../route.ts';
-import { described, FILE_FILTERS, isBehind, madeTime, sendReportFile } from './report-file.ts';
+import {
+  described,
+  FILE_FILTERS,
+  isBehind,
+  madeTime,
+  type ReportFile,
+  sendCalculatedFile,
+} from './report-file.ts';
 
 const MONTH = { month: filter.month('Default: the previous month.') };
 
@@ -77,29 +84,34 @@ const exportAccountingSummary = download('GET /reports/accounting-summary/file',
   id: 'exportAccountingSummary',
   summary: 'Export the accounting summary of a month',
   filters: { ...MONTH, ...FILE_FILTERS },
-  async send({ store }, call, query) {
-    const report = await readAccountingSummary(store, query.month);
-    const rowOf = (name: string, sums: AccountingSummary['total']) => [
-      name,
-      report.month,
-      ...FILE_COLUMNS.map(({ period, figure }) => sums[period][figure]),
-    ];
-    const amounts = FILE_COLUMNS.map(({ period, figure }) => ({
-      en: `${ACCOUNTING_WORDS[figure].en} (${PERIOD_WORDS[period].en.toLowerCase()})`,
-      zh: `${ACCOUNTING_WORDS[figure].zh}（${PERIOD_WORDS[period].zh}）`,
-    }));
-    await sendReportFile(call, query, {
-      ...report,
-      name: { en: 'accounting-summary', zh: '入账汇总' },
-      headings: [columnOf('projectCompanyName').heading, BANK_COLUMNS.month.heading, ...amounts],
-      amounts,
-      notes: [...listAccountingWarnings(report), ...ACCOUNTING_NOTES],
-      rowsIn: (language) => [
-        ...report.companies.map((one) => rowOf(one.projectCompanyName, one)),
-        rowOf(TOTAL[language], report.total),
-      ],
-    });
-  },
+  takesLong: true,
+  send: (context, call, query) =>
+    sendCalculatedFile(context, call, query, (onProgress) =>
+      readAccountingSummary(context.store, query.month, onProgress).then(fileOf),
+    ),
 });
 
 export const ACCOUNTING_SUMMARY_ROUTES = [showAccountingSummary, exportAccountingSummary] as const;
+
+function fileOf(report: AccountingSummary): ReportFile {
+  const rowOf = (name: string, sums: AccountingSummary['total']) => [
+    name,
+    report.month,
+    ...FILE_COLUMNS.map(({ period, figure }) => sums[period][figure]),
+  ];
+  const amounts = FILE_COLUMNS.map(({ period, figure }) => ({
+    en: `${ACCOUNTING_WORDS[figure].en} (${PERIOD_WORDS[period].en.toLowerCase()})`,
+    zh: `${ACCOUNTING_WORDS[figure].zh}（${PERIOD_WORDS[period].zh}）`,
+  }));
+  return {
+    ...report,
+    name: { en: 'accounting-summary', zh: '入账汇总' },
+    headings: [columnOf('projectCompanyName').heading, BANK_COLUMNS.month.heading, ...amounts],
+    amounts,
+    notes: [...listAccountingWarnings(report), ...ACCOUNTING_NOTES],
+    rowsIn: (language) => [
+      ...report.companies.map((one) => rowOf(one.projectCompanyName, one)),
+      rowOf(TOTAL[language], report.total),
+    ],
+  };
+}

@@ -19,7 +19,14 @@ import { reportProgress } from '../late-answers.ts';
 import { earlierWording } from '../released/earlier-wording.ts';
 import { releasedWord } from '../released/words.ts';
 import { download, show } from '../route.ts';
-import { described, FILE_FILTERS, isBehind, madeTime, sendReportFile } from './report-file.ts';
+import {
+  described,
+  FILE_FILTERS,
+  isBehind,
+  madeTime,
+  type ReportFile,
+  sendCalculatedFile,
+} from './report-file.ts';
 
 const figures = z.strictObject({
   toPay: described(
@@ -77,28 +84,33 @@ const exportCashForecast = download('GET /reports/cash-forecast/file', {
   id: 'exportCashForecast',
   summary: 'Export the cash forecast',
   filters: FILE_FILTERS,
-  async send({ store }, call, query) {
-    const report = await readCashForecast(store);
-    const amounts = [
-      ...CASH_FIGURES.map((name) => earlierWording(CASH_WORDS[name])),
-      ...report.months.map(sameText),
-    ];
-    await sendReportFile(call, query, {
-      ...report,
-      name: { en: 'cash-forecast', zh: '资金预测' },
-      headings: [columnOf('projectCompanyName').heading, BANK_COLUMNS.accountNo.heading, ...amounts],
-      amounts,
-      notes: [
-        ...(report.isBehind ? [IS_BEHIND] : []),
-        ...report.gaps.map(({ cause, roofs }) => gapText(cause, roofs)),
-        ...CASH_NOTES,
-      ],
-      rowsIn: (language) => rowsOf(report, language),
-    });
-  },
+  takesLong: true,
+  send: (context, call, query) =>
+    sendCalculatedFile(context, call, query, (onProgress) =>
+      readCashForecast(context.store, onProgress).then(fileOf),
+    ),
 });
 
 export const CASH_FORECAST_ROUTES = [showCashForecast, exportCashForecast] as const;
+
+function fileOf(report: CashForecastReport): ReportFile {
+  const amounts = [
+    ...CASH_FIGURES.map((name) => earlierWording(CASH_WORDS[name])),
+    ...report.months.map(sameText),
+  ];
+  return {
+    ...report,
+    name: { en: 'cash-forecast', zh: '资金预测' },
+    headings: [columnOf('projectCompanyName').heading, BANK_COLUMNS.accountNo.heading, ...amounts],
+    amounts,
+    notes: [
+      ...(report.isBehind ? [IS_BEHIND] : []),
+      ...report.gaps.map(({ cause, roofs }) => gapText(cause, roofs)),
+      ...CASH_NOTES,
+    ],
+    rowsIn: (language) => rowsOf(report, language),
+  };
+}
 
 /** Only an account that several companies share has a row of its own. */
 function rowsOf({ accounts, total }: CashForecastReport, language: Language): Cell[][] {

@@ -8,8 +8,9 @@ import { setLanguage } from '../../http/language.ts';
 import { EXPORT_FILTERS } from '../audited-export.ts';
 import { instant, money } from '../fields.ts';
 import type { FilterValues } from '../filters.ts';
-import type { Call } from '../route.ts';
-import { sendTable } from '../serve-list.ts';
+import { answerLate, reportProgress } from '../late-answers.ts';
+import type { Call, Context } from '../route.ts';
+import { sendTable, type TableToSend, writeLateFile } from '../serve-list.ts';
 
 export const FILE_FILTERS = {
   format: EXPORT_FILTERS.format,
@@ -37,16 +38,43 @@ export interface ReportFile {
   rowsIn(language: Language): Cell[][];
 }
 
-export function sendReportFile(
-  call: Call,
-  { format, lang, dateCells }: FilterValues<typeof FILE_FILTERS>,
-  file: ReportFile,
+type FileQuery = FilterValues<typeof FILE_FILTERS>;
+
+export function sendReportFile(call: Call, query: FileQuery, file: ReportFile): Promise<void> {
+  return sendTable(
+    call.response,
+    tableOf(file, query, setLanguage(call.response, query.lang ?? call.language)),
+  );
+}
+
+/**
+ * Sends a report that takes long to calculate, and shows its progress to a client that accepts a late answer (CON-67).
+ * Such an answer is kept in Redis, so the file must be small and have no household's data.
+ */
+export async function sendCalculatedFile(
+  context: Context,
+  { response, language: usual }: Call,
+  query: FileQuery,
+  calculate: (onProgress: (share: number) => void) => Promise<ReportFile>,
 ): Promise<void> {
-  const language = setLanguage(call.response, lang ?? call.language);
+  const language = setLanguage(response, query.lang ?? usual);
+  const work = calculate((share) => reportProgress(response, share)).then((file) =>
+    writeLateFile(tableOf(file, query, language)),
+  );
+  if (await answerLate(context, response, work)) return;
+  const { headers, base64 } = await work;
+  response.set(headers).end(Buffer.from(base64, 'base64'));
+}
+
+function tableOf(
+  file: ReportFile,
+  { format, dateCells }: FileQuery,
+  language: Language,
+): TableToSend<Cell[]> {
   const { headings: columns } = file;
   const notes = listNoteTexts(file.madeTime, file.notes, language).map((note) => [note]);
   const items = [...file.rowsIn(language), ...notes].map((row) => columns.map((_, at) => row[at] ?? null));
-  return sendTable(call.response, {
+  return {
     name: file.name,
     month: file.month,
     sheetName: file.name[language],
@@ -57,7 +85,7 @@ export function sendReportFile(
     dateColumns: columns.flatMap((heading, at) => (dateCells && file.dates?.includes(heading) ? at : [])),
     read: async () => ({ items, nextCursor: null }),
     cellsOf: (row) => row,
-  });
+  };
 }
 
 /** The first is empty, so that a spreadsheet does not sort or filter the notes with the table. */
