@@ -50,7 +50,10 @@ export function JournalPage() {
   useReloadOnChange(totals.data === undefined ? null : `${totals.data.isComplete}`);
   const ofHolder = { ...scope, holder };
   const isClerk = useMe()?.roles.includes('clerk');
-  const taxList = { name: words.withIdNumbers, list: 'payment-journal/tax-list', filters: ofHolder };
+  const taxLists = [
+    { name: words.taxListOfMonth, filters: { paidMonth: month, projectCompanyId, holder } },
+    { name: words.taxListOfYear, filters: ofHolder },
+  ].map((one) => ({ ...one, list: 'payment-journal/tax-list' }));
   const ofLines = {
     ...ofHolder,
     ...(only === 'ofOtherMonths' && { month: undefined, bookedMonth: month }),
@@ -63,11 +66,7 @@ export function JournalPage() {
       title={words.journal}
       about={words.journalAbout}
       actions={
-        <ExportButtons
-          list={`payment-journal${list}`}
-          filters={filters}
-          also={view === 'holders' && isClerk ? [taxList] : []}
-        />
+        <ExportButtons list={`payment-journal${list}`} filters={filters} also={isClerk ? taxLists : []} />
       }
     >
       <div className="filters">

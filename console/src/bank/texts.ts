@@ -199,7 +199,8 @@ export const reconciliation = (t: Say, language: Language) => ({
   wholeMonths: t('Yes, whole months', '是整月的流水'),
   checkAgain: t('Save and check again', '保存并重新检查'),
   journal: t('Payment journal', '付款日记账'),
-  withIdNumbers: t('With ID numbers', '含身份证号'),
+  taxListOfMonth: t('Tax list of this month', '当月报税清单'),
+  taxListOfYear: t('Tax list of this year', '全年报税清单'),
   journalAbout: t(
     'Lists each payment, bank return and refund by bank date, for preparing accounting vouchers and tax lists.',
     '按银行日期列出每笔付款、退票和退款，用于制作凭证和税务清单。',

@@ -1,4 +1,4 @@
-/** A year's payments by holder and station, divided by the owner whose income they are (REG-14). */
+/** The payments of a year, or of `filter.month` in it, by holder and station, divided by the owner whose income they are (REG-14). */
 import { findPaidOwner } from '../../domain/bank/paid-owner.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { dayOf } from '../../domain/month.ts';
@@ -43,14 +43,19 @@ export async function readTaxListPage(
     };
     // The database ignores trailing spaces when it groups the holders.
     const own = lines.get(id)!.filter((line) => line.holder.trimEnd() === holder.trimEnd());
-    return [...Map.groupBy(own, (line) => findPaidOwner(people, line))].map(([owner, paid]) => ({
-      holder,
-      platformStationNo,
-      ownerName: owner?.ownerName ?? null,
-      idNumber: owner && detailsOf(register!, owner).idNumber,
-      lineCount: paid.length,
-      amount: moneyText(sumOf(paid.map((line) => line.amount))),
-    }));
+    // Each company declares its own payments of a month. The list of a year has no column for the company.
+    const parts = filter.month ? [...Map.groupBy(own, (line) => line.projectCompanyId).values()] : [own];
+    return parts
+      .flatMap((part) => [...Map.groupBy(part, (line) => findPaidOwner(people, line))])
+      .map(([owner, paid]) => ({
+        ...(filter.month ? { projectCompanyName: paid[0]!.projectCompanyName } : {}),
+        holder,
+        platformStationNo,
+        ownerName: owner?.ownerName ?? null,
+        idNumber: owner && detailsOf(register!, owner).idNumber,
+        lineCount: paid.length,
+        amount: moneyText(sumOf(paid.map((line) => line.amount))),
+      }));
   });
   return { items, nextCursor: holders.length < HOLDERS_AT_ONCE ? null : holders.at(-1)!.id };
 }

@@ -7,6 +7,8 @@ import { JOURNAL_KIND_WORDS } from '../../domain/bank/bank-words.ts';
 import { maskedAccount } from '../../domain/masked.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { addFigures, minus, plus, ZERO } from '../../domain/statements/figures.ts';
+import type { Text } from '../../domain/text.ts';
+import { malformed } from '../../http/query.ts';
 import { listJournal, sumJournal, sumJournalDays, sumJournalHolders } from '../../store/bank/journal.ts';
 import { isJournalComplete } from '../../store/bank/journal-sources.ts';
 import { readToday } from '../../store/clock.ts';
@@ -179,20 +181,57 @@ const listHolders = list('GET /payment-journal/holders', {
   },
 });
 
+const WITHOUT_MONTH = {
+  en: 'only without month, which asks for a whole year',
+  zh: '单独使用，不能与表示全年的 month 同时指定',
+};
+
+/** What differs between the tax list of a year and that of a month. */
+interface TaxListForm {
+  readonly name: Text;
+  readonly firstHeadings: Readonly<Record<string, Text>>;
+  readonly action: 'TAX_LIST_EXPORT' | 'MONTH_TAX_LIST_EXPORT';
+}
+
+const taxListOfYear = (year: string): TaxListForm => ({
+  name: { en: `tax-list-${year}`, zh: `年度报税清单-${year}` },
+  firstHeadings: { period: YEAR_COLUMN.heading },
+  action: 'TAX_LIST_EXPORT',
+});
+
+const taxListOfMonth = (paidMonth: string): TaxListForm => ({
+  name: { en: `tax-list-${paidMonth}`, zh: `月度报税清单-${paidMonth}` },
+  firstHeadings: {
+    period: { en: 'Month of payment', zh: '付款月份' },
+    projectCompanyName: columnOf('projectCompanyName').heading,
+  },
+  action: 'MONTH_TAX_LIST_EXPORT',
+});
+
 const exportTaxList = download('GET /payment-journal/tax-list', {
   id: 'exportTaxList',
   summary:
-    'Export a year of the journal by holder, with the owners’ ID numbers; the export is recorded in the audit log',
+    'Export a year or a month of the journal by holder, with the owners’ ID numbers; the export is recorded in the audit log',
   role: 'clerk',
-  filters: { ...YEAR_FILTERS, ...EXPORT_FILTERS },
-  async send({ store }, call, { month: named, ...given }) {
-    const year = (named ?? (await readToday(store))).slice(0, 4);
+  filters: {
+    ...YEAR_FILTERS,
+    paidMonth: filter.month(
+      'In place of `month`: only this month, by the bank’s date, with a column for the project company.',
+    ),
+    ...EXPORT_FILTERS,
+  },
+  async send({ store }, call, { month: named, paidMonth, ...given }) {
+    if (named !== null && paidMonth !== null) throw malformed('paidMonth', WITHOUT_MONTH);
+    const year = (paidMonth ?? named ?? (await readToday(store))).slice(0, 4);
+    const period = paidMonth ?? year;
+    const { name, firstHeadings, action } =
+      paidMonth === null ? taxListOfYear(year) : taxListOfMonth(paidMonth);
     const state = { isComplete: await isJournalComplete(store) };
     const { projectCompanyId, stationSelection } = given;
     await sendAuditedTable(store, call, given, {
-      name: { en: `tax-list-${year}`, zh: `年度报税清单-${year}` },
+      name,
       headings: {
-        year: YEAR_COLUMN.heading,
+        ...firstHeadings,
         holder: BANK_COLUMNS.holder.heading,
         platformStationNo: columnOf('platformStationNo').heading,
         ownerName: { en: 'Owner', zh: '户主姓名' },
@@ -203,10 +242,15 @@ const exportTaxList = download('GET /payment-journal/tax-list', {
       },
       amounts: ['amount'],
       identifiers: ['platformStationNo', 'idNumber'],
-      audit: { action: 'TAX_LIST_EXPORT', target: year, after: { projectCompanyId, stationSelection } },
+      audit: { action, target: period, after: { projectCompanyId, stationSelection } },
       async read(cursor, language) {
-        const { items, nextCursor } = await readTaxListPage(store, year, given, cursor);
-        const shared = { year, isComplete: readCell(state, 'isComplete', language) };
+        const { items, nextCursor } = await readTaxListPage(
+          store,
+          year,
+          { ...given, month: paidMonth },
+          cursor,
+        );
+        const shared = { period, isComplete: readCell(state, 'isComplete', language) };
         return { items: items.map((row) => ({ ...row, ...shared })), nextCursor };
       },
     });

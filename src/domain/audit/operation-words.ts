@@ -145,6 +145,7 @@ const WORDS = {
   LEDGER_EXPORT: { en: 'Export the ledger', zh: '导出农户台账' },
   CARD_FORM_EXPORT: { en: 'Export failed transfers for new cards', zh: '导出换卡表' },
   TAX_LIST_EXPORT: { en: 'Export the yearly list with ID numbers', zh: '导出含身份证号的年度汇总' },
+  MONTH_TAX_LIST_EXPORT: { en: 'Export a month’s tax list', zh: '导出月度报税清单' },
   VILLAGE_LIST_EXPORT: { en: 'Export a village’s payment list', zh: '导出村租金发放表' },
   VILLAGE_LIST_PRINT: { en: 'Print a village’s payment list', zh: '打印村租金发放表' },
   SECRET_KEY_GIVE_UP: { en: 'Abandon a lost encryption key', zh: '放弃丢失的加密密钥' },

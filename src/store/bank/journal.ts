@@ -148,7 +148,8 @@ export async function sumJournalHolders(
 
 export function listLinesOfYear(db: Db, year: string, given: JournalFilter, stationIds: readonly string[]) {
   return db.many(
-    sql`SELECT ${pick(entry, 'platformStationId', 'holder', 'months', 'day', 'amount')} FROM ${entry.by('idx_journal_station')}
+    sql`SELECT ${pick(entry, 'platformStationId', 'projectCompanyId', 'holder', 'months', 'day', 'amount')}, ${COMPANY_NAME}
+          FROM ${entry.by('idx_journal_station')}
          ${where([sql`${entry.platformStationId} IN (${stationIds})`, isInYear(year), ...conditionsOf(given)])} ORDER BY ${entry.id}`,
   );
 }
