@@ -7,7 +7,7 @@ import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { creditOf, debitOf, openBooks, PAY_DAY } from '../bank/bank-set-up.ts';
 import { withBalances } from '../bank/statement-files.ts';
-import { openTreasury, rowsOf, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { openTreasury, rowsOf, type Transfer, type Treasury } from '../payments/lists/transfers-set-up.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { givePayees } from '../support/rows/payees.ts';
 import { makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
@@ -216,6 +216,61 @@ describe('the trail of a transfer', function () {
     await others.answer(all);
     await others.statement(all.map((one) => debitOf(one)));
     expect(await countRowsOfTrail()).to.be.below(rowsRead + 40);
+  });
+
+  it('TRL-1 CON-5 the top search finds a transfer by our reference, a serial number or a 凭证号, which tells no duplicates', async () => {
+    const books = await openBooks(office, 8);
+    const { batches, first, second } = await books.send(undefined, 2);
+    const [third, fourth] = batches[1]! as [Transfer, Transfer];
+    const rest = batches.slice(2).flat();
+    const results = (rows: readonly (readonly [Transfer, string])[]) =>
+      [
+        '账号,户名,金额,交易状态,交易时间,企业自制凭证号,凭证号',
+        ...rows.map(([one, no]) => [
+          one.accountNo,
+          one.holder,
+          one.amount,
+          '成功',
+          PAY_DAY,
+          one.reference,
+          no,
+        ]),
+      ].join('\n');
+    const search = (text: string) => ask(office.world, '/search', { text });
+    const found = async (text: string) => (await search(text)).transfers.map((one) => one.reference);
+
+    await office.upload([{ ...third, time: PAY_DAY, serialNo: 'TOP3' }]);
+    await office.upload(results([[first, 'PZ0001']]));
+    await books.work();
+    // With another serial number, this would be a second payment.
+    await office.upload(results([[first, 'PZ0002']]));
+    await office.upload(results([second, third, fourth, ...rest].map((one) => [one, 'PZ0009'])));
+    await books.work();
+    expect((await office.waiting()).filter((one) => one.partnerOrgId === books.company.partnerOrgId)).to.eql(
+      [],
+    );
+    expect((await books.journal()).map(({ amount }) => amount)).to.eql(Array(8).fill('330.00'));
+
+    const statement = (no: string) =>
+      `凭证号,交易时间,对方单位,对方账号,转入金额,转出金额,余额,摘要\n${no},${PAY_DAY},${fourth.holder},${fourth.accountNo},,330.00,670.00,${fourth.purpose}`;
+    for (const no of ['00451207', '00451208']) await books.importFile(statement(no));
+    expect(await books.lines('')).to.have.length(1);
+
+    const expected = [
+      [first.reference.toLowerCase(), first],
+      [second.purpose, second],
+      ['pz0001', first],
+      ['TOP3', third],
+      ['00451207', fourth],
+    ] as const;
+    for (const [text, { reference }] of expected) expect(await found(text), text).to.eql([reference]);
+    for (const text of ['PZ000', '刘䶮𠮷', '%']) expect(await found(text), text).to.eql([]);
+    const many = await search('PZ0009');
+    expect([many.transfers.length, many.moreTransfers, (await referencesOf('PZ0009')).length]).to.eql([
+      5,
+      true,
+      7,
+    ]);
   });
 
   it('TRL-1 TRL-3 a line of a list without payees has a trail, in which card and file are not recorded', async () => {

@@ -1,5 +1,5 @@
 /**
- * The search box on every page: finds households, pushes and payment orders. The search text may be a person's name, so
+ * The search box on every page: finds households, pushes, payment orders and transfers. The search text may be a person's name, so
  * it is sent in the request's body and never in an address.
  */
 import { SearchOutlined } from '@ant-design/icons';
@@ -9,7 +9,7 @@ import { useNavigate } from 'react-router';
 import type { Found } from '../api/client.ts';
 import { findMonth } from '../find-month.ts';
 import { useFormats } from '../formats.ts';
-import { orderPath, partnerPath, pushPath, roofPath, stationPath } from '../links.ts';
+import { orderPath, partnerPath, pushPath, roofPath, stationPath, transferTrailPath } from '../links.ts';
 import { usePushStateText } from '../pushes/push-state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useFound } from './use-found.ts';
@@ -140,6 +140,27 @@ function useOptions(found: Found | undefined, searchText: string): { label: stri
           />
         ),
       })),
+    },
+    {
+      label: words.transfers,
+      // Only a bank's number fits so many transfers, so this search text is no name and may stand in an address.
+      options:
+        found.moreTransfers && found.transfers.length > 0
+          ? [
+              {
+                value: transferTrailPath(searchText),
+                label: <OptionLabel main={words.allTransfers} side={searchText} />,
+              },
+            ]
+          : found.transfers.map(({ reference, householdName, amount }) => ({
+              value: transferTrailPath(reference),
+              label: (
+                <OptionLabel
+                  main={reference}
+                  side={[householdName, formats.money(amount)].filter(Boolean).join(' · ')}
+                />
+              ),
+            })),
     },
   ];
   return groups.filter(({ options }) => options.length > 0);

@@ -89,13 +89,13 @@ export const shared = (t: Say) => ({
   },
   search: {
     label: t(
-      'Search household, station, partner, push or payment order',
-      '搜索农户、站号、合作方、报送或付款单',
+      'Search household, station, partner, push, payment order or transfer',
+      '搜索农户、站号、合作方、报送、付款单或转账',
     ),
     hint: t('Press / to search', '按 / 搜索'),
     nothing: t(
-      'Nothing found. Try a household’s name, a cardholder, a whole phone, ID or card number, a station number, a partner, a push, a trace id, a payment order or a payment reference.',
-      '没有找到。可以输入农户或持卡人姓名、完整的电话、身份证号或卡号、站号、合作方名称、报送编号、追踪编号、付款单号或付款参考号。',
+      'Nothing found. Try a household’s name, a cardholder, a whole phone, ID or card number, a station number, a partner, a push, a trace id, a payment order, a payment reference, or the bank’s serial or voucher number.',
+      '没有找到。可以输入农户或持卡人姓名、完整的电话、身份证号或卡号、站号、合作方名称、报送编号、追踪编号、付款单号、付款参考号、银行流水号或凭证号。',
     ),
     matchedBy: {
       FORMER_HOUSEHOLD_NAME: t('Former owner', '原户主'),
@@ -113,6 +113,8 @@ export const shared = (t: Say) => ({
     partners: t('Partners', '合作方'),
     pushes: t('Pushes', '报送'),
     orders: t('Payment orders', '付款单'),
+    transfers: t('Transfers', '转账'),
+    allTransfers: t('All transfers with this number', '此号码的全部转账'),
     more: t('There are more results; type a more specific search', '还有更多，请输入得更具体一些'),
     push: (id: string) => t(`Push ${id}`, `报送 ${id}`),
   },

@@ -4,6 +4,7 @@ import { total } from '../../domain/bank/candidate.ts';
 import { type BankStatement, type Period, wholeMonthsOf } from '../../domain/bank/coverage.ts';
 import { joinStatement, type KnownLine } from '../../domain/bank/join-statement.ts';
 import { readMargins } from '../../domain/bank/statement-margins.ts';
+import { findVoucherNo } from '../../domain/bank/voucher-number.ts';
 import { centsText } from '../../domain/decimal-text.ts';
 import { maskCardNumbers, maskedAccount, maskLongNumbers, plainDigits } from '../../domain/masked.ts';
 import { findPossibleReferences, findReferences } from '../../domain/payments/lists/payment-reference.ts';
@@ -42,7 +43,9 @@ import { type SurveyedLine, statementOf, surveyLines } from './survey-statement.
 
 interface LineRequest {
   /** Absent if the file has no new line. */
-  readonly line?: NewBankLine;
+  readonly line?: Omit<NewBankLine, 'voucherNo'>;
+  /** It stands beside `line`, because a worker of release 0.6.0 writes each field of `line` to a column. */
+  readonly voucherNo?: string | null;
   /** Only in the first request. */
   readonly statement?: BankStatement & { readonly accountId: string };
   /** The imports with which the check has compared it. */
@@ -140,7 +143,7 @@ async function* check(
   const detailed = new Map<number, Awaited<ReturnType<typeof readDetails>>[number]>();
   let start = 0;
   for await (const rows of table.rows()) {
-    for (const one of await readDetails(store, rows, (at) => lineAt.get(start + at)))
+    for (const one of await readDetails(store, table.layout, rows, (at) => lineAt.get(start + at)))
       detailed.set(one.at, one);
     start += rows.length;
   }
@@ -175,8 +178,8 @@ async function* check(
 
   const fresh = joined.fresh.toSorted((one, other) => one.at - other.at);
   const requests = new Map<number, LineRequest>();
-  for (const { at, cents: _, ownAccountNo: _secret, ...line } of fresh)
-    requests.set(at, { line: { ...line, lineKey: `${importId} ${String(at).padStart(6, '0')}` } });
+  for (const { at, cents: _, ownAccountNo: _secret, voucherNo, ...line } of fresh)
+    requests.set(at, { line: { ...line, lineKey: `${importId} ${String(at).padStart(6, '0')}` }, voucherNo });
   const names = Object.keys(statement) as (keyof BankStatement)[];
   const isKnown = statements.some((one) => names.every((name) => one[name] === statement[name]));
   const unproved = (await readBankEvidence(store))?.accounts.find((one) => one.accountId === accountId);
@@ -198,6 +201,7 @@ async function* check(
 /** @param lineAt by the position of the row */
 async function readDetails(
   store: Store,
+  { columns }: TableLayout<BankColumn>,
   rows: readonly BankRow[],
   lineAt: (at: number) => SurveyedLine | undefined,
 ) {
@@ -215,6 +219,7 @@ async function readDetails(
       name,
       accountNo,
       ownAccountNo,
+      voucherNo: findVoucherNo(columns, written, [accountNo, ownAccountNo]),
       fingerprints,
       reference,
       possible: reference ? [] : findPossibleReferences(written.join('|')),
@@ -256,6 +261,7 @@ async function readDetails(
       one.cells.serialNo === null || one.cells.serialNo === one.accountNo
         ? null
         : maskCardNumbers(one.cells.serialNo).slice(-64).toWellFormed(),
+    voucherNo: one.voucherNo,
     counterparty: cut(one.name, 120),
     lastFour: lastFourIn(one.accountNo),
     payeeId:
@@ -282,7 +288,7 @@ async function write(
     const { code, detail: message } = statementsChanged();
     return requests.map(() => ({ outcome: 'REFUSED', refusal: { code, message } }));
   }
-  const lines = requests.flatMap(({ line }) => line ?? []);
+  const lines = requests.flatMap(({ line, voucherNo = null }) => (line ? { ...line, voucherNo } : []));
   await insertBankLines(tx, stored, lines);
   await reopenMonths(
     tx,

@@ -1,13 +1,15 @@
 /**
- * Searches for stations, partners, pushes and payment orders. The search text is in the body, because a household's name
+ * Searches for stations, partners, pushes, payment orders and transfers. The search text is in the body, because a household's name
  * must not appear in a URL or a log.
  */
 import { z } from 'zod';
 import { MATCHED_BY, searchTerms } from '../../domain/overview/search-terms.ts';
+import { readSearch } from '../../domain/reports/transfer-trail/search.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { searchOrders, searchPushIds, searchStations } from '../../store/overview/search.ts';
 import { searchPartners } from '../../store/partners/partner-lists.ts';
 import { loadPushes } from '../../store/pushes/push-lists.ts';
+import { listMatchingTransfers } from '../../store/reports/transfer-trail/search.ts';
 import {
   billsAndAmount,
   id,
@@ -19,12 +21,14 @@ import {
   text,
 } from '../fields.ts';
 import { isStale, pushState } from '../pushes/pushes.ts';
+import { trailMatch } from '../reports/transfer-trail/routes.ts';
 import { command } from '../route.ts';
 import { IS_BLANK } from '../schema-texts.ts';
 
 const TEXT_LENGTH_MAX = 100;
 const STATIONS_MAX = 20;
 const PARTNERS_MAX = 5;
+const TRANSFERS_MAX = 5;
 /** A single character would match too many names of partners. */
 const PARTNER_TEXT_LENGTH_MIN = 2;
 
@@ -36,7 +40,7 @@ export const searchBody = z.strictObject({
     .max(TEXT_LENGTH_MAX)
     .meta({
       description:
-        'A household’s name (whole, its beginning or its end; other words may stand beside it), a cardholder, a whole phone, ID or card number, the partner’s or our station number or its beginning, a part of a partner’s name or code, a push’s number or id, a trace id, a payment order’s number, or a payment reference. Former names and numbers are found too.',
+        'A household’s name (whole, its beginning or its end; other words may stand beside it), a cardholder, a whole phone, ID or card number, the partner’s or our station number or its beginning, a part of a partner’s name or code, a push’s number or id, a trace id, a payment order’s number, a payment reference, or the bank’s serial number or voucher number of a transfer. Former names and numbers are found too.',
       examples: ['杨桂英'],
     }),
 });
@@ -93,12 +97,16 @@ const searchResults = namedSchema(
         createTime: instant,
       }),
     ),
+    transfers: z.array(trailMatch),
+    moreTransfers: z
+      .boolean()
+      .meta({ description: 'Further transfers may fit. GET /reports/transfer-trail lists them.' }),
   }),
 );
 
 export const searchRoute = command('POST /search', {
   id: 'search',
-  summary: 'Search for households, stations, pushes and payment orders',
+  summary: 'Search for households, stations, pushes, payment orders and transfers',
   role: 'viewer',
   body: searchBody,
   answer: searchResults,
@@ -110,8 +118,11 @@ export const searchRoute = command('POST /search', {
     const partners = await searchPartners(store, partnerTexts, PARTNERS_MAX);
     const pushes = await loadPushes(store, await searchPushIds(store, terms));
     const paymentOrders = await searchOrders(store, terms);
+    const transfers = await listMatchingTransfers(store, readSearch(text), TRANSFERS_MAX);
     return {
       ...found,
+      transfers: transfers.matches,
+      moreTransfers: transfers.hasMore,
       partners,
       pushes: pushes.map((push) => ({
         pushId: push.pushId,

@@ -93,7 +93,7 @@ export type NewBankLine = Picked<
   | 'payeeId'
   | 'remark'
   | 'reference'
->;
+> & { readonly voucherNo?: string | null };
 
 export async function insertBankLines(
   db: Db,

@@ -44,6 +44,7 @@ export const BankLine = defineTable({
     { name: 'idx_bank_line_import', properties: ['importId'] },
     { name: 'idx_bank_line_rule', properties: ['ruleId'] },
     { name: 'idx_bank_line_serial', properties: ['serialNo'] },
+    { name: 'idx_bank_line_voucher', properties: ['voucherNo'] },
     { name: 'idx_bank_line_reported', properties: ['accountId', 'isReported', 'day'] },
   ],
   properties: {
@@ -56,6 +57,8 @@ export const BankLine = defineTable({
     amount: money(),
     balance: money().nullable(),
     serialNo: text(64).nullable(),
+    /** Only the search reads it (TRL-1). */
+    voucherNo: text(64).nullable(),
     counterparty: text(120).nullable(),
     lastFour: text(4).nullable(),
     /** A version of a payee that has the counterparty's whole number; 0 if none has. Null without a whole number. */

@@ -24,6 +24,7 @@ export const UnmatchedResult = defineTable({
     { name: 'idx_unmatched_named', properties: ['namedAs'] },
     { name: 'idx_unmatched_row', properties: ['rowDigest'] },
     { name: 'idx_unmatched_serial', properties: ['serialNo'] },
+    { name: 'idx_unmatched_voucher', properties: ['voucherNo'] },
     { name: 'idx_unmatched_waited', properties: ['hasWaited', 'id'] },
   ],
   properties: {
@@ -61,6 +62,7 @@ export const UnmatchedResult = defineTable({
     /** These are explained in `BankResult`. */
     source: text(8).$type<BankResultSource>().nullable(),
     serialNo: text(64).nullable(),
+    voucherNo: text(64).nullable(),
     fileDigest: digest().nullable(),
     fileRow: text(80).nullable(),
     holder: text(120).nullable(),

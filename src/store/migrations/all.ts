@@ -92,6 +92,7 @@ import { Migration20270425SerialNumbers } from './20270425-serial-numbers.ts';
 import { Migration20270501PresenceMarks } from './20270501-presence-marks.ts';
 import { Migration20270502TextAnswers } from './20270502-text-answers.ts';
 import { Migration20270512EditedPlaces } from './20270512-edited-places.ts';
+import { Migration20270520VoucherNumbers } from './20270520-voucher-numbers.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -186,4 +187,5 @@ export const migrations = [
   Migration20270501PresenceMarks,
   Migration20270502TextAnswers,
   Migration20270512EditedPlaces,
+  Migration20270520VoucherNumbers,
 ];

@@ -262,7 +262,9 @@ function explainNaming(
   );
 }
 
-function namesOf(row: ResultRow): Partial<Pick<BankResult, 'serialNo' | 'holder' | 'accountLastFour'>> {
+function namesOf(
+  row: ResultRow,
+): Partial<Pick<BankResult, 'serialNo' | 'voucherNo' | 'holder' | 'accountLastFour'>> {
   const { cells, faults } = row;
   // If the cells have shifted, an account number may stand in any column (SEC-2).
   if (faults.some(({ column }) => column === null)) return {};
@@ -271,6 +273,7 @@ function namesOf(row: ResultRow): Partial<Pick<BankResult, 'serialNo' | 'holder'
   return {
     accountLastFour: lastFourIn(cells.payeeAccountNo),
     serialNo: isAccount ? null : (cells.serialNo?.slice(-64).toWellFormed() ?? null),
+    voucherNo: row.voucherNo ?? null,
     holder: holder && maskLongNumbers(holder).slice(0, 120).toWellFormed(),
   };
 }

@@ -3,6 +3,7 @@
  * are those of an order's downloaded list, so that it can be filled in and uploaded.
  */
 
+import { findVoucherNo } from '../../../domain/bank/voucher-number.ts';
 import { CAME_BACK, NOT_PAID, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { ResultColumn, ResultFile, ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import {
@@ -173,6 +174,7 @@ export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout):
     ...(doubt && { doubt }),
     isPaidStated: answer === 'take',
     unread,
+    voucherNo: findVoucherNo(columns, written, [cells.payeeAccountNo, cells.payingAccountNo]),
     faults: faults.filter(
       ({ column }) => column === null || !(RESULT_COLUMNS[column].isSecret || column === 'serialNo'),
     ),

@@ -23,7 +23,7 @@ import { FILE_FILTERS, sendReportFile } from '../report-file.ts';
 import { readTrail } from './read-trail.ts';
 
 const search = filter.text(
-  'A payment reference, or the serial number of a bank result or of a bank statement line.',
+  'A payment reference, or the serial number or voucher number (凭证号) of a bank result or of a bank statement line.',
 );
 
 const trailFact = namedSchema(
@@ -42,7 +42,7 @@ const trailFact = namedSchema(
   }),
 );
 
-const trailMatch = namedSchema(
+export const trailMatch = namedSchema(
   'TrailMatch',
   z.strictObject({
     reference: text,

@@ -10,6 +10,8 @@ export interface BankResult extends ReportedResult {
   readonly eventId: string | null;
   readonly contentDigest: string | null;
   readonly serialNo: string | null;
+  /** The bank's 凭证号. It is kept for the search, and is never compared (TRL-1). */
+  readonly voucherNo?: string | null;
   readonly fileDigest: string | null;
   /** The row's number, after the name of its sheet if the file has several. */
   readonly fileRow: string | null;

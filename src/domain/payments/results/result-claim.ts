@@ -35,6 +35,7 @@ export interface ResultRow {
   readonly cells: Readonly<Record<ResultColumn, string | null>>;
   /** The cells of the columns that were not read. */
   readonly unread: readonly string[];
+  readonly voucherNo?: string | null;
   /** The row's unanswered question (IMP-7). */
   readonly doubt?: RowRefusal;
   /** A person has answered that the row was paid, whatever its further columns say. */

@@ -50,7 +50,7 @@ async function read(
     sql`SELECT ${pick(bankResult, 'id', 'partnerOrgId', 'paymentOrderId', 'orderBillId', 'platformStationId', 'billYearMonth')},
                ${pick(bankResult, 'outcome', 'amount', 'resultTime', 'bankReason', 'partnerReason', 'holder', 'namedAs')},
                ${pick(bankResult, 'source', 'eventId', 'contentDigest', 'reversedEventId', 'serialNo', 'fileDigest', 'fileRow')},
-               ${pick(bankResult, 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount', 'isConfirmed')},
+               ${pick(bankResult, 'voucherNo', 'wholeAmount', 'accountLastFour', 'rowDigest', 'isByAccount', 'isConfirmed')},
                ${pick(bankResult, 'status', 'mismatch', 'doubt', 'repeatOfId', 'bookedEventId', 'importId', 'createTime')}
           FROM ${indexedTable} WHERE ${condition} ORDER BY ${bankResult.id} ${limit}`,
   );
@@ -121,6 +121,7 @@ function rowOf(one: NewBankResult, receivedFrom: string) {
     reversedEventId: one.reversedEventId,
     source: one.source,
     serialNo: one.serialNo,
+    voucherNo: one.voucherNo ?? null,
     fileDigest: one.fileDigest,
     fileRow: one.fileRow,
     holder: one.holder,

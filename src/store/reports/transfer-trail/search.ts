@@ -20,6 +20,20 @@ const result = alias(UnmatchedResult, 'u');
 const transfer = outerAlias(PaymentTransfer, 't');
 const version = alias(PaymentOrderVersionTable, 'v');
 
+/** The columns in which a bank's number may stand, each with its indexes. */
+const BANK_NUMBERS = [
+  {
+    name: 'serialNo',
+    results: result.by('idx_unmatched_serial'),
+    lines: bankLine.by('idx_bank_line_serial'),
+  },
+  {
+    name: 'voucherNo',
+    results: result.by('idx_unmatched_voucher'),
+    lines: bankLine.by('idx_bank_line_voucher'),
+  },
+] as const;
+
 /** Some banks write the same serial number, such as 0, on many statement lines. */
 const STATEMENT_LINES_MAX = 50;
 
@@ -40,8 +54,12 @@ export async function listMatchingTransfers(
     sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${line.by('uk_list_line_reference')}
          WHERE ${line.reference} IN (${references})`,
   );
-  const { found, isCut } =
-    named.length > 0 ? { found: named, isCut: false } : await findBySerialNo(db, serialNos, limit + 1);
+  const byNumber = [];
+  if (named.length === 0)
+    for (const column of BANK_NUMBERS)
+      byNumber.push(await findByBankNumber(db, column, serialNos, limit + 1));
+  const found = [...named, ...byNumber.flatMap((one) => one.found)];
+  const isCut = byNumber.some((one) => one.isCut);
   const distinct = [...new Set(found.flatMap(({ reference }) => reference ?? []))];
   const rows = await db.many(
     sql`SELECT ${MATCH} FROM ${line.by('uk_list_line_reference')}
@@ -54,19 +72,20 @@ export async function listMatchingTransfers(
 
 type Found = { readonly reference: string | null };
 
-async function findBySerialNo(
+async function findByBankNumber(
   db: Db,
+  { name, results, lines }: (typeof BANK_NUMBERS)[number],
   serialNos: readonly string[],
   limit: number,
 ): Promise<{ found: Found[]; isCut: boolean }> {
   const found: Found[] = await db.many(
-    sql`SELECT DISTINCT ${referenceOf(line)} ${AS.text('reference')} FROM ${result.by('idx_unmatched_serial')}
+    sql`SELECT DISTINCT ${referenceOf(line)} ${AS.text('reference')} FROM ${results}
           STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${result.orderBillId}
-         WHERE ${result.serialNo} IN (${serialNos}) LIMIT ${limit}`,
+         WHERE ${result[name]} IN (${serialNos}) LIMIT ${limit}`,
   );
   const bankLines = await db.many(
-    sql`SELECT ${pick(bankLine, 'subject', 'matchId', 'decidedBy')} FROM ${bankLine.by('idx_bank_line_serial')}
-         WHERE ${bankLine.serialNo} IN (${serialNos}) LIMIT ${STATEMENT_LINES_MAX + 1}`,
+    sql`SELECT ${pick(bankLine, 'subject', 'matchId', 'decidedBy')} FROM ${lines}
+         WHERE ${bankLine[name]} IN (${serialNos}) LIMIT ${STATEMENT_LINES_MAX + 1}`,
   );
   for (const { subject, matchId, decidedBy } of bankLines) {
     // A clerk's match overrules the subject that the matching has assumed.
