@@ -101,7 +101,17 @@ export async function insertBankLines(
   lines: readonly NewBankLine[],
 ): Promise<void> {
   if (lines.length === 0) return;
-  const rows = lines.map((one) => ({ ...one, accountId, importId, state: 'OPEN', issue: 'NEW' }) as const);
+  const rows = lines.map(
+    (one) =>
+      ({
+        ...one,
+        voucherNo: one.voucherNo ?? null,
+        accountId,
+        importId,
+        state: 'OPEN',
+        issue: 'NEW',
+      }) as const,
+  );
   await db.changeExactly(rows.length, 'storing lines of a statement', insertInto(BankLine, rows));
   await addToDays(db, accountId, lines, 1);
 }
