@@ -108,10 +108,7 @@ describe('console: the first day with a company’s own ledger', function () {
       monthlyBills(false),
       csv('向阳.csv', ['发电户号,账期,租金,拟付租金', ...quarterly].join('\n')),
     ];
-    await drop(button(stepOf(clerk, '账单'), '导入账单'), files, async () => {
-      for (const { name } of files)
-        await clerk.getByRole('radiogroup', { name }).getByText('合作方账单', { exact: true }).click();
-    });
+    await drop(button(stepOf(clerk, '账单'), '导入账单'), files, async () => {});
     await verifyMatching(63);
     await clerk.locator('a.brand').click();
     await link(clerk, '处理差异').click();

@@ -108,13 +108,9 @@ describe('console: a routine month', function () {
       '合作方,合作方站号,账期,租金',
       ...PARTNERS.map((name, at) => `${name},S-${at},${MONTH},132.20`),
     ];
-    await drop('导入账单', { 我方: ours, ...fileOfEach('合作方站号,账期,租金') }, async () => {
-      for (const name of ['我方', ...PARTNERS])
-        await page
-          .getByRole('radiogroup', { name: `${name}.csv` })
-          .getByText(name === '我方' ? '我方账单' : '合作方账单', { exact: true })
-          .click();
-    });
+    await drop('导入账单', { 我方: ours, ...fileOfEach('合作方站号,账期,租金') }, () =>
+      page.getByRole('radiogroup', { name: '我方.csv' }).getByText('我方账单', { exact: true }).click(),
+    );
     await sees('2 张账单待核对');
     await press('核对一致的账单');
     await press('全部核对');

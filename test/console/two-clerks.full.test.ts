@@ -85,17 +85,17 @@ for (const companyCount of [2, 20])
     /** From the files of bills to the sign-off. Each step must show the month's sum before its button is pressed. */
     async function runMonth(month: string, withOurBills: boolean) {
       const { clerk, drop, expectAccessible } = office;
-      // From the second month on, the partners' files are known by their headings (IMP-20).
-      const kinds = withOurBills
-        ? { '我方.csv': '我方账单' }
-        : Object.fromEntries(PARTNERS.map((name) => [`${name}.csv`, '合作方账单']));
       const files = PARTNERS.map((name) => csv(`${name}.csv`, billsOf(month, name)));
       if (withOurBills) files.push(csv('我方.csv', billsOf(month)));
       const answer = async () => {
-        for (const [name, kind] of Object.entries(kinds))
-          await clerk.getByRole('radiogroup', { name }).getByText(kind, { exact: true }).click();
+        // The button says what the partners' files are (IMP-20).
+        if (!withOurBills) return;
+        await clerk
+          .getByRole('radiogroup', { name: '我方.csv' })
+          .getByText('我方账单', { exact: true })
+          .click();
         // Our file agrees with the rent plans, so their bills stay.
-        if (withOurBills) await sees(clerk, '没有可以导入的新内容。');
+        await sees(clerk, '没有可以导入的新内容。');
       };
       await drop(button(stepOf(clerk, '账单'), '导入账单'), files, answer, PARTNERS.length);
 

@@ -147,6 +147,22 @@ describe('console: dropping files', function () {
     ]);
   });
 
+  it('IMP-20 IMP-21 “Import bills” asks nothing, and shows the partner that it took from the name', async () => {
+    await page.goto('/console/today');
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button('导入账单').click()]);
+    const buffer = Buffer.from('合作方站号,账单月份,应付租金\nNEW-1,2026-09,100');
+    await chooser.setFiles({ name: '和光九月.csv', mimeType: 'text/csv', buffer });
+    const choice = page.locator('.dropped-file', { hasText: '已按文件名或标题选好合作方' });
+    await choice.locator('.ant-select', { hasText: '和光' }).waitFor();
+    await page.getByRole('link', { name: '和光九月.csv' }).waitFor();
+    await expectAccessible();
+    expect((await ask('GET', '/imports?limit=1')).items[0]).to.include({
+      kind: 'bills',
+      partnerName: '和光',
+    });
+    await Promise.all([page.waitForResponse('**/decline'), button('不导入').click()]);
+  });
+
   it('IMP-21 IMP-22 forty results and statements take at most 4 clicks', async () => {
     const { path, files } = await payAndAnswer();
     await drop(files);

@@ -50,6 +50,43 @@ describe('imports: whose file it is', () => {
     expect(await recognise(odd, '?kind=bills')).to.include({ partnerOrgId });
   });
 
+  it('IMP-20 announced bills are a partner’s, unless the file suggests ours or another kind', async () => {
+    const [one, other] = [await openOffice(treasury.world), await openOffice(treasury.world)];
+    const announce = (file: string, name = 'a.csv') =>
+      recognise(file, `?expected=bills&fileName=${encodeURIComponent(name)}`);
+    const bills = (...codes: string[]) =>
+      [`${BILLS},说明`, ...codes.map((code) => `${code},2024-08,100,`)].join('\n');
+    const own = bills(`${one.code}1`, `${one.code}2`);
+    expect(await announce(own)).to.include({ kind: 'bills', partnerOrgId: one.partnerOrgId, lacks: null });
+    expect(await announce(bills('new'))).to.include({ kind: 'bills', lacks: 'partner' });
+    expect(await announce('合作方站号,账期,交易金额,交易状态\nS,2024-08,1,成功')).to.include({
+      kind: 'results',
+    });
+
+    const isAsked = { kind: null, lacks: 'kind' };
+    expect(await announce(own, '我方8月.csv')).to.include(isAsked);
+    expect(await announce(bills(`${one.code}1`, `${one.code}2`, `${other.code}1`))).to.include(isAsked);
+    expect(await announce(`合作方站号,账期,已付金额,付款时间\n${one.code}1,2024-08,1,2024-09-01`)).to.include(
+      isAsked,
+    );
+    await one.imports.start((await one.check('own-bills', own)).id);
+    expect(await announce(own)).to.include(isAsked);
+  });
+
+  it('IMP-21 the partner in a file’s name or title is offered if the rows do not tell', async () => {
+    const [one, other] = [await openOffice(treasury.world), await openOffice(treasury.world)];
+    const { name } = await treasury.get(`/partners/${one.partnerOrgId}`);
+    const named = `?kind=bills&fileName=${encodeURIComponent(`${name} 账单.csv`)}`;
+    const unknown = `${BILLS}\nnew,2024-08,100`;
+    const isOffered = { partnerOrgId: null, lacks: 'partner', namedPartnerOrgId: one.partnerOrgId };
+    expect(await recognise(unknown, named)).to.include(isOffered);
+    expect(await recognise(`${name} 租金账单\n${unknown}`, '?kind=bills')).to.include(isOffered);
+    expect(await recognise(`${BILLS}\n${other.code}1,2024-08,100`, named)).to.include({
+      partnerOrgId: other.partnerOrgId,
+      namedPartnerOrgId: null,
+    });
+  });
+
   it('IMP-21 results find their order by references, by their bills, or by the accounts and amounts of a batch', async () => {
     const company = await treasury.addCompany(3);
     await company.saveTemplate();

@@ -4,13 +4,20 @@ import { expect } from 'chai';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { fitOf } from '../../src/actions/imports/recognise-kind.ts';
 import { IMPORT_KINDS } from '../../src/domain/imports/import.ts';
-import { chooseKind, findOwnerOfMost, turnOf } from '../../src/domain/imports/recognition.ts';
+import {
+  chooseKind,
+  findOwnerOfMost,
+  findPartnerNamedIn,
+  mayBeBills,
+  turnOf,
+} from '../../src/domain/imports/recognition.ts';
 import { readUpperRows } from '../../src/files/read-table.ts';
 import { LAYOUTS, statementFile } from '../bank/statement-files.ts';
 
 async function kindOf(file: string | Buffer) {
   const { sheets } = await readUpperRows({ bytes: Buffer.from(file) }, {}, 50);
-  return chooseKind(Object.values(KINDS).flatMap((kind) => fitOf(kind, sheets, {})));
+  const fits = Object.values(KINDS).flatMap((kind) => fitOf(kind, sheets, {}));
+  return { ...chooseKind(fits), fits };
 }
 
 describe('imports: the kind of a file', () => {
@@ -65,6 +72,36 @@ describe('imports: the kind of a file', () => {
       expect((await kindOf(statementFile(bank, [], '41050199000000003162'))).kind, bank).to.equal(
         'bank-lines',
       );
+  });
+
+  it('IMP-20 announced bills are assumed only if no other kind reads more of the headings', async () => {
+    const passes = {
+      '合作方站号,账期,租金': true,
+      '序号,电站编码,业主,账期,块数,应付租金': true,
+      '屋顶,期次,应得': true,
+      '我方站号,账期,租金': false,
+      '合作方站号,账期,已付金额,付款时间': false,
+      '合作方站号,账期,金额,付款日期': false,
+      '电站编号,姓名,银行卡号,开户银行': false,
+      '交易日期,交易金额,对方户名,对方账号,摘要': false,
+    };
+    for (const [headings, expected] of Object.entries(passes)) {
+      const { fits, choices } = await kindOf(headings);
+      expect(mayBeBills(fits, choices), headings).to.equal(expected);
+    }
+  });
+
+  it('IMP-21 a name or title offers a partner only if it names exactly one', () => {
+    const partners = ['晴耕光伏有限公司', '和光', 'Sun Co., Ltd.'].map((name) => ({
+      partnerOrgId: name,
+      name,
+    }));
+    const namedIn = (...labels: string[]) => findPartnerNamedIn(labels, partners);
+    expect(namedIn('晴耕光伏2026年8月账单.xlsx')).to.equal('晴耕光伏有限公司');
+    expect(namedIn('和光.xlsx', '和光 8 月租金')).to.equal('和光');
+    expect(namedIn('bills_SUN_08.csv')).to.equal('Sun Co., Ltd.');
+    expect(namedIn('Sunday.csv')).to.equal(null);
+    expect(namedIn('晴耕光伏.xlsx', '和光 8 月租金')).to.equal(null);
   });
 
   it('IMP-21 an owner needs more than half of the rows, and no rival', () => {

@@ -8,10 +8,10 @@ import { type ImportTarget, newImportPath } from '../links.ts';
 import { LinkButton } from '../parts/link-button.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
-import { addFiles, useDrop } from './drop/dropped-files.ts';
+import { addFiles, type Origin, useDrop } from './drop/dropped-files.ts';
 import { usePreviews } from './drop/use-previews.ts';
 
-interface Props extends ImportTarget {
+interface Props extends ImportTarget, Pick<Origin, 'expected'> {
   readonly kind?: ImportKindName;
   readonly type?: 'primary' | 'default' | 'link';
   readonly size?: 'small' | 'middle';
@@ -23,7 +23,14 @@ interface Props extends ImportTarget {
  * Without a kind, it opens the choice of any files at once. With one, it leads to the page that explains that kind, and
  * names the role that it needs.
  */
-export function ImportButton({ kind, type = 'default', size = 'middle', children, ...target }: Props) {
+export function ImportButton({
+  kind,
+  expected,
+  type = 'default',
+  size = 'middle',
+  children,
+  ...target
+}: Props) {
   const { imports: words } = useTexts();
   const navigate = useNavigate();
   const mayImport = useMe()?.roles.some((role) => ['clerk', 'cashier', 'operator'].includes(role));
@@ -36,7 +43,7 @@ export function ImportButton({ kind, type = 'default', size = 'middle', children
       </LinkButton>
     );
   const take = (files: File[]) => {
-    addFiles(files, target.partnerOrgId ?? undefined);
+    addFiles(files, { pagePartner: target.partnerOrgId ?? undefined, expected });
     void navigate(newImportPath(undefined, target));
   };
   return (

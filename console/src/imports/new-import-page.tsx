@@ -145,7 +145,7 @@ function FileDrop({ kinds, onList }: FileDropProps) {
         { ...subject, file: files[0]!, kind: named },
         { onSuccess: ({ id }) => navigate(importPath(id)) },
       );
-    addFiles(files, partner, { kind: named?.name });
+    addFiles(files, { pagePartner: partner }, { kind: named?.name });
     if (files.length > 0) onList();
   };
   return (

@@ -419,6 +419,10 @@ export const drop = (t: Say) => ({
     'The column headings were not recognised. Choose what the file contains, then specify what each column means.',
     '无法从列名识别。请选择文件的内容，再指定各列的含义。',
   ),
+  preselected: t(
+    'The partner was taken from the file’s name or title. Change it if it is wrong.',
+    '已按文件名或标题选好合作方。如有不对，请改选。',
+  ),
   otherKind: t('Something else', '其他内容'),
   twice: t(
     'This file is identical to another file, and is imported only once.',

@@ -143,10 +143,13 @@ function StepButton({ one: { step, state, isNext, readyMonths }, lines, isCompar
   const isOpen = state === 'OPEN';
   const type =
     isNext && (step === 'BILLS' || !isOpen || lines.some(({ isYours }) => isYours)) ? 'primary' : 'default';
-  const upload = <ImportButton type={type}>{label}</ImportButton>;
   // Bills may come at any time, but a finished step does not call for a click.
   if (step === 'BILLS')
-    return state === 'DONE' && !isNext ? <ImportButton type="link">{label}</ImportButton> : upload;
+    return (
+      <ImportButton expected="bills" type={state === 'DONE' && !isNext ? 'link' : type}>
+        {label}
+      </ImportButton>
+    );
   // The dialog stays open for its last message, also when its step is done.
   if (step === 'BANK') return <DownloadDueFiles label={label} type={type} isHidden={!isOpen} />;
   if (step === 'RECONCILE' && readyMonths.length > 0) return <SignOffAll type={type} />;
@@ -158,7 +161,7 @@ function StepButton({ one: { step, state, isNext, readyMonths }, lines, isCompar
         {words.confirmResults}
       </LinkButton>
     );
-  if (step === 'RESULTS' || step === 'RECONCILE') return upload;
+  if (step === 'RESULTS' || step === 'RECONCILE') return <ImportButton type={type}>{label}</ImportButton>;
   if (step === 'ORDER' && lines.every(({ code }) => code === 'ORDER_REVISE'))
     return (
       <LinkButton type={type} to={lines[0]!.page}>

@@ -2,7 +2,15 @@
 
 import { createHash } from 'node:crypto';
 import type { ImportKindName } from '../../domain/imports/import.ts';
-import { BILL_KINDS, chooseKind, type Fit, findOwnerOfMost } from '../../domain/imports/recognition.ts';
+import {
+  BILL_KINDS,
+  chooseKind,
+  type Fit,
+  findOwnerOfMost,
+  findPartnerNamedIn,
+  mayBeBills,
+  speaksOfUs,
+} from '../../domain/imports/recognition.ts';
 import { findPossibleReferences } from '../../domain/payments/lists/payment-reference.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readUpperRows, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
@@ -10,6 +18,7 @@ import { ownTexts, type SheetRow } from '../../files/sheet.ts';
 import type { UpperRows } from '../../files/upper-rows.ts';
 import type { Db } from '../../store/db.ts';
 import { listAllAssignments, listOwnersOfHeading } from '../../store/imports/import-files.ts';
+import { listNamedPartners } from '../../store/overview/today.ts';
 import { listLinesByReference } from '../../store/payments/lists/payment-list-lines.ts';
 import { listMappingsNamed, listPartnersNamed, listStationsNamed } from '../../store/stations/named.ts';
 import type { Store } from '../../store/store.ts';
@@ -21,11 +30,19 @@ const ROWS_MAX = 300;
 
 const NO_SUBJECT = { partnerOrgId: null, paymentOrderId: null, batchNo: null, batches: [], lacks: null };
 
-/** @param given the kind, if a person has chosen it @throws RefusedError if the file cannot be read */
+export interface Hints {
+  /** The kind, if a person has chosen it for this file. */
+  readonly kind: ImportKindName | null;
+  /** The kind that the clicked button names. The file may contradict it. */
+  readonly expected: 'bills' | null;
+  readonly fileName: string | null;
+}
+
+/** @throws RefusedError if the file cannot be read */
 export async function recogniseFile(
   db: Store,
   content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  given: ImportKindName | null,
+  { kind: given, expected, fileName }: Hints,
   importer: Importer,
 ) {
   const { digest, sheets, isWhole } = await readFile(content);
@@ -37,7 +54,9 @@ export async function recogniseFile(
   const fits = Object.values(KINDS).flatMap((one) => fitOf(one, sheets, rememberedFor(one.name)));
   const tablesAs = ({ name, columns }: ImportKind) => findTables(sheets, columns, rememberedFor(name));
   let { choices, kind: found } = chooseKind(fits);
-  if (found === null && (await hasOnlyOurReferences(db, tablesAs(KINDS.results)[0]?.rows ?? []))) {
+  const hasReferences =
+    found === null && (await hasOnlyOurReferences(db, tablesAs(KINDS.results)[0]?.rows ?? []));
+  if (hasReferences) {
     // A bank statement has our references too, so another kind that fits leaves the choice to a person.
     choices = [...new Set([...choices, 'results' as const])];
     found = choices.length === 1 ? 'results' : null;
@@ -45,14 +64,34 @@ export async function recogniseFile(
   const rowsAs = ({ name, columns }: ImportKind) =>
     readValues(sheets, { partnerName: KINDS.stations.columns.partnerName!, ...columns }, rememberedFor(name));
   const asBills = fits.find(({ kind }) => choices.includes(kind) && BILL_KINDS.includes(kind));
-  const name = given ?? found ?? (asBills ? await recallSide(db, asBills, rowsAs(KINDS.bills)) : null);
-  const answer = (subject: FoundSubject) => ({ ...NO_SUBJECT, ...subject, digest, kind: name, choices });
+  const labelsAs = (kind: ImportKind) => [
+    fileName ?? '',
+    ...(tablesAs(kind)[0]?.above ?? []).flatMap(ownTexts),
+  ];
+  const isExpected =
+    expected === 'bills' && !hasReferences && mayBeBills(fits, choices) && !speaksOfUs(labelsAs(KINDS.bills));
+  const name =
+    given ??
+    found ??
+    (asBills || isExpected ? await findSide(db, asBills, rowsAs(KINDS.bills), isExpected) : null);
+  const answer = (subject: FoundSubject, namedPartnerOrgId: string | null = null) => ({
+    ...NO_SUBJECT,
+    ...subject,
+    namedPartnerOrgId,
+    digest,
+    kind: name,
+    choices,
+  });
   if (name === null) return answer({ lacks: 'kind' });
   const kind = KINDS[name];
   // The check finds the account of a statement.
   if (kind.needs === 'account') return answer({});
   const rows = rowsAs(kind);
-  if (kind.findSubject === undefined) return answer(await findPartner(db, kind, rows, isWhole));
+  if (kind.findSubject === undefined) {
+    const subject = await findPartner(db, kind, rows, isWhole);
+    if (subject.lacks !== 'partner') return answer(subject);
+    return answer(subject, findPartnerNamedIn(labelsAs(kind), await listNamedPartners(db)));
+  }
   const texts = sheets.flat().map((row) => ownTexts(row).join('|'));
   const columns = (tablesAs(kind)[0]?.headings.columns ?? []).map((one) => ({
     heading: one.text,
@@ -78,14 +117,26 @@ async function hasOnlyOurReferences(db: Db, rows: readonly SheetRow[]): Promise<
 /**
  * Either side may have copied the other's headings. So bills are a partner's only if it has sent such a file, we have
  * not, and all stations are its own. They are ours only if no single partner could have sent them.
+ * @param isExpected a person has announced a partner's bills, so the partner need not have sent such a file before
  */
-async function recallSide(db: Db, fit: Fit, rows: UpperValues): Promise<ImportKindName | null> {
-  const senders = await listOwnersOfHeading(db, layoutKeyOf(fit.headings));
+async function findSide(
+  db: Db,
+  fit: Fit | undefined,
+  rows: UpperValues,
+  isExpected: boolean,
+): Promise<ImportKindName | null> {
+  const senders = fit === undefined ? [] : await listOwnersOfHeading(db, layoutKeyOf(fit.headings));
+  const wasOurs = senders.some(({ kind }) => kind === 'own-bills');
   const numbers = [...new Set(rows.flatMap((row) => row.partnerStationNo ?? []))];
   const known = (await ownersOfNumbers(db, numbers, [])).filter((owners) => owners.length > 0);
-  if (numbers.length > 0 && known.length === 0) return null;
+  if (numbers.length > 0 && known.length === 0) {
+    // The partner's stations may be new, unless the numbers are ours.
+    const mayBeNew = isExpected && !wasOurs && (await listStationsNamed(db, numbers, [])).length === 0;
+    return mayBeNew ? 'bills' : null;
+  }
   const couldSend = (known[0] ?? []).filter((id) => known.every((owners) => owners.includes(id)));
-  if (senders.some(({ kind }) => kind === 'own-bills')) return couldSend.length === 0 ? 'own-bills' : null;
+  if (wasOurs) return couldSend.length === 0 ? 'own-bills' : null;
+  if (isExpected && (couldSend.length > 0 || numbers.length === 0)) return 'bills';
   return senders.some(({ partnerOrgId }) => couldSend.includes(partnerOrgId)) ? 'bills' : null;
 }
 

@@ -16,14 +16,15 @@ type Remembered = ImportChoices['remembered'];
 /** The search is made for every kind, on the server's own thread. */
 const HEADINGS_WITHIN_ROWS = 40;
 
-/** The headings of each sheet, with the rows below them. The sheet with the most known headings comes first. */
+/** The headings of each sheet, with the rows above and below them. The sheet with the most known headings comes first. */
 export function findTables(sheets: Sheets, columns: TableColumns, remembered: Remembered) {
   const matcher = new HeadingMatcher(columns, { remembered });
   return sheets
     .filter((rows) => rows.length > 0)
     .map((rows) => {
       const headings = findHeadings(rows.slice(0, HEADINGS_WITHIN_ROWS), matcher);
-      return { headings, rows: rows.slice(rows.indexOf(headings.rows.at(-1)!) + 1) };
+      const above = rows.slice(0, Math.max(0, rows.indexOf(headings.rows[0]!)));
+      return { headings, above, rows: rows.slice(rows.indexOf(headings.rows.at(-1)!) + 1) };
     })
     .sort((one, other) => other.headings.names.size - one.headings.names.size);
 }

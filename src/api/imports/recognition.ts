@@ -27,15 +27,22 @@ export const recogniseImport = upload('POST /import-recognitions', {
   ...BEFORE_START,
   id: 'recogniseImport',
   summary: 'Detect a file’s kind of import, and its partner or order; nothing is stored',
-  filters: { kind: filter.oneOf(IMPORT_KINDS, 'The kind, if a person has chosen it.') },
+  filters: {
+    kind: filter.oneOf(IMPORT_KINDS, 'The kind, if a person has chosen it.'),
+    expected: filter.oneOf(['bills'], 'The kind to assume, unless the file suggests another one.'),
+    fileName: filter.text('The file’s name, which may name its partner.'),
+  },
   answer: namedSchema(
     'Recognition',
     z.strictObject({
       kind: importKindName.nullable().meta({
-        description: 'The detected kind of import. Null if the kind is uncertain, and always null for bills.',
+        description: 'The detected kind of import. Null if the kind is uncertain.',
       }),
       choices: z.array(importKindName).meta({ description: 'The kinds that fit the headings.' }),
       partnerOrgId: id.nullable(),
+      namedPartnerOrgId: id.nullable().meta({
+        description: 'If the rows do not tell the partner: the only partner in the file’s name or title.',
+      }),
       paymentOrderId: id.nullable(),
       batchNo: count
         .nullable()
@@ -51,5 +58,5 @@ export const recogniseImport = upload('POST /import-recognitions', {
       digest: text.meta({ description: 'The SHA-256 of the file.' }),
     }),
   ),
-  run: ({ store }, { kind }, { request, operator }) => recogniseFile(store, fileOf(request), kind, operator),
+  run: ({ store }, hints, { request, operator }) => recogniseFile(store, fileOf(request), hints, operator),
 });

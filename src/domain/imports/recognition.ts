@@ -48,6 +48,49 @@ export function chooseKind(fits: readonly Fit[]): { kind: ImportKindName | null;
   return { kind: isCertain ? best!.kind : null, choices };
 }
 
+/** Whether the headings let a file pass for a partner's bills, when a person has said that bills are coming. */
+export function mayBeBills(fits: readonly Fit[], choices: readonly ImportKindName[]): boolean {
+  if (choices.length > 0 && !choices.includes('bills')) return false;
+  const readAsBills = fits.find(({ kind }) => kind === 'bills')?.read.length ?? 0;
+  return fits
+    .filter(({ kind, read }) => (choices.length > 0 ? choices.includes(kind) : read.length > 1))
+    .every(({ read }) => read.length <= readAsBills);
+}
+
+const SPEAKS_OF_US = /我方|我司|本公司|自算|(?<![a-z])(ours?|own)(?![a-z])/i;
+
+/** @param labels the file's name and titles */
+export const speaksOfUs = (labels: readonly string[]): boolean =>
+  labels.some((label) => SPEAKS_OF_US.test(label));
+
+const LEGAL_FORM = /(股份|集团)?有限(责任)?公司$|( co)?( ltd| llc)$/;
+const NAME_LENGTH_MIN = 2;
+
+/** Latin words and numbers stand between spaces, so that "Sun" is not found in "Sunday". */
+const spaced = (text: string): string =>
+  (
+    text
+      .normalize('NFKC')
+      .toLowerCase()
+      .match(/[a-z]+|[0-9]+|\p{L}/gu) ?? []
+  ).join(' ');
+
+/**
+ * @param labels the file's name and titles
+ * @returns null unless they name exactly one partner, with or without its legal form
+ */
+export function findPartnerNamedIn(
+  labels: readonly string[],
+  partners: readonly { readonly partnerOrgId: string; readonly name: string }[],
+): string | null {
+  const texts = labels.map((label) => ` ${spaced(label)} `);
+  const named = partners.filter(({ name }) => {
+    const short = spaced(name.toLowerCase().replace(/[.,]/g, '').replace(LEGAL_FORM, ''));
+    return short.length >= NAME_LENGTH_MIN && texts.some((text) => text.includes(` ${short} `));
+  });
+  return named.length === 1 ? named[0]!.partnerOrgId : null;
+}
+
 /**
  * @param owners for each row, the partners, orders or batches that it fits
  * @returns null unless exactly one fits more than half of the rows

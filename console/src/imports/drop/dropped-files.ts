@@ -24,7 +24,15 @@ export interface Choice {
   readonly batchNo?: number;
 }
 
-export interface DroppedFile {
+/** What the place where the files were chosen says about them. */
+export interface Origin {
+  /** The partner on whose page the file was chosen. */
+  readonly pagePartner?: string | undefined;
+  /** The kind that the button named. */
+  readonly expected?: 'bills' | undefined;
+}
+
+export interface DroppedFile extends Origin {
   /** Ascending. */
   readonly key: string;
   readonly name: string;
@@ -32,8 +40,6 @@ export interface DroppedFile {
   readonly file?: File;
   /** Equal for files that were dropped together. */
   readonly dropNo?: number;
-  /** The partner on whose page the file was chosen. */
-  readonly pagePartner?: string | undefined;
   readonly choice?: Choice;
   readonly found?: Recognition;
   /** The person is shown the choice of kind, partner and order. */
@@ -105,7 +111,7 @@ export function declineFile({ key, importId }: DroppedFile): void {
   removeFiles((one) => one.key === key);
 }
 
-export function addFiles(files: readonly File[], pagePartner?: string, choice: Choice = {}): void {
+export function addFiles(files: readonly File[], origin: Origin = {}, choice: Choice = {}): void {
   const names = files.map(({ name }) => maskCardNumbers(name));
   removeFiles(
     (one) => one.isSettled || (one.importId === undefined && !one.file && names.includes(one.name)),
@@ -113,7 +119,7 @@ export function addFiles(files: readonly File[], pagePartner?: string, choice: C
   const dropNo = lastNo;
   for (const [at, file] of files.entries()) {
     const key = nextKey();
-    changeDrop({ files: [...drop.files, { key, name: names[at]!, file, dropNo, pagePartner }] });
+    changeDrop({ files: [...drop.files, { key, name: names[at]!, file, dropNo, ...origin }] });
     choose(key, choice);
   }
 }
@@ -161,13 +167,28 @@ const readBytesMax = (): Promise<number> =>
     queryFn: async () => (await listImportKinds({ throwOnError: true })).data.bytesMax,
   });
 
-async function send({ file, choice, dropNo, pagePartner }: DroppedFile): Promise<Partial<DroppedFile>> {
+async function recognise({ file, name, choice, expected }: DroppedFile): Promise<Recognition> {
+  const ask = async (hints: Pick<Origin, 'expected'> & { fileName?: string }) =>
+    (await recogniseImport({ query: { kind: choice?.kind, ...hints }, body: file!, throwOnError: true }))
+      .data;
+  return ask({ expected, fileName: name }).catch((error) => {
+    // During a rolling upgrade, a server of release 0.6.0 does not know the hints.
+    if (error?.code === 'MALFORMED_QUERY') return ask({});
+    throw error;
+  });
+}
+
+async function send(one: DroppedFile): Promise<Partial<DroppedFile>> {
+  const { file, choice, dropNo, pagePartner } = one;
   const body = file!;
   // A browser may show no answer to a request that is refused while it is still being sent.
   if (body.size > (await readBytesMax())) return { note: 'tooLarge' };
-  const { data: found } = await recogniseImport({ query: { kind: choice?.kind }, body, throwOnError: true });
+  const found = await recognise(one);
   const { kind, lacks, digest } = found;
-  const offered = lacks === 'partner' ? pagePartner : undefined;
+  const named = found.namedPartnerOrgId ?? undefined;
+  // If the file names another partner than the page does, a person chooses.
+  const offers = new Set([named, pagePartner].filter((id) => id !== undefined));
+  const offered = lacks === 'partner' && offers.size === 1 ? [...offers][0] : undefined;
   const partner = choice?.partner ?? found.partnerOrgId ?? offered;
   const order = choice?.order ?? found.paymentOrderId ?? undefined;
   if (kind === null || (lacks !== null && { kind, partner, order }[lacks] === undefined))
@@ -176,11 +197,13 @@ async function send({ file, choice, dropNo, pagePartner }: DroppedFile): Promise
   const batchNo = choice?.batchNo ?? (order === found.paymentOrderId ? found.batchNo : null);
   const identity = JSON.stringify([digest, kind, subject, batchNo]);
   // A person drops a waiting file again to have it checked again.
-  if (drop.run === null) removeFiles((one) => one.identity === identity && one.dropNo !== dropNo);
-  if (drop.files.some((one) => one.identity === identity)) return { found, note: 'twice', isSettled: true };
+  if (drop.run === null) removeFiles((other) => other.identity === identity && other.dropNo !== dropNo);
+  if (drop.files.some((other) => other.identity === identity))
+    return { found, note: 'twice', isSettled: true };
   const { id } = await uploadFile(body, { kind, ...subject });
   if (batchNo !== null) await checkImport({ path: { id }, body: { batchNo }, throwOnError: true });
-  return { found, identity, importId: id };
+  const isPreselected = named !== undefined && choice?.partner === undefined;
+  return { found, identity, importId: id, ...(isPreselected && { isAsked: true }) };
 }
 
 /** The browser asks before it closes a tab that still has work. */

@@ -56,6 +56,10 @@ export function FileChoice({
   const lacks = importId === undefined && note === undefined && !file.isBusy ? found?.lacks : null;
   const question =
     lacks == null ? null : lacks === 'kind' && choices.length === 0 ? words.unknown : words.asks[lacks];
+  const preselected =
+    importId !== undefined && choice?.partner === undefined
+      ? (found?.namedPartnerOrgId ?? undefined)
+      : undefined;
   const offersBatches = (found?.batches?.length ?? 0) > 0;
   const isLost = file.file === undefined && importId === undefined;
   return (
@@ -64,7 +68,13 @@ export function FileChoice({
         <span>
           <strong>{file.name}</strong>{' '}
           <span className="soft">
-            {note === 'twice' ? words.twice : offersBatches ? words.whichBatch : question}
+            {note === 'twice'
+              ? words.twice
+              : offersBatches
+                ? words.whichBatch
+                : preselected
+                  ? words.preselected
+                  : question}
           </span>
         </span>
         {importId === undefined || error != null ? <LeaveOut file={file} isFixed={isFixed} /> : null}
@@ -101,7 +111,7 @@ export function FileChoice({
             <SubjectField
               kind={kind}
               subject={{
-                partner: choice?.partner ?? found?.partnerOrgId ?? undefined,
+                partner: choice?.partner ?? found?.partnerOrgId ?? preselected,
                 order: choice?.order ?? found?.paymentOrderId ?? undefined,
               }}
               onChange={({ partner, order }) =>
