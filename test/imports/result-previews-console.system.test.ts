@@ -120,6 +120,31 @@ describe('console: previews of result files', function () {
     expect((await treasury.get('/imports')).items[0]).to.include({ isHandedOver: true, state: 'CHECKED' });
   });
 
+  it('USR-21 a cashier is not asked for columns: the file reaches a clerk’s Today, who assigns them', async () => {
+    const cashier = await openImport('Xu');
+    const { reference } = large.rows[8]!;
+    await drop(cashier, { '陌生.csv': `附言,划出数,交易状态\n${reference},110,成功` });
+    await cashier.getByText('已转给财务人员').first().waitFor();
+    await cashier.getByText(/^1 个文件已上传/).waitFor();
+    expect(await cashier.getByRole('combobox', { name: /读作/ }).count()).to.equal(0);
+    await cashier.getByRole('link', { name: '陌生.csv' }).click();
+    await cashier.getByRole('heading', { name: '各列的含义' }).waitFor();
+    await cashier.getByText('已转给财务人员').waitFor();
+    expect(await cashier.getByText('请指定各列的含义').count()).to.equal(0);
+    expect(await cashier.getByRole('combobox', { name: /读作/ }).count()).to.equal(0);
+    const { id, state } = (await treasury.get('/imports')).items[0]!;
+    expect(state).to.equal('REFUSED');
+
+    const clerk = await openImport('Lin');
+    await clerk.goto('/console/today');
+    const waiting = (await treasury.get('/imports')).items.filter(({ isHandedOver }) => isHandedOver);
+    await clerk.getByRole('link', { name: new RegExp(`^${waiting.length} 个出纳上传的`) }).click();
+    await clerk.getByRole('combobox', { name: '“划出数”读作' }).fill('金额');
+    await clerk.keyboard.press('Enter');
+    await clerk.getByRole('button', { name: `确认导入 ${waiting.length} 个文件`, disabled: false }).waitFor();
+    expect(await treasury.get(`/imports/${id}`)).to.include({ state: 'CHECKED', amount: '110.00' });
+  });
+
   it('IMP-22 a file is uploaded although its page is left while the size limit is being read', async () => {
     const page = await openImport('Lin');
     const limits = Promise.withResolvers<void>();

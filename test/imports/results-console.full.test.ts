@@ -79,7 +79,12 @@ describe('console: many result files', function () {
     await cashier.getByText(/^有 1 行无法确定属于本付款单/).waitFor();
     await cashier.getByText(/^5 个文件已上传，等待财务人员确认/).waitFor();
     expect(await cashier.getByText(/个文件还不能导入/).count()).to.equal(0);
-    expect(await cashier.getByText(/^未能识别付款结果所在的列/).count()).to.equal(2);
+    await cashier
+      .getByRole('region', { name: '银行结果统一处理' })
+      .getByText('已转给财务人员')
+      .first()
+      .waitFor();
+    expect(await cashier.getByRole('combobox', { name: /读作/ }).count()).to.equal(0);
     expect(await cashier.getByRole('region', { name: '请确认' }).count()).to.equal(0);
     await expectAccessible(cashier);
     await cashier.goto('/console/today');

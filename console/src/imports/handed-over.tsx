@@ -8,12 +8,14 @@ import { useMayDo } from '../parts/missing-roles.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 import { addImports } from './drop/dropped-files.ts';
-import { hasWork, lacksStatement, onlyAsks } from './preview.ts';
+import { hasWork, lacksColumn, lacksStatement, onlyAsks } from './preview.ts';
 
 export const waitsForClerk = (one: Import) =>
-  one.isHandedOver && one.declinedBy === null && (hasWork(one) || onlyAsks(one) || lacksStatement(one));
+  one.isHandedOver &&
+  one.declinedBy === null &&
+  (hasWork(one) || onlyAsks(one) || lacksStatement(one) || lacksColumn(one));
 
-/** A file that is being checked again, for example after the cashier has assigned a column, must not be left behind. */
+/** A file that is being checked again, for example after the cashier has answered a question, must not be left behind. */
 const mayWaitForClerk = (one: Import): boolean =>
   waitsForClerk(one) || (one.isHandedOver && one.declinedBy === null && one.state === 'CHECKING');
 
@@ -42,5 +44,12 @@ export function HandedOverNotice({ one, kind }: { one: Import; kind: ImportKind 
   const mayStart = useMe()?.roles.includes(kind.role);
   if (!waitsForClerk(one)) return null;
   if (mayStart) return <span className="soft">{words.uploadedBy(one.createdBy)}</span>;
-  return <Alert type="success" showIcon title={words.handedOver} />;
+  return (
+    <Alert
+      type="success"
+      showIcon
+      title={words.handedOver}
+      description={lacksColumn(one) ? words.clerkAssigns : undefined}
+    />
+  );
 }

@@ -12,6 +12,7 @@ import { Refusal } from '../parts/refusal.tsx';
 import { ImportedPayees } from '../payees/imported-payees.tsx';
 import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { useHasUnsentAnswers } from './drafts.ts';
 import { settleImport } from './drop/dropped-files.ts';
@@ -103,6 +104,8 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const hasUnsent = useHasUnsentAnswers([one.id]);
   const [isEdited, setEdited] = useState(false);
   const hasRole = useMayPrepare(one, kind);
+  // A cashier sees the values of unread columns masked.
+  const mayAssign = useHasRole(kind.role);
   const isOpen = one.startedBy === null && one.fileBytes !== null;
   const mayCheck = hasRole && isOpen && one.state !== 'CHECKING' && !check.isPending;
   const hasRows =
@@ -150,7 +153,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         <Headings
           one={one}
           kind={kind}
-          isEditable={hasRole && isOpen}
+          isEditable={mayAssign && isOpen}
           isBusy={!mayCheck}
           assign={(columns) => check.mutate({ columns })}
         />

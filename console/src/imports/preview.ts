@@ -1,5 +1,5 @@
 /** Decisions about the preview of an import, for its own page and for several files at once. */
-import { ASKING_CODES } from '../../../src/domain/imports/import.ts';
+import { ASKING_CODES, needsAssignment } from '../../../src/domain/imports/import.ts';
 import type { Import, ImportKind } from '../api/client.ts';
 import type { Tone } from '../parts/state-tag.tsx';
 import { countRows } from './count-rows.ts';
@@ -63,7 +63,9 @@ export const hasWork = (one: Import) =>
 export const mayBeLeftOut = (one: Import) =>
   one.declinedBy === null &&
   !one.review?.stoppedStations &&
-  (hasWork(one) || (one.state === 'CHECKED' && hasOpenDifferences(one)));
+  (hasWork(one) ||
+    (one.state === 'CHECKED' && hasOpenDifferences(one)) ||
+    (one.startedBy === null && lacksColumn(one)));
 
 /** Every row is refused only because a question is open, so the refusals would say nothing more. */
 export const onlyAsks = (one: Import) =>
@@ -77,8 +79,13 @@ export const onlyAsks = (one: Import) =>
         one.questions.some((asked) => asked.answer === null && asked.code === code),
     ));
 
-export const hasUnreadResults = ({ refusals }: Import) =>
-  refusals.some(({ code }) => code === 'RESULT_NOT_READ');
+/** A result file whose other questions and totals mean nothing until a column is assigned. */
+export const lacksColumn = ({ kind, refusal, refusals, columns }: Import) =>
+  kind === 'results' && needsAssignment([refusal?.code, ...refusals.map(({ code }) => code)], columns);
+
+/** The columns with values that are not read. */
+export const unreadColumnsOf = ({ columns }: Import) =>
+  columns.filter(({ name, samples }) => name === null && samples.length > 0);
 
 export const lacksStatement = ({ state, refusals }: Import) =>
   state === 'CHECKED' && refusals.some(({ code }) => ASKING_CODES.includes(code));

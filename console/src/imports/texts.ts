@@ -509,12 +509,16 @@ export const drop = (t: Say) => ({
         ),
   showColumns: t('Show the columns', '查看各列'),
   chooseColumnsBelow: t(
-    'The column with the payment result was not recognised. Choose it below, under “For all result files”.',
-    '未能识别付款结果所在的列。请在下方的“银行结果统一处理”中指定。',
+    'A column that is needed was not recognised. Choose it below, under “For all result files”.',
+    '未能识别所需的列。请在下方的“银行结果统一处理”中指定。',
   ),
   lacksColumn: t(
     'Choose the columns with the payment result, the date and the reason for a failure. Each choice applies to all files with this layout.',
     '请指定付款结果、付款时间和失败原因所在的列。指定一次，即适用于此格式的所有文件。',
+  ),
+  clerkAssigns: t(
+    'Some columns were not recognised. A clerk will find the file on the “Today” page, and choose them there. You need not do anything.',
+    '有些列未能识别，已转给财务人员，由其在“今日”页打开并指定。您无须处理。',
   ),
   readDifferently: t(
     'The columns of these files are read differently. Check them again to apply the choices that are remembered for the bank.',

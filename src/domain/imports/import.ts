@@ -93,6 +93,22 @@ export const ASKING_CODES: readonly (string | null)[] = [
   'RESULT_NOT_READ',
 ];
 
+/**
+ * Whether a result file cannot be read until a person assigns a column.
+ * @param codes of the refusal of the whole file, and of the refusals of its rows
+ */
+export function needsAssignment(
+  codes: readonly (string | null | undefined)[],
+  columns: readonly { readonly name: string | null }[],
+): boolean {
+  const reads = (wanted: string | null) => columns.some(({ name }) => name === wanted);
+  return (
+    (columns.length > 0 && codes.some((code) => code?.startsWith('HEADING'))) ||
+    codes.includes('RESULT_NOT_READ') ||
+    (codes.includes('NO_RESULT') && reads(null) && !reads('paymentResult'))
+  );
+}
+
 /** The rows of an import that have the same outcome, code and progress. */
 export interface RowGroup {
   readonly outcome: RowOutcome;

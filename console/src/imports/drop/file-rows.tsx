@@ -10,10 +10,11 @@ import { importPath } from '../../links.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
+import { useHasRole, useIsOnlyCashier } from '../../use-has-role.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
 import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
-import { hasUnreadResults, hasWork, STATE_TONES } from '../preview.ts';
+import { hasWork, lacksColumn, STATE_TONES } from '../preview.ts';
 import { UnsentAnswers, WaitingRows } from '../review/notices.tsx';
 import { Review } from '../review/review.tsx';
 import { SavedChanges } from '../review/saved-changes.tsx';
@@ -49,13 +50,18 @@ export function FileChoice({
 }: RowProps & { kinds: ImportKinds; error: unknown }) {
   const { drop: words, imports } = useTexts();
   const tooLarge = useTooLarge(kinds);
+  const isCashier = useIsOnlyCashier();
   const { key, found, choice, note, importId } = file;
   const kind = kinds.items.find(({ name }) => name === (choice?.kind ?? found?.kind));
   const choices = found?.choices ?? [];
   const option = (value: ImportKind['name']) => ({ value, label: imports.kindNames[value] });
   const lacks = importId === undefined && note === undefined && !file.isBusy ? found?.lacks : null;
   const question =
-    lacks == null ? null : lacks === 'kind' && choices.length === 0 ? words.unknown : words.asks[lacks];
+    lacks == null
+      ? null
+      : lacks === 'kind' && choices.length === 0 && !isCashier
+        ? words.unknown
+        : words.asks[lacks];
   const preselected =
     importId !== undefined && choice?.partner === undefined
       ? (found?.namedPartnerOrgId ?? undefined)
@@ -180,8 +186,8 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
     one.rows.REFUSED === 0 &&
     !one.allPaid &&
     !one.resultsConfirmedBecause;
-  // The file's other questions and its totals mean nothing until its results are read.
-  const needsColumns = isOpen && hasRole && one.declinedBy === null && hasUnreadResults(one);
+  const mayAssign = useHasRole(kind.role);
+  const needsColumns = isOpen && hasRole && one.declinedBy === null && lacksColumn(one);
   const note = file.note ?? (hasEarlier && one.rows.REFUSED > 0 ? 'later' : null);
   return (
     <li className="dropped-file" data-file={file.key}>
@@ -217,7 +223,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
       <OutlookLines one={one} />
-      {needsColumns ? <Alert type="warning" showIcon title={words.chooseColumnsBelow} /> : null}
+      {needsColumns && mayAssign ? <Alert type="warning" showIcon title={words.chooseColumnsBelow} /> : null}
       {isOpen && !needsColumns ? (
         <>
           <Review one={withoutSharedQuestions(one)} mayCheck={mayCheck} check={check} />
@@ -230,7 +236,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       {needsColumns || (isOpen && note === 'later' && !hasWork(one)) ? null : <ShortSummary one={one} />}
       {['ACCOUNT_NOT_NAMED', 'PERIOD_NOT_STATED'].includes(one.refusal?.code ?? '') ? (
         <StatementPeriod one={one} mayCheck={mayCheck} check={check} onEdit={() => {}} />
-      ) : one.state === 'REFUSED' || one.rows.REFUSED > 0 ? (
+      ) : !needsColumns && (one.state === 'REFUSED' || one.rows.REFUSED > 0) ? (
         <Link to={importPath(one.id)}>{words.details}</Link>
       ) : null}
       <HandedOverNotice one={one} kind={kind} />

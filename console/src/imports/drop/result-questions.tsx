@@ -15,8 +15,9 @@ import { useFormats } from '../../formats.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
+import { useHasRole } from '../../use-has-role.ts';
 import { Headings } from '../headings.tsx';
-import { hasUnreadResults } from '../preview.ts';
+import { lacksColumn } from '../preview.ts';
 import { BlamedAccounts, useBlamedRows } from './blamed-accounts.tsx';
 import { recogniseWaitingFiles } from './dropped-files.ts';
 
@@ -99,21 +100,20 @@ function HoldQuestion({ code, files, kind, isBusy, send }: GroupProps & { code: 
   );
 }
 
+const lacksDates = ({ refusals, columns }: Import) =>
+  refusals.some(({ code }) => code === 'RESULT_MAY_BE_OLD') &&
+  !columns.some(({ name }) => name === 'paidTime');
+
 /** The columns and codes of the files that have the same bank and headings. */
 function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }) {
   const { drop: words } = useTexts();
   const first = files[0]!;
-  const lacksColumn =
-    files.some(hasUnreadResults) ||
-    files.some(
-      ({ refusal, refusals, columns }) =>
-        refusal?.code.startsWith('HEADING') ||
-        (refusals.some(({ code }) => code === 'RESULT_MAY_BE_OLD') &&
-          !columns.some(({ name }) => name === 'paidTime')),
-    );
+  // A cashier sees the values of unread columns masked, so the choice passes to a clerk (USR-21).
+  const mayAssign = useHasRole(kind.role);
+  const isAsked = files.some((one) => lacksColumn(one) || lacksDates(one));
   // The table stays after the first choice, because further columns may need one.
   const [isShown, setShown] = useState(false);
-  if (lacksColumn && !isShown) setShown(true);
+  if (isAsked && mayAssign && !isShown) setShown(true);
   const readings = new Set(files.map(({ columns }) => columns.map(({ name }) => name).join()));
   const codes = new Set(
     files.flatMap(({ questions }) => questions.map(({ code }) => code)).filter(isAboutWord),
@@ -123,15 +123,14 @@ function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }
       <li className="question">
         <span>
           {words.sameLayout(files.length, first.fileName ?? first.id)}{' '}
-          {isShown ? null : (
+          {isShown || !mayAssign ? null : (
             <Button size="small" onClick={() => setShown(true)}>
               {words.showColumns}
             </Button>
           )}
         </span>
-        {isShown ? (
-          <Alert type={lacksColumn ? 'warning' : 'info'} showIcon title={words.lacksColumn} />
-        ) : null}
+        {isShown ? <Alert type={isAsked ? 'warning' : 'info'} showIcon title={words.lacksColumn} /> : null}
+        {isAsked && !mayAssign ? <Alert type="info" showIcon title={words.clerkAssigns} /> : null}
         {readings.size === 1 || isBusy ? null : (
           <Alert
             type="info"

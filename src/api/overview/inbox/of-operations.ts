@@ -2,7 +2,7 @@
 
 import { KINDS } from '../../../actions/imports/kinds.ts';
 import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
-import { ASKING_CODES, WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
+import { ASKING_CODES, needsAssignment, WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
 import { isBrokenOff } from '../../../domain/imports/import-state.ts';
 import { IMPORT_KIND_WORDS } from '../../../domain/imports/import-words.ts';
 import { link } from '../../../domain/overview/today.ts';
@@ -51,6 +51,13 @@ function hasOpenQuestion({ layout, choices, groups }: ShownImport): boolean {
 const lacksStatement = ({ groups }: ShownImport): boolean =>
   groups.some(({ code }) => ASKING_CODES.includes(code));
 
+/** A cashier sees the values of unread columns masked, so a clerk assigns them (USR-21). */
+const lacksColumn = ({ state, choices, refusal, groups, layout, fileBytes }: ShownImport): boolean =>
+  (state === 'CHECKED' || state === 'REFUSED') &&
+  choices?.declinedBy === undefined &&
+  fileBytes !== null &&
+  needsAssignment([refusal?.code, ...groups.map(({ code }) => code)], layout?.columns ?? []);
+
 export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNCONFIRMED',
@@ -78,7 +85,9 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     words: counted('result file', 'from a cashier to confirm', '个出纳上传的银行结果待财务确认'),
     async read({ store }) {
       const waiting = (await listHandedOver(store)).filter(
-        (one) => isUndecided(one) && (hasWork(one) || hasOpenQuestion(one) || lacksStatement(one)),
+        (one) =>
+          lacksColumn(one) ||
+          (isUndecided(one) && (hasWork(one) || hasOpenQuestion(one) || lacksStatement(one))),
       );
       const since = instantOrNull(waiting.at(-1)?.createTime ?? null);
       return { count: waiting.length, since, to: '/imports/new?handedOver=true' };
