@@ -90,6 +90,18 @@ describe('console: previews of result files', function () {
     expect((await options.allTextContents()).map((text) => /\d+/.exec(text)![0])).to.deep.equal(['1', '3']);
   });
 
+  it('IMP-16 a file without results offers its unread columns instead of another upload', async () => {
+    const page = await openImport('Lin');
+    await drop(page, { '代码.csv': `附言,金额,甲项\n${large.rows[7]!.reference},110,Z7` });
+    await page.getByRole('combobox', { name: '付款结果所在的列' }).click();
+    expect(await page.getByText('重新上传').count()).to.equal(0);
+    const { id } = (await treasury.get('/imports')).items[0]!;
+    const [row] = (await treasury.get(`/imports/${id}/rows`)).items;
+    expect(row!.message).to.contain('(“甲项”), assign that column');
+    await page.locator('.ant-select-item-option', { hasText: '甲项 · Z7' }).click();
+    await page.getByRole('radio', { name: '还没有最终结果' }).waitFor();
+  });
+
   it('IMP-54 PYT-7 an unknown reason column is asked about, and each failed card is listed under its offer', async () => {
     const page = await openImport('Lin');
     const results = ['成功,', '失败,账户已销户', '失败,'];

@@ -6,6 +6,8 @@ import { checkImport, type Import, type ImportKind, showBatchesOptions } from '.
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
+import { unreadColumnsOf } from './preview.ts';
 import type { CheckAgain } from './use-check-again.ts';
 
 interface StatementsProps {
@@ -30,7 +32,7 @@ export function Statements({ one, kind, mayCheck, check }: StatementsProps) {
         {asksBatch ? <BatchField one={one} mayCheck={mayCheck} check={check} /> : null}
         {asksAllPaid ? (
           <>
-            <span>{words.allPaidAbout}</span>
+            <ResultColumn one={one} kind={kind} mayCheck={mayCheck} check={check} />
             <Checkbox
               checked={(check.isPending ? check.variables?.allPaid : undefined) ?? one.allPaid}
               disabled={!mayCheck}
@@ -64,6 +66,34 @@ export function Statements({ one, kind, mayCheck, check }: StatementsProps) {
         )}
       </Flex>
     </Card>
+  );
+}
+
+/** The results may stand in a column that is not read (IMP-16). A cashier sees its values masked. */
+function ResultColumn({ one, kind, mayCheck, check }: StatementsProps) {
+  const { imports: words } = useTexts();
+  const mayAssign = useHasRole(kind.role);
+  const unread = one.startedBy === null ? unreadColumnsOf(one) : [];
+  if (unread.length === 0) return <span>{words.allPaidAbout}</span>;
+  if (!mayAssign) return <span>{words.clerkFindsResults}</span>;
+  return (
+    <>
+      <span>{words.resultsMayBeUnread}</span>
+      <Select<string>
+        aria-label={words.resultColumn}
+        placeholder={words.resultColumn}
+        disabled={!mayCheck}
+        value={null}
+        options={unread.map(({ heading, samples }) => ({
+          value: heading,
+          label: `${heading} · ${samples.join(' ｜ ')}`,
+        }))}
+        onChange={(heading) =>
+          check.mutate({ columns: [{ heading, name: 'paymentResult' }], allPaid: false })
+        }
+        style={{ width: 480, maxWidth: '100%' }}
+      />
+    </>
   );
 }
 

@@ -325,6 +325,15 @@ export const imports = (t: Say, language: Language) => ({
     'The file does not say whether each payment succeeded. If some failed, add a column “Payment result” and upload it again.',
     '文件没有写明每一行是否付款成功。如果其中有失败的付款，请添加“付款结果”一列后重新上传。',
   ),
+  resultsMayBeUnread: t(
+    'No column is read as the payment result. If one of the unread columns has it, choose that column.',
+    '没有一列被读作付款结果。如果它在未读取的列中，请选择该列。',
+  ),
+  resultColumn: t('Column with the payment result', '付款结果所在的列'),
+  clerkFindsResults: t(
+    'No column is read as the payment result. A clerk will check whether one of the unread columns has it.',
+    '没有一列被读作付款结果。财务人员会查看它是否在未读取的列中。',
+  ),
   allPaid: t('All payments in this file succeeded', '文件中的付款全部成功'),
   mayBeOld: (rows: string) =>
     t(

@@ -1,6 +1,11 @@
 /** Says so if a row is refused for a value that may stand in a column that was not read (IMP-16). */
 import { joinTexts } from '../../domain/imports/doubt.ts';
-import { ACCOUNT_MISMATCHES, BILL_NOT_NAMED } from '../../domain/payments/results/result-refusals.ts';
+import {
+  ACCOUNT_MISMATCHES,
+  ALL_PAID_NOT_STATED,
+  BILL_NOT_NAMED,
+  SHEETS_WITHOUT_RESULT,
+} from '../../domain/payments/results/result-refusals.ts';
 import { NO_STATION_NAMED } from '../../domain/stations/naming-faults.ts';
 import type { TableColumns, TableLayout } from '../../files/table.ts';
 import { quoted } from '../../files/table-refusals.ts';
@@ -14,6 +19,8 @@ const NEEDS = [
   [BILL_NOT_NAMED, ['billYearMonth', 'reference', 'orderBillId', 'payeeAccountNo']],
   [ACCOUNT_MISMATCHES.NO_SUCH_TRANSFER, ['payeeAccountNo']],
   [ACCOUNT_MISMATCHES.NO_SUCH_TRANSFER, ['holder', 'householdName']],
+  [ALL_PAID_NOT_STATED, ['paymentResult']],
+  [SHEETS_WITHOUT_RESULT, ['paymentResult']],
 ] as const;
 
 export function namingUnreadColumns(

@@ -26,8 +26,8 @@ function doubtOf(heading: string, companies: readonly string[]): Doubt {
   const question: Question = {
     code: 'PROJECTS_AS_COMPANIES',
     text: {
-      en: `Is each name under “${heading}” a project company, which pays rent from its own account? If the roofs belong to several other companies, add a column “Project company”.`,
-      zh: `“${heading}”列中的每个名称，都是用自己的账户支付租金的项目公司吗？如果这些电站分属其他几家公司，请在文件中增加“项目公司”列。`,
+      en: `Is each name under “${heading}” a project company, which pays rent from its own account? If the roofs belong to several other companies, assign the column that names them as “Project company”, or add one.`,
+      zh: `“${heading}”列中的每个名称，都是用自己的账户支付租金的项目公司吗？如果这些电站分属其他几家公司，请把写有公司名称的列指定为“项目公司”，没有则增加一列。`,
     },
     options: [
       option('take', 'Yes: create a company for each name', '是，按每个名称新建项目公司'),

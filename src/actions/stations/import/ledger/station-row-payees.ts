@@ -39,9 +39,15 @@ function hasNumbers(columns: readonly FileColumn[]): boolean {
 export function warningsOfPayees({ columns }: TableLayout): Text[] {
   if (!hasNumbers(columns) || !missingIn(columns).includes('bankName')) return [];
   const missing = missingIn(columns).map((name) => PAYEE_COLUMNS[name].heading);
+  const advice = columns.some(({ name, samples }) => name === null && samples.length > 0)
+    ? {
+        en: 'If the file has this under another heading, assign that column. Otherwise complete the file.',
+        zh: '如果文件中有，只是列名不同，请指定该列的含义；否则请补上。',
+      }
+    : { en: 'Complete the file and upload it again.', zh: '请补上后重新上传。' };
   const lacks = {
-    en: `No payees are entered from this file: it lacks “${missing.map(({ en }) => en).join('” and “')}”. Complete the file and upload it again.`,
-    zh: `此文件不会录入收款账户：缺少“${missing.map(({ zh }) => zh).join('”和“')}”列。请补上后重新上传。`,
+    en: `No payees are entered from this file: it lacks “${missing.map(({ en }) => en).join('” and “')}”. ${advice.en}`,
+    zh: `此文件不会录入收款账户：缺少“${missing.map(({ zh }) => zh).join('”和“')}”列。${advice.zh}`,
   };
   return [lacks];
 }
