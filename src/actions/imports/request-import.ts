@@ -9,6 +9,7 @@ import { BILL_KINDS } from '../../domain/imports/recognition.ts';
 import { answersAboutWords, withoutRecalledWords } from '../../domain/imports/unknown-words.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
 import { Activation } from '../../domain/tasks/task-status.ts';
+import type { Language } from '../../domain/text.ts';
 import { acceptSharedTask } from '../../engine/accept-tasks.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { normaliseHeading } from '../../files/read-table.ts';
@@ -22,6 +23,7 @@ import {
   endIfRunning,
   findImport,
   lockImport,
+  recordChoices,
   type StoredImport,
   startIfChecked,
 } from '../../store/imports/imports.ts';
@@ -154,6 +156,7 @@ export interface ImportStart {
   readonly reason: string | null;
   /** The check whose result the person has seen. */
   readonly checkNo?: number | undefined;
+  readonly language?: Language;
 }
 
 /**
@@ -170,7 +173,7 @@ export async function startImport(store: Store, start: ImportStart): Promise<voi
 /** @param arrange sees to it that the rows are written */
 export async function startWith(
   store: Store,
-  { importId, importer, reason, checkNo }: ImportStart,
+  { importId, importer, reason, checkNo, language }: ImportStart,
   arrange: (tx: Transaction, stored: StoredImport) => Promise<void>,
 ): Promise<void> {
   const seen = await findImport(store, importId);
@@ -188,6 +191,8 @@ export async function startWith(
     if (stored.isComplete === 0 || stored.refusal !== null) throw notChecked();
     await requireSameBasis(tx, stored);
     if (stored.undoesImportId !== null) await endBeforeUndo(tx, stored, reason);
+    if (language !== undefined && isReview(stored.choices?.statements.answers))
+      await recordChoices(tx, importId, { ...stored.choices!, language });
     await startIfChecked(tx, importId, {
       startedBy: importer.name,
       isAdminToken: importer.isAdminToken ? 1 : 0,

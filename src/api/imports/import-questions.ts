@@ -5,6 +5,7 @@ import { showColumns, showQuestions } from '../../actions/imports/samples.ts';
 import { type AskedQuestion, answerOf, findAnswer, isReview } from '../../domain/imports/doubt.ts';
 import { OPTION_INPUTS, type QuestionOption } from '../../domain/imports/question.ts';
 import { findItemAnswer, optionsOfItem } from '../../domain/imports/question-items.ts';
+import { showMarks } from '../../domain/imports/text-marks.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
 import type { Language } from '../../domain/text.ts';
 import type { ShownImport } from '../../store/imports/import-lists.ts';
@@ -127,7 +128,8 @@ export function questionsView(
   const columns = all.some(({ items }) => items) ? showColumns(stored, clerkKeys) : [];
   const wordsOf = (one: AskedQuestion) => ({
     code: one.code,
-    text: one.text[language],
+    // Release 0.6.0 stored the marks in the text.
+    text: showMarks(one.text[language], language),
     options: one.options.map((option) => optionView(option, language)),
   });
   const itemsOf = (one: AskedQuestion) =>
@@ -135,8 +137,8 @@ export function questionsView(
       const answer = findItemAnswer(one, own, answers);
       const column = own.value === null ? columns.find(({ heading }) => heading === own.heading) : undefined;
       return {
-        heading: own.heading,
-        value: own.value,
+        heading: showMarks(own.heading, language),
+        value: own.value && showMarks(own.value, language),
         rows: own.rows,
         // The code is a digest, with which a guessed value could be confirmed.
         code: own.value === null || clerkKeys !== null ? own.code : null,
@@ -156,7 +158,7 @@ export function questionsView(
       rows: one.rows ?? null,
       answer: answerOf(one, answers),
       isPreset: !one.differences && answers[one.code] === undefined && findAnswer(one, answers) !== null,
-      headings: one.headings?.map(maskLongNumbers),
+      headings: one.headings?.map((heading) => showMarks(maskLongNumbers(heading), language)),
       items: itemsOf(one),
     }));
   if (!isReview(answers)) return { questions, review: null };

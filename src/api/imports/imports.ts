@@ -226,7 +226,7 @@ const start = command('POST /imports/{id}/start', {
   }),
   answer: fileImport,
   async run({ store }, { reason, checkNo }, call) {
-    const { path, request, operator } = call;
+    const { path, request, operator, language } = call;
     const { id, kind, rows, consequences, undoesImportId } = importView(
       store,
       await getImport(store, path.id),
@@ -238,7 +238,7 @@ const start = command('POST /imports/{id}/start', {
     if ((await getImport(store, undoesImportId ?? id)).layout?.billFromMonth) checkRole(request, 'clerk');
     if (needsReason || consequences.length > 0 || (needsReasonToChange && rows.CHANGED > 0))
       checkReason(request, reason);
-    await startImport(store, { importId: id, importer: operator, reason: reason ?? null, checkNo });
+    await startImport(store, { importId: id, importer: operator, reason: reason ?? null, checkNo, language });
     return importView(store, await getImport(store, id), call);
   },
 });

@@ -1,5 +1,5 @@
 /** The kinds and states of an import, and what becomes of each row of its file. */
-import type { Text } from '../text.ts';
+import type { Language, Text } from '../text.ts';
 import type { Answers } from './question.ts';
 
 export const IMPORT_KINDS = [
@@ -76,6 +76,8 @@ export interface ImportChoices {
   /** Its uploader may not start it, so it waits for a clerk (USR-21). */
   readonly isHandedOver?: boolean;
   readonly continues?: Continuation;
+  /** Of the person who has started a review. The reasons of its payment stops are written in it. */
+  readonly language?: Language;
 }
 
 /** The rows and roofs that an earlier import of the same file has left unanswered. Only they are checked (IMP-33). */

@@ -6,9 +6,6 @@ import type { Answers, Question, QuestionItem, QuestionOption } from './question
 
 const SHOWN_LENGTH_MAX = 200;
 
-/** Stands in for the heading of a text outside the table. */
-export const TITLE = '标题或附注 / Title or note';
-
 export const itemCodeOf = (digest: string): string => `ITEM_${digest.slice(0, 20).toUpperCase()}`;
 
 /** An item has the same code in every file. @param value null for the whole column */

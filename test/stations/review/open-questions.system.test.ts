@@ -310,6 +310,35 @@ describe('stations: the open questions of a ledger', () => {
     expect(await office.balancesOf(stationNo)).to.deep.equal(['乔三 360.00']);
   });
 
+  for (const [language, title, finding] of [
+    ['zh', '标题或附注', '“备注: 纠纷”的内容未被理解，可能与租金或收款人有关。'],
+    ['en', 'Title or note', '“备注: 纠纷” is not understood, and may concern the rent or the payee.'],
+  ] as const)
+    it(`IMP-37 IMP-67 a question, its receipts and its stop have one language (${language})`, async () => {
+      const { one, partnerOrgId } = await begin();
+      const { imports, world } = office;
+      const init = { headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'accept-language': language } };
+      const file = `以下各户另有约定${language}\n${csvOf([{ ...one, 备注: '产权纠纷' }])}`;
+      const checked = await imports.check(`kind=stations&answers=review&partner=${partnerOrgId}`, file);
+      const path = `/imports/${checked.id}` as const;
+      const { questions } = (await world.plane.ask('GET', path, undefined, init)).body;
+      const { items: rows } = (await world.plane.ask('GET', `${path}/rows`, undefined, init)).body;
+      const { text, items } = questions.find(({ code }) => code === 'UNEXPLAINED')!;
+      expect(items!.map(({ heading }) => heading)).to.have.members([title, '备注']);
+      for (const shown of [text, rows[0]!.message]) expect(shown).to.contain(`“${title}”`);
+
+      const answers = openItemsOf(checked).map(({ code, households }) => [
+        code,
+        households[0] ? 'stop' : 'take',
+      ]);
+      await checkAgain(checked, { answers: Object.fromEntries(answers) });
+      await imports.settle(await world.plane.ask('POST', `${path}/start`, { reason: 'Ledger' }, init));
+      const stops = (await office.get('/payment-stops')).items;
+      expect(stops.find(({ platformStationNo }) => platformStationNo === one.电站编号)!.reason).to.equal(
+        `${checked.id}: ${finding}`,
+      );
+    });
+
   for (const [heading, text] of [
     ['备注', '已过户'],
     ['备注', '户主外出务工'],

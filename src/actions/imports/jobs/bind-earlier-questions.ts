@@ -6,7 +6,7 @@
 import { WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import { isExempt } from '../../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
-import { TITLE } from '../../../domain/imports/question-items.ts';
+import { TITLE } from '../../../domain/imports/text-marks.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
 import { shortened } from '../../../files/table-refusals.ts';

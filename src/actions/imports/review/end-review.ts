@@ -36,8 +36,11 @@ async function stopRoofs(tx: Transaction, stored: StoredImport): Promise<void> {
     tx,
     [...findings.keys()].map((id) => ({ key: platformStationGuard(id) })),
   );
-  for (const [id, { en, zh }] of findings) {
-    const reason = `${stored.fileName ?? stored.id}: ${zh} ${en}`.slice(0, REASON_LENGTH_MAX).toWellFormed();
+  const language = stored.choices?.language ?? 'en';
+  for (const [id, finding] of findings) {
+    const reason = `${stored.fileName ?? stored.id}: ${finding[language]}`
+      .slice(0, REASON_LENGTH_MAX)
+      .toWellFormed();
     await KINDS[stored.kind].stopPayments!(tx, id, { actor: stored.startedBy!, reason });
   }
 }

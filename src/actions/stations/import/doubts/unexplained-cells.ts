@@ -4,9 +4,11 @@ import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.t
 import { STOP } from '../../../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem } from '../../../../domain/imports/question.ts';
-import { findItemAnswer, TITLE } from '../../../../domain/imports/question-items.ts';
+import { findItemAnswer } from '../../../../domain/imports/question-items.ts';
 import { findGraveWord } from '../../../../domain/imports/remarks.ts';
+import { SHOWN_IN, showMarks, TITLE } from '../../../../domain/imports/text-marks.ts';
 import { maskCardNumbers } from '../../../../domain/masked.ts';
+import type { Language } from '../../../../domain/text.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { quoted, shortened } from '../../../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
@@ -16,7 +18,7 @@ import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
 import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
 import { placeOf } from '../row-place.ts';
 import { groupTexts } from './text-items.ts';
-import { endWordOf, findTexts, SHOWN_IN } from './unexplained-items.ts';
+import { endWordOf, findTexts } from './unexplained-items.ts';
 
 const NAMED_MAX = 8;
 
@@ -83,17 +85,21 @@ async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: 
 }
 
 /** A value may be private, so only a known word of it is quoted (SEC-2). */
-function nameOf({ heading, value }: QuestionItem): string {
+function nameOf({ heading, value }: QuestionItem, language: Language): string {
   const text = value?.split(SHOWN_IN)[0] ?? '';
   const word = endWordOf('', text) ?? findGraveWord(text);
-  return word === undefined ? shortened(heading) : `${shortened(heading)}: ${word}`;
+  const name = shortened(showMarks(heading, language));
+  return word === undefined ? name : `${name}: ${word}`;
 }
 
 function questionOf(items: readonly QuestionItem[], answers: Answers, hasCards: boolean): Question {
   const open = items.filter(({ code, remembered }) => !(answers[code] ?? remembered));
-  const names = [...new Set((open.length > 0 ? open : items).map(nameOf))];
-  const { en, zh } = quoted(names.slice(0, NAMED_MAX));
-  const hasMore = names.length > NAMED_MAX;
+  const namesIn = (language: Language) => [
+    ...new Set((open.length > 0 ? open : items).map((item) => nameOf(item, language))),
+  ];
+  const { en } = quoted(namesIn('en').slice(0, NAMED_MAX));
+  const { zh } = quoted(namesIn('zh').slice(0, NAMED_MAX));
+  const hasMore = namesIn('en').length > NAMED_MAX;
   return {
     code: UNEXPLAINED_CODE,
     text: {
@@ -110,8 +116,8 @@ function doubtOf(question: Question, item: QuestionItem): Doubt {
     question,
     item,
     finding: {
-      en: `“${nameOf(item)}” is not understood, and may concern the rent or the payee.`,
-      zh: `“${nameOf(item)}”的内容未被理解，可能与租金或收款人有关。`,
+      en: `“${nameOf(item, 'en')}” is not understood, and may concern the rent or the payee.`,
+      zh: `“${nameOf(item, 'zh')}”的内容未被理解，可能与租金或收款人有关。`,
     },
     cellsOf: { [WITHOUT_CARD.value]: { accountNo: null } },
     isMildOutsideReview: true,

@@ -10,7 +10,6 @@ import {
 } from '../../../../domain/imports/harmless-words.ts';
 import { isUnread } from '../../../../domain/imports/presets.ts';
 import type { Answers } from '../../../../domain/imports/question.ts';
-import { TITLE } from '../../../../domain/imports/question-items.ts';
 import {
   findEnd,
   findTerm,
@@ -20,6 +19,7 @@ import {
   isGraveHeading,
   speaksOfNewOwner,
 } from '../../../../domain/imports/remarks.ts';
+import { COMMENT, quotesTitle, SHOWN_IN, TITLE } from '../../../../domain/imports/text-marks.ts';
 import { maskPersonalNumbers } from '../../../../domain/masked.ts';
 import { maskDetail } from '../../../../domain/register/fields.ts';
 import type { DetailVersion } from '../../../../domain/register/versions.ts';
@@ -44,10 +44,6 @@ const PERSON_COLUMNS: readonly string[] = ['householdName', 'holder'];
 const PLACES: readonly string[] = ['county', 'township', 'village', 'address'];
 const NUMBERS: readonly string[] = ['contractNo', 'phone', 'idNumber'];
 const SAYS_NO = /^([否无不未×]|no?$|0+(\.0+)?$)/i;
-/** Follows the heading of the cell that has the comment. */
-const COMMENT = ' (批注 / comment)';
-/** Follows a remark whose row has the change already, before the heading of that cell. */
-export const SHOWN_IN = ' (本行已更新 / updated in the row: ';
 
 export interface FoundText {
   readonly heading: string;
@@ -251,7 +247,10 @@ async function readingTitles(table: FileTable): Promise<(row: TableRow) => strin
     if (titles || current?.sheet !== sheet)
       current = { sheet, titles: [...ofAll, ...unknown([sheet ?? firstSheet, ...(titles ?? [])])] };
     // A download of refused rows has lost its titles, but has the reason (IMP-5).
-    return [...current.titles, ...written.flatMap((cell) => (cell?.includes(TITLE) ? cell : []))];
+    return [
+      ...current.titles,
+      ...written.flatMap((cell) => (cell !== null && quotesTitle(cell) ? cell : [])),
+    ];
   };
 }
 
