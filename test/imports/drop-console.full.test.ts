@@ -163,10 +163,13 @@ describe('console: dropping files', function () {
     await Promise.all([page.waitForResponse('**/decline'), button('不导入').click()]);
   });
 
-  it('IMP-21 IMP-22 forty results and statements take at most 4 clicks', async () => {
+  it('IMP-21 IMP-22 IMP-53 forty results and statements show one summary, and take at most 4 clicks', async () => {
     const { path, files } = await payAndAnswer();
     await drop(files);
-    await button('确认导入 40 个文件').waitFor();
+    await page.getByRole('button', { name: '确认导入 40 个文件', disabled: false }).waitFor();
+    await sees('40 个银行文件无须逐个查看');
+    await sees(/20 个文件，20 行 · 已付合计 ¥2,190\.00/);
+    expect(await page.locator('.dropped-file').count()).to.equal(0);
     await expectAccessible();
     await button('确认导入 40 个文件').click();
     await sees('已导入 40 个文件');

@@ -179,7 +179,7 @@ describe('console: previews of result files', function () {
     expect(await end.textContent()).to.equal('确认导入 1 个文件');
   });
 
-  it('IMP-51 IMP-53 the start of a query raises no doubt, and a doubtful file’s button leads to its preview', async () => {
+  it('IMP-51 IMP-53 the start of a query raises no doubt, only a doubtful file is unfolded, and its button leads to it', async () => {
     const page = await openImport('Lin');
     await drop(page, {
       '查询.csv': `起始日期：${daysAgo(20)} 截止日期：${today()}\n${resultFile(small.plain)}`,
@@ -190,9 +190,12 @@ describe('console: previews of result files', function () {
       .getByRole('radiogroup', { name: '迟到.csv 批次' })
       .getByText(/等待银行结果/)
       .click();
-    const question = page.locator('.dropped.long li', { hasText: '迟到.csv' });
+    const question = page.locator('.dropped li', { hasText: '迟到.csv' });
     await question.getByRole('combobox', { name: '批次', disabled: false }).waitFor();
     await page.getByRole('button', { name: '确认导入 9 个文件', disabled: false }).waitFor();
+    await page.getByText('9 个银行文件无须逐个查看').waitFor();
+    expect(await page.getByRole('link', { name: /\.csv$/ }).allTextContents()).to.deep.equal(['迟到.csv']);
+    await page.getByRole('button', { name: '显示全部文件' }).click();
     await page.getByRole('button', { name: '迟到.csv' }).click();
     await page.waitForFunction(`(() => {
       const preview = [...document.querySelectorAll('.dropped.long li')].find((one) => one.textContent.includes('迟到.csv'));

@@ -152,7 +152,7 @@ function FileDrop({ kinds, onList }: FileDropProps) {
     <>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the button inside does the same by keyboard */}
       <div
-        className={isOver ? 'drop over' : 'drop'}
+        className={['drop', isOver && 'over', hasFiles && 'slim'].filter(Boolean).join(' ')}
         onDragOver={(event) => {
           event.preventDefault();
           setOver(true);

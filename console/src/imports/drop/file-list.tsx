@@ -13,11 +13,12 @@ import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
 import { countRows } from '../count-rows.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
-import { hasWarning, hasWork, isReady, needsReason, rowsToWrite } from '../preview.ts';
+import { hasWarning, hasWork, isReady, lacksColumn, needsReason, rowsToWrite } from '../preview.ts';
 import { applyFiles, stopApplying } from './apply-files.ts';
 import { removeFiles, useDrop } from './dropped-files.ts';
 import { FileChoice, FilePreview, JumpsToFiles } from './file-rows.tsx';
 import { ResultQuestions, withoutSharedQuestions } from './result-questions.tsx';
+import { useFoldedFiles } from './use-folded-files.ts';
 import { usePreviews } from './use-previews.ts';
 
 /** A longer list scrolls within its card, so that the questions and the confirmation below it stay near. */
@@ -30,6 +31,7 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   const me = useMe();
   const roles = me?.roles ?? [];
   const { uploaded, queries, previews, handedOver } = usePreviews(files, kinds.items);
+  const { shown, folded, unfold } = useFoldedFiles(previews, files.length);
   const isChanging = useIsMutating() > 0;
   const working =
     files.filter(({ isBusy }) => isBusy).length +
@@ -57,11 +59,13 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   const notReady = files.filter(
     (file) =>
       !file.isSettled &&
+      !folded.includes(file) &&
       !open.some((each) => each.file === file && isReady(withoutSharedQuestions(each.one))),
   );
-  const isLong = previews.length > SHORT_LIST_MAX;
+  const isLong = shown.length > SHORT_LIST_MAX;
   const waiting = files.filter(({ isSettled }) => !isSettled).length;
   const done = previews.filter(({ one }) => one.state === 'DONE');
+  const readable = handedOver.map(({ one }) => one).filter((one) => hasWork(one) && !lacksColumn(one));
   const leave = () => {
     removeFiles(({ isSettled }) => isSettled);
     void navigate('/today');
@@ -91,10 +95,18 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
         <Card size="small">
           <h2 className="subtitle">{words.previews}</h2>
           <span className="soft">
-            {words.previewsAbout} {isLong ? <strong>{words.scroll(previews.length)}</strong> : null}
+            {words.previewsAbout} {isLong ? <strong>{words.scroll(shown.length)}</strong> : null}
           </span>
+          {folded.length === 0 ? null : (
+            <Flex className="folded-files" gap="4px 12px" align="baseline" wrap>
+              <span>{words.folded(folded.length)}</span>
+              <Button size="small" onClick={unfold}>
+                {words.unfold}
+              </Button>
+            </Flex>
+          )}
           <ul className={isLong ? 'dropped long' : 'dropped'}>
-            {previews.map((preview) => (
+            {shown.map((preview) => (
               <FilePreview
                 key={preview.one.id}
                 {...preview}
@@ -130,7 +142,12 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
                 <Working text={words.checking} done={files.length - working} total={files.length} />
               ) : null}
               {working === 0 && handedOver.length > 0 ? (
-                <Alert type="success" showIcon title={words.awaitClerk(handedOver.length)} />
+                <Alert
+                  type="success"
+                  showIcon
+                  title={words.awaitClerk(handedOver.length)}
+                  description={readable.length > 0 && <Sums all={readable} />}
+                />
               ) : null}
               {working === 0 && waiting > ready.length ? (
                 <Alert

@@ -48,6 +48,7 @@ const layoutOf = ({ bankLayout, partnerOrgId, columns }: Import) =>
 
 export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'> & { kind: ImportKind }) {
   const { drop: words } = useTexts();
+  const mayAssign = useHasRole(kind.role);
   const queries = useQueryClient();
   const check = useMutation({
     mutationFn: async ({ some, body }: { some: readonly Import[]; body: SharedChoices }) => {
@@ -62,18 +63,17 @@ export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'
     onSettled: () => queries.invalidateQueries(),
   });
   const send: GroupProps['send'] = (some, body) => check.mutate({ some, body });
+  const layouts = [...new Set(files.map(layoutOf))]
+    .map((key) => ({ key, own: files.filter((one) => layoutOf(one) === key) }))
+    .filter(({ own }) => mayAssign || own.some(asksAboutLayout));
+  if (layouts.length === 0 && HOLD_QUESTIONS.every(({ code }) => asking(files, code).length === 0))
+    return null;
   return (
     <Card size="small" role="region" aria-label={words.allResults}>
       <h2 className="subtitle">{words.allResults}</h2>
       <ul className="questions">
-        {[...new Set(files.map(layoutOf))].map((key) => (
-          <Layout
-            key={key}
-            files={files.filter((one) => layoutOf(one) === key)}
-            kind={kind}
-            isBusy={isBusy}
-            send={send}
-          />
+        {layouts.map(({ key, own }) => (
+          <Layout key={key} files={own} kind={kind} isBusy={isBusy} send={send} />
         ))}
         {HOLD_QUESTIONS.map(({ code }) => (
           <HoldQuestion
@@ -103,6 +103,9 @@ function HoldQuestion({ code, files, kind, isBusy, send }: GroupProps & { code: 
 const lacksDates = ({ refusals, columns }: Import) =>
   refusals.some(({ code }) => code === 'RESULT_MAY_BE_OLD') &&
   !columns.some(({ name }) => name === 'paidTime');
+
+const asksAboutLayout = (one: Import) =>
+  lacksColumn(one) || lacksDates(one) || one.questions.some(({ code }) => isAboutWord(code));
 
 /** The columns and codes of the files that have the same bank and headings. */
 function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }) {
