@@ -1,8 +1,10 @@
 /** The columns of the file, with their first values and as what each is read. A change checks the file again. */
-import { Card, Flex, Input, Select, Table } from 'antd';
+import { Input, Select, Table } from 'antd';
 import { isPriceName } from '../../../src/domain/rent-plans/lease-columns.ts';
 import type { Import, ImportKind } from '../api/client.ts';
 import { useTexts } from '../texts/language.ts';
+import { Fold } from './fold.tsx';
+import { unreadColumnsOf } from './preview.ts';
 
 type FileColumn = Import['columns'][number];
 type Assignment = Pick<FileColumn, 'heading' | 'name' | 'years'>;
@@ -14,12 +16,14 @@ interface HeadingsProps {
   readonly one: Import;
   readonly kind: ImportKind;
   readonly isEditable: boolean;
+  readonly isAsked: boolean;
   readonly isBusy: boolean;
   readonly assign: (columns: Assignment[]) => void;
 }
 
-export function Headings({ one, kind, isEditable, isBusy, assign }: HeadingsProps) {
+export function Headings({ one, kind, isEditable, isAsked, isBusy, assign }: HeadingsProps) {
   const { imports: words } = useTexts();
+  const unread = unreadColumnsOf(one).map(({ heading }) => heading);
   const options = [
     { value: UNREAD, label: words.unread },
     ...kind.columns.map(({ name, heading, required }) => ({
@@ -67,41 +71,36 @@ export function Headings({ one, kind, isEditable, isBusy, assign }: HeadingsProp
     );
   };
   return (
-    <Card size="small">
-      <Flex vertical gap={8}>
-        <div>
-          <h2 className="subtitle">{words.headings}</h2>
-          {isEditable ? (
-            <span className="soft">{one.bankLayout ? words.headingsOfBank : words.headingsAbout}</span>
-          ) : null}
-        </div>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
-        <section className="wide" aria-label={words.headings} tabIndex={0}>
-          <Table<FileColumn>
-            size="small"
-            rowKey="heading"
-            pagination={false}
-            dataSource={one.columns}
-            columns={[
-              { title: words.headingInFile, width: 220, dataIndex: 'heading' },
-              { title: words.readAs, width: 260, render: (_, column) => readAs(column) },
-              ...(one.billFromMonth === null
-                ? []
-                : [
-                    {
-                      title: words.years,
-                      width: 170,
-                      render: (_: unknown, column: FileColumn) => yearsOf(column),
-                    },
-                  ]),
-              {
-                title: words.samples,
-                render: (_, { samples }) => (samples.length === 0 ? words.emptyColumn : samples.join(' ｜ ')),
-              },
-            ]}
-          />
-        </section>
-      </Flex>
-    </Card>
+    <Fold title={words.headings} about={words.unreadColumns(unread)} isNeeded={isAsked}>
+      {isEditable ? (
+        <span className="soft">{one.bankLayout ? words.headingsOfBank : words.headingsAbout}</span>
+      ) : null}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
+      <section className="wide" aria-label={words.headings} tabIndex={0}>
+        <Table<FileColumn>
+          size="small"
+          rowKey="heading"
+          pagination={false}
+          dataSource={one.columns}
+          columns={[
+            { title: words.headingInFile, width: 220, dataIndex: 'heading' },
+            { title: words.readAs, width: 260, render: (_, column) => readAs(column) },
+            ...(one.billFromMonth === null
+              ? []
+              : [
+                  {
+                    title: words.years,
+                    width: 170,
+                    render: (_: unknown, column: FileColumn) => yearsOf(column),
+                  },
+                ]),
+            {
+              title: words.samples,
+              render: (_, { samples }) => (samples.length === 0 ? words.emptyColumn : samples.join(' ｜ ')),
+            },
+          ]}
+        />
+      </section>
+    </Fold>
   );
 }

@@ -20,7 +20,7 @@ import { HandedOverNotice, useMayPrepare } from './handed-over.tsx';
 import { Headings } from './headings.tsx';
 import { WaitingFiles } from './import-button.tsx';
 import { OutlookLines } from './outlook.tsx';
-import { onlyAsks, refreshOf } from './preview.ts';
+import { asksForColumns, onlyAsks, refreshOf } from './preview.ts';
 import { UnsentAnswers, WaitingRows } from './review/notices.tsx';
 import { Review } from './review/review.tsx';
 import { SavedChanges } from './review/saved-changes.tsx';
@@ -110,13 +110,13 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const mayCheck = hasRole && isOpen && one.state !== 'CHECKING' && !check.isPending;
   const hasRows =
     one.state !== 'CHECKING' && !onlyAsks(one) && Object.values(one.rows).some((count) => count > 0);
-  // The figures of a ledger follow from its answers, so they stand below them.
+  // The figures of a ledger follow from its answers, so they stand below them, and its warnings above.
   const isLedger = one.billFromMonth !== null;
   return (
     <>
       <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
-      {isLedger ? null : <OutlookLines one={one} />}
+      {isLedger ? <Warnings one={one} /> : <OutlookLines one={one} />}
       <UndoneNotice one={one} />
       <FileNotice one={one} />
       <PauseNotice
@@ -136,8 +136,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
           onEdit={setEdited}
         />
       ) : null}
-      <Warnings one={one} />
-      {isLedger ? <OutlookLines one={one} /> : null}
+      {isLedger ? <OutlookLines one={one} /> : <Warnings one={one} />}
       <SavedChanges one={one} kind={kind} />
       <HandedOverNotice one={one} kind={kind} />
       <Summary
@@ -154,6 +153,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
           one={one}
           kind={kind}
           isEditable={mayAssign && isOpen}
+          isAsked={mayAssign && isOpen && one.state !== 'CHECKING' && asksForColumns(one)}
           isBusy={!mayCheck}
           assign={(columns) => check.mutate({ columns })}
         />

@@ -87,6 +87,28 @@ export const lacksColumn = ({ kind, refusal, refusals, columns }: Import) =>
 export const unreadColumnsOf = ({ columns }: Import) =>
   columns.filter(({ name, samples }) => name === null && samples.length > 0);
 
+/** Whether a row is refused for more than an open question, which the page asks in its own place. */
+export const hasFaultyRows = ({ refusals, questions }: Import) =>
+  refusals.some(({ code }) => !questions.some((asked) => asked.code === code));
+
+/** Whether a refusal, a warning or a question may be settled by assigning a column. */
+export function asksForColumns(one: Import): boolean {
+  const isAboutColumn = ({ answer, headings = [], items }: Import['questions'][number]) =>
+    items === undefined
+      ? answer === null && headings.length > 0
+      : items.some((item) => item.answer === null && item.value === null);
+  return (
+    one.state === 'REFUSED' ||
+    unreadMoneyOf(one).length > 0 ||
+    one.questions.some(isAboutColumn) ||
+    (unreadColumnsOf(one).length > 0 && (hasFaultyRows(one) || one.warnings.length > 0))
+  );
+}
+
+/** False once the unanswered questions are declined, or a later import has settled them (IMP-33). */
+export const awaitsAnswers = ({ state, declinedBy, replacedBy, review }: Import) =>
+  state === 'DONE' ? (review?.waiting ?? 0) > 0 : (declinedBy ?? replacedBy) === null;
+
 export const lacksStatement = ({ state, refusals }: Import) =>
   state === 'CHECKED' && refusals.some(({ code }) => ASKING_CODES.includes(code));
 

@@ -17,6 +17,9 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { countRows, isAtBank, isLeftOut, isNotReached } from './count-rows.ts';
+import { Fold } from './fold.tsx';
+import { hasFaultyRows } from './preview.ts';
+import { isRepeated } from './review/topics.ts';
 
 const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
   CREATED: 'good',
@@ -28,7 +31,20 @@ const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
 /** In the address: all rows, although some are refused. */
 const ALL = 'ALL';
 
+/** The page of a ledger lists its changes or its first roofs already, so its receipts are folded. */
 export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
+  const { imports: words } = useTexts();
+  const [{ outcome, stationSelection }] = useFilters(['outcome', 'stationSelection']);
+  const isLedger = one.undoesImportId === null && (one.billFromMonth !== null || isRepeated(one));
+  const isFiltered = (outcome ?? stationSelection) !== undefined;
+  return (
+    <Fold title={words.rows} isNeeded={!isLedger || isFiltered || hasFaultyRows(one) || one.leftOutRows > 0}>
+      <RowTable one={one} kind={kind} />
+    </Fold>
+  );
+}
+
+function RowTable({ one, kind }: { one: Import; kind: ImportKind }) {
   const { imports: words, undo } = useTexts();
   const outcomes: Readonly<Record<string, string>> =
     one.undoesImportId === null ? words.outcomes : undo.outcomes;
@@ -55,7 +71,6 @@ export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
   const stationColumns = filled.length > 0 ? [] : [{ title: words.station, dataIndex: 'partnerStationNo' }];
   return (
     <>
-      <h2 className="subtitle">{words.rows}</h2>
       <div className="filters">
         <ChoiceField
           label={words.result}

@@ -373,6 +373,8 @@ export const imports = (t: Say, language: Language) => ({
     'Correct any column that was recognised wrongly. The file is checked again, and your choice for a heading is remembered for the partner’s next file of this kind.',
     '如有不对，请在这里更改。系统会重新检查；有列名的列，下次导入该合作方的同类文件时会沿用。',
   ),
+  unreadColumns: (headings: readonly string[]) =>
+    headings.length === 0 ? '' : t(`Not read: ${headings.join(', ')}`, `未读取：${headings.join('、')}`),
   headingInFile: t('Heading in the file', '文件中的列名'),
   readAs: t('Read as', '读作'),
   readAsOf: (heading: string) => t(`Read “${heading}” as`, `“${heading}”读作`),

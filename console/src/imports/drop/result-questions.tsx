@@ -147,6 +147,7 @@ function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }
             one={first}
             kind={kind}
             isEditable
+            isAsked
             isBusy={isBusy}
             assign={(columns) => send(files, { columns })}
           />
