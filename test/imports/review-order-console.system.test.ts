@@ -60,12 +60,16 @@ describe('console: the order of a review', () => {
   const choose = (group: string, name: string, within: Locator) =>
     within.getByRole('radiogroup', { name: group }).getByRole('radio', { name }).click();
 
-  async function upload(rows: readonly Cells[]): Promise<void> {
-    await visit.open('/imports/new?kind=stations');
+  async function chooseFile(rows: readonly Cells[]): Promise<void> {
     const buffer = Buffer.from([Object.keys(rows[0]!), ...rows.map(Object.values)].join('\n'));
     await visit.page
       .locator('input[type=file]')
       .setInputFiles({ name: '台账.csv', mimeType: 'text/csv', buffer });
+  }
+
+  async function upload(rows: readonly Cells[]): Promise<void> {
+    await visit.open('/imports/new?kind=stations');
+    await chooseFile(rows);
     await visit.page.waitForURL(/imports\/\d+/);
   }
 
@@ -125,5 +129,46 @@ describe('console: the order of a review', () => {
     await button('查看已确定的问题').click();
     await page.getByRole('radio', { name: '读作租金计划', checked: true }).waitFor();
     expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('IMP-33 a replaced preview and declined questions no longer ask, and a private change shows no stars', async function () {
+    this.timeout(START_TIMEOUT_MS);
+    const { page } = visit;
+    const ledger = (cells: Cells, 备注: string) =>
+      NUMBERS.map(roof)
+        .with(0, { ...roof(101), ...cells })
+        .with(1, { ...roof(102), 备注 });
+    async function confirm(): Promise<void> {
+      await page.getByRole('textbox', { name: '原因' }).fill('本月台账');
+      await button('确认导入').click();
+      await page.getByText(/已导入 /).waitFor();
+    }
+    async function expectClosed(): Promise<void> {
+      await page.getByText('未回答，已关闭').waitFor();
+      expect(await page.getByText(/待回答|尚未导入/).count()).to.equal(0);
+    }
+    const takeRemark = () => page.getByRole('radiogroup', { name: /QH102/ }).locator('[value=take]').click();
+
+    await visit.open('/imports/new');
+    await chooseFile(ledger({ 户主姓名: '孟庆山' }, ''));
+    await page.getByText('1 项待回答').waitFor();
+    const replaced = (await page.getByRole('link', { name: '台账.csv' }).getAttribute('href'))!;
+    await upload(ledger({}, '院门朝东'));
+    await takeRemark();
+    await confirm();
+    await page.goto(replaced);
+    await page.getByText('此预览已被后来的导入取代').waitFor();
+    await page.getByRole('link', { name: /尚未导入/ }).waitFor({ state: 'detached' });
+    await expectClosed();
+
+    await upload(ledger({ 户主姓名: '韩玉兰' }, '院门朝西'));
+    await takeRemark();
+    await region('将要保存的变动').getByText('有更改（涉及隐私，不显示）').waitFor();
+    await confirm();
+    await page.getByText('1 项待回答').waitFor();
+    await button('放弃这些问题').click();
+    await page.getByRole('dialog').getByLabel('原因').fill('文件有误');
+    await page.getByRole('dialog').getByRole('button', { name: '放弃这些问题' }).click();
+    await expectClosed();
   });
 });

@@ -113,6 +113,7 @@ export function ImportsPage() {
                     {one.undo === 'POSSIBLE' ? undo.partlyUndone : undo.undone}
                   </StateTag>
                 );
+              if (one.replacedBy !== null) return <StateTag tone="neutral">{words.isReplaced}</StateTag>;
               const { atBank } = countRows(one);
               return (
                 <>

@@ -7,7 +7,7 @@ import { UnknownPartners } from '../partners/unknown-partners.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { MonthInput } from '../stations/month-fields.tsx';
 import { useTexts } from '../texts/language.ts';
-import { plainQuestionsOf } from './preview.ts';
+import { awaitsAnswers, plainQuestionsOf } from './preview.ts';
 import { QuestionItems } from './review/question-items.tsx';
 import { byUrgency, topicOf } from './review/topics.ts';
 import type { CheckAgain } from './use-check-again.ts';
@@ -65,7 +65,9 @@ export function Question({
         {rows === null || items ? null : (
           <span className="soft">{words.answerCovers(formats.count(rows))}</span>
         )}{' '}
-        {answer === null && one.startedBy === null ? <StateTag tone="warn">{words.toAnswer}</StateTag> : null}
+        {answer === null && one.startedBy === null && awaitsAnswers(one) ? (
+          <StateTag tone="warn">{words.toAnswer}</StateTag>
+        ) : null}
       </span>
       {items !== undefined ? (
         <QuestionItems one={one} question={question} mayCheck={mayCheck} check={check} />

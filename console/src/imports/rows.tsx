@@ -1,6 +1,7 @@
 /** The receipt of each row: its values as they were read, and what changes or why it is refused. */
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { ROW_OUTCOMES } from '../../../src/domain/imports/import.ts';
+import { maskedAccount } from '../../../src/domain/masked.ts';
 import { isMonth } from '../../../src/domain/month.ts';
 import {
   type Import,
@@ -30,6 +31,7 @@ const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
 
 /** In the address: all rows, although some are refused. */
 const ALL = 'ALL';
+const WHOLLY_MASKED = maskedAccount('');
 
 /** The page of a ledger lists its changes or its first roofs already, so its receipts are folded. */
 export function Rows({ one, kind }: { one: Import; kind: ImportKind }) {
@@ -159,13 +161,16 @@ export function RowDetails({
   const show = useShownValue(kind);
   const labelOf = (name: string) =>
     kind.columns.find((column) => column.name === name)?.heading ?? words.fields[name] ?? name;
+  const changeOf = (name: string, before: string | null, after: string | null) => {
+    if (after === WHOLLY_MASKED) return before === null ? words.enteredMasked : words.changedMasked;
+    return before === null ? show(name, after) : `${show(name, before)} → ${show(name, after)}`;
+  };
   return (
     <ul className="changes" style={{ minWidth: 220 }}>
       {row.message === null ? null : <li>{row.message}</li>}
       {changesOf(row, hasColumns).map(([name, [before, after]]) => (
         <li key={name}>
-          <span className="soft">{labelOf(name)}</span> {before === null ? '' : `${show(name, before)} → `}
-          {show(name, after)}
+          <span className="soft">{labelOf(name)}</span> {changeOf(name, before, after)}
         </li>
       ))}
     </ul>

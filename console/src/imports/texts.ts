@@ -293,6 +293,7 @@ export const imports = (t: Say, language: Language) => ({
   ),
   firstMonth: t('First month to bill', '首个出账账期'),
   isDeclined: t('Not to be imported', '不导入'),
+  isReplaced: t('Replaced by a later import', '已被后来的导入取代'),
   declined: (by: string) =>
     t(
       `${by} has decided not to import this file, so it is no longer listed in the inbox. The import can still be confirmed.`,
@@ -388,6 +389,8 @@ export const imports = (t: Say, language: Language) => ({
   station: t('Partner’s station number', '合作方站号'),
   result: t('Result', '结果'),
   details: t('Explanation', '说明'),
+  enteredMasked: t('is entered (private, so not shown)', '新填写（涉及隐私，不显示）'),
+  changedMasked: t('changes (private, so not shown)', '有更改（涉及隐私，不显示）'),
   /** Changed values that are not columns of every kind. */
   fields: {
     rentPlan: t('Rent plan', '租金计划'),

@@ -192,6 +192,9 @@ export const fileImport = namedSchema(
     declinedBy: text
       .nullable()
       .meta({ description: 'Who declined to import this file. Checking the file again clears this field.' }),
+    replacedBy: id
+      .nullable()
+      .meta({ description: 'For a preview: the later import that has settled all its open questions.' }),
     sameFileAs: id.nullable().meta({ description: 'An earlier import of the same file.' }),
     pushId: id.nullable().meta({ description: 'The push that was created from a partner’s file.' }),
     pushNo: id.nullable(),
@@ -295,6 +298,7 @@ export function importView(
     },
     isHandedOver: one.choices?.isHandedOver ?? false,
     declinedBy: (one.startedBy === null && one.choices?.declinedBy) || null,
+    replacedBy: one.replacedById,
     sameFileAs: one.sameFileId,
     pushId: one.pushId,
     pushNo: one.pushNo,

@@ -36,7 +36,7 @@ import { hasKeptChanges } from './import-changes.ts';
 import { countImportRows, ROW_PROGRESSES } from './import-rows.ts';
 import { IMPORT_COLUMNS, IS_SHOWN, type StoredImport } from './imports.ts';
 import { countStoppedBy } from './open-questions.ts';
-import { countWaitingOf } from './waiting-differences.ts';
+import { countWaitingOf, replacementOf } from './waiting-differences.ts';
 
 const task = alias(Task, 'task');
 const i = alias(FileImport, 'i');
@@ -59,6 +59,8 @@ export interface ShownImport extends StoredImport {
   readonly waitingCount: string | number;
   /** The stations whose payments its questions stop. */
   readonly stoppedCount: string | number;
+  /** For a preview: the later import that has settled its questions. */
+  readonly replacedById: string | null;
   readonly state: ImportState;
   readonly groups: readonly RowGroup[];
 }
@@ -109,6 +111,7 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
                ${pushNoOf(i.pushId)} ${AS.textOrNull('pushNo')}, ${hasKeptChanges(i.id)} ${AS.numeric('hasChanges')},
                IF(${i.endTime} IS NULL, 0, ${countWaitingOf(i.id)}) ${AS.numeric('waitingCount')},
                IF(${i.isComplete} = 1 AND ${is(i.kind, [...LEDGER_KINDS])}, ${countStoppedBy(i.id)}, 0) ${AS.numeric('stoppedCount')},
+               IF(${i.startTime} IS NULL AND ${is(i.kind, [...LEDGER_KINDS])}, ${replacementOf(i.id)}, NULL) ${AS.textOrNull('replacedById')},
                (SELECT MAX(${same.id}) FROM ${same.by('idx_import_undone')}
                  WHERE ${same.undoesImportId} = ${i.id} AND ${same.startTime} IS NOT NULL) ${AS.textOrNull('undoId')},
                (SELECT ${same.id} FROM ${same}

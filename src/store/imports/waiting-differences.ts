@@ -117,6 +117,14 @@ export function countWaitingOf(importId: Statement): Statement {
   return sql`(SELECT COUNT(*) FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId} AND ${IS_WAITING})`;
 }
 
+/** The latest started import that has settled questions of this one, if none of them waits. */
+export function replacementOf(importId: Statement): Statement {
+  const later = alias(FileImport, 'later');
+  return sql`IF(${countWaitingOf(importId)} > 0, NULL,
+    (SELECT MAX(${later.id}) FROM ${d.by('PRIMARY')} STRAIGHT_JOIN ${later} ON ${later.id} = ${d.settledBy}
+      WHERE ${d.importId} = ${importId} AND ${later.id} > ${importId} AND ${later.startTime} IS NOT NULL))`;
+}
+
 export function listWaitingOf(db: Db, importId: string) {
   return db.many(
     sql`SELECT ${pick(d, 'rowNo', 'platformStationId')} FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId} AND ${IS_WAITING}`,

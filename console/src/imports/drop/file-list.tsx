@@ -43,7 +43,8 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
     (one) => one.isAsked || (one.importId === undefined ? !one.isBusy : errorOf(one.key) != null),
   );
   const open = previews.filter(
-    ({ one, kind }) => one.startedBy === null && one.fileBytes !== null && roles.includes(kind.role),
+    ({ one, kind }) =>
+      (one.startedBy ?? one.replacedBy) === null && one.fileBytes !== null && roles.includes(kind.role),
   );
   const results = previews.filter(
     ({ one, kind }) =>

@@ -199,7 +199,9 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
           {one.orderNo === null ? null : <span>{one.orderNo}</span>}
           {one.batchNo === null ? null : <span>{batches.batchNo(one.batchNo)}</span>}
           {account === undefined ? null : <AccountName id={account} />}
-          {hasNothing ? null : <StateTag tone={STATE_TONES[one.state]}>{imports.states[one.state]}</StateTag>}
+          {hasNothing || one.replacedBy !== null ? null : (
+            <StateTag tone={STATE_TONES[one.state]}>{imports.states[one.state]}</StateTag>
+          )}
         </Flex>
         {isOpen ? (
           <span>

@@ -11,6 +11,7 @@ import { changeFile, type DroppedFile } from './dropped-files.ts';
 
 const isOver = (one: Import): boolean =>
   one.state === 'DONE' ||
+  one.replacedBy !== null ||
   (one.state === 'CHECKED' && !hasWork(one) && one.rows.REFUSED === 0 && !hasOpenDifferences(one));
 
 export function usePreviews(files: readonly DroppedFile[], kinds: readonly ImportKind[]) {

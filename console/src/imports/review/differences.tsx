@@ -14,7 +14,7 @@ import { RecordTable } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { changeDrafts, useDrafts } from '../drafts.ts';
-import type { groupsOf } from '../preview.ts';
+import { awaitsAnswers, type groupsOf } from '../preview.ts';
 import { AnswerField } from './answer-field.tsx';
 import { topicOf } from './topics.ts';
 
@@ -40,7 +40,8 @@ export function DifferenceGroup({
   const answer = useDrafts('answers', one.id)[group.code] ?? group.answer;
   const asked = group.count - group.remembered;
   const isLong = group.count > UNFOLDED_ROWS_MAX && !group.isRowByRow && topicOf(group) !== 'owners';
-  const isShown = isUnfolded || (group.unanswered > 0 && !isLong);
+  const isAsked = group.unanswered > 0 && awaitsAnswers(one);
+  const isShown = isUnfolded || (isAsked && !isLong);
   return (
     <li className="question difference-group">
       <Flex gap="2px 12px" align="baseline" wrap>
@@ -53,8 +54,10 @@ export function DifferenceGroup({
         )}
         {group.unanswered === 0 ? (
           <StateTag tone="good">{asked === 0 ? words.remembered : words.answered}</StateTag>
-        ) : (
+        ) : isAsked ? (
           <StateTag tone="warn">{words.unanswered(formats.count(group.unanswered))}</StateTag>
+        ) : (
+          <StateTag tone="neutral">{words.closed}</StateTag>
         )}
         {isShown ? null : (
           <Button size="small" onClick={unfold}>
@@ -62,7 +65,7 @@ export function DifferenceGroup({
           </Button>
         )}
       </Flex>
-      {one.startedBy !== null || (!answer && (asked < 2 || (!isShown && group.unanswered === 0))) ? null : (
+      {one.startedBy !== null || (!answer && (asked < 2 || (!isShown && !isAsked))) ? null : (
         <Flex gap="2px 12px" align="center" wrap>
           <span className="soft">{group.isRowByRow ? words.rowByRow : words.wholeGroup}</span>
           {group.isRowByRow ? null : (

@@ -54,6 +54,17 @@ export function WaitingRows({ one, kind }: { one: Import; kind: ImportKind }) {
   const button = <ConfirmButton role={kind.role} label={words.continue} reason="none" run={answerNow} />;
   return (
     <>
+      {one.replacedBy === null ? null : (
+        <Alert
+          type="info"
+          showIcon
+          title={
+            <span className="facts">
+              {words.replaced} <Link to={importPath(one.replacedBy)}>{words.seeLater}</Link>
+            </span>
+          }
+        />
+      )}
       {continuesImportId === null ? null : (
         <Alert
           type="info"

@@ -6,7 +6,7 @@ import { useFormats } from '../../formats.ts';
 import { UnknownPartners } from '../../partners/unknown-partners.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { useTexts } from '../../texts/language.ts';
-import { groupsOf, plainQuestionsOf } from '../preview.ts';
+import { awaitsAnswers, groupsOf, plainQuestionsOf } from '../preview.ts';
 import { FirstMonth, Question, Questions, type QuestionsProps } from '../questions.tsx';
 import { DifferenceGroup } from './differences.tsx';
 import { byUrgency, isRepeated, TOPICS, type Topic, topicOf } from './topics.ts';
@@ -71,7 +71,8 @@ function DifferencesHead({ one }: { one: Import }) {
   return (
     <Flex justify="space-between" align="center" gap={8} wrap>
       <span>
-        <strong>{words.title}</strong> <span className="soft">{words.about}</span>
+        <strong>{words.title}</strong>{' '}
+        {awaitsAnswers(one) ? <span className="soft">{words.about}</span> : null}
       </span>
       <ExportButtons list={`imports/${one.id}/differences`} filters={{}} />
     </Flex>

@@ -69,5 +69,11 @@ export const review = (t: Say) => ({
     'Only the rows that an earlier import left unanswered are checked.',
     '本次只检查上一次导入中未回答的行。',
   ),
+  replaced: t(
+    'A later import has replaced this preview. Its questions need no answer.',
+    '此预览已被后来的导入取代，其中的问题无须再回答。',
+  ),
+  seeLater: t('Open the later import', '查看后来的导入'),
+  closed: t('Closed without an answer', '未回答，已关闭'),
   seeEarlier: t('Open the earlier import', '查看上一次导入'),
 });
