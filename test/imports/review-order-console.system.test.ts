@@ -7,6 +7,8 @@ import { cardNo, TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 const SCREENSHOTS = process.env.ROOFTALLY_TEST_SCREENSHOTS;
 
+const LAPTOP = { width: 1366, height: 768 };
+
 type Cells = Record<string, string>;
 
 const roof = (no: number): Cells => ({
@@ -52,6 +54,7 @@ describe('console: the order of a review', () => {
       environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING },
     });
     visit = await world.visit({ locale: 'zh-CN' });
+    await visit.page.setViewportSize(LAPTOP);
   });
   after(() => world.stop());
 
@@ -76,12 +79,13 @@ describe('console: the order of a review', () => {
   async function saveScreenshots(name: string): Promise<void> {
     if (SCREENSHOTS === undefined) return;
     const english = await world.visit({ locale: 'en-GB' });
+    await english.page.setViewportSize(LAPTOP);
     await english.page.goto(visit.page.url(), { waitUntil: 'networkidle' });
     for (const [language, { page }] of Object.entries({ zh: visit, en: english }))
       await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
   }
 
-  it('IMP-48 owners and remarks come first, settled parts are folded, and all changes are listed', async function () {
+  it('IMP-48 owners and remarks come first, settled parts are folded, all changes are listed, and Confirm is in reach', async function () {
     this.timeout(START_TIMEOUT_MS);
     const { page, browserErrors } = visit;
     await upload(NUMBERS.map(roof));
@@ -101,6 +105,13 @@ describe('console: the order of a review', () => {
     await saveScreenshots('review-asked');
     const titles = await page.getByRole('heading', { level: 2 }).allTextContents();
     expect(titles.slice(0, 4)).to.deep.equal(['户主和备注', '租金', '其他问题', '将要保存的变动']);
+    await page.evaluate('scrollTo(0, 0)');
+    const { y, height } = (await button('确认导入').boundingBox())!;
+    expect(y + height).to.be.within(0, LAPTOP.height);
+    for (const name of ['各列的含义', '逐行结果']) {
+      await page.getByRole('heading', { name }).waitFor();
+      expect(await region(name).count(), name).to.equal(0);
+    }
     expect(await owners.getByText('户主互换').count()).to.equal(2);
     expect(await rest.getByText('QH107').count()).to.equal(0);
     expect(await page.getByRole('radio', { name: '读作租金计划' }).count()).to.equal(0);
@@ -128,6 +139,8 @@ describe('console: the order of a review', () => {
     await rents.getByRole('link', { name: 'QH101' }).waitFor();
     await button('查看已确定的问题').click();
     await page.getByRole('radio', { name: '读作租金计划', checked: true }).waitFor();
+    await page.getByRole('heading', { name: '各列的含义' }).click();
+    await page.getByRole('combobox', { name: '“租期”读作' }).waitFor();
     expect(browserErrors).to.deep.equal([]);
   });
 

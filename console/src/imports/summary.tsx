@@ -25,6 +25,7 @@ import { countRows } from './count-rows.ts';
 import { downloadPath } from './download-path.ts';
 import { removeFiles } from './drop/dropped-files.ts';
 import {
+  awaitsAnswers,
   hasWork,
   lacksStatement,
   mayBeLeftOut,
@@ -34,6 +35,8 @@ import {
   rowsToWrite,
   savesOnlyAnswers,
 } from './preview.ts';
+import { ConfirmBar } from './review/confirm-bar.tsx';
+import { isRepeated } from './review/topics.ts';
 import { ResumeButton, StopButton, UndoButton } from './undo/buttons.tsx';
 import { UndoSummary } from './undo/summary.tsx';
 
@@ -65,14 +68,17 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
     return <UndoSummary one={one} kind={kind} />;
   const isPreview = state === 'CHECKED' && !onlyAsks(one);
   const resultPath = state === 'DONE' ? resultPathOf(one) : null;
-  return (
+  const confirm = mayStart && hasWork(one) ? <Confirm one={one} kind={kind} disabled={isChanging} /> : null;
+  // The presets of a first upload must be read before it is confirmed.
+  const hasBar = confirm !== null && isRepeated(one) && awaitsAnswers(one);
+  const card = (
     <Card size="small">
       <Flex vertical gap={14}>
         <Verdict one={one} />
         <KeptRows one={one} />
         <Repeats one={one} />
         {isPreview || state === 'DONE' ? <Totals one={one} /> : null}
-        {mayStart && hasWork(one) ? <Confirm one={one} kind={kind} disabled={isChanging} /> : null}
+        {hasBar ? null : confirm}
         <Flex gap={8} wrap align="center">
           {resultPath === null ? null : (
             <LinkButton type="primary" to={resultPath}>
@@ -106,6 +112,12 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
         )}
       </Flex>
     </Card>
+  );
+  return (
+    <>
+      {card}
+      {hasBar ? <ConfirmBar one={one}>{confirm}</ConfirmBar> : null}
+    </>
   );
 }
 

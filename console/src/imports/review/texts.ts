@@ -24,6 +24,8 @@ export const review = (t: Say) => ({
   answeredTexts: (count: string) =>
     t(`${counted(count, 'answer')} about columns and remarks`, `${count} 项关于列和备注的回答`),
   saved: t('Changes that will be saved', '将要保存的变动'),
+  saves: (rows: string) => t(`${counted(rows, 'row')} to save`, `将保存 ${rows} 行`),
+  warningsAbove: t('Read the warnings at the top of the page', '请先查看页首的提示'),
   roof: t('Station', '电站'),
   row: (rowNo: number) => t(`Row ${rowNo}`, `第 ${rowNo} 行`),
   noRow: t('Not in the file', '文件中没有'),
