@@ -180,6 +180,7 @@ function Verdict({ one }: { one: Import }) {
   const { imports: words, undo, review } = useTexts();
   const formats = useFormats();
   const extent = useExtent(one);
+  const isClerk = useHasRole('clerk');
   const { state } = one;
   const rows = countRows(one);
   if (state === 'STOPPED' && one.startedBy !== null && one.progress !== null)
@@ -192,9 +193,14 @@ function Verdict({ one }: { one: Import }) {
     );
   if (isBrokenOff(one))
     return <Alert type="error" showIcon title={state === 'FAILED' ? words.failed : words.stopped} />;
+  if (one.replacedBy !== null && !hasWork(one)) return null;
   if (state === 'REFUSED') {
     const needsHeadings =
-      (one.missingColumns.length > 0 || one.refusal?.code === 'HEADINGS_MISSING') && one.columns.length > 0;
+      one.declinedBy === null &&
+      (one.missingColumns.length > 0 || one.refusal?.code === 'HEADINGS_MISSING') &&
+      one.columns.length > 0;
+    // A cashier is told that a clerk assigns them.
+    if (needsHeadings && one.isHandedOver && !isClerk) return null;
     const title = needsHeadings ? words.needsHeadings : words.refused;
     return (
       <Alert
@@ -214,7 +220,8 @@ function Verdict({ one }: { one: Import }) {
   const sentence = state === 'DONE' ? words.done : words.checked;
   const ofAnswers = state === 'DONE' ? review.answersSaved : review.onlyAnswers;
   const withoutRows = savesOnlyAnswers(one) ? ofAnswers : words.nothingToDo;
-  const waits = one.review !== null && one.questions.some(({ answer }) => answer === null);
+  const waits =
+    one.review !== null && awaitsAnswers(one) && one.questions.some(({ answer }) => answer === null);
   const ofLeftOut = waits ? review.notImported : words.refusedToo;
   const withoutRefusals = state === 'DONE' ? 'success' : one.consequences.length > 0 ? 'warning' : 'info';
   return (
