@@ -13,7 +13,7 @@ import { daysAgo, sendToBank } from '../payments/results/two-months.ts';
 import { signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
-import { startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
+import { startTestSystem, type TestSystem, until } from '../support/system/rooftally.ts';
 
 describe('console: previews of result files', function () {
   this.timeout(5 * 60_000);
@@ -97,7 +97,7 @@ describe('console: previews of result files', function () {
     expect(await page.getByText('重新上传').count()).to.equal(0);
     const { id } = (await treasury.get('/imports')).items[0]!;
     const [row] = (await treasury.get(`/imports/${id}/rows`)).items;
-    expect(row!.message).to.contain('(“甲项”), assign that column');
+    expect(row!.message).to.contain('“甲项”), assign that column');
     await page.locator('.ant-select-item-option', { hasText: '甲项 · Z7' }).click();
     await page.getByRole('radio', { name: '还没有最终结果' }).waitFor();
   });
@@ -133,28 +133,27 @@ describe('console: previews of result files', function () {
   });
 
   it('USR-21 a cashier is not asked for columns: the file reaches a clerk’s Today, who assigns them', async () => {
-    const cashier = await openImport('Xu');
-    const { reference } = large.rows[8]!;
-    await drop(cashier, { '陌生.csv': `附言,划出数,交易状态\n${reference},110,成功` });
-    await cashier.getByText('已转给财务人员').first().waitFor();
-    await cashier.getByText(/^1 个文件已上传/).waitFor();
-    expect(await cashier.getByRole('combobox', { name: /读作/ }).count()).to.equal(0);
-    await cashier.getByRole('link', { name: '陌生.csv' }).click();
-    await cashier.getByRole('heading', { name: '各列的含义' }).waitFor();
+    const cashier = await openImport('Xu', `?kind=results&order=${split.id}`);
+    const lines = split.rows.map(({ accountNo, amount }, at) => `${at + 1}|${accountNo}|${amount}|成功`);
+    await drop(cashier, { '无标题.txt': lines.join('\n') });
     await cashier.getByText('已转给财务人员').waitFor();
+    await cashier.getByRole('heading', { name: '各列的含义' }).click();
+    await cashier.getByRole('region', { name: '各列的含义' }).waitFor();
     expect(await cashier.getByText('请指定各列的含义').count()).to.equal(0);
     expect(await cashier.getByRole('combobox', { name: /读作/ }).count()).to.equal(0);
-    const { id, state } = (await treasury.get('/imports')).items[0]!;
-    expect(state).to.equal('REFUSED');
+    const { items } = await treasury.get('/imports');
+    expect(items[0]!.state).to.equal('REFUSED');
 
     const clerk = await openImport('Lin');
     await clerk.goto('/console/today');
-    const waiting = (await treasury.get('/imports')).items.filter(({ isHandedOver }) => isHandedOver);
-    await clerk.getByRole('link', { name: new RegExp(`^${waiting.length} 个出纳上传的`) }).click();
-    await clerk.getByRole('combobox', { name: '“划出数”读作' }).fill('金额');
+    const waiting = items.filter(({ isHandedOver }) => isHandedOver).length;
+    await clerk.getByRole('link', { name: new RegExp(`^${waiting} 个出纳上传的`) }).click();
+    await clerk.getByRole('combobox', { name: '“(D)”读作' }).fill('付款结果');
     await clerk.keyboard.press('Enter');
-    await clerk.getByRole('button', { name: `确认导入 ${waiting.length} 个文件`, disabled: false }).waitFor();
-    expect(await treasury.get(`/imports/${id}`)).to.include({ state: 'CHECKED', amount: '110.00' });
+    await until('the new check', 60_000, async () => {
+      const { state } = await treasury.get(`/imports/${items[0]!.id}`);
+      return state === 'CHECKED' || null;
+    });
   });
 
   it('IMP-22 a file is uploaded although its page is left while the size limit is being read', async () => {

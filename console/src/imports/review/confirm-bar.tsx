@@ -16,7 +16,7 @@ export function ConfirmBar({ one, children }: { readonly one: Import; readonly c
   const facts = [
     words.saves(formats.count(rowsToWrite(one))),
     amount === null ? [] : `${imports.kinds[one.kind].amount} ${formats.money(amount)}`,
-    rows.REFUSED === 0 ? [] : `${imports.notImported} ${formats.count(rows.REFUSED)}`,
+    rows.REFUSED === 0 ? [] : `${imports.notImported} ${undo.rows(formats.count(rows.REFUSED))}`,
   ];
   return (
     <div className={hasUnsent ? 'confirm-bar' : 'confirm-bar pinned'}>
