@@ -167,7 +167,7 @@ describe('console: dropping files', function () {
     const { path, files } = await payAndAnswer();
     await drop(files);
     await page.getByRole('button', { name: '确认导入 40 个文件', disabled: false }).waitFor();
-    await sees('40 个银行文件无须逐个查看');
+    await sees('40 个文件无须逐个查看');
     await sees(/20 个文件，20 行 · 已付合计 ¥2,190\.00/);
     expect(await page.locator('.dropped-file').count()).to.equal(0);
     await expectAccessible();

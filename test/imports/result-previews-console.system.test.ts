@@ -182,7 +182,8 @@ describe('console: previews of result files', function () {
     const page = await openImport('Lin');
     await drop(page, {
       '查询.csv': `起始日期：${daysAgo(20)} 截止日期：${today()}\n${resultFile(small.plain)}`,
-      ...Object.fromEntries(large.rows.slice(1).map((row, at) => [`${at}.csv`, resultFile([row])])),
+      ...Object.fromEntries(large.rows.slice(2).map((row, at) => [`${at}.csv`, resultFile([row])])),
+      '合计.csv': `序号,附言,金额,交易状态\n1,${large.rows[1]!.reference},110,成功\n合计,,110,`,
       '迟到.csv': resultFile([{ ...large.plain[0]!, result: '失败' }]),
     });
     await page
@@ -192,7 +193,7 @@ describe('console: previews of result files', function () {
     const question = page.locator('.dropped li', { hasText: '迟到.csv' });
     await question.getByRole('combobox', { name: '批次', disabled: false }).waitFor();
     await page.getByRole('button', { name: '确认导入 9 个文件', disabled: false }).waitFor();
-    await page.getByText('9 个银行文件无须逐个查看').waitFor();
+    await page.getByText('9 个文件无须逐个查看').waitFor();
     expect(await page.getByRole('link', { name: /\.csv$/ }).allTextContents()).to.deep.equal(['迟到.csv']);
     await page.getByRole('button', { name: '显示全部文件' }).click();
     await page.getByRole('button', { name: '迟到.csv' }).click();

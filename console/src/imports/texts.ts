@@ -450,7 +450,7 @@ export const drop = (t: Say) => ({
   scroll: (files: number) =>
     t(`Scroll the list to see all ${files} files.`, `共 ${files} 个文件，请滚动列表查看。`),
   folded: (files: number) =>
-    t(`No separate look is needed at ${filesOf(files)} from the bank.`, `${files} 个银行文件无须逐个查看。`),
+    t(`No separate review is needed for ${filesOf(files)}.`, `${files} 个文件无须逐个查看。`),
   unfold: t('Show all files', '显示全部文件'),
   previewsAbout: t(
     'The files are imported in the order shown. Each file is checked again just before its import; if the result differs from this preview, the import pauses for your confirmation. Click a file name to see its rows and columns.',

@@ -125,6 +125,9 @@ export const fileImport = namedSchema(
       .array(text)
       .meta({ description: 'Required columns that match no heading, or more than one heading.' }),
     notes: z.array(text),
+    agreeingTotals: count.meta({
+      description: 'How many of the notes only say that a total agrees with the rows.',
+    }),
     paymentBasis: paymentBasis.nullable().meta({
       description: 'For the bills of one partner: the payment basis by which the headings were read.',
     }),
@@ -268,6 +271,7 @@ export function importView(
     columns: showColumns(one, isClerk(call) ? store.secretKeys : null),
     missingColumns: layout?.missing ?? [],
     notes: (layout?.notes ?? []).map(show),
+    agreeingTotals: (layout?.notes ?? []).filter(isAgreeingTotal).length,
     paymentBasis: layout?.basis ?? null,
     warnings: [one.outlook?.mixUp ?? [], layout?.warnings ?? []].flat().map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
@@ -340,6 +344,11 @@ function progressOf(one: ShownImport, pendingRows: number): ImportView['progress
   if (one.isComplete === 0) return one.rowCount === null ? null : { done: one.progress, total: one.rowCount };
   const total = rowsOf(one.groups.filter(isCarriedOut));
   return { done: total - pendingRows, total };
+}
+
+/** Notes are stored without a code. */
+function isAgreeingTotal({ en }: Text): boolean {
+  return /^The total of “.* agrees with the rows: /s.test(en);
 }
 
 function isWriting({ outcome }: RowGroup): boolean {

@@ -25,7 +25,8 @@ function needsLook({ file, one }: Preview): boolean {
   return (
     !(isReady(own) || one.state === 'DONE') ||
     hasWarning(one) ||
-    own.questions.length + one.rows.REFUSED + one.notes.length > 0 ||
+    own.questions.length + one.rows.REFUSED > 0 ||
+    one.notes.length > one.agreeingTotals ||
     (one.sameFileAs ?? one.resultsConfirmedBecause) !== null ||
     one.allPaid
   );
