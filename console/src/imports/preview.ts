@@ -101,7 +101,7 @@ export function asksForColumns(one: Import): boolean {
     one.state === 'REFUSED' ||
     unreadMoneyOf(one).length > 0 ||
     one.questions.some(isAboutColumn) ||
-    (unreadColumnsOf(one).length > 0 && (hasFaultyRows(one) || one.warnings.length > 0))
+    (unreadColumnsOf(one).length > 0 && ((hasFaultyRows(one) && !onlyAsks(one)) || one.warnings.length > 0))
   );
 }
 
