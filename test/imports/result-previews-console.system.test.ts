@@ -147,7 +147,9 @@ describe('console: previews of result files', function () {
     const clerk = await openImport('Lin');
     await clerk.goto('/console/today');
     const waiting = items.filter(({ isHandedOver }) => isHandedOver).length;
-    await clerk.getByRole('link', { name: new RegExp(`^${waiting} 个出纳上传的`) }).click();
+    const { lines: inbox } = await treasury.get('/inbox');
+    expect(inbox.find(({ code }) => code === 'RESULTS_HANDED_OVER')?.count).to.equal(waiting);
+    await clerk.getByRole('link', { name: '确认银行结果' }).click();
     await clerk.getByRole('combobox', { name: '“(D)”读作' }).fill('付款结果');
     await clerk.keyboard.press('Enter');
     await until('the new check', 60_000, async () => {
