@@ -11,6 +11,7 @@ import {
   type Visit,
 } from '../support/browser/console-world.ts';
 import { openOptions } from '../support/browser/options.ts';
+import { unfold } from '../support/browser/unfold.ts';
 import { makeMapping, makePartner, makePropStation } from '../support/rows/factory.ts';
 import { languagesOf } from '../support/run/full-run.ts';
 import { askControlOrThrow, billOf, push, until, untilDone } from '../support/system/rooftally.ts';
@@ -397,6 +398,7 @@ describe('console: partners', () => {
     await upload();
     await page.getByText('This file was imported before.').waitFor();
     await page.getByText('There is nothing new to import.').waitFor();
+    await unfold(page, 'What the columns mean');
     await assign('Roof', 'Not read');
     await page.getByText('Specify what each column contains.').waitFor();
     await context.close();

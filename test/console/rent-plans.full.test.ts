@@ -11,6 +11,7 @@ import { approveOrder } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
+import { unfold } from '../support/browser/unfold.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { askControlOrThrow, startTestSystem, type TestSystem, until } from '../support/system/rooftally.ts';
 
@@ -146,6 +147,7 @@ describe('console: rent plans', () => {
     const added = ['581.66', '872.49', '1,163.32'][monthOfQuarter];
     await sees(`确认后将导入 3 行，我方租金增减 ¥${added}。`);
     await sees('2 行 · 租金增减 ¥290.83');
+    await unfold(page, '逐行结果');
     await page.getByRole('columnheader', { name: '每块单价' }).waitFor();
     await page.getByLabel('首个出账账期').fill('2025-01');
     await page.keyboard.press('Enter');

@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { importAtOnce } from '../../src/actions/imports/import-at-once.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { type ConsoleWorld, startConsoleWorld } from '../support/browser/console-world.ts';
+import { unfold } from '../support/browser/unfold.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -33,6 +34,7 @@ describe('console: stored files', () => {
     const viewer = await world.visit({ locale: 'zh-CN', roles: [] });
     await viewer.open(path);
     await viewer.page.getByRole('link', { name: '下载脱敏副本' }).waitFor();
+    await unfold(viewer.page, '各列的含义');
     expect(await viewer.page.locator('main').textContent())
       .to.contain('****5678')
       .and.not.to.contain(ID);
