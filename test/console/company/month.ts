@@ -75,11 +75,8 @@ async function importBills(team: Team, month: BillMonth): Promise<void> {
   const files = await billFiles(team.company, month);
   await team.screenshot(clerk, `today-before-${month}`);
   await choose(button(stepOf(clerk, '账单'), '导入账单'), files);
-  if (month === DECEMBER) {
-    for (const { name } of files)
-      await clerk.getByRole('radiogroup', { name }).getByText('合作方账单', { exact: true }).click();
+  if (month === DECEMBER)
     for (const name of ['按我方各月租金的比例拆分', '2025-10 – 2025-12', '是租金']) await answer(clerk, name);
-  }
   await confirmFiles(team, files.length, 'bills');
 }
 
