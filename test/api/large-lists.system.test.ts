@@ -63,6 +63,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   monthFrom: ['2026-06'],
   monthTo: ['2020-12'],
   orderBillId: ['1'],
+  orderBillIds: ['1,2'],
   partnerBillId: ['1'],
   partnerBillIds: ['1,2'],
   partnerOrgId: ['1', '2'],

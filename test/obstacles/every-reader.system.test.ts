@@ -154,8 +154,11 @@ const IN_AN_ORDER: Record<
       expect((await get(`/partner-bills?${page.split('?')[1]}`)).items).to.deep.equal([listed]);
   },
   async 'payments/lists/payment-list-lines.ts'(scene, code, plant) {
-    const { makeList } = await approveOrder(scene);
+    const { path, makeList } = await approveOrder(scene);
     await plant();
+    const { amount, leftOut } = await get(`${path}/list-preview`);
+    expect(leftOut.map(({ reason }) => reason)).to.deep.equal(listOf(code));
+    expect(amount).to.equal(code === null ? '110.00' : '0.00');
     expect((await makeList()).body.code).to.equal(code === null ? undefined : 'NOTHING_TO_PAY');
   },
   async 'payments/lists/batches.ts'(scene, code, plant) {

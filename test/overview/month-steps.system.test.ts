@@ -378,7 +378,7 @@ describe('the steps of the month', function () {
     await second.company.approveOrder();
     const page = await openToday();
     await press(page, '下载银行文件');
-    expect(pathsIn(await saved(page, '下载（¥1,320.00）'))).to.have.length(1);
+    expect(pathsIn(await saved(page, '下载（¥660.00）'))).to.have.length(1);
     await page
       .getByRole('dialog')
       .getByText(/还没有银行模板/)

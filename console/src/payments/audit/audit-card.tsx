@@ -1,5 +1,5 @@
 /** The audit of an order: its concerns, the results so far, and the auditor's decision (AUD-2 to AUD-4). */
-import { useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Alert, Card, Checkbox, Flex } from 'antd';
 import { useState } from 'react';
 import { isAmong } from '../../../../src/domain/payments/audit/approvers.ts';
@@ -15,6 +15,7 @@ import { TextField } from '../../parts/field.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
+import { LeftOutBills, listPreviewOptions } from '../lists/list-preview.tsx';
 import { newEventId, type ResultsProps } from '../results/order-results.tsx';
 import { AuditorNotice } from './auditor-notice.tsx';
 import { ConcernList } from './concerns.tsx';
@@ -35,7 +36,7 @@ export function AuditCard(props: ResultsProps) {
 }
 
 export function Audit(props: AuditProps) {
-  const { auditing: words } = useTexts();
+  const { auditing: words, listPreview } = useTexts();
   const formats = useFormats();
   const me = useMe();
   const { order, versionId, isBrief } = props;
@@ -43,6 +44,11 @@ export function Audit(props: AuditProps) {
   const isAuditor = next?.errand === 'AUDIT' && me?.roles.includes('clerk') && isErrandOf(next, me.name);
   const orderId = isBrief ? order.id : undefined;
   const proof = concerns?.provenUnpaid;
+  const isPending = order.step === 'AUDIT';
+  const isAhead = isPending || (next?.errand === 'MAKE_LIST' && order.paymentList === null);
+  const preview = useQuery({ ...listPreviewOptions(order.id), enabled: isAhead });
+  const { leftOut, newConcerns = [] } = (isAhead && preview.data) || {};
+  const isPlain = !isAhead || (leftOut?.length === 0 && newConcerns.length === 0);
   return (
     <Flex vertical gap={12}>
       {concerns?.leftOff.length ? (
@@ -56,7 +62,22 @@ export function Audit(props: AuditProps) {
       <Results order={order} />
       <AuditorNotice order={order} />
       {concerns === null ? words.notGathered : null}
-      {concerns?.reasons.length === 0 ? words.noConcerns : null}
+      {concerns?.reasons.length === 0 && concerns.leftOff.length === 0 && isPlain ? words.noConcerns : null}
+      {isAhead ? (
+        <LeftOutBills
+          orderId={order.id}
+          query={preview}
+          ticked={isAuditor ? props.bills : []}
+          advice={isPending ? listPreview.beforeApproval : listPreview.afterApproval}
+        />
+      ) : null}
+      {isAuditor && newConcerns.length > 0 ? (
+        <Alert
+          type="warning"
+          showIcon
+          title={words.newConcerns(newConcerns.map((one) => words.reasons[one]))}
+        />
+      ) : null}
       {proof ? (
         <Alert
           type="info"
@@ -65,7 +86,7 @@ export function Audit(props: AuditProps) {
         />
       ) : null}
       {isAuditor ? (
-        <Decision key={`${versionId} ${audits.length}`} {...props} />
+        <Decision key={`${versionId} ${audits.length}`} {...props} isChecking={preview.isPending} />
       ) : (
         <ConcernList sums={concerns?.reasons ?? []} terms={concerns?.changedTerms} orderId={orderId} />
       )}
@@ -87,7 +108,14 @@ function Results({ order: { audits, next } }: { order: PaymentOrderDetail }) {
 }
 
 /** With an approval, the ticked bills are unqualified and leave the order. */
-function Decision({ order, versionId, bills, onSaved, isBrief }: AuditProps) {
+function Decision({
+  order,
+  versionId,
+  bills,
+  onSaved,
+  isBrief,
+  isChecking,
+}: AuditProps & { isChecking: boolean }) {
   const { auditing: words } = useTexts();
   const formats = useFormats();
   const queries = useQueryClient();
@@ -167,7 +195,7 @@ function Decision({ order, versionId, bills, onSaved, isBrief }: AuditProps) {
           )
         }
         reason="none"
-        disabled={!isConfirmed || (bills.length > 0 && why.trim() === '')}
+        disabled={isChecking || !isConfirmed || (bills.length > 0 && why.trim() === '')}
         run={(reason) => decide('APPROVED', reason)}
       >
         <ActionButton

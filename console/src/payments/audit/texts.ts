@@ -34,6 +34,11 @@ export const auditing = (t: Say, language: Language) => ({
   sum: (bills: string, amount: string) => t(`${counted(bills, 'bill')}, ${amount}`, `${bills} 张，${amount}`),
   wholeOrder: t('the whole order', '整张付款单'),
   noConcerns: t('No bill needs a closer look.', '没有需要特别关注的账单。'),
+  newConcerns: (reasons: readonly string[]) =>
+    t(
+      `New concerns have arisen: ${reasons.join('; ')}. The first click on “Approve” only lists them for you to check.`,
+      `出现了新的关注事项：${reasons.join('、')}。第一次点“审核通过”只会列出这些事项，供您核实。`,
+    ),
   provenUnpaid: (bills: string, day: string) =>
     t(
       `An earlier payment failed or came back for ${counted(bills, 'bill')}. The bank statements prove this up to ${day}, and would not show a later payment by hand.`,
@@ -74,6 +79,22 @@ export const auditing = (t: Say, language: Language) => ({
   leftOff: t(
     'New concerns arose after the order was approved, so these bills were left off the payment list. Pay any rent that is still owed with a new order.',
     '审核后出现了新情况，这些账单未列入付款清单。租金仍应支付的，请用新的付款单支付。',
+  ),
+});
+
+export const listPreview = (t: Say) => ({
+  checking: t('Checking which bills can be paid now', '正在检查哪些账单现在可以支付'),
+  leftOut: (bills: string, amount: string) =>
+    t(`Will be left out: ${counted(bills, 'bill')}, ${amount}`, `${bills} 张账单（${amount}）不会支付`),
+  reason: t('Reason', '原因'),
+  willPay: t('Will be paid', '将支付'),
+  beforeApproval: t(
+    'A bill may still be paid if its cause is removed before the bank files are generated. To prevent this, exclude the bill.',
+    '如果生成银行文件时原因已消除，账单仍可能支付。无论如何都不应支付的，请排除该账单。',
+  ),
+  afterApproval: t(
+    'Pay any rent that is still owed with a new order.',
+    '租金仍应支付的，请以后用新的付款单支付。',
   ),
 });
 

@@ -1,7 +1,13 @@
-/** One ZIP of all batches that nobody has downloaded. Missing payment lists are made first (TRF-12). */
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+/** One ZIP of all batches that nobody has downloaded. Missing payment lists are made first. The ZIP has the sum that its button shows (TRF-12). */
+import {
+  type UseQueryResult,
+  useMutation,
+  useQueries,
+  useQuery,
+  useQueryClient,
+} from '@tanstack/react-query';
 import { Alert, App, Button, Flex, Modal } from 'antd';
-import { type ComponentProps, useState } from 'react';
+import { type ComponentProps, Fragment, useState } from 'react';
 import { Link } from 'react-router';
 import { maskedAccount } from '../../../../src/domain/masked.ts';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
@@ -9,6 +15,7 @@ import { ZIP_BATCHES_MAX } from '../../../../src/domain/payments/lists/bank-temp
 import {
   type DueBankFiles,
   downloadBatches,
+  type ListPreview,
   type PaymentList,
   showBankChecklistOptions,
   showDueBankFiles,
@@ -24,14 +31,18 @@ import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { BankTemplateButton } from './bank-template.tsx';
 import { AS_FILE, DownloadBankFiles, DownloadButton, DownloadList, save } from './download-bank-files.tsx';
+import { LeftOutBills, listPreviewOptions } from './list-preview.tsx';
 import { ListProgress, makeWholeList } from './payment-list.tsx';
 
-type DueFile = DueBankFiles['files'][number];
+/** An order whose list is still to be made has its preview. */
+type DueFile = DueBankFiles['files'][number] & { readonly preview?: UseQueryResult<ListPreview, unknown> };
 
 const isUnmade = (one: DueFile) => one.listedAmount === null && one.refusal === null;
 const isForZip = (one: DueFile) => one.batch !== null && one.refusal === null;
 const keyOf = (one: DueFile) => `${one.paymentOrderId}-${one.batch?.batchNo}`;
-const amountOf = (files: readonly DueFile[]) => moneyText(sumOf(files.map(({ amount }) => amount)));
+const totalOf = (amounts: readonly string[]) => moneyText(sumOf(amounts));
+const amountOf = (files: readonly DueFile[]) => totalOf(files.map(({ amount }) => amount));
+const zipPartOf = (files: readonly DueFile[]) => files.filter(isForZip).slice(0, ZIP_BATCHES_MAX);
 const getZip = (files: readonly DueFile[], again: 'true' | 'false') =>
   downloadBatches({ query: { batches: files.map(keyOf).join(), again }, ...AS_FILE });
 
@@ -66,14 +77,26 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
   const { message } = App.useApp();
   const queries = useQueryClient();
   const query = useQuery({ ...showDueBankFilesOptions(), gcTime: 0 });
-  const files = query.data?.files ?? [];
+  /** Why the list of an order could not be made. The next click then goes on without that order. */
+  const [failures, setFailures] = useState<Readonly<Record<string, string>>>({});
+  const files = usePreviews(
+    (query.data?.files ?? []).map((one) =>
+      isUnmade(one) ? { ...one, refusal: failures[one.paymentOrderId] ?? null } : one,
+    ),
+  );
   const ready = files.filter((one) => isUnmade(one) || isForZip(one));
+  const isChecking = ready.some(({ preview }) => preview?.isPending);
+  const zipAmount = totalOf([
+    amountOf(zipPartOf(ready)),
+    ...ready.flatMap(({ preview }) => preview?.data?.bankFileAmount ?? []),
+  ]);
   const [notes, setNotes] = useState<readonly string[]>([]);
   /** The batches of a ZIP that was asked for. They may count as downloaded, even if it has not arrived. */
   const [asked, setAsked] = useState<readonly DueFile[]>([]);
   const [making, setMaking] = useState<ComponentProps<typeof ListProgress> | null>(null);
   const download = useMutation({
     async mutationFn() {
+      setAsked([]);
       const found: string[] = [];
       const made = new Map<string, string>();
       for (const { paymentOrderId, paymentOrderVersionId, orderNo, amount } of ready.filter(isUnmade))
@@ -86,10 +109,10 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
             language,
           );
           if (listed !== amount)
-            found.push(words.leftOff(orderNo, formats.money(amount), formats.money(listed)));
+            found.push(words.listChanged(orderNo, formats.money(amount), formats.money(listed)));
           made.set(paymentOrderId, orderNo);
         } catch (error) {
-          found.push(`${orderNo}: ${(error as Error).message}`);
+          setFailures((before) => ({ ...before, [paymentOrderId]: (error as Error).message }));
         }
       setMaking(null);
       setNotes([...found]);
@@ -98,7 +121,12 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
         if (!due.some((one) => one.paymentOrderId === id)) found.push(words.taken(orderNo));
       // The shown batches are asked for in any case, so that the server says if another cashier was quicker.
       const added = due.filter((one) => made.has(one.paymentOrderId));
-      const wanted = [...ready, ...added].filter(isForZip).slice(0, ZIP_BATCHES_MAX);
+      const wanted = zipPartOf([...ready, ...added]);
+      if (amountOf(wanted) !== zipAmount)
+        return setNotes([
+          ...found,
+          words.zipChanged(formats.money(zipAmount), formats.money(amountOf(wanted))),
+        ]);
       found.push(
         ...new Set(wanted.flatMap(({ batch }) => (batch?.inFenBy ? texts.batches.inFen(batch.inFenBy) : []))),
       );
@@ -117,9 +145,15 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
       open
       title={title}
       width={720}
-      okText={words.download(formats.money(amountOf(ready.slice(0, ZIP_BATCHES_MAX))))}
+      okText={
+        isChecking
+          ? title
+          : zipAmount === '0.00' && ready.length > 0
+            ? words.download(formats.money(amountOf(ready)))
+            : words.download(formats.money(zipAmount))
+      }
       cancelText={words.close}
-      okButtonProps={{ disabled: ready.length === 0 }}
+      okButtonProps={{ disabled: ready.length === 0 || isChecking }}
       cancelButtonProps={{ disabled: isBusy }}
       confirmLoading={isBusy}
       closable={!isBusy}
@@ -158,37 +192,55 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
   );
 }
 
+/** Gives each order without a list its preview, and the amount that the list will have. */
+function usePreviews(files: readonly DueFile[]): DueFile[] {
+  const unmade = files.filter(isUnmade);
+  const previews = useQueries({ queries: unmade.map((one) => listPreviewOptions(one.paymentOrderId)) });
+  return files.map((one) => {
+    const preview = previews[unmade.indexOf(one)];
+    return preview === undefined ? one : { ...one, preview, amount: preview.data?.amount ?? one.amount };
+  });
+}
+
 function Files({ title, files }: { title: string; files: readonly DueFile[] }) {
-  const { dueFiles: words, batches, paymentList } = useTexts();
+  const { dueFiles: words, batches, paymentList, listPreview } = useTexts();
+  const formats = useFormats();
   return files.length === 0 ? null : (
     <>
       <div>{title}</div>
       {files.map((one) => {
-        const { paymentOrderId: orderId, batch, refusal } = one;
+        const { paymentOrderId: orderId, batch, refusal, preview } = one;
+        const outsideZip = sumOf([preview?.data?.amount ?? '0']).minus(preview?.data?.bankFileAmount ?? 0);
         const isList = batch === null && one.listedAmount !== null && refusal === null;
         return (
-          <div key={keyOf(one)} className="entry">
-            <Link to={orderPath(orderId)}>
-              {[one.orderNo, one.partnerName, batch && batches.batchNo(batch.batchNo, batch.payeeBanks)]
-                .filter(Boolean)
-                .join(' · ')}
-            </Link>
-            <Amount value={one.amount} />
-            <div className="soft">
-              {batch && (
-                <span>
-                  {batch.payingAccount.holder} {maskedAccount(batch.payingAccount.lastFour)}
-                </span>
-              )}
-              <span>{isList ? words.byList : refusal}</span>
-              {isList ? <DownloadList orderId={orderId} label={paymentList.download} size="small" /> : null}
-              {batch === null || refusal === null ? null : batch.hasTemplate ? (
-                <DownloadBankFiles orderId={orderId} batchNo={batch.batchNo} size="small" />
-              ) : (
-                <BankTemplateButton account={batch.payingAccount} isNext />
-              )}
+          <Fragment key={keyOf(one)}>
+            <div className="entry">
+              <Link to={orderPath(orderId)}>
+                {[one.orderNo, one.partnerName, batch && batches.batchNo(batch.batchNo, batch.payeeBanks)]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </Link>
+              {preview?.isPending ? null : <Amount value={one.amount} />}
+              <div className="soft">
+                {batch && (
+                  <span>
+                    {batch.payingAccount.holder} {maskedAccount(batch.payingAccount.lastFour)}
+                  </span>
+                )}
+                <span>{isList ? words.byList : refusal}</span>
+                {outsideZip.isZero() ? null : (
+                  <span>{words.outsideZip(formats.money(moneyText(outsideZip)))}</span>
+                )}
+                {isList ? <DownloadList orderId={orderId} label={paymentList.download} size="small" /> : null}
+                {batch === null || refusal === null ? null : batch.hasTemplate ? (
+                  <DownloadBankFiles orderId={orderId} batchNo={batch.batchNo} size="small" />
+                ) : (
+                  <BankTemplateButton account={batch.payingAccount} isNext />
+                )}
+              </div>
             </div>
-          </div>
+            {preview && <LeftOutBills orderId={orderId} query={preview} advice={listPreview.afterApproval} />}
+          </Fragment>
         );
       })}
     </>

@@ -21,6 +21,7 @@ import { useLanguage, useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
 import { Batches } from './batches.tsx';
 import { DownloadBankFiles, DownloadList } from './download-bank-files.tsx';
+import { LeftOutBills, listPreviewOptions } from './list-preview.tsx';
 import { WithdrawButton } from './withdraw-button.tsx';
 
 const FOLLOW_MS = 1_000;
@@ -148,18 +149,27 @@ export function ListProgress({ list, approved }: { readonly list: PaymentList; r
 
 function Make({ order, versionId }: Props) {
   const { language, texts } = useLanguage();
-  const { paymentList: words } = texts;
+  const { paymentList: words, listPreview } = texts;
   const formats = useFormats();
+  // It is read anew each time that the dialog opens.
+  const preview = useQuery({ ...listPreviewOptions(order.id), enabled: false });
+  const sum = preview.isSuccess && !preview.isFetching ? preview.data : null;
   return (
     <ActionButton
       role="clerk"
       orRole="cashier"
       label={order.paymentList === null ? words.make : words.finish}
       title={words.makeTitle}
-      about={words.makeAbout(
-        formats.count(order.approvedBillCount ?? 0),
-        formats.money(order.approvedAmount ?? '0.00'),
-      )}
+      width={720}
+      onOpen={() => void preview.refetch()}
+      ready={!preview.isFetching}
+      about={
+        <Flex vertical gap={12}>
+          <LeftOutBills orderId={order.id} query={preview} advice={listPreview.afterApproval} />
+          {sum?.leftOut.length === 0 && words.makeSum(formats.count(sum.bills), formats.money(sum.amount))}
+          {words.makeAbout}
+        </Flex>
+      }
       reason="none"
       button={{ type: 'primary' }}
       run={() => requestList(order.id, versionId, language)}

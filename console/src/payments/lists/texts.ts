@@ -10,11 +10,15 @@ export const paymentList = (t: Say) => ({
   ),
   make: t('Generate bank files', '生成银行文件'),
   makeTitle: t('Generate the bank files?', '生成银行文件？'),
-  makeAbout: (count: string, amount: string) =>
+  makeSum: (count: string, amount: string) =>
     t(
-      `Approved: ${counted(count, 'bill')}, ${amount}. The total in the files may be lower: a bill is left out if it was removed from the order, already has a bank result, has a changed bank account, or has a new concern since approval. Once the files are generated, the order cannot be revised or voided, unless another person confirms that the bank has not paid.`,
-      `审核通过 ${count} 张账单，共 ${amount}。已移出付款单、已有银行结果，账户有变或审核后有新情况的账单不列入文件，金额会相应减少。生成后付款单不能修改或作废，除非其他人确认银行未付款。`,
+      `The files will pay ${counted(count, 'bill')}, ${amount}. `,
+      `文件将支付 ${count} 张账单，共 ${amount}。`,
     ),
+  makeAbout: t(
+    'Once the files are generated, the order cannot be revised or voided, unless another person confirms that the bank has not paid.',
+    '生成后付款单不能修改或作废，除非其他人确认银行未付款。',
+  ),
   notDownloaded: t('Not downloaded yet', '尚未下载'),
   making: (count: string) =>
     t(
@@ -187,10 +191,20 @@ export const dueFiles = (t: Say) => ({
     'This order does not include the payees’ bank accounts, so the cashier pays from its payment list instead of a bank file.',
     '该付款单没有收款账户，请出纳按付款清单付款。',
   ),
-  leftOff: (order: string, approved: string, listed: string) =>
+  outsideZip: (amount: string) =>
     t(
-      `${order}: ${listed} of the approved ${approved} will be paid. The order’s page says which bills were left out.`,
-      `${order}：审核通过 ${approved}，这次支付 ${listed}。未列入的账单见付款单页面。`,
+      `${amount} will not be in the ZIP, for lack of payees’ accounts or of a bank template. It is listed here afterwards.`,
+      `${amount} 没有收款账户或银行模板，不会放入 ZIP，生成后在此另行列出。`,
+    ),
+  listChanged: (order: string, shown: string, listed: string) =>
+    t(
+      `${order} has just changed, and pays ${listed} instead of ${shown}. The order’s page says which bills were left out.`,
+      `${order} 刚刚有变化，这次支付 ${listed}，而不是 ${shown}。未列入的账单见付款单页面。`,
+    ),
+  zipChanged: (shown: string, actual: string) =>
+    t(
+      `Nothing was downloaded, because the ZIP would have ${actual} instead of ${shown}. Check the files below before you download them.`,
+      `尚未下载：ZIP 的合计为 ${actual}，而不是 ${shown}。请先查看下列文件，再下载。`,
     ),
   taken: (order: string) =>
     t(

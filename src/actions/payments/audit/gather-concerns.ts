@@ -12,10 +12,12 @@ import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import {
   type Concern,
   type ConcernFigures,
+  type ConcernReason,
   keyOfConcern,
   NO_DETAILS,
   type ProvenConcern,
   sumProof,
+  type TermChange,
 } from '../../../domain/payments/audit/concern.ts';
 import { askAboutBill, askAboutTerms, type Terms } from '../../../domain/payments/audit/questions.ts';
 import {
@@ -35,7 +37,12 @@ import {
   MISSING_DEDUCTIONS,
   STOP_LIFTED,
 } from '../../../store/payments/audit/changed-amounts.ts';
-import { insertConcerns, listConcerns, sumConcerns } from '../../../store/payments/audit/concerns.ts';
+import {
+  findConcernFigures,
+  insertConcerns,
+  listConcerns,
+  sumConcerns,
+} from '../../../store/payments/audit/concerns.ts';
 import { FAILED_CARD } from '../../../store/payments/audit/failed-cards.ts';
 import { type Finder, type FoundConcern, runFinder } from '../../../store/payments/audit/finder.ts';
 import { OTHER_MONTHS_PAID_BEFORE, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
@@ -85,18 +92,43 @@ export async function gatherConcerns(
     await insertConcerns(tx, versionId, found.concerns, 'before the audit');
     proven.push(...found.proven);
   } while (bills.length === BILLS_AT_ONCE);
-  const { present: terms, audited } = await readTerms(tx, order.partnerOrgId);
-  const changes = [
-    ...(plan.concerns?.terms ?? []),
-    ...(audited && terms ? askAboutTerms(audited, terms) : []),
-  ];
-  const distinct = new Map(changes.map((one) => [`${one.term} ${one.now}`, one]));
-  plan.concerns = { ...(await sumConcerns(tx, plan, [...distinct.values()])), proof: sumProof(proven) };
+  const { terms, changes } = await findTermChanges(tx, order, plan.concerns?.terms ?? []);
+  plan.concerns = { ...(await sumConcerns(tx, plan, changes)), proof: sumProof(proven) };
   return { figures: plan.concerns, terms };
 }
 
+/** @returns the changes with the known ones among them */
+async function findTermChanges(
+  db: Db,
+  order: OrderRow,
+  known: readonly TermChange[],
+): Promise<{ terms: Terms | null; changes: TermChange[] }> {
+  const { present: terms, audited } = await readTerms(db, order.partnerOrgId);
+  const changes = [...known, ...(audited && terms ? askAboutTerms(audited, terms) : [])];
+  return { terms, changes: [...new Map(changes.map((one) => [`${one.term} ${one.now}`, one])).values()] };
+}
+
+/** The reasons of the concerns that `gatherConcerns` would add now, for these bills or the whole order. It stores nothing. */
+export async function findUnlistedReasons(
+  tx: Transaction,
+  order: OrderRow,
+  versionId: string,
+  bills: readonly BillToList[],
+): Promise<ConcernReason[]> {
+  const audited = await loadAuditedBills(
+    tx,
+    bills.map((bill) => bill.orderBillId),
+  );
+  const { concerns } = await findNewConcerns(tx, order, versionId, audited, 'before the audit');
+  const reasons = concerns.map(({ reason }) => reason);
+  const known = (await findConcernFigures(tx, versionId))?.terms ?? [];
+  const { changes } = await findTermChanges(tx, order, known);
+  return changes.length > known.length ? [...reasons, 'PARTNER_TERMS_CHANGED'] : reasons;
+}
+
 /**
- * The concerns since the audit. For an order that an earlier release has approved, only the look-ups count.
+ * The concerns since the audit. For an order that an earlier release has approved, only the look-ups count. An order
+ * that awaits approval gets only its obstacles, because its approver will see all other concerns.
  * @param passedProposals have just passed their check under the guards; their snapshots may still show an older result
  */
 export async function findLateConcerns(
@@ -106,7 +138,8 @@ export async function findLateConcerns(
   bills: readonly BillToList[],
   passedProposals: ReadonlySet<string>,
 ): Promise<Concern[]> {
-  const isOfThisRelease = (await listAudits(tx, version.id)).length > 0;
+  const isPending = order.auditStatus === 'PENDING';
+  const isOfThisRelease = isPending || (await listAudits(tx, version.id)).length > 0;
   const isEnabled = (await findPartner(tx, order.partnerOrgId))?.paymentFlow === 'ENABLED';
   const obstacleOf = ({ obstacles, partnerBillId, paymentStatus }: BillToList) => {
     const [found = null] = readObstacles(obstacles);
@@ -124,7 +157,7 @@ export async function findLateConcerns(
       ? []
       : [{ ...NO_DETAILS, orderBillId, reason: 'NOT_SELECTABLE', cause: 'OBSTACLE', fact: now, now }];
   });
-  const ids = isOfThisRelease ? bills.map((bill) => bill.orderBillId) : [];
+  const ids = isOfThisRelease && !isPending ? bills.map((bill) => bill.orderBillId) : [];
   return [
     ...obstacles,
     ...(await findNewConcerns(tx, order, version.id, await loadAuditedBills(tx, ids), 'late')).concerns,

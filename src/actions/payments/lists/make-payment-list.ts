@@ -9,21 +9,14 @@
  * Protected by: version and order. Every result, submit and release of the order locks the order, too.
  */
 
-import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
-import { needsApproval } from '../../../domain/ledger/proposal-check.ts';
-import { amount } from '../../../domain/money.ts';
-import { ACCOUNT_NOTICE_WORDS, type AccountChange } from '../../../domain/payments/account-gaps.ts';
-import type { Concern } from '../../../domain/payments/audit/concern.ts';
+import { ACCOUNT_NOTICE_WORDS } from '../../../domain/payments/account-gaps.ts';
 import { nameConcerns } from '../../../domain/payments/audit/concern-words.ts';
 import { newReference } from '../../../domain/payments/lists/payment-reference.ts';
 import type { Language } from '../../../domain/text.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { AuditPlan } from '../../../store/entities/payment.ts';
-import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
-import { findPartner } from '../../../store/partners/partners.ts';
 import { insertConcerns, sumConcerns } from '../../../store/payments/audit/concerns.ts';
 import {
-  type BillToList,
   insertLines,
   listBillsToList,
   listCompaniesOfList,
@@ -33,28 +26,27 @@ import {
   advanceIfUnfinished,
   findPaymentList,
   insertPaymentList,
+  LIST_START,
   type ListCursor,
   markHasAccounts,
 } from '../../../store/payments/lists/sent-orders.ts';
 import { countUnfinishedReleases } from '../../../store/payments/locks/order-releases.ts';
-import { findAccountChanges, storeAccountChanges } from '../../../store/payments/orders/kept-accounts.ts';
-import { listExcludedOrderBills } from '../../../store/payments/orders/order-bills.ts';
-import type { OrderRow, VersionRow } from '../../../store/payments/orders/payment-orders.ts';
+import { storeAccountChanges } from '../../../store/payments/orders/kept-accounts.ts';
+import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import { readHistories } from '../../../store/payments/results/result-history.ts';
 import { findOpenRevision } from '../../../store/payments/selection/sessions.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
-import { checkStations } from '../../ledger/check-stations.ts';
-import { findLateConcerns } from '../audit/gather-concerns.ts';
 import { requireNoHold } from '../hold/require-no-hold.ts';
 import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
 import { lockGuardsOfBills, lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
 import { makeTransfers } from './make-transfers.ts';
 import { listWithdrawn } from './sent-to-bank.ts';
+import { isLocked, type LeftOutBill, sortBills } from './sort-bills.ts';
 
-const BILLS_PER_STEP = 1_000;
+export const BILLS_PER_STEP = 1_000;
 
 export interface ListRequest {
   readonly paymentOrderId: string;
@@ -66,21 +58,13 @@ export interface ListRequest {
   readonly billsPerStep?: number;
 }
 
-interface LeftOff {
-  readonly orderBillId: string;
-  /** Null if the bill was not left off because of its accounts. */
-  readonly change: AccountChange | null;
-  /** What has arisen since the audit (AUD-3). */
-  readonly concerns: readonly Concern[];
-}
-
 interface Reached extends ListCursor {
   readonly hasLines: boolean;
   /** The order bills that were left off before the first line. Without a list, they stay locked. */
-  readonly leftOff: readonly LeftOff[];
+  readonly leftOff: readonly LeftOutBill[];
 }
 
-const START: Reached = { lastStationId: BEFORE_FIRST_ID, lastYearMonth: '', hasLines: false, leftOff: [] };
+const START: Reached = { ...LIST_START, hasLines: false, leftOff: [] };
 
 /** `MADE`: this step has finished the list. `EXISTED`: another request has. */
 type StepEnd = Reached | 'MADE' | 'EXISTED';
@@ -113,7 +97,9 @@ export async function writeStep(tx: Transaction, request: ListRequest, reached =
 
   const from = list ?? reached;
   const bills = await listBillsToList(tx, version.id, from, billsPerStep);
-  const { toPay, leftOffNow } = await sortBills(tx, order, version, bills);
+  await lockGuardsOfBills(tx, bills.filter(isLocked), { keepsAccounts: true });
+  const { toPay, leftOut } = await sortBills(tx, order, version, bills);
+  const leftOffNow = await listToRelease(tx, leftOut);
   const leftOff = list === null ? [...reached.leftOff, ...leftOffNow] : leftOffNow;
   const isLastStep = bills.length < billsPerStep;
   const cursor = {
@@ -194,85 +180,17 @@ async function requireReadyForBank(tx: Transaction, order: OrderRow, versionId: 
     });
 }
 
-/** A bill that the audit has excluded, or that has a result, stays locked until its own release is done. */
-async function sortBills(
-  tx: Transaction,
-  order: OrderRow,
-  version: VersionRow,
-  bills: readonly BillToList[],
-) {
-  const locked = bills.filter((bill) => Number(bill.isLocked) === 1);
-  const ids = locked.map((bill) => bill.orderBillId);
-  const excluded = new Set(await listExcludedOrderBills(tx, order.id, ids));
-  await lockGuardsOfBills(tx, locked, { keepsAccounts: true });
-  const { failed, passedProposals } = await judgeAgain(tx, order, locked);
-  const changes = await findChangedAccounts(tx, order, locked);
-  const unchanged = locked.filter((bill) => !changes.has(bill.orderBillId));
-  const late = Map.groupBy(
-    await findLateConcerns(tx, order, version, unchanged, passedProposals),
-    (one) => one.orderBillId,
-  );
-  const isLeftOff = ({ partnerBillId, orderBillId }: BillToList) =>
-    failed.has(partnerBillId) || changes.has(orderBillId) || late.has(orderBillId);
-  const { toPay = [], others = [] } = Object.groupBy(
-    locked.filter((bill) => !excluded.has(bill.orderBillId)),
-    (bill) => (Number(bill.isAsOrdered) === 1 && !isLeftOff(bill) ? 'toPay' : 'others'),
-  );
-  const leftOffNow = [...(await readHistories(tx, others))]
-    .filter(([, { payments, failures }]) => payments.length + failures.length === 0)
-    .map(
-      ([orderBillId]): LeftOff => ({
-        orderBillId,
-        change: changes.get(orderBillId) ?? null,
-        concerns: late.get(orderBillId) ?? [],
-      }),
-    );
-  return { toPay, leftOffNow };
+/** A bill that the approver has excluded, or that has a result, stays locked until its own release is done. */
+async function listToRelease(tx: Transaction, leftOut: readonly LeftOutBill[]): Promise<LeftOutBill[]> {
+  const locked = leftOut.filter(({ reason }) => reason !== 'EXCLUDED' && reason !== 'REMOVED');
+  const histories = await readHistories(tx, locked);
+  return locked.filter(({ orderBillId }) => {
+    const { payments, failures } = histories.get(orderBillId)!;
+    return payments.length + failures.length === 0;
+  });
 }
 
-/** The station's books may have changed since its bills were reserved, so they are judged once more (AMT-6). */
-async function judgeAgain(
-  tx: Transaction,
-  order: OrderRow,
-  bills: readonly BillToList[],
-): Promise<Record<'failed' | 'passedProposals', Set<string>>> {
-  const terms = await findPartnerTerms(tx, order.partnerOrgId);
-  if (terms?.cycleMonth == null) return { failed: new Set(), passedProposals: new Set() };
-  const judged = await checkStations(
-    tx,
-    terms,
-    bills.map((bill) => bill.platformStationId),
-    'open months',
-  );
-  const isToLeave = ({ partnerBillId, amount: ordered }: BillToList) => {
-    const judgement = judged.get(partnerBillId)?.judgement;
-    // The check has covered the bill's rest, so the order must not pay more than that.
-    return (
-      judgement == null || needsApproval(judgement.result) || amount(ordered).greaterThan(judgement.rest)
-    );
-  };
-  const idsOf = (some: readonly BillToList[]) => new Set(some.map(({ partnerBillId }) => partnerBillId));
-  const passed = bills.filter(
-    (bill) => !isToLeave(bill) && judged.get(bill.partnerBillId)!.paymentBasis === 'PROPOSAL',
-  );
-  return { failed: idsOf(bills.filter(isToLeave)), passedProposals: idsOf(passed) };
-}
-
-/** The audit has approved the accounts that the order has kept. A bill is paid with those, or not at all (PYT-4). */
-async function findChangedAccounts(
-  tx: Transaction,
-  order: OrderRow,
-  bills: readonly BillToList[],
-): Promise<Map<string, AccountChange>> {
-  const hasAccounts = bills.some((bill) => bill.payeeId !== null);
-  if (!hasAccounts && !(await findPartner(tx, order.partnerOrgId))?.paysToPayees) return new Map();
-  return findAccountChanges(
-    tx,
-    bills.map((bill) => bill.orderBillId),
-  );
-}
-
-function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOff[]) {
+function nothingToPay({ orderNo }: OrderRow, leftOff: readonly LeftOutBill[]) {
   const why = [...new Set(leftOff.flatMap(({ change }) => change ?? []))].map(
     (one) => ACCOUNT_NOTICE_WORDS[one],
   );

@@ -1,11 +1,13 @@
-/** Makes, downloads and withdraws the payment list of an order (LST-1 to LST-4). */
+/** Previews, makes, downloads and withdraws the payment list of an order (LST-1 to LST-4, LST-12). */
 
 import { z } from 'zod';
 import { beginListDownload } from '../../../actions/payments/lists/download-payment-list.ts';
 import { isListBeingMade, makeListByWorker } from '../../../actions/payments/lists/list-by-worker.ts';
 import { makePaymentList } from '../../../actions/payments/lists/make-payment-list.ts';
+import { previewList } from '../../../actions/payments/lists/preview-list.ts';
 import { withdrawPaymentList } from '../../../actions/payments/lists/sent-to-bank.ts';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
+import { wordsOfLeftOut } from '../../../domain/payments/lists/left-out.ts';
 import { LANGUAGES } from '../../../domain/text.ts';
 import { EXPORT_TYPES, type ExportFormat } from '../../../files/write/formats.ts';
 import type { Db } from '../../../store/db.ts';
@@ -15,8 +17,10 @@ import { findPaymentListOfVersion, type PaymentListRow } from '../../../store/pa
 import * as fields from '../../body-fields.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
-import { type Answer, command, download } from '../../route.ts';
+import { reportProgress } from '../../late-answers.ts';
+import { type Answer, command, download, show } from '../../route.ts';
 import { sendTable } from '../../serve-list.ts';
+import { concernReason } from '../orders/order-audit.ts';
 import { despiteStatement } from './batches.ts';
 import { paymentListTable } from './payment-list-file.ts';
 
@@ -81,6 +85,52 @@ const makeRoute = command('POST /payment-orders/{id}/payment-list', {
   },
 });
 
+const previewRoute = show('GET /payment-orders/{id}/list-preview', {
+  id: 'showListPreview',
+  summary:
+    'Show what the payment list of an order would pay if it were made now, and what it would leave out',
+  takesLong: true,
+  ids: { id: noSuchOrder },
+  answer: namedSchema(
+    'ListPreview',
+    z.strictObject({
+      bills: count,
+      amount: money.meta({
+        description:
+          'An order that awaits approval is judged as if it were approved now. A finished list gives its own sum. Zero if the order is void, rejected or being submitted, or if its list was withdrawn.',
+      }),
+      bankFileAmount: money.meta({
+        description: 'The part of `amount` that goes to payees, from paying accounts with a bank template.',
+      }),
+      leftOut: z
+        .array(
+          z.strictObject({
+            reason: text.meta({
+              description: 'The code of the first reason, such as an obstacle or a concern.',
+            }),
+            text,
+            bills: count,
+            amount: money,
+            orderBillIds: z.array(id),
+          }),
+        )
+        .meta({
+          description:
+            'The bills that the list has not reached yet and would leave out. After the approval, excluded bills are not listed.',
+        }),
+      newConcerns: z.array(concernReason).meta({
+        description:
+          'Reasons of the concerns that the next approval decision will add to the order’s `concerns`.',
+      }),
+    }),
+  ),
+  async read({ store }, { path, language, response }) {
+    const preview = await previewList(store, path.id, (share) => reportProgress(response, share));
+    const leftOut = preview.leftOut.map((one) => ({ ...one, text: wordsOfLeftOut(one.reason)[language] }));
+    return { ...preview, leftOut };
+  },
+});
+
 const downloadRoute = download('GET /payment-orders/{id}/payment-list', {
   id: 'downloadPaymentList',
   summary: 'Download the payment list of an order; each download is recorded in the audit log',
@@ -121,7 +171,7 @@ const withdrawRoute = command('POST /payment-orders/{id}/payment-list/withdrawal
   },
 });
 
-export const PAYMENT_LIST_ROUTES = [makeRoute, downloadRoute, withdrawRoute] as const;
+export const PAYMENT_LIST_ROUTES = [makeRoute, previewRoute, downloadRoute, withdrawRoute] as const;
 
 /** Null if the version has no list. */
 export async function showPaymentList(

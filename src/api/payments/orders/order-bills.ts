@@ -29,6 +29,8 @@ import { LOCK_STATUS_COLUMN, PAID_TIME_COLUMN, RELEASE_REASON_COLUMN } from '../
 import { KEPT_ACCOUNT_COLUMNS, keptAccountFields, readKeptAccountFields } from './kept-accounts.ts';
 import { auditorOf, concernFields, readConcernFields } from './order-audit.ts';
 
+const BILL_IDS_MAX = 100;
+
 const orderBill = namedSchema(
   'PaymentOrderBill',
   z.strictObject({
@@ -85,6 +87,7 @@ export const orderBillsRoute = list('GET /payment-orders/{id}/bills', {
     otherName: filter.flag('True: only bills for which the partner had pushed another household name.'),
     withAccountNotice: filter.flag('True: only the bills that `accountNotices` of the order counts.'),
     concern: filter.oneOf(CONCERN_REASONS, 'Only bills with a concern of this reason.'),
+    orderBillIds: filter.ids('Only these bills of the order.', BILL_IDS_MAX),
     proposalApproved: filter.flag('True: only bills that have a `proposalApproval`.'),
   },
   item: orderBill,
@@ -128,6 +131,7 @@ export const orderBillsRoute = list('GET /payment-orders/{id}/bills', {
         stationSelection,
         projectCompanyId,
         differing: given.differing,
+        orderBillIds: given.orderBillIds,
         concern: given.concern,
         auditor,
         otherName: given.otherName === true,

@@ -1,5 +1,6 @@
 /** Statements on the payment list that marks an order as sent to the bank, and on its withdrawal (LST-3, LST-4). */
 
+import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { LIST_FILE_VERSION } from '../../../domain/payments/lists/transfer.ts';
 import type { Language } from '../../../domain/text.ts';
 import type { Db } from '../../db.ts';
@@ -35,6 +36,7 @@ const LIST_COLUMNS = pick(
 );
 
 export type ListCursor = Picked<typeof list, 'lastStationId' | 'lastYearMonth'>;
+export const LIST_START: ListCursor = { lastStationId: BEFORE_FIRST_ID, lastYearMonth: '' };
 export type Withdrawal = Picked<typeof withdrawal, 'statedBy' | 'reason' | 'createTime'>;
 export type PaymentListRow = RowOf<typeof LIST_COLUMNS> & { readonly withdrawals: readonly Withdrawal[] };
 

@@ -64,6 +64,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgI
 export interface OrderBillFilter {
   readonly versionId: string;
   readonly stationSelection: string | null;
+  readonly orderBillIds?: readonly string[] | null;
   readonly differing?: boolean | null;
   readonly otherName?: boolean;
   /** Only bills with a stored `accountNotice`. */
@@ -99,6 +100,7 @@ export async function listOrderBills(
     sql`SELECT ${filter.concern ? sql`DISTINCT` : sql``} ${id} ${AS.text('id')} FROM ${from} ${where([
       condition,
       sql`${id} > ${page.afterId}`,
+      filter.orderBillIds ? sql`${id} IN (${filter.orderBillIds})` : null,
       differing === null ? null : sql`${differs} = ${differing ? 1 : 0}`,
       otherName ? hasOtherName : null,
       filter.concern ? hasConcern(filter.concern) : null,

@@ -1,0 +1,121 @@
+/** The approver and the cashier see the sum that will really be paid: in Chinese, in a real browser. Each bill has 110.00. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { CFB } from '@e965/xlsx';
+import { expect } from 'chai';
+import type { Page } from 'playwright-core';
+import { moneyText, sumOf } from '../../../src/domain/money.ts';
+import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
+import { settle, signIn } from '../../support/browser/console-world.ts';
+import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
+import { submitAll } from '../../support/worlds/payments.ts';
+import { openTreasury, type Treasury, transfersOf } from './transfers-set-up.ts';
+
+function sumInZip(zip: Buffer): string {
+  const entries: { name: string; content: Uint8Array }[] = CFB.read(zip, { type: 'buffer' }).FileIndex;
+  const files = entries.filter(({ name }) => name.endsWith('.csv'));
+  return moneyText(
+    sumOf(files.flatMap(({ content }) => transfersOf(Buffer.from(content)).map((one) => one.amount))),
+  );
+}
+
+describe('console: the bills that an order leaves out', function () {
+  this.timeout(5 * 60_000);
+  let office: Treasury;
+  let page: Page;
+  before(async () => {
+    office = await openTreasury({ combineStages: true });
+    const context = await (await getBrowser()).newContext({
+      locale: 'zh-CN',
+      reducedMotion: 'reduce',
+      viewport: { width: 1366, height: 768 },
+      baseURL: office.world.plane.url,
+    });
+    context.setDefaultTimeout(60_000);
+    // This world has the API without workers, and does not serve the console.
+    await context.route('**/console/**', (route) => {
+      const file = /\/console\/(.+\.\w+)$/.exec(route.request().url())?.[1] ?? 'index.html';
+      return route.fulfill({ path: join(import.meta.dirname, '../../../console/dist', file) });
+    });
+    page = await context.newPage();
+    await page.goto('/admin/login');
+    await signIn(page, 'Wang');
+    await page.waitForURL((url) => !url.pathname.endsWith('/login'));
+  });
+  after(async () => {
+    await closeContexts();
+    await office.world.close();
+  });
+
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const stop = (stationId: string) =>
+    office.world.plane.ask('PUT', `/own-stations/${stationId}/payment-stop`, {
+      stopped: true,
+      reason: '继承',
+    });
+
+  async function expectLeftOut(title: string): Promise<void> {
+    await page.getByText(title).waitFor();
+    await page
+      .getByRole('row', { name: /2026-01.*110\.00.*该电站已止付/ })
+      .first()
+      .waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+  }
+
+  it('LST-12 TRF-12 the approval and the download show the left-out bills, and a ZIP with another sum needs a second click', async () => {
+    const company = await office.addCompany(3);
+    await company.saveTemplate({ format: 'csv' });
+    const { orderId } = await submitAll(office.world, company.roofs);
+    await company.settle();
+    await stop(company.stations[0]!);
+
+    await page.goto(`/console/payment-orders/${orderId}`);
+    await page
+      .getByRole('checkbox', { name: /2026-03/ })
+      .first()
+      .check();
+    await page.getByText('6 张，¥660.00').waitFor();
+    await page
+      .getByRole('checkbox', { name: /2026-03/ })
+      .last()
+      .check();
+    await page.getByText('5 张，¥550.00').waitFor();
+
+    await page.goto('/console/payment-audit');
+    await expectLeftOut('3 张账单（¥330.00）不会支付');
+    await page.getByText('6 张，¥660.00').waitFor();
+    for (const box of await page.getByRole('checkbox', { name: '已核实' }).all()) await box.check();
+    await button('审核通过').click();
+    await page.getByText('审核通过。下一步').waitFor();
+
+    await page.goto('/console/today');
+    await button('下载银行文件').click();
+    await expectLeftOut('3 张账单（¥330.00）不会支付');
+    await stop(company.stations[1]!);
+    await button('下载（¥660.00）').click();
+    await page.getByText('尚未下载：ZIP 的合计为 ¥330.00，而不是 ¥660.00').waitFor();
+    expect((await office.get(`/payment-orders/${orderId}`)).downloaded).to.equal('NOTHING');
+    const [download] = await Promise.all([page.waitForEvent('download'), button('下载（¥330.00）').click()]);
+    expect(sumInZip(await readFile(await download.path()))).to.equal('330.00');
+  });
+
+  it('TRF-12 the button leaves out an order that has nothing to pay, and one without a template', async () => {
+    const [blocked, plain, paid] = [
+      await office.addCompany(1),
+      await office.addCompany(1),
+      await office.addCompany(2),
+    ];
+    for (const company of [blocked, paid]) await company.saveTemplate({ format: 'csv' });
+    for (const company of [blocked, plain, paid]) await company.approveOrder();
+    await stop(blocked.stations[0]!);
+    await page.goto('/console/today');
+    await button('下载银行文件').click();
+    await page.getByText('¥330.00 没有收款账户或银行模板').waitFor();
+    const [download] = await Promise.all([page.waitForEvent('download'), button('下载（¥660.00）').click()]);
+    expect(sumInZip(await readFile(await download.path()))).to.equal('660.00');
+    for (const text of [/没有待付款的账单/, /还没有银行模板/])
+      await page.getByRole('dialog').getByText(text).waitFor();
+  });
+});
