@@ -168,6 +168,60 @@ describe('the questions of an audit', function () {
     expect(await ticksOf(await company.submit(8))).to.deep.equal([]);
   });
 
+  /** Stations 4 to 7 come with a cycle. The order has July of all but station 7, and its approver confirms the cycles. */
+  async function approveCycles(company: Company, excluded: readonly number[] = []): Promise<Order> {
+    await company.files.run(
+      'stations',
+      `${STATIONS},paymentCycle`,
+      ...[4, 5, 6, 7].map((no) => `W#${no},户主${no},#公司,#${no},2024-01,LAST_MONTH`),
+    );
+    await company.receive(7, { 4: [100], 5: [100], 6: [100] });
+    const order = await company.submit(7);
+    expect(await ticksOf(order)).to.deep.equal(['CYCLE_SET 3']);
+    const unqualifiedBills = (await order.bills())
+      .filter(({ householdName }) => excluded.some((no) => householdName === `户主${no}`))
+      .map(({ orderBillId }) => ({ orderBillId, reason }));
+    expect(codeOf(await order.audit('Wang', { unqualifiedBills }))).to.equal(200);
+    return order;
+  }
+
+  /** @returns the households whose cycle the order of August asks about */
+  async function cyclesAskedInAugust(company: Company): Promise<(string | null)[]> {
+    await company.receive(8, { 4: [100], 5: [100], 6: [100], 7: [100] });
+    const order = await company.submit(8);
+    return (await order.bills('concern=CYCLE_SET')).map(({ householdName }) => householdName);
+  }
+
+  it('AUD-10 a confirmed cycle is not asked again after its bill was left off the payment list', async () => {
+    const company = await desk.addCompany();
+    const order = await approveCycles(company);
+    const stop = `/own-stations/${(await company.mappingOf(4)).platformStationId}/payment-stop`;
+    await company.change('PUT', stop, { stopped: true });
+    await order.makeList();
+    expect(await order.listed()).to.deep.equal([7, 7]);
+    await company.change('PUT', stop, { stopped: false });
+    expect(await cyclesAskedInAugust(company)).to.deep.equal(['户主7']);
+  });
+
+  it('AUD-10 a confirmed cycle is not asked again after its order was voided', async () => {
+    const company = await desk.addCompany();
+    await company.change('POST', `${(await approveCycles(company)).path}/void`);
+    expect(await cyclesAskedInAugust(company)).to.deep.equal(['户主7']);
+  });
+
+  it('AUD-10 the approval confirms the cycles before there is a payment list, except that of an excluded bill', async () => {
+    const company = await desk.addCompany();
+    await approveCycles(company, [5]);
+    expect(await cyclesAskedInAugust(company)).to.have.members(['户主5', '户主7']);
+  });
+
+  it('AUD-10 a rejected order confirms no cycle', async () => {
+    const company = await desk.addCompany();
+    await (await submitWithCycles(company)).audit('Wang', { result: 'REJECTED', reason });
+    await company.receive(8, { 4: [100] });
+    expect(await ticksOf(await company.submit(8))).to.deep.equal(['CYCLE_SET 1']);
+  });
+
   it('AUD-10 RUN-56 while release 0.5.0 may run, the cycle of a new mapping flags its bills', async () => {
     const { store } = desk.world;
     await store.change(insertInto(AllowedRelease, { name: '0.5.0' }));

@@ -13,6 +13,7 @@ import { askedAmountOf, decidedChangeOf, payableValueOf, theirAmountOf } from '.
 import { alias, type Columns, insertInto, is, type Picked, type Statement, sql } from '../../statement.ts';
 import { memberText } from '../../text-in-sql.ts';
 import { auditedBill as bill, type Finder, isUnpaidSince, type RareFacts } from './finder.ts';
+import { isApproved } from './standings.ts';
 
 const approved = alias(ApprovedOrderBill, 'approved');
 const change = alias(BookChange, 'c');
@@ -90,12 +91,17 @@ export const STOP_LIFTED: Finder = {
     ON ${change.platformStationId} = ${bill.platformStationId} AND ${change.partnerOrgId} = 0 AND ${isUnpaidSince(change.createTime)}`,
 };
 
-/** An approver has confirmed this first cycle for an earlier bill that went to the bank, even if the transfer failed. */
-const IS_CONFIRMED_CYCLE = sql`(SELECT COUNT(*) FROM ${former.by('idx_order_bill_station')}
-  STRAIGHT_JOIN ${concern.by('PRIMARY')} ON ${concern.orderBillId} = ${former.id} AND ${is(concern.reason, 'CYCLE_SET')}
-  STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${former.id}
+/**
+ * An approver has confirmed this first cycle for an earlier bill, whether or not that bill was paid. A bill that went to
+ * the bank counts even if its month was excluded from a later order.
+ */
+const IS_CONFIRMED_CYCLE = sql`(SELECT 1 FROM ${former.by('idx_order_bill_station')}
+  STRAIGHT_JOIN ${concern.by('PRIMARY')}
+     ON ${concern.orderBillId} = ${former.id} AND ${is(concern.reason, 'CYCLE_SET')} AND ${concern.isLate} = 0
+  LEFT JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${former.id}
   WHERE ${former.platformStationId} = ${bill.platformStationId} AND ${former.partnerOrgId} = ${bill.partnerOrgId}
-    AND ${former.createTime} > ${change.createTime}) > 0`;
+    AND ${former.createTime} > ${change.createTime} AND (${line.orderBillId} IS NOT NULL OR (${isApproved(former)}))
+  LIMIT 1) IS NOT NULL`;
 
 const TERMS: Finder = {
   ...CHANGE,

@@ -11,6 +11,7 @@ import { askedAmountOf, isRaisedOrCut } from '../../ledger/worth.ts';
 import {
   AS,
   alias,
+  type Columns,
   type Indexed,
   insertInto,
   is,
@@ -44,6 +45,16 @@ const EARLIER_BILLS = sql`FROM ${former.by('idx_order_bill_station')}
   WHERE ${former.platformStationId} = ${bill.platformStationId} AND ${former.id} + 0 < ${bill.id}
     AND ${former.paymentOrderVersionId} <> ${bill.paymentOrderVersionId}`;
 
+/** The order of this bill was approved, and no approver has excluded its month since. */
+export function isApproved(
+  of: Columns<'paymentOrderVersionId' | 'platformStationId' | 'billYearMonth' | 'createTime'>,
+): Statement {
+  return sql`(SELECT ${plan.status} FROM ${plan} WHERE ${plan.paymentOrderVersionId} = ${of.paymentOrderVersionId}) = 'APPROVED'
+    AND (SELECT COUNT(*) FROM ${exclusion.by('idx_book_change_station')}
+          WHERE ${exclusion.platformStationId} = ${of.platformStationId} AND ${is(exclusion.cause, 'EXCLUDED')}
+            AND ${exclusion.billYearMonth} = ${of.billYearMonth} AND ${exclusion.createTime} >= ${of.createTime}) = 0`;
+}
+
 /**
  * Through any partner. It is read from the orders themselves, so those of earlier releases count. The index is read
  * backwards, which gives a month's newest bill first. MySQL would sort all the station's bills if the
@@ -52,11 +63,7 @@ const EARLIER_BILLS = sql`FROM ${former.by('idx_order_bill_station')}
  * Backwards, InnoDB reads ahead as many rows as it expects, also those of other stations. In a company's first order it
  * has no statistics yet, and expects the whole table. So a look-up forwards first asks whether there is an earlier bill.
  */
-const LAST_AUDITED = sql`IF((SELECT 1 ${EARLIER_BILLS} LIMIT 1), (SELECT ${former.id} ${EARLIER_BILLS}
-    AND (SELECT ${plan.status} FROM ${plan} WHERE ${plan.paymentOrderVersionId} = ${former.paymentOrderVersionId}) = 'APPROVED'
-    AND (SELECT COUNT(*) FROM ${exclusion.by('idx_book_change_station')}
-          WHERE ${exclusion.platformStationId} = ${former.platformStationId} AND ${is(exclusion.cause, 'EXCLUDED')}
-            AND ${exclusion.billYearMonth} = ${former.billYearMonth} AND ${exclusion.createTime} >= ${former.createTime}) = 0
+const LAST_AUDITED = sql`IF((SELECT 1 ${EARLIER_BILLS} LIMIT 1), (SELECT ${former.id} ${EARLIER_BILLS} AND ${isApproved(former)}
   ORDER BY ${former.platformStationId} DESC, ${former.billYearMonth} DESC, ${former.partnerOrgId} DESC LIMIT 1), NULL)`;
 
 const STANDING = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerBillId', 'platformStationId', 'billYearMonth')},
