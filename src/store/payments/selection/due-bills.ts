@@ -29,14 +29,13 @@ const BILLS_PER_STATEMENT = 5_000;
 
 const UNPAID = PAYMENT_STATUSES.filter((status) => !FINAL_STATUSES.includes(status));
 
-const ofMapping = (value: Statement): Statement => sql`(SELECT ${value} FROM ${account.by('PRIMARY')}
-  STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_station')}
-     ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
-  WHERE ${account.id} = ${bill.customerAccountId})`;
+const ITS_MAPPING = sql`LEFT JOIN ${account.by('PRIMARY')} ON ${account.id} = ${bill.customerAccountId}
+  LEFT JOIN ${mapping.by('uk_mapping_partner_station')}
+    ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}`;
 
-const COMPANY_OF_BILL = ofMapping(companyIdOf(mapping, bill.billYearMonth));
+const COMPANY_OF_BILL = companyIdOf(mapping, bill.billYearMonth);
 const PAYEES = sql`CAST(JSON_ARRAYAGG(IF(${is(bill.paymentStatus, PAYABLE_STATUSES)},
-  CONCAT(${ofMapping(payeeIdOf(mapping.platformStationId, bill.billYearMonth))}), NULL)) AS CHAR)`;
+  CONCAT(${payeeIdOf(mapping.platformStationId, bill.billYearMonth)}), NULL)) AS CHAR)`;
 
 /**
  * By month, obstacles and company; a large month has several sums for each.
@@ -50,12 +49,12 @@ export async function sumUnpaidBills(
   withPayees: boolean,
   billsPerStatement = BILLS_PER_STATEMENT,
 ) {
-  const unpaid = sql`FROM ${bill.by('idx_partner_bill_status')}
+  const unpaid = (joins: Statement = sql``) => sql`FROM ${bill.by('idx_partner_bill_status')} ${joins}
     WHERE ${is(bill.paymentStatus, UNPAID)} AND ${bill.partnerOrgId} = ${partnerOrgId}`;
   const firstBills = await db.many(
     sql`SELECT ${unpaidBill.billYearMonth.as('month')}, ${pick(unpaidBill, 'id')}
           FROM (SELECT ${pick(bill, 'billYearMonth', 'id')},
-                       ROW_NUMBER() OVER (PARTITION BY ${bill.billYearMonth} ORDER BY ${bill.id}) place ${unpaid}) numbered
+                       ROW_NUMBER() OVER (PARTITION BY ${bill.billYearMonth} ORDER BY ${bill.id}) place ${unpaid()}) numbered
          WHERE MOD(place - 1, ${billsPerStatement}) = 0 ORDER BY 1, 2`,
   );
   const groups = [];
@@ -69,7 +68,7 @@ export async function sumUnpaidBills(
                  SUM(GREATEST(0, ${payableValueOf(bill)} - ${bill.paidAmount})) ${AS.text('rest')},
                  SUM(CRC32(SHA2(CONCAT(${bill.id}, ' ', ${bill.currentPayable}), 256))) ${AS.text('checksum')},
                  ${withPayees ? PAYEES : sql`'[]'`} ${AS.text('payees')}
-          ${unpaid} AND ${bill.billYearMonth} = ${month} AND ${bill.id} >= ${id} AND ${beforeNext} GROUP BY 1, 2`,
+          ${unpaid(ITS_MAPPING)} AND ${bill.billYearMonth} = ${month} AND ${bill.id} >= ${id} AND ${beforeNext} GROUP BY 1, 2`,
     );
     for (const { payees, ...row } of rows) {
       const payeeIds = (JSON.parse(payees) as (string | null)[]).filter((payeeId) => payeeId !== null);
