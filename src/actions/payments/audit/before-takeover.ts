@@ -7,14 +7,14 @@ import { isoInstant } from '../../../store/instant.ts';
 import { findTakeover } from '../../../store/partners/payment-flow.ts';
 import { listCycles } from '../../../store/partners/payment-terms.ts';
 import { largerAfterTakeover, listBilledBefore } from '../../../store/payments/audit/before-takeover.ts';
-import { runFinder } from '../../../store/payments/audit/finder.ts';
+import { runFinder, type Search } from '../../../store/payments/audit/finder.ts';
 import type { AuditedBill } from '../../../store/payments/audit/standings.ts';
 
 export async function findRentBeforeTakeover(
   db: Db,
   partnerOrgId: string,
   bills: readonly AuditedBill[],
-  versionId: string,
+  search: Search,
 ): Promise<Concern[]> {
   const takeover = bills.length === 0 ? null : await findTakeover(db, partnerOrgId);
   if (takeover === null) return [];
@@ -37,7 +37,7 @@ export async function findRentBeforeTakeover(
   const larger: Concern[] = [];
   for (const [lastMonth, own] of Map.groupBy(after, lastMonthOf))
     larger.push(
-      ...(await runFinder(db, largerAfterTakeover(month, takeover.createTime, lastMonth), own, versionId)),
+      ...(await runFinder(db, largerAfterTakeover(month, takeover.createTime, lastMonth), own, search)),
     );
   return [
     ...before.map(

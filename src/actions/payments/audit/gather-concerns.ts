@@ -44,7 +44,13 @@ import {
   sumConcerns,
 } from '../../../store/payments/audit/concerns.ts';
 import { FAILED_CARD } from '../../../store/payments/audit/failed-cards.ts';
-import { type Finder, type FoundConcern, runFinder } from '../../../store/payments/audit/finder.ts';
+import {
+  beginSearch,
+  type Finder,
+  type FoundConcern,
+  runFinder,
+  type Search,
+} from '../../../store/payments/audit/finder.ts';
 import { OTHER_MONTHS_PAID_BEFORE, PAID_BEFORE } from '../../../store/payments/audit/paid-before.ts';
 import {
   OTHER_MONTH_ABOVE_OUR_RENT,
@@ -79,6 +85,7 @@ export async function gatherConcerns(
   plan: AuditPlan,
 ): Promise<{ figures: ConcernFigures; terms: Terms | null }> {
   const { paymentOrderVersionId: versionId } = plan;
+  const search = beginSearch(versionId, plan.billCount);
   const proven: ProvenConcern[] = [];
   let bills: AuditedBill[] = [];
   do {
@@ -88,7 +95,7 @@ export async function gatherConcerns(
       bills.at(-1)?.orderBillId ?? BEFORE_FIRST_ID,
       BILLS_AT_ONCE,
     );
-    const found = await findNewConcerns(tx, order, versionId, bills, 'before the audit');
+    const found = await findNewConcerns(tx, order, search, bills, 'before the audit');
     await insertConcerns(tx, versionId, found.concerns, 'before the audit');
     proven.push(...found.proven);
   } while (bills.length === BILLS_AT_ONCE);
@@ -112,16 +119,16 @@ async function findTermChanges(
 export async function findUnlistedReasons(
   tx: Transaction,
   order: OrderRow,
-  versionId: string,
+  search: Search,
   bills: readonly BillToList[],
 ): Promise<ConcernReason[]> {
   const audited = await loadAuditedBills(
     tx,
     bills.map((bill) => bill.orderBillId),
   );
-  const { concerns } = await findNewConcerns(tx, order, versionId, audited, 'before the audit');
+  const { concerns } = await findNewConcerns(tx, order, search, audited, 'before the audit');
   const reasons = concerns.map(({ reason }) => reason);
-  const known = (await findConcernFigures(tx, versionId))?.terms ?? [];
+  const known = (await findConcernFigures(tx, search.versionId))?.terms ?? [];
   const { changes } = await findTermChanges(tx, order, known);
   return changes.length > known.length ? [...reasons, 'PARTNER_TERMS_CHANGED'] : reasons;
 }
@@ -158,16 +165,18 @@ export async function findLateConcerns(
       : [{ ...NO_DETAILS, orderBillId, reason: 'NOT_SELECTABLE', cause: 'OBSTACLE', fact: now, now }];
   });
   const ids = isOfThisRelease && !isPending ? bills.map((bill) => bill.orderBillId) : [];
+  // Each step of a list searches anew, because it holds only its own stations' guards.
+  const search = beginSearch(version.id, ids.length);
   return [
     ...obstacles,
-    ...(await findNewConcerns(tx, order, version.id, await loadAuditedBills(tx, ids), 'late')).concerns,
+    ...(await findNewConcerns(tx, order, search, await loadAuditedBills(tx, ids), 'late')).concerns,
   ];
 }
 
 async function findNewConcerns(
   db: Transaction,
   order: OrderRow,
-  versionId: string,
+  search: Search,
   bills: readonly AuditedBill[],
   when: 'before the audit' | 'late',
 ): Promise<{ concerns: Concern[]; proven: ProvenConcern[] }> {
@@ -200,8 +209,8 @@ async function findNewConcerns(
   const found: FoundConcern[] = await findHighRents(db, bills);
   for (const [finders, some] of searches)
     for (const finder of some.length === 0 ? [] : finders)
-      found.push(...(await runFinder(db, finder, some, versionId)));
-  found.push(...(await findRentBeforeTakeover(db, order.partnerOrgId, withLaterKinds, versionId)));
+      found.push(...(await runFinder(db, finder, some, search)));
+  found.push(...(await findRentBeforeTakeover(db, order.partnerOrgId, withLaterKinds, search)));
   const differing = new Set(found.flatMap((one) => (one.cause === 'DIFFERENCE' ? one.orderBillId : [])));
   found.push(
     ...(await askQuestions(db, asked)).filter(
@@ -226,8 +235,8 @@ const isProposal = ({ paymentBasis }: AuditedBill) => paymentBasis === 'PROPOSAL
 
 /** A proposal is covered by our rent of other months too, so all entries since the last audited order count for it. */
 async function askQuestions(db: Db, bills: readonly AuditedBill[]): Promise<Concern[]> {
-  const audited = new Map((await loadLastAudited(db, bills)).map((one) => [one.id, one]));
-  const lastOf = ({ lastAuditedId }: AuditedBill) => audited.get(lastAuditedId!);
+  const audited = await loadLastAudited(db, bills);
+  const lastOf = ({ lastAudited }: AuditedBill) => audited.get(lastAudited);
   const entries = await listLateEntries(
     db,
     bills.filter(({ isEnteredLate }) => Number(isEnteredLate) === 1),

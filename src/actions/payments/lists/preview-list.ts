@@ -8,6 +8,7 @@ import type { ConcernReason } from '../../../domain/payments/audit/concern.ts';
 import type { LeftOutReason } from '../../../domain/payments/lists/left-out.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../../store/db.ts';
+import { beginSearch } from '../../../store/payments/audit/finder.ts';
 import { findLayout, templateIdOf } from '../../../store/payments/lists/bank-templates.ts';
 import { listBatches } from '../../../store/payments/lists/batches.ts';
 import {
@@ -74,7 +75,8 @@ export async function previewList(
     return { ...NOTHING, leftOut: [], newConcerns: [] };
 
   const written = await readWritten(store, orderId, version.id);
-  const billCount = (await findListedOrder(store, orderId))?.billCount;
+  const billCount = (await findListedOrder(store, orderId))!.billCount!;
+  const search = beginSearch(version.id, billCount);
   const [paid, inFiles]: [Sum[], Sum[]] = [[written], [{ bills: 0, amount: written.bankFileAmount }]];
   const leftOut: { orderBillId: string; amount: string; reason: LeftOutReason }[] = [];
   const newConcerns = new Set<ConcernReason>();
@@ -82,7 +84,7 @@ export async function previewList(
     const from: ListCursor = cursor;
     const step = await store.transaction('preview payment list', async (tx) => {
       const bills = await listBillsToList(tx, version.id, from, billsPerStep);
-      const unlisted = isPending ? await findUnlistedReasons(tx, order, version.id, bills) : [];
+      const unlisted = isPending ? await findUnlistedReasons(tx, order, search, bills) : [];
       return { bills, unlisted, ...(await sortBills(tx, order, version, bills)) };
     });
     paid.push(sumBills(step.toPay));
@@ -94,7 +96,7 @@ export async function previewList(
     const last = step.bills.length < billsPerStep ? undefined : step.bills.at(-1);
     cursor = last ? { lastStationId: last.platformStationId, lastYearMonth: last.billYearMonth } : null;
     done += step.bills.length;
-    if (billCount) report(done / billCount);
+    report(done / billCount);
   }
   return {
     ...addUp(paid),

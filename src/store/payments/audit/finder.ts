@@ -41,29 +41,48 @@ export interface RareFacts {
   readonly key: 'platformStationId' | 'partnerBillId' | 'orderBillId';
   /** Has the key of every bill that the finder could find. */
   readonly column: Statement;
-  readonly from: (versionId: string) => Statement;
+  /** @param oldestMonth of the bills that are searched */
+  readonly from: (versionId: string, oldestMonth: string) => Statement;
+}
+
+/** A search through bills of one version, in one or more steps. It reads each kind of rare facts only once. */
+export interface Search {
+  readonly versionId: string;
+  /** The bills of all steps. */
+  readonly billCount: number;
+  /** By statement. Null: there are more facts than bills. */
+  readonly rareKeys: Map<string, ReadonlySet<string> | null>;
+}
+
+export function beginSearch(versionId: string, billCount: number): Search {
+  return { versionId, billCount, rareKeys: new Map() };
 }
 
 async function narrowBills(
   db: Db,
   { key, column, from }: RareFacts,
   bills: readonly AuditedBill[],
-  versionId: string,
+  { versionId, billCount, rareKeys }: Search,
 ): Promise<readonly AuditedBill[]> {
-  const facts = await db.many(
-    sql`SELECT ${column} ${AS.text('id')} FROM ${from(versionId)} LIMIT ${bills.length}`,
-  );
-  const keys = new Set(facts.map(({ id }) => id));
-  return facts.length === bills.length ? bills : bills.filter((bill) => keys.has(bill[key]));
+  const [oldestMonth] = bills.map((bill) => bill.billYearMonth).sort();
+  const statement = sql`SELECT ${column} ${AS.text('id')} FROM ${from(versionId, oldestMonth!)} LIMIT ${billCount}`;
+  const name = JSON.stringify([statement.text, statement.values]);
+  if (!rareKeys.has(name)) {
+    const facts = await db.many(statement);
+    rareKeys.set(name, facts.length === billCount ? null : new Set(facts.map(({ id }) => id)));
+  }
+  const keys = rareKeys.get(name);
+  return keys ? bills.filter((bill) => keys.has(bill[key])) : bills;
 }
 
+/** @param bills at least one */
 export async function runFinder(
   db: Db,
   finder: Finder,
   bills: readonly AuditedBill[],
-  versionId: string,
+  search: Search,
 ): Promise<FoundConcern[]> {
-  const candidates = finder.rare ? await narrowBills(db, finder.rare, bills, versionId) : bills;
+  const candidates = finder.rare ? await narrowBills(db, finder.rare, bills, search) : bills;
   if (candidates.length === 0) return [];
   const orderBillIds = candidates.map((bill) => bill.orderBillId);
   const asText = (value: Statement | undefined) => (value === undefined ? sql`NULL` : sql`CONCAT(${value})`);

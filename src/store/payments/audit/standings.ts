@@ -1,5 +1,6 @@
 /** Reads an order's bills as they stand, with our books and the last audited order beside them (AUD-6). */
 
+import type { LastAudited } from '../../../domain/payments/audit/questions.ts';
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { IncomeDifference } from '../../entities/difference.ts';
@@ -56,6 +57,8 @@ export function isApproved(
 }
 
 /**
+ * The id and the month of the station's last approved bill, with a space between them.
+ *
  * Through any partner. It is read from the orders themselves, so those of earlier releases count. The index is read
  * backwards, which gives a month's newest bill first. MySQL would sort all the station's bills if the
  * subquery had a join, a range on the id, or an order that does not begin with the station.
@@ -63,12 +66,13 @@ export function isApproved(
  * Backwards, InnoDB reads ahead as many rows as it expects, also those of other stations. In a company's first order it
  * has no statistics yet, and expects the whole table. So a look-up forwards first asks whether there is an earlier bill.
  */
-const LAST_AUDITED = sql`IF((SELECT 1 ${EARLIER_BILLS} LIMIT 1), (SELECT ${former.id} ${EARLIER_BILLS} AND ${isApproved(former)}
+const LAST_AUDITED = sql`IF((SELECT 1 ${EARLIER_BILLS} LIMIT 1), (SELECT CONCAT(${former.id}, ' ', ${former.billYearMonth}) ${EARLIER_BILLS}
+    AND ${isApproved(former)}
   ORDER BY ${former.platformStationId} DESC, ${former.billYearMonth} DESC, ${former.partnerOrgId} DESC LIMIT 1), NULL)`;
 
 const STANDING = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerBillId', 'platformStationId', 'billYearMonth')},
   ${pick(keptNames, 'payeeId', 'householdName')}, ${keptNames.rent.as('keptRent')}, ${pick(partnerBill, 'paymentBasis')},
-  ${pick(payee, 'holder', 'lastFour', 'enteredBy', 'decidedBy', 'warnings')}, ${LAST_AUDITED} ${AS.textOrNull('lastAuditedId')},
+  ${pick(payee, 'holder', 'lastFour', 'enteredBy', 'decidedBy', 'warnings')}, ${LAST_AUDITED} ${AS.textOrNull('lastAudited')},
   IF(${partnerBill.ourAmounts} IS NULL, ${books.partnerRent} - ${books.partnerDeduction} - ${books.partnerFreeze},
     ${askedAmountOf(partnerBill)}) ${AS.textOrNull('theirs')},
   ${books.platformRent} - ${OUR_WITHHELD} ${AS.textOrNull('ours')}, ${books.platformRent} ${AS.textOrNull('ourRent')},
@@ -97,16 +101,38 @@ export async function loadAuditedBills(db: Db, ids: readonly string[]): Promise<
   return ids.length === 0 ? [] : listStandings(db, bill.by('PRIMARY'), sql`${bill.id} IN (${ids})`);
 }
 
-/** An earlier release has kept no rent, so the partner's bill stands in. */
-export async function loadLastAudited(db: Db, bills: readonly AuditedBill[]) {
-  const ids = [...new Set(bills.flatMap(({ lastAuditedId }) => lastAuditedId ?? []))];
-  if (ids.length === 0) return [];
-  return db.many(
-    sql`SELECT ${pick(bill, 'id', 'billYearMonth')}, ${plan.createTime.as('submitTime')}, ${pick(keptNames, 'householdName', 'payeeId')},
-               COALESCE(${keptNames.rent}, (SELECT ${partnerBill.rent} FROM ${partnerBill}
+/** @returns by the bills' `lastAudited` */
+export async function loadLastAudited(
+  db: Db,
+  bills: readonly AuditedBill[],
+): Promise<Map<string | null, LastAudited & { readonly submitTime: string }>> {
+  const months = new Map(
+    bills.flatMap(({ lastAudited }) => (lastAudited ? [lastAudited.split(' ') as [string, string]] : [])),
+  );
+  if (months.size === 0) return new Map();
+  const columns = sql`${plan.createTime.as('submitTime')}, ${pick(keptNames, 'householdName', 'payeeId')}`;
+  const kept = await db.many(
+    sql`SELECT ${keptNames.orderBillId} ${AS.text('id')}, ${columns}, ${keptNames.rent} ${AS.text('rent')} FROM ${keptNames.by('PRIMARY')}
+          STRAIGHT_JOIN ${plan} ON ${plan.paymentOrderVersionId} = ${keptNames.paymentOrderVersionId}
+         WHERE ${keptNames.orderBillId} IN (${[...months.keys()]}) AND ${keptNames.rent} IS NOT NULL`,
+  );
+  // An earlier release has kept no rent, so the partner's bill stands in.
+  const keptIds = new Set(kept.map(({ id }) => id));
+  const otherIds = [...months.keys()].filter((id) => !keptIds.has(id));
+  const others =
+    otherIds.length === 0
+      ? []
+      : await db.many(
+          sql`SELECT ${pick(bill, 'id')}, ${columns}, COALESCE((SELECT ${partnerBill.rent} FROM ${partnerBill}
                  WHERE ${partnerBill.id} = ${bill.partnerBillId}), ${bill.amount}) ${AS.text('rent')}
           FROM ${bill.by('PRIMARY')} ${joinKeptNames(bill.id)}
-          STRAIGHT_JOIN ${plan} ON ${plan.paymentOrderVersionId} = ${bill.paymentOrderVersionId} WHERE ${bill.id} IN (${ids})`,
+          STRAIGHT_JOIN ${plan} ON ${plan.paymentOrderVersionId} = ${bill.paymentOrderVersionId} WHERE ${bill.id} IN (${otherIds})`,
+        );
+  return new Map(
+    [...kept, ...others].map(({ id, ...one }) => [
+      `${id} ${months.get(id)}`,
+      { ...one, billYearMonth: months.get(id)! },
+    ]),
   );
 }
 
