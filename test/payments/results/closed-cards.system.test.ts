@@ -103,6 +103,20 @@ describe('results: closed cards', () => {
     expect(await warningsIn(company, '2026-03')).to.deep.equal([]);
   });
 
+  it('AUD-12 the same number stays in doubt if it is entered again, also after a transfer to another card', async () => {
+    const { store } = treasury.world;
+    const company = await treasury.addCompany(1);
+    const { accountNo } = company.payees[0]!;
+    await treasury.upload(
+      fileOf('交易状态', (await sendToBank(treasury, company, '2026-01')).rows, ['失败']),
+    );
+    await givePayees(store, company.stations);
+    await treasury.upload((await sendToBank(treasury, company, '2026-02')).rows);
+    await company.settle();
+    await givePayees(store, company.stations, { accountNo });
+    expect(await warningsIn(company, '2026-03')).to.have.length(1);
+  });
+
   it('AUD-12 RUN-56 the concern is not stored while a release may run that could not show it', async () => {
     const { store } = treasury.world;
     const company = await treasury.addCompany(1);
