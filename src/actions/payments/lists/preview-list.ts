@@ -5,7 +5,7 @@
  */
 
 import type { ConcernReason } from '../../../domain/payments/audit/concern.ts';
-import type { LeftOutReason } from '../../../domain/payments/lists/left-out.ts';
+import type { LeftOutReason } from '../../../domain/payments/lists/left-out-words.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../../store/db.ts';
 import { beginSearch } from '../../../store/payments/audit/finder.ts';

@@ -7,7 +7,7 @@ import { needsApproval } from '../../../domain/ledger/proposal-check.ts';
 import { amount } from '../../../domain/money.ts';
 import type { AccountChange } from '../../../domain/payments/account-gaps.ts';
 import type { Concern } from '../../../domain/payments/audit/concern.ts';
-import type { LeftOutReason } from '../../../domain/payments/lists/left-out.ts';
+import type { LeftOutReason } from '../../../domain/payments/lists/left-out-words.ts';
 import { findPartnerTerms } from '../../../store/ledger/difference-inputs.ts';
 import { findPartner } from '../../../store/partners/partners.ts';
 import { listAudits } from '../../../store/payments/audit/audits.ts';

@@ -7,7 +7,7 @@ import { makePaymentList } from '../../../actions/payments/lists/make-payment-li
 import { previewList } from '../../../actions/payments/lists/preview-list.ts';
 import { withdrawPaymentList } from '../../../actions/payments/lists/sent-to-bank.ts';
 import { noSuchOrder } from '../../../actions/payments/refusals.ts';
-import { wordsOfLeftOut } from '../../../domain/payments/lists/left-out.ts';
+import { wordsOfLeftOut } from '../../../domain/payments/lists/left-out-words.ts';
 import { LANGUAGES } from '../../../domain/text.ts';
 import { EXPORT_TYPES, type ExportFormat } from '../../../files/write/formats.ts';
 import type { Db } from '../../../store/db.ts';

@@ -1,4 +1,4 @@
-/** Why a bill of an order is not on its payment list (LST-12). */
+/** Words for the reasons why a bill of an order is not on its payment list (LST-12). */
 import type { Text } from '../../text.ts';
 import type { Words } from '../../words.ts';
 import { ACCOUNT_NOTICE_WORDS, type AccountChange } from '../account-gaps.ts';
