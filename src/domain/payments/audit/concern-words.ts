@@ -143,8 +143,8 @@ export const CONCERN_ADVICE: Words<ConcernReason> = {
     zh: '这些电站还没有审核过的租金。请确认我方账单依据合同编制，而非照抄合作方的文件。',
   },
   CYCLE_SET: {
-    en: 'The payment cycles of these stations were entered together with the stations, for example from the ledger. Check that the cycles come from the contracts.',
-    zh: '这些电站的付款周期是随电站一同录入的，例如来自台账。请确认付款周期以合同为依据。',
+    en: 'No approver has confirmed these stations’ payment cycles yet, which came with the stations, for example from the ledger. Check them against the contracts.',
+    zh: '这些电站的付款周期随电站一同录入（例如来自台账），还没有审核人核实过。请对照合同确认，每个电站只需一次。',
   },
   PARTNER_TERMS_CHANGED: {
     en: 'The partner’s terms have changed since the partner’s last approved order. Check that the change was agreed.',
