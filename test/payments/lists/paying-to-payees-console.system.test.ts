@@ -93,7 +93,11 @@ describe('console: paying to payees', function () {
 
     const [newCard] = await givePayees(store, [stations[0]!]);
     await clerk.open(`/payment-orders/${paymentOrderId}`);
-    await page.getByText('提交后收款账户已更换', { exact: true }).waitFor();
+    await page
+      .getByRole('region', { name: '账单' })
+      .getByText('提交后收款账户已更换', { exact: true })
+      .waitFor();
+    await page.getByText(/^1 张账单（.*）不会支付$/).waitFor();
     await confirm(page, '生成银行文件');
     await page.getByText('1 张账单因账户问题未列入付款清单').waitFor();
     await settle(page);
