@@ -33,6 +33,11 @@ const RELEASED_REASONS: Partial<Record<ObstacleCode, ObstacleCode>> = {
   OPEN_QUESTION: 'PAYMENT_STOPPED',
   LEASE_ENDED: 'PAYMENT_STOPPED',
 };
+/** These obstacles are planted by a change of the order's accounts, which the payment list names first (PYT-4). */
+const PLANTED_BY: Partial<Record<ObstacleCode, string>> = {
+  NO_PAYEE: 'OWNER_CHANGED',
+  NO_PAYING_ACCOUNT: 'COMPANY_CHANGED',
+};
 const releasedReason = (code: Planted) => code && (RELEASED_REASONS[code] ?? code);
 
 let scenes = 0;
@@ -157,7 +162,7 @@ const IN_AN_ORDER: Record<
     const { path, makeList } = await approveOrder(scene);
     await plant();
     const { amount, leftOut } = await get(`${path}/list-preview`);
-    expect(leftOut.map(({ reason }) => reason)).to.deep.equal(listOf(code));
+    expect(leftOut.map(({ reason }) => reason)).to.deep.equal(code ? [PLANTED_BY[code] ?? code] : []);
     expect(amount).to.equal(code === null ? '110.00' : '0.00');
     expect((await makeList()).body.code).to.equal(code === null ? undefined : 'NOTHING_TO_PAY');
   },
