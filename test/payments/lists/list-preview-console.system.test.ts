@@ -97,6 +97,7 @@ describe('console: the bills that an order leaves out', function () {
     await button('下载（¥660.00）').click();
     await page.getByText('尚未下载：ZIP 的合计为 ¥330.00，而不是 ¥660.00').waitFor();
     expect((await office.get(`/payment-orders/${orderId}`)).downloaded).to.equal('NOTHING');
+    await settle(page);
     const [download] = await Promise.all([page.waitForEvent('download'), button('下载（¥330.00）').click()]);
     expect(sumInZip(await readFile(await download.path()))).to.equal('330.00');
   });
