@@ -132,7 +132,7 @@ describe('console: a routine month', function () {
 
     await toToday();
     await press('下载银行文件');
-    await press('下载（¥264.40）');
+    await press('生成付款清单（¥264.40）');
     for (const name of PARTNERS) {
       const entry = page.getByRole('dialog').locator('.entry').filter({ hasText: name });
       await Promise.all([page.waitForEvent('download'), press('下载付款清单', entry)]);

@@ -149,7 +149,7 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
         isChecking
           ? title
           : zipAmount === '0.00' && ready.length > 0
-            ? words.download(formats.money(amountOf(ready)))
+            ? words.makeLists(formats.money(amountOf(ready)))
             : words.download(formats.money(zipAmount))
       }
       cancelText={words.close}

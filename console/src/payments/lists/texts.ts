@@ -191,6 +191,7 @@ export const dueFiles = (t: Say) => ({
     'This order does not include the payees’ bank accounts, so the cashier pays from its payment list instead of a bank file.',
     '该付款单没有收款账户，请出纳按付款清单付款。',
   ),
+  makeLists: (amount: string) => t(`Generate the payment lists (${amount})`, `生成付款清单（${amount}）`),
   outsideZip: (amount: string) =>
     t(
       `${amount} will not be in the ZIP, for lack of payees’ accounts or of a bank template. It is listed here afterwards.`,
