@@ -6,6 +6,7 @@ import type { CashForecastReport } from '../../src/actions/reports/read-cash-for
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
+import { treatAsData } from '../support/browser/watch-texts.ts';
 import { type Company, EAST, ODD_NAME, PASSWORD, ROOFS, rentOf, sum, yuan } from './company.ts';
 
 const FOLDER = process.env.ROOFTALLY_TEST_SCREENSHOTS;
@@ -13,6 +14,8 @@ const FOLDER = process.env.ROOFTALLY_TEST_SCREENSHOTS;
 const A4 = { portrait: [595, 842], landscape: [842, 595] };
 
 export function testReportPages(getCompany: () => Company): void {
+  treatAsData(ROOFS.map(({ no }) => no));
+
   async function signIn(name: string, locale = 'zh-CN'): Promise<Page> {
     const options = { locale, baseURL: getCompany().url, reducedMotion: 'reduce' as const };
     const page = await (await (await getBrowser()).newContext(options)).newPage();

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { atEndOfRun, witnesses } from '../run/stack.ts';
 import { findBrowser } from './find-browser.ts';
+import { watchTexts } from './watch-texts.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
 
@@ -35,6 +36,7 @@ async function launch(): Promise<Browser> {
     ...program,
     args: [`--host-resolver-rules=MAP ${HOST_NAME} 127.0.0.1`],
   });
+  watchTexts(launched);
   atEndOfRun(() => launched.close());
   witnesses.push(async () => {
     const pages = launched.contexts().flatMap((context) => context.pages());

@@ -7,7 +7,7 @@ import { inspect } from 'node:util';
 import Mocha from 'mocha';
 import options from '../../../.mocharc.json' with { type: 'json' };
 import { isCi } from '../../../bin/test/runs.ts';
-import { mochaGlobalTeardown, shared, startServersIfWanted, witnesses } from './stack.ts';
+import { failOnComplaints, mochaGlobalTeardown, shared, startServersIfWanted, witnesses } from './stack.ts';
 
 interface FileResult {
   passed: number;
@@ -35,7 +35,12 @@ async function runFile(file: string): Promise<FileResult> {
   const result: FileResult = { passed: 0, failed: 0, setUpS: 0, testsS: 0 };
   let seen: Promise<string[]> | undefined;
   // The base reporter prints nothing.
-  const mocha = new Mocha({ ...options, forbidOnly: isCi(), reporter: Mocha.reporters.Base }).addFile(file);
+  const mocha = new Mocha({
+    ...options,
+    forbidOnly: isCi(),
+    rootHooks: { afterEach: failOnComplaints },
+    reporter: Mocha.reporters.Base,
+  }).addFile(file);
   // A file that cannot be loaded fails like a test, so that the lane goes on.
   const failToLoad = (error: unknown) => {
     mocha.suite = mocha.suite

@@ -6,7 +6,7 @@ import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Context, RootHookObject } from 'mocha';
+import type { Context, Hook, RootHookObject } from 'mocha';
 import { type Stack, startStack } from '../../../src/stack/embedded-stack.ts';
 import type { MysqlOptions } from '../../../src/stack/mysql.ts';
 import { printFigures } from './figures.ts';
@@ -23,6 +23,9 @@ export const shared: { isWanted: boolean; stack: Stack | null; folder: string | 
 
 /** Each describes what a failed test has left open. A lane adds this to the failure. */
 export const witnesses: (() => Promise<string>)[] = [];
+
+/** Faults that were noticed beside the running test. They fail it when it ends. */
+export const complaints = new Set<string>();
 
 const cleanups: (() => Promise<void>)[] = [];
 
@@ -77,7 +80,15 @@ export const mochaHooks = {
     this.timeout(0);
     await startServersIfWanted();
   },
+  afterEach: failOnComplaints,
 } satisfies RootHookObject;
+
+/** A hook that throws would skip all later tests. `error` fails only the test that has just run. */
+export function failOnComplaints(this: Context): void {
+  if (complaints.size === 0) return;
+  (this.test as Hook).error(new Error([...complaints].join('\n')));
+  complaints.clear();
+}
 
 export async function mochaGlobalTeardown(): Promise<void> {
   for (const cleanup of cleanups.splice(0)) await cleanup();
