@@ -1,4 +1,7 @@
-/** Finds the bill of each row in a file of payment results, and makes a report of the row if it is one (PAY-14 to PAY-16). */
+/**
+ * Finds the bill of each row in a file of payment results, and converts the row into a bank result if it states one
+ * (PAY-14 to PAY-16).
+ */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { maskedAccount, maskLongNumbers } from '../../../domain/masked.ts';
@@ -48,29 +51,35 @@ import { findFittingStations } from './unknown-payments.ts';
 
 /** The data that the checks of all rows share. */
 export interface Check extends RowSource {
-  /** Null: only rows with a reference find their bills. */
+  /** Null if the file was uploaded without an order. Only rows with a payment reference can then find their bills. */
   readonly order: PublishedOrder | null;
   readonly keys: readonly SecretKey[];
-  /** Whether a row has a known reference. Then this bank returns them, and a row without one may be other business. */
+  /**
+   * Whether any row has a known payment reference. If so, this bank repeats our references, and a row without one may
+   * be unrelated to rent.
+   */
   readonly hasReferences: boolean;
   readonly file: ResultFile;
-  /** The other order that has recorded rows of this file, if there is one. */
+  /** The number of another order for which this file was already recorded, if there is one. */
   readonly claimedBy: string | null;
-  /** False if no row names a bill. Such a file is most likely the wrong one. */
+  /** False if no row names a bill of the order. Such a file is most likely the wrong one. */
   readonly namesAnyBill: boolean;
   readonly isConfirmed: boolean;
   /** A person has answered that rows with another household's name belong to their stations (IMP-10). */
   readonly takesOtherHouseholds: boolean;
-  /** Rows that are dated before their order wait for a person (RES-14). */
+  /** If set, rows that are dated before their order stay open for a clerk (RES-14). */
   readonly doubtsEarlyDates?: boolean;
   readonly now: string;
-  /** See HLD-4. */
+  /**
+   * All payments are on hold, as after a restore. Rows about unknown payments are then kept even if they are pending or
+   * match no payee (HLD-4).
+   */
   readonly arePaymentsOnHold?: boolean;
 }
 
-/** A row about a transfer has one for each bill. */
+/** What one file row says about one bill. A row about a transfer gives one reading for each of the transfer's bills. */
 export interface Reading {
-  /** See `Arrival`. */
+  /** For an unknown payment: the ids of our stations to which it may belong. */
   readonly holds?: readonly string[];
   readonly fileRow: string;
   readonly orderBillId: string | null;
@@ -78,11 +87,13 @@ export interface Reading {
   readonly isPending: boolean;
   readonly hasOtherHousehold: boolean;
   readonly earlyDate: RowRefusal | null;
-  /** Null if the row is no report. Then it has a refusal. */
+  /** Null if the row is not stored as a bank result. `refusal` then says why. */
   readonly bankResult: BankResult | null;
-  /** Why the row is no report, or why its report is in doubt. */
+  /** Why the row gives no bank result, or why its bank result is in doubt. */
   readonly refusal: RowRefusal | null;
-  /** The row has only station and month, so its file belongs to one order. */
+  /**
+   * The row names only a station and month, so it is accepted only for the first order for which its file is recorded.
+   */
   readonly needsOrder: boolean;
   /** The row may be an old result, and is believed only because a person has confirmed it. */
   readonly needsConfirmation: boolean;
@@ -96,7 +107,8 @@ export async function readRows(
   const resolved = await resolveRows(db, check, group);
   const rows = resolved.map(({ row }) => row);
   const named = await findBillsOfRows(db, check.order, rows);
-  // A row that names its order bill cannot be the result of an earlier one (PAY-16).
+  // Earlier results are read only for rows that could be old. A row that names its order bill cannot belong to an
+  // earlier order (PAY-16).
   const withoutId = named.flatMap(({ bill }, at) =>
     rows[at]!.cells.orderBillId === null || isNamelessReturn(rows[at]!) ? (bill?.partnerBillId ?? []) : [],
   );
@@ -141,9 +153,12 @@ export async function readRows(
 const isNamelessReturn = ({ byAccount, cells }: ResultRow) =>
   byAccount !== undefined && isReturnWord(cells.paymentResult);
 
-/** For a row that fits no payee. With the amount of a transfer, it may be one that has gone to another account. */
+/**
+ * Whether a row that matches no payee is unrelated to rent. If it has the amount of one of the batch's transfers, it is
+ * kept, because that transfer may have gone to another account.
+ */
 function isOtherBusiness({ order, hasReferences, batch, arePaymentsOnHold }: Check, row: ResultRow): boolean {
-  // After a restore, the payee may be lost too (HLD-4).
+  // While payments are on hold after a restore, the row is kept, because its payee may have been lost too (HLD-4).
   if (row.byAccount === undefined || arePaymentsOnHold) return false;
   return order === null || (hasReferences && batch !== null && !batch.transfers.has(amountIn(row)));
 }
@@ -171,7 +186,8 @@ export function readRow(
     ...(bill === null ? [] : findWrongAmount(claim, bill.amount)),
     ...findMissingAmount(row, claim, file),
   ];
-  // In a sound row this is no fault, but a report that does not fit.
+  // An amount above the bill is listed only if the row has other faults. Otherwise the row becomes an open bank result,
+  // which reports the amount itself.
   if (
     faults.length > 0 &&
     bill !== null &&
@@ -185,10 +201,12 @@ export function readRow(
   ];
   const isOld = isOfVersion && claim.outcome !== 'NONE' && mayBeOld(row, earlier, order);
   const doubts = bill === null ? [] : findDoubts(check, row, written, bill, isOld ? earlier : null);
-  // The bank's file for the new order may still have the return that has led to it. No confirmation covers that.
+  // The bank's file for a new order may still list the return because of which the month was paid again. The uploader's
+  // confirmation does not remove this doubt.
   if (isNamelessReturn(row) && earlier !== null && isSameDay(claim.time, earlier.time))
     doubts.push(['MAY_BE_OLD', why.returnMayBeOld(earlier.orderNo)]);
-  // A row that may be an earlier order's result has its own question about the date.
+  // The check for a date before the order is skipped if the row may be an earlier order's result, because that has its
+  // own question.
   const isDateOpen = bill !== null && claim.outcome !== 'NONE' && !isOld && byAccount === 'FOUND';
   const earlyDate = isDateOpen ? findEarlyDate(claim.time, instantOrNull(bill.orderTime)) : null;
   if (earlyDate !== null && check.doubtsEarlyDates) doubts.push(['BEFORE_ORDER', earlyDate]);
@@ -215,7 +233,8 @@ export function readRow(
   const [namedAs] =
     check.arePaymentsOnHold && bill === null ? findReferences(row.unknownReference ?? '') : [];
   const isUnanswered = reading.isPending || faults.includes(why.ALL_PAID_NOT_STATED);
-  // No list holds the months of a lost transfer, and the bank may still pay it.
+  // A pending row with an unknown reference is stored while payments are on hold. Its payment list may have been lost
+  // in a restore, so nothing else blocks its months, and the bank may still pay it.
   if (isUnanswered && namedAs !== undefined) {
     const pending = {
       outcome: 'UNCLEAR',
@@ -223,7 +242,7 @@ export function readRow(
       namedAs,
       doubt: 'UNKNOWN_BILL',
     } as const;
-    // The console asks for the statement only if a row is refused for its lack.
+    // Keep the code ALL_PAID_NOT_STATED, because only then does the console ask whether all rows were paid.
     const refusal = reading.isPending ? reading.refusal : why.ALL_PAID_NOT_STATED;
     return { ...reading, refusal, bankResult: newBankResult({ ...pending, ...origin }) };
   }
@@ -249,7 +268,10 @@ export function readRow(
   };
 }
 
-/** A row with an unknown reference in its remark has named a bill, so it must not be asked for one. */
+/**
+ * If a row has an unknown payment reference in its remark, the refusal says so, instead of asking the uploader to name
+ * a bill.
+ */
 function explainNaming(
   { unknownReference: reference, cells }: ResultRow,
   naming: readonly RowRefusal[],
@@ -266,7 +288,7 @@ function namesOf(
   row: ResultRow,
 ): Partial<Pick<BankResult, 'serialNo' | 'voucherNo' | 'holder' | 'accountLastFour'>> {
   const { cells, faults } = row;
-  // If the cells have shifted, an account number may stand in any column (SEC-2).
+  // If the row's cells have shifted, an account number may be in any column, so none of these values is stored (SEC-2).
   if (faults.some(({ column }) => column === null)) return {};
   const holder = holderIn(row);
   const isAccount = /^\d{12,}$/.test(cells.serialNo ?? '') && cells.serialNo === cells.payeeAccountNo;
@@ -278,7 +300,10 @@ function namesOf(
   };
 }
 
-/** A bill without a payee has only its household to compare the bank's holder with. */
+/**
+ * Returns the names in the row that differ from ours. If the bill has no payee account, the bank's account holder is
+ * compared with the household's name.
+ */
 function findOtherNames({ cells }: ResultRow, bill: FoundOrderBill) {
   const ours = [bill.holder, bill.householdName].filter((name) => name !== null);
   const unlessAmong = (name: string | null, names: readonly string[]) =>
@@ -308,7 +333,7 @@ function findDoubts(
     const kept = { sealedNumber: bill.sealedNumber, lastFour: bill.lastFour! };
     if (cells.payeeAccountNo && compareWithStored(keys, cells.payeeAccountNo, kept) === 'OTHER')
       doubts.push(['OTHER_PERSON', why.otherAccount(maskedAccount(kept.lastFour))]);
-    // The order's downloaded list repeats a part that was booked before.
+    // Our own export of the order repeats a partial payment that was booked before. That amount is not a mismatch.
     const isBookedPart = file.isOwnDownload && withPaidPart(claim, bill) !== claim;
     for (const refusal of isBookedPart ? [] : findOtherAmount(row, claim, bill.amount))
       doubts.push(['OTHER_AMOUNT', refusal]);
@@ -316,7 +341,8 @@ function findDoubts(
   if (assignedAs !== undefined) doubts.push(['ASSIGNED', why.bookedToMonths(assignedAs)]);
   if (order === null) return doubts;
   if (byAccount !== 'FOUND' && !isConfirmed) doubts.push(['MAY_BE_OLD', why.ACCOUNT_MISMATCHES[byAccount]]);
-  // A mistyped number may name a bill of any order. A mistyped reference names none.
+  // A mistyped order bill id may belong to any order, so such a row is in doubt. A payment reference is trusted,
+  // because a mistyped one matches nothing.
   if (bill.paymentOrderId !== order.paymentOrderId && referredBillId === undefined)
     doubts.push(['OTHER_ORDER', why.otherOrder(bill.orderNo, order.orderNo)]);
   if (earlier !== null && !isConfirmed)
@@ -324,7 +350,10 @@ function findDoubts(
   return doubts;
 }
 
-/** Any row with a reference of our form is a report. Without one, only a result for a payee is, or a clear payment in a file of this order (RES-8). */
+/**
+ * Decides whether a row without a bill is kept as an unknown payment (RES-8). It is kept if it has a payment reference
+ * in our format, if it names a payee, or if it is a clear payment in a file that names other bills of this order.
+ */
 function readUnknown(
   check: Check,
   row: ResultRow,

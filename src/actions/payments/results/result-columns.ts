@@ -104,7 +104,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
       '收款单位名称',
     ],
   },
-  // A number that the bank has masked or a spreadsheet has rounded is no fault (PYT-6).
+  // Read as text, so that a number that the bank has masked or a spreadsheet has rounded is not refused (PYT-6).
   payeeAccountNo: {
     kind: 'text',
     heading: { en: 'Payee’s account', zh: '收款账号' },
@@ -114,7 +114,10 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   payingAccountNo: { kind: 'text', heading: { en: 'Paying account', zh: '付款账号' }, isSecret: true },
 };
 
-/** An order's downloaded list has these headings in every release, even where it has no column for the result. */
+/**
+ * These headings identify our own export of an order's bills. Every release has exported them, even those without a
+ * result column.
+ */
 const LOCK_HEADINGS: ReadonlySet<string> = new Set(['Lock', '锁定状态', 'lockStatus']);
 const DOWNLOAD_HEADINGS: ReadonlySet<string> = new Set([
   ...LOCK_HEADINGS,
@@ -138,14 +141,17 @@ export function describeHeadings({
   };
 }
 
-/** A reference or a word about the result may stand in these columns, too. */
+/** Whether the column is free text, in which a payment reference or a word about the result may appear. */
 export function isFreeText(column: Layout['columns'][number] | undefined): boolean {
   return (
     column !== undefined && (column.name === null || column.name === 'serialNo' || column.name === 'holder')
   );
 }
 
-/** The result as one known word, if the cell has 是 or 否, or a failure with its reason. */
+/**
+ * Returns the row's result and failure reason. A 是 (yes) or 否 (no), or a failure with its reason in the same cell, is
+ * converted into a known result word.
+ */
 export function resultCellsOf({ cells, written }: TableRow, { columns }: Pick<TableLayout, 'columns'>) {
   const { paymentResult = null, failureReason = null } = cells;
   if (paymentResult === null || findResultMeaning(paymentResult) !== null)
@@ -181,7 +187,9 @@ export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout):
   };
 }
 
-/** `是` under `退票标志` says the same as `退票` in a remark. */
+/**
+ * Converts a "yes" under a heading such as 退票标志 (return flag) into the word 退票 (returned), as a remark would have it.
+ */
 function meaningOfFlag(heading: string, cell: string): string {
   const isReturned =
     /^(是|y|yes|true|1)$/i.test(cell) && /退票|退汇|冲正|冲销|returned|reversed/i.test(heading);

@@ -1,12 +1,14 @@
-/** A report says that money has moved, or that a payment has failed. It is stored as it came (RES-1). */
+/** A bank result says that money has moved, or that a payment has failed. It is stored as it arrived (RES-1). */
 import type { PaidTo } from '../../owed/roof-books.ts';
 import type { ReportedResult } from './result-history.ts';
 import type { BankResultSource, BankResultStatus, Mismatch } from './unmatched-result.ts';
 
 export interface BankResult extends ReportedResult {
-  /** Null: a result that an earlier release has recorded. */
+  /** Null if the result was recorded by an early release, which did not store the source. */
   readonly source: BankResultSource | null;
-  /** The sender's event and the hash of its content. */
+  /**
+   * For a result that came through the API: the sender's event id. `contentDigest` is the hash of that event's content.
+   */
   readonly eventId: string | null;
   readonly contentDigest: string | null;
   readonly serialNo: string | null;
@@ -15,38 +17,53 @@ export interface BankResult extends ReportedResult {
   readonly fileDigest: string | null;
   /** The row's number, after the name of its sheet if the file has several. */
   readonly fileRow: string | null;
-  /** The person whom the row names. */
+  /** The recipient's name, as the file row gives it. */
   readonly holder: string | null;
   readonly accountLastFour: string | null;
-  /** The amount as it came, if it was for several bills. `amount` is then the share of one (TRF-7). */
+  /** If the reported amount was for several bills: that total. `amount` is then this bill's share (TRF-7). */
   readonly wholeAmount: string | null;
-  /** For a row about a transfer or an unknown payment: the hash of what it says. It finds the row when it comes again (TRF-8). */
+  /**
+   * For a file row about a transfer or an unknown payment: a hash of the row's content, by which the row is recognised
+   * when it is uploaded again (TRF-8).
+   */
   readonly rowDigest: string | null;
-  /** The row has no reference, so it may be about an earlier rent of the same amount. */
+  /**
+   * The row has no payment reference, and was matched by the payee's account. So it may be about an earlier month's
+   * payment of the same amount.
+   */
   readonly isByAccount: boolean;
-  /** How it names a payment that we do not know. */
+  /** If the payment matches none of our bills: the reference, station or payee by which the sender identified it. */
   readonly namedAs: string | null;
   readonly partnerReason: string | null;
-  /** Why only a person may book it, whatever the other reports of its payment say. */
+  /**
+   * Why the result must not be booked automatically, even if it fits the payment's other bank results. Null if there is
+   * no such reason.
+   */
   readonly doubt: Mismatch | null;
-  /** A person has said that it is true. It is then booked, or waits only for the report of its payment (RES-13). */
+  /**
+   * A clerk has confirmed that the result is true. It is then booked, unless it is a return or reversal whose payment
+   * is not booked yet (RES-13).
+   */
   readonly isConfirmed: boolean;
 }
 
-/** A report with its place. */
+/** A bank result with its status: booked, open, duplicate (REPEAT) or dismissed. */
 export interface PlacedBankResult extends BankResult {
   /** Null until it is stored. */
   readonly id: string | null;
   readonly status: BankResultStatus;
-  /** Why it waits or has waited. */
+  /** Why the result is open, or why it once was. */
   readonly mismatch: Mismatch | null;
   readonly repeatOfId: string | null;
   readonly bookedEventId: string | null;
-  /** When it came. Absent until it is stored. */
+  /** When the result arrived. Absent until it is stored. */
   readonly createTime?: string;
 }
 
-/** A repeat that has waited is one whose row has since found another transfer (TRF-8). */
+/**
+ * Whether the result was open at first and then became a duplicate, as when its file row is later matched to another
+ * transfer (TRF-8).
+ */
 export function hasMovedOn({ status, mismatch }: PlacedBankResult): boolean {
   return status === 'REPEAT' && mismatch !== null;
 }
@@ -87,7 +104,10 @@ export function fileRowOf({
   return sheet === null ? String(rowNo) : `${sheet.slice(0, 64).toWellFormed()}!${rowNo}`;
 }
 
-/** The person whom the report names, for the payment that books it (OWE-13). */
+/**
+ * The recipient that the bank result names. It is stored with the booked payment, to tell which owner got the money
+ * (OWE-13).
+ */
 export function paidToOf({
   holder,
   accountLastFour,

@@ -36,21 +36,34 @@ export interface ResultRow {
   /** The cells of the columns that were not read. */
   readonly unread: readonly string[];
   readonly voucherNo?: string | null;
-  /** The row's unanswered question (IMP-7). */
+  /** Set if the import has a question about the row that nobody has answered (IMP-7). */
   readonly doubt?: RowRefusal;
-  /** A person has answered that the row was paid, whatever its further columns say. */
+  /** A person has answered that the row was paid, whatever its other columns say. */
   readonly isPaidStated?: boolean;
-  /** The order bill of the row's reference. */
+  /** The id of the order bill to which the row's payment reference belongs. */
   readonly referredBillId?: string;
-  /** A reference that no payment list has. If it stands in its own column, it is also one of the faults. */
+  /**
+   * A payment reference in the row that no payment list has. If it is in the reference column, `faults` reports it too.
+   */
   readonly unknownReference?: string;
-  /** The month beside an unknown reference. `cells` may have lost it, so that the row names no other bill. */
+  /**
+   * The month of a row with an unknown reference. It is kept here because it may be removed from `cells`, so that the
+   * row cannot match another bill by station and month.
+   */
   readonly monthOfUnknown?: string | null;
-  /** Present if the row is about several bills of a transfer. `cells` then has the share of one (TRF-7). */
+  /**
+   * Present if the row is about a transfer with several bills: the reported and the ordered total. `cells` then has one
+   * bill's share (TRF-7).
+   */
   readonly whole?: { readonly reported: string | null; readonly ordered: string };
-  /** Present if the row names only a payee: whether that has found its transfer (TRF-8). */
+  /**
+   * Present if the row identifies its payment only by the payee: the outcome of the search for its transfer (TRF-8).
+   */
   readonly byAccount?: AccountMatch;
-  /** The report under which a person has booked this movement to months, before its reference was known (RES-12). */
+  /**
+   * The id of the bank result under which a clerk has already booked this transaction to months, before its payment
+   * reference was known (RES-12).
+   */
   readonly assignedAs?: string;
   /** A fault without a column concerns the whole row. */
   readonly faults: readonly { readonly column: ResultColumn | null; readonly message: Text }[];
@@ -60,11 +73,14 @@ export interface ResultRow {
 export interface ResultFile {
   readonly hasResultColumn: boolean;
   readonly hasAmountColumn: boolean;
-  /** Whether it is an order's downloaded list. Its column "Paid" shows what was recorded before. */
+  /**
+   * Whether the file is our own export of an order's bills, filled in. Its column "Paid" then shows what was booked
+   * before.
+   */
   readonly isOwnDownload: boolean;
   /** Whether the rows come from more than one sheet. */
   readonly hasSeveralSheets: boolean;
-  /** The heading of a column that was not read, but may have results. */
+  /** The heading of a column that was not read, but may contain payment results. */
   readonly unreadResultHeading: string | null;
   readonly isAllPaidStated: boolean;
 }
@@ -90,7 +106,7 @@ export function readClaim(row: ResultRow, file: ResultFile): ResultClaim {
   };
 }
 
-/** The row as a result, or null if it has no clear one. */
+/** Converts the row into a payment, failure or return. Null if its outcome or amount is not clear. */
 export function reportedResultOfRow({ cells }: ResultRow, claim: ResultClaim): ReportedResult | null {
   const bankResult = { time: claim.time, bankReason: null, reversedEventId: null };
   if (claim.outcome === 'PAID') {
@@ -111,14 +127,17 @@ export function reportedResultOfRow({ cells }: ResultRow, claim: ResultClaim): R
   };
 }
 
-/** Whether a cell is null because it is wrong. Then its fault is named already. */
+/** Whether one of these columns, or the whole row, has a fault. An empty cell then needs no second error message. */
 export function isWrong({ faults }: ResultRow, ...columns: readonly ResultColumn[]): boolean {
   return faults.some(({ column }) => column === null || columns.includes(column));
 }
 
 type Outcome = readonly [ResultClaim['outcome'], RowRefusal?];
 
-/** A doubtful payment must not vanish as the repeat of one that is booked, so it claims no outcome. */
+/**
+ * A row with an unanswered question gets the outcome UNCLEAR. As a payment, it could be mistaken for the duplicate of a
+ * booked payment, and nobody would look at it.
+ */
 function withDoubt(read: Outcome, { doubt }: ResultRow): Outcome {
   return doubt !== undefined && read[1] === undefined ? ['UNCLEAR', doubt] : read;
 }
@@ -134,7 +153,7 @@ function readOutcome(row: ResultRow, file: ResultFile): Outcome {
   if (meaning === null) return ['UNCLEAR', why.resultUnknown(maskBankText(word))];
   if (meaning === 'PENDING') return ['NONE', why.resultPending(word)];
   if (meaning === 'FAILED') return ['FAILED'];
-  // A payment that the bank has made and then taken back often shows this in a further column.
+  // If the bank paid and then took the money back, it often says so only in another column, such as a remark.
   const denial = row.isPaidStated || row.doubt !== undefined ? undefined : row.unread.find(deniesPayment);
   const failure = isFailureReason(failureReason) ? failureReason : denial;
   return failure === undefined ? ['PAID'] : ['UNCLEAR', why.paidButFailed(failure)];
@@ -143,7 +162,8 @@ function readOutcome(row: ResultRow, file: ResultFile): Outcome {
 function outcomeWithoutColumn(file: ResultFile): Outcome {
   if (file.unreadResultHeading !== null) return ['UNCLEAR', why.resultNotRead(file.unreadResultHeading)];
   if (file.hasSeveralSheets) return ['UNCLEAR', why.SHEETS_WITHOUT_RESULT];
-  // The row is checked as a payment either way, so that all its faults are named at once.
+  // Even if nobody has stated that all rows were paid, the row is checked as a payment, so that all its faults are
+  // reported at once.
   return file.isAllPaidStated ? ['PAID'] : ['PAID', why.ALL_PAID_NOT_STATED];
 }
 

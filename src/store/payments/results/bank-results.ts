@@ -1,6 +1,6 @@
 /**
- * Stores the bank's reports, and moves them between their places (RES-1). Every write needs the guard of the report's
- * platform station, or the row of its order if it has no station.
+ * Stores bank results and changes their status (RES-1). For every write, the caller must have locked the guard of the
+ * result's station, or the row of its order if the result has no station.
  */
 import type { PlacedBankResult } from '../../../domain/payments/results/bank-result.ts';
 import type { Db } from '../../db.ts';
@@ -24,14 +24,16 @@ import { beginningWith, toDatetime } from '../../text-in-sql.ts';
 const hold = alias(BankResultHold, 'h');
 const bankResult = alias(UnmatchedResult, 'u');
 
-/** The partner, order, bill and month of a report. Each may be unknown; the partner is then 0. */
+/**
+ * The partner, order, bill and month of a bank result. An unknown value is null, except that an unknown partner is 0.
+ */
 export interface BankResultSubject {
   readonly partnerOrgId: string;
   readonly paymentOrderId: string | null;
   readonly orderBillId: string | null;
   readonly platformStationId: string | null;
   readonly billYearMonth: string | null;
-  /** Only for an earlier payment. */
+  /** The import that brought the result. Set only for a payment from before Rooftally. */
   readonly importId?: string | null;
 }
 
@@ -56,7 +58,8 @@ async function read(
   );
   return rows.map(({ resultTime, createTime, doubt, ...row }) => ({
     ...row,
-    // An earlier release has told its sender that a person decides.
+    // An open result of an early release has no stored doubt. Its sender was told that a clerk would decide, so it gets
+    // a doubt that prevents automatic booking.
     doubt: doubt ?? (row.source === null && row.status === 'OPEN' ? 'REFUSED_WITH_OTHERS' : null),
     isByAccount: row.isByAccount === 1,
     isConfirmed: row.isConfirmed === 1,
@@ -84,7 +87,10 @@ export async function listBankResultsBy(
 
 type Month = Readonly<Record<'platformStationId' | 'billYearMonth', string>>;
 
-/** Of any order or none, and perhaps also of further months of the same stations. */
+/**
+ * The bank results of these months, in any order or in none. Every station is combined with every month, so results of
+ * other pairs may be included.
+ */
 export async function listBankResultsOfMonths(
   db: Db,
   months: readonly Month[],
@@ -162,18 +168,20 @@ export async function insertBankResults(
   await db.changeExactly(rows.length, 'storing reports', insertInto(UnmatchedResult, rows));
 }
 
-/** For a report that another one repeats. @returns its id */
+/**
+ * Inserts a single result and returns its id, for callers that must refer to it. `insertBankResults` returns no ids.
+ */
 export function insertBankResult(db: Db, one: NewBankResult, receivedFrom: string): Promise<string> {
   return db.insert(insertInto(UnmatchedResult, rowOf(one, receivedFrom)));
 }
 
 export interface Decider {
   readonly actor: string;
-  /** Null if another report has decided, and no person. */
+  /** The clerk's reason. Null if the change follows automatically from another bank result. */
   readonly reason: string | null;
 }
 
-/** The report must still be in the place where it was read. */
+/** Changes a bank result's status and related fields. Throws if the status has changed since the result was read. */
 export async function moveBankResult(
   db: Db,
   stored: StoredBankResult,
@@ -182,7 +190,8 @@ export async function moveBankResult(
 ): Promise<void> {
   const moved = { ...stored, ...change };
   const decision = assign(bankResult, { decidedBy: actor, decidedTime: sql`NOW(3)`, decisionReason: reason });
-  // A person's reason stays when the report that they have confirmed is booked later.
+  // If a result that a clerk has confirmed is booked automatically later, the clerk's name and reason are not
+  // overwritten.
   const isNews =
     reason !== null || (moved.status !== stored.status && !(moved.isConfirmed && moved.status === 'BOOKED'));
   await db.changeExactly(
@@ -194,7 +203,7 @@ export async function moveBankResult(
   );
 }
 
-/** For a reversal that came before its payment. */
+/** Sets the bill of a reversal that arrived before its payment, and was therefore stored without a bill. */
 export async function attachBill(
   db: Db,
   id: string,
@@ -210,7 +219,7 @@ export async function attachBill(
   );
 }
 
-/** All open reports, of any month. `amount` adds up payments and returns alike. */
+/** Counts the open bank results of all months. `amount` adds payments and returns together, without netting them. */
 export async function sumOpenResults(db: Db) {
   const { count, amount, since } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${bankResult.amount}), 0.00) ${AS.text('amount')},
@@ -220,14 +229,17 @@ export async function sumOpenResults(db: Db) {
   return { count: Number(count), amount, since: instantOrNull(since) };
 }
 
-/** A person has dismissed it. The system does so only if a statement shows that the money came back (REC-6). */
+/**
+ * The condition that a person has dismissed the result. The system dismisses a result only if a bank statement shows
+ * that the money came back (REC-6).
+ */
 export function isDismissedByPerson(one: Columns<'status' | 'mismatch' | 'decidedBy'>): Statement {
   return sql`${is(one.status, 'DISMISSED')} AND NOT (${one.mismatch} <=> 'EXPLAINED' AND ${is(one.decidedBy, 'system')})`;
 }
 
 const IS_OPEN_AND_UNKNOWN = sql`${is(bankResult.status, 'OPEN')} AND ${bankResult.namedAs} IS NOT NULL`;
 
-/** Waiting reports of unknown payments, oldest first. */
+/** The open bank results of unknown payments, oldest first. */
 export function listUnknownBankResults(
   db: Db,
   afterId: string,
