@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import { fillForm, readForm } from '../../payees/card-form.ts';
+import { printPages } from '../../support/browser/printing.ts';
 import { button, type ChosenFile, choose, link, sees, stepOf, type } from '../two-clerks.ts';
 import {
   type BillMonth,
@@ -17,6 +18,9 @@ import {
 } from './company.ts';
 import { billFiles } from './spreadsheets.ts';
 import { answer, approveAccounts, giveReason, type Team } from './team.ts';
+
+/** Each file of the checklist takes two lines, and its account one more. */
+const FILES_ON_A_PAGE_MIN = 8;
 
 /** @returns the clicks of each step */
 export async function runMonth(team: Team, month: BillMonth): Promise<Record<string, number>> {
@@ -168,6 +172,8 @@ async function payAtBanks(team: Team, month: BillMonth): Promise<ChosenFile[]> {
   const files = `${company.companies.length} 个付款账户，${results.length} 个文件`;
   await sees(cashier, new RegExp(`${files}，.*共 ${totalOf(team, month)}`));
   await team.screenshot(cashier, 'checklist');
+  const pages = await printPages(cashier, 'checklist');
+  expect(pages, 'RPT-10').to.have.length.within(1, Math.ceil(results.length / FILES_ON_A_PAGE_MIN));
   await button(cashier, '打印').click();
   return results;
 }
