@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import type { CashForecastReport } from '../../src/actions/reports/read-cash-forecast.ts';
+import { ACCOUNTING_FIGURES } from '../../src/domain/reports/accounting-figures.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
@@ -83,6 +84,8 @@ export function testReportPages(getCompany: () => Company): void {
       .to.include('制表时间：2026-04-10')
       .and.include('本表数字仍可能变动')
       .and.not.include('重新生成');
+    await page.getByRole('checkbox', { name: '显示金额为零的列' }).check();
+    expect(await row.getByRole('cell').count()).to.equal(ACCOUNTING_FIGURES.length);
     expect(await print(page, 'accounting-summary')).to.deep.equal(A4.landscape);
     await closeContexts();
   });

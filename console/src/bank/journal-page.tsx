@@ -111,14 +111,16 @@ function Comparison({ totals, scope }: { totals: JournalTotals; scope: Within })
   return (
     <Card size="small">
       <Flex gap="12px 32px" wrap>
-        {parts.map(([name, path]) => (
-          <div key={name}>
-            <div className="soft">{words[name]}</div>
-            <Link to={path}>
-              <Amount value={totals[name]} strong />
-            </Link>
-          </div>
-        ))}
+        {parts
+          .filter(([name]) => name === 'byBankDay' || name === 'inStatements' || totals[name] !== '0.00')
+          .map(([name, path]) => (
+            <div key={name}>
+              <div className="soft">{words[name]}</div>
+              <Link to={path}>
+                <Amount value={totals[name]} strong />
+              </Link>
+            </div>
+          ))}
       </Flex>
     </Card>
   );

@@ -14,7 +14,7 @@ import { Amount } from '../parts/amount.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { DownloadDueFiles } from '../payments/lists/download-due-files.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
-import { useIsOnlyCashier } from '../use-has-role.ts';
+import { useHasRole, useIsOnlyCashier } from '../use-has-role.ts';
 import { useNextStep } from './demo-guide.tsx';
 import { byCause, isOrderOfStep, Lines } from './inbox.tsx';
 import { isRecalculating } from './use-today.ts';
@@ -138,6 +138,8 @@ function useSummary(
 function StepButton({ one: { step, state, isNext, readyMonths }, lines, isComparing }: StepProps) {
   const { monthSteps: words, imports } = useTexts();
   const isCashier = useIsOnlyCashier();
+  const isViewer = !useHasRole('clerk', 'cashier', 'operator');
+  if (isViewer && step !== 'BANK') return null;
   if (isCashier && step !== 'BANK' && step !== 'RESULTS') return null;
   const label = isCashier && step === 'RESULTS' ? imports.kinds.results.action : words.buttons[step];
   const isOpen = state === 'OPEN';

@@ -1,9 +1,12 @@
 /** The accounting summary: one row for each project company, for the month and for the year to date (RPT-5). */
 import { useQuery } from '@tanstack/react-query';
+import { Checkbox } from 'antd';
+import { useState } from 'react';
 import {
   ACCOUNTING_FIGURES,
   ACCOUNTING_NOTES,
   ACCOUNTING_WORDS,
+  type AccountingFigure,
   type AccountingFigures,
   listAccountingWarnings,
   PAYMENT_WORDS,
@@ -31,12 +34,15 @@ import {
 } from './report-parts.tsx';
 import { PrintButton, ReportSheet } from './report-sheet.tsx';
 
+const MAIN_FIGURES: readonly AccountingFigure[] = ['ourRent', 'netRent', 'payments', 'netPaid'];
+
 export function AccountingSummaryPage() {
   const { accountingSummary: words } = useTexts();
   const [filters, change] = useFilters(['month']);
   const query = useQuery({ ...showAccountingSummaryOptions({ query: filters }), ...ON_REQUEST });
   const progress = useProgress('/accounting-summary');
   const month = filters.month ?? query.data?.month;
+  const [showsZeros, setShowsZeros] = useState(false);
   return (
     <Page
       title={words.title}
@@ -51,15 +57,23 @@ export function AccountingSummaryPage() {
     >
       <div className="filters">
         <MonthField label={words.month} value={month} onChange={(chosen) => change({ month: chosen })} />
+        <Checkbox checked={showsZeros} onChange={({ target }) => setShowsZeros(target.checked)}>
+          {words.showZeros}
+        </Checkbox>
       </div>
       <Calculated query={query} progress={progress}>
-        {(report) => <Sheet report={report} />}
+        {(report) => <Sheet report={report} showsZeros={showsZeros} />}
       </Calculated>
     </Page>
   );
 }
 
-function Sheet({ report }: { report: AccountingSummary }) {
+function Sheet({ report, showsZeros }: { report: AccountingSummary; showsZeros: boolean }) {
+  const hasAmount = (name: AccountingFigure) =>
+    report.companies.some((one) => PERIODS.some((period) => one[period][name] !== '0.00'));
+  const names = ACCOUNTING_FIGURES.filter(
+    (name) => showsZeros || MAIN_FIGURES.includes(name) || hasAmount(name),
+  );
   const { accountingSummary: words } = useTexts();
   const formats = useFormats();
   return (
@@ -70,19 +84,25 @@ function Sheet({ report }: { report: AccountingSummary }) {
       {report.companies.length === 0 ? (
         <p>{words.empty}</p>
       ) : (
-        PERIODS.map((period) => <PeriodTable key={period} report={report} period={period} />)
+        PERIODS.map((period) => <PeriodTable key={period} report={report} period={period} names={names} />)
       )}
       <Notes notes={ACCOUNTING_NOTES} />
     </ReportSheet>
   );
 }
 
-function PeriodTable({ report, period }: { report: AccountingSummary; period: (typeof PERIODS)[number] }) {
+interface TableProps {
+  readonly report: AccountingSummary;
+  readonly period: (typeof PERIODS)[number];
+  readonly names: readonly AccountingFigure[];
+}
+
+function PeriodTable({ report, period, names }: TableProps) {
   const { language, texts } = useLanguage();
   const { accountingSummary: words, reportSheet } = texts;
   const formats = useFormats();
   const cellsOf = (figures: AccountingFigures) =>
-    ACCOUNTING_FIGURES.map((name) => (
+    names.map((name) => (
       <AmountCell key={name} value={figures[name]} strong={name === 'netRent' || name === 'netPaid'} />
     ));
   return (
@@ -94,15 +114,23 @@ function PeriodTable({ report, period }: { report: AccountingSummary; period: (t
             <th scope="col" rowSpan={2}>
               {words.company}
             </th>
-            <th scope="colgroup" colSpan={Object.keys(RENT_WORDS).length} className="group">
+            <th
+              scope="colgroup"
+              colSpan={names.filter((name) => name in RENT_WORDS).length}
+              className="group"
+            >
               {words.byBillMonth}
             </th>
-            <th scope="colgroup" colSpan={Object.keys(PAYMENT_WORDS).length} className="group">
+            <th
+              scope="colgroup"
+              colSpan={names.filter((name) => name in PAYMENT_WORDS).length}
+              className="group"
+            >
               {words.byBankDate}
             </th>
           </tr>
           <tr>
-            <AmountHeadings names={ACCOUNTING_FIGURES.map((name) => ACCOUNTING_WORDS[name][language])} />
+            <AmountHeadings names={names.map((name) => ACCOUNTING_WORDS[name][language])} />
           </tr>
         </thead>
         <tbody>

@@ -55,6 +55,7 @@ export const accountingSummary = (t: Say) => ({
   company: t('Project company', '项目公司'),
   ofMonth: (month: string) => t(month, `本月：${month}`),
   yearToDate: (month: string) => t(`Year to date, up to ${month}`, `本年累计：截至${month}`),
+  showZeros: t('Show columns with 0.00', '显示金额为零的列'),
   byBillMonth: t('By bill month', '按账期'),
   byBankDate: t('By the bank’s date', '按银行日期'),
   empty: t('The year has no rent or payment up to this month.', '本年截至该月没有租金或付款。'),
