@@ -28,7 +28,7 @@ export const unmatchedResultsPath = (paymentOrderId?: string | null) =>
   withQuery('/unmatched-results', { status: 'OPEN', paymentOrderId });
 
 /** The bank results in every status. */
-export const reportsPath = (filters: Readonly<Record<string, string | null>>) =>
+export const bankResultsPath = (filters: Readonly<Record<string, string | null>>) =>
   withQuery('/unmatched-results', { status: 'ALL', ...filters });
 
 /** The partner or the payment order that a file is for, as far as it is known. */

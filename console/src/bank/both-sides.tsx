@@ -85,7 +85,7 @@ function OpenItems({ scope }: { scope: { accountId: string; month: string | unde
     setDecisions(decisions + 1);
   };
   const warning = lines.some(({ hasReports }) => hasReports) ? (
-    <Alert type="warning" title={words.endsReports} />
+    <Alert type="warning" title={words.endsBankResults} />
   ) : null;
   const shared = {
     role: 'clerk',

@@ -15,9 +15,9 @@ import {
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import {
+  bankResultsPath,
   orderPath,
   reconciliationPath,
-  reportsPath,
   roofPath,
   transferTrailPath,
   unmatchedResultsPath,
@@ -133,7 +133,7 @@ function NextStep({ one }: { one: BankLine }) {
   const { id, accountId, state, issue, paymentOrderId } = one;
   const { reconciliation: words } = useTexts();
   if (REPORTED_ISSUES.includes(issue))
-    return <Link to={unmatchedResultsPath(paymentOrderId)}>{words.toReports}</Link>;
+    return <Link to={unmatchedResultsPath(paymentOrderId)}>{words.toBankResults}</Link>;
   if (state === 'OPEN' && issue !== 'UNDONE')
     return issue === 'UNKNOWN' ? <AddRule accountId={accountId} line={one} /> : null;
   const [label, about] = state === 'OPEN' ? [words.again, words.againAbout] : [words.undo, words.undoAbout];
@@ -196,7 +196,7 @@ export function JournalTable({ filters, onChoose }: LinesProps<ListJournalData['
               twoLines(
                 words.notInStatement,
                 onChoose && one.paymentOrderId && (
-                  <Link to={reportsPath({ paymentOrderId: one.paymentOrderId, status: 'BOOKED' })}>
+                  <Link to={bankResultsPath({ paymentOrderId: one.paymentOrderId, status: 'BOOKED' })}>
                     {words.itsResults}
                   </Link>
                 ),

@@ -125,7 +125,7 @@ export const reconciliation = (t: Say, language: Language) => ({
   remark: t('Description and serial number', '摘要和流水号'),
   noLines: t('There are no such lines.', '没有这样的记录。'),
   choose: (name: string) => t(`Choose ${name}`, `选择 ${name}`),
-  toReports: t('Review bank results', '处理银行结果'),
+  toBankResults: t('Review bank results', '处理银行结果'),
   itsResults: t('View or reverse the result', '查看或冲销结果'),
   file: (id: string, first: string, last: string, closing: string) =>
     t(
@@ -149,7 +149,7 @@ export const reconciliation = (t: Say, language: Language) => ({
       `These ${count} lines (${amount}) have nothing to do with rent.`,
       `这 ${count} 行（${amount}）与租金无关。`,
     ),
-  endsReports: t(
+  endsBankResults: t(
     'The selected lines have pending bank results. These results will be dismissed, so the bill months that they concern can be paid again.',
     '所选流水有待处理的银行结果。这些结果将被忽略，相应账期可以再次付款。',
   ),

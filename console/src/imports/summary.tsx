@@ -9,10 +9,10 @@ import { declineImport, type Import, type ImportKind, startImport } from '../api
 import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
 import {
+  bankResultsPath,
   newImportPath,
   orderPath,
   pushPath,
-  reportsPath,
   unmatchedResultsPath,
   withQuery,
 } from '../links.ts';
@@ -260,7 +260,7 @@ function Repeats({ one }: { one: Import }) {
   const rows = useFormats().count(repeatsOf(one));
   if (repeatsOf(one) === 0) return null;
   if (one.state !== 'DONE') return <Alert type="info" showIcon title={words.repeats(rows)} />;
-  const path = reportsPath({ status: 'REPEAT', paymentOrderId: one.paymentOrderId });
+  const path = bankResultsPath({ status: 'REPEAT', paymentOrderId: one.paymentOrderId });
   const action = <LinkButton to={path}>{bankResults.title}</LinkButton>;
   return <Alert type="info" showIcon title={words.repeatsStored(rows)} action={action} />;
 }

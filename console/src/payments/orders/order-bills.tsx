@@ -14,7 +14,7 @@ import { PAGED } from '../../api/paged.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { ImportButton } from '../../imports/import-button.tsx';
-import { reportsPath } from '../../links.ts';
+import { bankResultsPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { StationsFilter } from '../../parts/filter-fields.tsx';
@@ -148,7 +148,9 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
             {order.auditStatus === 'APPROVED' || Number(order.currentPublishVersion) > 1 ? (
               <>
                 {mayUpload ? <ImportButton kind="results" paymentOrderId={order.id} /> : null}
-                <LinkButton to={reportsPath({ paymentOrderId: order.id })}>{bankResults.title}</LinkButton>
+                <LinkButton to={bankResultsPath({ paymentOrderId: order.id })}>
+                  {bankResults.title}
+                </LinkButton>
               </>
             ) : null}
             <ExportButtons list={`payment-orders/${order.id}/bills`} filters={filters} />

@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { useNavigate } from 'react-router';
 import { createStationSelectionMutation, type StationMonths } from '../../api/client.ts';
-import { reportsPath } from '../../links.ts';
+import { bankResultsPath } from '../../links.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useTexts } from '../../texts/language.ts';
 
@@ -13,7 +13,8 @@ export function BankResultsOfMonth({ station, month }: { station: StationMonths[
   // The list can filter by station only through a station selection, so one is saved first.
   const select = useMutation({
     ...createStationSelectionMutation(),
-    onSuccess: ({ stationSelection }) => navigate(reportsPath({ stationSelection, billYearMonth: month })),
+    onSuccess: ({ stationSelection }) =>
+      navigate(bankResultsPath({ stationSelection, billYearMonth: month })),
   });
   return (
     <div>
