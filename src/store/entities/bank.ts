@@ -75,7 +75,7 @@ export const BankLine = defineTable({
     ruleId: id().nullable(),
     decidedBy: text(80).nullable(),
     reason: text(500).nullable(),
-    /** 1: it needs waiting reports, or still has some (REC-6). */
+    /** 1: the line needs open bank results, or still has some (REC-6). */
     isReported: flag(),
     /** 1: they were made. They are not made again after a person has dismissed them. */
     hasReports: flag(),
@@ -191,7 +191,7 @@ export const JournalLine = defineTable({
     reference: text(20).nullable(),
     serialNo: text(64).nullable(),
     recordedBy: text(80).nullable(),
-    /** The line from whose report it was booked. */
+    /** The statement line from whose bank result the payment was booked. */
     bankLineId: id().nullable(),
     /** Null: open. 0: no line of the bank is expected. */
     matchId: id().nullable(),

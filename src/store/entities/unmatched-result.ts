@@ -8,8 +8,8 @@ import { createdAt, digest, flag, id, instant, money, month, text } from './colu
 import { defineTable } from './define-table.ts';
 
 /**
- * A report of the bank, with its place (RES-1). While it is open, its station's month is not paid (RES-3). The table has
- * its name from the reports that did not fit.
+ * A bank result, with its status (RES-1). While it is open, its station's month is not paid (RES-3). The table has
+ * its name from the bank results that did not fit.
  */
 export const UnmatchedResult = defineTable({
   name: 'UnmatchedResult',
@@ -74,13 +74,13 @@ export const UnmatchedResult = defineTable({
     /** The import of an earlier payment. */
     importId: id().nullable(),
     repeatOfId: id().nullable(),
-    /** 1: it has a mismatch and an order. An earlier release stores only such reports. */
+    /** 1: it has a mismatch and an order. An earlier release stores only such bank results. */
     hasWaited: flag(1),
     isConfirmed: flag(),
   },
 });
 
-/** A station that a report of an unknown payment fits. While the report is open, none of its months is paid (RES-8). */
+/** A station that may have got an unknown payment. While that bank result is open, none of its months is paid (RES-8). */
 export const BankResultHold = defineTable({
   name: 'BankResultHold',
   tableName: 'report_hold',

@@ -81,7 +81,7 @@ export async function previewDue(
     const some = groups.filter(({ obstacles }) => readObstacles(obstacles)[0] === obstacle);
     return some.length === 0
       ? []
-      : { obstacle, ...addUp(some.map(({ bills, rest }) => ({ bills, amount: rest }))) };
+      : { obstacle, ...addUp(some.map(({ bills, outstanding }) => ({ bills, amount: outstanding }))) };
   });
   const checksums = [...byCompany.values()].map((own) =>
     String(own.reduce((total, { checksum }) => total + BigInt(checksum), 0n)),

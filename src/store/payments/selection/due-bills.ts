@@ -65,7 +65,7 @@ export async function sumUnpaidBills(
     const rows = await db.many(
       sql`SELECT ${obstaclesOfBill(bill, 'UP_TO_ORDER')} ${AS.text('obstacles')}, ${COMPANY_OF_BILL} ${AS.textOrNull('companyId')},
                  COUNT(*) ${AS.text('bills')}, SUM(${bill.currentPayable}) ${AS.text('amount')},
-                 SUM(GREATEST(0, ${payableValueOf(bill)} - ${bill.paidAmount})) ${AS.text('rest')},
+                 SUM(GREATEST(0, ${payableValueOf(bill)} - ${bill.paidAmount})) ${AS.text('outstanding')},
                  SUM(CRC32(SHA2(CONCAT(${bill.id}, ' ', ${bill.currentPayable}), 256))) ${AS.text('checksum')},
                  ${withPayees ? PAYEES : sql`'[]'`} ${AS.text('payees')}
           ${unpaid(ITS_MAPPING)} AND ${bill.billYearMonth} = ${month} AND ${bill.id} >= ${id} AND ${beforeNext} GROUP BY 1, 2`,
