@@ -12,10 +12,15 @@ export interface BankResult extends ReportedResult {
   readonly eventId: string | null;
   readonly contentDigest: string | null;
   readonly serialNo: string | null;
-  /** The bank's 凭证号. It is kept for the search, and is never compared (TRL-1). */
+  /**
+   * The bank's voucher number (凭证号). It is stored so that users can search for it, and is never used to decide whether
+   * two results are duplicates (TRL-1).
+   */
   readonly voucherNo?: string | null;
   readonly fileDigest: string | null;
-  /** The row's number, after the name of its sheet if the file has several. */
+  /**
+   * The number of the file row that the result came from, preceded by the sheet's name if the file has several sheets.
+   */
   readonly fileRow: string | null;
   /** The recipient's name, as the file row gives it. */
   readonly holder: string | null;
@@ -36,8 +41,9 @@ export interface BankResult extends ReportedResult {
   readonly namedAs: string | null;
   readonly partnerReason: string | null;
   /**
-   * Why the result must not be booked automatically, even if it fits the payment's other bank results. Null if there is
-   * no such reason.
+   * A reason not to book this result automatically even if it fits the payment's other bank results, for example that
+   * it names another recipient. Null if there is none. Some doubts end when a second result without a doubt reports the
+   * same transaction; the others need a clerk's decision (`isForPerson`).
    */
   readonly doubt: Mismatch | null;
   /**
@@ -61,8 +67,10 @@ export interface PlacedBankResult extends BankResult {
 }
 
 /**
- * Whether the result was open at first and then became a duplicate, as when its file row is later matched to another
- * transfer (TRF-8).
+ * Whether the bank result was open at first (so it has a `mismatch`), and was later marked as a duplicate. For example,
+ * a file row is uploaded for the wrong batch of transfers and stays open. When the row is uploaded again for the right
+ * batch, it is stored for the right transfer, and the first result becomes a duplicate. Such a result must no longer be
+ * used to tell which transfer the row is about (TRF-8).
  */
 export function hasMovedOn({ status, mismatch }: PlacedBankResult): boolean {
   return status === 'REPEAT' && mismatch !== null;

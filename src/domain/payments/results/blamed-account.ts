@@ -1,4 +1,7 @@
-/** Offers to hold the payee's account after a failure or return, because paying it again may fail too (PYT-7). */
+/**
+ * The questions with which an import offers to put a payee's bank account on hold, so that no more money is sent to it.
+ * They follow a failed or returned payment, because the next payment to that account may fail too (PYT-7).
+ */
 import type { Question } from '../../imports/question.ts';
 import type { BankResult, PlacedBankResult } from './bank-result.ts';
 
@@ -53,8 +56,9 @@ export const HOLD_QUESTIONS: readonly Question[] = [HOLD_CARDS, HOLD_OTHER_CARDS
 export const isAboutHold = (code: string): boolean => HOLD_QUESTIONS.some((one) => one.code === code);
 
 /**
- * The name of the field that marks the rows' receipts for this question. The filter that lists these receipts has the
- * same name (IMP-53).
+ * An import shows a receipt (an outcome) for each row of the file. This is the name of the field that marks the
+ * receipts of the rows to which the question with this code applies. The filter that lists these receipts has the same
+ * name (IMP-53).
  */
 export const holdMarkOf = (code: string) => (code === HOLD_CARDS.code ? 'blamesAccount' : 'failsOtherwise');
 

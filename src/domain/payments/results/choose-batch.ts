@@ -1,6 +1,7 @@
 /**
- * Decides which batch a result file without payment references belongs to (IMP-50, IMP-51). The batches of two months
- * often have the same accounts and amounts, so only dates and recorded results tell them apart.
+ * Decides which batch a bank's result file belongs to, if its rows lack our payment references (IMP-50, IMP-51). A
+ * batch is a group of transfers that is downloaded and given to the bank as one file. The batches of two months often
+ * have the same accounts and amounts, so only dates and recorded results tell them apart.
  */
 import { dayOf } from '../../month.ts';
 import { amountIn, lastFourIn, paymentKeyOf } from './match-transfer.ts';
@@ -162,7 +163,8 @@ function excludesEarlier(
   return (
     own.some(({ outcome }) => outcome === 'PAID') &&
     own.every(({ day, outcome }) => day !== null && day >= downloadDay && outcome !== 'UNKNOWN') &&
-    // A cancelled batch never gets results. So it is ruled out once a later one of these batches has its results.
+    // A cancelled batch never gets results, so it would never pass `wasAnswered`. It is therefore ruled out as the
+    // file's batch if it is not the newest of the earlier batches, and that newest one has its results.
     earlier.every((batch, at) => wasAnswered(batch) || (batch.isCancelled && at > 0))
   );
 }

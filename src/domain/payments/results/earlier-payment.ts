@@ -74,7 +74,10 @@ export function faultsOfValues(given: GivenValues, nowMs: number, cycle: Payment
   return faults;
 }
 
-/** The stored facts about a partner's month of a platform station. */
+/**
+ * The stored facts about one month of one of our stations, seen from one partner. An "earlier payment" is a payment
+ * that was made before the company used Rooftally.
+ */
 export interface MonthState {
   /** The partner's station number for our station; null if there is no station mapping. */
   readonly partnerStationNo: string | null;
@@ -144,8 +147,10 @@ function refuseIfPaid(payment: NewEarlierPayment, state: MonthState): RowRefusal
 }
 
 /**
- * Whether the row corrects a reversed earlier payment. An order may have paid the outstanding amount before the earlier
- * payment was found to be wrong. If the corrected row were then refused, its amount would be paid again.
+ * Whether the file row replaces a payment from before Rooftally that was imported wrongly and then reversed. For
+ * example, 60 of a bill of 100 were imported as paid, and a payment order paid the other 40. The 60 are then reversed,
+ * because they should have been 50. If the row with 50 were refused because the month already has a payment, those 50
+ * would be paid again.
  */
 function isCorrection(payment: NewEarlierPayment, { hasReversal, paid, billAmount }: MonthState): boolean {
   return hasReversal && amount(paid).plus(amount(payment.amount)).lessThanOrEqualTo(amount(billAmount));

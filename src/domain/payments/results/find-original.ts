@@ -12,7 +12,8 @@ type Places = readonly BankResultPlace[];
  * @returns the original; undefined if the bank result is about a new transaction
  */
 export function findOriginal(places: Places, bankResult: BankResult): BankResultPlace | undefined {
-  // A duplicate whose original belongs to another bill is treated as an original here (RES-12).
+  // The "heads" are the stored results that are not duplicates. A duplicate whose original belongs to another bill
+  // counts as a head too, because that original is not among this bill's results (RES-12).
   const heads = places.filter(({ original }) => original === null);
   return (
     findById(places, bankResult) ??
@@ -93,8 +94,9 @@ function findEndedAttempt(
 }
 
 /**
- * Finds the booked return that this return may duplicate. A return that was matched only by the payee's account may be
- * the old return because of which the month was paid again (TRF-8).
+ * Finds an already booked return of which the given return may be a duplicate. After a return, the month is paid again
+ * with a new order, and the bank's next file may still list the old return. If that row has no payment reference and
+ * was matched only by the payee's account, it looks like a return of the new payment (TRF-8).
  * @param others the bank results of the same month in other orders
  */
 export function findEarlierReturn<One extends PlacedBankResult>(

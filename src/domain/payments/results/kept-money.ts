@@ -39,8 +39,8 @@ const isTrue = ({ status, isConfirmed }: BankResultPlace) =>
   status === 'BOOKED' || (status === 'OPEN' && isConfirmed);
 
 /**
- * Sets the true returns, reversals and failures against the true payments, and marks the results that must be booked or
- * booked again.
+ * Subtracts a bill's returns, reversals and failures from its payments. Only "true" bank results count: those that are
+ * booked, or that a clerk has confirmed. Sets `toBook` on each result that must be booked, or booked again differently.
  * @returns what remains of each payment, oldest first
  */
 export function followTrueBankResults(
@@ -74,8 +74,9 @@ export function followTrueBankResults(
       Object.assign(back, { status: 'OPEN', mismatch, toBook: null, takesBack: false });
     } else if (back.status === 'OPEN' || back.takesBack !== (taken !== null)) bookAs(back, taken);
   }
-  // Whether the remaining amount of a payment is in the books. A remainder that merely equals the booking of another
-  // payment does not count.
+  // Whether the books have a payment of exactly the amount that is left of this payment after its returns. If only a
+  // part is left, a booking of that amount does not count when it belongs to another reported payment, because the
+  // amounts are then equal only by chance.
   const isBooked = ({ payment, left }: Standing) =>
     standingPayments(of.history).some(
       (one) =>
@@ -163,8 +164,8 @@ function take(back: BankResultPlace, reach: readonly Standing[]): string | null 
 }
 
 /**
- * Whether a return, reversal or failure that no true payment covers must stay open until its payment is reported. Only
- * a failure, or a return of the whole amount, can be booked without a payment.
+ * Whether a return, reversal or failure that is not covered by booked or confirmed payments must stay open until its
+ * payment is reported. Only a failure, or a return of the whole amount, can be booked without a payment.
  */
 function awaitsPayment(
   of: Payment,

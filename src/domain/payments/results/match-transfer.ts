@@ -1,4 +1,7 @@
-/** Finds the transfer of a row that has no reference, by its account, holder and amount (TRF-8). */
+/**
+ * Finds the transfer that a row of a bank's result file is about, if the row lacks the payment reference that we gave
+ * to the bank. The row is matched by account number, account holder and amount (TRF-8).
+ */
 import { plainDigits } from '../../masked.ts';
 import { amount } from '../../money.ts';
 import { dayOf } from '../../month.ts';
@@ -103,7 +106,11 @@ export function paymentKeyOf(payment: { readonly lastFour: string; readonly amou
   return `${payment.lastFour} ${payment.amount}`;
 }
 
-/** For each `paymentKeyOf`: whether only the failures, or all rows, may be about an earlier batch (IMP-51). */
+/**
+ * The file rows that may be about a transfer of an earlier batch, which had the same account and amount (IMP-51). The
+ * key is the account and amount (`paymentKeyOf`). The value says whether only the failed and returned rows with that
+ * key are suspect, or all of them.
+ */
 export type LateResults = ReadonlyMap<string, 'failures' | 'all'>;
 
 export interface NamedBatch {
@@ -141,8 +148,9 @@ export function matchRow(
   const found = matchTransfer(row, batch);
   const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
   if (found.reference !== undefined) {
-    // An old row may come again with a new date, but the same long serial number. Only imports with `answers=review`
-    // have `lateResults` and look for this, because other requests must book what earlier releases booked (IMP-28).
+    // A row of an old file may come again with a new date, but with the same long serial number of the bank. Only
+    // imports with `answers=review` look for this, and only they have `lateResults`. Other requests must still book the
+    // same rows as in earlier Rooftally releases (IMP-28).
     const mayBeRedated = batch?.lateResults !== undefined && hasLongSerial(row);
     const isSeen = (mayBeRedated ? equal : standing).some(
       (one) =>
@@ -153,8 +161,9 @@ export function matchRow(
   const own = same.filter((one) => one.reference !== undefined && !hasMovedOn(one));
   const mayRepeat = found.match !== 'SEVERAL_TRANSFERS' && row.cells.paidTime !== null;
   const before = own.at(-1)?.reference ?? (mayRepeat ? soleTransferOf(standing) : undefined);
-  // The row keeps the transfer of its earlier upload, but stays in doubt: uploading it for another batch proves
-  // nothing.
+  // No transfer of the chosen batch was found. If an earlier upload matched this row, or an identical dated row, to a
+  // transfer, that transfer is used. The row may still be an old result (`SEEN_ELSEWHERE`), because uploading it for
+  // another batch proves nothing.
   return before === undefined ? found : { match: 'SEEN_ELSEWHERE', reference: before };
 }
 
@@ -171,7 +180,10 @@ function soleTransferOf(bankResults: readonly EqualBankResult[]): string | undef
   return second === undefined ? first : undefined;
 }
 
-/** Whether a clerk has already booked the row's transaction to specific months (RES-12). */
+/**
+ * Whether a clerk has already booked the row's transaction by hand, by naming the station and the months that it was
+ * for. The stored bank result had matched none of our bills (RES-12).
+ */
 export function isAssigned({ cells }: ResultRow, { mismatch, namedAs, outcome }: PlacedBankResult): boolean {
   return (
     mismatch === 'ASSIGNED' &&

@@ -61,8 +61,9 @@ const NAME_LENGTH_MAX = 200;
 const REFERENCE_LENGTH_MAX = 100;
 
 /**
- * For a row that matches no bill: the text (reference or id, station number, month) under which it is kept as an
- * unknown payment. Null if the row has other faults too (RES-8).
+ * A row that matches none of our bills is still stored, as an "unknown payment" that a clerk must resolve. This builds
+ * the text that identifies it, from the row's payment reference or bill id, station number and month. Null if the row
+ * is refused for any other reason than that its bill is unknown (RES-8).
  * @param refusals the refusals that `nameBill` gave for the row
  */
 export function unknownNameOf(

@@ -16,7 +16,10 @@ interface OfBill {
    * the request is refused (RES-8).
    */
   readonly isUnknown?: true;
-  /** The amount that was reported for the transfer, if the result has only a share of it (TRF-7). */
+  /**
+   * Set if the sender reported one transfer that pays several bills, and this result is one bill's share of it: the
+   * amount of the whole transfer (TRF-7).
+   */
   readonly wholeAmount?: string;
   /** Set if the reported amount differs from the transfer: the amount that should have been transferred. */
   readonly insteadOf?: string;
@@ -64,8 +67,8 @@ export function cutBankReason(reason: string | null | undefined): string | null 
 }
 
 /**
- * Masks account and phone numbers in the result's reason. The event's digest is still calculated from the unmasked
- * result.
+ * Masks account and phone numbers in the result's reason. The hash by which a repeated request is recognised is still
+ * calculated from the unmasked result.
  */
 export function withMaskedReason<Result extends PaymentResult>(result: Result): Result {
   return 'reason' in result && result.reason !== undefined
@@ -83,12 +86,15 @@ export function reportedResultOf(result: PaymentResult): ReportedResult {
   return { ...explained, reversedEventId: result.reversedEventId, time: result.paidTime };
 }
 
-/** The reasons with which a payment result releases the bill's lock. */
+/**
+ * A payment order locks each of its bills, so that no other order can pay them. These are the reasons for releasing
+ * that lock when the bill's payment result is booked.
+ */
 export const PAYMENT_REASONS = ['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL'] as const;
 export type PaymentReason = (typeof PAYMENT_REASONS)[number];
 
 export interface OrderBillPaid {
-  /** The amount to pay. It was fixed when the bill was reserved. */
+  /** The amount to pay. It was fixed when the bill was locked for the payment order. */
   readonly amount: string;
   /** The sum of all payments so far, minus reversals. */
   readonly paid: string;

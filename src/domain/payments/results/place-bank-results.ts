@@ -30,7 +30,10 @@ import type { BankResultFact, Mismatch } from './unmatched-result.ts';
 
 export interface Placement {
   readonly places: readonly BankResultPlace[];
-  /** The place of each arrival, in the same order. An arrival that was stored before gets the stored result's place. */
+  /**
+   * For each newly received bank result ("arrival"), in the same order: its working copy, which has its new status. If
+   * the same file row or API event was stored before, this is the working copy of the stored result.
+   */
   readonly ofArrivals: readonly BankResultPlace[];
 }
 
@@ -44,8 +47,9 @@ export function placeBankResults(
   arrivals: readonly BankResult[],
   isPromised = false,
 ): Placement {
-  // Results from a bank statement are left out until they are booked or confirmed. Until then, the reconciliation finds
-  // their duplicates (REC-6).
+  // A line of a bank statement that contradicts our books is stored as a bank result too (source BANK). Such results
+  // are left out here until they are booked, or confirmed by a clerk. Until then, their duplicates are found by the
+  // reconciliation, which compares the statement with our books (REC-6).
   const bankResults = payment.bankResults.filter(
     ({ source, status, isConfirmed }) => source !== 'BANK' || status === 'BOOKED' || isConfirmed,
   );
@@ -54,8 +58,9 @@ export function placeBankResults(
     (isPromised && bankResult.doubt === null ? promise : admit)(places, bankResult),
   );
   believeAnswer(payment, places);
-  // A manually entered payment does not get an open return booked with it. The entry may be a mistake, and could no
-  // longer be reversed once it was returned (RES-6).
+  // When a payment arrives, an open return of that payment is normally booked with it. That is not done for a payment
+  // that a clerk has entered manually. The entry may be a mistake, and could no longer be reversed once its return was
+  // booked (RES-6).
   settle(payment, places, { believesReturns: arrivals.some(({ source }) => source !== 'HAND') });
   return { places, ofArrivals };
 }
@@ -99,8 +104,9 @@ export function placeFacts(payment: Payment, facts: readonly Fact[]): readonly B
 }
 
 /**
- * Adds an arrival as a new transaction or as a duplicate, unless the same row or event is already stored. If the
- * arrival corrects an open row that was unreadable or had a mistyped date, the arrival becomes the original.
+ * Adds a newly received bank result to the bill's results, either as a new transaction or as the duplicate of a known
+ * one. Nothing is added if the same file row or API event is already stored. If the new result corrects an open row
+ * that was unreadable or had a mistyped date, the new result becomes the original, and that row becomes its duplicate.
  */
 function admit(places: BankResultPlace[], bankResult: BankResult): BankResultPlace {
   let place = places.find((one) => isSameArrival(bankResult, one));
@@ -125,8 +131,8 @@ function corrects(bankResult: BankResult, waiting: BankResult): boolean {
 }
 
 /**
- * Marks a result that the API has accepted for booking. An open result about the same transaction becomes its
- * duplicate.
+ * Marks a bank result as booked, because it came in an API request that has passed all checks. If an open result
+ * reports the same transaction, that open result becomes a duplicate of the new one.
  */
 function promise(places: BankResultPlace[], bankResult: BankResult): BankResultPlace {
   const waiting = places.filter(
@@ -185,7 +191,8 @@ function believeAnswer(payment: Payment, places: readonly BankResultPlace[]): vo
 }
 
 /**
- * Marks the bookings that the true results require. Then gives each open result its amount, and the reason why it is
+ * Marks which of the bill's bank results must be booked, given those that are already booked or that a clerk has
+ * confirmed. Then gives each result that stays open the amount that booking it would move, and the reason why it is
  * open.
  */
 function settle(payment: Payment, places: readonly BankResultPlace[], occasion: Occasion): void {

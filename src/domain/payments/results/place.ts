@@ -32,7 +32,10 @@ export interface BankResultPlace extends Changeable<PlacedBankResult> {
   toBook: BankResult | null;
   /** Booking this result cancels a payment. If false, a return is booked only as a failure. */
   takesBack: boolean;
-  /** The first new result that confirmed this open transaction and was not in doubt itself. */
+  /**
+   * For an open result: the first newly received result that reports the same transaction and has no fault of its own.
+   * If the transaction is booked now, the booking takes its event id and time from that newer result.
+   */
   clearedBy: BankResult | null;
   /** The bank result as it was stored; null if it has just arrived. */
   readonly before: PlacedBankResult | null;
@@ -120,8 +123,8 @@ export function reopenWitness(
   head: BankResultPlace,
   mismatch?: BankResultPlace['mismatch'],
 ): void {
-  // A duplicate from a matched bank statement line (EXPLAINED) is skipped. The reconciliation reports that line again
-  // itself.
+  // A duplicate marked EXPLAINED came from a bank statement line that has since been matched with our books. It is not
+  // reopened here, because the reconciliation of the statement reports that line again when its match is lost.
   const [witness, ...others] = places.filter(
     (one) => one.original === head && one.source !== head.source && one.mismatch !== 'EXPLAINED',
   );

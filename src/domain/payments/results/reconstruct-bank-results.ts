@@ -12,8 +12,9 @@ export function reconstructBankResults(
   { payments, failures }: ResultHistory,
   bankResults: readonly PlacedBankResult[],
 ): PlacedBankResult[] {
-  // A result with a source, or a correction, shows that a newer release has handled this bill. It has then already
-  // stored the missing results.
+  // Only newer Rooftally releases store a bank result's `source`, or write bookings whose event id marks them as
+  // corrections. If the bill has either, a newer release has handled it, and has already stored the missing bank
+  // results.
   const eventIds = payments.flatMap(({ eventId, takenBack }) => [eventId, takenBack?.eventId ?? '']);
   if (
     bankResults.some(({ source }) => source !== null) ||
@@ -42,8 +43,8 @@ export function reconstructBankResults(
     return [...paid, booked(takenBack.eventId, { ...back, amount, time: takenBack.time })];
   });
   for (const { eventId, time, reason, isReturn, tookPaymentBack } of failures) {
-    // If a return came before its payment, an early release stored a copy of the return when the payment arrived. No
-    // second one is needed.
+    // If a return was booked before its payment was reported, an early Rooftally release stored a bank result for that
+    // return when the payment arrived. The return then needs no reconstructed bank result.
     const hasCopy =
       isReturn &&
       bankResults.some(

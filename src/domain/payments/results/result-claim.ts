@@ -38,9 +38,15 @@ export interface ResultRow {
   readonly voucherNo?: string | null;
   /** Set if the import has a question about the row that nobody has answered (IMP-7). */
   readonly doubt?: RowRefusal;
-  /** A person has answered that the row was paid, whatever its other columns say. */
+  /**
+   * The import asked whether the row was really paid, and a person said yes. A word such as "returned" in a column that
+   * was not read is then ignored.
+   */
   readonly isPaidStated?: boolean;
-  /** The id of the order bill to which the row's payment reference belongs. */
+  /**
+   * The id of the order bill (a bill in a payment order) that was found through the row's payment reference, or through
+   * the transfer that matches the row's account.
+   */
   readonly referredBillId?: string;
   /**
    * A payment reference in the row that no payment list has. If it is in the reference column, `faults` reports it too.
@@ -61,8 +67,8 @@ export interface ResultRow {
    */
   readonly byAccount?: AccountMatch;
   /**
-   * The id of the bank result under which a clerk has already booked this transaction to months, before its payment
-   * reference was known (RES-12).
+   * Set if the same transaction was reported before without a known bill, and a clerk then booked it by hand to months
+   * of a station: the id of that bank result. The row must not book the money again (RES-12).
    */
   readonly assignedAs?: string;
   /** A fault without a column concerns the whole row. */

@@ -38,8 +38,8 @@ export function mayBeOld(
   order: OrderNames & { readonly publishedTime: string },
 ): boolean {
   if (earlierResult === null || row.cells.orderBillId !== null) return false;
-  // A row that names this order is new if the earlier result was in another order. The number cannot tell the versions
-  // of one order apart.
+  // A row that contains this order's number is not old, provided that the bill's earlier result was in another order.
+  // If it was in an earlier version of this order, the order number proves nothing, because all versions share it.
   if (earlierResult.paymentOrderId !== order.paymentOrderId && namesOrder(row, order)) return false;
   const { paidTime } = row.cells;
   const isAfter = (time: string) => paidTime !== null && Date.parse(paidTime) > Date.parse(time);

@@ -1,4 +1,7 @@
-/** Words for payment results that did not fit the books. */
+/**
+ * The English and Chinese labels for the outcomes, statuses and sources of bank results, and for the reasons why a
+ * result could not be booked.
+ */
 import type { Words } from '../../words.ts';
 import type {
   BankResultSource,

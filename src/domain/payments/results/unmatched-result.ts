@@ -34,7 +34,9 @@ export type BankResultDecision = (typeof BANK_RESULT_DECISIONS)[number];
 export const BANK_RESULT_FACTS = ['TRUE', 'FALSE', 'REPEATS', 'OPEN'] as const;
 export type BankResultFact = (typeof BANK_RESULT_FACTS)[number];
 
-/** Why a result did not fit. `unmatched-result-words.ts` explains each. */
+/**
+ * The reasons why a bank result could not be booked automatically. `unmatched-result-words.ts` has a sentence for each.
+ */
 export const MISMATCHES = [
   'ORDER_VOID',
   'OTHER_VERSION',

@@ -184,8 +184,9 @@ export function markOfTitle(title: string, hasResult: boolean): Doubt | null {
 }
 
 /**
- * Reads the reason column of a file of refused rows that is uploaded again. Reasons about cells are ignored, because
- * the cells may have been corrected. But if the reason quotes the original sheet's name or title, that still counts.
+ * The refused rows of an import can be downloaded with a column that says why each was refused, and uploaded again.
+ * This reads that column. A reason about a cell is ignored, because the cell may have been corrected. But if the reason
+ * quotes a title or sheet name of the original file, such as "failed payments", the row still counts as not paid.
  */
 function markOfRefusal(reason: string, hasResult: boolean): Doubt | null {
   return markOfTitle(/(?:of the sheet says |标题写有)“([^”]+)”/u.exec(reason)?.[1] ?? '', hasResult);
