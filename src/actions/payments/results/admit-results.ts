@@ -25,7 +25,11 @@ import { type Requester, requireApproved } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import type { OrderPayment } from './read-payments.ts';
 
-/** The order bill of each result. A reversal names a payment, which names the bill. @throws RefusedError */
+/**
+ * Returns, for each result, the id of the order bill (the bill in this payment order) that it is about. A reversal
+ * gives only the event id of the payment that it cancels, so its bill is that payment's bill.
+ * @throws RefusedError
+ */
 export async function findBillsOfResults(
   tx: Transaction,
   order: OrderRow,
@@ -62,8 +66,8 @@ export function admitResults(
   results: readonly PaymentResult[],
   payments: readonly OrderPayment[],
 ): void {
-  // A payment or failure is accepted only while the published version has locked the bill. A reversal or return may
-  // arrive after the lock was released.
+  // A payment or failure is accepted only while the bill is locked for the order's published version, which means that
+  // this version is to pay it. A reversal or return may also arrive after that lock was released.
   const paidOrFailed = payments.filter((_, at) => ['PAID', 'FAILED'].includes(results[at]!.outcome));
   if (paidOrFailed.length > 0) {
     requirePublishedVersion(version, order);

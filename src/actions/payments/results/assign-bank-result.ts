@@ -2,7 +2,8 @@
  * Books an open bank result to the months that a clerk names, either to all of them or to none (RES-12). Each month
  * gets a new bank result, and the open result becomes a duplicate, so that the money counts once.
  *
- * Protected by: the locks of the versions and orders, and the station's guard.
+ * To keep concurrent changes out, the transaction locks the rows of the payment orders concerned and of their versions.
+ * It also locks the station's guard, the row that is locked so that one transaction at a time changes a station.
  */
 
 import { moneyText, sumOf } from '../../../domain/money.ts';
@@ -34,8 +35,8 @@ import { lockPayments, type OrderPayment } from './read-payments.ts';
 import { subjectOf } from './take-bank-results.ts';
 
 /**
- * A month that was never on a payment list is booked as an earlier payment. That needs an import id, and this one means
- * "no import".
+ * If a month was never on a payment list for the bank, its money is booked like a payment from before Rooftally (an
+ * "earlier payment"). Those normally come from a file import and need its id. This id means "no import".
  */
 const NO_IMPORT = '0';
 
@@ -137,8 +138,9 @@ function isAssignable({ status, outcome, namedAs, orderBillId }: StoredBankResul
 }
 
 /**
- * The order bills to which the result can be booked: those that were on a payment list, oldest first. While all
- * payments are on hold after a restore, a list may be lost, so the order bills that have locked the months count too
+ * Finds the named months' bills in payment orders to which the bank result can be booked: those that were on a payment
+ * list for the bank, oldest first. After a backup is restored, all payments are on hold, and a payment list may have
+ * been lost. During that hold, the bills of the orders that currently lock these months are added, even without a list
  * (HLD-5).
  */
 async function listTakingBills(db: Db, assignment: Assignment): Promise<BillWithOrder[]> {

@@ -11,7 +11,10 @@ import {
 import { listBankResultsBy, type StoredBankResult } from '../../../store/payments/results/bank-results.ts';
 import { wholeEventOf } from './resolve-references.ts';
 
-/** A key that is equal for all shares of one row or event, as long as they have the same status. */
+/**
+ * A key that is equal for all bank results ("shares") into which one file row or API event was divided, one for each
+ * bill of its transfer, as long as they have the same status.
+ */
 export function rowKeyOf(bankResult: StoredBankResult): string {
   const { id, fileDigest, fileRow, eventId, outcome, status, wholeAmount, platformStationId } = bankResult;
   if (wholeAmount === null) return id;

@@ -63,7 +63,10 @@ interface TakingBack {
   readonly time: string | null;
   readonly reason: string | null;
   readonly isReturn: boolean;
-  /** The id of the bank result from which the remainder's event id is built (`restEventId`). */
+  /**
+   * If only part of a payment comes back, the remainder is booked as a new payment. This is the id of the return's bank
+   * result, from which that new payment's event id is built (`restEventId`).
+   */
   readonly restOf?: string | null;
 }
 
@@ -171,8 +174,9 @@ export class BillBooks {
     const last = this.#standing.at(-1);
     if (last === undefined || !takesBack || (!isReturn && bankResult.amount === null))
       return [this.#fail(eventId, { time, reason, isReturn })];
-    // The remainder's event id contains the bank result's id, because release 0.3.0 finds it that way. If the result is
-    // booked a second time, that event id is taken, and a random one is used.
+    // After a partial return, the money that the household keeps is booked as a new payment. Its event id contains the
+    // id of the return's bank result, because release 0.3.0 finds the payment that way. If the return is booked a
+    // second time, that event id is already in use, so a random one is built.
     const isUsed = this.#of.history.payments.some((one) => one.eventId === restEventId(bankResult.id ?? ''));
     const restOf = isUsed ? null : bankResult.id;
     return this.#takeBack(bankResult.amount ?? last.amount, eventId, {
@@ -188,7 +192,10 @@ export class BillBooks {
     return this.#takeBack(paid!, correctionId(), { time: null, reason, isReturn: false }, bookedEventId);
   }
 
-  /** Books a payment again after a clerk has marked its return or reversal as false (RES-10). It releases no lock. */
+  /**
+   * Books a payment again after a clerk has marked its return or reversal as false (RES-10). This does not release the
+   * order's lock on the bill.
+   */
   redoPayment(payment: Omit<Standing, 'eventId'>): Booking {
     return this.#pay({ ...payment, eventId: correctionId() }, false);
   }
@@ -283,8 +290,9 @@ export class BillBooks {
   }
 
   /**
-   * Reverses one payment. This releases no lock, because the payment has already requested the release. A return is
-   * booked as a reversal and a failure with one event id, so the bill is listed among the failed payments (RES-6).
+   * Reverses one payment. This does not release the order's lock on the bill, because booking the payment has already
+   * requested that. A return is booked as a reversal and a failure with one event id, so the bill is listed among the
+   * failed payments (RES-6).
    */
   #reverse(eventId: string, payment: Standing, back: TakingBack): Booking {
     const { ids, empty, paymentOrderVersionId } = this.#entry(eventId);

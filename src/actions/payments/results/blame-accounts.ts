@@ -1,8 +1,10 @@
 /**
- * Puts the payee accounts of failed or returned payments on hold (PYT-7). It holds the version of the account that was
- * saved with the order, which need not be the current version.
+ * Puts the payee's bank account on hold after a failed or returned payment, so that no more money is sent to it
+ * (PYT-7). Each change of an account creates a new version. The hold is for the version that was saved with the payment
+ * order, and is not set if a newer version has replaced that one.
  *
- * Protected by: the guards of the stations. A recorded failure and an order's saved account never change.
+ * Holds are written under the stations' guards, the rows that are locked so that one transaction at a time changes a
+ * station. Failures and the accounts saved with an order are read without a lock, because they are never edited.
  */
 
 import { maskedAccount } from '../../../domain/masked.ts';

@@ -1,6 +1,10 @@
 /**
- * Writes bookings with everything that follows from them (DEC-13): the release of their bill locks, the refresh of
- * their accounts, and the responses for their senders. The caller has locked the versions, orders and guards.
+ * Writes the bookings of payments, failures, returns and reversals, with everything that follows from them (DEC-13). It
+ * requests the release of the order's locks on the bills, has the bills' paid and payable amounts recalculated, and
+ * stores the response for each result's sender.
+ *
+ * The caller must have locked the rows of the payment orders and of their versions. It must also have locked the
+ * stations' guards, the rows that are locked so that one transaction at a time changes a station.
  */
 import { PAYMENT_REASONS } from '../../../domain/payments/results/payment-result.ts';
 import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
@@ -27,8 +31,9 @@ export async function writeBookings(
     kind: 'PAYMENT_RESULT' as const,
     paymentOrderId: of.order.id,
     contentDigest: contentDigest ?? '',
-    // The full response is stored only for an API event, which its sender may repeat. Other bookings store only the
-    // fields that justify the lock release (`release-evidence.ts`).
+    // The full response is stored only for a result that came through the API, because its sender may repeat the
+    // request and must get the same response. For other bookings, only two fields are stored. If an operator later asks
+    // to release the order's lock on the bill, these fields prove that the bill has a result (`release-evidence.ts`).
     answer:
       contentDigest === null
         ? { orderBillId: answer.orderBillId, lockReleaseReason: answer.lockReleaseReason }
@@ -54,8 +59,9 @@ async function writeOfVersion(
     order.id,
     bookings.flatMap(({ payment }) => payment ?? []),
   );
-  // If other transactions are booking this order too, their payments commit in any sequence. The order's paid sum is
-  // then updated later, when the bill locks are released (ORD-1).
+  // The order's stored total of payments remembers the highest payment id that it includes. If other transactions are
+  // booking payments of this order too, a lower id may still commit later and would be missed. The total is then
+  // updated later instead, when the order's locks on the bills are released (ORD-1).
   if (!isOrderShared) await advancePaidSum(tx, order.id);
   await insertFailures(
     tx,
@@ -66,7 +72,8 @@ async function writeOfVersion(
   const reversed = billsOf(bookings.filter(({ payment }) => payment?.reversedEventId != null));
   await markDoubtful(tx, reversed);
   await reduceWriteOffs(tx, reversed);
-  // A failure changes no amount, so only payments and reversals need a refresh.
+  // A failure moves no money, so only bills with a payment or reversal need their paid and payable amounts
+  // recalculated.
   const changed = billsOf(bookings.filter(({ payment }) => payment !== null));
   // If a bill has several bookings, the last one decides the reason of the release, such as paid in full or in part.
   const releasing = [

@@ -149,7 +149,8 @@ function findHoldOffer(readings: readonly Reading[], { answers }: ImportStatemen
 }
 
 /**
- * Marks the row's verdict, so that the preview can list the accounts that the question offers to put on hold (IMP-53).
+ * Marks a failed or returned row as one to which the question "put these payees' accounts on hold?" applies, so that
+ * the import's preview can list these rows (IMP-53).
  */
 function markForHold(verdict: Verdict, { question, failureReason }: HoldOffer): Verdict {
   return { ...verdict, found: { ...verdict.found, failureReason, [holdMarkOf(question.code)]: 'true' } };
@@ -267,8 +268,9 @@ async function judgeRepeated(
 }
 
 /**
- * Puts the rows of one bill in doubt because of each other. If one row is faulty, it could mean anything, so all are in
- * doubt. If one row is pending, it may be a second attempt, so only a payment in full is trusted.
+ * Keeps the file rows about one bill from being booked automatically if another of these rows makes them uncertain. If
+ * one row is unreadable, it could mean anything, so none is trusted. If the bank marks one row as pending, that may be
+ * a second attempt to pay, so only a row that pays the whole bill is trusted.
  */
 export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
   if (rows.length === 1) return [...rows];
@@ -288,7 +290,10 @@ export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
   });
 }
 
-/** @returns the verdict of each reading, by `keyOf` */
+/**
+ * Decides what would become of each reading, which is a file row as read for one bill.
+ * @returns the verdicts, by `keyOf`
+ */
 async function judgeReadings(db: Db, order: PublishedOrder | null, readings: readonly Reading[]) {
   const verdicts = new Map<string, Verdict>();
   const arrivals: (Reading & { readonly bankResult: BankResult })[] = [];

@@ -1,9 +1,12 @@
 /**
- * Applies a clerk's decision to bank results: book, dismiss, undo the booking, or reopen (RES-4, RES-10). For a result
- * with an order bill, the decision is translated into a fact (`RULES`). The results of one bill are decided together or
- * not at all, independently of other bills. After an interruption, the same request can be sent again.
+ * Applies a clerk's decision to bank results: book, dismiss, undo the booking, or reopen (RES-4, RES-10). `RULES`
+ * translates the decision into a "fact" about the result: it is true, false or undecided. The results of one bill are
+ * decided together or not at all, independently of other bills. After an interruption, the same request can be sent
+ * again.
  *
- * Protected by: the locks of the versions and orders, and the stations' guards.
+ * To keep concurrent changes out, each transaction locks the rows of the payment orders concerned and of their
+ * versions. It also locks the stations' guards, the rows that are locked so that one transaction at a time changes a
+ * station.
  */
 import { inSteps } from '../../../domain/in-steps.ts';
 import { findEarlierReturn } from '../../../domain/payments/results/find-original.ts';
@@ -155,8 +158,8 @@ async function factOf(
 }
 
 /**
- * Decides a result that has no order bill: an earlier payment, or a payment whose bill is unknown. Any refusal is
- * thrown before the first write.
+ * Applies a clerk's decision to a bank result that belongs to no bill of a payment order: a payment from before
+ * Rooftally, or a payment whose bill is unknown. Any refusal is thrown before the first write.
  */
 async function decideWithoutBill(
   tx: Transaction,
@@ -189,8 +192,10 @@ const ACTIONS = {
 } as const;
 
 /**
- * Call this after the facts are written. It records them in the audit log, puts outdated payee accounts on hold, and
- * has the affected months checked again.
+ * Call this after a clerk's decisions ("facts") about bank results are written. It records them in the audit log, and
+ * puts a payee's account on hold if a confirmed result shows an account that we do not know. It also marks the months
+ * of dismissed payments, so that later approvers are warned, and checks again whether the amounts that partners propose
+ * to pay for these stations exceed the unpaid rent.
  */
 export async function noteFacts(
   tx: Transaction,

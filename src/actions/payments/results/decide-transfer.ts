@@ -1,9 +1,10 @@
 /**
  * Shows all bank results of a transfer beside the related bank statement lines, and records a clerk's decisions
- * ("facts") about them, either all or none (RES-4). A decision about a file row applies to the row's share in each
- * month.
+ * ("facts") about them, either all or none (RES-4). If the transfer pays several months, one file row is stored as a
+ * bank result for each month, and a decision about the row applies to all of these.
  *
- * Protected by: the locks of the versions and orders, and the stations' guards.
+ * To keep concurrent changes out, the transaction locks the rows of the payment order and of its version. It also locks
+ * the station's guard, the row that is locked so that one transaction at a time changes a station.
  */
 import { lineIdOf, sumKeyOf } from '../../../domain/bank/candidate.ts';
 import { compareIds } from '../../../domain/ids.ts';

@@ -203,8 +203,9 @@ async function checkRows(db: Db, rows: readonly ReadRow[]): Promise<CheckedRow<N
   const verdicts = await judgeEarlierPayments(db, payments);
   const verdictOf = new Map(payments.map((payment, at) => [payment, verdicts[at]!]));
   return rows.map(({ row, mapping, payment, faults }) => {
-    // A row that a person has declared returned is left out. It still counts as a row of its month, so the month's
-    // other row is refused: that may be the very payment that came back.
+    // If the uploader has answered that this row's money came back, the row is not recorded. It still counts among the
+    // file's rows for its station and month. So a second row for that month is refused, because it may be the very
+    // payment that came back.
     const returned = row.doubts?.find(({ answer }) => answer === 'returned');
     if (returned !== undefined)
       return { row, verdict: { outcome: 'UNCHANGED', note: leftOutNote(returned) } };

@@ -1,9 +1,11 @@
 /**
- * Records and reverses payments that were made before Rooftally (PAY-13). The same transaction requests the refresh of
- * months whose bills have been compared. The other months are refreshed anyway when their first bill is compared.
+ * Records and reverses payments that were made before Rooftally (PAY-13). If the partner's bill for the month has
+ * already been compared with ours, the same transaction has its paid and payable amounts recalculated. For other
+ * months, that happens anyway when their first bill is compared.
  *
- * Protected by: the guards of our stations. A submission, a comparison and a change of the station mapping lock them
- * too, so none of these runs at the same time as a payment is recorded.
+ * Each transaction locks the guards of our stations, the rows that are locked so that one transaction at a time changes
+ * a station. Submitting a payment order, comparing bills and changing a station mapping lock the same rows, so none of
+ * these runs while a payment is being recorded.
  */
 
 import { newBankResult, paidToOf } from '../../../domain/payments/results/bank-result.ts';
@@ -109,7 +111,10 @@ export function monthKey(month: Pick<BankResultSubject, 'platformStationId' | 'b
   return `${month.platformStationId}/${month.billYearMonth}`;
 }
 
-/** An earlier payment has no event id. This substitute marks its bank result as booked. */
+/**
+ * A booked bank result stores the event id of its booking. A payment from before Rooftally has no event id, so this
+ * substitute is stored.
+ */
 function earlierEventId(importId: string): string {
   return `earlier-${importId}`;
 }
@@ -150,8 +155,8 @@ interface Command {
 }
 
 /**
- * Books an open bank result as an earlier payment, even if it exceeds the bill. The caller has locked the station's
- * guard.
+ * Books an open bank result as a payment from before Rooftally, even if it exceeds the bill. The caller must have
+ * locked the station against concurrent changes (`lockStations`).
  * @throws RefusedError
  */
 export async function bookEarlierBankResult(
@@ -189,8 +194,8 @@ export async function bookEarlierBankResult(
 }
 
 /**
- * Reverses the earlier payment that this bank result has booked, and dismisses the result. The caller has locked the
- * station's guard.
+ * Reverses the payment from before Rooftally that was booked from this bank result, and dismisses the result. The
+ * caller must have locked the station against concurrent changes (`lockStations`).
  * @throws RefusedError
  */
 export async function takeBackEarlierBankResult(
@@ -223,7 +228,10 @@ async function reverse(tx: Transaction, payment: StoredEarlierPayment, command: 
   await reverseEarlierPayments(tx, [payment], command);
 }
 
-/** The caller has locked the stations' guards, and has checked that none of the months is in a payment order. */
+/**
+ * Reverses payments from before Rooftally, and dismisses their bank results. The caller must have locked the stations
+ * against concurrent changes (`lockStations`), and checked that none of the months is in a payment order.
+ */
 export async function reverseEarlierPayments(
   tx: Transaction,
   payments: readonly StoredEarlierPayment[],

@@ -10,8 +10,9 @@ import type { Findings } from '../../imports/import-kind.ts';
 import { resultRowOf } from './result-columns.ts';
 
 /**
- * Returns no selection of batches if a row shows only three digits of its account. Batches are searched by four digits,
- * so the right batch could be missing.
+ * Returns the numbers of the order's batches of transfers that the file's rows may be about. If a row shows only three
+ * digits of its account, nothing is returned, and the preview offers all batches. The search needs the last four
+ * digits, so it could miss the right batch.
  */
 export async function findFittingBatches(
   db: Db,

@@ -44,8 +44,9 @@ export async function planFacts(
 }
 
 /**
- * Refuses to book a duplicate whose money is already in the books, because a clerk has booked it to months or its bank
- * statement line is matched.
+ * Refuses to book a duplicate bank result whose money is already booked through its original. That is so if a clerk has
+ * divided the result among months by hand (ASSIGNED), or if it came from a bank statement line that has since been
+ * matched with a booking (EXPLAINED).
  */
 async function requireNotCounted(db: Db, { status, mismatch, repeatOfId }: StoredBankResult): Promise<void> {
   if (status !== 'REPEAT' || (mismatch !== 'ASSIGNED' && mismatch !== 'EXPLAINED')) return;
@@ -77,9 +78,10 @@ async function requireNoOtherOrder(db: Db, { bill, order, isLocked, closedBecaus
 }
 
 /**
- * Refuses to confirm more of a batch's payments than the bank statement allows. For example, a batch was debited in
- * full, two of its transfers of 110 are booked as failed, and one credit of 110 names no payee. Only one of the two can
- * then be confirmed as paid.
+ * Refuses to confirm more of a batch's transfers as paid than the bank statement allows. For example, the bank has
+ * debited the batch's whole total, but two of its transfers of 110 yuan are booked as failed. The statement shows one
+ * credit of 110 yuan, without a payee's name. So one of the two transfers really came back, and a clerk can confirm
+ * only one as paid.
  */
 async function requireRoomInSum(
   db: Db,

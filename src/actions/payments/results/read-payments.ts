@@ -1,7 +1,8 @@
 /**
  * Reads all data that is needed to judge the bank results of some order bills, whichever orders they belong to (RES-1).
  *
- * Protected by: the locks of the versions and orders, and the stations' guards, if it is read with `lockPayments`.
+ * `readPayments` takes no locks. A caller that will write uses `lockPayments`, which first locks the payment orders,
+ * their versions and the stations, so that no other transaction changes the bills' results meanwhile.
  */
 import { compareIds } from '../../../domain/ids.ts';
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
@@ -31,7 +32,7 @@ export interface OrderPayment extends Payment {
   readonly bill: BillOfOrder;
   readonly order: OrderRow;
   readonly version: VersionRow;
-  /** The order's version still has its bill lock on this bill. */
+  /** The bill is still locked for this version of the payment order, so no other order can include it. */
   readonly isLocked: boolean;
   readonly isExcluded: boolean;
   /** Other transactions may be booking results of the order too. */
@@ -46,7 +47,10 @@ export async function readPayments(db: Db, orderBillIds: readonly string[]): Pro
 }
 
 /**
- * Locks all versions, then all orders, then the guards, each in ascending order (ENG-17).
+ * Takes the locks that are needed to book results for these order bills, and then reads the bills' data. It locks the
+ * rows of the payment orders' versions, then those of the orders, then the stations' guards (the rows that are locked
+ * so that one transaction at a time changes a station). Each kind is locked in ascending order, to avoid deadlocks
+ * (ENG-17).
  * @param orderIds further orders to lock
  * @param stations further stations whose guards are locked
  * @param isShared takes shared locks on the versions and orders, so that other transactions can book results for other

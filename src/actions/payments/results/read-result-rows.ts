@@ -1,6 +1,6 @@
 /**
- * Finds the bill of each row in a file of payment results, and converts the row into a bank result if it states one
- * (PAY-14 to PAY-16).
+ * Finds the bill of each row in a file of payment results, and converts the row into a bank result if it reports
+ * something that must be stored (PAY-14 to PAY-16).
  */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
@@ -62,10 +62,13 @@ export interface Check extends RowSource {
   readonly file: ResultFile;
   /** The number of another order for which this file was already recorded, if there is one. */
   readonly claimedBy: string | null;
-  /** False if no row names a bill of the order. Such a file is most likely the wrong one. */
+  /** False if no row names a bill of the payment order. Such a file was most likely uploaded by mistake. */
   readonly namesAnyBill: boolean;
   readonly isConfirmed: boolean;
-  /** A person has answered that rows with another household's name belong to their stations (IMP-10). */
+  /**
+   * Some rows may have a household name that differs from ours for the station. True if a person has answered that
+   * these rows belong to their stations all the same (IMP-10).
+   */
   readonly takesOtherHouseholds: boolean;
   /** If set, rows that are dated before their order stay open for a clerk (RES-14). */
   readonly doubtsEarlyDates?: boolean;
@@ -79,7 +82,10 @@ export interface Check extends RowSource {
 
 /** What one file row says about one bill. A row about a transfer gives one reading for each of the transfer's bills. */
 export interface Reading {
-  /** For an unknown payment: the ids of our stations to which it may belong. */
+  /**
+   * If the row's bill is unknown: the ids of our stations to which the payment may belong. They cannot be paid while
+   * the row's bank result is open.
+   */
   readonly holds?: readonly string[];
   readonly fileRow: string;
   readonly orderBillId: string | null;
@@ -95,7 +101,10 @@ export interface Reading {
    * The row names only a station and month, so it is accepted only for the first order for which its file is recorded.
    */
   readonly needsOrder: boolean;
-  /** The row may be an old result, and is believed only because a person has confirmed it. */
+  /**
+   * The row may be the result of an earlier payment of the same bill or amount. It is booked only if the uploader has
+   * confirmed that it belongs to this order.
+   */
   readonly needsConfirmation: boolean;
 }
 
@@ -107,8 +116,9 @@ export async function readRows(
   const resolved = await resolveRows(db, check, group);
   const rows = resolved.map(({ row }) => row);
   const named = await findBillsOfRows(db, check.order, rows);
-  // Earlier results are read only for rows that could be old. A row that names its order bill cannot belong to an
-  // earlier order (PAY-16).
+  // Read the bills' results in all orders, to see whether a row may be an old result (PAY-16). A row with an order bill
+  // id needs no such check, because a bill gets a new id in each order. The exception is a return whose id was only
+  // found through the payee's account.
   const withoutId = named.flatMap(({ bill }, at) =>
     rows[at]!.cells.orderBillId === null || isNamelessReturn(rows[at]!) ? (bill?.partnerBillId ?? []) : [],
   );
@@ -201,8 +211,9 @@ export function readRow(
   ];
   const isOld = isOfVersion && claim.outcome !== 'NONE' && mayBeOld(row, earlier, order);
   const doubts = bill === null ? [] : findDoubts(check, row, written, bill, isOld ? earlier : null);
-  // The bank's file for a new order may still list the return because of which the month was paid again. The uploader's
-  // confirmation does not remove this doubt.
+  // After a return, the bill is paid again with a new order, and the bank's file for that order may still list the old
+  // return. So a return without a payment reference stays open if it is undated, or dated on the day of the bill's
+  // result in the earlier order. The uploader's confirmation that the file's results are new does not change this.
   if (isNamelessReturn(row) && earlier !== null && isSameDay(claim.time, earlier.time))
     doubts.push(['MAY_BE_OLD', why.returnMayBeOld(earlier.orderNo)]);
   // The check for a date before the order is skipped if the row may be an earlier order's result, because that has its

@@ -27,8 +27,8 @@ export async function findOrderOfResults(
   const { rows: values, texts } = table;
   const lines = await listLinesByReference(db, texts.flatMap(findPossibleReferences));
   if (lines.size > 0 || texts.some((text) => findReferences(text).length > 0)) {
-    // Rows with payment references find their own orders. The partner is returned only so that its remembered column
-    // assignments are used.
+    // The file needs no order, because each row's payment reference identifies its own order. The partner is returned
+    // only so that the import can reuse the meanings that people have assigned to the columns of that partner's files.
     const bills = await listOrdersOfBills(
       db,
       [...lines.values()].map(([line]) => line!.orderBillId),

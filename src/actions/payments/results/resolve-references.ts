@@ -98,14 +98,17 @@ function divide(
 }
 
 /**
- * The event id of one bill's share of a result. It uses a hash, because the sender's id may already have the maximum
- * length.
+ * A result for a transfer of several bills is divided into one result for each bill. This builds the event id of one of
+ * these. It contains a hash of the sender's event id, because that id may already have the maximum length.
  */
 function partEventId(eventId: string, at: number): string {
   return `part-${at + 1}-${sha256Hex(eventId).slice(0, 40)}`;
 }
 
-/** A key that is equal for all shares of one divided event. */
+/**
+ * Removes the part's number from an event id made by `partEventId`. The rest is equal for all results into which one
+ * sent result was divided.
+ */
 export function wholeEventOf(eventId: string): string {
   return eventId.replace(/^part-\d+-/, '');
 }

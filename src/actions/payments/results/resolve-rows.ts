@@ -39,7 +39,7 @@ export interface RowSource {
 export interface ResolvedRow {
   readonly fileRow: string;
   readonly row: ResultRow;
-  /** See `BankResult`. */
+  /** A hash of the row's content, by which the row is recognised if it is uploaded again (see `BankResult`). */
   readonly rowDigest: string | null;
 }
 

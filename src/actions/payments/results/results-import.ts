@@ -102,8 +102,8 @@ function toKeep(request: ResultRequest): ResultRequest {
 }
 
 /**
- * Removes the question about holding the account from a row that is already recorded. Such a row writes nothing, so the
- * answer would have no effect (IMP-53).
+ * If a failed row is already recorded, the import does not ask whether to put its payee's account on hold. Such a row
+ * writes nothing, so the answer would have no effect (IMP-53).
  */
 function withoutNeedlessHold(checked: CheckedResult): CheckedResult {
   const { row, question, verdict } = checked;

@@ -1,4 +1,7 @@
-/** Builds the outcome that a file row's receipt shows, from the status that its bank result has got (PAY-10). */
+/**
+ * Builds the outcome that the uploader sees for a file row (booked, unchanged, or refused with a reason) from the
+ * status of the row's bank result (PAY-10).
+ */
 
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import { amount } from '../../../domain/money.ts';

@@ -2,8 +2,8 @@
  * Books the bank results of payment orders. File rows, API requests and manual entries all go through this file. One
  * transaction stores each result with its status, and books the results that fit (RES-1).
  *
- * Protected by: the locks of the versions and orders, and the stations' guards, which the caller has taken with
- * `lockPayments`.
+ * The caller must have called `lockPayments`. It locks the payment orders, their versions and the stations, so that no
+ * other transaction changes the same bills' results meanwhile.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -38,7 +38,10 @@ export interface Arrival {
   /** Null if the payment is unknown. The bank result then has `namedAs` or `reversedEventId`. */
   readonly orderBillId: string | null;
   readonly bankResult: BankResult;
-  /** For an unknown payment: the ids of our stations to which it may belong. The caller has locked their guards. */
+  /**
+   * If the payment's bill is unknown: the ids of our stations to which it may belong. They cannot be paid while its
+   * bank result is open. The caller must have locked these stations against concurrent changes (`lockPayments`).
+   */
   readonly holds?: readonly string[];
 }
 
@@ -49,13 +52,16 @@ export interface Intake {
   readonly requester: Requester;
   /** The reason for the audit log. */
   readonly reason: string | null;
-  /** See `placeBankResults`. */
+  /** The bank results came in an API request that has passed all checks, so each is booked unless it has a `doubt`. */
   readonly isPromised?: boolean;
 }
 
 export interface Taken {
   readonly place: BankResultPlace;
-  /** The booking of this arrival; null if it stays open, is a duplicate, or was stored before. */
+  /**
+   * The booking that this newly received bank result has caused; null if it stays open, is a mere duplicate, or was
+   * stored before.
+   */
   readonly booking: Booking | null;
 }
 
@@ -114,8 +120,9 @@ export async function writePlaces(
 ): Promise<Map<BankResultPlace, Booking>> {
   const planned = await planBookings(tx, groups, writing);
   const bookings = new Map(planned.flatMap(({ ofPlaces }) => [...ofPlaces]));
-  // The statuses are stored before the bookings. Otherwise the refresh would count a payment both as booked and as open
-  // (AMT-4).
+  // The statuses are stored before the bookings, because writing a booking recalculates how much of the station's rent
+  // is unpaid. That calculation counts open payments too, so it would count a payment twice if its bank result were
+  // still open (AMT-4).
   await storePlaces(tx, groups, bookings, writing);
   await writeBookings(
     tx,
@@ -127,8 +134,8 @@ export async function writePlaces(
 }
 
 /**
- * Whether this arrival causes its transaction to be booked now. That can also be a duplicate, if it confirms an
- * original that was in doubt.
+ * Whether this newly received bank result causes its transaction to be booked now. A duplicate can do so too: if the
+ * original stayed open because of a doubt, a faultless duplicate can end that doubt.
  */
 export function isBookedBy(place: BankResultPlace, bankResult: BankResult): boolean {
   const { toBook } = headOf(place);
@@ -146,8 +153,8 @@ function unknownKeyOf({ namedAs, reversedEventId }: BankResult): string {
 }
 
 /**
- * Gives a status to the arrivals whose payment is unknown. Each stays open, unless it duplicates a stored result that
- * identifies the payment in the same way.
+ * Gives a status to the newly received bank results ("arrivals") that match none of our bills. Each stays open for a
+ * clerk, unless it duplicates a stored result that identifies its payment by the same text or event id.
  */
 export async function placeUnknown(db: Db, orderId: string | null, arrivals: readonly Arrival[]) {
   const unknown = arrivals.filter(({ orderBillId }) => orderBillId === null);
@@ -157,8 +164,9 @@ export async function placeUnknown(db: Db, orderId: string | null, arrivals: rea
     ...(await listBankResultsBy(db, 'namedAs', valuesOf('namedAs'))),
     ...(await listBankResultsBy(db, 'reversedEventId', valuesOf('reversedEventId'))),
   ];
-  // A result stored under another order counts only if it has a time or serial number, or comes from the same file.
-  // Otherwise equal rows in two orders may be two payments.
+  // A result that is stored under another payment order can be the original of a duplicate only if it has a time or
+  // serial number, or comes from the same file. Without these, equal rows in the files of two orders may be two
+  // payments.
   const isKnownAnywhere = ({ rowDigest, time, serialNo, fileDigest }: BankResult) =>
     rowDigest !== null && ((time ?? serialNo) !== null || fileDigest === unknown[0]!.bankResult.fileDigest);
   const storedOf = Map.groupBy(

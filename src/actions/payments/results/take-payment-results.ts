@@ -258,7 +258,8 @@ function eventOf(
 }
 
 /**
- * Gives reversals that arrived before their payments the bill of the payment that has now arrived.
+ * A reversal names its payment only by event id, so a reversal that arrived before its payment was stored without a
+ * bill. If that payment is among the new results, this links the stored reversal to the payment's bill.
  * @returns `payments`, read again where a reversal was attached
  */
 async function attachEarlyReversals(

@@ -65,7 +65,10 @@ export async function findFittingStations(
   return new Map(rows.map((row) => [row, [...stationsOf(row)]]));
 }
 
-/** For the arrivals that were matched to a bill: the stored bank results with the same row content (`rowDigest`). */
+/**
+ * For the newly received bank results that were matched to a bill: lists the stored bank results that came from a file
+ * row with the same content (the same `rowDigest`).
+ */
 export function listEqualBankResults(db: Db, arrivals: readonly Arrival[]): Promise<StoredBankResult[]> {
   const digests = arrivals.flatMap(({ orderBillId, bankResult }) =>
     orderBillId === null ? [] : (bankResult.rowDigest ?? []),

@@ -12,8 +12,9 @@ export const unpaidRows: DoubtFinder = async (_store, _partnerOrgId, table) => {
 };
 
 /**
- * Adds the doubts to each row as unanswered questions. It is for a file that is recorded in one request, where nobody
- * can be asked.
+ * Marks each row that is struck through, or that its file shows as unpaid or returned, with an unanswered question, so
+ * that the row is not booked as paid. An import would ask the uploader, but a file that is recorded within one request
+ * gives no chance to ask.
  */
 export function withOpenDoubts<Name extends string>(table: FileTable<Name>): Table<Name> {
   return {

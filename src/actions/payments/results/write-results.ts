@@ -31,13 +31,14 @@ export interface ResultRequest extends Omit<Arrival, 'bankResult'> {
   readonly needsOrder: boolean;
   readonly needsConfirmation: boolean;
   /**
-   * In the first row of a bill: the results of the bill's other rows. All are then judged together, even if the import
-   * writes the rows in different steps.
+   * If the file has several rows about one bill, the first of them carries the bank results of the others here. All are
+   * then judged together, even if the import writes the rows in different transactions.
    */
   readonly further: readonly BankResult[];
   /**
-   * The row's outcome in the check. If the row was already stored with its bill's first row, its receipt shows this
-   * outcome instead of "unchanged".
+   * The outcome that the row had when the file was checked. A further row about a bill is stored together with the
+   * bill's first row (see `further`). When its own turn comes, the uploader is shown this outcome instead of
+   * "unchanged".
    */
   readonly expected: RowEnd;
   readonly isFurther: boolean;
@@ -61,7 +62,8 @@ export interface ResultSource {
   /** For the audit log: the uploader's reason for accepting results that may be old. */
   readonly confirmedBecause: string | null;
   /**
-   * The questions about putting failed rows' payee accounts on hold that the uploader has answered with "hold" (PYT-7).
+   * The import asks whether to put the payees' accounts of failed or returned rows on hold. These are the questions
+   * that the uploader has answered with "hold" (PYT-7).
    */
   readonly holds?: readonly Question[];
   /** The rows belong to a subtask, so other workers are writing other rows of the file at the same time. */
@@ -69,9 +71,10 @@ export interface ResultSource {
 }
 
 /**
- * Says which rows must be written by the same subtask: rows about the same station, and rows with the same content. A
- * row is also tied to the stations that have a stored result with its content, because writing the row may close that
- * result (TRF-8). All rows of unknown payments stay together.
+ * A large import is divided into subtasks that run in parallel. This gives each row keys ("ties"), and rows that share
+ * a key are written by the same subtask: rows about the same station, and rows with the same content. A row also gets
+ * the keys of the stations that have a stored bank result with its content, because writing the row may turn that
+ * result into a duplicate (TRF-8). All rows whose bill is unknown share one key.
  */
 export async function tiesOfResults(db: Db, rows: readonly ResultRequest[]): Promise<Ties[]> {
   const ofRows = rows.map(arrivalsOf);
@@ -122,8 +125,9 @@ async function writeOfBills(
     ids,
     paymentOrderId === null ? [] : [paymentOrderId],
     suspectedStations,
-    // Subtasks share the order's lock, unless a row is an unknown payment. Such a row has no station guard, so only an
-    // exclusive lock on the order keeps two equal rows from both being stored as new.
+    // The parallel subtasks of an import take only a shared lock on the order, because the locks on the bills' stations
+    // keep them apart. A row whose bill is unknown has no such station. So only an exclusive lock on the order keeps
+    // two equal rows of that kind from both being stored as new.
     source.isPart && (paymentOrderId === null || requests.every(({ orderBillId }) => orderBillId !== null)),
   );
   const owner = await findOrderOfFile(tx, source.fileDigest);
