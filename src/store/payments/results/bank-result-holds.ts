@@ -26,7 +26,11 @@ export async function listPayeesEndingIn(
   );
 }
 
-/** The caller holds the guards of the stations. */
+/**
+ * Stores the stations to which a payment with an unknown bill may belong. They cannot be paid while its bank result
+ * (`reportId`) is open. The caller must have locked the stations' guards, the rows that are locked so that one
+ * transaction at a time changes a station.
+ */
 export async function insertHolds(db: Db, reportId: string, stationIds: readonly string[]): Promise<void> {
   const rows = stationIds.map((platformStationId) => ({ platformStationId, reportId }));
   if (rows.length > 0)

@@ -1,6 +1,9 @@
 /**
- * Stores bank results and changes their status (RES-1). For every write, the caller must have locked the guard of the
- * result's station, or the row of its order if the result has no station.
+ * Stores and reads bank results, and changes their status: open, booked, duplicate or dismissed (RES-1).
+ *
+ * Before any write, the caller must lock the guard of the result's station, the row that is locked so that one
+ * transaction at a time changes a station. For a result without a station, it must lock the row of the result's payment
+ * order instead.
  */
 import type { PlacedBankResult } from '../../../domain/payments/results/bank-result.ts';
 import type { Db } from '../../db.ts';

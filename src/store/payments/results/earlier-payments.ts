@@ -36,7 +36,11 @@ const mapping = outerAlias(StationMappingTable, 'm');
 const IS_ASKED_DIFFERENCE = sql`${difference.partnerOrgId} = ${ASKED.partner}
   AND ${difference.stationId} = ${ASKED.station} AND ${difference.shareMonth} = ${ASKED.month}`;
 
-/** The state of each month, in the same order. It stays true only while the guards of the stations are locked. */
+/**
+ * Reads each month's paid amounts, bill amount and locking payment order, in the order of `months`. The values stay
+ * true only while the caller has locked the stations' guards, the rows that are locked so that one transaction at a
+ * time changes a station.
+ */
 export async function listMonthStates(db: Db, months: readonly PartnerMonth[]): Promise<MonthState[]> {
   if (months.length === 0) return [];
   const { partner, station, month } = ASKED;
@@ -72,7 +76,10 @@ export function listBillsOfMonths(db: Db, months: readonly PartnerMonth[]) {
   );
 }
 
-/** The caller must hold the guards of the platform stations. */
+/**
+ * The caller must have locked the stations' guards, the rows that are locked so that one transaction at a time changes
+ * a station.
+ */
 export async function insertEarlierPayments(
   db: Db,
   payments: readonly Omit<NewEarlierPayment, 'partnerStationNo'>[],
@@ -96,7 +103,10 @@ export async function insertEarlierPayments(
   await db.changeExactly(rows.length, 'writing earlier payments', insertInto(EarlierPayment, rows));
 }
 
-/** The caller must hold the guard of the platform station. */
+/**
+ * The caller must have locked the station's guard, the row that is locked so that one transaction at a time changes a
+ * station.
+ */
 export async function markReversed(
   db: Db,
   id: string,

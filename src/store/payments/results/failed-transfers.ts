@@ -24,8 +24,10 @@ const last = alias(PaymentFailure, 'last_failure');
 const BILLS_AT_ONCE = 2_000;
 
 /**
- * The amount to show for a failed bill. If the partner now pays its households itself, nothing is payable, so the
- * outstanding amount is used and the transfer stays listed (FLW-2).
+ * The amount to show for a bill whose payment failed. Normally this is the amount that we may pay now
+ * (`currentPayable`). If the partner has since begun to pay its households itself, the bill has the status
+ * NOT_APPLICABLE and that amount is 0. The bill's amount due less its paid amount is then shown instead, so that the
+ * failed transfer stays on the list (FLW-2).
  */
 const UNPAID = sql`IF(${is(bill.paymentStatus, 'NOT_APPLICABLE')}, ${outstandingOf(bill)}, ${bill.currentPayable})`;
 
@@ -37,8 +39,10 @@ export interface FailedTransferFilter {
 type OwnerSum = Awaited<ReturnType<typeof sumByOwner>>[number];
 
 /**
- * Returns one page, sorted by the id of each row's newest failed bill. That id is also the cursor. A row's own `id` is
- * that of its newest failed order bill, and the row shows that order bill's failure.
+ * Returns one page of the list, which has a row for each partner, station and owner with failed payments. The rows are
+ * sorted by the highest id among their failed partner bills, descending, and that id is also the cursor. A row's own
+ * `id` is different: it is the id of its newest failed order bill (a bill in one payment order), whose failure the row
+ * shows.
  */
 export async function listFailedTransfers(db: Db, filter: FailedTransferFilter, page: IdPageRequest) {
   const found = await findOwners(db, filter, page);

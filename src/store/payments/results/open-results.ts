@@ -21,8 +21,8 @@ export function countHolds(station: Statement | string): Statement {
 
 /**
  * Whether this month of our station has an open bank result, through any partner. The answer cannot change while the
- * station's guard is locked. It uses COUNT because MySQL may turn EXISTS into a semi-join; a count is always one index
- * look-up for each bill.
+ * caller has locked the station's guard, the row that is locked so that one transaction at a time changes a station. It
+ * uses COUNT because MySQL may turn EXISTS into a semi-join; a count is always one index look-up for each bill.
  */
 export function hasOpenResult({ station, month }: Pick<BillColumns, 'station' | 'month'>): Statement {
   return sql`(${countHolds(station)} + (SELECT COUNT(*) FROM ${openResult.by('idx_unmatched_month')}

@@ -57,9 +57,12 @@ export function paidForMonth(columns: BillColumns): Statement {
 }
 
 /**
- * The amount that was paid for the month through other partners (PAY-8). Their payments are found by the paid order
- * bills, so later changes of the station mapping do not matter. It includes their proposals of other months that are
- * allocated to this month.
+ * The amount that was paid for this station and month through partners other than the given one (PAY-8). Payments of
+ * orders are looked up by the station and month stored in the order's bills, so it does not matter if a partner's
+ * station number is later mapped to another station.
+ *
+ * The amount also includes other partners' money that covers this month's rent through a bill of another month. For
+ * example, if a September bill pays 300 yuan for July to September, 100 yuan count for July.
  */
 export function paidToOthers(columns: Omit<BillColumns, 'bill'>): Statement {
   return sql`(COALESCE((SELECT SUM(${payment.amount})
@@ -109,7 +112,10 @@ export function paidEarlier(columns: Omit<BillColumns, 'bill'>, partnerCompariso
        AND ${earlier.partnerOrgId} ${verbatim(partnerComparison)} ${columns.partner}), 0)`;
 }
 
-/** A month of a platform station, with the partner's bill if there is one. */
+/**
+ * Identifies one month of one of our stations with one partner. `partnerBillId` is that partner's bill for the month,
+ * if there is one.
+ */
 export interface PartnerMonth {
   readonly partnerOrgId: string;
   readonly platformStationId: string;
@@ -127,7 +133,10 @@ export function monthOfDifference(difference: {
   return { partnerOrgId, platformStationId: stationId, billYearMonth: shareMonth, partnerBillId };
 }
 
-/** The columns of `askedMonths`. `asked.position` counts its rows from 1. */
+/**
+ * The columns of the SQL table `asked`, which `askedMonths` builds from a list of months. A further column,
+ * `asked.position`, numbers the list's entries from 1.
+ */
 export const ASKED: BillColumns = {
   partner: sql`asked.partnerOrgId`,
   station: sql`asked.platformStationId`,
@@ -151,7 +160,10 @@ export function askedMonths(months: readonly PartnerMonth[]): Statement {
 
 const PAID_FOR_ASKED = paidForMonth(ASKED);
 
-/** The paid amount of each month, in the same order. Every push calls this, so it is a single statement. */
+/**
+ * The paid amount of each month, in the same order. This runs whenever a partner sends bills, so it uses a single SQL
+ * statement.
+ */
 export async function listPaidAmounts(db: Db, months: readonly PartnerMonth[]): Promise<string[]> {
   if (months.length === 0) return [];
   const rows = await db.many(

@@ -25,7 +25,10 @@ export async function listEvents(db: Db, ids: readonly string[]): Promise<Map<st
   return new Map(rows.map((row) => [row.eventId, row]));
 }
 
-/** Returns false if one of the events was stored for another order in the meantime. */
+/**
+ * Stores the events. Returns false, and stores none of them, if one of their ids is already in use, for example because
+ * a request for another payment order has just stored it.
+ */
 export async function insertEventsIfNew(db: Db, events: readonly EventRow[]): Promise<boolean> {
   if (events.length === 0) return true;
   const isDuplicate = await hitsUniqueKey(() =>

@@ -105,7 +105,10 @@ function indexFor({ statuses, onlyUnmatched, paymentOrderId }: BankResultFilter)
   return statuses === null ? unmatched.by('PRIMARY') : unmatched.by('idx_unmatched_status');
 }
 
-/** The result was reported for another order, and this order's published version has the same station and month. */
+/**
+ * The SQL condition that a bank result does not belong to the given payment order, but is about a station and month
+ * that this order's published version contains.
+ */
 function isForMonthOf(orderId: string): Statement {
   return sql`NOT (${unmatched.paymentOrderId} <=> ${orderId}) AND (SELECT COUNT(*) FROM ${order}
       STRAIGHT_JOIN ${version.by('uk_order_version')}
