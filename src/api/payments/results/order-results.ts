@@ -149,7 +149,10 @@ const resultSchema = z
   });
 
 export const paymentResultsBody = z.strictObject({
-  /** The version that holds the locks of these bills now. */
+  /**
+   * The version of the payment order for which these bills are now locked. Each revision of an order creates a new
+   * version.
+   */
   paymentOrderVersionId: fields.id,
   results: z
     .array(resultSchema)
