@@ -10,7 +10,8 @@ import { useTexts } from '../../texts/language.ts';
 export function BankResultsOfMonth({ station, month }: { station: StationMonths['station']; month: string }) {
   const { bankResults: words } = useTexts();
   const navigate = useNavigate();
-  // The list can filter by station only through a station selection, so one is saved first.
+  // The list of bank results can filter by station only through a "station selection", a saved list of station numbers.
+  // So a selection with this one station is saved first.
   const select = useMutation({
     ...createStationSelectionMutation(),
     onSuccess: ({ stationSelection }) =>

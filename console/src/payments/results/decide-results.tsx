@@ -1,4 +1,7 @@
-/** The dialogs that book or dismiss unmatched results, and the notice that says what became of them. */
+/**
+ * The dialogs in which a clerk books or dismisses open bank results, and the notice that says how many were decided and
+ * why the others were refused.
+ */
 import { Alert, Flex } from 'antd';
 import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
 import {
