@@ -3,8 +3,8 @@ import { useMutation } from '@tanstack/react-query';
 import { App } from 'antd';
 import type { LateFile } from '../../../src/domain/no-answer.ts';
 import { fetchPatiently, useProgress } from '../api/late-answers.ts';
+import { saveFile } from '../api/save-file.ts';
 import { ExportButtons, type ExportedList } from '../parts/export-buttons.tsx';
-import { save } from '../payments/lists/download-bank-files.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export function CalculatedExport({ list, filters }: ExportedList) {
@@ -14,7 +14,7 @@ export function CalculatedExport({ list, filters }: ExportedList) {
   const download = useMutation({
     mutationFn: async (address: string) => {
       const response = await fetchFile(address);
-      save({ data: await response.blob(), response });
+      saveFile({ data: await response.blob(), response });
     },
     onError: () => message.error(words.exportFailed),
   });

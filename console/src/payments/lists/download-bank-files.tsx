@@ -1,15 +1,15 @@
 /** Downloads bank files and payment lists. The server decides whether to warn, because another cashier may have been quicker (TRF-3). */
+
 import { DownloadOutlined } from '@ant-design/icons';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { App, Button, type ButtonProps } from 'antd';
 import { downloadBankFiles, downloadPaymentList } from '../../api/client.ts';
 import { RefusedError } from '../../api/refused-error.ts';
+import { saveFile } from '../../api/save-file.ts';
 import { useMayDo } from '../../parts/missing-roles.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useTexts } from '../../texts/language.ts';
 
-/** A browser reads the file some time after the click. */
-const KEEP_FILE_MS = 60_000;
 const WARNINGS = ['MAY_BE_AT_BANK', 'PAYMENT_STOPPED', 'BILLS_BLOCKED'];
 
 type Again = 'true' | 'false';
@@ -49,7 +49,7 @@ export function DownloadButton({ label, get, ...button }: FileProps) {
   const { modal } = App.useApp();
   const queries = useQueryClient();
   const download = useMutation({
-    mutationFn: (again: Again) => get(again).then(save),
+    mutationFn: (again: Again) => get(again).then(saveFile),
     onError(error) {
       if (error instanceof RefusedError && WARNINGS.includes(error.code))
         modal.confirm({
@@ -75,14 +75,4 @@ export function DownloadButton({ label, get, ...button }: FileProps) {
       {label}
     </Button>
   );
-}
-
-export function save({ data, response }: { data: unknown; response: Response }): void {
-  const disposition = response.headers.get('Content-Disposition') ?? '';
-  const [, plain = '', encoded] = /filename="(.*?)"(?:; filename\*=UTF-8''(.*))?/.exec(disposition) ?? [];
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(data as Blob);
-  link.download = encoded === undefined ? plain : decodeURIComponent(encoded);
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), KEEP_FILE_MS);
 }

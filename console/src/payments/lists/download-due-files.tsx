@@ -21,6 +21,7 @@ import {
   showDueBankFiles,
   showDueBankFilesOptions,
 } from '../../api/client.ts';
+import { saveFile } from '../../api/save-file.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
@@ -30,7 +31,7 @@ import { WithRole } from '../../parts/missing-roles.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { BankTemplateButton } from './bank-template.tsx';
-import { AS_FILE, DownloadBankFiles, DownloadButton, DownloadList, save } from './download-bank-files.tsx';
+import { AS_FILE, DownloadBankFiles, DownloadButton, DownloadList } from './download-bank-files.tsx';
 import { LeftOutBills, listPreviewOptions } from './list-preview.tsx';
 import { ListProgress, makeWholeList } from './payment-list.tsx';
 
@@ -133,7 +134,7 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
       setNotes(found);
       setAsked(wanted);
       if (wanted.length === 0) return;
-      save(await getZip(wanted, 'false'));
+      saveFile(await getZip(wanted, 'false'));
       message.success(words.saved(formats.count(wanted.length), formats.money(amountOf(wanted))));
       if (found.length === 0 && wanted.length === due.length) close();
     },
