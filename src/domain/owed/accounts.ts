@@ -87,7 +87,8 @@ export interface Found extends OwnedAmount, Pick<OpenItem, 'reason' | 'paymentId
    */
   readonly followsPayment?: boolean;
   /**
-   * Set if the item represents a shortfall (see `shortfall.ts`). The item is then aged from the shortfall's beginning.
+   * Set if the item is rent with which the partner fell behind some bills ago, and which it has not made up for since
+   * (a shortfall, see `shortfall.ts`). The item's age then counts from when the first missed rent was due.
    */
   readonly shortfall?: Shortfall;
 }
@@ -184,14 +185,16 @@ function listOwed(books: RoofBooks, rent: CoveredRent): Found[] {
 export function reasonOfUncovered(books: RoofBooks, rent: CoveredRent): OwedReason {
   if (rent.kind !== 'PLAIN') return rent.kind === 'FROZEN' ? 'FROZEN' : 'NOT_PROPOSED';
   if (billOf(books, rent) === undefined) return 'NO_BILL';
-  // A rent-based bill that awaits verification may ask for less than our rent. The missing amount awaits the
-  // verification too, because the clerk may accept the lower rent.
+  // The partner's bill may ask for less than our own bill, say 80 instead of 100. If the bill is rent-based (it pays
+  // its own month's rent) and no clerk has verified it yet, the missing 20 are TO_CHECK like the other 80. The clerk
+  // may still accept 80 as the month's rent, and the 20 are then not owed at all.
   return awaitsVerdict(books, rent) ? 'TO_CHECK' : 'NOT_PROPOSED';
 }
 
 /**
- * The open item that remains although the rent is allocated: the rent went to another owner, is in a payment order, or
- * is in an unpaid bill. Returns no item if a payment, a debt or a waiver has settled the rent.
+ * Rent can be allocated to a payment or bill, and still be owed to the owner who earned it. This returns the reason
+ * why: the money went to another owner, the payment is ordered or reported but not booked yet, or the bill is unpaid.
+ * Returns an empty list if the rent is settled: it was paid to its owner, set against that owner's debt, or waived.
  */
 function owedDespite({
   source,
@@ -211,8 +214,12 @@ function owedDespite({
 }
 
 /**
- * When a station passes to a new partner, the new partner takes over the earlier partners' rent that no bill asks for,
- * up to the opening balance of its station mapping. This function moves those open items to the new partner (OWE-1).
+ * When a station passes to a new partner, the earlier partners may leave unpaid rent that none of their bills asks for.
+ * The new partner's station mapping (its link to our station) states in its opening balance how much unpaid rent that
+ * partner takes over. This function moves open items up to that amount to the new partner (OWE-1).
+ *
+ * For example, the old partner left 300 yuan unpaid, and the opening balance is 200. Then 200 become rent that the new
+ * partner has not proposed yet, and 100 stay with the old partner.
  */
 function takeOver(books: RoofBooks, { months, rents }: Coverage, owed: readonly Found[]): Found[] {
   let openItems = [...owed];
@@ -259,8 +266,10 @@ function listDebts(books: RoofBooks, { rents, sources }: Coverage): Found[] {
   const tooMuch = sources.flatMap((source) => {
     const { kind, bill, left } = source;
     if (!isOwnersDebt(source)) return [];
-    // Only a payment to the bill's payee can count as an overpaid bill, because a bill's refund comes from that payee.
-    // Money that a decision has moved to another owner (SETTLED) is PAID_TOO_MUCH instead.
+    // The owner has received money that pays no rent. It is BILL_OVERPAID as far as its bill was paid above the amount
+    // due, and PAID_TOO_MUCH beyond that. BILL_OVERPAID also requires that this owner is the person who was paid for
+    // the bill, because the bill's refund comes from that person. So money that clerks have since moved to another
+    // owner's account (the decision SETTLED) is always PAID_TOO_MUCH.
     const isPayees = books.payments.some(({ id }) => id === source.id);
     const overpaid = kind === 'PAID' && isPayees && bill ? overpaidOf(books, bill) : NOTHING;
     const before = explained.get(bill) ?? NOTHING;
@@ -320,8 +329,12 @@ function listAdvances(books: RoofBooks): Found[] {
 }
 
 /**
- * Gives small differences the reason ROUNDING. For each owner and partner, unproposed rent is added up from the oldest
- * item on, and so are debts. Items count as rounding while that sum is within the partner's rounding allowance.
+ * Gives small amounts the reason ROUNDING, so that they need no action. Each partner has a rounding allowance: the
+ * total by which an owner may be underpaid or overpaid.
+ *
+ * For each owner and partner, the NOT_PROPOSED items are added up from the oldest on, and separately the PAID_TOO_MUCH
+ * items. An item is rounding while that sum is within the allowance. With an allowance of 1 yuan and three months that
+ * each lack 0.40, the first two items are ROUNDING and the third is not.
  */
 function markRounding(books: RoofBooks, found: readonly Found[]): Found[] {
   const sums = new Map<string, Amount>();
@@ -354,8 +367,9 @@ function joinEqual(found: readonly Found[]): Found[] {
 }
 
 /**
- * If a partner's shortfall needs a clerk's action, marks the owner's oldest unproposed or unbilled items, up to the
- * shortfall's amount. The marked items appear in the inbox (OWE-12).
+ * A shortfall is due rent that a partner has failed to ask for. If the partner's later bills have not made up for it
+ * (`findOpenShortfall`), a clerk must act. This function then marks the owner's oldest NOT_PROPOSED and NO_BILL items
+ * until they add up to the shortfall, so that those items appear in the clerks' inbox (OWE-12).
  */
 function markShortfalls(books: RoofBooks, { rents }: Coverage, found: readonly Found[]): Found[] {
   const keyOf = (one: Found) => `${one.ownerId} ${one.partnerOrgId}`;
@@ -379,8 +393,10 @@ function toOpenItem(books: RoofBooks, found: Found): OpenItem[] {
   const ownDueMonth = found.amount.isNegative() ? month : (dueMonthOf(cycle, month) ?? month);
   const dueMonth = earlierMonth(ownDueMonth, shortfall?.dueMonth ?? ownDueMonth);
   const from = shortfall === undefined ? workMonthOf(books, found, dueMonth) : dueMonth;
-  // With each new bill, a shortfall passes to a later month's rent. So a postponement (WAIT) applies to the item if it
-  // was given for any month since the shortfall began.
+  // A clerk can postpone an open item (the decision WAIT), and that decision names the item's month. But if the partner
+  // has skipped a month's rent (a shortfall), each later payment pays the oldest rent, so the unpaid item moves on:
+  // from April to May, then to June. A postponement of any month since the shortfall began therefore still applies to
+  // it.
   const isMeant = (item: DecidedItem) =>
     item.reason === reason &&
     item.month <= month &&

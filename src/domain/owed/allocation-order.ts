@@ -15,8 +15,9 @@ export const frozenFirst = first<Rent>(({ kind }) => kind === 'FROZEN');
 export const frozenLast = last<Rent>(({ kind }) => kind === 'FROZEN');
 
 /**
- * Sorts the sources into the order of allocation: negative opening balances first, and then the others by month.
- * Waivers are left out, because they are allocated separately.
+ * Sorts the sources (payments, ordered amounts, debts and unpaid bills) into the order in which they are allocated to
+ * rent. Debts that an owner had at the start (negative opening balances) come first, and then all other sources by
+ * their month. Waivers of rent are left out, because `cover.ts` allocates them before everything else.
  */
 export function sortByTurn(sources: readonly CoverSource[], limits: OtherOwnerLimits): CoverSource[] {
   const paidToFormerOwnerFirst = first<CoverSource>((source) => limits.isMisdirected(source));

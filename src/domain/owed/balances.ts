@@ -26,7 +26,10 @@ export const DUES = ['NOW', 'NEXT_MONTH', 'LATER'] as const;
 export type Age = (typeof AGES)[number];
 export type Due = (typeof DUES)[number];
 
-/** Each due month is in one of these bands, the latest first. */
+/**
+ * The groups ("bands") into which open items are sorted by the month in which they fall due, from the furthest future
+ * to the longest overdue. Each item is in exactly one band.
+ */
 export const BANDS = ['LATER', 'NEXT_MONTH', ...AGES] as const;
 export type Band = (typeof BANDS)[number];
 

@@ -1,4 +1,7 @@
-/** Reconciles the closing balance of the current monthly statement with the total of the owners' balances (STM-10). */
+/**
+ * Explains why two totals of what we owe differ. The monthly statement counts only what verified bills ask for, whereas
+ * the owners' accounts count all rent that the owners have earned (STM-10).
+ */
 import { amount, moneyText, sumOf } from '../money.ts';
 import type { Figures } from '../statements/figures.ts';
 import { type OwedReason, REASONS_OF_RENT } from './owed-words.ts';
@@ -13,10 +16,15 @@ export interface AccountSums {
 }
 
 /**
- * Returns the terms of this equation: closing − frozen + overpaid − beyond + otherRent − debts = balances.
+ * Returns the steps that lead from the monthly statement's closing balance to the total of the owners' balances:
  *
- * `beyond` is the amount that verified bills ask for beyond the rent owed. `otherRent` is owed rent that no verified
- * bill asks for.
+ * closing − frozen + overpaid − beyond + otherRent − debts = balances
+ *
+ * - `closing − frozen + overpaid` is what verified bills still ask for. The closing balance includes frozen amounts,
+ *   which must not be paid yet, and was lowered by overpayments, so both are taken out again.
+ * - `beyond` is what those bills ask for above the rent owed: 30 if a bill asks for 130 yuan for a rent of 100.
+ * - `otherRent` is rent that we owe, but that no verified bill asks for.
+ * - `debts` is money that owners owe us.
  */
 export function bridgeOf(
   { closing, frozen, overpaid }: Pick<Figures, 'closing' | 'frozen' | 'overpaid'>,

@@ -27,17 +27,21 @@ export function canCarry({
 }
 
 /**
- * Whether all months must be read because the partner pays its households itself, and we have made a payment too. The
- * carried totals omit such a partner's unpaid rent, so our payment of that rent would look like the owner's debt.
+ * Whether the station's old months must be read one by one, and cannot be replaced by stored totals. That is so if the
+ * partner pays its households itself, and we have nevertheless made a payment for the station. Unpaid rent under such a
+ * partner is not ours to pay, so the stored totals leave it out. If our payment was for that rent, it would find no
+ * rent in the totals, and would look like money that the owner owes us.
  */
 export function needsAllMonths({ mappings, payments, carried }: RoofBooks): boolean {
   return mappings[0]!.paysItself && (payments.length > 0 || carried?.lastPayment != null);
 }
 
 /**
- * Carries forward as many months as possible: those before the first open item and the first unfinished bill.
- * @returns the new totals; the stored totals if no further month can be carried; null if the station cannot carry
- *   months
+ * Replaces as many of the oldest months as possible by their totals ("carries them forward"). It stops before the first
+ * month that has an open item other than rounding or an advance. If we pay this partner's households, it also stops
+ * before the first bill that is in a payment order, has an amount left to pay, or is neither verified nor paid.
+ * @returns the new totals; the stored totals if no further month can be added to them; null if this station must always
+ *   be read in full
  */
 export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carried | null {
   if (!canCarry(books) || needsAllMonths(books) || accounts.length > 1) return null;
@@ -52,14 +56,16 @@ export function carryMonths(books: RoofBooks, { accounts }: RoofAccounts): Carri
   if (last === undefined) return books.carried;
   const toMonth = last.month;
   const old = withMonths(books, (month) => month <= toMonth);
-  // An offset in a later month may have taken its money from one of the old months, so these must still be read.
+  // An offset moves money that was overpaid for one month to another month. If a later month has received such money,
+  // it may come from one of the old months, so their payments must still be read.
   if (books.payments.some((one) => isOffset(one) && one.month > toMonth)) return books.carried;
   const {
     accounts: [account],
     months,
   } = calculateAccounts(old);
-  // A frozen amount is allocated last, so a payment of an old month may belong to a later month's rent instead. Months
-  // with a frozen amount are therefore not carried.
+  // A frozen amount is rent that must not be paid yet, so payments go to all other rent first. A payment that seems to
+  // settle frozen rent when only the old months are read may therefore really pay a later month. So no further months
+  // are replaced by totals if one of them has a frozen amount.
   if (months.some(({ freeze }) => !amount(freeze).isZero())) return books.carried;
   const isEven = account!.openItems.every(({ reason }) => reason === 'ROUNDING' || reason === 'ADVANCE');
   if (!isEven || old.payments.some(({ state }) => state !== 'PAID')) return books.carried;

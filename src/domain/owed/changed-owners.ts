@@ -13,8 +13,10 @@ export function paidToOtherOwnerWith(books: RoofBooks, periods: Periods): string
   const changes = changesOf(periods).map((one) => ({ ...one, id: one.id ?? 'new', formerName: one.former }));
   const owners = ownersOf(changes, periods.at(-1)!.value);
   const payments = books.payments.map((one) => {
-    // Saving the change would store each payment's assumed recipients and household name as they are now, so that the
-    // payment does not move to the new owner. The preview does the same in memory (OWE-13).
+    // Some payments do not record who received them, so the owner in the payment's month is assumed. Saving a change of
+    // owners first stores that assumption and the household's name with the payment. Otherwise, recording a sale would
+    // turn money that the seller received into money that the buyer received. The preview does the same in memory
+    // (OWE-13).
     const known = books.owners.filter(({ fromMonth }) => (fromMonth ?? '') <= one.month);
     const isAssumed = one.ownerId === null || one.earlierOwnerIds !== undefined;
     const assumed =

@@ -1,6 +1,10 @@
 /**
- * Finds corrections that a partner may have made inside a later RENT bill (OWE-18). If it omits May and bills 200 for
- * June, accepting June makes June's rent 200, and May stays owed. Only a clerk can tell whether this is the same money.
+ * Finds signs that a partner has corrected an earlier month inside a later bill (OWE-18). This concerns rent-based
+ * bills (payment basis RENT), which pay only their own month.
+ *
+ * For example, the rent is 100 yuan, and the partner sends no bill for May and bills 200 for June. If a clerk accepts
+ * that bill, all 200 count as June's rent, so May's 100 are still owed and could be paid again. Only a clerk can tell
+ * whether June's extra 100 were meant for May.
  */
 
 import type { MonthAmount } from '../ledger/earned-sums.ts';
@@ -26,8 +30,10 @@ export interface BillDifference {
   /** Positive. */
   readonly amount: Amount;
   /**
-   * Whether the difference disappears if the clerk chooses to pay our amount. False if the bill is lower and has a
-   * deduction while our bill states none, because the partner's deduction then still applies (VER-20).
+   * Whether the difference between the partner's bill and ours disappears if the clerk chooses to pay our amount. False
+   * if the partner's bill is the lower one and has a deduction, while our bill states none. The partner's deduction is
+   * then subtracted from our amount too: our rent of 100 yuan with the partner's deduction of 30 still pays 70
+   * (VER-20).
    */
   readonly endsWithOurAmount: boolean;
 }
@@ -64,7 +70,12 @@ export function listLaterDifferences(
     .filter((one) => one.direction === direction);
 }
 
-/** Finds an earlier month's supplementary payment or recovery that has exactly the amount of the difference. */
+/**
+ * Looks for a sign that clerks have already settled the amount by which the partner's bill differs from ours. For a
+ * higher bill, that is an approved supplementary payment for earlier months. For a lower bill, it is an earlier
+ * overpayment that was refunded or offset. The amount must equal the difference exactly.
+ * @returns the months and amounts that were settled; undefined if nothing matches
+ */
 export function findSettled(
   books: RoofBooks,
   difference: BillDifference,

@@ -19,8 +19,12 @@ import {
 } from './roof-books.ts';
 
 /**
- * A bill's outstanding amount is split among several kinds. ORDERED is in a payment order, and REPORTED is in a bank
- * result that waits for a clerk. Of what is left, RAISE comes from an upward adjustment, and the remainder is NOT_ORDERED.
+ * PAID is a booked payment, DEBT is money that the owner owes us, and GIVEN_UP is rent that clerks have waived or
+ * offset. The other four kinds divide the amount that a bill has not been paid yet:
+ * - ORDERED is in a payment order.
+ * - REPORTED is paid according to the bank, but a clerk must still decide whether to book that report.
+ * - RAISE is neither of these, and was added to the bill by clerks (an upward adjustment).
+ * - NOT_ORDERED is the remainder.
  */
 export type SourceKind = RoofPayment['state'] | 'DEBT' | 'GIVEN_UP' | 'NOT_ORDERED' | 'RAISE';
 
@@ -31,7 +35,10 @@ export type SourceKind = RoofPayment['state'] | 'DEBT' | 'GIVEN_UP' | 'NOT_ORDER
 export interface CoverSource extends Omit<OwnedAmount, 'amount'> {
   readonly id: string;
   readonly kind: SourceKind;
-  /** The last month to whose rent the source may normally be allocated. Only a prepayment goes further. */
+  /**
+   * The last month whose rent this amount may normally pay, usually the month of its bill. Only money that is left over
+   * after that month goes to later rent, as a prepayment.
+   */
   readonly reach: string;
   readonly bill: RoofBill | undefined;
   /** The source belongs to a rent-based bill, so it is allocated to the bill's own month. */
@@ -39,8 +46,9 @@ export interface CoverSource extends Omit<OwnedAmount, 'amount'> {
   /** The source is a payment whose recipient is unknown. The owner in the bill's month is assumed. */
   readonly lacksPayee: boolean;
   /**
-   * If the recipient is only assumed: the previous owners. Any amount above the assumed recipient's own rent counts as
-   * paid to them.
+   * Set if nobody recorded who received the payment, so that `ownerId` is an assumption. These are the owners who may
+   * have received some of it instead: any amount above the assumed recipient's own rent counts as paid to them, for
+   * their own earlier months.
    */
   readonly earlierOwnerIds: readonly string[];
   /** For a waiver (GIVEN_UP): the waived rent is the month's frozen amount. */
@@ -50,8 +58,8 @@ export interface CoverSource extends Omit<OwnedAmount, 'amount'> {
   /** The amount that is not allocated yet. It starts negative if more money has come back than was paid. */
   left: Amount;
   /**
-   * Rent of other owners to which this payment may no longer be allocated, because clerks have decided to pay the right
-   * owner (PAY_RIGHT_OWNER).
+   * The months and amounts of another owner's rent that this payment went to by mistake, and that clerks have decided
+   * to pay again, to the right owner (PAY_RIGHT_OWNER). This payment no longer counts as paying that rent.
    */
   released: readonly Pick<DecidedItem, 'month' | 'amount'>[];
 }
@@ -81,8 +89,9 @@ export function listSources(books: RoofBooks, { debts, months }: Earnings): Cove
   }
   for (const { id, state, ownerId, projectCompanyId, ...payment } of books.payments) {
     const one = source(id, state, ownedAmount(books, payment, amount(payment.amount)));
-    // If a rent-based month never had a bill, its rent is unknown. A payment from before Rooftally for that month is
-    // ignored, because it would look like an overpayment.
+    // Ignore an imported payment from before Rooftally if its month is rent-based (paid by the month's own bill), and
+    // neither we nor the partner ever had a bill for that month. The month's rent is then unknown, so the whole payment
+    // would look like an overpayment.
     const hadBill =
       one.bill !== undefined || payment.hasLostOurBill || months.some(({ month }) => month === one.month);
     if (one.isByRent && !hadBill && !id.startsWith('order')) continue;
@@ -143,12 +152,14 @@ function takeFrom(sources: readonly CoverSource[], wanted: Amount): void {
 }
 
 /**
- * Applies one item of a clerks' decision to the payment or debt that the item names.
+ * Clerks decide about open items, and some items name the payment or debt that caused them. This function applies the
+ * decision to that payment or debt. For example, a refund of 50 yuan lowers an overpaid payment by 50.
  *
- * A refund or offset counts in full even if that payment has since shrunk or disappeared, because the owner really has
- * given the money back. A write-off counts only as far as the payment or debt still exists.
- * @param own a source for the decision's owner, with the item's month and amount
- * @returns the sources to add
+ * A refund or offset counts in full even if the payment has since shrunk or disappeared, for example through a bank
+ * return, because the owner really has given the money back. A write-off counts only as far as the payment or debt
+ * still exists.
+ * @param own the item's month and decided amount, as a `CoverSource` of the owner whom the decision is about
+ * @returns new entries for the caller to add to `sources`; existing entries are changed in place
  */
 function applyToPayment(
   sources: readonly CoverSource[],

@@ -63,8 +63,11 @@ type Sources = readonly CoverSource[];
 const NOTHING = amount(null);
 
 /**
- * Allocates a station's sources to its rents. If the first run sets new limits for payments to the wrong owner, it is
- * repeated with those limits. The result then equals that of later calculations, which read the stored limits (OWE-4).
+ * Works out which months' rent each of a station's payments, orders, debts and unpaid bills pays.
+ *
+ * If a payment went to the wrong owner, the first run may find how much of it was another owner's rent. That amount is
+ * stored as an upper limit (`otherOwnerLimits`), and all later calculations apply it. So a run that finds new limits is
+ * repeated with them, to give the same result as those later calculations (OWE-4).
  */
 export function coverRents(books: RoofBooks): Coverage {
   const coverage = coverOnce(books);
@@ -134,8 +137,10 @@ function coverGivenUp({ rents }: Covering, sources: Sources): void {
 
 function coverOwnMonths({ rents, limits }: Covering, sources: Sources): void {
   for (const source of sources.filter((one) => one.isByRent)) {
-    // If a bill was adjusted both downward and upward, the upward amount is kept away from the bill's own month. The
-    // rent that the downward adjustment has freed may be needed to recover a debt.
+    // Clerks may have both lowered this bill to recover a debt, and raised it to pay another month. The raised amount
+    // is set aside here, so that it does not take the rent that is meant for the debt. For example, a bill of 100 yuan
+    // is lowered to 50 and then raised by 30. Its own month gets 50, the other 50 of the rent stay free for the debt,
+    // and the 30 are allocated later.
     const isCutAndRaised = source.bill?.cutTo != null && actsAsProposal(source);
     const forOthers = isCutAndRaised ? lesserOf(source.left, raiseOf(source.bill!)) : NOTHING;
     source.left = source.left.minus(forOthers);
@@ -151,17 +156,21 @@ function coverOldestMonths(covering: Covering, sources: Sources): void {
     if (source.kind === 'RAISE') coverBeforeRaise(source, covering, sources.slice(0, at));
     if (source.kind === 'DEBT' && !isByRent(covering.books, source)) coverTakenOver(covering, source);
     coverInOrder(source, listOldestFirst(source, covering), covering.limits);
-    // This source may have displaced an upward adjustment. The adjustment is allocated again at once, before the next
-    // bill takes the remaining rent.
+    // `raises` are amounts that clerks have added to earlier bills. The payment or debt that was just allocated may
+    // have taken their rent. They get other rent at once, before the next bill can take what remains.
     if (source.kind === 'RAISE') raises.push(source);
     else coverRaises(covering, raises);
   }
 }
 
 /**
- * Before the first source of another partner or project company is allocated, the earlier prepayments are allocated to
- * their later months. Otherwise the next bill would take the rent that a downward adjustment has freed, and the
- * adjusted bill would ask for too much again.
+ * Runs where the allocation passes to another partner or project company, whose first payment or bill is `next`. An
+ * earlier payment of the previous partner or company may have exceeded the rent up to its own month. That surplus now
+ * pays the previous partner's or company's later months in advance.
+ *
+ * If the surplus were allocated only at the end, `next` could take those months first. The surplus would then take the
+ * rent of an unpaid bill, which would ask for too much. Lowering that bill would not help: `next` would also take the
+ * rent that this frees, and the bill would ask for too much again.
  */
 function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): void {
   const rents = covering.rents.filter((rent) => rent.month < next.month && isElsewhere(rent, next));
@@ -172,8 +181,10 @@ function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): v
 }
 
 /**
- * Finishes allocating the earlier sources, including their prepayments, before an upward adjustment is allocated. If
- * the prepayments came last, they could displace the adjustment after later bills had taken all other rent.
+ * Runs before `raise`, an amount that clerks have added to a bill, is allocated to rent. It first lets the `earlier`
+ * payments and bills take all the rent that they will need, including later months that a payment's surplus pays in
+ * advance. Payments have priority over a raise. If their surplus were allocated only at the end, it could take the
+ * raise's rent when later bills had already taken all other rent, and the raise would have nothing left to pay.
  */
 function coverBeforeRaise(raise: CoverSource, covering: Covering, earlier: Sources): void {
   const rents = covering.rents.filter(({ month }) => month <= raise.reach);
@@ -183,8 +194,10 @@ function coverBeforeRaise(raise: CoverSource, covering: Covering, earlier: Sourc
 }
 
 /**
- * Sets a debt against the rent that its partner has taken over from earlier partners, up to the mapping's opening
- * balance. That rent is the partner's oldest, and the proposal check also deducts from it first.
+ * Sets an owner's debt against unpaid rent from the time of the station's earlier partners. The debt's partner has
+ * taken over such rent up to the amount that is recorded as its opening balance, so no more than that is used. This
+ * rent comes first because it is the oldest that the partner has to pay. The check that limits the partner's bills to
+ * the rent earned (`ledger/proposal-check.ts`) also subtracts the debt from that rent first.
  */
 function coverTakenOver({ books, rents }: Covering, debt: CoverSource): void {
   const { partnerOrgId } = debt;
@@ -219,9 +232,13 @@ function earnSecondPayments({ rents }: Covering, sources: Sources): void {
 }
 
 /**
- * Allocates the surplus of payments to the owner's later months with the same partner, as a prepayment. A surplus
- * within the rounding allowance is no prepayment: it only fills up the opening balance or a month that is already
- * partly paid.
+ * If a payment goes to the oldest rent (`actsAsProposal`) and exceeds all unpaid rent up to its bill's month, the
+ * surplus pays the same owner's later months with the same partner in advance. With a rent of 100 yuan from July, a
+ * payment of 250 for July also pays August and half of September.
+ *
+ * If the owner's total surplus is small enough to count as rounding (`allowanceOf`), it does not begin to pay a new
+ * month. It then goes only to unpaid rent from before the first month (OPENING), or to a month that is already partly
+ * paid.
  */
 function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
   for (const source of sources.filter((one) => isMoney(one) && actsAsProposal(one))) {
@@ -240,8 +257,11 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
 }
 
 /**
- * A payment or debt that finds no other rent takes over rent of its owner that was paid to the wrong owner. The wrongly
- * paid money is then unallocated again, and may come earlier in the list, so the list is processed twice.
+ * If an owner's payment or debt finds no other rent, it is allocated to rent of that owner which was paid to someone
+ * else. For example, the seller of a house got the buyer's 100 yuan for August, and the buyer is later paid 100 too.
+ * August then counts as paid by the buyer's payment, and the seller's 100 are unallocated again.
+ *
+ * The freed payment needs another turn, but may come earlier in `sources`. So the list is processed twice.
  */
 function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
   for (const source of [...sources, ...sources]) {
@@ -256,8 +276,9 @@ function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
 }
 
 /**
- * Allocates unpaid proposals again, because payments may have displaced them. A proposal that finds no free rent may
- * take over the rent of an upward adjustment.
+ * Gives unpaid proposals (bills for an amount that the partner proposes) a second turn, because payments may have taken
+ * the rent that they were allocated to. If no rent is free, a proposal may take rent that clerks had planned to pay by
+ * adding an amount to a bill (`takeOverRaises`).
  */
 function coverUnpaidProposals(covering: Covering, sources: Sources): void {
   for (const source of sources) {
@@ -273,7 +294,10 @@ function coverRaises(covering: Covering, sources: Sources): void {
     if (source.kind === 'RAISE' && !source.left.isZero()) cover(source, listOwnersRents(source, covering));
 }
 
-/** Clerks recover a debt by adjusting a RENT bill downward. The debt is allocated to the rent that this frees. */
+/**
+ * Clerks can recover an owner's debt by lowering the amount due of a rent-based bill. If a bill for a rent of 100 yuan
+ * is lowered to 70, no bill asks for the other 30. This function sets the debt against those 30, which settles both.
+ */
 function coverCutRents({ books, rents }: Covering, sources: Sources): void {
   const isCut = (rent: Rent) =>
     rent.kind === 'PLAIN' && billOf(books, rent)?.cutTo != null && isByRent(books, rent);
@@ -286,9 +310,9 @@ function coverCutRents({ books, rents }: Covering, sources: Sources): void {
 }
 
 /**
- * Allocates a source to the given rents: first to those of its own owner, and then to those of other owners. If a
- * booked payment or a debt still has an amount left, it takes over rent from orders and from bank results that are not
- * booked.
+ * Allocates one payment, debt or bill (`source`) to the given rents: first to the rent of the owner whom it belongs to,
+ * and then, if it is paid or ordered money, to other owners' rent. If a booked payment or a debt still has an amount
+ * left, it takes its owner's rent away from payments that are only ordered, or reported by the bank but not booked.
  */
 function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimits): void {
   if (source.left.isZero()) return;
@@ -304,14 +328,17 @@ function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimit
     displace(source, near, UNDER_WAY);
   }
   if (isMoney(source)) {
-    // A payment goes to the rent of its own project company first. This preference does not apply if the payment's own
-    // month has since moved to another company.
+    // If the plant has moved between project companies, a payment goes first to the rent that the paying company owes
+    // (`near`). `moved` is the owner's rent with the same partner that another company owes. If `moved` includes the
+    // month of the payment's own bill, the move was recorded after the payment, and the paying company's rent gets no
+    // preference.
     const moved = own.filter(
       (rent) => rent.partnerOrgId === source.partnerOrgId && isElsewhere(rent, source),
     );
     if (moved.length > 0 && !moved.some(({ month }) => month === source.month)) cover(source, near, roomIn);
-    // `roomIn` leaves out the rent that was paid to another owner, so the payment takes over the rent of unpaid bills
-    // before it takes that rent.
+    // Some of this owner's rent may have been paid to another owner, by a payment that is not allocated yet. `roomIn`
+    // keeps that rent free here, so this payment first uses all other rent, even rent that unpaid bills ask for. Only
+    // the unrestricted call below lets it take the rent that was kept free.
     cover(source, own, roomIn);
   }
   cover(source, own);
@@ -324,8 +351,10 @@ function coverInOrder(source: CoverSource, rents: Rents, limits: OtherOwnerLimit
 }
 
 /**
- * Whether the source is allocated to the oldest rent, as a proposal is. This also applies to the payments and the
- * upward adjustment of an adjusted rent-based bill, for the amount that the bill's own month does not need.
+ * Whether this payment, debt or bill is allocated to its owner's oldest unpaid rent, as a proposal (a bill for an
+ * amount that the partner proposes) is. A rent-based bill normally pays only its own month. But if clerks have added an
+ * amount to it, that amount and the bill's payments also go to the oldest rent, as far as the bill's own month does not
+ * need them.
  */
 function actsAsProposal(source: CoverSource): boolean {
   const { kind, bill } = source;
@@ -340,8 +369,10 @@ function listOwnMonth(source: CoverSource, rents: Rents): Rents {
 }
 
 /**
- * The rents to which the source may be allocated, in its order of preference (`preferredBy`). A debt is not set against
- * the monthly rent of rent-based bills: such a bill is paid in full anyway, so the debt must remain an open item
+ * The rents that this payment, debt or bill may be allocated to, in the order in which it takes them (`preferredBy`).
+ *
+ * An owner's debt is not set against the rent of a month whose bill is rent-based. Such a bill pays its month's rent in
+ * full whatever the owner owes us, so nothing would be recovered, and the debt must stay visible as an open item
  * (OWE-5).
  */
 function listOldestFirst(source: CoverSource, { books, rents }: Covering): Rents {

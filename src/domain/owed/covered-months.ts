@@ -1,6 +1,6 @@
 /**
- * Answers two questions from the allocation: which months a bill pays, and how much of an upward adjustment is still
- * needed.
+ * Answers two questions from the allocation of payments and bills to rent (`cover.ts`). Which months' rent does a bill
+ * pay? And if clerks have added an amount to a bill (an upward adjustment), how much of it is still needed to pay rent?
  */
 import { worthOf } from '../ledger/worth.ts';
 import { amount, moneyText } from '../money.ts';
@@ -10,8 +10,9 @@ import type { PartnerMonth, RoofBooks } from './roof-books.ts';
 import { allowanceOf } from './roof-books.ts';
 
 /**
- * Adds up the rent to which the included sources are allocated, by the rent's month and the source's partner. Sums
- * within the rounding allowance are left out.
+ * Says how much of each month's rent is paid or asked for by the payments and bills ("sources") that `includes`
+ * selects. There is one sum for each month of rent and each partner of those sources. A sum that is small enough to
+ * count as rounding for that partner is left out.
  */
 export function listCoveredMonths(
   books: RoofBooks,
@@ -29,7 +30,10 @@ export function listCoveredMonths(
   });
 }
 
-/** Whether the payment, order or approved raise of any bill is allocated to this month. */
+/**
+ * Whether money is already paid or promised for this month's rent, through the bill of any month. That can be a
+ * payment, an amount in a payment order, or an amount that clerks have added to a bill (an upward adjustment).
+ */
 export function isRentCommitted(books: RoofBooks, month: string): boolean {
   if (month <= (books.carried?.toMonth ?? '')) return true;
   return (
@@ -56,9 +60,10 @@ export function listMonthsOfOtherBills(books: RoofBooks, coverage: Coverage) {
 }
 
 /**
- * Reduces each upward adjustment by the amount for which no unpaid rent remains. The adjustment of a bill in a payment
- * order is not changed (OWE-6).
- * @returns the new `raisedTo` of the bills that change, by their ids; null removes the adjustment
+ * Clerks can add an amount to a bill to pay rent that the partner left out (an upward adjustment). If less rent is
+ * unpaid now, for example because the partner has asked for it after all, the adjustment must shrink: one of 100 yuan
+ * becomes 40 if only 40 are left for it to pay. A bill that is in a payment order is not changed (OWE-6).
+ * @returns by bill id, the new amount due (`raisedTo`) of each bill that changes; null removes the adjustment
  */
 export function listShrunkRaises(books: RoofBooks): Map<string, string | null> {
   const sources = books.bills.some(({ raisedTo }) => raisedTo !== null) ? coverRents(books).sources : [];

@@ -49,8 +49,10 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
       if (others.length === 0) return [];
       plan = planFor(totalOf(others));
     }
-    // Offer only the amount that passes the proposal check. Otherwise the bill would be held, a downward adjustment
-    // would be offered, and after that the same supplementary payment again.
+    // A supplementary payment (PAY) adds unpaid rent to an existing bill. A bill that then asks for more than the owner
+    // is owed in total is blocked, so offer only the amount that stays within that total. If 300 yuan of rent are
+    // unpaid and the owner owes us 100, offer 200. With 300, the clerk would next be offered to lower the blocked bill,
+    // and after that the same supplementary payment again.
     if (one.kind === 'PAY' && !('code' in plan)) {
       const passing = plan.bills.reduce(
         (left, raise) => left.minus(excessAfter(books, raise, currentMonth)),

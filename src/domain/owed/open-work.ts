@@ -54,8 +54,9 @@ export function workMonthOf(books: RoofBooks, item: OfOwner, dueMonth: string): 
 const AT_ONCE = '0000-01';
 
 /**
- * Whether later proposals will recover the owner's debt automatically. That is so if the station's newest bill is a
- * proposal, and the lease still has months to bill.
+ * Whether the owner's debt will be recovered without a clerk. That is so if the station's newest bill is a proposal
+ * (the partner proposes the amount to pay), and the lease still has months to bill. A proposal is paid only up to the
+ * rent earned less the owner's debt, so the next proposals must be lower by the debt.
  */
 function isRecovered(books: RoofBooks, item: PartnerMonth): boolean {
   return !isByRent(books, books.bills.at(-1) ?? item) && !isLeaseBilledToEnd(books, item);
@@ -87,11 +88,13 @@ function wasPassedOver(books: RoofBooks, { partnerOrgId, month }: PartnerMonth, 
 }
 
 /**
- * The month in which billing ends for this owner and partner, after a sale or the end of the station mapping. Null if
- * there is no such end.
+ * The month from which no further bill is expected for this owner from this partner, because the house was sold or the
+ * partner no longer operates the station. Null if neither has happened.
  *
- * If the bill of the owner's last month is verified or paid, billing ends when that month is due. Otherwise the partner
- * gets one more month, counted from the due month or from the month after the last month, whichever is later.
+ * If the bill of the owner's last month is verified or paid, this is the month in which that rent is due. Otherwise the
+ * partner gets one more month, counted from the due month or from the month after the owner's last, whichever is later.
+ * For example, if the last month is July and its rent is due in August, the result is August with a verified bill, and
+ * September without one.
  */
 function endOfTime(books: RoofBooks, item: OfOwner, dueMonth: string): string | null {
   const { partnerOrgId, ownerId, month } = item;

@@ -18,7 +18,10 @@ export class OtherOwnerLimits {
   readonly #owners: string;
   readonly #stored: StoredLimits['limits'] | null;
   readonly #limited: readonly CoverSource[];
-  /** The payments that have stored limits and are not allocated yet. */
+  /**
+   * The payments that have a stored limit on how much of other owners' rent they may count as paying, and whose turn in
+   * the allocation has not come yet.
+   */
   readonly #waiting: Set<CoverSource>;
 
   constructor(books: RoofBooks, sources: readonly CoverSource[]) {
@@ -30,21 +33,28 @@ export class OtherOwnerLimits {
   }
 
   /**
-   * How much of this rent another payment may take. The rent that the `#waiting` payments have paid to the wrong owner
-   * is reserved for those payments.
+   * How much of this month's rent the payment that is being allocated may take. That is the rent which is free or which
+   * only unpaid bills ask for, less a reserve for the `#waiting` payments: they are known to have paid some of this
+   * rent to the wrong owner, but are allocated later. If 60 yuan of a buyer's unallocated 100 went to the seller, the
+   * result is 40.
    */
   roomIn({ month, ownerId, uncovered, covers, amount: whole }: CoveredRent): Amount {
     if (this.#waiting.size === 0) return whole;
     const byUnpaidBills = covers.filter(({ source }) => OUTSTANDING_KINDS.includes(source.kind));
-    // A payment to the rent's own owner reserves nothing. It can still have limits, if its order was for another owner
-    // and the money was then paid manually to the right one.
+    // Only payments to someone other than this rent's owner need a reserve. A payment to the right owner can be in
+    // `#waiting` too: its limits were stored while its order named the wrong owner, and the money was then paid
+    // manually to the right one.
     const toOthers = [...this.#waiting].filter((source) => source.ownerId !== ownerId);
     const awaited = toOthers.reduce((sum, one) => sum.plus(maxOfZeroAnd(this.#limitOf(one, month))), NOTHING);
     return byUnpaidBills.reduce((sum, one) => sum.plus(one.amount), uncovered).minus(awaited);
   }
 
   /**
-   * The payment's stored limit for this month, less the amount for which clerks have decided to pay the right owner.
+   * The most of this month's rent that the payment may still count as having paid to the wrong owner. It is the amount
+   * that was stored when the mistake was found, less what clerks have since decided to pay again, to the right owner.
+   *
+   * For example, the seller of a house got the buyer's 100 yuan for August, so 100 is stored. Once clerks decide to pay
+   * the buyer those 100, the result is 0: the seller's payment no longer pays August, and the buyer's bill can.
    */
   #limitOf(source: CoverSource, month: string): Amount {
     return amount(this.#stored![source.id]![month]).minus(releasedOf(source, month));
@@ -59,8 +69,9 @@ export class OtherOwnerLimits {
   }
 
   /**
-   * Whether the payment's limits must be calculated now. That is so after a change of owners, and for a later payment
-   * whose recipient did not own the roof in the bill's month.
+   * Whether we must now work out how much of this payment was other owners' rent, because no stored amounts apply to
+   * it. That is so for every payment after the station's owners have changed. It is also so for a payment that has no
+   * stored amounts yet, if its recipient did not own the roof in the month of its bill.
    */
   #isNew(source: CoverSource): boolean {
     return this.#stored === null || (this.isMisdirected(source) && !this.has(source));
@@ -86,8 +97,9 @@ export class OtherOwnerLimits {
         (sum, one) => sum.plus(this.#limitOf(one, month)).minus(coveredForOthers(one.id, month, theirs)),
         NOTHING,
       );
-    // The payments of one bill to one person share their limits. After using its own limits, a payment may use the
-    // limits that the other payments have left unused.
+    // A limit is the most of another owner's rent for one month that a payment may count as paying. If one bill was
+    // paid to one person in several payments (`alike`), the limits apply to their total. So after using its own limit,
+    // a payment may use what the other payments have left of theirs.
     const alike = this.#limited.filter(
       (one) =>
         one.ownerId === source.ownerId &&
@@ -98,7 +110,11 @@ export class OtherOwnerLimits {
     if (alike.length > 1) cover(source, theirs, ({ month }) => unused(alike, month), true);
   }
 
-  /** @returns null if the station needs no limits */
+  /**
+   * Returns what the caller must store: for each payment and month, the amount that went to the wrong owner. Amounts
+   * that are already stored for the present owners stay as they are.
+   * @returns null if the station has only one owner, and no payment has gone to anyone else
+   */
   toStore(sources: readonly CoverSource[], rents: Rents): StoredLimits | null {
     const limits = { ...this.#stored };
     for (const source of sources.filter((one) => isMoney(one) && this.#isNew(one))) {
@@ -116,8 +132,9 @@ export class OtherOwnerLimits {
 }
 
 /**
- * Whether the calculated limits differ from the stored limits. While the owners stay the same, limits are only added
- * and never changed, so it is enough to look for new payment ids.
+ * Whether the calculation has found limits that are not stored yet. A limit is the most of another owner's rent that a
+ * payment may count as paying. While the station's owners stay the same, a payment's limits never change, so it is
+ * enough to compare the owners and look for new payment ids.
  */
 export function areNewLimits(found: StoredLimits | null, stored: StoredLimits | null): boolean {
   if (found === null) return false;

@@ -1,6 +1,9 @@
 /**
- * Finds the rent that was paid for months after the end of a lease or of a station mapping (HAP-11). A paid rent-based
- * bill counts as earned until it gets a new verdict, so the owner's account alone would not show this money.
+ * Finds the rent that was paid for the time after a lease has ended, or after partners have stopped operating the
+ * station (the end of its station mappings; HAP-11).
+ *
+ * The owner's account alone would not show this money as overpaid. If a rent-based bill (one that pays its own month's
+ * rent) is paid, the account treats that bill's rent as earned until a clerk reviews the bill again.
  */
 import { type Amount, amount, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { daysOf } from '../month.ts';
@@ -15,8 +18,9 @@ export interface PaidMonth extends PartnerMonth {
 }
 
 /**
- * Returns the rent that a month has earned before the lease or mapping ended. Null if the whole month lies before the
- * end.
+ * For a month that the end of the lease or station mapping affects, returns the rent that the owner has still earned:
+ * the rent up to the last day if the lease ends within the month, and 0 if the whole month lies after the end. Returns
+ * null for a month that is not affected, because it was over by the end or there is no end.
  */
 type RentBeforeEnd = (of: PartnerMonth) => Amount | null;
 
@@ -92,8 +96,10 @@ function listPaid(books: RoofBooks, rentBeforeEnd: RentBeforeEnd): PaidMonth[] {
       .filter((rent) => isSameMonth(rent, of))
       .flatMap(({ covers }) => covers.filter(({ source }) => source.kind === 'PAID'))
       .reduce((sum, cover) => sum.plus(cover.amount), amount(null));
-    // A rent-based bill's own paid amount counts too. Once the bill is verified at our amount, a month after the end
-    // has no rent, so the allocation would not show the payment.
+    // `allocated` is the paid money that is allocated to this month's rent. But once a clerk has verified the partner's
+    // bill at the amount of our own bill, a month after the end has no rent, so nothing is allocated to it although it
+    // was paid. For a rent-based bill, which pays only its own month, the bill's paid amount is therefore used if it is
+    // higher.
     const ofBill = bill?.paymentBasis === 'RENT' ? amount(bill.paid).minus(bill.writtenOff) : allocated;
     const beyond = maxOfZeroAnd((ofBill.greaterThan(allocated) ? ofBill : allocated).minus(kept));
     return beyond.isZero() ? [] : { ...of, amount: moneyText(beyond), isWhole: kept.isZero() };

@@ -1,6 +1,12 @@
 /**
- * Gives the proposal check the amounts that count as paid in one period of one partner. A period is a run of months
- * with the same owner and project company. The amounts come from the station's allocation (AMT-10).
+ * Tells the proposal check (`ledger/proposal-check.ts`) how much rent has already been paid. That check blocks a
+ * partner's bill if the bill asks for more than is still owed according to our own bills:
+ *
+ * still owed = opening balance + our rent − deductions − paid − amounts reserved for other bills, such as ordered ones
+ *
+ * The check is made separately for each partner and *period*: a run of months in which the station has the same owner
+ * and project company. This file supplies "paid" for one period, from the allocation of the station's payments to its
+ * rent (`cover.ts`; AMT-10).
  */
 
 import type { MonthAmount } from '../ledger/earned-sums.ts';
@@ -22,19 +28,27 @@ export interface CheckedPeriod {
   hasDebtOf(month: string): boolean;
   includes(month: string): boolean;
   /**
-   * Whether this month of another period is not due yet. Money of this period that is allocated to such a month still
-   * counts as paid in this period.
+   * Whether this month's rent is not due yet. It is asked about months outside the period. If one of the period's
+   * payments has prepaid such a month, that money still counts as paid in this period.
    */
   isAhead(month: string): boolean;
-  /** Whether we have a bill for this month, so that the proposal check includes its rent. */
+  /**
+   * Whether we have our own bill for this month. Only then does the proposal check, which limits a partner's bills to
+   * the rent earned, count the month's rent as earned.
+   */
   hasOurRent(month: string): boolean;
 }
 
 /**
- * Lists by month the amounts that count as paid in the period: everything that is allocated to the period's rent, and
- * any amount by which its owner is or will be overpaid. Unpaid bills and the period's own orders, deductions and
- * opening balance are left out, because the proposal check counts them itself.
- * @param opening the result of `usableOpeningOf`. Payments of earlier partners' months count up to this amount.
+ * Lists by month the amounts that count as paid in the period (a run of months with one owner and project company). The
+ * proposal check subtracts them from the rent earned, to find how much the partner's bills may still ask for. So a
+ * positive entry lowers that amount, and a negative entry raises it.
+ *
+ * The list has the payments and waivers that are allocated to the period's rent, and any amount by which the period's
+ * owner is or will be overpaid. Unpaid bills and the period's own orders, deductions and opening balance are left out,
+ * because the proposal check counts them itself.
+ * @param opening the unpaid rent that the period starts with (`usableOpeningOf`). Payments for the months of earlier
+ *   partners count only up to this amount.
  */
 export function listPaidInPeriod(
   books: RoofBooks,
@@ -52,10 +66,15 @@ export function listPaidInPeriod(
   const gotByOthers = rents.filter(
     (rent) => rent.ownerId === ownerId && rent.covers.some((one) => one.isForOtherOwner),
   );
-  // The portion of an allocation that counts in the rent's month. Normally a payment counts in its bill's month
-  // instead, because an earlier bill can still shift it to later rent. It cannot be shifted if it went to another owner
-  // or comes from another period. Nor can the portion that displaced other sources, if some rent within its reach went
-  // to another owner.
+  // One of the limits on a bill counts only the money paid up to the bill's month, so the month under which a payment
+  // is listed matters. Normally that is the month of the payment's own bill, even if it is allocated to older rent:
+  // October's payment must not lower the limit of August's unpaid bill, because once August's bill is paid, October's
+  // payment moves on to later rent.
+  //
+  // This returns the portion that cannot move on ("fixed"), and so is listed under the older month whose rent it pays:
+  // - the whole amount, if it went to the wrong owner or belongs to a bill of another period;
+  // - the portion that took this rent away from another bill or payment (`displaced`), if some of the owner's rent in
+  //   the months that the payment may pay went to another owner.
   const fixedPartOf = ({ source, isForOtherOwner, amount: covered, displaced }: Cover) => {
     if (isForOtherOwner || !includes(source.month)) return covered;
     return gotByOthers.some((rent) => rent.month <= source.reach) ? displaced : NOTHING;
@@ -71,8 +90,9 @@ export function listPaidInPeriod(
     let approved = approvedThroughOthers(books, rent, partnerOrgId);
     for (const cover of rent.covers) {
       const { source, amount: covered, isForOtherOwner } = cover;
-      // Use the earlier of the rent's month and the bill's month. Every bill that could pay this rent then sees it as
-      // paid, even a bill that pays in advance.
+      // `earlier` is the month of the rent or the month of the bill that paid it, whichever comes first. Money that is
+      // listed under this month counts as already paid for every bill that could ask for the same rent, even for a bill
+      // that pays in advance.
       const earlier = earlierMonth(month, source.month);
       if (source.partnerOrgId !== partnerOrgId || source.kind === 'GIVEN_UP') {
         if (!isHere || !isChecked || !isCounted(source)) continue;
@@ -81,8 +101,9 @@ export function listPaidInPeriod(
         paid.push({ month: earlier, amount: covered.minus(excused) });
         continue;
       }
-      // Skip a debt that is set against another period's rent that is not due yet. The debt is not recovered until
-      // then, so it still counts in full in this period.
+      // The owner's debt from this period may be set against another period's rent that is not due yet. Nothing is
+      // recovered until that rent is due. So no entry is made, and the whole debt still lowers what this period's bills
+      // may ask for.
       if (source.kind === 'DEBT' && isOwnBill(source) && !includes(month) && period.isAhead(month)) continue;
       if (
         !isHere &&
@@ -99,15 +120,17 @@ export function listPaidInPeriod(
         toTakeOver = toTakeOver.minus(here);
       }
       const fixed = lesserOf(here, fixedPartOf(cover));
-      // The proposal check counts the period's own order in its bill's month. These two entries move the fixed portion
-      // to the rent's month.
+      // The proposal check, which reads this list, already counts an ordered amount of this period under the month of
+      // its bill. The portion `fixed` must count under the older month whose rent it pays, so it is added there and
+      // subtracted from the bill's month. The total stays the same.
       if (source.kind === 'ORDERED' && isOwnBill(source) && earlier < source.month)
         paid.push({ month: earlier, amount: fixed }, { month: source.month, amount: fixed.negated() });
       if (isCounted(source))
         paid.push({ month: earlier, amount: fixed }, { month: source.month, amount: here.minus(fixed) });
-      // The proposal check subtracts the period's own deductions and orders in full. This negative entry gives back the
-      // portion that is allocated to another period's rent. For an order, that applies only if the rent has the order's
-      // owner, partner and project company.
+      // The proposal check already subtracts this period's debts and ordered amounts in full from what its bills may
+      // ask for. The portion that is allocated to another period's rent must not count here too, so a negative entry
+      // cancels it. If 30 yuan of a debt of 50 are set against another period's rent, the entry is −30. An ordered
+      // amount gets such an entry only if that rent has the same owner, partner and project company as the order.
       else if (source.kind === 'DEBT' || (source.kind === 'ORDERED' && paysOwnCompany(source, rent, ownerId)))
         paid.push({ month: source.month, amount: here.minus(covered) });
     }
@@ -119,8 +142,10 @@ export function listPaidInPeriod(
     const counts = !isOthers || source.left.greaterThan(allowanceOf(books, source));
     if (counts && period.hasDebtOf(source.month)) paid.push({ month: source.month, amount: source.left });
   }
-  // The proposal check subtracts each deduction in full. These negative entries give back the amount that clerks have
-  // since settled, for example by a refund or write-off.
+  // A deduction above its month's rent leaves the owner with a debt: 50 yuan, if 150 are deducted from a rent of 100.
+  // The check that limits the partner's bills to the rent earned (the proposal check) subtracts the whole 150 from that
+  // rent. If clerks have since settled the 50, for example by a refund or write-off, later bills must not be lowered by
+  // them. An entry of −50 in the paid amounts lets those bills ask for 50 more.
   for (const debt of debts.filter(
     ({ id, month, ...of }) =>
       id.startsWith('deduction') && of.partnerOrgId === partnerOrgId && includes(month),
@@ -145,8 +170,10 @@ function stillOwedOf(debtId: string, { rents, sources }: Pick<Coverage, 'rents' 
 }
 
 /**
- * The amount of other partners' payments that the proposal check ignores, because a clerk has approved paying this
- * month a second time. It is 0 if the bill's amount due has risen since the approval (PAY-8).
+ * A month that was paid through one partner is normally not paid through another, but a clerk can approve such a second
+ * payment. This returns what the other partners had paid for the month at the time of that approval. That amount does
+ * not count as paid when this partner's bill is checked, because it would block the approved bill. The result is 0
+ * without an approval, or if the bill's amount due has risen since the approval (PAY-8).
  */
 function approvedThroughOthers(books: RoofBooks, { month }: CoveredRent, partnerOrgId: string): Amount {
   const bill = billOf(books, { partnerOrgId, month });
@@ -155,11 +182,15 @@ function approvedThroughOthers(books: RoofBooks, { month }: CoveredRent, partner
 }
 
 /**
- * The opening balance that the proposal check may count for this period.
+ * How much of the opening balance the partner's bills in this period may ask for. The opening balance is the rent that
+ * was still unpaid when the partner began to operate the station.
  *
- * The opening balance of a later mapping only repeats the earlier partners' unpaid rent. So it counts only as far as
- * that rent is not waived, and not paid or ordered through other partners. A negative opening balance is a debt, and
- * counts with the amount that remains after clerks' decisions.
+ * If the station had earlier partners, that balance only repeats the rent that they left unpaid. So it counts only as
+ * far as that rent has not been waived, or paid or ordered through other partners. For example, the old partner left
+ * 300 yuan unpaid and the opening balance is 300. If 100 are then paid through the old partner, the result is 200.
+ *
+ * A negative opening balance is a debt of the owner. The result is then the part of that debt which clerks have not
+ * settled, as a negative amount.
  */
 export function usableOpeningOf(
   books: RoofBooks,
@@ -189,9 +220,12 @@ export function usableOpeningOf(
 }
 
 /**
- * For each of the partner's unpaid bills: the amount that finds no rent, because the month's rent was waived or is paid
- * through another bill of the same partner (OWE-14). Payments through other partners are left out, because a separate
- * obstacle blocks those bills (PAY-8).
+ * For each of the partner's unpaid bills: how much of it must not be paid, because its month's rent was waived or is
+ * paid through another bill of the same partner (OWE-14). For example, August's bill was raised to 200 yuan and has
+ * paid July too. If July's own bill then asks for 100, the result for July is 100.
+ *
+ * Payments through other partners are left out, because a separate check blocks a bill whose month another partner has
+ * paid (PAY-8).
  */
 export function listTakenRent({ rents, sources }: Coverage, partnerOrgId: string): MonthAmount[] {
   const asking = sources.filter(

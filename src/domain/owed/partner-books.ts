@@ -1,11 +1,15 @@
-/** Extracts one partner's data from a station's books, in the form that the proposal check reads (AMT-4). */
+/**
+ * Picks one partner's bills and terms out of all the data of a station. The result is the input of the proposal check,
+ * which finds the bills that ask for more than is owed according to our own bills (AMT-4).
+ */
 import { coveringRents, type StationBooks } from '../ledger/earned-sums.ts';
 import { moneyText, sumOf } from '../money.ts';
 import type { RoofBooks, RoofMapping } from './roof-books.ts';
 
 /**
- * The returned bills have `approval: null`. So check them with `judgeBills`, whose caller says which bills are
- * approved.
+ * The returned bills have `approval: null`, even if a clerk has approved paying one although it asks for too much or is
+ * not due. So pass the result to `judgeBills`, which takes the approvals as a separate argument. `checkProposals` would
+ * treat every bill as not approved.
  */
 export function booksOfPartner(roof: RoofBooks, mapping: RoofMapping, currentMonth: string): StationBooks {
   const isOwn = ({ partnerOrgId }: { readonly partnerOrgId: string }) =>

@@ -11,8 +11,9 @@ import { bookedCompanyOf, isByRent, type RoofBooks } from './roof-books.ts';
 /** Rent that a bill asks for, or that is in an order, is paid by the company of that bill. */
 export function payerOfBilledRent(books: RoofBooks, rent: OwnedAmount, source: CoverSource): string {
   if (source.kind === 'ORDERED') return source.projectCompanyId;
-  // A bill that includes another company's rent is held until clerks split it. After the split, the rent's own company
-  // will pay, so the item is shown under that company already.
+  // After a plant has moved to another project company, one company's bill may ask for rent that the other company
+  // owes. Such a bill cannot be paid until clerks split it, which moves that rent to a bill of the company that owes
+  // it. That company will pay in the end, so the rent is shown under it already.
   const awaitsSplit =
     source.kind !== 'REPORTED' &&
     source.projectCompanyId !== rent.projectCompanyId &&
@@ -21,9 +22,11 @@ export function payerOfBilledRent(books: RoofBooks, rent: OwnedAmount, source: C
 }
 
 /**
- * The company that pays rent which no bill asks for, or which went to another owner. Unproposed rent will be paid by a
- * later proposal, so by the rent's own company. Any other rent will be paid by its own month's bill, so by that bill's
- * company.
+ * The project company that must pay rent which no bill asks for, or which went to the wrong owner.
+ *
+ * If the partner proposes the amounts to pay and has left this rent out, a later bill of the company that owes the rent
+ * will pay it. Any other rent will be paid through the bill of its own month, and so by that bill's company. The two
+ * companies differ only if the plant has moved to another company after that bill was ordered or paid.
  */
 export function payerOfOtherRent(books: RoofBooks, rent: OwnedAmount, reason: OwedReason): string {
   return reason === 'NOT_PROPOSED' && !isByRent(books, rent)

@@ -90,7 +90,8 @@ export function planDecision(
     .filter((item) => item.month === (request.month ?? item.month) && canDecide(request, item, currentMonth));
   if (openItems.length === 0) return NOTHING_TO_DECIDE;
   const raises = kind === 'PAY' && request.partReason !== 'NO_BILL';
-  // A rejected bill may still be corrected, so its month comes last. The console offers a verdict for it instead.
+  // A supplementary payment goes last to a month whose own bill a clerk has rejected, because the partner may still
+  // correct that bill. For such a month, the console suggests verifying the rejected bill at our amount instead.
   if (raises)
     openItems = openItems
       .filter((item) => listRaisable(books, item).length > 0)
@@ -194,7 +195,12 @@ export function planUndoing(
   return unfoundedOrders(without).greaterThan(unfoundedOrders(books)) ? ORDER_RELIES : changes;
 }
 
-/** The owner's verified bills that ask for more than their period is owed, oldest first. */
+/**
+ * The owner's verified bills that ask for more than is owed, oldest first, each with the amount that is too much
+ * (`excess`): 30 if a bill asks for 130 yuan and 100 are owed. What is owed is counted separately for each run of
+ * months with one owner and project company. Bills in a payment order, and bills that a clerk has approved anyway, are
+ * left out.
+ */
 export function listExcesses(books: RoofBooks, ownerId: string, currentMonth: string) {
   const { sources } = coverRents(books);
   const excesses = books.mappings.flatMap((mapping) => {
@@ -205,8 +211,10 @@ export function listExcesses(books: RoofBooks, ownerId: string, currentMonth: st
       const judgement = judged.get(bill.month);
       const isCuttable = bill.verdict === 'VERIFIED' && !bill.isInOrder && !bill.isApproved;
       if (!isCuttable || judgement === undefined) return [];
-      // The proposal check does not compare a rent-based bill with our own bills. But another payment may already have
-      // paid the bill's month, and the amount that finds no rent is then an excess too.
+      // `judgement.excess` can miss one case, because a rent-based bill (one that pays its own month's rent) is not
+      // limited to the rent in our own bills. Another payment may already have paid that month. The part of the bill
+      // for which no unpaid rent is left (`unfounded`) is then too much as well, so the larger of the two amounts
+      // applies.
       const unfounded = sources.find(
         (one) => one.kind === 'NOT_ORDERED' && one.isByRent && one.bill === bill,
       )?.left;
@@ -283,8 +291,10 @@ function planCut(books: RoofBooks, request: DecisionRequest, currentMonth: strin
   if (others.length === 0) return NOTHING_TO_DIVIDE;
   const taken = takeUpTo(others, cut);
   const raised = raiseBills(after, taken, currentMonth);
-  // Refuse the split if a bill that it adjusts upward would be held. If an owner is overpaid, the bills of all that
-  // owner's periods are held, so a split would only move the excess to another bill.
+  // A split lowers one bill, and adds the amount to bills of the owner or company that it belongs to. Refuse it if one
+  // of those bills would then ask for more than is owed, and so be blocked. This happens if that bill's owner was
+  // overpaid, because the overpayment counts against all of that owner's bills. The split would only block another bill
+  // instead.
   if (raised.some((one) => !excessAfter(after, one, currentMonth).isZero())) return NOTHING_TO_DIVIDE;
   return { ...plan, parts: taken.map(asDecided), bills: [...plan.bills, ...raised] };
 }
@@ -301,8 +311,9 @@ function canDecide(
   // The current month's bill is not late yet, so it is created only if the request names that month.
   if (kind === 'PAY' && item.reason === 'NO_BILL' && item.month >= currentMonth && month === null)
     return false;
-  // A decision applies to an advance only if the request names that reason, and only once the owner's last month is
-  // known. Until then, a later bill may still deduct the advance.
+  // An advance is rent that was paid ahead, and that later bills recover through deductions. Clerks can decide about it
+  // only if the request names the reason ADVANCE, and only once it is known when the owner's bills end, for example
+  // after a sale. Until then `workMonth` is null, and a later bill may still deduct the advance.
   if (item.reason === 'ADVANCE') return partReason === 'ADVANCE' && item.workMonth !== null;
   if (item.reason === 'PAID_TO_OTHER_OWNER') return item.workMonth !== null;
   return (
@@ -330,9 +341,12 @@ function listRaisable(books: RoofBooks, item: OpenItem): RoofBill[] {
 }
 
 /**
- * Chooses the bills to adjust upward, so that they pay these open items. A rent-based month uses its own bill if
- * possible. The other items of one owner, partner and project company use the oldest bill that may pay them all and
- * passes the proposal check, because a later bill might not be due yet.
+ * Chooses the bills whose amount due is raised, so that they pay these open items of unpaid rent.
+ *
+ * If an item's month has a rent-based bill (one that pays its own month's rent), that bill is raised if possible. The
+ * other items of one owner, partner and project company are all added to one bill. It is the oldest bill that may pay
+ * all their months and would not then be blocked for asking more than is owed. The oldest is preferred because a later
+ * bill might not be due yet.
  */
 function raiseBills(books: RoofBooks, openItems: readonly OpenItem[], currentMonth: string): BillChange[] {
   const hasOwnBill = (item: OpenItem) =>
@@ -358,7 +372,10 @@ function raiseBills(books: RoofBooks, openItems: readonly OpenItem[], currentMon
   return [...changes.values()];
 }
 
-/** The excess that the bill would have after this upward adjustment. Zero if the bill would not be held. */
+/**
+ * The amount by which the bill would ask for more than is owed, if its amount due were raised as in `raise`. Such an
+ * excess blocks the bill's payment. Zero if there would be none.
+ */
 export function excessAfter(books: RoofBooks, raise: BillChange, currentMonth: string): Amount {
   const { ownerId } = ownerIn(books.owners, raise.month);
   const held = listExcesses(withLimits(books, [raise]), ownerId, currentMonth).find(

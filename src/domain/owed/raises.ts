@@ -1,9 +1,11 @@
 /**
- * Keeps an approved upward adjustment (a raise) payable when further proposals arrive (OWE-17).
+ * If a partner leaves out some rent, clerks can add it to one of the partner's bills. This upward adjustment is called
+ * a *raise* in the code. This file keeps an approved raise payable when the partner sends further *proposals*: bills
+ * for an amount that the partner chooses, which are not tied to one month's rent (OWE-17).
  *
- * A proposal is allocated to the oldest rent, which is the rent that the raise was approved for. So the raise is
- * allocated together with its bill, before later proposals. A later proposal takes over the raise's rent only if it
- * finds no other rent.
+ * A proposal is allocated to the oldest unpaid rent, and that is the very rent which the raise is meant to pay. So the
+ * raise is allocated together with its bill, before later proposals. A later proposal gets that rent only if no other
+ * unpaid rent is left for it.
  */
 
 import { keepsRulesOf050 } from '../ledger/earnings.ts';
@@ -14,8 +16,9 @@ import { allowanceOf, mappingOf, ourBillOf, type RoofBooks } from './roof-books.
 import { type Cover, cover, displace, type Rents, release } from './take-rent.ts';
 
 /**
- * Whether the raise is allocated before the later proposals. Release 0.5.0 allocated every raise last, and that order
- * still applies if all later proposals follow the rules of that release (RUN-56).
+ * Whether `raise`, an amount that clerks have added to a bill, is allocated to rent before the proposals of later
+ * months are. Release 0.5.0 allocated every raise after all bills. Bills that have not changed since that release are
+ * still calculated by its rules, so its order is kept if all the later proposals are such bills (RUN-56).
  */
 export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): boolean {
   return bills.some(
@@ -24,10 +27,18 @@ export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): 
 }
 
 /**
- * Lets a proposal take over the rent of raises, when the partner proposes the forgotten rent after all.
+ * Handles a partner that left out some rent, and asks for it in a later bill (`proposal`) after clerks have already
+ * added it to an earlier bill (a raise). The rent must be paid only once, so it moves from the raise to the proposal.
  *
- * This reduces the raise permanently. So it is not done while the proposal may lack rent for another reason: our own
- * bill is still missing, the proposal is not verified, or the proposal would be too high even without the raise.
+ * For example, the rent is 100 yuan, the partner left out July, and clerks have raised August's bill by 100.
+ * September's bill then asks for 200, but only 100 of rent are free. It gets the other 100 from the raise.
+ *
+ * A raise that loses its rent is reduced permanently. So it gives up rent only if nothing but the left-out rent can
+ * explain the high proposal. The raise keeps its rent if:
+ * - our own bill is missing for a month after the raised bill, up to the proposal's month, so that the proposal may be
+ *   asking for rent that we have not recorded yet;
+ * - no clerk has verified the proposal; or
+ * - the proposal would ask for more than is owed even if it got all the rent of the raises.
  * @param rents the owner's rents that the proposal may pay
  */
 export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
@@ -50,8 +61,10 @@ export function takeOverRaises(books: RoofBooks, proposal: CoverSource, rents: R
 }
 
 /**
- * Lets the proposal take rent from later unpaid proposals. In the end only the newest proposal lacks rent, so the state
- * of that bill decides whether a raise is reduced.
+ * If the unpaid proposals together ask for more rent than is free, the older ones are served first: this proposal takes
+ * rent away from the unpaid proposals of later months. In the end only the newest proposal asks for more than it has
+ * got. So it is the newest bill that must be verified before rent is taken from a raise (an amount that clerks have
+ * added to a bill).
  */
 function takeFromLaterProposals(proposal: CoverSource, rents: Rents): void {
   const isLater = ({ source }: Cover) =>
@@ -62,11 +75,12 @@ function takeFromLaterProposals(proposal: CoverSource, rents: Rents): void {
 }
 
 /**
- * Frees the proposal's rent that is not due when the bill is expected, in the month after the bill's own.
+ * Takes the proposal off any rent that is not yet due in the month after the proposal's own, when its bill normally
+ * arrives. The caller then gives the proposal older rent instead, which clerks had added to an earlier bill (a raise).
  *
- * A partner that proposes forgotten rent in the middle of a payment cycle means rent that is due. For example,
- * October's bill proposes 300 for the third quarter. If it stayed allocated to October's rent, it would be held until
- * the quarter ends.
+ * For example, a rent of 100 yuan is paid after each quarter, and the partner left out the third quarter. October's
+ * bill then proposes 300, and means July to September. If 100 of it stayed allocated to October's rent, the bill could
+ * not be paid until the fourth quarter had ended.
  */
 function releaseRentNotDue(books: RoofBooks, proposal: CoverSource, rents: Rents): void {
   const cycle = mappingOf(books, proposal.partnerOrgId)?.cycle ?? null;

@@ -32,8 +32,10 @@ export interface PaymentEvidence extends Pick<RoofPayment, 'month' | 'time' | 'o
 export type Recipient = Pick<RoofPayment, 'ownerId' | 'earlierOwnerIds' | 'paidTo'>;
 
 /**
- * Applies the rules of OWE-13 to one payment.
- * @param isProposal the payment's basis is PROPOSAL, so it may have paid the months of several owners
+ * Decides which owner has received this payment. If the payment records a bank account or name (`paidTo`), and no
+ * payment order sent the money there, it is the owner who matches that account or name. Otherwise, or if no single
+ * owner matches, the owner and household name that were saved with the payment decide (OWE-13).
+ * @param isProposal the partner proposed the amount, which may be the rent of several months, and so of several owners
  * @returns an `ownerId` of null if nothing identifies the recipient. The owner in the bill's month is then assumed.
  */
 export function recipientOf(
@@ -54,8 +56,9 @@ export function recipientOf(
 }
 
 /**
- * Merges the payments of one order bill into one payment for each recipient. Further recipients get an id with a
- * suffix.
+ * One bill in a payment order may have been paid in several payments, which all have the same id. This merges them into
+ * one payment for each owner who received money. The first owner's payment keeps the id, and the others get a suffix
+ * (".1", ".2"), so that ids are unique.
  */
 export function joinByRecipient<Payment extends RoofPayment>(payments: readonly Payment[]): Payment[] {
   return [...Map.groupBy(payments, ({ id }) => id).values()].flatMap((ofBill) =>
@@ -117,9 +120,9 @@ function keptOwnerOf(owners: readonly Owner[], kept: Kept): string | null {
 }
 
 /**
- * Chooses among the station's owners. The name that was saved with the payment decides first, because a sale may have
- * been recorded after the payment. Next comes the owner saved in the payment order, and last the owner in the bill's
- * month.
+ * Decides which of the station's recorded owners has received a payment. The owner with the household name that was
+ * saved with the payment comes first: if a sale was recorded after the payment, the name still shows who was paid. Next
+ * comes the owner whose id was saved in the payment order, and last the person who owned the roof in the bill's month.
  */
 export function presentOwnerOf(owners: readonly Owner[], kept: Kept): string {
   const likely = [...owners.filter(({ ownerId }) => ownerId === kept.ownerId), ownerIn(owners, kept.month)];

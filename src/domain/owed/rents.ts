@@ -28,12 +28,14 @@ export interface OwnedAmount extends PartnerMonth {
  */
 export interface Rent extends OwnedAmount {
   /**
-   * - PLAIN and FROZEN: the payable and the frozen portion of a month's rent.
-   * - OPENING: an opening balance, or the balance of the carried months.
+   * - PLAIN and FROZEN: the portion of a month's rent that may be paid, and the portion that must not be paid yet.
+   * - OPENING: unpaid rent from before the first month that is read. It is the station's opening balance, or the stored
+   *   balance of its settled old months.
    * - GIVEN_BACK: money that we owe because more came back than was paid, such as a refunded payment that the bank then
    *   returned too.
-   * - SECOND: an approved second payment of a month.
-   * - KEPT: an excess that a clerk has allowed the household to keep, and that is not paid yet.
+   * - SECOND: extra rent because a clerk has approved paying a month a second time, through another partner.
+   * - KEPT: extra rent because a bill asks for more than our own bills justify, and a clerk has allowed the household
+   *   to keep the difference. It has this kind while it is unpaid and the approval lasts, and is PLAIN afterwards.
    */
   readonly kind: 'PLAIN' | 'FROZEN' | 'OPENING' | 'GIVEN_BACK' | 'SECOND' | 'KEPT';
 }
@@ -72,8 +74,12 @@ export function listEarnings(books: RoofBooks): Earnings {
     debts.push({ ...own(one, net.negated()), id: `deduction ${one.month}` });
   }
   for (const bill of books.bills.filter(({ kept }) => !amount(kept).isZero())) {
-    // An excess that the household may keep counts as extra rent. If a rent-based bill is above ours, that difference
-    // is already in the month's rent, so it is not added again.
+    // If the partner's bill asks for more than our own bills justify, a clerk can let the household keep the difference
+    // (`bill.kept`). It is added as extra rent, so that it does not show as the owner's debt once it is paid.
+    //
+    // It must not be added twice. If the partner's bill is rent-based (it pays its own month's rent) and is verified or
+    // paid, the month's rent above already comes from that bill. So if our bill says 100 yuan, the partner's says 130,
+    // and the household keeps 30, the month already counts 130 (`earned` is 30), and nothing is added.
     const ours = ourBillOf(books, bill);
     const earned =
       bill.paymentBasis === 'RENT' && isAgreed(bill)
@@ -142,9 +148,12 @@ export function listEarlierPartners(
 }
 
 /**
- * The amount that a mapping's opening balance adds to the account. The balance of a later mapping repeats what the
- * earlier mappings left unpaid, so it adds no rent. If it is negative, only the amount beyond the earlier partners'
- * overpayments is a new debt.
+ * The amount that a partner's opening balance adds to the owner's account. The opening balance is the rent that was
+ * unpaid when the partner began to operate the station; it is negative if the owner had been overpaid.
+ *
+ * The first partner's balance counts in full. A later partner's balance only repeats what the earlier partners left
+ * unpaid, and the account already has those months, so it adds no rent. If it is negative, only the amount beyond the
+ * earlier partners' overpayments is a new debt: −50 yuan after a recorded overpayment of 30 gives −20.
  */
 function openingOf(books: RoofBooks, mapping: RoofMapping, months: Earnings['months']): Amount {
   if (books.carried !== null) return maxOfZeroAnd(amount(books.carried.balance));

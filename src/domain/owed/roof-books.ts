@@ -25,7 +25,10 @@ export interface RoofBooks {
   readonly payments: readonly RoofPayment[];
   /** The refunds and offsets of overpaid bills. `payments` already include their effect. */
   readonly recoveries?: readonly (PartnerMonth & { readonly amount: string })[];
-  /** The months that stay with a former project company after a move, because they were paid or in an order (HIS-3). */
+  /**
+   * If the plant moves to another project company, a month that was already paid or in a payment order stays with the
+   * former company. These are those months, each with the company that it stays with (HIS-3).
+   */
   readonly keptCompanies?: readonly (PartnerMonth & { readonly projectCompanyId: string })[];
   /** The approved decisions, oldest first. */
   readonly decisions: readonly Decision[];
@@ -41,7 +44,11 @@ export interface RoofMapping extends MappingPeriod {
   readonly companyChanges: readonly (Change & { readonly formerCompanyId: string })[];
   readonly cycle: PaymentCycle | null;
   readonly basisChanges: BasisChanges;
-  /** The opening balance, without the excesses that the household may keep. Those are in each bill's `kept`. */
+  /**
+   * The rent that was unpaid when this partner began to operate the station; negative if the owner had been overpaid.
+   * The stored opening balance also includes amounts above our own bills that clerks have let the household keep. Those
+   * are left out here, and are in each bill's `kept` instead.
+   */
   readonly opening: string;
   readonly allowance: string;
   /** The partner pays its households itself. */
@@ -62,7 +69,7 @@ export interface RoofBill extends PartnerMonth, EarningBill {
   /** The month in which the bill first arrived. */
   readonly cameMonth: string;
   readonly paymentStatus: PaymentStatus;
-  /** It would be payable, but has an obstacle such as a payment stop. */
+  /** The bill's status allows paying it, but something else prevents that, such as a stop on the station's payments. */
   readonly isBlocked: boolean;
   readonly isInOrder: boolean;
   /**
@@ -71,13 +78,17 @@ export interface RoofBill extends PartnerMonth, EarningBill {
    */
   readonly hasFailed?: boolean;
   readonly writtenOff: string;
-  /** A clerk has approved the bill for payment, although it did not pass the proposal check. */
+  /** A clerk has approved paying the bill, although it asks for more than our own bills justify or is not due yet. */
   readonly isApproved: boolean;
-  /** An approved excess that the household keeps (AMT-5). */
+  /**
+   * The amount above our own bills that a clerk has let the household keep, so that later bills do not recover it: 30
+   * if the bill asks for 130 yuan and our rent is 100 (AMT-5).
+   */
   readonly kept: string;
   /**
-   * The excess that the bill's current approval lets the household keep. It is 0 once the approval has ended; `kept`
-   * then includes only money that is already paid or in an order.
+   * The amount above our own bills that the clerk's current approval of this bill lets the household keep. It is 0 once
+   * that approval has ended, for example because the partner has increased the bill. `kept` then includes only money
+   * that is already paid or in a payment order.
    */
   readonly keptNow: string;
   /**
@@ -92,7 +103,10 @@ export interface RoofBill extends PartnerMonth, EarningBill {
  * result that awaits a clerk's decision.
  */
 export interface RoofPayment extends PartnerMonth {
-  /** A bill in a payment order keeps the same id when it is paid, so stored limits and decisions still refer to it. */
+  /**
+   * The id does not change when an ordered amount is paid. So records that name it stay valid: clerks' decisions, and
+   * the stored amounts that went to the wrong owner (`StoredLimits`).
+   */
   readonly id: string;
   readonly state: 'PAID' | 'ORDERED' | 'REPORTED';
   /** After returns, refunds and offsets. Negative if more has come back than was sent. */
@@ -100,13 +114,13 @@ export interface RoofPayment extends PartnerMonth {
   /** The owner who received the money; null if nobody has recorded it. It may be a buyer whose sale was cancelled. */
   readonly ownerId: string | null;
   /**
-   * If the recipient is only assumed: the previous owners. Any amount above the assumed recipient's own rent counts as
-   * paid to them (OWE-13).
+   * Set if nobody recorded who received the payment, so that `ownerId` is an assumption. These are the owners before
+   * that one. Any amount above the assumed recipient's own rent counts as paid to them (OWE-13).
    */
   readonly earlierOwnerIds?: readonly string[];
   /** The recipient as the bank result names them. Null if the money went where the payment order sent it. */
   readonly paidTo?: PaidTo | null;
-  /** Our bill of its month was deleted. */
+  /** We once had our own bill for the payment's month, and that bill has been deleted. */
   readonly hasLostOurBill?: boolean;
   readonly householdName: string | null;
   /** The project company that paid. Null means the company of the payment's month. */
@@ -151,9 +165,9 @@ export interface StoredLimits {
 /** The totals that replace a station's oldest months once those months are fully settled (OWE-9). */
 export interface Carried {
   readonly toMonth: string;
-  /** The balance, which lies within the rounding allowance. */
+  /** What we still owe for those months; negative if the owner owes us. It is never more than a rounding difference. */
   readonly balance: string;
-  /** Advances less deductions. */
+  /** The rent that was paid ahead in those months, less the deductions that have recovered it. */
   readonly advance: string;
   readonly lastPayment: LastPayment | null;
 }
@@ -223,8 +237,9 @@ export function awaitsVerdict(books: RoofBooks, of: PartnerMonth): boolean {
 }
 
 /**
- * The last month whose rent a proposal of this month may pay. It is the bill's own month, unless the payment cycle has
- * a later cut-off month, as when rent is paid in advance.
+ * The last month whose rent the partner's bill of this month may pay. That is the bill's own month, unless the payment
+ * cycle makes later rent due already: if each quarter is paid in advance, July's bill may pay up to September. With the
+ * cycle LAST_BILL, it may pay up to the month of our own newest bill.
  */
 export function reachOf(books: RoofBooks, { partnerOrgId, month }: PartnerMonth): string {
   const cycle = mappingOf(books, partnerOrgId)?.cycle ?? null;

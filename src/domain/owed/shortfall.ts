@@ -21,7 +21,10 @@ const IDLE_YUAN = 1;
 const NOTHING = amount(null);
 
 export interface Shortfall {
-  /** The current shortfall, less its level before the partner fell behind. */
+  /**
+   * The due rent that the partner has not asked for now, less the amount that was already missing before the partner
+   * fell behind. If 100 yuan were always missing and now 300 are, this is 200.
+   */
   readonly amount: Amount;
   /** The month of the bill with which the partner fell behind. */
   readonly month: string;
@@ -58,8 +61,9 @@ export function findOpenShortfall(
     level = sum;
     if (open !== undefined && rises.includes(open)) continue;
     const isIdle = rises.length > 0 && at - Math.max(lastLowered, rises[0]!.at) >= IDLE_BILLS;
-    // A partner that is always one bill behind has a permanent shortfall. So prefer a rise that came after the
-    // shortfall last fell, and report only that increase.
+    // `rises` are the increases of the missing rent that the partner has not made up for yet. A partner that always
+    // asks for each month's rent one bill late has an old rise that never goes away, and that needs no action. So
+    // prefer the first rise since the missing rent last fell, and report only what has been missed from that rise on.
     open = isIdle ? (rises.find((one) => one.at > lastLowered) ?? rises[0]) : undefined;
   }
   return open === undefined ? null : { ...open, amount: level.minus(open.before) };

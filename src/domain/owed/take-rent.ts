@@ -23,14 +23,19 @@ export interface CoveredRent extends Rent {
 
 export type Rents = readonly CoveredRent[];
 
-/** The kinds of allocation that a source may displace. The displaced amount goes back to its source's `left`. */
+/**
+ * The kinds of payments and bills that must give up their rent to the source that is being allocated. FOR_OTHER_OWNER
+ * stands for any money that went to the wrong owner. An amount that loses its rent is unallocated again, and is added
+ * back to the `left` of its own source.
+ */
 export type Weaker = readonly (SourceKind | 'FOR_OTHER_OWNER')[];
 export const OUTSTANDING_KINDS: Weaker = ['NOT_ORDERED', 'RAISE'];
 export const UNDER_WAY: Weaker = ['ORDERED', 'REPORTED'];
 
 /**
- * Allocates a source to the unallocated rent in `rents`, in the given order. If that is not enough, a payment or debt
- * takes over rent that was allocated to unpaid bills. Such a bill is then held, so this is the last resort.
+ * Allocates a payment, debt, waiver or bill (`source`) to the free rent in `rents`, in the given order. If that is not
+ * enough, any source other than an unpaid bill also takes rent that was allocated to unpaid bills. This is the last
+ * resort, because such a bill may then ask for more than is owed, which blocks its payment.
  * @param roomIn the most that the source may take of a rent
  */
 export function cover(
@@ -59,8 +64,9 @@ export function take(
   isForOtherOwner = false,
 ): void {
   if (!most.greaterThan(0)) return;
-  // An excess that the household may keep was approved for one bill's outstanding amount. Existing payments, debts and
-  // other bills must not use it.
+  // KEPT is extra rent that exists only because a clerk has approved one bill that asks for more than our own bills
+  // justify. It is reserved for the amount that this bill has yet to pay. Payments that are already booked, debts and
+  // other bills must not take it.
   if (
     rent.kind === 'KEPT' &&
     (source.kind === 'PAID' || source.kind === 'DEBT' || !isSameMonth(rent, source))

@@ -1,4 +1,7 @@
-/** The supplementary payment that the console offers for a bill that includes other months (VER-33). */
+/**
+ * A partner's bill that is far above ours may include earlier months for which the partner sent no bill. The console
+ * then offers to pay those months separately, as a supplementary payment. This file calculates that offer (VER-33).
+ */
 import { type Amount, moneyText, sumOf } from '../money.ts';
 import { planDecision } from './plan-decision.ts';
 import type { RoofBooks } from './roof-books.ts';
@@ -17,8 +20,10 @@ const PAY_UNBILLED = {
 } as const;
 
 /**
- * Offers to pay the oldest months that have no bill. Only whole months are offered, and only up to the bill's excess,
- * because the partner has not asked for more.
+ * Offers to pay the owner's oldest months that have no bill from the partner. Only whole months are offered, and only
+ * up to `excess`, because the partner has not asked for more. With a rent of 100 yuan and a bill of 350, the excess is
+ * 250, so at most two months are offered.
+ * @param excess the amount by which the partner's bills that the clerk is verifying exceed our own bills for this owner
  */
 export function offerUnbilled(
   books: RoofBooks,

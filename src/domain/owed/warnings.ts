@@ -58,7 +58,9 @@ function warnOfDifference(books: RoofBooks, bill: RoofBill, ownerId: string): Wa
   if (open.length > 0) return [explainedDifference(difference, open)];
   const settled = findSettled(books, difference, ownerId);
   if (settled !== undefined) return [settledAlready(difference, settled)];
-  // Unpaid earlier bills are common, so they explain only a difference that is large enough to include one.
+  // A bill that is higher than ours may include the rent of an earlier bill that is still unpaid. But unpaid bills are
+  // common, so warn only if the extra amount is at least the unpaid rent of one such month. An extra 100 yuan may be
+  // last month's unpaid 100, whereas an extra 5 cannot be.
   const unpaid = listEarlier(['TO_CHECK', 'BLOCKED', 'TO_PAY', 'IN_ORDER']).filter((one) =>
     difference.amount.greaterThanOrEqualTo(one.amount),
   );
