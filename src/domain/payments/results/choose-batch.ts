@@ -164,7 +164,7 @@ function excludesEarlier(
     own.some(({ outcome }) => outcome === 'PAID') &&
     own.every(({ day, outcome }) => day !== null && day >= downloadDay && outcome !== 'UNKNOWN') &&
     // A cancelled batch never gets results, so it would never pass `wasAnswered`. It is therefore ruled out as the
-    // file's batch if it is not the newest of the earlier batches, and that newest one has its results.
+    // file's batch unless it is the first of `earlier`, the one that was downloaded last before `newest`.
     earlier.every((batch, at) => wasAnswered(batch) || (batch.isCancelled && at > 0))
   );
 }

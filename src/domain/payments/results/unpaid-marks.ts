@@ -150,8 +150,8 @@ export function followTitles(hasResult: boolean): (titles: readonly string[]) =>
     for (const title of titles) {
       const own = markOfTitle(title, hasResult);
       const name = LIST_NAME.exec(plain(title))?.[0] ?? plain(title);
-      // A title that was seen before is the table's heading, repeated on each printed page. It does not begin a new
-      // list.
+      // A title that says "paid" may always begin a new list. One that only speaks of paying does not if it was seen
+      // before: it is then the table's heading, repeated on each printed page.
       const mayBegin = PAID_TITLE.test(name) || (PAYING_TITLE.test(name) && !seen.has(name));
       const isMeant = !isMarkNew || (PAID_TITLE.test(name) && LIST_NAME.test(name));
       if (own !== null || (mayBegin && isMeant && !NO_PAID_TITLE.test(name))) mark = own;

@@ -16,9 +16,7 @@ import { OrderBill } from '../../entities/payment.ts';
 import { EarlierPayment, PaymentFact } from '../../entities/payment-result.ts';
 import { AS, alias, type Columns, type Statement, sql, verbatim } from '../../statement.ts';
 
-/**
- * These aliases are long, so that they cannot clash with the aliases of the SQL statements in which they are embedded.
- */
+/** These aliases must differ from those of the SQL statements in which this file's expressions are embedded. */
 const covered = alias(CoveredMonth, 'covered_by_other');
 const earlier = alias(EarlierPayment, 'paid_earlier');
 const paidBill = alias(OrderBill, 'paid_bill');

@@ -38,7 +38,7 @@ export async function insertFileIfNew(db: Db, fileDigest: string, paymentOrderId
   );
 }
 
-/** When the version was published, in ISO 8601. The version must be published. */
+/** When the order's version was published, in ISO 8601; if it has no such time, when it was created. */
 export async function getPublishedTime(db: Db, versionId: string): Promise<string> {
   const { publishedTime, createTime } = await db.one(
     sql`SELECT ${pick(version, 'publishedTime', 'createTime')} FROM ${version} WHERE ${version.id} = ${versionId}`,
