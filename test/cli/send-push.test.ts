@@ -176,6 +176,8 @@ describe('requests of the command line', () => {
       });
   });
 
+  const upgraded = { state: 'DONE', release: '0.7.0', olderReleases: [], waitsUntil: null };
+
   it('status shows the accepted and the sent rows of a push, and its time in Shanghai', async () => {
     const push = {
       pushId: '5',
@@ -187,7 +189,7 @@ describe('requests of the command line', () => {
       acceptedAt: '2026-01-31T16:00:00Z',
     };
     // The same body answers all requests of the command.
-    const body = { status: 'ready', items: [push], stages: [], pauses: [], workers: [] };
+    const body = { status: 'ready', items: [push], stages: [], pauses: [], workers: [], ...upgraded };
     const { lines } = await run(statusCommand(), '', body);
     expect(lines[1]).to.equal('push partner code accepted rows accepted CNY received (Shanghai)');
     expect(lines[2]).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
@@ -196,6 +198,7 @@ describe('requests of the command line', () => {
   it('status shows the tasks of each stage, the pauses and the workers', async () => {
     const pause = { since: '2026-01-31T16:00:00Z', by: 'gao', reason: null };
     const { lines } = await run(statusCommand(), '', {
+      ...upgraded,
       items: [],
       stages: [{ stage: 'import', due: 1, later: 2, running: 3, failed: 4 }],
       pauses: [
@@ -212,6 +215,7 @@ describe('requests of the command line', () => {
       '7 Sun 2026-02-01 00:00:00 gao why',
       'worker release running stages',
       'a:1 0.6.0 3 import, bulk-action',
+      "Only release 0.7.0 is running. The owners' accounts are up to date.",
     ]);
   });
 
@@ -219,11 +223,14 @@ describe('requests of the command line', () => {
     for (const error of [new ApiError('', 503, { code: 'REDIS_AWAY' }), new ApiError('', 404, {})]) {
       mock.method(ApiClient.prototype, 'get', async (path: string) => {
         if (path.endsWith('/workers')) throw error;
+        if (path.endsWith('/upgrade')) throw new ApiError('', 404, {});
         return { items: [], stages: [], pauses: [] };
       });
       const args = `--url ${client.url} --token t`;
       const { lines } = await runCommand(statusCommand(), args).finally(() => mock.reset());
-      expect(lines.at(-1)).to.contain('The workers cannot be listed');
+      const [workers, upgrade] = lines.filter(Boolean).slice(-2);
+      expect(workers).to.contain('The workers cannot be listed');
+      expect(upgrade).to.contain('older than 0.7.0');
     }
   });
 
