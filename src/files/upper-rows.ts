@@ -10,6 +10,8 @@ const TEXT_LENGTH_MAX = 200;
 export interface UpperRows {
   /** Without empty rows. */
   readonly sheets: SheetRow[][];
+  /** In the order of `sheets`. Empty texts for a format without sheets. */
+  readonly sheetNames: string[];
   /** False if the file has further rows. */
   isWhole: boolean;
 }
@@ -17,7 +19,7 @@ export interface UpperRows {
 export class UpperRowsBuilder implements SheetSink {
   readonly rowCount = 0;
   wantsRows = false;
-  readonly #found: UpperRows = { sheets: [], isWhole: true };
+  readonly #found: UpperRows = { sheets: [], sheetNames: [], isWhole: true };
   readonly #rowsMax: number;
   readonly #store: (json: string) => void;
 
@@ -26,9 +28,11 @@ export class UpperRowsBuilder implements SheetSink {
     this.#store = store;
   }
 
-  beginSheet({ isHidden }: Parameters<SheetSink['beginSheet']>[0]): void {
+  beginSheet({ name, isHidden }: Parameters<SheetSink['beginSheet']>[0]): void {
     this.wantsRows = !isHidden && this.#takes(this.#found.sheets.length < SHEETS_MAX);
-    if (this.wantsRows) this.#found.sheets.push([]);
+    if (!this.wantsRows) return;
+    this.#found.sheets.push([]);
+    this.#found.sheetNames.push(name);
   }
 
   addRow({ rowNo, cells }: SheetRow): void {

@@ -73,6 +73,31 @@ describe('imports: whose file it is', () => {
     expect(await announce(own)).to.include(isAsked);
   });
 
+  it('IMP-20 a list of paid rent is not taken for bills, wherever it says so', async () => {
+    const { code, check, imports } = await openOffice(treasury.world);
+    const kindOf = async (file: string, name = 'a.csv') =>
+      (await recognise(file, `?expected=bills&fileName=${encodeURIComponent(name)}`)).kind;
+    const headings = '电站编号,农户姓名,账期,租金';
+    const plain = `${headings}\n${code}1,户主,2024-08,100`;
+    const dated = `${headings},付款日期\n${code}1,户主,2024-08,100,2024-09-02`;
+    const inSheet = (name: string) => {
+      const cells = (line: string) =>
+        line.split(',').map((one) => `<Cell><Data ss:Type="String">${one}</Data></Cell>`);
+      const rows = plain.split('\n').map((line) => `<Row>${cells(line).join('')}</Row>`);
+      const space = 'urn:schemas-microsoft-com:office:spreadsheet';
+      return `<?xml version="1.0"?><Workbook xmlns="${space}" xmlns:ss="${space}"><Worksheet ss:Name="${name}"><Table>${rows.join('')}</Table></Worksheet></Workbook>`;
+    };
+    expect([await kindOf(plain), await kindOf(inSheet('八月'))]).to.deep.equal(['bills', 'bills']);
+    expect(await kindOf(plain, '已付租金明细.csv'), 'name').to.equal(null);
+    expect(await kindOf(`已付租金明细\n${plain}`), 'title').to.equal(null);
+    expect(await kindOf(inSheet('已付')), 'sheet').to.equal(null);
+    expect(await kindOf(dated), 'heading').to.equal(null);
+
+    await imports.start((await check('bills', dated)).id);
+    expect(await kindOf(dated), 'remembered').to.equal('bills');
+    expect(await kindOf(dated, '已付租金明细.csv'), 'remembered, with another name').to.equal(null);
+  });
+
   it('IMP-21 the partner in a file’s name or title is offered if the rows do not tell', async () => {
     const [one, other] = [await openOffice(treasury.world), await openOffice(treasury.world)];
     const { name } = await treasury.get(`/partners/${one.partnerOrgId}`);

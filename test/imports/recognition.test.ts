@@ -9,6 +9,7 @@ import {
   findOwnerOfMost,
   findPartnerNamedIn,
   mayBeBills,
+  speaksOfOtherKind,
   turnOf,
 } from '../../src/domain/imports/recognition.ts';
 import { readUpperRows } from '../../src/files/read-table.ts';
@@ -89,6 +90,35 @@ describe('imports: the kind of a file', () => {
       const { fits, choices } = await kindOf(headings);
       expect(mayBeBills(fits, choices), headings).to.equal(expected);
     }
+  });
+
+  it('IMP-20 words for paid rent, results, statements and our own bills speak of another kind', () => {
+    const others = [
+      ...[
+        '晴耕光伏已付租金明细.xlsx',
+        '已 付 租 金',
+        '付款日期',
+        '实发金额（元）',
+        '8月租金发放记录',
+        '支付状态',
+      ],
+      ...['历史付款', '代发结果', '建行流水', '银行对账单', '我方8月.csv', '本公司应付租金'],
+      ...['rent_paid_08.csv', 'RentPaid.xlsx', 'Payment date', 'Bank statement', 'Our bills'],
+    ];
+    expect(others.filter((label) => !speaksOfOtherKind([label]))).to.deep.equal([]);
+    const ordinary = [
+      ...[
+        '晴耕光伏2026年第四季度租金账单.xlsx',
+        'Sheet1',
+        '应付租金',
+        '本月租金（元）',
+        '结算期间',
+        '应付款明细',
+      ],
+      ...['付款周期', '预付租金', '我方站号', 'Unpaid rent', 'Town', 'Hours'],
+      ...Object.values(KINDS.bills.columns).flatMap(({ heading }) => [heading.en, heading.zh]),
+    ];
+    expect(ordinary.filter((label) => speaksOfOtherKind([label]))).to.deep.equal([]);
   });
 
   it('IMP-21 a name or title offers a partner only if it names exactly one', () => {

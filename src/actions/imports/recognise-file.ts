@@ -9,7 +9,7 @@ import {
   findOwnerOfMost,
   findPartnerNamedIn,
   mayBeBills,
-  speaksOfUs,
+  speaksOfOtherKind,
 } from '../../domain/imports/recognition.ts';
 import { findPossibleReferences } from '../../domain/payments/lists/payment-reference.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
@@ -45,7 +45,7 @@ export async function recogniseFile(
   { kind: given, expected, fileName }: Hints,
   importer: Importer,
 ) {
-  const { digest, sheets, isWhole } = await readFile(content);
+  const { digest, sheets, sheetNames, isWhole } = await readFile(content);
   const assignments = await listAllAssignments(db);
   const rememberedFor = (name: ImportKindName) =>
     Object.fromEntries(
@@ -68,12 +68,21 @@ export async function recogniseFile(
     fileName ?? '',
     ...(tablesAs(kind)[0]?.above ?? []).flatMap(ownTexts),
   ];
+  const billTables = tablesAs(KINDS.bills);
+  const titles = [
+    fileName ?? '',
+    ...sheetNames,
+    ...billTables.flatMap(({ above }) => above.flatMap(ownTexts)),
+  ];
+  const headings = billTables.flatMap((table) => table.headings.rows.flatMap(ownTexts));
   const isExpected =
-    expected === 'bills' && !hasReferences && mayBeBills(fits, choices) && !speaksOfUs(labelsAs(KINDS.bills));
-  const name =
-    given ??
-    found ??
-    (asBills || isExpected ? await findSide(db, asBills, rowsAs(KINDS.bills), isExpected) : null);
+    expected === 'bills' && !hasReferences && mayBeBills(fits, choices) && !speaksOfOtherKind(headings);
+  const findKindOfBills = async () => {
+    const side = await findSide(db, asBills, rowsAs(KINDS.bills), isExpected);
+    // Remembered headings do not help here: a partner may list its paid rent under the headings of its bills.
+    return side === 'bills' && speaksOfOtherKind(titles) ? null : side;
+  };
+  const name = given ?? found ?? (asBills || isExpected ? await findKindOfBills() : null);
   const answer = (subject: FoundSubject, namedPartnerOrgId: string | null = null) => ({
     ...NO_SUBJECT,
     ...subject,

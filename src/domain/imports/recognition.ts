@@ -57,11 +57,40 @@ export function mayBeBills(fits: readonly Fit[], choices: readonly ImportKindNam
     .every(({ read }) => read.length <= readAsBills);
 }
 
-const SPEAKS_OF_US = /我方|我司|本公司|自算|(?<![a-z])(ours?|own)(?![a-z])/i;
+const PAYMENT = '(?<![应待未])(付款|支付|付租|打款|汇款|转账|发放|代发|到账|入账|交易)';
+/** Chinese words are searched without spaces, and English words as whole words. */
+const WORDS_OF_OTHER_KINDS: readonly { readonly zh: string; readonly en: string }[] = [
+  // Rent that is paid already
+  {
+    zh: `已经?(支?付|发|结|打款|汇|转账|到账|代[发付]|缴|兑)|实际?(支?付|发)|付[讫清]|结清|历史|${PAYMENT}(日|时间|记录|明细|清单|凭证|状态|情况|成功|完成)`,
+    en: 'paid|settled|history|(earlier|past) payments?|payments|(pay|payment|transfer) (date|time|status|records?)|date of payment',
+  },
+  // Bank results and bank statements
+  {
+    zh: '结果|回盘|回单|退票|失败|流水|对账单|借方|贷方',
+    en: 'results?|failed|returned|receipts?|statements?',
+  },
+  // Ledgers of stations
+  { zh: '台[账帐]', en: 'ledgers?' },
+  // Our own bills. A partner's bills may have a column for our station number.
+  { zh: '(我方|我司|本公司)(?!站号|电站编号)|自算', en: 'ours?(?! station)|own' },
+];
 
-/** @param labels the file's name and titles */
-export const speaksOfUs = (labels: readonly string[]): boolean =>
-  labels.some((label) => SPEAKS_OF_US.test(label));
+/**
+ * Whether a file's own words say that it may be something else than a partner's new bills. A list of paid rent has the
+ * same columns as bills, and would be paid again.
+ * @param labels such as the file's name, sheet names, titles and headings
+ */
+export function speaksOfOtherKind(labels: readonly string[]): boolean {
+  return labels
+    .map((label) => spaced(label.replace(/([a-z])([A-Z])/g, '$1 $2')))
+    .some((text) =>
+      WORDS_OF_OTHER_KINDS.some(
+        ({ zh, en }) =>
+          new RegExp(zh).test(text.replaceAll(' ', '')) || new RegExp(` (${en}) `).test(` ${text} `),
+      ),
+    );
+}
 
 const LEGAL_FORM = /(股份|集团)?有限(责任)?公司$|( co)?( ltd| llc)$/;
 const NAME_LENGTH_MIN = 2;
