@@ -161,6 +161,7 @@ describe('console: paying everything that is due', function () {
     await auditor.getByRole('link', { name: '去审核' }).click();
     const card = (name: string) => auditor.getByRole('region', { name });
     await auditor.getByText('还有 3 张付款单待审核').waitFor();
+    await card('季阳').getByText('待您审核').waitFor();
     await expectAccessible(auditor);
     for (const name of ['季阳', '晴耕']) {
       const approve = card(name).getByRole('button', { name: '审核通过' });
@@ -168,6 +169,7 @@ describe('console: paying everything that is due', function () {
       for (const box of await card(name).getByRole('checkbox').all()) await box.check();
       await approve.dblclick();
       await card(name).getByText('审核通过。下一步').waitFor();
+      await card(name).getByText('待出纳或财务生成银行文件').waitFor();
     }
     await card('和光').getByRole('button', { name: '审核不通过' }).click();
     await auditor.getByRole('dialog').getByLabel('原因').fill('金额待查');

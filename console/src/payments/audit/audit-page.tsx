@@ -13,6 +13,7 @@ import { Page } from '../../parts/page.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { OrderDoubts } from '../orders/order-doubts.tsx';
 import { OrderState } from '../orders/order-state.tsx';
+import { useWaitsFor } from '../orders/use-waits-for.ts';
 import { SumLine } from '../sum-line.tsx';
 import { Audit } from './audit-card.tsx';
 
@@ -59,7 +60,8 @@ function Orders({ waiting }: { waiting: readonly PaymentOrder[] }) {
 }
 
 function Order({ id }: { id: string }) {
-  const { auditing, errands } = useTexts();
+  const { auditing } = useTexts();
+  const waitsFor = useWaitsFor();
   const formats = useFormats();
   const query = useQuery({ ...showOrderOptions({ path: { id } }), gcTime: 0 });
   return (
@@ -86,7 +88,7 @@ function Order({ id }: { id: string }) {
               ))}
               <div className="soft">
                 {auditing.page.submittedBy(order.submittedBy.join(', '))}
-                {order.next && ` · ${errands.waitsFor(order.next)}`}
+                {order.next && ` · ${waitsFor(order.next)}`}
               </div>
               <OrderState order={order} isBrief />
               <OrderDoubts order={order} />

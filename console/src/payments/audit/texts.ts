@@ -1,6 +1,9 @@
 /** Texts for the audit of an order, its steps, named approvers and payment stops. */
+import { isAmong } from '../../../../src/domain/payments/audit/approvers.ts';
 import { CONCERN_ADVICE, CONCERN_WORDS } from '../../../../src/domain/payments/audit/concern-words.ts';
 import {
+  CASHIER_ERRANDS,
+  isErrandOf,
   type NextErrand,
   ORDER_ERRAND_WORDS,
   ORDER_STEP_WORDS,
@@ -100,11 +103,18 @@ export const listPreview = (t: Say) => ({
 
 export const errands = (t: Say, language: Language) => ({
   steps: wordsIn(language, ORDER_STEP_WORDS),
-  waitsFor: ({ errand, people, except }: NextErrand) =>
-    t(
-      `For ${people.join(' and ') || (except.length === 0 ? 'a clerk' : 'another clerk')} to ${wordsIn('en', ORDER_ERRAND_WORDS)[errand]}`,
-      `待${people.join('、') || (except.length === 0 ? '财务' : '另一位财务')}${wordsIn('zh', ORDER_ERRAND_WORDS)[errand]}`,
-    ),
+  /** @param clerk the reader's name, or null if the reader is not a clerk */
+  waitsFor: (next: NextErrand, clerk: string | null) => {
+    const { en, zh } = ORDER_ERRAND_WORDS[next.errand];
+    if (CASHIER_ERRANDS.includes(next.errand))
+      return t(`For a cashier or clerk to ${en}`, `待出纳或财务${zh}`);
+    const isYours = clerk !== null && isErrandOf(next, clerk);
+    const people = isYours
+      ? [t('you', '您'), ...next.people.filter((name) => !isAmong([name], clerk))]
+      : next.people;
+    const anyone = clerk === null ? t('a clerk', '财务') : t('another clerk', '另一位财务');
+    return t(`For ${people.join(' and ') || anyone} to ${en}`, `待${people.join('、') || anyone}${zh}`);
+  },
 });
 
 export const approvers = (t: Say) => ({

@@ -4,11 +4,13 @@ import { ORDER_STEPS } from '../../../../src/domain/payments/orders/order-step.t
 import type { PaymentOrderDetail } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { useTexts } from '../../texts/language.ts';
+import { useWaitsFor } from './use-waits-for.ts';
 
 const SHOWN = ORDER_STEPS.filter((step) => step !== 'VOID');
 
 export function OrderSteps({ order }: { order: PaymentOrderDetail }) {
   const { errands: words } = useTexts();
+  const waitsFor = useWaitsFor();
   const { step, next, submittedBy, audits, audited, paymentList } = order;
   if (step === 'VOID') return null;
   const auditors = new Set([...audits, ...(audited === null ? [] : [audited])].map(({ actor }) => actor));
@@ -25,7 +27,7 @@ export function OrderSteps({ order }: { order: PaymentOrderDetail }) {
       status={step === 'DONE' ? 'finish' : 'process'}
       items={SHOWN.map((one, at) => ({
         title: words.steps[one],
-        content: one === step ? next && words.waitsFor(next) : at < SHOWN.indexOf(step) && doneBy[one],
+        content: one === step ? next && waitsFor(next) : at < SHOWN.indexOf(step) && doneBy[one],
       }))}
     />
   );

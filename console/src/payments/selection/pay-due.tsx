@@ -26,6 +26,7 @@ import { Loaded, LoadingFailed } from '../../parts/loaded.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
 import { accountText } from '../accounts/kept-accounts.tsx';
+import { useWaitsFor } from '../orders/use-waits-for.ts';
 import { OverpaidTotal } from '../overpayments/overpayments.tsx';
 import { SumLine } from '../sum-line.tsx';
 import { AccountTotals, ExpectedTransfers } from './account-totals.tsx';
@@ -232,7 +233,8 @@ const isRunning = ({ step, next, billCount, locks }: PaymentOrderDetail) =>
 
 /** Follows an order until its audit is open, or its submit has failed. */
 function Submitted({ orderId, shown, onEnd }: SubmittedProps) {
-  const { payments, errands, auditing, reason } = useTexts();
+  const { payments, auditing, reason } = useTexts();
+  const waitsFor = useWaitsFor();
   const formats = useFormats();
   const query = useQuery({
     ...showOrderOptions({ path: { id: orderId } }),
@@ -281,7 +283,7 @@ function Submitted({ orderId, shown, onEnd }: SubmittedProps) {
           {differs ? (
             <div>{payments.due.differs(formats.count(shown.bills), formats.money(shown.amount))}</div>
           ) : null}
-          {next && errands.waitsFor(next)} {link}
+          {next && waitsFor(next)} {link}
         </>
       }
     />
