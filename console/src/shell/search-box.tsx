@@ -34,8 +34,8 @@ export function SearchBox() {
   useEffect(() => {
     if (!isEnterWaiting || !hasAnswer) return;
     setEnterWaiting(false);
-    // Among several results, the user must choose.
-    if (paths.length === 1) open(paths[0]!);
+    // Among several results, the user must choose, unless a reference names one transfer.
+    if (paths.length === 1 || (found.transfers.length === 1 && namesTransfer(found))) open(paths[0]!);
   });
   return (
     <search style={{ flex: 1, maxWidth: 560 }}>
@@ -163,7 +163,14 @@ function useOptions(found: Found | undefined, searchText: string): { label: stri
             })),
     },
   ];
+  // The transfers are the last group. Enter opens the first option.
+  if (namesTransfer(found)) groups.unshift(groups.pop()!);
   return groups.filter(({ options }) => options.length > 0);
+}
+
+/** A bank's serial number does not count, because it may also be a station number. */
+function namesTransfer({ transfers, stations }: Found): boolean {
+  return transfers.length > 0 && stations.some(({ matchedBy }) => matchedBy === 'PAYMENT_REFERENCE');
 }
 
 function OptionLabel({ main, side }: { main: string; side: string }) {

@@ -196,6 +196,15 @@ describe('console: paying everything that is due', function () {
     const { id } = (await ask('GET', `/payment-orders?partnerOrgId=${partnerIds[2]}`)).items[0]!;
     const { paymentOrderVersionId } = (await ask('GET', `/payment-orders/${id}`)).versions[0]!;
     const { items: bills } = await ask('GET', `/payment-orders/${id}/bills`);
+    const search = clerk.getByRole('combobox', { name: /搜索/ });
+    await search.fill(bills[0]!.reference!);
+    await search.press('Enter');
+    await clerk.waitForURL(/transfer-trail/);
+    await clerk.goBack();
+    await search.fill(bills[0]!.reference!);
+    await clerk.getByText('季阳农户1 · ').waitFor();
+    await search.press('Enter');
+    await clerk.waitForURL(/transfer-trail/);
     const results = bills.map(({ orderBillId }) => ({
       orderBillId,
       eventId: `failed-${orderBillId}`,
