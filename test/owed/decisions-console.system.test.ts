@@ -137,7 +137,7 @@ describe('console: decisions about owners’ accounts', function () {
     await lin.getByText('该户主已有一项处理待批准').waitFor();
 
     await lin.goto(`/console/own-stations/${repaying.platformStationId}`);
-    await press(accounts, '户主退回了款项…');
+    await press(accounts, '登记户主退回的款项…');
     await lin.getByRole('dialog').getByLabel('账期').fill('2025-07');
     await lin.keyboard.press('Enter');
     await confirm(lin, '提交批准', undefined, '40');

@@ -102,7 +102,7 @@ export const decisions = (t: Say, language: Language) => ({
   payOurAmount: t('The bill is rejected: pay our amount instead', '账单不合格：改按我方金额付款'),
   verifyFirst: t('Verify the bill before you settle the overpayment', '请先核对账单，再处理多付'),
   toHousehold: t('Open the household’s page', '打开农户页面'),
-  cameBack: t('Record a refund…', '户主退回了款项…'),
+  cameBack: t('Record a refund…', '登记户主退回的款项…'),
   cameBackMonth: t('Month of the bill that was paid', '那笔付款的账期'),
   wasWrittenOff: (amount: string) =>
     t(
