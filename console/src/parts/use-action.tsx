@@ -90,6 +90,8 @@ function ReasonField({ ref, takesFocus, required, isReasonMissing, value, onChan
   return (
     <div>
       <label htmlFor={id}>{required ? actions.reason : actions.reasonOptional}</label>
+      {/* Screen readers announce the field's `required` instead. */}
+      {required ? <span aria-hidden>{actions.required}</span> : null}
       <Input.TextArea
         id={id}
         ref={ref}

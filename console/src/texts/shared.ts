@@ -132,6 +132,7 @@ export const shared = (t: Say) => ({
   actions: {
     reason: t('Reason', '原因'),
     reasonOptional: t('Reason (optional)', '原因（可不填）'),
+    required: t(' (required)', '（必填）'),
     reasonHint: t('saved in the audit log with your user name', '会与您的用户名一起记入操作记录'),
     reasonMissing: t('Please give a reason.', '请填写原因。'),
     cancel: t('Cancel', '取消'),

@@ -172,7 +172,8 @@ describe('console: paying everything that is due', function () {
       await card(name).getByText('待出纳或财务生成银行文件').waitFor();
     }
     await card('和光').getByRole('button', { name: '审核不通过' }).click();
-    await auditor.getByRole('dialog').getByLabel('原因').fill('金额待查');
+    await auditor.getByRole('dialog').getByText('原因（必填）').waitFor();
+    await auditor.getByRole('dialog').getByRole('textbox', { name: '原因', exact: true }).fill('金额待查');
     await auditor.getByRole('dialog').getByRole('button', { name: '审核不通过' }).press('Enter');
     await card('和光').getByText('审核未通过').waitFor();
     await auditor.getByText('没有待审核的付款单').waitFor();
