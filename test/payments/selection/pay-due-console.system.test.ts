@@ -163,6 +163,15 @@ describe('console: paying everything that is due', function () {
     await auditor.getByText('还有 3 张付款单待审核').waitFor();
     await card('季阳').getByText('待您审核').waitFor();
     await expectAccessible(auditor);
+    const [bills] = await Promise.all([
+      auditor.context().waitForEvent('page'),
+      card('晴耕').getByRole('link', { name: '查看这些账单' }).first().click(),
+    ]);
+    const firstBill = bills.getByRole('row', { name: /晴耕农户/ }).first();
+    await until('the bills to be in the upper half of the window', STEP_TIMEOUT_MS, async () =>
+      (await firstBill.boundingBox())!.y < bills.viewportSize()!.height / 2 ? true : null,
+    );
+    await bills.close();
     for (const name of ['季阳', '晴耕']) {
       const approve = card(name).getByRole('button', { name: '审核通过' });
       expect(await approve.isDisabled()).to.equal(true);

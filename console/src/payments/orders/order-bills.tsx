@@ -2,7 +2,7 @@
 
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Alert, Checkbox } from 'antd';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { isLiveLockStatus } from '../../../../src/domain/payments/locks/lock-status.ts';
 import { explainTaskText } from '../../../../src/domain/tasks/explain-task-text.ts';
 import {
@@ -61,6 +61,14 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
     ...PAGED,
     initialPageParam: { path },
   });
+  // A concern's link asks for the bills. A later change of the filter must not move the page.
+  const table = useRef<HTMLDivElement>(null);
+  const mustScroll = useRef(filters.concern !== undefined);
+  useEffect(() => {
+    if (!mustScroll.current || !query.isSuccess) return;
+    mustScroll.current = false;
+    table.current?.scrollIntoView();
+  }, [query.isSuccess]);
   const { failureCode, failureMessage, paymentOrderVersionId: versionId } = version;
   const resultProps = { order, versionId, bills: ticked, onSaved: () => setTicked([]) };
   // A result is usually that of the whole transfer, so its other months are ticked too.
@@ -124,69 +132,73 @@ export function OrderBills({ order, version, acceptsResults }: BillsProps) {
         />
       )}
       {acceptsResults ? <AuditCard {...resultProps} /> : null}
-      <RecordTable<PaymentOrderBill>
-        query={query}
-        label={words.bills}
-        emptyText={words.noBills}
-        rowKey="orderBillId"
-        actions={
-          <>
-            <CompanyFilter />
-            <StationsFilter />
-            {order.otherNameCount === 0 && otherName === undefined ? null : (
-              <Checkbox
-                checked={otherName === 'true'}
-                onChange={({ target }) => changeOtherName({ otherName: target.checked ? 'true' : undefined })}
-              >
-                {paymentList.otherNames(formats.count(order.otherNameCount))}
-              </Checkbox>
-            )}
-            {acceptsResults && order.auditStatus === 'APPROVED' && order.locks.held > 0 && mayPay ? (
-              <PaymentResults {...resultProps} />
-            ) : null}
-            {/* Returns and late results also come when the order is void, revised or holds no bill any more. */}
-            {order.auditStatus === 'APPROVED' || Number(order.currentPublishVersion) > 1 ? (
-              <>
-                {mayUpload ? <ImportButton kind="results" paymentOrderId={order.id} /> : null}
-                <LinkButton to={bankResultsPath({ paymentOrderId: order.id })}>
-                  {bankResults.title}
-                </LinkButton>
-              </>
-            ) : null}
-            <ExportButtons list={`payment-orders/${order.id}/bills`} filters={filters} />
-          </>
-        }
-        columns={[
-          ...(acceptsResults && mayPay ? [tickColumn] : []),
-          {
-            title: bills.station,
-            render: (_, bill) => (
-              <>
-                <StationCell {...bill} month={bill.billYearMonth} />
-                {bill.partnerHouseholdName === null ? null : (
-                  <StateTag tone="warn">{paymentList.otherName(bill.partnerHouseholdName)}</StateTag>
-                )}
-              </>
-            ),
-          },
-          ...(order.paymentList?.paymentOrderVersionId === versionId ? [referenceColumn] : []),
-          ...(hasAccounts ? [payeeColumn] : []),
-          companyColumn,
-          { title: bills.month, dataIndex: 'billYearMonth' },
-          { title: words.amount, align: 'right', render: (_, bill) => <Amount value={bill.amount} /> },
-          { title: bills.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },
-          {
-            title: `${words.result} / ${auditing.concerns}`,
-            render: (_, bill) => (
-              <div className="concern-cell">
-                <OrderBillState bill={bill} />
-                <div>{exclusions.get(bill.orderBillId)}</div>
-                <ConcernCell bill={bill} />
-              </div>
-            ),
-          },
-        ]}
-      />
+      <div id="rows" ref={table}>
+        <RecordTable<PaymentOrderBill>
+          query={query}
+          label={words.bills}
+          emptyText={words.noBills}
+          rowKey="orderBillId"
+          actions={
+            <>
+              <CompanyFilter />
+              <StationsFilter />
+              {order.otherNameCount === 0 && otherName === undefined ? null : (
+                <Checkbox
+                  checked={otherName === 'true'}
+                  onChange={({ target }) =>
+                    changeOtherName({ otherName: target.checked ? 'true' : undefined })
+                  }
+                >
+                  {paymentList.otherNames(formats.count(order.otherNameCount))}
+                </Checkbox>
+              )}
+              {acceptsResults && order.auditStatus === 'APPROVED' && order.locks.held > 0 && mayPay ? (
+                <PaymentResults {...resultProps} />
+              ) : null}
+              {/* Returns and late results also come when the order is void, revised or holds no bill any more. */}
+              {order.auditStatus === 'APPROVED' || Number(order.currentPublishVersion) > 1 ? (
+                <>
+                  {mayUpload ? <ImportButton kind="results" paymentOrderId={order.id} /> : null}
+                  <LinkButton to={bankResultsPath({ paymentOrderId: order.id })}>
+                    {bankResults.title}
+                  </LinkButton>
+                </>
+              ) : null}
+              <ExportButtons list={`payment-orders/${order.id}/bills`} filters={filters} />
+            </>
+          }
+          columns={[
+            ...(acceptsResults && mayPay ? [tickColumn] : []),
+            {
+              title: bills.station,
+              render: (_, bill) => (
+                <>
+                  <StationCell {...bill} month={bill.billYearMonth} />
+                  {bill.partnerHouseholdName === null ? null : (
+                    <StateTag tone="warn">{paymentList.otherName(bill.partnerHouseholdName)}</StateTag>
+                  )}
+                </>
+              ),
+            },
+            ...(order.paymentList?.paymentOrderVersionId === versionId ? [referenceColumn] : []),
+            ...(hasAccounts ? [payeeColumn] : []),
+            companyColumn,
+            { title: bills.month, dataIndex: 'billYearMonth' },
+            { title: words.amount, align: 'right', render: (_, bill) => <Amount value={bill.amount} /> },
+            { title: bills.paid, align: 'right', render: (_, bill) => <Amount value={bill.paidAmount} /> },
+            {
+              title: `${words.result} / ${auditing.concerns}`,
+              render: (_, bill) => (
+                <div className="concern-cell">
+                  <OrderBillState bill={bill} />
+                  <div>{exclusions.get(bill.orderBillId)}</div>
+                  <ConcernCell bill={bill} />
+                </div>
+              ),
+            },
+          ]}
+        />
+      </div>
     </>
   );
 }
