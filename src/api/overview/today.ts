@@ -228,6 +228,7 @@ export const showToday = show('GET /today', {
         lastEndedMonth,
         isBilledLater:
           given.condensed === true && (await areAllBilledLater(db, lastEndedMonth, currentMonth)),
+        isPresent: given.condensed === true && month === defaultMonth,
         bankMonths,
       }),
       isWorking,

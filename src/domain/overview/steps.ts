@@ -7,7 +7,7 @@ import { sumOfBills } from './today.ts';
 export const MONTH_STEPS = ['BILLS', 'CHECK', 'ORDER', 'AUDIT', 'BANK', 'RESULTS', 'RECONCILE'] as const;
 export type MonthStep = (typeof MONTH_STEPS)[number];
 
-/** `OPEN`: it has lines. `AWAITED`: a file is expected. `DONE`: the month's money has passed. `IDLE`: none has come. */
+/** `OPEN`: it has lines. `AWAITED`: a file is expected. `DONE`: the month's money has passed. `IDLE`: none has come yet. */
 export const STEP_STATES = ['OPEN', 'AWAITED', 'DONE', 'IDLE'] as const;
 
 /** The codes of the inbox's lines that belong to a step. */
@@ -38,11 +38,15 @@ interface Known {
   readonly lastEndedMonth: string;
   /** No bill of `lastEndedMonth` is due yet, so none is awaited. */
   readonly isBilledLater: boolean;
-  readonly bankMonths: readonly {
-    readonly month: string;
-    readonly state: string;
-    readonly isAwaited: boolean;
-  }[];
+  /** The steps guide the present work, and do not report on a chosen month. */
+  readonly isPresent: boolean;
+  readonly bankMonths: readonly BankMonth[];
+}
+
+interface BankMonth {
+  readonly month: string;
+  readonly state: string;
+  readonly isAwaited: boolean;
 }
 
 export function stepsOf({
@@ -51,6 +55,7 @@ export function stepsOf({
   months,
   lastEndedMonth,
   isBilledLater,
+  isPresent,
   bankMonths,
 }: Known) {
   const linesOf = (step: MonthStep) => lines.filter(({ code }) => STEP_OF_LINE[code] === step);
@@ -70,8 +75,11 @@ export function stepsOf({
   const monthsOf = (some: readonly { readonly month: string }[]) =>
     [...new Set(some.map(({ month }) => month))].sort();
   const hasBills = months.some((one) => one.month === lastEndedMonth && one.figures.received.bills > 0);
+  const lacksBills = !hasBills && !isBilledLater;
+  // The money that has passed the steps is then that of an earlier month.
+  const isBeforeBills = isPresent && lacksBills;
   const awaited: Partial<Record<MonthStep, string[]>> = {
-    BILLS: hasBills || isBilledLater ? [] : [lastEndedMonth],
+    BILLS: lacksBills ? [lastEndedMonth] : [],
     RECONCILE: monthsOf(bankMonths.filter(({ isAwaited }) => isAwaited)),
   };
   const ready: Partial<Record<MonthStep, string[]>> = {
@@ -92,15 +100,21 @@ export function stepsOf({
     const sum = moneyText(sumOf(summed.flatMap((line) => line.amount ?? [])));
     if (isOpen(step)) return { ...rest, state: 'OPEN', amount: hasAmount ? sum : null } as const;
     if (rest.awaitedMonths.length > 0) return { ...rest, state: 'AWAITED', amount: null } as const;
-    if (!passed[step]?.bills) return { ...rest, state: 'IDLE', amount: null } as const;
+    if ((isBeforeBills && step !== 'RECONCILE') || !passed[step]?.bills)
+      return { ...rest, state: 'IDLE', amount: null } as const;
     return { ...rest, state: 'DONE', amount: hasAmount ? passed[step].amount : null } as const;
   });
   // Bills that have not come delay no other step. Nor does a missing statement delay the work of others.
   const [bills, ...later] = steps;
   const open = later.filter(({ state }) => state === 'OPEN');
+  // Failed transfers are paid again together with the new bills, so those bills come first.
+  const isOrderLater =
+    isBeforeBills && isOpen('ORDER') && linesOf('ORDER').every(({ code }) => code === 'PAYMENTS_FAILED');
+  const urgent = open.filter(({ step }) => step !== 'RECONCILE' && !(step === 'ORDER' && isOrderLater));
   const next =
-    open.find(({ step }) => step !== 'RECONCILE' && linesOf(step).some(({ isYours }) => isYours)) ??
-    open[0] ??
+    urgent.find(({ step }) => linesOf(step).some(({ isYours }) => isYours)) ??
+    urgent[0] ??
+    (isOrderLater ? bills : open[0]) ??
     [bills!, ...later].findLast(({ state }) => state === 'OPEN' || state === 'AWAITED');
   return steps.map((one) => ({ ...one, isNext: one === next }));
 }
