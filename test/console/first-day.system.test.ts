@@ -120,7 +120,7 @@ describe('console: the first day with a company’s own ledger', function () {
     });
     // The partner sends the whole month again, now with the missing roof.
     await clerk.locator('a.brand').click();
-    await sees(stepOf(clerk, '账单'), '1 张账单未收到');
+    await sees(stepOf(clerk, '账单'), '1 张账单缺报');
     await drop(button(stepOf(clerk, '账单'), '导入账单'), [monthlyBills(true)], () =>
       sees(clerk, '有 27 行金额与现有账单相同，核对结果不变'),
     );

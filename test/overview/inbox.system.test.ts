@@ -97,7 +97,7 @@ describe('the inbox', () => {
     const { causes } = await get('/today');
     expect(causes.map(({ words }) => words.en)).to.have.members([
       '4 bills to check',
-      '33 bills not received',
+      '33 bills missing',
       '2 bills whose payment failed',
     ]);
     expect(causes.map(brief)).to.include('PAYMENTS_FAILED 2 94.00');

@@ -91,7 +91,7 @@ export const BILL_SOURCES: readonly InboxSource[] = [
   {
     code: 'MISSING_STATIONS',
     actor: 'PARTNER',
-    words: counted('bill', 'not received', '张账单未收到'),
+    words: counted('bill', 'missing', '张账单缺报'),
     read: ofEachMonth(({ missing }, month, { nowMs }) =>
       month < shanghaiMonth(nowMs) ? caseOf(missing, link('missing-stations', { month })) : [],
     ),
