@@ -1,6 +1,7 @@
 /** A plan's bills beside other bills, in orders and audits, and in the owners' accounts. */
 import { expect } from 'chai';
 import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
+import { previewList } from '../../src/actions/payments/lists/preview-list.ts';
 import { followDuePlans } from '../../src/actions/rent-plans/jobs/write-planned-bills.ts';
 import { lastBillMonthOf } from '../../src/domain/ledger/payment-terms.ts';
 import { addDays, addMonths, dayOf, daysOf } from '../../src/domain/month.ts';
@@ -167,6 +168,23 @@ describe('rent plans: money', function () {
     await company.plan(summer(80));
     await order.makeList();
     expect(await order.listed()).to.have.length(2);
+  });
+
+  it('LST-12 PLN-6 after the end of a lease, a generated bill is left out for that end, and a sent bill as above its plan', async () => {
+    const company = await addPlanner(desk);
+    const stationIds = [await company.idOf(1), await company.idOf(2)];
+    for (const stationId of stationIds) await company.plan(summer(100), JULY, { stationId });
+    await company.ours(8, { 2: [90] });
+    await company.theirs(8, { 1: [100], 2: [90] });
+    const order = await company.submit(8);
+    await order.audit();
+    for (const stationId of stationIds)
+      await company.plan([monthly(100, '2025-07-01', '2025-07-31')], JULY, { stationId });
+    const { leftOut } = await previewList(desk.world.store, order.path.split('/')[2]!, () => {});
+    expect(leftOut.map((one) => `${one.reason} ${one.amount}`)).to.have.members([
+      'LEASE_ENDED 100.00',
+      'ABOVE_PLAN 90.00',
+    ]);
   });
 
   it('PLN-6 a plan that is removed after the audit keeps its bill off the list', async () => {
