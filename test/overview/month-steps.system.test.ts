@@ -367,9 +367,40 @@ describe('the steps of the month', function () {
     await page.route('**/bank-files?*', (route) => route.fetch().then(() => route.abort()), { times: 1 });
     await press(page, '下载银行文件');
     await press(page, '下载（¥1,320.00）');
-    await press(page, '重新下载这个 ZIP');
-    await page.getByText(/已由 Lin 于/).waitFor();
+    await press(page, '重新下载这个 ZIP（¥1,320.00）');
+    await page
+      .getByRole('dialog')
+      .filter({ hasText: /已由 Lin 于.*3 个银行文件，共 ¥1,320\.00/ })
+      .waitFor();
     expect(pathsIn(await saved(page, '仍要下载'))).to.have.length(3);
+    await page.getByText(/ZIP 没有下载成功/).waitFor({ state: 'hidden' });
+    expect(await page.getByText(/重新下载/).count()).to.equal(0);
+    expect(await page.getByRole('dialog').getByRole('alert').count()).to.equal(0);
+  });
+
+  it('TRF-12 a ZIP that is refused, or whose request never arrives, is not offered again', async () => {
+    const { one, other } = await listBoth();
+    const page = await openToday();
+    const dialog = page.getByRole('dialog');
+    await page.route('**/bank-files?*', (route) => route.abort(), { times: 1 });
+    await press(page, '下载银行文件');
+    await press(page, '下载（¥1,320.00）');
+    await dialog.getByText(/没有收到 Rooftally 的响应/).waitFor();
+    expect(await dialog.textContent()).not.to.match(/已记为已下载|重新下载/);
+
+    await office.world.plane.ask('PUT', `/own-stations/${second.company.stations[0]}/payment-stop`, {
+      stopped: true,
+      reason: 'Heirs',
+    });
+    await press(page, '下载（¥1,320.00）');
+    await dialog
+      .getByRole('alert')
+      .getByText(/该电站已止付/)
+      .waitFor();
+    await dialog.getByText('以下文件不在 ZIP 中').waitFor();
+    expect(await dialog.textContent()).not.to.match(/已记为已下载|重新下载/);
+    expect(pathsIn(await saved(page, '下载（¥660.00）'))).to.have.length(2);
+    expect([await downloadsOf(one), await downloadsOf(other)]).to.deep.equal([[1, 1], [0]]);
   });
 
   it('TRF-12 a batch without a template stays in sight, and the others are given out', async () => {

@@ -71,6 +71,8 @@ function Step({ no, causes, ...props }: StepProps & Pick<Today, 'causes'> & { re
   const { step, state, amount, isNext } = one;
   const name = words.names[step];
   const summary = useSummary(props, causes);
+  // An order without a payment list counts with its approved sum, of which the list may leave bills out (LST-12).
+  const isUpperLimit = lines.some(({ code }) => code === 'ORDER_MAKE_LIST');
   return (
     <li aria-label={name} aria-current={isNext ? 'step' : undefined} className={state.toLowerCase()}>
       <div className="head">
@@ -92,7 +94,12 @@ function Step({ no, causes, ...props }: StepProps & Pick<Today, 'causes'> & { re
             <span>{summary}</span>
           </Button>
         )}
-        {state === 'OPEN' && Number(amount) > 0 ? <Amount value={amount} strong /> : null}
+        {state === 'OPEN' && Number(amount) > 0 ? (
+          <span className="figure">
+            {isUpperLimit ? <span className="soft">{words.atMost} </span> : null}
+            <Amount value={amount} strong />
+          </span>
+        ) : null}
         <div className="action">
           <StepButton {...props} />
         </div>

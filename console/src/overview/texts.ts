@@ -165,6 +165,7 @@ export const monthSteps = (t: Say) => ({
   },
   states: { DONE: t('Done', '已完成'), IDLE: t('Nothing to do', '暂无') },
   orders: (count: number) => t(counted(String(count), 'order'), `${count} 张付款单`),
+  atMost: t('at most', '最多'),
   differences: t('Review differences', '处理差异'),
   confirmResults: t('Confirm results', '确认银行结果'),
   toOrder: t('Open the order', '查看付款单'),

@@ -48,9 +48,9 @@ describe('console: the bills that an order leaves out', function () {
   });
 
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const stop = (stationId: string) =>
+  const stop = (stationId: string, stopped = true) =>
     office.world.plane.ask('PUT', `/own-stations/${stationId}/payment-stop`, {
-      stopped: true,
+      stopped,
       reason: '继承',
     });
 
@@ -100,6 +100,29 @@ describe('console: the bills that an order leaves out', function () {
     await settle(page);
     const [download] = await Promise.all([page.waitForEvent('download'), button('下载（¥330.00）').click()]);
     expect(sumInZip(await readFile(await download.path()))).to.equal('330.00');
+  });
+
+  it('LST-12 TRF-12 Today says "at most" until the list exists, and other left-out bills with the same sum need a second click', async () => {
+    const company = await office.addCompany(3);
+    await company.saveTemplate({ format: 'csv' });
+    const order = await company.approveOrder();
+    await stop(company.stations[0]!);
+    await page.goto('/console/today');
+    await button('下载银行文件').click();
+    await expectLeftOut('3 张账单（¥330.00）不会支付');
+    const step = page.locator('.month-steps .head', { hasText: '下载银行文件' });
+    expect(await step.textContent()).to.include('最多 ¥990.00');
+
+    await stop(company.stations[0]!, false);
+    await stop(company.stations[1]!);
+    await button('下载（¥660.00）').click();
+    await page.getByText(/不支付的账单与刚才显示的不同/).waitFor();
+    await step.getByText('¥660.00').waitFor();
+    expect(await step.textContent()).not.to.include('最多');
+    expect((await office.get(`/payment-orders/${order.id}`)).downloaded).to.equal('NOTHING');
+    await settle(page);
+    const [download] = await Promise.all([page.waitForEvent('download'), button('下载（¥660.00）').click()]);
+    expect(sumInZip(await readFile(await download.path()))).to.equal('660.00');
   });
 
   it('TRF-12 the button leaves out an order that has nothing to pay, and one without a template', async () => {

@@ -41,20 +41,33 @@ export function DownloadList({ orderId, query, ...button }: ListProps) {
 }
 
 interface FileProps extends Omit<ListProps, 'orderId' | 'query'> {
+  /** Names the download below a warning. */
+  readonly summary?: string;
   get(again: Again): Promise<{ data: unknown; response: Response }>;
+  onSaved?(): void;
 }
 
-export function DownloadButton({ label, get, ...button }: FileProps) {
+export function DownloadButton({ label, summary, get, onSaved, ...button }: FileProps) {
   const { batches: words, actions } = useTexts();
   const { modal } = App.useApp();
   const queries = useQueryClient();
   const download = useMutation({
     mutationFn: (again: Again) => get(again).then(saveFile),
+    onSuccess: () => onSaved?.(),
     onError(error) {
       if (error instanceof RefusedError && WARNINGS.includes(error.code))
         modal.confirm({
           title: error.code === 'MAY_BE_AT_BANK' ? words.againTitle : words.blockedTitle,
-          content: error.message,
+          content: (
+            <>
+              {error.message}
+              {summary === undefined ? null : (
+                <p>
+                  <strong>{summary}</strong>
+                </p>
+              )}
+            </>
+          ),
           okText: words.again,
           okButtonProps: { danger: true },
           cancelText: actions.cancel,

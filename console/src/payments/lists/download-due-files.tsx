@@ -1,4 +1,4 @@
-/** One ZIP of all batches that nobody has downloaded. Missing payment lists are made first. The ZIP has the sum that its button shows (TRF-12). */
+/** One ZIP of all batches that nobody has downloaded. Missing payment lists are made first. The dialog downloads only what it has shown, with its sum (TRF-12). */
 import {
   type UseQueryResult,
   useMutation,
@@ -21,6 +21,7 @@ import {
   showDueBankFiles,
   showDueBankFilesOptions,
 } from '../../api/client.ts';
+import { RefusedError } from '../../api/refused-error.ts';
 import { saveFile } from '../../api/save-file.ts';
 import { useFormats } from '../../formats.ts';
 import { orderPath } from '../../links.ts';
@@ -32,7 +33,7 @@ import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { BankTemplateButton } from './bank-template.tsx';
 import { AS_FILE, DownloadBankFiles, DownloadButton, DownloadList } from './download-bank-files.tsx';
-import { LeftOutBills, listPreviewOptions } from './list-preview.tsx';
+import { hasPreviewedBills, LeftOutBills, listPreviewOptions } from './list-preview.tsx';
 import { ListProgress, makeWholeList } from './payment-list.tsx';
 
 /** An order whose list is still to be made has its preview. */
@@ -46,6 +47,16 @@ const amountOf = (files: readonly DueFile[]) => totalOf(files.map(({ amount }) =
 const zipPartOf = (files: readonly DueFile[]) => files.filter(isForZip).slice(0, ZIP_BATCHES_MAX);
 const getZip = (files: readonly DueFile[], again: 'true' | 'false') =>
   downloadBatches({ query: { batches: files.map(keyOf).join(), again }, ...AS_FILE });
+
+const overlap = (files: readonly DueFile[], others: readonly DueFile[]) =>
+  files.some((one) => others.some((other) => keyOf(other) === keyOf(one)));
+
+/** The server records all batches of a ZIP or none. So a refusal, or a batch that is still due, proves that none counts. */
+async function mayCountAsDownloaded(files: readonly DueFile[], error: unknown): Promise<boolean> {
+  if (error instanceof RefusedError && error.status < 500) return false;
+  const due = await showDueBankFiles({ throwOnError: true }).catch(() => null);
+  return due === null || !overlap(files, due.data.files);
+}
 
 export function DownloadDueFiles(props: { label: string; type: 'primary' | 'default'; isHidden: boolean }) {
   const { label, type, isHidden } = props;
@@ -92,51 +103,65 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
     ...ready.flatMap(({ preview }) => preview?.data?.bankFileAmount ?? []),
   ]);
   const [notes, setNotes] = useState<readonly string[]>([]);
-  /** The batches of a ZIP that was asked for. They may count as downloaded, even if it has not arrived. */
-  const [asked, setAsked] = useState<readonly DueFile[]>([]);
+  /** The batches of a ZIP that has not arrived, although they may count as downloaded. */
+  const [lost, setLost] = useState<readonly DueFile[]>([]);
   const [making, setMaking] = useState<ComponentProps<typeof ListProgress> | null>(null);
+  const figuresOf = (zip: readonly DueFile[]) =>
+    [formats.count(zip.length), formats.money(amountOf(zip))] as const;
+
+  /** @returns the orders that have got their list, and a note for each list that differs from its preview */
+  async function makeLists(): Promise<{ made: DueFile[]; changes: string[] }> {
+    const lists = new Map<DueFile, PaymentList>();
+    for (const one of ready.filter(isUnmade))
+      try {
+        const show = (list: PaymentList) => setMaking({ list, approved: one.amount });
+        lists.set(one, await makeWholeList(show, one.paymentOrderId, one.paymentOrderVersionId, language));
+      } catch (error) {
+        setFailures((before) => ({ ...before, [one.paymentOrderId]: (error as Error).message }));
+      }
+    setMaking(null);
+    const changes: string[] = [];
+    for (const [{ paymentOrderId, orderNo, amount, preview }, list] of lists)
+      if (list.amount !== amount)
+        changes.push(words.listChanged(orderNo, formats.money(amount), formats.money(list.amount)));
+      else if (preview?.data && !(await hasPreviewedBills(paymentOrderId, list, preview.data)))
+        changes.push(words.billsChanged(orderNo));
+    return { made: [...lists.keys()], changes };
+  }
+
   const download = useMutation({
     async mutationFn() {
-      setAsked([]);
-      const found: string[] = [];
-      const made = new Map<string, string>();
-      for (const { paymentOrderId, paymentOrderVersionId, orderNo, amount } of ready.filter(isUnmade))
-        try {
-          const show = (list: PaymentList) => setMaking({ list, approved: amount });
-          const { amount: listed } = await makeWholeList(
-            show,
-            paymentOrderId,
-            paymentOrderVersionId,
-            language,
-          );
-          if (listed !== amount)
-            found.push(words.listChanged(orderNo, formats.money(amount), formats.money(listed)));
-          made.set(paymentOrderId, orderNo);
-        } catch (error) {
-          setFailures((before) => ({ ...before, [paymentOrderId]: (error as Error).message }));
-        }
-      setMaking(null);
-      setNotes([...found]);
-      const due = made.size === 0 ? files : (await showDueBankFiles({ throwOnError: true })).data.files;
-      for (const [id, orderNo] of made)
-        if (!due.some((one) => one.paymentOrderId === id)) found.push(words.taken(orderNo));
+      setNotes([]);
+      const { made, changes } = await makeLists();
+      setNotes(changes);
+      const due = made.length === 0 ? files : (await showDueBankFiles({ throwOnError: true })).data.files;
+      const taken = made.filter((order) => !due.some((one) => one.paymentOrderId === order.paymentOrderId));
+      const found = [...changes, ...taken.map(({ orderNo }) => words.taken(orderNo))];
       // The shown batches are asked for in any case, so that the server says if another cashier was quicker.
-      const added = due.filter((one) => made.has(one.paymentOrderId));
+      const added = due.filter((one) => made.some((order) => order.paymentOrderId === one.paymentOrderId));
       const wanted = zipPartOf([...ready, ...added]);
       if (amountOf(wanted) !== zipAmount)
         return setNotes([
           ...found,
           words.zipChanged(formats.money(zipAmount), formats.money(amountOf(wanted))),
         ]);
+      if (wanted.length === 0) return setNotes(found);
+      if (changes.length > 0) return setNotes([...found, words.notDownloaded]);
       found.push(
         ...new Set(wanted.flatMap(({ batch }) => (batch?.inFenBy ? texts.batches.inFen(batch.inFenBy) : []))),
       );
       setNotes(found);
-      setAsked(wanted);
-      if (wanted.length === 0) return;
-      saveFile(await getZip(wanted, 'false'));
-      message.success(words.saved(formats.count(wanted.length), formats.money(amountOf(wanted))));
-      if (found.length === 0 && wanted.length === due.length) close();
+      try {
+        saveFile(await getZip(wanted, 'false'));
+      } catch (error) {
+        if (await mayCountAsDownloaded(wanted, error)) setLost(wanted);
+        else setNotes([...found, words.notDownloaded]);
+        throw error;
+      }
+      message.success(words.saved(...figuresOf(wanted)));
+      const stillLost = overlap(lost, wanted) ? [] : lost;
+      setLost(stillLost);
+      if (found.length + stillLost.length === 0 && wanted.length === due.length) close();
     },
     onSettled: () => queries.invalidateQueries(),
   });
@@ -169,12 +194,21 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
           <Alert key={note} type="warning" showIcon title={note} />
         ))}
         <Refusal error={download.error} />
-        {download.isError && asked.length > 0 ? (
+        {lost.length === 0 || isBusy ? null : (
           <Flex gap={8} align="center" wrap>
             {words.notArrived}
-            <DownloadButton label={words.repeat} get={(again) => getZip(asked, again)} />
+            <DownloadButton
+              label={words.repeat(formats.money(amountOf(lost)))}
+              summary={words.zipHas(...figuresOf(lost))}
+              get={(again) => getZip(lost, again)}
+              onSaved={() => {
+                message.success(words.saved(...figuresOf(lost)));
+                setLost([]);
+                download.reset();
+              }}
+            />
           </Flex>
-        ) : null}
+        )}
         <Loaded query={query}>
           {() => (
             <>

@@ -6,7 +6,9 @@ import { moneyText, sumOf } from '../../../../src/domain/money.ts';
 import {
   type BillsAndAmount,
   type ListPreview,
+  listOrderBills,
   listOrderBillsOptions,
+  type PaymentList,
   type PaymentOrderBill,
   showListPreviewOptions,
 } from '../../api/client.ts';
@@ -19,6 +21,8 @@ import { useTexts } from '../../texts/language.ts';
 import { SumLine } from '../sum-line.tsx';
 
 const PAGE_SIZE = 5;
+/** The most bills that one request may name. */
+const BILL_IDS_MAX = 100;
 
 /** The preview reads every bill of the order, so it is not repeated whenever the window gets the focus. */
 export function listPreviewOptions(orderId: string) {
@@ -28,6 +32,22 @@ export function listPreviewOptions(orderId: string) {
     staleTime: 0,
     refetchOnWindowFocus: false,
   };
+}
+
+/** With equal counts, the list has the preview's bills exactly if it has none that the preview left out. */
+export async function hasPreviewedBills(
+  id: string,
+  list: PaymentList,
+  preview: ListPreview,
+): Promise<boolean> {
+  if (list.billCount !== preview.bills) return false;
+  const leftOut = preview.leftOut.flatMap((one) => one.orderBillIds);
+  for (let from = 0; from < leftOut.length; from += BILL_IDS_MAX) {
+    const query = { orderBillIds: leftOut.slice(from, from + BILL_IDS_MAX).join(), limit: BILL_IDS_MAX };
+    const { data } = await listOrderBills({ path: { id }, query, throwOnError: true });
+    if (data.items.some(({ reference }) => reference !== null)) return false;
+  }
+  return true;
 }
 
 interface Props {

@@ -202,6 +202,15 @@ export const dueFiles = (t: Say) => ({
       `${order} has just changed, and pays ${listed} instead of ${shown}. The order’s page says which bills were left out.`,
       `${order} 刚刚有变化，这次支付 ${listed}，而不是 ${shown}。未列入的账单见付款单页面。`,
     ),
+  billsChanged: (order: string) =>
+    t(
+      `${order} has just changed: it pays the same sum, but leaves out other bills than those shown. The order’s page says which.`,
+      `${order} 刚刚有变化：合计不变，但不支付的账单与刚才显示的不同。未列入的账单见付款单页面。`,
+    ),
+  notDownloaded: t(
+    'The ZIP was not downloaded. Check the files below before you download them.',
+    'ZIP 尚未下载。请先查看下列文件，再下载。',
+  ),
   zipChanged: (shown: string, actual: string) =>
     t(
       `Nothing was downloaded, because the ZIP would have ${actual} instead of ${shown}. Check the files below before you download them.`,
@@ -218,7 +227,12 @@ export const dueFiles = (t: Say) => ({
     'The ZIP download failed, but its files may already be recorded as downloaded.',
     'ZIP 没有下载成功，但其中的文件可能已记为已下载。',
   ),
-  repeat: t('Download the same ZIP again', '重新下载这个 ZIP'),
+  repeat: (amount: string) => t(`Download the same ZIP again (${amount})`, `重新下载这个 ZIP（${amount}）`),
+  zipHas: (count: string, amount: string) =>
+    t(
+      `The ZIP has ${counted(count, 'bank file')}, ${amount} in total.`,
+      `ZIP 中有 ${count} 个银行文件，共 ${amount}。`,
+    ),
 });
 
 export const checklist = (t: Say) => ({
