@@ -30,20 +30,25 @@ describe('console: previews of result files', function () {
     return sendToBank(treasury, company, '2026-02');
   }
 
+  /** An order in which each batch has one transfer. */
+  async function sendSingleTransfers(roofs: number) {
+    const company = await treasury.addCompany(roofs);
+    await company.saveTemplate({ transfersMax: 1 });
+    const order = await company.approveOrder();
+    await order.makeList();
+    const rows: Row[] = [];
+    for (let batchNo = 1; batchNo <= roofs; batchNo++)
+      rows.push(transfersOf((await order.download(`batchNo=${batchNo}`)).bytes)[0]!);
+    return { id: order.id, rows };
+  }
+
   before(async () => {
     treasury = await openTreasury();
     small = await sendSecondMonth(2);
     large = await sendSecondMonth(9);
-    const company = await treasury.addCompany(3);
-    await company.saveTemplate({ transfersMax: 1 });
-    const order = await company.approveOrder();
-    await order.makeList();
-    split.id = order.id;
-    for (const batchNo of [1, 2, 3])
-      split.rows.push({
-        ...transfersOf((await order.download(`batchNo=${batchNo}`)).bytes)[0]!,
-        purpose: '',
-      });
+    const { id, rows } = await sendSingleTransfers(3);
+    split.id = id;
+    split.rows = rows.map((row) => ({ ...row, purpose: '' }));
     system = await startTestSystem({
       database: treasury.world.stages.testStore,
       environment: { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING },
@@ -180,12 +185,38 @@ describe('console: previews of result files', function () {
     expect(await end.textContent()).to.equal('确认导入 1 个文件');
   });
 
+  it('IMP-53 copies and an incomplete file are not folded, and the summary says what it counts twice', async () => {
+    const [whole, copied, failed] = (await sendSingleTransfers(3)).rows;
+    const page = await openImport('Lin');
+    await drop(page, {
+      '完整.csv': resultFile([whole!]),
+      '原件.csv': resultFile([copied!]),
+      '副本.csv': `${resultFile([copied!])}\n\n`,
+      '缺行.csv': resultFile(large.rows.slice(2)),
+      '失败.csv': resultFile([{ ...failed!, result: '失败' }]),
+    });
+    await page.getByRole('radio', { name: '先止付，待核实' }).click();
+    await page.getByRole('button', { name: '确认导入 5 个文件', disabled: false }).waitFor();
+    const entry = (name: string) => page.locator('.dropped-file', { has: page.getByRole('link', { name }) });
+    await page.getByText('1 个文件无须逐个查看').waitFor();
+    await entry('原件.csv').getByText('“副本.csv”与此文件含有相同转账的结果').waitFor();
+    await entry('缺行.csv').getByText('共 9 笔转账，此文件缺少其中 2 笔的结果，共 ¥220.00').waitFor();
+    const twice = page.getByText('以上合计重复计算了这些转账');
+    await twice.waitFor();
+    await entry('副本.csv').getByRole('button', { name: '不导入' }).click();
+    await twice.waitFor({ state: 'detached' });
+    await entry('缺行.csv').getByRole('button', { name: '不导入' }).click();
+    await page.getByRole('button', { name: '确认导入 3 个文件' }).click();
+    await page.getByText('已导入 3 个文件').waitFor();
+  });
+
   it('IMP-51 IMP-53 the start of a query raises no doubt, only a doubtful file is unfolded, and its button leads to it', async () => {
+    const [first, ...others] = (await sendSingleTransfers(8)).rows;
     const page = await openImport('Lin');
     await drop(page, {
       '查询.csv': `起始日期：${daysAgo(20)} 截止日期：${today()}\n${resultFile(small.plain)}`,
-      ...Object.fromEntries(large.rows.slice(2).map((row, at) => [`${at}.csv`, resultFile([row])])),
-      '合计.csv': `序号,附言,金额,交易状态\n1,${large.rows[1]!.reference},110,成功\n合计,,110,`,
+      ...Object.fromEntries(others.map((row, at) => [`${at}.csv`, resultFile([row])])),
+      '合计.csv': `序号,附言,金额,交易状态\n1,${first!.reference},330,成功\n合计,,330,`,
       '迟到.csv': resultFile([{ ...large.plain[0]!, result: '失败' }]),
     });
     await page

@@ -451,6 +451,26 @@ export const drop = (t: Say) => ({
     t(`Scroll the list to see all ${files} files.`, `共 ${files} 个文件，请滚动列表查看。`),
   folded: (files: number) =>
     t(`No separate review is needed for ${filesOf(files)}.`, `${files} 个文件无须逐个查看。`),
+  sameTransfers: (name: string) =>
+    t(
+      `“${name}” has results for some of the same transfers; if one file is a copy, click “Do not import” beside it.`,
+      `“${name}”与此文件含有相同转账的结果；如其中一个是副本，请点它的“不导入”。`,
+    ),
+  sameBatch: (name: string) =>
+    t(`“${name}” also has results for this batch.`, `“${name}”也含有同一批次的结果。`),
+  lacksTransfers: (missing: string, all: string, amount: string) =>
+    t(
+      `This file has no result for ${missing} of the batch’s ${all} transfers (${amount}).`,
+      `该批次共 ${all} 笔转账，此文件缺少其中 ${missing} 笔的结果，共 ${amount}。`,
+    ),
+  withoutBatch: t(
+    'This file was not compared with a batch, so check that it is complete and is not a copy of another file.',
+    '此文件未与批次比对，请确认内容完整，且不是其他文件的副本。',
+  ),
+  countsTwice: t(
+    'These totals count some transfers twice, because they are in several files.',
+    '有些转账出现在多个文件中，以上合计重复计算了这些转账。',
+  ),
   unfold: t('Show all files', '显示全部文件'),
   previewsAbout: t(
     'The files are imported in the order shown. Each file is checked again just before its import; if the result differs from this preview, the import pauses for your confirmation. Click a file name to see its rows and columns.',

@@ -87,6 +87,7 @@ export type Findings = Pick<
   | 'unknownPartners'
   | 'settlesEarlier'
   | 'fittingBatchNos'
+  | 'answeredBatches'
 >;
 export type ReadColumns = (columns: TableColumns, options: ReadOptions) => Promise<FileTable>;
 /** For each row, the values by column name. */

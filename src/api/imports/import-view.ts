@@ -163,6 +163,24 @@ export const fileImport = namedSchema(
       description:
         'For a review of bank results: the batches of the order that fit the rows without a payment reference. Null: not known.',
     }),
+    answeredBatches: z
+      .array(
+        z.strictObject({
+          paymentOrderId: id,
+          batchNo: count,
+          transferCount: count,
+          missingCount: count.meta({ description: 'The transfers for which the file has no row.' }),
+          missingAmount: money,
+          bookedLines: z.array(z.strictObject({ first: count, last: count })).meta({
+            description:
+              'The transfers for which the file would book a result, as ranges of their lines in the batch.',
+          }),
+        }),
+      )
+      .nullable()
+      .meta({
+        description: 'For a review of bank results: the batches that the file has rows for. Null: not known.',
+      }),
     doubles: z
       .strictObject({
         count,
@@ -285,6 +303,7 @@ export function importView(
     ...questionsView(one, language, isClerk(call) ? store.secretKeys : null),
     batchNo: one.choices?.statements.batchNo ?? null,
     fittingBatchNos: layout?.fittingBatchNos ? [...layout.fittingBatchNos] : null,
+    answeredBatches: layout?.answeredBatches ? [...layout.answeredBatches] : null,
     bankLayout: one.choices?.bankLayout ?? null,
     resultsConfirmedBecause: one.choices?.statements.resultsConfirmedBecause ?? null,
     amount: amountOf(groups.filter(isWriting)),

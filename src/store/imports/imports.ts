@@ -12,6 +12,7 @@ import type {
 } from '../../domain/imports/import.ts';
 import type { Outlook } from '../../domain/imports/outlook.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import type { AnsweredBatch } from '../../domain/payments/results/answered-batches.ts';
 import type { Text } from '../../domain/text.ts';
 import type { Db } from '../db.ts';
 import { FileImport } from '../entities/import.ts';
@@ -53,6 +54,8 @@ export interface StoredLayout {
   readonly doubles?: Doubles;
   /** The batches of the order that fit a result file's rows without a reference (IMP-50). */
   readonly fittingBatchNos?: readonly number[];
+  /** The batches that a result file has rows for (IMP-53). */
+  readonly answeredBatches?: readonly AnsweredBatch[];
   /** Present if rent plans are read: as it was chosen, or else the default. */
   readonly billFromMonth?: string;
   readonly unknownPartners?: readonly string[];

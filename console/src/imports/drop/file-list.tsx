@@ -15,6 +15,7 @@ import { countRows } from '../count-rows.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
 import { hasWarning, hasWork, isReady, lacksColumn, needsReason, rowsToWrite } from '../preview.ts';
 import { applyFiles, stopApplying } from './apply-files.ts';
+import { countsTwice, useBatchDoubt } from './batch-doubts.ts';
 import { removeFiles, useDrop } from './dropped-files.ts';
 import { FileChoice, FilePreview, JumpsToFiles } from './file-rows.tsx';
 import { ResultQuestions, withoutSharedQuestions } from './result-questions.tsx';
@@ -31,7 +32,11 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   const me = useMe();
   const roles = me?.roles ?? [];
   const { uploaded, queries, previews, handedOver } = usePreviews(files, kinds.items);
-  const { shown, folded, unfold } = useFoldedFiles(previews, files.length);
+  const batchDoubtOf = useBatchDoubt(previews.map(({ one }) => one));
+  const { shown, folded, unfold } = useFoldedFiles(
+    previews.map((preview) => ({ ...preview, batchDoubt: batchDoubtOf(preview.one) })),
+    files.length,
+  );
   const isChanging = useIsMutating() > 0;
   const working =
     files.filter(({ isBusy }) => isBusy).length +
@@ -55,7 +60,9 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
   );
   const hasUnsent = useHasUnsentAnswers(open.map(({ one }) => one.id));
   const ready = open.filter(({ one }) => isReady(one));
-  const warned = ready.filter(({ one }) => hasWarning(one)).map(({ file }) => file);
+  const warned = ready
+    .filter(({ one }) => hasWarning(one) || batchDoubtOf(one) !== null)
+    .map(({ file }) => file);
   // A file that only awaits the answer for all files needs no look of its own.
   const notReady = files.filter(
     (file) =>
@@ -246,6 +253,7 @@ function Sums({ all }: { all: readonly Import[] }) {
     return (
       <div key={kind}>
         <strong>{imports.kindNames[kind]}</strong> · {parts.flat().join(' · ')}
+        {countsTwice(some) ? <Alert type="warning" showIcon title={words.countsTwice} /> : null}
       </div>
     );
   });

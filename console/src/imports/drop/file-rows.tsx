@@ -169,9 +169,10 @@ interface PreviewProps extends RowProps {
   readonly kind: ImportKind;
   /** Files of an earlier kind are about to be applied. */
   readonly hasEarlier: boolean;
+  readonly batchDoubt: string | null;
 }
 
-export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: PreviewProps) => {
+export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier, batchDoubt }: PreviewProps) => {
   const { drop: words, imports, batches } = useTexts();
   const check = useCheckAgain(one.id);
   const hasUnsent = useHasUnsentAnswers([one.id]);
@@ -222,6 +223,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier }: Previ
       {isOpen && note !== null && note !== 'twice' && note !== 'tooLarge' ? (
         <Alert type={note === 'changed' ? 'warning' : 'info'} showIcon title={words[note]} />
       ) : null}
+      {batchDoubt === null ? null : <Alert type="warning" showIcon title={batchDoubt} />}
       <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
       <OutlookLines one={one} />

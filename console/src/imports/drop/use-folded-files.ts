@@ -9,12 +9,14 @@ import { withoutSharedQuestions } from './result-questions.tsx';
 interface Preview {
   readonly file: DroppedFile;
   readonly one: Import;
+  /** Why the file is not the whole and only answer of its batch. */
+  readonly batchDoubt: string | null;
 }
 
 const KINDS_FROM_BANKS: readonly Import['kind'][] = ['results', 'bank-lines'];
 const UNFOLDED_FILES_MAX = 3;
 
-function needsLook({ file, one }: Preview): boolean {
+function needsLook({ file, one, batchDoubt }: Preview): boolean {
   if (!KINDS_FROM_BANKS.includes(one.kind) || file.isAsked || file.note || file.error != null) return true;
   if (one.state === 'CHECKING' || one.state === 'RUNNING') return false;
   if (one.declinedBy !== null || one.failures !== null) return true;
@@ -24,6 +26,7 @@ function needsLook({ file, one }: Preview): boolean {
   const own = withoutSharedQuestions(one);
   return (
     !(isReady(own) || one.state === 'DONE') ||
+    batchDoubt !== null ||
     hasWarning(one) ||
     own.questions.length + one.rows.REFUSED > 0 ||
     one.notes.length > one.agreeingTotals ||

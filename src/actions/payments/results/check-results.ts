@@ -38,6 +38,7 @@ import { noSuchBatch, refuse } from '../refusals.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import { findFittingBatches } from './fitting-batches.ts';
 import { findLateFailures, MAY_HAVE_LATE_FAILURES } from './late-failures.ts';
+import { listAnsweredBatches } from './list-answered-batches.ts';
 import type { PublishedOrder } from './published-order.ts';
 import { readPayments } from './read-payments.ts';
 import { type Check, type Reading, readRows } from './read-result-rows.ts';
@@ -88,6 +89,7 @@ export async function* checkResults(
   const earlyRowNos: number[] = [];
   let firstEarly: Text | undefined;
   let takesFailureByAccount = false;
+  const isBooked = new Map<string, boolean>();
   for await (const group of table.rows()) {
     const readings = await readRows(db, check, group);
     takesFailureByAccount ||= readings.some(
@@ -108,6 +110,9 @@ export async function* checkResults(
     yield group.map((row) => {
       const own = ofRows.get(fileRowOf(row))!;
       const verdict = joinVerdicts(own.map(keyOf).map((key) => single.get(key) ?? ofRepeated.get(key)!));
+      for (const { orderBillId } of own)
+        if (orderBillId !== null && !isBooked.get(orderBillId))
+          isBooked.set(orderBillId, verdict.outcome === 'CREATED');
       const hold = findHoldOffer(own, statements);
       return {
         row,
@@ -116,6 +121,7 @@ export async function* checkResults(
       };
     });
   }
+  if (isReview(statements.answers)) show?.({ answeredBatches: await listAnsweredBatches(db, isBooked) });
   if (firstEarly !== undefined) show?.(findingsOfEarlyDates(statements, earlyRowNos, firstEarly));
   // Only an import with `answers=review` keeps failures open that may belong to an earlier batch. Other requests book
   // them with a warning (IMP-28).

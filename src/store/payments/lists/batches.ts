@@ -2,6 +2,7 @@
 
 import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import type { OpenTransfer } from '../../../domain/payments/lists/batch-rows.ts';
+import type { BillOfTransfer } from '../../../domain/payments/results/answered-batches.ts';
 import type { Db } from '../../db.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
@@ -119,6 +120,24 @@ export function listBillsOfBatch(db: Db, key: BatchKey) {
     sql`${transfer.by('PRIMARY')}
         STRAIGHT_JOIN ${line.by('idx_list_line_transfer')} ON ${line.transferReference} = ${transfer.reference}`,
     isOf(transfer, key),
+  );
+}
+
+/** A bill on a payment list without batches has none. */
+export async function listBatchesOfBills(db: Db, orderBillIds: readonly string[]): Promise<BatchKey[]> {
+  const rows = await db.many(
+    sql`SELECT DISTINCT ${pick(bill, 'paymentOrderId')}, ${pick(line, 'batchNo')} FROM ${line.by('PRIMARY')}
+          STRAIGHT_JOIN ${bill.by('PRIMARY')} ON ${bill.id} = ${line.orderBillId}
+         WHERE ${line.orderBillId} IN (${orderBillIds})`,
+  );
+  return rows.flatMap(({ paymentOrderId, batchNo }) => (batchNo === null ? [] : { paymentOrderId, batchNo }));
+}
+
+export function listBillsByTransfer(db: Db, key: BatchKey): Promise<BillOfTransfer[]> {
+  return db.many(
+    sql`SELECT ${pick(transfer, 'lineNo')}, ${pick(line, 'orderBillId', 'amount')} FROM ${transfer.by('PRIMARY')}
+          STRAIGHT_JOIN ${line.by('idx_list_line_transfer')} ON ${line.transferReference} = ${transfer.reference}
+         WHERE ${isOf(transfer, key)} ORDER BY ${transfer.lineNo}`,
   );
 }
 
