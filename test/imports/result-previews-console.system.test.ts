@@ -148,6 +148,11 @@ describe('console: previews of result files', function () {
     expect(await cashier.getByRole('combobox', { name: /读作/ }).count()).to.equal(0);
     const { items } = await treasury.get('/imports');
     expect(items[0]!.state).to.equal('REFUSED');
+    await cashier.goto('/console/imports');
+    await cashier
+      .getByRole('row', { name: /无标题/ })
+      .getByText('等待财务人员指定列')
+      .waitFor();
 
     const clerk = await openImport('Lin');
     await clerk.goto('/console/today');
@@ -208,6 +213,8 @@ describe('console: previews of result files', function () {
     await entry('缺行.csv').getByRole('button', { name: '不导入' }).click();
     await page.getByRole('button', { name: '确认导入 3 个文件' }).click();
     await page.getByText('已导入 3 个文件').waitFor();
+    await page.getByText('已付合计 ¥660.00 · 失败或退票 1 行，共 ¥330.00').waitFor();
+    await entry('失败.csv').getByText('失败或退票').waitFor();
   });
 
   it('IMP-51 IMP-53 the start of a query raises no doubt, only a doubtful file is unfolded, and its button leads to it', async () => {

@@ -20,7 +20,7 @@ import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { countRows } from './count-rows.ts';
 import { WaitingFiles } from './import-button.tsx';
-import { STATE_TONES } from './preview.ts';
+import { awaitsColumns, STATE_TONES } from './preview.ts';
 
 const REFRESH_MS = 5_000;
 
@@ -114,6 +114,7 @@ export function ImportsPage() {
                   </StateTag>
                 );
               if (one.replacedBy !== null) return <StateTag tone="neutral">{words.isReplaced}</StateTag>;
+              if (awaitsColumns(one)) return <StateTag tone="warn">{words.awaitsColumns}</StateTag>;
               const { atBank } = countRows(one);
               return (
                 <>

@@ -83,6 +83,10 @@ export const onlyAsks = (one: Import) =>
 export const lacksColumn = ({ kind, refusal, refusals, columns }: Import) =>
   kind === 'results' && needsAssignment([refusal?.code, ...refusals.map(({ code }) => code)], columns);
 
+/** The API calls such a file refused, but it only waits until a clerk has assigned its columns (USR-21). */
+export const awaitsColumns = (one: Import) =>
+  one.state === 'REFUSED' && one.isHandedOver && one.declinedBy === null && lacksColumn(one);
+
 /** The columns with values that are not read. */
 export const unreadColumnsOf = ({ columns }: Import) =>
   columns.filter(({ name, samples }) => name === null && samples.length > 0);

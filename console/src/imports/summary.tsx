@@ -26,6 +26,7 @@ import { downloadPath } from './download-path.ts';
 import { removeFiles } from './drop/dropped-files.ts';
 import {
   awaitsAnswers,
+  awaitsColumns,
   hasWork,
   lacksStatement,
   mayBeLeftOut,
@@ -200,7 +201,7 @@ function Verdict({ one }: { one: Import }) {
       (one.missingColumns.length > 0 || one.refusal?.code === 'HEADINGS_MISSING') &&
       one.columns.length > 0;
     // A cashier is told that a clerk assigns them.
-    if (needsHeadings && one.isHandedOver && !isClerk) return null;
+    if (awaitsColumns(one) && !isClerk) return null;
     const title = needsHeadings ? words.needsHeadings : words.refused;
     return (
       <Alert

@@ -293,6 +293,7 @@ export const imports = (t: Say, language: Language) => ({
   ),
   firstMonth: t('First month to bill', '首个出账账期'),
   isDeclined: t('Not to be imported', '不导入'),
+  awaitsColumns: t('Waiting for a clerk to assign columns', '等待财务人员指定列'),
   isReplaced: t('Replaced by a later import', '已被后来的导入取代'),
   declined: (by: string) =>
     t(

@@ -57,6 +57,8 @@ export async function applyFiles(files: readonly SeenFile[]): Promise<void> {
         });
         const ended = await waitForImport(seen.id);
         if (ended.state !== 'DONE') lastTurn = Math.min(lastTurn, turn);
+        // If a row has ended otherwise than in the preview, the preview's failures may not be the booked ones.
+        else if (ended.rows.CREATED === now.rows.CREATED) changeFile(key, { failures: now.failures });
         if (ended.pushId !== null) pushes.push(ended);
       }
     } catch (error) {

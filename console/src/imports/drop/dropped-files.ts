@@ -50,6 +50,8 @@ export interface DroppedFile extends Origin {
   readonly identity?: string | undefined;
   readonly error?: unknown;
   readonly note?: 'twice' | 'tooLarge' | 'changed' | 'heldBack' | undefined;
+  /** The failed and returned payments that its import has booked. The API names them only before the start. */
+  readonly failures?: Import['failures'];
   /** Nothing is left to do. */
   readonly isSettled?: boolean;
 }

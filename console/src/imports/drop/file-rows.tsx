@@ -14,7 +14,7 @@ import { useHasRole, useIsOnlyCashier } from '../../use-has-role.ts';
 import { useHasUnsentAnswers } from '../drafts.ts';
 import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
-import { hasWork, lacksColumn, STATE_TONES } from '../preview.ts';
+import { awaitsColumns, hasWork, lacksColumn, STATE_TONES } from '../preview.ts';
 import { UnsentAnswers, WaitingRows } from '../review/notices.tsx';
 import { Review } from '../review/review.tsx';
 import { SavedChanges } from '../review/saved-changes.tsx';
@@ -200,7 +200,9 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier, batchDo
           {one.orderNo === null ? null : <span>{one.orderNo}</span>}
           {one.batchNo === null ? null : <span>{batches.batchNo(one.batchNo)}</span>}
           {account === undefined ? null : <AccountName id={account} />}
-          {hasNothing || one.replacedBy !== null ? null : (
+          {hasNothing || one.replacedBy !== null ? null : awaitsColumns(one) ? (
+            <StateTag tone="warn">{imports.awaitsColumns}</StateTag>
+          ) : (
             <StateTag tone={STATE_TONES[one.state]}>{imports.states[one.state]}</StateTag>
           )}
         </Flex>

@@ -25,7 +25,8 @@ export function usePreviews(files: readonly DroppedFile[], kinds: readonly Impor
   });
   const previews = uploaded
     .flatMap((file, at) => {
-      const one = queries[at]!.data;
+      const { data } = queries[at]!;
+      const one = data && file.failures ? { ...data, failures: file.failures } : data;
       return one === undefined ? [] : { file, one, kind: kinds.find(({ name }) => name === one.kind)! };
     })
     .sort((a, b) => turnOf(a.one.kind) - turnOf(b.one.kind));
