@@ -416,6 +416,33 @@ describe('the steps of the month', function () {
       .waitFor();
   });
 
+  it('CON-8 a dialog that is longer than the window keeps its buttons and its refusal in sight', async () => {
+    await givePayees(office.world.store, [...first.company.stations, ...second.company.stations], {
+      isWaiting: true,
+    });
+    const page = await openToday();
+    await page.setViewportSize({ width: 1360, height: 480 });
+    await page.route('**/bank-accounts/*/approve', (route) =>
+      route.fulfill({ status: 503, json: { code: 'BUSY', detail: '相同数据正被其他请求修改' } }),
+    );
+    await page.goto('/console/bank-accounts?status=WAITING');
+    await page.getByRole('button', { name: '批准', exact: true }).first().click();
+    const dialog = page.getByRole('dialog');
+    await dialog.waitFor();
+    for (const box of await dialog.getByRole('checkbox').all()) await box.check();
+    const confirm = dialog.getByRole('button', { name: '批准' });
+    await confirm.click();
+    await settle(page);
+    for (const part of [dialog.locator('.ant-modal-title'), dialog.getByText('正被其他请求修改'), confirm]) {
+      const { y, height } = (await part.boundingBox())!;
+      expect(y).to.be.within(0, 480 - height);
+    }
+    const hiddenPixels = await dialog
+      .locator('.ant-modal-body')
+      .evaluate((body) => body.scrollHeight - body.clientHeight);
+    expect(hiddenPixels).to.be.above(0);
+  });
+
   it('REC-11 two clicks sign off the months without open items, and name the others', async () => {
     for (const books of [first, second]) {
       const { all } = await books.send();

@@ -91,12 +91,22 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
       onOk={confirm}
       onCancel={close}
       afterClose={clear}
+      // The body may be scrolled, so a refusal is shown beside the buttons.
+      footer={(buttons) => (
+        <>
+          {change.error === null ? null : (
+            <p className="dialog-refusal">
+              <Refusal error={change.error} />
+            </p>
+          )}
+          {buttons}
+        </>
+      )}
     >
       <Flex vertical gap={12}>
         <div>{about}</div>
         {reasonField}
         {action.afterReason}
-        <Refusal error={change.error} />
       </Flex>
     </Modal>
   );
