@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { BankAccount } from '../../src/store/entities/bank-account.ts';
 import { alias, sql } from '../../src/store/statement.ts';
-import { type Books, debitOf, FEE, openBooks } from '../bank/bank-set-up.ts';
+import { APRIL, type Books, debitOf, FEE, openBooks } from '../bank/bank-set-up.ts';
 import { type Order, openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
@@ -414,6 +414,21 @@ describe('the steps of the month', function () {
       .getByRole('dialog')
       .getByText(/还没有银行模板/)
       .waitFor();
+  });
+
+  it('REC-11 while a statement ends before its month does, Today and Bank offer the import and no sign-off', async () => {
+    await first.statement([{ ...FEE, day: '2026-04-02' }], { ...APRIL, lastDay: '2026-04-08' });
+    const page = await openToday();
+    const step = page.getByRole('listitem', { name: '银行对账' });
+    const signOff = page.getByRole('button', { name: '全部确认对账' });
+    await step.getByRole('button', { name: '导入银行流水' }).waitFor();
+    await step.getByText('还缺2026年4月的银行流水').waitFor();
+    expect(await signOff.count()).to.equal(0);
+
+    await second.statement([FEE]);
+    await page.goto('/console/today');
+    await signOff.waitFor();
+    await step.getByRole('button', { name: '导入银行流水' }).waitFor();
   });
 
   it('CON-8 a dialog that is longer than the window keeps its buttons and its refusal in sight', async () => {

@@ -1,7 +1,7 @@
 /** The steps of the month on Today: what waits in each, for whom, and its button (INB-4). */
 
 import { CheckOutlined, RightOutlined } from '@ant-design/icons';
-import { Button, Card } from 'antd';
+import { Button, Card, Flex } from 'antd';
 import { useState } from 'react';
 import { STEP_OF_LINE } from '../../../src/domain/overview/steps.ts';
 import type { InboxLine, Today } from '../api/client.ts';
@@ -132,7 +132,9 @@ function useSummary(
     lines.filter((line) => !isOrderOfStep(line)),
     causes,
   );
-  const awaited = awaitedMonths.filter((month) => !lines.some((line) => line.month === month));
+  const awaited = awaitedMonths.filter(
+    (month) => step !== 'BILLS' || !lines.some((line) => line.month === month),
+  );
   return [
     ...(nextOrder === undefined ? [] : [words.orders(orders.length), today.actor(handedOver ?? nextOrder)]),
     ...others
@@ -142,7 +144,11 @@ function useSummary(
   ].join(' · ');
 }
 
-function StepButton({ one: { step, state, isNext, readyMonths }, lines, isComparing }: StepProps) {
+function StepButton({
+  one: { step, state, isNext, readyMonths, awaitedMonths },
+  lines,
+  isComparing,
+}: StepProps) {
   const { monthSteps: words, imports } = useTexts();
   const isCashier = useIsOnlyCashier();
   const isViewer = !useHasRole('clerk', 'cashier', 'operator');
@@ -161,7 +167,13 @@ function StepButton({ one: { step, state, isNext, readyMonths }, lines, isCompar
     );
   // The dialog stays open for its last message, also when its step is done.
   if (step === 'BANK') return <DownloadDueFiles label={label} type={type} isHidden={!isOpen} />;
-  if (step === 'RECONCILE' && readyMonths.length > 0) return <SignOffAll type={type} />;
+  if (step === 'RECONCILE' && readyMonths.length > 0)
+    return (
+      <Flex gap={8} justify="end" wrap>
+        {awaitedMonths.length > 0 ? <ImportButton>{label}</ImportButton> : null}
+        <SignOffAll type={type} />
+      </Flex>
+    );
   if (!isOpen && state !== 'AWAITED') return null;
   const handedOver = lines.find(({ code, isYours }) => code === 'RESULTS_HANDED_OVER' && isYours);
   if (handedOver)

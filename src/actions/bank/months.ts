@@ -2,7 +2,7 @@
 
 import type { BankFigure, MonthState, ReopenCause } from '../../domain/bank/bank-words.ts';
 import { total } from '../../domain/bank/candidate.ts';
-import { coverageOf, type Gap, type Period } from '../../domain/bank/coverage.ts';
+import { coverageOf, type Gap, lacksDays, type Period } from '../../domain/bank/coverage.ts';
 import type { SignerPart } from '../../domain/bank/signer-part.ts';
 import { centsText, toCents } from '../../domain/decimal-text.ts';
 import { maskedAccount } from '../../domain/masked.ts';
@@ -120,7 +120,10 @@ export async function listBankMonths(
       months.push({
         ...one,
         isDue: one.state !== 'SIGNED' && (month < current || one.state !== 'NO_STATEMENT'),
-        isAwaited: one.state === 'NO_STATEMENT' && paidDay?.startsWith(month) === true,
+        isAwaited:
+          one.state === 'NO_STATEMENT'
+            ? paidDay?.startsWith(month) === true
+            : one.state !== 'SIGNED' && lacksDays(month, today, known.statements),
       });
     }
   }

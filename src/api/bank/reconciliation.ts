@@ -68,7 +68,8 @@ const monthFields = {
 };
 
 const isAwaited = z.boolean().meta({
-  description: 'The paying account’s last payment is in this month, but the month has no bank statement yet.',
+  description:
+    'The paying account’s last payment is in this month, but the month has no bank statement yet; or the month is not signed off, and its bank statements leave days out.',
 });
 
 const listMonths = list('GET /bank-months', {

@@ -122,6 +122,12 @@ export function coverageOf(
   };
 }
 
+/** Whether the dates of the statements alone prove a gap in the month. The balances may show further gaps. */
+export function lacksDays(month: string, today: string, statements: readonly BankStatement[]): boolean {
+  const periods = statements.map((one) => ({ ...one, opening: '0.00', closing: '0.00' }));
+  return Boolean(coverageOf(month, today, periods, [])?.gaps.length);
+}
+
 /**
  * The period that a person can state with one click, for a file that names none: the whole months of its lines. A month
  * that had not ended on `knownDay`, when the file was printed or uploaded, ends with the last line.

@@ -49,6 +49,11 @@ interface BankMonth {
   readonly isAwaited: boolean;
 }
 
+/** The month has its bank statements, and lacks its sign-off (REC-11). */
+export function awaitsSignOff({ state, isAwaited }: BankMonth): boolean {
+  return (state === 'OPEN' || state === 'REOPENED') && !isAwaited;
+}
+
 export function stepsOf({
   lines,
   shown: { figures },
@@ -88,7 +93,7 @@ export function stepsOf({
         (one) => one.figures.matchingToCheck && billsOfReason(one.figures, 'NOT_VERIFIED').bills > 0,
       ),
     ),
-    RECONCILE: monthsOf(bankMonths.filter(({ state }) => state === 'OPEN' || state === 'REOPENED')),
+    RECONCILE: monthsOf(bankMonths.filter(awaitsSignOff)),
   };
   const steps = MONTH_STEPS.map((step) => {
     const rest = { step, awaitedMonths: awaited[step] ?? [], readyMonths: ready[step] ?? [] };
