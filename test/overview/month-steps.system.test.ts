@@ -424,6 +424,9 @@ describe('the steps of the month', function () {
     await step.getByRole('button', { name: '导入银行流水' }).waitFor();
     await step.getByText('还缺2026年4月的银行流水').waitFor();
     expect(await signOff.count()).to.equal(0);
+    await page.goto('/console/bank');
+    await page.getByText('待确认', { exact: true }).waitFor();
+    expect(await signOff.count()).to.equal(0);
 
     await second.statement([FEE]);
     await page.goto('/console/today');

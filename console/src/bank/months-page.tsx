@@ -4,6 +4,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { Checkbox } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
+import { awaitsSignOff } from '../../../src/domain/overview/steps.ts';
 import { type BankMonth, listBankMonthsInfiniteOptions } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
@@ -32,7 +33,10 @@ export function BankMonthsPage() {
   // The newest month comes first. In a company's first month, none has ended.
   const ended = lastEndedMonth();
   const { month } = all.find((one) => one.month <= ended) ?? all[0] ?? {};
-  const isInView = (one: BankMonth) => one.month === month || one.isDue || one.isAwaited;
+  const isInView = (one: BankMonth) =>
+    one.month === month || one.isDue || one.isAwaited || (one.month > ended && one.state === 'SIGNED');
+  const maySignOff = all.some(awaitsSignOff);
+  const needsStatements = !maySignOff && all.some((one) => one.isDue || one.isAwaited);
   const pages = query.data?.pages.map((page) => ({ ...page, items: page.items.filter(isInView) }));
   return (
     <Page
@@ -40,8 +44,8 @@ export function BankMonthsPage() {
       about={words.about}
       actions={
         <>
-          <SignOffAll type="primary" />
-          <ImportButton kind="bank-lines" />
+          {maySignOff ? <SignOffAll type="primary" /> : null}
+          <ImportButton kind="bank-lines" type={needsStatements ? 'primary' : 'default'} />
         </>
       }
     >
