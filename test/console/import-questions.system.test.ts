@@ -28,15 +28,22 @@ describe('console: questions of an import', () => {
   });
   after(() => world.stop());
 
-  for (const [locale, same, skip, leftOut] of [
-    ['zh-CN', '是同一电站', '不导入这些行', '此行不导入'],
-    ['en-GB', 'The same station', 'Leave these rows out', 'The row is left out'],
+  for (const [locale, same, skip, leftOut, unanswered] of [
+    ['zh-CN', '是同一电站', '不导入这些行', '此行不导入', '拒绝0待回答1'],
+    [
+      'en-GB',
+      'The same station',
+      'Leave these rows out',
+      'The row is left out',
+      'Refused by Rooftally0Not answered1',
+    ],
   ] as const)
     it(`IMP-7 a person answers a question, and changes the answer (${locale})`, async () => {
       const importId = await checkAtOnce(world.system.store, uploadOf('731,孟庆山\n000732,韩玉兰'));
       const { page, open, browserErrors } = await world.visit({ locale });
       await open(`/imports/${importId}`);
       await page.getByText('“000731”').waitFor();
+      await page.locator('dl.figures', { hasText: unanswered }).waitFor();
       await page.getByRole('radio', { name: skip }).click();
       await page.getByText(leftOut).waitFor();
       await page.getByRole('radio', { name: same }).click();

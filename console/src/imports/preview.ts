@@ -113,6 +113,15 @@ export function asksForColumns(one: Import): boolean {
 export const awaitsAnswers = ({ state, declinedBy, replacedBy, review }: Import) =>
   state === 'DONE' ? (review?.waiting ?? 0) > 0 : (declinedBy ?? replacedBy) === null;
 
+/** Whether a ledger's rows with this refusal only wait for the answer to a question. */
+export const lacksAnswer = (one: Import, code: string | null) =>
+  one.kind === 'stations' &&
+  awaitsAnswers(one) &&
+  one.questions.some((asked) => asked.code === code && asked.answer === null);
+
+export const countUnanswered = (one: Import) =>
+  one.refusals.reduce((sum, { code, rows }) => sum + (lacksAnswer(one, code) ? rows : 0), 0);
+
 export const lacksStatement = ({ state, refusals }: Import) =>
   state === 'CHECKED' && refusals.some(({ code }) => ASKING_CODES.includes(code));
 

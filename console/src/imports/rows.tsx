@@ -19,7 +19,7 @@ import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { countRows, isAtBank, isLeftOut, isNotReached } from './count-rows.ts';
 import { Fold } from './fold.tsx';
-import { hasFaultyRows } from './preview.ts';
+import { countUnanswered, hasFaultyRows, lacksAnswer } from './preview.ts';
 import { isRepeated } from './review/topics.ts';
 
 const TONES: Readonly<Record<ImportRow['outcome'], Tone>> = {
@@ -80,6 +80,7 @@ function RowTable({ one, kind }: { one: Import; kind: ImportKind }) {
             [ALL]: words.allRows,
             ...outcomes,
             ...(counts.leftOut > 0 ? { UNCHANGED: words.unchangedOrLeftOut } : {}),
+            ...(countUnanswered(one) > 0 ? { REFUSED: words.refusedOrUnanswered } : {}),
             ...(counts.atBank > 0 ? { REFUSED: refused } : {}),
           }}
           value={filters.outcome ?? ALL}
@@ -107,6 +108,8 @@ function RowTable({ one, kind }: { one: Import; kind: ImportKind }) {
                 <StateTag tone="neutral">{isAtBank(row) ? words.atBank : words.notReached}</StateTag>
               ) : isLeftOut(row) ? (
                 <StateTag tone="warn">{words.leftOut}</StateTag>
+              ) : row.outcome === 'REFUSED' && lacksAnswer(one, row.code) ? (
+                <StateTag tone="warn">{words.toAnswer}</StateTag>
               ) : row.code?.startsWith('EQUAL_') ? (
                 <StateTag tone="neutral">{outcomes.UNCHANGED!}</StateTag>
               ) : (

@@ -27,6 +27,7 @@ import { removeFiles } from './drop/dropped-files.ts';
 import {
   awaitsAnswers,
   awaitsColumns,
+  countUnanswered,
   hasWork,
   lacksStatement,
   mayBeLeftOut,
@@ -271,11 +272,13 @@ function Totals({ one }: { one: Import }) {
   const formats = useFormats();
   const { atBank, notReached, leftOut, ...rows } = countRows(one);
   const refusedAmount = atBank + notReached === 0 ? words.refusedAmount : words.unbookedAmount;
+  const unanswered = countUnanswered(one);
   const figures = [
-    ...Object.entries(rows).map(([outcome, count]) => [
+    ...Object.entries({ ...rows, REFUSED: rows.REFUSED - unanswered }).map(([outcome, count]) => [
       words.outcomes[outcome as keyof Import['rows']],
       formats.count(count),
     ]),
+    ...(unanswered === 0 ? [] : [[words.toAnswer, formats.count(unanswered)]]),
     ...(leftOut === 0 ? [] : [[words.leftOut, formats.count(leftOut)]]),
     ...(atBank === 0 ? [] : [[words.atBank, formats.count(atBank)]]),
     ...(notReached === 0 ? [] : [[words.notReached, formats.count(notReached)]]),

@@ -235,6 +235,7 @@ export const imports = (t: Say, language: Language) => ({
   notImported: t('Not imported', '暂不导入'),
   failures: t('Failed or returned', '失败或退票'),
   refusedOrAtBank: t('Refused by Rooftally or pending at the bank', '拒绝或银行处理中'),
+  refusedOrUnanswered: t('Refused by Rooftally or not answered', '拒绝或待回答'),
   rowsAtBank: (rows: string) => t(`${counted(rows, 'row')} pending at the bank`, `${rows} 行银行处理中`),
   repeats: (rows: string) =>
     t(
@@ -278,8 +279,8 @@ export const imports = (t: Say, language: Language) => ({
   seeSameFile: t('Show that import', '查看那次导入'),
   questions: t('Questions', '请确认'),
   presetAbout: t(
-    'The most common answers are preselected. Change any answer that does not apply.',
-    '已按常见情况选好答案。如有不对，请改选。',
+    'A preselected answer is the most common one. Change it if it does not apply.',
+    '有常见答案的问题已预先选好，如有不对，请改选。',
   ),
   toAnswer: t('Not answered', '待回答'),
   answerFirst: t(
