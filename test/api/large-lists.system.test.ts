@@ -64,6 +64,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   monthTo: ['2020-12'],
   orderBillId: ['1'],
   orderBillIds: ['1,2'],
+  paidMonth: ['2026-10'],
   partnerBillId: ['1'],
   partnerBillIds: ['1,2'],
   partnerOrgId: ['1', '2'],

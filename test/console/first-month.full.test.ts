@@ -132,7 +132,7 @@ describe('console: the first months of a new company', () => {
     await button(label, on).click();
     const dialog = on.getByRole('dialog');
     await fill?.(dialog);
-    await dialog.getByRole('button', { name: label, exact: true }).press('Enter');
+    await dialog.getByRole('button', { name: label, exact: true, disabled: false }).press('Enter');
     await dialog.waitFor({ state: 'hidden' });
   }
 

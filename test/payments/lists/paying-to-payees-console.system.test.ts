@@ -45,7 +45,7 @@ describe('console: paying to payees', function () {
     const dialog = page.getByRole('dialog');
     if (reason !== undefined) await dialog.getByRole('textbox').fill(reason);
     // A dialog that is still opening moves away from the mouse.
-    await dialog.getByRole('button', { name: label, exact: true }).press('Enter');
+    await dialog.getByRole('button', { name: label, exact: true, disabled: false }).press('Enter');
     await dialog.waitFor({ state: 'hidden' });
   };
   const masked = ({ accountNo }: { accountNo: string }) => `****${accountNo.slice(-4)}`;

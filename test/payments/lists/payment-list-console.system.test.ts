@@ -75,7 +75,7 @@ describe('console: the payment list', function () {
     const dialog = page.getByRole('dialog');
     if (reason !== undefined) await dialog.getByRole('textbox').fill(reason);
     // A dialog that is still opening moves away from the mouse.
-    await dialog.getByRole('button', { name: label, exact: true }).press('Enter');
+    await dialog.getByRole('button', { name: label, exact: true, disabled: false }).press('Enter');
   };
   const makeList = async (orderId: string) => {
     await clerk.open(`/payment-orders/${orderId}`);

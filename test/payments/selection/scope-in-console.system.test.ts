@@ -132,6 +132,7 @@ describe('payment: the scope of a selection in the console', () => {
     this.timeout(TEST_TIMEOUT_MS);
     const { page, open, context, browserErrors } = await world.visit({ locale: 'en-GB' });
     await open(`/statements?partnerOrgId=${partnerOrgId}`);
+    await page.getByRole('checkbox', { name: 'Show lines with 0.00' }).check();
     await page.getByText('Rent due but not requested by any bill').locator('..').getByRole('link').click();
     await page.waitForURL(`**/owner-balances?partnerOrgId=${partnerOrgId}&unasked=true`);
     await page.getByText('No owner matches these filters.').waitFor();
