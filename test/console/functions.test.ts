@@ -29,6 +29,23 @@ describe('console: a busy server', () => {
   });
 });
 
+describe('console: who acts next', () => {
+  it('ORD-2 only a clerk reads “another clerk”, and an approver reads that the task is hers', async () => {
+    const say = (await load('texts/say')).sayIn('zh');
+    const { waitsFor } = (await load('payments/audit/texts')).errands(say, 'zh');
+    const { actor } = (await load('overview/texts')).today(say);
+    const next = { errand: 'AUDIT', people: [], except: ['林'] };
+    expect(['林', '周', null].map((clerk) => waitsFor(next, clerk))).to.deep.equal([
+      '待另一位财务审核',
+      '待您审核',
+      '待财务审核',
+    ]);
+    expect(waitsFor({ ...next, people: ['王', '周'] }, '周')).to.equal('待您、王审核');
+    const line = { ...next, actor: 'CLERK', isYours: false };
+    expect([actor(line, true), actor(line, false)]).to.deep.equal(['待另一位财务处理', '待财务处理']);
+  });
+});
+
 describe('console: time in Shanghai', () => {
   it('CON-12 days and times are shown as in Shanghai', async () => {
     const { day, time, month } = (await load('formats')).formatsFor('zh-CN');

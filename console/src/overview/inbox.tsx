@@ -10,6 +10,7 @@ import { useFormats } from '../formats.ts';
 import { Amount } from '../parts/amount.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
+import { useHasRole } from '../use-has-role.ts';
 
 export function Inbox({
   answer: { inbox: all, causes, uncountedMonths, recountingMonths },
@@ -116,7 +117,8 @@ function Entry({ entry, line }: { entry: InboxLine['details'][number]; line: Inb
   const { language } = useLanguage();
   const formats = useFormats();
   const { words, subject, month, since, isYours, cure } = entry;
-  const actor = today.actor(entry);
+  const isClerk = useHasRole('clerk');
+  const actor = today.actor(entry, isClerk);
   // An account knows its oldest month, but not the day on which its case arose.
   const sinceText = (time: string) =>
     entry.page.includes('/owner-balances')
@@ -129,7 +131,7 @@ function Entry({ entry, line }: { entry: InboxLine['details'][number]; line: Inb
         <span className="soft">
           {month === null || month === line?.month ? null : <span>{formats.month(month)}</span>}
           {since === null ? null : <span>{sinceText(since)}</span>}
-          {line && today.actor(line) === actor ? null : (
+          {line && today.actor(line, isClerk) === actor ? null : (
             <StateTag tone={isYours ? 'warn' : 'neutral'}>{actor}</StateTag>
           )}
           {cure === null || line ? null : <Link to={cure.page}>{cure.words[language]}</Link>}

@@ -123,6 +123,7 @@ function useSummary(
   const { language, texts } = useLanguage();
   const { monthSteps: words, today } = texts;
   const formats = useFormats();
+  const isClerk = useHasRole('clerk');
   if (state === 'DONE' || state === 'IDLE') return words.states[state];
   const orders = lines.filter(isOrderOfStep);
   const nextOrder = orders.find(({ isYours }) => isYours) ?? orders[0];
@@ -136,7 +137,9 @@ function useSummary(
     (month) => step !== 'BILLS' || !lines.some((line) => line.month === month),
   );
   return [
-    ...(nextOrder === undefined ? [] : [words.orders(orders.length), today.actor(handedOver ?? nextOrder)]),
+    ...(nextOrder === undefined
+      ? []
+      : [words.orders(orders.length), today.actor(handedOver ?? nextOrder, isClerk)]),
     ...others
       .flatMap(({ head, own }) => (own.length > 1 ? [head] : [head, ...own[0]!.details]))
       .map((entry) => entry.words[language]),

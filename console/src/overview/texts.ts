@@ -20,10 +20,10 @@ export const today = (t: Say) => ({
   onlyYours: (count: number) => t(`Only mine (${count})`, `只看我的（${count}）`),
   oldest: (month: string) => t(`due since ${month}`, `最早${month}到期`),
   since: (day: string) => t(`since ${day}`, `${day}起`),
-  actor: ({ actor, people, except, isYours }: InboxLine['details'][number]) =>
+  actor: ({ actor, people, except, isYours }: InboxLine['details'][number], isClerk: boolean) =>
     t(
-      `For ${isYours ? 'you' : people.join(' and ') || (except.length > 0 ? 'another clerk' : ACTORS[actor].en)}`,
-      `待${isYours ? '您' : people.join('、') || (except.length > 0 ? '另一位' : '') + ACTORS[actor].zh}处理`,
+      `For ${isYours ? 'you' : people.join(' and ') || (isClerk && except.length > 0 ? 'another clerk' : ACTORS[actor].en)}`,
+      `待${isYours ? '您' : people.join('、') || (isClerk && except.length > 0 ? '另一位' : '') + ACTORS[actor].zh}处理`,
     ),
   counting: (count: number) =>
     t(
