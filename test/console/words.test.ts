@@ -46,7 +46,9 @@ describe('the Chinese words', () => {
   });
 
   it('what the bank reports is 银行结果, and becomes 付款结果 only when it is booked', () => {
-    const uses = /回盘|(录入|登记|导入|上传|等待|确认)过?(银行的|它的)?付款结果(?!列)|张的付款结果/g;
+    // Between bars, 回盘 is a word that is recognised in uploaded files, and no text for people.
+    const uses =
+      /(?<!\|)回盘|回盘(?!\|)|(录入|登记|导入|上传|等待|确认)过?(银行的|它的)?付款结果(?!列)|张的付款结果/g;
     expect(findUses(uses, EVERYWHERE)).to.deep.equal([]);
   });
 
