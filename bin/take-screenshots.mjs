@@ -70,7 +70,7 @@ async function showCompany(world) {
     760,
     async (page) => {
       await page.getByRole('tab').nth(1).click();
-      await page.getByRole('row').nth(3).waitFor();
+      await page.locator('.ant-table-row').nth(3).waitFor();
     },
   );
   await take('household', `/own-stations/${CASES.isNew.platformStationId}`, 760);
@@ -106,13 +106,13 @@ async function showCompany(world) {
   await errands.importFile(lin, `kind=earlier-payments&partner=${QINGGENG.orgCode}`, overpaid);
   await untilAccountsAreCurrent(lin);
   await take('overpayments', '/owner-balances?reason=BILL_OVERPAID', 400);
-  await take('statement', `/statements?month=${shanghaiMonth(Date.now())}`, 560);
+  await take('statement', `/statements?month=${shanghaiMonth(Date.now())}`, 620);
 
   await gao.post(`/partners/${QINGGENG.partnerOrgId}/pause`, { reason: '合作方升级系统' });
   const [{ text: bills }] = await listBillsToPush(store);
   const headers = { 'content-type': 'text/csv', 'idempotency-key': randomUUID() };
   await new ApiClient(url, QINGGENG.demoKey).send('/api/v1/pushes', bills, headers);
-  await (await cameraOf(world, 'gao'))('operations', '/operations', 860);
+  await (await cameraOf(world, 'gao'))('operations', '/operations', 830);
   for (const { page, ending } of await openWindows(world, 'gao')) {
     await page.setViewportSize({ width: WIDTH, height: 760 });
     await page.goto(`${url}/admin/board/queue/bill-station?status=waiting`);
