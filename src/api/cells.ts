@@ -70,7 +70,7 @@ const AUDIT_FORMATS = {
   month: (month: string) => month,
   time: shanghaiTime,
   word: releasedWord,
-  showsIds: true,
+  isExport: true,
 } as const;
 
 /**

@@ -52,8 +52,8 @@ export interface ReadableFormats {
   month(month: string): string;
   time(instant: string): string;
   word?(word: Text, language: Language): string;
-  /** For exports. On a page, an internal id tells a person nothing. */
-  readonly showsIds?: true;
+  /** Exports keep the internal ids and the few raw fields that they were released with. */
+  readonly isExport?: true;
 }
 
 interface Field {
@@ -259,7 +259,9 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
 };
 
 /** Fields whose names match this are technical and are hidden, unless `AUDIT_FIELDS` has a word for them. */
-const TECHNICAL = /(Id|Ids|No|Code|Codes|Keys|Count|Selection|replaced|updateTime)$/;
+const TECHNICAL = /(Id|Ids|No|Code|Codes|Keys|Count|Selection|replaced)$/;
+/** Exports have these fields without words. */
+const RAW_IN_EXPORTS = ['chosenSide', 'stations', 'was'];
 const INSTANT = /^\d{4}-\d{2}-\d{2}T/;
 
 export function describeChanges(
@@ -269,16 +271,21 @@ export function describeChanges(
 ): ChangedField[] {
   const before = asRecord(operation.before);
   const after = asRecord(operation.after);
-  const hidden = ['results', ...(after.answerLabels === undefined ? [] : ['answers'])];
+  const hidden = [
+    'results',
+    ...(after.answerLabels === undefined ? [] : ['answers']),
+    ...(formats.isExport ? [] : ['updateTime']),
+  ];
   const names = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
     (name) => !hidden.includes(name) && isVisibleChange(name, before[name], after[name]),
   );
-  const format = (name: string, value: unknown) => formatValue(value, AUDIT_FIELDS[name], language, formats);
+  const format = (name: string, value: unknown) =>
+    formatValue(value, findField(name, formats), language, formats);
   return [
     ...describeResults(after.results, language, formats),
     ...names.flatMap((name): ChangedField[] => {
       const field = nameOf(name, language, formats);
-      if (!AUDIT_FIELDS[name]?.isId || formats.showsIds)
+      if (!AUDIT_FIELDS[name]?.isId || formats.isExport)
         return [
           {
             field,
@@ -289,6 +296,10 @@ export function describeChanges(
       return name in before && name in after ? [{ field, before: null, after: CHANGED[language] }] : [];
     }),
   ];
+}
+
+function findField(name: string, { isExport }: ReadableFormats): Field | undefined {
+  return isExport && RAW_IN_EXPORTS.includes(name) ? undefined : AUDIT_FIELDS[name];
 }
 
 function isVisibleChange(name: string, before: unknown, after: unknown): boolean {
@@ -305,7 +316,7 @@ function isEmpty(value: unknown): boolean {
 
 /** The label of a field. In a partner's numbers of slots (`caps`), the field names are names of stages. */
 function nameOf(name: string, language: Language, formats: ReadableFormats): string {
-  const word = AUDIT_FIELDS[name]?.name ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS];
+  const word = findField(name, formats)?.name ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS];
   return formats.word && word ? formats.word(word, language) : (word?.[language] ?? name);
 }
 

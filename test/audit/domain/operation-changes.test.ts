@@ -131,6 +131,24 @@ describe('domain: changes in an entry of the audit', () => {
       expect(wordsOf(after, before, 'zh')).to.deep.equal(zh);
     });
 
+  it('USR-8 the export keeps the ids and the raw fields that it was released with', () => {
+    const after = {
+      platformStationId: '7',
+      chosenSide: 'PLATFORM',
+      stations: 2,
+      verdictReset: { was: 'VERIFIED' },
+      updateTime: '2026-01-02 03:04:00.000',
+    };
+    const changes = describeChanges({ before: null, after }, 'zh', { ...formats, isExport: true });
+    expect(changes.map((one) => `${one.field}: ${one.after}`)).to.deep.equal([
+      '我方电站: 7',
+      'chosenSide: PLATFORM',
+      'stations: 2',
+      '核对已失效: was VERIFIED',
+      'updateTime: 2026-01-02 03:04:00.000',
+    ]);
+  });
+
   it('USR-8 removed values, zeros, times, lists and unknown fields are shown; ids are not', () => {
     const after = {
       platformStationId: '7',
