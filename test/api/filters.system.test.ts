@@ -17,7 +17,7 @@ interface Parameter {
 
 const API = '/admin/api/v1';
 /** `wait` only says how a large month is searched. The tests of PAY-18 and PYT-2 have such months. */
-const NO_FILTERS = ['cursor', 'limit', 'format', 'lang', 'wait'];
+const NO_FILTERS = ['cursor', 'limit', 'format', 'lang', 'dateCells', 'wait'];
 /** No row has one of these: an id, a month, a time, a text. Each filter takes at least one of them. */
 const UNMATCHED_VALUES = [
   '999999999999',
