@@ -13,6 +13,7 @@ import { approveOrder } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
+import { unfold } from '../support/browser/unfold.ts';
 import { until } from '../support/system/rooftally.ts';
 import { type StartedRooftally, startAsCompany } from '../support/system/started-rooftally.ts';
 
@@ -322,6 +323,7 @@ describe('console: the first months of a new company', () => {
 
     await beginImport('合作方账单');
     await upload(partnerBills(SEPTEMBER, STATIONS));
+    await unfold(page, '各列的含义');
     await page.getByRole('row').filter({ hasText: '暂缓发放' }).getByText('冻结金额').waitFor();
     await confirmImport('300 行，共 ¥44,287.50');
     await untilProcessed(SEPTEMBER);

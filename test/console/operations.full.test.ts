@@ -18,6 +18,7 @@ import {
   type Visit,
 } from '../support/browser/console-world.ts';
 import { openOptions } from '../support/browser/options.ts';
+import { treatAsData } from '../support/browser/watch-texts.ts';
 import { Mappings } from '../support/database/tables.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { languagesOf } from '../support/run/full-run.ts';
@@ -76,6 +77,7 @@ const LANGUAGES = [
 ];
 
 describe('console: operations', function () {
+  treatAsData([REASON]);
   this.timeout(TEST_TIMEOUT_MS);
   let world: ConsoleWorld;
 

@@ -41,19 +41,21 @@ function listRoutes(): string[] {
   return [...readFileSync(ROUTES, 'utf8').matchAll(/path: '([^'*]+)',\s+lazy/g)].map(([, route]) => route!);
 }
 
-function pathOf(route: string, work: OpenWork): string {
-  const path = `/${route.replaceAll(/:(\w+)/g, (_, name: keyof OpenWork) => work[name])}`;
+type Ids = OpenWork & { readonly platformStationId: string };
+
+function pathOf(route: string, work: Ids): string {
+  const path = `/${route.replaceAll(/:(\w+)/g, (_, name: keyof Ids) => work[name])}`;
   return route === 'tasks' ? `${path}?status=FAILED` : path;
 }
 
 describe('console: a viewer', () => {
   let world: ConsoleWorld;
-  let work: OpenWork;
+  let work: Ids;
 
   before(async function () {
     this.timeout(START_TIMEOUT_MS);
     world = await startConsoleWorld({ withPushes: false });
-    work = await makeOpenWork(world.system);
+    const ofFirstPartner = await makeOpenWork(world.system);
     // The page that selects bills has a button only if a bill is payable. So another partner's bills are verified.
     const { url } = world.system;
     const { partnerOrgId, sessionId } = await makeOpenWork(world.system);
@@ -74,7 +76,7 @@ describe('console: a viewer', () => {
         (await askControlOrThrow(url, 'GET', `/payment-sessions/${sessionId}/candidate-totals`)).selectable
           .bills || null,
     );
-    work = { ...work, sessionId };
+    work = { ...ofFirstPartner, sessionId, platformStationId: items[0]!.platformStationId };
   });
   after(() => world.stop());
 
