@@ -76,7 +76,7 @@ describe('console: a viewer', () => {
         (await askControlOrThrow(url, 'GET', `/payment-sessions/${sessionId}/candidate-totals`)).selectable
           .bills || null,
     );
-    work = { ...ofFirstPartner, sessionId, platformStationId: items[0]!.platformStationId };
+    work = { ...ofFirstPartner, sessionId, platformStationId: items[0]!.platformStationId! };
   });
   after(() => world.stop());
 
