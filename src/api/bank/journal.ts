@@ -186,7 +186,7 @@ const WITHOUT_MONTH = {
   zh: '单独使用，不能与表示全年的 month 同时指定',
 };
 
-/** What differs between the tax list of a year and that of a month. */
+/** The differences between the yearly and the monthly tax list. */
 interface TaxListForm {
   readonly name: Text;
   readonly firstHeadings: Readonly<Record<string, Text>>;

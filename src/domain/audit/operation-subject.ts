@@ -76,7 +76,7 @@ const UNNAMED_SUBJECTS: readonly (readonly [actions: RegExp, name: Text])[] = [
   [/^PAYMENTS_/, { en: 'All payments', zh: '全部付款' }],
 ];
 
-/** What to call a subject that has no name, or no longer exists. Most targets are internal ids, which are not shown. */
+/** The label of a subject that has no name, or no longer exists. Most targets are internal ids, which are not shown. */
 export function nameOfTarget(action: string, target: string): Text {
   if (NAMED_TARGETS.test(action)) return sameText(target);
   const kind = subjectKind(action);

@@ -165,7 +165,7 @@ export interface StoredLimits {
 /** The totals that replace a station's oldest months once those months are fully settled (OWE-9). */
 export interface Carried {
   readonly toMonth: string;
-  /** What we still owe for those months; negative if the owner owes us. It is never more than a rounding difference. */
+  /** Our remaining debt for those months; negative if the owner owes us. It is never more than a rounding difference. */
   readonly balance: string;
   /** The rent that was paid ahead in those months, less the deductions that have recovered it. */
   readonly advance: string;

@@ -1,4 +1,4 @@
-/** What the pages show and leave out after two months. These clicks are not part of a month. */
+/** Checks the shown and the hidden parts of the pages after two months. These clicks are not part of a month. */
 import { expect } from 'chai';
 import { settle } from '../../support/browser/console-world.ts';
 import { openFromMenu, viewsOf } from '../../support/browser/menu.ts';

@@ -15,7 +15,7 @@ import { findWordingFaults } from './wording-faults.ts';
 const SKIPPED = [
   // Commands, keys and addresses, which people copy.
   'code, pre, script, style',
-  // What a person types.
+  // Text that a person types.
   'textarea',
   // Marked as being in another language, like the button that switches to it.
   'body [lang]',

@@ -24,7 +24,7 @@ export interface Choice {
   readonly batchNo?: number;
 }
 
-/** What the place where the files were chosen says about them. */
+/** The facts about the files that follow from the page or button at which they were chosen. */
 export interface Origin {
   /** The partner on whose page the file was chosen. */
   readonly pagePartner?: string | undefined;

@@ -1,4 +1,7 @@
-/** One ZIP of all batches that nobody has downloaded. Missing payment lists are made first. The dialog downloads only what it has shown, with its sum (TRF-12). */
+/**
+ * One ZIP of all batches that nobody has downloaded. Missing payment lists are made first. The dialog downloads only
+ * files whose sum it has shown (TRF-12).
+ */
 import {
   type UseQueryResult,
   useMutation,

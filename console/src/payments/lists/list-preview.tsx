@@ -1,4 +1,4 @@
-/** What an order will really pay, and the bills that its payment list will leave out (LST-12). */
+/** The sum that an order will really pay, and the bills that its payment list will leave out (LST-12). */
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { Alert, Flex, Progress, Spin, Table } from 'antd';
 import { useState } from 'react';

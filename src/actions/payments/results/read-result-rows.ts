@@ -80,7 +80,7 @@ export interface Check extends RowSource {
   readonly arePaymentsOnHold?: boolean;
 }
 
-/** What one file row says about one bill. A row about a transfer gives one reading for each of the transfer's bills. */
+/** A file row's statement about one bill. A row about a transfer gives one reading for each of the transfer's bills. */
 export interface Reading {
   /**
    * If the row's bill is unknown: the ids of our stations to which the payment may belong. They cannot be paid while
