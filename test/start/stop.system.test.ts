@@ -9,8 +9,8 @@ import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
+import { SqlRunner } from '../../src/store/db.ts';
 import { sql } from '../../src/store/statement.ts';
-import { Store } from '../../src/store/store.ts';
 import { Pushes } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
@@ -110,11 +110,13 @@ describe('stopping an API process', () => {
   it('RUN-7 CON-67 a request that got 202 is finished, and another process has its result', async () => {
     const running = await startRooftally({ config: readConfig(system.environment), roles: ['api'] });
     const mayRead = Promise.withResolvers<void>();
-    const { many } = Store.prototype;
+    // The method is replaced in the class that defines it. On a subclass, `restore` would leave a copy of it behind,
+    // which hides the replacements of later tests.
+    const { many } = SqlRunner.prototype;
     const slow = mock.method(
-      Store.prototype,
+      SqlRunner.prototype,
       'many',
-      function (this: Store, ...args: Parameters<Store['many']>) {
+      function (this: SqlRunner, ...args: Parameters<SqlRunner['many']>) {
         return mayRead.promise.then(() => many.apply(this, args));
       },
     );
