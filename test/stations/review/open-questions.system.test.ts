@@ -2,18 +2,19 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { bindAll } from '../../../src/actions/imports/jobs/bind-earlier-questions.ts';
+import { bindAll, bindEarlierQuestions } from '../../../src/actions/imports/jobs/bind-earlier-questions.ts';
 import type { ImportView } from '../../../src/api/imports/import-view.ts';
 import { EXEMPT_QUESTIONS } from '../../../src/domain/imports/open-questions.ts';
 import { itemOf } from '../../../src/domain/imports/question-items.ts';
 import { addMonths, daysOf } from '../../../src/domain/month.ts';
 import { FileImport } from '../../../src/store/entities/import.ts';
 import { ImportDifference } from '../../../src/store/entities/import-difference.ts';
+import { AllowedRelease } from '../../../src/store/entities/installation.ts';
 import { rememberAssignments } from '../../../src/store/imports/import-files.ts';
 import { removeOldImports } from '../../../src/store/imports/old-imports.ts';
 import { forgetTexts } from '../../../src/store/imports/text-answers.ts';
 import { listWaitingOf, recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
-import { alias, sql } from '../../../src/store/statement.ts';
+import { alias, insertInto, sql } from '../../../src/store/statement.ts';
 import { plantQuestion } from '../../imports/planted-question.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
@@ -435,4 +436,31 @@ describe('stations: the open questions of a ledger', () => {
       await bindAll(store);
       expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
     });
+
+  it('IMP-65 RUN-37 the search for such remarks runs at its start, and then only while release 0.6.0 may work', async () => {
+    const { store, engine } = office.world;
+    const job = bindEarlierQuestions();
+    const checkAsOldRelease = async () => {
+      const books = await begin();
+      const { id } = await books.check([{ ...books.one, 备注: '已过户' }, books.other]);
+      await store.change(sql`DELETE FROM ${line} WHERE ${line.importId} = ${id}`);
+      await store.change(
+        sql`UPDATE ${upload} SET ${upload.layout} = JSON_REMOVE(${upload.layout}, '$.bindsQuestions') WHERE ${upload.id} = ${id}`,
+      );
+      return books;
+    };
+    const isFound = async (books: Awaited<ReturnType<typeof begin>>) => {
+      await job.runOnce(engine);
+      return (await books.obstacles())[0] === OPEN;
+    };
+    expect(await isFound(await checkAsOldRelease()), 'at the start').to.equal(true);
+    const second = await checkAsOldRelease();
+    expect(await isFound(second), 'without the old release').to.equal(false);
+    await store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
+    expect(await isFound(second), 'beside it').to.equal(true);
+    expect(await isFound(await checkAsOldRelease()), 'beside it again').to.equal(true);
+    const last = await checkAsOldRelease();
+    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
+    expect(await isFound(last), 'once more after its end').to.equal(true);
+  });
 });

@@ -1,7 +1,7 @@
 /**
  * Lets the questions that release 0.6.0 has left waiting stop payment too (IMP-65). That release stored a row's question
  * without its station, and only when the import ended. During a rolling upgrade it may still check files, so the job
- * repeats.
+ * repeats. Its search reads all imports, so it rests once that release is shut out (RUN-37).
  */
 import { WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import { isExempt } from '../../../domain/imports/open-questions.ts';
@@ -9,6 +9,7 @@ import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
 import { TITLE } from '../../../domain/imports/text-marks.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
+import { DAY_MS, watchChanges } from '../../../engine/scheduler/watch-changes.ts';
 import { shortened } from '../../../files/table-refusals.ts';
 import {
   bindLines,
@@ -18,6 +19,7 @@ import {
   markBound,
 } from '../../../store/imports/earlier-questions.ts';
 import { lockImport, type StoredImport } from '../../../store/imports/imports.ts';
+import { findOlderReleaseRefusal } from '../../../store/installation/releases.ts';
 import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -28,7 +30,19 @@ const RUN_EVERY_MS = 300_000;
 const STEP_SIZE = 500;
 
 export function bindEarlierQuestions(): SchedulerJob {
-  return { name: 'bind-earlier-questions', everyMs: RUN_EVERY_MS, runOnce: ({ store }) => bindAll(store) };
+  const versionOf = watchChanges(DAY_MS);
+  let searchedVersion = '';
+  return {
+    name: 'bind-earlier-questions',
+    everyMs: RUN_EVERY_MS,
+    async runOnce({ store }) {
+      const mayOldReleaseWork = (await findOlderReleaseRefusal(store, '0.7.0')) !== null;
+      const version = versionOf(String(mayOldReleaseWork));
+      if (!mayOldReleaseWork && version === searchedVersion) return;
+      await bindAll(store);
+      searchedVersion = version;
+    },
+  };
 }
 
 export async function bindAll(store: Store): Promise<void> {
