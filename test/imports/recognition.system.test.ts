@@ -92,6 +92,10 @@ describe('imports: whose file it is', () => {
     expect(await kindOf(`已付租金明细\n${plain}`), 'title').to.equal(null);
     expect(await kindOf(inSheet('已付')), 'sheet').to.equal(null);
     expect(await kindOf(dated), 'heading').to.equal(null);
+    const withStatus = (status: string) => `${headings},状态\n${code}1,户主,2024-08,100,${status}`;
+    expect(await kindOf(withStatus('已付')), 'cell').to.equal(null);
+    expect(await kindOf(withStatus('待付')), 'another cell').to.equal('bills');
+    expect(await kindOf(`${plain}\n注：以上租金已于9月2日全部付清`), 'footer').to.equal(null);
 
     await imports.start((await check('bills', dated)).id);
     expect(await kindOf(dated), 'remembered').to.equal('bills');

@@ -9,6 +9,7 @@ import {
   findOwnerOfMost,
   findPartnerNamedIn,
   mayBeBills,
+  saysPaid,
   speaksOfOtherKind,
   turnOf,
 } from '../../src/domain/imports/recognition.ts';
@@ -102,6 +103,7 @@ describe('imports: the kind of a file', () => {
         '8月租金发放记录',
         '支付状态',
       ],
+      ...['12月租金发放表.csv', '领款人签字', '12月垫付明细.csv'],
       ...['历史付款', '代发结果', '建行流水', '银行对账单', '我方8月.csv', '本公司应付租金'],
       ...['rent_paid_08.csv', 'RentPaid.xlsx', 'Payment date', 'Bank statement', 'Our bills'],
     ];
@@ -119,6 +121,32 @@ describe('imports: the kind of a file', () => {
       ...Object.values(KINDS.bills.columns).flatMap(({ heading }) => [heading.en, heading.zh]),
     ];
     expect(ordinary.filter((label) => speaksOfOtherKind([label]))).to.deep.equal([]);
+  });
+
+  it('IMP-20 a cell says that rent is paid only with a word for a finished payment', () => {
+    const paid = [
+      '已付',
+      '已支付',
+      '已 发 放',
+      '已垫付',
+      '以上租金已于12月28日全部付清',
+      'Paid',
+      'already paid',
+    ];
+    expect(paid.filter((text) => !saysPaid([text]))).to.deep.equal([]);
+    const ordinary = [
+      '未付',
+      '待支付',
+      '未付清',
+      '已并网',
+      '已发电',
+      '王实发',
+      '历史遗留',
+      'Unpaid',
+      'not paid',
+      'to be paid',
+    ];
+    expect(ordinary.filter((text) => saysPaid([text]))).to.deep.equal([]);
   });
 
   it('IMP-21 a name or title offers a partner only if it names exactly one', () => {

@@ -9,6 +9,7 @@ import {
   findOwnerOfMost,
   findPartnerNamedIn,
   mayBeBills,
+  saysPaid,
   speaksOfOtherKind,
 } from '../../domain/imports/recognition.ts';
 import { findPossibleReferences } from '../../domain/payments/lists/payment-reference.ts';
@@ -80,7 +81,8 @@ export async function recogniseFile(
   const findKindOfBills = async () => {
     const side = await findSide(db, asBills, rowsAs(KINDS.bills), isExpected);
     // Remembered headings do not help here: a partner may list its paid rent under the headings of its bills.
-    return side === 'bills' && speaksOfOtherKind(titles) ? null : side;
+    const cells = billTables.flatMap((table) => table.rows.flatMap(ownTexts));
+    return side === 'bills' && (speaksOfOtherKind(titles) || saysPaid(cells)) ? null : side;
   };
   const name = given ?? found ?? (asBills || isExpected ? await findKindOfBills() : null);
   const answer = (subject: FoundSubject, namedPartnerOrgId: string | null = null) => ({

@@ -58,11 +58,22 @@ export function mayBeBills(fits: readonly Fit[], choices: readonly ImportKindNam
 }
 
 const PAYMENT = '(?<![应待未])(付款|支付|付租|打款|汇款|转账|发放|代发|到账|入账|交易)';
-/** Chinese words are searched without spaces, and English words as whole words. */
-const WORDS_OF_OTHER_KINDS: readonly { readonly zh: string; readonly en: string }[] = [
+const IS_PAID =
+  '已经?(支?付|垫付|发(?![电送])|结|打款|汇|转账|到账|代[发付]|缴|兑)|(?<![未没])(付[讫清]|结清)';
+
+/** Patterns. Chinese words are searched without spaces, and English words as whole words. */
+interface Words {
+  readonly zh: string;
+  readonly en: string;
+}
+
+/** The rows have names, addresses and remarks, so fewer words count there than in a title. */
+const WORDS_OF_PAID_ROWS: Words = { zh: IS_PAID, en: '(?<!(not|be) )paid' };
+
+const WORDS_OF_OTHER_KINDS: readonly Words[] = [
   // Rent that is paid already
   {
-    zh: `已经?(支?付|发|结|打款|汇|转账|到账|代[发付]|缴|兑)|实际?(支?付|发)|付[讫清]|结清|历史|${PAYMENT}(日|时间|记录|明细|清单|凭证|状态|情况|成功|完成)`,
+    zh: `${IS_PAID}|实际?(支?付|发)|发放表|垫付明细|领款|历史|${PAYMENT}(日|时间|记录|明细|清单|凭证|状态|情况|成功|完成)`,
     en: 'paid|settled|history|(earlier|past) payments?|payments|(pay|payment|transfer) (date|time|status|records?)|date of payment',
   },
   // Bank results and bank statements
@@ -82,14 +93,19 @@ const WORDS_OF_OTHER_KINDS: readonly { readonly zh: string; readonly en: string 
  * @param labels such as the file's name, sheet names, titles and headings
  */
 export function speaksOfOtherKind(labels: readonly string[]): boolean {
-  return labels
-    .map((label) => spaced(label.replace(/([a-z])([A-Z])/g, '$1 $2')))
-    .some((text) =>
-      WORDS_OF_OTHER_KINDS.some(
-        ({ zh, en }) =>
-          new RegExp(zh).test(text.replaceAll(' ', '')) || new RegExp(` (${en}) `).test(` ${text} `),
-      ),
-    );
+  return WORDS_OF_OTHER_KINDS.some((words) => hasWords(labels, words));
+}
+
+/** Whether a cell of the rows, or a note below them, says that rent is paid already. */
+export function saysPaid(cells: readonly string[]): boolean {
+  return hasWords(cells, WORDS_OF_PAID_ROWS);
+}
+
+function hasWords(texts: readonly string[], words: Words): boolean {
+  const [zh, en] = [new RegExp(words.zh), new RegExp(` (${words.en}) `)];
+  return texts
+    .map((text) => spaced(text.replace(/([a-z])([A-Z])/g, '$1 $2')))
+    .some((text) => zh.test(text.replaceAll(' ', '')) || en.test(` ${text} `));
 }
 
 const LEGAL_FORM = /(股份|集团)?有限(责任)?公司$|( co)?( ltd| llc)$/;
