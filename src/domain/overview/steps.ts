@@ -68,13 +68,15 @@ export function stepsOf({
   const paid = partOf(figures, 'PAID');
   const ordered = sumOfBills([paid, partOf(figures, 'IN_PAYMENT')]);
   const ifReached = (...steps: MonthStep[]) => (steps.some(isOpen) ? ordered : paid);
+  // Such an order is in no step, but its money has neither reached the bank nor been paid.
+  const hasWithdrawnBatch = lines.some(({ code }) => code === 'ORDER_CONFIRM_WITHDRAWAL');
   const passed = {
     BILLS: figures.received,
     CHECK: figures.received,
     ORDER: ordered,
     AUDIT: ifReached('BANK', 'RESULTS'),
-    BANK: isOpen('AUDIT') ? null : ifReached('RESULTS'),
-    RESULTS: isOpen('AUDIT') || isOpen('BANK') ? null : paid,
+    BANK: isOpen('AUDIT') || hasWithdrawnBatch ? null : ifReached('RESULTS'),
+    RESULTS: isOpen('AUDIT') || isOpen('BANK') || hasWithdrawnBatch ? null : paid,
     RECONCILE: bankMonths.length === 0 || ordered.bills > paid.bills ? null : paid,
   };
   const monthsOf = (some: readonly { readonly month: string }[]) =>

@@ -24,6 +24,12 @@ describe('domain: the steps before the new bills', () => {
     expect([done(), done({ isPresent: false }), done({ isBilledLater: true })]).to.deep.equal([0, 5, 6]);
   });
 
+  it('INB-4 while a withdrawn batch waits, the bank and the results are not done', () => {
+    const steps = stepsWith(['ORDER_CONFIRM_WITHDRAWAL'], { isBilledLater: true });
+    const done = steps.filter(({ state }) => state === 'DONE').map(({ step }) => step);
+    expect(done).to.deep.equal(['BILLS', 'CHECK', 'ORDER', 'AUDIT']);
+  });
+
   for (const [codes, more, next] of [
     [['PAYMENTS_FAILED'], {}, 'BILLS'],
     [['PAYMENTS_FAILED', 'MONTHS_UNRECONCILED'], {}, 'BILLS'],
