@@ -3,7 +3,8 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
-import { AS, sql } from '../../src/store/statement.ts';
+import { AllowedRelease } from '../../src/store/entities/installation.ts';
+import { AS, insertInto, sql } from '../../src/store/statement.ts';
 import { countEffects } from '../support/checks/effects.ts';
 import { Slots } from '../support/database/tables.ts';
 import { countTasks } from '../support/engine/tasks.ts';
@@ -38,6 +39,8 @@ describe('releases: noticing dead workers beside a worker of 0.6.0', function ()
     checkout = checkOut('412f6cd4');
     const environment = { ROOFTALLY_SLOT_LEASE_MS: '30000', ROOFTALLY_STATION_LEASE_MS: '20000' };
     system = await startTestSystem({ roles: ['api', 'scheduler'], environment });
+    // As in a rolling upgrade, the old release has worked here a moment ago. A new database would shut it out.
+    await system.store.change(insertInto(AllowedRelease, { name: '0.6.0', seenTime: sql`NOW(3)` }));
     roofs = await makeRoofs(system.store, { stations: STATIONS, months: ['2026-01'] });
   });
   afterEach(async () => {
