@@ -75,6 +75,8 @@ export async function assertSameFigures(office: Office, stationId: string): Prom
     await compareToday(office, books);
   } finally {
     clock.mock.restore();
+    // Node keeps each recorded call, and with its stack the whole office. Some hundred histories would fill the heap.
+    clock.mock.resetCalls();
   }
   await compareVillageList(office, books, { presentMonth, netPaid });
 }
