@@ -143,6 +143,17 @@ describe('reports: the same figures on all pages', () => {
       ],
     }));
 
+  it('RPT-6 HIS-3 an earlier payment for a month without bills stays with the company of its import', () =>
+    playAndCompare({
+      ...{ paymentBasis: 'RENT', paymentCycle: null, opening: 0, bills: [0, 0, 0, 0] },
+      steps: [
+        { kind: 'secondPartner', month: 7, choice: 0 },
+        { kind: 'earlierPayment', month: 8, choice: 4 },
+        { kind: 'move', month: 7, choice: 0 },
+        { kind: 'earlierPayment', month: 8, choice: 6 },
+      ],
+    }));
+
   it('RPT-7 an owner keeps the name if the next partner’s mapping has none', async () => {
     const first = await addHome({});
     await first.receive({ 7: [100, null] });

@@ -9,7 +9,13 @@ import { lastExpectedMonthOf } from '../../src/domain/overview/late-bills.ts';
 import { calculateAccounts, type OpenItem, reasonIn } from '../../src/domain/owed/accounts.ts';
 import { type OwedReason, REASONS_OF_RENT } from '../../src/domain/owed/owed-words.ts';
 import { listEarnings } from '../../src/domain/owed/rents.ts';
-import { billOf, bookedCompanyOf, mappingOf, type RoofBooks } from '../../src/domain/owed/roof-books.ts';
+import {
+  billOf,
+  bookedCompanyOf,
+  mappingOf,
+  ourBillOf,
+  type RoofBooks,
+} from '../../src/domain/owed/roof-books.ts';
 import { listRoofEntries } from '../../src/domain/reports/accounting-entries.ts';
 import { dueNowOf } from '../../src/domain/reports/cash-figures.ts';
 import { isActive } from '../../src/domain/stations/mapping-period.ts';
@@ -21,6 +27,9 @@ import { type History, PlayedRoof, type StepKind, VILLAGE } from './random-histo
 const TODAY = monthOf(11);
 
 type Entry = readonly [key: string, amount: Amount | string];
+
+/** By payment: the company that a month without bills had when the payment was imported. No bill keeps it (RPT-6). */
+type ImportedUnder = Map<string, string>;
 
 const total = (amounts: readonly Amount[]): Amount => sumOf(amounts.map(moneyText));
 
@@ -51,11 +60,12 @@ export async function playAndCompare(history: History): Promise<StepKind[]> {
     const roof = new PlayedRoof(office, history);
     const taken: StepKind[] = [];
     await roof.begin();
-    await assertSameFigures(office, roof.stationId);
+    const importedUnder: ImportedUnder = new Map();
+    await assertSameFigures(office, roof.stationId, importedUnder);
     for (const step of history.steps) {
       if (!(await roof.take(step))) continue;
       taken.push(step.kind);
-      await assertSameFigures(office, roof.stationId);
+      await assertSameFigures(office, roof.stationId, importedUnder);
     }
     return taken;
   } finally {
@@ -63,10 +73,15 @@ export async function playAndCompare(history: History): Promise<StepKind[]> {
   }
 }
 
-export async function assertSameFigures(office: Office, stationId: string): Promise<void> {
+async function assertSameFigures(
+  office: Office,
+  stationId: string,
+  importedUnder: ImportedUnder,
+): Promise<void> {
   const books = (await readRoofs(office.world.store, [stationId], { withObstacles: true })).get(stationId)!;
   const presentMonth = shanghaiMonth(Date.now());
-  const netPaid = await compareAccountingSummary(office, books, presentMonth);
+  noteImports(books, importedUnder);
+  const netPaid = await compareAccountingSummary(office, books, presentMonth, importedUnder);
   // If the clocks of the process and the database disagree, the earlier one gives the current month.
   const clock = mock.method(Date, 'now', () => Date.parse(`${TODAY}-15T00:00Z`));
   try {
@@ -178,14 +193,25 @@ async function compareToday(office: Office, books: RoofBooks): Promise<void> {
   }
 }
 
+function noteImports(books: RoofBooks, importedUnder: ImportedUnder): void {
+  for (const one of books.payments)
+    if (!importedUnder.has(one.id) && billOf(books, one) === undefined && ourBillOf(books, one) === undefined)
+      importedUnder.set(one.id, bookedCompanyOf(books, one));
+}
+
 /** By company: the payments, less the refunds that have changed only an owner's account. */
-function listMoneyMoved(books: RoofBooks): Entry[] {
+function listMoneyMoved(books: RoofBooks, importedUnder: ImportedUnder): Entry[] {
   const paid = books.payments.filter(({ state }) => state === 'PAID');
   const refunded = books.decisions.flatMap(({ kind, parts: openItems }) =>
     kind === 'REFUNDED' ? openItems : [],
   );
   return [
-    ...paid.map((one): Entry => [one.projectCompanyId ?? bookedCompanyOf(books, one), one.amount]),
+    ...paid.map(
+      (one): Entry => [
+        one.projectCompanyId ?? importedUnder.get(one.id) ?? bookedCompanyOf(books, one),
+        one.amount,
+      ],
+    ),
     ...refunded.map((one): Entry => [bookedCompanyOf(books, one), amount(one.amount).negated()]),
   ];
 }
@@ -197,6 +223,7 @@ async function compareAccountingSummary(
   office: Office,
   books: RoofBooks,
   presentMonth: string,
+  importedUnder: ImportedUnder,
 ): Promise<string> {
   const [{ companies, total: all }, later] = [
     await office.get(`/reports/accounting-summary?month=${monthOf(12)}`),
@@ -214,7 +241,7 @@ async function compareAccountingSummary(
   expectSame(
     'the net amount paid, by company',
     [...companies, ...later.companies].map((one) => [one.projectCompanyId, one.yearToDate.netPaid]),
-    listMoneyMoved(books),
+    listMoneyMoved(books, importedUnder),
   );
   const netPaid = sumOf([all.yearToDate.netPaid, later.total.yearToDate.netPaid]);
   const { rents, debts } = listEarnings(books);
