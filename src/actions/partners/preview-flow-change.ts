@@ -12,7 +12,7 @@ import { sumUndecided } from '../../store/ledger/undecided-differences.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { listStationsOfPartner } from '../../store/partners/payment-flow.ts';
 
-/** Few, because all months of each station are in memory at once, and no other request is answered while they are added up. */
+/** Few, because the process answers no other request while it adds up all months of these stations. */
 const STATIONS_AT_ONCE = 50;
 
 type MonthsRent = Pick<OpenItem, 'month' | 'amount'>;
