@@ -7,6 +7,7 @@ import type { ImportView } from '../../../src/api/imports/import-view.ts';
 import { EXEMPT_QUESTIONS } from '../../../src/domain/imports/open-questions.ts';
 import { itemOf } from '../../../src/domain/imports/question-items.ts';
 import { addMonths, daysOf } from '../../../src/domain/month.ts';
+import type { Db } from '../../../src/store/db.ts';
 import { FileImport } from '../../../src/store/entities/import.ts';
 import { ImportDifference } from '../../../src/store/entities/import-difference.ts';
 import { AllowedRelease } from '../../../src/store/entities/installation.ts';
@@ -35,6 +36,12 @@ const upload = alias(FileImport);
 const line = alias(ImportDifference);
 const END = daysOf(addMonths(FIRST_MONTH, -1)).lastDay;
 const [OPEN, STOPPED, PAYABLE] = ['OPEN_QUESTION', 'PAYMENT_STOPPED', ''];
+
+/** Release 0.6.0 wrote no `bindsQuestions` into an import's layout. */
+const markAsCheckedByOldRelease = (db: Db, importId: string) =>
+  db.change(
+    sql`UPDATE ${upload} SET ${upload.layout} = JSON_REMOVE(${upload.layout}, '$.bindsQuestions') WHERE ${upload.id} = ${importId}`,
+  );
 
 describe('stations: the open questions of a ledger', () => {
   let office: LedgerOffice;
@@ -405,9 +412,7 @@ describe('stations: the open questions of a ledger', () => {
     const { store } = office.world;
     await forgetTexts(store, id);
     await books.expectSettled(rows);
-    await store.change(
-      sql`UPDATE ${upload} SET ${upload.layout} = JSON_REMOVE(${upload.layout}, '$.bindsQuestions') WHERE ${upload.id} = ${id}`,
-    );
+    await markAsCheckedByOldRelease(store, id);
     await books.check(rows);
     expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
   });
@@ -429,9 +434,7 @@ describe('stations: the open questions of a ledger', () => {
           : sql`DELETE FROM ${line} WHERE ${own}`,
       );
       await recordBooks(store, checked.id, 0);
-      await store.change(
-        sql`UPDATE ${upload} SET ${upload.layout} = JSON_REMOVE(${upload.layout}, '$.bindsQuestions') WHERE ${upload.id} = ${checked.id}`,
-      );
+      await markAsCheckedByOldRelease(store, checked.id);
       expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
       await bindAll(store);
       expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
@@ -444,9 +447,7 @@ describe('stations: the open questions of a ledger', () => {
       const books = await begin();
       const { id } = await books.check([{ ...books.one, 备注: '已过户' }, books.other]);
       await store.change(sql`DELETE FROM ${line} WHERE ${line.importId} = ${id}`);
-      await store.change(
-        sql`UPDATE ${upload} SET ${upload.layout} = JSON_REMOVE(${upload.layout}, '$.bindsQuestions') WHERE ${upload.id} = ${id}`,
-      );
+      await markAsCheckedByOldRelease(store, id);
       return books;
     };
     const isFound = async (books: Awaited<ReturnType<typeof begin>>) => {
