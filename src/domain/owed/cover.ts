@@ -98,6 +98,11 @@ function coverOnce(books: RoofBooks): Coverage {
   coverGivenUp(covering, all);
   for (const some of [first, second]) {
     coverOwnMonths(covering, some);
+    // A debt gets the rent that clerks have set aside for it before a raise or a proposal can take that rent.
+    coverCutRents(
+      covering,
+      some.filter(({ kind }) => kind === 'DEBT'),
+    );
     coverOldestMonths(covering, some.filter(actsAsProposal));
   }
   earnSecondPayments(covering, second);

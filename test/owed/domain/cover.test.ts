@@ -4,6 +4,7 @@
  */
 import { expect } from 'chai';
 import { calculateAccounts } from '../../../src/domain/owed/accounts.ts';
+import { monthOf } from '../../ledger/domain/memory-station.ts';
 import { MemoryRoof } from './memory-roof.ts';
 
 const SELLER = '0';
@@ -43,6 +44,26 @@ describe('which rent is covered, in rare cases', () => {
       .receive(9, { rent: 0 })
       .changeCompany(8);
     expect(roof.book(9, 100, SELLER).itemsOfOwner()).to.deep.equal(['7 BLOCKED 100']);
+  });
+
+  describe('after July’s bill was lowered to recover a debt of 50, and September’s raised to pay August', () => {
+    function cutAndRaised(): MemoryRoof {
+      const roof = new MemoryRoof({ cycle: null, basis: 'RENT', opening: -50 });
+      roof.receive(7).receive(8).judge(8, 'UNQUALIFIED').receive(9);
+      roof.decide('CUT', SELLER, { month: monthOf(7) });
+      roof.pay(7).pay(9).decide('PAY', SELLER);
+      return roof;
+    }
+
+    it('OWE-2 the debt stays recovered, and the supplementary payment pays all of August', () => {
+      const roof = cutAndRaised();
+      expect(roof.itemsOfOwner()).to.deep.equal(['8 TO_PAY 100']);
+      expect(roof.pay(9).itemsOfOwner()).to.deep.equal([]);
+    });
+
+    it('OWE-17 a corrected bill for August ends the supplementary payment, which does not pay the debt back', () => {
+      expect(cutAndRaised().receive(8).payable()).to.deep.equal({ A8: 100 });
+    });
   });
 
   it('OWE-4 of a bill’s payments, that to the former owner covers first', () => {

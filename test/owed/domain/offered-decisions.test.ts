@@ -111,11 +111,22 @@ describe('the decisions offered at unusual stations', () => {
   });
 
   it('OWE-6 a cut is not offered if it would not lower the debt', () => {
+    // August's rent belongs to partner B, so a lower bill of A would free none of it.
+    const roof = station({ basis: 'RENT', opening: -50 })
+      .handOver({ from: 8, basis: 'RENT' })
+      .setOurs(8)
+      .push(8, {}, 'A')
+      .judge(8, 'VERIFIED', 'A');
+    expect(roof.offers()).to.deep.equal(['REFUNDED 50, WRITTEN_OFF 50']);
+  });
+
+  it('OWE-2 OWE-6 a cut recovers the debt, although the next partner proposes the same month', () => {
     const roof = station({ basis: 'RENT', opening: -50 })
       .receive(7)
       .handOver({ from: 8 })
       .push(7, { preRent: 100 });
-    expect(roof.offers()).to.deep.equal(['REFUNDED 50, WRITTEN_OFF 50']);
+    expect(roof.offers()).to.deep.equal(['CUT 50 A7, REFUNDED 50, WRITTEN_OFF 50']);
+    expect(roof.approve('CUT').judge(7, 'VERIFIED').payable()).to.deep.equal({ A7: 50 });
   });
 
   it('OWE-6 an order to the wrong owner cannot be decided before it is paid', () => {
