@@ -160,6 +160,8 @@ export class AnyClerk {
     for (const month of FURTHER_MONTHS)
       roof.push(month, { preRent: 100 }).plan(month, 100).judge(month, 'VERIFIED');
     payRuns();
+    this.#rejectReservingRepeats();
+    payRuns();
     const further = FURTHER_MONTHS.filter((month) => roof.ownerIn(month) === ownerId).map((month) =>
       Number(roof.billOf(month)!.paid),
     );
@@ -168,6 +170,18 @@ export class AnyClerk {
       'paid beside the further bills',
     ).to.be.at.least(Number(amount));
     return true;
+  }
+
+  /**
+   * An unverified bill that passes the proposal check reserves its amount (AMT-4), even if a later bill has already paid
+   * its months. That holds the later bills until its verdict, so the clerk rejects it.
+   */
+  #rejectReservingRepeats(): void {
+    for (const { kind, left, bill } of coverRents(this.roof.books()).sources) {
+      if (kind !== 'NOT_ORDERED' || left.isZero() || bill!.verdict !== 'NOT_VERIFIED') continue;
+      const month = numberOf(bill!.month);
+      if (this.roof.judgementOf(month)?.result === 'PASSED') this.#judge(month, 'UNQUALIFIED');
+    }
   }
 
   #take({ kind, month, choice }: Actions['actions'][number]): unknown {
