@@ -108,6 +108,7 @@ function coverOnce(books: RoofBooks): Coverage {
   earnSecondPayments(covering, second);
   coverLaterMonths(covering, sources);
   displaceOtherOwnersMoney(covering, sources);
+  coverFreedMoney(covering, sources);
   coverUnpaidProposals(covering, sources);
   coverRaises(covering, all);
   coverCutRents(covering, sources);
@@ -245,7 +246,7 @@ function earnSecondPayments({ rents }: Covering, sources: Sources): void {
  * month. It then goes only to unpaid rent from before the first month (OPENING), or to a month that is already partly
  * paid.
  */
-function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
+function coverLaterMonths({ books, rents }: Covering, sources: Sources, weaker = OUTSTANDING_KINDS): void {
   for (const source of sources.filter((one) => isMoney(one) && actsAsProposal(one))) {
     if (source.left.isZero()) continue;
     const isOwn = (one: CoverSource | Rent) =>
@@ -256,7 +257,7 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources): void {
     const own = rents.filter(isOwn).toSorted(frozenLast);
     const isBegun = ({ kind, covers }: CoveredRent) =>
       kind === 'OPENING' || covers.some((one) => one.source.kind === 'PAID');
-    if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, OUTSTANDING_KINDS);
+    if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, weaker);
     else displace(source, own.filter(isBegun), []);
   }
 }
@@ -278,6 +279,16 @@ function displaceOtherOwnersMoney(covering: Covering, sources: Sources): void {
     cover(source, own);
     displace(source, own, ['FOR_OTHER_OWNER']);
   }
+}
+
+/**
+ * A payment that has just lost another owner's rent has a surplus again, which pays its own owner's later months. It
+ * takes rent from unpaid bills before it takes rent from a raise, because a bill gets another turn afterwards, and a
+ * raise comes before later bills (OWE-17).
+ */
+function coverFreedMoney(covering: Covering, sources: Sources): void {
+  coverLaterMonths(covering, sources, ['NOT_ORDERED']);
+  coverLaterMonths(covering, sources);
 }
 
 /**

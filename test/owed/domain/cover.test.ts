@@ -66,6 +66,21 @@ describe('which rent is covered, in rare cases', () => {
     });
   });
 
+  it('OWE-2 OWE-4 once the seller’s share of a payment is settled, the remainder prepays the buyer’s rent', () => {
+    const roof = byProposal().setOurs(7).setOurs(8).setOurs(9);
+    const buyer = roof.sell(8);
+    roof.book(7, 250, buyer).decide('SETTLED', SELLER, { partReason: 'PAID_TO_OTHER_OWNER' });
+    expect([roof.itemsOfOwner(SELLER), roof.itemsOfOwner(buyer)]).to.deep.equal([[], ['9 NO_BILL 50']]);
+  });
+
+  it('OWE-17 that remainder does not displace a supplementary payment when the next bill arrives', () => {
+    const roof = byProposal().setOurs(7).setOurs(8).receive(9);
+    const buyer = roof.sell(8);
+    roof.book(7, 220, buyer).decide('SETTLED', SELLER, { partReason: 'PAID_TO_OTHER_OWNER' });
+    roof.decide('PAY', buyer, { partReason: 'NOT_PROPOSED' });
+    expect(roof.receive(10, { preRent: 100 }).payable()).to.deep.equal({ A9: 80, A10: 100 });
+  });
+
   it('OWE-4 of a bill’s payments, that to the former owner covers first', () => {
     const roof = byProposal().propose([0, 200]);
     const buyer = roof.sell(8);
