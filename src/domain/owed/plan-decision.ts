@@ -44,7 +44,8 @@ type Limits = Pick<RoofBill, 'raisedTo' | 'cutTo'>;
 
 export interface BillChange extends PartnerMonth, Limits {
   readonly partnerBillId: string;
-  readonly before: Limits & { readonly worth: string };
+  /** Decisions of releases before 0.7.0 lack `paid`. */
+  readonly before: Limits & { readonly worth: string; readonly paid?: string };
 }
 
 export interface Plan {
@@ -177,7 +178,8 @@ export function planUndoing(
   for (const { before, ...change } of decision.bills) {
     const bill = books.bills.find((one) => one.partnerBillId === change.partnerBillId)!;
     const isRaise = change.raisedTo !== before.raisedTo;
-    if (bill.isInOrder || (isRaise && amount(bill.paid).greaterThan(before.worth))) return ORDER_RELIES;
+    const isPaidSince = [before.worth, before.paid ?? 0].every((one) => amount(bill.paid).greaterThan(one));
+    if (bill.isInOrder || (isRaise && isPaidSince)) return ORDER_RELIES;
     if (bill.cutTo !== change.cutTo || amount(bill.raisedTo).greaterThan(amount(change.raisedTo)))
       return LATER_DECISION;
     // The upward adjustment may have been reduced automatically since the decision. Undoing must not increase it again.
@@ -385,13 +387,13 @@ export function excessAfter(books: RoofBooks, raise: BillChange, currentMonth: s
 }
 
 function changeOf(bill: RoofBill, limits: Limits): BillChange {
-  const { partnerBillId, partnerOrgId, month, raisedTo, cutTo } = bill;
+  const { partnerBillId, partnerOrgId, month, raisedTo, cutTo, paid } = bill;
   return {
     partnerBillId,
     partnerOrgId,
     month,
     ...limits,
-    before: { raisedTo, cutTo, worth: moneyText(worthOf(bill)) },
+    before: { raisedTo, cutTo, worth: moneyText(worthOf(bill)), paid },
   };
 }
 

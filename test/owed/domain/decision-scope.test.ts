@@ -154,6 +154,12 @@ describe('undoing a decision', () => {
     }
   });
 
+  it('OWE-6 a supplementary payment can be undone until it is paid, also if its bill was paid above the proposal before', () => {
+    const roof = station().propose([0]).payByHand(7, 60).approve('PAY');
+    expect(undoFirst(roof)).to.deep.equal([[null, null]]);
+    expect(undoFirst(roof.pay(7))).to.equal('ORDER_RELIES');
+  });
+
   it('OWE-6 a cut can be undone whatever has been paid', () => {
     expect(undoFirst(station().propose([130]).approve('CUT').payByHand(7, 140))).to.deep.equal([
       [null, null],
