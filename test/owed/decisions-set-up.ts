@@ -38,9 +38,13 @@ export async function openOffice() {
     await renewAllStale(store);
     for (const home of homes) await home.settle();
   }
-  async function post(who: keyof typeof browsers, path: string, body: object = {}): Promise<Answer> {
+  /** Does not wait for the recalculation of the accounts. */
+  function postAtOnce(who: keyof typeof browsers, path: string, body: object = {}): Promise<Answer> {
     const headers = { ...browsers[who], 'content-type': 'application/json' };
-    const answer = await plane.ask('POST', path, { reason: 'Agreed by phone', ...body }, { headers });
+    return plane.ask('POST', path, { reason: 'Agreed by phone', ...body }, { headers });
+  }
+  async function post(...request: Parameters<typeof postAtOnce>): Promise<Answer> {
+    const answer = await postAtOnce(...request);
     await settle();
     return answer;
   }
@@ -131,7 +135,7 @@ export async function openOffice() {
   }
 
   return {
-    ...{ world, get, post, judge, settle, addHome },
+    ...{ world, get, post, postAtOnce, judge, settle, addHome },
     /** Lin asks, and Wang approves. @returns the status, or the code of the refusal */
     async undo(id: string): Promise<string> {
       const { status, body } = await post('Lin', `/owner-decisions/${id}/undo`);

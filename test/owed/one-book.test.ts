@@ -3,7 +3,7 @@
  * stories are in `one-book.system.test.ts`, and the rules in `domain/one-book.test.ts`.
  */
 import { expect } from 'chai';
-import { HELD, type Office, openOffice } from './decisions-set-up.ts';
+import { HELD, type Office, openOffice, proposing, SELLER } from './decisions-set-up.ts';
 
 describe('owed: one book', () => {
   let office: Office;
@@ -27,6 +27,25 @@ describe('owed: one book', () => {
     expect(await home.states()).to.deep.equal([HELD, 'PAID']);
     await home.decide('CUT');
     expect([await home.states(), await home.owed()]).to.deep.equal([['SETTLED', 'PAID'], ['']]);
+  });
+
+  it('OWE-4 OWE-6 undoing a settlement shows the wrong recipient again, even if it was approved before the recalculation', async () => {
+    const home = await office.addHome({ paymentBasis: 'PROPOSAL' });
+    await home.receive(proposing(0, 0));
+    await home.sell(8);
+    await home.payEarlier(7, '150.00', '买方');
+    const before = await home.owed();
+    expect(before[SELLER]).to.equal('PAID_TO_OTHER_OWNER! 100');
+
+    const accounts = [await home.accountOf(SELLER)];
+    const asked = await office.postAtOnce('Lin', '/owner-decisions', { kind: 'SETTLED', accounts });
+    const { id } = asked.body.items[0].decision;
+    expect([...(await office.judge('approve', [id])), await office.undo(id)]).to.deep.equal([
+      'APPROVED',
+      'APPROVED',
+    ]);
+    expect(await home.owed()).to.deep.equal(before);
+    await home.decide('SETTLED');
   });
 
   it('VER-20 VER-21 our 100 are paid for a bill of 110, the auditor sees it, and the partner’s 120 are asked again', async () => {

@@ -113,6 +113,15 @@ export async function beforeOrder(
   return shared;
 }
 
+/**
+ * A payment's first calculation fixes how far it belongs to other owners' months (OWE-4). That must happen before a
+ * decision moves this money, or undoing the decision could not bring it back.
+ */
+export async function beforeDecision(tx: Transaction, station: Station): Promise<void> {
+  assertGuards(tx, [station]);
+  await storeOwnerAccounts(tx, idsOf([station]));
+}
+
 /** @param bills those whose worth or statement the decision has changed */
 export async function afterDecision(
   tx: Transaction,

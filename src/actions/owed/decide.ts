@@ -36,7 +36,7 @@ import { readAccountsState } from '../../store/owed/stale-stations.ts';
 import type { Store } from '../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { afterDecision } from '../ledger/after-change.ts';
+import { afterDecision, beforeDecision } from '../ledger/after-change.ts';
 import { refuseSamePerson } from '../users/second-person.ts';
 import { planEnteredBills, planWithdrawal } from './enter-bills.ts';
 
@@ -219,6 +219,7 @@ export async function applyDecision(
   decisionReason: string | null,
 ): Promise<Outcome> {
   const { id, platformStationId, undoesDecisionId } = decision;
+  if (decision.kind !== 'WAIT') await beforeDecision(tx, decision);
   const plan = await planAgain(tx, decision);
   if ('code' in plan) return { refusal: plan };
   await using pushes = new AsyncDisposableStack();
