@@ -66,11 +66,11 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
 }
 
 /**
- * The bill's amount due before and after a decision. `to` is null if undoing a decision removes the adjustment, so that
- * the partner's figures apply again.
+ * The bill's amount due before and after a decision. `to` is null if undoing a decision removes the last adjustment, so
+ * that the partner's figures apply again.
  */
 export function worthsOf({ partnerBillId, partnerOrgId, month, raisedTo, cutTo, before }: BillChange) {
-  const to = cutTo === before.cutTo ? raisedTo : cutTo;
+  const to = cutTo === before.cutTo ? (raisedTo ?? cutTo) : (cutTo ?? raisedTo);
   return { partnerBillId, partnerOrgId, billYearMonth: month, from: before.worth, to };
 }
 

@@ -1,7 +1,7 @@
 /** The open items and bills that a decision takes, and those that it leaves alone. `story.ts` has the defaults. */
 import { expect } from 'chai';
 import { describeEffects } from '../../../src/domain/owed/decision-options.ts';
-import { type Plan, planUndoing } from '../../../src/domain/owed/plan-decision.ts';
+import { type BillChange, type Plan, planUndoing } from '../../../src/domain/owed/plan-decision.ts';
 import { listSettledMonths } from '../../../src/domain/owed/roof-books.ts';
 import { monthOf, numberOf } from '../../ledger/domain/memory-station.ts';
 import type { MemoryRoof } from './memory-roof.ts';
@@ -158,6 +158,12 @@ describe('undoing a decision', () => {
     const roof = station().propose([0]).payByHand(7, 60).approve('PAY');
     expect(undoFirst(roof)).to.deep.equal([[null, null]]);
     expect(undoFirst(roof.pay(7))).to.equal('ORDER_RELIES');
+  });
+
+  it('OWE-6 the effect of undoing a supplementary payment names the cut to which its bill returns', () => {
+    const roof = station().propose([130]).approve('CUT').plan(7, 150).judge(7, 'VERIFIED').approve('PAY');
+    const bills = planUndoing(roof.books(), roof.decisions[1]!) as BillChange[];
+    expect(describeEffects({ parts: [], bills }, 'en')).to.deep.equal(['Bill of 2025-07: 150.00 → 100.00']);
   });
 
   it('OWE-6 a cut can be undone whatever has been paid', () => {
