@@ -10,6 +10,7 @@
  */
 
 import type { MonthAmount } from '../ledger/earned-sums.ts';
+import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { worthOf } from '../ledger/worth.ts';
 import { type Amount, amount, lesserOf, maxOfZeroAnd, moneyText } from '../money.ts';
 import { earlierMonth } from '../month.ts';
@@ -87,13 +88,13 @@ export function listPaidInPeriod(
     const isChecked =
       kind === 'PLAIN' || kind === 'FROZEN' ? period.hasOurRent(month) : rent.partnerOrgId === partnerOrgId;
     if (kind === 'GIVEN_BACK' && isHere && isChecked) paid.push({ month, amount: rent.amount.negated() });
+    // With a cycle that pays in advance, July's bill can already ask for September's rent.
+    const firstAskingMonth = earlierMonth(month, dueMonthOf(mapping.cycle, month) ?? month);
     let approved = approvedThroughOthers(books, rent, partnerOrgId);
     for (const cover of rent.covers) {
       const { source, amount: covered, isForOtherOwner } = cover;
-      // `earlier` is the month of the rent or the month of the bill that paid it, whichever comes first. Money that is
-      // listed under this month counts as already paid for every bill that could ask for the same rent, even for a bill
-      // that pays in advance.
-      const earlier = earlierMonth(month, source.month);
+      // Money that is listed under this month counts as already paid for every bill that could ask for the same rent.
+      const earlier = earlierMonth(firstAskingMonth, source.month);
       if (source.partnerOrgId !== partnerOrgId || source.kind === 'GIVEN_UP') {
         if (!isHere || !isChecked || !isCounted(source)) continue;
         const excused = source.kind === 'GIVEN_UP' ? NOTHING : lesserOf(approved, covered);

@@ -302,6 +302,20 @@ describe('the books by period: a change that is recorded after a payment', () =>
     [(s) => s.pay(4).sell(5).pay(7).sell(6).sell(8), { withheld: [0, 0, 0, 170] }],
   );
 
+  itPlays(
+    'AMT-10 a bill that pays in advance cannot ask for a later month of its quarter that the seller was paid',
+    { cycle: 'QUARTER_AHEAD', today: 10 },
+    [(s) => s.setOurRents({ 7: 100, 8: 100, 9: 100, 11: 100, 12: 100 }).receive({ 10: [100, 500] })],
+    [
+      (s) =>
+        s
+          .pay(10)
+          .sell(8)
+          .push({ 8: [100, 100], 12: [100, 100] }),
+      { results: { 8: 'HELD', 12: 100 } },
+    ],
+  );
+
   it('OWE-4 the buyer’s money takes the free part of a month before rent that the seller has got', () => {
     const station = new MemoryStation({ today: 8 });
     station.receive({ 4: [100, 100], 5: [100, 100], 6: [150, 300], 7: [100, 0.01], 8: [100, 300] });
