@@ -13,7 +13,7 @@
  * `cover.test.ts` has examples of the rules that apply only to rare stations.
  */
 
-import { amount, lesserOf } from '../money.ts';
+import { type Amount, amount, lesserOf } from '../money.ts';
 import { earlierMonth, laterMonth } from '../month.ts';
 import { frozenFirst, frozenLast, isElsewhere, preferredBy, sortByTurn } from './allocation-order.ts';
 import { type CoverSource, isMoney, isOwnersDebt, listSources, raiseOf } from './cover-sources.ts';
@@ -194,6 +194,10 @@ function coverBefore(next: CoverSource, covering: Covering, earlier: Sources): v
  */
 function coverBeforeRaise(raise: CoverSource, covering: Covering, earlier: Sources): void {
   const rents = covering.rents.filter(({ month }) => month <= raise.reach);
+  // Rent that a later payment has given to another owner is taken last, so that this payment can keep it.
+  coverLaterMonths({ ...covering, rents }, earlier, OUTSTANDING_KINDS, (rent) =>
+    covering.limits.roomIn(rent),
+  );
   coverLaterMonths({ ...covering, rents }, earlier);
   coverUnpaidProposals(covering, earlier);
   coverRaises(covering, earlier);
@@ -246,7 +250,12 @@ function earnSecondPayments({ rents }: Covering, sources: Sources): void {
  * month. It then goes only to unpaid rent from before the first month (OPENING), or to a month that is already partly
  * paid.
  */
-function coverLaterMonths({ books, rents }: Covering, sources: Sources, weaker = OUTSTANDING_KINDS): void {
+function coverLaterMonths(
+  { books, rents }: Covering,
+  sources: Sources,
+  weaker = OUTSTANDING_KINDS,
+  roomIn?: (rent: CoveredRent) => Amount,
+): void {
   for (const source of sources.filter((one) => isMoney(one) && actsAsProposal(one))) {
     if (source.left.isZero()) continue;
     const isOwn = (one: CoverSource | Rent) =>
@@ -257,8 +266,8 @@ function coverLaterMonths({ books, rents }: Covering, sources: Sources, weaker =
     const own = rents.filter(isOwn).toSorted(frozenLast);
     const isBegun = ({ kind, covers }: CoveredRent) =>
       kind === 'OPENING' || covers.some((one) => one.source.kind === 'PAID');
-    if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, weaker);
-    else displace(source, own.filter(isBegun), []);
+    if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, weaker, roomIn);
+    else displace(source, own.filter(isBegun), [], roomIn);
   }
 }
 

@@ -52,8 +52,13 @@ export function cover(
     }
 }
 
-export function displace(source: CoverSource, rents: Rents, weaker: Weaker): void {
-  for (const rent of rents) take(source, rent, source.left, weaker);
+export function displace(
+  source: CoverSource,
+  rents: Rents,
+  weaker: Weaker,
+  roomIn?: (rent: CoveredRent) => Amount,
+): void {
+  for (const rent of rents) take(source, rent, lesserOf(source.left, roomIn?.(rent) ?? source.left), weaker);
 }
 
 export function take(

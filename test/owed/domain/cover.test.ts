@@ -107,6 +107,18 @@ describe('which rent is covered, in rare cases', () => {
     expect(calculateAccounts({ ...roof.books(), otherOwnerLimits }).accounts).to.deep.equal(roof.accounts());
   });
 
+  it('OWE-4 AMT-10 a supplementary payment does not ask for rent that an order to the seller has taken', () => {
+    const roof = byProposal().propose([0, 0, 0, 100]);
+    roof.setOurs(7, { rent: 80 }).refresh().order(10);
+    const buyer = roof.sell(8);
+    roof.decide('PAY', buyer, { partReason: 'NOT_PROPOSED' });
+    // The buyer’s 100 prepay August and September, apart from the 20 of August that the order gives to the seller.
+    roof.book(7, 100, buyer);
+    expect(roof.payable()).to.deep.equal({ A9: 80 });
+    roof.order(9);
+    expect(roof.judgementOf(9)!.result).to.equal('PASSED');
+  });
+
   it('OWE-4 the seller’s payments of one bill share their limits, so the buyer’s order frees none of that money', () => {
     const roof = byProposal().propose([0, 0, 100, 0]).book(10, 200, SELLER).book(10, 200, SELLER);
     const buyer = roof.sell(8);
