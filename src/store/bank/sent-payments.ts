@@ -16,6 +16,7 @@ import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
 import { referenceOf } from '../payments/lists/payment-list-lines.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
 import { AS, alias, is, matches, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
+import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
 import type { Account } from './accounts.ts';
 import { isOpenPayment } from './matches.ts';
 
@@ -138,14 +139,18 @@ export async function listReferencesOfPeople(
   names: readonly string[],
 ): Promise<string[]> {
   const found: string[] = [];
-  // One list at a time, because the product of two long lists of values would exceed the optimizer's memory for ranges.
+  const stations = sql`JSON_TABLE(${JSON.stringify([...new Set(stationIds)])}, '$[*]'
+    COLUMNS (id BIGINT UNSIGNED PATH '$')) v`;
+  // The joins look each station and name up. With IN, MySQL may read the whole list when its estimates are wrong.
   for (const versionId of new Set(sums.map((one) => one.paymentOrderVersionId))) {
     const rows = await db.many(
-      sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${bill.by('uk_order_bill')}
+      sql`SELECT ${referenceOf(line)} ${AS.text('reference')} FROM ${stations}
+            STRAIGHT_JOIN ${bill.by('uk_order_bill')}
+              ON ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} = v.id
             STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${bill.id}
-           WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.platformStationId} IN (${stationIds})
-          UNION ALL SELECT ${referenceOf(line)} FROM ${line.by('idx_list_line_household')}
-           WHERE ${line.paymentOrderVersionId} = ${versionId} AND ${line.householdName} IN (${names})`,
+          UNION ALL SELECT ${referenceOf(line)} FROM ${askedTexts(names)}
+            STRAIGHT_JOIN ${line.by('idx_list_line_household')}
+              ON ${line.paymentOrderVersionId} = ${versionId} AND ${line.householdName} = ${ASKED_TEXT}`,
     );
     found.push(...rows.map(({ reference }) => reference));
   }
