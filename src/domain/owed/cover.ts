@@ -111,6 +111,7 @@ function coverOnce(books: RoofBooks): Coverage {
   coverFreedMoney(covering, sources);
   coverUnpaidProposals(covering, sources);
   coverRaises(covering, all);
+  coverCutBills(covering, sources);
   coverCutRents(covering, sources);
   return { ...earnings, rents, sources: all, otherOwnerLimits: limits.toStore(sources, rents) };
 }
@@ -317,6 +318,16 @@ function coverUnpaidProposals(covering: Covering, sources: Sources): void {
 function coverRaises(covering: Covering, sources: Sources): void {
   for (const source of sources)
     if (source.kind === 'RAISE' && !source.left.isZero()) cover(source, listOwnersRents(source, covering));
+}
+
+/**
+ * A payment's surplus may have taken rent from an unpaid bill that clerks have lowered. The bill takes that much back
+ * from the debt that was set against its month. Otherwise it would stay blocked however often it is lowered.
+ */
+function coverCutBills({ rents }: Covering, sources: Sources): void {
+  for (const source of sources)
+    if (source.kind === 'NOT_ORDERED' && source.isByRent && source.bill!.cutTo !== null)
+      displace(source, listOwnMonth(source, rents), ['DEBT']);
 }
 
 /**

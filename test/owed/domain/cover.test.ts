@@ -81,6 +81,15 @@ describe('which rent is covered, in rare cases', () => {
     expect(roof.receive(10, { preRent: 100 }).payable()).to.deep.equal({ A9: 80, A10: 100 });
   });
 
+  it('OWE-2 a lowered bill stays payable beside a debt, although a surplus has prepaid a part of its month', () => {
+    const roof = new MemoryRoof({ cycle: null, basis: 'RENT', opening: -50 });
+    roof.receive(7).judge(7, 'UNQUALIFIED').receive(8).pay(8).decide('PAY', SELLER);
+    // The supplementary payment has paid July. Its rent then falls by 10, which prepay September.
+    roof.pay(8).setOurs(7, { rent: 90 }).refresh().receive(9);
+    roof.decide('CUT', SELLER, { month: monthOf(9) });
+    expect(roof.itemsOfOwner()).to.deep.equal(['6 PAID_TOO_MUCH -50!', '9 TO_PAY 90']);
+  });
+
   it('OWE-4 of a bill’s payments, that to the former owner covers first', () => {
     const roof = byProposal().propose([0, 200]);
     const buyer = roof.sell(8);
