@@ -37,8 +37,16 @@ async function main([name = '', ...args]) {
   if (!isAtLeast(process.versions.node, BOOTSTRAP_NODE_MIN)) return fail(tooOldSentence(BOOTSTRAP_NODE_MIN));
   // Only under npm does this process end with its parent. Another parent, such as a login shell, may well end first.
   if (process.env.npm_lifecycle_event) await import('./follow-parent.mjs');
-  const { FOLLOW_PARENT_ARGS, findNode, LOW_MEMORY_ARGS, launch, OWN_NODE, PROJECT_FOLDER, useCompileCache } =
-    await import('./launch.mjs');
+  const {
+    FOLLOW_PARENT_ARGS,
+    findNode,
+    LOW_MEMORY_ARGS,
+    launch,
+    OWN_NODE,
+    PROJECT_FOLDER,
+    useCompileCache,
+    useOneMemoryPool,
+  } = await import('./launch.mjs');
   const { ensurePackages } = await import('./packages.mjs');
   const command = COMMANDS[name];
   if (!command) return fail(`there is no "${name}"; known are ${Object.keys(COMMANDS).join(', ')}`);
@@ -59,6 +67,7 @@ async function main([name = '', ...args]) {
     if (code !== 0) return code;
   }
   useCompileCache();
+  useOneMemoryPool();
   const [script, ...fixedArgs] = command;
   return launch(node, [
     ...LOW_MEMORY_ARGS,

@@ -15,10 +15,15 @@ export const FOLLOW_PARENT_ARGS = ['--import', new URL('follow-parent.mjs', impo
 
 /**
  * On a large machine, Node would keep up to 192 MB for short-lived objects, and let the rest of the heap grow to four
- * times its live size. With these arguments it collects garbage sooner; with less, that takes a fifth of its time.
+ * times its live size. With these arguments it collects garbage sooner; with 8 MB, that took a fifth of its time.
  * The Dockerfile has them too.
  */
-export const LOW_MEMORY_ARGS = ['--max-semi-space-size=32', '--heap-growing-percent=45'];
+export const LOW_MEMORY_ARGS = ['--max-semi-space-size=16', '--heap-growing-percent=45'];
+
+/** The C library of Linux would keep a pool of freed memory for each of Node's threads. The Dockerfile has this too. */
+export function useOneMemoryPool() {
+  process.env.MALLOC_ARENA_MAX ||= '1';
+}
 
 const IS_WINDOWS = process.platform === 'win32';
 

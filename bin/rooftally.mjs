@@ -12,8 +12,15 @@ const LAUNCHER_NODE_MIN = '16';
 
 async function main(args) {
   if (!isAtLeast(process.versions.node, LAUNCHER_NODE_MIN)) return fail(tooOldSentence());
-  const { FOLLOW_PARENT_ARGS, findNode, LOW_MEMORY_ARGS, launch, PROJECT_FOLDER, useCompileCache } =
-    await import('./launch.mjs');
+  const {
+    FOLLOW_PARENT_ARGS,
+    findNode,
+    LOW_MEMORY_ARGS,
+    launch,
+    PROJECT_FOLDER,
+    useCompileCache,
+    useOneMemoryPool,
+  } = await import('./launch.mjs');
   const isPackage = PROJECT_FOLDER.split(sep).includes('node_modules');
   if (!isPackage && !existsSync(join(PROJECT_FOLDER, 'node_modules')))
     return fail(`its packages are not installed; run "npm ci" in ${PROJECT_FOLDER}`);
@@ -28,6 +35,7 @@ async function main(args) {
   }
   // A command that root runs must not create the folder, which the service's user could then not write.
   if (existsSync(join(PROJECT_FOLDER, '.stack'))) useCompileCache();
+  useOneMemoryPool();
   return launch(node, [
     ...LOW_MEMORY_ARGS,
     ...FOLLOW_PARENT_ARGS,
