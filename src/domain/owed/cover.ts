@@ -111,7 +111,6 @@ function coverOnce(books: RoofBooks): Coverage {
   coverFreedMoney(covering, sources);
   coverUnpaidProposals(covering, sources);
   coverRaises(covering, all);
-  coverCutBills(covering, sources);
   coverCutRents(covering, sources);
   return { ...earnings, rents, sources: all, otherOwnerLimits: limits.toStore(sources, rents) };
 }
@@ -162,6 +161,8 @@ function coverOldestMonths(covering: Covering, sources: Sources): void {
     if (at > 0 && isElsewhere(sources[at - 1]!, source)) coverBefore(source, covering, sources.slice(0, at));
     if (source.kind === 'RAISE') coverBeforeRaise(source, covering, sources.slice(0, at));
     if (source.kind === 'DEBT' && !isByRent(covering.books, source)) coverTakenOver(covering, source);
+    if (source.kind === 'PAID' && !source.left.isZero())
+      takeBackCutRents(covering, source, listOwnersRents(source, covering));
     coverInOrder(source, listOldestFirst(source, covering), covering.limits);
     // `raises` are amounts that clerks have added to earlier bills. The payment or debt that was just allocated may
     // have taken their rent. They get other rent at once, before the next bill can take what remains.
@@ -267,8 +268,14 @@ function coverLaterMonths(
     const own = rents.filter(isOwn).toSorted(frozenLast);
     const isBegun = ({ kind, covers }: CoveredRent) =>
       kind === 'OPENING' || covers.some((one) => one.source.kind === 'PAID');
-    if (ahead.greaterThan(allowanceOf(books, source))) displace(source, own, weaker, roomIn);
-    else displace(source, own.filter(isBegun), [], roomIn);
+    if (!ahead.greaterThan(allowanceOf(books, source))) displace(source, own.filter(isBegun), [], roomIn);
+    else
+      for (const rent of own) {
+        // A later bill may have been lowered for this very surplus. If a debt kept that rent, the surplus would move on
+        // and hold the next bill.
+        const precedesDebt = source.kind === 'PAID' && isCut(books, rent);
+        displace(source, [rent], precedesDebt ? [...weaker, 'DEBT'] : weaker, roomIn);
+      }
   }
 }
 
@@ -321,13 +328,16 @@ function coverRaises(covering: Covering, sources: Sources): void {
 }
 
 /**
- * A payment's surplus may have taken rent from an unpaid bill that clerks have lowered. The bill takes that much back
- * from the debt that was set against its month. Otherwise it would stay blocked however often it is lowered.
+ * A bill may have been lowered because another bill's payment has paid a part of its month. So a booked payment that
+ * finds no free rent takes that rent back from a debt, before it takes rent from an unpaid bill.
  */
-function coverCutBills({ rents }: Covering, sources: Sources): void {
-  for (const source of sources)
-    if (source.kind === 'NOT_ORDERED' && source.isByRent && source.bill!.cutTo !== null)
-      displace(source, listOwnMonth(source, rents), ['DEBT']);
+function takeBackCutRents({ books, limits }: Covering, payment: CoverSource, rents: Rents): void {
+  const cut = rents.filter(
+    (rent) => isCut(books, rent) && rent.covers.some(({ source }) => source.kind === 'DEBT'),
+  );
+  if (cut.length === 0) return;
+  displace(payment, rents, [], (rent) => limits.roomIn(rent));
+  displace(payment, cut, ['DEBT']);
 }
 
 /**
@@ -335,14 +345,16 @@ function coverCutBills({ rents }: Covering, sources: Sources): void {
  * is lowered to 70, no bill asks for the other 30. This function sets the debt against those 30, which settles both.
  */
 function coverCutRents({ books, rents }: Covering, sources: Sources): void {
-  const isCut = (rent: Rent) =>
-    rent.kind === 'PLAIN' && billOf(books, rent)?.cutTo != null && isByRent(books, rent);
   for (const source of sources.filter((one) => isOwnersDebt(one) && !one.left.isZero()))
     displace(
       source,
-      rents.filter((rent) => rent.ownerId === source.ownerId && isCut(rent)),
+      rents.filter((rent) => rent.ownerId === source.ownerId && isCut(books, rent)),
       [],
     );
+}
+
+function isCut(books: RoofBooks, rent: Rent): boolean {
+  return rent.kind === 'PLAIN' && billOf(books, rent)?.cutTo != null && isByRent(books, rent);
 }
 
 /**

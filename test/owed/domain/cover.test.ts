@@ -88,6 +88,21 @@ describe('which rent is covered, in rare cases', () => {
     roof.pay(8).setOurs(7, { rent: 90 }).refresh().receive(9);
     roof.decide('CUT', SELLER, { month: monthOf(9) });
     expect(roof.itemsOfOwner()).to.deep.equal(['6 PAID_TOO_MUCH -50!', '9 TO_PAY 90']);
+    // The surplus keeps September's 10 when that bill is paid, and does not hold the next one.
+    expect(roof.pay(9).receive(10).itemsOfOwner()).to.deep.equal(['6 PAID_TOO_MUCH -50!', '10 TO_PAY 100']);
+  });
+
+  it('OWE-2 a bill that is lowered because another has paid its month gives a debt none of that rent', () => {
+    const roof = new MemoryRoof({ cycle: null, basis: 'RENT', opening: -50 });
+    roof.receive(7).judge(7, 'UNQUALIFIED').receive(8).decide('PAY', SELLER);
+    roof
+      .pay(8)
+      .push(7, { rent: 130 })
+      .judge(7, 'PARTNER')
+      .decide('CUT', SELLER, { month: monthOf(7) });
+    roof.order(7);
+    expect(roof.judgementOf(7)!.result).to.equal('PASSED');
+    expect(roof.itemsOfOwner()).to.deep.equal(['6 PAID_TOO_MUCH -50!', '7 IN_ORDER 30']);
   });
 
   it('OWE-4 of a bill’s payments, that to the former owner covers first', () => {
