@@ -26,7 +26,8 @@ COPY bin/fetch-client.ts bin/
 RUN node bin/fetch-client.ts && mkdir /backups
 
 FROM node:24-slim
-# `bin/launch.mjs` explains MALLOC_ARENA_MAX, and Node's options in the ENTRYPOINT.
+# `bin/launch.mjs` explains MALLOC_ARENA_MAX, and Node's options in the ENTRYPOINT. Here the heap grows in smaller steps,
+# because a cluster has many processes.
 ENV NODE_ENV=production \
     MALLOC_ARENA_MAX=1 \
     ROOFTALLY_BACKUP_DIR=/backups \
@@ -48,5 +49,5 @@ EXPOSE 8080
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${Number(process.env.ROOFTALLY_PORT) || 8080}/healthz`).then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
 # Exec form: the process gets SIGTERM itself and shuts down in order.
-ENTRYPOINT ["node", "--max-semi-space-size=16", "--heap-growing-percent=45", "src/cli/main.ts"]
+ENTRYPOINT ["node", "--max-semi-space-size=16", "--heap-growing-percent=25", "src/cli/main.ts"]
 CMD ["serve"]

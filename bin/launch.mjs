@@ -16,7 +16,7 @@ export const FOLLOW_PARENT_ARGS = ['--import', new URL('follow-parent.mjs', impo
 /**
  * On a large machine, Node would keep up to 192 MB for short-lived objects, and let the rest of the heap grow to four
  * times its live size. With these arguments it collects garbage sooner; with 8 MB, that took a fifth of its time.
- * The Dockerfile has them too.
+ * The Dockerfile has these options too.
  */
 export const LOW_MEMORY_ARGS = ['--max-semi-space-size=16', '--heap-growing-percent=45'];
 
