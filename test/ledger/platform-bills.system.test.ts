@@ -452,6 +452,9 @@ describe('control: platform bills', () => {
         sql`UPDATE ${Locks} SET ${Locks.lockStatus} = 'ACTIVE' WHERE ${Locks.id} = ${lock}`,
       );
       await expectRefused({ bills: [changed] }, '409 PAYMENT_LOCKED', ['/bills/0']);
+      expect(JSON.stringify((await own.send({ bills: [changed] })).body), 'the way out').to.include(
+        'void the order',
+      );
       expect((await own.send({ bills: [own.bill(0, JANUARY)] })).body.unchanged, 'nothing to write').to.equal(
         1,
       );

@@ -151,8 +151,10 @@ export const FAULT_TEXTS: Readonly<Record<PlatformBillFaultCode, Text>> = {
   },
   NO_SUCH_BILL: { en: 'there is no bill to delete', zh: '没有可删除的账单' },
   PAYMENT_LOCKED: {
-    en: 'the bill of this month is being paid; wait until the payment has ended',
-    zh: '该账期正在付款，请等待付款结束',
+    en:
+      'the bill of this month is in a payment order; if the order has not gone to the bank, void the order ' +
+      'and try again; otherwise wait for the bank’s result',
+    zh: '该账期的账单已在付款单中；付款单尚未交给银行的，请作废付款单后重试，否则请等待银行结果',
   },
 };
 
