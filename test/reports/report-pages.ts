@@ -54,6 +54,8 @@ export function testReportPages(getCompany: () => Company): void {
 
   const open = async (page: Page, tab: string, shown: string) => {
     await page.getByRole('link', { name: tab, exact: true }).click();
+    // The previous report stays until the code of this one has loaded, and it may show the same words.
+    await page.getByRole('heading', { name: tab, exact: true, level: 1 }).waitFor();
     await page.getByText(shown).first().waitFor();
   };
 
