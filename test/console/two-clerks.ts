@@ -12,6 +12,7 @@ import { type TestRows, xlsxOf } from '../files/write-files.ts';
 import { resultFile, today, transfersOf } from '../payments/lists/transfers-set-up.ts';
 import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { approveCard } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { type StartOptions, startAsCompany } from '../support/system/started-rooftally.ts';
@@ -190,16 +191,10 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
     await auditor.goto(rooftally.url);
     await link(stepOf(auditor, '审核'), '去审核').click();
     await sees(auditor, '还有 2 张付款单待审核');
+    const cards = partners.map((name) => auditor.getByRole('region', { name }));
+    for (const card of cards) await button(card, '审核通过').waitFor();
     let concerns = 0;
-    for (const name of partners) {
-      const card = auditor.getByRole('region', { name });
-      await button(card, '审核通过').waitFor();
-      const boxes = await card.getByRole('checkbox').all();
-      for (const box of boxes) await box.check();
-      concerns += boxes.length;
-      await button(card, '审核通过').click();
-      await sees(card, '审核通过。下一步');
-    }
+    for (const card of cards) concerns += await approveCard(card);
     return concerns;
   }
 

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import { fillForm, readForm } from '../../payees/card-form.ts';
+import { approveCard, PASSWORD_CONCERN } from '../../support/browser/approve-order.ts';
 import { printPages } from '../../support/browser/printing.ts';
 import { button, type ChosenFile, choose, link, sees, stepOf, type } from '../two-clerks.ts';
 import {
@@ -132,7 +133,6 @@ async function submitOrders(team: Team, month: BillMonth): Promise<void> {
   for (const { name } of PARTNERS) await sees(clerk.getByRole('region', { name }), '待另一位财务审核');
 }
 
-const PASSWORD_CONCERN = '提交人设置过审核人的密码或企业账号';
 /** A failure that the statements prove, and a new card that the approver has seen, raise no concern. */
 const CONCERNS = ['按我方金额付款', '新电站单独设置了付款周期', PASSWORD_CONCERN];
 
@@ -147,11 +147,7 @@ async function approveOrders({ openToday, screenshot }: Team): Promise<void> {
   for (const { name } of PARTNERS) {
     const card = approver.getByRole('region', { name });
     expect(CONCERNS, name).to.include.members(await card.locator('.concerns strong').allTextContents());
-    for (const box of await card.getByRole('checkbox').all()) await box.check();
-    await button(card, '审核通过').click();
-    await sees(card, '审核通过。下一步');
-    // The first approval also settles this concern for the other orders.
-    await approver.getByRole('checkbox', { name: PASSWORD_CONCERN }).first().waitFor({ state: 'detached' });
+    await approveCard(card);
   }
 }
 
