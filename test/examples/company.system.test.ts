@@ -17,6 +17,7 @@ import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
 import type { Store } from '../../src/store/store.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { approveCard } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle } from '../support/browser/console-world.ts';
 import { expectFiguresEqualTheirPages } from '../support/browser/follow-figures.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
@@ -216,13 +217,9 @@ describe('the demo’s company', function () {
     await press('退出');
     await signInAs('wang');
     await follow('去审核');
-    for (const name of ['晴耕', '禾光']) {
-      const card = page.getByRole('region', { name });
-      await card.getByRole('button', { name: '审核通过' }).waitFor();
-      for (const box of await card.getByRole('checkbox').all()) await box.check();
-      await press('审核通过', card);
-      await card.getByText('审核通过。下一步').waitFor();
-    }
+    const cards = ['晴耕', '禾光'].map((name) => page.getByRole('region', { name }));
+    for (const card of cards) await card.getByRole('button', { name: '审核通过' }).waitFor();
+    for (const card of cards) await approveCard(card);
 
     await untilAdvised('下载银行文件');
     await press('下载银行文件');
