@@ -88,6 +88,21 @@ export class RefusedError extends PlainError {
   }
 }
 
+/**
+ * Refuses a request that lacks a person's answer. Every caller gets this refusal, so a safeguard does not depend on
+ * what a client chooses to send.
+ *
+ * @param toConfirm the request's fields or query parameters, with the values that confirm what `detail` describes
+ */
+export function unconfirmed(
+  code: string,
+  detail: Text,
+  toConfirm: Readonly<Record<string, unknown>>,
+  members: Readonly<Record<string, unknown>> = {},
+): RefusedError {
+  return new RefusedError('conflict', code, detail, { ...members, toConfirm });
+}
+
 const UNAVAILABLE_RETRY_AFTER_S = 5;
 
 /** Refuses a request for something that cannot be used at the moment. @param what a sentence that names it */
