@@ -1,5 +1,4 @@
 /** Describes what a release offers to programs as lines of text, one for each route, field, flag, variable and metric. */
-import { ADMIN_PATH } from './releases.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: any part of an OpenAPI document
 type Part = Record<string, any>;
@@ -40,18 +39,6 @@ export function offersOfApi({ paths, components, servers }: Part): string[] {
       ];
     }),
   );
-}
-
-/** The fields of a real answer, for a release that did not describe the answers of the operators' API. */
-export function offersOfAnswer(path: string, answer: unknown): string[] {
-  const fieldsOf = (value: unknown, at: string): string[] => {
-    if (Array.isArray(value)) return value.flatMap((item) => fieldsOf(item, `${at}[]`));
-    return Object.entries(typeof value === 'object' ? (value ?? {}) : {}).flatMap(([name, field]) => [
-      `${at}.${name}`,
-      ...fieldsOf(field, `${at}.${name}`),
-    ]);
-  };
-  return fieldsOf(answer, `${routeOf('GET', ADMIN_PATH + path)} answer `);
 }
 
 function routeOf(method: string, path: string): string {

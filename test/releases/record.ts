@@ -1,16 +1,15 @@
 /**
  * Records a release for `releases.system.test.ts`: `node test/releases/record.ts <commit>`. It runs the demo of that commit,
- * adds the stories that it lacks, lists what the release offers, starts more work, and dumps the database in a state in
- * which a task is running. The dump is what a power cut would leave.
+ * adds the stories that it lacks, starts more work, and dumps the database in a state in which a task is running. The
+ * dump is what a power cut would leave.
  */
 
-import { execFile, execSync, spawn } from 'node:child_process';
+import { execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { promisify } from 'node:util';
 import { brotliCompressSync } from 'node:zlib';
 import { type Connection, createConnection } from 'mysql2/promise';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -20,9 +19,8 @@ import { Tasks } from '../support/database/tables.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { until } from '../support/system/rooftally.ts';
 import { clientOf } from './client.ts';
-import { offersOfAnswer, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
 import { openOffice } from './office.ts';
-import { ADMIN_PATH, DUMP, folderOf, OFFERS } from './releases.ts';
+import { ADMIN_PATH, DUMP, folderOf } from './releases.ts';
 import { enterStories } from './stories.ts';
 
 const PROJECT = join(import.meta.dirname, '../..');
@@ -52,8 +50,6 @@ const { send, read, ask } = clientOf(state);
 try {
   mkdirSync(folderOf(commit), { recursive: true });
   await enterStories(ask);
-  const offers = [...new Set(await listOffers())].sort();
-  writeFileSync(join(folderOf(commit), OFFERS), `${offers.join('\n')}\n`);
   await leaveSubmitWaiting();
   const dump = await dumpWhileTaskRuns();
   writeFileSync(join(folderOf(commit), DUMP), brotliCompressSync(JSON.stringify(dump)));
@@ -61,44 +57,6 @@ try {
   demo.kill('SIGINT');
   await ended;
   rmSync(checkout, { recursive: true });
-}
-
-async function listOffers(): Promise<string[]> {
-  const run = async (...args: string[]) =>
-    (await promisify(execFile)(process.execPath, args, { cwd: checkout, env: ENVIRONMENT })).stdout;
-  const operatorsApi = await read('/admin/openapi.json');
-  const settings = execSync('cat config/*.ts', { cwd: checkout, encoding: 'utf8' });
-  return [
-    ...offersOfApi(await read('/openapi.json')),
-    ...offersOfApi(operatorsApi),
-    ...(await listAnsweredFields(Object.keys(operatorsApi.paths))),
-    ...(await offersOfCommands((names) => run('src/cli/main.ts', ...names, '--help'))),
-    ...[...settings.matchAll(/^ +((?:ROOFTALLY|DATABASE|REDIS|OTEL)_\w+):/gm)].map(
-      ([, name]) => `variable ${name}`,
-    ),
-    ...offersOfMetrics(await (await send('/metrics')).text()),
-  ];
-}
-
-/** Reads each list, and each route below it for the list's first item. */
-async function listAnsweredFields(described: string[]): Promise<string[]> {
-  const offers: string[] = [];
-  for (const path of described.map((one) => one.replace(ADMIN_PATH, ''))) {
-    const [, list, name] = /^(.*?)\/\{(\w+)\}/.exec(path) ?? [];
-    const first =
-      list &&
-      (
-        (await (await send(ADMIN_PATH + list)).json().catch(() => ({}))) as {
-          items?: Record<string, string>[];
-        }
-      ).items?.[0];
-    const value = first ? (first[name!] ?? first.taskCode ?? first.id) : '';
-    if (list && !value) continue;
-    const response = await send(ADMIN_PATH + path.replace(`{${name}}`, encodeURIComponent(value ?? '')));
-    if (response.ok && response.headers.get('content-type')?.includes('json'))
-      offers.push(...offersOfAnswer(path, await response.json()));
-  }
-  return offers;
 }
 
 /** Verifies a bill, and submits it while the stage is paused. */

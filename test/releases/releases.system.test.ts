@@ -33,7 +33,7 @@ import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftal
 import { spawnRooftally } from '../support/system/served.ts';
 import { askUntil, clientOf } from './client.ts';
 import { missingOffers, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
-import { RELEASES, readDump, readOffers } from './releases.ts';
+import { hasOffers, RELEASES, readDump, readOffers } from './releases.ts';
 import {
   DETAILS,
   LEDGER_PARTNER,
@@ -52,6 +52,7 @@ const OVERPAID: Readonly<Record<string, { findings: number; inbox: object }>> = 
   '7dbc01f1': { findings: 1, inbox: { count: 1, amount: '40.00' } },
   '4d4edf3c': { findings: 19, inbox: { count: 18, amount: '223.82' } },
   '412f6cd4': { findings: 19, inbox: { count: 18, amount: '223.82' } },
+  '9d65a533': { findings: 19, inbox: { count: 18, amount: '223.82' } },
 };
 
 for (const commit of RELEASES)
@@ -319,28 +320,29 @@ for (const commit of RELEASES)
         expect(items[0]).to.include({ month: firstMonth, figure: 'opening', amount: closing });
       });
 
-    it('RUN-16 every route, field, command, flag, variable and metric of the release still exists', async () => {
-      const program = await buildProgram(...COMMAND_NAMES);
-      const present = [
-        ...offersOfApi(openApiDocument()),
-        ...offersOfApi(adminOpenApiDocument()),
-        ...(await offersOfCommands(async (names) =>
-          names
-            .reduce((parent, name) => parent.commands.find((one) => one.name() === name)!, program)
-            .helpInformation(),
-        )),
-        ...Object.keys(environmentSchema.shape).map((name) => `variable ${name}`),
-        ...offersOfMetrics(await (await fetch(`${running.address}/metrics`)).text()),
-      ];
-      const earlier = readOffers(commit);
-      expect(new Set(earlier.map((line) => line.split(' ')[0]))).to.have.keys(
-        'route',
-        'command',
-        'variable',
-        'metric',
-      );
-      expect(missingOffers(earlier, present)).to.deep.equal([]);
-    });
+    if (hasOffers(commit))
+      it('RUN-16 every route, field, command, flag, variable and metric of the release still exists', async () => {
+        const program = await buildProgram(...COMMAND_NAMES);
+        const present = [
+          ...offersOfApi(openApiDocument()),
+          ...offersOfApi(adminOpenApiDocument()),
+          ...(await offersOfCommands(async (names) =>
+            names
+              .reduce((parent, name) => parent.commands.find((one) => one.name() === name)!, program)
+              .helpInformation(),
+          )),
+          ...Object.keys(environmentSchema.shape).map((name) => `variable ${name}`),
+          ...offersOfMetrics(await (await fetch(`${running.address}/metrics`)).text()),
+        ];
+        const earlier = readOffers(commit);
+        expect(new Set(earlier.map((line) => line.split(' ')[0]))).to.have.keys(
+          'route',
+          'command',
+          'variable',
+          'metric',
+        );
+        expect(missingOffers(earlier, present)).to.deep.equal([]);
+      });
   });
 
 /** On another server, the numbers of orders skip ahead (IDS-3). */

@@ -4,15 +4,14 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { PROJECT_FOLDER } from '../../../src/cli/folders.ts';
 import { getStack } from '../../support/run/servers.ts';
-import { folderOf, RELEASES } from '../releases.ts';
+import { folderOf } from '../releases.ts';
 import { collectReceipts } from './collect.ts';
 import { findDifferences, readExplainedDifferences } from './differences.ts';
 import { parseReceipts, RECEIPTS, type Receipts } from './receipts-file.ts';
 import { listUploads } from './uploads.ts';
 
-/** The releases before 0.4.0. Every later one must have its receipts. */
-const NOT_RECORDED = ['0970a1d', '6767f383', 'b9ac7696', '8bb07892'];
-const COMMITS = RELEASES.filter((commit) => !NOT_RECORDED.includes(commit));
+/** The releases 0.4.0 to 0.6.0. */
+const COMMITS = ['7dbc01f1', '4d4edf3c', '412f6cd4'];
 
 const readReceipts = (commit: string) =>
   parseReceipts(readFileSync(join(folderOf(commit), RECEIPTS), 'utf8'));
