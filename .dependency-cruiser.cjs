@@ -81,7 +81,7 @@ const actionsMayUse = {
   owed: ['ledger', 'pushes', 'statements', 'users'],
   partners: ['ledger'],
   // A review keeps its questions with their stations.
-  imports: ['ledger', 'stations'],
+  imports: ['ledger', 'register', 'stations'],
   inspection: ['ledger'],
   // A village's list has the transfers of the household's page.
   reports: ['overview'],

@@ -23,7 +23,7 @@ WORKDIR /app
 COPY package.json ./
 COPY src/stack src/stack
 COPY bin/fetch-client.ts bin/
-RUN node bin/fetch-client.ts && mkdir /backups
+RUN node bin/fetch-client.ts && mkdir /backups /keys
 
 FROM node:24-slim
 # `bin/launch.mjs` explains MALLOC_ARENA_MAX, and Node's options in the ENTRYPOINT. Here the heap grows in smaller steps,
@@ -36,8 +36,9 @@ ENV NODE_ENV=production \
 WORKDIR /app
 COPY --from=packages /app/node_modules node_modules
 COPY --from=client /app/.stack .stack
-# A new volume that is mounted here gets this owner.
+# A new volume that is mounted at one of these folders gets its owner.
 COPY --from=client --chown=node:node /backups /backups
+COPY --from=client --chown=node:node /keys /keys
 COPY package.json LICENSE ./
 COPY config config
 COPY queues queues

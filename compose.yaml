@@ -4,6 +4,7 @@
 #
 # "docker compose logs api" shows the link that creates the first account. The console is at http://127.0.0.1:8080,
 # Grafana at http://127.0.0.1:3000, Prometheus at http://127.0.0.1:9090.
+# The encryption key is made at the first start. Save it: docker compose cp api:/keys/secret-key .
 # The passwords here are for one's own machine; every port is bound to loopback.
 
 # These settings come from your shell, or from the file .env beside this one (docs/operations/settings.md).
@@ -98,6 +99,9 @@ x-rooftally: &rooftally # The service "migrate" builds it. Parallel builds of on
     REDIS_URL: redis://redis:6379/0
     # Not published, and not the port of partners: metrics tell of all of them.
     ROOFTALLY_METRICS_PORT: "9464"
+    # Keys in ROOFTALLY_SECRET_KEYS come before this one.
+    ROOFTALLY_SECRET_KEYS_FILE: /keys/secret-key
+  volumes: ["keys:/keys:ro"]
   depends_on:
     mysql: { condition: service_healthy }
     redis: { condition: service_healthy }
@@ -155,6 +159,15 @@ services:
       timeout: 5s
       retries: 30
 
+  # Makes the one key of all services, unless the volume has it.
+  key:
+    image: rooftally
+    pull_policy: never
+    command: ["make-key", "--file", "/keys/secret-key"]
+    restart: "no"
+    healthcheck: { disable: true }
+    volumes: ["keys:/keys"]
+
   migrate:
     <<: *rooftally
     build: .
@@ -162,6 +175,7 @@ services:
     restart: "no"
     healthcheck: { disable: true }
     depends_on:
+      key: { condition: service_completed_successfully }
       mysql: { condition: service_healthy }
 
   api:
@@ -187,7 +201,7 @@ services:
       # A restore saves the present data here. Without a value, Compose would unset the image's variable.
       ROOFTALLY_BACKUP_DIR: ${ROOFTALLY_BACKUP_DIR:-/backups}
     healthcheck: { disable: true }
-    volumes: ["backups:/backups"]
+    volumes: ["backups:/backups", "keys:/keys:ro"]
 
   prometheus:
     image: prom/prometheus:v3.13.5
@@ -214,6 +228,7 @@ services:
 
 volumes:
   backups:
+  keys:
   mysql-data:
   redis-data:
   prometheus-data:

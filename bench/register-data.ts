@@ -70,7 +70,7 @@ export async function storeHouseholds(store: Store, roofs: readonly number[]): P
       fromMonth: monthAt(0),
       holder,
       bankName: '建设银行',
-      ...sealNumber([store.secretKeys[0]!], card),
+      ...sealNumber(store.secretKeys, card),
       status: 'APPROVED' as const,
       enteredBy: 'bench',
     }));

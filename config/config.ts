@@ -12,6 +12,7 @@ import { ConfigError } from './config-error.ts';
 import { formerSettingWarnings, withoutReplacedNames } from './former-settings.ts';
 import { httpsFaults, httpsOf } from './https.ts';
 import { nearestName } from './nearest-name.ts';
+import { keyTextsOf, secretKeysOf } from './secret-keys.ts';
 import { environmentSchema } from './settings.ts';
 import { tracingFaults, tracingOf } from './tracing.ts';
 import { secretFaults } from './webhooks.ts';
@@ -44,7 +45,12 @@ export function readDatabaseConfig(
 
 /** Reads a value of `ROOFTALLY_SECRET_KEYS`. @throws ConfigError */
 export function readSecretKeys(text: string | undefined): Config['signing']['secretKeys'] {
-  return readSome({ ROOFTALLY_SECRET_KEYS: text }, 'ROOFTALLY_SECRET_KEYS').ROOFTALLY_SECRET_KEYS ?? [];
+  return secretKeysOf(readSome({ ROOFTALLY_SECRET_KEYS: text }, 'ROOFTALLY_SECRET_KEYS'));
+}
+
+/** Reads the keys of the variable and of the file, as they are written. @throws ConfigError */
+export function readKeyTexts(environment: NodeJS.ProcessEnv = process.env): string[] {
+  return keyTextsOf(readSome(environment, 'ROOFTALLY_SECRET_KEYS', 'ROOFTALLY_SECRET_KEYS_FILE'));
 }
 
 /** Reads the settings of backups, which only commands use. @throws ConfigError */
@@ -151,7 +157,7 @@ function toConfig(env: Settings, warnings: readonly string[]) {
       /** How long the idempotency key of a push is valid. */
       identityDays: env.ROOFTALLY_IDENTITY_DAYS,
     },
-    signing: { secretKeys: env.ROOFTALLY_SECRET_KEYS ?? [], windowMs: env.ROOFTALLY_SIGNATURE_WINDOW_MS },
+    signing: { secretKeys: secretKeysOf(env), windowMs: env.ROOFTALLY_SIGNATURE_WINDOW_MS },
     companyLogin: companyLoginOf(env),
     messages: messagesOf(env),
     callbackNetworks: env.ROOFTALLY_CALLBACK_NETWORKS ?? [],

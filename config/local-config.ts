@@ -1,5 +1,5 @@
 /** Reads the environment for commands that start their own MySQL and Redis, unless an address for them is given. */
-import { type Config, readConfig, settingsIn } from './config.ts';
+import { type Config, readConfig, readKeyTexts, settingsIn } from './config.ts';
 import { environmentSchema } from './settings.ts';
 
 /** The addresses of servers that exist already. If one is undefined, the command starts this server itself. */
@@ -18,8 +18,15 @@ export function givenServers(): GivenServers {
   };
 }
 
+/** All configured keys, as one value of `ROOFTALLY_SECRET_KEYS`. @throws ConfigError */
 export function givenSecretKeys(): string | undefined {
-  return process.env.ROOFTALLY_SECRET_KEYS || undefined;
+  return readKeyTexts().join(',') || undefined;
+}
+
+/** Where the keys of `givenSecretKeys` are kept: the name of the variable, and the file. */
+export function listKeySources(): string[] {
+  const { ROOFTALLY_SECRET_KEYS: keys, ROOFTALLY_SECRET_KEYS_FILE: file } = process.env;
+  return [...(keys ? ['ROOFTALLY_SECRET_KEYS'] : []), ...(file ? [file] : [])];
 }
 
 /** Settings by their names in the environment. `overrides` replace the environment, which replaces `defaults`. */

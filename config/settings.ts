@@ -3,12 +3,12 @@
  * docs/operations/settings.md from them, so the meanings are Markdown.
  */
 
-import { createSecretKey } from 'node:crypto';
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { LEASE_MAX_MS } from '../src/domain/clocks.ts';
 import { certificateFile, databaseAddress, privateKeyFile, redisAddress } from './addresses.ts';
 import { companyLoginVariables } from './company-login.ts';
+import { secretKeyLines, secretKeyList } from './secret-keys.ts';
 import { tracingVariables } from './tracing.ts';
 import { callbackNetworks, publicAddress, webhookAddresses, webhookSecrets } from './webhooks.ts';
 
@@ -129,11 +129,14 @@ const secrets = {
     .describe(
       'Token with all rights, for API clients that use `/admin/api/v1`; at least 16 characters. The console does not need it.',
     ),
-  ROOFTALLY_SECRET_KEYS: secretKeys()
+  ROOFTALLY_SECRET_KEYS: secretKeyList()
     .optional()
     .describe(
-      'Keys that encrypt account numbers, uploaded files, and the signing secrets of partners and callbacks, each as `name:base64` of 32 bytes, with commas. The first key encrypts; all of them can decrypt. Payees cannot be entered without a key, and are lost with it. `rooftally rotate-key` moves the data to the first key.',
+      'Keys that encrypt account numbers, personal details, uploaded files, and the signing secrets of partners and callbacks, each as `name:base64` of 32 bytes, with commas. The first key encrypts; all of them can decrypt. No process starts without a key: `rooftally make-key` prints one, and `start` makes its own for its own database. `rooftally rotate-key` moves the data to the first key.',
     ),
+  ROOFTALLY_SECRET_KEYS_FILE: secretKeyLines()
+    .optional()
+    .describe('File with such keys, one on each line. They follow the keys of `ROOFTALLY_SECRET_KEYS`.'),
   ROOFTALLY_SIGNATURE_WINDOW_MS: positive(300_000).describe(
     'Largest difference between the time in a signed request and the time of the database.',
   ),
@@ -345,27 +348,4 @@ function isNetwork(text: string): boolean {
   if (!isIP(address!) || rest.length > 0) return false;
   const bits = isIP(address!) === 4 ? 32 : 128;
   return prefix === undefined || (/^\d{1,3}$/.test(prefix) && Number(prefix) >= 1 && Number(prefix) <= bits);
-}
-
-/**
- * Reads keys for encryption: `name:base64` of 32 bytes, several with commas. The first one encrypts, all can decrypt.
- * Two keys may have one name (SEC-8).
- */
-function secretKeys() {
-  const fault = 'must look like 2026a:<base64 of 32 bytes>, several with commas';
-  return z.string().transform((text, context) => {
-    const keys = [...new Set(text.split(',').map((part) => part.trim()))].map((part) => {
-      const [, name, secret] = /^([a-z0-9-]{1,16}):([A-Za-z0-9+/]{43}=)$/.exec(part) ?? [];
-      return { name, secret };
-    });
-    if (keys.some(({ name }) => name === undefined)) {
-      // The text is secret, so the message does not repeat it.
-      context.addIssue({ code: 'custom', message: fault });
-      return z.NEVER;
-    }
-    return keys.map(({ name, secret }) => ({
-      name: name!,
-      key: createSecretKey(Buffer.from(secret!, 'base64')),
-    }));
-  });
 }

@@ -9,8 +9,8 @@ image:
   # Names of Secrets.
   pullSecrets: []
 
-# The name of a Secret with DATABASE_URL and REDIS_URL. Each of its keys becomes a variable, so the other secret
-# settings belong there too, such as ROOFTALLY_ADMIN_TOKEN, ROOFTALLY_SECRET_KEYS and ROOFTALLY_WEBHOOKS.
+# The name of a Secret with DATABASE_URL, REDIS_URL and ROOFTALLY_SECRET_KEYS. Each of its keys becomes a variable, so
+# the other secret settings belong there too, such as ROOFTALLY_ADMIN_TOKEN and ROOFTALLY_WEBHOOKS.
 existingSecret: ""
 
 # The name of a Secret whose files appear in /etc/rooftally/certificates, for ROOFTALLY_DATABASE_CA_FILE and

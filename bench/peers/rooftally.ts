@@ -1,5 +1,7 @@
 /** Rooftally as a contender: its real process with default settings, in which the work of one stage is replaced. */
+
 import { type Config, readConfig } from '../../config/config.ts';
+import { newKey } from '../../src/cli/key-file.ts';
 import { NO_PUSH } from '../../src/domain/ids.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { acceptTasks } from '../../src/engine/accept-tasks.ts';
@@ -80,6 +82,7 @@ export const rooftally: Contender = {
 function configOf({ databaseUrl, redisUrl, redisPrefix }: Addresses): Config {
   return readConfig({
     ROOFTALLY_LOG_LEVEL: 'warn',
+    ROOFTALLY_SECRET_KEYS: newKey('key'),
     ...process.env,
     DATABASE_URL: databaseUrl,
     REDIS_URL: redisUrl,

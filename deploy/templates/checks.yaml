@@ -1,7 +1,7 @@
 {{- /* Refuses values that cannot work, and says what to change. This file creates nothing. */ -}}
 
 {{- $_ := required "Set image.repository to the image that you built from the Dockerfile" .Values.image.repository -}}
-{{- $_ := required "Set existingSecret to the name of a Secret with DATABASE_URL and REDIS_URL" .Values.existingSecret -}}
+{{- $_ := required "Set existingSecret to the name of a Secret with DATABASE_URL, REDIS_URL and ROOFTALLY_SECRET_KEYS" .Values.existingSecret -}}
 {{- $_ := required "Set mysql.maxConnections to the max_connections of your MySQL" .Values.mysql.maxConnections -}}
 {{- if .Values.ingress.enabled -}}
   {{- $_ := required "Set ingress.host to the name under which people open Rooftally" .Values.ingress.host -}}

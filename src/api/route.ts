@@ -33,7 +33,6 @@ import type { Engine } from '../engine/engine.ts';
 import type { LeaseOptions } from '../engine/leases/lease.ts';
 import { setLanguage } from '../http/language.ts';
 import type { Answer, DeepReadonly, ParameterNames } from '../http/route-parts.ts';
-import type { SecretKey } from '../store/secret-box.ts';
 import type { Store } from '../store/store.ts';
 import type { DiskReader } from '../telemetry/disk.ts';
 import { getOperator } from './access/authenticate.ts';
@@ -54,8 +53,6 @@ export type { Answer };
 export interface Services {
   /** If undefined, people sign in only with passwords. */
   readonly companyLogin?: CompanyLogin | undefined;
-  /** The keys that encrypt signing secrets. Without them, no API key can have a signing secret (ING-10). */
-  readonly secretKeys?: readonly SecretKey[] | undefined;
   /** The private and loopback networks to which callbacks may connect (EVT-6). Default: none. */
   readonly callbackNetworks?: readonly string[] | undefined;
   /** Undefined unless the database is the embedded one of `rooftally start`. */

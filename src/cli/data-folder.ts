@@ -3,8 +3,7 @@
  * tests and the benchmark delete. While Rooftally runs, a state file in it tells other commands the addresses.
  */
 
-import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
@@ -13,12 +12,12 @@ import { sha256Hex } from '../domain/sha256.ts';
 import { isAlive } from '../stack/process-table.ts';
 import { checkOf } from '../store/secret-box.ts';
 import { WORK_FOLDER } from './folders.ts';
+import { newKey, writeKeyFile } from './key-file.ts';
 import { say } from './output/say.ts';
 
 export const DEFAULT_DATA_FOLDER = join(WORK_FOLDER, 'data');
 export const START_STATE = 'state.json';
 const OWNER_ONLY = { mode: 0o600 };
-const SECRET_KEY_BYTES = 32;
 
 export interface DataOptions {
   readonly data?: string;
@@ -108,18 +107,14 @@ export function findGeneratedKey(folder: string): GeneratedKey | null {
   return { name, id: `${name}/${sha256Hex(key).slice(0, 8)}`, file: secretKeyFile(folder) };
 }
 
-/** Its name is its own, so it cannot be mistaken for a lost key, or for one in an older backup (SEC-8). */
 export function newFolderKey(): string {
-  return `folder-${randomBytes(4).toString('hex')}:${randomBytes(SECRET_KEY_BYTES).toString('base64')}`;
+  return newKey('folder');
 }
 
 function readFolderKeys(folder: string): string[] {
   return readFileSync(secretKeyFile(folder), 'utf8').match(/\S+/g) ?? [];
 }
 
-/** A crash must not leave half a file, because the data is lost with its key. */
 export function writeFolderKeys(folder: string, keys: readonly string[]): void {
-  const file = secretKeyFile(folder);
-  writeFileSync(`${file}.new`, `${keys.join('\n')}\n`, { ...OWNER_ONLY, flush: true });
-  renameSync(`${file}.new`, file);
+  writeKeyFile(secretKeyFile(folder), keys);
 }

@@ -93,6 +93,10 @@ const GROUPS: readonly CommandGroup[] = [
         summary: { en: 'Manage the users of the console', zh: '管理控制台用户' },
         load: async () => (await import('./commands/users.ts')).usersCommand(),
       },
+      'make-key': {
+        summary: { en: 'Make an encryption key', zh: '生成加密密钥' },
+        load: async () => (await import('./commands/make-key.ts')).makeKeyCommand(),
+      },
       'rotate-key': {
         summary: { en: 'Encrypt all secrets with the first key', zh: '用第一个密钥重新加密所有机密数据' },
         load: async () => (await import('./commands/rotate-key.ts')).rotateKeyCommand(),

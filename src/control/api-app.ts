@@ -96,7 +96,6 @@ function mountOperatorsApi(
     companyLogin: config.companyLogin ?? undefined,
     webhooks: config.messages.webhooks,
     log,
-    secretKeys: config.signing.secretKeys,
     callbackNetworks: config.callbackNetworks,
     homePath: HOME_PATH,
     leases: { redis, prefix: config.redisPrefix },

@@ -38,10 +38,12 @@ export interface Parts {
 }
 
 /** Runs migrations on connections of their own, whose statements may take as long as a large table needs. */
-async function migrateFirst({ databaseUrl, databaseTls }: Config, log: Logger): Promise<void> {
+async function migrateFirst({ databaseUrl, databaseTls, signing }: Config, log: Logger): Promise<void> {
   const options = mikroOrmOptions({ databaseUrl, databaseTls, poolMax: MIGRATION_CONNECTIONS });
   const store = await openStore(options, {}, { retryForMs: DATABASE_START_TIMEOUT_MS });
   try {
+    // A process without a key is refused before it changes the schema.
+    if (signing.secretKeys.length === 0) await requireKeysOfData(store, []);
     const onTableInUse = () => log.warn('a migration waits for a table that a long statement or backup uses');
     for (const name of await migrate(store, { onTableInUse })) log.info({ migration: name }, 'migrated');
   } finally {

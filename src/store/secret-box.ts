@@ -7,7 +7,7 @@
 
 import { createCipheriv, createDecipheriv, createHmac, type KeyObject, randomBytes } from 'node:crypto';
 import type { Text } from '../domain/text.ts';
-import { Failure } from '../errors/errors.ts';
+import { assert, Failure } from '../errors/errors.ts';
 
 const ALGORITHM = 'aes-256-gcm';
 const VERSION = 'v1';
@@ -31,17 +31,20 @@ export interface KeySample {
   readonly sealed: string;
 }
 
+/** The key that encrypts. Only commands that write no secrets run without one (SEC-12). */
+export function firstKeyOf([first]: readonly SecretKey[]): SecretKey {
+  assert(first !== undefined, 'a process that writes secrets has a key');
+  return first;
+}
+
 /**
  * @param keys the first one encrypts
  * @param context names the row that the secret belongs to; the secret can only be opened with the same context
  * @returns `v1:<key name>:<base64 of IV, ciphertext and authentication tag>`
  */
-export function sealSecret(
-  keys: readonly [SecretKey, ...SecretKey[]],
-  secret: Uint8Array,
-  context: string,
-): string {
-  return [VERSION, keys[0].name, sealBytes(keys[0], secret, context).toString('base64')].join(':');
+export function sealSecret(keys: readonly SecretKey[], secret: Uint8Array, context: string): string {
+  const key = firstKeyOf(keys);
+  return [VERSION, key.name, sealBytes(key, secret, context).toString('base64')].join(':');
 }
 
 /** @throws Failure `SECRET_KEY_MISSING`; see `openBytes` */

@@ -1,4 +1,5 @@
 /** A backup fails, or a command lacks the settings of the service: people learn it, and no wrong place is written. */
+
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
@@ -9,6 +10,7 @@ import { expect } from 'chai';
 import { getClients } from '../../src/cli/backups/make-backup.ts';
 import { readDump } from '../../src/stack/dumps.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { type Receiver, startReceiver } from '../support/servers/receivers.ts';
 import { ADMIN_TOKEN, until } from '../support/system/rooftally.ts';
@@ -33,6 +35,7 @@ describe('backups: failures', function () {
     settings = {
       DATABASE_URL: database.databaseUrl,
       REDIS_URL: getStack().redisUrl,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_DRAIN_MS: '0',

@@ -19,6 +19,7 @@ import { sql } from '../../src/store/statement.ts';
 import { RELEASE } from '../../src/telemetry/release.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { eventually } from '../support/engine/engine.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { runCommand } from '../support/system/commands.ts';
 import { BARE_ENVIRONMENT } from '../support/system/served.ts';
@@ -50,7 +51,11 @@ describe('the commands renumber, migrate, doctor and serve', () => {
     expect(await findInstallation(testStore.store)).to.include({ number: 999 });
   });
 
-  const servers = () => ({ DATABASE_URL: testStore.databaseUrl, REDIS_URL: getStack().redisUrl });
+  const servers = () => ({
+    DATABASE_URL: testStore.databaseUrl,
+    REDIS_URL: getStack().redisUrl,
+    ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+  });
 
   it('doctor names a missing migration and continues; migrate runs it, and numbers an empty database', async () => {
     const { name } = (await testStore.store.orm.migrator.getExecuted()).at(-1)!;

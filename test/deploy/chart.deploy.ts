@@ -1,4 +1,5 @@
 /** The Helm chart in a real API server, and the processes of its pods. */
+
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { parse } from 'yaml';
@@ -9,6 +10,7 @@ import { MONITORING_CONNECTIONS } from '../../src/process/parts.ts';
 import { blocksOf, getBlock } from '../support/checks/pages.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { listTasks } from '../support/engine/tasks.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { type Authority, makeAuthority } from '../support/servers/certificates.ts';
 import { RULES_FILE } from '../support/servers/prometheus.ts';
 import { ADMIN_TOKEN, askControl, until } from '../support/system/rooftally.ts';
@@ -162,7 +164,11 @@ describe('the Helm chart', () => {
       const tls = { 'ssl-ca': authority.caFile, 'ssl-cert': certFile, 'ssl-key': keyFile };
       servers = await startServers(await mysql('8.4'), tls);
       const secrets = {
-        rooftally: { ...servers.addresses, ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN },
+        rooftally: {
+          ...servers.addresses,
+          ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+          ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+        },
         certificates: { 'mysql.pem': readFileSync(authority.caFile, 'utf8') },
       };
       for (const [name, stringData] of Object.entries(secrets))
@@ -190,7 +196,7 @@ describe('the Helm chart', () => {
       expect(migrated).to.match(/^migrated /);
       for (const pod of pods) expect(pod.output()).not.to.contain('"migrated"');
       const release = await cluster.helm(['get', 'all', 'rooftally']);
-      for (const secret of [ADMIN_TOKEN, ...Object.values(servers.addresses)])
+      for (const secret of [ADMIN_TOKEN, TEST_KEYS_SETTING, ...Object.values(servers.addresses)])
         expect(release).not.to.contain(secret);
       for (const { spec } of pods)
         expect(spec.containers[0].securityContext.readOnlyRootFilesystem).to.equal(true);

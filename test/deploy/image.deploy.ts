@@ -1,5 +1,4 @@
 /** The image, started with the commands and variables that Docker Compose makes of `compose.yaml`. */
-import { randomBytes } from 'node:crypto';
 import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,11 +16,8 @@ import { mysql, type Servers, startServers } from './servers.ts';
 
 const PORT = 8080;
 const PASSWORD = 'a long password for tests';
-/** Settings in the shell that runs `docker compose up`. There is no admin token. */
-const SHELL = {
-  ROOFTALLY_SECRET_KEYS: `first:${randomBytes(32).toString('base64')}`,
-  ROOFTALLY_PUSH_STATIONS_MAX: '3',
-};
+/** Settings in the shell that runs `docker compose up`. There is no admin token, and no key. */
+const SHELL = { ROOFTALLY_PUSH_STATIONS_MAX: '3' };
 
 describe('the image, with the services of compose.yaml', () => {
   let image: Image;
@@ -29,23 +25,35 @@ describe('the image, with the services of compose.yaml', () => {
   const containers: Container[] = [];
   let api: Container;
   let url: string;
+  let keys: { readonly path: string; readonly folder: string };
+
+  /** Docker gives a new volume the owner of its mount point. */
+  function makeVolume(path: string) {
+    const folder = mkdtempSync(join(tmpdir(), 'rooftally-volume-'));
+    const { uid, gid } = statSync(join(image.root, path));
+    chownSync(folder, uid, gid);
+    return { path, folder };
+  }
 
   before(async () => {
     image = await getImage();
     servers = await startServers(await mysql('8.4'));
     const { services } = await composeConfig(PROJECT_FOLDER, SHELL);
+    keys = makeVolume('/keys');
     const start = async (name: string) => {
       const { command, environment } = services[name]!;
       const container = await startContainer(image, {
         args: command,
         environment: { ...environment, ...servers.addresses },
-        mounts: [{ path: '/tmp' }],
+        mounts: [{ path: '/tmp' }, name === 'key' ? { ...keys, isWritable: true } : keys],
       });
       containers.push(container);
       return container;
     };
-    const migration = await start('migrate');
-    expect(await migration.exited, migration.output()).to.equal(0);
+    for (const name of ['key', 'migrate']) {
+      const step = await start(name);
+      expect(await step.exited, step.output()).to.equal(0);
+    }
     const serving = [await start('api'), await start('worker'), await start('scheduler')];
     for (const container of serving) await container.untilAnswers(PORT, '/readyz');
     api = serving[0]!;
@@ -54,6 +62,36 @@ describe('the image, with the services of compose.yaml', () => {
   after(async () => {
     await Promise.all(containers.map((container) => container.stop('SIGKILL')));
     await servers?.stop();
+    if (keys !== undefined) rmSync(keys.folder, { recursive: true });
+  });
+
+  // The link works only before the other tests store business data.
+  it('RUN-33 USR-11 the link in the log of the API leads into the console', async () => {
+    const link = new URL(
+      await until('the link', 10_000, async () => /http\S+first-account\S+/.exec(api.output())?.[0] ?? null),
+    );
+    const form = {
+      code: link.searchParams.get('code')!,
+      name: 'li',
+      password: PASSWORD,
+      passwordAgain: PASSWORD,
+    };
+    const created = await fetch(link.origin + link.pathname, {
+      method: 'POST',
+      headers: { origin: link.origin },
+      body: new URLSearchParams(form),
+      redirect: 'manual',
+    });
+    expect(created.headers.get('location')).to.equal('/console/');
+    const cookie = created.headers.getSetCookie().map((line) => line.split(';')[0]);
+    const read = async (path: string) => {
+      const answer = await fetch(url + path, { headers: { cookie: cookie.join('; ') }, redirect: 'manual' });
+      expect(answer.status, path).to.equal(200);
+      return answer.text();
+    };
+    await read(/src="([^"]+\.js)"/.exec(await read('/console/'))![1]!);
+    expect(await read('/admin/api/v1/me')).to.contain('admin');
+    expect(await read('/admin/board/api/queues')).to.contain('BullMQ.bill-station');
   });
 
   it('RUN-33 a push runs through processes that are not root, with the settings of the shell', async () => {
@@ -79,11 +117,8 @@ describe('the image, with the services of compose.yaml', () => {
   it('RUN-33 BAK-5 the service "backup" writes a daily backup, which the manual’s command restores', async () => {
     const { entrypoint, command, environment } = (await composeConfig(PROJECT_FOLDER, SHELL)).services
       .backup!;
-    // Docker gives a new volume the owner of its mount point.
-    const folder = mkdtempSync(join(tmpdir(), 'rooftally-volume-'));
-    const { uid, gid } = statSync(join(image.root, 'backups'));
-    chownSync(folder, uid, gid);
-    const mounts = [{ path: '/tmp' }, { path: '/backups', folder, isWritable: true } as const];
+    const { folder } = makeVolume('/backups');
+    const mounts = [{ path: '/tmp' }, keys, { path: '/backups', folder, isWritable: true } as const];
     const service = await startContainer(image, {
       command: entrypoint!,
       args: command,
@@ -122,33 +157,5 @@ describe('the image, with the services of compose.yaml', () => {
       await other.stop();
       rmSync(folder, { recursive: true });
     }
-  });
-
-  it('RUN-33 USR-11 the link in the log of the API leads into the console', async () => {
-    const link = new URL(
-      await until('the link', 10_000, async () => /http\S+first-account\S+/.exec(api.output())?.[0] ?? null),
-    );
-    const form = {
-      code: link.searchParams.get('code')!,
-      name: 'li',
-      password: PASSWORD,
-      passwordAgain: PASSWORD,
-    };
-    const created = await fetch(link.origin + link.pathname, {
-      method: 'POST',
-      headers: { origin: link.origin },
-      body: new URLSearchParams(form),
-      redirect: 'manual',
-    });
-    expect(created.headers.get('location')).to.equal('/console/');
-    const cookie = created.headers.getSetCookie().map((line) => line.split(';')[0]);
-    const read = async (path: string) => {
-      const answer = await fetch(url + path, { headers: { cookie: cookie.join('; ') }, redirect: 'manual' });
-      expect(answer.status, path).to.equal(200);
-      return answer.text();
-    };
-    await read(/src="([^"]+\.js)"/.exec(await read('/console/'))![1]!);
-    expect(await read('/admin/api/v1/me')).to.contain('admin');
-    expect(await read('/admin/board/api/queues')).to.contain('BullMQ.bill-station');
   });
 });

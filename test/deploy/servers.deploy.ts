@@ -4,6 +4,7 @@ import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { OnlineMigration } from '../../src/store/online-migration.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { ADMIN_TOKEN, askControl } from '../support/system/rooftally.ts';
 import { type Served, serve, spawnRooftally, untilStarted } from '../support/system/served.ts';
 import { payFirstMonth, warningsIn } from './first-month.ts';
@@ -35,14 +36,15 @@ describe('other servers', () => {
       expect(`${program.version}.`.startsWith(`${series}.`), program.version).to.equal(true);
       servers = await startServers(program);
       const settings = { ROOFTALLY_PORT: '0', ROOFTALLY_DRAIN_MS: '0', ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN };
-      served = serve({ ...servers.addresses, ...settings });
+      const required = { ...servers.addresses, ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING };
+      served = serve({ ...required, ...settings });
       const url = await untilStarted(served);
 
       await payFirstMonth(url);
 
       expect(await findFailingReads(url)).to.deep.equal([]);
       for (const command of ['doctor', 'verify']) {
-        const check = spawnRooftally([command], servers.addresses);
+        const check = spawnRooftally([command], required);
         expect(await check.exited, check.output()).to.equal(0);
       }
       expect(warningsIn(served.output())).to.deep.equal([]);

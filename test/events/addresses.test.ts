@@ -2,6 +2,7 @@
  * The guards of callbacks (EVT-6). Other addresses than that of this file's receiver are given only to pure functions.
  * Every request, and every answer of the resolver, names the receiver, so a broken guard reaches nothing else.
  */
+
 import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
@@ -17,6 +18,7 @@ import {
 } from '../../src/actions/events/post-callback.ts';
 import { isAllowedAddress, namesForbiddenAddress } from '../../src/domain/events/address.ts';
 import { receiverPauseMs, retryDelayMs } from '../../src/domain/events/delivery.ts';
+import { TEST_KEYS } from '../support/rows/payees.ts';
 import { makeAuthority } from '../support/servers/certificates.ts';
 import { type CallbackReceiver, LOOPBACK, refusing, startCallbackReceiver } from './receiver.ts';
 
@@ -120,11 +122,12 @@ describe('events: the request of a callback', () => {
   afterEach(() => receiver.close());
 
   async function post(host: string, settings: Omit<CallbackSettings, 'secretKeys'>): Promise<string> {
-    const target = sealTarget([], '1', {
+    const target = sealTarget(TEST_KEYS, '1', {
       url: receiver.url.replace('127.0.0.1', host),
       secret: receiver.secret,
     });
-    return (await postCallback({ feedId: '1', target }, { id: '5' }, { secretKeys: [], ...settings })).answer;
+    return (await postCallback({ feedId: '1', target }, { id: '5' }, { secretKeys: TEST_KEYS, ...settings }))
+      .answer;
   }
 
   it('EVT-6 no connection is opened to an address that is not allowed, given directly or by a name', async () => {

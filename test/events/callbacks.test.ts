@@ -31,7 +31,8 @@ describe('events: feeds and callbacks', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
-    plane = await startControlPlane({ engine: stages.engine, secretKeys, callbackNetworks: [LOOPBACK] });
+    store.secretKeys = secretKeys;
+    plane = await startControlPlane({ engine: stages.engine, callbackNetworks: [LOOPBACK] });
   });
   afterEach(async () => {
     await store.change(sql`DELETE FROM ${Callbacks}`);

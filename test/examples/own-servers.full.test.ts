@@ -10,6 +10,7 @@ import { getClients } from '../../src/cli/backups/make-backup.ts';
 import { withStore } from '../../src/cli/database.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { getBlock } from '../support/checks/pages.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
 import { runShell, writeProgram } from '../support/servers/shell.ts';
@@ -65,7 +66,10 @@ describe("the manual's commands for a company's own MySQL", function () {
 
   function serve(): Promise<string> {
     const addresses = { 'mysql://…': `'${databaseUrl}'`, 'redis://…': `'${getStack().redisUrl}'` };
-    const line = getBlock('docs/operations/install.md', 'serve --role', addresses);
+    const line = getBlock('docs/operations/install.md', 'serve --role', {
+      ...addresses,
+      'KEYS=…': `KEYS=${TEST_KEYS_SETTING}`,
+    });
     const env = {
       ...BARE_ENVIRONMENT,
       ROOFTALLY_PORT: '0',

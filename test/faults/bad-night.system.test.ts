@@ -2,6 +2,7 @@
  * Faults of a shared database, and what the log says about them (RUN-57, ENG-27). The test has its own MySQL and Redis,
  * and one Rooftally with all roles, whose log lines are in `lines`.
  */
+
 import { expect } from 'chai';
 import { type Connection, createConnection } from 'mysql2/promise';
 import { readConfig } from '../../config/config.ts';
@@ -15,6 +16,7 @@ import { PartnerBills } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { countTasks, listTasks } from '../support/engine/tasks.ts';
 import { whileFullOfConnections, whileSet } from '../support/faults/server-faults.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { noteFigure } from '../support/run/figures.ts';
 import { sizeOf } from '../support/run/full-run.ts';
@@ -43,7 +45,11 @@ describe('a bad night', function () {
     stack = await startSmallStack(INSTANCE);
     database = await openTestStore({}, { serverUrl: stack.databaseUrl });
     store = database.store;
-    const addresses = { DATABASE_URL: database.databaseUrl, REDIS_URL: stack.redisUrl };
+    const addresses = {
+      DATABASE_URL: database.databaseUrl,
+      REDIS_URL: stack.redisUrl,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+    };
     running = await startRooftally({
       config: readConfig({ ...addresses, ROOFTALLY_PORT: '0', ROOFTALLY_DRAIN_MS: '0' }),
       roles: ['api', 'worker', 'scheduler'],

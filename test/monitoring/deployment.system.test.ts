@@ -119,7 +119,7 @@ describe('deployment of the monitoring', () => {
     expect(services.migrate).to.deep.include({
       command: ['migrate'],
       restart: 'no',
-      depends_on: { mysql: healthy },
+      depends_on: { key: { condition: 'service_completed_successfully' }, mysql: healthy },
     });
     const { MYSQL_USER, MYSQL_PASSWORD } = services.mysql!.environment!;
     expect(services.mysql!.healthcheck!.test).to.include.members([
@@ -132,7 +132,9 @@ describe('deployment of the monitoring', () => {
       const { environment, depends_on, stop_grace_period } = services[name]!;
       expect(depends_on).to.deep.include({ mysql: healthy, redis: healthy });
       // A variable without a value passes on that of the shell.
-      const fixed = Object.entries(environment!).filter(([, value]) => value !== null);
+      const fixed = Object.entries(environment!).filter(
+        ([setting, value]) => value !== null && !setting.endsWith('_FILE'),
+      );
       const { drainMs, shutdownTimeoutMs } = readConfig(Object.fromEntries(fixed));
       expect(Number.parseInt(stop_grace_period!, 10) * 1_000).to.be.above(drainMs + shutdownTimeoutMs);
     }
@@ -148,8 +150,8 @@ describe('deployment of the monitoring', () => {
     }
   });
 
-  it('RUN-33 compose.yaml passes on every setting, except addresses and the name of the process', () => {
-    const fixed = ['DATABASE_URL', 'REDIS_URL', 'ROOFTALLY_METRICS_PORT'];
+  it('RUN-33 compose.yaml passes on every setting, except addresses, the key’s file and the name of the process', () => {
+    const fixed = ['DATABASE_URL', 'REDIS_URL', 'ROOFTALLY_METRICS_PORT', 'ROOFTALLY_SECRET_KEYS_FILE'];
     const ofImage = ['ROOFTALLY_HOST', 'ROOFTALLY_PORT', 'ROOFTALLY_WORKER_NAME'];
     for (const name of [...OUR_SERVICES, 'migrate']) {
       const environment = services[name]!.environment!;
@@ -163,6 +165,21 @@ describe('deployment of the monitoring', () => {
     }
   });
 
+  it('SEC-12 compose.yaml makes one key, which all services read from one volume and cannot change', () => {
+    const file = '/keys/secret-key';
+    expect(services.key).to.deep.include({
+      image: 'rooftally',
+      pull_policy: 'never',
+      command: ['make-key', '--file', file],
+      volumes: ['keys:/keys'],
+    });
+    expect(volumes).to.have.property('keys');
+    for (const name of [...OUR_SERVICES, 'migrate', 'backup']) {
+      expect(services[name]!.environment, name).to.include({ ROOFTALLY_SECRET_KEYS_FILE: file });
+      expect(services[name]!.volumes, name).to.include('keys:/keys:ro');
+    }
+  });
+
   it('RUN-33 compose.yaml builds the image once, pulls none of that name, and passes on the proxy', () => {
     expect(Object.keys(services).filter((name) => 'build' in services[name]!)).to.deep.equal(['migrate']);
     for (const name of [...OUR_SERVICES, 'migrate']) {
@@ -172,9 +189,11 @@ describe('deployment of the monitoring', () => {
     }
   });
 
-  it('RUN-33 every service except the migration starts again after a reboot', () => {
+  it('RUN-33 every service except the key and the migration starts again after a reboot', () => {
     for (const [name, service] of Object.entries(services))
-      expect(service, name).to.include({ restart: name === 'migrate' ? 'no' : 'unless-stopped' });
+      expect(service, name).to.include({
+        restart: ['key', 'migrate'].includes(name) ? 'no' : 'unless-stopped',
+      });
   });
 
   it('RUN-31 the Helm chart has the version of the package, which is the default tag of its image', () => {

@@ -34,6 +34,7 @@ import { makeTask } from '../support/engine/engine.ts';
 import { removeTasks } from '../support/engine/tasks.ts';
 import { acceptWrites, refuseWrites } from '../support/faults/refused-writes.ts';
 import { insertRow } from '../support/rows/factory.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeOrder } from '../support/rows/payment-factory.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { noteFigure } from '../support/run/figures.ts';
@@ -148,6 +149,7 @@ if (FULL_RUN)
       environment = {
         DATABASE_URL: database.databaseUrl,
         REDIS_URL: stack.redisUrl,
+        ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
         ROOFTALLY_DRAIN_MS: '0',
         ROOFTALLY_CALLBACK_NETWORKS: LOOPBACK,
         ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,

@@ -6,7 +6,7 @@
  * enabled. `makeSlots`, `slotOf` and `makeTask` refer to partner 7 at `bill-station`, where `worker.toy` stands in for
  * the real stage.
  */
-import { createHash, createSecretKey, randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { expect } from 'chai';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { findCredentialOwner } from '../../src/store/partners/credentials.ts';
@@ -40,12 +40,11 @@ describe('control: partners', () => {
   let testStore: TestStore;
   let plane: ControlPlane;
   let worker: TestEngine;
-  const secretKeys = [{ name: 'a', key: createSecretKey(randomBytes(32)) }];
 
   before(async () => {
     testStore = await openToyStore();
     worker = makeEngine(testStore.store);
-    plane = await startControlPlane({ engine: worker.engine, secretKeys });
+    plane = await startControlPlane({ engine: worker.engine });
   });
   after(async () => {
     await plane.close();
@@ -414,7 +413,7 @@ describe('control: partners', () => {
       // version of its format and the name of the encryption key.
       expect(kept.map((row) => row.signing_secret?.split(':', 2))).to.deep.equal([
         undefined,
-        ['v1', 'a'],
+        ['v1', 'test'],
         undefined,
       ]);
     });
@@ -452,18 +451,6 @@ describe('control: partners', () => {
       await expectRefused(await ask('8', plain.id), 404, 'NO_SUCH_CREDENTIAL');
       await expectRefused(await ask('9', plain.id), 404, 'NO_SUCH_PARTNER');
       await expectRefused(await ask('70001', plain.id, 'NONE'), 400, 'MALFORMED_BODY');
-    });
-
-    it('ING-10 a key with a signing secret cannot be created if no encryption key is configured', async () => {
-      const bare = await startControlPlane({ engine: worker.engine });
-      try {
-        const answer = await bare.ask('POST', '/partners/70001/credentials', { signing: 'REQUIRED' });
-        await expectRefused(answer, 409, 'SIGNING_NOT_CONFIGURED');
-        expect(answer.body.detail).to.contain('ROOFTALLY_SECRET_KEYS');
-      } finally {
-        await bare.close();
-      }
-      expect((await plane.ask('GET', '/partners/70001/credentials')).body.items).to.deep.equal([]);
     });
 
     it('CON-41 a key of another partner cannot be revoked, and a key for an unknown partner cannot be created', async () => {

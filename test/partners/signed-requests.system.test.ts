@@ -1,5 +1,5 @@
 /** Signed requests over real HTTP (ING-10). The requests are signed by an independent library. */
-import { createSecretKey, randomBytes, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -64,12 +64,13 @@ describe('signed requests', () => {
   let partner: Signatory;
   let other: Signatory;
   let optional: Signatory;
-  const secretKeys = [{ name: 'a', key: createSecretKey(randomBytes(32)) }];
 
   before(async () => {
     database = await openTestStore();
-    plane = await startControlPlane({ engine: makeEngine(database.store).engine, secretKeys });
-    api = await startPartnerApi(database.store, { signing: { secretKeys, windowMs: WINDOW_MS } });
+    plane = await startControlPlane({ engine: makeEngine(database.store).engine });
+    api = await startPartnerApi(database.store, {
+      signing: { secretKeys: database.store.secretKeys, windowMs: WINDOW_MS },
+    });
     partner = await signatory('REQUIRED');
     other = await signatory('REQUIRED');
     optional = await signatory('OPTIONAL');

@@ -1,9 +1,8 @@
 /** Payees from a file of their own and from a file of stations, and the decision on a whole import. */
 import { expect } from 'chai';
 import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
-import { FileImportPiece } from '../../src/store/entities/import.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
-import { AS, insertInto, pick, sql, tableName } from '../../src/store/statement.ts';
+import { insertInto, pick, sql } from '../../src/store/statement.ts';
 import { ImportRows } from '../support/database/tables.ts';
 import { makeMapping, makePartner, makePropStation } from '../support/rows/factory.ts';
 import { cardNo, givePayees, TEST_KEYS } from '../support/rows/payees.ts';
@@ -157,38 +156,12 @@ describe('payees: imports', () => {
     });
   });
 
-  it('PYE-4 without a key, a file with accounts is refused with advice, and no piece of it is stored', async () => {
-    world.store.secretKeys = [];
-    const countPieces = () =>
-      world.store.one(sql`SELECT COUNT(*) ${AS.text('pieces')} FROM ${tableName(FileImportPiece)}`);
-    const before = [await countPieces(), await world.get('/imports')];
-    const many = Array.from({ length: 2_000 }, (_, at) => `K-${at},王强,临邑,,王强,${cardNo(at)},农业银行`);
-    const late = [...many.map((_, at) => `K-${at},王强,临邑,,,,`).slice(1), many[0]!];
-    for (const [kind, file] of [
-      ['payees', [HEADINGS, line('1')]],
-      ['stations', [STATION_HEADINGS, many[0]!]],
-      ['stations', [STATION_HEADINGS, ...many]],
-    ] as const) {
-      const { status, body } = await world.upload('admin-token', kind, file);
-      expect([status, body.code]).to.deep.equal([409, 'SECRET_KEY_NOT_CONFIGURED']);
-      expect(body.detail).to.contain('ROOFTALLY_SECRET_KEYS');
-    }
-    expect([await countPieces(), await world.get('/imports')]).to.deep.equal(before);
-    // Only the check finds a first account that stands far down.
-    const checked = await world.imports.settle(
-      await world.upload('operator', 'stations', [STATION_HEADINGS, ...late]),
-    );
-    expect([checked.refusal?.code, await countPieces()]).to.deep.equal([
-      'SECRET_KEY_NOT_CONFIGURED',
-      before[0],
-    ]);
-    // The template has the columns, and may be used without accounts.
+  it('PYE-4 the template of stations has the columns of accounts, and may be used without accounts', async () => {
     const { rows } = await world.importFile('operator', 'stations', [STATION_HEADINGS, 'K-1,王强,临邑,,,,']);
     expect(rows.CREATED).to.equal(1);
   });
 
-  it('PYE-4 a file of stations with only a card number imports its stations, also without a key, and warns', async () => {
-    world.store.secretKeys = [];
+  it('PYE-4 a file of stations with only a card number imports its stations, and warns', async () => {
     const file = [
       '电站编号,户主姓名,项目公司,合作方,银行卡号',
       `C-1,王强,临邑,,${cardNo(1)}`,

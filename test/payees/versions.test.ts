@@ -206,13 +206,11 @@ describe('payees: versions', () => {
     expect(await act('wang', id, 'approve')).to.deep.include({ householdName: '杨桂英', warnings: [] });
   });
 
-  it('PYE-3 PYE-4 a wrong account, an unknown station and a missing key store nothing', async () => {
+  it('PYE-3 PYE-4 a wrong account and an unknown station store nothing', async () => {
     const stationId = await newStation();
     expect((await enter(stationId, { bankCode: '105100000018' })).status).to.equal(422);
     expect((await enter(stationId, { accountNo: Number(cardNo(1)) })).status).to.equal(400);
     expect((await enter('999999999')).status).to.equal(404);
-    world.store.secretKeys = [];
-    expect((await enter(stationId)).body.detail).to.contain('ROOFTALLY_SECRET_KEYS');
     expect(await statusesOf(stationId)).to.deep.equal([]);
   });
 

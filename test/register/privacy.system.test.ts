@@ -1,4 +1,5 @@
 /** The register's private values: masks, audit, erasure and keys. */
+
 import { createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { giveUpKeys } from '../../src/actions/secrets/give-up-keys.ts';
@@ -8,6 +9,7 @@ import { listRequests } from '../../src/store/imports/import-secrets.ts';
 import { listRegisters, listStationsWithNumber } from '../../src/store/register/registers.ts';
 import { insertInto } from '../../src/store/statement.ts';
 import { findInDatabase } from '../secrets/find-numbers.ts';
+import { storeAddressesAndNotesInClear, storeImportInClear } from '../secrets/without-key.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
 import {
   ADDRESS,
@@ -116,18 +118,20 @@ describe('register: private values', () => {
     expect(await other.reveal()).to.deep.equal(before);
   });
 
-  it('REG-9 without a key the numbers are skipped with a warning, and a later key encrypts the address', async () => {
-    world.store.secretKeys = [];
+  it('REG-9 SEC-12 an address that was stored without a key opens, and the command encrypts it, also in a waiting preview', async () => {
     const house = await world.makeHouse();
-    expect(house.imported.warnings.join()).to.contain('there is no key');
-    expect(await house.people()).to.deep.equal(['孙庆梅']);
-    expect((await world.post('li', `${house.path}/register`, { phone: PHONE })).body.code).to.equal(
-      'NO_SECRET_KEY',
-    );
-    world.store.secretKeys = [NEW_KEY];
+    const moved = '杨柳巷三号院';
+    const preview = await house.check({ 地址: moved });
+    await storeAddressesAndNotesInClear(world.store);
+    await storeImportInClear(world.store, preview.id);
+    expect(await findInDatabase(world.store, [moved])).to.include('mapping_import_row.requested');
+    expect(await findInDatabase(world.store, [ADDRESS])).not.to.deep.equal([]);
+    expect(await house.reveal()).to.include({ address: ADDRESS, note: NOTE });
     await rotate();
-    expect(await findInDatabase(world.store, [PHONE, ID, ADDRESS, NOTE])).to.deep.equal([]);
+    expect(await findInDatabase(world.store, [ADDRESS, NOTE, moved])).to.deep.equal([]);
     expect((await house.reveal()).address).to.equal(ADDRESS);
+    await world.imports.start(preview.id);
+    expect((await house.reveal()).address).to.equal(moved);
   });
 
   it('REG-9 RUN-56 nothing private is stored while release 0.5.0 may run', async () => {

@@ -13,6 +13,7 @@ import { alias, sql } from '../../src/store/statement.ts';
 import { compareReleases, RELEASE } from '../../src/telemetry/release.ts';
 import { fileIn, runExpecting } from '../backups/commands.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { until } from '../support/system/rooftally.ts';
 import {
@@ -61,6 +62,7 @@ describe('releases: a later one on the same database', function () {
     const environment = {
       DATABASE_URL: database.databaseUrl,
       REDIS_URL: getStack().redisUrl,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_BACKUP_DIR: copy,

@@ -1,4 +1,5 @@
 /** `rooftally status` follows an upgrade beside a real process of release 0.6.0, taken from the git history. */
+
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
@@ -15,6 +16,7 @@ import { ALL_MONTHS } from '../../src/store/tasks/guards.ts';
 import { RELEASE } from '../../src/telemetry/release.ts';
 import { runExpecting } from '../backups/commands.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, until } from '../support/system/rooftally.ts';
@@ -48,6 +50,7 @@ describe('releases: the status of an upgrade from 0.6.0', function () {
       ...BARE_ENVIRONMENT,
       DATABASE_URL: database.databaseUrl,
       REDIS_URL: getStack().redisUrl,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: redisPrefix,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,

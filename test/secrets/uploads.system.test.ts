@@ -1,4 +1,5 @@
 /** Uploaded files: their downloads by role, their storage, their removal, and the move to a new key. */
+
 import { createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { openTarget, sealTarget } from '../../src/actions/events/callback-target.ts';
@@ -23,6 +24,7 @@ import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 import { changeRow, insertRow, makePartner } from '../support/rows/factory.ts';
 import { cardNo } from '../support/rows/payees.ts';
 import { findInDatabase, findNumbers, firstTexts } from './find-numbers.ts';
+import { storeImportInClear } from './without-key.ts';
 
 const keyNamed = (name: string): SecretKey => ({ name, key: createSecretKey(randomBytes(32)) });
 const [OLD, NEW] = [keyNamed('old'), keyNamed('new')];
@@ -80,10 +82,8 @@ describe('secrets: uploaded files', () => {
 
   /** An earlier release has stored file, samples and rows in the clear. */
   async function importAsBefore(): Promise<string> {
-    const keys = store.secretKeys;
-    store.secretKeys = [];
     const { id, columns } = await imports.run('kind=stations', STATIONS);
-    store.secretKeys = keys;
+    await storeImportInClear(store, id);
     const samples = ['A-1', ID, ADDRESS, '去年'];
     const layout = {
       format: 'csv',
@@ -192,8 +192,7 @@ describe('secrets: uploaded files', () => {
     expect((await assign('站号')).status).to.equal(202);
   });
 
-  it('SEC-2 SEC-6 an earlier release’s import is masked in answers, without a key too, until the command rewrites it', async () => {
-    store.secretKeys = [];
+  it('SEC-2 SEC-6 an earlier release’s import is masked in answers, and opens until the command encrypts it', async () => {
     const id = await importAsBefore();
     await expectNothingFor('viewer', id);
     const failure = { bill_year_month: '2026-09', partner_bill_id: 1, order_bill_id: 1, payment_order_id: 1 };
@@ -203,8 +202,8 @@ describe('secrets: uploaded files', () => {
       failed_time: '2026-10-01',
       reason: `${ID} 不符`,
     });
-    await rotateKey(store, () => {});
-    expect(await findInDatabase(store, [ID])).to.deep.equal(['import_file_piece.content']);
+    expect(await findInDatabase(store, [ID])).to.include('import_file_piece.content');
+    expect((await get('clerk', `/imports/${id}/file`)).text).to.equal(STATIONS);
     store.secretKeys = [NEW];
     expect(await rotateKey(store, () => {})).to.deep.equal({ isSettled: true, failures: [], freed: 0 });
     expect(await findInDatabase(store, PRIVATE)).to.deep.equal([]);
@@ -270,15 +269,16 @@ describe('secrets: uploaded files', () => {
       signing_secret: signingSecret,
     });
     const target = { url: 'http://127.0.0.1/hook', secret: 'whsec_a' };
-    for (const [feedId, keys] of [
-      ['1', [OLD]],
-      ['2', []],
+    // A release without a key has stored the second one.
+    for (const [feedId, stored] of [
+      ['1', sealTarget([OLD], '1', target)],
+      ['2', JSON.stringify(target)],
     ] as const)
       await insertRow(store, Callbacks, {
         feed_id: feedId,
         origin: 'a',
         created_by: 'a',
-        target: sealTarget(keys, feedId, target),
+        target: stored,
       });
 
     store.secretKeys = [NEW, OLD];

@@ -5,6 +5,7 @@ import { expect } from 'chai';
 import { readConfig, readDatabaseConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import { openTestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
 import { push, untilDone } from '../support/system/rooftally.ts';
@@ -56,6 +57,7 @@ describe('settings of earlier releases', () => {
     const config = read({
       DATABASE_URL: `${testStore.databaseUrl}?charset=utf8mb4`,
       REDIS_URL: getStack().redisUrl,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_DRAIN_MS: '0',

@@ -1,4 +1,5 @@
 /** `rooftally start` for colleagues on other machines. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
@@ -6,6 +7,7 @@ import { statusCommand } from '../../src/cli/commands/status.ts';
 import { findConnectionWarning } from '../../src/cli/output/connection-warning.ts';
 import { HOST_NAME, httpsClient } from '../support/api/over-https.ts';
 import { openTestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { type Authority, makeAuthority } from '../support/servers/certificates.ts';
 import { runCommand } from '../support/system/commands.ts';
@@ -40,6 +42,7 @@ describe('rooftally start with a certificate', function () {
           ...files,
           DATABASE_URL: testStore.databaseUrl,
           REDIS_URL: getStack().redisUrl,
+          ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
           ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
           ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
         },

@@ -9,6 +9,7 @@ import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { PartnerAccounts, PushedRows } from '../support/database/tables.ts';
 import { listTasks } from '../support/engine/tasks.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
@@ -62,6 +63,7 @@ describe('no secrets in the log and in stored errors', function () {
     return {
       DATABASE_URL: url.href,
       REDIS_URL: stack.redisUrl,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_DRAIN_MS: '0',

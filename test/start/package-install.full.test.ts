@@ -25,6 +25,7 @@ import { PROJECT_FOLDER, STACK_FOLDER } from '../../src/cli/folders.ts';
 import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { getBlock } from '../support/checks/pages.ts';
 import { openTestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
 import { getStack } from '../support/run/servers.ts';
 import { runShell } from '../support/servers/shell.ts';
@@ -147,6 +148,7 @@ for (const [way, makeSource] of FULL_RUN ? Object.entries(WAYS) : [])
       const settings = {
         DATABASE_URL: testStore.databaseUrl,
         REDIS_URL: getStack().redisUrl,
+        ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
         ROOFTALLY_REDIS_PREFIX: `test-package-${Date.now()}`,
         ROOFTALLY_DRAIN_MS: '0',
       };

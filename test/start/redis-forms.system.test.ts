@@ -10,6 +10,7 @@ import { startRooftally } from '../../src/main.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { startTcpProxy } from '../support/faults/tcp-proxy.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
 import { makeAuthority } from '../support/servers/certificates.ts';
@@ -44,6 +45,7 @@ describe('types of Redis servers', function () {
       config: readConfig({
         DATABASE_URL: testStore.databaseUrl,
         REDIS_URL: redisUrl,
+        ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
         ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
         ROOFTALLY_PORT: '0',
         ROOFTALLY_DRAIN_MS: '0',

@@ -8,6 +8,7 @@ import { nearestName } from '../../config/nearest-name.ts';
 import { routeOf } from '../../queues/route.ts';
 import { startRooftally } from '../../src/main.ts';
 import { openTestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
 import { push, untilDone } from '../support/system/rooftally.ts';
@@ -326,6 +327,7 @@ describe('settings', () => {
       const config = readConfig({
         DATABASE_URL: testStore.databaseUrl,
         REDIS_URL: getStack().redisUrl,
+        ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
         ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
         ROOFTALLY_PORT: '0',
         ROOFTALLY_DRAIN_MS: '0',

@@ -13,6 +13,7 @@ import { verifyCommand } from '../../src/cli/commands/verify.ts';
 import { isAlive } from '../../src/stack/process-table.ts';
 import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { openTestStore } from '../support/database/database.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { runCommand } from '../support/system/commands.ts';
 import { ADMIN_TOKEN, askControlOrThrow } from '../support/system/rooftally.ts';
@@ -111,6 +112,7 @@ describe('rooftally start', function () {
         environment: {
           DATABASE_URL: testStore.databaseUrl,
           REDIS_URL: getStack().redisUrl,
+          ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
           ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
           ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
         },

@@ -16,6 +16,7 @@ import { findFreePort } from '../../src/stack/ports.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { row, sql } from '../../src/store/statement.ts';
 import { eventually } from '../support/engine/engine.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { type Authority, makeAuthority } from '../support/servers/certificates.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
@@ -76,6 +77,7 @@ describe('TLS to MySQL and Redis', function () {
     DATABASE_URL: stack.databaseUrl,
     ROOFTALLY_DATABASE_CA_FILE: authority.caFile,
     REDIS_URL: redisUrl,
+    ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
     ROOFTALLY_REDIS_CA_FILE: authority.caFile,
     ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
     ROOFTALLY_PORT: '0',

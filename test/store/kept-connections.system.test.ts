@@ -1,4 +1,5 @@
 /** A running process keeps some connections (ENG-25). The test has its own server, because it changes the settings. */
+
 import { once } from 'node:events';
 import { expect } from 'chai';
 import type { Pool } from 'mysql2';
@@ -13,6 +14,7 @@ import { Leaders } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { openProcessPool } from '../support/engine/presence.ts';
 import { whileSet } from '../support/faults/server-faults.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
@@ -120,7 +122,11 @@ describe('store: the connections of a running process', () => {
   ] as const)
     it(`ENG-24 with ${JSON.stringify(environment)}, the lock takes ${used} of the pool’s connections`, async () => {
       const lines: { msg: string; reason?: string }[] = [];
-      const addresses = { DATABASE_URL: database.databaseUrl, REDIS_URL: stack.redisUrl };
+      const addresses = {
+        DATABASE_URL: database.databaseUrl,
+        REDIS_URL: stack.redisUrl,
+        ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+      };
       const running = await startRooftally({
         config: readConfig({
           ...addresses,

@@ -22,6 +22,7 @@ import { collectBrowserErrors, settle, signIn } from '../support/browser/console
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Audits, Users } from '../support/database/tables.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { makeSigningKey, startLoginProvider } from '../support/servers/login-provider.ts';
 import { startReceiver } from '../support/servers/receivers.ts';
@@ -59,7 +60,11 @@ describe('the company login', function () {
     );
     request.pipe(sent).on('error', () => response.destroy());
   });
-  const servers = () => ({ DATABASE_URL: database.databaseUrl, REDIS_URL: getStack().redisUrl });
+  const servers = () => ({
+    DATABASE_URL: database.databaseUrl,
+    REDIS_URL: getStack().redisUrl,
+    ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+  });
   const start = (settings: object = {}) =>
     startRooftally({
       config: readConfig({

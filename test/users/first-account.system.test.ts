@@ -9,6 +9,7 @@ import { listAudit } from '../support/api/control-plane.ts';
 import { addUser, PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { ConsoleSessions, Users } from '../support/database/tables.ts';
+import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { until } from '../support/system/rooftally.ts';
 import { serve } from '../support/system/served.ts';
@@ -22,6 +23,7 @@ describe('the first account', () => {
   const environment = () => ({
     DATABASE_URL: testStore.databaseUrl,
     REDIS_URL: getStack().redisUrl,
+    ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
     ROOFTALLY_REDIS_PREFIX: prefix,
     ROOFTALLY_PORT: '0',
     ROOFTALLY_DRAIN_MS: '0',

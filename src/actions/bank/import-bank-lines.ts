@@ -65,7 +65,6 @@ export const bankLinesKind: StepwiseKind<BankColumn, LineRequest> = {
   columns: BANK_LINE_COLUMNS,
   signs: [['balance', 'debit', 'credit']],
   mayBeEmpty: true,
-  needsKey: () => true,
   warningsOf,
   hints: {
     amount: {

@@ -1,6 +1,6 @@
 /**
- * Stores the address of a callback together with its signing secret. Both are credentials, so they are encrypted if the
- * installation has secret keys (EVT-7).
+ * Stores the address of a callback together with its signing secret. Both are credentials, so they are encrypted
+ * (EVT-7). Releases up to 0.7.0 stored plain JSON if they had no key.
  */
 import { openSecret, type SecretKey, sealSecret } from '../../store/secret-box.ts';
 
@@ -12,9 +12,8 @@ export interface Target {
 
 export const contextOfTarget = (feedId: string) => `callback of feed ${feedId}`;
 
-export function sealTarget([key]: readonly SecretKey[], feedId: string, target: Target): string {
-  const text = JSON.stringify(target);
-  return key === undefined ? text : sealSecret([key], Buffer.from(text), contextOfTarget(feedId));
+export function sealTarget(keys: readonly SecretKey[], feedId: string, target: Target): string {
+  return sealSecret(keys, Buffer.from(JSON.stringify(target)), contextOfTarget(feedId));
 }
 
 /** @throws Failure `SECRET_KEY_MISSING` */

@@ -28,7 +28,6 @@ import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { Author } from '../payees/account-audit.ts';
 import { holdPayees, rejectVersions } from '../payees/decide-accounts.ts';
-import { requireKeys } from '../payees/enter-accounts.ts';
 import { setPaymentStop } from '../payments/stops/stop-payments.ts';
 import { lockStations } from '../stations/change-history.ts';
 import { carryOut, getOwnerConcerned, getOwners, type ReportedEvent, tryOut } from './carry-out.ts';
@@ -74,7 +73,7 @@ export async function fileReport(
     ownerId: owner.id!,
     ownerName: owner.value,
     card: card && shownCardOf(card),
-    sealedNumber: card && sealNumber(requireKeys(tx), card.accountNo).sealedNumber,
+    sealedNumber: card && sealNumber(tx.secretKeys, card.accountNo).sealedNumber,
     stopTime,
     reason: filer.reason,
     // A hold alone leaves nothing to approve.

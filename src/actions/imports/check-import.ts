@@ -30,14 +30,12 @@ import { setAsideOpenQuestions } from '../../store/imports/open-questions.ts';
 import { findLastLineNo, reopenReplaced } from '../../store/imports/waiting-differences.ts';
 import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { NO_SECRET_KEY } from '../payees/refusals.ts';
 import { withdrawQuestions } from './decline-import.ts';
 import { findDoubts } from './doubted-table.ts';
 import type { Findings, PlacedDoubt } from './import-kind.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import { findMixUp, warnOfOtherSide } from './mix-ups.ts';
-import { removeImportFile } from './remove-file.ts';
 import { recallBankLayout } from './review/bank-layouts.ts';
 import { recallTableAnswers } from './review/remembered-answers.ts';
 import { RoofQuestions } from './review/roof-questions.ts';
@@ -95,9 +93,6 @@ export async function checkImport(
       if (!isFinalRefusal(refused)) throw error;
       await removeRows();
       await end([], { code: refused.code, message: refused.detail });
-      // The upload could not tell from the first rows that the file has account numbers (PYE-4).
-      if (refused.code === NO_SECRET_KEY)
-        await removeImportFile(run.store, stored.id, { actor: 'system', reason: null });
       return refused;
     }
     await end(await countImportRows(run.store, stored.id), null);

@@ -213,8 +213,6 @@ interface KindBase<Name extends string, Request> {
   readonly mayBeEmpty?: true;
   /** By default, a row with an unanswered question is refused. `keep`: `check` gets it as a `DoubtedRow`. */
   readonly unanswered?: 'keep' | 'refuse-file';
-  /** Whether a file with these optional columns is refused, and not stored, unless there is a key to encrypt it. */
-  needsKey?(columns: readonly FileColumn[]): boolean;
   /** A sentence for people about each column that needs one. */
   readonly hints?: Readonly<Partial<Record<Name, Text>>>;
   /** Further hints for a partner with proposals. */

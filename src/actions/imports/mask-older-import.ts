@@ -6,7 +6,7 @@ import { listRowTexts, recordMasked, replaceRowTexts } from '../../store/imports
 import { lockImport } from '../../store/imports/imports.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { maskOf, maskText, sealSamples } from './samples.ts';
+import { maskOf, maskText, sealSamples, withoutPrivateSamples } from './samples.ts';
 
 const ROWS_PER_STEP = 200;
 
@@ -42,7 +42,11 @@ async function maskNextRows(tx: Transaction, importId: string, afterRowNo: numbe
   }
   const { layout, refusal, fileName } = stored;
   await recordMasked(tx, importId, {
-    layout: layout && sealSamples(stored.fileRemovedBy === null ? tx.secretKeys : [], stored, layout),
+    layout:
+      layout &&
+      (stored.fileRemovedBy === null
+        ? sealSamples(tx.secretKeys, stored, layout)
+        : withoutPrivateSamples(stored.kind, { ...layout, notes: layout.notes.map(maskText) })),
     refusal: refusal && { ...refusal, message: maskText(refusal.message) },
     ignoredHeadings: stored.ignoredHeadings.map(maskLongNumbers),
     fileName: fileName && maskCardNumbers(fileName),

@@ -14,7 +14,6 @@ import { noSuchPartner } from '../ledger/refusals.ts';
 import { noSuchOrder } from '../payments/refusals.ts';
 import type { Importer, ImportKind, ImportSubject } from './import-kind.ts';
 import { orderNotWanted, orderOfOtherPartner, partnerMissing } from './refusals.ts';
-import { refuseWithoutKey } from './refuse-without-key.ts';
 
 const PIECE_BYTES = 512 * 1024;
 const FILE_NAME_LENGTH_MAX = 255;
@@ -43,8 +42,7 @@ export async function receiveImport(store: Store, upload: Upload): Promise<strin
     isAdminToken: upload.importer.isAdminToken ? 1 : 0,
   });
   try {
-    const content = refuseWithoutKey(store, upload.kind, subject.partnerOrgId ?? NO_PARTNER, upload.content);
-    await recordFile(store, importId, await keepFile(store, importId, content));
+    await recordFile(store, importId, await keepFile(store, importId, upload.content));
     return importId;
   } catch (error) {
     // If this fails too, the import stays unseen and is removed with the old ones.

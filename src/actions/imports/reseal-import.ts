@@ -4,6 +4,7 @@ import { listRequests, replaceLayout, replaceRequests } from '../../store/import
 import { lockImport, type StoredImport } from '../../store/imports/imports.ts';
 import { NUMBER_CONTEXT, resealNumber } from '../../store/payees/account-numbers.ts';
 import {
+  firstKeyOf,
   type IsLost,
   isSealedWith,
   markIfLost,
@@ -12,6 +13,7 @@ import {
 } from '../../store/secret-box.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { type SealedCells, sealClearCells } from '../register/sealed-cells.ts';
 import { maskOlderImport } from './mask-older-import.ts';
 import { contextOf, maskOf, sealSamples } from './samples.ts';
 
@@ -23,10 +25,14 @@ export async function resealImport(store: Store, importId: string): Promise<bool
   if (stored === null) return false;
   let hasChanged = stored.isMasked === 0;
   if (hasChanged) await maskOlderImport(store, importId);
-  const [key] = store.secretKeys;
-  if (key === undefined) return hasChanged;
-  const reseal = (text: string) => resealNumber(store.secretKeys, text)?.sealedNumber ?? text;
-  if (await unlessGivenUp(() => rewriteNumbers(store, stored, reseal))) hasChanged = true;
+  const key = firstKeyOf(store.secretKeys);
+  const reseal: Replacer = (name, value) => {
+    if (name === 'privateCells')
+      return sealClearCells(store.secretKeys, value as SealedCells['privateCells']);
+    if (name !== 'sealedNumber') return value;
+    return resealNumber(store.secretKeys, value as string)?.sealedNumber ?? value;
+  };
+  if (await unlessGivenUp(() => rewriteRequests(store, stored, reseal))) hasChanged = true;
   for (const pieceNo of await listPiecesNotUnder(store, importId, key.name))
     if ((await unlessGivenUp(() => resealPiece(store, importId, pieceNo))) !== null) hasChanged = true;
   const samples = () => store.transaction('encrypt import samples', (tx) => resealSamples(tx, importId, key));

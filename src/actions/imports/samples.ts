@@ -16,7 +16,7 @@ export function maskOf({ kind, layout }: Omit<Sampled, 'id'>): FileMask {
 }
 
 /**
- * The layout as it is stored. With a key, the samples that only a clerk may see are encrypted with the first one.
+ * The layout as it is stored. The samples that only a clerk may see are encrypted with the first key.
  * @param layout as it was read, or as it is stored now
  * @throws Failure `SECRET_KEY_MISSING`
  */
@@ -28,9 +28,8 @@ export function sealSamples(
   const opened = openSamples(keys, id, layout);
   const mask = maskOf({ kind, layout: opened });
   const columns = mask.maskSamples('clerk');
-  const [key] = keys;
   const notes = layout.notes.map(maskText);
-  if (key === undefined || !mask.hasPrivateColumns) return { ...layout, notes, columns };
+  if (!mask.hasPrivateColumns) return { ...layout, notes, columns };
   // The values of the questions' items follow the last column.
   const values = (opened.questions ?? []).flatMap(({ items = [] }) =>
     items.flatMap(({ value }) => value ?? []),
@@ -41,7 +40,7 @@ export function sealSamples(
   const samples = Buffer.from(
     JSON.stringify([...columns.map((column) => column.samples), values, ofColumns]),
   );
-  const sealedSamples = sealSecret([key], samples, contextOf(id));
+  const sealedSamples = sealSecret(keys, samples, contextOf(id));
   return { ...withItemValues(layout), notes, columns: mask.maskSamples('anybody'), sealedSamples };
 }
 

@@ -47,7 +47,7 @@ import { listOwnerChanges } from '../../store/stations/periods.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { type Author, recordVersions } from './account-audit.ts';
-import { monthNeeded, noSecretKey } from './refusals.ts';
+import { monthNeeded } from './refusals.ts';
 
 export interface AccountEntry extends AccountDetails {
   /** A platform station or a project company that exists. */
@@ -65,14 +65,6 @@ export type Judged = Refused | Exclude<EntryVerdict<StoredVersion>, { readonly o
 export type Entered = { readonly outcome: 'CREATED' | 'CHANGED' | 'UNCHANGED'; readonly id: string };
 
 type WithKeys = Db & { readonly secretKeys: readonly SecretKey[] };
-
-/** @throws RefusedError */
-export function requireKeys({
-  secretKeys: [first, ...others],
-}: WithKeys): readonly [SecretKey, ...SecretKey[]] {
-  if (first === undefined) throw noSecretKey();
-  return [first, ...others];
-}
 
 /** Checks and enters what a person has written. @throws RefusedError */
 export async function enterAccount(
@@ -92,14 +84,14 @@ export async function enterAccount(
   });
 }
 
-/** Says what would become of each entry, and writes nothing. @throws RefusedError without a key */
+/** Says what would become of each entry, and writes nothing. */
 export async function judgeEntries(
   db: WithKeys,
   kind: AccountKind,
   entries: readonly AccountEntry[],
 ): Promise<Judged[]> {
   if (entries.length === 0) return [];
-  const keys = requireKeys(db);
+  const keys = db.secretKeys;
   const subjectIds = entries.map(({ subjectId }) => subjectId);
   const live = Map.groupBy(await listLiveVersions(db, kind, subjectIds), ({ subjectId }) => subjectId);
   const changesOf = await listOwnerChanges(db, kind === 'PAYEE' ? subjectIds : []);
@@ -170,7 +162,7 @@ async function addVersions(
   adding: readonly Adding[],
   enterer: Enterer,
 ): Promise<StoredVersion[]> {
-  const keys = requireKeys(tx);
+  const keys = tx.secretKeys;
   // An owner has at most one waiting version, so that a rejection leads back to the approved one.
   const outdated = adding.flatMap(({ before }) => before.filter(({ status }) => status === 'WAITING'));
   await decideIfWaiting(

@@ -1,4 +1,5 @@
 /** A payee in the row of a file: its columns, its check, and how it is written. Two kinds of import share this (PYE-4). */
+
 import type { RowRefusal, ShownChanges } from '../../domain/imports/import.ts';
 import { maskedAccount } from '../../domain/masked.ts';
 import {
@@ -13,10 +14,11 @@ import type { TableColumns, TableRow } from '../../files/table.ts';
 import { findImport } from '../../store/imports/imports.ts';
 import { fingerprintOf, openNumber, sealNumber } from '../../store/payees/account-numbers.ts';
 import type { StoredVersion } from '../../store/payees/versions.ts';
+import { firstKeyOf } from '../../store/secret-box.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ImportContext, RowEnd } from '../imports/import-kind.ts';
-import { enterAccounts, type Judged, requireKeys } from './enter-accounts.ts';
+import { enterAccounts, type Judged } from './enter-accounts.ts';
 
 /** The headings are those of the exported list. None of them means anything else in a file of stations. */
 export const PAYEE_COLUMNS = {
@@ -96,7 +98,7 @@ export function readPayee({ cells, faults }: Pick<TableRow<string>, 'cells' | 'f
 }
 
 export function requestOfPayee(store: Store, { accountNo, ...payee }: RowPayee): PayeeRequest {
-  return { ...payee, sealedNumber: sealNumber(requireKeys(store), accountNo).sealedNumber };
+  return { ...payee, sealedNumber: sealNumber(store.secretKeys, accountNo).sealedNumber };
 }
 
 /** The number is shown also if its last digits stay the same, because the others may differ. */
@@ -123,7 +125,7 @@ export class PayeesInFile {
   claim(rowNo: number, owner: string, payee: RowPayee): 'FIRST' | 'SAME' | RowRefusal {
     const { holder, accountNo, bankName, bankCode, province, city, customerNo } = payee;
     const all = JSON.stringify([holder, accountNo, bankName, bankCode, province, city, customerNo]);
-    const mark = fingerprintOf(requireKeys(this.#store)[0], all);
+    const mark = fingerprintOf(firstKeyOf(this.#store.secretKeys), all);
     const first = this.#first.get(owner);
     if (first === undefined) this.#first.set(owner, { rowNo, mark });
     if (first === undefined) return 'FIRST';

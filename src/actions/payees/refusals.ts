@@ -12,15 +12,6 @@ export function noSuchAccount(): RefusedError {
   });
 }
 
-export const NO_SECRET_KEY = 'SECRET_KEY_NOT_CONFIGURED';
-
-export function noSecretKey(): RefusedError {
-  return new RefusedError('conflict', NO_SECRET_KEY, {
-    en: 'Account numbers are stored only encrypted, and no secret key is configured. Ask an admin to set ROOFTALLY_SECRET_KEYS and restart, and then try again. Until then, import stations without a column of account numbers.',
-    zh: '账号必须加密保存，但系统尚未配置主密钥。请管理员设置 ROOFTALLY_SECRET_KEYS 并重启后再试。在此之前，导入电站时请删除账号列。',
-  });
-}
-
 export function keyGivenUp(): RefusedError {
   return new RefusedError('conflict', 'ACCOUNT_UNREADABLE', {
     en:

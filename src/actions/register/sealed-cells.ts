@@ -7,6 +7,7 @@ import { isGivenUp, type SecretKey } from '../../store/secret-box.ts';
 
 /** Key rotation finds a field named `sealedNumber` anywhere in a request, and removing the file empties `privateCells`. */
 export interface SealedCells {
+  /** Releases up to 0.7.0 kept address and note in the clear if they had no key. */
   readonly privateCells: { readonly sealedNumber: string } | Pick<DetailChanges, 'address' | 'note'>;
 }
 
@@ -23,15 +24,18 @@ export interface RowDetails extends SealedCells {
   readonly faults: readonly Text[];
 }
 
-/** Without a key, phone and ID number are left out. */
 export function sealCells(
-  [key]: readonly SecretKey[],
+  keys: readonly SecretKey[],
   { phone, idNumber, address, note }: DetailChanges,
 ): SealedCells {
   if ((phone ?? idNumber ?? address ?? note) == null) return { privateCells: {} };
-  if (key === undefined) return { privateCells: { address, note } };
-  const { sealedNumber } = sealNumber([key], JSON.stringify({ phone, idNumber, address, note }));
+  const { sealedNumber } = sealNumber(keys, JSON.stringify({ phone, idNumber, address, note }));
   return { privateCells: { sealedNumber } };
+}
+
+/** Encrypts cells that are stored in the clear, and leaves encrypted ones as they are. */
+export function sealClearCells(keys: readonly SecretKey[], cells: SealedCells['privateCells']) {
+  return 'sealedNumber' in cells ? cells : sealCells(keys, cells).privateCells;
 }
 
 export function openCells(keys: readonly SecretKey[], { privateCells }: SealedCells): DetailChanges {

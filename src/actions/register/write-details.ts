@@ -21,10 +21,11 @@ import {
   type Person,
   type Register,
 } from '../../domain/register/versions.ts';
-import { RefusedError } from '../../errors/errors.ts';
+import type { RefusedError } from '../../errors/errors.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
+import type { Db } from '../../store/db.ts';
 import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
-import { type DbWithKeys, insertDetails, listRegisters, savePlaces } from '../../store/register/registers.ts';
+import { insertDetails, listRegisters, savePlaces } from '../../store/register/registers.ts';
 import type { Transaction } from '../../store/transaction.ts';
 
 export interface DetailAuthor {
@@ -120,17 +121,10 @@ export async function keepNumbersAfterRename(
   await writeDetails(tx, edits, 'RENAME', author);
 }
 
-const NO_KEY = {
-  en: 'Phone and ID numbers are stored only encrypted, and there is no key. Ask an admin to set ROOFTALLY_SECRET_KEYS.',
-  zh: '联系电话和身份证号必须加密保存，但系统未配置密钥。请联系管理员设置 ROOFTALLY_SECRET_KEYS。',
-};
-
 /** The fields that cannot be stored now, and why. The key rotation of release 0.5.0 would miss them (RUN-56). */
 export async function findUnavailableFields(
-  db: DbWithKeys,
+  db: Db,
 ): Promise<{ readonly fields: readonly RegisterField[]; readonly refusal: RefusedError } | null> {
   const refusal = await findOlderReleaseRefusal(db, '0.6.0');
-  if (refusal !== null) return { fields: PRIVATE_FIELDS, refusal };
-  if (db.secretKeys.length > 0) return null;
-  return { fields: OWNER_FIELDS, refusal: new RefusedError('conflict', 'NO_SECRET_KEY', NO_KEY) };
+  return refusal && { fields: PRIVATE_FIELDS, refusal };
 }

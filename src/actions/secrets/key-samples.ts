@@ -42,10 +42,19 @@ export function listMissingKeys(samples: readonly KeySample[], keys: readonly Se
   return [...new Set(samples.flatMap((sample) => (opensSample(keys, sample) ? [] : sample.name)))];
 }
 
-/** @throws Failure `SECRET_KEY_MISSING`, which names the key and both ways out */
+/** Nothing is stored in the clear, so whatever writes secrets calls this first (SEC-12). @throws Failure `NO_SECRET_KEY` */
+export function requireSecretKey(keys: readonly SecretKey[]): void {
+  if (keys.length > 0) return;
+  throw new Failure('NO_SECRET_KEY', {
+    en: 'No encryption key is set. Put the key of this installation into ROOFTALLY_SECRET_KEYS, for all its processes. If it has none yet, make one with "npx rooftally make-key" (in a container: "node src/cli/main.ts make-key"), and keep a copy apart from the backups.',
+    zh: '未设置加密密钥。请将本系统的密钥填入所有进程的 ROOFTALLY_SECRET_KEYS。如果还没有密钥，请用“npx rooftally make-key”（容器中用“node src/cli/main.ts make-key”）生成，并在备份之外另存一份。',
+  });
+}
+
+/** @throws Failure `SECRET_KEY_MISSING`, which names the key and both ways out; `NO_SECRET_KEY` */
 export async function requireKeysOfData(db: Db, keys: readonly SecretKey[]): Promise<void> {
   const missing = listMissingKeys(await listKeySamples(db), keys);
-  if (missing.length === 0) return;
+  if (missing.length === 0) return requireSecretKey(keys);
   const [names, command] = [missing.join(', '), `rooftally give-up-key ${missing.join(' ')}`];
   throw new Failure('SECRET_KEY_MISSING', {
     en: `Stored data needs the key "${names}", which is missing, or another key has its name. Add it to ROOFTALLY_SECRET_KEYS, or as a line of the file secret-key in the data folder, and keep the present keys. If it is lost for good, run "${command}": its accounts must then be entered again.`,

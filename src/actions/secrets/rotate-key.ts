@@ -1,8 +1,8 @@
 /**
- * Stores every secret under the first key, and masks what earlier releases have stored in the clear (SEC-6).
+ * Stores every secret under the first key, and encrypts or masks what earlier releases have stored in the clear (SEC-6).
  *
  * Each step is a short statement or transaction, so Rooftally keeps running. No position is stored: every value names
- * its key, so a run after an interruption changes only what is left. Without a key, it only masks.
+ * its key, so a run after an interruption changes only what is left.
  */
 
 import { maskBankText, maskCardNumbers } from '../../domain/masked.ts';
@@ -18,7 +18,14 @@ import {
 import { addWarning, listNewlyShared, renewFingerprints } from '../../store/payees/warnings.ts';
 import { resealUnlessErased } from '../../store/register/registers.ts';
 import { resealDetail, type SealedDetail } from '../../store/register/sealed-details.ts';
-import { isKeyFailure, isSealedWith, openSecret, sealSecret, unlessGivenUp } from '../../store/secret-box.ts';
+import {
+  firstKeyOf,
+  isKeyFailure,
+  isSealedWith,
+  openSecret,
+  sealSecret,
+  unlessGivenUp,
+} from '../../store/secret-box.ts';
 import {
   ACCOUNT_NUMBERS,
   AUDIT_REASONS,
@@ -88,18 +95,16 @@ const SECRET_WALKS: readonly Walk[] = [
     part: 'signingSecrets',
     columns: [SIGNING_SECRETS],
     step: rewriting((text, keyHash, { secretKeys }) => {
-      const [key] = secretKeys;
       const secret = openSecret(secretKeys, text, keyHash);
-      return isSealedWith(key!, text) ? text : sealSecret([key!], secret, keyHash);
+      return isSealedWith(firstKeyOf(secretKeys), text) ? text : sealSecret(secretKeys, secret, keyHash);
     }),
   },
   {
     part: 'callbacks',
     columns: [CALLBACK_TARGETS],
     step: rewriting((text, feedId, { secretKeys }) => {
-      const [key] = secretKeys;
       const target = openTarget(secretKeys, feedId, text);
-      return key === undefined || isSealedWith(key, text) ? text : sealTarget([key], feedId, target);
+      return isSealedWith(firstKeyOf(secretKeys), text) ? text : sealTarget(secretKeys, feedId, target);
     }),
   },
 ];
@@ -127,8 +132,8 @@ export async function rotateKey(
       return null;
     }
   };
-  const after = { keyName: store.secretKeys[0]?.name ?? null };
-  const operation = { actor: 'command-line', target: after.keyName ?? '', before: null, after, reason: null };
+  const after = { keyName: firstKeyOf(store.secretKeys).name };
+  const operation = { actor: 'command-line', target: after.keyName, before: null, after, reason: null };
   await recordOperation(store, { ...operation, action: 'SECRET_KEY_ROTATE' });
   let isSettled = false;
   for (let pass = 1; pass <= PASSES_MAX && !isSettled; pass++) {

@@ -234,8 +234,8 @@ function isHttpUrl(typed: string): boolean {
   );
 }
 
-function settingsOf({ secretKeys = [], callbackNetworks = [] }: Context): CallbackSettings {
-  return { secretKeys, networks: callbackNetworks };
+function settingsOf({ store, callbackNetworks = [] }: Context): CallbackSettings {
+  return { secretKeys: store.secretKeys, networks: callbackNetworks };
 }
 
 function callbackView({ feedId, pending, failed, createTime, ...row }: ShownCallback) {

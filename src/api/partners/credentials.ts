@@ -11,11 +11,10 @@ import { changeSigning, noSuchKey, revokeKey } from '../../actions/partners/chan
 import { SIGNINGS } from '../../domain/partners/partner.ts';
 import { sha256Hex } from '../../domain/sha256.ts';
 import { KEY_LABEL_LENGTH_MAX } from '../../domain/text-lengths.ts';
-import { RefusedError } from '../../errors/errors.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { listPartnerKeys, type PartnerKeyRow } from '../../store/partners/partner-keys.ts';
 import { findPartner } from '../../store/partners/partners.ts';
-import { type SecretKey, sealSecret } from '../../store/secret-box.ts';
+import { sealSecret } from '../../store/secret-box.ts';
 import { id, instant, listOf, namedSchema, text } from '../fields.ts';
 import { reasonBody } from '../reason-body.ts';
 import { readPathId } from '../refusals.ts';
@@ -77,11 +76,12 @@ const create = command('POST /partners/{partnerOrgId}/credentials', {
     signing: z.enum(SIGNINGS).default('NONE'),
   }),
   answer: newCredential,
-  async run({ store, secretKeys = [] }, { label, signing }, { path: { partnerOrgId }, operator }) {
+  async run({ store }, { label, signing }, { path: { partnerOrgId }, operator }) {
     const secret = signing === 'NONE' ? null : randomBytes(SIGNING_SECRET_BYTES);
     const key = `rt_${randomBytes(KEY_BYTES).toString('base64url')}`;
     const keyHash = sha256Hex(key);
-    const signingSecret = secret === null ? null : encrypt(secretKeys, secret, keyHash);
+    // The secret is bound to the key's hash, so it cannot be decrypted in another row.
+    const signingSecret = secret === null ? null : sealSecret(store.secretKeys, secret, keyHash);
     const id = await addPartnerKey(
       store,
       { partnerOrgId, keyHash, label, signing, signingSecret },
@@ -129,15 +129,4 @@ function credentialView(key: PartnerKeyRow) {
     createTime: isoInstant(key.createTime),
     revokedAt: instantOrNull(key.revokedAt),
   };
-}
-
-/** Encrypts the secret and binds it to the key's hash. Copied to another row, it cannot be decrypted. */
-function encrypt(secretKeys: readonly SecretKey[], secret: Uint8Array, keyHash: string): string {
-  const [first, ...others] = secretKeys;
-  if (first === undefined)
-    throw new RefusedError('conflict', 'SIGNING_NOT_CONFIGURED', {
-      en: 'Signing secrets cannot be stored: no secret key is configured. Set ROOFTALLY_SECRET_KEYS and restart.',
-      zh: '未配置用于保存签名密钥的主密钥。请设置 ROOFTALLY_SECRET_KEYS 后重启。',
-    });
-  return sealSecret([first, ...others], secret, keyHash);
 }

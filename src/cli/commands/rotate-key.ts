@@ -1,7 +1,8 @@
 /** `rooftally rotate-key`: stores all secrets under the first key, while Rooftally runs (SEC-6). */
 import { Command } from 'commander';
 import { readDatabaseConfig, readSecretKeys } from '../../../config/config.ts';
-import { givenSecretKeys, givenServers } from '../../../config/local-config.ts';
+import { givenSecretKeys, givenServers, listKeySources } from '../../../config/local-config.ts';
+import { requireSecretKey } from '../../actions/secrets/key-samples.ts';
 import {
   type PartProgress,
   type RotationPart,
@@ -85,7 +86,11 @@ export function chooseTarget(options: DataOptions): Target {
   const given = givenSecretKeys();
   const variable = 'ROOFTALLY_SECRET_KEYS';
   if (options.data === undefined && givenServers().databaseUrl !== undefined)
-    return { database: readDatabaseConfig(), keys: readSecretKeys(given), source: variable };
+    return {
+      database: readDatabaseConfig(),
+      keys: readSecretKeys(given),
+      source: listKeySources().join(', '),
+    };
   const folder = dataFolderOf(options);
   const running = findStartState(folder);
   if (running === null)
@@ -100,7 +105,7 @@ export function chooseTarget(options: DataOptions): Target {
       en: `Nothing was changed: the running Rooftally encrypts with another key than this command would. Restart it with the new key, and give this command the same ${variable}.`,
       zh: `未做任何更改：正在运行的 Rooftally 与本命令使用的加密密钥不同。请用新密钥重启 Rooftally，并为本命令设置相同的 ${variable}。`,
     });
-  const sources = [...(given === undefined ? [] : [variable]), ...(isOwn ? [secretKeyFile(folder)] : [])];
+  const sources = [...listKeySources(), ...(isOwn ? [secretKeyFile(folder)] : [])];
   return { database: running, keys, source: sources.join(', ') };
 }
 
@@ -111,6 +116,7 @@ export function keysOfFolder(folder: string): SecretKey[] {
 }
 
 async function rotate({ database, keys, source }: Target): Promise<void> {
+  requireSecretKey(keys);
   // A value is taken to be under the first key if it has its name.
   if (keys.slice(1).some(({ name }) => name === keys[0]!.name))
     throw new Failure('OTHER_KEY', {
@@ -167,11 +173,6 @@ function conclusion(
     return {
       en: 'Data is still being written with another key. Restart every process with the new key first, and run the command again. Remove no key yet.',
       zh: '仍有数据在用其他密钥写入。请将新密钥放在最前面并重启所有进程，然后再次运行本命令。请暂勿删除任何密钥。',
-    };
-  if (first === undefined)
-    return {
-      en: 'Older imports are masked. Nothing was encrypted, because ROOFTALLY_SECRET_KEYS is not set.',
-      zh: '以前的导入已脱敏。由于未设置 ROOFTALLY_SECRET_KEYS，没有加密任何数据。',
     };
   const done = {
     en: `All secrets are encrypted with the key "${first}".`,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { type Config, readBackupConfig } from '../../../config/config.ts';
 import { givenSecretKeys, givenServers, readLocalConfig } from '../../../config/local-config.ts';
+import { requireSecretKey } from '../../actions/secrets/key-samples.ts';
 import { Failure } from '../../errors/errors.ts';
 import { type Running, startRooftally } from '../../main.ts';
 import type { StartOptions } from '../../process/options.ts';
@@ -95,7 +96,8 @@ async function start(folder: string, upgradeMysql: boolean): Promise<void> {
 
 async function bringUp(folder: string, upgradeMysql: boolean, undo: Undo): Promise<Started> {
   // Settings and ports are checked first, because starting the servers may take minutes.
-  const { http, warnings } = readSettings(null);
+  const { http, signing, warnings } = readSettings(null);
+  if (givenServers().databaseUrl !== undefined) requireSecretKey(signing.secretKeys);
   for (const warning of warnings) printError(`rooftally: ${warning}`);
   const lock = lockDataFolder(folder);
   undo.push(() => lock.release());

@@ -4,6 +4,7 @@ import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { Db } from '../db.ts';
 import { AssignedHeading, FileImportPiece } from '../entities/import.ts';
 import {
+  firstKeyOf,
   GIVEN_UP,
   type IsLost,
   type KeySample,
@@ -23,10 +24,11 @@ const contextOf = (importId: string, pieceNo: number) => `piece ${pieceNo} of im
 const isPiece = (importId: string, pieceNo: number) =>
   sql`${piece.importId} = ${importId} AND ${piece.pieceNo} = ${pieceNo}`;
 
-/** The content is encrypted if there is a key (SEC-2). */
-function storedPiece({ secretKeys: [key] }: DbWithKeys, importId: string, pieceNo: number, content: Buffer) {
-  const bytes = key === undefined ? content : sealBytes(key, content, contextOf(importId, pieceNo));
-  return { content: sql`FROM_BASE64(${bytes.toString('base64')})`, keyName: key?.name ?? null };
+/** The content is encrypted (SEC-2). */
+function storedPiece({ secretKeys }: DbWithKeys, importId: string, pieceNo: number, content: Buffer) {
+  const key = firstKeyOf(secretKeys);
+  const bytes = sealBytes(key, content, contextOf(importId, pieceNo));
+  return { content: sql`FROM_BASE64(${bytes.toString('base64')})`, keyName: key.name };
 }
 
 export async function insertPiece(
@@ -46,6 +48,7 @@ export async function findPiece(db: DbWithKeys, importId: string, pieceNo: numbe
   );
   if (found === null) return null;
   const content = found.content as Buffer;
+  // Releases up to 0.7.0 stored a file in the clear if they had no key.
   return found.keyName === null
     ? content
     : openBytes(db.secretKeys, found.keyName, content, contextOf(importId, pieceNo));

@@ -3,7 +3,14 @@ import { createHmac, createSecretKey, hkdfSync, type KeyObject } from 'node:cryp
 import { lastFourOf, maskedAccount } from '../../domain/masked.ts';
 import { compareAccount, lastFourIn } from '../../domain/payments/results/match-transfer.ts';
 import { Failure } from '../../errors/errors.ts';
-import { isGivenUp, isSealedWith, openSecret, type SecretKey, sealSecret } from '../secret-box.ts';
+import {
+  firstKeyOf,
+  isGivenUp,
+  isSealedWith,
+  openSecret,
+  type SecretKey,
+  sealSecret,
+} from '../secret-box.ts';
 
 /** A number is encrypted before its row exists, when its file is checked. So it is bound to its purpose only. */
 export const NUMBER_CONTEXT = 'account number';
@@ -16,10 +23,10 @@ export interface SealedNumber {
 }
 
 /** @param keys the first one encrypts */
-export function sealNumber(keys: readonly [SecretKey, ...SecretKey[]], accountNo: string): SealedNumber {
+export function sealNumber(keys: readonly SecretKey[], accountNo: string): SealedNumber {
   return {
     sealedNumber: sealSecret(keys, Buffer.from(accountNo), NUMBER_CONTEXT),
-    fingerprint: fingerprintOf(keys[0], accountNo),
+    fingerprint: fingerprintOf(firstKeyOf(keys), accountNo),
     lastFour: lastFourOf(accountNo),
   };
 }
@@ -60,7 +67,7 @@ export function compareWithStored(
 /** @returns the number under the first key; null if it is under that key already @throws Failure `SECRET_KEY_MISSING` */
 export function resealNumber(keys: readonly SecretKey[], sealedNumber: string): SealedNumber | null {
   const accountNo = openNumber(keys, sealedNumber);
-  const key = keys[0]!;
+  const key = firstKeyOf(keys);
   return isSealedWith(key, sealedNumber) ? null : sealNumber([key], accountNo);
 }
 

@@ -3,9 +3,8 @@
  * neither the value nor its fingerprint can pass for that of another field, or of an account.
  */
 import { isOwnerField, type PrivateField } from '../../domain/register/fields.ts';
-import { assert } from '../../errors/errors.ts';
 import { fingerprintOf, openNumber, sealNumber } from '../payees/account-numbers.ts';
-import { isSealedWith, type SecretKey } from '../secret-box.ts';
+import { firstKeyOf, isSealedWith, type SecretKey } from '../secret-box.ts';
 
 export interface SealedDetail {
   readonly sealedValue: string | null;
@@ -13,19 +12,17 @@ export interface SealedDetail {
   readonly fingerprint: string | null;
 }
 
-/** Without a key, an address or note is stored in the clear until `rotate-key` encrypts it. */
 export function sealDetail(
-  [key]: readonly SecretKey[],
+  keys: readonly SecretKey[],
   field: PrivateField,
   value: string | null,
 ): SealedDetail {
   if (value === null) return { sealedValue: null, fingerprint: null };
-  assert(key !== undefined || !isOwnerField(field), 'a phone or ID number is stored only with a key');
-  if (key === undefined) return { sealedValue: `${field}:${value}`, fingerprint: null };
-  const { sealedNumber, fingerprint } = sealNumber([key], `${field}:${value}`);
+  const { sealedNumber, fingerprint } = sealNumber(keys, `${field}:${value}`);
   return { sealedValue: sealedNumber, fingerprint: isOwnerField(field) ? fingerprint : null };
 }
 
+/** Releases up to 0.7.0 stored an address or note in the clear if they had no key. */
 function open(keys: readonly SecretKey[], sealed: string): [PrivateField, string] {
   const [field, ...value] = (/^(address|note):/.test(sealed) ? sealed : openNumber(keys, sealed)).split(':');
   return [field as PrivateField, value.join(':')];
@@ -39,7 +36,7 @@ export function openDetail(keys: readonly SecretKey[], sealed: string): string {
 /** @returns the value under the first key; null if nothing changes @throws Failure `SECRET_KEY_MISSING` */
 export function resealDetail(keys: readonly SecretKey[], sealed: string): SealedDetail | null {
   const opened = open(keys, sealed);
-  return keys[0] === undefined || isSealedWith(keys[0], sealed) ? null : sealDetail(keys, ...opened);
+  return isSealedWith(firstKeyOf(keys), sealed) ? null : sealDetail(keys, ...opened);
 }
 
 /** While one key replaces another, a row may have the fingerprint of either. */

@@ -7,7 +7,6 @@ import { alias, insertInto, pick, sql } from '../statement.ts';
 const used = alias(UsedKey);
 
 export async function noteKeys(db: Db, keys: readonly SecretKey[]): Promise<void> {
-  if (keys.length === 0) return;
   const rows = keys.map((key) => ({ keyCheck: checkOf(key), name: key.name }));
   await db.change(sql`${insertInto(UsedKey, rows)} ON DUPLICATE KEY UPDATE ${used.seenTime} = NOW(3)`);
 }

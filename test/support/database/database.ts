@@ -8,6 +8,7 @@ import { claimInstallation } from '../../../src/store/installation/claim-install
 import { openOrm } from '../../../src/store/open-store.ts';
 import { Store, type StoreHooks } from '../../../src/store/store.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
+import { TEST_KEYS } from '../rows/payees.ts';
 import { getStack } from '../run/servers.ts';
 import { createDatabase, onServer, returnDatabase, takeDatabase } from './kept-databases.ts';
 
@@ -51,7 +52,7 @@ export async function openTestStore(
   const open = async (storeHooks: StoreHooks, url = databaseUrl): Promise<Store> => {
     const orm = await connect(url, TEST_POOL_MAX, options);
     opened.push(orm);
-    return new Store(orm, storeHooks);
+    return Object.assign(new Store(orm, storeHooks), { secretKeys: TEST_KEYS });
   };
   const store = await open(hooks);
   if (!isShared) await store.orm.migrator.up();

@@ -12,6 +12,7 @@ import type { SecretKey } from '../../../src/store/secret-box.ts';
 import type { Store } from '../../../src/store/store.ts';
 
 const KEY = Buffer.alloc(32, 'key of the tests');
+/** The keys of the tests' stores and systems, unless a test gives them others. */
 export const TEST_KEYS: readonly [SecretKey] = [{ name: 'test', key: createSecretKey(KEY) }];
 /** The same key, as the value of `ROOFTALLY_SECRET_KEYS`. */
 export const TEST_KEYS_SETTING = `test:${KEY.toString('base64')}`;
@@ -39,7 +40,7 @@ export function cardNo(serial: number): string {
 
 let lastSerial = 500_000_000;
 
-/** Each station gets a new number, unless `choices` has one. A store without keys gets `TEST_KEYS`. */
+/** Each station gets a new number, unless `choices` has one. */
 export function givePayees(
   store: Store,
   platformStationIds: readonly string[],
@@ -66,7 +67,6 @@ async function give(
   subjectIds: readonly string[],
   { isWaiting, ...choices }: Choices & { readonly holder: string },
 ): Promise<GivenAccount[]> {
-  if (store.secretKeys.length === 0) store.secretKeys = TEST_KEYS;
   const entries = subjectIds.map((subjectId) => ({
     subjectId,
     accountNo: cardNo(++lastSerial),

@@ -16,6 +16,7 @@ import { checkPlaces } from '../checks/recompute-places.ts';
 import { assertNoFindings } from '../checks/verify.ts';
 import { openTestStore, type TestStore, type TestStoreOptions } from '../database/database.ts';
 import { Places } from '../database/tables.ts';
+import { TEST_KEYS_SETTING } from '../rows/payees.ts';
 import { sizeOf } from '../run/full-run.ts';
 import { getStack } from '../run/servers.ts';
 
@@ -64,6 +65,7 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
     ROOFTALLY_DRAIN_MS: '0',
     ROOFTALLY_LOG_LEVEL: process.env.ROOFTALLY_LOG_LEVEL ?? 'silent',
     ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+    ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
     ROOFTALLY_SCAN_INTERVAL_MS: String(sizeOf({ short: 500, full: 250 })),
     ROOFTALLY_LEADER_LEASE_MS: '2000',
     ROOFTALLY_SLOT_LEASE_MS: '5000',

@@ -17,6 +17,7 @@ import { amount, moneyText } from '../../../domain/money.ts';
 import { sha256Hex } from '../../../domain/sha256.ts';
 import { sameText, type Text } from '../../../domain/text.ts';
 import { listOutdatedDigests, type StoredDifference } from '../../../store/imports/differences.ts';
+import { firstKeyOf } from '../../../store/secret-box.ts';
 import type { Store } from '../../../store/store.ts';
 import type { ImportContext } from '../import-kind.ts';
 
@@ -134,9 +135,8 @@ export class FileDifferences {
 
   #digestOf({ stationId, stationNo, field, after, exactValue }: Difference): string {
     const value = JSON.stringify(['difference', stationId ?? stationNo, field, after, exactValue]);
-    const [secret] = this.#store.secretKeys;
-    if (exactValue === undefined || secret === undefined) return sha256Hex(value);
-    return createHmac('sha256', secret.key).update(value).digest('hex');
+    if (exactValue === undefined) return sha256Hex(value);
+    return createHmac('sha256', firstKeyOf(this.#store.secretKeys).key).update(value).digest('hex');
   }
 }
 

@@ -5,7 +5,7 @@ import { fault, NO_STATION_NAMED } from '../../../domain/stations/naming-faults.
 import type { TableColumns, TableRow } from '../../../files/table.ts';
 import type { Store } from '../../../store/store.ts';
 import type { CheckedRow, ImportContext, RowVerdict, StepwiseKind } from '../../imports/import-kind.ts';
-import { type Judged, judgeEntries, requireKeys } from '../../payees/enter-accounts.ts';
+import { type Judged, judgeEntries } from '../../payees/enter-accounts.ts';
 import {
   FAILURE_KEY_COLUMN,
   findOutdated,
@@ -77,8 +77,6 @@ export const payeesKind: StepwiseKind<Column, AccountRequest> = {
       zh: '填写我方站号或合作方站号均可。电站必须已存在。',
     },
   },
-
-  admit: async (store) => void requireKeys(store),
 
   async *check(store, context, table) {
     const inFile = new PayeesInFile(store);

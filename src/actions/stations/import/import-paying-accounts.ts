@@ -2,7 +2,6 @@
 import { companyNotUnique, fault } from '../../../domain/stations/naming-faults.ts';
 import type { TableColumns } from '../../../files/table.ts';
 import type { StepwiseKind } from '../../imports/import-kind.ts';
-import { requireKeys } from '../../payees/enter-accounts.ts';
 import { PAYEE_COLUMNS, PAYEE_HINTS, PayeesInFile, readPayee, writePayees } from '../../payees/payee-rows.ts';
 import { findCompanies } from '../find-companies.ts';
 import { type AccountRequest, judgeAccountRows } from './import-payees.ts';
@@ -50,8 +49,6 @@ export const payingAccountsKind: StepwiseKind<keyof typeof COLUMNS, AccountReque
     branch: { en: 'Optional. It is added to the bank’s name.', zh: '可不填。将接在开户行名称之后。' },
     bankCode: PAYEE_HINTS.bankCode,
   },
-
-  admit: async (store) => void requireKeys(store),
 
   async *check(store, _context, table) {
     const inFile = new PayeesInFile(store);

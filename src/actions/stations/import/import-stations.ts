@@ -24,7 +24,7 @@ import { changeStations } from '../change-stations.ts';
 import { findStations } from '../find-named.ts';
 import { writeRowChanges } from './history-rows.ts';
 import { checkLedger } from './ledger/check-ledger.ts';
-import { hasPayees, warningsOfPayees, writeRowPayees } from './ledger/station-row-payees.ts';
+import { warningsOfPayees, writeRowPayees } from './ledger/station-row-payees.ts';
 import { readStationTable } from './ledger/station-row-plans.ts';
 import {
   inRounds,
@@ -56,7 +56,6 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS, ...REGISTER_COLUMNS },
   readTable: async (read, options) =>
     keepingRows(withRegisterColumns(await readStationTable(read, options), options)),
-  needsKey: hasPayees,
   warningsOf: (layout) => [
     ...warningsOfPayees(layout),
     ...warningsOfStart(layout),

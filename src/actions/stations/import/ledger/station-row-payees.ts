@@ -8,7 +8,7 @@ import type { FileColumn, Table, TableLayout, TableRow } from '../../../../files
 import type { Store } from '../../../../store/store.ts';
 import type { Transaction } from '../../../../store/transaction.ts';
 import type { ImportContext, RowEnd } from '../../../imports/import-kind.ts';
-import { type Judged, judgeEntries, requireKeys } from '../../../payees/enter-accounts.ts';
+import { type Judged, judgeEntries } from '../../../payees/enter-accounts.ts';
 import {
   changesOfPayee,
   ownerIdOf,
@@ -25,7 +25,7 @@ import { type Checked, isOpen, mapRows, type Pass, type PassVerdict } from './pa
 import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 
 /** Many files of stations have a card number without holder or bank. They still import their stations. */
-export function hasPayees(columns: readonly FileColumn[]): boolean {
+function hasPayees(columns: readonly FileColumn[]): boolean {
   return hasNumbers(columns) && missingIn(columns).length === 0;
 }
 
@@ -68,17 +68,12 @@ const OWNERS_HOLD_CARDS: Question = {
 const lacksHolder = ({ cells }: TableRow<StationColumn>) => cells.accountNo !== null && cells.holder === null;
 
 /** Null unless the question is asked and answered. */
-async function askAboutHolders(
-  store: Store,
-  { statements, show }: ImportContext,
-  table: Table<StationColumn>,
-) {
+async function askAboutHolders({ statements, show }: ImportContext, table: Table<StationColumn>) {
   const { columns } = table.layout;
   if (!hasNumbers(columns) || missingIn(columns).includes('bankName')) return null;
-  // Without a key, the likely answer would refuse the whole file.
   const question = {
     ...OWNERS_HOLD_CARDS,
-    ...(store.secretKeys.length > 0 && { likely: 'take' }),
+    likely: 'take',
     hasNoPresetInReview: mayBeContradicted('holder', columns, statements.answers),
   };
   for await (const rows of table.rows())
@@ -92,14 +87,13 @@ async function askAboutHolders(
 /**
  * @returns the rows with the faults of their payees, because the pass of stations judges each row as if the earlier
  * ones were written
- * @throws RefusedError if the file has account numbers, and there is no key
  */
 export async function readPayees(
   store: Store,
   context: ImportContext,
   given: Table<StationColumn>,
 ): Promise<{ readonly table: Table<StationColumn>; readonly pass: Pass }> {
-  const answer = await askAboutHolders(store, context, given);
+  const answer = await askAboutHolders(context, given);
   const table = mapRows(given, (row) => {
     if (answer === null || !lacksHolder(row)) return row;
     const cells = answer === 'take' ? { holder: row.cells.householdName } : { accountNo: null };
@@ -107,7 +101,6 @@ export async function readPayees(
   });
   if (answer !== 'take' && !hasPayees(table.layout.columns))
     return { table: mapRows(table, dropFaultsOfPayee), pass: async () => new Map() };
-  requireKeys(store);
   const inFile = new PayeesInFile(store);
   return { table: mapRows(table, addFaultsOfPayee), pass: (rows) => judgePayees(store, rows, inFile) };
 }
