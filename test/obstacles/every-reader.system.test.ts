@@ -173,8 +173,12 @@ const IN_AN_ORDER: Record<
     await plant();
     const { code: answer, bytes } = await office.download(`${path}/bank-files?batchNo=1`);
     expect(answer !== 200).to.equal(code !== null && OBSTACLES[code].warnsDownload === true);
-    if (answer !== 200) expect(bytes.toString()).to.include(OBSTACLES[code!].words.zh);
-    expect((await office.download(`${path}/bank-files?batchNo=1&again=true`)).code).to.equal(200);
+    if (answer === 200) return;
+    const { detail, toConfirm } = JSON.parse(bytes.toString());
+    expect(detail).to.include(OBSTACLES[code!].words.zh);
+    expect(toConfirm.despite.split(',')).to.include(`${code}:1`);
+    const confirmed = await office.download(`${path}/bank-files?${new URLSearchParams(toConfirm)}`);
+    expect(confirmed.code).to.equal(200);
   },
 };
 

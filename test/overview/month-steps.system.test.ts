@@ -301,7 +301,7 @@ describe('the steps of the month', function () {
     expect([await downloadsOf(one), await downloadsOf(other)]).to.deep.equal([[0, 0], [0]]);
   });
 
-  it('LST-11 a list without batches waits for its download, and warns of a second one if asked to', async () => {
+  it('LST-11 a list without batches waits for its download, and warns of a second one', async () => {
     const { world } = office;
     const roofs = await makePayableRoofs(world, { stations: 1, withoutOurBills: true });
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
@@ -320,12 +320,12 @@ describe('the steps of the month', function () {
         reason: 'Heirs',
       });
     await stop(true);
-    expect(await download('again=false')).to.equal('PAYMENT_STOPPED');
+    expect(await download('')).to.equal('PAYMENT_STOPPED');
     expect(await state()).to.deep.equal(['NOTHING', 'DOWNLOAD_FILES']);
     await stop(false);
-    expect(await download('again=false')).to.equal(200);
+    expect(await download('')).to.equal(200);
     expect(await state()).to.deep.equal(['ALL', 'RECORD_RESULTS']);
-    expect([await download('again=false'), await download('')]).to.deep.equal(['MAY_BE_AT_BANK', 200]);
+    expect([await download(''), await download('again=true')]).to.deep.equal(['MAY_BE_AT_BANK', 200]);
   });
 
   it('TRF-12 two clicks on Today make the lists and give the ZIP', async () => {

@@ -122,7 +122,10 @@ describe('secrets: a lost key of a given database', function () {
     expect((await office.get('/bank-accounts?kind=PAYING&status=APPROVED')).items[1]).to.include({
       hasTemplate: true,
     });
-    expect((await notSent.download('batchNo=1&again=true')).code).to.equal('SECRET_KEY_MISSING');
+    const { toConfirm } = JSON.parse((await notSent.download()).bytes.toString());
+    expect((await notSent.download(`batchNo=1&despite=${toConfirm.despite}`)).code).to.equal(
+      'SECRET_KEY_MISSING',
+    );
     expect(codeOf(await office.post('Lin', `${notSent.path}/batches/1/withdraw`))).to.equal(200);
     expect(codeOf(await office.post('Wang', `${notSent.path}/batches/1/release`))).to.equal(200);
     await office.world.turn('lock-release', company.partnerOrgId);

@@ -23,6 +23,7 @@ import { DECISION_KIND_WORDS } from '../owed/owed-words.ts';
 import { ACCOUNT_WARNING_WORDS } from '../payees/account-words.ts';
 import { HOLD_CAUSE_WORDS } from '../payments/hold/payment-hold.ts';
 import { COLUMN_CONTENT_WORDS } from '../payments/lists/column-words.ts';
+import { LEFT_OUT_REASON_WORDS } from '../payments/lists/left-out-words.ts';
 import { OFFSET_WARNING_WORDS, SETTLEMENT_KIND_WORDS } from '../payments/overpayments/overpayment-words.ts';
 import {
   APPROVAL_STATUS_WORDS,
@@ -165,6 +166,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   fileName: field('file', '文件'),
   findings: field('findings', '异常数'),
   freezeAmount: money('frozen', '冻结金额'),
+  downloadedDespite: field('downloaded despite', '下载时已确认', LEFT_OUT_REASON_WORDS),
   hasWholeNumbers: field('with full account numbers', '含完整账号'),
   happened: field('Event', '变动', HOUSEHOLD_EVENT_WORDS),
   historyAction: field('kind of change', '变更方式', HISTORY_ACTIONS),

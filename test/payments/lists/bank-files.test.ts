@@ -111,7 +111,7 @@ describe('payment: bank files', () => {
     expect(both.map(({ code }) => code)).to.have.members([200, 'MAY_BE_AT_BANK']);
     await company.saveTemplate({ format: 'csv' });
     await givePayees(office.world.store, company.stations);
-    expect((await order.download('batchNo=1&again=true')).bytes).to.deep.equal(
+    expect((await order.download('batchNo=1&again=true&despite=PAYEE_REPLACED:9')).bytes).to.deep.equal(
       both.find(({ code }) => code === 200)!.bytes,
     );
     expect((await lastAudit()).after).to.include({ batchNo: 1, downloads: 2, amount: '990.00' });
@@ -160,7 +160,8 @@ describe('payment: bank files', () => {
       reason: 'Dispute',
     });
     expect((await order.download()).code).to.equal('PAYMENT_STOPPED');
-    expect((await order.download('batchNo=1&again=true')).code).to.equal(200);
+    expect((await order.download('batchNo=1&again=true')).code).to.equal('PAYMENT_STOPPED');
+    expect((await order.download('batchNo=1&despite=PAYMENT_STOPPED:3')).code).to.equal(200);
   });
 
   it('OBS-4 the download warns of a card that was held, also after another has replaced it', async () => {
@@ -171,7 +172,7 @@ describe('payment: bank files', () => {
     const { code, bytes } = await order.download();
     expect(code).to.equal('BILLS_BLOCKED');
     expect(bytes.toString()).to.include('收款账户已更换');
-    expect((await order.download('batchNo=1&again=true')).code).to.equal(200);
+    expect((await order.download('batchNo=1&despite=PAYEE_REPLACED:3')).code).to.equal(200);
   });
 
   it('TRF-4 a template cannot bring its own account or amount, and belongs to a paying account', async () => {
@@ -283,7 +284,8 @@ describe('payment: bank files', () => {
     expect(rowsOf(bytes)[1]!.slice(-3)).to.deep.equal(['2200001234', '河南省', '安阳市']);
     await givePayees(store, [company.stations[0]!], { ...card, province: '山东省' });
     await givePayingAccounts(store, [company.id], { accountNo, customerNo: '2200005678' });
-    expect((await order.download('batchNo=1&again=true')).bytes).to.deep.equal(bytes);
+    const despite = 'PAYEE_REPLACED:3,PAYING_ACCOUNT_REPLACED:6';
+    expect((await order.download(`batchNo=1&again=true&despite=${despite}`)).bytes).to.deep.equal(bytes);
     expect((await enter({ accountNo: '41050199000000003162' })).body.hasTemplate).to.equal(false);
   });
 
@@ -355,7 +357,8 @@ describe('payment: bank files', () => {
 
   it('LST-2 a new list names its company and its sheet, and an older one keeps its numbered sheet', async () => {
     const order = await listOrder();
-    const download = () => office.download(`${order.path}/payment-list?projectCompanyId=${company.id}`);
+    const download = () =>
+      office.download(`${order.path}/payment-list?projectCompanyId=${company.id}&again=true`);
     expect((await download()).name).to.include(`晴耕_${company.id}`);
     expect(read((await download()).bytes).SheetNames[0]).to.match(/^RIPO-/);
     const list = alias(PaymentList);

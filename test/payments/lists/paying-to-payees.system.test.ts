@@ -109,10 +109,13 @@ describe('payment: paying to payees', () => {
   };
   const makeList = () =>
     world.plane.ask('POST', orderPath('/payment-list'), { ...ofVersion(), language: 'en' });
-  const download = (name = 'Lin', format = 'csv') =>
-    fetch(`${world.plane.url}/admin/api/v1${orderPath(`/payment-list?format=${format}`)}`, {
-      headers: browsers.get(name)!,
-    });
+  const download = (name = 'Lin', format = 'csv', despite = '') =>
+    fetch(
+      `${world.plane.url}/admin/api/v1${orderPath(`/payment-list?format=${format}&again=true${despite && `&despite=${despite}`}`)}`,
+      {
+        headers: browsers.get(name)!,
+      },
+    );
   const listText = async (name?: string) => (await download(name)).text();
   const report = (result: object) =>
     ask(world, orderPath('/payment-results'), {
@@ -301,7 +304,7 @@ describe('payment: paying to payees', () => {
     const before = await listText();
     await replaceFirst();
     expect(await notices()).to.deep.equal(['PAYEE_REPLACED', null]);
-    expect(await listText()).to.equal(before);
+    expect(await (await download('Lin', 'csv', 'PAYEE_REPLACED:1')).text()).to.equal(before);
   });
 
   it('PYT-4 PYT-5 a new paying account stops the whole list; a revision takes it, and needs a new audit', async () => {

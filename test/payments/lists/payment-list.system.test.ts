@@ -140,7 +140,7 @@ describe('payment: the payment list', () => {
       ['Subtotal (1)', 'South', '', '110.00'],
       ['Total (2)', '', '', '220.00'],
     ]);
-    const ofNorth = await linesOf('format=csv&projectCompanyId=901');
+    const ofNorth = await linesOf('format=csv&projectCompanyId=901&again=true');
     expect(ofNorth.map((line) => line.split(',')[0])).to.deep.equal([
       'Payment reference',
       north,
@@ -227,7 +227,10 @@ describe('payment: the payment list', () => {
   it('LST-2 each download has the same bytes and is audited, whatever has changed since', async () => {
     await send();
     const bytesOf = async (name: string) => {
-      const files = [await download('format=csv', name), await download('format=xlsx', name)];
+      const files = [
+        await download('format=csv&again=true', name),
+        await download('format=xlsx&again=true', name),
+      ];
       return Promise.all(files.map(async (file) => Buffer.from(await file.arrayBuffer())));
     };
     const first = await bytesOf('Lin');

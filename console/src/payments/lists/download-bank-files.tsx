@@ -12,7 +12,17 @@ import { useTexts } from '../../texts/language.ts';
 
 const WARNINGS = ['MAY_BE_AT_BANK', 'PAYMENT_STOPPED', 'BILLS_BLOCKED'];
 
-type Again = 'true' | 'false';
+/** The query parameters that answer a warning. */
+export interface Confirmation {
+  readonly again?: 'true' | undefined;
+  readonly despite?: string | undefined;
+}
+
+function confirmationOf({ members }: RefusedError): Confirmation {
+  const { again, despite } = members.toConfirm as { again?: true; despite?: string };
+  return { again: again && 'true', despite };
+}
+
 export const AS_FILE = { parseAs: 'blob', throwOnError: true } as const;
 
 interface Props extends Pick<ButtonProps, 'size' | 'type' | 'disabled' | 'aria-label'> {
@@ -24,8 +34,12 @@ interface Props extends Pick<ButtonProps, 'size' | 'type' | 'disabled' | 'aria-l
 export function DownloadBankFiles({ orderId, batchNo, ...button }: Props) {
   const { batches: words } = useTexts();
   const label = batchNo === undefined ? words.downloadAll : words.download;
-  const get = (again: Again) =>
-    downloadBankFiles({ path: { id: orderId }, query: { batchNo: batchNo?.toString(), again }, ...AS_FILE });
+  const get = (confirmed: Confirmation) =>
+    downloadBankFiles({
+      path: { id: orderId },
+      query: { batchNo: batchNo?.toString(), ...confirmed },
+      ...AS_FILE,
+    });
   return useMayDo('clerk', label, 'cashier') ? <DownloadButton {...button} label={label} get={get} /> : null;
 }
 
@@ -35,15 +49,15 @@ interface ListProps extends Omit<Props, 'batchNo'> {
 }
 
 export function DownloadList({ orderId, query, ...button }: ListProps) {
-  const get = (again: Again) =>
-    downloadPaymentList({ path: { id: orderId }, query: { ...query, again }, ...AS_FILE });
+  const get = (confirmed: Confirmation) =>
+    downloadPaymentList({ path: { id: orderId }, query: { ...query, ...confirmed }, ...AS_FILE });
   return <DownloadButton {...button} get={get} />;
 }
 
 interface FileProps extends Omit<ListProps, 'orderId' | 'query'> {
   /** Names the download below a warning. */
   readonly summary?: string;
-  get(again: Again): Promise<{ data: unknown; response: Response }>;
+  get(confirmed: Confirmation): Promise<{ data: unknown; response: Response }>;
   onSaved?(): void;
 }
 
@@ -52,7 +66,7 @@ export function DownloadButton({ label, summary, get, onSaved, ...button }: File
   const { modal } = App.useApp();
   const queries = useQueryClient();
   const download = useMutation({
-    mutationFn: (again: Again) => get(again).then(saveFile),
+    mutationFn: (confirmed: Confirmation) => get(confirmed).then(saveFile),
     onSuccess: () => onSaved?.(),
     onError(error) {
       if (error instanceof RefusedError && WARNINGS.includes(error.code))
@@ -72,7 +86,7 @@ export function DownloadButton({ label, summary, get, onSaved, ...button }: File
           okButtonProps: { danger: true },
           cancelText: actions.cancel,
           focusable: { autoFocusButton: 'cancel' },
-          onOk: (): void => download.mutate('true'),
+          onOk: (): void => download.mutate(confirmationOf(error)),
         });
       else modal.error({ title: label, content: <Refusal error={error} /> });
     },
@@ -83,7 +97,7 @@ export function DownloadButton({ label, summary, get, onSaved, ...button }: File
       {...button}
       icon={<DownloadOutlined aria-hidden />}
       loading={download.isPending}
-      onClick={() => download.mutate('false')}
+      onClick={() => download.mutate({})}
     >
       {label}
     </Button>

@@ -35,7 +35,13 @@ import { WithRole } from '../../parts/missing-roles.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { BankTemplateButton } from './bank-template.tsx';
-import { AS_FILE, DownloadBankFiles, DownloadButton, DownloadList } from './download-bank-files.tsx';
+import {
+  AS_FILE,
+  type Confirmation,
+  DownloadBankFiles,
+  DownloadButton,
+  DownloadList,
+} from './download-bank-files.tsx';
 import { hasPreviewedBills, LeftOutBills, listPreviewOptions } from './list-preview.tsx';
 import { ListProgress, makeWholeList } from './payment-list.tsx';
 
@@ -48,8 +54,8 @@ const keyOf = (one: DueFile) => `${one.paymentOrderId}-${one.batch?.batchNo}`;
 const totalOf = (amounts: readonly string[]) => moneyText(sumOf(amounts));
 const amountOf = (files: readonly DueFile[]) => totalOf(files.map(({ amount }) => amount));
 const zipPartOf = (files: readonly DueFile[]) => files.filter(isForZip).slice(0, ZIP_BATCHES_MAX);
-const getZip = (files: readonly DueFile[], again: 'true' | 'false') =>
-  downloadBatches({ query: { batches: files.map(keyOf).join(), again }, ...AS_FILE });
+const getZip = (files: readonly DueFile[], confirmed: Confirmation = {}) =>
+  downloadBatches({ query: { batches: files.map(keyOf).join(), ...confirmed }, ...AS_FILE });
 
 const overlap = (files: readonly DueFile[], others: readonly DueFile[]) =>
   files.some((one) => others.some((other) => keyOf(other) === keyOf(one)));
@@ -155,7 +161,7 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
       );
       setNotes(found);
       try {
-        saveFile(await getZip(wanted, 'false'));
+        saveFile(await getZip(wanted));
       } catch (error) {
         if (await mayCountAsDownloaded(wanted, error)) setLost(wanted);
         else setNotes([...found, words.notDownloaded]);
@@ -203,7 +209,7 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
             <DownloadButton
               label={words.repeat(formats.money(amountOf(lost)))}
               summary={words.zipHas(...figuresOf(lost))}
-              get={(again) => getZip(lost, again)}
+              get={(confirmed) => getZip(lost, confirmed)}
               onSaved={() => {
                 message.success(words.saved(...figuresOf(lost)));
                 setLost([]);
@@ -249,7 +255,7 @@ function Files({ title, files }: { title: string; files: readonly DueFile[] }) {
       {files.map((one) => {
         const { paymentOrderId: orderId, batch, refusal, preview } = one;
         const outsideZip = sumOf([preview?.data?.amount ?? '0']).minus(preview?.data?.bankFileAmount ?? 0);
-        const isList = batch === null && one.listedAmount !== null && refusal === null;
+        const isList = batch === null && one.listedAmount !== null;
         return (
           <Fragment key={keyOf(one)}>
             <div className="entry">
@@ -265,7 +271,7 @@ function Files({ title, files }: { title: string; files: readonly DueFile[] }) {
                     {batch.payingAccount.holder} {maskedAccount(batch.payingAccount.lastFour)}
                   </span>
                 )}
-                <span>{isList ? words.byList : refusal}</span>
+                <span>{refusal ?? (isList ? words.byList : null)}</span>
                 {outsideZip.isZero() ? null : (
                   <span>{words.outsideZip(formats.money(moneyText(outsideZip)))}</span>
                 )}

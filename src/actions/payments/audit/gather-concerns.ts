@@ -1,6 +1,6 @@
 /**
  * Finds what an auditor should look at: at the end of a submit, at each audit result, and when the payment list is made
- * (AUD-1 to AUD-3). All three use the same finders, so no change elsewhere has to remember the audit.
+ * or downloaded (AUD-1 to AUD-3). All use the same finders, so no change elsewhere has to remember the audit.
  *
  * Protected by: the order's row. A fact that arises during an audit is found by the list, under the stations' guards.
  */
@@ -20,11 +20,13 @@ import {
   type TermChange,
 } from '../../../domain/payments/audit/concern.ts';
 import { askAboutBill, askAboutTerms, type Terms } from '../../../domain/payments/audit/questions.ts';
+import { isWithinConfirmedPlan } from '../../../domain/payments/audit/rises.ts';
 import {
   COMPARED_MONTHS,
   EARLIER_MONTHS_MIN,
   findUnusualRents,
 } from '../../../domain/payments/audit/unusual-rent.ts';
+import { FIRST_OWNER } from '../../../domain/stations/periods.ts';
 import type { Db } from '../../../store/db.ts';
 import type { AuditPlan } from '../../../store/entities/payment.ts';
 import { findOlderReleaseRefusal } from '../../../store/installation/releases.ts';
@@ -56,7 +58,10 @@ import {
   OTHER_MONTH_ABOVE_OUR_RENT,
   OTHER_MONTH_OVERPAID,
 } from '../../../store/payments/audit/paid-with-other-month.ts';
-import { SOLD_SINCE_SUBMIT } from '../../../store/payments/audit/sold-since-submit.ts';
+import {
+  BUYER_CHANGED_SINCE_SUBMIT,
+  SOLD_SINCE_SUBMIT,
+} from '../../../store/payments/audit/sold-since-submit.ts';
 import {
   type AuditedBill,
   listAuditedBills,
@@ -189,6 +194,11 @@ async function findNewConcerns(
   // A process of release 0.6.0 could not show an order that has a later kind of concern.
   const withLaterKinds =
     when === 'late' || (await findOlderReleaseRefusal(db, '0.7.0')) !== null ? [] : bills;
+  // With a payee, the list finds a sale as a change of the bill's accounts (PYT-4).
+  const { ofFirstOwners = [], ofBuyers = [] } = Object.groupBy(
+    bills.filter(({ payeeId }) => when !== 'late' || payeeId === null),
+    ({ ownerId }) => ((ownerId ?? FIRST_OWNER) === FIRST_OWNER ? 'ofFirstOwners' : 'ofBuyers'),
+  );
   const searches: [readonly Finder[], readonly AuditedBill[]][] = [
     [[...PAID_BEFORE, ...CHANGED_AMOUNTS], bills],
     [[...OTHER_MONTHS_PAID_BEFORE, OUR_HIGH_RENT], hasProposals ? bills : []],
@@ -196,8 +206,10 @@ async function findNewConcerns(
     [UNCONFIRMED_ACCOUNTS, bills.filter(({ payeeId }) => payeeId !== null)],
     [[HELD_PAYEE], asked.filter(({ payeeId }) => payeeId === null)],
     [[MISSING_DEDUCTIONS], asked.filter(isProposal)],
-    // Lifting a stop lets an approved order go on (AUD-5), and a mere upload must not change one (IMP-33).
-    [[STOP_LIFTED, SOLD_SINCE_SUBMIT], unapproved],
+    // Lifting a stop lets an approved order go on (AUD-5).
+    [[STOP_LIFTED], unapproved],
+    [[SOLD_SINCE_SUBMIT], ofFirstOwners],
+    [[BUYER_CHANGED_SINCE_SUBMIT], ofBuyers],
     // If both find the same month, the later one gives the concern.
     [
       [OTHER_MONTH_ABOVE_OUR_RENT],
@@ -220,7 +232,8 @@ async function findNewConcerns(
   const stored = await listConcerns(db, [...new Set(found.map((one) => one.orderBillId))]);
   const known = new Set(stored.map(keyOfConcern));
   const { open, proven } = await splitByProof(db, found);
-  const fresh = open.filter((one) => !known.has(keyOfConcern(one)));
+  const isApproved = when === 'late' ? coveredByApproval(bills, stored) : () => false;
+  const fresh = open.filter((one) => !known.has(keyOfConcern(one)) && !isApproved(one));
   // A stored concern is never removed, and a bill may have several failures.
   const flagged = new Set(
     [...stored, ...open].flatMap((one) => (one.reason === 'MAY_BE_PAID' ? one.orderBillId : [])),
@@ -229,6 +242,22 @@ async function findNewConcerns(
     concerns: [...new Map(fresh.map((one) => [keyOfConcern(one), one])).values()],
     proven: proven.filter(({ orderBillId }) => !flagged.has(orderBillId)),
   };
+}
+
+/**
+ * A plan that rises after the approval stops nothing. It counts as an entry of our bill (PLN-7), but our bill of an
+ * ordered month cannot change, so the approver has seen its rent.
+ */
+function coveredByApproval(
+  bills: readonly AuditedBill[],
+  stored: readonly Concern[],
+): (concern: Concern) => boolean {
+  const monthOf = new Map(bills.map((bill) => [bill.orderBillId, bill.billYearMonth]));
+  const confirmed = Map.groupBy(stored, (one) => one.orderBillId);
+  return (concern) =>
+    concern.reason === 'OUR_BILL_CHANGED' || concern.reason === 'OUR_BILLS_LATE'
+      ? concern.subject === monthOf.get(concern.orderBillId)
+      : isWithinConfirmedPlan(concern, confirmed.get(concern.orderBillId) ?? []);
 }
 
 const isProposal = ({ paymentBasis }: AuditedBill) => paymentBasis === 'PROPOSAL';

@@ -115,7 +115,8 @@ export async function auditBatch(
   action: Operation['action'],
   { paymentOrderId, batchNo, projectCompanyName, transferCount, amount, downloads }: Batch,
   { actor, reason }: Pick<Operation, 'actor' | 'reason'>,
+  details: object = {},
 ): Promise<void> {
-  const after = { batchNo, projectCompanyName, transferCount, amount, downloads };
+  const after = { batchNo, projectCompanyName, transferCount, amount, downloads, ...details };
   await recordOperation(tx, { actor, action, target: paymentOrderId, before: null, after, reason });
 }

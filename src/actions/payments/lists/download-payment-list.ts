@@ -3,10 +3,12 @@ import type { Language } from '../../../domain/text.ts';
 import type { UserRole } from '../../../domain/users/user-role.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { findLastOperation, recordOperation } from '../../../store/audit/operation-audit.ts';
-import { listBatches, listBillsOfList } from '../../../store/payments/lists/batches.ts';
+import type { Db } from '../../../store/db.ts';
+import { type Batch, listBatches, listBillsOfList } from '../../../store/payments/lists/batches.ts';
 import {
   type ListCompany,
   listCompaniesOfList,
+  listDownloadedCompanies,
   markDownloaded,
   sumCompanies,
 } from '../../../store/payments/lists/payment-list-lines.ts';
@@ -14,8 +16,14 @@ import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { requireNoHold } from '../hold/require-no-hold.ts';
-import { noSuchOrder } from '../refusals.ts';
-import { warnOfWrongPayment } from './download-batches.ts';
+import { noSuchOrder, refuse } from '../refusals.ts';
+import { checkFiles, type Findings } from './check-files.ts';
+import {
+  auditOfBlocked,
+  type DownloadConfirmation,
+  type FileForBank,
+  requireConfirmed,
+} from './confirm-download.ts';
 import { batchWithdrawn, getPayableList } from './sent-to-bank.ts';
 
 export interface ListToSend {
@@ -29,77 +37,130 @@ export interface ListToSend {
   readonly numbers: 'WHOLE' | 'MASKED' | null;
 }
 
-interface ListDownload {
+interface ListPart {
   readonly paymentOrderId: string;
+  readonly paymentOrderVersionId: string;
   /** Null: the whole list. */
   readonly projectCompanyId: string | null;
-  /** False: the person is warned as of a bank file (LST-11). */
-  readonly isAgain: boolean;
+}
+
+interface ListDownload extends Omit<ListPart, 'paymentOrderVersionId'>, DownloadConfirmation {
   readonly operator: { readonly name: string; readonly roles: readonly UserRole[] };
 }
 
 /**
- * @throws RefusedError `NO_PAYMENT_LIST`, `LIST_WITHDRAWN`, `LIST_UNFINISHED`, `NO_SUCH_COMPANY`, `BATCH_WITHDRAWN`
+ * The bills are checked between two transactions, because that takes long for a large order.
+ * @throws RefusedError `NO_PAYMENT_LIST`, `LIST_WITHDRAWN`, `LIST_UNFINISHED`, `NO_SUCH_COMPANY`, `BATCH_WITHDRAWN`,
+ * `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED`
  */
-export function beginListDownload(store: Store, request: ListDownload): Promise<ListToSend> {
-  return store.transaction('download payment list', (tx) => recordDownload(tx, request));
+export async function beginListDownload(store: Store, request: ListDownload): Promise<ListToSend> {
+  const { versionId } = await store.transaction('find payment list to download', (tx) =>
+    lockList(tx, request),
+  );
+  const part = { ...request, paymentOrderVersionId: versionId };
+  const findings = await checkList(store, part);
+  return store.transaction('download payment list', async (tx) => {
+    const list = await lockList(tx, request);
+    if (list.versionId !== versionId)
+      throw refuse('OTHER_VERSION', {
+        en: `Payment order ${list.orderNo} has just got a new payment list. Download it again.`,
+        zh: `付款单 ${list.orderNo} 刚刚生成了新的付款清单，请重新下载。`,
+      });
+    await requireConfirmed(tx, [await describeList(tx, part, findings)], request);
+    await recordDownload(tx, request, list, findings);
+    return list;
+  });
 }
 
-async function recordDownload(
+async function lockList(
   tx: Transaction,
-  { paymentOrderId, projectCompanyId, isAgain, operator: { name: actor, roles } }: ListDownload,
+  { paymentOrderId, projectCompanyId, operator: { roles } }: ListDownload,
 ): Promise<ListToSend> {
   const order = await lockOrder(tx, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
   await requireNoHold(tx);
   const { orderNo } = order;
-  const list = await getPayableList(tx, order);
-  const { paymentOrderVersionId, language, fileVersion } = list;
-  const companies = (await listCompaniesOfList(tx, paymentOrderVersionId)).filter(
-    (company) => projectCompanyId === null || company.projectCompanyId === projectCompanyId,
-  );
+  const { paymentOrderVersionId, language, fileVersion, hasAccounts } = await getPayableList(tx, order);
+  const part = { paymentOrderId, paymentOrderVersionId, projectCompanyId };
+  const companies = await listCompaniesOfPart(tx, part);
   if (companies.length === 0)
     throw new RefusedError('not-found', 'NO_SUCH_COMPANY', {
       en: `The payment list of order ${orderNo} has no line of project company ${projectCompanyId}.`,
       zh: `付款单 ${orderNo} 的付款清单中没有项目公司 ${projectCompanyId} 的账单。`,
     });
-  const withdrawn = (list.hasAccounts === 1 ? await listBatches(tx, order.id) : []).find(
-    (batch) =>
-      batch.withdrawnBy !== null &&
-      batch.paymentOrderVersionId === paymentOrderVersionId &&
-      (projectCompanyId ?? batch.projectCompanyId) === batch.projectCompanyId,
-  );
+  const withdrawn = (await listBatchesOfPart(tx, part)).find((batch) => batch.withdrawnBy !== null);
   if (withdrawn !== undefined) throw batchWithdrawn(withdrawn);
-  const ids = companies.map((one) => one.projectCompanyId);
-  const isFirst = await markDownloaded(tx, paymentOrderVersionId, ids);
-  if (!isAgain) {
-    const last = isFirst
-      ? null
-      : await findLastOperation(tx, { action: 'PAYMENT_LIST_DOWNLOAD', target: order.id });
-    await warnOfWrongPayment(tx, [
-      {
-        name: { en: 'the payment list', zh: '付款清单' },
-        paymentOrderVersionId,
-        downloads: isFirst ? 0 : 1,
-        downloadedBy: last?.actor ?? null,
-        downloadTime: last?.time ?? null,
-        listBills: () => listBillsOfList(tx, paymentOrderVersionId, ids),
-      },
-    ]);
-  }
+  const versionNo = order.currentPublishVersion!;
+  const hasWholeNumbers = roles.includes('clerk') || roles.includes('cashier');
+  const numbers = hasAccounts === 0 ? null : hasWholeNumbers ? 'WHOLE' : 'MASKED';
+  return { orderNo, versionId: paymentOrderVersionId, versionNo, language, fileVersion, companies, numbers };
+}
+
+const isIn = ({ projectCompanyId }: ListPart, companyId: string): boolean =>
+  (projectCompanyId ?? companyId) === companyId;
+
+async function listCompaniesOfPart(db: Db, part: ListPart): Promise<ListCompany[]> {
+  const companies = await listCompaniesOfList(db, part.paymentOrderVersionId);
+  return companies.filter((company) => isIn(part, company.projectCompanyId));
+}
+
+async function listBatchesOfPart(db: Db, part: ListPart): Promise<Batch[]> {
+  return (await listBatches(db, part.paymentOrderId)).filter(
+    (batch) =>
+      batch.paymentOrderVersionId === part.paymentOrderVersionId && isIn(part, batch.projectCompanyId),
+  );
+}
+
+export async function checkList(store: Store, part: ListPart): Promise<Findings> {
+  const ids = (await listCompaniesOfPart(store, part)).map((company) => company.projectCompanyId);
+  const listBills = (db: Db) => listBillsOfList(db, part.paymentOrderVersionId, ids);
+  return (await checkFiles(store, [{ ...part, listBills }]))[0]!;
+}
+
+export async function describeList(db: Db, part: ListPart, findings: Findings): Promise<FileForBank> {
+  const { paymentOrderId, paymentOrderVersionId } = part;
+  const isFirst = !(await listDownloadedCompanies(db, paymentOrderVersionId)).some((id) => isIn(part, id));
+  const last = isFirst
+    ? null
+    : await findLastOperation(db, { action: 'PAYMENT_LIST_DOWNLOAD', target: paymentOrderId });
+  return {
+    ...findings,
+    name: { en: 'the payment list', zh: '付款清单' },
+    paymentOrderVersionId,
+    downloads: isFirst ? 0 : 1,
+    downloadedBy: last?.actor ?? null,
+    downloadTime: last?.time ?? null,
+    isInOtherFile: (await listBatchesOfPart(db, part)).some((batch) => batch.downloads > 0),
+  };
+}
+
+async function recordDownload(
+  tx: Transaction,
+  { paymentOrderId, projectCompanyId, operator }: ListDownload,
+  { versionId: paymentOrderVersionId, companies, numbers }: ListToSend,
+  findings: Findings,
+): Promise<void> {
+  await markDownloaded(
+    tx,
+    paymentOrderVersionId,
+    companies.map((one) => one.projectCompanyId),
+  );
   const { billCount: items, amount } = sumCompanies(companies);
   const projectCompanyName = projectCompanyId === null ? null : companies[0]!.projectCompanyName;
-  const hasWholeNumbers = roles.includes('clerk') || roles.includes('cashier');
-  const ofAccounts = list.hasAccounts === 1 ? { hasWholeNumbers } : {};
+  const ofAccounts = numbers === null ? {} : { hasWholeNumbers: numbers === 'WHOLE' };
   await recordOperation(tx, {
-    actor,
+    actor: operator.name,
     action: 'PAYMENT_LIST_DOWNLOAD',
-    target: order.id,
+    target: paymentOrderId,
     before: null,
-    after: { paymentOrderVersionId, projectCompanyName, items, amount, ...ofAccounts },
+    after: {
+      paymentOrderVersionId,
+      projectCompanyName,
+      items,
+      amount,
+      ...ofAccounts,
+      ...auditOfBlocked(findings),
+    },
     reason: null,
   });
-  const versionNo = order.currentPublishVersion!;
-  const numbers = list.hasAccounts === 0 ? null : hasWholeNumbers ? 'WHOLE' : 'MASKED';
-  return { orderNo, versionId: paymentOrderVersionId, versionNo, language, fileVersion, companies, numbers };
 }

@@ -3,13 +3,14 @@
 import { sumKeyOf } from '../../../domain/bank/candidate.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
+import { unconfirmed } from '../../../errors/errors.ts';
 import { listLinesBy, type StoredLine } from '../../../store/bank/lines.ts';
 import { findSentSums, listReferencesOfSum } from '../../../store/bank/sent-payments.ts';
 import type { Db } from '../../../store/db.ts';
 import { findUnwrittenPayments } from '../../../store/payments/results/unwritten-results.ts';
-import { refuse } from '../refusals.ts';
 
 const STEP_SIZE = 1000;
+const TO_CONFIRM = { despiteStatement: true };
 
 /**
  * @param batchNo null for the whole list
@@ -23,12 +24,16 @@ export async function requireNotShownAsPaid(
   await requireNotDebited(db, paymentOrderVersionId, batchNo);
   const importId = await findUnwrittenPayments(db, paymentOrderVersionId, batchNo);
   if (importId !== null)
-    throw refuse('RESULTS_UNFINISHED', {
-      en:
-        `Import ${importId} of the bank results says that some of these transfers were paid, but has ` +
-        'not recorded them yet. Let the import finish, or the households may be paid twice.',
-      zh: `银行结果的导入 ${importId} 显示其中有已付的款项，但尚未录入。请先完成该导入，否则可能重复付款。`,
-    });
+    throw unconfirmed(
+      'RESULTS_UNFINISHED',
+      {
+        en:
+          `Import ${importId} of the bank results says that some of these transfers were paid, but has ` +
+          'not recorded them yet. Let the import finish, or the households may be paid twice.',
+        zh: `银行结果的导入 ${importId} 显示其中有已付的款项，但尚未录入。请先完成该导入，否则可能重复付款。`,
+      },
+      TO_CONFIRM,
+    );
 }
 
 /** Only open lines count, because a matched one has its result, or came back. */
@@ -46,10 +51,14 @@ async function requireNotDebited(
   const debited = sumOf(lines.map((one) => one.amount)).negated();
   if (!debited.greaterThan(0)) return;
   const [yuan, day] = [moneyText(debited), lines.map((one) => one.day).sort()[0]];
-  throw refuse('STATEMENT_SHOWS_PAID', {
-    en:
-      `The bank statement shows that ${yuan} of these transfers has left the account, first on ` +
-      `${day}. Record the bank results instead, or the households may be paid twice.`,
-    zh: `银行流水显示其中 ${yuan} 元已转出（最早为 ${day}）。请改为录入银行结果，否则可能重复付款。`,
-  });
+  throw unconfirmed(
+    'STATEMENT_SHOWS_PAID',
+    {
+      en:
+        `The bank statement shows that ${yuan} of these transfers has left the account, first on ` +
+        `${day}. Record the bank results instead, or the households may be paid twice.`,
+      zh: `银行流水显示其中 ${yuan} 元已转出（最早为 ${day}）。请改为录入银行结果，否则可能重复付款。`,
+    },
+    TO_CONFIRM,
+  );
 }

@@ -1,6 +1,6 @@
 /**
- * Decides which bills of an order go on its payment list, and why the others do not (LST-1). The list and its preview
- * both use this function, so they cannot apply different rules (LST-12). It writes nothing.
+ * Decides which bills of an order go on its payment list, and why the others do not (LST-1). The list, its preview and
+ * each download use this function, so they cannot apply different rules (LST-12, OBS-4). It writes nothing.
  */
 
 import { needsApproval } from '../../../domain/ledger/proposal-check.ts';
@@ -22,44 +22,50 @@ import { findLateConcerns } from '../audit/gather-concerns.ts';
 export interface LeftOutBill extends BillToList {
   /** The first of the bill's reasons. */
   readonly reason: LeftOutReason;
+  readonly reasons: readonly LeftOutReason[];
   /** Null if the bill is not left out because of its accounts. */
   readonly change: AccountChange | null;
-  /** The concerns that have arisen since the approval (AUD-3). */
+  /** The concerns that have arisen since the approval (AUD-3). Empty if `change` explains the bill. */
   readonly concerns: readonly Concern[];
 }
 
 export const isLocked = (bill: BillToList): boolean => Number(bill.isLocked) === 1;
 
-/** An order that awaits approval is judged as if it were approved now. */
+/**
+ * An order that awaits approval is judged as if it were approved now.
+ * @param isHarmless tells the late concerns that leave no bill out
+ */
 export async function sortBills(
   tx: Transaction,
   order: OrderRow,
   version: VersionRow,
   bills: readonly BillToList[],
+  isHarmless: (concern: Concern) => boolean = () => false,
 ): Promise<{ toPay: BillToList[]; leftOut: LeftOutBill[] }> {
   const locked = bills.filter(isLocked);
   const excluded = await findExcluded(tx, order, version, bills);
   const { failed, passedProposals } = await judgeAgain(tx, order, locked);
   const changes = await findChangedAccounts(tx, order, locked);
-  const unchanged = locked.filter((bill) => !changes.has(bill.orderBillId));
   const late = Map.groupBy(
-    await findLateConcerns(tx, order, version, unchanged, passedProposals),
+    (await findLateConcerns(tx, order, version, locked, passedProposals)).filter((one) => !isHarmless(one)),
     (one) => one.orderBillId,
   );
-  const reasonOf = (bill: BillToList, change: AccountChange | null, concern?: Concern) => {
-    if (excluded.has(bill.orderBillId)) return 'EXCLUDED';
-    if (!isLocked(bill)) return 'REMOVED';
-    if (change !== null) return change;
-    if (concern) return concern.cause === 'OBSTACLE' ? (concern.fact as LeftOutReason) : concern.reason;
-    if (failed.has(bill.partnerBillId)) return 'FAILS_CHECK';
-    return Number(bill.isAsOrdered) === 1 ? null : 'NOT_AS_ORDERED';
+  const reasonsOf = (bill: BillToList, change: AccountChange | null, concerns: readonly Concern[]) => {
+    const reasons = new Set<LeftOutReason>(excluded.has(bill.orderBillId) ? ['EXCLUDED'] : []);
+    if (!isLocked(bill)) return [...reasons.add('REMOVED')];
+    if (change !== null) reasons.add(change);
+    for (const { cause, fact, reason } of concerns)
+      reasons.add(cause === 'OBSTACLE' ? (fact as LeftOutReason) : reason);
+    if (failed.has(bill.partnerBillId)) reasons.add('FAILS_CHECK');
+    if (Number(bill.isAsOrdered) !== 1) reasons.add('NOT_AS_ORDERED');
+    return [...reasons];
   };
   const [toPay, leftOut]: [BillToList[], LeftOutBill[]] = [[], []];
   for (const bill of bills) {
     const [change, concerns] = [changes.get(bill.orderBillId) ?? null, late.get(bill.orderBillId) ?? []];
-    const reason = reasonOf(bill, change, concerns[0]);
-    if (reason === null) toPay.push(bill);
-    else leftOut.push({ ...bill, reason, change, concerns });
+    const reasons = reasonsOf(bill, change, concerns);
+    if (reasons.length === 0) toPay.push(bill);
+    else leftOut.push({ ...bill, reason: reasons[0]!, reasons, change, concerns: change ? [] : concerns });
   }
   return { toPay, leftOut };
 }

@@ -13,10 +13,9 @@ import {
 import {
   type BatchOfOrder,
   beginBatchDownload,
-  listDownloadedFiles,
-  listDueFiles,
   writeBatchFile,
 } from '../../../actions/payments/lists/download-batches.ts';
+import { listDownloadedFiles, listDueFiles } from '../../../actions/payments/lists/due-files.ts';
 import { noSuchBatch, noSuchOrder } from '../../../actions/payments/refusals.ts';
 import { isId } from '../../../domain/ids.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
@@ -35,6 +34,7 @@ import { count, id, instant, money, namedSchema, partnerName, text } from '../..
 import { filter } from '../../filters.ts';
 import { type Answer, command, download, type Route, show } from '../../route.ts';
 import { dispositionOf } from '../../serve-list.ts';
+import { confirmationOf, DOWNLOAD_CONFIRMATIONS } from './download-confirmations.ts';
 import { companyInName } from './payment-list-file.ts';
 
 const batch = namedSchema(
@@ -96,10 +96,6 @@ const showRoute = show('GET /payment-orders/{id}/batches', {
   read: ({ store }, { path }) => showBatches(store, path.id),
 });
 
-const again = filter.flag(
-  'True: download despite the warning MAY_BE_AT_BANK, PAYMENT_STOPPED or BILLS_BLOCKED.',
-);
-
 const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
   id: 'downloadBankFiles',
   summary: 'Download the bank file of a batch, or all as a ZIP; each download is recorded in the audit log',
@@ -108,11 +104,11 @@ const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
   ids: { id: noSuchOrder },
   filters: {
     batchNo: filter.id('Default: a ZIP of all batches that are not withdrawn.'),
-    again,
+    ...DOWNLOAD_CONFIRMATIONS,
   },
-  async send({ store }, { path, operator, response, language }, { batchNo, again }) {
+  async send({ store }, { path, operator, response, language }, { batchNo, ...query }) {
     const wanted = [{ paymentOrderId: path.id, batchNo: batchNo === null ? null : Number(batchNo) }];
-    const all = await beginBatchDownload(store, { wanted, isAgain: again === true, actor: operator.name });
+    const all = await beginBatchDownload(store, { wanted, ...confirmationOf(query), actor: operator.name });
     const { orderNo } = all[0]!;
     const name = { en: `bank-files-${orderNo}`, zh: `银行文件-${orderNo}` };
     const file =
@@ -196,16 +192,16 @@ const zipRoute = download('GET /bank-files', {
   orRoles: ['cashier'],
   filters: {
     batches: filter.text('Required. Each is an order’s id and a batch’s number, as in 12-1,12-2.'),
-    again,
+    ...DOWNLOAD_CONFIRMATIONS,
   },
-  async send({ store }, { operator, response, language }, { batches, again }) {
+  async send({ store }, { operator, response, language }, { batches, ...query }) {
     const wanted = [...new Set((batches ?? '').split(','))].map((one) => {
       const [, paymentOrderId = '', batchNo] = /^(\d+)-([1-9]\d{0,8})$/.exec(one) ?? [];
       return { paymentOrderId, batchNo: Number(batchNo) };
     });
     if (wanted.length > ZIP_BATCHES_MAX || !wanted.every((one) => isId(one.paymentOrderId)))
       throw malformed('batches', AS_BATCHES);
-    const all = await beginBatchDownload(store, { wanted, isAgain: again === true, actor: operator.name });
+    const all = await beginBatchDownload(store, { wanted, ...confirmationOf(query), actor: operator.name });
     const total = moneyText(sumOf(all.map((one) => one.amount)));
     const name = {
       en: `bank-files-${all.length}-batches-CNY-${total}`,

@@ -22,6 +22,7 @@ import { type Answer, command, download, show } from '../../route.ts';
 import { sendTable } from '../../serve-list.ts';
 import { concernReason } from '../orders/order-audit.ts';
 import { despiteStatement } from './batches.ts';
+import { confirmationOf, DOWNLOAD_CONFIRMATIONS } from './download-confirmations.ts';
 import { paymentListTable } from './payment-list-file.ts';
 
 export const paymentList = namedSchema(
@@ -138,15 +139,13 @@ const downloadRoute = download('GET /payment-orders/{id}/payment-list', {
   filters: {
     format: filter.oneOf(Object.keys(EXPORT_TYPES) as [ExportFormat], 'Default: xlsx.'),
     projectCompanyId: filter.id('Only the lines that this project company pays.'),
-    again: filter.flag(
-      'False: refuse the download if there is a warning such as MAY_BE_AT_BANK, as for a bank file. Default: true.',
-    ),
+    ...DOWNLOAD_CONFIRMATIONS,
   },
-  async send({ store }, { path, operator, response }, { format, projectCompanyId, again }) {
+  async send({ store }, { path, operator, response }, { format, projectCompanyId, ...query }) {
     const list = await beginListDownload(store, {
       paymentOrderId: path.id,
       projectCompanyId,
-      isAgain: again !== false,
+      ...confirmationOf(query),
       operator,
     });
     await sendTable(response, {

@@ -23,6 +23,13 @@ export const LEFT_OUT_WORDS = {
 
 export type LeftOutReason = keyof typeof LEFT_OUT_WORDS | ReasonAgainst | AccountChange | ConcernReason;
 
+export const LEFT_OUT_REASON_WORDS: Words<LeftOutReason> = {
+  ...REASON_AGAINST_WORDS,
+  ...ACCOUNT_NOTICE_WORDS,
+  ...CONCERN_WORDS,
+  ...LEFT_OUT_WORDS,
+};
+
 export function wordsOfLeftOut(reason: LeftOutReason): Text {
-  return { ...REASON_AGAINST_WORDS, ...ACCOUNT_NOTICE_WORDS, ...CONCERN_WORDS, ...LEFT_OUT_WORDS }[reason];
+  return LEFT_OUT_REASON_WORDS[reason];
 }

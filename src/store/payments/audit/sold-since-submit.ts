@@ -10,13 +10,18 @@ const sale = alias(OwnerChange, 'sale');
 
 const OWNER_OF_MONTH = ownerIdOf(auditedBill.platformStationId, auditedBill.billYearMonth);
 
-/** The order keeps its recipient (HIS-3), although a sale has given the month to another owner since the submit (AUD-9). */
-export const SOLD_SINCE_SUBMIT: Finder = {
+/** The order keeps its recipient (HIS-3), although the month has passed to another owner since the submit (AUD-9). */
+export const BUYER_CHANGED_SINCE_SUBMIT: Finder = {
   reason: 'OWNER_IN_DOUBT',
   cause: 'SOLD_SINCE_SUBMIT',
   fact: OWNER_OF_MONTH,
   was: names.householdName,
   joins: sql`STRAIGHT_JOIN ${names.by('PRIMARY')} ON ${names.orderBillId} = ${auditedBill.id}
     AND ${names.ownerId} <> ${OWNER_OF_MONTH}`,
+};
+
+/** A first owner loses a month only by a stored sale. A buyer also loses it if the sale is cancelled, which leaves no row. */
+export const SOLD_SINCE_SUBMIT: Finder = {
+  ...BUYER_CHANGED_SINCE_SUBMIT,
   rare: { key: 'platformStationId', column: sale.platformStationId, from: () => sql`${sale}` },
 };

@@ -1,6 +1,6 @@
 /** Statements on batches and their transfers (TRF-1 to TRF-6). Every write needs the row of the order. */
 
-import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
+import { type ObstacleCode, readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import type { OpenTransfer } from '../../../domain/payments/lists/batch-rows.ts';
 import type { BillOfTransfer } from '../../../domain/payments/results/answered-batches.ts';
 import type { Db } from '../../db.ts';
@@ -158,8 +158,13 @@ export async function listApprovedOrderIds(db: Db): Promise<string[]> {
   return rows.map(({ id }) => id);
 }
 
-/** `isAnswered`: a result is or was booked. */
-async function listBills(db: Db, lines: Statement, condition: Statement) {
+export interface BillOfFile extends Picked<typeof line, 'orderBillId' | 'platformStationNo'> {
+  /** A result is or was booked. */
+  readonly isAnswered: boolean;
+  readonly obstacles: readonly ObstacleCode[];
+}
+
+async function listBills(db: Db, lines: Statement, condition: Statement): Promise<BillOfFile[]> {
   const rows = await db.many(
     sql`SELECT ${pick(line, 'orderBillId', 'platformStationNo')},
                (SELECT COUNT(${bankResult.bookedEventId}) FROM ${bankResult.by('idx_unmatched_order_bill')}

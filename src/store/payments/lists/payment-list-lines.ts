@@ -97,6 +97,11 @@ export async function listBillsToList(
   ];
 }
 
+const billsIn = (indexedTable: Statement) => sql`${indexedTable}
+  LEFT JOIN ${lock.by('uk_bill_lock_key')}
+    ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${bill.id} AND ${is(lock.lockStatus, 'ACTIVE')}
+  ${joinKeptNames(bill.id)} ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}`;
+
 function listBillsWhere(
   db: Db,
   versionId: string,
@@ -104,12 +109,16 @@ function listBillsWhere(
   limit: Statement = sql``,
 ): Promise<BillToList[]> {
   return db.many(
-    sql`SELECT ${BILL_COLUMNS} FROM ${bill.by('uk_order_bill')}
-          LEFT JOIN ${lock.by('uk_bill_lock_key')}
-            ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${bill.id} AND ${is(lock.lockStatus, 'ACTIVE')}
-          ${joinKeptNames(bill.id)} ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
+    sql`SELECT ${BILL_COLUMNS} FROM ${billsIn(bill.by('uk_order_bill'))}
          WHERE ${bill.paymentOrderVersionId} = ${versionId} AND (${condition})
          ORDER BY ${bill.platformStationId}, ${bill.billYearMonth} ${limit}`,
+  );
+}
+
+/** @param orderBillIds at least one */
+export function loadBillsToList(db: Db, orderBillIds: readonly string[]): Promise<BillToList[]> {
+  return db.many(
+    sql`SELECT ${BILL_COLUMNS} FROM ${billsIn(bill.by('PRIMARY'))} WHERE ${bill.id} IN (${orderBillIds})`,
   );
 }
 
@@ -165,17 +174,26 @@ export function listCompaniesOfList(db: Db, versionId: string): Promise<ListComp
   );
 }
 
-/** @returns false if one of these parts of the list was downloaded before */
+/** The ids of the project companies whose part of the list was downloaded. */
+export async function listDownloadedCompanies(db: Db, versionId: string): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(company, 'projectCompanyId')} FROM ${company}
+         WHERE ${company.paymentOrderVersionId} = ${versionId} AND NOT (${company.awaitsDownload} <=> 1)`,
+  );
+  return rows.map(({ projectCompanyId }) => projectCompanyId);
+}
+
 export async function markDownloaded(
   db: Db,
   versionId: string,
   companyIds: readonly string[],
-): Promise<boolean> {
-  const marked = await db.change(
+): Promise<void> {
+  await db.changeExactly(
+    companyIds.length,
+    'marking a payment list as downloaded',
     sql`UPDATE ${company} SET ${company.awaitsDownload} = 0 WHERE ${company.paymentOrderVersionId} = ${versionId}
-           AND ${company.projectCompanyId} IN (${companyIds}) AND ${company.awaitsDownload} = 1`,
+           AND ${company.projectCompanyId} IN (${companyIds})`,
   );
-  return marked === companyIds.length;
 }
 
 export function sumCompanies(companies: readonly ListCompany[]): { billCount: number; amount: string } {

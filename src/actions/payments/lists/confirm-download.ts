@@ -1,0 +1,145 @@
+/**
+ * Refuses a download until its two risks are confirmed, each by itself: the bank may have the file already (TRF-3), and
+ * the file has bills that must not be paid now (OBS-4).
+ */
+
+import { shanghaiTime } from '../../../domain/month.ts';
+import { type LeftOutReason, wordsOfLeftOut } from '../../../domain/payments/lists/left-out-words.ts';
+import type { Text } from '../../../domain/text.ts';
+import { unconfirmed } from '../../../errors/errors.ts';
+import type { Db } from '../../../store/db.ts';
+import { isListBeforeHold } from '../../../store/installation/payment-holds.ts';
+import { isoInstant } from '../../../store/instant.ts';
+import type { Batch } from '../../../store/payments/lists/batches.ts';
+import type { BlockedBill, Findings } from './check-files.ts';
+
+const NAMED_MAX = 20;
+
+export interface DownloadConfirmation {
+  /** The person knows that the bank may have the file already. */
+  readonly isAgain: boolean;
+  /** Each is a reason with the number of its bills, such as `PAYMENT_STOPPED:3`. So a further stop is asked about anew. */
+  readonly despite: readonly string[];
+}
+
+export const NOTHING_CONFIRMED: DownloadConfirmation = { isAgain: false, despite: [] };
+
+/** A batch, or a payment list. */
+export interface FileForBank
+  extends Findings,
+    Pick<Batch, 'paymentOrderVersionId' | 'downloads' | 'downloadedBy' | 'downloadTime'> {
+  readonly name: Text;
+  /** Its bills were downloaded in the other form: a batch's in the payment list, or the list's in a batch. */
+  readonly isInOtherFile: boolean;
+}
+
+/** @throws RefusedError `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED` */
+export async function requireConfirmed(
+  db: Db,
+  files: readonly FileForBank[],
+  confirmed: DownloadConfirmation,
+): Promise<void> {
+  const repeated = await findRepeated(db, files);
+  const obstacles = groupByReason(files.flatMap((file) => file.blocked));
+  const despite = obstacles.map(([reason, bills]) => `${reason}:${bills.length}`);
+  const lacksAgain = repeated.size > 0 && !confirmed.isAgain;
+  if (!lacksAgain && despite.every((one) => confirmed.despite.includes(one))) return;
+
+  const { sent = [], unsent = [] } = Object.groupBy(
+    files.filter((file) => file.blocked.length > 0),
+    (file) => (repeated.has(file) || file.isInOtherFile ? 'sent' : 'unsent'),
+  );
+  const sentences = [
+    ...repeated.values(),
+    ...(repeated.size > 0 ? [PAYS_TWICE] : []),
+    ...obstacles.map(([reason, bills]) => nameStations(reason, bills)),
+    ...(unsent.length > 0 ? [adviseBeforeDownload(unsent)] : []),
+    ...(sent.length > 0 ? [adviseAfterDownload(sent)] : []),
+  ];
+  const isStopped = obstacles.some(([reason]) => reason === 'PAYMENT_STOPPED');
+  throw unconfirmed(
+    lacksAgain ? 'MAY_BE_AT_BANK' : isStopped ? 'PAYMENT_STOPPED' : 'BILLS_BLOCKED',
+    { en: sentences.map(({ en }) => en).join(' '), zh: sentences.map(({ zh }) => zh).join('') },
+    { ...(repeated.size > 0 && { again: true }), ...(despite.length > 0 && { despite: despite.join() }) },
+  );
+}
+
+/** For the audit log: the reasons in spite of which a file was given out. */
+export function auditOfBlocked({ blocked }: Findings): { downloadedDespite?: LeftOutReason[] } {
+  return blocked.length === 0 ? {} : { downloadedDespite: groupByReason(blocked).map(([reason]) => reason) };
+}
+
+const PAYS_TWICE: Text = {
+  en: 'If the bank gets a payment twice, it pays twice.',
+  zh: '再次提交银行会重复付款。',
+};
+
+/** @returns the files that the bank may have already, each with the reason */
+async function findRepeated(db: Db, files: readonly FileForBank[]): Promise<Map<FileForBank, Text>> {
+  const repeated = new Map<FileForBank, Text>();
+  for (const [versionId, own] of Map.groupBy(files, (file) => file.paymentOrderVersionId)) {
+    // The download of a list from before a restore may be lost.
+    const isOld = await isListBeforeHold(db, versionId);
+    for (const file of own)
+      if (isOld || file.downloads > 0 || file.hasBankResult) repeated.set(file, whyAtBank(file, isOld));
+  }
+  return repeated;
+}
+
+function whyAtBank({ name, downloads, downloadedBy, downloadTime }: FileForBank, isOld: boolean): Text {
+  if (downloadTime !== null) {
+    const time = shanghaiTime(isoInstant(downloadTime));
+    return {
+      en: `${downloadedBy} downloaded ${name.en} at ${time}.`,
+      zh: `${name.zh}已由 ${downloadedBy} 于 ${time} 下载。`,
+    };
+  }
+  if (isOld)
+    return {
+      en: `The last payment hold began after ${name.en} was made, so it may have gone to the bank already.`,
+      zh: `${name.zh}生成于上次全部止付之前，可能已提交银行。`,
+    };
+  if (downloads > 0)
+    return { en: `Somebody may have downloaded ${name.en}.`, zh: `${name.zh}可能已被下载。` };
+  return {
+    en: `There are already bank results for months in ${name.en}.`,
+    zh: `${name.zh}中的账期已有银行结果。`,
+  };
+}
+
+function groupByReason(bills: readonly BlockedBill[]): [LeftOutReason, BlockedBill[]][] {
+  const reasons = [...new Set(bills.flatMap((bill) => bill.reasons))];
+  return reasons.map((reason) => [reason, bills.filter((bill) => bill.reasons.includes(reason))]);
+}
+
+function nameStations(reason: LeftOutReason, bills: readonly BlockedBill[]): Text {
+  const words = wordsOfLeftOut(reason);
+  const numbers = [...new Set(bills.map((bill) => bill.platformStationNo ?? '–'))];
+  const { en, zh } = enumerate(numbers.map((number) => ({ en: number, zh: number })));
+  return { en: `${words.en}: ${en}.`, zh: `${words.zh}：${zh}。` };
+}
+
+function adviseBeforeDownload(files: readonly FileForBank[]): Text {
+  const { en, zh } = enumerate(files.map((file) => file.name));
+  return {
+    en:
+      `These bills are still in ${en}. Remove the cause, or withdraw the file on the order’s page, ` +
+      'and pay its bills with a new order.',
+    zh: `${zh}仍包含这些账单。请排除原因；或在付款单页面撤销该文件，再用新的付款单支付其中的账单。`,
+  };
+}
+
+/** A withdrawal would free bills that the bank may be paying. */
+function adviseAfterDownload(files: readonly FileForBank[]): Text {
+  const { en, zh } = enumerate(files.map((file) => file.name));
+  return {
+    en: `The bank may be paying these bills with ${en}. Ask the bank, and record its results.`,
+    zh: `银行可能正按${zh}支付这些账单。请向银行核实，并录入银行结果。`,
+  };
+}
+
+function enumerate(names: readonly Text[]): Text {
+  const named = names.slice(0, NAMED_MAX);
+  const more = names.length > named.length ? ` … (${names.length})` : '';
+  return { en: named.map(({ en }) => en).join(', ') + more, zh: named.map(({ zh }) => zh).join('、') + more };
+}
