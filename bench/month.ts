@@ -5,6 +5,7 @@
 
 import { type AdminClient, expectState } from '../examples/errands/client.ts';
 import {
+  answerDataGap,
   approve,
   checkFile,
   confirmImport,
@@ -68,6 +69,8 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
     return sent.filter((one) => !fails(one));
   };
   await call('goTo', morningOf(day));
+  const { api: cashier } = company.partners[0]!;
+  await answerDataGap(cashier, { lastReceived: cashier.lastReceived });
 
   await step('our own bills', ({ api, partnerOrgId, roofs }) =>
     importFile(api, `kind=own-bills&partner=${partnerOrgId}`, ownBillsFile(roofs, month)),

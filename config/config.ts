@@ -81,6 +81,8 @@ function toConfig(env: Settings, warnings: readonly string[]) {
     databaseUrl: env.DATABASE_URL,
     databaseTls: databaseTlsOf(env),
     databasePoolMax: env.ROOFTALLY_DATABASE_POOL,
+    /** Whether a failover asks nothing before the next payment (HLD-9). */
+    hasLosslessReplication: env.ROOFTALLY_LOSSLESS_REPLICATION ?? false,
     /** Whether workers and schedulers hold a named lock while they live (ENG-24). */
     presenceLock: env.ROOFTALLY_PRESENCE_LOCK,
     redisUrl: env.REDIS_URL,

@@ -39,6 +39,11 @@ const servers = {
   ROOFTALLY_DATABASE_POOL: atLeast(2, 32, 'one connection holds the lock while another migrates').describe(
     'Most connections of a process to MySQL, besides 3 for its metrics; at least 2. With fewer than 4, only leases show that the process has crashed.',
   ),
+  ROOFTALLY_LOSSLESS_REPLICATION: flag()
+    .optional()
+    .describe(
+      '`true` declares that a failover of MySQL [never loses a commit](backup.md#replication). Otherwise the first payment list or download after a failover waits for [an answer](after-restore.md#when-data-may-be-missing). Give all processes the same value.',
+    ),
   ROOFTALLY_INSTALLATION: between(0, 999)
     .default(0)
     .describe(

@@ -232,6 +232,8 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
     used_key:
       'A fingerprint of an encryption key that processes have used, and when a process last reported it.',
     backup_outcome: 'The outcome of the latest backup. There is at most one row.',
+    data_gap:
+      'At most one row: since when data may be missing after a failover or a pause, and whether the question about it is still open.',
     payment_hold:
       'A single row that says whether all payments are on hold, with the markers by which a restore is detected. No migration may alter this table.',
     unproved_period:

@@ -221,3 +221,12 @@ groups:
           summary: All payments are held, after a restore or on request, until an admin resumes them
           summary_zh: 因数据恢复或人工操作，已全部止付，须由管理员确认后解除
           runbook: docs/operations/runbooks/payments-held.md
+
+      - alert: RooftallyDataGap
+        expr: max(last_over_time(rooftally_data_gap_refused[2m])) > 0
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: A payment list or bank file was refused, because data may be missing and nobody has confirmed the last download
+          summary_zh: 数据可能缺失，且尚未确认最后一次下载，付款清单或银行文件的请求已被拒绝
+          runbook: docs/operations/runbooks/data-gap.md

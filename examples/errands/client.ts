@@ -10,6 +10,8 @@ type Method = 'GET' | 'POST' | 'PUT';
 export class AdminClient {
   /** How long this client has waited for the checks of files and the previews of verifications. */
   previewMs = 0;
+  /** The last bank file that this client has received. */
+  lastReceived: { readonly paymentOrderId: string; readonly batchNo: number } | null = null;
   readonly #url: string;
   readonly #credentials: Readonly<Record<string, string>>;
 

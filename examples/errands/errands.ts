@@ -118,6 +118,14 @@ export async function approve(
   });
 }
 
+type GapAnswer = { readonly downloadedLater: false } | { readonly lastReceived: AdminClient['lastReceived'] };
+
+/** After the clocks were moved, Rooftally asks whether a download was lost. A person says no; a program names its last file. */
+export async function answerDataGap(api: AdminClient, answer: GapAnswer): Promise<void> {
+  const { gap } = await api.get<{ gap: { version: string } | null }>('/data-gap');
+  if (gap !== null) await api.post('/data-gap/answers', { version: gap.version, ...answer });
+}
+
 export async function makePaymentList(
   api: AdminClient,
   { paymentOrderId, paymentOrderVersionId }: Order,
@@ -131,6 +139,7 @@ export async function downloadBankFiles(api: AdminClient, { paymentOrderId }: Or
   const zip = CFB.read(await api.bytes('GET', `/payment-orders/${paymentOrderId}/bank-files`), {
     type: 'buffer',
   });
+  api.lastReceived = { paymentOrderId, batchNo: 1 };
   const files: { name: string; content: Buffer }[] = zip.FileIndex;
   return files
     .filter(({ name }) => name.endsWith('.csv'))

@@ -42,6 +42,7 @@ import { PARTNER_ROUTES } from './partners/partners.ts';
 import { BANK_ACCOUNT_ROUTES } from './payees/bank-accounts.ts';
 import { FAILED_TRANSFER_ROUTES } from './payees/failed-transfers.ts';
 import { IMPORTED_PAYEE_ROUTES } from './payees/imported-payees.ts';
+import { DATA_GAP_ROUTES } from './payments/hold/data-gap.ts';
 import { PAYMENT_HOLD_ROUTES } from './payments/hold/payment-hold.ts';
 import { BANK_TEMPLATE_ROUTES } from './payments/lists/bank-templates.ts';
 import { BATCH_ROUTES } from './payments/lists/batches.ts';
@@ -136,6 +137,7 @@ const DECLARED = [
   ...UNMATCHED_RESULT_ROUTES,
   listDoubtful,
   ...PAYMENT_HOLD_ROUTES,
+  ...DATA_GAP_ROUTES,
   ...BATCH_ROUTES,
   ...BANK_TEMPLATE_ROUTES,
   ...EARLIER_PAYMENT_ROUTES,

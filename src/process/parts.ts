@@ -113,6 +113,7 @@ export async function openParts(
     },
   );
   store.secretKeys = config.signing.secretKeys;
+  store.failover = { isLossless: config.hasLosslessReplication, tell: (event) => logEvent(log, event) };
   // These two throw if the database is not usable, or has the data of an installation with another number.
   await checkDatabase(store);
   await claimInstallation(store, config.installation);

@@ -11,7 +11,7 @@ import { inspect } from '../actions/inspection/inspect.ts';
 import { inspectRegularly } from '../actions/inspection/jobs/inspect.ts';
 import { askPreRentChecks } from '../actions/ledger/jobs/ask-pre-rent-checks.ts';
 import { moveCutOffs } from '../actions/ledger/jobs/move-cut-offs.ts';
-import { announceFindings, announcePush } from '../actions/messages/announce.ts';
+import { announceFindings, announcePush, insertNews } from '../actions/messages/announce.ts';
 import { forgetMessages } from '../actions/messages/jobs/forget-messages.ts';
 import { reportFailedBackup } from '../actions/messages/jobs/report-failed-backup.ts';
 import { sendMessages } from '../actions/messages/jobs/send-messages.ts';
@@ -89,7 +89,9 @@ export function buildJobs(
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
   return [
     keepSlots(),
-    noticeRestore(),
+    noticeRestore(
+      hasWebhooks ? (tx, missingSince) => insertNews(tx, webhooks, { kind: 'DATA_GAP', missingSince }) : null,
+    ),
     moveCutOffs(),
     writePlannedBills(),
     scanDueWork(scanIntervalMs),

@@ -26,6 +26,8 @@ import type { SecretKey } from './secret-box.ts';
 import type { Statement } from './statement.ts';
 import {
   type AfterCommit,
+  DEFAULT_FAILOVER,
+  type Failover,
   type NewWork,
   type Outermost,
   type SharedSlots,
@@ -59,6 +61,7 @@ export class Store extends SqlRunner implements Db {
   /** Encrypt account numbers and uploaded files. The first key encrypts, and all can decrypt. */
   secretKeys: readonly SecretKey[] = [];
   sharedSlots: SharedSlots = {};
+  failover: Failover = DEFAULT_FAILOVER;
 
   constructor(orm: MikroORM, hooks: StoreHooks = {}) {
     super(orm.em.fork());
@@ -116,6 +119,7 @@ export class Store extends SqlRunner implements Db {
         combining: this.combining,
         secretKeys: this.secretKeys,
         sharedSlots: this.sharedSlots,
+        failover: this.failover,
       };
       try {
         const result = await traceTransaction(name, () => this.#runOnce(work, followUps, outermost));

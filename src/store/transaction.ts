@@ -14,6 +14,7 @@ import {
 } from '@mikro-orm/mysql';
 import type { StageName } from '../domain/tasks/stage.ts';
 import { assert, RowCountError } from '../errors/errors.ts';
+import type { ClusterEvent } from '../telemetry/log/cluster-events.ts';
 import { traceStatement } from '../telemetry/tracing/spans.ts';
 import { type Db, type DeferredKind, SqlRunner } from './db.ts';
 import { DeferredWrites } from './deferred-writes.ts';
@@ -40,6 +41,16 @@ export interface StageCombining {
 /** Replaces the default number of slots for work that belongs to no partner (ENG-5). */
 export type SharedSlots = Readonly<Partial<Record<StageName, number>>>;
 
+/** How a process treats a change of the database server (HLD-9). */
+export interface Failover {
+  /** The operator has declared that a promoted replica has every commit. */
+  readonly isLossless: boolean;
+  /** Called after the commit, in the one process that has noticed the event. */
+  tell(event: ClusterEvent): void;
+}
+
+export const DEFAULT_FAILOVER: Failover = { isLossless: false, tell: () => {} };
+
 /** State that an outermost transaction shares with its savepoints. */
 export interface Outermost {
   /** The error that has ended the transaction in the database, even if the work caught it. Null while it is open. */
@@ -49,6 +60,7 @@ export interface Outermost {
   readonly combining?: StageCombining | null;
   readonly secretKeys?: readonly SecretKey[];
   readonly sharedSlots?: SharedSlots;
+  readonly failover?: Failover;
   /** Set while the transaction defers its writes. */
   deferred?: DeferredWrites | undefined;
   /** Set while the transaction may have to wait between its statements. */
@@ -98,6 +110,10 @@ export class Transaction extends SqlRunner implements Db {
 
   get secretKeys(): readonly SecretKey[] {
     return this.#outermost.secretKeys ?? [];
+  }
+
+  get failover(): Failover {
+    return this.#outermost.failover ?? DEFAULT_FAILOVER;
   }
 
   get sharedSlots(): SharedSlots {

@@ -90,6 +90,8 @@ describe('after a restore in place that has lost a decision', function () {
     await ask('/owner-decisions/approve', { ids: [items[0].decision.id], reason }, 'Qian');
     await untilShown('/unknown-payments', ({ items }) => items[0]?.verdict === 'FITS');
     expect(await ask('/unknown-payments/bookings', { reason })).to.include({ booked: 1, left: 0 });
+    const { version } = (await ask('/payment-hold/open-items')).evidence;
+    await ask('/payment-hold/explanations', { version, reason }, 'Qian');
     expect(await ask('/payment-hold/end', { reason })).to.deep.equal({ hold: null });
     await untilShown(
       `/own-stations/${home.platformStationId}/accounts`,

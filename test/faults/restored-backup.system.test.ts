@@ -7,6 +7,7 @@ import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { resumeWithTwoUsers } from '../support/api/payment-hold.ts';
 import { PartnerBills } from '../support/database/tables.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
@@ -111,7 +112,7 @@ describe('ids after the database has lost data', function () {
       return answer.status === 200 ? answer : null;
     });
     expect(body.hold?.cause ?? null).to.equal(holdCause);
-    if (holdCause !== null) await ask('POST', '/payment-hold/end', { reason: 'Nothing was paid' });
+    if (holdCause !== null) await resumeWithTwoUsers(system.store);
     const other = await orderPayment(otherRoofs, otherRoofs.pushOf());
     const assignedTwice = [...(await listIds(system.store))].filter(
       (id) => idsBeforeRestore.has(id) && !idsInBackup.has(id),

@@ -40,6 +40,7 @@ const PAUSED_PARTNER = stageSeries('paused_partner_oldest_waiting_seconds');
 const FINDINGS = leaderSeries('inspection_findings', ',rule="MONTH_PAID_TWICE"');
 const OVERPAID = leaderSeries('inspection_findings', ',rule="OVERPAID"');
 const CALLBACK_WAIT = leaderSeries('callback_waiting_seconds', ',callback="7"');
+const GAP = leaderSeries('data_gap_refused');
 const HELD = leaderSeries('payments_held');
 const BACKED_UP = leaderSeries('backup_success_timestamp_seconds');
 const DISK_FREE = leaderSeries('disk_free_bytes');
@@ -112,6 +113,7 @@ interface AlertCases {
  * - InspectionMissing (15): a rule could not be checked, or no inspection has ended for more than an hour.
  * - RequestsFail (0): a request got status 500 in the last ten minutes.
  * - CallbackFails (5): an event has waited for more than an hour. DiskLow (1): less than 2 GB are free.
+ * - DataGap (1): a list or download was refused, and the question has no answer.
  * - PaymentsHeld (1): any hold of all payments. BackupOld (1): the last good backup is older than 26 hours.
  *
  * Consequences raise no alert of their own. While MySQL or Redis is down, DatabaseRefusesWork, DatabasePoolFull,
@@ -450,6 +452,10 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     fires: [{ what: 'a backup was restored', series: { [HELD]: always(1) }, atMinute: 2 }],
     silent: [{ what: 'an admin has ended the hold', series: { [HELD]: `1x10 ${always(0)}` }, atMinute: 6 }],
   },
+  RooftallyDataGap: {
+    fires: [{ what: 'a download was refused after a failover', series: { [GAP]: always(1) }, atMinute: 2 }],
+    silent: [{ what: 'a cashier has answered', series: { [GAP]: `1x10 ${always(0)}` }, atMinute: 6 }],
+  },
   RooftallyBackupOld: {
     fires: [
       { what: 'the last backup is two days old', series: { [BACKED_UP]: always(-172_800) }, atMinute: 2 },
@@ -542,6 +548,7 @@ const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: s
   ['InspectionMissing', 15.5, TICKET, { [INSPECTED]: withGap(-3_600) }],
   ['CallbackFails', 5, `${TICKET},callback="7"`, { [CALLBACK_WAIT]: withGap(3_601) }],
   ['PaymentsHeld', 1, TICKET, { [HELD]: withGap(1) }],
+  ['DataGap', 1, TICKET, { [GAP]: withGap(1) }],
   ['BackupOld', 1, TICKET, { [BACKED_UP]: withGap(-93_601) }],
   ['NoBackup', 180, TICKET, { [HELD]: withGap(0) }],
   ['DiskLow', 1, `${TICKET},instance="a"`, { [DISK_FREE]: always(2e9 - 1) }],

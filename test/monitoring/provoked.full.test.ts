@@ -32,6 +32,7 @@ import {
 } from '../support/database/tables.ts';
 import { makeTask } from '../support/engine/engine.ts';
 import { removeTasks } from '../support/engine/tasks.ts';
+import { pretendFailover } from '../support/faults/data-gaps.ts';
 import { acceptWrites, refuseWrites } from '../support/faults/refused-writes.ts';
 import { insertRow } from '../support/rows/factory.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -473,6 +474,23 @@ if (FULL_RUN)
           });
           return () =>
             askControlOrThrow(api.address, 'POST', '/payment-hold/end', { reason: 'Nothing is missing' });
+        },
+      },
+      {
+        alert: 'RooftallyDataGap',
+        dueAfterS: 20,
+        runbook: 'data-gap.md',
+        what: 'a bank file is requested after a failover',
+        expectedOutput: () => /"missingSince":"20/,
+        provoke: async () => {
+          await pretendFailover(store);
+          const refusal = await askControlOrThrow(api.address, 'GET', '/bank-files?batches=1-1').catch(
+            String,
+          );
+          expect(refusal).to.contain('DATA_GAP_UNANSWERED');
+          const { version } = (await askControlOrThrow(api.address, 'GET', '/data-gap')).gap!;
+          return () =>
+            askControlOrThrow(api.address, 'POST', '/data-gap/answers', { version, lastReceived: null });
         },
       },
       {

@@ -6,6 +6,7 @@ import { cardOf, fileOf } from '../../bench/company-files.ts';
 import type { BenchServer } from '../../bench/server.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import {
+  answerDataGap,
   approve,
   approvePayees,
   downloadBankFiles,
@@ -200,6 +201,7 @@ export async function setUpCompany(server: BenchServer) {
     async goTo(month: number, day = 10): Promise<void> {
       today = dayOf(month, day);
       await call('goTo', `${today}T01:00:00Z`);
+      await answerDataGap(api, { lastReceived: api.lastReceived });
       for (const job of ['move-cut-offs', 'write-planned-bills']) await call('runJob', job);
       await settle();
     },

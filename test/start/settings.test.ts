@@ -28,6 +28,7 @@ const SETTINGS: readonly [path: string, name: string, text: string, value?: unkn
   ['databasePoolMax', 'ROOFTALLY_DATABASE_POOL', '33'],
   ['databaseUrl', 'DATABASE_URL', 'mysql://other.example/rooftally'],
   ['drainMs', 'ROOFTALLY_DRAIN_MS', '5001'],
+  ['hasLosslessReplication', 'ROOFTALLY_LOSSLESS_REPLICATION', 'true', true],
   ['http.adminToken', 'ROOFTALLY_ADMIN_TOKEN', 'a-token-of-20-characters'],
   ['http.host', 'ROOFTALLY_HOST', '0.0.0.0'],
   ['http.metricsPort', 'ROOFTALLY_METRICS_PORT', '9464'],

@@ -128,6 +128,7 @@ describe('metrics: figures of the whole installation', () => {
       pausedPartners: 13,
       unmatchedResults: 23,
       paymentsOnHold: 1,
+      refusedForGap: 1,
       largestBacklogs: [{ partner: 'P', tasks: 14 }],
       oldestPushes: [{ partner: 'P', ageS: 26 }],
     });
@@ -144,6 +145,7 @@ describe('metrics: figures of the whole installation', () => {
     expect(await linesOf(metrics, '')).to.include.members([
       'rooftally_unmatched_results 23',
       'rooftally_payments_held 1',
+      'rooftally_data_gap_refused 1',
       'rooftally_paused_partner_oldest_waiting_seconds{stage="bill-station"} 11',
       'rooftally_stage_paused_seconds{stage="bill-station"} 12',
       'rooftally_partners_paused 13',

@@ -73,6 +73,7 @@ describe('control: roles', () => {
       [/^POST .*\/due-payment$/, 'clerk'],
       [/ \/reports\/village-list\/(file|prints)$/, 'clerk'],
       [/^GET | \/(me|search|own-station-searches|station-selections)\b/, 'viewer'],
+      [/ \/data-gap\/answers/, 'clerk', 'cashier'],
       [/ \/payment-hold\/explanations/, 'clerk'],
       [/ \/payment-hold\b/, 'admin'],
       [/ \/(backup-status|sign-off-rule)\b/, 'admin'],

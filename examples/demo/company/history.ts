@@ -14,6 +14,7 @@ import { readAccountsState } from '../../../src/store/owed/stale-stations.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { AdminClient } from '../../errands/client.ts';
 import {
+  answerDataGap,
   approvePayees,
   checkAgain,
   checkFile,
@@ -185,6 +186,7 @@ async function payWhatIsDue({ store, lin, wang, zhou }: Office): Promise<void> {
     await makePaymentList(lin, { paymentOrderId: paymentOrderId!, paymentOrderVersionId });
     await zhou.bytes('GET', `${orderPath}/bank-files`);
   };
+  await answerDataGap(zhou, { downloadedLater: false });
   await Promise.all(PARTNERS.map(payPartner));
   const files = resultFiles(await listBankTransfers(store));
   await Promise.all(

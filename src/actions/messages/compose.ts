@@ -14,7 +14,16 @@ import { moneyText, sumOf } from '../../domain/money.ts';
 import { shanghaiTime } from '../../domain/month.ts';
 import type { Language, Text } from '../../domain/text.ts';
 import { rules as inspectionRules } from '../inspection/all.ts';
-import type { BackupNews, DiskNews, FindingsNews, News, PushNews, RuleNews, SignInNews } from './news.ts';
+import type {
+  BackupNews,
+  DataGapNews,
+  DiskNews,
+  FindingsNews,
+  News,
+  PushNews,
+  RuleNews,
+  SignInNews,
+} from './news.ts';
 
 export interface Line {
   readonly text: string;
@@ -42,6 +51,8 @@ export function composeMessage(news: readonly News[], wording: Wording, listedMa
   if (disk !== undefined) return composeDiskMessage(disk, wording);
   const backup = news.findLast((one) => one.kind === 'BACKUP');
   if (backup !== undefined) return composeBackupMessage(backup, wording);
+  const gap = news.findLast((one) => one.kind === 'DATA_GAP');
+  if (gap !== undefined) return composeGapMessage(gap, wording);
   const signIns = news.filter((one) => one.kind === 'SIGN_IN');
   if (signIns.length > 0) return composeSignInMessage(signIns, wording);
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));
@@ -96,6 +107,17 @@ function composeBackupMessage({ lastSuccessTime }: BackupNews, wording: Wording)
   });
   const title = translate({ en: 'Rooftally: a backup has failed', zh: 'Rooftally：备份失败' });
   return { title, lines: [{ text, url: link('/today') }] };
+}
+
+function composeGapMessage({ missingSince }: DataGapNews, wording: Wording): Message {
+  const { translate, link } = wordsOf(wording);
+  const time = shanghaiTime(missingSince);
+  const text = translate({
+    en: `A payment list or bank file was refused, because data after ${time} (Shanghai) may be missing. A clerk or cashier must confirm the last download.`,
+    zh: `北京时间 ${time} 之后的数据可能缺失，付款清单或银行文件的请求已被拒绝。须由财务人员或出纳确认最后一次下载。`,
+  });
+  const title = translate({ en: 'Rooftally: a payment waits for an answer', zh: 'Rooftally：付款等待确认' });
+  return { title, lines: [{ text, url: link('/payment-hold') }] };
 }
 
 function composePushMessage(push: PushNews, wording: Wording): Message {

@@ -9,6 +9,7 @@ export interface Content {
     | 'user.emergency_sign_in'
     | 'disk.low'
     | 'backup.failed'
+    | 'payments.data_gap'
     | 'test';
   readonly data: Readonly<Record<string, unknown>>;
 }
@@ -20,6 +21,8 @@ export function contentOf(news: readonly News[]): Content {
   const backup = news.findLast((one) => one.kind === 'BACKUP');
   if (backup !== undefined)
     return { type: 'backup.failed', data: { lastSuccessTime: backup.lastSuccessTime } };
+  const gap = news.findLast((one) => one.kind === 'DATA_GAP');
+  if (gap !== undefined) return { type: 'payments.data_gap', data: { missingSince: gap.missingSince } };
   const signIns = news.filter((one) => one.kind === 'SIGN_IN').map(({ kind: _kind, ...signIn }) => signIn);
   if (signIns.length > 0) return { type: 'user.emergency_sign_in', data: { signIns } };
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));

@@ -48,6 +48,13 @@ export interface BackupNews {
   readonly lastSuccessTime: string | null;
 }
 
+/** A payment list or download was refused, because the question about a data gap has no answer (HLD-9). */
+export interface DataGapNews {
+  readonly kind: 'DATA_GAP';
+  /** ISO 8601, UTC. */
+  readonly missingSince: string;
+}
+
 /** The emergency admin has signed in with the password (SSO-5). */
 export interface SignInNews {
   readonly kind: 'SIGN_IN';
@@ -57,4 +64,4 @@ export interface SignInNews {
   readonly time: string;
 }
 
-export type News = PushNews | FindingsNews | DiskNews | BackupNews | SignInNews;
+export type News = PushNews | FindingsNews | DiskNews | BackupNews | DataGapNews | SignInNews;

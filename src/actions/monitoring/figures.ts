@@ -19,6 +19,7 @@ import type { Db } from '../../store/db.ts';
 import { countWaitingDeliveries } from '../../store/events/deliveries.ts';
 import { findHistoryLength } from '../../store/history-length.ts';
 import { findLatestInspection, listInspectionResults } from '../../store/inspection/inspections.ts';
+import { findStoredGap } from '../../store/installation/data-gaps.ts';
 import { findPaymentHold } from '../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { findDefaultMonth } from '../../store/ledger/default-month.ts';
@@ -145,10 +146,11 @@ function remembered<Value>(readVersion: () => Promise<unknown>, read: () => Prom
 
 export async function readUnmatchedResults(
   db: Db,
-): Promise<Pick<FigureParts, 'unmatchedResults' | 'paymentsOnHold'>> {
+): Promise<Pick<FigureParts, 'unmatchedResults' | 'paymentsOnHold' | 'refusedForGap'>> {
   return {
     unmatchedResults: (await sumOpenResults(db)).count,
     paymentsOnHold: (await findPaymentHold(db)) === null ? 0 : 1,
+    refusedForGap: (await findStoredGap(db))?.isRefused ? 1 : 0,
   };
 }
 

@@ -36,9 +36,9 @@ const RULES = {
   PAYMENT_HOLD: {
     adminToken: 'never',
     en:
-      'While there are unreconciled debits, two users must sign in: a clerk ' +
-      'explains the debits, and another person resumes payments.',
-    zh: '有未达的扣款时，须由两位用户分别登录：财务人员说明原因，另一人解除止付。',
+      'Unless bank statements prove the books, two users are needed: a clerk explains, and another ' +
+      'user resumes payments. “rooftally users add” creates a user.',
+    zh: '未经银行流水证实时，须由两位用户分别办理：财务人员说明原因，另一人解除止付。可用“rooftally users add”创建用户。',
   },
   /** REC-12, if an admin requires it */
   SIGN_OFF: {

@@ -134,6 +134,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   customerNo: field('customer number', '客户号'),
   bankLines: field('bank statement lines', '流水记录'),
   holdCause: field('cause', '起因', HOLD_CAUSE_WORDS),
+  isDownloadLost: field('a download is missing', '缺少下载记录'),
   missingSince: field('data is missing since', '数据缺失起始时间'),
   closingBalance: money('closing balance', '期末余额'),
   firstDay: field('first day', '起始日期'),

@@ -101,9 +101,10 @@ const WORDS = {
   PAYMENT_BATCH_REWRITE: { en: 'Regenerate a bank file', zh: '重新生成银行文件' },
   PAYMENT_BATCH_WITHDRAW: { en: 'Withdraw a batch', zh: '撤销批次' },
   PAYMENTS_DEBITS_EXPLAIN: {
-    en: 'Explain unreconciled debits during a payment hold',
-    zh: '说明止付期间的未达扣款',
+    en: 'Explain why payments may resume without the bank’s proof',
+    zh: '说明未经银行证实即解除止付的原因',
   },
+  DATA_GAP_ANSWER: { en: 'Confirm the last download after a data gap', zh: '数据断档后确认最后一次下载' },
   PAYMENTS_HOLD: { en: 'Hold all payments', zh: '全部止付' },
   PAYMENTS_RESUME: { en: 'Resume payments', zh: '解除全部止付' },
   PAYMENT_LIST_DOWNLOAD: { en: 'Download a payment list', zh: '下载付款清单' },

@@ -70,6 +70,24 @@ export const PaymentHold = defineTable({
   },
 });
 
+/** At most one row, with the id 1: the last time when data may have been lost without a hold (HLD-9). */
+export const DataGap = defineTable({
+  name: 'DataGap',
+  tableName: 'data_gap',
+  properties: {
+    id: p.tinyint().unsigned().primary().autoincrement(false),
+    /** New with each gap. An answer names it. */
+    version: text(32),
+    /** The last heartbeat before the oldest gap that was unanswered. */
+    missingSince: instant(),
+    isOpen: flag(),
+    /** 1: a list or download was refused, and the gap is still open. */
+    isRefused: flag(),
+    /** 1: the message about that refusal is stored. */
+    isReported: flag(),
+  },
+});
+
 /** The releases that have worked on the database. No release before the oldest of these rows may work on it (RUN-56). */
 export const AllowedRelease = defineTable({
   name: 'AllowedRelease',

@@ -4,20 +4,27 @@
  * A dump and a replica both have newly created tables. But a replica has got writes since then, while everything in a
  * dump is older than its tables. So Rooftally notes regularly that it runs, and compares that time with the table's.
  * A snapshot keeps the times of its tables, but its server is another one, and its last note is old.
+ *
+ * Any other change of the server, or long pause of these notes, is a data gap: data may be missing or not (HLD-9).
  */
 import type { HoldCause } from '../../domain/payments/hold/payment-hold.ts';
+import type { ClusterEvent } from '../../telemetry/log/cluster-events.ts';
 import { recordOperation } from '../audit/operation-audit.ts';
 import type { Db } from '../db.ts';
-import { PaymentHold } from '../entities/installation.ts';
+import { DataGap, PaymentHold } from '../entities/installation.ts';
+import { StationMappingTable } from '../entities/partner.ts';
 import { PaymentList } from '../entities/payment-list.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
 import type { Store } from '../store.ts';
 import { toDatetime } from '../text-in-sql.ts';
 import type { Transaction } from '../transaction.ts';
+import { closeOpenGap, findStoredGap, openGap } from './data-gaps.ts';
 import { SERVER_ID } from './installations.ts';
 
 const h = alias(PaymentHold, 'payment_hold');
+const gap = alias(DataGap, 'gap');
+const mapping = alias(StationMappingTable, 'm');
 const list = alias(PaymentList, 'list');
 const SYSTEM = 'system';
 const TABLE_TIME = sql`(SELECT CREATE_TIME FROM information_schema.tables
@@ -26,8 +33,10 @@ const IS_LOADED = sql`(${TABLE_TIME} <> ${h.tableTime}
   AND (${TABLE_TIME} > ${h.aliveTime} OR ${h.serverId} = CAST(${SERVER_ID} AS BINARY)))`;
 /** A failover takes less time, and a cloud's restore usually more. */
 const FAILOVER_MAX_MINUTES = 15;
-const NOTICED_CAUSE = sql`CASE WHEN ${IS_LOADED} THEN 'LOADED_DUMP' WHEN ${h.serverId} <> CAST(${SERVER_ID} AS BINARY)
-  AND ${h.aliveTime} < NOW(3) - INTERVAL ${FAILOVER_MAX_MINUTES} MINUTE THEN 'OTHER_SERVER' END ${AS.textOrNull('noticed')}`;
+const IS_OTHER_SERVER = sql`${h.serverId} <> CAST(${SERVER_ID} AS BINARY)`;
+const IS_HEARTBEAT_OLD = sql`${h.aliveTime} < NOW(3) - INTERVAL ${FAILOVER_MAX_MINUTES} MINUTE`;
+const NOTICED_CAUSE = sql`CASE WHEN ${IS_LOADED} THEN 'LOADED_DUMP'
+  WHEN ${IS_OTHER_SERVER} AND ${IS_HEARTBEAT_OLD} THEN 'OTHER_SERVER' END ${AS.textOrNull('noticed')}`;
 const ALIVE = assign(h, { aliveTime: sql`NOW(3)`, serverId: SERVER_ID, tableTime: TABLE_TIME });
 
 export interface Hold {
@@ -39,7 +48,7 @@ export interface Hold {
   readonly reason: string | null;
 }
 
-/** A dump that was loaded a moment ago counts already, before `noticeLoadedDump` has stored its hold. */
+/** A dump that was loaded a moment ago counts already, before `noticeLostData` has stored its hold. */
 export async function findPaymentHold(db: Db): Promise<Hold | null> {
   const row = await db.maybeOne(
     sql`SELECT ${pick(h, 'cause', 'missingSince', 'heldTime', 'heldBy', 'reason', 'aliveTime')},
@@ -65,6 +74,26 @@ export async function findPaymentHold(db: Db): Promise<Hold | null> {
   };
 }
 
+export type DbWithFailover = Db & Pick<Store, 'failover'>;
+
+/** An installation without stations has nothing that could be paid twice. */
+function hasNewGap({ failover }: DbWithFailover): Statement {
+  const signs = failover.isLossless ? IS_HEARTBEAT_OLD : sql`${IS_HEARTBEAT_OLD} OR ${IS_OTHER_SERVER}`;
+  return sql`((${signs}) AND EXISTS (SELECT 1 FROM ${mapping}))`;
+}
+
+/**
+ * The last heartbeat before the oldest unanswered gap. A gap counts already before `noticeLostData` has stored it. One
+ * statement reads both rows, because storing the gap renews the heartbeat.
+ */
+export async function findGapStart(db: DbWithFailover): Promise<string | null> {
+  const row = await db.maybeOne(
+    sql`SELECT COALESCE(${gap.missingSince}, IF(${hasNewGap(db)}, ${h.aliveTime}, NULL)) ${AS.textOrNull('since')}
+          FROM ${h} LEFT JOIN ${gap} ON ${gap.id} = ${h.id} AND ${gap.isOpen} = 1 WHERE ${h.id} = 1`,
+  );
+  return instantOrNull(row?.since ?? null);
+}
+
 /** Whether the version's payment list was begun before the last hold. */
 export async function isListBeforeHold(db: Db, versionId: string): Promise<boolean> {
   const found = await db.maybeOne(
@@ -84,7 +113,7 @@ interface NewHold {
 export function holdPayments(store: Store, hold: NewHold): Promise<void> {
   return store.transaction('hold payments', async (tx) => {
     await insertRowIfNew(tx);
-    if (hold.cause === 'REQUEST') await noticeLoadedDump(tx);
+    if (hold.cause === 'REQUEST') await noticeLostData(tx);
     await writeHold(tx, hold);
   });
 }
@@ -102,7 +131,7 @@ export function noticeRestoreAtStart(store: Store, folder?: FolderIdentity): Pro
   return store.transaction('notice restore', async (tx) => {
     await insertRowIfNew(tx);
     if (folder !== undefined) await noticeCopiedFolder(tx, folder);
-    await noticeLoadedDump(tx);
+    await noticeLostData(tx);
   });
 }
 
@@ -114,24 +143,54 @@ async function noticeCopiedFolder(tx: Transaction, { found, next }: FolderIdenti
   await changeRow(tx, 'noting the data folder', assign(h, { folderIdentity: next, serverId: SERVER_ID }));
 }
 
-/** Locks the hold. A missing row is not made here: a dump that is being loaded would fail on it. */
-export async function noticeLoadedDump(tx: Transaction): Promise<void> {
+export function storeNoticedLoss(store: Store): Promise<void> {
+  return store.transaction('notice restore', noticeLostData);
+}
+
+/**
+ * Stores the hold or gap that the last heartbeat shows, and writes a new heartbeat. It locks the hold, so only one
+ * process notices an event. A missing row is not made here: a dump that is being loaded would fail on it.
+ */
+export async function noticeLostData(tx: Transaction): Promise<void> {
   const row = await lockRow(tx);
   if (row === null) return;
-  const { noticed } = await tx.one(sql`SELECT ${NOTICED_CAUSE} FROM ${h} WHERE ${h.id} = 1`);
+  const { noticed, hasGap, formerServer, server } = await tx.one(
+    sql`SELECT ${NOTICED_CAUSE}, ${hasNewGap(tx)} ${AS.numericOrNull('hasGap')},
+               ${h.serverId.as('formerServer')}, ${SERVER_ID} ${AS.text('server')} FROM ${h} WHERE ${h.id} = 1`,
+  );
+  const lastHeartbeat = isoInstant(row.aliveTime);
+  const tell = (event: ClusterEvent) => tx.afterCommit(() => tx.failover.tell(event));
+  if (formerServer !== null && formerServer !== server)
+    tell({ event: 'database server changed', formerServer, server, lastHeartbeat });
   if (noticed !== null)
-    await writeHold(tx, { cause: noticed as HoldCause, missingSince: new Date(isoInstant(row.aliveTime)) });
-  else await changeRow(tx, 'noting that Rooftally runs', ALIVE);
+    return writeHold(tx, { cause: noticed as HoldCause, missingSince: new Date(lastHeartbeat) });
+  await changeRow(tx, 'noting that Rooftally runs', ALIVE);
+  if (Number(hasGap) !== 1) return;
+  tell({ event: 'data may be missing', lastHeartbeat });
+  if (row.cause === null || row.missingSince === null) return openGap(tx, lastHeartbeat);
+  // The end of this hold and later payments may be what was lost, so the loss period now lasts until today.
+  await changeRow(tx, 'extending the hold of payments', assign(h, { heldTime: sql`NOW(3)` }));
 }
 
 export function clearHold(tx: Transaction): Promise<void> {
   return changeRow(tx, 'ending the hold of payments', assign(h, { cause: null }));
 }
 
-/** If payments are on hold already, data is missing since the earlier of the two times. */
-async function writeHold(tx: Transaction, { cause, actor = SYSTEM, ...given }: NewHold): Promise<void> {
+/**
+ * If payments are on hold already, data is missing since the earlier of the two times. A hold for lost data takes the
+ * place of an open gap in the same way.
+ */
+export async function writeHold(
+  tx: Transaction,
+  { cause, actor = SYSTEM, ...given }: NewHold,
+): Promise<void> {
   const before = (await lockRow(tx))!;
   const times = [before.cause && instantOrNull(before.missingSince), given.missingSince?.toISOString()];
+  const openedGap = given.missingSince === null ? null : await findStoredGap(tx);
+  if (openedGap?.isOpen) {
+    times.push(openedGap.missingSince);
+    await closeOpenGap(tx);
+  }
   const [missingSince = null] = times.filter((time) => time != null).sort();
   const reason = given.reason ?? null;
   const hold = {

@@ -20,6 +20,13 @@ export type ClusterEvent =
       readonly taskCode: string;
       readonly waitedS: number;
     } & OfLane)
+  | {
+      readonly event: 'database server changed';
+      readonly formerServer: string;
+      readonly server: string;
+      readonly lastHeartbeat: string;
+    }
+  | { readonly event: 'data may be missing'; readonly lastHeartbeat: string }
   /** `formerWorker` is null if the previous leader has stepped down, or if there was none. */
   | { readonly event: 'scheduler elected'; readonly formerWorker: string | null };
 

@@ -48,6 +48,7 @@ export interface FigureParts {
   readonly pausedPartners: number;
   readonly unmatchedResults: number;
   readonly paymentsOnHold: 0 | 1;
+  readonly refusedForGap: 0 | 1;
   /** Null before the first attempt. `successS` is Unix time, or 0. */
   readonly backup: { readonly successS: number; readonly failed: number } | null;
   readonly largestBacklogs: readonly { readonly partner: string; readonly tasks: number }[];
@@ -190,6 +191,11 @@ export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
     name: 'rooftally_payments_held',
     help: '1 while all payments are held, after a restore or on request',
     samplesOf: ({ paymentsOnHold }) => (paymentsOnHold === undefined ? undefined : [[paymentsOnHold]]),
+  },
+  {
+    name: 'rooftally_data_gap_refused',
+    help: '1 from the refusal of a payment list or download until the question about missing data is answered',
+    samplesOf: ({ refusedForGap }) => (refusedForGap === undefined ? undefined : [[refusedForGap]]),
   },
   {
     name: 'rooftally_backup_success_timestamp_seconds',

@@ -2,6 +2,9 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
+import { AdminClient } from '../../../examples/errands/client.ts';
+import { answerDataGap } from '../../../examples/errands/errands.ts';
+import { PASSWORD } from '../../support/api/users.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
 import { openTestStore } from '../../support/database/database.ts';
 import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
@@ -64,6 +67,9 @@ export async function openTeam(size: CompanySize, days: readonly string[]) {
     const day = days[++dayNo]!;
     rooftally.child.kill('SIGUSR2');
     await until(day, STEP_TIMEOUT_MS, async () => rooftally.output().includes(`It is ${day}.`) || null);
+    // The jump of the clocks leaves a gap in the heartbeat, which a server that keeps running does not have.
+    const api = await AdminClient.signIn(rooftally.url, NAMES.clerk, PASSWORD);
+    await answerDataGap(api, { downloadedLater: false });
   }
 
   /** Saves the page in both languages. The change of language counts as no click, and also works behind a dialog. */

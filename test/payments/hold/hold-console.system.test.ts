@@ -6,6 +6,7 @@ import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
+import { pretendFailover } from '../../support/faults/data-gaps.ts';
 import { makeMapping } from '../../support/rows/factory.ts';
 import { givePayees, TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
 import {
@@ -55,6 +56,7 @@ describe('console: the hold of payments', function () {
     });
     await untilBillIs('PAYABLE');
     await addUser(store, '林会计', ['clerk', 'admin']);
+    await addUser(store, '王主管', ['clerk', 'admin']);
     const context = await (await getBrowser()).newContext({
       locale: 'zh-CN',
       reducedMotion: 'reduce',
@@ -107,8 +109,34 @@ describe('console: the hold of payments', function () {
     await settle(page);
     expect(await findAccessibilityProblems(page)).to.deep.equal([]);
     await act('将吻合的付款入账');
+    await act('说明核实情况');
+    await page.getByText('林会计 已说明').waitFor();
+    await page.context().clearCookies();
+    await page.goto('/');
+    await signIn(page, '王主管');
+    await page.waitForURL(/\/console\/today/);
+    await page.goto('/console/payment-hold');
     await act('解除全部止付');
     await page.getByText('当前未启用全部止付。').waitFor();
     expect((await untilBillIs('PAID')).paidAmount).to.equal('100.00');
+  });
+
+  it('HLD-10 the inbox leads to the question about a data gap, and each answer has its effect', async () => {
+    async function answer(name: string): Promise<void> {
+      await pretendFailover(system.store);
+      await page.goto('/console/today');
+      await page.getByRole('link', { name: /下次付款前请确认最后一次下载/ }).click();
+      await page.getByText('系统中没有任何下载记录').waitFor();
+      await settle(page);
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+      await page.getByRole('button', { name, exact: true }).click();
+      await page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+      await page.getByText('系统中没有任何下载记录').waitFor({ state: 'hidden' });
+    }
+    await answer('没有人下载过');
+    expect(await ask('GET', '/payment-hold')).to.deep.equal({ hold: null });
+    await answer('有人下载过');
+    await page.getByText('数据中缺少付款清单或银行文件的下载记录').waitFor();
+    await page.getByText('说明核实情况').waitFor();
   });
 });

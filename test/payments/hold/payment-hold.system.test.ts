@@ -9,9 +9,10 @@ import { noticeRestoreAtStart } from '../../../src/store/installation/payment-ho
 import { alias, sql } from '../../../src/store/statement.ts';
 import { debitOf, openBooks } from '../../bank/bank-set-up.ts';
 import { expectSameInPages } from '../../support/api/control-plane.ts';
+import { resumeWithTwoUsers } from '../../support/api/payment-hold.ts';
 import { Differences } from '../../support/database/tables.ts';
 import { dumpDatabase } from '../../support/servers/backups.ts';
-import { ask } from '../../support/worlds/payments.ts';
+import { ask, makePayableRoofs } from '../../support/worlds/payments.ts';
 import {
   type Company,
   codeOf,
@@ -46,11 +47,22 @@ describe('the hold of payments', function () {
       sql`UPDATE ${Lines} SET ${Lines.state} = 'OTHER' WHERE ${Lines.state} = 'OPEN'`,
     );
     await resume();
+    const { gap } = await t.get('/data-gap');
+    if (gap !== null)
+      await t.post('Xu', '/data-gap/answers', {
+        version: gap.version,
+        downloadedLater: false,
+        reason: undefined,
+      });
   });
 
   const hold = (body = {}) => t.world.plane.ask('POST', '/payment-hold', { reason: 'Snapshot', ...body });
-  const resume = async () =>
-    codeOf(await t.world.plane.ask('POST', '/payment-hold/end', { reason: 'Compared' }));
+  async function resume() {
+    const code = codeOf(await t.world.plane.ask('POST', '/payment-hold/end', { reason: 'Compared' }));
+    if (code !== 'LOSS_NOT_PROVED') return code;
+    await resumeWithTwoUsers(t.world.store);
+    return 200;
+  }
   const cause = async () => (await t.get('/payment-hold')).hold?.cause ?? null;
   const verdicts = async () => (await t.get('/unknown-payments')).items.map(({ verdict }) => verdict);
   const book = async (body = {}) => (await t.post('Lin', '/unknown-payments/bookings', body)).body;
@@ -335,5 +347,40 @@ describe('the hold of payments', function () {
     await resume();
     expect((await order.download()).code).to.equal('MAY_BE_AT_BANK');
     expect((await book()).code).to.equal('PAYMENTS_NOT_HELD');
+  });
+});
+
+describe('the hold of payments, where bank statements can prove nothing', function () {
+  this.timeout(120_000);
+  let t: Treasury;
+  before(async () => {
+    t = await openTreasury();
+  });
+  after(() => t.world.close());
+
+  it('HLD-7 without a paying account, or if one company lacks it, only two users end a hold', async () => {
+    const { plane } = t.world;
+    const hold = (body: object) => plane.ask('POST', '/payment-hold', { reason: 'Snapshot', ...body });
+    const end = async () => codeOf(await plane.ask('POST', '/payment-hold/end', { reason: 'Compared' }));
+    const evidence = async () => (await t.get('/payment-hold/open-items')).evidence!;
+    await hold({ missingSince: '2026-04-05T00:00:00Z' });
+    expect(await end()).to.equal('LOSS_NOT_PROVED');
+    const explanation = { reason: 'Asked the bank', version: (await evidence()).version };
+    const ofToken = await plane.ask('POST', '/payment-hold/explanations', explanation);
+    expect(ofToken.body.detail).to.contain('rooftally users add');
+    await t.post('Lin', '/payment-hold/explanations', explanation);
+    expect(await end(), 'the admin token').to.equal('SECOND_PERSON_REQUIRED');
+    await resumeWithTwoUsers(t.world.store);
+
+    await hold({ missingSince: '2026-04-05T00:00:00Z' });
+    const books = await openBooks(t, 1);
+    await books.statement([{ day: '2026-04-20', fen: 100, text: '利息' }], {
+      firstDay: '2026-04-01',
+      lastDay: today(),
+    });
+    expect(await evidence()).to.include({ isProved: true });
+    await makePayableRoofs(t.world, { stations: 1, withoutOurBills: true, months: ['2026-01'] });
+    expect(await evidence()).to.include({ isProved: false, lacksAccount: true });
+    expect(await end()).to.equal('LOSS_NOT_PROVED');
   });
 });

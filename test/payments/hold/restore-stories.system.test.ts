@@ -126,11 +126,16 @@ describe('after a restore that has lost the batch of February', function () {
     rmSync(folder, { recursive: true });
   });
 
-  it('HLD-7 without statements an admin ends the hold, and the audit of February is not proved by the bank', async () => {
+  it('HLD-7 without statements only two users end the hold, and the audit of February is not proved by the bank', async () => {
     expect((await ask('Zhao', '/payment-hold/open-items')).evidence.accounts[0]).to.include({
       missingFromDay: today(),
     });
-    expect(await resume('Zhao')).to.equal('RESUMED');
+    const refusal = await ask('Zhao', '/payment-hold/end', { reason });
+    expect(refusal.code).to.equal('LOSS_NOT_PROVED');
+    expect(refusal.detail).to.contain('rooftally users add');
+    const { version } = (await ask('Zhao', '/payment-hold/open-items')).evidence;
+    await ask('Zhao', '/payment-hold/explanations', { reason, version });
+    expect([await resume('Zhao'), await resume('Qian')]).to.deep.equal(['SECOND_PERSON_REQUIRED', 'RESUMED']);
     const { partnerOrgId } = books.company;
     const path = `/payment-sessions/${(await ask('Zhao', '/payment-sessions', { partnerOrgId, months: ['2026-02'] })).id}`;
     await untilShown(

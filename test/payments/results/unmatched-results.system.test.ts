@@ -146,6 +146,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect(await readUnmatchedResults(world.store)).to.deep.equal({
       unmatchedResults: before + 1,
       paymentsOnHold: 0,
+      refusedForGap: 0,
     });
     const { attention } = (await world.plane.ask('GET', '/today')).body;
     expect(attention[0]).to.include({ code: 'RESULTS_UNMATCHED', count: before + 1 });

@@ -1,4 +1,4 @@
-/** The account statements' answer about the days whose data was lost, and a clerk's explanation of open debits (HLD-7). */
+/** The account statements' answer about the days whose data was lost, and a clerk's explanation if they prove nothing (HLD-7). */
 import { Alert, Flex } from 'antd';
 import { Link } from 'react-router';
 import { type BankEvidence, explainOpenDebits } from '../../api/client.ts';
@@ -11,17 +11,17 @@ import { useTexts } from '../../texts/language.ts';
 export function EvidenceOfBank({ evidence, isOnHold }: { evidence: BankEvidence; isOnHold: boolean }) {
   const { paymentHold: words } = useTexts();
   const formats = useFormats();
-  const { firstDay, lastDay, accounts, isProved, openDebits, explained, version } = evidence;
-  if (accounts.length === 0) return <Alert type="warning" showIcon title={words.noAccounts} />;
+  const { firstDay, lastDay, accounts, isProved, openDebits, lacksAccount, explained, version } = evidence;
+  const missing = lacksAccount ? words.noAccounts : words.notProved;
   const [type, verdict] =
-    openDebits > 0 ? (['error', words.debitsOpen] as const) : (['warning', words.notProved] as const);
+    openDebits > 0 ? (['error', words.debitsOpen] as const) : (['warning', missing] as const);
   return (
     <>
       <Alert
         type={isProved ? 'success' : type}
         showIcon
         title={isProved ? words.proved : verdict}
-        description={words.period(firstDay, lastDay)}
+        description={accounts.length === 0 ? null : words.period(firstDay, lastDay)}
       />
       {accounts.map(({ accountId, holder, accountNo, missingFromDay, firstOpenDay, ...open }) => (
         <Flex key={accountId} gap={8} wrap align="center">
@@ -41,12 +41,16 @@ export function EvidenceOfBank({ evidence, isOnHold }: { evidence: BankEvidence;
         </Flex>
       ))}
       {explained && <div>{words.explained(explained.actor, explained.reason ?? '')}</div>}
-      {isOnHold && openDebits > 0 && (
+      {isOnHold && !isProved && (
         <div>
           <ActionButton
             role="clerk"
-            label={words.explain}
-            about={words.explainAbout(openDebits, formats.money(evidence.openAmount))}
+            label={openDebits > 0 ? words.explain : words.explainUnproved}
+            about={
+              openDebits > 0
+                ? words.explainAbout(openDebits, formats.money(evidence.openAmount))
+                : words.explainUnprovedAbout
+            }
             reason="required"
             danger
             run={(reason) => explainOpenDebits({ body: { reason, version }, throwOnError: true })}

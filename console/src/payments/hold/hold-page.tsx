@@ -23,6 +23,7 @@ import { Page } from '../../parts/page.tsx';
 import { instantOf } from '../../shanghai-time.ts';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { EvidenceOfBank } from './bank-evidence.tsx';
+import { GapQuestion } from './gap-question.tsx';
 import { UnknownPayments } from './unknown-payments.tsx';
 
 const ACCESS_PAGES = [
@@ -46,6 +47,7 @@ export function HoldPage() {
   );
   return (
     <Page title={words.title} about={words.about}>
+      <GapQuestion />
       <Loaded query={query}>{show}</Loaded>
     </Page>
   );
@@ -168,9 +170,9 @@ function Steps({ orders, unknownReports, evidence, access }: HoldItems) {
 
 function Resume({ unknownReports, evidence }: Pick<HoldItems, 'unknownReports' | 'evidence'>) {
   const { paymentHold: words } = useTexts();
-  const isUnexplained = Boolean(evidence?.openDebits) && evidence?.explained === null;
-  const ofBank =
-    evidence?.isProved === false && (evidence.openDebits > 0 ? words.twoPeople : words.notProved);
+  const isUnproved = evidence?.isProved === false;
+  const isUnexplained = isUnproved && evidence.explained === null;
+  const ofBank = isUnproved && words.twoPeople;
   const warning = unknownReports > 0 ? words.waiting(unknownReports) : ofBank;
   const alert = warning && <Alert type="warning" showIcon title={warning} />;
   return (

@@ -80,8 +80,8 @@ export const paymentHold = (t: Say, language: Language) => ({
     '银行有账上没有的扣款。请导入对应的银行结果并勾对，否则农户可能被重复付款。',
   ),
   noAccounts: t(
-    'There is no paying account, so the books cannot be checked against a bank statement. Check the payments with the bank yourself.',
-    '还没有付款账户，无法用银行流水证实。请自行与银行核实。',
+    'Some project companies have no paying account, so their payments cannot be checked against a bank statement. Check them with the bank yourself.',
+    '有的项目公司还没有付款账户，其付款无法用银行流水证实。请自行与银行核实。',
   ),
   open: (debits: number, amount: string) =>
     t(`Unreconciled debits: ${debits}, totalling ${amount}`, `未达扣款 ${debits} 笔，共 ${amount}`),
@@ -93,11 +93,16 @@ export const paymentHold = (t: Say, language: Language) => ({
       `Unreconciled debits: ${debits}, totalling ${amount}. Explain why none of these debits is a rent payment that Rooftally would pay a second time.`,
       `未达扣款 ${debits} 笔，共 ${amount}。请说明为什么其中没有会被重复支付的租金。`,
     ),
+  explainUnproved: t('Explain how you checked', '说明核实情况'),
+  explainUnprovedAbout: t(
+    'Bank statements do not prove the books. Explain how you know that the books have every payment that the bank has made or will make.',
+    '账面未经银行流水证实。请说明您如何确认银行已付和将付的每一笔款项都已入账。',
+  ),
   explained: (actor: string, reason: string) =>
-    t(`${actor} has explained the debits: ${reason}`, `${actor} 已说明：${reason}`),
+    t(`${actor} has explained: ${reason}`, `${actor} 已说明：${reason}`),
   twoPeople: t(
-    'If there are unreconciled debits, a clerk must explain them first, and a different person must then resume payments.',
-    '有未达的扣款时，须先由财务人员说明原因，再由另一人解除止付。',
+    'Bank statements do not prove the books. So a clerk must give an explanation in step 5, and a different user must then resume payments.',
+    '账面未经银行流水证实，须先由财务人员在第 5 步说明原因，再由另一位用户解除止付。',
   ),
   noLoss: t(
     'No data loss was recorded for this hold. An admin resumes payments once the reason for the hold is resolved.',
@@ -127,6 +132,41 @@ export const paymentHold = (t: Say, language: Language) => ({
     'Resume only if every payment that the bank has made is recorded in the books. Otherwise, households whose payments are missing will be paid twice.',
     '请确认账上已有银行的每一笔付款再解除止付，否则这些农户会被重复付款。',
   ),
+  gap: {
+    title: t('Confirm the last download before the next payment', '下次付款前请确认最后一次下载'),
+    why: (time: string) =>
+      t(
+        `After ${time}, Rooftally was not running for a while, or its database server changed. It cannot tell whether data was lost, so payment lists and bank files wait for your answer.`,
+        `${time} 之后，Rooftally 曾停止运行，或数据库服务器已更换。系统无法判断是否丢失了数据，因此在您回答之前，不能生成或下载付款清单和银行文件。`,
+      ),
+    list: (orderNo: string) => t(`the payment list of ${orderNo}`, `${orderNo} 的付款清单`),
+    batch: (orderNo: string, batchNo: number) =>
+      t(`batch ${batchNo} of ${orderNo}`, `${orderNo} 第 ${batchNo} 批银行文件`),
+    last: (file: string, amount: string, person: string, time: string) =>
+      t(
+        `The last known download is ${file} (${amount}), by ${person} at ${time}.`,
+        `已知的最后一次下载：${file}（${amount}），由 ${person} 于 ${time} 下载。`,
+      ),
+    noDownload: t('Rooftally knows no download.', '系统中没有任何下载记录。'),
+    askLater: t(
+      'Has anybody downloaded a payment list or bank file after it, whether or not the file has reached the bank?',
+      '此后是否有人下载过付款清单或银行文件（无论是否已提交银行）？',
+    ),
+    askAny: t(
+      'Has anybody downloaded a payment list or bank file, whether or not the file has reached the bank?',
+      '是否有人下载过付款清单或银行文件（无论是否已提交银行）？',
+    ),
+    no: t('No, nobody has', '没有人下载过'),
+    noAbout: t(
+      'Payments then go on. If you are not sure, ask the other clerks and cashiers first: a file that Rooftally does not know would be paid again.',
+      '确认后即可继续付款。如不确定，请先询问其他财务人员和出纳：系统中没有记录的文件会被重复付款。',
+    ),
+    yes: t('Yes, somebody has', '有人下载过'),
+    yesAbout: t(
+      'Data has been lost. All payments are put on hold until the books are checked against the bank.',
+      '这说明数据已丢失。系统将全部止付，与银行核实后才能解除。',
+    ),
+  },
   causes: wordsIn(language, HOLD_CAUSE_WORDS),
   verdicts: wordsIn(language, LOST_PAYMENT_WORDS),
 });

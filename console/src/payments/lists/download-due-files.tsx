@@ -34,6 +34,7 @@ import { Loaded } from '../../parts/loaded.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
+import { GapQuestion } from '../hold/gap-question.tsx';
 import { BankTemplateButton } from './bank-template.tsx';
 import {
   AS_FILE,
@@ -199,6 +200,7 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
     >
       {making === null ? null : <ListProgress {...making} />}
       <Flex vertical gap={10}>
+        <GapQuestion />
         {notes.map((note) => (
           <Alert key={note} type="warning" showIcon title={note} />
         ))}

@@ -19,6 +19,7 @@ import { Loaded } from '../../parts/loaded.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
+import { GapQuestion } from '../hold/gap-question.tsx';
 import { Batches } from './batches.tsx';
 import { DownloadBankFiles, DownloadList } from './download-bank-files.tsx';
 import { LeftOutBills, listPreviewOptions } from './list-preview.tsx';
@@ -76,6 +77,7 @@ function ListCard({ order, versionId, batches }: Props & { readonly batches: rea
       }
     >
       <Flex vertical gap={8}>
+        {hasOpenBills ? <GapQuestion /> : null}
         {list === null ? (
           words.none
         ) : (

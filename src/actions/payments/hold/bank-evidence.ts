@@ -13,6 +13,7 @@ import type { Db } from '../../../store/db.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import {
   findUnprovedPeriod,
+  hasCompanyWithoutAccount,
   listImportIdsSince,
   listPayingIdsSince,
   saveUnprovedPeriod,
@@ -62,12 +63,16 @@ export async function readBankEvidence(db: Db & Pick<Store, 'secretKeys'>) {
   }
   const openDebits = accounts.reduce((sum, one) => sum + one.openDebits, 0);
   const openAmount = moneyText(sumOf(accounts.map((one) => one.openAmount)));
+  // Statements that are yet to come cannot change this, so it matters only for the end of the hold.
+  const lacksAccount =
+    period !== earlier && (accounts.length === 0 || (await hasCompanyWithoutAccount(db, used)));
   const version = sha256Hex([hold?.heldTime, openDebits, openAmount, lineIds].join()).slice(0, 16);
   const said = await findLastOperation(db, { action: 'PAYMENTS_DEBITS_EXPLAIN', target: version });
   return {
-    ...{ ...days, missingSince, accounts, openDebits, openAmount, version },
+    ...{ ...days, missingSince, accounts, openDebits, openAmount, version, lacksAccount },
     lastLineId: lineIds.sort(compareIds).at(-1)!,
-    isProved: openDebits === 0 && accounts.every(({ missingFromDay }) => missingFromDay === null),
+    isProved:
+      !lacksAccount && openDebits === 0 && accounts.every(({ missingFromDay }) => missingFromDay === null),
     explained: said && { actor: said.actor, reason: said.reason },
   };
 }

@@ -1,9 +1,17 @@
-/** Keeps submits, lists and bank files back while payments are on hold (HLD-1). */
+/** Keeps submits, lists and bank files back while payments are on hold (HLD-1), and lists and files after a data gap (HLD-9). */
 
 import { HOLD_CAUSE_WORDS } from '../../../domain/payments/hold/payment-hold.ts';
+import { RefusedError, unconfirmed } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
-import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
+import { markRefusedIfOpen } from '../../../store/installation/data-gaps.ts';
+import {
+  type DbWithFailover,
+  findGapStart,
+  findPaymentHold,
+} from '../../../store/installation/payment-holds.ts';
+import type { Store } from '../../../store/store.ts';
 import { refuse } from '../refusals.ts';
+import { findGapQuestion } from './answer-data-gap.ts';
 
 /** @throws RefusedError `PAYMENTS_HELD` */
 export async function requireNoHold(db: Db): Promise<void> {
@@ -18,4 +26,42 @@ export async function requireNoHold(db: Db): Promise<void> {
     en: `All payments are on hold. ${en}${why}. Follow the console’s page “Payment hold”; then an admin resumes payments.`,
     zh: `已全部止付：${zh}${whyZh}。请按“全部止付”页面的步骤处理，再由管理员解除止付。`,
   });
+}
+
+const GAP_UNANSWERED = refuse('DATA_GAP_UNANSWERED', {
+  en: 'Rooftally was not running for a while, or its database server has changed, so data may be missing. A clerk or cashier must first confirm the last download, on the console’s page “Payment hold”.',
+  zh: 'Rooftally 曾停止运行，或数据库服务器已更换，数据可能缺失。须先由财务人员或出纳在“全部止付”页面确认最后一次下载。',
+});
+
+/**
+ * Call it in the transaction that makes or gives out the list or file, so that both see the same server.
+ * @throws RefusedError `PAYMENTS_HELD`, `DATA_GAP_UNANSWERED`
+ */
+export async function requireNoHoldOrGap(db: DbWithFailover): Promise<void> {
+  // An answer turns a gap into a hold. In the other order, both reads could find nothing.
+  const gapStart = await findGapStart(db);
+  await requireNoHold(db);
+  if (gapStart !== null) throw GAP_UNANSWERED;
+}
+
+/**
+ * Awaits a request for a list or file. If a gap has refused it, this is stored for the alert and the message, which the
+ * request's own transaction cannot do. `toConfirm` leaves out the last download: an API client must not just repeat it.
+ */
+export async function notingGapRefusal<T>(store: Store, request: Promise<T>): Promise<T> {
+  try {
+    return await request;
+  } catch (error) {
+    if (!(error instanceof RefusedError) || error.code !== GAP_UNANSWERED.code) throw error;
+    const question = await findGapQuestion(store);
+    if (question === null) throw error;
+    await markRefusedIfOpen(store);
+    const { version, missingSince } = question;
+    throw unconfirmed(
+      error.code,
+      error.detail,
+      { version },
+      { missingSince, answerAt: 'POST /data-gap/answers' },
+    );
+  }
 }

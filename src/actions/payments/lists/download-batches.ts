@@ -23,7 +23,7 @@ import {
 import { listDownloadedCompanies } from '../../../store/payments/lists/payment-list-lines.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { requireNoHold } from '../hold/require-no-hold.ts';
+import { requireNoHoldOrGap } from '../hold/require-no-hold.ts';
 import { noSuchBatch, refuse } from '../refusals.ts';
 import { takeTemplate } from './bank-templates.ts';
 import { auditBatch, lockBatches } from './change-batch.ts';
@@ -60,7 +60,7 @@ export async function beginBatchDownload(store: Store, request: BatchDownload): 
 
 /** @returns by order, and within an order as they were wanted */
 async function lockWanted(tx: Transaction, wanted: BatchDownload['wanted']): Promise<BatchOfOrder[]> {
-  await requireNoHold(tx);
+  await requireNoHoldOrGap(tx);
   const live: BatchOfOrder[] = [];
   // All requests lock their orders in the same sequence.
   const sorted = wanted.toSorted((one, other) => compareIds(one.paymentOrderId, other.paymentOrderId));

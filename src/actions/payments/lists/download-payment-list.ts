@@ -15,7 +15,7 @@ import {
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { requireNoHold } from '../hold/require-no-hold.ts';
+import { requireNoHoldOrGap } from '../hold/require-no-hold.ts';
 import { noSuchOrder, refuse } from '../refusals.ts';
 import { checkFiles, type Findings } from './check-files.ts';
 import {
@@ -78,7 +78,7 @@ async function lockList(
 ): Promise<ListToSend> {
   const order = await lockOrder(tx, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
-  await requireNoHold(tx);
+  await requireNoHoldOrGap(tx);
   const { orderNo } = order;
   const { paymentOrderVersionId, language, fileVersion, hasAccounts } = await getPayableList(tx, order);
   const part = { paymentOrderId, paymentOrderVersionId, projectCompanyId };

@@ -4,7 +4,7 @@ import { isFinalRefusal, type RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { type Batch, listBatches } from '../../../store/payments/lists/batches.ts';
 import type { Store } from '../../../store/store.ts';
-import { requireNoHold } from '../hold/require-no-hold.ts';
+import { requireNoHoldOrGap } from '../hold/require-no-hold.ts';
 import { listWaitingOrders, type WaitingOrder } from '../orders/next-errand.ts';
 import { requireFittingTemplate } from './bank-templates.ts';
 import { NOTHING_CONFIRMED, requireConfirmed } from './confirm-download.ts';
@@ -20,7 +20,7 @@ export interface DueFile {
 
 /** The files that nobody has downloaded: the batches of approved orders, and the orders that have none or none yet. */
 export async function listDueFiles(store: Store): Promise<DueFile[]> {
-  const hold = await refusalOf(() => requireNoHold(store));
+  const hold = await refusalOf(() => requireNoHoldOrGap(store));
   const files: DueFile[] = [];
   for (const order of (await listWaitingOrders(store)).reverse()) {
     if (order.next.errand === 'MAKE_LIST') files.push({ order, batch: null, refusal: hold });

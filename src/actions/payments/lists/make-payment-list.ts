@@ -38,7 +38,7 @@ import { findOpenRevision } from '../../../store/payments/selection/sessions.ts'
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
-import { requireNoHold } from '../hold/require-no-hold.ts';
+import { requireNoHoldOrGap } from '../hold/require-no-hold.ts';
 import { acceptReleaseOfBills } from '../locks/accept-lock-release.ts';
 import { lockGuardsOfBills, lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
@@ -89,7 +89,7 @@ export async function writeStep(tx: Transaction, request: ListRequest, reached =
   const { paymentOrderId, paymentOrderVersionId, language, actor, billsPerStep = BILLS_PER_STEP } = request;
   const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
   requirePublishedVersion(version, order);
-  await requireNoHold(tx);
+  await requireNoHoldOrGap(tx);
   const list = await findPaymentList(tx, order);
   if (list === null) await requireReadyForBank(tx, order, version.id);
   else if (list.withdrawals.length > 0) throw listWithdrawn(order);

@@ -9,7 +9,7 @@ import {
   ORDER_ERRANDS,
 } from '../../../domain/payments/orders/order-step.ts';
 import { listWaitingEvents } from '../../../store/household-events/household-events.ts';
-import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
+import { findGapStart, findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import {
   countAccounts,
@@ -34,6 +34,20 @@ export const PAYMENT_HOLD: InboxSource = {
   async read({ store }) {
     const hold = await findPaymentHold(store);
     return hold === null ? [] : { count: 1, since: hold.heldTime, to: '/payment-hold' };
+  },
+};
+
+export const DATA_GAP: InboxSource = {
+  code: 'DATA_GAP',
+  actor: 'CLERK',
+  isForCashier: true,
+  words: () => ({
+    en: 'Data may be missing: confirm the last download before the next payment',
+    zh: '数据可能缺失：下次付款前请确认最后一次下载',
+  }),
+  async read({ store }) {
+    const since = await findGapStart(store);
+    return since === null ? [] : { count: 1, since, to: '/payment-hold' };
   },
 };
 

@@ -7,12 +7,13 @@ import { RENT_PLAN_SOURCES } from '../../rent-plans/inbox-sources.ts';
 import { BILL_SOURCES } from './of-bills.ts';
 import { OPERATION_SOURCES } from './of-operations.ts';
 import { OWNER_SOURCES } from './of-owners.ts';
-import { PAYMENT_HOLD, PAYMENT_SOURCES } from './of-payments.ts';
+import { DATA_GAP, PAYMENT_HOLD, PAYMENT_SOURCES } from './of-payments.ts';
 import type { InboxSource } from './source.ts';
 
 /** Lines of the same age keep this order. */
 export const SOURCES: readonly InboxSource[] = [
   PAYMENT_HOLD,
+  DATA_GAP,
   ...BILL_SOURCES,
   ...PAYMENT_SOURCES,
   ...OWNER_SOURCES,

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { readBankEvidence } from '../../../actions/payments/hold/bank-evidence.ts';
 import { bookLostPayments, planBankResult } from '../../../actions/payments/hold/lost-payments.ts';
-import { explainDebits, resumePayments } from '../../../actions/payments/hold/resume-payments.ts';
+import { explainEvidence, resumePayments } from '../../../actions/payments/hold/resume-payments.ts';
 import {
   HOLD_CAUSES,
   LOST_PAYMENT_WORDS,
@@ -22,7 +22,7 @@ import { readIdCursor } from '../../list-parameters.ts';
 import { authorOf, reasonForAudit } from '../../reason-body.ts';
 import { command, list, show } from '../../route.ts';
 
-const paymentHold = namedSchema(
+export const paymentHold = namedSchema(
   'PaymentHold',
   z.strictObject({
     hold: z
@@ -82,6 +82,9 @@ const bankEvidence = namedSchema(
     missingSince: text.meta({
       description: 'Only bank statements that were uploaded after this time count.',
     }),
+    lacksAccount: z.boolean().meta({
+      description: 'Some rent is paid without a paying account, so bank statements cannot end this hold.',
+    }),
     lastLineId: id,
     version: text.meta({ description: 'Changes whenever the unreconciled debits change.' }),
     explained: z.strictObject({ actor: text, reason: text.nullable() }).nullable(),
@@ -100,12 +103,12 @@ const bankEvidence = namedSchema(
 const explain = command('POST /payment-hold/explanations', {
   id: 'explainOpenDebits',
   summary:
-    'Explain why payments may resume despite unreconciled debits, so that another person can resume them',
+    'Explain why payments may resume although bank statements do not prove the books, so that another person can resume them',
   role: 'clerk',
   body: z.strictObject({ version: z.string().max(64), reason: reasonForAudit }),
   answer: paymentHold,
   async run({ store }, { version, reason }, call) {
-    await explainDebits(store, version, authorOf(call, reason));
+    await explainEvidence(store, version, authorOf(call, reason));
     return { hold: await findPaymentHold(store) };
   },
 });

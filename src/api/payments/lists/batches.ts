@@ -3,6 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import type { Response } from 'express';
 import { ZipFile } from 'yazl';
 import { z } from 'zod';
+import { notingGapRefusal } from '../../../actions/payments/hold/require-no-hold.ts';
 import {
   type BatchChange,
   hasNewerTemplate,
@@ -108,7 +109,10 @@ const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
   },
   async send({ store }, { path, operator, response, language }, { batchNo, ...query }) {
     const wanted = [{ paymentOrderId: path.id, batchNo: batchNo === null ? null : Number(batchNo) }];
-    const all = await beginBatchDownload(store, { wanted, ...confirmationOf(query), actor: operator.name });
+    const all = await notingGapRefusal(
+      store,
+      beginBatchDownload(store, { wanted, ...confirmationOf(query), actor: operator.name }),
+    );
     const { orderNo } = all[0]!;
     const name = { en: `bank-files-${orderNo}`, zh: `银行文件-${orderNo}` };
     const file =
@@ -201,7 +205,10 @@ const zipRoute = download('GET /bank-files', {
     });
     if (wanted.length > ZIP_BATCHES_MAX || !wanted.every((one) => isId(one.paymentOrderId)))
       throw malformed('batches', AS_BATCHES);
-    const all = await beginBatchDownload(store, { wanted, ...confirmationOf(query), actor: operator.name });
+    const all = await notingGapRefusal(
+      store,
+      beginBatchDownload(store, { wanted, ...confirmationOf(query), actor: operator.name }),
+    );
     const total = moneyText(sumOf(all.map((one) => one.amount)));
     const name = {
       en: `bank-files-${all.length}-batches-CNY-${total}`,

@@ -1,6 +1,7 @@
 /** Previews, makes, downloads and withdraws the payment list of an order (LST-1 to LST-4, LST-12). */
 
 import { z } from 'zod';
+import { notingGapRefusal } from '../../../actions/payments/hold/require-no-hold.ts';
 import { beginListDownload } from '../../../actions/payments/lists/download-payment-list.ts';
 import { isListBeingMade, makeListByWorker } from '../../../actions/payments/lists/list-by-worker.ts';
 import { makePaymentList } from '../../../actions/payments/lists/make-payment-list.ts';
@@ -74,13 +75,16 @@ const makeRoute = command('POST /payment-orders/{id}/payment-list', {
   }),
   answer: paymentList,
   async run({ store }, { paymentOrderVersionId, language, billsMax, byWorker }, call) {
-    const isNew = await (byWorker ? makeListByWorker : makePaymentList)(store, {
-      paymentOrderId: call.path.id,
-      paymentOrderVersionId,
-      language: language ?? call.language,
-      actor: call.operator.name,
-      billsMax,
-    });
+    const isNew = await notingGapRefusal(
+      store,
+      (byWorker ? makeListByWorker : makePaymentList)(store, {
+        paymentOrderId: call.path.id,
+        paymentOrderVersionId,
+        language: language ?? call.language,
+        actor: call.operator.name,
+        billsMax,
+      }),
+    );
     if (!isNew) call.response.status(200);
     return (await showPaymentList(store, call.path.id, paymentOrderVersionId))!;
   },
@@ -142,12 +146,15 @@ const downloadRoute = download('GET /payment-orders/{id}/payment-list', {
     ...DOWNLOAD_CONFIRMATIONS,
   },
   async send({ store }, { path, operator, response }, { format, projectCompanyId, ...query }) {
-    const list = await beginListDownload(store, {
-      paymentOrderId: path.id,
-      projectCompanyId,
-      ...confirmationOf(query),
-      operator,
-    });
+    const list = await notingGapRefusal(
+      store,
+      beginListDownload(store, {
+        paymentOrderId: path.id,
+        projectCompanyId,
+        ...confirmationOf(query),
+        operator,
+      }),
+    );
     await sendTable(response, {
       ...paymentListTable(store, list, projectCompanyId),
       format: format ?? 'xlsx',

@@ -1,7 +1,14 @@
 /** Why all payments are on hold (HLD-2). */
 
 import type { Text } from '../../text.ts';
-export const HOLD_CAUSES = ['RESTORE', 'LOADED_DUMP', 'COPIED_FOLDER', 'REQUEST', 'OTHER_SERVER'] as const;
+export const HOLD_CAUSES = [
+  'RESTORE',
+  'LOADED_DUMP',
+  'COPIED_FOLDER',
+  'REQUEST',
+  'OTHER_SERVER',
+  'LOST_DOWNLOAD',
+] as const;
 export type HoldCause = (typeof HOLD_CAUSES)[number];
 
 export const HOLD_CAUSE_WORDS: Readonly<Record<HoldCause, Text>> = {
@@ -12,6 +19,10 @@ export const HOLD_CAUSE_WORDS: Readonly<Record<HoldCause, Text>> = {
   OTHER_SERVER: {
     en: 'The database server was replaced, and its data is out of date',
     zh: '数据库服务器已更换，且数据不是最新的',
+  },
+  LOST_DOWNLOAD: {
+    en: 'The data lacks the download of a payment list or bank file',
+    zh: '数据中缺少付款清单或银行文件的下载记录',
   },
 };
 

@@ -5,11 +5,14 @@ import type { Db } from '../../db.ts';
 import { BankLine, UnprovedPeriod } from '../../entities/bank.ts';
 import { BankAccount } from '../../entities/bank-account.ts';
 import { FileImport } from '../../entities/import.ts';
+import { PartnerTable, StationMappingTable } from '../../entities/partner.ts';
 import { isoInstant } from '../../instant.ts';
 import { AS, alias, insertInto, is, isNot, pick, sql } from '../../statement.ts';
 import { toDatetime } from '../../text-in-sql.ts';
 
 const line = alias(BankLine, 'l');
+const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
 const period = alias(UnprovedPeriod);
 const successor = alias(BankAccount, 'successor');
 const upload = alias(FileImport, 'i');
@@ -51,6 +54,17 @@ export async function listPayingIdsSince(db: Db, day: string): Promise<string[]>
               AND ${successor.decidedTime} < ${toDatetime(startOfDay(day))})`,
   );
   return rows.map(({ id }) => id);
+}
+
+/** Whether Rooftally pays stations of a project company that has none of these accounts, so that no statement shows them. */
+export async function hasCompanyWithoutAccount(db: Db, payingIds: readonly string[]): Promise<boolean> {
+  const found = await db.maybeOne(
+    sql`SELECT ${pick(mapping, 'projectCompanyId')} FROM ${partner}
+          STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOrgId} = ${partner.partnerOrgId}
+         WHERE ${is(partner.paymentFlow, 'ENABLED')} AND ${mapping.projectCompanyId} NOT IN (
+           SELECT ${version.subjectId} FROM ${version} WHERE ${version.id} IN (${['0', ...payingIds]})) LIMIT 1`,
+  );
+  return found !== null;
 }
 
 export function sumOpenDebits(

@@ -1,0 +1,87 @@
+/**
+ * Shows the question about a data gap, and takes its answer: payments go on, or a hold begins (HLD-10).
+ *
+ * Protected by: the row of the hold, which whoever notices a gap locks too.
+ */
+
+import {
+  type LastDownload,
+  type ReceivedFile,
+  speaksForAll,
+} from '../../../domain/payments/hold/data-gap.ts';
+import { recordOperation } from '../../../store/audit/operation-audit.ts';
+import { closeOpenGap, findStoredGap } from '../../../store/installation/data-gaps.ts';
+import {
+  findGapStart,
+  noticeLostData,
+  storeNoticedLoss,
+  writeHold,
+} from '../../../store/installation/payment-holds.ts';
+import { findLastDownload, isDownloadKnown } from '../../../store/payments/hold/downloads.ts';
+import type { Store } from '../../../store/store.ts';
+import { refuse } from '../refusals.ts';
+
+export interface GapQuestion {
+  readonly version: string;
+  readonly missingSince: string;
+  readonly lastDownload: LastDownload | null;
+}
+
+/** A gap that nobody has stored yet is stored here, because an answer needs its version. */
+export async function findGapQuestion(store: Store): Promise<GapQuestion | null> {
+  if ((await findGapStart(store)) === null) return null;
+  await storeNoticedLoss(store);
+  const gap = await findStoredGap(store);
+  if (!gap?.isOpen) return null;
+  return {
+    version: gap.version,
+    missingSince: gap.missingSince,
+    lastDownload: await findLastDownload(store),
+  };
+}
+
+export interface GapAnswer {
+  readonly version: string;
+  /** A person's yes or no, or the last file that an API client has received. */
+  readonly says: boolean | ReceivedFile | null;
+  readonly actor: string;
+}
+
+const GAP_CHANGED = refuse('DATA_GAP_CHANGED', {
+  en: 'This question is out of date. Read the current question, and answer again.',
+  zh: '该问题已过时。请重新查看后再回答。',
+});
+
+const LATER_DOWNLOAD = refuse('LATER_DOWNLOAD_KNOWN', {
+  en: 'Rooftally knows a later download than the one that you have named. A clerk or cashier must answer on the console’s page “Payment hold”.',
+  zh: '在您所指的文件之后还有其他下载记录。须由财务人员或出纳在“全部止付”页面回答。',
+});
+
+/**
+ * "Nothing was lost" counts only for the gap that was shown. A lost download begins a hold also if a further gap has
+ * arisen, or if somebody else has just answered otherwise.
+ *
+ * @throws RefusedError `DATA_GAP_CHANGED`, `LATER_DOWNLOAD_KNOWN`
+ */
+export function answerDataGap(store: Store, { version, says, actor }: GapAnswer): Promise<void> {
+  return store.transaction('answer data gap', async (tx) => {
+    await noticeLostData(tx);
+    const gap = await findStoredGap(tx);
+    const isLost = typeof says === 'boolean' ? says : says !== null && !(await isDownloadKnown(tx, says));
+    if (gap === null || (gap.version !== version && !(isLost && gap.isOpen))) throw GAP_CHANGED;
+    if (!isLost && !gap.isOpen) return;
+    if (!isLost && typeof says !== 'boolean' && !speaksForAll(says, actor, await findLastDownload(tx)))
+      throw LATER_DOWNLOAD;
+    const { missingSince } = gap;
+    await recordOperation(tx, {
+      actor,
+      action: 'DATA_GAP_ANSWER',
+      target: 'payments',
+      before: null,
+      after: { missingSince, isDownloadLost: isLost, ...(typeof says === 'boolean' ? {} : says) },
+      reason: null,
+    });
+    if (isLost) await writeHold(tx, { cause: 'LOST_DOWNLOAD', missingSince: new Date(missingSince), actor });
+    else await closeOpenGap(tx);
+  });
+}

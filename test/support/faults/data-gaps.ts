@@ -1,0 +1,18 @@
+/** Changes the last heartbeat, as a failover or a pause would have left it. */
+import { PaymentHold } from '../../../src/store/entities/installation.ts';
+import { alias, sql } from '../../../src/store/statement.ts';
+import type { Store } from '../../../src/store/store.ts';
+
+const Hold = alias(PaymentHold);
+
+export function pretendFailover(store: Store): Promise<void> {
+  return store.changeExactly(1, 'a failover', sql`UPDATE ${Hold} SET ${Hold.serverId} = 'former'`);
+}
+
+export function pretendPause(store: Store, minutes: number): Promise<void> {
+  return store.changeExactly(
+    1,
+    'a pause',
+    sql`UPDATE ${Hold} SET ${Hold.aliveTime} = NOW(3) - INTERVAL ${minutes} MINUTE`,
+  );
+}
