@@ -115,6 +115,7 @@ describe('household events: requests', () => {
     const { holder, accountNo, bankName, bankCode } = house.oldCard;
     const answers = [
       await house.file(CLOSED, { holder, accountNo, bankName, bankCode }),
+      await house.file(CLOSED, { holder, accountNo, bankName: '邮储银行' }),
       await house.file(DIED, { ...cardOf('张小三'), accountNo: '12' }),
       await house.file({ ...DIED, newOwner: '张三' }),
       await house.file({ ...SOLD, newOwner: '张三' }),
@@ -122,6 +123,7 @@ describe('household events: requests', () => {
       await house.file(SOLD, null, 'operator'),
     ];
     expect(answers.map(({ body }) => body.code)).to.deep.equal([
+      'CARD_IS_HELD',
       'CARD_IS_HELD',
       'INVALID_FIELD',
       'SAME_OWNER',

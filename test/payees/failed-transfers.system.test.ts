@@ -173,6 +173,7 @@ describe('payees: failed transfers', () => {
       [{ 失败转账标识: '' }, 'INVALID_FIELD'],
       [{ ...card(1), 失败转账标识: form[1]!.失败转账标识! }, 'EXPORT_OUTDATED'],
       [{ 收款户名: holder, 收款账号: accountNo, 开户行: bankName }, 'CARD_ON_HOLD'],
+      [{ 收款户名: holder, 收款账号: accountNo, 开户行: '邮储银行' }, 'CARD_ON_HOLD'],
     ] as const)
       expect(await preview(fillForm(form, cells, card(2)), ''), JSON.stringify(cells)).to.deep.equal([
         code,

@@ -278,7 +278,7 @@ describe('payees: versions', () => {
     expect(shown).to.deep.include({ status: 'WAITING', warnings: ['OTHER_HOLDER', 'DOUBTFUL_NUMBER'] });
   });
 
-  it('PYE-8 a hold lasts until another user frees the version, or a new one is approved', async () => {
+  it('PYE-8 a hold lasts until another user frees the version, or another number is approved', async () => {
     const stationId = await newStation();
     const same = details();
     const { id } = await enterApproved(stationId, same);
@@ -295,6 +295,38 @@ describe('payees: versions', () => {
     expect(await statusesOf(stationId)).to.deep.equal(['REJECTED', 'HELD']);
     await enterApproved(stationId);
     expect([await hold(), await openWork('ACCOUNTS_HELD')]).to.deep.equal([[], 0]);
+  });
+
+  it('PYE-8 a hold belongs to the number: under another bank name, after another card, and at another station', async () => {
+    const stationId = await newStation();
+    const closed = details();
+    const enterClosed = async (at: string, bankName: string) => {
+      const { id, warnings: acceptedWarnings } = (await enter(at, { ...closed, bankName })).body;
+      return act('wang', id, 'approve', { acceptedWarnings });
+    };
+    const held = { status: 'HELD', heldBy: 'li' };
+    await act('li', (await enterApproved(stationId, closed)).id, 'hold');
+    expect(await enterClosed(stationId, '邮储银行')).to.include(held);
+    expect(await enterApproved(stationId)).to.include({ status: 'APPROVED' });
+    const elsewhere = await enterClosed(await newStation(), '邮储银行');
+    const again = await enterClosed(stationId, '邮政银行');
+    for (const version of [elsewhere, again]) expect(version).to.include(held);
+
+    expect((await act('li', again.id, 'free')).code).to.equal('SECOND_PERSON_REQUIRED');
+    for (const { id } of [again, elsewhere]) await act('wang', id, 'free');
+    expect(await enterClosed(stationId, '邮储')).to.include({ status: 'APPROVED', heldBy: null });
+  });
+
+  it('PYE-8 PYT-7 a failure of a replaced version holds its successor with the same number', async () => {
+    const stationId = await newStation();
+    const same = details();
+    const former = await enterApproved(stationId, same);
+    const { id } = await enterApproved(stationId, { ...same, bankName: '邮储银行' });
+    const hold = { actor: 'li', reason: 'returned' };
+    expect(await world.store.transaction('test', (tx) => holdPayees(tx, [former.id], hold))).to.deep.equal([
+      id,
+    ]);
+    await act('wang', id, 'free');
   });
 
   it('PYE-9 only a clerk sees a whole number, and the audit records it without the number', async () => {

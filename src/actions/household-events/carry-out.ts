@@ -6,7 +6,7 @@
  */
 
 import { type EventMoney, moneyOf, type Person } from '../../domain/household-events/event-money.ts';
-import type { Happening } from '../../domain/household-events/household-event.ts';
+import { type Happening, makesCardUnusable } from '../../domain/household-events/household-event.ts';
 import { addMonths, earlierMonth, laterMonth, shanghaiMonth } from '../../domain/month.ts';
 import type { AccountDetails } from '../../domain/payees/bank-account.ts';
 import { type Period, type PeriodEdit, type Periods, periodIn } from '../../domain/stations/edit-periods.ts';
@@ -19,7 +19,7 @@ import { ignoreRollback, Rollback } from '../../store/rollback.ts';
 import { listHistories } from '../../store/stations/history.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { Author } from '../payees/account-audit.ts';
-import { enterAccounts, renewWarnings } from '../payees/enter-accounts.ts';
+import { enterAccounts, judgeEntries, renewWarnings } from '../payees/enter-accounts.ts';
 import { planOrThrow, writeHistory } from '../stations/change-history.ts';
 import { type HistoryPlan, planHistory } from '../stations/plan-history.ts';
 import { listPayeesOf, lockCardsElsewhere } from './other-roofs.ts';
@@ -83,6 +83,8 @@ export async function carryOut(
 
   const fromMonth = happening.kind === 'SOLD' ? happening.fromMonth : await nearestMonthOf(tx, owners, owner);
   const entry = { ...report.card, subjectId: platformStationId, fromMonth };
+  const [judged] = makesCardUnusable(happening) ? await judgeEntries(tx, 'PAYEE', [entry]) : [];
+  if (judged !== undefined && 'before' in judged && judged.hasHeldNumber) throw refusals.sameCard();
   const [entered] = await enterAccounts(tx, 'PAYEE', [entry], { ...author, actor: enteredBy });
   assert(entered !== undefined && 'id' in entered, 'an entry with a month is not refused');
   const [payee] = await listVersions(tx, [entered.id]);

@@ -127,7 +127,7 @@ async function placeStop(
   return isPlaced || isLeftOver ? time : null;
 }
 
-/** After a death, a waiting card is rejected too, because anybody's approval would end the hold. */
+/** After a death, a waiting card is rejected too, because anybody's approval would replace the held card. */
 export async function holdCards(
   tx: Transaction,
   happening: Happening,

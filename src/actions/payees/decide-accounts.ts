@@ -16,9 +16,11 @@ import { openNumber } from '../../store/payees/account-numbers.ts';
 import { listSameCards } from '../../store/payees/same-cards.ts';
 import {
   decideIfWaiting,
+  endHoldsOfReplaced,
   freeIfSuspended,
   getSealedNumber,
   holdIfApprovedOrSuspended,
+  listHoldsOfNumbers,
   listLiveVersions,
   listVersions,
   lockSubjects,
@@ -120,10 +122,35 @@ export async function approveVersions(
     if (access.length > 0) await addWarning(tx, idsOf(some), 'APPROVER_ACCOUNT');
   }
   await recordVersions(tx, 'APPROVE', approved, approval);
+  await continueHolds(tx, approved, approval);
   return obstacles.filter((obstacle) => obstacle !== null);
 }
 
 const ownerOf = ({ kind, subjectId, ownerId }: StoredVersion) => `${kind}:${subjectId}:${ownerId}`;
+
+const NUMBER_ON_HOLD = '该账号已止付 / This account number is on hold';
+
+/**
+ * A hold belongs to the account number, so other details beside the same number do not end it (PYE-8). A later owner's
+ * card is held only for the former owner (HIS-9).
+ */
+async function continueHolds(
+  tx: Transaction,
+  approved: readonly StoredVersion[],
+  { actor }: Author,
+): Promise<void> {
+  const holdsOf = Map.groupBy(await listHolds(tx, approved), ({ fingerprint }) => fingerprint);
+  const holderOf = (version: StoredVersion) =>
+    holdsOf
+      .get(version.fingerprint)
+      ?.find((held) => ownerOf(held) === ownerOf(version) || !isOfLaterOwner(held))?.heldBy;
+  for (const [heldBy, some] of Map.groupBy(approved, holderOf))
+    if (heldBy != null) await holdPayees(tx, idsOf(some), { actor, reason: NUMBER_ON_HOLD }, heldBy);
+}
+
+function listHolds(tx: Transaction, versions: readonly StoredVersion[]): Promise<StoredVersion[]> {
+  return listHoldsOfNumbers(tx, [...new Set(versions.map(({ fingerprint }) => fingerprint))]);
+}
 
 async function listPredecessors(
   tx: Transaction,
@@ -131,10 +158,18 @@ async function listPredecessors(
 ): Promise<StoredVersion[]> {
   const changes = waiting.filter(({ warnings }) => warningsOf(warnings).includes('CHANGED'));
   const owners = new Set(changes.map(ownerOf));
+  const live = await listLiveOfSubjects(tx, changes);
+  return live.filter((version) => version.status !== 'WAITING' && owners.has(ownerOf(version)));
+}
+
+async function listLiveOfSubjects(
+  tx: Transaction,
+  versions: readonly StoredVersion[],
+): Promise<StoredVersion[]> {
   const live: StoredVersion[] = [];
   for (const kind of ACCOUNT_KINDS)
-    live.push(...(await listLiveVersions(tx, kind, subjectsOf(changes, kind))));
-  return live.filter((version) => version.status !== 'WAITING' && owners.has(ownerOf(version)));
+    live.push(...(await listLiveVersions(tx, kind, subjectsOf(versions, kind))));
+  return live;
 }
 
 /** The version before it is in force again. @throws RefusedError */
@@ -164,9 +199,9 @@ export async function rejectVersions(
 }
 
 /**
- * Stops payments to or from these versions, until a newer one is approved or another person frees them. Versions that
- * were replaced stay as they are, and so do suspended ones, unless a lost key is their only cause. It locks the
- * stations' guards, unless the caller has them.
+ * Stops payments to or from these versions, until another number is approved or another person frees them. For a
+ * replaced version, a successor with the same number is suspended. Suspended ones stay as they are, unless a lost key is
+ * their only cause. It locks the stations' guards, unless the caller has them.
  * @returns the ids of the versions that it has suspended
  */
 export async function holdPayees(
@@ -175,7 +210,14 @@ export async function holdPayees(
   author: Author,
   heldBy = author.actor,
 ): Promise<string[]> {
-  const held = (await lockVersions(tx, ids)).filter(canBeHeld);
+  const named = await lockVersions(tx, ids);
+  const replaced = named.filter(({ status }) => status === 'REPLACED');
+  const numberOf = (version: StoredVersion) => `${ownerOf(version)}:${version.fingerprint}`;
+  const numbers = new Set(replaced.map(numberOf));
+  const successors = (await listLiveOfSubjects(tx, replaced)).filter(
+    (version) => numbers.has(numberOf(version)) && !ids.includes(version.id),
+  );
+  const held = [...named, ...successors].filter(canBeHeld);
   await holdIfApprovedOrSuspended(tx, idsOf(held), heldBy);
   await recordVersions(tx, 'HOLD', held, author);
   return idsOf(held);
@@ -223,12 +265,18 @@ export async function freeAccount(
       ...same.filter((one) => one.status === 'HELD' && one.heldBy === version.heldBy && !hasOwnCause(one)),
     ];
     await freeIfSuspended(tx, idsOf(freed));
+    const replaced = (await listHolds(tx, [version])).filter(({ status }) => status === 'REPLACED');
+    await endHoldsOfReplaced(tx, idsOf(replaced));
     await recordVersions(tx, 'FREE', freed, author);
   });
 }
 
-function hasOwnCause({ isGivenUp, warnings }: StoredVersion): boolean {
-  return Boolean(isGivenUp) || warningsOf(warnings).includes('LATER_OWNER');
+function hasOwnCause(version: StoredVersion): boolean {
+  return Boolean(version.isGivenUp) || isOfLaterOwner(version);
+}
+
+function isOfLaterOwner({ warnings }: StoredVersion): boolean {
+  return warningsOf(warnings).includes('LATER_OWNER');
 }
 
 /** The number is returned only after the audit's entry is committed. @throws RefusedError */

@@ -57,7 +57,7 @@ export const bankAccount = namedSchema(
     createTime: instant,
     decidedBy: text.nullable(),
     decidedTime: instant.nullable(),
-    heldBy: text.nullable(),
+    heldBy: text.nullable().meta({ description: 'A replaced version keeps it while its number is on hold.' }),
   }),
 );
 

@@ -33,6 +33,8 @@ export type EntryVerdict<Stored> =
       readonly before: readonly Stored[];
       /** Also for a buyer's first payee: an invented sale redirects the rent like a changed card. */
       readonly hadAccount: boolean;
+      /** The owner's card on hold has the same number, so the entry is no new card (PYE-8). */
+      readonly hasHeldNumber: boolean;
     };
 
 /**
@@ -58,7 +60,11 @@ export function judgeEntry<Stored extends Version>(
   if (entry.fromMonth === null && changes.length > 0) return { outcome: 'MONTH_NEEDED' };
   const before = live.filter((one) => one.ownerId === ownerId);
   const hadAccount = live.some(({ status }) => status !== 'WAITING');
-  return { outcome: before.length === 0 ? 'CREATED' : 'CHANGED', ownerId, fromMonth, before, hadAccount };
+  const hasHeldNumber = before.some(
+    (one) => one.status === 'HELD' && !one.isGivenUp && entry.fingerprints.includes(one.fingerprint),
+  );
+  const outcome = before.length === 0 ? 'CREATED' : 'CHANGED';
+  return { outcome, ownerId, fromMonth, before, hadAccount, hasHeldNumber };
 }
 
 /**

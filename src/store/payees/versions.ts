@@ -1,6 +1,11 @@
 /** Reads and writes the versions of bank accounts. The writer holds the lock of their subjects (`lockSubjects`). */
 
-import { type AccountKind, type AccountStatus, LIVE_STATUSES } from '../../domain/payees/bank-account.ts';
+import {
+  type AccountKind,
+  type AccountStatus,
+  HELD_FOR_KEY,
+  LIVE_STATUSES,
+} from '../../domain/payees/bank-account.ts';
 import type { Db } from '../db.ts';
 import { BankAccount } from '../entities/bank-account.ts';
 import { ProjectCompanyTable } from '../entities/partner.ts';
@@ -116,12 +121,13 @@ export function decideIfWaiting(
   return changeStatus(db, ids, ['WAITING'], set);
 }
 
+/** A replaced version keeps `heldBy`, because its number stays on hold (PYE-8). */
 export function replaceIfApprovedOrSuspended(db: Db, ids: readonly string[]): Promise<void> {
   return changeStatus(
     db,
     ids,
     ['APPROVED', 'HELD'],
-    sql`${assign(v, { status: 'REPLACED' })}, ${v.heldBy} = NULL`,
+    sql`${assign(v, { status: 'REPLACED' })}, ${v.heldBy} = NULLIF(${v.heldBy}, ${HELD_FOR_KEY})`,
   );
 }
 
@@ -136,6 +142,20 @@ export function holdIfApprovedOrSuspended(db: Db, ids: readonly string[], actor:
 
 export function freeIfSuspended(db: Db, ids: readonly string[]): Promise<void> {
   return changeStatus(db, ids, ['HELD'], sql`${assign(v, { status: 'APPROVED' })}, ${v.heldBy} = NULL`);
+}
+
+/** The versions that keep these numbers on hold, also replaced ones. A hold for a lost key says nothing about a number. */
+export async function listHoldsOfNumbers(db: Db, fingerprints: readonly string[]): Promise<StoredVersion[]> {
+  if (fingerprints.length === 0) return [];
+  return db.many(
+    sql`SELECT ${VERSION} FROM ${v.by('idx_bank_account_fingerprint')}
+         WHERE ${v.fingerprint} IN (${fingerprints}) AND ${is(v.status, ['HELD', 'REPLACED'])} AND ${v.heldBy} <> ${HELD_FOR_KEY}`,
+  );
+}
+
+/** Replaced versions are never in force, so their subjects need not be locked. */
+export async function endHoldsOfReplaced(db: Db, ids: readonly string[]): Promise<void> {
+  return changeStatus(db, ids, ['REPLACED'], sql`${v.heldBy} = NULL`);
 }
 
 async function changeStatus(

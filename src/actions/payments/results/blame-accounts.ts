@@ -1,7 +1,7 @@
 /**
  * Puts the payee's bank account on hold after a failed or returned payment, so that no more money is sent to it
  * (PYT-7). Each change of an account creates a new version. The hold is for the version that was saved with the payment
- * order, and is not set if a newer version has replaced that one.
+ * order, or for its successor with the same number. It is not set if another number has replaced that one.
  *
  * Holds are written under the stations' guards, the rows that are locked so that one transaction at a time changes a
  * station. Failures and the accounts saved with an order are read without a lock, because they are never edited.

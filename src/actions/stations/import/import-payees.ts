@@ -168,8 +168,8 @@ function verdictOf(
   if (judged.outcome === 'REFUSED') return judged;
   const claim = inFile.claim(rowNo, `${entry.subjectId}:${ownerIdOf(judged)}`, entry);
   if (typeof claim === 'object') return refused(claim);
-  if (entry.failureKey !== undefined && judged.outcome === 'UNCHANGED' && judged.inForce.status === 'HELD')
-    return refused(CARD_ON_HOLD);
+  const isHeld = judged.outcome === 'UNCHANGED' ? judged.inForce.status === 'HELD' : judged.hasHeldNumber;
+  if (entry.failureKey !== undefined && isHeld) return refused(CARD_ON_HOLD);
   if (claim === 'SAME' || judged.outcome === 'UNCHANGED') return { outcome: 'UNCHANGED' };
   return {
     outcome: judged.outcome,
