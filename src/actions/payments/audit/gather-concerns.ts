@@ -60,6 +60,7 @@ import {
 } from '../../../store/payments/audit/paid-with-other-month.ts';
 import {
   BUYER_CHANGED_SINCE_SUBMIT,
+  INHERITED_SINCE_SUBMIT,
   SOLD_SINCE_SUBMIT,
 } from '../../../store/payments/audit/sold-since-submit.ts';
 import {
@@ -210,6 +211,7 @@ async function findNewConcerns(
     [[STOP_LIFTED], unapproved],
     [[SOLD_SINCE_SUBMIT], ofFirstOwners],
     [[BUYER_CHANGED_SINCE_SUBMIT], ofBuyers],
+    [[INHERITED_SINCE_SUBMIT], bills.filter(({ payeeId }) => payeeId === null)],
     // If both find the same month, the later one gives the concern.
     [
       [OTHER_MONTH_ABOVE_OUR_RENT],

@@ -1,10 +1,13 @@
 /** Finds the bills whose rent belongs to another owner than the order pays. */
+import { HouseholdEvent } from '../../entities/household-event.ts';
 import { OrderBillNames } from '../../entities/payment-list.ts';
 import { OwnerChange } from '../../entities/station-history.ts';
-import { alias, sql } from '../../statement.ts';
+import { alias, is, sql } from '../../statement.ts';
 import { ownerIdOf } from '../../stations/periods.ts';
+import { memberText } from '../../text-in-sql.ts';
 import { auditedBill, type Finder } from './finder.ts';
 
+const event = alias(HouseholdEvent, 'death');
 const names = alias(OrderBillNames, 'ordered_names');
 const sale = alias(OwnerChange, 'sale');
 
@@ -24,4 +27,17 @@ export const BUYER_CHANGED_SINCE_SUBMIT: Finder = {
 export const SOLD_SINCE_SUBMIT: Finder = {
   ...BUYER_CHANGED_SINCE_SUBMIT,
   rare: { key: 'platformStationId', column: sale.platformStationId, from: () => sql`${sale}` },
+};
+
+/** An heir keeps the deceased owner's id (HAP-6), so only the event tells an heir from a corrected spelling. */
+export const INHERITED_SINCE_SUBMIT: Finder = {
+  reason: 'OWNER_IN_DOUBT',
+  cause: 'SOLD_SINCE_SUBMIT',
+  fact: sql`CONCAT('death ', ${event.id})`,
+  was: names.householdName,
+  joins: sql`STRAIGHT_JOIN ${names.by('PRIMARY')} ON ${names.orderBillId} = ${auditedBill.id}
+    STRAIGHT_JOIN ${event.by('idx_household_event_station')} ON ${event.platformStationId} = ${auditedBill.platformStationId}
+     AND ${event.ownerId} = ${names.ownerId} AND ${is(event.status, 'DONE')} AND ${event.decidedTime} >= ${auditedBill.createTime}
+     AND ${memberText(event.happening, 'kind')} = 'DIED'`,
+  rare: { key: 'platformStationId', column: event.platformStationId, from: () => sql`${event}` },
 };
