@@ -47,8 +47,8 @@ export const householdEvents = (t: Say, language: Language) => ({
     paidTooMuch: t('Overpaid', '多付'),
   },
   inOrder: t(
-    'This change does not update the payees of an existing payment order. If the order has not been sent to the bank, revise it or exclude the bill. Otherwise check whether the bank has paid it.',
-    '付款单的收款人不会随之改变。如尚未送银行，请修改付款单或排除该账单；如已送银行，请确认银行是否已付款。',
+    'This change does not update the payees of an existing payment order. If its file has not been downloaded, the approver or the cashier is warned of a month that has passed to a buyer, or the bill is left off the payment list. Otherwise check whether the bank has paid it.',
+    '付款单的收款人不会随之改变。如文件尚未下载，已归买方的账期会提示审核人或出纳，或不列入付款清单；如已下载，请确认银行是否已付款。',
   ),
   orderedForSeller: (amount: string) =>
     t(

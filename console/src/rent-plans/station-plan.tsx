@@ -4,6 +4,7 @@ import { skipToken, type UseQueryResult, useQuery } from '@tanstack/react-query'
 import { Alert, Button, Card, Flex, Select, Skeleton, Table } from 'antd';
 import { useState } from 'react';
 import { PRICE_PATTERN } from '../../../src/domain/decimal-text.ts';
+import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { addDays } from '../../../src/domain/month.ts';
 import {
   changeRentPlan,
@@ -183,6 +184,26 @@ function RowFields({
   );
 }
 
+function EffectsOnOrders({ orders }: Pick<RentPlanChange, 'orders'>) {
+  const { stationPlan: words } = useTexts();
+  const formats = useFormats();
+  const keyOf = (one: (typeof orders)[number]) => `${one.orderNo} ${one.effect}`;
+  return [...new Set(orders.map(keyOf))].map((key) => {
+    const bills = orders.filter((one) => keyOf(one) === key);
+    const { orderNo, effect } = bills[0]!;
+    const amount = formats.money(moneyText(sumOf(bills.map((one) => one.amount))));
+    return (
+      <Alert
+        key={key}
+        type={effect === 'UNCHANGED' ? 'info' : 'warning'}
+        showIcon
+        title={words.inOrder(amount, formats.months(bills.map((one) => one.billYearMonth)), orderNo)}
+        description={words.effects[effect]}
+      />
+    );
+  });
+}
+
 function PlanPreview({ query }: { query: UseQueryResult<RentPlanChange> }) {
   const { stationPlan: words } = useTexts();
   const formats = useFormats();
@@ -199,6 +220,7 @@ function PlanPreview({ query }: { query: UseQueryResult<RentPlanChange> }) {
         title={months.length === 0 ? words.noMonths : words.added(formats.money(addedRent))}
         description={paid.length === 0 ? null : words.paid(paid.length)}
       />
+      <EffectsOnOrders orders={query.data.orders} />
       {paidBeyondEnd.months.length === 0 ? null : (
         <Alert
           type="warning"

@@ -1,4 +1,5 @@
 /** Texts for entering and changing a rent plan. */
+import { ORDER_EFFECT_WORDS } from '../../../src/domain/rent-plans/ordered-month.ts';
 import { PLANNED_STATE_WORDS } from '../../../src/domain/rent-plans/planned-month.ts';
 import type { Language } from '../../../src/domain/text.ts';
 import { wordsIn } from '../../../src/domain/words.ts';
@@ -42,6 +43,12 @@ export const stationPlan = (t: Say, language: Language) => ({
     t(`Our rent for these months changes by ${amount}.`, `以下账期的我方租金合计增减 ${amount}。`),
   paid: (count: number) =>
     t(`Months already paid: ${count}. They are listed first.`, `其中 ${count} 个账期已付款，列在最前面。`),
+  inOrder: (amount: string, months: string, order: string) =>
+    t(
+      `${amount} (${months}) is in payment order ${order}.`,
+      `${amount}（${months}）已在付款单 ${order} 中。`,
+    ),
+  effects: wordsIn(language, ORDER_EFFECT_WORDS),
   beyondEnd: {
     paid: (amount: string, months: string) =>
       t(

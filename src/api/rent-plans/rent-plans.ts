@@ -7,10 +7,13 @@ import {
   previewPlans,
   unlessRefused,
 } from '../../actions/rent-plans/change-plans.ts';
+import { listEffectsOnOrders } from '../../actions/rent-plans/effects-on-orders.ts';
 import { PRICE_PATTERN } from '../../domain/decimal-text.ts';
+import { ORDER_EFFECTS } from '../../domain/rent-plans/ordered-month.ts';
 import { addedRent, PLAN_OUTCOMES, PLANNED_STATES } from '../../domain/rent-plans/planned-month.ts';
 import { defaultBillFromMonth, PANELS_MAX, PRICE_UNITS, planIn } from '../../domain/rent-plans/rent-plan.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
+import type { Db } from '../../store/db.ts';
 import { listPlans } from '../../store/rent-plans/rent-plans.ts';
 import { listPlatformStationIds } from '../../store/stations/station-mapping-changes.ts';
 import { checkReason } from '../access/require-reason.ts';
@@ -64,6 +67,20 @@ const planChange = namedSchema(
     outcome: z.enum(PLAN_OUTCOMES),
     addedRent: money.meta({ description: 'The sum of `after` less `before`, without KEPT months.' }),
     paidBeyondEnd,
+    orders: z
+      .array(
+        z.strictObject({
+          paymentOrderId: id,
+          orderNo: text,
+          billYearMonth: month,
+          amount: money,
+          effect: z.enum(ORDER_EFFECTS).meta({
+            description:
+              'APPROVER_ASKED: the bill gets a concern. LEFT_OFF: it will not be on the payment list. KEPT_BACK: the download of its file is refused. CHECKED_AGAIN: a proposal may be left off or kept back. AT_BANK: the bank may have its file. UNCHANGED: it is paid as ordered.',
+          }),
+        }),
+      )
+      .meta({ description: 'The bills in payment orders that the change concerns.' }),
     months: z.array(
       z.strictObject({
         partnerOrgId: id.nullable(),
@@ -79,13 +96,12 @@ const planChange = namedSchema(
   }),
 );
 
-const viewOf = ({ outcome, after, months, paidBeyondEnd: paid }: PlanChange) => ({
-  ...after,
-  outcome,
-  months,
-  addedRent: addedRent(months),
-  paidBeyondEnd: paid,
-});
+async function viewOf(db: Db, change: PlanChange) {
+  const { outcome, after, months, paidBeyondEnd: paid } = change;
+  const orders = await listEffectsOnOrders(db, change);
+  return { ...after, outcome, months, addedRent: addedRent(months), paidBeyondEnd: paid, orders };
+}
+
 const stationOf = (path: { readonly id: string }) => ({ platformStationId: String(BigInt(path.id)) });
 
 const showPlan = show('GET /own-stations/{id}/rent-plan', {
@@ -109,7 +125,7 @@ const previewChange = command('POST /own-stations/{id}/rent-plan-previews', {
   body: planBody,
   answer: planChange,
   run: async ({ store }, body, { path }) =>
-    viewOf(unlessRefused(await previewPlans(store, [{ ...stationOf(path), ...body }]))),
+    viewOf(store, unlessRefused(await previewPlans(store, [{ ...stationOf(path), ...body }]))),
 });
 
 const change = command('POST /own-stations/{id}/rent-plan', {
@@ -121,6 +137,7 @@ const change = command('POST /own-stations/{id}/rent-plan', {
   answer: planChange,
   run: async ({ store }, { reason, ...body }, call) =>
     viewOf(
+      store,
       await changePlan(store, { ...stationOf(call.path), ...body }, authorOf(call, reason), () =>
         checkReason(call.request, reason),
       ),

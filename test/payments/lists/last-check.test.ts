@@ -199,6 +199,44 @@ describe('the last check before the bank', function () {
     expect(await download()).to.deep.equal(['BILLS_BLOCKED', { despite: 'OWNER_IN_DOUBT:1' }]);
   });
 
+  it('AUD-9 OBS-4 without payees, the deceased owner’s list stays kept back after the heir is approved', async () => {
+    const { download, reportAndApprove } = await list();
+    await reportAndApprove({ kind: 'DIED', newOwner: '继承人' });
+    expect(await download()).to.deep.equal(['BILLS_BLOCKED', { despite: 'OWNER_IN_DOUBT:1' }]);
+  });
+
+  it('PLN-11 the preview of a plan says that a proposal is checked again if another month’s rent falls', async () => {
+    const { company } = await list({ terms: { paymentBasis: 'PROPOSAL' } });
+    const june = (price: number) => [monthly(price, '2025-06-01', '2025-06-30'), ...july(100)];
+    await company.plan(june(100), '2025-06');
+    const effectsOf = async (price: number) =>
+      (await company.preview({ rows: june(price) })).orders.map(({ effect }) => effect);
+    expect([await effectsOf(80), await effectsOf(120)]).to.deep.equal([['CHECKED_AGAIN'], []]);
+  });
+
+  it('PLN-11 the preview of a plan says what will happen to the order, at each of its steps', async () => {
+    const { company, order, approve, makeList, download } = await submit({ withPayees: true });
+    const endedInJune = [monthly(100, '2025-06-01', '2025-06-30')];
+    const effects = async () => {
+      const found = [];
+      for (const rows of [july(100, '10'), endedInJune, july(120), july(100)])
+        found.push((await company.preview({ rows })).orders.map(({ effect }) => effect).join());
+      return found;
+    };
+    expect(await effects()).to.deep.equal(['APPROVER_ASKED', 'LEFT_OFF', 'UNCHANGED', '']);
+    await approve();
+    expect(await effects()).to.deep.equal(['LEFT_OFF', 'LEFT_OFF', 'UNCHANGED', '']);
+    await makeList();
+    expect(await effects()).to.deep.equal(['KEPT_BACK', 'KEPT_BACK', 'UNCHANGED', '']);
+    await download();
+    expect(await effects()).to.deep.equal(['AT_BANK', 'AT_BANK', 'UNCHANGED', '']);
+    expect((await company.preview({ rows: july(80) })).orders[0]).to.include({
+      paymentOrderId: order.orderId,
+      billYearMonth: JULY,
+      amount: '100.00',
+    });
+  });
+
   it('OBS-4 a corrected spelling of the owner’s name stops nothing', async () => {
     for (const withPayees of [false, true]) {
       const { company, download } = await list({ withPayees });

@@ -8,7 +8,7 @@ import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
-import { submitAll } from '../../support/worlds/payments.ts';
+import { ask, makePayableRoofs, submitAll } from '../../support/worlds/payments.ts';
 import { openTreasury, type Treasury, transfersOf } from './transfers-set-up.ts';
 
 function sumInZip(zip: Buffer): string {
@@ -141,5 +141,34 @@ describe('console: the bills that an order leaves out', function () {
     expect(sumInZip(await readFile(await download.path()))).to.equal('660.00');
     for (const text of [/没有待付款的账单/, /还没有银行模板/])
       await page.getByRole('dialog').getByText(text).waitFor();
+  });
+
+  it('PLN-11 OBS-4 the plan’s dialog says that the list will be kept back, and the download asks before it gives it out', async () => {
+    const { world } = office;
+    const roofs = await makePayableRoofs(world, { stations: 1 });
+    const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
+    await world.settle(roofs.partnerOrgId);
+    const path = `/payment-orders/${orderId}` as const;
+    await ask(world, `${path}/audit-results`, { paymentOrderVersionId, eventId: 'plan', result: 'APPROVED' });
+    await ask(world, `${path}/payment-list`, { paymentOrderVersionId });
+
+    await page.goto(`/console/own-stations/${roofs.bills[0]!.platformStationId}`);
+    await page.getByRole('tab', { name: '租金计划' }).click();
+    await button('录入计划').click();
+    const dialog = page.getByRole('dialog');
+    const row = { 起租日期: '2026-01-01', 到期日期: '2026-01-10', 金额: '35', 组件块数: '30', 原因: '退租' };
+    for (const [label, value] of Object.entries(row)) await dialog.getByLabel(label).fill(value);
+    await dialog.getByText(/下载时会被拦下/).waitFor();
+    await dialog.getByRole('button', { name: '录入计划' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+
+    await page.goto('/console/today');
+    await button('下载银行文件').click();
+    await dialog.getByText(/^高于租金计划/).waitFor();
+    await button('下载付款清单').click();
+    await button('仍要下载').waitFor();
+    expect((await office.get(path)).downloaded).to.equal('NOTHING');
+    await Promise.all([page.waitForEvent('download'), button('仍要下载').click()]);
+    expect((await office.get(path)).downloaded).to.equal('ALL');
   });
 });
