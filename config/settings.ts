@@ -83,7 +83,7 @@ const processes = {
   ROOFTALLY_METRICS_PORT: between(0, 65_535)
     .optional()
     .describe(
-      'Separate port for `/metrics`; the normal port then does not serve it. Without it, an API process refuses requests for `/metrics` that come through a proxy, because the metrics contain data of all partners; `start` also refuses those of other machines.',
+      'Separate port for `/metrics`; the normal port then does not serve it. This port needs no token, so let only Prometheus reach it. Without it, an API process serves `/metrics` on the port that partners use, and only with a token.',
     ),
   ROOFTALLY_TLS_CERT_FILE: certificateFile()
     .optional()

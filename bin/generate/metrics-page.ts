@@ -8,7 +8,7 @@ export const METRICS_PAGE = join(import.meta.dirname, '../../docs/operations/met
 const INTRODUCTION = `<!-- Made by "npm run generate" from src/telemetry/metrics/. -->
 # Metrics
 
-Every process serves its metrics at \`/metrics\`, in the format of Prometheus. They contain figures of all partners, so give them a port that only Prometheus can reach (\`ROOFTALLY_METRICS_PORT\`). The [alerts](runbooks/README.md) and dashboards expect the job name \`rooftally\`.
+Every process serves its metrics at \`/metrics\`, in the format of Prometheus. They contain figures of all partners, so on the port of an API process they [need a token](monitoring.md#who-can-read-the-metrics). A port of their own (\`ROOFTALLY_METRICS_PORT\`) needs none. The [alerts](runbooks/README.md) and dashboards expect the job name \`rooftally\`.
 
 A histogram has the series \`_bucket\`, \`_sum\` and \`_count\`. Each process also exports the usual \`process_*\` and \`nodejs_*\` metrics of prom-client.
 `;

@@ -18,7 +18,7 @@ const PAGES: readonly Page[] = [
   { title: 'Bull Board', path: '/admin/board', needsSignIn: true },
   { title: 'API docs', path: '/docs' },
   { title: 'OpenAPI', path: '/openapi.json' },
-  { title: 'metrics', path: '/metrics' },
+  { title: 'metrics', path: '/metrics', needsSignIn: true },
 ];
 
 /** Returns those pages that this server has. */

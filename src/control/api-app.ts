@@ -12,12 +12,14 @@ import { rules } from '../actions/inspection/all.ts';
 import { inspect } from '../actions/inspection/inspect.ts';
 import type { Monitoring } from '../actions/monitoring/monitoring.ts';
 import { canBeEmergencyAdmin } from '../actions/users/identities.ts';
+import { AdminToken } from '../api/access/admin-token.ts';
+import { authenticateOperator } from '../api/access/authenticate.ts';
 import { type ConsoleSecret, loadConsoleSecret, sessionKeysOf } from '../api/access/console-secret.ts';
 import type { Services } from '../api/route.ts';
 import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { Pingable } from '../http/health.ts';
-import { refuseProxied } from '../http/refuse-proxied.ts';
+import { WrongTokens } from '../http/wrong-tokens.ts';
 import type { Store } from '../store/store.ts';
 import type { DiskReader } from '../telemetry/disk.ts';
 import { createApp, type Mount } from './app.ts';
@@ -54,6 +56,10 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
   const { log, store, monitoring, engine } = dependencies;
   const consoleSecret = await loadConsoleSecret(store);
   const sessionKeys = sessionKeysOf(config.http.adminToken, consoleSecret, config.companyLogin ?? undefined);
+  const { adminToken } = config.http;
+  const token = adminToken === undefined ? null : new AdminToken(adminToken);
+  const wrongTokens = new WrongTokens();
+  const authenticate = authenticateOperator({ db: store, token, keys: sessionKeys, wrongTokens });
   const app = createApp({
     log,
     store,
@@ -66,10 +72,9 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
     countRequest: monitoring.countRequest,
     onResult: monitoring.countPush,
     mounts: [
-      // Metrics contain figures of all partners, so requests that came through a proxy are refused.
-      { path: '/metrics', handler: refuseProxied() },
-      ...dependencies.metricsMounts,
-      mountOperatorsApi(config, dependencies, consoleSecret),
+      // Partners reach this port, and the metrics have the figures of all partners (MON-10).
+      ...dependencies.metricsMounts.flatMap((mount) => [{ ...mount, handler: authenticate }, mount]),
+      mountOperatorsApi(config, dependencies, consoleSecret, wrongTokens),
       { path: CONSOLE_PATH, handler: consoleRouter({ sessionKeys }) },
     ],
     homePath: HOME_PATH,
@@ -88,11 +93,13 @@ function mountOperatorsApi(
   config: Config,
   { engine, redis, waker, readDisk, backups, readDemoOffers, log }: ApiDependencies,
   consoleSecret: ConsoleSecret,
+  wrongTokens: WrongTokens,
 ): Mount {
   const handler = createControlRouter({
     engine,
     adminToken: config.http.adminToken,
     consoleSecret,
+    wrongTokens,
     companyLogin: config.companyLogin ?? undefined,
     webhooks: config.messages.webhooks,
     log,

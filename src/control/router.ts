@@ -41,6 +41,8 @@ export interface ControlDependencies extends Services {
   /** The receivers of the message about an emergency sign-in. */
   readonly webhooks?: readonly Webhook[];
   readonly log?: Logger;
+  /** The counts of another route that takes the same tokens. */
+  readonly wrongTokens?: WrongTokens;
 }
 
 export function createControlRouter(dependencies: ControlDependencies): Router {
@@ -51,7 +53,7 @@ export function createControlRouter(dependencies: ControlDependencies): Router {
   const keys = sessionKeysOf(dependencies.adminToken, secret, companyLogin);
   const home = dependencies.homePath ?? BOARD_PATH;
   // Counts wrong tokens by address to limit guessing. The API and the sign-in share the counts.
-  const wrongTokens = new WrongTokens();
+  const { wrongTokens = new WrongTokens() } = dependencies;
   const { store } = dependencies.engine;
   const authenticate = authenticateOperator({ db: store, token, keys, wrongTokens });
   router.get('/', (_request, response) => response.redirect(303, home));

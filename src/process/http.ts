@@ -4,7 +4,6 @@ import type { Config } from '../../config/config.ts';
 import type { Mount } from '../control/app.ts';
 import { createOpsApp } from '../control/ops-app.ts';
 import type { Pingable } from '../http/health.ts';
-import { refuseOtherMachines } from '../http/refuse-proxied.ts';
 import { type HttpServer, listen } from '../http/server.ts';
 import { metricsHandler } from '../telemetry/metrics/scrape.ts';
 import type { Cleanup } from './cleanups.ts';
@@ -55,8 +54,7 @@ export async function startHttp(
   cleanups: Cleanup[],
 ): Promise<{ server: HttpServer; firstAccountPath: string | null; commandAddress: string | null }> {
   const { host, port, metricsPort, tls } = config.http;
-  const guards = isStandalone ? [{ path: '/metrics', handler: refuseOtherMachines() }] : [];
-  const metricsMounts = metricsPort === undefined ? [...guards, metricsMount(parts)] : [];
+  const metricsMounts = metricsPort === undefined ? [metricsMount(parts)] : [];
   const { app, firstAccountPath } = roles.includes('api')
     ? await (await import('../control/api-app.ts')).createApiApp(config, { ...parts, log, metricsMounts })
     : { app: createOpsAppOf(parts, log, metricsMounts), firstAccountPath: null };

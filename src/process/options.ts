@@ -26,6 +26,6 @@ export interface StartOptions extends Pick<Services, 'readDemoOffers'> {
   readonly backups?: BackupReporter | undefined;
   /** Measures the disk of the embedded database (RUN-51). */
   readonly readDisk?: DiskReader | undefined;
-  /** True for `rooftally start`, whose port people reach directly, and which commands on its machine look for. */
+  /** True for `rooftally start`, which commands on its machine look for. */
   readonly isStandalone?: boolean;
 }

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { getClients } from '../../src/cli/backups/make-backup.ts';
 import { readDump } from '../../src/stack/dumps.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
@@ -66,7 +67,7 @@ describe('backups: failures', function () {
     try {
       const url = await untilStarted(served);
       const untilMetric = (line: RegExp) =>
-        untilTrue(String(line), async () => line.test(await (await fetch(`${url}/metrics`)).text()));
+        untilTrue(String(line), async () => line.test(await fetchMetrics(url)));
       await untilMetric(/^rooftally_backup_failed 1$/m);
       await untilTrue('the message', () => receiver.received.length > 0);
       expect(JSON.stringify(receiver.received[0]!.body))

@@ -38,7 +38,7 @@ describe('an office server', () => {
     expect(await verify(blockOfManual(INSTALL, 'ini').replace('KillMode', 'Kill'))).to.contain('rooftally');
   });
 
-  it('RUN-54 through the proxy, a person signs in and makes a change, and gets no metrics', async () => {
+  it('RUN-54 through the proxy, a person signs in and makes a change, and nobody else gets the metrics', async () => {
     await using cleanUp = new AsyncDisposableStack();
     const program = join(await fromCondaForge('caddy=2.11'), 'bin/caddy');
     const authority = cleanUp.adopt(makeAuthority(), (made) => made.remove());
@@ -72,7 +72,7 @@ describe('an office server', () => {
     const headers = { cookie: cookie!.split(';')[0]!, 'content-type': 'application/json' };
     const partner = JSON.stringify({ orgCode: 'SUN', name: 'Sun' });
     expect((await ask('/admin/api/v1/partners', { method: 'POST', headers }, partner)).status).to.equal(201);
-    expect((await ask('/metrics')).status).to.equal(403);
+    expect((await ask('/metrics')).status).to.equal(401);
   });
 
   it('RUN-53 root does not start on the data of another user', async () => {

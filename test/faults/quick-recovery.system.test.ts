@@ -4,6 +4,7 @@
  *
  * The test's own process is the API. Each of the other processes is a worker and a scheduler, so that each can judge.
  */
+
 import { expect } from 'chai';
 import { AdminClient } from '../../examples/errands/client.ts';
 import { checkFile, confirmImport } from '../../examples/errands/errands.ts';
@@ -14,6 +15,7 @@ import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { findLeader } from '../../src/store/tasks/leaders.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { countEffects } from '../support/checks/effects.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Leaders, Slots } from '../support/database/tables.ts';
@@ -98,7 +100,7 @@ describe('recovery without waiting for leases', function () {
   async function countRescued(): Promise<number> {
     let rescued = 0;
     for (const { address } of processes) {
-      const metrics = await (await fetch(`${address}/metrics`)).text();
+      const metrics = await fetchMetrics(address);
       for (const [, count] of metrics.matchAll(/^rooftally_task_rescues_total\S* (\d+)/gm))
         rescued += Number(count);
     }

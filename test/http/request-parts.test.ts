@@ -1,11 +1,10 @@
 import { EventEmitter } from 'node:events';
 import { expect } from 'chai';
-import type { Request, Response } from 'express';
+import type { Request } from 'express';
 import { pino } from 'pino';
 import { RefusedError } from '../../src/errors/errors.ts';
 import { isHttps } from '../../src/http/https.ts';
 import { readFlag, readLimit, readRowCursor, readText, refuseOtherParameters } from '../../src/http/query.ts';
-import { refuseProxied } from '../../src/http/refuse-proxied.ts';
 import { logRequests } from '../../src/http/request-log.ts';
 import { traceIdOf } from '../../src/http/trace.ts';
 import { withStoppedClock } from '../support/engine/clock.ts';
@@ -42,13 +41,6 @@ describe('reading the query and the headers of a request', () => {
     expect(isHttps(withHeaders({}, true))).to.equal(true);
     expect(isHttps(withHeaders({ 'x-forwarded-proto': 'HTTPS , http' }))).to.equal(true);
     expect(isHttps(withHeaders({ 'x-forwarded-proto': 'http,https' }))).to.equal(false);
-  });
-
-  it('each header of a proxy is enough to refuse a request for metrics', () => {
-    for (const name of ['x-forwarded-for', 'x-forwarded-host', 'x-real-ip', 'forwarded', 'via'])
-      expect(() => refuseProxied()(withHeaders({ [name]: '' }), {} as Response, () => {}), name)
-        .to.throw(RefusedError)
-        .with.property('kind', 'forbidden');
   });
 
   it('ING-8 a request with a malformed traceparent gets a new trace id, and keeps it', () => {

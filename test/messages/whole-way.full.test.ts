@@ -2,11 +2,13 @@
  * Messages of real processes, from a push to the receivers, although a scheduler is killed while it is sending
  * (MSG-1).
  */
+
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { sql } from '../../src/store/statement.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { Leaders, WebhookTurns } from '../support/database/tables.ts';
 import { untilKilledAt } from '../support/faults/killed-process.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
@@ -117,7 +119,7 @@ describe('messages: the complete system', function () {
         finance.received.length > before[0]! && jsonReceiver.received.length > before[1]! ? true : null,
       );
       const metrics = await until('the metrics', DEADLINE_MS, async () => {
-        const text = await (await fetch(`${url}/metrics`)).text();
+        const text = await fetchMetrics(url);
         return text.includes('rooftally_webhook_waiting_messages{webhook="finance"} 0') ? text : null;
       });
       expect(metrics).to.match(/rooftally_webhook_sends_total\{webhook="finance",outcome="delivered"\} 1/);

@@ -25,6 +25,7 @@ import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -332,7 +333,7 @@ for (const commit of RELEASES)
               .helpInformation(),
           )),
           ...Object.keys(environmentSchema.shape).map((name) => `variable ${name}`),
-          ...offersOfMetrics(await (await fetch(`${running.address}/metrics`)).text()),
+          ...offersOfMetrics(await fetchMetrics(running.address)),
         ];
         const earlier = readOffers(commit);
         expect(new Set(earlier.map((line) => line.split(' ')[0]))).to.have.keys(

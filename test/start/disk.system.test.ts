@@ -1,8 +1,10 @@
 /** The warnings about the disk, with invented figures. `test/deploy/full-disk.deploy.ts` fills a real one. */
+
 import { expect } from 'chai';
 import { warnOfDisk } from '../../src/actions/messages/jobs/warn-of-disk.ts';
 import { diskSpaceOf } from '../../src/domain/disk-space.ts';
 import { listWaitingMessages } from '../../src/store/messages/messages.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { addUser } from '../support/api/users.ts';
 import { settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
@@ -41,9 +43,7 @@ describe('a disk that fills up', function () {
     const { body, text } = await until('the message', DEADLINE_MS, async () => receiver.received[0] ?? null);
     expect(body).to.nested.include({ type: 'disk.low', 'data.freeBytes': LOW });
     expect(text).to.contain('仅剩 200 MB');
-    expect(await (await fetch(`${system.url}/metrics`)).text()).to.contain(
-      `rooftally_disk_free_bytes ${LOW}`,
-    );
+    expect(await fetchMetrics(system.url)).to.contain(`rooftally_disk_free_bytes ${LOW}`);
   });
 
   it('RUN-51 each state is reported once a day', async () => {

@@ -4,11 +4,12 @@ import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig, readDatabaseConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { openTestStore } from '../support/database/database.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
-import { push, untilDone } from '../support/system/rooftally.ts';
+import { ADMIN_TOKEN, push, untilDone } from '../support/system/rooftally.ts';
 
 const DATABASE_URL = 'mysql://user:secret@db.example/rooftally';
 const read = (settings: Readonly<Record<string, string>>) =>
@@ -60,6 +61,7 @@ describe('settings of earlier releases', () => {
       ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
+      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
       ROOFTALLY_DRAIN_MS: '0',
       ROOFTALLY_KICK_ENABLED: 'true',
       ROOFTALLY_SLOT_LEASE_MS: '120000',
@@ -70,7 +72,7 @@ describe('settings of earlier releases', () => {
       const roofs = await makeRoofs(testStore.store, { stations: 1, months: ['2026-01'] });
       const { pushId } = (await push(running.address, roofs.partner.key, roofs.pushOf())).body;
       await untilDone(running.address, roofs.partner.key, pushId);
-      const metrics = await (await fetch(`${running.address}/metrics`)).text();
+      const metrics = await fetchMetrics(running.address);
       const seriesOf = (name: string) =>
         metrics.match(new RegExp(`(?<=^rooftally_${name}_total)\\{.*`, 'gm'));
       expect(seriesOf('kicks')).to.be.an('array').that.deep.equals(seriesOf('wakes'));

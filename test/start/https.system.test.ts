@@ -33,7 +33,7 @@ describe('rooftally start with a certificate', function () {
     readConfig({ DATABASE_URL: 'mysql://127.0.0.1/rooftally', REDIS_URL: 'redis://127.0.0.1', ...settings })
       .http;
 
-  it('RUN-52 people get HTTPS, commands still work, and other machines get no metrics', async () => {
+  it('RUN-52 people get HTTPS, commands still work, and the metrics need a token', async () => {
     const testStore = await openTestStore();
     let started: StartedRooftally | undefined;
     try {
@@ -57,12 +57,9 @@ describe('rooftally start with a certificate', function () {
         /is ready$/,
       );
 
-      expect((await ask('/metrics')).status).to.equal(200);
-      // Only Linux has a second loopback address without any set-up.
-      if (process.platform === 'linux')
-        expect((await ask('/metrics', { localAddress: '127.0.0.2' })).body).to.contain(
-          'NOT_FROM_THIS_MACHINE',
-        );
+      expect((await ask('/metrics')).status).to.equal(401);
+      const headers = { authorization: `Bearer ${ADMIN_TOKEN}` };
+      expect((await ask('/metrics', { headers })).status).to.equal(200);
       expect(await started.stop()).to.equal(0);
     } finally {
       await started?.stop();

@@ -5,6 +5,7 @@ import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { AS, row, sql } from '../../src/store/statement.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { PartnerAccounts, PushedRows } from '../support/database/tables.ts';
@@ -13,7 +14,7 @@ import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
-import { push, until } from '../support/system/rooftally.ts';
+import { ADMIN_TOKEN, push, until } from '../support/system/rooftally.ts';
 import { type Served, serve, untilStarted } from '../support/system/served.ts';
 
 /** A module that causes the unhandled error "no user '<TEST_SECRET>'" once the server is running. */
@@ -66,6 +67,7 @@ describe('no secrets in the log and in stored errors', function () {
       ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
+      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
       ROOFTALLY_DRAIN_MS: '0',
       ROOFTALLY_SCAN_INTERVAL_MS: '100',
     };
@@ -229,7 +231,7 @@ function textWithoutNumbers({ msg, where, err }: LogLine): string {
 }
 
 async function countScans(address: string): Promise<number> {
-  const text = await (await fetch(`${address}/metrics`)).text();
+  const text = await fetchMetrics(address);
   return Number(/^rooftally_scan_seconds_count (\d+)/m.exec(text)?.[1] ?? 0);
 }
 

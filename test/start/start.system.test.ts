@@ -23,6 +23,7 @@ import { type Running, startRooftally } from '../../src/main.ts';
 import type { Role } from '../../src/process/options.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { AS, sql } from '../../src/store/statement.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Audits, Leaders, PartnerBills, Slots } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
@@ -392,7 +393,7 @@ describe('starting and stopping', () => {
       const roofs = await makeRoofs(testStore.store, { stations: 1, months: ['2026-01'] });
       await push(running.address, roofs.partner.key, roofs.pushOf());
       const text = await eventually('the completion to be counted', async () => {
-        const found = await (await fetch(`${running.metricsAddress}/metrics`)).text();
+        const found = await fetchMetrics(running.metricsAddress);
         return /completions_total{state="COMPLETE"} [1-9]/.test(found) ? found : null;
       });
       // Disabled wakes are counted as "off". The gauge of tasks would come from the skipped job "read figures".
@@ -413,7 +414,7 @@ describe('starting and stopping', () => {
     try {
       const roofs = await makeRoofs(system.store, { stations: 1, months: ['2026-01'] });
       await push(system.url, roofs.partner.key, roofs.pushOf());
-      expect(await (await fetch(`${system.url}/metrics`)).text()).to.include('outcome="off"} 1');
+      expect(await fetchMetrics(system.url)).to.include('outcome="off"} 1');
       expect(run.mock.callCount()).to.equal(0);
       expect(await system.store.many(sql`SELECT 1 FROM ${Leaders}`)).to.deep.equal([]);
     } finally {
@@ -463,7 +464,7 @@ describe('starting and stopping', () => {
       // this partner has begun after the work ended.
       await makePartner(testStore.store, { paused: 1 });
       const text = await eventually('the metrics to say that nothing waits', async () => {
-        const found = await (await fetch(`${running.address}/metrics`)).text();
+        const found = await fetchMetrics(running.address);
         if (!/^rooftally_partners_paused [1-9]/m.test(found)) return null;
         const waiting = found.match(/^rooftally_tasks\{.*status="WAITING"\} \d+$/gm) ?? [];
         return waiting.length > 0 && waiting.every((line) => line.endsWith(' 0')) ? found : null;

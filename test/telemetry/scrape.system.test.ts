@@ -10,15 +10,25 @@ import { type Running, startRooftally } from '../../src/main.ts';
 import type { Role } from '../../src/process/options.ts';
 import { sql } from '../../src/store/statement.ts';
 import { stepDown } from '../../src/store/tasks/leaders.ts';
+import { fetchMetrics } from '../support/api/metrics.ts';
+import { addUser, signedInAs } from '../support/api/users.ts';
 import { Leaders } from '../support/database/tables.ts';
+import { makePartner } from '../support/rows/factory.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import { getStack } from '../support/run/servers.ts';
-import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/system/rooftally.ts';
+import {
+  ADMIN_TOKEN,
+  push,
+  startTestSystem,
+  type TestSystem,
+  until,
+  untilDone,
+} from '../support/system/rooftally.ts';
 
 const DEADLINE_MS = 30_000;
 
 async function scrape(address: string): Promise<Map<string, number>> {
-  const text = await (await fetch(`${address}/metrics`)).text();
+  const text = await fetchMetrics(address);
   const samples = text.split('\n').filter((line) => line.startsWith('rooftally_'));
   return new Map(
     samples.map((line) => {
@@ -156,21 +166,37 @@ describe('metrics: several processes', () => {
     );
   });
 
-  it('ING-1 a proxy in front of the partners’ API does not expose the metrics, which contain data of all partners', async () => {
-    for (const header of ['x-forwarded-for', 'x-forwarded-host', 'x-real-ip', 'forwarded', 'via']) {
-      const answer = await fetch(`${system.url}/metrics`, { headers: { [header]: 'for=203.0.113.9' } });
-      expect([answer.status, ((await answer.json()) as { code: string }).code]).to.deep.equal([
-        403,
-        'NOT_THROUGH_PROXY',
-      ]);
-    }
+  it('MON-10 on the partners’ port the metrics need a token, whatever the headers say; a partner’s key is none', async () => {
+    const { key } = await makePartner(system.store);
+    const admin = signedInAs(ADMIN_TOKEN, await addUser(system.store, 'Li', ['admin']));
+    const created = await fetch(`${system.url}/admin/api/v1/program-tokens`, {
+      method: 'POST',
+      headers: { ...admin, origin: system.url, 'content-type': 'application/json' },
+      body: JSON.stringify({ name: 'prometheus', roles: ['viewer'] }),
+    });
+    const { token } = (await created.json()) as { token: string };
+    for (const proxy of [{}, { 'x-forwarded-for': '203.0.113.9' }])
+      for (const [credentials, status] of [
+        [{}, 401],
+        [{ authorization: `Bearer ${key}` }, 401],
+        [{ authorization: `Bearer ${token}` }, 200],
+        [{ authorization: `Bearer ${ADMIN_TOKEN}` }, 200],
+        [admin, 200],
+      ] as const) {
+        const headers = { ...proxy, ...credentials } as Record<string, string>;
+        const answer = await fetch(`${system.url}/metrics`, { headers });
+        const hasFigures = (await answer.text()).includes('rooftally_database_up');
+        expect([answer.status, hasFigures], JSON.stringify(headers)).to.deep.equal([status, status === 200]);
+      }
   });
 
-  it('MON-2 MON-7 metrics can have a separate port, and are then not served at the other one', async () => {
+  it('MON-7 MON-10 metrics can have a separate port, which needs no token, and are then not served at the other one', async () => {
     const running = await start('api', { ROOFTALLY_METRICS_PORT: '0' });
     try {
       expect(running.metricsAddress).to.not.equal(running.address);
-      expect((await scrape(running.metricsAddress)).get('rooftally_database_up')).to.equal(1);
+      expect(await (await fetch(`${running.metricsAddress}/metrics`)).text()).to.match(
+        /^rooftally_database_up 1$/m,
+      );
       expect((await fetch(`${running.address}/metrics`)).status).to.equal(404);
       expect((await fetch(`${running.metricsAddress}/api/v1/pushes`)).status).to.equal(404);
     } finally {

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import type { Server } from '../../../src/stack/server.ts';
-import { until } from '../system/rooftally.ts';
+import { ADMIN_TOKEN, until } from '../system/rooftally.ts';
 import { findPrometheus, type PrometheusPrograms, startPrometheus } from './prometheus-server.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../../..');
@@ -76,7 +76,11 @@ export async function startTestPrometheus(options: ScrapeOptions): Promise<TestP
     global: { scrape_interval: interval, scrape_timeout: interval, evaluation_interval: '1s' },
     ...(options.rules === undefined ? {} : { rule_files: [options.rules] }),
     scrape_configs: [
-      { job_name: 'rooftally', file_sd_configs: [{ files: [targetsFile], refresh_interval: '1s' }] },
+      {
+        job_name: 'rooftally',
+        authorization: { credentials: ADMIN_TOKEN },
+        file_sd_configs: [{ files: [targetsFile], refresh_interval: '1s' }],
+      },
     ],
   };
   const { server, url } = await startPrometheus({
