@@ -17,7 +17,7 @@ import { getBlock } from '../support/checks/pages.ts';
 import { cardNo, givePayees, givePayingAccounts, TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
-import { serve, untilStarted, watchProcess } from '../support/system/served.ts';
+import { BARE_ENVIRONMENT, serve, untilStarted, watchProcess } from '../support/system/served.ts';
 import {
   START_DEADLINE_MS,
   type StartedRooftally,
@@ -91,7 +91,7 @@ describe('secrets: a lost key of a given database', function () {
     expect(doctor).to.match(/WRONG keys: .*"test"/);
     expect(needless).to.contain('none was given up');
 
-    const listed = await run(0, 'give-up-key test', NEW_KEY);
+    const listed = await run(0, 'give-up-key test --yes', NEW_KEY);
     for (const { accountNo } of [...company.payees, company.paying])
       expect(listed)
         .to.contain(`****${accountNo.slice(-4)}`)
@@ -175,7 +175,7 @@ describe('secrets: a lost key of a given database', function () {
           ? ['/dev/null', ...command]
           : ['-c', `'${command.join("' '")}'`, '/dev/null'];
       const terminal = watchProcess(
-        spawn('script', ['-q', ...args], { env: { PATH: process.env.PATH, ...settingsWith('') } }),
+        spawn('script', ['-q', ...args], { env: { ...BARE_ENVIRONMENT, ...settingsWith('') } }),
       );
       await until(
         'the question',
@@ -197,7 +197,7 @@ describe('secrets: a lost key of a given database', function () {
     const { payees } = await office.addCompany(5);
     const [, before, since, closed, replaced] = payees;
     await office.post('Lin', `/bank-accounts/${before!.id}/hold`);
-    await run(0, 'give-up-key test', NEW_KEY);
+    await run(0, 'give-up-key test --yes', NEW_KEY);
     useKeys(NEW_KEY);
     expect(codeOf(await office.post('Lin', `/bank-accounts/${since!.id}/hold`))).to.equal(200);
     const event = await office.post('Lin', `/own-stations/${closed!.subjectId}/household-events`, {
@@ -271,7 +271,7 @@ describe('secrets: a lost key of a data folder', function () {
     expect(await run(1, 'start')).to.contain(`rooftally give-up-key ${name}`);
     expect(existsSync(secretKeyFile(dataFolder))).to.equal(false);
     const command = getBlock('docs/operations/keys.md', 'give-up-key', { 'folder-1a2b3c4d': name });
-    expect(await run(0, ...command.trim().split(' ').slice(2))).to.contain(`"${name}" is given up`);
+    expect(await run(0, ...command.trim().split(' ').slice(2), '--yes')).to.contain(`"${name}" is given up`);
 
     expect(await run(0, 'restore', backup, '--without-keys')).to.contain(`"${name}" is given up`);
     started = await startAsCompany({ dataFolder, environment });

@@ -13,6 +13,7 @@ import { listVersions } from '../../store/payees/versions.ts';
 import {
   checkOf,
   GIVEN_UP,
+  type IsLost,
   type KeySample,
   markIfLost,
   opensSample,
@@ -28,7 +29,7 @@ import { listKeysSeenLately } from '../../store/secrets/used-keys.ts';
 import type { Store } from '../../store/store.ts';
 import { giveUpImport } from '../imports/reseal-import.ts';
 import { holdPayees } from '../payees/decide-accounts.ts';
-import { SEALED_COLUMNS } from './key-samples.ts';
+import { listKeySamples, listMissingKeys, SEALED_COLUMNS } from './key-samples.ts';
 
 const ROWS_PER_STEP = 500;
 const AUTHOR = { actor: 'command-line', reason: '密钥已丢失 / The key is lost' };
@@ -45,6 +46,26 @@ export async function giveUpKeys(store: Store, names: readonly string[] | null):
     lostNames.add(sample.name);
     return true;
   };
+  await markValues(store, isLost);
+  const operation = { ...AUTHOR, action: 'SECRET_KEY_GIVE_UP', before: null } as const;
+  for (const keyName of lostNames)
+    await recordOperation(store, { ...operation, target: keyName, after: { keyName } });
+  return [...lostNames];
+}
+
+/** Whether `giveUpKeys` would change anything. It reads every value, because the samples of a key may miss some. */
+export async function hasLostValues(store: Store, names: readonly string[]): Promise<boolean> {
+  if (listMissingKeys(await listKeySamples(store), store.secretKeys).some((name) => names.includes(name)))
+    return true;
+  let isFound = false;
+  await markValues(store, (sample) => {
+    isFound ||= isOfLostKey(store, names, sample);
+    return false;
+  });
+  return isFound;
+}
+
+async function markValues(store: Store, isLost: IsLost): Promise<void> {
   for await (const rows of pagesOfTexts(store, IMPORTS, ROWS_PER_STEP))
     for (const { id } of rows) await giveUpImport(store, id, isLost);
   for (const { column, contextOf } of SEALED_COLUMNS)
@@ -58,10 +79,6 @@ export async function giveUpKeys(store: Store, names: readonly string[] | null):
         for (const row of lost) await replaceTextIfSame(tx, column, row, row.mark!);
       });
     }
-  const operation = { ...AUTHOR, action: 'SECRET_KEY_GIVE_UP', before: null } as const;
-  for (const keyName of lostNames)
-    await recordOperation(store, { ...operation, target: keyName, after: { keyName } });
-  return [...lostNames];
 }
 
 function isOfLostKey({ secretKeys }: Store, names: readonly string[] | null, sample: KeySample): boolean {

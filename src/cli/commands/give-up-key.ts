@@ -2,8 +2,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Command } from 'commander';
 import { givenServers } from '../../../config/local-config.ts';
-import { countLostAccounts, findKeyInUse } from '../../actions/secrets/give-up-keys.ts';
-import { listKeySamples, listMissingKeys } from '../../actions/secrets/key-samples.ts';
+import { countLostAccounts, findKeyInUse, hasLostValues } from '../../actions/secrets/give-up-keys.ts';
 import { Failure } from '../../errors/errors.ts';
 import { requireAllowedRelease } from '../../store/installation/releases.ts';
 import type { SecretKey } from '../../store/secret-box.ts';
@@ -26,7 +25,13 @@ export function giveUpKeyCommand(): Command {
     )
     .argument('<name...>', say({ en: 'the name of the lost key', zh: '丢失的密钥的名称' }))
     .addOption(dataOption())
-    .option('--yes', say({ en: 'do not ask on a terminal', zh: '在终端中也不再询问' }))
+    .option(
+      '--yes',
+      say({
+        en: 'confirm without a question; needed without a terminal',
+        zh: '直接确认，不再询问；不在终端中运行时必须加此选项',
+      }),
+    )
     .action(giveUp);
 }
 
@@ -42,9 +47,9 @@ async function giveUp(names: readonly string[], options: DataOptions & { yes?: t
           en: `Nothing was changed: a running process has the key "${inUse}", so it is not lost. Copy it from that process's ROOFTALLY_SECRET_KEYS before the process stops.`,
           zh: `未做任何更改：有正在运行的进程持有密钥“${inUse}”，它并未丢失。请在该进程停止之前，从它的 ROOFTALLY_SECRET_KEYS 中复制密钥。`,
         });
-      if (listMissingKeys(await listKeySamples(store), keys).some((name) => names.includes(name)))
-        await confirm(await countLostAccounts(store, names), keys, options.yes !== true);
-      await giveUpAndList(store, keys, names);
+      const isLost = await hasLostValues(store, names);
+      if (isLost) await confirm(await countLostAccounts(store, names), keys, options.yes === true);
+      await giveUpAndList(store, keys, isLost ? names : []);
     });
   };
   const folder = dataFolderOf(options);
@@ -54,8 +59,8 @@ async function giveUp(names: readonly string[], options: DataOptions & { yes?: t
   await giveUpIn(database, keys, true);
 }
 
-/** A script is not asked, because those of release 0.4.0 cannot answer. @throws Failure */
-async function confirm(accounts: number, keys: readonly SecretKey[], mayAsk: boolean): Promise<void> {
+/** @throws Failure `NOT_CONFIRMED` */
+async function confirm(accounts: number, keys: readonly SecretKey[], hasYes: boolean): Promise<void> {
   const present = keys.map(({ name }) => name).join(', ');
   print(
     say({
@@ -63,7 +68,12 @@ async function confirm(accounts: number, keys: readonly SecretKey[], mayAsk: boo
       zh: `需要此密钥、将被止付的账户：${accounts} 个。本命令持有的密钥：${present || '无，是否忘记设置 ROOFTALLY_SECRET_KEYS？'}`,
     }),
   );
-  if (!mayAsk || !process.stdin.isTTY) return;
+  if (hasYes) return;
+  if (!process.stdin.isTTY)
+    throw new Failure('NOT_CONFIRMED', {
+      en: 'Nothing was changed. If the key is lost for good, run the command again with --yes.',
+      zh: '未做任何更改。如果密钥确已彻底丢失，请加上 --yes 重新运行本命令。',
+    });
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const answer = await terminal
     .question(say({ en: 'Type "yes" to give it up: ', zh: '确认放弃请输入 yes：' }))
