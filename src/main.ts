@@ -29,8 +29,10 @@ export interface Running {
   readonly metricsAddress: string;
   /** Plain HTTP on loopback, for commands on this machine. Only a standalone process with a certificate has it. */
   readonly commandAddress: string | null;
-  /** The first-account link without the address. Null if there was a user at the start, or without the role `api`. */
+  /** The first-account link without the address. Null if it did not work at the start, or without the role `api`. */
   readonly firstAccountPath: string | null;
+  /** Whether the process serves a console that had no user at the start. */
+  readonly lacksUsers: boolean;
   /** Resolves if the database no longer allows this release (RUN-56). The caller must then stop the process. */
   readonly shutOut: Promise<Failure>;
   /**

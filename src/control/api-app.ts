@@ -21,6 +21,7 @@ import type { Engine } from '../engine/engine.ts';
 import type { Pingable } from '../http/health.ts';
 import { WrongTokens } from '../http/wrong-tokens.ts';
 import type { Store } from '../store/store.ts';
+import { hasUsers } from '../store/users/users.ts';
 import type { DiskReader } from '../telemetry/disk.ts';
 import { createApp, type Mount } from './app.ts';
 import { createControlRouter } from './router.ts';
@@ -48,8 +49,9 @@ const HOME_PATH = `${CONSOLE_PATH}/`;
 
 export interface ApiApp {
   readonly app: Express;
-  /** The first-account link without the server's address; null if there is a user. */
+  /** The first-account link without the server's address; null if there is a user or business data. */
   readonly firstAccountPath: string | null;
+  readonly lacksUsers: boolean;
 }
 
 export async function createApiApp(config: Config, dependencies: ApiDependencies): Promise<ApiApp> {
@@ -86,7 +88,7 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
       { user },
       'ROOFTALLY_EMERGENCY_ADMIN names no active admin with a password; see "rooftally users"',
     );
-  return { app, firstAccountPath };
+  return { app, firstAccountPath, lacksUsers: !(await hasUsers(store)) };
 }
 
 function mountOperatorsApi(

@@ -52,12 +52,17 @@ export async function startHttp(
   parts: ServedParts,
   log: Logger,
   cleanups: Cleanup[],
-): Promise<{ server: HttpServer; firstAccountPath: string | null; commandAddress: string | null }> {
+): Promise<{
+  server: HttpServer;
+  firstAccountPath: string | null;
+  lacksUsers: boolean;
+  commandAddress: string | null;
+}> {
   const { host, port, metricsPort, tls } = config.http;
   const metricsMounts = metricsPort === undefined ? [metricsMount(parts)] : [];
-  const { app, firstAccountPath } = roles.includes('api')
+  const { app, ...firstAccount } = roles.includes('api')
     ? await (await import('../control/api-app.ts')).createApiApp(config, { ...parts, log, metricsMounts })
-    : { app: createOpsAppOf(parts, log, metricsMounts), firstAccountPath: null };
+    : { app: createOpsAppOf(parts, log, metricsMounts), firstAccountPath: null, lacksUsers: false };
   const requestTimeoutMs = config.ingest.receiveTimeoutMs + REQUEST_GRACE_MS;
   // A certificate names the public host, and its authority may be unknown to Node. So commands could not verify it.
   const forCommands =
@@ -66,7 +71,7 @@ export async function startHttp(
       : null;
   cleanups.push({ what: 'HTTP for commands', step: async () => forCommands?.close() });
   const server = await listen(app, { host, port, tls, requestTimeoutMs });
-  return { server, firstAccountPath, commandAddress: forCommands?.url ?? null };
+  return { server, ...firstAccount, commandAddress: forCommands?.url ?? null };
 }
 
 /** An application with only the health checks and the given routes. */

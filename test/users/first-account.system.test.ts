@@ -3,16 +3,27 @@
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
+import { createFirstUser, findFirstUserObstacle } from '../../src/actions/users/user-accounts.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
+import { insertImport } from '../../src/store/imports/imports.ts';
 import { pick, sql } from '../../src/store/statement.ts';
+import type { Transaction } from '../../src/store/transaction.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { addUser, PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
-import { openTestStore, type TestStore } from '../support/database/database.ts';
-import { ConsoleSessions, Users } from '../support/database/tables.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database/database.ts';
+import {
+  ConsoleSessions,
+  Credentials,
+  Partners,
+  ProjectCompanies,
+  PropStations,
+  Users,
+} from '../support/database/tables.ts';
+import { insertRow, makePartner } from '../support/rows/factory.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { until } from '../support/system/rooftally.ts';
-import { serve } from '../support/system/served.ts';
+import { serve, spawnRooftally, untilStarted } from '../support/system/served.ts';
 
 describe('the first account', () => {
   let testStore: TestStore;
@@ -145,5 +156,52 @@ describe('the first account', () => {
     expect((await post('/admin/api/v1/users', { headers, body })).status).to.equal(201);
     await post('/admin/logout', { headers });
     expect((await fetch(`${other.address}/admin/api/v1/me`, { headers })).status).to.equal(401);
+  });
+
+  it('USR-11 once there is business data, the link is refused and no longer printed, and a command creates the first user', async () => {
+    await makePartner(testStore.store);
+    const served = serve(environment(), 'api');
+    try {
+      const form = await sendFirstAccountForm(linkAt(one), { name: 'Wu', password: PASSWORD });
+      for (const answer of [await fetch(linkAt(one)), form]) {
+        expect(answer.status).to.equal(410);
+        expect(await answer.text()).to.contain('rooftally users add');
+      }
+      expect(await createFirstUser(testStore.store, { name: 'Wu', password: PASSWORD })).to.equal(null);
+      expect(await userNames()).to.deep.equal([]);
+      await untilStarted(served);
+      const advice = await until('the advice', 10_000, async () =>
+        /rooftally (users add .*)\n/.exec(served.output()),
+      );
+      expect(served.output()).not.to.contain('first-account');
+      const added = spawnRooftally(advice[1]!.replace('<name>', 'Wu').split(' '), environment(), PASSWORD);
+      expect(await added.exited, added.output()).to.equal(0);
+      expect(await userNames()).to.deep.equal(['Wu']);
+    } finally {
+      served.child.kill();
+      await served.exited;
+      for (const table of [Credentials, Partners]) await testStore.store.change(sql`DELETE FROM ${table}`);
+    }
+  });
+
+  it('USR-11 a station, a project company or an uploaded file is business data too', async () => {
+    const upload = {
+      kind: 'stations',
+      partnerOrgId: '0',
+      paymentOrderId: null,
+      fileName: null,
+      createdBy: 'a',
+      isAdminToken: 1,
+    } as const;
+    for (const make of [
+      (tx: Transaction) => insertRow(tx, PropStations, { id: '1', station_no: 'A-1', name: '' }),
+      (tx: Transaction) => insertRow(tx, ProjectCompanies, { id: '1', name: '示例公司' }),
+      (tx: Transaction) => insertImport(tx, upload),
+    ])
+      await withRollback(testStore.store, async (tx) => {
+        expect(await findFirstUserObstacle(tx)).to.equal(null);
+        await make(tx);
+        expect(await findFirstUserObstacle(tx)).to.equal('hasData');
+      });
   });
 });

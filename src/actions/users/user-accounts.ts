@@ -11,6 +11,7 @@ import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { ConsoleUser } from '../../store/entities/user.ts';
+import { hasBusinessData } from '../../store/installation/business-data.ts';
 import type { Store } from '../../store/store.ts';
 import { lockConsoleSecret } from '../../store/users/console-secret.ts';
 import {
@@ -46,8 +47,8 @@ export async function createUser(store: Store, account: NewAccount, audit: Audit
 }
 
 /**
- * Creates a user with all roles, unless there is a user. The audit names the new user as the one who did it.
- * @returns the user's id; null if there is a user already
+ * Creates a user with all roles, unless there is a user or business data. The audit names the new user as the one who did it.
+ * @returns the user's id; null if it is too late
  * @throws RefusedError if the name or the password is not allowed
  */
 export async function createFirstUser(
@@ -57,8 +58,16 @@ export async function createFirstUser(
   const user = await prepareUser({ name, password, roles: USER_ROLES });
   return store.transaction('create first user', async (tx) => {
     await lockConsoleSecret(tx);
-    return (await hasUsers(tx)) ? null : addUser(tx, user, { actor: user.name, reason: null });
+    return (await findFirstUserObstacle(tx)) === null
+      ? addUser(tx, user, { actor: user.name, reason: null })
+      : null;
   });
+}
+
+/** Why the first-account link no longer works. An old log may have the link, so it must not open data (USR-11). */
+export async function findFirstUserObstacle(db: Db): Promise<'used' | 'hasData' | null> {
+  if (await hasUsers(db)) return 'used';
+  return (await hasBusinessData(db)) ? 'hasData' : null;
 }
 
 export async function prepareUser(account: NewAccount): Promise<NewUser> {

@@ -1,13 +1,13 @@
 /**
- * GET and POST /admin/first-account: the page behind the link that a process prints while there is no user. It creates
- * the first user, with all roles, and signs this user in (USR-11).
+ * GET and POST /admin/first-account: the page behind the link that a process prints while there is neither a user nor
+ * business data. It creates the first user, with all roles, and signs this user in (USR-11).
  *
  * The link's code is in the query, which neither the request log nor a trace contains.
  */
 
 import express, { type Request, type Response, Router } from 'express';
 import { z } from 'zod';
-import { createFirstUser } from '../../actions/users/user-accounts.ts';
+import { createFirstUser, findFirstUserObstacle } from '../../actions/users/user-accounts.ts';
 import type { ConsoleSecret } from '../../api/access/console-secret.ts';
 import { provenanceOf } from '../../api/access/same-origin.ts';
 import { setSessionCookie } from '../../api/access/session.ts';
@@ -16,7 +16,7 @@ import { mayUsePassword } from '../../domain/users/company-login.ts';
 import { USER_NAME_LENGTH_MAX } from '../../domain/users/user-name.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
-import { findActiveUser, hasUsers } from '../../store/users/users.ts';
+import { findActiveUser } from '../../store/users/users.ts';
 import { type SignInDependencies, signInByPassword } from './login.ts';
 import { LOGIN_PATH } from './next-page.ts';
 import { escapeHtml, sendPage } from './page.ts';
@@ -36,9 +36,11 @@ const field = z.string().catch('');
 const formSchema = z.object({ code: field, name: field, password: field, passwordAgain: field });
 type Form = z.infer<typeof formSchema>;
 
-/** The link without the server's address; null if there is a user. */
+/** The link without the server's address; null if the link no longer works. */
 export async function findFirstAccountPath(db: Db, secret: ConsoleSecret): Promise<string | null> {
-  return (await hasUsers(db)) ? null : `${FIRST_ACCOUNT_PATH}?code=${secret.firstAccountCode}`;
+  return (await findFirstUserObstacle(db)) === null
+    ? `${FIRST_ACCOUNT_PATH}?code=${secret.firstAccountCode}`
+    : null;
 }
 
 export function firstAccountRouter(dependencies: FirstAccountDependencies): Router {
@@ -68,11 +70,10 @@ export function firstAccountRouter(dependencies: FirstAccountDependencies): Rout
   return router;
 }
 
-type Refusal = 'used' | 'wrongLink';
+type Refusal = 'used' | 'hasData' | 'wrongLink';
 
 async function checkLink({ db, secret }: FirstAccountDependencies, code: string): Promise<Refusal | null> {
-  if (await hasUsers(db)) return 'used';
-  return secret.isFirstAccountCode(code) ? null : 'wrongLink';
+  return (await findFirstUserObstacle(db)) ?? (secret.isFirstAccountCode(code) ? null : 'wrongLink');
 }
 
 async function createAccount(
@@ -96,7 +97,7 @@ async function createAccount(
     return sendForm(response, 422, form, error.detail[language]);
   }
   const user = userId === null ? null : await findActiveUser(db, userId);
-  if (user === null) return sendRefusal(response, 'used');
+  if (user === null) return sendRefusal(response, (await findFirstUserObstacle(db)) ?? 'used');
   setSessionCookie(request, response, await signInByPassword(dependencies, request, user));
   response.redirect(303, home);
 }
@@ -132,5 +133,5 @@ function sendRefusal(response: Response, refusal: Refusal): void {
   const { title, about } = texts.firstAccount[refusal];
   const signIn = `<form method="get" action="${LOGIN_PATH}"><button>${texts.signIn}</button></form>`;
   const body = `<h1>${title}</h1>\n<p>${about}</p>\n${refusal === 'used' ? signIn : ''}`;
-  sendPage(response, refusal === 'used' ? 410 : 403, { language, title, body });
+  sendPage(response, refusal === 'wrongLink' ? 403 : 410, { language, title, body });
 }

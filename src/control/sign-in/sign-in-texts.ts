@@ -25,7 +25,7 @@ const EN = {
   },
   noUsers: 'There are no users yet',
   whereIsTheLink:
-    'To create the first account, open the link that Rooftally printed when it started: in the terminal of <code>npm start</code>, or in the output of the API process. Each start prints it again.',
+    'To create the first account, open the link that Rooftally printed when it started: in the terminal of <code>npm start</code>, or in the output of the API process. Each start prints it again. Once there is business data, there is no link: run <code>rooftally users add</code> on the server instead.',
   firstAccount: {
     title: 'Create the first account',
     about: 'This account gets all roles. With it, you can add your colleagues.',
@@ -40,6 +40,11 @@ const EN = {
     used: {
       title: 'The first account exists',
       about: 'This link no longer works. Sign in, or ask an admin for an account.',
+    },
+    hasData: {
+      title: 'This link no longer works',
+      about:
+        'Rooftally already has business data. Create the first user on the server, with <code>rooftally users add</code>.',
     },
     wrongLink: {
       title: 'This link is not correct',
@@ -116,7 +121,7 @@ const ZH: SignInTexts = {
   },
   noUsers: '目前还没有用户',
   whereIsTheLink:
-    '要创建第一个账户，请打开 Rooftally 启动时显示的链接：它在运行 <code>npm start</code> 的终端里，或在 API 进程的输出中。每次启动都会再次显示。',
+    '要创建第一个账户，请打开 Rooftally 启动时显示的链接：它在运行 <code>npm start</code> 的终端里，或在 API 进程的输出中。每次启动都会再次显示。系统中已有业务数据时不再提供链接，请改为在服务器上运行 <code>rooftally users add</code>。',
   firstAccount: {
     title: '创建第一个账户',
     about: '该账户拥有全部角色，可以添加同事。',
@@ -130,6 +135,10 @@ const ZH: SignInTexts = {
     used: {
       title: '第一个账户已创建',
       about: '此链接已失效。请登录，或请管理员为您创建账户。',
+    },
+    hasData: {
+      title: '此链接已失效',
+      about: '系统中已有业务数据。请在服务器上用 <code>rooftally users add</code> 创建第一个用户。',
     },
     wrongLink: {
       title: '链接不正确',

@@ -16,7 +16,7 @@ export type ListedUser = RowOf<typeof LISTED>;
 
 const RIGHTS = pick(u, 'id', 'name', 'signInNumber', 'roles');
 
-/** While there are no users, the first-account link works, and the admin token signs in to the console. */
+/** While there are no users, the admin token signs in to the console. */
 export async function hasUsers(db: Db): Promise<boolean> {
   return (await db.maybeOne(sql`SELECT ${u.id} FROM ${u} LIMIT 1`)) !== null;
 }
