@@ -4,18 +4,28 @@
  */
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
+import { givenDataHome } from '../../config/data-home.ts';
 import type { GeneratedKey } from '../domain/backups/backup-status.ts';
 import { sha256Hex } from '../domain/sha256.ts';
 import { isAlive } from '../stack/process-table.ts';
 import { checkOf } from '../store/secret-box.ts';
-import { WORK_FOLDER } from './folders.ts';
+import { chooseDataFolderOfClone } from './default-data-folder.ts';
+import { PROJECT_FOLDER, WORK_FOLDER } from './folders.ts';
 import { newKey, writeKeyFile } from './key-file.ts';
 import { say } from './output/say.ts';
 
-export const DEFAULT_DATA_FOLDER = join(WORK_FOLDER, 'data');
+export const DEFAULT_DATA_FOLDER =
+  WORK_FOLDER === PROJECT_FOLDER
+    ? chooseDataFolderOfClone(PROJECT_FOLDER, {
+        platform: process.platform,
+        home: homedir(),
+        dataHome: givenDataHome(),
+      })
+    : join(WORK_FOLDER, 'data');
 export const START_STATE = 'state.json';
 const OWNER_ONLY = { mode: 0o600 };
 

@@ -4,13 +4,13 @@ import { join, sep } from 'node:path';
 /** A clone of the repository, the installed package, or the code in the container image. */
 export const PROJECT_FOLDER = join(import.meta.dirname, '../..');
 
-/** Contains `data/` and `.stack/`. */
+/** Contains `.stack/`, and the package's `data/`. */
 export const WORK_FOLDER = chooseWorkFolder(PROJECT_FOLDER, () => process.cwd());
 
 /** Contains the programs and data of the embedded MySQL and Redis. */
 export const STACK_FOLDER = join(WORK_FOLDER, '.stack');
 
-/** A clone keeps its data itself. The package uses the current folder, but none in `node_modules`, which npm replaces. */
+/** A clone uses its own folder. The package uses the current folder, but none in `node_modules`, which npm replaces. */
 export function chooseWorkFolder(projectFolder: string, currentFolder: () => string): string {
   if (!projectFolder.split(sep).includes('node_modules')) return projectFolder;
   const parts = currentFolder().split(sep);

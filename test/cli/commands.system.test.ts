@@ -89,6 +89,7 @@ describe('the rooftally command', () => {
       'bench',
       'doctor',
       'renumber',
+      'make-key',
       'rotate-key',
       'give-up-key',
       'users',

@@ -73,7 +73,7 @@ export const TRANSLATED_PAGES: readonly string[] = [
 ];
 
 const SCRIPTS =
-  'They use data/, .stack/demo and port 8080 of the clone. start-command.system.test.ts and story.system.test.ts do the same elsewhere';
+  'They use the data folder, .stack/demo and port 8080 of the clone. start-command.system.test.ts and story.system.test.ts do the same elsewhere';
 
 export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
   { page: 'README.md', part: 'npm run demo', reason: SCRIPTS },

@@ -1,15 +1,28 @@
 /** `rooftally start` as a company uses it: a first start without any setting, then a second one on the same data. */
 
+import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  globSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { partnerClient } from '../../src/cli/client/choose-client.ts';
 import { statusCommand } from '../../src/cli/commands/status.ts';
 import { verifyCommand } from '../../src/cli/commands/verify.ts';
+import { findStartState } from '../../src/cli/data-folder.ts';
+import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { isAlive } from '../../src/stack/process-table.ts';
 import { PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { openTestStore } from '../support/database/database.ts';
@@ -17,11 +30,12 @@ import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { runCommand } from '../support/system/commands.ts';
 import { ADMIN_TOKEN, askControlOrThrow } from '../support/system/rooftally.ts';
-import { spawnRooftally } from '../support/system/served.ts';
+import { BARE_ENVIRONMENT, spawnRooftally, watchProcess } from '../support/system/served.ts';
 import {
   START_DEADLINE_MS,
   type StartedRooftally,
   startAsCompany,
+  untilWelcome,
 } from '../support/system/started-rooftally.ts';
 
 describe('rooftally start', function () {
@@ -103,6 +117,44 @@ describe('rooftally start', function () {
     process.kill(serverPids(dataFolder).at(-1)!, 'SIGKILL');
     expect(await started.exited).to.equal(1);
     expect(started.output()).to.contain('Redis 意外退出');
+  });
+
+  it('RUN-11 a new installation of a clone is outside the clone, and every command finds it', async () => {
+    const [clone, home] = [join(parent, 'clone'), join(parent, 'home')];
+    for (const part of ['actors', 'config', 'queues', 'src', 'package.json'])
+      cpSync(join(PROJECT_FOLDER, part), join(clone, part), { recursive: true });
+    for (const part of ['node_modules', '.stack']) symlinkSync(join(PROJECT_FOLDER, part), join(clone, part));
+    const entries = readdirSync(clone);
+    const env = {
+      ...BARE_ENVIRONMENT,
+      XDG_DATA_HOME: home,
+      ROOFTALLY_PORT: '0',
+      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+    };
+    const inClone = (...args: string[]) =>
+      watchProcess(spawn(process.execPath, [join(clone, 'src/cli/main.ts'), ...args], { cwd: parent, env }));
+    const outputOf = async (...args: string[]) => {
+      const command = inClone(...args);
+      expect(await command.exited, command.output()).to.equal(0);
+      return command.output();
+    };
+    const served = inClone('start');
+    let folder: string;
+    try {
+      await untilWelcome(served);
+      folder = /data: (.+)/.exec(served.output())![1]!;
+      expect(dirname(folder)).to.equal(join(home, 'rooftally'));
+      expect(readdirSync(folder)).to.include('secret-key');
+      expect(await outputOf('status')).to.contain(findStartState(folder)!.url);
+      await outputOf('users', 'list');
+      expect(await outputOf('rotate-key', '--new-key')).to.contain(folder);
+    } finally {
+      served.child.kill('SIGINT');
+      await served.exited;
+    }
+    const backup = /The backup is in (.+)/.exec(await outputOf('backup'))![1]!;
+    expect(dirname(backup)).to.equal(join(folder, 'backups'));
+    expect(readdirSync(clone), 'what "git clean" could delete').to.deep.equal(entries);
   });
 
   it('RUN-11 uses DATABASE_URL and REDIS_URL, and other commands find it', async () => {

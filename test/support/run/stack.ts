@@ -13,6 +13,7 @@ import { printFigures } from './figures.ts';
 import { FULL_RUN } from './full-run.ts';
 import { noteServersFound, serverSearch } from './server-search.ts';
 import { exitIfStillOpen } from './still-open.ts';
+import './data-home.ts';
 import './seed.ts';
 
 export const shared: { isWanted: boolean; stack: Stack | null; folder: string | null } = {

@@ -11,6 +11,7 @@ const START_DEADLINE_MS = 90_000;
 export const BARE_ENVIRONMENT = {
   PATH: process.env.PATH,
   NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
+  XDG_DATA_HOME: process.env.XDG_DATA_HOME,
 };
 
 export interface Served {

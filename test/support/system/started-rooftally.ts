@@ -51,7 +51,7 @@ export async function startAsCompany(options: StartOptions = {}): Promise<Starte
 }
 
 /** The last line of the welcome names Ctrl-C, in both languages. */
-function untilWelcome(served: Served): Promise<true> {
+export function untilWelcome(served: Served): Promise<true> {
   return until(
     'Rooftally to start',
     START_DEADLINE_MS,
