@@ -121,14 +121,30 @@ describe('the spellings of a push', () => {
     expect(ofOther.body).to.include({ code: 'MALFORMED_BODY', pointer: '/partnerOrgId' });
   });
 
-  it('ING-14 with strict=false, an object has the rows and the digest that release 0.5.0 gave it', async () => {
-    const { pushId } = (await client.push(WITH_JAVA_FIELDS, { query: '?strict=false' })).body;
-    expect(await methodsOf(pushId)).to.deep.equal([null, null]);
-    expect(
-      await database.store.many(
-        sql`SELECT ${pick(identities, 'contentDigest')} FROM ${identities} WHERE ${identities.pushId} = ${pushId}`,
-      ),
-    ).to.deep.equal([{ contentDigest: '205106d367ee5c3c20eed3510f7efbf4b9d79988b22553a57eb9395373ca5a6a' }]);
+  it('ING-14 with strict=false, another partner’s id is refused, and a bill’s payment method is ignored', async () => {
+    const query = '?strict=false';
+    const { body } = await client.push(WITH_JAVA_FIELDS, { query });
+    expect(body.receipts.map((receipt) => 'pointer' in receipt && receipt.pointer)).to.deep.equal([
+      null,
+      null,
+      '/stations/1/partnerOrgId',
+    ]);
+    expect(await methodsOf(body.pushId)).to.deep.equal([null, null]);
+    const ofOther = { stations: [stationOf('OLD', ['2026-01'])], partnerOrgId: `${partnerOrgId}0` };
+    expect((await pushJson(ofOther, { query })).body).to.include({
+      code: 'MALFORMED_BODY',
+      pointer: '/partnerOrgId',
+    });
+  });
+
+  it('ING-2 ING-14 a push whose partner’s id an earlier release ignored is recognised when it is repeated', async () => {
+    const digest = '205106d367ee5c3c20eed3510f7efbf4b9d79988b22553a57eb9395373ca5a6a';
+    const request = { identity: digest, query: '?strict=false' };
+    const { pushId } = (await client.push({ stations: [stationOf('OLD', ['2026-01'])] }, request)).body;
+    await database.store.change(
+      sql`UPDATE ${identities} SET ${identities.contentDigest} = ${digest} WHERE ${identities.pushId} = ${pushId}`,
+    );
+    expect((await client.push(WITH_JAVA_FIELDS, request)).body).to.include({ code: 'IDEMPOTENCY', pushId });
   });
 
   /** The first digest was computed by 0.5.0, the others by the last release that knew only one spelling of each field. */

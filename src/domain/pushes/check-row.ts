@@ -37,6 +37,8 @@ export interface RowRules {
   readonly exactSpellings?: boolean;
   /** The partner of the API key. Without it, the fields of `java-fields.ts` are unknown, as they were in 0.5.0. */
   readonly keyPartnerId?: string | undefined;
+  /** If true, a bill's own `rentPayMethod` is an unknown field (ING-14). */
+  readonly ignoresBillMethod?: boolean;
 }
 
 export type MonthRules = Pick<RowRules, 'currentMonth' | 'cycles'>;

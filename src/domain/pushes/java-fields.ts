@@ -39,7 +39,7 @@ export function checkBillWithMethod(
   pointer: string,
   rules: RowRules,
 ): CheckedBill & { readonly method?: string } {
-  if (rules.keyPartnerId === undefined || !given?.has('rentPayMethod'))
+  if (rules.keyPartnerId === undefined || rules.ignoresBillMethod || !given?.has('rentPayMethod'))
     return checkBill(given, pointer, rules);
   const bill = checkBill(without(given, 'rentPayMethod'), pointer, rules);
   const {

@@ -173,8 +173,8 @@ async function readPush(
   const isList = format.kind === 'json' && format.source === jsonStations && (await isStationList(body));
   const rules = {
     strict,
-    // With `strict=false`, 0.5.0 accepted any value in the Java system's fields, but it accepted no list (ING-14).
-    keyPartnerId: strict || isList ? partner.partnerOrgId : undefined,
+    keyPartnerId: partner.partnerOrgId,
+    ignoresBillMethod: !strict && !isList,
     versioned: partner.versioned,
     // `nowMs` is the database's time. If the process's clock disagrees, `monthTimeMs` takes the earlier of the two.
     ...monthRulesOf(partner, shanghaiMonth(monthTimeMs(partner.nowMs))),
