@@ -1,6 +1,5 @@
 /** Gives the roofs of a partner their payees, and their company its paying account (PYT-1). All numbers are invented. */
 import { approveAccount } from '../../src/actions/payees/decide-accounts.ts';
-import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
 import { ADMIN_API, listAll, WANG } from './payment-api.ts';
 import type { World } from './world.ts';
 
@@ -28,8 +27,7 @@ export async function enterExampleAccounts(
       bankName: BANK_NAME,
     });
     // The admin token cannot approve, because it names no person.
-    if (!waits)
-      await approveAccount(store, id, { actor: WANG, reason: null, acceptedWarnings: ACCOUNT_WARNINGS });
+    if (!waits) await approveAccount(store, id, { actor: WANG, reason: null, acceptedWarnings: [] });
   };
   const { projectCompanyName: holder } = await admin.get<{ projectCompanyName: string }>(
     `${ADMIN_API}/project-companies/${projectCompanyId}`,

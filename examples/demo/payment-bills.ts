@@ -120,3 +120,15 @@ export async function waitForStatuses(
     (seen) => seen.every((status, index) => status === wanted[index]),
   );
 }
+
+/** A bill that was rejected is verified only by somebody who has seen the rejection, which `shown` proves. */
+export async function verifyRejectedBill(admin: ApiClient, bill: SceneBill): Promise<void> {
+  const { partnerBillId, acceptNo, platformStationId, billYearMonth } = bill;
+  const listed = await listAll<{ id: string; comparison: { shown: string } }>(
+    admin,
+    `partner-bills?platformStationId=${platformStationId}&billYearMonth=${billYearMonth}`,
+  );
+  const { shown } = listed.find(({ id }) => id === partnerBillId)!.comparison;
+  const verdict = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', shown };
+  await admin.post(`${ADMIN_API}/verifications`, verdict);
+}

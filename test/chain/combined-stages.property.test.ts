@@ -19,6 +19,7 @@ import { snapshotTaskCode } from '../../src/domain/tasks/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
 import { AS, pick, row, sql } from '../../src/store/statement.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { countRows } from '../support/checks/effects.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {
@@ -241,7 +242,10 @@ class World {
       partnerQueryStatus,
       reason: 'looked at',
     }));
-    return this.#isPaymentEnabled ? (await verifyBills(store, requests, 'clerk')).taskCodes : [];
+    return this.#isPaymentEnabled
+      ? (await confirmingBills({ verifications: requests }, (sent) => verifyBills(store, sent, 'clerk')))
+          .taskCodes
+      : [];
   }
 
   countSkippedVerdicts(): Promise<number> {

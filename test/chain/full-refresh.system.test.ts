@@ -4,8 +4,10 @@
  * Each test has a new partner with 90 processed bills (30 stations, three months). Once a bill is verified and
  * refreshed, 110.00 of it is payable: a rent of 120.00 minus a deduction of 10.00.
  */
+
 import { expect } from 'chai';
 import { AS, sql } from '../../src/store/statement.ts';
+import { confirmingFlow } from '../support/api/confirming.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { PartnerBills } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
@@ -46,7 +48,7 @@ describe('a full refresh', () => {
   const admin = (method: string, path: string, body: object) =>
     askControlOrThrow(system.url, method, path, body);
   const setFlow = (paymentFlow: string) =>
-    admin('PUT', `/partners/${roofs.partner.partnerOrgId}`, { paymentFlow });
+    confirmingFlow({ paymentFlow }, (sent) => admin('PUT', `/partners/${roofs.partner.partnerOrgId}`, sent));
   /** Waits for the full refreshes and for the tasks that they create. */
   const untilTasksEnded = () =>
     eventually('no work is left', async () => (await countTasks(system.store, { status: UNFINISHED })) === 0);

@@ -15,6 +15,7 @@ import { writePlatformBills } from '../../src/actions/ledger/write-platform-bill
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
 import { Store } from '../../src/store/store.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { PartnerBills, Partners } from '../support/database/tables.ts';
 import { setStagePaused } from '../support/engine/stage-pauses.ts';
@@ -102,7 +103,9 @@ describe('our own bills in the complete system', () => {
            WHERE ${PartnerBills.partnerOrgId} = ${roofs.partner.partnerOrgId}`,
     );
     const verifications = bills.map((one) => ({ ...one, partnerQueryStatus: 'VERIFIED' }));
-    expect((await ask('POST', '/verifications', { verifications })).status).to.equal(200);
+    expect(
+      (await confirmingBills({ verifications }, (sent) => ask('POST', '/verifications', sent))).status,
+    ).to.equal(200);
     // Without its station index, each line is the same.
     expect(new Set((await readFinalState(roofs)).map((text) => text.slice(2)))).to.deep.equal(
       new Set([`${MONTH} MATCHED PAYABLE, shown 120.00 PAYABLE`]),

@@ -12,6 +12,7 @@ import { expect } from 'chai';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { Differences, Handovers, PartnerBills, Tasks } from '../support/database/tables.ts';
 import { setStagePaused } from '../support/engine/stage-pauses.ts';
@@ -143,14 +144,17 @@ describe('several stages together', () => {
       sql`SELECT ${PartnerBills.id.as('partnerBillId')}, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
            WHERE ${PartnerBills.partnerOrgId} = ${partnerOrgId}`,
     );
-    await askControlOrThrow(system.url, 'POST', '/verifications', {
-      verifications: bills.map((bill) => ({
-        partnerBillId: bill.partnerBillId,
-        acceptNo: bill.acceptNo,
-        partnerQueryStatus: 'VERIFIED',
-        reason: 'compared on paper',
-      })),
-    });
+    await confirmingBills(
+      {
+        verifications: bills.map((bill) => ({
+          partnerBillId: bill.partnerBillId,
+          acceptNo: bill.acceptNo,
+          partnerQueryStatus: 'VERIFIED',
+          reason: 'compared on paper',
+        })),
+      },
+      (sent) => askControlOrThrow(system.url, 'POST', '/verifications', sent),
+    );
     const rows = await system.store.many(
       sql`SELECT ${PartnerBills.id} FROM ${PartnerBills}
            WHERE ${PartnerBills.partnerOrgId} = ${partnerOrgId} AND ${PartnerBills.partnerQueryStatus} = 'VERIFIED'`,

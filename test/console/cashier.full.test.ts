@@ -1,4 +1,5 @@
 /** A month with a cashier and two clerks: in Chinese, in a real browser. */
+
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
@@ -7,6 +8,7 @@ import { debitOf } from '../bank/bank-set-up.ts';
 import { statementFile, withBalances } from '../bank/statement-files.ts';
 import { resultFile, type Transfer, today, transfersOf } from '../payments/lists/transfers-set-up.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { addUser } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { settle, signIn } from '../support/browser/console-world.ts';
@@ -69,9 +71,12 @@ describe('console: a month with a cashier', function () {
     }
     const verdict = { partnerQueryStatus: 'VERIFIED', reason: '按合同' };
     const { items } = await ask('GET', '/partner-bills');
-    await ask('POST', '/verifications', {
-      verifications: items.map(({ id, acceptNo }) => ({ partnerBillId: id, acceptNo, ...verdict })),
-    });
+    await confirmingBills(
+      {
+        verifications: items.map(({ id, acceptNo }) => ({ partnerBillId: id, acceptNo, ...verdict })),
+      },
+      (sent) => ask('POST', '/verifications', sent),
+    );
     const visit = async (name: string, roles: Parameters<typeof addUser>[2]) => {
       await addUser(store, name, roles);
       const context = await (await getBrowser()).newContext({

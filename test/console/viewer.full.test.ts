@@ -1,9 +1,11 @@
 /** A viewer tries every page, every button and every API call, and nothing changes (USR-4). */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { sql } from '../../src/store/statement.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { rolesOfRoutes } from '../support/api/declared-routes.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
 import { Audits } from '../support/database/tables.ts';
@@ -68,7 +70,9 @@ describe('console: a viewer', () => {
         partnerQueryStatus: 'VERIFIED',
         reason: 'As agreed',
       }));
-    await askControlOrThrow(url, 'POST', '/verifications', { verifications });
+    await confirmingBills({ verifications }, (sent) =>
+      askControlOrThrow(url, 'POST', '/verifications', sent),
+    );
     await until(
       'a payable bill',
       START_TIMEOUT_MS / 10,

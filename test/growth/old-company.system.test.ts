@@ -2,10 +2,12 @@
  * Counts the rows that a month's work reads in a company's second and sixtieth month. The months between are paid with
  * one order. No scheduler runs, so the counts do not depend on time.
  */
+
 import { expect } from 'chai';
 import { writeJournal } from '../../src/actions/bank/write-journal.ts';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { addMonths } from '../../src/domain/month.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { type MadeMapping, makeMapping } from '../support/rows/factory.ts';
@@ -114,7 +116,7 @@ async function openCompany(world: Payments, { paymentBasis, preRent, paid }: (ty
         reason: 'Seen',
       }));
     const { orderId, versionId: paymentOrderVersionId } = await counted(async () => {
-      await ask(world, '/verifications', { verifications });
+      await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
       const submit = await submitAll(world, { partnerOrgId, months });
       await world.turn('payment-submit', partnerOrgId);
       return submit;

@@ -3,6 +3,7 @@
 import { expect } from 'chai';
 import { readingLines } from '../../src/cli/output/import-text.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -235,7 +236,7 @@ describe('terms of payment in files and pushes', () => {
       });
       const verdict = { partnerQueryStatus: 'VERIFIED', reason: 'We have no bills yet' };
       const verifications = bills.map(({ id, acceptNo }) => ({ partnerBillId: id, acceptNo, ...verdict }));
-      await ask(world, '/verifications', { verifications });
+      await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
       expect(await roof.statuses()).to.deep.equal(['SETTLED', 'NO_PROPOSAL']);
       const attentionIn = async (month: string) =>
         (await get(`/today?month=${month}`)).attention.filter(
@@ -311,7 +312,7 @@ describe('terms of payment in files and pushes', () => {
       expect((await roof.save({ openingBalance: '-0' })).status).to.equal(200);
       await roof.save({ openingBalance: 50, reason: 'Old books' });
       expect(await roof.statuses()).to.deep.equal(['PAYABLE']);
-      await roof.save({ openingBalance: '-0.01', reason: 'Corrected' });
+      await roof.save({ openingBalance: '-0.01', seenOpeningBalance: '50', reason: 'Corrected' });
       expect(await roof.statuses()).to.deep.equal(['PRE_RENT_FAILED']);
       const { body } = await world.plane.ask('GET', '/operations?action=STATION_MAPPING_CHANGE');
       expect(body.items[0]).to.nested.include({

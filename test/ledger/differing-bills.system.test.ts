@@ -70,6 +70,7 @@ describe('verifying matching and differing bills', () => {
     acceptNo: shown.acceptNo,
     shown: shown.comparison.shown,
     partnerQueryStatus: 'VERIFIED',
+    side: 'PARTNER',
     reason: REASON,
   });
   const verifyAll = async () => {
@@ -173,7 +174,7 @@ describe('verifying matching and differing bills', () => {
   });
 
   it('VER-3 list, selection and audit show a bill that a bulk verification has verified despite a difference', async () => {
-    await verifyInBulk({}, { reason: REASON });
+    await verifyInBulk({}, { reason: REASON, largeExcess: 'EXTRA_RENT' });
     const { verifiedDespite } = await oddBill();
     expect(verifiedDespite).to.include(DESPITE);
     const [entry] = (await get(`/operations?action=BILL_VERIFICATION&target=${odd}`)).items;

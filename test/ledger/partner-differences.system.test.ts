@@ -56,7 +56,7 @@ describe('ledger: the work list of differences', () => {
     expect(await totalOf('billYearMonth=2025-08')).to.equal(null);
   });
 
-  it('VER-31 rejected bills and higher amounts are included separately, and both by default', async () => {
+  it('VER-31 rejected bills and higher amounts are included separately, and neither by default', async () => {
     const home = await office.addHome({});
     // In May, our bill states that nothing is deducted. In June, it leaves the deduction to the partner.
     await home.setOurRents({ 1: 100, 2: 100, 3: 100, 4: 100, 5: 100, 6: 100 }, { 5: 0 });
@@ -83,6 +83,9 @@ describe('ledger: the work list of differences', () => {
     expect(await monthsWith({ rejectedBefore: 'SKIP', oursHigher: 'SKIP' })).to.deep.equal([1, 6]);
     expect(await monthsWith({ rejectedBefore: 'INCLUDE', oursHigher: 'SKIP' })).to.deep.equal([1, 3, 6]);
     expect(await monthsWith({ rejectedBefore: 'SKIP', oursHigher: 'INCLUDE' })).to.deep.equal([1, 2, 5, 6]);
-    expect(await monthsWith({})).to.deep.equal([1, 2, 3, 4, 5, 6]);
+    expect(await monthsWith({ rejectedBefore: 'INCLUDE', oursHigher: 'INCLUDE' })).to.deep.equal([
+      1, 2, 3, 4, 5, 6,
+    ]);
+    expect(await monthsWith({})).to.deep.equal([1, 6]);
   });
 });

@@ -15,6 +15,7 @@ import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, row, sql } from '../../src/store/statement.ts';
 import { kindOf, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { checkPlaces } from '../support/checks/recompute-places.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { Guards, PlatformAccounts } from '../support/database/tables.ts';
@@ -144,7 +145,9 @@ describe('control: platform bills, two changes at the same time', () => {
     const verdict = { ...bills[0], partnerQueryStatus: 'VERIFIED', reason: 'seen on site' };
     const { partnerBillId, acceptNo, partnerQueryStatus, reason } = verdict;
     const answer = await inOrder(changed, () =>
-      world.plane.ask('POST', '/verifications', { partnerBillId, acceptNo, partnerQueryStatus, reason }),
+      confirmingBills({ partnerBillId, acceptNo, partnerQueryStatus, reason }, (sent) =>
+        world.plane.ask('POST', '/verifications', sent),
+      ),
     );
     // Refused, because our changed bill has not been compared yet.
     expect(answer.body.code).to.equal('DIFFERENCE_BEHIND');

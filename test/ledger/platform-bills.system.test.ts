@@ -14,6 +14,7 @@ import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PlatformAccount, PlatformBill } from '../../src/store/entities/income.ts';
 import { AS, alias, pick, row, sql } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import {
@@ -112,7 +113,9 @@ describe('control: platform bills', () => {
            WHERE ${PartnerBills.partnerOrgId} = ${own.partnerOrgId}`,
     );
     const verifications = bills.map((one) => ({ ...one, partnerQueryStatus, reason: 'seen on site' }));
-    const answer = await world.plane.ask('POST', '/verifications', { verifications });
+    const answer = await confirmingBills({ verifications }, (sent) =>
+      world.plane.ask('POST', '/verifications', sent),
+    );
     expect(answer.status, answer.text).to.equal(200);
     await world.settle(own.partnerOrgId);
   }
@@ -391,11 +394,14 @@ describe('control: platform bills', () => {
       );
       // The bills are January of station 0, January of station 1, and February of station 0.
       const verdictOn = (index: number) =>
-        world.plane.ask('POST', '/verifications', {
-          ...bills[index],
-          partnerQueryStatus: 'VERIFIED',
-          reason: 'seen on site',
-        });
+        confirmingBills(
+          {
+            ...bills[index],
+            partnerQueryStatus: 'VERIFIED',
+            reason: 'seen on site',
+          },
+          (sent) => world.plane.ask('POST', '/verifications', sent),
+        );
       expect((await verdictOn(0)).body.code).to.equal('DIFFERENCE_BEHIND');
       expect((await verdictOn(1)).status, 'another station’s').to.equal(200);
       expect((await verdictOn(2)).status, 'another month’s').to.equal(200);

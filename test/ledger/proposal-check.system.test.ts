@@ -3,10 +3,12 @@
  * deduction], and a state is its payable amount or its status. Today is in September. The rules themselves have
  * their cases in `domain/proposal-check.test.ts`.
  */
+
 import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { sql } from '../../src/store/statement.ts';
+import { confirmingBalance, confirmingWarnings } from '../support/api/confirming.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { withRollback } from '../support/database/database.ts';
@@ -51,12 +53,15 @@ describe('the check of proposals', () => {
     { ...mapping, platformStationId: mapping.platformStationId!, billYearMonth: monthOf(month) },
   ];
   const setOpening = (openingBalance: string) =>
-    ask(world, '/station-mappings', {
-      partnerOrgId: home.partnerOrgId,
-      partnerStationNo: home.mapping.partnerStationNo,
-      openingBalance,
-      reason: 'Old rent',
-    });
+    confirmingBalance(
+      {
+        partnerOrgId: home.partnerOrgId,
+        partnerStationNo: home.mapping.partnerStationNo,
+        openingBalance,
+        reason: 'Old rent',
+      },
+      (sent) => ask(world, '/station-mappings', sent),
+    );
   async function findOutdated(reader: Parameters<typeof runRules>[0]) {
     const codes = [
       'PROPOSAL_CHECK_OUTDATED',
@@ -171,6 +176,7 @@ describe('the check of proposals', () => {
     await postAs(
       'Wang',
       `/overpayment-settlements/${(await postAs('Lin', '/overpayment-settlements', request)).body.id}/approve`,
+      { acceptedWarnings: ['OWNER_SHORT'] },
     );
     expect(await home.states()).to.deep.equal(['PAID', 100]);
   });
@@ -344,7 +350,7 @@ describe('the check of proposals', () => {
         reason: 'Kept',
       };
       const { id } = (await postAs('Lin', '/overpayment-settlements', request)).body;
-      await postAs('Wang', `/overpayment-settlements/${id}/approve`);
+      await confirmingWarnings({}, (sent) => postAs('Wang', `/overpayment-settlements/${id}/approve`, sent));
       expect([await home.states(), await findOpening()]).to.deep.equal([['PAID', HELD], '0.00']);
     });
   });

@@ -3,10 +3,12 @@
  * September, there is no cycle, and all bills are verified. `domain/proposal-check.test.ts` has the cases that need
  * no database.
  */
+
 import { expect } from 'chai';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
 import type { PaymentCycle } from '../../src/domain/ledger/payment-terms.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { countOpenWork } from '../support/engine/tasks.ts';
@@ -219,7 +221,9 @@ class Station {
 
   async #verify(month: Month, reason: string | null): Promise<void> {
     const { id: partnerBillId, acceptNo } = await this.#getBill(month);
-    await ask('POST', '/verifications', { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason });
+    await confirmingBills({ partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason }, (sent) =>
+      ask('POST', '/verifications', sent),
+    );
   }
 
   async pay(month: Month, amount: string): Promise<void> {

@@ -3,7 +3,9 @@
  * its payable amount or its status. Today is in September. The rules themselves have their cases in
  * `domain/books-by-period.test.ts`.
  */
+
 import { expect } from 'chai';
+import { confirmingBalance } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { type Household, makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
 import { ask, openPayments, type Payments } from '../support/worlds/payments.ts';
@@ -46,12 +48,15 @@ describe('proposals by period', () => {
       (one) => one.withheld,
     );
   const setOpening = (openingBalance: string) =>
-    ask(world, '/station-mappings', {
-      partnerOrgId: home.partnerOrgId,
-      partnerStationNo: home.mapping.partnerStationNo,
-      openingBalance,
-      reason: 'Old rent',
-    });
+    confirmingBalance(
+      {
+        partnerOrgId: home.partnerOrgId,
+        partnerStationNo: home.mapping.partnerStationNo,
+        openingBalance,
+        reason: 'Old rent',
+      },
+      (sent) => ask(world, '/station-mappings', sent),
+    );
 
   for (const what of ['OWNER', 'COMPANY'] as const)
     it(`AMT-10 a quarter's proposal across a change of ${what.toLowerCase()} is held until the months are proposed apart`, async () => {

@@ -2,6 +2,7 @@
  * Plays random events of one partner with proposals on the real database and stages, and keeps the model's books
  * beside them. Each event concerns several stations. Orders and lists are checked as they are made.
  */
+
 import { expect } from 'chai';
 import type { Random } from '../../examples/generator/random.ts';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
@@ -13,6 +14,7 @@ import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { listConcerns } from '../../src/store/payments/audit/concerns.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { listWaitingWork } from '../../src/store/tasks/task-figures.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { expectSameJudgements } from '../support/checks/carried-books.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { Tasks } from '../support/database/tables.ts';
@@ -246,7 +248,8 @@ export class Play {
       this.#note(station, bill.month, bill.verdict);
       verifications.push({ partnerBillId, acceptNo, partnerQueryStatus: bill.verdict, reason: 'Looked at' });
     }
-    if (verifications.length > 0) await ask(this.#world, '/verifications', { verifications });
+    if (verifications.length > 0)
+      await confirmingBills({ verifications }, (sent) => ask(this.#world, '/verifications', sent));
   }
 
   /** Orders what is payable in most months. Sometimes bills are corrected between the submit and its work. */

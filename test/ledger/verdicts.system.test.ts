@@ -5,6 +5,7 @@
  * payable. A *state* is "<verification> <payment status> <payable>". No worker runs by itself. The whole database is
  * inspected after the last test.
  */
+
 import { expect } from 'chai';
 import { askPreRentChecks } from '../../src/actions/ledger/jobs/ask-pre-rent-checks.ts';
 import { NO_PARTNER } from '../../src/domain/ids.ts';
@@ -13,6 +14,7 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { Migration20261227HeldAndPaidStatuses } from '../../src/store/migrations/20261227-held-and-paid-statuses.ts';
 import { Migration20261227VerdictTerms } from '../../src/store/migrations/20261227-verdict-terms.ts';
 import { sql } from '../../src/store/statement.ts';
+import { confirmingBills, confirmingFlow } from '../support/api/confirming.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { expectTodayMatchesLists } from '../support/checks/today.ts';
@@ -128,7 +130,7 @@ describe('ledger: verdicts and checks after later pushes', () => {
         reason: 'looked at',
       }),
     );
-    await ask(world, '/verifications', { verifications });
+    await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
     await world.settle(partnerOrgId);
   };
   const selectable = async ({ partnerOrgId }: Roofs, months = [JANUARY, FEBRUARY]) => {
@@ -199,7 +201,9 @@ describe('ledger: verdicts and checks after later pushes', () => {
       expect(await rejectionsOf(roofs)).to.deep.equal(REJECTIONS);
 
       const { id } = await ask(world, '/bulk-verifications', { partnerOrgId: roofs.partnerOrgId });
-      await ask(world, `/bulk-verifications/${id}/start`, { reason: 'month end' });
+      await confirmingBills({ reason: 'month end' }, (sent) =>
+        ask(world, `/bulk-verifications/${id}/start`, sent),
+      );
       await world.turn('bulk-action', NO_PARTNER);
       await world.settle(roofs.partnerOrgId);
       expect(await statesOf(roofs)).to.deep.equal([WAITING, WAITING, PAYABLE]);
@@ -315,7 +319,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
         const judgeJanuary = async (partnerQueryStatus: string) => {
           const [{ id: partnerBillId, acceptNo }] = await billsOf(roofs);
           const verifications = [{ partnerBillId, acceptNo, partnerQueryStatus, reason: 'looked at' }];
-          await ask(world, '/verifications', { verifications });
+          await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
           await world.settle(roofs.partnerOrgId);
         };
         await correct('4.00');
@@ -521,7 +525,9 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
     };
     const pushing = combinedTurn(partnerOrgId, new Map([...world.engine.handlers, ['income-diff', stopped]]));
     await compared.given;
-    await world.plane.ask('PUT', `/partners/${partnerOrgId}`, { paymentFlow: 'ENABLED', reason: 'agreed' });
+    await confirmingFlow({ paymentFlow: 'ENABLED', reason: 'agreed' }, (sent) =>
+      world.plane.ask('PUT', `/partners/${partnerOrgId}`, sent),
+    );
     const refreshing = world.stages.turn('account-full', partnerOrgId);
     await untilWaiting(world.store).finally(() => mayCommit.give());
     await Promise.all([pushing, refreshing]);

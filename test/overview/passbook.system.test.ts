@@ -1,4 +1,5 @@
 /** A household's passbook, and the months that its transfers name. Rent is 100 a month from April 2025, and all is due. */
+
 import { expect } from 'chai';
 import { approveDecisions, requestDecisions } from '../../src/actions/owed/decide.ts';
 import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
@@ -10,6 +11,7 @@ import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { noticeRestoreAtStart } from '../../src/store/installation/payment-holds.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
 import { openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { confirmingWarnings } from '../support/api/confirming.ts';
 import { Mappings, Partners, ProjectCompanies } from '../support/database/tables.ts';
 import { changeRow, insertRow } from '../support/rows/factory.ts';
 import { givePayees, givePayingAccounts } from '../support/rows/payees.ts';
@@ -228,7 +230,9 @@ describe('a household’s passbook', () => {
       offsetMonth: monthOf(5),
     };
     const { id } = (await office.post('Lin', '/overpayment-settlements', offset)).body;
-    await office.post('Wang', `/overpayment-settlements/${id}/approve`);
+    await confirmingWarnings({}, (sent) =>
+      office.post('Wang', `/overpayment-settlements/${id}/approve`, sent),
+    );
     await house.settle();
     expect(await house.lines()).to.deep.equal(['PAID 70', 'OFFSET 30, TO_PAY 70']);
     expect((await house.passbook(4)).entries[0]!.sent).to.include({ lastFour: null, amount: '100.00' });

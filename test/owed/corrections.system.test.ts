@@ -1,4 +1,5 @@
 /** Forgotten and corrected months are settled once, through the API. Our rent is 100 a month from July. */
+
 import { expect } from 'chai';
 import { NO_PARTNER } from '../../src/domain/ids.ts';
 import { AllowedRelease } from '../../src/store/entities/installation.ts';
@@ -39,7 +40,7 @@ describe('owed: a correction is made once', () => {
       expect([await home.received(), await home.owed()]).to.deep.equal([[300], ['']]);
     });
 
-  it('OWE-18 an omitted July inside August’s 200 warns at the verdict, the request and the approval, and refuses nothing', async () => {
+  it('OWE-18 an omitted July inside August’s 200 warns at the verdict, the request and the approval', async () => {
     const home = await office.addHome({});
     await home.setOurRents({ 7: 100, 8: 100 });
     await home.push({ 8: [200, null] });
@@ -53,7 +54,7 @@ describe('owed: a correction is made once', () => {
     expect(await warningsAtVerdict(home, 7)).to.deep.equal([LATER]);
   });
 
-  it('OWE-18 an offset warns of a difference that is accepted after its request, and is still approved', async () => {
+  it('OWE-18 an offset warns of a difference that is accepted after its request, and is approved with that warning', async () => {
     const home = await office.addHome({});
     await home.receive({ 7: [100, null] });
     await home.pay();
@@ -67,7 +68,9 @@ describe('owed: a correction is made once', () => {
     expect(codesOf([await office.get(`/overpayments/${partnerBillId}/offset-months`)])).to.deep.equal([
       LATER,
     ]);
-    const approved = await office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
+    const approve = (seen = {}) => office.post('Wang', `/overpayment-settlements/${body.id}/approve`, seen);
+    expect((await approve()).body.code).to.equal('NEW_WARNINGS');
+    const approved = await approve({ acceptedWarnings: [LATER] });
     expect(approved.body).to.deep.include({ status: 'APPROVED', warnings: [LATER] });
     await home.setOurRents({ 10: 100 });
     await home.push({ 10: [80, null] });
@@ -77,7 +80,6 @@ describe('owed: a correction is made once', () => {
   for (const [largeExcess, payable] of [
     ['OTHER_MONTHS', [120, 100]],
     ['EXTRA_RENT', [120, 300]],
-    [undefined, [120, 300]],
   ] as const)
     it(`VER-33 a bulk verification with the answer ${largeExcess} makes ${payable} payable`, async () => {
       const home = await office.addHome({});
@@ -90,11 +92,55 @@ describe('owed: a correction is made once', () => {
         ['300.00', { amount: '200.00', months: [8, 9].map(monthOf) }],
       ]);
       expect(Number(pending.amount)).to.equal(payable[0] + payable[1]);
-      await office.post('Lin', `/bulk-verifications/${id}/start`);
+      await office.post('Lin', `/bulk-verifications/${id}/start`, { acceptedWarnings: [EARLIER] });
       await office.world.turn('bulk-action', NO_PARTNER);
       await office.settle();
       expect(await home.states()).to.deep.equal(payable);
     });
+
+  it('VER-33 a half-year’s bill of 600 is not verified without an answer, and the half-year is paid once', async () => {
+    const home = await office.addHome({});
+    await home.setOurRents({ 5: 100, 6: 100, 7: 100, 8: 100, 9: 100, 10: 100 });
+    await home.push({ 10: [600, null] });
+    const { id: partnerBillId, acceptNo, comparison } = await home.bill(10);
+    const verdict = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', shown: comparison!.shown };
+    expect((await office.post('Lin', '/verifications', verdict)).body.code).to.equal('LARGE_EXCESS');
+    const choice = { partnerOrgId: home.partnerOrgId, side: 'PARTNER' };
+    const { id } = await ask(office.world, '/bulk-verifications', choice);
+    expect((await office.post('Lin', `/bulk-verifications/${id}/start`)).body.code).to.equal('LARGE_EXCESS');
+    expect(await home.states()).to.deep.equal(['NOT_VERIFIED']);
+
+    expect((await office.post('Lin', '/verifications', { ...verdict, side: 'PLATFORM' })).status).to.equal(
+      200,
+    );
+    await home.decide('PAY', SELLER, { partReason: 'NO_BILL', amount: '500.00' });
+    await home.judge([5, 6, 7, 8, 9]);
+    await home.confirm(await home.order(5, 6, 7, 8, 9, 10));
+    await home.receive({ 8: [100, null], 9: [100, null] });
+    expect([await home.received(), await home.owed()]).to.deep.equal([[600], ['']]);
+    expect(await home.states()).to.deep.equal(Array(6).fill('PAID'));
+  });
+
+  it('VER-2 VER-33 one refusal has the answers for a whole list of verdicts, and none for a plain bill', async () => {
+    const home = await office.addHome({});
+    await home.setOurRents({ 7: 100, 8: 100, 9: 100 });
+    await home.push({ 7: [150, null], 8: [100, null], 9: [100, null] });
+    await home.judge([9], 'UNQUALIFIED');
+    const bills = await Promise.all([7, 8, 9].map((month) => home.bill(month)));
+    const [july, august, september] = bills.map(({ id: partnerBillId, acceptNo }) => ({
+      ...{ partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Monthly run' },
+    }));
+    const send = (body: object) => office.world.plane.ask('POST', '/verifications', body);
+    const { body } = await send({ verifications: [july, august, september] });
+    const verifications = [
+      { ...july, side: 'PARTNER', shown: bills[0]!.comparison!.shown },
+      august,
+      { ...september, shown: bills[2]!.comparison!.shown },
+    ];
+    expect(body).to.deep.include({ code: 'LARGE_EXCESS', toConfirm: { verifications } });
+    expect((await send({ verifications })).body.verified).to.equal(3);
+    expect((await send({ verifications: [july, august, september] })).body.unchanged).to.equal(3);
+  });
 
   it('VER-33 the offer covers no more than the excess of the owner’s bills', async () => {
     const home = await office.addHome({});

@@ -1,8 +1,10 @@
 /** Households whose accounts the clerks Lin and Wang decide on. Months are those of 2025, and cut-offs those of November. */
+
 import { expect } from 'chai';
 import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
 import { sumOf } from '../../src/domain/money.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
+import { confirmingWarnings } from '../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -50,7 +52,7 @@ export async function openOffice() {
   }
   /** @returns for each id, its status or the code of its refusal */
   const judge = async (verdict: 'approve' | 'reject', ids: string[], who: keyof typeof browsers = 'Wang') =>
-    resultsOf(await post(who, `/owner-decisions/${verdict}`, { ids }));
+    resultsOf(await confirmingWarnings({ ids }, (sent) => post(who, `/owner-decisions/${verdict}`, sent)));
 
   async function addHome(terms: object = QUARTERLY, beside?: Pick<Household, 'mapping'>) {
     const home = await makeHousehold(world, terms, beside);

@@ -5,6 +5,7 @@ import { NO_PARTNER } from '../../src/domain/ids.ts';
 import { bridgeOf } from '../../src/domain/owed/bridge.ts';
 import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { alias, insertInto, sql } from '../../src/store/statement.ts';
+import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
@@ -26,12 +27,15 @@ describe('owed: one book, in all its stories', () => {
   /** @returns the code of the refusal, or the status */
   async function chooseSide(home: Home, month: number, side: string) {
     const { id: partnerBillId, acceptNo } = await home.bill(month);
-    const { status, body } = await office.post('Lin', '/verifications', {
-      partnerBillId,
-      acceptNo,
-      partnerQueryStatus: 'VERIFIED',
-      side,
-    });
+    const { status, body } = await confirmingBills(
+      {
+        partnerBillId,
+        acceptNo,
+        partnerQueryStatus: 'VERIFIED',
+        side,
+      },
+      (sent) => office.post('Lin', '/verifications', sent),
+    );
     return body.code ?? status;
   }
   async function settleBill(home: Home, month: number, request: object) {
@@ -39,7 +43,13 @@ describe('owed: one book, in all its stories', () => {
       partnerBillId: (await home.bill(month)).id,
       ...request,
     });
-    expect((await office.post('Wang', `/overpayment-settlements/${body.id}/approve`)).status).to.equal(200);
+    expect(
+      (
+        await confirmingWarnings({}, (sent) =>
+          office.post('Wang', `/overpayment-settlements/${body.id}/approve`, sent),
+        )
+      ).status,
+    ).to.equal(200);
     return body;
   }
   async function statementOf({ partnerOrgId }: Home) {
@@ -143,7 +153,7 @@ describe('owed: one book, in all its stories', () => {
     ]);
 
     const preview = await ask(office.world, '/bulk-verifications', { askedAgain: 'true', side: 'PLATFORM' });
-    await office.post('Lin', `/bulk-verifications/${preview.id}/start`);
+    await confirmingBills({}, (sent) => office.post('Lin', `/bulk-verifications/${preview.id}/start`, sent));
     await office.world.turn('bulk-action', NO_PARTNER);
     await office.settle();
     expect([await home.owed(), await office.countInInbox('PAID_BILLS_CHANGED')]).to.deep.equal([

@@ -1,5 +1,7 @@
 /** Repeats the steps of a roof in memory through the API. */
+
 import { expect } from 'chai';
+import { confirmingWarnings } from '../support/api/confirming.ts';
 import { type Household, makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
 import { ask, type OpenSubmit } from '../support/worlds/payments.ts';
 import { acceptPush } from '../support/worlds/stages.ts';
@@ -152,7 +154,9 @@ export class RealRoof {
           amount: step.amount,
         };
         const { body, text: said } = await this.#office.post('Lin', '/overpayment-settlements', request);
-        const approved = await this.#office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
+        const approved = await confirmingWarnings({}, (sent) =>
+          this.#office.post('Wang', `/overpayment-settlements/${body.id}/approve`, sent),
+        );
         return expect(approved.status, said).to.equal(200);
       }
     }

@@ -1,4 +1,5 @@
 /** The job that keeps the stored parts up to date. Months are those of 2025. */
+
 import { expect } from 'chai';
 import { accountsNotBooks } from '../../src/actions/inspection/checks/accounts-not-books.ts';
 import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
@@ -9,6 +10,7 @@ import { deleteAccounts } from '../../src/store/owed/stored-accounts.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
+import { confirmingWarnings } from '../support/api/confirming.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { type Home, type Office, openOffice, proposing } from './decisions-set-up.ts';
 
@@ -89,7 +91,9 @@ describe('the stored accounts', () => {
       offsetMonth: monthOf(10),
     };
     const { body } = await office.post('Lin', '/overpayment-settlements', offset);
-    await office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
+    await confirmingWarnings({}, (sent) =>
+      office.post('Wang', `/overpayment-settlements/${body.id}/approve`, sent),
+    );
     await home.setOurRents({ 11: 100 });
     expect(await renewed()).to.deep.equal(['10 BLOCKED 70', '11 NO_BILL 100']);
   });

@@ -1,6 +1,8 @@
 /** Paid months whose amounts have changed, before and after their verdict. Months are those of 2025. */
+
 import { expect } from 'chai';
 import { followDuePlans } from '../../src/actions/rent-plans/jobs/write-planned-bills.ts';
+import { confirmingPlan } from '../support/api/confirming.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { type Home, inMonths, type Office, openOffice } from './decisions-set-up.ts';
 
@@ -31,10 +33,13 @@ describe('owed: undecided differences', () => {
     const changes = async () => (await summary()).map((one, at) => (one - before[at]!).toFixed(2));
     const home = await office.addHome({});
     const setPrice = (price: string) =>
-      office.post('Lin', `/own-stations/${home.platformStationId}/rent-plan`, {
-        rows: [{ firstDay: '2025-07-01', lastDay: '2025-07-31', unit: 'MONTH', price }],
-        billFromMonth: monthOf(7),
-      });
+      confirmingPlan(
+        {
+          rows: [{ firstDay: '2025-07-01', lastDay: '2025-07-31', unit: 'MONTH', price }],
+          billFromMonth: monthOf(7),
+        },
+        (sent) => office.post('Lin', `/own-stations/${home.platformStationId}/rent-plan`, sent),
+      );
     await setPrice('100');
     await home.push({ 7: [100, null] });
     await home.judge([7]);

@@ -50,6 +50,35 @@ describe('partners: who pays the households', () => {
     );
   }
 
+  const change = ({ partnerOrgId }: Home, body: object) =>
+    office.world.plane.ask('PUT', `/partners/${partnerOrgId}`, body);
+
+  it('FLW-1 verified rent of 200 stays owed until a change to the partner confirms that sum', async () => {
+    const home = await office.addHome({});
+    await home.receive({ 7: [100, null], 8: [100, null] });
+    for (const affectedRent of [undefined, '100.00'])
+      expect((await change(home, { paymentFlow: 'DISABLED', affectedRent })).body).to.deep.include({
+        code: 'FLOW_AFFECTS_MONEY',
+        toConfirm: { affectedRent: '200.00' },
+      });
+    expect((await change(home, { paymentFlow: null })).status).to.equal(200);
+    expect((await change(home, { paymentFlow: 'DISABLED' })).body.code).to.equal('FLOW_AFFECTS_MONEY');
+    await office.settle();
+    expect(Object.values(await sums(home))).to.deep.equal(['200.00']);
+    expect((await change(home, { paymentFlow: 'DISABLED', affectedRent: 200 })).status).to.equal(200);
+  });
+
+  it('FLW-1 a takeover confirms the rent that the partner may have paid, and a change that affects nothing asks nothing', async () => {
+    const home = await office.addHome({});
+    expect((await change(home, { paymentFlow: 'DISABLED' })).status).to.equal(200);
+    await home.setOurRents({ 7: 100, 8: 100, 9: 100 });
+    expect((await change(home, { paymentFlow: 'DISABLED' })).status).to.equal(200);
+    expect((await change(home, { paymentFlow: 'ENABLED' })).body).to.deep.include({
+      code: 'FLOW_AFFECTS_MONEY',
+      toConfirm: { affectedRent: '300.00' },
+    });
+  });
+
   it('FLW-1 a takeover shows the rent that is due, until its payments are imported', async () => {
     const home = await selfPaying();
     await home.push({ ...QUARTER, [NOW]: [100, null] });
@@ -142,7 +171,10 @@ describe('partners: who pays the households', () => {
     const [july, august] = [await home.order(7), await home.order(8)];
     expect(await warned(july)).to.deep.equal([]);
     expect((await preview(home)).months).to.deep.equal([{ month: monthOf(9), amount: '100.00' }]);
-    await setFlow(home, 'DISABLED');
+    for (const paymentFlow of ['DISABLED', null])
+      expect((await home.changeTerms({ paymentFlow })).body.code).to.equal('OPEN_ORDERS');
+    await home.handOverDespiteOrders();
+    await office.settle();
     expect(await sums(home)).to.deep.equal({ IN_ORDER: '200.00' });
 
     await home.report(july, paid('100.00'));

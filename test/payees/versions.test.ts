@@ -232,7 +232,7 @@ describe('payees: versions', () => {
     expect(await openWork('ACCOUNTS_WAITING')).to.equal(before);
   });
 
-  it('PYE-6 a program need not accept the warnings about spelling, and a person must', async () => {
+  it('PYE-6 a program must accept the warnings about spelling, like a person', async () => {
     const stationId = await makePropStation(world.store, { household_name: '阿依 古丽' });
     const { id, warnings } = (await enter(stationId, { holder: '阿依 古丽' })).body;
     expect(warnings).to.deep.equal(['DOUBTFUL_NAME']);
@@ -242,12 +242,10 @@ describe('payees: versions', () => {
       await world.plane.ask('POST', '/program-tokens', { name: 'erp', roles: ['clerk'] }, admin)
     ).body;
     const program = { headers: { authorization: `Bearer ${token}` } };
-    expect((await world.plane.ask('POST', `/bank-accounts/${id}/approve`, {}, program)).body).to.deep.include(
-      {
-        status: 'APPROVED',
-        warnings,
-      },
-    );
+    const approve = async (body: object) =>
+      (await world.plane.ask('POST', `/bank-accounts/${id}/approve`, body, program)).body;
+    expect((await approve({})).code).to.equal('WARNINGS_NOT_ACCEPTED');
+    expect(await approve({ acceptedWarnings: warnings })).to.deep.include({ status: 'APPROVED', warnings });
   });
 
   it('PYE-6 a shared number marks both versions, also while a new key replaces the old one', async () => {

@@ -13,6 +13,7 @@ import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { sumStationAmounts } from '../../src/store/ledger/partner-bills.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {
@@ -83,7 +84,10 @@ describe('payment: several months of a station in one request', () => {
       partnerQueryStatus: 'VERIFIED',
       reason: 'looked at',
     }));
-    expect((await world.plane.ask('POST', '/verifications', { verifications })).status).to.equal(200);
+    expect(
+      (await confirmingBills({ verifications }, (sent) => world.plane.ask('POST', '/verifications', sent)))
+        .status,
+    ).to.equal(200);
     await world.settle(ours.partnerOrgId);
   };
 

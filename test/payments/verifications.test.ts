@@ -11,6 +11,7 @@ import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, row, sql } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { Audits, Differences, Guards, PartnerBills, Partners, Places } from '../support/database/tables.ts';
 import { holdRows, untilWaiting } from '../support/engine/engine.ts';
@@ -49,6 +50,8 @@ describe('payment: verification', () => {
     return { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', ...change };
   };
   const send = (...verifications: object[]) => world.plane.ask('POST', '/verifications', { verifications });
+  const sendAsSeen = (verdict: object) =>
+    confirmingBills({ verifications: [verdict] }, (sent) => send(...sent.verifications));
   /**
    * Reads a bill with its difference. `bill` and `difference` are their verdicts. `timed` is '1' if the bill was marked
    * as unqualified within the last hour, and null if it never was. `reverify` is 1 while the bill must be verified.
@@ -136,7 +139,7 @@ describe('payment: verification', () => {
       reason: 'wrong roof',
       timed: '1',
     });
-    await send(verdictOf(0, { reason: 'looked at again' }));
+    await sendAsSeen(verdictOf(0, { reason: 'looked at again' }));
     expect(await stored(0)).to.include({
       bill: 'VERIFIED',
       difference: 'VERIFIED',
@@ -189,7 +192,7 @@ describe('payment: verification', () => {
              WHERE ${Differences.partnerBillId} = ${roofs.bills[0]!.partnerBillId}`,
       );
       await expectRefused(send(verdictOf(0)), 422, 'REASON_NEEDED');
-      expect((await send(verdictOf(0, { reason: 'seen on site' }))).status).to.equal(200);
+      expect((await sendAsSeen(verdictOf(0, { reason: 'seen on site' }))).status).to.equal(200);
     });
 
     it('DEC-25 a bill without a difference is refused', async () => {

@@ -25,6 +25,7 @@ import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { fetchMetrics } from '../support/api/metrics.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { listTasks } from '../support/engine/tasks.ts';
@@ -209,7 +210,9 @@ for (const commit of RELEASES)
           side: 'PLATFORM',
           reason: 'Ours is right',
         };
-        await askControlOrThrow(running.address, 'POST', '/verifications', verdict);
+        await confirmingBills(verdict, (sent) =>
+          askControlOrThrow(running.address, 'POST', '/verifications', sent),
+        );
         expect(await readJuly()).to.include({ paymentStatus: 'PRE_RENT_FAILED', currentPayable: '0.00' });
         const line = (await get('/inbox')).lines.find(({ code }) => code === 'BILLS_OVERPAID');
         expect(line).to.include(OVERPAID[commit]!.inbox);

@@ -1,9 +1,11 @@
 /** A company with the stations 1 to 3, whose clerk Lin enters their rent plans through the API. */
+
 import { expect } from 'chai';
 import { followDuePlans } from '../../src/actions/rent-plans/jobs/write-planned-bills.ts';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import type { PlannedMonth } from '../../src/domain/rent-plans/planned-month.ts';
 import { type Desk, reason } from '../payments/audit/company-set-up.ts';
+import { confirmingPlan } from '../support/api/confirming.ts';
 
 export const NOW = shanghaiMonth(Date.now());
 export const ago = (months: number) => addMonths(NOW, -months);
@@ -31,11 +33,14 @@ export async function addPlanner(desk: Desk, terms: object = {}) {
     preview: async (body: object) =>
       (await desk.asLi.plane.ask('POST', `/own-stations/${id}/rent-plan-previews`, body)).body,
     async plan(rows: readonly object[], billFromMonth?: string, { stationId = id, who = 'Lin' } = {}) {
-      const answer = await desk.send(who, 'POST', `/own-stations/${stationId}/rent-plan`, {
-        rows,
-        billFromMonth,
-        reason,
-      });
+      const answer = await confirmingPlan(
+        {
+          rows,
+          billFromMonth,
+          reason,
+        },
+        (sent) => desk.send(who, 'POST', `/own-stations/${stationId}/rent-plan`, sent),
+      );
       expect(answer.status, answer.text).to.equal(200);
       await files.settle();
       return answer.body as { outcome: string; addedRent: string; months: PlannedMonth[] };

@@ -95,7 +95,7 @@ describe('rent plans: entering, and the job', () => {
     expect(await rents()).to.deep.equal([`${ago(1)} 90.00`, `${NOW} 90.00`]);
   });
 
-  it('PLN-10 a plan from a stale tab is refused; a repeated request and one without a version are not', async () => {
+  it('PLN-10 a plan from a stale tab or without a version is refused, and a repeated request is not', async () => {
     const { id, rents } = await addPlanner(desk);
     const path = `/own-stations/${id}/rent-plan` as const;
     const save = async (price: number, basedOn?: object) =>
@@ -109,7 +109,8 @@ describe('rent plans: entering, and the job', () => {
       ]);
       expect(await rents()).to.include(`${NOW} ${price}.00`);
     }
-    expect(await save(90)).to.equal(200);
+    expect([await save(90), await save(120)]).to.deep.equal(['PLAN_NOT_SEEN', 200]);
+    expect(await rents()).to.include(`${NOW} 120.00`);
   });
 
   it('PLN-9 PLN-3 in a review, only the edited row of our exported bills leaves its plan', async () => {

@@ -2,6 +2,7 @@
  * A small company with a price step, a quarterly partner, a sale, a change of company and a return. Its clerks work
  * through the API. The calculation of rents shares no code with the product. Amounts are fen, and month 1 is January 2026.
  */
+
 import { cardOf, fileOf } from '../../bench/company-files.ts';
 import type { BenchServer } from '../../bench/server.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
@@ -18,6 +19,7 @@ import {
 import { until, untilIdle } from '../../examples/errands/wait.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 
 export const PASSWORD = 'a long test password';
 export const [EAST, WEST, NORTH] = ['东方新能源', '西岭新能源', '北川新能源'] as const;
@@ -247,7 +249,7 @@ export async function setUpCompany(server: BenchServer) {
           ...{ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Agreed by phone' },
         }),
       );
-      await api.post('/verifications', { verifications });
+      await confirmingBills({ verifications }, (sent) => api.post('/verifications', sent));
       await settle();
     },
     /** Submits and approves all that is due, and makes its payment lists. */

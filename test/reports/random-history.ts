@@ -2,10 +2,12 @@
  * Plays a random history of one roof through the API. Months are those of 2025, and cut-offs those of November.
  * A step that finds nothing to act on, or that the product refuses, is passed over.
  */
+
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { writeJournal } from '../../src/actions/bank/write-journal.ts';
 import type { Home, Office } from '../owed/decisions-set-up.ts';
+import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';
 import type { Answer } from '../support/api/control-plane.ts';
 import { monthOf, paid } from '../support/worlds/household.ts';
 import { ask, type OpenSubmit } from '../support/worlds/payments.ts';
@@ -128,7 +130,11 @@ export class PlayedRoof {
   }
 
   async #post(path: string, body: object): Promise<boolean> {
-    return isAccepted(await this.#office.world.plane.ask('POST', path, { reason: 'Agreed', ...body }));
+    return isAccepted(
+      await confirmingBills({ reason: 'Agreed', ...body }, (sent) =>
+        this.#office.world.plane.ask('POST', path, sent),
+      ),
+    );
   }
 
   async #take({ kind, month, choice }: Step, home: Home): Promise<boolean> {
@@ -323,6 +329,10 @@ export class PlayedRoof {
       amount: overpaid.amount.slice(1),
     });
     if (!isAccepted(request)) return false;
-    return isAccepted(await this.#office.post('Wang', `/overpayment-settlements/${request.body.id}/approve`));
+    return isAccepted(
+      await confirmingWarnings({}, (sent) =>
+        this.#office.post('Wang', `/overpayment-settlements/${request.body.id}/approve`, sent),
+      ),
+    );
   }
 }

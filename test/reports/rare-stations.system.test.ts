@@ -1,7 +1,9 @@
 /** The accounting summary and the cash forecast for the rare stations. Our rent is 100 a month, and months are those of 2025. */
+
 import { expect } from 'chai';
 import { ACCOUNTING_FIGURES } from '../../src/domain/reports/accounting-figures.ts';
 import { type Office, openOffice, proposing } from '../owed/decisions-set-up.ts';
+import { confirmingWarnings } from '../support/api/confirming.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
 
@@ -78,7 +80,9 @@ describe('reports: rare stations', () => {
     const request = { partnerBillId: (await home.bill(7)).id, kind: 'WRITTEN_OFF', amount: '30.00' };
     const { body } = await office.post('Lin', '/overpayment-settlements', request);
     expect((await changes())[0]).to.deep.equal({ ourRent: 70 });
-    await office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
+    await confirmingWarnings({}, (sent) =>
+      office.post('Wang', `/overpayment-settlements/${body.id}/approve`, sent),
+    );
     expect((await changes())[0]).to.deep.equal({ ourRent: 70, writeOffs: 30 });
   });
 

@@ -1,8 +1,10 @@
 /** The trail of an amount that its bills do not explain. Our rent is 100 a month from July 2025. */
+
 import { expect } from 'chai';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { type Home, type Office, openOffice, proposing, SELLER } from '../owed/decisions-set-up.ts';
+import { confirmingWarnings } from '../support/api/confirming.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
 
@@ -69,7 +71,9 @@ describe('the trail of an amount that differs from its bills', () => {
       offsetMonth: monthOf(8),
     };
     const { body } = await office.post('Lin', '/overpayment-settlements', offset);
-    await office.post('Wang', `/overpayment-settlements/${body.id}/approve`);
+    await confirmingWarnings({}, (sent) =>
+      office.post('Wang', `/overpayment-settlements/${body.id}/approve`, sent),
+    );
     expect((await pay(home, 8))('ORDERED', 'OTHER_PAYMENT', 'DECISION')).to.deep.equal([
       'THEN | 2025-08 | 65.00',
       'TODAY | 2025-08 | Earlier payment · 2025-12-31 | 5.00',

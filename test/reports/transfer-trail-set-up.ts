@@ -2,9 +2,11 @@
  * A roof whose partner proposes by quarter. It has 62 panels at 35 a year, and at 40 from 16 May 2025. The second
  * quarter is paid to 张三, debited and signed off. The expected rents are calculated here, without the product's code.
  */
+
 import { expect } from 'chai';
 import { type Books, debitOf, openBooks, PAY_DAY } from '../bank/bank-set-up.ts';
 import { type Transfer, type Treasury, transfersOf } from '../payments/lists/transfers-set-up.ts';
+import { confirmingBills, confirmingPlan } from '../support/api/confirming.ts';
 import { Mappings } from '../support/database/tables.ts';
 import { changeRow } from '../support/rows/factory.ts';
 import { givePayees } from '../support/rows/payees.ts';
@@ -56,15 +58,20 @@ export async function openRoof(office: Treasury) {
       { ...panels, firstDay: '2025-04-01', lastDay: '2025-05-15', price: firstPrice },
       { ...panels, firstDay: '2025-05-16', lastDay: '2025-09-30', price: '40' },
     ];
-    return post('Lin', `/own-stations/${stationId}/rent-plan`, { rows, billFromMonth: monthOf(4) });
+    return confirmingPlan({ rows, billFromMonth: monthOf(4) }, (sent) =>
+      post('Lin', `/own-stations/${stationId}/rent-plan`, sent),
+    );
   };
 
   async function verify(who: 'Lin' | 'Wang', month: number, reason?: string): Promise<void> {
     const { id: partnerBillId, acceptNo } = await house.bill(month);
-    await post(who, '/verifications', {
-      verifications: [{ partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason }],
-      reason: undefined,
-    });
+    await confirmingBills(
+      {
+        verifications: [{ partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason }],
+        reason: undefined,
+      },
+      (sent) => post(who, '/verifications', sent),
+    );
   }
 
   /** Sends the quarter that ends with this month to the bank. */

@@ -2,6 +2,7 @@
  * Six months of two partners and two project companies, chosen by a seed. `statement-model.ts` keeps the test's own
  * books. A month ends when the test opens the next one; `statements.test.ts` has the real midnight.
  */
+
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { recordEarlierPayments } from '../../src/actions/payments/results/earlier-payments.ts';
@@ -13,6 +14,7 @@ import { Migration20261228Statements } from '../../src/store/migrations/20261228
 import { alias, sql } from '../../src/store/statement.ts';
 import { advancePeriod } from '../../src/store/statements/period.ts';
 import { yuanOf } from '../payments/results/bank-model.ts';
+import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
@@ -103,7 +105,8 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
         partnerQueryStatus,
         reason: 'Looked at',
       }));
-      if (verifications.length > 0) await ask(world, '/verifications', { verifications });
+      if (verifications.length > 0)
+        await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
     }
 
     function count(bill: Bill): void {
@@ -195,11 +198,8 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
         ...(kind === 'OFFSET' ? { offsetMonth: target!.month } : {}),
       });
       const headers = { ...approver, 'content-type': 'application/json' };
-      const approval = await world.plane.ask(
-        'POST',
-        `/overpayment-settlements/${id}/approve`,
-        {},
-        { headers },
+      const approval = await confirmingWarnings({}, (sent) =>
+        world.plane.ask('POST', `/overpayment-settlements/${id}/approve`, sent, { headers }),
       );
       expect(approval.status, approval.text).to.equal(200);
       if (kind === 'WRITTEN_OFF') bill.writtenOff += fen;

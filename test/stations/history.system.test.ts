@@ -9,6 +9,7 @@ import { approveSettlement } from '../../src/actions/payments/overpayments/settl
 import { payeeIdOf } from '../../src/store/payees/in-force.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import { listOwnerChanges } from '../../src/store/stations/periods.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -456,7 +457,7 @@ describe('stations: changes of owner and company', () => {
       PushedBill,
     ];
     const verification = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Test' };
-    await ask(world, '/verifications', { verifications: [verification] });
+    await confirmingBills({ verifications: [verification] }, (sent) => ask(world, '/verifications', sent));
     await settle();
     const approve = async (path: string, body: object) => {
       const { id } = (await world.plane.ask('POST', path, { reason: 'Test', ...body })).body as {

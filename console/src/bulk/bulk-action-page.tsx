@@ -15,6 +15,7 @@ import {
   type BulkAction,
   type BulkActionItems,
   listBulkActionItemsInfiniteOptions,
+  type OwnerWarning,
   resumeBulkRetry,
   resumeBulkVerification,
   showBulkActionOptions,
@@ -30,7 +31,7 @@ import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ExcessQuestion, useUnbilledRequest } from '../ledger/excess-question.tsx';
 import { pushPath, stationPath } from '../links.ts';
-import { BillWarnings } from '../owed/warnings.tsx';
+import { BillWarnings, codesOfWarnings } from '../owed/warnings.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
@@ -54,8 +55,8 @@ const REFRESH_MS = 1_500;
 const CALLS_BY_KIND = {
   VERIFY: {
     role: 'clerk',
-    start: (id: string, reason: string) =>
-      startBulkVerification({ path: { id }, body: optionalReason(reason) }),
+    start: (id: string, reason: string, acceptedWarnings: OwnerWarning['code'][]) =>
+      startBulkVerification({ path: { id }, body: { ...optionalReason(reason), acceptedWarnings } }),
     stop: stopBulkVerification,
     resume: resumeBulkVerification,
   },
@@ -234,7 +235,7 @@ function Preview({ action }: { action: BulkAction }) {
             about={words.startAbout[kind](formats.count(pending.items), formats.money(pending.amount))}
             reason={needsReason(action) ? 'required' : 'optional'}
             run={async (reason) => {
-              await start(id, reason);
+              await start(id, reason, codesOfWarnings(warnings.data?.bills));
               await requestUnbilled(excesses.bills, excess, reason);
             }}
           />

@@ -23,9 +23,6 @@ import { useSingleMutation } from '../use-single-mutation.ts';
 export type BillChoice = NonNullable<PreviewBulkVerificationData['body']>;
 type FailedWork = NonNullable<PreviewBulkRetryData['body']>;
 
-/** The preview then offers a checkbox for each kind of bill that it has skipped (VER-31). */
-export const OUR_AMOUNT = { side: 'PLATFORM', rejectedBefore: 'SKIP', oursHigher: 'SKIP' } as const;
-
 interface VerificationProps extends Pick<ButtonProps, 'size' | 'type'> {
   /** The filters of the list of bills. */
   readonly choice: BillChoice;

@@ -1,5 +1,5 @@
 /** The two usual responses to differing bills, for the Today page (VER-30, VER-31). */
-import { OUR_AMOUNT, PreviewVerificationButton } from '../bulk/bulk-buttons.tsx';
+import { PreviewVerificationButton } from '../bulk/bulk-buttons.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -17,7 +17,7 @@ export function DifferenceActions() {
       <PreviewVerificationButton
         type="link"
         size="small"
-        choice={{ ...WAITING, ...OUR_AMOUNT }}
+        choice={{ ...WAITING, side: 'PLATFORM' }}
         label={verifying.allBySide.PLATFORM}
       />
       <LinkButton type="link" size="small" to="/partner-differences">

@@ -8,7 +8,7 @@ import {
   showVerificationTotalsQueryKey,
   type VerificationTotals,
 } from '../api/client.ts';
-import { type BillChoice, OUR_AMOUNT, PreviewVerificationButton } from '../bulk/bulk-buttons.tsx';
+import { type BillChoice, PreviewVerificationButton } from '../bulk/bulk-buttons.tsx';
 import { useFormats } from '../formats.ts';
 import { LateHint } from '../parts/late-hint.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -42,7 +42,7 @@ export function VerifyTogetherButton({ choice, totals, isMain }: Props & { reado
       <PreviewVerificationButton
         key={side}
         type="default"
-        choice={{ ...choice, verification, ...(side === 'PLATFORM' ? OUR_AMOUNT : { side }) }}
+        choice={{ ...choice, verification, side }}
         label={words.allBySide[side]}
       />
     ));

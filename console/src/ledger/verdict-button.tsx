@@ -10,7 +10,7 @@ import { VERDICTS, type Verdict } from '../../../src/domain/ledger/verification.
 import { type PartnerBill, showRentPlanOptions, verifyBills } from '../api/client.ts';
 import { optionalPartnerReason, PartnerReasonField } from '../events/partner-reason-field.tsx';
 import { useFormats } from '../formats.ts';
-import { BillWarnings, verdictWarningsOf } from '../owed/warnings.tsx';
+import { BillWarnings, codesOfWarnings, verdictWarningsOf } from '../owed/warnings.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { useLanguage, useTexts } from '../texts/language.ts';
@@ -90,7 +90,7 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
   const askedIds = shown.filter((bill) => acceptsLargeExcess(bill, verdict)).map(({ id }) => id);
   const excesses =
     warnings.data?.largeExcesses.bills.filter((one) => askedIds.includes(one.partnerBillId)) ?? [];
-  const idsAtOurAmount = excess.meaning === 'OTHER_MONTHS' ? askedIds : [];
+  const sideOfExcess: Side = excess.meaning === 'OTHER_MONTHS' ? 'PLATFORM' : 'PARTNER';
   const save = async (reason: string) => {
     const verifications = shown.map(({ id, acceptNo, comparison }) => ({
       partnerBillId: id,
@@ -98,7 +98,8 @@ export function VerdictButton({ bills, label, button, onSaved }: VerdictProps) {
       shown: comparison!.shown,
       partnerQueryStatus: verdict === 'UNQUALIFIED' ? verdict : ('VERIFIED' as const),
       ...((verdict === 'PARTNER' || verdict === 'PLATFORM') && { side: verdict }),
-      ...(idsAtOurAmount.includes(id) && { side: 'PLATFORM' as const }),
+      ...(askedIds.includes(id) && { side: sideOfExcess }),
+      acceptedWarnings: codesOfWarnings(warnings.data?.bills.filter((one) => one.partnerBillId === id)),
       reason: reason === '' ? null : reason,
       ...(verdict === 'UNQUALIFIED' ? optionalPartnerReason(partnerReason) : {}),
     }));

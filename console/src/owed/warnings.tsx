@@ -43,6 +43,13 @@ export function OwnerWarnings({ warnings, subject }: WarningsProps): ReactNode {
   ));
 }
 
+/** The warnings that a dialog shows, as a request accepts them. */
+export function codesOfWarnings(
+  shown: readonly Pick<WarningsProps, 'warnings'>[] = [],
+): OwnerWarning['code'][] {
+  return [...new Set(shown.flatMap(({ warnings }) => warnings.map(({ code }) => code)))];
+}
+
 /** Reads nothing until it is prefetched, because each row of a list has its own dialog. */
 export function verdictWarningsOf(
   judged: readonly { readonly id: string }[],

@@ -56,9 +56,12 @@ export function ChangeFlow({ partner: { partnerOrgId, paymentFlow } }: { partner
   const isConfirmed = confirmed === affected && (stillOpen === null || acceptedOpen === stillOpen);
   const isSeen = wanted === null || (preview.isSuccess && !preview.isFetching && isConfirmed);
   const change = async (reason: string) => {
-    if (waitsForOrders && (await orders.refetch({ throwOnError: true })).data?.length !== 0)
-      throw new Error(words.flowChange.openOrders);
-    const body = { paymentFlow: flow === 'NONE' ? null : flow, reason };
+    const seen = wanted === null ? undefined : preview.data;
+    const body = {
+      paymentFlow: flow === 'NONE' ? null : flow,
+      reason,
+      ...(seen && { affectedRent: seen.amount, unsettled: { ownersOwe: seen.ownersOwe, ...seen.undecided } }),
+    };
     await changePartner({ path, body, throwOnError: true });
     if (wanted === 'ENABLED' && affected !== null) void navigate(newImportPath('earlier-payments', path));
   };

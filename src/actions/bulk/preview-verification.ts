@@ -94,7 +94,7 @@ async function findExceptions(
   bills: readonly VerifiableBill[],
   choice: BillsToVerify,
 ): Promise<Map<VerifiableBill, string | undefined>> {
-  const skipped = EXCEPTIONS.filter(({ name }) => choice.side === 'PLATFORM' && choice[name] === 'SKIP');
+  const skipped = EXCEPTIONS.filter(({ name }) => choice.side === 'PLATFORM' && choice[name] !== 'INCLUDE');
   if (skipped.length === 0) return new Map();
   const monthOf = (bill: VerifiableBill) => ({ ...bill, platformStationId: bill.platformStationId! });
   const ourBillOf = await readOurBills(db, bills.map(monthOf));

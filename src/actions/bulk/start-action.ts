@@ -7,8 +7,9 @@ import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { lockBulkAction, startAction } from '../../store/bulk/bulk-actions.ts';
 import { sumItems } from '../../store/bulk/item-sums.ts';
 import type { Store } from '../../store/store.ts';
+import { type PreviewAnswers, requirePreviewAnswers } from './preview-questions.ts';
 
-export interface Start {
+export interface Start extends PreviewAnswers {
   readonly actionId: string;
   readonly kind: BulkActionKind;
   readonly actor: string;
@@ -21,6 +22,7 @@ export interface Start {
  */
 export async function startBulkAction(store: Store, start: Start): Promise<void> {
   const { actionId, kind, actor, reason } = start;
+  if (kind === 'VERIFY') await requirePreviewAnswers(store, start);
   await store.transaction('start bulk action', async (tx) => {
     const action = await lockBulkAction(tx, actionId);
     if (action === null || action.kind !== kind) throw noSuchAction(actionId);

@@ -140,7 +140,7 @@ async function decideOnMoney(
   const { platformStationId, happening, reason, requestedBy } = event;
   const requests = happening.kind === 'SOLD' ? decisionsOf(happening, money) : [];
   if (requests.length === 0) return;
-  if (approval.shown !== shownOf(money)) throw refusals.moneyChanged();
+  if (approval.shown !== shownOf(money)) throw refusals.moneyChanged(shownOf(money));
   await requireFilled(tx);
   for (const request of requests) {
     const asked = await requestDecision(tx, { ...request, platformStationId, reason }, requestedBy);

@@ -1,5 +1,5 @@
 /** Why a household event is not filed or decided. */
-import { RefusedError } from '../../errors/errors.ts';
+import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import { refuse } from '../payments/refusals.ts';
 
 export const noSuchEvent = () =>
@@ -48,11 +48,15 @@ export const sameCard = () =>
     zh: '新卡就是需要止付的那张卡。请填写另一张卡，或暂不填写。',
   });
 
-export const moneyChanged = () =>
-  refuse('MONEY_CHANGED_SINCE_SHOWN', {
-    en: 'This request affects money, and the amounts have changed since your preview. Check the amounts again.',
-    zh: '此项申请涉及钱款的处理，而金额与您预览时不同。请重新检查。',
-  });
+export const moneyChanged = (shown: string) =>
+  unconfirmed(
+    'MONEY_CHANGED_SINCE_SHOWN',
+    {
+      en: 'This request affects money, and the amounts have changed since your preview. Check the amounts again.',
+      zh: '此项申请涉及钱款的处理，而金额与您预览时不同。请重新检查。',
+    },
+    { shown },
+  );
 
 export const otherCard = () =>
   new RefusedError('conflict', 'OTHER_CARD', {

@@ -32,6 +32,7 @@ import { guardFromMonth, lockGuards } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { changesSide, listFaultsOfSides, writeSides } from './choose-sides.ts';
 import { recordVerdicts } from './record-verdicts.ts';
+import { requireAnswers, type Verdicts } from './verdict-questions.ts';
 
 export interface Verified {
   readonly verified: number;
@@ -41,19 +42,21 @@ export interface Verified {
 }
 
 /**
- * @param requests each for a different bill
- * @throws RefusedError with a fault for each bill that has one
+ * @param verdicts each for a different bill
+ * @throws RefusedError with a fault for each bill that has one, or with the questions that the request leaves open
  */
-export async function verifyBills(
-  store: Store,
-  requests: readonly VerdictRequest[],
-  actor: string,
-): Promise<Verified> {
+export async function verifyBills(store: Store, verdicts: Verdicts, actor: string): Promise<Verified> {
+  const requests = verdicts.verifications;
   return store.transaction('verify bills', async (tx) => {
     const bills = await lockBills(tx, requests);
     refuseFaults(listFaults(requests, bills), bills);
     refuseFaults(await listRejectionsInOrders(tx, requests, bills), bills);
     refuseFaults(await listFaultsOfSides(tx, requests, bills), bills);
+    const toVerify = requests.flatMap((requested) => {
+      const bill = bills.get(requested.partnerBillId)!;
+      return requested.partnerQueryStatus === 'VERIFIED' && !alreadyHasVerdict(bill, requested) ? bill : [];
+    });
+    await requireAnswers(tx, verdicts, toVerify);
     return verifyAndRecord(tx, requests, bills, actor);
   });
 }

@@ -17,10 +17,13 @@ import {
   type Refusal,
 } from '../../domain/owed/plan-decision.ts';
 import { listSettledMonths, type RoofBooks } from '../../domain/owed/roof-books.ts';
+import { describeWarning, type Warning, type WarningCode } from '../../domain/owed/warning-words.ts';
+import { listDecisionWarnings } from '../../domain/owed/warnings.ts';
 import { SETTLEMENT_STATUS_WORDS } from '../../domain/payments/overpayments/overpayment-words.ts';
-import { RefusedError } from '../../errors/errors.ts';
+import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
+import type { Db } from '../../store/db.ts';
 import {
   decideIfPending,
   insertDecision,
@@ -163,18 +166,57 @@ async function saveRequest(tx: Transaction, terms: NewDecision): Promise<Outcome
   return terms.kind === 'WAIT' ? applyDecision(tx, decision, terms.requestedBy, null) : { decision };
 }
 
-/** @returns in the order of the ids */
-export function approveDecisions(
+/** @returns in the order of the ids @throws RefusedError `WARNINGS_NOT_ACCEPTED`; then nothing was approved */
+export async function approveDecisions(
   store: Store,
   ids: readonly string[],
   reason: string | null,
   approver: Approver,
+  accepted: readonly WarningCode[] = [],
 ): Promise<Outcome[]> {
+  const refuseApprover = (decision: StoredDecision) =>
+    refuseSamePerson('OWNER_DECISION', [decision.requestedBy], approver);
+  const approvable = (await listDecisions(store, ids)).filter((one) => refuseApprover(one) === null);
+  const unaccepted = await refuseUnaccepted(store, approvable, accepted);
+  if (unaccepted !== null) throw unaccepted;
   return decideEach(store, 'APPROVED', ids, async (tx, decision) => {
-    const refused = refuseSamePerson('OWNER_DECISION', [decision.requestedBy], approver);
+    // A warning may have come up before the guard was taken.
+    const refused = refuseApprover(decision) ?? (await refuseUnaccepted(tx, [decision], accepted));
     if (refused !== null) return { refusal: { code: refused.code, message: refused.detail } };
     return applyDecision(tx, decision, approver.name, reason);
   });
+}
+
+/** By the decision's id. Only a decision that waits, and undoes no other, has warnings (OWE-18). */
+export async function readDecisionWarnings(
+  db: Db,
+  decisions: readonly StoredDecision[],
+): Promise<Map<string, Warning[]>> {
+  const waiting = decisions.filter((one) => one.status === 'PENDING' && one.undoesDecisionId === null);
+  const roofs = await readRoofs(
+    db,
+    waiting.map((one) => one.platformStationId),
+  );
+  return new Map(
+    waiting.map((one) => {
+      const roof = roofs.get(one.platformStationId);
+      return [one.id, roof === undefined ? [] : listDecisionWarnings(roof, one)];
+    }),
+  );
+}
+
+async function refuseUnaccepted(
+  db: Db,
+  decisions: readonly StoredDecision[],
+  accepted: readonly WarningCode[],
+): Promise<RefusedError | null> {
+  const warned = [...(await readDecisionWarnings(db, decisions))].filter(([, some]) => some.length > 0);
+  const warnings = warned.flatMap(([, some]) => some);
+  const unseen = warnings.find(({ code }) => !accepted.includes(code));
+  if (unseen === undefined) return null;
+  const acceptedWarnings = [...new Set(warnings.map(({ code }) => code))];
+  const warnedIds = warned.map(([id]) => id);
+  return unconfirmed('WARNINGS_NOT_ACCEPTED', describeWarning(unseen), { acceptedWarnings }, { warnedIds });
 }
 
 /** The person who asked may reject a request too, to withdraw it. */

@@ -2,7 +2,7 @@
 import type { BasisChange, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { amount } from '../../domain/money.ts';
 import { addMonths, FIRST_BILL_MONTH } from '../../domain/month.ts';
-import { RefusedError } from '../../errors/errors.ts';
+import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import { findLastCommittedMonth, listUnproposedRents } from '../../store/partners/payment-terms.ts';
 
@@ -47,8 +47,7 @@ export async function planBasisChange(
 ): Promise<BasisChange> {
   const { fromMonth, withheld } = await previewBasisChange(db, partnerOrgId, wanted);
   if (withheld.stations > 0 && !amount(withheld.amount).equals(amount(wanted.withheldRent)))
-    throw new RefusedError(
-      'conflict',
+    throw unconfirmed(
       'WITHHELD_RENT',
       {
         en:
@@ -56,6 +55,7 @@ export async function planBasisChange(
           'Ask the partner to propose that rent first, or confirm this amount (withheldRent).',
         zh: `累计未付租金 ${withheld.amount} 元将没有账单可以支付。请先让合作方将其列入拟付租金，或确认该金额（withheldRent）。`,
       },
+      { withheldRent: withheld.amount },
       { withheldRent: withheld.amount },
     );
   return { basis: wanted.paymentBasis, fromMonth: fromMonth ?? FIRST_BILL_MONTH };

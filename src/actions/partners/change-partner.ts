@@ -34,11 +34,12 @@ import type { Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { requestFullRefresh } from '../ledger/request-full-refresh.ts';
 import { planBasisChange, type WantedBasis } from './change-basis.ts';
+import { requireConfirmedFlow, type SeenFlowChange } from './confirm-flow-change.ts';
 
 /** Null resets a cap to the stage's default. */
 type GivenCaps = Readonly<Partial<Record<StageName, number | null>>>;
 
-export interface PartnerChange extends Omit<WantedBasis, 'paymentBasis'> {
+export interface PartnerChange extends Omit<WantedBasis, 'paymentBasis'>, SeenFlowChange {
   readonly paymentBasis?: PaymentBasis | undefined;
   readonly paymentCycle?: PaymentCycle | null | undefined;
   readonly roundingAllowance?: string | undefined;
@@ -54,7 +55,7 @@ export interface PartnerChange extends Omit<WantedBasis, 'paymentBasis'> {
   readonly reason: string | null;
 }
 
-/** @throws RefusedError if there is no such partner */
+/** @throws RefusedError if there is no such partner, or if a new flow or basis is not confirmed */
 export async function changePartner(
   engine: Engine,
   partnerOrgId: string,
@@ -62,6 +63,7 @@ export async function changePartner(
 ): Promise<void> {
   // Planning reads all the partner's bills. Its pushes must not wait for that, so the row is not locked yet.
   const basis = await planIfNew(engine.store, partnerOrgId, change);
+  await checkFlowIfNew(engine.store, partnerOrgId, change);
   await engine.store.transaction('change partner', (tx) => apply(tx, partnerOrgId, change, basis));
   if (change.paused === false) await wakeDueWork(engine, (slot) => slot.partnerOrgId === partnerOrgId);
 }
@@ -75,6 +77,14 @@ async function planIfNew(db: Db, partnerOrgId: string, change: PartnerChange): P
   const isSame =
     paymentBasis === now.paymentBasis && (paymentBasisFrom ?? now.paymentBasisFrom) === now.paymentBasisFrom;
   return isSame ? null : planBasisChange(db, partnerOrgId, { ...change, paymentBasis });
+}
+
+async function checkFlowIfNew(db: Db, partnerOrgId: string, change: PartnerChange): Promise<void> {
+  const { paymentFlow } = change;
+  if (paymentFlow === undefined) return;
+  const partner = await findPartner(db, partnerOrgId);
+  if (partner !== null && partner.paymentFlow !== paymentFlow)
+    await requireConfirmedFlow(db, partnerOrgId, paymentFlow, change);
 }
 
 async function apply(

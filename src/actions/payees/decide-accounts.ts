@@ -94,7 +94,7 @@ export async function approveVersions(
     if (asSame !== null) return asSame;
     if (!isOwners(version, changesOf.get(version.subjectId) ?? [])) return refusals.ownerUnclear();
     const unseen = warningsOf(version.warnings & ~bitsOf(approval.acceptedWarnings));
-    return unseen.length === 0 ? null : refusals.warningsNotAccepted(unseen);
+    return unseen.length === 0 ? null : refusals.warningsNotAccepted(unseen, warningsOf(version.warnings));
   };
   // A household may have been renamed, or the same number entered elsewhere in the same moment.
   const renewed = await renewWarnings(

@@ -3,7 +3,7 @@ import type { RowRefusal } from '../../domain/imports/import.ts';
 import { ACCOUNT_STATUS_WORDS, ACCOUNT_WARNING_WORDS } from '../../domain/payees/account-words.ts';
 import type { AccountStatus, AccountWarning } from '../../domain/payees/bank-account.ts';
 import type { Change } from '../../domain/stations/periods.ts';
-import { RefusedError } from '../../errors/errors.ts';
+import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 
 export function noSuchAccount(): RefusedError {
   return new RefusedError('not-found', 'NO_SUCH_BANK_ACCOUNT', {
@@ -59,7 +59,11 @@ export function ownerUnclear(): RefusedError {
   });
 }
 
-export function warningsNotAccepted(warnings: readonly AccountWarning[]): RefusedError {
+/** @param warnings those of `all` that the request does not name */
+export function warningsNotAccepted(
+  warnings: readonly AccountWarning[],
+  all: readonly AccountWarning[],
+): RefusedError {
   const words = warnings.map((warning) => ACCOUNT_WARNING_WORDS[warning]);
   const detail = {
     en:
@@ -68,7 +72,7 @@ export function warningsNotAccepted(warnings: readonly AccountWarning[]): Refuse
       'warnings.',
     zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请刷新后检查。`,
   };
-  return new RefusedError('conflict', 'WARNINGS_NOT_ACCEPTED', detail, { warnings });
+  return unconfirmed('WARNINGS_NOT_ACCEPTED', detail, { acceptedWarnings: all }, { warnings });
 }
 
 export function stillRunning(): RefusedError {

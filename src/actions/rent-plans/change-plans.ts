@@ -26,7 +26,7 @@ import {
 } from '../../domain/rent-plans/rent-plan.ts';
 import { noSuchStation } from '../../domain/stations/station.ts';
 import { ADMIN_TOKEN_NAME } from '../../domain/users/user-name.ts';
-import { RefusedError } from '../../errors/errors.ts';
+import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import { type Operation, recordOperations } from '../../store/audit/operation-audit.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
@@ -62,6 +62,11 @@ export interface PlanChange {
 }
 
 type JudgedChange = Omit<PlanChange, 'months' | 'paidBeyondEnd'>;
+
+const PLAN_NOT_SEEN = {
+  en: 'The station has a rent plan, and the request would replace all its rows. Check the stored plan first.',
+  zh: '该电站已有租金计划，此请求将替换其全部内容。请先查看现有的计划。',
+};
 
 type Author = Pick<Operation, 'actor' | 'reason'>;
 
@@ -128,7 +133,10 @@ export function changePlan(
 ): Promise<PlanChange> {
   return store.transaction('change rent plan', async (tx) => {
     const change = unlessRefused(await changePlans(tx, [request], author));
-    if (change.before !== null && change.outcome !== 'UNCHANGED') requireReason();
+    if (change.before === null || change.outcome === 'UNCHANGED') return change;
+    requireReason();
+    if (request.basedOn === undefined)
+      throw unconfirmed('PLAN_NOT_SEEN', PLAN_NOT_SEEN, { basedOn: change.before });
     return change;
   });
 }

@@ -3,9 +3,10 @@
  * because the mapping was incomplete must be retried by a person.
  */
 
+import { amount } from '../../domain/money.ts';
 import type { MappingRefusal } from '../../domain/stations/judge-mapping.ts';
 import { type MappingRequest, OVERLAP_REASON_MAX } from '../../domain/stations/station-mapping.ts';
-import { RefusedError } from '../../errors/errors.ts';
+import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { keepNamesOfEarlierPayments } from '../../store/stations/kept-months.ts';
@@ -45,6 +46,7 @@ export function saveMapping(
     const named = { ...(await findStation(tx, requested)), ...(await findCompany(tx, requested, actor)) };
     const [outcome] = await changeMappings(tx, partner, [{ ...fields, ...named, ...overlap }], actor);
     if (outcome!.kind === 'REFUSED') throw errorOf(outcome!.refusal);
+    requireSeenBalance(outcome!.before, requested);
     const [mapping] = await listMappingsOfStations(tx, partner, [fields.partnerStationNo]);
     await refuseFormerOwner(tx, mapping!, householdName ?? null);
     const withHousehold =
@@ -53,6 +55,21 @@ export function saveMapping(
         : await nameHousehold(tx, mapping!, householdName, { actor, reason: fields.reason ?? null });
     return { isNew: outcome!.kind === 'CREATED', mapping: withHousehold };
   });
+}
+
+/** An approval can raise the opening balance, and a client that sends its own copy again would undo that (AMT-8). */
+function requireSeenBalance(
+  before: MappingRow | null,
+  { openingBalance, seenOpeningBalance }: SentMapping,
+): void {
+  if (before === null || openingBalance === undefined || seenOpeningBalance !== undefined) return;
+  const stored = before.openingBalance;
+  if (amount(stored).isZero() || amount(stored).equals(openingBalance)) return;
+  const detail = {
+    en: `This mapping has an opening balance of ${stored}. Check that ${openingBalance} should replace it.`,
+    zh: `此站号对照已有期初余额 ${stored} 元。请确认是否改为 ${openingBalance} 元。`,
+  };
+  throw unconfirmed('OPENING_BALANCE_NOT_SEEN', detail, { seenOpeningBalance: stored });
 }
 
 /** @throws RefusedError if the number names no station, or several */

@@ -12,6 +12,7 @@ import {
   endPreview,
 } from '../../actions/bulk/create-preview.ts';
 import { findFailedWork } from '../../actions/bulk/find-failed-work.ts';
+import type { PreviewAnswers } from '../../actions/bulk/preview-questions.ts';
 import { findBillsToVerify, readPageToVerify } from '../../actions/bulk/preview-verification.ts';
 import { resumeBulkAction } from '../../actions/bulk/resume-action.ts';
 import { noSuchAction, startBulkAction } from '../../actions/bulk/start-action.ts';
@@ -27,10 +28,12 @@ import { findBulkAction, findChoice } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
 import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { findStation } from '../../store/overview/station-months.ts';
+import { confirms } from '../confirmations.ts';
 import * as fields from '../fields.ts';
 import { type Filters, type FilterValues, filter } from '../filters.ts';
 import { billCursor, billFilter, billPage, partnerBillFilters } from '../ledger/bill-filter.ts';
 import { noSuchStation } from '../overview/station-months.ts';
+import { acceptedOwnerWarnings } from '../owed/warnings.ts';
 import { reasonBody, reasonForAudit } from '../reason-body.ts';
 import { ROUTED_STAGES, requireStationList } from '../refusals.ts';
 import { type Call, command } from '../route.ts';
@@ -66,15 +69,15 @@ const VERIFICATION_CHOICES = {
   ),
   rejectedBefore: filter.oneOf(
     INCLUSIONS,
-    'With the side PLATFORM, SKIP leaves out bills that were rejected before. Default: INCLUDE.',
+    'With the side PLATFORM, bills that were rejected before are left out, unless this is INCLUDE.',
   ),
   oursHigher: filter.oneOf(
     INCLUSIONS,
-    'With the side PLATFORM, SKIP leaves out bills for which our rent or amount is higher than the partner’s. Default: INCLUDE.',
+    'With the side PLATFORM, bills for which our rent or amount is higher than the partner’s are left out, unless this is INCLUDE.',
   ),
   largeExcess: filter.oneOf(
     EXCESS_MEANINGS,
-    'For bills whose rent exceeds ours by at least half, OTHER_MONTHS pays our amount, whatever `side` says. Default: EXTRA_RENT.',
+    'For bills whose rent exceeds ours by at least half, OTHER_MONTHS pays our amount, whatever `side` says. If it is omitted, the start asks.',
   ),
 };
 
@@ -131,7 +134,15 @@ const startVerification = command('POST /bulk-verifications/{id}/start', {
     'Verify the bills of a preview in the background, with one reason for all; matching bills need none',
   role: 'clerk',
   status: 202,
-  body: reasonBody,
+  takesLong: true,
+  body: reasonBody.extend({
+    largeExcess: confirms(
+      ['LARGE_EXCESS'],
+      z.literal('EXTRA_RENT').optional(),
+      'If the preview has no `largeExcess`: rents that exceed ours by at least half include no other months. For the other answer, make a new preview.',
+    ),
+    acceptedWarnings: acceptedOwnerWarnings,
+  }),
   ...starting('VERIFY'),
 });
 
@@ -225,10 +236,10 @@ function starting(kind: BulkActionKind) {
     ...ON_ACTION,
     async run(
       { store }: Engine,
-      { reason = null }: { reason?: string | null | undefined },
+      { reason = null, ...answers }: PreviewAnswers & { reason?: string | null | undefined },
       { path, operator, language }: Call<'/{id}'>,
     ) {
-      await startBulkAction(store, { actionId: path.id, kind, actor: operator.name, reason });
+      await startBulkAction(store, { actionId: path.id, kind, actor: operator.name, reason, ...answers });
       return viewAction(store, path.id, language);
     },
   };

@@ -26,6 +26,7 @@ import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { findLastHousehold } from '../../store/payees/account-lists.ts';
 import { loadStations } from '../../store/stations/station-lists.ts';
 import * as fields from '../body-fields.ts';
+import { confirms } from '../confirmations.ts';
 import { id, instant, money, namedSchema, text } from '../fields.ts';
 import { accountWarning } from '../payees/account-view.ts';
 import { acceptedWarnings, accountFields } from '../payees/bank-accounts.ts';
@@ -235,10 +236,11 @@ const approve = command('POST /household-events/{id}/approve', {
   body: z.strictObject({
     reason: shortReason.optional(),
     acceptedWarnings,
-    shown: z.string().max(200).optional().meta({
-      description:
-        'The value of `shown` in the preview. Required if the request includes a decision about money.',
-    }),
+    shown: confirms(
+      ['MONEY_CHANGED_SINCE_SHOWN'],
+      z.string().max(200).optional(),
+      'The value of `shown` in the preview, if the request includes a decision about money.',
+    ),
   }),
   answer: event,
   run: async ({ store }, { reason, ...seen }, call) =>

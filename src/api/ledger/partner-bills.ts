@@ -16,6 +16,7 @@ import { withHolder } from '../../store/ledger/holders.ts';
 import { withVerdictMarks } from '../../store/ledger/verdict-marks.ts';
 import { withNotes } from '../../store/lists/names.ts';
 import * as fields from '../body-fields.ts';
+import { confirms } from '../confirmations.ts';
 import {
   billsAndAmount,
   count,
@@ -31,6 +32,7 @@ import {
 } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column, LAST_NOTE, STATION } from '../headings.ts';
+import { acceptedOwnerWarnings } from '../owed/warnings.ts';
 import { requireStationList } from '../refusals.ts';
 import { command, list, show } from '../route.ts';
 import { message } from '../schema-texts.ts';
@@ -194,16 +196,19 @@ const verdict = z
     acceptNo: fields.id,
     /** The verdict. */
     partnerQueryStatus: z.enum(VERDICTS),
-    side: z.enum(SIDES).optional().meta({
-      description:
-        'With VERIFIED and the payment basis RENT: whose amount is paid, the partner’s or ours (PLATFORM). If omitted, the bill keeps its current choice.',
-    }),
+    side: confirms(
+      ['LARGE_EXCESS'],
+      z.enum(SIDES).optional(),
+      'With VERIFIED and the payment basis RENT: whose amount is paid, the partner’s or ours (PLATFORM). If omitted, the bill keeps its current choice. Needed to pay a rent that exceeds ours by at least half.',
+    ),
     reason: fields.reason.nullable().default(null),
     partnerReason: fields.partnerReason,
-    shown: z.string().max(64).optional().meta({
-      description:
-        '`comparison.shown` of the bill. If our own bill or the verdict has changed since, the response is 409.',
-    }),
+    shown: confirms(
+      ['BILL_NOT_SEEN'],
+      z.string().max(64).optional(),
+      '`comparison.shown` of the bill. If our own bill or the verdict has changed since, the response is 409. Needed to verify a bill that differs from ours, was rejected before, or is asked about again.',
+    ),
+    acceptedWarnings: acceptedOwnerWarnings,
   })
   .refine((one) => one.partnerReason === undefined || one.partnerQueryStatus === 'UNQUALIFIED', {
     error: message({ en: 'is only for a rejection', zh: '仅用于不合格的账单' }),
@@ -220,7 +225,7 @@ export const verifyBillsRoute = command('POST /verifications', {
   summary: 'Verify bills',
   role: 'clerk',
   body: z.union([
-    verdict.transform((one) => ({ verifications: [one] })),
+    verdict.transform((one) => ({ verifications: [one], isSingle: true })),
     z.strictObject({
       verifications: z
         .array(verdict)
@@ -237,5 +242,5 @@ export const verifyBillsRoute = command('POST /verifications', {
     'Verified',
     z.strictObject({ verified: count, unchanged: count, taskCodes: z.array(text) }),
   ),
-  run: ({ store }, { verifications }, { operator }) => verifyBills(store, verifications, operator.name),
+  run: ({ store }, verdicts, { operator }) => verifyBills(store, verdicts, operator.name),
 });

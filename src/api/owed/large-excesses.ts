@@ -1,26 +1,18 @@
-/** The bills about which the console asks what their excess is, with their owners' unbilled rent (VER-33). */
+/** The bills about which a clerk must say what their excess is, with their owners' unbilled rent (VER-33). */
 import { z } from 'zod';
-import { inSteps } from '../../domain/in-steps.ts';
+import { listLargeExcesses } from '../../actions/ledger/verdict-warnings.ts';
 import type { Side } from '../../domain/ledger/difference.ts';
-import {
-  adviceOnExcess,
-  EXCESS_ADVICE,
-  excessOf,
-  hasLargeExcess,
-  paysPartnersAmount,
-} from '../../domain/ledger/large-excess.ts';
+import { adviceOnExcess, EXCESS_ADVICE, excessOf } from '../../domain/ledger/large-excess.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
 import { ownerIn } from '../../domain/overview/roof-periods.ts';
 import { mappingOf } from '../../domain/owed/roof-books.ts';
 import { offerUnbilled } from '../../domain/owed/unbilled-offer.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
-import { listVerifiableBills, type VerifiableBill } from '../../store/ledger/verifications.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { count, id, money, month, namedSchema, text } from '../fields.ts';
 
 const LISTED_MAX = 100;
-const BILLS_AT_ONCE = 1_000;
 
 const largeExcess = namedSchema(
   'LargeExcess',
@@ -60,13 +52,7 @@ export async function readLargeExcesses(
   billIds: readonly string[],
   side: Side | undefined,
 ): Promise<z.infer<typeof largeExcesses>> {
-  const found: VerifiableBill[] = [];
-  for (const some of inSteps(side === 'PLATFORM' ? [] : billIds, BILLS_AT_ONCE))
-    found.push(
-      ...(await listVerifiableBills(db, some)).filter(
-        (bill) => hasLargeExcess(bill) && paysPartnersAmount(side, bill.ourAmounts !== null),
-      ),
-    );
+  const found = await listLargeExcesses(db, billIds, side);
   // A compared bill has a platform station.
   const listed = found.slice(0, LISTED_MAX);
   const roofs = await readRoofs(db, [...new Set(listed.map((bill) => bill.platformStationId!))]);

@@ -5,6 +5,7 @@ import {
   approveDecisions,
   noSuchDecision,
   type Outcome,
+  readDecisionWarnings,
   rejectDecisions,
   requestDecisions,
   requestUndoing,
@@ -14,14 +15,12 @@ import { maskCardNumbers } from '../../domain/masked.ts';
 import { describeEffects, worthsOf } from '../../domain/owed/decision-options.ts';
 import { DECISION_KIND_WORDS, DECISION_KINDS, OWED_REASONS } from '../../domain/owed/owed-words.ts';
 import type { Plan } from '../../domain/owed/plan-decision.ts';
-import { listDecisionWarnings } from '../../domain/owed/warnings.ts';
 import { SETTLEMENT_STATUSES } from '../../domain/payments/overpayments/overpayment.ts';
 import { SETTLEMENT_STATUS_WORDS } from '../../domain/payments/overpayments/overpayment-words.ts';
 import type { Language } from '../../domain/text.ts';
 import type { Db } from '../../store/db.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { findDecisionPage, listNamedDecisions } from '../../store/owed/decisions.ts';
-import { readRoofs } from '../../store/owed/roofs.ts';
 import { APPROVAL_COLUMNS } from '../approval-columns.ts';
 import * as fields from '../body-fields.ts';
 import { id, instant, money, month, namedSchema, text } from '../fields.ts';
@@ -30,7 +29,7 @@ import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { command, list } from '../route.ts';
 import { MUST_BE_ID, message } from '../schema-texts.ts';
-import { ownerWarnings, warningsIn } from './warnings.ts';
+import { acceptedOwnerWarnings, ownerWarnings, warningsIn } from './warnings.ts';
 
 const AT_ONCE_MAX = 500;
 const maskedReason = fields.reason.overwrite(maskCardNumbers);
@@ -101,18 +100,10 @@ const decision = namedSchema(
 /** Newest first. */
 async function readDecisions(db: Db, ids: readonly string[], language: Language) {
   const decisions = await listNamedDecisions(db, ids);
-  const waiting = decisions.filter((one) => one.status === 'PENDING' && one.undoesDecisionId === null);
-  const roofs = await readRoofs(
-    db,
-    waiting.map((one) => one.platformStationId),
-  );
-  const warningsOf = (one: (typeof decisions)[number]) => {
-    const roof = roofs.get(one.platformStationId);
-    return roof !== undefined && waiting.includes(one) ? listDecisionWarnings(roof, one) : [];
-  };
+  const warningsOf = await readDecisionWarnings(db, decisions);
   return decisions.map((one) => ({
     ...one,
-    warnings: warningsIn(language, warningsOf(one)),
+    warnings: warningsIn(language, warningsOf.get(one.id) ?? []),
     ...effectsOf(one, language),
     createTime: isoInstant(one.createTime),
     decidedTime: instantOrNull(one.decidedTime),
@@ -240,10 +231,14 @@ const approveRoute = command('POST /owner-decisions/approve', {
   id: 'approveOwnerDecisions',
   summary: 'Approve decisions that somebody else asked for; the admin token cannot',
   role: 'clerk',
-  body: z.strictObject({ ids, reason: maskedReason.optional() }),
+  body: z.strictObject({ ids, reason: maskedReason.optional(), acceptedWarnings: acceptedOwnerWarnings }),
   answer: outcomes,
-  async run({ store }, { ids, reason = null }, { operator, language }) {
-    return answerWith(store, await approveDecisions(store, ids, reason, operator), language);
+  async run({ store }, { ids, reason = null, acceptedWarnings }, { operator, language }) {
+    return answerWith(
+      store,
+      await approveDecisions(store, ids, reason, operator, acceptedWarnings),
+      language,
+    );
   },
 });
 

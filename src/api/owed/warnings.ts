@@ -1,18 +1,16 @@
 /** Warnings that a verdict or a decision may lower an owner's rent, or settle the same money twice (OWE-16, OWE-18). */
+
 import { z } from 'zod';
 import type { SideChoice } from '../../actions/bulk/side-of-item.ts';
 import { noSuchAction } from '../../actions/bulk/start-action.ts';
-import { inSteps } from '../../domain/in-steps.ts';
+import { listWarnedBills, WARNED_BILLS_MAX } from '../../actions/ledger/verdict-warnings.ts';
 import type { Side } from '../../domain/ledger/difference.ts';
-import { ownerIn } from '../../domain/overview/roof-periods.ts';
 import { WARNING_CODES, type Warning } from '../../domain/owed/warning-words.ts';
-import { listVerdictWarnings } from '../../domain/owed/warnings.ts';
 import type { Language } from '../../domain/text.ts';
 import { findBulkAction } from '../../store/bulk/bulk-actions.ts';
 import { listDoubtfulBills } from '../../store/bulk/doubtful-bills.ts';
 import type { Db } from '../../store/db.ts';
-import { listVerifiableBills } from '../../store/ledger/verifications.ts';
-import { readRoofs } from '../../store/owed/roofs.ts';
+import { confirms } from '../confirmations.ts';
 import { id, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { show } from '../route.ts';
@@ -26,11 +24,15 @@ export const ownerWarnings = z.array(
     z.strictObject({
       code: z.enum(WARNING_CODES),
       message: text,
-      advice: text.meta({
-        description: 'The recommended action. A request need not follow or acknowledge it.',
-      }),
+      advice: text.meta({ description: 'The recommended action.' }),
     }),
   ),
+);
+
+export const acceptedOwnerWarnings = confirms(
+  ['WARNINGS_NOT_ACCEPTED'],
+  z.array(z.enum(WARNING_CODES)).max(WARNING_CODES.length).optional(),
+  'The codes of the warnings from the owners’ accounts that you have checked.',
 );
 
 export function warningsIn(language: Language, warnings: readonly Warning[]): z.infer<typeof ownerWarnings> {
@@ -49,12 +51,13 @@ const warnedBill = z.strictObject({
   billYearMonth: month,
   warnings: ownerWarnings,
 });
-type WarnedBill = z.infer<typeof warnedBill>;
 
 const answer = namedSchema(
   'VerificationWarnings',
   z.strictObject({
-    bills: z.array(warnedBill).meta({ description: `Only bills with a warning, at most ${BILLS_MAX}.` }),
+    bills: z
+      .array(warnedBill)
+      .meta({ description: `Only bills with a warning, at most ${WARNED_BILLS_MAX}.` }),
     hasMore: z.boolean(),
     largeExcesses,
   }),
@@ -91,36 +94,12 @@ async function readWarnings(
   side: Side | undefined,
   language: Language,
 ): Promise<z.infer<typeof answer>> {
-  const bills: WarnedBill[] = [];
-  for (const some of inSteps(billIds, BILLS_MAX)) {
-    bills.push(...(await listWarnedBills(db, some, language)));
-    if (bills.length > BILLS_MAX) break;
-  }
+  const bills = await listWarnedBills(db, billIds, WARNED_BILLS_MAX + 1);
   return {
-    bills: bills.slice(0, BILLS_MAX),
-    hasMore: bills.length > BILLS_MAX,
+    bills: bills
+      .slice(0, WARNED_BILLS_MAX)
+      .map((one) => ({ ...one, warnings: warningsIn(language, one.warnings) })),
+    hasMore: bills.length > WARNED_BILLS_MAX,
     largeExcesses: await readLargeExcesses(db, billIds, side),
   };
-}
-
-async function listWarnedBills(
-  db: Db,
-  billIds: readonly string[],
-  language: Language,
-): Promise<WarnedBill[]> {
-  const rows = await listVerifiableBills(db, billIds);
-  const roofs = await readRoofs(
-    db,
-    rows.flatMap((row) => row.platformStationId ?? []),
-  );
-  return rows.flatMap(({ partnerBillId, platformStationId, partnerStationNo, billYearMonth }) => {
-    if (platformStationId === null) return [];
-    const roof = roofs.get(platformStationId);
-    const bill = roof?.bills.find((one) => one.partnerBillId === partnerBillId);
-    if (roof === undefined || bill === undefined) return [];
-    const warnings = warningsIn(language, listVerdictWarnings(roof, bill));
-    const { householdName } = ownerIn(roof.owners, billYearMonth);
-    const names = { partnerBillId, platformStationId, partnerStationNo, householdName, billYearMonth };
-    return warnings.length === 0 ? [] : { ...names, warnings };
-  });
 }

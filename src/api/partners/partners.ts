@@ -28,7 +28,8 @@ import { findPartner, type PartnerRow } from '../../store/partners/partners.ts';
 import type { PauseChange } from '../../store/tasks/pauses.ts';
 import { checkReason } from '../access/require-reason.ts';
 import { checkRole } from '../access/require-role.ts';
-import { billMonth, id as positiveId } from '../body-fields.ts';
+import { billMonth, id as positiveId, signedAmount } from '../body-fields.ts';
+import { confirms } from '../confirmations.ts';
 import {
   count,
   id,
@@ -237,12 +238,25 @@ const change = command('PUT /partners/{partnerOrgId}', {
   id: 'changePartner',
   summary: 'Change a partner: pause, limits, payment flow, tolerance, terms for verdicts',
   role: 'admin',
+  takesLong: true,
   ids: { partnerOrgId: noSuchPartner },
   body: z
     .strictObject({
       paused: z.boolean().optional(),
       caps: caps.optional(),
       paymentFlow: paymentFlow.optional(),
+      affectedRent: confirms(
+        ['FLOW_AFFECTS_MONEY'],
+        signedAmount.optional(),
+        'With a new `paymentFlow`: `amount` of `previewFlowChange`, unless no station is affected.',
+      ),
+      unsettled: confirms(
+        ['FLOW_AFFECTS_MONEY'],
+        z
+          .strictObject({ ownersOwe: signedAmount, mayOwe: signedAmount, mayBeOverpaid: signedAmount })
+          .optional(),
+        'With a change to DISABLED: `ownersOwe` and `undecided` of `previewFlowChange`, unless all are 0.',
+      ),
       tolerance: tolerance.optional(),
       keepsVerdicts: z.boolean().optional(),
       autoVerifyUpTo: autoVerifyUpTo.optional(),
@@ -250,10 +264,11 @@ const change = command('PUT /partners/{partnerOrgId}', {
       paymentBasisFrom: billMonth.nullable().optional().meta({
         description: 'With `paymentBasis`. Default: the month after the last one with a payment or an order.',
       }),
-      withheldRent: tolerance.optional().meta({
-        description:
-          'With `paymentBasis`: repeat `withheld.amount` from `previewBasisChange` to confirm it. Not needed if that amount is 0.',
-      }),
+      withheldRent: confirms(
+        ['WITHHELD_RENT'],
+        tolerance.optional(),
+        'With a new `paymentBasis`: `withheld.amount` of `previewBasisChange`, unless it is 0.',
+      ),
       paymentCycle: z.enum(PAYMENT_CYCLES).nullable().optional(),
       roundingAllowance: roundingAllowance.optional(),
       comparesDeductions: z.boolean().optional(),

@@ -1,4 +1,5 @@
 /** Payees and paying accounts: list their versions, enter one, decide on it, and see its number (PYE rules). */
+
 import { z } from 'zod';
 import {
   approveAccount,
@@ -21,9 +22,7 @@ import {
   ACCOUNT_KINDS,
   ACCOUNT_STATUSES,
   ACCOUNT_WARNINGS,
-  type AccountWarning,
   APPROVED_TOGETHER_MAX,
-  SPELLING_WARNINGS,
 } from '../../domain/payees/bank-account.ts';
 import { FIRST_OWNER } from '../../domain/stations/periods.ts';
 import type { Db } from '../../store/db.ts';
@@ -31,6 +30,7 @@ import { type AccountFilter, findLastHousehold, listAccounts } from '../../store
 import { listOwnerChanges } from '../../store/stations/periods.ts';
 import { loadProjectCompanies } from '../../store/stations/station-lists.ts';
 import { billMonth, id as givenId } from '../body-fields.ts';
+import { confirms } from '../confirmations.ts';
 import { count, id, month, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { column } from '../headings.ts';
@@ -218,22 +218,25 @@ function answerEntered(db: Db, entered: Entered, { response }: Pick<Call, 'respo
 
 const ON_VERSION = { role: 'clerk', ids: { id: noSuchAccount }, answer: bankAccount } as const;
 
-export const acceptedWarnings = z.array(accountWarning).max(ACCOUNT_WARNINGS.length).default([]).meta({
-  description:
-    'The warnings that you have checked. A version with any other warning is not approved. API clients need not acknowledge DOUBTFUL_NAME and OTHER_BANK.',
-});
+const namedWarnings = z.array(accountWarning).max(ACCOUNT_WARNINGS.length).default([]);
 
-export function acceptedBy({ operator }: Pick<Call, 'operator'>, named: readonly AccountWarning[]) {
-  return operator.isProgramToken ? [...new Set([...named, ...SPELLING_WARNINGS])] : named;
-}
+export const acceptedWarnings = confirms(
+  ['WARNINGS_NOT_ACCEPTED'],
+  namedWarnings,
+  'The account’s warnings that you have checked.',
+);
+
+/** For a request that approves many versions. */
+export const includedWarnings = namedWarnings.meta({
+  description: 'The warnings that you have checked. A version with any other warning keeps waiting.',
+});
 
 const approve = command('POST /bank-accounts/{id}/approve', {
   ...ON_VERSION,
   id: 'approveBankAccount',
   summary: 'Approve a bank account version that another person has entered; not with the admin token',
   body: reasonBody.extend({ acceptedWarnings }),
-  async run({ store }, { reason, acceptedWarnings: named }, call) {
-    const acceptedWarnings = acceptedBy(call, named);
+  async run({ store }, { reason, acceptedWarnings }, call) {
     await approveAccount(store, call.path.id, { ...authorOf(call, reason), acceptedWarnings });
     return getAccount(store, call.path.id);
   },
@@ -246,17 +249,13 @@ const approveMany = command('POST /bank-account-approvals', {
   role: 'clerk',
   body: reasonBody.extend({
     versions: z
-      .array(z.strictObject({ id: givenId, acceptedWarnings }))
+      .array(z.strictObject({ id: givenId, acceptedWarnings: includedWarnings }))
       .min(1)
       .max(APPROVED_TOGETHER_MAX),
   }),
   answer: namedSchema('AccountApprovals', z.strictObject({ approved: count })),
   run: async ({ store }, { reason, versions }, call) => ({
-    approved: await approveAccounts(
-      store,
-      versions.map((one) => ({ ...one, acceptedWarnings: acceptedBy(call, one.acceptedWarnings) })),
-      authorOf(call, reason),
-    ),
+    approved: await approveAccounts(store, versions, authorOf(call, reason)),
   }),
 });
 

@@ -11,7 +11,7 @@ import { getImport } from '../imports/import-view.ts';
 import { authorOf, reasonBody } from '../reason-body.ts';
 import { type Answer, command, show } from '../route.ts';
 import { accountWarning } from './account-view.ts';
-import { acceptedBy, acceptedWarnings, TO_REJECT } from './bank-accounts.ts';
+import { includedWarnings, TO_REJECT } from './bank-accounts.ts';
 
 const showPayees = show('GET /imports/{id}/payees', {
   id: 'showImportedPayees',
@@ -85,13 +85,12 @@ const approve = command('POST /imports/{id}/payees/approve', {
   summary: 'Approve the waiting payees of an import that other people have uploaded and started',
   role: 'clerk',
   status: 202,
-  body: decisionBody.extend({ acceptedWarnings }),
+  body: decisionBody.extend({ acceptedWarnings: includedWarnings }),
   answer: progress,
   async run({ store }, { reason, ...seen }, call) {
     const { id } = await getImport(store, call.path.id);
     await startDecision(store, id, {
       ...seen,
-      acceptedWarnings: acceptedBy(call, seen.acceptedWarnings),
       ...authorOf(call, reason),
       decision: 'APPROVE',
       isClerk: true,

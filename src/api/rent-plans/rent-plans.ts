@@ -19,6 +19,7 @@ import { listPlatformStationIds } from '../../store/stations/station-mapping-cha
 import { checkReason } from '../access/require-reason.ts';
 import { day } from '../bank/fields.ts';
 import { billMonth } from '../body-fields.ts';
+import { confirms } from '../confirmations.ts';
 import { id, money, month, namedSchema, text } from '../fields.ts';
 import { paidBeyondEnd } from '../owed/paid-beyond-end.ts';
 import { authorOf, reasonForAudit } from '../reason-body.ts';
@@ -41,6 +42,10 @@ const givenRows = z.array(
   }),
 );
 
+const editedPlan = z.strictObject({ rows: givenRows, billFromMonth: billMonth }).optional();
+const EDITED_PLAN =
+  'The version that was edited, as GET returned it. If the plan has changed since, the response is 409.';
+
 const planBody = z.strictObject({
   rows: givenRows.meta({
     description: 'These rows replace all rows of the plan. An empty list removes the plan.',
@@ -49,10 +54,7 @@ const planBody = z.strictObject({
     description:
       'The first month to bill. Default: the existing plan’s first month to bill, or else last month.',
   }),
-  basedOn: z.strictObject({ rows: givenRows, billFromMonth: billMonth }).optional().meta({
-    description:
-      'The version that was edited, as GET returned it. If the plan has changed since, the response is 409.',
-  }),
+  basedOn: editedPlan.meta({ description: EDITED_PLAN }),
 });
 
 const planFields = {
@@ -133,7 +135,10 @@ const change = command('POST /own-stations/{id}/rent-plan', {
   summary: 'Enter, change or remove the rent plan of one of our stations',
   role: 'clerk',
   ids: { id: notFound },
-  body: planBody.extend({ reason: reasonForAudit.optional() }),
+  body: planBody.extend({
+    basedOn: confirms(['PLAN_NOT_SEEN'], editedPlan, `${EDITED_PLAN} Needed to change or remove a plan.`),
+    reason: reasonForAudit.optional(),
+  }),
   answer: planChange,
   run: async ({ store }, { reason, ...body }, call) =>
     viewOf(

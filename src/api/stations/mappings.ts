@@ -17,6 +17,7 @@ import { listMappings } from '../../store/stations/mapping-lists.ts';
 import { findPlatformStations } from '../../store/stations/platform-stations.ts';
 import { listRowsWaitingForMapping } from '../../store/stations/waiting-bills.ts';
 import * as fields from '../body-fields.ts';
+import { confirms } from '../confirmations.ts';
 import { billsAndAmount, id, instant, money, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column } from '../headings.ts';
@@ -122,8 +123,11 @@ const mappingBody = z
     }),
     /** Replaces the name that the partner pushes. Null shows the pushed name again. */
     householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
-    /** The months may overlap another partner's mapping of the same platform station. */
-    allowOverlap: z.boolean().optional(),
+    allowOverlap: confirms(
+      ['MAPPING_OVERLAP'],
+      z.boolean().optional(),
+      'True, with a reason: the months may overlap another partner’s mapping of the same station of ours.',
+    ),
     paymentCycle: z
       .enum(PAYMENT_CYCLES)
       .nullable()
@@ -132,10 +136,11 @@ const mappingBody = z
     openingBalance: fields.signedAmount
       .optional()
       .meta({ description: 'The opening balance may be negative. A change needs a reason.' }),
-    seenOpeningBalance: fields.signedAmount.optional().meta({
-      description:
-        'The opening balance that you last read. The change is refused if the stored balance differs, for example after an approval raised it.',
-    }),
+    seenOpeningBalance: confirms(
+      ['OPENING_BALANCE_NOT_SEEN'],
+      fields.signedAmount.optional(),
+      'The opening balance that you last read; needed to change one that is not 0. The change is refused if the stored balance differs, for example after an approval raised it.',
+    ),
     reason: reasonForAudit.optional(),
   })
   .refine((body) => body.allowOverlap !== true || body.reason !== undefined, {

@@ -53,7 +53,7 @@ export interface VerdictRequest {
   readonly reason: string | null;
   /** The reason of a rejection that the partner may read (EVT-9). */
   readonly partnerReason?: string | undefined;
-  /** `BillToVerify.shown` at the time when the clerk saw the bill. If absent, this is not checked. */
+  /** `BillToVerify.shown` at the time when the clerk saw the bill. Only a plain, matching bill can be verified without it. */
   readonly shown?: string | undefined;
 }
 

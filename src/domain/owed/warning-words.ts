@@ -14,10 +14,17 @@ export const WARNING_CODES = [
   'MAY_BE_CORRECTED_LATER',
 ] as const;
 
+export type WarningCode = (typeof WARNING_CODES)[number];
+
 export interface Warning {
-  readonly code: (typeof WARNING_CODES)[number];
+  readonly code: WarningCode;
   readonly message: Text;
   readonly advice: Text;
+}
+
+/** A warning with its advice, for a refusal. */
+export function describeWarning({ message, advice }: Warning): Text {
+  return { en: `${message.en} ${advice.en}`, zh: message.zh + advice.zh };
 }
 
 type Items = readonly { readonly month: string; readonly amount: string | Amount }[];

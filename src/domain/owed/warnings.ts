@@ -1,4 +1,4 @@
-/** Chooses the warnings that a clerk sees before a verdict or a decision. None of them refuses anything (OWE-16, OWE-18). */
+/** Chooses the warnings that a clerk sees before a verdict or a decision, and must accept (OWE-16, OWE-18). */
 import { hasAccepted, listUnaccepted, withheldOf } from '../ledger/earnings.ts';
 import { countedOf, outstandingOf } from '../ledger/worth.ts';
 import { amount } from '../money.ts';

@@ -39,9 +39,6 @@ export const ACCOUNT_WARNINGS = [
 ] as const;
 export type AccountWarning = (typeof ACCOUNT_WARNINGS)[number];
 
-/** The bank refuses such a transfer at worst. So a program, which may not know these, need not accept them. */
-export const SPELLING_WARNINGS: readonly AccountWarning[] = ['DOUBTFUL_NAME', 'OTHER_BANK'];
-
 /** The column is a signed byte, so the eighth bit makes the number negative. */
 export function bitsOf(warnings: readonly AccountWarning[]): number {
   return Int8Array.of(

@@ -224,7 +224,7 @@ function judgeOverlap(
       en: 'End the other mapping earlier (activeToMonth), choose other months, or send allowOverlap: true with a reason.',
       zh: '请提前结束另一条站号对照（activeToMonth）、选择其他账期，或发送 allowOverlap: true 并说明原因。',
     },
-    members: { overlaps },
+    members: { overlaps, toConfirm: { allowOverlap: true } },
   };
 }
 

@@ -1,4 +1,4 @@
-/** Finds the few bills of a bulk verification that can have a warning, so that only their accounts are read (OWE-18). */
+/** Finds the few bills of a verification that can have a warning, so that only their accounts are read (OWE-18). */
 import { ItemState } from '../../domain/bulk/bulk-action.ts';
 import type { Db } from '../db.ts';
 import { BulkActionItem } from '../entities/bulk.ts';
@@ -23,6 +23,16 @@ export async function listDoubtfulBills(db: Db, actionId: string): Promise<strin
          WHERE ${item.actionId} = ${actionId} AND ${is(item.state, ItemState.PENDING)}
            AND IF(${is(bill.paymentBasis, 'RENT')}, ${is(item.differenceStatus, 'MISMATCHED')} OR ${HAS_LATER_DIFFERENCE}, ${wasAsked(bill)})
          ORDER BY ${item.itemNo}`,
+  );
+  return rows.map(({ id }) => id);
+}
+
+/** @param billIds bills that do not differ from ours by their amounts; any bill that does can have a warning */
+export async function listDoubtfulAmong(db: Db, billIds: readonly string[]): Promise<string[]> {
+  if (billIds.length === 0) return [];
+  const rows = await db.many(
+    sql`SELECT ${pick(bill, 'id')} FROM ${bill.by('PRIMARY')}
+         WHERE ${bill.id} IN (${billIds}) AND IF(${is(bill.paymentBasis, 'RENT')}, ${HAS_LATER_DIFFERENCE}, ${wasAsked(bill)})`,
   );
   return rows.map(({ id }) => id);
 }

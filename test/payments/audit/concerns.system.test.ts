@@ -381,7 +381,7 @@ describe('the concerns of an audit', () => {
     await home.receive({ 8: RENT });
     await changeMapping({ openingBalance: '1.00' });
     const order = await submit(8);
-    await changeMapping({ openingBalance: '900.00' });
+    await changeMapping({ openingBalance: '900.00', seenOpeningBalance: '1.00' });
     const confirm = async (factCount: number) =>
       codeOf(await order.audit('Wang', { confirmed: { factCount, reasons: ['TERMS_CHANGED'] } }));
     expect(await confirm(1)).to.equal('CONCERNS_CHANGED');
@@ -393,7 +393,7 @@ describe('the concerns of an audit', () => {
     await home.receive({ 8: RENT });
     const order = await submit(8);
     await order.audit();
-    await home.changeTerms({ paymentFlow: 'DISABLED' });
+    await home.handOverDespiteOrders();
     expect((await order.makeList()).text).to.contain('The partner pays the household directly');
     await home.changeTerms({ paymentFlow: 'ENABLED' });
     await home.settle();

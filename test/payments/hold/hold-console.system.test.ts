@@ -1,7 +1,9 @@
 /** The way out of a hold: in Chinese, in a real browser. */
+
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { confirmingBills } from '../../support/api/confirming.ts';
 import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
@@ -51,9 +53,12 @@ describe('console: the hold of payments', function () {
     ]);
     await untilDone(url, key, body.pushId, STEP_TIMEOUT_MS);
     const { id, acceptNo } = await untilBillIs('NOT_VERIFIED');
-    await ask('POST', '/verifications', {
-      verifications: [{ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED', reason: '按合同' }],
-    });
+    await confirmingBills(
+      {
+        verifications: [{ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED', reason: '按合同' }],
+      },
+      (sent) => ask('POST', '/verifications', sent),
+    );
     await untilBillIs('PAYABLE');
     await addUser(store, '林会计', ['clerk', 'admin']);
     await addUser(store, '王主管', ['clerk', 'admin']);

@@ -12,6 +12,7 @@ import {
 import { creditOf, FEE } from '../../bank/bank-set-up.ts';
 import { statementFile, withBalances } from '../../bank/statement-files.ts';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { confirmingBills } from '../../support/api/confirming.ts';
 import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
@@ -65,14 +66,17 @@ describe('console: bank files', function () {
       await untilDone(url, key, body.pushId, STEP_TIMEOUT_MS);
     }
     const { items } = await ask('GET', '/partner-bills');
-    await ask('POST', '/verifications', {
-      verifications: items.map(({ id, acceptNo }) => ({
-        partnerBillId: id,
-        acceptNo,
-        partnerQueryStatus: 'VERIFIED',
-        reason: '按合同',
-      })),
-    });
+    await confirmingBills(
+      {
+        verifications: items.map(({ id, acceptNo }) => ({
+          partnerBillId: id,
+          acceptNo,
+          partnerQueryStatus: 'VERIFIED',
+          reason: '按合同',
+        })),
+      },
+      (sent) => ask('POST', '/verifications', sent),
+    );
     await addUser(store, '林会计', ['clerk']);
     const context = await (await getBrowser()).newContext({
       locale: 'zh-CN',

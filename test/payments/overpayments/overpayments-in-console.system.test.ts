@@ -2,8 +2,10 @@
  * Two clerks settle an overpayment in a real browser. July was paid with 5,132.20 and then corrected to 132.20. August
  * is verified: 120.00 with a deduction of 10.00.
  */
+
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import { confirmingBills } from '../../support/api/confirming.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -39,7 +41,9 @@ describe('overpayments in the console', () => {
       const { items } = await askControlOrThrow(url, 'GET', `/partner-bills?partnerOrgId=${partnerOrgId}`);
       const verdict = { partnerQueryStatus: 'VERIFIED', reason: '已确认' };
       const verifications = items.map(({ id, acceptNo }) => ({ partnerBillId: id, acceptNo, ...verdict }));
-      await askControlOrThrow(url, 'POST', '/verifications', { verifications });
+      await confirmingBills({ verifications }, (sent) =>
+        askControlOrThrow(url, 'POST', '/verifications', sent),
+      );
     };
     await pushJuly('5132.20');
     await payJuly();

@@ -14,6 +14,7 @@ import { eventListSchema } from '../../../src/partner-api/list-events.ts';
 import { nameFindings } from '../../../src/store/inspection/finding-subjects.ts';
 import { verifyUntouchedBills } from '../../../src/store/ledger/rule-verifications.ts';
 import { sql } from '../../../src/store/statement.ts';
+import { confirmingBills, confirmingFlow } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
 import { startPartnerApi } from '../../support/api/partner-api.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
@@ -88,7 +89,7 @@ describe('overpayments', () => {
         partnerQueryStatus,
         reason: 'Confirmed',
       }));
-    await ask(world, '/verifications', { verifications });
+    await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
     await world.settle(partnerOrgId);
   }
   const get = async <Path extends string>(path: Path) => (await world.plane.ask('GET', path)).body;
@@ -222,7 +223,9 @@ describe('overpayments', () => {
 
   it('OVP-9 a partner that now pays its households itself has no verifications, and needs none', async () => {
     await pushUnverified({ [JANUARY]: '32.20' });
-    await world.plane.ask('PUT', `/partners/${roofs.partnerOrgId}`, { paymentFlow: 'DISABLED' });
+    await confirmingFlow({ paymentFlow: 'DISABLED' }, (sent) =>
+      world.plane.ask('PUT', `/partners/${roofs.partnerOrgId}`, sent),
+    );
     await world.stages.turn('account-full', roofs.partnerOrgId);
     await settle('REFUNDED', '5100.00');
   });

@@ -2,7 +2,9 @@
  * The errands of clerks, partners and the bank in `bank.property.test.ts`. Each uses the operators' API, and tells the
  * model what has happened. An errand that the product refuses changes nothing. Lin submits, and Wang audits.
  */
+
 import { expect } from 'chai';
+import { confirming } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import {
   FEBRUARY,
@@ -37,6 +39,8 @@ const NO_DEDUCTION = { deduction_amount: '0.00' };
 const REASON = 'Asked the bank';
 const FILE_WORDS = { PAID: '成功', FAILED: '失败', RETURNED: '退票' };
 let lastEvent = 0;
+
+const confirmingSeen = confirming('LARGE_EXCESS', 'WARNINGS_NOT_ACCEPTED', 'BILL_NOT_SEEN', 'NEW_WARNINGS');
 
 export class Office {
   readonly bank: Bank;
@@ -88,7 +92,8 @@ export class Office {
       ...(who === 'program' ? { authorization: `Bearer ${ADMIN_TOKEN}` } : this.#browsers[who]),
       'content-type': typeof body === 'string' ? 'text/csv' : 'application/json',
     };
-    const answer: Answer = await this.#world.plane.ask('POST', path, body, { headers });
+    const send = (sent: object | string) => this.#world.plane.ask('POST', path, sent, { headers });
+    const answer: Answer = await (typeof body === 'string' ? send(body) : confirmingSeen(body, send));
     if (answer.status < 300) return answer.body;
     expect(answer.status, `${path}: ${answer.text}`).to.be.oneOf([403, 409, 422]);
     this.note('refusal', `${path} ${answer.body.code}`);

@@ -4,6 +4,7 @@
  * `makePayableRoofs` gives a verified bill for January 2026 with 110.00 to pay. No worker runs by itself:
  * `world.settle` does the due work. Rows are given to the kind of import as the table reader yields them.
  */
+
 import { expect } from 'chai';
 import type { RowVerdict } from '../../../src/actions/imports/import-kind.ts';
 import { rules } from '../../../src/actions/inspection/all.ts';
@@ -15,6 +16,7 @@ import type { NewEarlierPayment } from '../../../src/domain/payments/results/ear
 import type { Table, TableRow } from '../../../src/files/table.ts';
 import { insertEarlierPayments } from '../../../src/store/payments/results/earlier-payments.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
+import { confirmingBills } from '../../support/api/confirming.ts';
 import { listAudit } from '../../support/api/control-plane.ts';
 import { assertNoFindings } from '../../support/checks/verify.ts';
 import { DoublePaymentApprovals, Mappings, OrderBills } from '../../support/database/tables.ts';
@@ -201,16 +203,19 @@ describe('earlier payments', () => {
     await pushFebruary();
     expect(await figures(FEBRUARY)).to.deep.equal(['PAID', '120.00', '0.00']);
     const bills = await listPushedBills(world.store, roofs.partnerOrgId);
-    await ask(world, '/verifications', {
-      verifications: [
-        {
-          partnerBillId: bills[1]!.partnerBillId,
-          acceptNo: bills[1]!.acceptNo,
-          partnerQueryStatus: 'VERIFIED',
-          reason: 'We have no bill',
-        },
-      ],
-    });
+    await confirmingBills(
+      {
+        verifications: [
+          {
+            partnerBillId: bills[1]!.partnerBillId,
+            acceptNo: bills[1]!.acceptNo,
+            partnerQueryStatus: 'VERIFIED',
+            reason: 'We have no bill',
+          },
+        ],
+      },
+      (sent) => ask(world, '/verifications', sent),
+    );
     await world.settle(roofs.partnerOrgId);
     expect(await figures(FEBRUARY)).to.deep.equal(['PAID', '120.00', '0.00']);
     await expectCleanInspection();

@@ -1,10 +1,12 @@
 /** A clerk pays everything that is due, and a colleague audits the orders on one page: in Chinese, in a real browser. */
+
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
 import { fillForm, readForm } from '../../payees/card-form.ts';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { confirmingBills } from '../../support/api/confirming.ts';
 import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
@@ -84,7 +86,7 @@ describe('console: paying everything that is due', function () {
       partnerQueryStatus,
       reason: '按合同',
     }));
-    await ask('POST', '/verifications', { verifications });
+    await confirmingBills({ verifications }, (sent) => ask('POST', '/verifications', sent));
   }
 
   const untilDue = (partnerOrgId: string, bills: number) =>

@@ -13,6 +13,7 @@ import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { IncomeDifference } from '../../../src/store/entities/difference.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { markManuallyDue } from '../../../src/store/tasks/waiting-tasks.ts';
+import { confirmingBills, confirmingFlow } from '../../support/api/confirming.ts';
 import { assertNoFindings } from '../../support/checks/verify.ts';
 import { Differences, type Partners, type PushedRows, Snapshots } from '../../support/database/tables.ts';
 import { listTasks } from '../../support/engine/tasks.ts';
@@ -84,11 +85,13 @@ describe('payment: pre-rent check', () => {
         reason: 'looked at',
       }),
     );
-    await ask(world, '/verifications', { verifications });
+    await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
     await world.settle(partnerOrgId);
   };
   const setFlow = async (partnerOrgId: string, paymentFlow: string) => {
-    const answer = await world.plane.ask('PUT', `/partners/${partnerOrgId}`, { paymentFlow });
+    const answer = await confirmingFlow({ paymentFlow }, (sent) =>
+      world.plane.ask('PUT', `/partners/${partnerOrgId}`, sent),
+    );
     expect(answer.status).to.equal(200);
   };
 

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import type { ImportView } from '../../../src/api/imports/import-view.ts';
 import { daysOf } from '../../../src/domain/month.ts';
 import { listWaitingOf } from '../../../src/store/imports/waiting-differences.ts';
+import { confirmingPlan } from '../../support/api/confirming.ts';
 import {
   FIRST_MONTH,
   LAST_MONTH,
@@ -55,10 +56,13 @@ describe('stations: a ledger that is outdated, incomplete or mistyped', () => {
     const rows = [roofOf('B1', '白一'), roofOf('B2', '白二')];
     const books = await office.begin(rows);
     for (const stationNo of ['B1', 'B2'])
-      await office.post('li', `${await office.pathOf(stationNo)}/rent-plan`, {
-        rows: [],
-        reason: 'Never built',
-      });
+      await confirmingPlan(
+        {
+          rows: [],
+          reason: 'Never built',
+        },
+        async (sent) => office.post('li', `${await office.pathOf(stationNo)}/rent-plan`, sent),
+      );
     expect(await office.endsOf(await books.check(rows))).to.deep.equal([
       'PLAN_WAS_REMOVED',
       'PLAN_WAS_REMOVED',

@@ -20,6 +20,7 @@ import { PushedRow, PushedRowPlace } from '../../../src/store/entities/push.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { memberText } from '../../../src/store/text-in-sql.ts';
+import { confirmingBills } from '../api/confirming.ts';
 import type { Answer, PartnerApi } from '../api/partner-api.ts';
 import { PartnerAccounts, type PushedRows, Slots, Tasks } from '../database/tables.ts';
 import { countOpenWork, getTask } from '../engine/tasks.ts';
@@ -322,7 +323,9 @@ export class ChainWorld {
     const verdict = verified ? 'VERIFIED' : 'UNQUALIFIED';
     const { partnerBillId, acceptNo } = await this.#billOf(partner, station, month);
     const requested = { partnerBillId, acceptNo, partnerQueryStatus: verdict, reason: 'looked at' } as const;
-    const refused = await verifyBills(this.#store, [requested], 'operator-1').then(
+    const refused = await confirmingBills({ verifications: [requested] }, (sent) =>
+      verifyBills(this.#store, sent, 'operator-1'),
+    ).then(
       () => null,
       (error: unknown) => {
         if (error instanceof RefusedError) return error.code;

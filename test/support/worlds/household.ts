@@ -2,13 +2,16 @@
 
 import { moveCutOffsTo } from '../../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { refreshAccounts } from '../../../src/actions/ledger/refresh-accounts.ts';
+import { requestFullRefresh } from '../../../src/actions/ledger/request-full-refresh.ts';
 import { recordEarlierPayments } from '../../../src/actions/payments/results/earlier-payments.ts';
 import { addMonths } from '../../../src/domain/month.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { PartnerBill } from '../../../src/store/entities/income.ts';
+import { PartnerTable } from '../../../src/store/entities/partner.ts';
 import { listDifferencesOfBills } from '../../../src/store/ledger/difference-of-bill.ts';
 import { alias, joined, sql } from '../../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../../src/store/tasks/guards.ts';
+import { confirmingBills, confirmingFlow } from '../api/confirming.ts';
 import { listAudit } from '../api/control-plane.ts';
 import { turnWhereTasksAre } from '../engine/tasks.ts';
 import { type MadeMapping, makeMapping } from '../rows/factory.ts';
@@ -71,7 +74,9 @@ export async function makeHousehold(
     (await plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body.items.toReversed();
   const bill = async (month: number) => (await bills()).find((one) => one.billYearMonth === monthOf(month))!;
   const changeTerms = (body: object) =>
-    plane.ask('PUT', `/partners/${partnerOrgId}`, { reason: 'Contract', ...body });
+    confirmingFlow({ reason: 'Contract', ...body }, (sent) =>
+      plane.ask('PUT', `/partners/${partnerOrgId}`, sent),
+    );
 
   async function judge(
     months: readonly number[],
@@ -87,7 +92,7 @@ export async function makeHousehold(
         side,
         reason: 'Seen',
       }));
-    await settled(ask(world, '/verifications', { verifications }));
+    await settled(confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent)));
   }
 
   /** Pushes the partner's bills, by the number of their month, and leaves them unverified. */
@@ -127,6 +132,15 @@ export async function makeHousehold(
     push,
     setOurRents,
     changeTerms,
+    /** As a change that has raced with a submit, or that an earlier release has made: the API refuses it (FLW-1). */
+    handOverDespiteOrders: () =>
+      store.transaction('hand over the payments', async (tx) => {
+        const partner = alias(PartnerTable);
+        await tx.change(
+          sql`UPDATE ${partner} SET ${partner.paymentFlow} = 'DISABLED' WHERE ${partner.partnerOrgId} = ${partnerOrgId}`,
+        );
+        await requestFullRefresh(tx, { partnerOrgId, cutOffMonth: null, actor: 'Lin', reason: 'Contract' });
+      }),
     /** Both sides have these rents, and the bills are verified. */
     async receive(byMonth: Record<number, Amounts>): Promise<void> {
       await setOurRents(Object.fromEntries(Object.entries(byMonth).map(([month, [rent]]) => [month, rent])));

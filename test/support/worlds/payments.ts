@@ -21,6 +21,7 @@ import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { memberText } from '../../../src/store/text-in-sql.ts';
 import type { BodyOf } from '../api/answer-types.ts';
+import { confirmingBills } from '../api/confirming.ts';
 import type { Answer } from '../api/control-plane.ts';
 import { type ControlPlane, startControlPlane } from '../api/control-plane.ts';
 import {
@@ -243,7 +244,9 @@ export async function verify(
     partnerQueryStatus,
     reason,
   }));
-  const { status, text } = await world.plane.ask('POST', '/verifications', { verifications });
+  const { status, text } = await confirmingBills({ verifications }, (sent) =>
+    world.plane.ask('POST', '/verifications', sent),
+  );
   if (status !== 200) throw new Error(`verification: ${status} ${text}`);
   const { partnerOrgId } = await world.store.one<{ partnerOrgId: string }>(
     sql`SELECT ${pick(PartnerBills, 'partnerOrgId')} FROM ${PartnerBills}

@@ -24,6 +24,7 @@ import { StationCell } from '../../parts/station-cell.tsx';
 import { SettlementActions, useKindText } from '../../payments/overpayments/settlements.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole, useMe } from '../../use-has-role.ts';
+import { codesOfWarnings } from '../warnings.tsx';
 import { AT_ONCE_MAX, DecisionWarnings, hintOf, useOutcomes } from './outcomes.tsx';
 import { type DecisionFilters, type DecisionRow, isSettlement, useDecisions } from './use-decisions.ts';
 
@@ -237,7 +238,7 @@ function Verdicts({ decisions, isTicked = false }: { decisions: readonly Decisio
           reason="optional"
           button={{ ...button, type: 'primary' }}
           run={async (reason) => {
-            const body = { ids, ...optionalReason(reason) };
+            const body = { ids, acceptedWarnings: codesOfWarnings(decisions), ...optionalReason(reason) };
             report((await approveOwnerDecisions({ body, throwOnError: true })).data, decisions, words.saved);
           }}
         />

@@ -1,6 +1,8 @@
 /** A settlement of an overpaid bill in the list of decisions. A second clerk approves or rejects it there. */
+
 import { useQuery } from '@tanstack/react-query';
 import { Flex } from 'antd';
+import { useState } from 'react';
 import { isSamePerson } from '../../../../src/domain/users/user-name.ts';
 import {
   approveOverpaymentSettlement,
@@ -10,6 +12,7 @@ import {
   undoOverpaymentSettlement,
 } from '../../api/client.ts';
 import { optionalReason } from '../../api/optional-reason.ts';
+import { RefusedError } from '../../api/refused-error.ts';
 import { useFormats } from '../../formats.ts';
 import { OwnerWarnings } from '../../owed/warnings.tsx';
 import { ActionButton } from '../../parts/action-button.tsx';
@@ -83,9 +86,25 @@ function Approve({ settlement, summary }: { settlement: Settlement; summary: str
   const target = isOffset ? months.data?.months.find((one) => one.billYearMonth === offsetMonth) : undefined;
   const recovers = settlement.kind !== 'WRITTEN_OFF' && settlement.undoesSettlementId === null;
   const ofAccount = (recovers && months.data?.warnings) || [];
-  const warnings = (target?.warnings ?? settlement.warnings).filter(
-    (one) => !ofAccount.some(({ code }) => code === one),
-  );
+  // Only the approval itself finds some warnings that have come up since the request.
+  const [refusedFor, setRefusedFor] = useState<Settlement['warnings']>([]);
+  const ofLaterBills = ofAccount.flatMap(({ code }) => (code === 'MAY_BE_CORRECTED_LATER' ? code : []));
+  const acceptedWarnings = [
+    ...new Set([...(target?.warnings ?? settlement.warnings), ...ofLaterBills, ...refusedFor]),
+  ];
+  const warnings = acceptedWarnings.filter((one) => !ofAccount.some(({ code }) => code === one));
+  const approve = async (reason: string) => {
+    try {
+      await approveOverpaymentSettlement({
+        path: { id },
+        body: { ...optionalReason(reason), acceptedWarnings },
+      });
+    } catch (error) {
+      if (error instanceof RefusedError && error.code === 'NEW_WARNINGS')
+        setRefusedFor(error.members.warnings as Settlement['warnings']);
+      throw error;
+    }
+  };
   return (
     <ActionButton
       role="clerk"
@@ -105,12 +124,7 @@ function Approve({ settlement, summary }: { settlement: Settlement; summary: str
       ready={!months.isFetching}
       button={{ size: 'small', type: 'primary' }}
       onOpen={() => recovers && months.refetch()}
-      run={(reason) =>
-        approveOverpaymentSettlement({
-          path: { id },
-          body: { ...optionalReason(reason), acceptedWarnings: warnings },
-        })
-      }
+      run={approve}
     />
   );
 }

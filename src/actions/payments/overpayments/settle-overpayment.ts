@@ -25,7 +25,7 @@ import {
   OFFSET_WARNING_WORDS,
   SETTLEMENT_STATUS_WORDS,
 } from '../../../domain/payments/overpayments/overpayment-words.ts';
-import { assert, RefusedError } from '../../../errors/errors.ts';
+import { assert, RefusedError, unconfirmed } from '../../../errors/errors.ts';
 import { listAccessOf } from '../../../store/audit/account-access.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
@@ -124,7 +124,7 @@ async function saveRequest(tx: Transaction, terms: Terms): Promise<Requested> {
 
 export interface Approval {
   readonly reason: string | null;
-  /** Warnings that have come up since the request, and that the approver has seen. */
+  /** The warnings that the approver has seen. */
   readonly acceptedWarnings: readonly OffsetWarning[];
 }
 
@@ -141,13 +141,7 @@ export function approveSettlement(
     if (settlement.status === 'APPROVED') return settlement;
     requirePending(settlement);
     const { overpaid, target, warnings } = await check(tx, settlement, 'approval');
-    // API clients of earlier releases do not know the last two warnings, so they need not accept them.
-    requireSeen(warnings, [
-      ...settlement.warnings,
-      ...acceptedWarnings,
-      'OWNER_SHORT',
-      'MAY_BE_CORRECTED_LATER',
-    ]);
+    requireSeen(warnings, acceptedWarnings);
 
     const undoneId = settlement.undoesSettlementId;
     const decidedBy = approver.name;
@@ -254,10 +248,10 @@ function requireSeen(warnings: readonly OffsetWarning[], seen: readonly OffsetWa
   const words = warnings.filter((one) => !seen.includes(one)).map((one) => OFFSET_WARNING_WORDS[one]);
   if (words.length === 0) return;
   const detail = {
-    en: `The month has changed since the request. ${words.map(({ en }) => en).join('. ')}. Look at it again.`,
-    zh: `申请之后账期有变化。${words.map(({ zh }) => zh).join('。')}。请重新查看。`,
+    en: `The settlement has warnings that you have not accepted. ${words.map(({ en }) => en).join('. ')}.`,
+    zh: `此项处理有您尚未确认的提醒。${words.map(({ zh }) => zh).join('。')}。`,
   };
-  throw refuse('NEW_WARNINGS', detail, { warnings });
+  throw unconfirmed('NEW_WARNINGS', detail, { acceptedWarnings: warnings }, { warnings });
 }
 
 async function audit(

@@ -1,4 +1,5 @@
 /** Shows, downloads and changes batches (TRF-2, TRF-3, TRF-5, TRF-6, TRF-12, TRF-20). */
+
 import { buffer } from 'node:stream/consumers';
 import type { Response } from 'express';
 import { ZipFile } from 'yazl';
@@ -31,6 +32,7 @@ import { type Batch, listBatches } from '../../../store/payments/lists/batches.t
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/store.ts';
 import * as fields from '../../body-fields.ts';
+import { confirms } from '../../confirmations.ts';
 import { count, id, instant, money, namedSchema, partnerName, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
 import { type Answer, command, download, type Route, show } from '../../route.ts';
@@ -271,10 +273,11 @@ async function zipOf(
   return { format: 'zip', bytes: await zipped };
 }
 
-export const despiteStatement = z.boolean().optional().meta({
-  description:
-    'True: a withdrawal or release is not refused with STATEMENT_SHOWS_PAID or RESULTS_UNFINISHED.',
-});
+export const despiteStatement = confirms(
+  ['STATEMENT_SHOWS_PAID', 'RESULTS_UNFINISHED'],
+  z.boolean().optional(),
+  'True: withdraw or release the transfers, although a bank statement or a result file shows some of them as paid.',
+);
 
 function changeRoute(
   address: `POST /payment-orders/{id}/batches/{batchNo}/${'rewrite' | 'withdraw' | 'release'}`,
@@ -286,7 +289,12 @@ function changeRoute(
     role: 'clerk',
     needsReason: true,
     ids: { id: noSuchOrder, batchNo: noSuchBatch },
-    body: z.strictObject({ reason: fields.reason, despiteStatement }),
+    body: z.strictObject({
+      reason: fields.reason,
+      despiteStatement: address.endsWith('/rewrite')
+        ? z.boolean().optional().meta({ description: 'Has no effect on this route.' })
+        : despiteStatement,
+    }),
     answer: batches,
     async run({ store }, body, { path, operator }) {
       await change(store, {

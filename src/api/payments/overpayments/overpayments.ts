@@ -38,6 +38,7 @@ import {
 } from '../../../store/payments/overpayments/settling-bills.ts';
 import { APPROVAL_COLUMNS } from '../../approval-columns.ts';
 import * as fields from '../../body-fields.ts';
+import { confirms } from '../../confirmations.ts';
 import { billsAndAmount, id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
 import { amountColumn, column, STATION } from '../../headings.ts';
@@ -245,7 +246,11 @@ const approveRoute = command('POST /overpayment-settlements/{id}/approve', {
   ids: { id: noSuchSettlement },
   body: z.strictObject({
     reason: fields.reason.optional(),
-    acceptedWarnings: warnings.optional().meta({ description: 'Warnings that came up after the request.' }),
+    acceptedWarnings: confirms(
+      ['NEW_WARNINGS'],
+      warnings.optional(),
+      'The settlement’s present warnings, which you have checked.',
+    ),
   }),
   answer: settlement,
   run: ({ store }, { reason = null, acceptedWarnings = [] }, { path, operator }) =>

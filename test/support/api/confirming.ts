@@ -1,0 +1,43 @@
+/**
+ * For tests whose subject is not the confirmation: a person who reads a refusal, and repeats the request with its
+ * `toConfirm` (CNF-1). Any refusal with another code reaches the test.
+ */
+import { RefusedError } from '../../../src/errors/errors.ts';
+
+interface Problem {
+  readonly code?: string;
+  readonly toConfirm?: object;
+}
+
+/** @returns a function whose `send` returns the response, or throws an error that ends with the problem document */
+export function confirming(...codes: readonly string[]) {
+  const asks = (problem: Problem | undefined) => codes.includes(problem?.code ?? '') && problem?.toConfirm;
+  return async <Body extends object, Result>(
+    body: Body,
+    send: (body: Body) => Promise<Result>,
+  ): Promise<Result> => {
+    let toConfirm: ReturnType<typeof asks>;
+    try {
+      const result = await send(body);
+      toConfirm = asks((result as { body?: Problem } | undefined)?.body);
+      if (!toConfirm) return result;
+    } catch (error) {
+      toConfirm = asks(problemOf(error));
+      if (!toConfirm) throw error;
+    }
+    return send({ ...body, ...toConfirm });
+  };
+}
+
+function problemOf(error: unknown): Problem | undefined {
+  if (error instanceof RefusedError) return { ...error.members, code: error.code };
+  const json = /\{.*"toConfirm".*\}$/.exec(error instanceof Error ? error.message : '');
+  return json === null ? undefined : JSON.parse(json[0]);
+}
+
+/** A clerk who has seen the bills and their warnings, and takes a large excess for extra rent. */
+export const confirmingBills = confirming('LARGE_EXCESS', 'WARNINGS_NOT_ACCEPTED', 'BILL_NOT_SEEN');
+export const confirmingWarnings = confirming('WARNINGS_NOT_ACCEPTED', 'NEW_WARNINGS');
+export const confirmingFlow = confirming('FLOW_AFFECTS_MONEY');
+export const confirmingPlan = confirming('PLAN_NOT_SEEN');
+export const confirmingBalance = confirming('OPENING_BALANCE_NOT_SEEN');
