@@ -1,8 +1,12 @@
 /** For each confirmation of the operators' API, a situation in which the shortest valid request needs it. */
+
+import { expect } from 'chai';
+import { noticeRestoreAtStart } from '../../src/store/installation/payment-holds.ts';
 import { type Books, debitOf, openBooks } from '../bank/bank-set-up.ts';
 import { type Home, type Office, SELLER } from '../owed/decisions-set-up.ts';
 import type { Company, Order, Treasury } from '../payments/lists/transfers-set-up.ts';
 import type { Answer } from '../support/api/control-plane.ts';
+import { pretendFailover } from '../support/faults/data-gaps.ts';
 import { cardNo } from '../support/rows/payees.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
@@ -15,6 +19,8 @@ export interface Scenario<World> {
   /** The marked fields that the refusal's `toConfirm` must name. */
   readonly fields: readonly string[];
   readonly code: string;
+  /** Only the caller knows the values, so `toConfirm` must not suggest them. `prepare` adds them to the repetition. */
+  readonly isOwnKnowledge?: true;
   prepare(world: World): Promise<Send>;
 }
 
@@ -251,6 +257,27 @@ const BEFORE_DOWNLOAD: Record<
 };
 
 export const AT_THE_BANK: readonly Scenario<Treasury>[] = [
+  {
+    route: 'POST /data-gap/answers',
+    fields: ['lastReceived'],
+    code: 'LAST_RECEIVED_REQUIRED',
+    isOwnKnowledge: true,
+    async prepare(treasury) {
+      const { plane, store } = treasury.world;
+      const { order } = await (await openBooks(treasury, 1)).send(['2026-01']);
+      await noticeRestoreAtStart(store);
+      await pretendFailover(store);
+      const { body }: Answer = await plane.ask('GET', `${order.path}/bank-files?batchNo=1&again=true`);
+      expect(body.code).to.equal('DATA_GAP_UNANSWERED');
+      const lastReceived = { paymentOrderId: order.id, batchNo: 1 };
+      return (toConfirm) =>
+        plane.ask(
+          'POST',
+          '/data-gap/answers',
+          'version' in toConfirm ? { ...toConfirm, lastReceived } : body.toConfirm,
+        );
+    },
+  },
   ...Object.entries(BEFORE_DOWNLOAD).flatMap(([code, happen]) =>
     Object.entries(DOWNLOADS).map(
       ([route, pathOf]): Scenario<Treasury> => ({

@@ -16,7 +16,7 @@ const CONFIRMING_NAME =
 const NO_CONFIRMATIONS: Readonly<Record<string, readonly string[]>> = {
   'it is a setting, or a fact that the request states': [
     ...['comparesDeductions', 'keepsVerdicts', 'paysToPayees', 'versioned', 'paused', 'disabled'],
-    ...['hasHeadings', 'isOfBank', 'splitsByBank', 'blamesAccount'],
+    ...['hasHeadings', 'isOfBank', 'splitsByBank', 'blamesAccount', 'downloadedLater'],
   ],
   'it chooses the form of the answer, or filters': [
     ...['dateCells', 'masked', 'byWorker', 'askedAgain', 'lacksAccount'],
@@ -118,13 +118,14 @@ function describeScenarios<
     });
     after(() => opened.world.close());
 
-    for (const { route, fields, code, prepare } of scenarios)
+    for (const { route, fields, code, isOwnKnowledge, prepare } of scenarios)
       it(`CNF-1 ${route} without ${fields.join(' and ')} gets ${code} and writes nothing, and succeeds with toConfirm`, async () => {
         const send = await prepare(opened);
         const before = await readAllData(opened.world.store);
         const refused = await send({});
         expect([refused.status, refused.body?.code], refused.text).to.deep.equal([409, code]);
-        expect(refused.body.toConfirm).to.include.all.keys(...fields);
+        const suggested = fields.filter((name) => name in refused.body.toConfirm);
+        expect(suggested).to.deep.equal(isOwnKnowledge ? [] : fields);
         expect(await readAllData(opened.world.store)).to.deep.equal(before);
 
         const repeated = await send(refused.body.toConfirm);

@@ -1,10 +1,12 @@
 /** The question before the next payment list or download, after data may have been lost (HLD-9, HLD-10). */
+
 import { z } from 'zod';
 import { answerDataGap, findGapQuestion } from '../../../actions/payments/hold/answer-data-gap.ts';
 import { DOWNLOAD_KINDS } from '../../../domain/payments/hold/data-gap.ts';
 import { unconfirmed } from '../../../errors/errors.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import * as fields from '../../body-fields.ts';
+import { confirms } from '../../confirmations.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
 import { command, show } from '../../route.ts';
 import { paymentHold } from './payment-hold.ts';
@@ -55,10 +57,11 @@ const answerGap = command('POST /data-gap/answers', {
       description:
         'Whether any list or bank file was downloaded after `lastDownload`. Only a person who has signed in can answer false.',
     }),
-    lastReceived: receivedFile.nullable().optional().meta({
-      description:
-        'From the API client’s own records: the last bank file (of a ZIP, its last batch) or payment list that it has received. Null: it has never received one.',
-    }),
+    lastReceived: confirms(
+      ['LAST_RECEIVED_REQUIRED'],
+      receivedFile.nullable().optional(),
+      'From the API client’s own records: the last bank file (of a ZIP, its last batch) or payment list that it has received. Null: it has never received one.',
+    ),
   }),
   answer: paymentHold,
   async run({ store }, { version, downloadedLater, lastReceived }, { operator }) {
