@@ -32,6 +32,9 @@ export type ClusterEvent =
 
 /** Lines with a `taskCode` can come by the thousand, so the log counts their repeats (RUN-2). */
 export function logEvent(log: Logger, { event, ...fields }: ClusterEvent): void {
-  const isRoutine = event === 'scheduler elected' && 'formerWorker' in fields && fields.formerWorker === null;
+  // A machine that is switched off at night has a data gap at each start.
+  const isRoutine =
+    event === 'data may be missing' ||
+    (event === 'scheduler elected' && 'formerWorker' in fields && fields.formerWorker === null);
   log[isRoutine ? 'info' : 'warn'](fields, event);
 }

@@ -1,4 +1,5 @@
-/** No scheduler runs in these tests, so each request meets a gap that no job has noticed yet. */
+/** Most of these tests have no scheduler, so that a request meets a gap that no job has noticed yet. */
+import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts';
 import { noticeRestore } from '../../../src/actions/payments/jobs/notice-restore.ts';
@@ -8,9 +9,13 @@ import { sql } from '../../../src/store/statement.ts';
 import type { ClusterEvent } from '../../../src/telemetry/log/cluster-events.ts';
 import { resumeWithTwoUsers } from '../../support/api/payment-hold.ts';
 import { pretendFailover, pretendPause } from '../../support/faults/data-gaps.ts';
+import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
+import { getStack } from '../../support/run/servers.ts';
 import { copyDataFolder } from '../../support/servers/backups.ts';
+import { startReceiver } from '../../support/servers/receivers.ts';
 import { removeSmallStack, startSmallStack } from '../../support/servers/small-stack.ts';
-import { until } from '../../support/system/rooftally.ts';
+import { ADMIN_TOKEN, askControl, until } from '../../support/system/rooftally.ts';
+import { serve, untilStarted } from '../../support/system/served.ts';
 import { codeOf, type Order, openTreasury, type Treasury, transfersOf } from '../lists/transfers-set-up.ts';
 
 const UNANSWERED = 'DATA_GAP_UNANSWERED';
@@ -212,6 +217,54 @@ describe('the question about a data gap', function () {
     await pretendPause(store, 16);
     expect(await gap()).to.equal(null);
     expect((await hold())!.heldTime > before.heldTime).to.equal(true);
+  });
+});
+
+describe('a data gap beside a running process', function () {
+  this.timeout(180_000);
+  before(() => open());
+  after(() => t.world.close());
+
+  it('HLD-9 the process follows the setting, logs the failover, and sends the message about a refusal', async () => {
+    const order = await listOrder();
+    await pretendFailover(t.world.store);
+    const receiver = await startReceiver('json');
+    const served = serve({
+      DATABASE_URL: t.world.stages.testStore.databaseUrl,
+      REDIS_URL: getStack().redisUrl,
+      ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
+      ROOFTALLY_PORT: '0',
+      ROOFTALLY_DRAIN_MS: '0',
+      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+      ROOFTALLY_LOSSLESS_REPLICATION: 'true',
+      ROOFTALLY_WEBHOOKS: `ops=json:${receiver.webhook.url}`,
+      ROOFTALLY_WEBHOOK_SECRETS: `ops:${receiver.webhook.secret}`,
+      ROOFTALLY_WEBHOOK_INTERVAL_MS: '5000',
+    });
+    try {
+      const url = await untilStarted(served);
+      expect(served.output()).to.match(/"formerServer":"former".*database server changed/);
+      expect(await gap()).to.equal(null);
+      await pretendPause(t.world.store, 16);
+      const refusal = await askControl(url, 'GET', `${order.path}/bank-files`);
+      expect(refusal.body).to.include({ code: UNANSWERED });
+      const message = await until(
+        'the message',
+        90_000,
+        async () =>
+          receiver.received
+            .map(({ body }) => JSON.stringify(body))
+            .find((body) => body.includes('payments.data_gap')) ?? null,
+      );
+      expect(message)
+        .to.contain((await gap())!.missingSince)
+        .and.contain('付款等待确认');
+    } finally {
+      served.child.kill('SIGTERM');
+      await served.exited;
+      await receiver.close();
+    }
   });
 });
 
