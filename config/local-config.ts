@@ -23,12 +23,6 @@ export function givenSecretKeys(): string | undefined {
   return readKeyTexts().join(',') || undefined;
 }
 
-/** Where the keys of `givenSecretKeys` are kept: the name of the variable, and the file. */
-export function listKeySources(): string[] {
-  const { ROOFTALLY_SECRET_KEYS: keys, ROOFTALLY_SECRET_KEYS_FILE: file } = process.env;
-  return [...(keys ? ['ROOFTALLY_SECRET_KEYS'] : []), ...(file ? [file] : [])];
-}
-
 /** Settings by their names in the environment. `overrides` replace the environment, which replaces `defaults`. */
 export interface LocalSettings {
   readonly defaults: Readonly<Record<string, string>>;

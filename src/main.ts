@@ -65,6 +65,7 @@ async function start(
     isStandalone = false,
     folderIdentity,
     backups,
+    findGeneratedKey,
     readDemoOffers,
   }: StartOptions,
   cleanups: Cleanup[],
@@ -83,7 +84,7 @@ async function start(
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
   const actors = roles.includes('worker') ? startWorkers(config, stages, parts, work) : null;
   if (roles.includes('scheduler')) startSchedulerRole({ config, chooseJobs }, parts, log, work);
-  const served = { ...parts, backups, readDemoOffers, wakePath: wakePathOf(parts, actors) };
+  const served = { ...parts, backups, findGeneratedKey, readDemoOffers, wakePath: wakePathOf(parts, actors) };
   const metricsServer = await startMetricsHttp(config, served, log, cleanups);
   const { server, ...links } = await startHttp({ config, roles, isStandalone }, served, log, cleanups);
   if (actors !== null) announceWorker(config, stages, parts, cleanups);

@@ -24,7 +24,7 @@
 import type { Request, RequestHandler, Response } from 'express';
 import { z } from 'zod';
 import type { Inspector } from '../actions/inspection/inspect-by-hand.ts';
-import type { BackupReporter } from '../domain/backups/backup-status.ts';
+import type { BackupReporter, GeneratedKey } from '../domain/backups/backup-status.ts';
 import type { DemoOffers } from '../domain/overview/demo.ts';
 import type { Language } from '../domain/text.ts';
 import type { CompanyLogin } from '../domain/users/company-login.ts';
@@ -59,6 +59,8 @@ export interface Services {
   readonly readDisk?: DiskReader | undefined;
   /** How long a manual run of tasks waits for their results (ENG-4). Default: the engine's 30 s. */
   readonly runWaitMaxMs?: number | undefined;
+  /** The key in a file, such as that of `rooftally start` or of Compose, which nobody may have saved (BAK-7). */
+  readonly findGeneratedKey?: (() => GeneratedKey | null) | undefined;
   /** Only `rooftally start` makes backups. */
   readonly backups?: BackupReporter | undefined;
   /** Only the demo has it. */

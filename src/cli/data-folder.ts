@@ -10,12 +10,11 @@ import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { givenDataHome } from '../../config/data-home.ts';
 import type { GeneratedKey } from '../domain/backups/backup-status.ts';
-import { sha256Hex } from '../domain/sha256.ts';
 import { isAlive } from '../stack/process-table.ts';
 import { checkOf } from '../store/secret-box.ts';
 import { chooseDataFolderOfClone } from './default-data-folder.ts';
 import { PROJECT_FOLDER, WORK_FOLDER } from './folders.ts';
-import { newKey, writeKeyFile } from './key-file.ts';
+import { findNewestKey, newKey, readKeyLines, writeKeyFile } from './key-file.ts';
 import { say } from './output/say.ts';
 
 export const DEFAULT_DATA_FOLDER =
@@ -111,10 +110,7 @@ export function addFolderSecretKey(folder: string): string {
 
 /** The newest key of the folder. */
 export function findGeneratedKey(folder: string): GeneratedKey | null {
-  const [key] = hasFolderSecretKey(folder) ? readFolderKeys(folder) : [];
-  if (key === undefined) return null;
-  const name = key.split(':')[0]!;
-  return { name, id: `${name}/${sha256Hex(key).slice(0, 8)}`, file: secretKeyFile(folder) };
+  return findNewestKey(secretKeyFile(folder));
 }
 
 export function newFolderKey(): string {
@@ -122,7 +118,7 @@ export function newFolderKey(): string {
 }
 
 function readFolderKeys(folder: string): string[] {
-  return readFileSync(secretKeyFile(folder), 'utf8').match(/\S+/g) ?? [];
+  return readKeyLines(secretKeyFile(folder));
 }
 
 export function writeFolderKeys(folder: string, keys: readonly string[]): void {

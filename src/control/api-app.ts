@@ -28,7 +28,7 @@ import { createControlRouter } from './router.ts';
 import { CONSOLE_PATH, consoleRouter } from './serve-console.ts';
 import { findFirstAccountPath } from './sign-in/first-account.ts';
 
-export interface ApiDependencies extends Pick<Services, 'readDemoOffers'> {
+export interface ApiDependencies extends Pick<Services, 'readDemoOffers' | 'findGeneratedKey'> {
   readonly log: Logger;
   readonly store: Store;
   readonly redis: Redis;
@@ -93,7 +93,7 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
 
 function mountOperatorsApi(
   config: Config,
-  { engine, redis, waker, readDisk, backups, readDemoOffers, log }: ApiDependencies,
+  { engine, redis, waker, readDisk, backups, findGeneratedKey, readDemoOffers, log }: ApiDependencies,
   consoleSecret: ConsoleSecret,
   wrongTokens: WrongTokens,
 ): Mount {
@@ -110,6 +110,7 @@ function mountOperatorsApi(
     leases: { redis, prefix: config.redisPrefix },
     readDisk,
     backups,
+    findGeneratedKey,
     readDemoOffers,
     wakeQueues: waker.queues,
     inspection: {

@@ -10,7 +10,7 @@ import type { Cleanup } from './cleanups.ts';
 import type { StartOptions } from './options.ts';
 import type { Parts } from './parts.ts';
 
-interface ServedParts extends Parts, Pick<StartOptions, 'backups' | 'readDemoOffers'> {
+interface ServedParts extends Parts, Pick<StartOptions, 'backups' | 'readDemoOffers' | 'findGeneratedKey'> {
   readonly wakePath: Pingable;
 }
 

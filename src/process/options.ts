@@ -11,7 +11,7 @@ import type { DiskReader } from '../telemetry/disk.ts';
 
 export type Role = 'api' | 'worker' | 'scheduler';
 
-export interface StartOptions extends Pick<Services, 'readDemoOffers'> {
+export interface StartOptions extends Pick<Services, 'readDemoOffers' | 'findGeneratedKey'> {
   readonly config: Config;
   readonly roles: readonly Role[];
   /** The stages that the role `worker` runs. Default: all. */

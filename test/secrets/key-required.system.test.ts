@@ -1,4 +1,5 @@
 /** A process without a key, and the command that makes one. */
+
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +17,8 @@ import { createDatabase, onServer } from '../support/database/kept-databases.ts'
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
 import { runCommand } from '../support/system/commands.ts';
-import { serve, spawnRooftally } from '../support/system/served.ts';
+import { ADMIN_TOKEN, askControlOrThrow } from '../support/system/rooftally.ts';
+import { serve, spawnRooftally, untilStarted } from '../support/system/served.ts';
 
 describe('secrets: a key is required', () => {
   let database: TestStore;
@@ -86,6 +88,29 @@ describe('secrets: a key is required', () => {
       key.split(':')[0],
     ]);
     expect((await runCommand(rotateKeyCommand(), '', both)).lines.at(-1)).to.contain(file);
+  });
+
+  it('SEC-12 BAK-7 serve starts with the key of a file, as in Compose, and Today asks until it is saved', async () => {
+    const file = join(folder, 'of-compose');
+    await runCommand(makeKeyCommand(), `--file ${file}`);
+    const settings = {
+      ROOFTALLY_SECRET_KEYS_FILE: file,
+      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+      ROOFTALLY_LOG_LEVEL: 'info',
+    };
+    const served = serve({ ...keyless(), ...settings }, 'api');
+    try {
+      const url = await untilStarted(served);
+      const { backups, unsavedKey } = await askControlOrThrow(url, 'GET', '/backup-status');
+      expect([backups, unsavedKey?.file]).to.deep.equal([null, file]);
+      const saved = await askControlOrThrow(url, 'POST', '/backup-status/saved-key', {
+        keyId: unsavedKey!.id,
+      });
+      expect(saved.unsavedKey).to.equal(null);
+    } finally {
+      served.child.kill();
+      await served.exited;
+    }
   });
 
   it('SEC-12 a file of keys that is missing or has another text is refused, and its text is not shown', () => {

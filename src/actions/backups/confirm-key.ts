@@ -17,8 +17,8 @@ export async function confirmKeySaved(
 ): Promise<void> {
   if (key?.id !== seenId)
     throw new RefusedError('conflict', 'OTHER_KEY', {
-      en: 'This is not the newest key of the data folder. Reload the page, and save the key file again.',
-      zh: '这不是数据目录中最新的密钥。请刷新页面，并重新保存密钥文件。',
+      en: 'This is not the newest key of the key file. Reload the page, and save the key file again.',
+      zh: '这不是密钥文件中最新的密钥。请刷新页面，并重新保存密钥文件。',
     });
   if (await isKeySaved(db, key)) return;
   await recordOperation(db, {

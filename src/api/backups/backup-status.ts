@@ -1,4 +1,4 @@
-/** The backups and the generated key of `rooftally start`, for the page "Today" (BAK-6, BAK-7). */
+/** The backups of `rooftally start` and the generated key, for the page "Today" (BAK-6, BAK-7). */
 import { z } from 'zod';
 import { confirmKeySaved, isKeySaved } from '../../actions/backups/confirm-key.ts';
 import { findBackupOutcome } from '../../store/backups/outcome.ts';
@@ -27,14 +27,14 @@ const backupStatus = namedSchema(
 );
 
 async function readStatus(
-  { store, backups }: Context,
+  { store, backups, findGeneratedKey }: Context,
   { operator, language }: Pick<Call, 'operator' | 'language'>,
 ) {
-  if (backups === undefined || !operator.roles.includes('admin')) return { backups: null, unsavedKey: null };
-  const status = await backups.readStatus();
-  const key = backups.findKey();
+  if (!operator.roles.includes('admin')) return { backups: null, unsavedKey: null };
+  const status = (await backups?.readStatus()) ?? null;
+  const key = findGeneratedKey?.() ?? null;
   return {
-    backups: {
+    backups: status && {
       ...status,
       failure: (status.failure ?? (await findBackupOutcome(store))?.failure)?.[language] ?? null,
     },
@@ -56,7 +56,7 @@ const confirmKey = command('POST /backup-status/saved-key', {
   body: z.strictObject({ keyId: z.string().max(100), reason: reasonForAudit.optional() }),
   answer: backupStatus,
   async run(context, { keyId, reason }, call) {
-    await confirmKeySaved(context.store, context.backups?.findKey() ?? null, keyId, authorOf(call, reason));
+    await confirmKeySaved(context.store, context.findGeneratedKey?.() ?? null, keyId, authorOf(call, reason));
     return readStatus(context, call);
   },
 });

@@ -11,12 +11,11 @@ import {
   ownBackups,
   surplusBackups,
 } from '../../domain/backups/backup-names.ts';
-import type { BackupReporter, BackupStatus, GeneratedKey } from '../../domain/backups/backup-status.ts';
+import type { BackupReporter, BackupStatus } from '../../domain/backups/backup-status.ts';
 import type { Text } from '../../domain/text.ts';
 import { Failure } from '../../errors/errors.ts';
 import { listDoneMigrations, refuseUnfinishedRestore } from '../../store/backups/whole-database.ts';
 import { listPendingMigrations } from '../../store/open-store.ts';
-import { findGeneratedKey } from '../data-folder.ts';
 import { type DatabaseAddress, withStore } from '../database.ts';
 import { errorInBothLanguages } from '../output/error-line.ts';
 import { print, printError } from '../output/print.ts';
@@ -143,10 +142,6 @@ export class AutomaticBackups implements BackupReporter {
       failure: this.#failure,
       isOnSameDisk: isEmbedded && (await diskOf(folder)) === (await diskOf(dataFolder)),
     };
-  }
-
-  findKey(): GeneratedKey | null {
-    return this.#plan.isEmbedded ? findGeneratedKey(this.#plan.dataFolder) : null;
   }
 }
 

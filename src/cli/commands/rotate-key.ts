@@ -1,7 +1,9 @@
 /** `rooftally rotate-key`: stores all secrets under the first key, while Rooftally runs (SEC-6). */
+
 import { Command } from 'commander';
 import { readDatabaseConfig, readSecretKeys } from '../../../config/config.ts';
-import { givenSecretKeys, givenServers, listKeySources } from '../../../config/local-config.ts';
+import { givenKeySources } from '../../../config/key-sources.ts';
+import { givenSecretKeys, givenServers } from '../../../config/local-config.ts';
 import { requireSecretKey } from '../../actions/secrets/key-samples.ts';
 import {
   type PartProgress,
@@ -85,11 +87,13 @@ interface Target {
 export function chooseTarget(options: DataOptions): Target {
   const given = givenSecretKeys();
   const variable = 'ROOFTALLY_SECRET_KEYS';
+  const { hasVariable, file } = givenKeySources();
+  const givenSources = [...(hasVariable ? [variable] : []), ...(file === undefined ? [] : [file])];
   if (options.data === undefined && givenServers().databaseUrl !== undefined)
     return {
       database: readDatabaseConfig(),
       keys: readSecretKeys(given),
-      source: listKeySources().join(', '),
+      source: givenSources.join(', '),
     };
   const folder = dataFolderOf(options);
   const running = findStartState(folder);
@@ -105,7 +109,7 @@ export function chooseTarget(options: DataOptions): Target {
       en: `Nothing was changed: the running Rooftally encrypts with another key than this command would. Restart it with the new key, and give this command the same ${variable}.`,
       zh: `未做任何更改：正在运行的 Rooftally 与本命令使用的加密密钥不同。请用新密钥重启 Rooftally，并为本命令设置相同的 ${variable}。`,
     });
-  const sources = [...listKeySources(), ...(isOwn ? [secretKeyFile(folder)] : [])];
+  const sources = [...givenSources, ...(isOwn ? [secretKeyFile(folder)] : [])];
   return { database: running, keys, source: sources.join(', ') };
 }
 

@@ -1,4 +1,5 @@
 /** `rooftally serve`: runs one process with the given roles until SIGTERM or Ctrl-C. */
+
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { readConfig } from '../../../config/config.ts';
 import { isStageName, STAGES, type StageName } from '../../domain/tasks/stage.ts';
@@ -6,6 +7,7 @@ import { Failure } from '../../errors/errors.ts';
 import { startRooftally } from '../../main.ts';
 import type { Role } from '../../process/options.ts';
 import { untilEnd, untilInterrupted } from '../interruption.ts';
+import { findKeyOfGivenFile } from '../key-file.ts';
 import { firstAccountLines } from '../output/first-account-link.ts';
 import { printError } from '../output/print.ts';
 import { say } from '../output/say.ts';
@@ -56,7 +58,7 @@ async function serve(options: ServeOptions): Promise<void> {
   // Listen first, so that a signal during the start also leads to an orderly stop.
   const interrupted = untilInterrupted();
   const config = readConfig();
-  const running = await startRooftally({ config, roles, stages });
+  const running = await startRooftally({ config, roles, stages, findGeneratedKey: findKeyOfGivenFile });
   // The link is needed at every log level. Standard output stays JSON.
   for (const line of firstAccountLines(config, running)) printError(line);
   await untilEnd(running, interrupted);

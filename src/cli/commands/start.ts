@@ -21,6 +21,7 @@ import {
   type DataOptions,
   dataFolderOf,
   dataOption,
+  findGeneratedKey,
   hasFolderSecretKey,
   keyCheckOf,
   removeStartState,
@@ -31,6 +32,7 @@ import {
 import { withFolderIdentity } from '../folder-identity.ts';
 import { STACK_FOLDER } from '../folders.ts';
 import { exitCodeOf, untilEnd, untilInterrupted } from '../interruption.ts';
+import { findKeyOfGivenFile } from '../key-file.ts';
 import { noteLastDatabase } from '../last-database.ts';
 import { lockDataFolder } from '../lock-data-folder.ts';
 import { findConnectionWarning } from '../output/connection-warning.ts';
@@ -128,6 +130,7 @@ async function bringUp(folder: string, upgradeMysql: boolean, undo: Undo): Promi
     readDisk: isEmbedded ? () => findDiskSpace(folder) : undefined,
     isStandalone: true,
     backups,
+    findGeneratedKey: isEmbedded ? () => findGeneratedKey(folder) : findKeyOfGivenFile,
   };
   const starting = isEmbedded
     ? withFolderIdentity(folder, (folderIdentity) => startRooftally({ ...options, folderIdentity }))

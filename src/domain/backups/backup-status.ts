@@ -23,6 +23,4 @@ export interface GeneratedKey {
 
 export interface BackupReporter {
   readStatus(): Promise<BackupStatus>;
-  /** The newest key of the data folder. Null with a database that was given. */
-  findKey(): GeneratedKey | null;
 }
