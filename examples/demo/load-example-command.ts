@@ -1,6 +1,8 @@
 /** `rooftally load-example`: loads the example's data into the configured database. */
+
 import { Command } from 'commander';
 import { readConfig } from '../../config/config.ts';
+import { requireKeysOfData } from '../../src/actions/secrets/key-samples.ts';
 import { withStore } from '../../src/cli/database.ts';
 import { say } from '../../src/cli/output/say.ts';
 import { loadExample } from './load-example.ts';
@@ -14,7 +16,13 @@ export function loadExampleCommand(): Command {
       }),
     )
     .action(async () => {
-      const loaded = await withStore(readConfig(), loadExample);
+      const config = readConfig();
+      const loaded = await withStore(config, async (store) => {
+        // The example's files are stored like uploads, so they are encrypted.
+        store.secretKeys = config.signing.secretKeys;
+        await requireKeysOfData(store, store.secretKeys);
+        return loadExample(store);
+      });
       const partners = loaded.partners.map((partner) => partner.orgCode).join(', ');
       console.log(
         say({

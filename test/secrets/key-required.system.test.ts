@@ -6,12 +6,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { readConfig, readKeyTexts } from '../../config/config.ts';
+import { loadExampleCommand } from '../../examples/demo/load-example-command.ts';
+import { listKeySamples, listMissingKeys } from '../../src/actions/secrets/key-samples.ts';
 import { doctorCommand } from '../../src/cli/commands/doctor.ts';
 import { makeKeyCommand } from '../../src/cli/commands/make-key.ts';
 import { rotateKeyCommand } from '../../src/cli/commands/rotate-key.ts';
 import { withStore } from '../../src/cli/database.ts';
 import { startRooftally } from '../../src/main.ts';
 import { listTables } from '../../src/store/backups/whole-database.ts';
+import { hasBusinessData } from '../../src/store/installation/business-data.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { createDatabase, onServer } from '../support/database/kept-databases.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -62,6 +65,20 @@ describe('secrets: a key is required', () => {
     expect(lines.join('\n')).to.match(/^WRONG keys: .*rooftally make-key/m);
     const refusal = await runCommand(rotateKeyCommand(), '', keyless()).catch((error) => error);
     expect(refusal).to.have.property('code', 'NO_SECRET_KEY');
+  });
+
+  it('SEC-12 load-example needs a key too, and encrypts its files with it', async () => {
+    const own = await openTestStore();
+    try {
+      const settings = { ...keyless(), DATABASE_URL: own.databaseUrl };
+      const refusal = await runCommand(loadExampleCommand(), '', settings).catch((error) => error);
+      expect(refusal).to.have.property('code', 'NO_SECRET_KEY');
+      expect(await hasBusinessData(own.store)).to.equal(false);
+      await runCommand(loadExampleCommand(), '', { ...settings, ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING });
+      expect(listMissingKeys(await listKeySamples(own.store), [])).to.deep.equal(['test']);
+    } finally {
+      await own.drop();
+    }
   });
 
   it('SEC-12 make-key prints only a key, with a new name each time, and a process starts with it', async () => {
