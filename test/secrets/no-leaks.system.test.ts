@@ -193,7 +193,9 @@ describe('secrets: a month with known account numbers', function () {
   });
 
   it('SEC-1 SEC-2 SEC-3 SEC-5 REG-5 no number is in an answer to a viewer, in the database or in the log', async () => {
-    const list = await get(`/api/v1/payment-orders/${orderId}/payment-list`, users.get('clerk')!);
+    // The list has results, so its download must be confirmed.
+    const listPath = `/api/v1/payment-orders/${orderId}/payment-list?again=true`;
+    const list = await get(listPath, users.get('clerk')!);
     expect(await findNumbers(list.bytes, NUMBERS), 'the clerk’s payment list').to.include.members([
       FIRST,
       THIRD,
@@ -207,6 +209,8 @@ describe('secrets: a month with known account numbers', function () {
           );
       return all;
     });
+    const masked = await get(listPath, users.get('viewer')!);
+    expect([masked.status, await findNumbers(masked.bytes, NUMBERS)]).to.deep.equal([200, []]);
     let answered = '';
     for (const path of paths) {
       const { status, bytes } = await get(path, users.get('viewer')!);
