@@ -93,6 +93,10 @@ const GROUPS: readonly CommandGroup[] = [
         summary: { en: 'Manage the users of the console', zh: '管理控制台用户' },
         load: async () => (await import('./commands/users.ts')).usersCommand(),
       },
+      tokens: {
+        summary: { en: 'Manage the tokens of API clients', zh: '管理程序令牌' },
+        load: async () => (await import('./commands/tokens.ts')).tokensCommand(),
+      },
       'make-key': {
         summary: { en: 'Make an encryption key', zh: '生成加密密钥' },
         load: async () => (await import('./commands/make-key.ts')).makeKeyCommand(),

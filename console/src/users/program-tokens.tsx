@@ -59,7 +59,7 @@ export function ProgramTokens() {
                 <StateTag tone={state === 'REVOKED' ? 'neutral' : 'warn'}>{words.states[state]}</StateTag>
               ),
           },
-          { title: words.createdBy, dataIndex: 'createdBy' },
+          { title: words.createdBy, render: (_, { createdBy }) => createdBy ?? words.byCommand },
           { title: people.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
           ...(isAdmin
             ? [

@@ -171,6 +171,7 @@ export const people = (t: Say, language: Language) => ({
     empty: t('There are no API tokens yet.', '还没有程序令牌。'),
     name: t('API client', '程序名称'),
     createdBy: t('Created by', '创建人'),
+    byCommand: t('the command line (no person)', '命令行（不属于任何人）'),
     states: wordsIn(language, PROGRAM_TOKEN_STATE_WORDS),
     create: t('Create token', '新建令牌'),
     createAbout: t(

@@ -25,7 +25,7 @@ export function createProgramToken(
     name,
     roles,
     userId,
-  }: { readonly name: string; readonly roles: readonly UserRole[]; readonly userId: string },
+  }: { readonly name: string; readonly roles: readonly UserRole[]; readonly userId: string | null },
   audit: AuditInfo,
 ): Promise<{ readonly created: ProgramTokenRow; readonly token: string }> {
   const token = PROGRAM_TOKEN_PREFIX + randomBytes(TOKEN_BYTES).toString('base64url');

@@ -1,6 +1,6 @@
 /**
- * Finds out who sends a request to the operators' API. Programs send a bearer token: the admin token, which may do
- * everything, or a program token, which has roles. People sign in to the console and may do what their roles allow. If
+ * Finds out who sends a request to the operators' API. Programs send a bearer token: the admin token, which has all
+ * roles, or a program token, which has chosen roles. People sign in to the console and may do what their roles allow. If
  * no admin token is configured, only program tokens are accepted: a forgotten setting must not leave the API open.
  *
  * "Operator" means any authenticated sender here, not only a user with the role `operator`.
@@ -118,8 +118,8 @@ async function authenticateBySession(db: Db, keys: SessionKeys, request: Request
   // Protects against cross-site request forgery: `Sec-Fetch-Site` or `Origin` must show that our own page sent this.
   if (!SAFE_METHODS.has(request.method) && provenanceOf(request) !== 'ours') {
     const detail = {
-      en: 'A signed-in browser may send changes only from our own pages. API clients send the admin token instead.',
-      zh: '已登录的浏览器只能从本系统页面提交更改。程序请使用管理令牌。',
+      en: 'A signed-in browser may send changes only from our own pages. API clients send a token instead.',
+      zh: '已登录的浏览器只能从本系统页面提交更改。程序请使用令牌。',
     };
     throw new RefusedError('forbidden', 'FOREIGN_ORIGIN', detail);
   }

@@ -23,9 +23,9 @@ export interface Operator {
   /** The name that the audit records. */
   readonly name: string;
   readonly roles: readonly UserRole[];
-  /** Null if the admin token was used. For a program token, its creator. */
+  /** For a program token, its creator. Null for the admin token, and for a token that belongs to no person. */
   readonly userId: string | null;
-  /** True only for a program that sends the admin token. It alone is exempt from the rules about a second person. */
+  /** True only for a program that sends the admin token. */
   readonly isAdminToken: boolean;
   /** True for a program that sends a token with a name (USR-19). */
   readonly isProgramToken?: true;

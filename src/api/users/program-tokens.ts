@@ -2,11 +2,12 @@
 import { z } from 'zod';
 import { createProgramToken, noSuchToken, revokeProgramToken } from '../../actions/users/program-tokens.ts';
 import {
-  PROGRAM_NAME_LENGTH_MAX,
+  PROGRAM_NAME_RULE,
   PROGRAM_TOKEN_STATES,
+  readProgramName,
   stateOfToken,
 } from '../../domain/users/program-token.ts';
-import { actorOfToken, readUserName } from '../../domain/users/user-name.ts';
+import { actorOfToken } from '../../domain/users/user-name.ts';
 import { USER_ROLES } from '../../domain/users/user-role.ts';
 import { PROGRAM_TOKEN_STATE_WORDS } from '../../domain/users/user-words.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -25,7 +26,10 @@ const tokenFields = {
   name: text,
   actor: text.meta({ description: 'The name under which the token’s changes are recorded.' }),
   roles: z.array(userRole),
-  createdBy: text.meta({ description: 'In maker-checker rules, the token counts as this user.' }),
+  createdBy: text.nullable().meta({
+    description:
+      'In maker-checker rules, the token counts as this user. Null: it was created with `rooftally tokens`, and belongs to no person.',
+  }),
   state: z
     .enum(PROGRAM_TOKEN_STATES)
     .meta({ description: 'SUSPENDED: the token’s creator is disabled or is no longer an admin.' }),
@@ -34,13 +38,7 @@ const tokenFields = {
 };
 const programToken = namedSchema('ProgramToken', z.strictObject(tokenFields));
 
-const name = z.string().refine(
-  (typed) => (readUserName(typed)?.length ?? Number.POSITIVE_INFINITY) <= PROGRAM_NAME_LENGTH_MAX,
-  message({
-    en: `must have 1 to ${PROGRAM_NAME_LENGTH_MAX} letters, digits, spaces, or . _ @ -, and be none of the names that the system uses`,
-    zh: `必须为 1 至 ${PROGRAM_NAME_LENGTH_MAX} 个字母、汉字、数字、空格或 . _ @ -，且不能是系统保留的名称`,
-  }),
-);
+const name = z.string().refine((typed) => readProgramName(typed) !== null, message(PROGRAM_NAME_RULE));
 
 const listAll = list('GET /program-tokens', {
   id: 'listProgramTokens',
@@ -78,7 +76,7 @@ const create = command('POST /program-tokens', {
   async run({ store }, { name, roles, reason }, call) {
     const { userId, isProgramToken } = call.operator;
     if (userId === null || isProgramToken) throw needsPerson();
-    const wanted = { name: readUserName(name)!, roles, userId };
+    const wanted = { name: readProgramName(name)!, roles, userId };
     const { created, token } = await createProgramToken(store, wanted, authorOf(call, reason));
     return { ...tokenView(created), token };
   },
@@ -116,7 +114,7 @@ function needsPerson(): RefusedError {
   return new RefusedError('conflict', 'NOT_A_USER', {
     en:
       'An API token acts on behalf of the person who creates it. Sign ' +
-      'in as a user, and create the token in the console.',
-    zh: '程序令牌视同其创建人。请以用户身份登录，在控制台中创建。',
+      'in as a user, and create the token in the console, or use “rooftally tokens create”.',
+    zh: '程序令牌视同其创建人。请以用户身份登录，在控制台中创建，或使用“rooftally tokens create”。',
   });
 }

@@ -8,8 +8,6 @@ import {
   unbindIdentity,
 } from '../../actions/users/identities.ts';
 import { changePassword, changeUser, createUser, getUserId } from '../../actions/users/user-accounts.ts';
-import { isBlank } from '../../domain/blank-text.ts';
-import { REASON_LENGTH_MAX } from '../../domain/text-lengths.ts';
 import { IDENTITY_STATES } from '../../domain/users/company-login.ts';
 import { USER_ROLES, type UserRole } from '../../domain/users/user-role.ts';
 import { IDENTITY_STATE_WORDS } from '../../domain/users/user-words.ts';
@@ -17,8 +15,8 @@ import { instantOrNull } from '../../store/instant.ts';
 import type { Store } from '../../store/store.ts';
 import { type IdentityRow, listIdentities } from '../../store/users/identities.ts';
 import { listUsers } from '../../store/users/users.ts';
-import { type DataOptions, dataOption } from '../data-folder.ts';
-import { chooseDatabase, withStore } from '../database.ts';
+import { authorOf, parseRoles, reasonOption, withDatabase } from '../access-options.ts';
+import { dataOption } from '../data-folder.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
@@ -37,11 +35,7 @@ export function usersCommand(): Command {
       }),
     )
     .addOption(dataOption())
-    .option(
-      '--reason <reason>',
-      say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }),
-      parseReason,
-    )
+    .addOption(reasonOption())
     .addCommand(addCommand())
     .addCommand(listCommand())
     .addCommand(rolesCommand())
@@ -268,33 +262,4 @@ function printIdentities(identities: readonly IdentityRow[]): void {
     [id, say(IDENTITY_STATE_WORDS[state]), userName, name, email, subject, issuer].map((cell) => cell ?? '-'),
   );
   for (const line of table(head.split(','), rows)) print(line);
-}
-
-/** `--data` is an option of `users` itself, so that it applies to all its commands. */
-function withDatabase<T>(command: Command, work: (store: Store) => Promise<T>): Promise<T> {
-  return withStore(chooseDatabase(command.optsWithGlobals<DataOptions>()), work);
-}
-
-function parseRoles(text: string): UserRole[] {
-  const given = text.split(',').map((role) => role.trim());
-  const unknown = given.filter((role) => !USER_ROLES.includes(role as UserRole));
-  if (unknown.length === 0) return given as UserRole[];
-  throw new InvalidArgumentError(
-    say({ en: `The roles are ${USER_ROLES.join(', ')}.`, zh: `可用角色：${USER_ROLES.join(', ')}。` }),
-  );
-}
-
-/** The audit log shows the same actor for all changes that this command makes. */
-function authorOf(command: Command) {
-  return { actor: 'command-line', reason: command.optsWithGlobals<{ reason?: string }>().reason ?? null };
-}
-
-function parseReason(text: string): string {
-  if (!isBlank(text) && text.length <= REASON_LENGTH_MAX) return text.trim();
-  throw new InvalidArgumentError(
-    say({
-      en: `A reason has 1 to ${REASON_LENGTH_MAX} characters.`,
-      zh: `原因为 1 至 ${REASON_LENGTH_MAX} 个字符。`,
-    }),
-  );
 }

@@ -1,5 +1,5 @@
 /** The bank accounts of households and project companies (PYE-1). */
-import { isSamePerson, personOf, readUserName, TOKEN_NAME_PREFIX } from '../users/user-name.ts';
+import { isSamePerson } from '../users/user-name.ts';
 
 /** `PAYEE`: the account that gets a station's rent. `PAYING`: the account from which a project company pays. */
 export const ACCOUNT_KINDS = ['PAYEE', 'PAYING'] as const;
@@ -77,14 +77,4 @@ export interface Enterers {
 
 export function hasEntered({ enteredBy, uploadedBy }: Enterers, name: string): boolean {
   return [enteredBy, uploadedBy].some((one) => one !== null && isSamePerson(one, name));
-}
-
-/** False for the admin token, also with a typed name: its holder can type any name. A program token has its creator. */
-export function namesUser(name: string): boolean {
-  return !name.startsWith(TOKEN_NAME_PREFIX) && readUserName(personOf(name)) !== null;
-}
-
-/** The user for whom the approvals under this recorded name count; null for the admin token. */
-export function userOf(name: string): string | null {
-  return namesUser(name) ? personOf(name) : null;
 }

@@ -15,6 +15,9 @@ const RESERVED = new Set([ADMIN_TOKEN_NAME, 'command-line', 'console', 'schedule
  */
 export const TOKEN_NAME_PREFIX = 'console:';
 
+/** Begins the recorded name of a token from `rooftally tokens`, which belongs to no person (USR-22). */
+const PERSONLESS_PREFIX = 'token:';
+
 /** Converts a typed name to the form that is stored and shown. @returns null if the name is not allowed */
 export function readUserName(typed: string): string | null {
   const name = typed.normalize('NFKC').trim().replaceAll(/ +/g, ' ');
@@ -22,9 +25,28 @@ export function readUserName(typed: string): string | null {
   return RESERVED.has(userNameKey(name)) ? null : name;
 }
 
-/** The recorded name of a program token, such as `li/billing`. User names contain no slash. */
-export function actorOfToken(token: { readonly createdBy: string; readonly name: string }): string {
-  return `${token.createdBy}/${token.name}`;
+/** The recorded name of a program token, such as `li/billing` or `token:billing`. User names contain no slash. */
+export function actorOfToken(token: { readonly createdBy: string | null; readonly name: string }): string {
+  return token.createdBy === null ? PERSONLESS_PREFIX + token.name : `${token.createdBy}/${token.name}`;
+}
+
+export function namesPersonlessToken(name: string): boolean {
+  return name.startsWith(PERSONLESS_PREFIX);
+}
+
+/** Also true for a person who has signed in with the admin token. */
+export function namesAdminToken(name: string): boolean {
+  return name === ADMIN_TOKEN_NAME || name === 'console' || name.startsWith(TOKEN_NAME_PREFIX);
+}
+
+/** True for a user and for a user's token. False for the admin token, because its holder can type any name. */
+export function namesUser(name: string): boolean {
+  return !namesAdminToken(name) && readUserName(personOf(name)) !== null;
+}
+
+/** The user for whom the approvals under this recorded name count; null if the name identifies no person. */
+export function userOf(name: string): string | null {
+  return namesUser(name) ? personOf(name) : null;
 }
 
 /**

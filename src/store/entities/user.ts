@@ -98,8 +98,8 @@ export const ProgramToken = defineTable({
     name: text(20),
     tokenDigest: digest(),
     roles: p.json<readonly UserRole[]>(),
-    /** The user who made the token. */
-    userId: id(),
+    /** The user who made the token. Null: it was made with `rooftally tokens`, and belongs to no person. */
+    userId: id().strictNullable(),
     revokedTime: instant().strictNullable(),
     createTime: createdAt(),
   },

@@ -93,6 +93,7 @@ import { Migration20270501PresenceMarks } from './20270501-presence-marks.ts';
 import { Migration20270502TextAnswers } from './20270502-text-answers.ts';
 import { Migration20270512EditedPlaces } from './20270512-edited-places.ts';
 import { Migration20270520VoucherNumbers } from './20270520-voucher-numbers.ts';
+import { Migration20270530PersonlessTokens } from './20270530-personless-tokens.ts';
 import { Migration20270601DataGap } from './20270601-data-gap.ts';
 
 export const migrations = [
@@ -189,5 +190,6 @@ export const migrations = [
   Migration20270502TextAnswers,
   Migration20270512EditedPlaces,
   Migration20270520VoucherNumbers,
+  Migration20270530PersonlessTokens,
   Migration20270601DataGap,
 ];

@@ -1,5 +1,6 @@
 /** Statements on the tokens for programs. */
 
+import type { UserRole } from '../../domain/users/user-role.ts';
 import type { Db } from '../db.ts';
 import { ConsoleUserTable, ProgramToken } from '../entities/user.ts';
 import { alias, insertInto, type Picked, pick, type RowOf, sql } from '../statement.ts';
@@ -9,9 +10,12 @@ const u = alias(ConsoleUserTable, 'u');
 
 const COLUMNS = sql`${pick(t, 'id', 'name', 'roles', 'userId', 'revokedTime', 'createTime')},
   ${u.name.as('createdBy')}, ${u.roles.as('creatorRoles')}, ${u.disabledTime.as('creatorDisabledTime')}`;
-const WITH_CREATOR = sql`${t} JOIN ${u} ON ${u.id} = ${t.userId}`;
+const WITH_CREATOR = sql`${t} LEFT JOIN ${u} ON ${u.id} = ${t.userId}`;
 
-export type ProgramTokenRow = RowOf<typeof COLUMNS>;
+export interface ProgramTokenRow extends Omit<RowOf<typeof COLUMNS>, 'createdBy' | 'creatorRoles'> {
+  readonly createdBy: string | null;
+  readonly creatorRoles: readonly UserRole[] | null;
+}
 
 export function insertProgramToken(
   db: Db,

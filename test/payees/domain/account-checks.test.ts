@@ -5,8 +5,9 @@ import {
   isOddName,
   readDetails,
 } from '../../../src/domain/payees/account-checks.ts';
-import { type AccountDetails, namesUser } from '../../../src/domain/payees/bank-account.ts';
+import type { AccountDetails } from '../../../src/domain/payees/bank-account.ts';
 import { hasCodeOfOtherBank } from '../../../src/domain/payees/banks.ts';
+import { namesUser } from '../../../src/domain/users/user-name.ts';
 
 const GOOD: AccountDetails = {
   holder: '杨桂英',

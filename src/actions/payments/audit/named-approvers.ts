@@ -1,7 +1,7 @@
 /** A partner's named approvers: they alone audit its orders, and they submit none (AUD-4). */
 
-import { namesUser } from '../../../domain/payees/bank-account.ts';
 import { isAmong } from '../../../domain/payments/audit/approvers.ts';
+import { namesUser } from '../../../domain/users/user-name.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { type Operation, recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';

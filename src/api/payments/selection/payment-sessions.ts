@@ -23,6 +23,7 @@ import {
   SESSION_STATUSES,
 } from '../../../domain/payments/orders/payment-submit.ts';
 import { SESSION_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
+import { namesAdminToken } from '../../../domain/users/user-name.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { isoTimes } from '../../../store/instant.ts';
@@ -283,11 +284,10 @@ async function requireCompanies(db: Db, ids: readonly string[]): Promise<void> {
 }
 
 /** Only the admin token may act for somebody else: an order is revised by its responsible person (PAY-1). */
-function creatorOf({ name, userId }: Operator, requestedCreator: string | undefined): string {
+function creatorOf({ name }: Operator, requestedCreator: string | undefined): string {
   const operator = name.slice(0, fields.USER_ID_LENGTH_MAX);
   if (requestedCreator === undefined || requestedCreator === operator) return operator;
-  const usesAdminToken = userId === null;
-  if (usesAdminToken) return requestedCreator;
+  if (namesAdminToken(name)) return requestedCreator;
   throw new RefusedError('forbidden', 'OTHER_CREATOR', {
     en: `You are signed in as ${operator} and cannot select bills as ${requestedCreator}. Leave creatorUserId out.`,
     zh: `您已登录为 ${operator}，不能以 ${requestedCreator} 的名义选单。请不要填写 creatorUserId。`,
@@ -408,9 +408,8 @@ export const SESSION_ROUTES = [
 ] as const;
 
 /** A session belongs to the person who opened it (PAY-1). Other people can only cancel it. */
-async function requireOwnSession(db: Db, { name, userId }: Operator, id: string): Promise<void> {
-  const usesAdminToken = userId === null;
-  if (usesAdminToken) return;
+async function requireOwnSession(db: Db, { name }: Operator, id: string): Promise<void> {
+  if (namesAdminToken(name)) return;
   const session = await findSession(db, id);
   // The caller's next step refuses a session that does not exist.
   if (session === null || session.creatorUserId === name) return;
