@@ -227,7 +227,7 @@ describe('rent plans: money', function () {
     ]);
   });
 
-  it('PLN-7 a plan counts as entered when a person saved it, not when the job wrote its bill', async () => {
+  it('PLN-7 a plan counts as entered when a person or a program saved it, not when the job wrote its bill', async () => {
     const company = await addPlanner(desk);
     const stationId = await company.idOf(2);
     await company.plan([monthly(100)], JULY, { stationId });
@@ -236,7 +236,7 @@ describe('rent plans: money', function () {
     await company.plan(summer(100), JULY, { stationId: await company.idOf(3), who: 'token' });
     const order = await company.submit(7);
     const late = await order.bills('concern=OUR_BILLS_LATE');
-    expect(late.map((bill) => bill.platformStationId)).to.deep.equal([company.id]);
+    expect(late.map((bill) => bill.platformStationId)).to.have.members([company.id, await company.idOf(3)]);
   });
 
   it('PLN-3 the owner’s account has a plan’s rent as it has imported rent', async () => {

@@ -22,7 +22,6 @@ import {
 } from '../../domain/ledger/platform-bill.ts';
 import { amount, moneyText, sumOf } from '../../domain/money.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
-import { ADMIN_TOKEN_NAME } from '../../domain/users/user-name.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import { listPlatformAccounts } from '../../store/ledger/difference-inputs.ts';
@@ -123,7 +122,7 @@ export async function applyPlatformBills(
   const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
   const taskCodes = await requestComparisons(tx, command, written, nowMs);
   await audit(tx, command, state, resetBills, written);
-  await saveEntries(tx, entriesByPerson(command, state, effective));
+  await saveEntries(tx, entriesOf(command, state, effective));
   return answerOf(planned, state, ids, resetBills, taskCodes);
 }
 
@@ -290,7 +289,7 @@ async function audit(
 }
 
 /** The bills that are new or pay more. The audit of an order asks whether the partner's had come before (AUD-6). */
-function entriesByPerson(
+function entriesOf(
   { partnerOrgId, actor, reason: note = null }: PlatformBillCommand,
   state: PlatformBillState,
   planned: readonly Planned[],
@@ -299,7 +298,7 @@ function entriesByPerson(
   return planned.flatMap(({ requested, outcome }) => {
     const { platformStationId, billYearMonth, amounts, enteredBy = { actor, note } } = requested;
     const former = state.billOf(requested);
-    if (enteredBy.actor === ADMIN_TOKEN_NAME || amounts === null) return [];
+    if (amounts === null) return [];
     const isRaised =
       former &&
       (amount(amounts.rent).greaterThan(former.rent) || withheldOf(amounts).lessThan(withheldOf(former)));

@@ -25,7 +25,6 @@ import {
   rowText,
 } from '../../domain/rent-plans/rent-plan.ts';
 import { noSuchStation } from '../../domain/stations/station.ts';
-import { ADMIN_TOKEN_NAME } from '../../domain/users/user-name.ts';
 import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import { type Operation, recordOperations } from '../../store/audit/operation-audit.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
@@ -106,7 +105,7 @@ export async function changePlans(
     const entered = { platformStationId, actor: author.actor, note: author.reason };
     return roof ? listExcusedBills(roof, before!, after).map((bill) => ({ ...bill, ...entered })) : [];
   });
-  if (author.actor !== ADMIN_TOKEN_NAME) await saveEntries(tx, excused);
+  await saveEntries(tx, excused);
   const shown = ({ rows, billFromMonth }: RentPlan) => ({ rentPlan: rows.map(rowText), billFromMonth });
   await recordOperations(
     tx,
