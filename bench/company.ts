@@ -1,5 +1,6 @@
 /** Sets up a company: partners, stations, payees, and paying accounts with their bank templates. */
 
+import { createApproverToken } from '../examples/errands/approver.ts';
 import type { AdminClient } from '../examples/errands/client.ts';
 import { approvePayees, importFile } from '../examples/errands/errands.ts';
 import { until, untilIdle } from '../examples/errands/wait.ts';
@@ -36,6 +37,7 @@ export interface Company {
   /** The ids of the paying accounts, by the name of their project company. */
   readonly accounts: ReadonlyMap<string, string>;
   readonly payeeImportId: string;
+  readonly approverToken: string;
 }
 
 export interface Watcher {
@@ -124,7 +126,13 @@ export async function setUpCompany(
     await approvePayees(clerk, id);
     return id;
   });
-  return { server, partners, accounts: await addPayingAccounts(api, clerk), payeeImportId: payees! };
+  return {
+    server,
+    partners,
+    accounts: await addPayingAccounts(api, clerk),
+    payeeImportId: payees!,
+    approverToken: await createApproverToken(server.store),
+  };
 }
 
 async function addPayingAccounts(api: AdminClient, clerk: AdminClient): Promise<Map<string, string>> {

@@ -21,6 +21,7 @@ import {
 } from '../examples/errands/errands.ts';
 import { untilIdle, untilPushesCompleted } from '../examples/errands/wait.ts';
 import { amount } from '../src/domain/money.ts';
+import type { ConcernReason } from '../src/domain/payments/audit/concern.ts';
 import { PartnerBill } from '../src/store/entities/income.ts';
 import { AS, alias, is, sql } from '../src/store/statement.ts';
 import { type Company, morningOf, type Partner, stepsOf, UNWATCHED, type Watcher } from './company.ts';
@@ -42,6 +43,9 @@ const bill = alias(PartnerBill);
 
 /** The step with which the others are compared: from confirming the checked file to the last snapshot. */
 export const PUSH_STEP = 'push';
+
+/** The company's files cause these. An order for failed transfers has one more. */
+const EXPECTED_CONCERNS: readonly ConcernReason[] = ['VERIFIED_DESPITE_DIFFERENCE'];
 
 const payDayOf = (index: number) => `${monthAt(index + 1)}-02`;
 
@@ -88,7 +92,9 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
 
   const orders = await step('submit', ({ api }, at) => submit(api, sessions[at]!));
   await pages('submit', { 'payment-orders': orders[0]!.paymentOrderId });
-  await step('audit', ({ api }, at) => approve(api, orders[at]!));
+  await step('audit', ({ api }, at) =>
+    approve(api.withToken(company.approverToken), orders[at]!, EXPECTED_CONCERNS),
+  );
   await step('payment list', ({ api }, at) => makePaymentList(api, orders[at]!));
   const sent = await step('bank files', ({ api }, at) => downloadBankFiles(api, orders[at]!));
   await pages('bank files', {});
@@ -100,7 +106,7 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
     if (!sent[at]!.some(failsOnce)) return [];
     const order = await submit(api, await select(api, partnerOrgId, month));
     await untilIdle(company.server.store);
-    await approve(api, order);
+    await approve(api.withToken(company.approverToken), order, [...EXPECTED_CONCERNS, 'MAY_BE_PAID']);
     await makePaymentList(api, order);
     return answer(partner, await downloadBankFiles(api, order), () => false);
   });

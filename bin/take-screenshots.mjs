@@ -124,7 +124,7 @@ async function showCompany(world) {
 async function sendToBank(lin, wang, month) {
   await errands.verify(lin, HEGUANG.partnerOrgId, month, 'MATCHED');
   const order = await errands.submit(lin, await errands.select(lin, HEGUANG.partnerOrgId, month, 'lin'));
-  await errands.approve(wang, order);
+  await errands.approve(wang, order, []);
   await errands.makePaymentList(lin, order);
   await lin.bytes('GET', `/payment-orders/${order.paymentOrderId}/bank-files`);
   return order;

@@ -132,7 +132,7 @@ const secrets = {
     .min(16, 'must have at least 16 characters')
     .optional()
     .describe(
-      'Token with all rights, for API clients that use `/admin/api/v1`; at least 16 characters. The console does not need it.',
+      'Token with all roles but no second approval, for API clients that use `/admin/api/v1`; at least 16 characters. The console does not need it.',
     ),
   ROOFTALLY_SECRET_KEYS: secretKeyList()
     .optional()

@@ -89,7 +89,7 @@ const countRows = (kind: ExampleKind) => readFileSync(pathOf(kind), 'utf8').trim
 async function importFile(store: Store, kind: ExampleKind, partner: string | null = null): Promise<void> {
   const path = pathOf(kind);
   const file = { fileName: basename(path), content: [readFileSync(path)] };
-  const importer = { name: ACTOR, isAdminToken: true };
+  const importer = { name: ACTOR };
   const importId = await importAtOnce(
     store,
     { kind: KINDS[kind], partner, order: null, ...file, importer },

@@ -1,4 +1,5 @@
 /** Scene 5: results of audit and bank for the published order, and the release of its locks (PAY-6, DEC-13, DEC-14). */
+import type { ApiClient } from '../../src/cli/client/api-client.ts';
 import { grouped } from '../../src/cli/output/figures.ts';
 import { ADMIN_API, listBills, locksText, type Submitted, waitFor } from './payment-api.ts';
 import { type SceneBill, waitForStatuses } from './payment-bills.ts';
@@ -11,7 +12,7 @@ const REASON_WORDS: Readonly<Record<string, string>> = {
   REVIEW_APPROVED_UNQUALIFIED: 'rejected in the audit',
 };
 
-export async function enterResults(scene: Scene, order: Submitted) {
+export async function enterResults(scene: Scene, order: Submitted, approver: ApiClient) {
   const { world, say, partnerOrgId, bills } = scene;
   // The order contains the four middle bills of the scene's six.
   const [firstPaid, secondPaid, unpaid, unqualified] = await orderBillsOf(scene, order, bills.slice(1, 5));
@@ -23,7 +24,7 @@ export async function enterResults(scene: Scene, order: Submitted) {
       `${unqualified!.platformStationId}, whose meter was read incorrectly.`,
     zh: `\n5. 审核通过付款单，屋顶 ${unqualified!.platformStationId} 除外：电表读数有误。`,
   });
-  await world.admin.post(`${orderPath}/audit-results`, {
+  await approver.post(`${orderPath}/audit-results`, {
     ...version,
     eventId: `demo-${order.versionId}-audit`,
     result: 'APPROVED',

@@ -7,6 +7,8 @@
  * `bills[3]`. Lin's revision tries to add `bills[0]` and `bills[5]`.
  */
 
+import { ApiClient } from '../../src/cli/client/api-client.ts';
+import { createApproverToken } from '../errands/approver.ts';
 import type { DemoContext } from './demo-context.ts';
 import { openSession, WANG } from './payment-api.ts';
 import { chooseBills, verifyBills, waitForStatuses } from './payment-bills.ts';
@@ -36,7 +38,8 @@ export async function runPaymentScenes(context: DemoContext): Promise<PaymentSce
   const { published, failed } = await submitCompetingOrders(scene, orgCode);
   const refused = await refuseRelease(scene, published.order);
   const revised = await invalidateRevision(scene, published.order);
-  const results = await enterResults(scene, published.order);
+  const approver = new ApiClient(world.url, await createApproverToken(world.store));
+  const results = await enterResults(scene, published.order, approver);
   return { published: published.seen, failed: failed.seen, refused, revised, results };
 }
 

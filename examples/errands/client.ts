@@ -28,6 +28,11 @@ export class AdminClient {
     return AdminClient.signIn(this.#url, name, password);
   }
 
+  /** The same server, for a client with this token. */
+  withToken(token: string): AdminClient {
+    return new AdminClient(this.#url, { authorization: `Bearer ${token}` });
+  }
+
   static async signIn(origin: string, name: string, password: string): Promise<AdminClient> {
     const { headers } = await fetch(`${origin}/admin/login`, {
       method: 'POST',

@@ -3,6 +3,7 @@ import { CFB } from '@e965/xlsx';
 import { parse } from 'csv-parse/sync';
 import type { ImportView } from '../../src/api/imports/import-view.ts';
 import { daysOf } from '../../src/domain/month.ts';
+import type { ConcernFigures, ConcernReason } from '../../src/domain/payments/audit/concern.ts';
 import { type AdminClient, expectState } from './client.ts';
 import { pollMs, until } from './wait.ts';
 
@@ -107,14 +108,26 @@ export async function submit(api: AdminClient, sessionId: string): Promise<Order
   return order;
 }
 
+/**
+ * @param api a party other than the order's submitter
+ * @param expected the concerns that the caller's story causes. The server refuses the approval if the order has another.
+ */
 export async function approve(
   api: AdminClient,
   { paymentOrderId, paymentOrderVersionId }: Order,
+  expected: readonly ConcernReason[],
 ): Promise<void> {
-  await api.post(`/payment-orders/${paymentOrderId}/audit-results`, {
+  const path = `/payment-orders/${paymentOrderId}`;
+  const { concerns } = await api.poll<{ concerns: ConcernFigures | null }>(
+    path,
+    (order) => order.concerns === null,
+  );
+  const { factCount, reasons } = concerns!;
+  await api.post(`${path}/audit-results`, {
     eventId: `approval-${paymentOrderVersionId}`,
     paymentOrderVersionId,
     result: 'APPROVED',
+    confirmed: { factCount, reasons: expected.filter((one) => reasons.some(({ reason }) => reason === one)) },
   });
 }
 

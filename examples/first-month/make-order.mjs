@@ -1,17 +1,23 @@
 // The steps between the imports, through the operators' API: verify a partner's month, submit it as a payment order,
-// and approve the order. Prints the order's number. It stops if a bill differs from ours, because a person must decide.
+// and approve the order as a second party. Prints the order's number. It stops if a bill differs from ours, or if the
+// order has a concern, because a person must decide.
 //
-//   node make-order.mjs <address> <partner's code> <month>        with ROOFTALLY_ADMIN_TOKEN set
+//   node make-order.mjs <address> <partner's code> <month>
+//
+// SUBMITTER_TOKEN and APPROVER_TOKEN must be set to two tokens from `rooftally tokens create`.
 
 import { setTimeout as pause } from 'node:timers/promises';
 
 const [address, orgCode, month] = process.argv.slice(2);
+const { SUBMITTER_TOKEN, APPROVER_TOKEN } = process.env;
 const DEADLINE_MS = 600_000;
+if (!SUBMITTER_TOKEN || !APPROVER_TOKEN)
+  stop('Set SUBMITTER_TOKEN and APPROVER_TOKEN; `rooftally tokens create` makes them');
 
-async function ask(path, body) {
+async function ask(path, body, token = SUBMITTER_TOKEN) {
   const response = await fetch(`${address}/admin/api/v1${path}`, {
     method: body === undefined ? 'GET' : 'POST',
-    headers: { authorization: `Bearer ${process.env.ROOFTALLY_ADMIN_TOKEN}` },
+    headers: { authorization: `Bearer ${token}` },
     body: JSON.stringify(body),
   });
   const answer = await response.json();
@@ -57,16 +63,16 @@ await until(`/bulk-actions/${preview.id}`, ({ state }) => state === 'DONE');
 await untilWorkIsDone();
 
 // 2. Select what is payable, and submit it.
-const session = await ask('/payment-sessions', { partnerOrgId, months: [month], creatorUserId: 'example' });
+const session = await ask('/payment-sessions', { partnerOrgId, months: [month] });
 await until(`/payment-sessions/${session.id}`, ({ missingSnapshots }) => missingSnapshots === 0);
 await ask(`/payment-sessions/${session.id}/bills`, { months: [month] });
 const { paymentOrderId, paymentOrderVersionId } = await ask(`/payment-sessions/${session.id}/submit`, {});
 
-// 3. Approve the order. In the console, a second clerk does this.
+// 3. Approve the order with the other token. This script expects no concern, so it sends no `confirmed`.
 const order = await until(
   `/payment-orders/${paymentOrderId}`,
   ({ auditStatus }) => auditStatus === 'PENDING',
 );
 const approval = { eventId: `approval-${paymentOrderVersionId}`, paymentOrderVersionId, result: 'APPROVED' };
-await ask(`/payment-orders/${paymentOrderId}/audit-results`, approval);
+await ask(`/payment-orders/${paymentOrderId}/audit-results`, approval, APPROVER_TOKEN);
 console.log(order.orderNo);

@@ -87,6 +87,18 @@ async function approvingSale(office: Office, home: Home, sale: object, card: obj
 
 export const IN_OFFICE: readonly Scenario<Office>[] = [
   {
+    route: 'POST /payment-orders/{id}/audit-results',
+    fields: ['confirmed'],
+    code: 'CONCERNS_CHANGED',
+    async prepare(office) {
+      const home = await billAugust(office, 110);
+      await home.judge([8]);
+      const { orderId, versionId: paymentOrderVersionId } = await home.order(8);
+      const approval = { eventId: `approval-${orderId}`, paymentOrderVersionId, result: 'APPROVED' };
+      return posting(office, 'Wang', `/payment-orders/${orderId}/audit-results`, approval);
+    },
+  },
+  {
     route: 'POST /verifications',
     fields: ['side'],
     code: 'LARGE_EXCESS',

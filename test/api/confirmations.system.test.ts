@@ -39,7 +39,6 @@ const NO_CONFIRMATIONS: Readonly<Record<string, readonly string[]>> = {
     'resultsConfirmedBecause',
     'checkNo',
   ],
-  'an approval without it is taken as it is': ['POST /payment-orders/{id}/audit-results confirmed'],
 };
 
 interface Schema {

@@ -51,7 +51,13 @@ import {
 } from '../support/rows/factory.ts';
 import { assertProperty } from '../support/run/properties.ts';
 import { assertConsistent } from '../support/system/rooftally.ts';
-import { type OpenSubmit, openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
+import {
+  approvePublished,
+  type OpenSubmit,
+  openPayments,
+  type Payments,
+  submitAll,
+} from '../support/worlds/payments.ts';
 import { acceptPush, bill, makeStagedPartner, type Stages } from '../support/worlds/stages.ts';
 
 const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
@@ -271,6 +277,7 @@ class World {
   /** @returns the status of the answer. Results that do not fit are refused, in both databases. */
   async sendResults({ orderId, versionId }: OpenSubmit, request: BankRequest, no: number): Promise<number> {
     const { store, plane } = this.#payments;
+    await approvePublished(this.#payments, { orderId, versionId });
     const { items } = (await plane.ask('GET', `/payment-orders/${orderId}/bills`)).body;
     const time = '2026-04-01T08:00:00.000Z';
     const results = request.results.map(({ bill: at, outcome }) => {

@@ -5,6 +5,7 @@
 import { expect } from 'chai';
 import { pick, sql } from '../../src/store/statement.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { PartnerBills } from '../support/database/tables.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
 import {
@@ -65,7 +66,7 @@ describe('a complete payment', () => {
     await until('the audit to be planned', DEADLINE_MS, async () =>
       (await ask('GET', order)).auditStatus === 'PENDING' ? true : null,
     );
-    await ask('POST', `${order}/audit-results`, {
+    await decideOrder(system, order, {
       eventId: 'audit-1',
       paymentOrderVersionId,
       result: 'APPROVED',

@@ -8,6 +8,7 @@ import { debitOf } from '../bank/bank-set-up.ts';
 import { statementFile, withBalances } from '../bank/statement-files.ts';
 import { resultFile, type Transfer, today, transfersOf } from '../payments/lists/transfers-set-up.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
 import { addUser } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
@@ -125,7 +126,7 @@ describe('console: a month with a cashier', function () {
         null,
     );
     const { paymentOrderVersionId } = (await ask('GET', `/payment-orders/${id}`)).versions[0]!;
-    await ask('POST', `/payment-orders/${id}/audit-results`, {
+    await decideOrder(system, `/payment-orders/${id}`, {
       paymentOrderVersionId,
       eventId: 'audit',
       result: 'APPROVED',

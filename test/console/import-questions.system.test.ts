@@ -15,7 +15,7 @@ const uploadOf = (rows: string) => ({
   order: null,
   fileName: '电站.csv',
   content: [Buffer.from(`站号,户主姓名\n${rows}\n`)],
-  importer: { name: '林会计', isAdminToken: false },
+  importer: { name: '林会计' },
 });
 
 describe('console: questions of an import', () => {

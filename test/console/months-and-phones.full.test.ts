@@ -3,6 +3,7 @@
 import { expect } from 'chai';
 import { dayOf } from '../../src/domain/month.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -69,7 +70,7 @@ describe('console: months, companies and phones', function () {
     const { paymentOrderId, paymentOrderVersionId } = await ask('POST', `/payment-sessions/${id}/submit`, {});
     const path = `/payment-orders/${paymentOrderId}` as const;
     await until('the audit to begin', STEP_TIMEOUT_MS, async () => (await ask('GET', path)).auditStatus);
-    await ask('POST', `${path}/audit-results`, {
+    await decideOrder(world.system, path, {
       eventId: 'audit',
       paymentOrderVersionId,
       result: 'APPROVED',

@@ -20,7 +20,7 @@ describe('console: stored files', () => {
 
   it('SEC-3 SEC-4 a viewer is offered a masked copy, and an admin removes the file', async () => {
     const content = [Buffer.from(`站号,身份证号,生效月份\nID-1,${ID},\nID-2,${ID},去年\n`)];
-    const importer = { name: '林会计', isAdminToken: false };
+    const importer = { name: '林会计' };
     const upload = {
       kind: KINDS.stations,
       partner: null,

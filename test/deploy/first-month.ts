@@ -1,5 +1,6 @@
 /** The first month of the manual, from an empty database to the payment, with the command line. */
 import { expect } from 'chai';
+import { AdminClient } from '../../examples/errands/client.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 import { run } from './programs.ts';
@@ -10,8 +11,14 @@ const MONTH = '2026-10';
 
 /** Fails unless all three bills are paid in the end. */
 export async function payFirstMonth(url: string): Promise<void> {
+  const tokenOf = async (name: string) => {
+    const user = await new AdminClient(url, { authorization: `Bearer ${ADMIN_TOKEN}` }).asNewClerk(name);
+    return (await user.post<{ token: string }>('/program-tokens', { name: 'script', roles: ['clerk'] }))
+      .token;
+  };
+  const tokens = { SUBMITTER_TOKEN: await tokenOf('submitter'), APPROVER_TOKEN: await tokenOf('approver') };
   const node = (...args: string[]) =>
-    run(process.execPath, args, { env: { ...BARE_ENVIRONMENT, ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN } });
+    run(process.execPath, args, { env: { ...BARE_ENVIRONMENT, ...tokens } });
   const server = ['--url', url, '--token', ADMIN_TOKEN];
   const importFile = (kind: string, ...options: string[]) =>
     node('src/cli/main.ts', 'import', kind, `${EXAMPLE}/${kind}.csv`, '--yes', ...server, ...options);

@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { publishNewEvents } from '../../src/actions/events/jobs/publish-events.ts';
 import { billResultsSchema } from '../../src/partner-api/list-bill-results.ts';
 import { eventListSchema } from '../../src/partner-api/list-events.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi } from '../support/api/partner-api.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { PartnerBills } from '../support/database/tables.ts';
@@ -73,7 +74,7 @@ describe('events: their causes, and the results of a partner’s bills', () => {
       ({ orderBillId }) => ({ orderBillId, eventId: `result-${orderBillId}` }),
     );
     const order = `/payment-orders/${orderId}` as const;
-    await ask(world, `${order}/audit-results`, {
+    await decideOrder(world, order, {
       eventId: 'audit',
       paymentOrderVersionId,
       result: 'APPROVED',

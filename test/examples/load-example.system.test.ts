@@ -116,7 +116,7 @@ describe('loading the example', () => {
       order: null,
       fileName,
       content: [readFileSync(join(EXAMPLES_FOLDER, 'files', fileName))],
-      importer: { name: 'test', isAdminToken: true },
+      importer: { name: 'test' },
     });
     const { groups } = (await showImport(database.store, importId))!;
     expect(groups.map(({ outcome, rows }) => [outcome, rows])).to.deep.equal([['CREATED', 20]]);

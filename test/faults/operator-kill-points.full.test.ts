@@ -7,6 +7,7 @@
  */
 import { expect } from 'chai';
 import { pick, type Statement, sql } from '../../src/store/statement.ts';
+import { sendDecision } from '../support/api/approval.ts';
 import { countRows } from '../support/checks/effects.ts';
 import {
   Audits,
@@ -70,13 +71,19 @@ describe('kill -9 of an API process after it executed a request', function () {
    * @param auditEntries how many entries the committed request must write
    * @returns the answer to the repeated request
    */
-  async function killAndRepeat(point: string, path: string, body: object, auditEntries = 1): Promise<Answer> {
-    if (FULL_RUN)
-      await untilApiKilledAt(system, `${point} before commit`, (url) => ask('POST', path, body, url));
+  const killAndRepeat = (point: string, path: string, body: object, auditEntries = 1) =>
+    killAndResend(point, (url) => ask('POST', path, body, url), auditEntries);
+
+  async function killAndResend(
+    point: string,
+    send: (url: string) => Promise<Answer>,
+    auditEntries = 1,
+  ): Promise<Answer> {
+    if (FULL_RUN) await untilApiKilledAt(system, `${point} before commit`, send);
     const entriesBefore = await countAuditEntries();
-    await untilApiKilledAt(system, `${point} committed`, (url) => ask('POST', path, body, url));
+    await untilApiKilledAt(system, `${point} committed`, send);
     expect(await countAuditEntries(), 'operations audited').to.equal(entriesBefore + auditEntries);
-    return ask('POST', path, body);
+    return send(system.url);
   }
 
   const count = (from: Statement) => countRows(system.store, from);
@@ -187,8 +194,12 @@ describe('kill -9 of an API process after it executed a request', function () {
 
   it('DEC-12 DEC-13 results of audit and bank are recorded once, and a repeated request gets the first response', async () => {
     const order = `/payment-orders/${orderId}`;
-    const audit = { eventId: 'audit-1', paymentOrderVersionId: versionId, result: 'APPROVED' };
-    const audited = await killAndRepeat('record audit result', `${order}/audit-results`, audit);
+    const { factCount, reasons } = (await ask('GET', order as `/payment-orders/${string}`)).body.concerns!;
+    const confirmed = { factCount, reasons: reasons.map(({ reason }) => reason) };
+    const audit = { eventId: 'audit-1', paymentOrderVersionId: versionId, result: 'APPROVED', confirmed };
+    const audited = await killAndResend('record audit result', (url) =>
+      sendDecision({ store: system.store, url }, order, audit),
+    );
     expect(audited.status).to.equal(200);
     const { items } = (await ask('GET', `${order}/bills`)).body;
     const results = items.map(({ orderBillId, amount }: { orderBillId: string; amount: string }) => ({

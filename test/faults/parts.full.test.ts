@@ -4,9 +4,11 @@
  */
 
 import { expect } from 'chai';
+import { createApproverToken } from '../../examples/errands/approver.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import { approve, importFile, submit } from '../../examples/errands/errands.ts';
 import { untilIdle } from '../../examples/errands/wait.ts';
+import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';
@@ -136,7 +138,7 @@ describe('kill -9 of a worker in the middle of divided work', function () {
     await api.post(`/payment-sessions/${session.id}/bills`, { months: MONTHS });
     const order = await submit(api, session.id);
     await untilIdle(system.store);
-    await approve(api, order);
+    await approve(api.withToken(await createApproverToken(system.store)), order, CONCERN_REASONS);
     // At the end of the file, some payments come back, some are repeated, and some belong to no bill.
     const results = await runImport(
       `kind=results&order=${order.paymentOrderId}`,

@@ -7,6 +7,7 @@ import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { approveSubmitted } from '../support/api/approval.ts';
 import { resumeWithTwoUsers } from '../support/api/payment-hold.ts';
 import { PartnerBills } from '../support/database/tables.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
@@ -74,6 +75,7 @@ describe('ids after the database has lost data', function () {
       (await ask('GET', `/payment-sessions/${session.id}`)).status === 'PUBLISHED' ? true : null,
     );
     const order = await ask('GET', `/payment-orders/${submit.paymentOrderId}`);
+    await approveSubmitted(system, submit);
     const { items } = await ask('GET', `/payment-orders/${order.id}/bills`);
     const { orderBillId, amount } = items[0]!;
     const result = { outcome: 'PAID', orderBillId, amount, paidTime: '2026-02-01T08:00:00Z' };

@@ -7,6 +7,7 @@ import { expect } from 'chai';
 import { writeJournal } from '../../src/actions/bank/write-journal.ts';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { addMonths } from '../../src/domain/month.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
@@ -131,7 +132,7 @@ async function openCompany(world: Payments, { paymentBasis, preRent, paid }: (ty
     expect(results).to.have.length(ROOFS * months.length);
     await counted(async () => {
       const path = `/payment-orders/${orderId}`;
-      await ask(world, `${path}/audit-results`, {
+      await decideOrder(world, path, {
         paymentOrderVersionId,
         eventId: `audit-${orderId}`,
         result: 'APPROVED',

@@ -3,6 +3,7 @@
 import { expect } from 'chai';
 import { calculateAccounts } from '../../src/domain/owed/accounts.ts';
 import { readRoofs } from '../../src/store/owed/roofs.ts';
+import { approveSubmitted } from '../support/api/approval.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/browser/console-world.ts';
 import { cardNo, givePayees, TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -58,6 +59,7 @@ describe('household events: in the console', function () {
       WAIT_MS,
       async () => (await get(`/payment-sessions/${session.id}`)).status === 'PUBLISHED' || null,
     );
+    await approveSubmitted(world.system, { paymentOrderId, paymentOrderVersionId });
     const results = (await get(`${path}/bills`)).items.map(({ orderBillId }) => ({
       eventId: `paid-${orderBillId}`,
       outcome: 'PAID',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import { today } from '../payments/lists/transfers-set-up.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { ProjectCompanies } from '../support/database/tables.ts';
 import { givePayees, givePayingAccounts, TEST_KEYS } from '../support/rows/payees.ts';
@@ -58,7 +59,7 @@ export async function openBankSampleOffice() {
   await world.settle(partnerOrgId);
   const path = `/payment-orders/${orderId}` as const;
   const version = { paymentOrderVersionId: versionId };
-  await ask(world, `${path}/audit-results`, { ...version, eventId: 'audit', result: 'APPROVED' });
+  await decideOrder(world, path, { ...version, eventId: 'audit', result: 'APPROVED' });
   await ask(world, `${path}/payment-list`, version);
   await plane.ask('GET', `${path}/bank-files?batchNo=1`);
   const listed = (await plane.ask('GET', `${path}/bills`)).body.items;

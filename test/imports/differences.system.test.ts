@@ -15,6 +15,7 @@ import { findImport } from '../../src/store/imports/imports.ts';
 import { countWaitingByImport } from '../../src/store/imports/waiting-differences.ts';
 import { alias, insertInto, pick, sql, tableName } from '../../src/store/statement.ts';
 import { allRows } from '../files/read-files.ts';
+import { decideOrder, sendDecision } from '../support/api/approval.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
@@ -262,7 +263,7 @@ describe('imports: differences and their answers', () => {
       result: 'APPROVED',
       confirmed: { factCount: 0, reasons: [] },
     };
-    expect((await world.plane.ask('POST', `${path}/audit-results`, approval)).status).to.equal(409);
+    expect((await sendDecision(world, path, approval)).status).to.equal(409);
     expect((await world.plane.ask('GET', path)).body.concerns!.reasons).to.deep.equal([
       { reason: 'OWNER_IN_DOUBT', bills: 1, amount: '100.00' },
     ]);
@@ -283,7 +284,7 @@ describe('imports: differences and their answers', () => {
     const { items } = (await world.plane.ask('GET', `/payment-orders/${orderId}/bills`)).body;
     expect(items.flatMap(({ obstacles }) => obstacles)).to.deep.equal(['OPEN_QUESTION']);
     const path = `/payment-orders/${orderId}` as const;
-    await post(world, `${path}/audit-results`, {
+    await decideOrder(world, path, {
       paymentOrderVersionId,
       eventId: orderId,
       result: 'APPROVED',

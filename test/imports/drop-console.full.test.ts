@@ -5,6 +5,7 @@ import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { statementFile, withBalances } from '../bank/statement-files.ts';
 import { masked, resultFile, today, transfersOf } from '../payments/lists/transfers-set-up.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { addUser } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { settle, signIn } from '../support/browser/console-world.ts';
@@ -222,7 +223,7 @@ describe('console: dropping files', function () {
     );
     const path = `/payment-orders/${paymentOrderId}` as const;
     await waitFor('the audit', async () => (await ask('GET', path)).auditStatus === 'PENDING');
-    await ask('POST', `${path}/audit-results`, {
+    await decideOrder(system, path, {
       paymentOrderVersionId,
       eventId: 'audit',
       result: 'APPROVED',

@@ -69,7 +69,9 @@ describe('imports: the first months on the command line', function () {
     );
     await importText('own-bills', '站号,账期,租金\nWY-0001,202611,100\nWY-0002,202611,200\n', '--yes');
     const order = (
-      await shell(`node examples/first-month/make-order.mjs ${rooftally.url} XIANGYANG 2026-11`)
+      await shell(
+        `${lines.match(/^export .*\n/gm)!.join('')}node examples/first-month/make-order.mjs ${rooftally.url} XIANGYANG 2026-11`,
+      )
     ).trim();
     const results = '合作方站号,账期,金额\nXY-101,2026-11,100\nXY-102,2026-11,200\n';
     const unstated = await importText('results', results, `--order ${order} --yes`);

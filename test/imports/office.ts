@@ -1,5 +1,6 @@
 /** A partner whose stations and bills all come from files, for the tests of mistakes. */
 
+import { decideOrder } from '../support/api/approval.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { valuesOf } from '../support/checks/values.ts';
 import { ask, listPushedBills, type Payments, submitAll, verify } from '../support/worlds/payments.ts';
@@ -76,7 +77,7 @@ export async function openOffice(world: Payments, terms: object = {}) {
       });
       await world.settle(partnerOrgId);
       const path = `/payment-orders/${orderId}`;
-      await ask(world, `${path}/audit-results`, {
+      await decideOrder(world, path, {
         paymentOrderVersionId,
         eventId: `audit-${orderId}`,
         result: 'APPROVED',

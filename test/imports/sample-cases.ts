@@ -6,6 +6,7 @@ import { approveVersions, lockVersions } from '../../src/actions/payees/decide-a
 import type { ImportView } from '../../src/api/imports/import-view.ts';
 import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
 import { listStationsNamed } from '../../src/store/stations/named.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { givePayingAccounts, TEST_KEYS } from '../support/rows/payees.ts';
@@ -122,7 +123,7 @@ export async function openSampleCases(
     await world.settle(partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
     const version = { paymentOrderVersionId: versionId };
-    await ask(world, `${path}/audit-results`, { ...version, eventId: orderId, result: 'APPROVED' });
+    await decideOrder(world, path, { ...version, eventId: orderId, result: 'APPROVED' });
     await ask(world, `${path}/payment-list`, version);
     return { orderId, reference: (await plane.ask('GET', `${path}/bills`)).body.items[0]!.reference! };
   }

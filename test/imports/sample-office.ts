@@ -1,5 +1,6 @@
 /** The office of `samples/expected.json`: a partner, five stations, and four bills on the list of an approved order. */
 import { readFileSync } from 'node:fs';
+import { decideOrder } from '../support/api/approval.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
 import { ask, listPushedBills, openPayments, submitAll, verify } from '../support/worlds/payments.ts';
@@ -28,7 +29,7 @@ export async function openSampleOffice() {
   const { orderId, versionId } = await submitAll(world, { partnerOrgId, months: ['2026-10'] });
   await world.settle(partnerOrgId);
   const version = { paymentOrderVersionId: versionId };
-  await ask(world, `/payment-orders/${orderId}/audit-results`, {
+  await decideOrder(world, `/payment-orders/${orderId}`, {
     ...version,
     eventId: 'audit',
     result: 'APPROVED',

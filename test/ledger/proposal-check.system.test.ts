@@ -8,6 +8,7 @@ import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { sql } from '../../src/store/statement.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBalance, confirmingWarnings } from '../support/api/confirming.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
@@ -78,7 +79,7 @@ describe('the check of proposals', () => {
   }
   async function makeList({ orderId, versionId: paymentOrderVersionId }: OpenSubmit) {
     const audit = { paymentOrderVersionId, eventId: `audit-${orderId}`, result: 'APPROVED' };
-    await ask(world, `/payment-orders/${orderId}/audit-results`, audit);
+    await decideOrder(world, `/payment-orders/${orderId}`, audit);
     const answer = await postAs('Lin', `/payment-orders/${orderId}/payment-list`, {
       paymentOrderVersionId,
       language: 'en',

@@ -8,6 +8,7 @@ import { expect } from 'chai';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
 import type { PaymentCycle } from '../../src/domain/ledger/payment-terms.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -251,7 +252,7 @@ class Station {
   async payOrder(amount: string): Promise<void> {
     const { path, ...version } = this.#order;
     const eventId = version.paymentOrderVersionId;
-    await ask('POST', `${path}/audit-results`, {
+    await decideOrder(system, path, {
       ...version,
       eventId: `audit-${eventId}`,
       result: 'APPROVED',

@@ -14,6 +14,7 @@ import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { listConcerns } from '../../src/store/payments/audit/concerns.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { listWaitingWork } from '../../src/store/tasks/task-figures.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
 import { expectSameJudgements } from '../support/checks/carried-books.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -292,7 +293,7 @@ export class Play {
     if (this.#random.chance(0.1)) return this.#void(order);
     const { path, paymentOrderVersionId } = order;
     const excluded = this.#some(order.lines.slice(1), 0.05);
-    await ask(this.#world, `${path}/audit-results`, {
+    await decideOrder(this.#world, path, {
       paymentOrderVersionId,
       eventId: `audit-${paymentOrderVersionId}`,
       result: 'APPROVED',

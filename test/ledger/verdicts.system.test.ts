@@ -14,6 +14,7 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { Migration20261227HeldAndPaidStatuses } from '../../src/store/migrations/20261227-held-and-paid-statuses.ts';
 import { Migration20261227VerdictTerms } from '../../src/store/migrations/20261227-verdict-terms.ts';
 import { sql } from '../../src/store/statement.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills, confirmingFlow } from '../support/api/confirming.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
@@ -144,7 +145,7 @@ describe('ledger: verdicts and checks after later pushes', () => {
     const submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     const [lock] = await locksOf(world.store, submit.orderId);
-    await ask(world, `/payment-orders/${submit.orderId}/audit-results`, {
+    await decideOrder(world, `/payment-orders/${submit.orderId}`, {
       eventId: `audit-${submit.orderId}`,
       paymentOrderVersionId: submit.versionId,
       result: 'APPROVED',

@@ -18,6 +18,7 @@ import {
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
 import type { BodyOf } from '../support/api/answer-types.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
 import { makeCredential } from '../support/rows/factory.ts';
 import { ask, openSession, submitAll } from '../support/worlds/payments.ts';
@@ -195,7 +196,7 @@ async function approveOrder({ world, roofs }: Scene) {
   const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
   await world.settle(roofs.partnerOrgId);
   const path = `/payment-orders/${orderId}` as const;
-  await ask(world, `${path}/audit-results`, {
+  await decideOrder(world, path, {
     paymentOrderVersionId,
     eventId: `audit-${orderId}`,
     result: 'APPROVED',

@@ -15,6 +15,7 @@ import { Mappings, Places, PushedRows, Pushes, StationSelections } from '../supp
 import { withProcessClock } from '../support/engine/clock.ts';
 import { insertRow, makeMapping, makePartner } from '../support/rows/factory.ts';
 import {
+  approvePublished,
   makePayableRoofs,
   openPayments,
   type PayableRoofs,
@@ -341,6 +342,7 @@ describe('control: households', () => {
     const { lock } = await readMonth(OCTOBER);
     const order = `/payment-orders/${lock.paymentOrderId}`;
     const { paymentOrderVersionId, items } = await get(`${order}/bills`);
+    await approvePublished(world, { orderId: lock.paymentOrderId, versionId: paymentOrderVersionId });
     const { orderBillId } = items.find((one: { stationId: string }) => one.stationId === stationId);
     const failure = { reason: '账户已注销', failedTime: '2026-11-12T02:30:00.000Z' };
     await post(`${order}/payment-results`, {

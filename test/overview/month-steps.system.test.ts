@@ -10,6 +10,7 @@ import { BankAccount } from '../../src/store/entities/bank-account.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { APRIL, type Books, debitOf, FEE, openBooks } from '../bank/bank-set-up.ts';
 import { type Order, openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { settle, signIn } from '../support/browser/console-world.ts';
@@ -106,7 +107,7 @@ describe('the steps of the month', function () {
   it('INB-4 INB-7 a rejected order waits in the step of the order', async () => {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(office.world, first.company.roofs);
     await first.company.settle();
-    await ask(office.world, `/payment-orders/${orderId}/audit-results`, {
+    await decideOrder(office.world, `/payment-orders/${orderId}`, {
       paymentOrderVersionId,
       eventId: 'no',
       result: 'REJECTED',
@@ -307,7 +308,7 @@ describe('the steps of the month', function () {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
-    await ask(world, `${path}/audit-results`, { paymentOrderVersionId, eventId: 'list', result: 'APPROVED' });
+    await decideOrder(world, path, { paymentOrderVersionId, eventId: 'list', result: 'APPROVED' });
     await ask(world, `${path}/payment-list`, { paymentOrderVersionId });
     const state = async () => {
       const { downloaded, next } = await office.get(path);

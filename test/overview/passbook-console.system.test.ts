@@ -5,6 +5,7 @@
 import { expect } from 'chai';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { insertInto } from '../../src/store/statement.ts';
+import { approveSubmitted } from '../support/api/approval.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -103,6 +104,7 @@ describe('a household’s passbook in the console', function () {
       return (await locksOf(store, order.paymentOrderId)).find((one) => one.lockStatus === 'ACTIVE') ?? null;
     });
     const paid = { outcome: 'PAID', amount: '250.00', paidTime: '2025-10-12T02:00:00.000Z' };
+    await approveSubmitted(world.system, order);
     await askControlOrThrow(url, 'POST', `/payment-orders/${order.paymentOrderId}/payment-results`, {
       paymentOrderVersionId: order.paymentOrderVersionId,
       results: [{ ...paid, eventId: 'paid', orderBillId }],

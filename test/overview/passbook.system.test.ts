@@ -11,13 +11,13 @@ import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { noticeRestoreAtStart } from '../../src/store/installation/payment-holds.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
 import { openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingWarnings } from '../support/api/confirming.ts';
 import { Mappings, Partners, ProjectCompanies } from '../support/database/tables.ts';
 import { changeRow, insertRow } from '../support/rows/factory.ts';
 import { givePayees, givePayingAccounts } from '../support/rows/payees.ts';
 import { payEarlier } from '../support/worlds/earlier-payments.ts';
 import { makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
-import { ask } from '../support/worlds/payments.ts';
 import { acceptPush } from '../support/worlds/stages.ts';
 
 const transfer = alias(PaymentTransfer, 't');
@@ -62,7 +62,7 @@ describe('a household’s passbook', () => {
       const order = await house.order(...months);
       const path = `/payment-orders/${order.orderId}` as const;
       const version = { paymentOrderVersionId: order.versionId };
-      await ask(world, `${path}/audit-results`, { ...version, eventId: `a${++lastNo}`, result: 'APPROVED' });
+      await decideOrder(world, path, { ...version, eventId: `a${++lastNo}`, result: 'APPROVED' });
       await office.post('Lin', `${path}/payment-list`, { ...version, language: 'zh', reason: undefined });
       const { purpose } = await store.one(
         sql`SELECT ${pick(transfer, 'purpose')} FROM ${transfer} WHERE ${transfer.paymentOrderId} = ${order.orderId}`,
@@ -105,7 +105,7 @@ describe('a household’s passbook', () => {
           'Lin',
         );
         if (!('decision' in asked!)) throw new Error(asked!.refusal.code);
-        await approveDecisions(store, [asked.decision.id], null, { name: 'Wang', isAdminToken: false });
+        await approveDecisions(store, [asked.decision.id], null, { name: 'Wang' });
         await house.settle();
       },
     };

@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { savePlaces } from '../../src/store/register/registers.ts';
 import { insertInto } from '../../src/store/statement.ts';
+import { approveSubmitted } from '../support/api/approval.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -82,6 +83,7 @@ describe('a roof in the console', function () {
       return active.length === MONTHS.length ? active : null;
     });
     const paid = { outcome: 'PAID', amount: '110.00', paidTime: '2026-02-10T02:00:00.000Z' };
+    await approveSubmitted(world.system, order);
     await askControlOrThrow(url, 'POST', `/payment-orders/${order.paymentOrderId}/payment-results`, {
       paymentOrderVersionId: order.paymentOrderVersionId,
       results: locks.map(({ orderBillId }) => ({ ...paid, eventId: `paid-${orderBillId}`, orderBillId })),

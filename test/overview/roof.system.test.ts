@@ -4,6 +4,7 @@ import { monthsUpTo } from '../../src/domain/month.ts';
 import { NumberChangeTable } from '../../src/store/entities/number-change.ts';
 import { CompanyChange, OwnerChange } from '../../src/store/entities/station-history.ts';
 import { insertInto } from '../../src/store/statement.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
@@ -173,7 +174,7 @@ describe('a roof', () => {
     await house.changeTerms({ paysToPayees: true });
     const order = await house.order(1);
     const ofVersion = { paymentOrderVersionId: order.versionId };
-    await ask(world, `/payment-orders/${order.orderId}/audit-results`, {
+    await decideOrder(world, `/payment-orders/${order.orderId}`, {
       ...ofVersion,
       eventId: 'audit',
       result: 'APPROVED',

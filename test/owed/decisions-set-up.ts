@@ -9,7 +9,7 @@ import { ADMIN_TOKEN, type Answer } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { type Household, makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
-import { ask, locksOf, type OpenSubmit, openPayments } from '../support/worlds/payments.ts';
+import { approvePublished, ask, locksOf, type OpenSubmit, openPayments } from '../support/worlds/payments.ts';
 
 export const HELD = 'PRE_RENT_FAILED';
 export const QUARTERLY = { paymentBasis: 'PROPOSAL', paymentCycle: 'LAST_QUARTER' };
@@ -75,6 +75,7 @@ export async function openOffice() {
     }
     /** The bank pays every bill of the order in full. */
     async function confirm(order: OpenSubmit): Promise<void> {
+      await approvePublished(world, order);
       const { items } = await get(`/payment-orders/${order.orderId}/bills`);
       const results = (await locksOf(store, order.orderId)).map(({ orderBillId }) => ({
         ...paid(items.find((one) => one.orderBillId === orderBillId)!.amount),

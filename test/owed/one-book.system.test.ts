@@ -5,6 +5,7 @@ import { NO_PARTNER } from '../../src/domain/ids.ts';
 import { bridgeOf } from '../../src/domain/owed/bridge.ts';
 import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { alias, insertInto, sql } from '../../src/store/statement.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { monthOf } from '../support/worlds/household.ts';
@@ -88,7 +89,7 @@ describe('owed: one book, in all its stories', () => {
       `/payment-orders/${order.orderId}` as const,
       { paymentOrderVersionId: order.versionId },
     ];
-    await ask(office.world, `${path}/audit-results`, { ...version, eventId: 'audit', result: 'APPROVED' });
+    await decideOrder(office.world, path, { ...version, eventId: 'audit', result: 'APPROVED' });
     await ask(office.world, `${path}/payment-list`, { ...version, language: 'en' });
     expect((await office.get(`${path}/bills`)).items[0]!.reference).to.not.equal(null);
     await home.confirm(order);

@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { withFirstMonth } from '../../src/domain/ledger/payment-terms.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import { ago, monthly, NOW } from '../rent-plans/plans-set-up.ts';
+import { approveSubmitted } from '../support/api/approval.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { type ConsoleWorld, startConsoleWorld } from '../support/browser/console-world.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
@@ -145,6 +146,7 @@ describe('owed: large bills and prepaid leases in the console', function () {
       (await get(`/payment-sessions/${session.id}`)).status === 'PUBLISHED' || null;
     await until('the order to be published', WAIT_MS, isPublished);
     const path = `/payment-orders/${paymentOrderId}` as const;
+    await approveSubmitted(world.system, { paymentOrderId, paymentOrderVersionId });
     const results = (await get(`${path}/bills`)).items.map(({ orderBillId, amount }) => ({
       ...{ eventId: `paid-${orderBillId}`, orderBillId, amount },
       ...{ outcome: 'PAID', paidTime: new Date().toISOString() },

@@ -4,8 +4,9 @@ import { lastMonthBeforeTakeover } from '../../src/domain/partners/takeover.ts';
 import { OperationAudit } from '../../src/store/entities/engine.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { type Home, inMonths, type Office, openOffice, proposing } from '../owed/decisions-set-up.ts';
+import { asApprover, decideOrder } from '../support/api/approval.ts';
 import { monthOf, paid } from '../support/worlds/household.ts';
-import { ask, type OpenSubmit } from '../support/worlds/payments.ts';
+import type { OpenSubmit } from '../support/worlds/payments.ts';
 
 const NOTHING_TO_SETTLE = { ownersOwe: '0.00', undecided: { mayOwe: '0.00', mayBeOverpaid: '0.00' } };
 const QUARTER = { 7: [100, null], 8: [100, null], 9: [100, null] } as const;
@@ -96,7 +97,7 @@ describe('partners: who pays the households', () => {
     expect(await sums(home)).to.deep.equal({ TO_CHECK: '300.00' });
   });
 
-  it('FLW-3 the approver is warned of the months before a takeover, and an API client need not name that', async () => {
+  it('FLW-3 the approver is warned of the months before a takeover, and an API client must confirm that too', async () => {
     const home = await selfPaying();
     await home.push(QUARTER);
     await setFlow(home, null);
@@ -107,12 +108,31 @@ describe('partners: who pays the households', () => {
     expect(await warned(order)).to.deep.equal([7, 8, 9].map(monthOf));
     const { concerns } = await office.get(`/payment-orders/${order.orderId}`);
     expect(concerns!.reasons).to.deep.equal([{ reason: 'BEFORE_TAKEOVER', bills: 3, amount: '300.00' }]);
-    await ask(office.world, `/payment-orders/${order.orderId}/audit-results`, {
+    const path = `/payment-orders/${order.orderId}`;
+    const approval = {
       paymentOrderVersionId: order.versionId,
       eventId: `takeover-${order.orderId}`,
       result: 'APPROVED',
-      confirmed: { factCount: concerns!.factCount, reasons: [] },
-    });
+    };
+    const headers = await asApprover(office.world.store);
+    for (const confirmed of [undefined, { factCount: concerns!.factCount, reasons: [] }]) {
+      const { body } = await office.world.plane.ask(
+        'POST',
+        `${path}/audit-results`,
+        { ...approval, confirmed },
+        { headers },
+      );
+      expect(body.toConfirm.confirmed.reasons).to.deep.equal(['BEFORE_TAKEOVER']);
+    }
+    const paidByPartner = (await office.get(`/payment-orders/${order.orderId}/bills?concern=BEFORE_TAKEOVER`))
+      .items;
+    const unqualifiedBills = paidByPartner.map(({ orderBillId }) => ({
+      orderBillId,
+      reason: 'The partner has paid',
+    }));
+    await decideOrder(office.world, path, { ...approval, unqualifiedBills });
+    await home.settle();
+    expect((await office.get(`/payment-orders/${order.orderId}/list-preview`)).amount).to.equal('100.00');
   });
 
   it('FLW-3 a later proposal is flagged if it may claim the rent from before the takeover', async () => {

@@ -23,6 +23,7 @@ import {
   Batches,
   Locks,
   OrderBills,
+  Orders,
   Sessions,
   type Versions,
 } from '../support/database/tables.ts';
@@ -171,18 +172,20 @@ describe('payment: rows that miss one condition', () => {
     expect(attempts).to.deep.equal([3, 3, 8, 8]);
   });
 
-  /** Each test has a new order whose version 2 is published, but has no bills and no audit result yet. */
+  /** Each test has a new order whose version 2 is published, and approved, but has no bills yet. */
   describe('results for the second version of an order', () => {
     const BANK = { name: 'bank', isAdminToken: true };
     let submit: MadeSubmit;
     beforeEach(async () => {
       submit = await makeRevise(world.store, {
-        order: { current_publish_version: '2', create_user_id: CREATOR },
+        order: { current_publish_version: '2', create_user_id: CREATOR, audit_status: 'APPROVED' },
         session: { status: 'PUBLISHED' },
         version: { version_build_status: 'PUBLISHED' },
       });
       await finishPublishedBatches(world.store, submit.orderId);
     });
+    const awaitApproval = () =>
+      changeRow(world.store, Orders, { id: submit.orderId }, { audit_status: 'PENDING' });
     const makeBill = async () => (await makeBillWithLock(world.store, submit)).orderBillId;
     /** Sends a file whose rows report payments of 100.00, unless they say otherwise. Returns the receipts. */
     const sendFile = async (
@@ -245,6 +248,7 @@ describe('payment: rows that miss one condition', () => {
     const voidIt = () => voidOrder(world.store, submit.orderId, { actor: 'Lin', reason: null });
 
     it('PAY-12 a person cannot record a failed payment before the approval either', async () => {
+      await awaitApproval();
       expect(await record(await makeFailure(), { name: 'Lin', isAdminToken: false })).to.equal(
         'AUDIT_NOT_APPROVED',
       );
@@ -275,6 +279,7 @@ describe('payment: rows that miss one condition', () => {
     it('PAY-6 repeated results get their first answers after the order was voided, and are not audited again', async () => {
       const { store } = world;
       const { orderId, versionId } = submit;
+      await awaitApproval();
       await insertRow(store, AuditPlans, {
         payment_order_id: orderId,
         payment_order_version_id: versionId,
@@ -290,7 +295,7 @@ describe('payment: rows that miss one condition', () => {
         reason: null,
       } as const;
       const approve = (paymentOrderVersionId: string) =>
-        takeAuditResult(store, { ...approval, paymentOrderVersionId }, BANK);
+        takeAuditResult(store, { ...approval, paymentOrderVersionId }, { name: 'Wang' });
       const failure = await makeFailure();
       const answers = [await approve(versionId), await record(failure)];
       await voidIt();

@@ -748,9 +748,9 @@ describe('payment: rows that miss one condition', () => {
       }));
 
     it('PAY-12 a person records payments only after an approval, and may audit an order after submitting another', async () => {
-      const person = { name: 'Lin', isAdminToken: false };
+      const person = { name: 'Lin' };
       await expectFound(
-        isAllowed(async (tx) => requireApproved(await orderOf(tx), person)),
+        isAllowed(async (tx) => requireApproved(await orderOf(tx))),
         {
           given: order({ audit_status: 'APPROVED' }),
           misses: [null, 'PENDING', 'REJECTED'].map((status) => order({ audit_status: status })),

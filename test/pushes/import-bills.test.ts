@@ -61,14 +61,13 @@ describe('importing a partner’s bills', () => {
     const context: ImportContext = {
       partnerOrgId: partner.partnerOrgId,
       paymentOrderId: null,
-      importer: { name: 'Lin', isAdminToken: false },
+      importer: { name: 'Lin' },
       importId: await insertImport(database.store, {
         kind: 'bills',
         partnerOrgId: partner.partnerOrgId,
         paymentOrderId: null,
         fileName: null,
         createdBy: 'Lin',
-        isAdminToken: 0,
       }),
       fileDigest: '',
       statements: {},

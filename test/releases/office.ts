@@ -79,7 +79,12 @@ export async function openOffice(ask: Ask, orgCode: string, terms: object) {
     const { orderNo, versions } = await askUntil(ask, path, ({ auditStatus }) => auditStatus === 'PENDING');
     const [{ paymentOrderVersionId }] = versions;
     const approval = { eventId: `stories-${orderNo}`, paymentOrderVersionId, result: 'APPROVED', reason };
-    await ask(`${path}/audit-results`, approval);
+    const { concerns } = await ask(path, undefined, 'wang');
+    const confirmed = {
+      factCount: concerns.factCount,
+      reasons: concerns.reasons.map((one: Answer) => one.reason),
+    };
+    await ask(`${path}/audit-results`, { ...approval, confirmed }, 'wang');
     return { path, orderNo, paymentOrderVersionId };
   }
 

@@ -30,6 +30,7 @@ import { untilPushesCompleted } from '../../examples/errands/wait.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { amount, moneyText } from '../../src/domain/money.ts';
 import { dayOf } from '../../src/domain/month.ts';
+import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { StationGuard } from '../../src/store/entities/engine.ts';
 import { OwedWalk } from '../../src/store/entities/owed.ts';
@@ -203,7 +204,7 @@ function upgradeFrom(this: Mocha.Suite, commit: string): void {
     await verifyMonth(old.api, paid);
     const order = await submit(old.api, await select(old.api, PARTNER, paid));
     await untilDone();
-    await approve(old.api, order);
+    await approve(old.api, order, CONCERN_REASONS);
     const { paymentOrderId, paymentOrderVersionId } = order;
     await old.api.post(`/payment-orders/${paymentOrderId}/payment-list`, {
       paymentOrderVersionId,

@@ -8,7 +8,7 @@ import { insertInto } from '../../src/store/statement.ts';
 import { BILLS } from '../imports/office.ts';
 import { type Desk, openDesk, reason } from '../payments/audit/company-set-up.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
-import { submitAll } from '../support/worlds/payments.ts';
+import { approvePublished, submitAll } from '../support/worlds/payments.ts';
 import { addPlanner, monthly, NOW } from './plans-set-up.ts';
 
 const YEAR = Array.from({ length: 12 }, (_, at) => addMonths(NOW, at));
@@ -40,6 +40,7 @@ describe('rent plans: a year in advance', function () {
     const { partnerOrgId } = company.files;
     const { orderId, versionId } = await submitAll(desk.world, { partnerOrgId, months: YEAR });
     await company.files.settle();
+    await approvePublished(desk.world, { orderId, versionId });
     const results = (await desk.get(`/payment-orders/${orderId}/bills`)).items.map(
       ({ orderBillId, amount }) => ({
         ...{ eventId: `paid-${orderBillId}`, orderBillId, amount },

@@ -5,6 +5,7 @@
 
 import { cardOf, fileOf } from '../../bench/company-files.ts';
 import type { BenchServer } from '../../bench/server.ts';
+import { createApproverToken } from '../../examples/errands/approver.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import {
   answerDataGap,
@@ -17,6 +18,7 @@ import {
   type Transfer,
 } from '../../examples/errands/errands.ts';
 import { until, untilIdle } from '../../examples/errands/wait.ts';
+import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
@@ -275,7 +277,7 @@ export async function setUpCompany(server: BenchServer) {
         });
       }
       for (const order of orders) {
-        await approve(api, order);
+        await approve(api.withToken(await createApproverToken(store)), order, CONCERN_REASONS);
         await makePaymentList(api, order);
       }
       await settle();

@@ -10,7 +10,7 @@ import type { Home, Office } from '../owed/decisions-set-up.ts';
 import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';
 import type { Answer } from '../support/api/control-plane.ts';
 import { monthOf, paid } from '../support/worlds/household.ts';
-import { ask, type OpenSubmit } from '../support/worlds/payments.ts';
+import { approvePublished, ask, type OpenSubmit } from '../support/worlds/payments.ts';
 import { acceptPush } from '../support/worlds/stages.ts';
 
 export const VILLAGE = '东庄村';
@@ -243,6 +243,7 @@ export class PlayedRoof {
   }
 
   async #report({ orderId, versionId }: OpenSubmit, orderBillId: string, result: object): Promise<void> {
+    await approvePublished(this.#office.world, { orderId, versionId });
     await ask(this.#office.world, `/payment-orders/${orderId}/payment-results`, {
       paymentOrderVersionId: versionId,
       results: [{ eventId: `result-${++this.#lastNo}`, orderBillId, ...result }],

@@ -4,6 +4,7 @@ import { expect } from 'chai';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { type Home, type Office, openOffice, proposing, SELLER } from '../owed/decisions-set-up.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingWarnings } from '../support/api/confirming.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
@@ -20,7 +21,7 @@ describe('the trail of an amount that differs from its bills', () => {
   async function list(home: Home, month: number) {
     const order = await home.order(month);
     const [path, paymentOrderVersionId] = [`/payment-orders/${order.orderId}` as const, order.versionId];
-    await ask(office.world, `${path}/audit-results`, {
+    await decideOrder(office.world, path, {
       paymentOrderVersionId,
       eventId: path,
       result: 'APPROVED',

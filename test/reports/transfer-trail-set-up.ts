@@ -6,12 +6,12 @@
 import { expect } from 'chai';
 import { type Books, debitOf, openBooks, PAY_DAY } from '../bank/bank-set-up.ts';
 import { type Transfer, type Treasury, transfersOf } from '../payments/lists/transfers-set-up.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills, confirmingPlan } from '../support/api/confirming.ts';
 import { Mappings } from '../support/database/tables.ts';
 import { changeRow } from '../support/rows/factory.ts';
 import { givePayees } from '../support/rows/payees.ts';
 import { makeHousehold, monthOf } from '../support/worlds/household.ts';
-import { ask } from '../support/worlds/payments.ts';
 
 export const CARD_NO = '6217990000000001234';
 export const FIRST_OWNER = '=张三<b>';
@@ -85,7 +85,7 @@ export async function openRoof(office: Treasury) {
     await company.saveTemplate({ format: 'csv' });
     const { orderId, versionId: paymentOrderVersionId } = await house.order(month);
     const path = `/payment-orders/${orderId}` as const;
-    await ask(world, `${path}/audit-results`, {
+    await decideOrder(world, path, {
       paymentOrderVersionId,
       eventId: `trail-${orderId}`,
       result: 'APPROVED',

@@ -8,6 +8,7 @@ import { alias, pick, sql } from '../../src/store/statement.ts';
 import { creditOf, debitOf, openBooks, PAY_DAY } from '../bank/bank-set-up.ts';
 import { withBalances } from '../bank/statement-files.ts';
 import { openTreasury, rowsOf, type Transfer, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { APPROVER, decideOrder } from '../support/api/approval.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { givePayees } from '../support/rows/payees.ts';
 import { makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
@@ -64,7 +65,7 @@ describe('the trail of a transfer', function () {
       VERIFICATION: 'Lin',
       PAYEE: '录入员',
       PAYEE_APPROVAL: '复核员',
-      ORDER_APPROVAL: 'admin-token',
+      ORDER_APPROVAL: APPROVER,
       BANK_FILE: 'Xu',
       SIGN_OFF: 'Lin',
     };
@@ -152,7 +153,7 @@ describe('the trail of a transfer', function () {
 
     // An earlier release has kept the approval only in the audit log, and retention removes that log.
     await world.store.change(sql`DELETE FROM ${alias(OrderAudit)}`);
-    expect((await find(reference)).of('ORDER_APPROVAL', 'actor')).to.eql(['THEN admin-token']);
+    expect((await find(reference)).of('ORDER_APPROVAL', 'actor')).to.eql([`THEN ${APPROVER}`]);
     await world.store.change(sql`DELETE FROM ${alias(OperationAudit)}`);
     const aged = await find(reference);
     expect(aged.of('CALCULATION', 'amount')[0]).to.equal('TODAY 155.00');
@@ -281,7 +282,7 @@ describe('the trail of a transfer', function () {
       `/payment-orders/${order.orderId}` as const,
       { paymentOrderVersionId: order.versionId },
     ];
-    await ask(office.world, `${path}/audit-results`, {
+    await decideOrder(office.world, path, {
       ...version,
       eventId: 'plain-list',
       result: 'APPROVED',

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { readSecretKeys } from '../../config/config.ts';
+import { createApproverToken } from '../../examples/errands/approver.ts';
 import { ROUTES } from '../../src/api/routes.ts';
 import { rotateKeyCommand } from '../../src/cli/commands/rotate-key.ts';
 import { findGeneratedKey, secretKeyFile } from '../../src/cli/data-folder.ts';
@@ -161,7 +162,7 @@ describe('secrets: a month with known account numbers', function () {
     );
     const script = join(PROJECT_FOLDER, 'examples/first-month/make-order.mjs');
     await promisify(execFile)(process.execPath, [script, rooftally.url, 'XIANGYANG', '2026-10'], {
-      env: ENVIRONMENT,
+      env: { SUBMITTER_TOKEN: ADMIN_TOKEN, APPROVER_TOKEN: await inDatabase(createApproverToken) },
     });
     const [order] = (await ask('/payment-orders')).items;
     orderId = order.id;

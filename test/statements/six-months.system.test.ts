@@ -21,7 +21,14 @@ import { addUser, signedInAs } from '../support/api/users.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { type MadePartner, makeMapping } from '../support/rows/factory.ts';
 import { sizeOf } from '../support/run/full-run.ts';
-import { ask, listPushedBills, openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
+import {
+  approvePublished,
+  ask,
+  listPushedBills,
+  openPayments,
+  type Payments,
+  submitAll,
+} from '../support/worlds/payments.ts';
 import { acceptPush, makeStagedPartner, bill as pushedBill } from '../support/worlds/stages.ts';
 import {
   type Bill,
@@ -216,6 +223,7 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
       const months = [...new Set(payable.map(({ month }) => month))];
       const { orderId, versionId } = await submitAll(world, { partnerOrgId, months });
       await world.settle(partnerOrgId);
+      await approvePublished(world, { orderId, versionId });
       const { items } = await get(`/payment-orders/${orderId}/bills`);
       const path = `/payment-orders/${orderId}/payment-results`;
       const results = payable.map((bill) => {

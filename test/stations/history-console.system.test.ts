@@ -1,5 +1,6 @@
 /** A sale and a move in a real browser. Each station has September paid, and October and November unpaid. */
 import { expect } from 'chai';
+import { approveSubmitted } from '../support/api/approval.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -64,6 +65,7 @@ describe('stations: changes of owner and company in the console', function () {
       WAIT_MS,
       async () => (await get(`/payment-sessions/${session.id}`)).status === 'PUBLISHED' || null,
     );
+    await approveSubmitted(world.system, { paymentOrderId, paymentOrderVersionId });
     const results = (await get(`${path}/bills`)).items.map(({ orderBillId }) => ({
       eventId: `paid-${orderBillId}`,
       outcome: 'PAID',

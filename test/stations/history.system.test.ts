@@ -15,6 +15,7 @@ import { importsOn } from '../support/api/imports.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { givePayees } from '../support/rows/payees.ts';
 import {
+  approvePublished,
   ask,
   FEBRUARY,
   JANUARY,
@@ -89,6 +90,7 @@ describe('stations: changes of owner and company', () => {
     return submit;
   };
   const report = async (submit: OpenSubmit, result: object) => {
+    await approvePublished(world, submit);
     const { orderBillId } = (await locksOf(world.store, submit.orderId))[0]!;
     await ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
       paymentOrderVersionId: submit.versionId,
@@ -467,7 +469,7 @@ describe('stations: changes of owner and company', () => {
         world.store,
         id,
         { reason: null, acceptedWarnings: ['DEDUCTION', 'OTHER_NAME'] },
-        { name: 'Wang', isAdminToken: false },
+        { name: 'Wang' },
       );
       await settle();
       return id;

@@ -45,7 +45,7 @@ describe('stations: kinds of import', () => {
       importId: '1',
       partnerOrgId,
       paymentOrderId: null,
-      importer: { name: 'Lin', isAdminToken: false },
+      importer: { name: 'Lin' },
       fileDigest: '',
       statements: {},
       reason: 'First month',

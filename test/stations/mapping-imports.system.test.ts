@@ -456,7 +456,7 @@ describe('control: imports of station mappings', () => {
     const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
     await startImport(testStore.store, {
       importId: id,
-      importer: { name: 'Li', isAdminToken: false },
+      importer: { name: 'Li' },
       reason: 'Takeover',
     });
     expect((await start(id)).body.code).to.equal('STARTED_ALREADY');

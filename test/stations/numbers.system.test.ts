@@ -5,6 +5,7 @@ import { PartnerAccount } from '../../src/store/entities/income.ts';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
@@ -90,7 +91,7 @@ describe('stations: the partner’s numbers, and returns', () => {
     importsOn(world.plane, world.engine).check(`kind=${kind}&partner=${home.partnerOrgId}`, lines.join('\n'));
   const rowsOf = (id: string) => importsOn(world.plane, world.engine).rowsOf(id);
   const approve = ({ orderId, versionId }: { orderId: string; versionId: string }) =>
-    ask(world, `/payment-orders/${orderId}/audit-results`, {
+    decideOrder(world, `/payment-orders/${orderId}`, {
       paymentOrderVersionId: versionId,
       eventId: `audit-${orderId}`,
       result: 'APPROVED',

@@ -15,6 +15,7 @@ import { listStaleStations, requestWalks } from '../../src/store/owed/stale-stat
 import { alias, sql } from '../../src/store/statement.ts';
 import { countSlots } from '../../src/store/tasks/parts.ts';
 import { BILLS, openOffice, STATIONS } from '../imports/office.ts';
+import { decideOrder } from '../support/api/approval.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { countRows } from '../support/checks/effects.ts';
 import { PartnerBills, PlatformBills } from '../support/database/tables.ts';
@@ -142,7 +143,7 @@ describe('large work in parts', function () {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     const path = `/payment-orders/${orderId}`;
-    await ask(world, `${path}/audit-results`, {
+    await decideOrder(world, path, {
       paymentOrderVersionId,
       eventId: 'audit',
       result: 'APPROVED',

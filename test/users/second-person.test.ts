@@ -8,23 +8,27 @@ const DECIDERS = {
   Wang: { name: 'Wang' },
   'Wang’s program': { name: 'Wang/billing' },
   'typed name': { name: 'console:Wang' },
-  'admin token': { name: 'admin-token', isAdminToken: true },
+  'no typed name': { name: 'console' },
+  'admin token': { name: 'admin-token' },
+  'token of no person': { name: 'token:approver' },
 };
 const USERS = ['Wang', 'Wang’s program'];
 
 describe('users: a second person', () => {
   for (const [rule, allowed] of [
-    ['ORDER', [...USERS, 'typed name', 'admin token']],
-    ['WITHDRAWAL', [...USERS, 'typed name', 'admin token']],
-    ['SETTLEMENT', [...USERS, 'typed name']],
-    ['OWNER_DECISION', [...USERS, 'typed name']],
+    ['ORDER', [...USERS, 'token of no person']],
+    ['WITHDRAWAL', USERS],
+    ['SETTLEMENT', USERS],
+    ['OWNER_DECISION', USERS],
+    ['PAYMENT_HOLD', USERS],
+    ['SIGN_OFF', USERS],
     ['BANK_ACCOUNT', USERS],
     ['HOUSEHOLD_EVENT', USERS],
   ] as const)
-    it(`USR-20 ${rule} is decided by: ${allowed.join(', ')}`, () => {
+    it(`USR-20 USR-22 ${rule} is decided by: ${allowed.join(', ')}`, () => {
       const passing = Object.entries(DECIDERS).filter(([, one]) => !refuseSamePerson(rule, ['Lin'], one));
       expect(passing.map(([name]) => name)).to.deep.equal(allowed);
-      const decidesItsOwn = !refuseSamePerson(rule, ['admin-token'], DECIDERS['admin token']);
-      expect(decidesItsOwn).to.equal(rule === 'ORDER');
+      for (const one of Object.values(DECIDERS))
+        expect(refuseSamePerson(rule, [one.name], one)?.code, one.name).to.equal('SECOND_PERSON_REQUIRED');
     });
 });

@@ -15,6 +15,7 @@ import type { Store } from '../../../src/store/store.ts';
 import { AdminClient } from '../../errands/client.ts';
 import {
   answerDataGap,
+  approve,
   approvePayees,
   checkAgain,
   checkFile,
@@ -178,12 +179,9 @@ async function payWhatIsDue({ store, lin, wang, zhou }: Office): Promise<void> {
       ({ step }) => step === 'SUBMIT',
     );
     const { paymentOrderVersionId } = versions[0]!;
-    await wang.post(`${orderPath}/audit-results`, {
-      eventId: randomUUID(),
-      paymentOrderVersionId,
-      result: 'APPROVED',
-    });
-    await makePaymentList(lin, { paymentOrderId: paymentOrderId!, paymentOrderVersionId });
+    const order = { paymentOrderId: paymentOrderId!, paymentOrderVersionId };
+    await approve(wang, order, []);
+    await makePaymentList(lin, order);
     await zhou.bytes('GET', `${orderPath}/bank-files`);
   };
   await answerDataGap(zhou, { downloadedLater: false });

@@ -93,7 +93,7 @@ export async function dismissBankResultsOf(
   reason: string | null,
 ): Promise<void> {
   const open = openIdsOf(await listBankResultsBy(store, 'rowDigest', lines.map(digestOf)));
-  const requester = { name: name ?? SYSTEM, isAdminToken: false };
+  const requester = { name: name ?? SYSTEM };
   for (const ids of inSteps(open, STEP_SIZE))
     await decideBankResults(store, { ids, decision: 'DISMISS', reason: reason ?? EXPLAINED, requester });
 }

@@ -39,8 +39,6 @@ import type { Transaction } from '../../store/transaction.ts';
 export interface Importer {
   /** The name in the audit. */
   readonly name: string;
-  /** True for the admin token. */
-  readonly isAdminToken: boolean;
 }
 
 /** The partner or payment order of an import, and its importer. */
@@ -202,7 +200,7 @@ interface KindBase<Name extends string, Request> {
    * Finds the subject in the upper rows of a file, if it is no partner (IMP-21).
    * @returns null if a person must name it
    */
-  findSubject?(db: Store, table: UpperTable, importer: Importer): Promise<FoundSubject | null>;
+  findSubject?(db: Store, table: UpperTable): Promise<FoundSubject | null>;
   /** If the columns to read depend on the file or on an answer. */
   readTable?(read: ReadColumns, options: ReadOptions): Promise<FileTable>;
   /** Rows that are struck through are in doubt in every kind (IMP-7). */

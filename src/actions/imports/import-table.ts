@@ -29,7 +29,7 @@ export function contextOf(stored: StoredImport): ImportContext {
     importId: stored.id,
     partnerOrgId: stored.partnerOrgId === NO_PARTNER ? null : stored.partnerOrgId,
     paymentOrderId: stored.paymentOrderId,
-    importer: { name: stored.startedBy ?? stored.createdBy, isAdminToken: stored.isAdminToken === 1 },
+    importer: { name: stored.startedBy ?? stored.createdBy },
     fileDigest: stored.fileDigest ?? '',
     statements: stored.choices?.statements ?? {},
     continues: stored.choices?.continues,

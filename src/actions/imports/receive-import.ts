@@ -39,7 +39,6 @@ export async function receiveImport(store: Store, upload: Upload): Promise<strin
     paymentOrderId: subject.paymentOrderId,
     fileName: upload.fileName && maskCardNumbers(upload.fileName).slice(-FILE_NAME_LENGTH_MAX).toWellFormed(),
     createdBy: upload.importer.name,
-    isAdminToken: upload.importer.isAdminToken ? 1 : 0,
   });
   try {
     await recordFile(store, importId, await keepFile(store, importId, upload.content));

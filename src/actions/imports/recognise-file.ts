@@ -23,7 +23,7 @@ import { listNamedPartners } from '../../store/overview/today.ts';
 import { listLinesByReference } from '../../store/payments/lists/payment-list-lines.ts';
 import { listMappingsNamed, listPartnersNamed, listStationsNamed } from '../../store/stations/named.ts';
 import type { Store } from '../../store/store.ts';
-import type { FoundSubject, Importer, ImportKind, UpperValues } from './import-kind.ts';
+import type { FoundSubject, ImportKind, UpperValues } from './import-kind.ts';
 import { KINDS } from './kinds.ts';
 import { findTables, fitOf, layoutKeyOf, readValues } from './recognise-kind.ts';
 
@@ -44,7 +44,6 @@ export async function recogniseFile(
   db: Store,
   content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   { kind: given, expected, fileName }: Hints,
-  importer: Importer,
 ) {
   const { digest, sheets, sheetNames, isWhole } = await readFile(content);
   const assignments = await listAllAssignments(db);
@@ -108,9 +107,7 @@ export async function recogniseFile(
     heading: one.text,
     name: one.name,
   }));
-  return answer(
-    (await kind.findSubject(db, { rows, texts, columns, isWhole }, importer)) ?? { lacks: 'order' },
-  );
+  return answer((await kind.findSubject(db, { rows, texts, columns, isWhole })) ?? { lacks: 'order' });
 }
 
 const FOOTER = /^(合计|总计|小计|总笔数|总金额|制表|打印|total)/i;

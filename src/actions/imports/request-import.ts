@@ -195,7 +195,6 @@ export async function startWith(
       await recordChoices(tx, importId, { ...stored.choices!, language });
     await startIfChecked(tx, importId, {
       startedBy: importer.name,
-      isAdminToken: importer.isAdminToken ? 1 : 0,
       reason,
     });
     await arrange(tx, stored);

@@ -20,20 +20,12 @@ export function undoStateOf(one: ShownImport): UndoState {
 }
 
 /** @returns the id of the undo @throws RefusedError */
-export async function requestUndo(
-  store: Store,
-  one: ShownImport,
-  { name, isAdminToken }: Importer,
-): Promise<string> {
+export async function requestUndo(store: Store, one: ShownImport, { name }: Importer): Promise<string> {
   const state = undoStateOf(one);
   if (state !== 'POSSIBLE') throw new RefusedError('conflict', 'CANNOT_BE_UNDONE', NO_UNDO_TEXTS[state]);
   if (one.pushId !== null && (await hasUnwrittenStations(store, one.pushId)))
     throw new RefusedError('conflict', 'BILL_UNDER_WAY', refusalOfObstacle('UNDER_WAY').message);
-  const id = await insertImport(
-    store,
-    { ...one, createdBy: name, isAdminToken: Number(isAdminToken) },
-    one.id,
-  );
+  const id = await insertImport(store, { ...one, createdBy: name }, one.id);
   await requestCheck(store, id);
   return id;
 }

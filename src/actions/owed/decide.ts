@@ -54,7 +54,6 @@ export interface AccountRequest extends DecisionRequest {
 
 export interface Approver {
   readonly name: string;
-  readonly isAdminToken: boolean;
 }
 
 /** Each of many decisions is made or refused by itself. */

@@ -1,7 +1,10 @@
-/** The rules by which one person asks and another decides. A program token always counts as its creator (USR-20). */
+/**
+ * The rules by which one person asks and another decides. The second person is a user, or a user's token, which counts
+ * as its creator (USR-20). Only an order can also be decided by a token that belongs to no person (USR-22).
+ */
 
-import { namesUser } from '../../domain/payees/bank-account.ts';
-import { isSamePerson } from '../../domain/users/user-name.ts';
+import type { Text } from '../../domain/text.ts';
+import { isSamePerson, namesPersonlessToken, namesUser } from '../../domain/users/user-name.ts';
 import { RefusedError } from '../../errors/errors.ts';
 
 const ASKED = {
@@ -9,32 +12,23 @@ const ASKED = {
   zh: '此项由 {} 经办，须由另一位财务人员登录后批准。',
 };
 
-/**
- * `adminToken` says how the rule treats the admin token:
- * - `exempt`: a program that sends it may always decide;
- * - `person`: it counts as one more person;
- * - `typed name`: a program may not decide with it, but a person who has signed in with it and typed a name may;
- * - `never`: only users decide.
- */
+/** What each rule says to the person who has asked. */
 const RULES = {
   /** PAY-12 */
   ORDER: {
-    adminToken: 'exempt',
     en: 'You submitted payment order {}, so you cannot approve or reject it. Ask another clerk to do so.',
     zh: '付款单 {} 由您提交，您不能录入它的审核结果。请由其他财务人员审核。',
   },
   /** LST-4, also for one batch */
   WITHDRAWAL: {
-    adminToken: 'person',
     en: 'You stated yourself that the bank has not paid this. Another person must make this change.',
     zh: '“银行未付款”由您本人确认，须由其他人执行此操作。',
   },
-  SETTLEMENT: { adminToken: 'typed name', ...ASKED },
-  OWNER_DECISION: { adminToken: 'typed name', ...ASKED },
-  HOUSEHOLD_EVENT: { adminToken: 'never', ...ASKED },
+  SETTLEMENT: ASKED,
+  OWNER_DECISION: ASKED,
+  HOUSEHOLD_EVENT: ASKED,
   /** HLD-7 */
   PAYMENT_HOLD: {
-    adminToken: 'never',
     en:
       'Unless bank statements prove the books, two users are needed: a clerk explains, and another ' +
       'user resumes payments. “rooftally users add” creates a user.',
@@ -42,19 +36,31 @@ const RULES = {
   },
   /** REC-12, if an admin requires it */
   SIGN_OFF: {
-    adminToken: 'never',
     en: 'The clerk who was least involved in this month’s payments must sign in and sign off the reconciliation: {}.',
     zh: '须由经手本月付款最少的财务人员登录后确认对账：{}。',
   },
   /** PYE-5, PYE-8 */
   BANK_ACCOUNT: {
-    adminToken: 'never',
-    en:
-      'This needs a second clerk, who did not enter or import this account or put it on hold. That ' +
-      'clerk must sign in as a user, because the admin token does not identify a person.',
-    zh: '须由未录入、未导入、未止付该账户的财务人员以用户身份登录后处理。管理令牌无法证明操作人身份。',
+    en: 'This needs a second clerk, who did not enter or import this account or put it on hold.',
+    zh: '须由未录入、未导入、未止付该账户的财务人员处理。',
   },
 } as const;
+
+const NEEDS_USER: Text = {
+  en:
+    'This step needs one of two people, and your token identifies no person. Sign in as a user, or send a token ' +
+    'that a user has created in the console. “rooftally users add” creates a user.',
+  zh:
+    '此步骤须由两人中的一人办理，而您的令牌无法证明操作人身份。请以用户身份登录，或使用用户在控制台创建的程序令牌。' +
+    '可用“rooftally users add”创建用户。',
+};
+
+const NEEDS_SECOND_PARTY: Text = {
+  en:
+    'The admin token cannot approve or reject a payment order. Sign in as a clerk who did not ' +
+    'submit the order, or send an API token. “rooftally tokens create” creates one.',
+  zh: '管理令牌不能审核付款单。请以未提交该付款单的财务人员身份登录，或使用程序令牌。可用“rooftally tokens create”创建令牌。',
+};
 
 /**
  * @param askers none of them may decide
@@ -64,15 +70,17 @@ const RULES = {
 export function refuseSamePerson(
   rule: keyof typeof RULES,
   askers: readonly (string | null)[],
-  { name, isAdminToken = false }: { readonly name: string; readonly isAdminToken?: boolean },
+  { name }: { readonly name: string },
   named = askers[0] ?? '',
 ): RefusedError | null {
-  const { adminToken, en, zh } = RULES[rule];
-  if (adminToken === 'exempt' && isAdminToken) return null;
-  const isNobody = adminToken === 'never' ? !namesUser(name) : adminToken === 'typed name' && isAdminToken;
-  if (!isNobody && !askers.some((asker) => asker !== null && isSamePerson(asker, name))) return null;
-  const detail = { en: en.replace('{}', named), zh: zh.replace('{}', named) };
-  return new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', detail);
+  const refusal = (detail: Text) => new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', detail);
+  if (!namesUser(name)) {
+    if (rule !== 'ORDER') return refusal(NEEDS_USER);
+    if (!namesPersonlessToken(name)) return refusal(NEEDS_SECOND_PARTY);
+  }
+  if (!askers.some((asker) => asker !== null && isSamePerson(asker, name))) return null;
+  const { en, zh } = RULES[rule];
+  return refusal({ en: en.replace('{}', named), zh: zh.replace('{}', named) });
 }
 
 /** @throws RefusedError `SECOND_PERSON_REQUIRED` */

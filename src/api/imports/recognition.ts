@@ -58,5 +58,5 @@ export const recogniseImport = upload('POST /import-recognitions', {
       digest: text.meta({ description: 'The SHA-256 of the file.' }),
     }),
   ),
-  run: ({ store }, hints, { request, operator }) => recogniseFile(store, fileOf(request), hints, operator),
+  run: ({ store }, hints, { request }) => recogniseFile(store, fileOf(request), hints),
 });

@@ -1,7 +1,7 @@
 /** Finds out whether the person who asks could have signed in as the one who audits or approves (USR-15). */
 
 import { isAmong } from '../../domain/payments/audit/approvers.ts';
-import { isSamePerson, personOf } from '../../domain/users/user-name.ts';
+import { isSamePerson, namesAdminToken, personOf } from '../../domain/users/user-name.ts';
 import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { isoInstant } from '../instant.ts';
@@ -47,6 +47,7 @@ export async function listChangesBySubmitters(
       known.set(
         id,
         isAmong(submitters, actor) ||
+          (namesAdminToken(actor) && submitters.some(namesAdminToken)) ||
           (await listChangesBySubmitters(db, submitters, actor, time, known)).length > 0,
       );
     }

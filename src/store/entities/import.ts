@@ -34,7 +34,7 @@ export const FileImport = defineTable({
     reason: text(500).nullable(),
     kind: text(24).$type<ImportKindName>().default('mappings'),
     paymentOrderId: id().nullable(),
-    /** 1: the uploader, or after the start the starter, sent the admin token. */
+    /** Not used. The column stays because a running release 0.7.0 writes it. */
     isAdminToken: flag().fieldName('is_program'),
     fileName: text(255).nullable(),
     /** Null while the file is being received, once it is removed, and for imports from before files were kept. */

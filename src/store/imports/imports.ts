@@ -61,7 +61,7 @@ export interface StoredLayout {
   readonly unknownPartners?: readonly string[];
 }
 
-export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId', 'isAdminToken')},
+export const IMPORT_COLUMNS = sql`${pick(i, 'id', 'kind', 'partnerOrgId', 'paymentOrderId')},
   ${pick(i, 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason', 'endTime', 'pushId')},
   ${pick(i, 'fileName', 'fileBytes', 'fileDigest', 'checkNo', 'isComplete', 'choices', 'layout')},
   ${pick(i, 'ignoredHeadings', 'rowCount', 'progress', 'totals', 'refusal')},
@@ -83,19 +83,18 @@ export const IS_SHOWN = sql`(${i.isComplete} = 1 OR ${i.checkNo} > 0)`;
 
 export type NewImport = Pick<
   StoredImport,
-  'kind' | 'partnerOrgId' | 'paymentOrderId' | 'fileName' | 'createdBy' | 'isAdminToken'
+  'kind' | 'partnerOrgId' | 'paymentOrderId' | 'fileName' | 'createdBy'
 >;
 
 /** @returns the id of the import, which is not shown yet */
 export function insertImport(db: Db, one: NewImport, undoesImportId: string | null = null): Promise<string> {
-  const { kind, partnerOrgId, paymentOrderId, fileName, createdBy, isAdminToken } = one;
+  const { kind, partnerOrgId, paymentOrderId, fileName, createdBy } = one;
   const row = {
     kind,
     partnerOrgId,
     paymentOrderId,
     fileName,
     createdBy,
-    isAdminToken,
     ignoredHeadings: '[]',
     isMasked: 1,
     undoesImportId,
@@ -214,9 +213,9 @@ export function endCheckIfChecking(
 export function startIfChecked(
   db: Db,
   id: string,
-  start: Pick<StoredImport, 'startedBy' | 'isAdminToken' | 'reason'>,
+  start: Pick<StoredImport, 'startedBy' | 'reason'>,
 ): Promise<void> {
-  const set = sql`${imports.startedBy} = ${start.startedBy}, ${imports.isAdminToken} = ${start.isAdminToken},
+  const set = sql`${imports.startedBy} = ${start.startedBy},
     ${assign(imports, { reason: start.reason })}, ${imports.startTime} = NOW(3), ${imports.keepsChanges} = 1`;
   return changeImport(
     db,

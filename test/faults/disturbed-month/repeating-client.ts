@@ -114,6 +114,10 @@ export class RepeatingClient extends AdminClient {
     this.#credentials = credentials;
   }
 
+  override withToken(token: string): AdminClient {
+    return new RepeatingClient(this.#requests, { authorization: `Bearer ${token}` });
+  }
+
   override async bytes(method: string, path: string, body?: string | object): Promise<Buffer> {
     const { status, bytes, isRepeated } = await this.#requests.send(
       method,

@@ -37,7 +37,7 @@ describe('named approvers, and what an order waits for', () => {
   it('AUD-4 each must approve, nobody else can, and exclusions act with the last approval', async () => {
     await name('wang', 'Zhao');
     const order = await submit(7, 8);
-    for (const other of ['Sun', 'token'])
+    for (const other of ['Sun', 'approver'])
       expect(codeOf(await order.audit(other))).to.equal('NOT_AN_APPROVER');
     await order.audit('Wang', await excludeJuly(order));
     expect((await order.audit('Wang')).body.awaitedApprovers).to.deep.equal(['Zhao']);

@@ -1,5 +1,6 @@
 /** Lin submits; Wang, Zhao and Sun audit. All four are clerks and admins. */
 import { randomUUID } from 'node:crypto';
+import { asApprover, confirmingConcerns } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { type Household, monthOf } from '../../support/worlds/household.ts';
@@ -16,7 +17,9 @@ export async function openOffice() {
   for (const name of ['Lin', 'Wang', 'Zhao', 'Sun'])
     browsers.set(name, signedInAs(ADMIN_TOKEN, await addUser(world.store, name, ['clerk', 'admin'])));
 
-  /** @param who a clerk, or `token` */
+  browsers.set('approver', await asApprover(world.store));
+
+  /** @param who a clerk, `approver` for a token of no person, or `token` for the admin token */
   const send = (who: string, method: 'GET' | 'POST' | 'PUT', path: string, body?: object): Promise<Answer> =>
     world.plane.ask(
       method,
@@ -56,8 +59,11 @@ export async function openOffice() {
       concernsFor: async (who: string) => (await as(who, path)).concerns!,
       billsFor: async (who: string, query = '') => (await as(who, `${path}/bills?${query}`)).items,
       texts: async () => (await bills()).flatMap(({ concerns }) => concerns.map(({ text }) => text)),
+      /** Without `confirmed` in the body, it confirms all concerns. */
       audit: (who = 'Wang', body: object = {}) =>
-        post(who, 'audit-results', { eventId: randomUUID(), result: 'APPROVED', ...body }),
+        confirmingConcerns({ eventId: randomUUID(), result: 'APPROVED', ...body }, (sent) =>
+          post(who, 'audit-results', sent),
+        ),
       makeList: () => post('Lin', 'payment-list', { language: 'en' }),
       /** The numbers of the months on the payment list. */
       listed: async () =>

@@ -101,7 +101,7 @@ describe('the concerns of an audit', () => {
     expect(await order.listed()).to.deep.equal([7, 8]);
   });
 
-  it('AUD-1 AUD-2 our bill was raised to the partner’s, and an audit by the admin token stores this', async () => {
+  it('AUD-1 AUD-2 our bill was raised to the partner’s, and an audit by an API client stores this', async () => {
     await home.setOurRents({ 8: 132.2 });
     await home.push({ 8: [5132.2, null] });
     await changeOurs(8, '5132.20');
@@ -110,7 +110,7 @@ describe('the concerns of an audit', () => {
     expect(await order.texts()).to.deep.equal([
       'Our bill of 2025-08: rent 132.20 → 5132.20 (Lin: As agreed)',
     ]);
-    await order.audit('token');
+    await order.audit('approver');
     expect((await order.show()).audits[0]!.reasons).to.deep.equal([
       { reason: 'OUR_BILL_CHANGED', bills: 1, amount: '5132.20' },
     ]);
@@ -233,6 +233,7 @@ describe('the concerns of an audit', () => {
   it('AUD-1 changed terms are shown until an order that was submitted after the change is paid', async () => {
     await home.receive({ 6: RENT, 7: RENT, 8: RENT });
     const before = await submit(6);
+    await before.audit();
     await changeMapping({ openingBalance: '500.00', paymentCycle: 'LAST_MONTH' });
     await home.report(before, paid('132.20'));
     const next = await submit(7);
@@ -270,7 +271,7 @@ describe('the concerns of an audit', () => {
     await first.audit();
     await first.makeList();
     await first.post('Wang', 'payment-list/withdrawals', { reason });
-    await ask(office.world, `${first.path}/void`);
+    await office.send('Lin', 'POST', `${first.path}/void`, { reason });
     await home.settle();
     const second = await submit(8);
     expect((await second.texts()).join()).to.match(

@@ -159,9 +159,11 @@ describe('the questions of an audit', function () {
     expect(await ticksOf(order)).to.deep.equal(['TERMS_CHANGED 2', 'CYCLE_SET 2']);
     expect(await flagsOf('')).to.have.members(['TERMS_CHANGED', '', 'TERMS_CHANGED']);
     expect(await flagsOf('concern=CYCLE_SET')).to.have.members(['CYCLE_SET', 'CYCLE_SET,TERMS_CHANGED']);
-    // An API client of release 0.5.0 does not know the reason.
-    const confirmed = { factCount: (await order.concernsFor('Wang')).factCount, reasons: ['TERMS_CHANGED'] };
-    expect(codeOf(await order.audit('Wang', { confirmed }))).to.equal(200);
+    const { factCount } = await order.concernsFor('Wang');
+    const confirming = async (...reasons: string[]) =>
+      codeOf(await order.audit('Wang', { confirmed: { factCount, reasons } }));
+    expect(await confirming('TERMS_CHANGED')).to.equal('CONCERNS_CHANGED');
+    expect(await confirming('TERMS_CHANGED', 'CYCLE_SET')).to.equal(200);
     await order.makeList();
     expect(await order.listed()).to.deep.equal([7, 7, 7]);
     await company.receive(8, { 4: [100] });

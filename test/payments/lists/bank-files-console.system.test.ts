@@ -12,6 +12,7 @@ import {
 import { creditOf, FEE } from '../../bank/bank-set-up.ts';
 import { statementFile, withBalances } from '../../bank/statement-files.ts';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { confirmingBills } from '../../support/api/confirming.ts';
 import { addUser } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
@@ -131,7 +132,7 @@ describe('console: bank files', function () {
         null,
     );
     const { paymentOrderVersionId } = (await ask('GET', `/payment-orders/${id}`)).versions[0]!;
-    await ask('POST', `/payment-orders/${id}/audit-results`, {
+    await decideOrder(system, `/payment-orders/${id}`, {
       paymentOrderVersionId,
       eventId: 'audit',
       result: 'APPROVED',

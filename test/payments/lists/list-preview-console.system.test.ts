@@ -5,6 +5,7 @@ import { CFB } from '@e965/xlsx';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
@@ -149,7 +150,7 @@ describe('console: the bills that an order leaves out', function () {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
-    await ask(world, `${path}/audit-results`, { paymentOrderVersionId, eventId: 'plan', result: 'APPROVED' });
+    await decideOrder(world, path, { paymentOrderVersionId, eventId: 'plan', result: 'APPROVED' });
     await ask(world, `${path}/payment-list`, { paymentOrderVersionId });
 
     await page.goto(`/console/own-stations/${roofs.bills[0]!.platformStationId}`);

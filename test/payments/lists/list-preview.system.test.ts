@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
 import { previewList } from '../../../src/actions/payments/lists/preview-list.ts';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
+import { confirmingConcerns } from '../../support/api/approval.ts';
 import { givePayees } from '../../support/rows/payees.ts';
 import { ask, submitAll } from '../../support/worlds/payments.ts';
 import { type Company, codeOf, openTreasury, type Treasury, transfersOf } from './transfers-set-up.ts';
@@ -34,11 +35,8 @@ describe('the preview of a payment list', function () {
     const path: Path = `/payment-orders/${orderId}`;
     const send = async (to: string, body: object, who: 'Lin' | 'Wang' = 'Wang') => {
       const headers = { ...office.browsers[who], 'content-type': 'application/json' };
-      const answer = await office.world.plane.ask(
-        'POST',
-        `${path}/${to}`,
-        { paymentOrderVersionId, ...body },
-        { headers },
+      const answer = await confirmingConcerns({ paymentOrderVersionId, ...body }, (sent) =>
+        office.world.plane.ask('POST', `${path}/${to}`, sent, { headers }),
       );
       await company.settle();
       return codeOf(answer);

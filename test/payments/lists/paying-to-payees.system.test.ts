@@ -11,6 +11,7 @@ import { STATIONS_IN_REQUEST_MAX } from '../../../src/domain/overview/month-coun
 import { readTable } from '../../../src/files/read-table.ts';
 import { CompanyChange, OwnerChange } from '../../../src/store/entities/station-history.ts';
 import { insertInto, sql } from '../../../src/store/statement.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
@@ -97,7 +98,7 @@ describe('payment: paying to payees', () => {
   const revise = () =>
     publish({ session: { mode: 'REVISE', paymentOrderId: submit.orderId }, selection: { orderBills: true } });
   const approve = () =>
-    ask(world, orderPath('/audit-results'), {
+    decideOrder(world, orderPath(''), {
       ...ofVersion(),
       eventId: `pyt-${++lastNo}`,
       result: 'APPROVED',

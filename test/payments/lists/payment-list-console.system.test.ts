@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -62,7 +63,7 @@ describe('console: the payment list', function () {
       (await ask('GET', `/payment-orders/${id}`)).auditStatus === 'PENDING' ? true : null,
     );
     const { items } = await ask('GET', `/payment-orders/${id}/bills`);
-    await ask('POST', `/payment-orders/${id}/audit-results`, {
+    await decideOrder(world.system, `/payment-orders/${id}`, {
       eventId: `audit-${id}`,
       paymentOrderVersionId,
       result: 'APPROVED',

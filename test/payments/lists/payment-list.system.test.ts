@@ -8,6 +8,7 @@ import { expect } from 'chai';
 import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
 import { sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { Mappings } from '../../support/database/tables.ts';
@@ -55,7 +56,7 @@ describe('payment: the payment list', () => {
       (bill: { reference: string | null }) => bill.reference,
     );
   const approve = (excluded: readonly string[] = []) =>
-    ask(world, orderPath('/audit-results'), {
+    decideOrder(world, orderPath(''), {
       ...ofVersion(),
       eventId: `list-${++lastEvent}`,
       result: 'APPROVED',
@@ -401,8 +402,12 @@ describe('payment: the payment list', () => {
     const [first, second] = await references();
     const withdrawn = submit;
     await withdraw('Wang');
-    const session = { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId: 'Lin' };
-    submit = await submitAll(world, roofs, { session, selection: { orderBills: true } });
+    const session = `/payment-sessions/${(await reviseAs('Lin')).body.id}`;
+    await postAs('Lin', `${session}/bills`, { orderBills: true });
+    submit = {
+      ...submit,
+      versionId: (await postAs('Lin', `${session}/submit`, {})).body.paymentOrderVersionId,
+    };
     await settle();
     await approve();
 

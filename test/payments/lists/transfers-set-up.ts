@@ -6,6 +6,7 @@ import { runRules } from '../../../src/actions/inspection/run-rules.ts';
 import { shanghaiTime } from '../../../src/domain/month.ts';
 import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
 import { sql } from '../../../src/store/statement.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
@@ -120,7 +121,7 @@ export async function openTreasury(options?: Parameters<typeof openPayments>[0])
       await settle();
       const path = `/payment-orders/${orderId}` as const;
       const version = { paymentOrderVersionId: versionId };
-      await ask(world, `${path}/audit-results`, {
+      await decideOrder(world, path, {
         ...version,
         eventId: `trf-${++lastNo}`,
         result: 'APPROVED',

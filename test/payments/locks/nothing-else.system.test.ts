@@ -15,6 +15,7 @@ import { getTask, listTasks } from '../../support/engine/tasks.ts';
 import { lockStatuses } from '../../support/rows/payment-factory.ts';
 import { type Household, makeHousehold, monthOf } from '../../support/worlds/household.ts';
 import {
+  approvePublished,
   ask,
   locksOf,
   makePayableRoofs,
@@ -73,6 +74,7 @@ describe('lock release: no other effects', () => {
 
   /** Records a payment, and does all the work that follows except the release. */
   async function payFirstBill({ roofs, submit }: Published): Promise<void> {
+    await approvePublished(world, submit);
     const [lock] = await locksOf(world.store, submit.orderId);
     await ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
       paymentOrderVersionId: submit.versionId,

@@ -14,6 +14,7 @@ import { takeAuditResult } from '../../../src/actions/payments/orders/take-audit
 import { IncomeDifference } from '../../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../../src/store/entities/income.ts';
 import { alias, pick, row, sql } from '../../../src/store/statement.ts';
+import { sendDecision } from '../../support/api/approval.ts';
 import { listAudit } from '../../support/api/control-plane.ts';
 import {
   Differences,
@@ -59,7 +60,7 @@ describe('payment: results of audits', () => {
   let lastEvent = 0;
   /** Sends an audit result for the order: by default an approval with a new event id. */
   const send = (body: object, eventId = `audit-${++lastEvent}`) =>
-    world.plane.ask('POST', `/payment-orders/${submit.orderId}/audit-results`, {
+    sendDecision(world, `/payment-orders/${submit.orderId}`, {
       eventId,
       paymentOrderVersionId: submit.versionId,
       result: 'APPROVED',
@@ -124,7 +125,7 @@ describe('payment: results of audits', () => {
         unqualifiedBills: [{ orderBillId: orderBills[0]!, reason: 'wrong roof' }],
         reason: null,
       },
-      { name: 'admin-token', isAdminToken: true },
+      { name: 'Wang' },
     );
     expect([...locked]).to.deep.equal(tables);
   });

@@ -21,6 +21,7 @@ import { Orders, PartnerBills, Versions } from '../../support/database/tables.ts
 import { eventually, holdRows, untilWaiting } from '../../support/engine/engine.ts';
 import { getTask } from '../../support/engine/tasks.ts';
 import {
+  approvePublished,
   ask,
   locksOf,
   makePayableRoofs,
@@ -350,6 +351,7 @@ describe('payment: cancelling and voiding', () => {
         amount: '1.00',
         paidTime,
       };
+      await approvePublished(world, submit);
       await ask(world, results, { ...common, results: [paid] });
       expect((await voidOrder(submit)).body.code).to.equal('ORDER_PAID');
       const back = {
@@ -364,6 +366,7 @@ describe('payment: cancelling and voiding', () => {
 
     it('DEC-26 PAY-7 an order with only a failed payment can be voided', async () => {
       const submit = await publishOrder();
+      await approvePublished(world, submit);
       const [lock] = await locksOf(world.store, submit.orderId);
       await ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
         paymentOrderVersionId: submit.versionId,

@@ -26,6 +26,7 @@ import {
 } from '../../../src/store/payments/orders/payment-orders.ts';
 import { alias, pick, type Statement, sql } from '../../../src/store/statement.ts';
 import { markManuallyDue } from '../../../src/store/tasks/waiting-tasks.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { AuditPlans, Locks, Orders, Sessions, Versions } from '../../support/database/tables.ts';
 import { holdRows, readTask, untilWaiting } from '../../support/engine/engine.ts';
 import { changeTasks, makeTasksDue, type TaskChanges } from '../../support/engine/tasks.ts';
@@ -463,7 +464,7 @@ describe('payment: publishing and activating', () => {
     });
 
     it('PAY-5 the audit result of one version does not apply to the next one', async () => {
-      await ask(world, `/payment-orders/${first.orderId}/audit-results`, {
+      await decideOrder(world, `/payment-orders/${first.orderId}`, {
         eventId: `rejected-${first.orderId}`,
         paymentOrderVersionId: first.versionId,
         result: 'REJECTED',

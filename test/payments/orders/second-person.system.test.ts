@@ -21,7 +21,6 @@ import {
   openPayments,
   type PayableRoofs,
   type Payments,
-  payPublished,
   submitAll,
 } from '../../support/worlds/payments.ts';
 
@@ -165,7 +164,9 @@ describe('payment: a second person', () => {
       await world.store.insert(insertInto(OperationAudit, { actor, action, target, createTime }));
     }
     expect((await showOrder()).auditorAccountChanges).to.deep.equal([]);
-    expect(await codeOf(audit('Qian'))).to.equal(200);
+    const { toConfirm } = (await audit('Qian')).body;
+    expect(toConfirm.confirmed.reasons).to.deep.equal(['AUDITOR_ACCOUNT']);
+    expect(await codeOf(audit('Qian', toConfirm))).to.equal(200);
     const shown = (await showOrder()).auditorAccountChanges.map(({ actor, change }) => `${actor} ${change}`);
     expect(shown).to.deep.equal(['Lin CREATED', 'Lin PASSWORD_RESET', 'Lin BOUND']);
   });
@@ -232,19 +233,6 @@ describe('payment: a second person', () => {
     submit = await submitAs('Lin', revision, { orderBills: true, change: 'ADD' });
     expect(await codeOf(audit('Zhao'))).to.equal(200);
     expect((await showOrder()).audited).to.include({ actor: 'Zhao', reason: null });
-  });
-
-  it('PAY-12 a program with the admin token can send audit and payment results without these restrictions', async () => {
-    const other = await makePayableRoofs(world, { stations: 1 });
-    const own = await submitAll(world, other);
-    await world.settle(other.partnerOrgId);
-    const answer = await world.plane.ask('POST', `/payment-orders/${own.orderId}/audit-results`, {
-      eventId: 'from-the-platform',
-      paymentOrderVersionId: own.versionId,
-      result: 'REJECTED',
-    });
-    expect(answer.status).to.equal(200);
-    expect(await payPublished(world, own)).to.have.length(1);
   });
 
   it('PAY-1 only the person who opened a selection can change and submit it; others can cancel it', async () => {

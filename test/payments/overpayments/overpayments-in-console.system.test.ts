@@ -5,6 +5,7 @@
 
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import { approveSubmitted } from '../../support/api/approval.ts';
 import { confirmingBills } from '../../support/api/confirming.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
@@ -79,6 +80,7 @@ describe('overpayments in the console', () => {
     await until('the bill to be locked', STEP_TIMEOUT_MS, () => locks('ACTIVE'));
     const { orderBillId } = (await locksOf(world.system.store, order.paymentOrderId))[0]!;
     const paidTime = '2026-08-01T08:00:00.000Z';
+    await approveSubmitted(world.system, order);
     await askControlOrThrow(url, 'POST', `/payment-orders/${order.paymentOrderId}/payment-results`, {
       paymentOrderVersionId: order.paymentOrderVersionId,
       results: [{ eventId: 'july', outcome: 'PAID', orderBillId, amount: '5132.20', paidTime }],

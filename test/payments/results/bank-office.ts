@@ -4,6 +4,7 @@
  */
 
 import { expect } from 'chai';
+import { confirmingConcerns } from '../../support/api/approval.ts';
 import { confirming } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import {
@@ -93,7 +94,9 @@ export class Office {
       'content-type': typeof body === 'string' ? 'text/csv' : 'application/json',
     };
     const send = (sent: object | string) => this.#world.plane.ask('POST', path, sent, { headers });
-    const answer: Answer = await (typeof body === 'string' ? send(body) : confirmingSeen(body, send));
+    const answer: Answer = await (typeof body === 'string'
+      ? send(body)
+      : confirmingConcerns(body, (sent) => confirmingSeen(sent, send)));
     if (answer.status < 300) return answer.body;
     expect(answer.status, `${path}: ${answer.text}`).to.be.oneOf([403, 409, 422]);
     this.note('refusal', `${path} ${answer.body.code}`);

@@ -9,6 +9,7 @@ import { unmatchedResultIgnored } from '../../../src/actions/inspection/checks/u
 import { OrderBillNames } from '../../../src/store/entities/payment-list.ts';
 import { UnmatchedResult } from '../../../src/store/entities/unmatched-result.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
@@ -55,7 +56,7 @@ describe('payments: every bank result has a place', () => {
     order = await submitAll(world, roofs);
     await settle();
     const version = { paymentOrderVersionId: order.versionId };
-    await ask(world, `/payment-orders/${order.orderId}/audit-results`, {
+    await decideOrder(world, `/payment-orders/${order.orderId}`, {
       ...version,
       eventId: `audit-${++count}`,
       result: 'APPROVED',

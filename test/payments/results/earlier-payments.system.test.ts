@@ -58,7 +58,7 @@ describe('earlier payments', () => {
   const contextOf = (partnerOrgId: string | null) => ({
     partnerOrgId,
     paymentOrderId: null,
-    importer: { name: 'Lin', isAdminToken: false },
+    importer: { name: 'Lin' },
     importId: '1',
     fileDigest: '0'.repeat(64),
     statements: {},

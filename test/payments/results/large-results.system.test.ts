@@ -142,7 +142,7 @@ describe('payments: the list and the results of a large order', () => {
     this.timeout(BILLS * 30);
     const { store } = world;
     const { submit, lines } = await makeLargeOrder();
-    const order = await getPublishedOrder(store, submit.orderId, BANK);
+    const order = await getPublishedOrder(store, submit.orderId);
     const source = { ...order, fileDigest: 'd'.repeat(64), requester: BANK, confirmedBecause: null };
     const record = async (tx: Transaction, some: readonly string[]) => {
       const bytes = Buffer.from(['partnerStationNo,billYearMonth,amount,paymentResult', ...some].join('\n'));

@@ -17,6 +17,7 @@ import { BillSnapshot, IncomeDifference } from '../../../src/store/entities/diff
 import { PartnerAccount, PartnerBill, PlatformBill } from '../../../src/store/entities/income.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
 import { memberText } from '../../../src/store/text-in-sql.ts';
+import { sendDecision } from '../../support/api/approval.ts';
 import { listAudit } from '../../support/api/control-plane.ts';
 import {
   Differences,
@@ -28,6 +29,8 @@ import {
 } from '../../support/database/tables.ts';
 import { countTasks, getTask, makeTasksDue } from '../../support/engine/tasks.ts';
 import {
+  approvePublished,
+  asIfApproved,
   ask,
   locksOf,
   makePayableRoofs,
@@ -56,10 +59,11 @@ describe('payment: results of payments', () => {
     world = await openPayments();
   });
   after(() => world.close());
-  const arrange = async () => {
+  const arrange = async ({ isApproved = true } = {}) => {
     roofs = await makePayableRoofs(world, { stations: 3 });
     submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
+    if (isApproved) await approvePublished(world, submit);
     orderBills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
   };
 
@@ -224,6 +228,7 @@ describe('payment: results of payments', () => {
         selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
       });
       await world.settle(roofs.partnerOrgId);
+      await approvePublished(world, next);
       const [lock] = await locksOf(world.store, next.orderId);
       const rest = { ...paid(0, '80.00'), orderBillId: lock!.orderBillId };
       expect((await send([rest], next.versionId, next.orderId)).body.results[0]).to.include({
@@ -385,9 +390,11 @@ describe('payment: results of payments', () => {
     });
 
     it('DEC-26 a payment can be reversed after the audit has excluded its bill', async () => {
+      await arrange({ isApproved: false });
       const payment = paid(0, '30.00');
-      await send([payment]);
-      const audit = await world.plane.ask('POST', `/payment-orders/${submit.orderId}/audit-results`, {
+      // Release 0.7.0 booked the admin token's results before the approval.
+      await asIfApproved(world, submit, () => send([payment]));
+      const audit = await sendDecision(world, `/payment-orders/${submit.orderId}`, {
         eventId: nextEventId(),
         paymentOrderVersionId: submit.versionId,
         result: 'APPROVED',
@@ -573,6 +580,7 @@ describe('payment: results of payments', () => {
         });
         await world.settle(roofs.partnerOrgId);
         await expectRefused(send([paid(0, '1.00')]), 409, 'OTHER_VERSION');
+        await approvePublished(world, again);
         await expectRefused(send([paid(0, '1.00')], again.versionId), 409, 'BILL_NOT_LOCKED');
       });
     });

@@ -14,6 +14,7 @@ import { IS_KEPT } from '../../../src/domain/payments/results/result-refusals.ts
 import { findLastOperation } from '../../../src/store/audit/operation-audit.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import {
+  approvePublished,
   locksOf,
   makePayableRoofs,
   type OpenSubmit,
@@ -35,6 +36,7 @@ describe('payment: results from a file', () => {
     roofs = await makePayableRoofs(world, { stations: 4 });
     submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
+    await approvePublished(world, submit);
   });
 
   const upload = async (action: `${'imports' | 'import-checks'}${string}`, file: string, language = 'en') => {
@@ -183,6 +185,7 @@ describe('payment: results from a file', () => {
     roofs = await makePayableRoofs(world, { stations: 1, months: ['2026-01', '2026-02'] });
     submit = await submitAll(world, roofs);
     await world.turn('payment-submit', roofs.partnerOrgId);
+    await approvePublished(world, submit);
     const rows = [
       line(0, '40.00', 'PAID', '2026-02-03 09:30:00'),
       `,,1.00,paid,,${foreign!.orderBillId}`,
@@ -268,6 +271,7 @@ describe('payment: results from a file', () => {
     await world.settle(roofs.partnerOrgId);
     submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
+    await approvePublished(world, submit);
     const again = await world.plane.ask(
       'POST',
       `/payment-orders/${submit.orderId}/payment-results/imports`,

@@ -7,7 +7,13 @@ import { expect } from 'chai';
 import { importsOn } from '../../support/api/imports.ts';
 import { Mappings, OrderBills } from '../../support/database/tables.ts';
 import { changeRow } from '../../support/rows/factory.ts';
-import { makePayableRoofs, openPayments, type Payments, submitAll } from '../../support/worlds/payments.ts';
+import {
+  approvePublished,
+  makePayableRoofs,
+  openPayments,
+  type Payments,
+  submitAll,
+} from '../../support/worlds/payments.ts';
 
 interface Result {
   readonly partnerStationNo: string;
@@ -41,8 +47,10 @@ describe('payments: sample files of payment results', () => {
   before(async () => {
     world = await openPayments();
     const roofs = await makePayableRoofs(world, { stations: 2, months: ['2026-08', '2026-10'] });
-    ({ orderId } = await submitAll(world, roofs));
+    const submit = await submitAll(world, roofs);
+    ({ orderId } = submit);
     await world.settle(roofs.partnerOrgId);
+    await approvePublished(world, submit);
     // Both lists are in the order of stations and months.
     for (const [at, { platformStationId, partnerBillId }] of roofs.bills.entries()) {
       const { partnerStationNo, rent } = clean.bills[at]!;

@@ -12,10 +12,13 @@ import type { ImportStatements } from '../../../src/domain/imports/import.ts';
 import { shanghaiTime } from '../../../src/domain/month.ts';
 import { readTable } from '../../../src/files/read-table.ts';
 import { findLastOperation } from '../../../src/store/audit/operation-audit.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { Mappings, PropStations, Versions } from '../../support/database/tables.ts';
 import { changeRow } from '../../support/rows/factory.ts';
 import {
+  approvePublished,
+  asIfApproved,
   ask,
   makePayableRoofs,
   type OpenSubmit,
@@ -51,10 +54,11 @@ describe('payments: the import of payment results', () => {
     world = await openPayments();
   });
   after(() => world.close());
-  const publishOrder = async () => {
+  const publishOrder = async ({ isApproved = true } = {}) => {
     await world.settle(roofs.partnerOrgId);
     submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
+    if (isApproved) await approvePublished(world, submit);
     bills = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body
       .items as unknown as typeof bills;
   };
@@ -74,7 +78,7 @@ describe('payments: the import of payment results', () => {
       importId: '1',
       partnerOrgId: roofs.partnerOrgId,
       paymentOrderId: submit.orderId,
-      importer: { name: 'bank', isAdminToken: true },
+      importer: { name: 'bank' },
       fileDigest: createHash('sha256').update(bytes).digest('hex'),
       statements,
       reason: null,
@@ -270,10 +274,14 @@ describe('payments: the import of payment results', () => {
   });
 
   it('PAY-10 DEC-26 results and exclusions that come after the check are noticed when the rows are recorded', async () => {
-    const { write } = await check([HEADINGS, ...[0, 1, 2].map((index) => line(index, '110', '成功'))]);
+    roofs = await makePayableRoofs(world, { stations: 3 });
+    await publishOrder({ isApproved: false });
+    const file = [HEADINGS, ...[0, 1, 2].map((index) => line(index, '110', '成功'))];
+    // Release 0.7.0 checked the admin token's files before the approval.
+    const { write } = await asIfApproved(world, submit, () => check(file));
     const path = `/payment-orders/${submit.orderId}`;
     const paymentOrderVersionId = submit.versionId;
-    await ask(world, `${path}/audit-results`, {
+    await decideOrder(world, path, {
       eventId: `audit-${submit.orderId}`,
       paymentOrderVersionId,
       result: 'APPROVED',
@@ -289,15 +297,18 @@ describe('payments: the import of payment results', () => {
     expect((await showOrder()).paidAmount).to.equal('110.00');
   });
 
-  it('PAY-10 PAY-12 a person needs the approval of the audit; an order that was voided after the check records nothing', async () => {
+  it('PAY-10 PAY-12 a file needs the order’s approval; an order that was voided after the check records nothing', async () => {
+    roofs = await makePayableRoofs(world, { stations: 3 });
+    await publishOrder({ isApproved: false });
     const subject = {
       partnerOrgId: roofs.partnerOrgId,
       paymentOrderId: submit.orderId,
-      importer: { name: 'Lin', isAdminToken: false },
+      importer: { name: 'Lin' },
     };
     expect(await resultsImport.admit!(world.store, subject).catch(({ code }) => code)).to.equal(
       'AUDIT_NOT_APPROVED',
     );
+    await approvePublished(world, submit);
     const { write } = await check([HEADINGS, line(0, '110', '成功')]);
     await ask(world, `/payment-orders/${submit.orderId}/void`);
     expect(await write()).to.deep.equal(['ORDER_NOT_OPEN']);

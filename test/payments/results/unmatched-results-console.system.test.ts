@@ -3,6 +3,7 @@
 import { expect } from 'chai';
 import { dayOf } from '../../../src/domain/month.ts';
 import type { AskOrThrow } from '../../support/api/answer-types.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -63,7 +64,7 @@ describe('console: returns and unmatched results', function () {
     const path = `/payment-orders/${paymentOrderId}` as const;
     await until('the audit to begin', STEP_TIMEOUT_MS, async () => (await ask('GET', path)).auditStatus);
     const approve = () =>
-      ask('POST', `${path}/audit-results`, {
+      decideOrder(world.system, path, {
         eventId: `audit-${id}`,
         paymentOrderVersionId,
         result: 'APPROVED',

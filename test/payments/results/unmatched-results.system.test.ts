@@ -11,6 +11,7 @@ import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import {
+  approvePublished,
   ask,
   JANUARY,
   makePayableRoofs,
@@ -45,6 +46,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
   async function publish(options: Parameters<typeof submitAll>[2] = {}) {
     const submitted = await submitAll(world, roofs, options);
     await settle();
+    await approvePublished(world, submitted);
     return submitted;
   }
   async function voidOrder({ orderId } = submit) {
@@ -397,15 +399,18 @@ describe('payments: results that do not fit, returns and reversals', () => {
 
   it('RES-1 a person’s result for an earlier version is kept, also while the revision waits for its audit', async () => {
     const { creatorUserId } = await showOrder();
-    submit = await publish({ session: { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId } });
+    const session = { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId };
+    submit = await submitAll(world, roofs, { session });
+    await settle();
     const [revised] = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body.items;
     const late = paid('110.00', DAY_1, 1);
     const browser = signedInAs(ADMIN_TOKEN, await addUser(world.store, 'Zhou', ['clerk']));
-    const { body } = await post([late, { ...paid(), orderBillId: revised!.orderBillId }], {
+    const early = { ...paid(), orderBillId: revised!.orderBillId };
+    const { body } = await post([late, early], {
       headers: { ...browser, 'content-type': 'application/json' },
     });
-    expect(body).to.deep.include({ code: 'AUDIT_NOT_APPROVED', keptEventIds: [late.eventId] });
-    expect(await waiting()).to.deep.equal(['PAID 110.00 OTHER_VERSION']);
+    expect(body).to.deep.include({ code: 'AUDIT_NOT_APPROVED', keptEventIds: [late.eventId, early.eventId] });
+    expect(await waiting()).to.have.members(['PAID 110.00 OTHER_VERSION', 'PAID 110.00 REFUSED_WITH_OTHERS']);
   });
 
   it('RES-3 a later order that has the month already shows the result', async () => {

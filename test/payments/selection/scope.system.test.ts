@@ -9,6 +9,7 @@ import { expect } from 'chai';
 import { ProjectCompanies } from '../../support/database/tables.ts';
 import { insertRows } from '../../support/rows/factory.ts';
 import {
+  approvePublished,
   ask,
   FEBRUARY,
   JANUARY,
@@ -127,6 +128,7 @@ describe('payment: the scope of a selection', () => {
     await world.settle(partnerOrgId);
     expect(await payableMonths(), 'January is in an order').to.deep.equal([FEBRUARY]);
 
+    await approvePublished(world, submit);
     const [paid, failed] = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
     await ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
       paymentOrderVersionId: submit.versionId,

@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { ACCOUNT_WARNINGS } from '../../../src/domain/payees/bank-account.ts';
 import { type Ask, askUntil, clientOf } from '../../releases/client.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { addUser, PASSWORD } from '../../support/api/users.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
@@ -99,7 +100,7 @@ describe('console: a ledger’s questions beside a payment order', function () {
     paymentOrderVersionId: (await ask(order)).versions[0].paymentOrderVersionId,
   });
   const approve = async (order: string) =>
-    ask(`${order}/audit-results`, { ...(await versionOf(order)), eventId: order, result: 'APPROVED' });
+    decideOrder(world.system, order, { ...(await versionOf(order)), eventId: order, result: 'APPROVED' });
 
   /** @returns those of the names that the order's payment list pays */
   async function payeesOf(order: string, names: readonly string[]): Promise<string[]> {

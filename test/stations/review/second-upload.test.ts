@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { sumOf } from '../../../src/domain/money.ts';
 import { daysOf } from '../../../src/domain/month.ts';
+import { decideOrder } from '../../support/api/approval.ts';
 import { givePayingAccounts } from '../../support/rows/payees.ts';
 import { ask, listPushedBills, submitAll, verify } from '../../support/worlds/payments.ts';
 import {
@@ -43,7 +44,7 @@ describe('stations: the ledger of the next month', () => {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, { partnerOrgId, months });
     await world.settle(partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
-    await ask(world, `${path}/audit-results`, {
+    await decideOrder(world, path, {
       paymentOrderVersionId,
       eventId: orderId,
       result: 'APPROVED',

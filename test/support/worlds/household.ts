@@ -15,7 +15,15 @@ import { confirmingBills, confirmingFlow } from '../api/confirming.ts';
 import { listAudit } from '../api/control-plane.ts';
 import { turnWhereTasksAre } from '../engine/tasks.ts';
 import { type MadeMapping, makeMapping } from '../rows/factory.ts';
-import { ask, listPushedBills, locksOf, type OpenSubmit, type Payments, submitAll } from './payments.ts';
+import {
+  approvePublished,
+  ask,
+  listPushedBills,
+  locksOf,
+  type OpenSubmit,
+  type Payments,
+  submitAll,
+} from './payments.ts';
 import { acceptPush, makeStagedPartner } from './stages.ts';
 
 export const monthOf = (number: number) => addMonths('2024-12', number);
@@ -207,8 +215,9 @@ export async function makeHousehold(
       return settled(ask(world, '/proposal-approvals', request));
     },
     order: (...months: number[]) => settled(submitAll(world, { partnerOrgId, months: months.map(monthOf) })),
-    /** Reports a result for the order's first bill. */
+    /** Approves the order if that is still to be done, and reports a result for its first bill. */
     async report({ orderId, versionId }: OpenSubmit, result: object) {
+      await approvePublished(world, { orderId, versionId });
       const { orderBillId } = (await locksOf(store, orderId))[0]!;
       const results = [{ eventId: `result-${orderId}-${++lastEvent}`, orderBillId, ...result }];
       return settled(

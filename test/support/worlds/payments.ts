@@ -17,10 +17,12 @@ import { StationMappingTable } from '../../../src/store/entities/partner.ts';
 import { PaymentOrderTable, PaymentOrderVersionTable } from '../../../src/store/entities/payment.ts';
 import { SelectionSessionTable } from '../../../src/store/entities/selection.ts';
 import { takeOrderNo } from '../../../src/store/installation/short-numbers.ts';
+import { findOrder } from '../../../src/store/payments/orders/payment-orders.ts';
 import { AS, alias, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { memberText } from '../../../src/store/text-in-sql.ts';
 import type { BodyOf } from '../api/answer-types.ts';
+import { decideOrder } from '../api/approval.ts';
 import { confirmingBills } from '../api/confirming.ts';
 import type { Answer } from '../api/control-plane.ts';
 import { type ControlPlane, startControlPlane } from '../api/control-plane.ts';
@@ -320,12 +322,35 @@ export async function payAll(
   return { submit, eventIds };
 }
 
-/** Reports payments of all bills that the order holds. The work that follows is still to be done. */
+/** Approves the order, if it still awaits its approval. */
+export async function approvePublished(
+  world: Payments,
+  { orderId, versionId }: Omit<OpenSubmit, 'sessionId'>,
+): Promise<void> {
+  if ((await findOrder(world.store, orderId))?.auditStatus !== 'PENDING') return;
+  const approval = { eventId: `approved-${versionId}`, paymentOrderVersionId: versionId, result: 'APPROVED' };
+  await decideOrder(world, `/payment-orders/${orderId}`, approval);
+}
+
+/** Lets the work see an order as approved, although it still awaits its approval afterwards. */
+export async function asIfApproved<Result>(
+  { store }: Payments,
+  { orderId }: OpenSubmit,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  const setStatus = (status: string) =>
+    store.change(sql`UPDATE ${o} SET ${o.auditStatus} = ${status} WHERE ${o.id} = ${orderId}`);
+  await setStatus('APPROVED');
+  return work().finally(() => setStatus('PENDING'));
+}
+
+/** Approves the order, and reports payments of all bills that it holds. The work that follows is still to be done. */
 export async function payPublished(
   world: Payments,
   submit: OpenSubmit,
   amount = '110.00',
 ): Promise<string[]> {
+  await approvePublished(world, submit);
   const locks = await locksOf(world.store, submit.orderId);
   const results = locks.map(({ orderBillId }) => ({
     eventId: `paid-${orderBillId}`,

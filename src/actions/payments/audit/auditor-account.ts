@@ -7,7 +7,7 @@ import type { ConcernSum } from '../../../domain/payments/audit/concern.ts';
 import { listAccessOf } from '../../../store/audit/account-access.ts';
 import type { Db } from '../../../store/db.ts';
 import { listUnconfirmedAccess } from '../../../store/payments/audit/unconfirmed-accounts.ts';
-import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
+import { listSubmittingActors } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/store.ts';
 import { readBankEvidence } from '../hold/bank-evidence.ts';
 
@@ -17,7 +17,7 @@ export async function findAuditorConcerns(
   { id, bills, amount }: { readonly id: string; readonly bills: number; readonly amount: string },
   auditor: string,
 ): Promise<{ reasons: ConcernSum[]; changeIds: string[] }> {
-  const changes = await listAccessOf(db, await listSubmitters(db, id), auditor);
+  const changes = await listAccessOf(db, await listSubmittingActors(db, id), auditor);
   const changeIds = await listUnconfirmedAccess(
     db,
     changes.map((one) => one.id),

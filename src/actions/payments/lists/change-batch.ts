@@ -54,9 +54,10 @@ export function hasNewerTemplate({ templateId, newestTemplateId }: Batch): boole
   return templateId !== null && templateId !== newestTemplateId;
 }
 
-/** @throws RefusedError `STATEMENT_SHOWS_PAID`, `RESULTS_UNFINISHED` */
+/** @throws RefusedError `SECOND_PERSON_REQUIRED`, `STATEMENT_SHOWS_PAID`, `RESULTS_UNFINISHED` */
 export function withdrawBatch(store: Store, change: BatchChange): Promise<void> {
   return store.transaction('withdraw batch', async (tx) => {
+    requireSecondPerson('WITHDRAWAL', [], { name: change.actor });
     const batch = await lockBatch(tx, change);
     if (batch.withdrawnBy !== null) return;
     if (!change.despiteStatement) await requireNotShownAsPaid(tx, batch.paymentOrderVersionId, batch.batchNo);

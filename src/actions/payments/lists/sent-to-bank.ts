@@ -18,20 +18,13 @@ import {
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { refuseSamePerson } from '../../users/second-person.ts';
+import { refuseSamePerson, requireSecondPerson } from '../../users/second-person.ts';
 import { lockVersionAndOrder, requirePublishedVersion } from '../orders/lock-order.ts';
 import { refuse } from '../refusals.ts';
 import { requireNotShownAsPaid } from './shown-as-paid.ts';
 
-/**
- * @param askers who asks, and in whose name
- * @throws RefusedError `SENT_TO_BANK`, `SECOND_PERSON_REQUIRED`
- */
-export async function requireNotAtBank(
-  tx: Transaction,
-  order: OrderRow,
-  askers: readonly string[],
-): Promise<void> {
+/** @throws RefusedError `SENT_TO_BANK`, `SECOND_PERSON_REQUIRED` */
+export async function requireNotAtBank(tx: Transaction, order: OrderRow, actor: string): Promise<void> {
   const list = await findPaymentList(tx, order);
   if (list === null) return;
   const { orderNo } = order;
@@ -45,18 +38,19 @@ export async function requireNotAtBank(
     });
   // One statement by somebody else is enough.
   const refusals = withdrawals.map(({ statedBy }) =>
-    refuseSamePerson('WITHDRAWAL', askers, { name: statedBy }),
+    refuseSamePerson('WITHDRAWAL', [statedBy], { name: actor }),
   );
   if (!refusals.includes(null)) throw refusals[0];
 }
 
-/** A person's second statement changes nothing. @throws RefusedError `NO_PAYMENT_LIST`, `STATEMENT_SHOWS_PAID`, `RESULTS_UNFINISHED` */
+/** A person's second statement changes nothing. @throws RefusedError `SECOND_PERSON_REQUIRED`, `NO_PAYMENT_LIST`, `STATEMENT_SHOWS_PAID`, `RESULTS_UNFINISHED` */
 export async function withdrawPaymentList(
   store: Store,
   { paymentOrderId, paymentOrderVersionId }: Record<'paymentOrderId' | 'paymentOrderVersionId', string>,
   { actor, reason }: { readonly actor: string; readonly reason: string },
   despiteStatement = false,
 ): Promise<void> {
+  requireSecondPerson('WITHDRAWAL', [], { name: actor });
   await store.transaction('withdraw payment list', async (tx) => {
     const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
     requirePublishedVersion(version, order);

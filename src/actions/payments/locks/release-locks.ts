@@ -61,5 +61,5 @@ async function refuseIfAtBank(tx: Transaction, release: LockReleaseRequest): Pro
   const version = await findVersion(tx, judged.identity.paymentOrderVersionId);
   if (version === null) return;
   const order = await lockOrder(tx, version.paymentOrderId);
-  if (order !== null && isCurrentVersion(order, version)) await requireNotAtBank(tx, order, [release.actor]);
+  if (order !== null && isCurrentVersion(order, version)) await requireNotAtBank(tx, order, release.actor);
 }

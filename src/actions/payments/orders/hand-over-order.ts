@@ -21,7 +21,7 @@ export async function handOverOrder(
   store: Store,
   orderId: string,
   receiver: string,
-  requester: Requester,
+  requester: Requester & { readonly isAdminToken: boolean },
 ): Promise<void> {
   await store.transaction('hand over order', async (tx) => {
     const order = await lockOrder(tx, orderId);

@@ -1,7 +1,4 @@
-/**
- * People record payments only after the audit has approved them (PAY-12). Programs with the admin token bring the
- * results of the company's own audit and of the bank, so this does not apply to them. A program token is not exempt.
- */
+/** Payments are booked only after a second party has approved the order (PAY-12). */
 import type { RefusedError } from '../../../errors/errors.ts';
 import type { OrderRow } from '../../../store/payments/orders/payment-orders.ts';
 import { refuse } from '../refusals.ts';
@@ -9,19 +6,17 @@ import { refuse } from '../refusals.ts';
 /** Who asks for a change of a payment order. */
 export interface Requester {
   readonly name: string;
-  /** Sends the admin token with each request. False for a program token. */
-  readonly isAdminToken: boolean;
 }
 
 /** @throws RefusedError `AUDIT_NOT_APPROVED` */
-export function requireApproved(order: OrderRow, requester: Requester): void {
-  const refusal = refuseUnapproved(order, requester);
+export function requireApproved(order: OrderRow): void {
+  const refusal = refuseUnapproved(order);
   if (refusal !== null) throw refusal;
 }
 
-/** Null if the requester may record payment results of the order. */
-export function refuseUnapproved(order: OrderRow, requester: Requester): RefusedError | null {
-  if (requester.isAdminToken || order.auditStatus === 'APPROVED') return null;
+/** Null if payment results of the order can be booked. */
+export function refuseUnapproved(order: OrderRow): RefusedError | null {
+  if (order.auditStatus === 'APPROVED') return null;
   return refuse('AUDIT_NOT_APPROVED', {
     en:
       `Payment order ${order.orderNo} has not been approved. Record ` +

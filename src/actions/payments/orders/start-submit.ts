@@ -59,7 +59,7 @@ export async function submitSession(
     const figures = await storeSelectionFigures(tx, session);
     const found = totalOfChosen(figures);
     if (found.billCount === 0) throw nothingChosen();
-    if (order !== null) await requireNotAtBank(tx, order, [actor, session.creatorUserId]);
+    if (order !== null) await requireNotAtBank(tx, order, actor);
     // This refusal is committed, so that the clerk's page shows the figures that were just stored.
     const { expected = found } = options;
     if (found.billCount !== expected.billCount || !amount(found.amount).equals(expected.amount))

@@ -7,11 +7,18 @@
  * first answer again, and changes nothing.
  */
 
-import { userOf } from '../../../domain/payees/bank-account.ts';
 import { awaitedApprovers } from '../../../domain/payments/audit/approvers.ts';
-import { type ConcernReason, type ConcernSum, reasonsFor } from '../../../domain/payments/audit/concern.ts';
+import {
+  type ConcernSum,
+  type ConfirmedConcerns,
+  confirmsAll,
+  reasonsFor,
+} from '../../../domain/payments/audit/concern.ts';
+import { CONCERN_WORDS } from '../../../domain/payments/audit/concern-words.ts';
 import type { AuditDecision } from '../../../domain/payments/orders/payment-submit.ts';
-import { RefusedError } from '../../../errors/errors.ts';
+import type { Language } from '../../../domain/text.ts';
+import { userOf } from '../../../domain/users/user-name.ts';
+import { RefusedError, unconfirmed } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Exclusion } from '../../../store/entities/order-audit.ts';
 import { AuditPlan } from '../../../store/entities/payment.ts';
@@ -51,8 +58,8 @@ export interface AuditResult {
   readonly paymentOrderVersionId: string;
   readonly result: AuditDecision;
   readonly unqualifiedBills: readonly Exclusion[];
-  /** The concerns that the auditor has seen. If it is given, an approval fails unless these are all (AUD-2). */
-  readonly confirmed?: { readonly factCount: number; readonly reasons: readonly ConcernReason[] } | undefined;
+  /** The concerns that the auditor has seen. An approval fails unless these are all (AUD-2). */
+  readonly confirmed?: ConfirmedConcerns | undefined;
   /** The reason for the whole result. A person who rejects an order must give one. */
   readonly reason: string | null;
 }
@@ -84,7 +91,6 @@ export async function takeAuditResult(
         zh: '驳回针对整个付款单，请不要指定账单。',
       });
     requirePublishedVersion(version, order);
-    // Throws if this person has submitted the order. A program that sends the admin token is exempt.
     requireSecondPerson('ORDER', await listSubmitters(tx, order.id), requester, order.orderNo);
     const approvers = await listApprovers(tx, order.partnerOrgId);
     requireApprover(approvers, order, requester.name);
@@ -111,7 +117,8 @@ export async function takeAuditResult(
     const ofAuditor = await findAuditorConcerns(tx, whole, requester.name);
     const user = userOf(requester.name);
     const reasons = [...reasonsFor(figures, user), ...ofAuditor.reasons];
-    if (result === 'APPROVED' && !hasSeenAll(audit, factCount, reasons)) return concernsChanged(order);
+    if (result === 'APPROVED' && !confirmsAll(audit.confirmed, factCount, reasons))
+      return concernsUnconfirmed(order, factCount, reasons);
 
     // 3. Store this person's result. A rejection or the last approval decides the audit.
     const own = { actor: requester.name, result, factCount, reasons, exclusions: unqualifiedBills };
@@ -160,27 +167,20 @@ export async function takeAuditResult(
   return outcome;
 }
 
-/** API clients may know only the reasons of release 0.5.0. The count of facts still includes these. */
-const LATER_REASONS: readonly ConcernReason[] = [
-  'OWNER_IN_DOUBT',
-  'CYCLE_SET',
-  'CARD_FAILED',
-  'BEFORE_TAKEOVER',
-];
-
-function hasSeenAll({ confirmed }: AuditResult, factCount: number, reasons: readonly ConcernSum[]): boolean {
-  if (confirmed === undefined) return true;
-  const required = reasons.filter(({ reason }) => !LATER_REASONS.includes(reason));
-  return (
-    confirmed.factCount === factCount && required.every(({ reason }) => confirmed.reasons.includes(reason))
-  );
-}
-
-function concernsChanged({ orderNo }: OrderRow): RefusedError {
-  return refuse('CONCERNS_CHANGED', {
-    en: `Payment order ${orderNo} has concerns that you have not confirmed. They may have arisen just now. Look at them, then approve again.`,
-    zh: `付款单 ${orderNo} 有您尚未确认的关注事项，可能是刚刚出现的。请查看后重新审核。`,
-  });
+function concernsUnconfirmed(
+  { orderNo }: OrderRow,
+  factCount: number,
+  concerns: readonly ConcernSum[],
+): RefusedError {
+  const reasons = concerns.map(({ reason }) => reason);
+  const named = (language: Language, separator: string) =>
+    reasons.map((reason) => CONCERN_WORDS[reason][language]).join(separator);
+  const [en, zh] = reasons.length === 0 ? ['', ''] : [` (${named('en', '; ')})`, `（${named('zh', '；')}）`];
+  const detail = {
+    en: `Payment order ${orderNo} has concerns that you have not confirmed${en}. They may have arisen just now. Look at them, then approve again.`,
+    zh: `付款单 ${orderNo} 有您尚未确认的关注事项${zh}，可能是刚刚出现的。请查看后重新审核。`,
+  };
+  return unconfirmed('CONCERNS_CHANGED', detail, { confirmed: { factCount, reasons } }, { concerns });
 }
 
 /** A bill that the first approver has excluded may have left the order since. */

@@ -42,7 +42,7 @@ export async function voidOrder(store: Store, orderId: string, command: VoidComm
         en: `Payment order ${order.orderNo} cannot be voided: a part of it was paid.`,
         zh: `付款单 ${order.orderNo} 已有付款，不能作废。`,
       });
-    await requireNotAtBank(tx, order, [command.actor]);
+    await requireNotAtBank(tx, order, command.actor);
     await refuseRunningSubmit(tx, order, versions);
     order.void();
     await releaseAll(tx, versions, command);

@@ -21,7 +21,7 @@ import {
 } from '../../../store/payments/results/payment-facts.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { billNotLocked, requirePublishedVersion } from '../orders/lock-order.ts';
-import { type Requester, requireApproved } from '../orders/second-person.ts';
+import { requireApproved } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import type { OrderPayment } from './read-payments.ts';
 
@@ -54,15 +54,7 @@ export async function findBillsOfResults(
  * @throws RefusedError
  */
 export function admitResults(
-  {
-    version,
-    order,
-    requester,
-  }: {
-    readonly version: VersionRow;
-    readonly order: OrderRow;
-    readonly requester: Requester;
-  },
+  { version, order }: { readonly version: VersionRow; readonly order: OrderRow },
   results: readonly PaymentResult[],
   payments: readonly OrderPayment[],
 ): void {
@@ -71,9 +63,7 @@ export function admitResults(
   const paidOrFailed = payments.filter((_, at) => ['PAID', 'FAILED'].includes(results[at]!.outcome));
   if (paidOrFailed.length > 0) {
     requirePublishedVersion(version, order);
-    // A signed-in user may record results only after the order is approved. An API client need not wait for the
-    // approval.
-    requireApproved(order, requester);
+    requireApproved(order);
   }
   const notLocked = paidOrFailed.find((one) => !one.isLocked || one.version.id !== version.id);
   if (notLocked !== undefined) throw billNotLocked(version, notLocked.bill.orderBillId);

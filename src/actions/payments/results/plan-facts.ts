@@ -35,7 +35,7 @@ export async function planFacts(
   if (confirmed.some(({ outcome }) => outcome === 'UNCLEAR')) throw UNREADABLE;
   for (const bankResult of confirmed) await requireNotCounted(db, bankResult);
   const books = new BillBooks(payment, requester.name);
-  if (books.releases && confirmed.length > 0) requireApproved(payment.order, requester);
+  if (books.releases && confirmed.length > 0) requireApproved(payment.order);
   for (const bankResult of confirmed) await requireRoomInSum(db, bankResult, facts);
   const [before, places] = [books.paid, placeFacts(payment, own)];
   books.follow(places, ({ id }) => `planned-${id}`, null);

@@ -6,7 +6,7 @@ import type { Db } from '../../../store/db.ts';
 import { hasPaymentList } from '../../../store/payments/lists/sent-orders.ts';
 import { findOrder, listVersions } from '../../../store/payments/orders/payment-orders.ts';
 import { getPublishedTime } from '../../../store/payments/results/result-files.ts';
-import { type Requester, refuseUnapproved } from '../orders/second-person.ts';
+import { refuseUnapproved } from '../orders/second-person.ts';
 import { noSuchOrder, refuse } from '../refusals.ts';
 
 export interface PublishedOrder {
@@ -26,11 +26,7 @@ export interface PublishedOrder {
 }
 
 /** @throws RefusedError `NO_SUCH_ORDER`, `ORDER_NOT_PUBLISHED`, `AUDIT_NOT_APPROVED` */
-export async function getPublishedOrder(
-  db: Db,
-  paymentOrderId: string,
-  requester: Requester,
-): Promise<PublishedOrder> {
+export async function getPublishedOrder(db: Db, paymentOrderId: string): Promise<PublishedOrder> {
   const order = await findOrder(db, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
   const versions = await listVersions(db, paymentOrderId);
@@ -48,7 +44,7 @@ export async function getPublishedOrder(
     .reverse();
   // The bank may have paid the withdrawn list of an earlier version. Those results must not wait for the approval of
   // this version, which may never come.
-  const unapproved = refuseUnapproved(order, requester);
+  const unapproved = refuseUnapproved(order);
   if (unapproved !== null && !(await hasPaymentList(db, earlierVersionIds))) throw unapproved;
   return {
     paymentOrderId: id,

@@ -14,16 +14,11 @@ import { listLinesByReference } from '../../../store/payments/lists/payment-list
 import { listMatchingBatches } from '../../../store/payments/results/batches-of-results.ts';
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import type { FoundSubject, UpperTable } from '../../imports/import-kind.ts';
-import type { Requester } from '../orders/second-person.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import { getPublishedOrder } from './published-order.ts';
 import { withKnownResults } from './unknown-results.ts';
 
-export async function findOrderOfResults(
-  db: Db,
-  table: UpperTable,
-  requester: Requester,
-): Promise<FoundSubject | null> {
+export async function findOrderOfResults(db: Db, table: UpperTable): Promise<FoundSubject | null> {
   const { rows: values, texts } = table;
   const lines = await listLinesByReference(db, texts.flatMap(findPossibleReferences));
   if (lines.size > 0 || texts.some((text) => findReferences(text).length > 0)) {
@@ -41,7 +36,7 @@ export async function findOrderOfResults(
   if (named.length === 0) return findBatch(db, table, rows);
   const owners = named.map((): string[] => []);
   for (const id of await listApprovedOrderIds(db)) {
-    const found = await findBillsOfRows(db, await getPublishedOrder(db, id, requester), named);
+    const found = await findBillsOfRows(db, await getPublishedOrder(db, id), named);
     for (const [at, { bill }] of found.entries()) if (bill !== null) owners[at]!.push(bill.paymentOrderId);
   }
   const paymentOrderId = findOwnerOfMost(owners);

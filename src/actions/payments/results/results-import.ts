@@ -67,13 +67,13 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
     payingAccountNo: NOT_COMPARED,
   },
 
-  async admit(store, { paymentOrderId, importer }) {
-    if (paymentOrderId !== null) await getPublishedOrder(store, paymentOrderId, importer);
+  async admit(store, { paymentOrderId }) {
+    if (paymentOrderId !== null) await getPublishedOrder(store, paymentOrderId);
   },
 
   async *check(store, context, table) {
-    const { paymentOrderId, importer } = context;
-    const order = paymentOrderId === null ? null : await getPublishedOrder(store, paymentOrderId, importer);
+    const { paymentOrderId } = context;
+    const order = paymentOrderId === null ? null : await getPublishedOrder(store, paymentOrderId);
     for await (const rows of checkResults(store, order, context, table, store.secretKeys))
       yield rows.map(withoutNeedlessHold);
   },

@@ -51,6 +51,7 @@ export interface PaymentResults {
 }
 
 export interface Sender extends Requester {
+  readonly isAdminToken: boolean;
   readonly isProgramToken?: true;
 }
 
@@ -73,8 +74,7 @@ export async function takePaymentResults(
     });
   } catch (error) {
     if (!isFinalRefusal(error)) throw error;
-    const refused = error.code === 'AUDIT_NOT_APPROVED' ? await ofOtherVersions(store, request) : request;
-    const kept = new Set(await keepRefusedRequest(store, refused, sender));
+    const kept = new Set(await keepRefusedRequest(store, request, sender));
     const keptEventIds = sent.results.flatMap(({ eventId }, at) =>
       parts[at]!.some((part) => kept.has(part.eventId)) ? eventId : [],
     );
@@ -105,7 +105,7 @@ async function answerResults(
     const ids = await findBillsOfResults(tx, order, results);
     const locked = await lockPayments(tx, ids);
     admitResults(
-      { version, order, requester },
+      { version, order },
       results,
       ids.map((id) => locked.get(id)!),
     );
@@ -127,21 +127,6 @@ async function answerResults(
     await closeMisnamed(tx, order.id, arrivals, requester.name);
   }
   return request.results.map((result) => answers.get(result.eventId)!);
-}
-
-/**
- * Keeps only the results that are not about the request's version. That version is not approved, so the bank cannot
- * have paid it, but it may have paid an earlier version.
- */
-async function ofOtherVersions(db: Db, request: PaymentResults): Promise<PaymentResults> {
-  const named = request.results.filter((result) => 'orderBillId' in result);
-  const bills = await listOrdersOfBills(
-    db,
-    named.map(({ orderBillId }) => orderBillId),
-  );
-  const own = bills.filter((bill) => bill.paymentOrderVersionId === request.paymentOrderVersionId);
-  const ownIds = new Set(own.map(({ orderBillId }) => orderBillId));
-  return { ...request, results: named.filter(({ orderBillId }) => !ownIds.has(orderBillId)) };
 }
 
 /** The reason for the audit log. Each reversal and return also stores its own reason. */

@@ -127,5 +127,5 @@ async function requireRevisable(tx: Transaction, requested: OpenSession, actor: 
       en: `Only ${order.createUserId}, who created payment order ${order.orderNo}, can revise it.`,
       zh: `付款单 ${order.orderNo} 只能由创建人 ${order.createUserId} 修改。`,
     });
-  await requireNotAtBank(tx, order, [actor, creatorUserId]);
+  await requireNotAtBank(tx, order, actor);
 }

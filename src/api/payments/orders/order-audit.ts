@@ -3,7 +3,6 @@
 import { z } from 'zod';
 import { findAuditorConcerns } from '../../../actions/payments/audit/auditor-account.ts';
 import { describeChanges } from '../../../domain/audit/operation-changes.ts';
-import { userOf } from '../../../domain/payees/bank-account.ts';
 import { isAmong } from '../../../domain/payments/audit/approvers.ts';
 import { CONCERN_REASONS, reasonsFor, type TermChange } from '../../../domain/payments/audit/concern.ts';
 import { CAUSE_WORDS } from '../../../domain/payments/audit/concern-causes.ts';
@@ -11,6 +10,7 @@ import { CONCERN_WORDS, describeConcern } from '../../../domain/payments/audit/c
 import { ORDER_ERRANDS } from '../../../domain/payments/orders/order-step.ts';
 import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Language, Text } from '../../../domain/text.ts';
+import { userOf } from '../../../domain/users/user-name.ts';
 import type { Answer } from '../../../http/route-parts.ts';
 import {
   ACCOUNT_CHANGE_DAYS,
@@ -22,7 +22,7 @@ import type { Db } from '../../../store/db.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { listApprovers, listAudits, type StoredAudit } from '../../../store/payments/audit/audits.ts';
 import { findConcernFigures, listConcerns } from '../../../store/payments/audit/concerns.ts';
-import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
+import { listSubmitters, listSubmittingActors } from '../../../store/payments/orders/payment-orders.ts';
 import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
 import type { Store } from '../../../store/store.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
@@ -118,7 +118,9 @@ export async function showAudit(
       ...(await findAuditorConcerns(db, { id, bills: order.billCount!, amount: order.amount! }, reader))
         .reasons,
     );
-  const changes = audited && (await listChangesBySubmitters(db, submittedBy, audited.actor, audited.time));
+  const changes =
+    audited &&
+    (await listChangesBySubmitters(db, await listSubmittingActors(db, id), audited.actor, audited.time));
   return {
     submittedBy,
     audited,

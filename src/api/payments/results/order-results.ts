@@ -13,6 +13,7 @@ import { CONCERN_REASONS } from '../../../domain/payments/audit/concern.ts';
 import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
 import { checkReason } from '../../access/require-reason.ts';
 import * as fields from '../../body-fields.ts';
+import { confirms } from '../../confirmations.ts';
 import { id, namedSchema } from '../../fields.ts';
 import { authorOf, reasonBody, reasonForAudit } from '../../reason-body.ts';
 import { command } from '../../route.ts';
@@ -48,16 +49,16 @@ export const auditResultRoute = command('POST /payment-orders/{id}/audit-results
         message({ en: 'must name each order bill only once', zh: '付款单明细不能重复' }),
       )
       .default([]),
-    confirmed: z
-      .strictObject({
-        factCount: z.int().min(0),
-        reasons: z.array(z.enum(CONCERN_REASONS)).max(CONCERN_REASONS.length),
-      })
-      .optional()
-      .meta({
-        description:
-          'The concerns that you reviewed, from the order’s `concerns`. If this field is sent, an approval is refused when the order now has other concerns.',
-      }),
+    confirmed: confirms(
+      ['CONCERNS_CHANGED'],
+      z
+        .strictObject({
+          factCount: z.int().min(0),
+          reasons: z.array(z.enum(CONCERN_REASONS)).max(CONCERN_REASONS.length),
+        })
+        .optional(),
+      'The concerns that you have reviewed, from the order’s `concerns`. An approval must name all that the order has now.',
+    ),
     reason: reasonForAudit.optional().meta({
       description:
         'The reason, which is kept in the audit log. Signed-in users must give a reason for a rejection.',

@@ -80,7 +80,7 @@ function resultFileRoute(address: Address, described: Pick<Route, 'id' | 'summar
     answer: receipts,
     async run({ store }, query, { path, operator, language, request }) {
       const bytes = await readFileBody(request);
-      const order = await getPublishedOrder(store, readPathId(path.id, noSuchOrder), operator);
+      const order = await getPublishedOrder(store, readPathId(path.id, noSuchOrder));
       const { layout, rows } = await takeResultFile(store, order, {
         bytes,
         statements: {

@@ -108,6 +108,23 @@ export function reasonsFor({ reasons, settled }: ConcernFigures, auditor: string
   });
 }
 
+export interface ConfirmedConcerns {
+  readonly factCount: number;
+  readonly reasons: readonly ConcernReason[];
+}
+
+/** A missing confirmation confirms nothing, so it is enough only for an order without concerns (AUD-2). */
+export function confirmsAll(
+  confirmed: ConfirmedConcerns | undefined,
+  factCount: number,
+  concerns: readonly ConcernSum[],
+): boolean {
+  if (confirmed === undefined) return concerns.length === 0;
+  return (
+    confirmed.factCount === factCount && concerns.every(({ reason }) => confirmed.reasons.includes(reason))
+  );
+}
+
 export const NO_DETAILS = {
   subject: null,
   was: null,

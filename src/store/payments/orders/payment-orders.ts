@@ -6,6 +6,7 @@
  * null.
  */
 import { assert } from '../../../errors/errors.ts';
+import { findLastOperation } from '../../audit/operation-audit.ts';
 import type { Db } from '../../db.ts';
 import {
   PaymentOrder,
@@ -55,6 +56,21 @@ export async function listSubmitters(db: Db, orderId: string): Promise<string[]>
          ORDER BY ${session.creatorUserId}`,
   );
   return rows.map(({ creatorUserId }) => creatorUserId);
+}
+
+/** The submitters, and also the admin token if it has submitted in their name (USR-15). */
+export async function listSubmittingActors(db: Db, orderId: string): Promise<string[]> {
+  const rows = await db.many(
+    sql`SELECT ${pick(session, 'id', 'creatorUserId')} FROM ${orderVersion}
+          JOIN ${session} ON ${session.id} = ${orderVersion.sessionId}
+         WHERE ${orderVersion.paymentOrderId} = ${orderId} AND ${is(orderVersion.versionBuildStatus, 'PUBLISHED')}`,
+  );
+  const actors: string[] = [];
+  for (const { id, creatorUserId } of rows) {
+    const submit = await findLastOperation(db, { action: 'PAYMENT_SESSION_SUBMIT', target: id });
+    actors.push(creatorUserId, submit?.actor ?? creatorUserId);
+  }
+  return actors;
 }
 
 /** Null if the order does not exist or is deleted. */
