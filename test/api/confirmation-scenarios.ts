@@ -21,6 +21,8 @@ export interface Scenario<World> {
   readonly code: string;
   /** Only the caller knows the values, so `toConfirm` must not suggest them. `prepare` adds them to the repetition. */
   readonly isOwnKnowledge?: true;
+  /** The tables in which the refusal stores what it has found, so that the person is shown it. */
+  readonly renews?: readonly string[];
   prepare(world: World): Promise<Send>;
 }
 
@@ -90,6 +92,7 @@ export const IN_OFFICE: readonly Scenario<Office>[] = [
     route: 'POST /payment-orders/{id}/audit-results',
     fields: ['confirmed'],
     code: 'CONCERNS_CHANGED',
+    renews: ['fi_resident_income_payment_audit_plan'],
     async prepare(office) {
       const home = await billAugust(office, 110);
       await home.judge([8]);

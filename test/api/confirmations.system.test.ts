@@ -104,7 +104,7 @@ async function readAllData(store: Store): Promise<Record<string, unknown>> {
   const sums = await store.many<{ Table: string; Checksum: unknown }>(
     plain(`CHECKSUM TABLE ${names.join(', ')}`),
   );
-  return Object.fromEntries(sums.map(({ Table, Checksum }) => [Table, Checksum]));
+  return Object.fromEntries(sums.map(({ Table, Checksum }) => [Table.split('.').at(-1), Checksum]));
 }
 
 function describeScenarios<
@@ -117,19 +117,23 @@ function describeScenarios<
     });
     after(() => opened.world.close());
 
-    for (const { route, fields, code, isOwnKnowledge, prepare } of scenarios)
+    for (const { route, fields, code, isOwnKnowledge, renews = [], prepare } of scenarios)
       it(`CNF-1 ${route} without ${fields.join(' and ')} gets ${code} and writes nothing, and succeeds with toConfirm`, async () => {
         const send = await prepare(opened);
         const before = await readAllData(opened.world.store);
+        const listChangedTables = async () =>
+          Object.entries(await readAllData(opened.world.store)).flatMap(([table, sum]) =>
+            sum === before[table] || renews.includes(table) ? [] : table,
+          );
         const refused = await send({});
         expect([refused.status, refused.body?.code], refused.text).to.deep.equal([409, code]);
         const suggested = fields.filter((name) => name in refused.body.toConfirm);
         expect(suggested).to.deep.equal(isOwnKnowledge ? [] : fields);
-        expect(await readAllData(opened.world.store)).to.deep.equal(before);
+        expect(await listChangedTables()).to.deep.equal([]);
 
         const repeated = await send(refused.body.toConfirm);
         expect(repeated.status, repeated.text).to.be.below(300);
-        expect(await readAllData(opened.world.store)).not.to.deep.equal(before);
+        expect(await listChangedTables()).not.to.deep.equal([]);
       });
   });
 }
