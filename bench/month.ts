@@ -44,8 +44,9 @@ const bill = alias(PartnerBill);
 /** The step with which the others are compared: from confirming the checked file to the last snapshot. */
 export const PUSH_STEP = 'push';
 
-/** The company's files cause these. An order for failed transfers has one more. */
+/** The concerns that the company's files cause. */
 const EXPECTED_CONCERNS: readonly ConcernReason[] = ['VERIFIED_DESPITE_DIFFERENCE'];
+const OF_FAILED_TRANSFERS: readonly ConcernReason[] = ['MAY_BE_PAID', 'CARD_FAILED'];
 
 const payDayOf = (index: number) => `${monthAt(index + 1)}-02`;
 
@@ -74,7 +75,8 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
   };
   await call('goTo', morningOf(day));
   const { api: cashier } = company.partners[0]!;
-  await answerDataGap(cashier, { lastReceived: cashier.lastReceived });
+  // Measuring the pages also moves the clocks.
+  const answerGap = () => answerDataGap(cashier, { lastReceived: cashier.lastReceived });
 
   await step('our own bills', ({ api, partnerOrgId, roofs }) =>
     importFile(api, `kind=own-bills&partner=${partnerOrgId}`, ownBillsFile(roofs, month)),
@@ -95,18 +97,23 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
   await step('audit', ({ api }, at) =>
     approve(api.withToken(company.approverToken), orders[at]!, EXPECTED_CONCERNS),
   );
+  await answerGap();
   await step('payment list', ({ api }, at) => makePaymentList(api, orders[at]!));
   const sent = await step('bank files', ({ api }, at) => downloadBankFiles(api, orders[at]!));
   await pages('bank files', {});
   const paid = await step('results', (partner, at) => answer(partner, sent[at]!, failsOnce));
   await pages('results', {});
 
+  await answerGap();
   const paidAgain = await step('pay the failed again', async (partner, at) => {
     const { api, partnerOrgId } = partner;
     if (!sent[at]!.some(failsOnce)) return [];
     const order = await submit(api, await select(api, partnerOrgId, month));
     await untilIdle(company.server.store);
-    await approve(api.withToken(company.approverToken), order, [...EXPECTED_CONCERNS, 'MAY_BE_PAID']);
+    await approve(api.withToken(company.approverToken), order, [
+      ...EXPECTED_CONCERNS,
+      ...OF_FAILED_TRANSFERS,
+    ]);
     await makePaymentList(api, order);
     return answer(partner, await downloadBankFiles(api, order), () => false);
   });
