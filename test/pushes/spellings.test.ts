@@ -137,6 +137,26 @@ describe('the spellings of a push', () => {
     });
   });
 
+  it('ING-14 with strict=false, another partner’s id is also refused on a bill and in a table', async () => {
+    const query = '?strict=false';
+    const bills = [partnerOrgId, `${partnerOrgId}0`].map((id, at) => ({
+      billYearMonth: `2026-0${at + 1}`,
+      rent: '100',
+      partnerOrgId: id,
+    }));
+    const { body } = await pushJson({ stations: [{ partnerStationNo: 'OLD', bills }] }, { query });
+    expect(body.receipts.map((receipt) => 'pointer' in receipt && receipt.pointer)).to.deep.equal([
+      null,
+      '/stations/0/bills/1/partnerOrgId',
+    ]);
+    const pushTable = async (id: string) => {
+      const table = `partnerOrgId,partnerStationNo,billYearMonth,rent\n${id},OLD,2026-01,100`;
+      return (await client.push(table, { query, headers: { 'content-type': 'text/csv' } })).body;
+    };
+    expect((await pushTable(partnerOrgId)).counts).to.include({ accepted: 1 });
+    expect(await pushTable(`${partnerOrgId}0`)).to.include({ code: 'MALFORMED_BODY', line: 2 });
+  });
+
   it('ING-2 ING-14 a push whose partner’s id an earlier release ignored is recognised when it is repeated', async () => {
     const digest = '205106d367ee5c3c20eed3510f7efbf4b9d79988b22553a57eb9395373ca5a6a';
     const request = { identity: digest, query: '?strict=false' };

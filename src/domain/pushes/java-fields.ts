@@ -39,8 +39,15 @@ export function checkBillWithMethod(
   pointer: string,
   rules: RowRules,
 ): CheckedBill & { readonly method?: string } {
-  if (rules.keyPartnerId === undefined || rules.ignoresBillMethod || !given?.has('rentPayMethod'))
-    return checkBill(given, pointer, rules);
+  if (rules.keyPartnerId === undefined || given === null) return checkBill(given, pointer, rules);
+  // A bill has no such field, but another partner's id must not be ignored with the unknown ones.
+  const partner = given.get('partnerOrgId') ?? null;
+  const why = whyOtherPartner(partner, rules.keyPartnerId);
+  if (why !== null) {
+    const fault = refusal('INVALID_FIELD', `${pointer}/partnerOrgId`, why);
+    return withFault(checkBill(given, pointer, rules), fault, hashableValue(partner));
+  }
+  if (rules.ignoresBillMethod || !given.has('rentPayMethod')) return checkBill(given, pointer, rules);
   const bill = checkBill(without(given, 'rentPayMethod'), pointer, rules);
   const {
     values,

@@ -14,6 +14,7 @@ import type { PushEvents, SourceEvent } from '../../actions/pushes/accept/statio
 import { PUSH_COLUMNS, type PushColumn } from '../../actions/pushes/push-columns.ts';
 import { billRows, rowPointer, TableEvents } from '../../actions/pushes/table-events.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import { whyOtherPartner } from '../../domain/pushes/java-fields.ts';
 import { andOthers, joinTexts, type Text } from '../../domain/text.ts';
 import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import { readTable } from '../../files/read-table.ts';
@@ -26,6 +27,7 @@ const KNOWN_COLUMNS = Object.keys(PUSH_COLUMNS).join(', ');
 /** Headings of amounts that lower what is paid, except sums, differences and our own amounts in our exports. */
 const LOWERS_PAYMENT = /扣|冻结|预付|deduct|frozen|freeze|withh|pre-?(rent|pa)/i;
 const DERIVED = /累计|差异|我方|total|difference|\bour\b/i;
+const PARTNER_ID = /^partner[ _-]?org[ _-]?id$/i;
 const FIELD_OF_A_PROGRAM = /^[a-z]+([A-Z_][A-Za-z0-9]*)+$/;
 /** The reader's name for a column without a heading. Its first value is reported, because the row may be at fault. */
 const NO_HEADING = /^\([A-Z]+\)$/;
@@ -58,7 +60,7 @@ async function* readBatches(
   await using table = await readBody(body, options);
   refuseWrongHeadings(table, options.strict);
   for await (const rows of billRows(options.db, options.partner.partnerOrgId, table)) {
-    for (const { row } of rows) refuseWrongRow(row, table, options.strict);
+    for (const { row } of rows) refuseWrongRow(row, table, options);
     yield events.eventsOf(rows);
   }
 }
@@ -144,7 +146,7 @@ function refuseWrongHeadings({ layout, headingRow, rowCount, basis }: BillTable,
 function refuseWrongRow(
   row: TableRow<PushColumn>,
   { layout: { columns }, basis }: BillTable,
-  strict: boolean,
+  { strict, partner }: TableBodyOptions,
 ): void {
   const ofWholeRow = row.faults.find(({ column }) => column === null);
   if (ofWholeRow !== undefined) throw malformedRow(row, ofWholeRow.message);
@@ -156,6 +158,8 @@ function refuseWrongRow(
         zh: `列 ${heading} 有内容但没有标题。使用 ?strict=false 可忽略该列。`,
       });
     }
+    const otherPartner = PARTNER_ID.test(heading) && whyOtherPartner(row.written[at], partner.partnerOrgId);
+    if (otherPartner) throw malformedRow(row, otherPartner);
     if (!lowersPayment(heading) || !isAmountOtherThanZero(row.written[at])) continue;
     const shown = JSON.stringify(heading.slice(0, 40));
     throw malformedRow(row, {
