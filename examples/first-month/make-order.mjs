@@ -2,26 +2,30 @@
 // and approve the order as a second party. Prints the order's number. It stops if a bill differs from ours, or if the
 // order has a concern, because a person must decide.
 //
-//   node make-order.mjs <address> <partner's code> <month>
+//   node make-order.mjs <address> <partner's code> <month> [<file for the payment list>]
 //
 // SUBMITTER_TOKEN and APPROVER_TOKEN must be set to two tokens from `rooftally tokens create`.
 
+import { writeFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 
-const [address, orgCode, month] = process.argv.slice(2);
+const [address, orgCode, month, listFile] = process.argv.slice(2);
 const { SUBMITTER_TOKEN, APPROVER_TOKEN } = process.env;
 const DEADLINE_MS = 600_000;
 if (!SUBMITTER_TOKEN || !APPROVER_TOKEN)
   stop('Set SUBMITTER_TOKEN and APPROVER_TOKEN; `rooftally tokens create` makes them');
 
-async function ask(path, body, token = SUBMITTER_TOKEN) {
+async function send(path, body, token = SUBMITTER_TOKEN) {
   const response = await fetch(`${address}/admin/api/v1${path}`, {
     method: body === undefined ? 'GET' : 'POST',
     headers: { authorization: `Bearer ${token}` },
     body: JSON.stringify(body),
   });
-  const answer = await response.json();
-  return response.ok ? answer : stop(`${path}: ${answer.detail}`);
+  return response.ok ? response : stop(`${path}: ${(await response.json()).detail}`);
+}
+
+async function ask(path, body, token) {
+  return (await send(path, body, token)).json();
 }
 
 async function until(path, isReached) {
@@ -75,4 +79,11 @@ const order = await until(
 );
 const approval = { eventId: `approval-${paymentOrderVersionId}`, paymentOrderVersionId, result: 'APPROVED' };
 await ask(`/payment-orders/${paymentOrderId}/audit-results`, approval, APPROVER_TOKEN);
+
+// 4. Make the payment list, and download it once. Rooftally checks each bill again at both steps.
+if (listFile !== undefined) {
+  const path = `/payment-orders/${paymentOrderId}/payment-list`;
+  await ask(path, { paymentOrderVersionId });
+  await writeFile(listFile, (await send(`${path}?format=csv`)).body);
+}
 console.log(order.orderNo);

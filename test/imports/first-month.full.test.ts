@@ -61,13 +61,13 @@ describe('imports: the first months on the command line', function () {
     expect(output).to.contain('3 new, 0 changed, 0 unchanged, 0 refused; new and changed: ¥1390.09');
     await untilPaid('2026-10', ['1086.07', '131.88', '172.14']);
 
+    await importText('own-bills', '站号,账期,租金\nWY-0001,202611,100\nWY-0002,202611,200\n', '--yes');
     const bills = '合作方站号,账期,本月到手\nXY-101,2026-11,100\nXY-102,2026-11,200\n';
     const partner = '--partner XIANGYANG';
     expect((await importText('bills', bills, `${partner} --yes`)).exitCode).to.equal(1);
     expect((await importText('bills', bills, `${partner} --column 本月到手=rent --yes`)).exitCode).to.equal(
       0,
     );
-    await importText('own-bills', '站号,账期,租金\nWY-0001,202611,100\nWY-0002,202611,200\n', '--yes');
     const order = (
       await shell(
         `${lines.match(/^export .*\n/gm)!.join('')}node examples/first-month/make-order.mjs ${rooftally.url} XIANGYANG 2026-11`,
