@@ -68,9 +68,8 @@ export function warningsNotAccepted(
   const detail = {
     en:
       'The account has warnings that you have not accepted: ' +
-      `${words.map(({ en }) => en).join(', ')}. Reload the page, and check the ` +
-      'warnings.',
-    zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请刷新后检查。`,
+      `${words.map(({ en }) => en).join(', ')}. Check them, and approve again.`,
+    zh: `该记录有您尚未确认的提醒：${words.map(({ zh }) => zh).join('、')}。请检查后重新批准。`,
   };
   return unconfirmed('WARNINGS_NOT_ACCEPTED', detail, { acceptedWarnings: all }, { warnings });
 }

@@ -111,8 +111,8 @@ async function authenticateBySession(db: Db, keys: SessionKeys, request: Request
   const operator = await findSignedIn(db, keys, request);
   if (operator === null) {
     throw unauthorized({
-      en: 'Sign in at /admin/login, or send Authorization: Bearer <admin token>.',
-      zh: '请在 /admin/login 登录，或发送 Authorization: Bearer <管理令牌>。',
+      en: 'Sign in at /admin/login, or send Authorization: Bearer <API token>.',
+      zh: '请在 /admin/login 登录，或发送 Authorization: Bearer <程序令牌>。',
     });
   }
   // Protects against cross-site request forgery: `Sec-Fetch-Site` or `Origin` must show that our own page sent this.

@@ -177,8 +177,8 @@ function concernsUnconfirmed(
     reasons.map((reason) => CONCERN_WORDS[reason][language]).join(separator);
   const [en, zh] = reasons.length === 0 ? ['', ''] : [` (${named('en', '; ')})`, `（${named('zh', '；')}）`];
   const detail = {
-    en: `Payment order ${orderNo} has concerns that you have not confirmed${en}. They may have arisen just now. Look at them, then approve again.`,
-    zh: `付款单 ${orderNo} 有您尚未确认的关注事项${zh}，可能是刚刚出现的。请查看后重新审核。`,
+    en: `Payment order ${orderNo} has concerns that you have not confirmed${en}. They may have arisen just now. Look at them. Exclude the bills that must not be paid, or void the order; then confirm the concerns, and approve again.`,
+    zh: `付款单 ${orderNo} 有您尚未确认的关注事项${zh}，可能是刚刚出现的。请先查看：不应支付的账单请排除，或作废付款单；其余确认后重新审核。`,
   };
   return unconfirmed('CONCERNS_CHANGED', detail, { confirmed: { factCount, reasons } }, { concerns });
 }

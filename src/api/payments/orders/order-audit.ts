@@ -29,7 +29,14 @@ import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
 import { earlierWording } from '../../released/earlier-wording.ts';
 import { releasedWord } from '../../released/words.ts';
 
-export const concernReason = namedSchema('ConcernReason', z.enum(CONCERN_REASONS));
+export const concernReason = namedSchema(
+  'ConcernReason',
+  z
+    .enum(CONCERN_REASONS)
+    .meta({
+      description: CONCERN_REASONS.map((reason) => `- \`${reason}\`: ${CONCERN_WORDS[reason].en}`).join('\n'),
+    }),
+);
 const concernSums = z.array(
   namedSchema('ConcernSum', z.strictObject({ reason: concernReason, bills: count, amount: money })),
 );
