@@ -1,7 +1,7 @@
 /** Says what the change of a station's plan means for its bills in payment orders (PLN-11). */
 import { effectOnOrder, type OrderEffect } from '../../domain/rent-plans/ordered-month.ts';
 import type { Db } from '../../store/db.ts';
-import { isListBeforeHold } from '../../store/installation/payment-holds.ts';
+import { isOrderBeforeHold } from '../../store/installation/payment-holds.ts';
 import { listConcerns } from '../../store/payments/audit/concerns.ts';
 import { listOrderedMonths } from '../../store/rent-plans/ordered-months.ts';
 import type { PlanChange } from './change-plans.ts';
@@ -13,10 +13,10 @@ export interface EffectOnOrder
 
 export async function listEffectsOnOrders(db: Db, change: PlanChange): Promise<EffectOnOrder[]> {
   const ordered = await listOrderedMonths(db, change.platformStationId);
-  // The download of a list from before a restore may be lost.
+  // The download of an order from before a restore may be lost.
   const mayBeSent = new Set<string>();
   for (const { step, paymentOrderVersionId: id } of ordered)
-    if (step === 'LISTED' && (await isListBeforeHold(db, id))) mayBeSent.add(id);
+    if (step === 'LISTED' && (await isOrderBeforeHold(db, id))) mayBeSent.add(id);
   const stored = await listConcerns(
     db,
     ordered.map(({ orderBillId }) => orderBillId),

@@ -13,7 +13,7 @@ import { recordOperation } from '../audit/operation-audit.ts';
 import type { Db } from '../db.ts';
 import { DataGap, PaymentHold } from '../entities/installation.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { PaymentList } from '../entities/payment-list.ts';
+import { PaymentOrderVersionTable } from '../entities/payment.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
 import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
 import type { Store } from '../store.ts';
@@ -25,7 +25,7 @@ import { SERVER_ID } from './installations.ts';
 const h = alias(PaymentHold, 'payment_hold');
 const gap = alias(DataGap, 'gap');
 const mapping = alias(StationMappingTable, 'm');
-const list = alias(PaymentList, 'list');
+const version = alias(PaymentOrderVersionTable, 'v');
 const SYSTEM = 'system';
 const TABLE_TIME = sql`(SELECT CREATE_TIME FROM information_schema.tables
   WHERE table_schema = DATABASE() AND table_name = ${PaymentHold.meta.tableName})`;
@@ -94,11 +94,11 @@ export async function findGapStart(db: DbWithFailover): Promise<string | null> {
   return instantOrNull(row?.since ?? null);
 }
 
-/** Whether the version's payment list was begun before the last hold. */
-export async function isListBeforeHold(db: Db, versionId: string): Promise<boolean> {
+/** Whether the order's version was submitted before the last hold, so that a list or download of it may be lost (HLD-6). */
+export async function isOrderBeforeHold(db: Db, versionId: string): Promise<boolean> {
   const found = await db.maybeOne(
-    sql`SELECT ${pick(h, 'id')} FROM ${h} JOIN ${list} ON ${list.createTime} < ${h.heldTime}
-         WHERE ${h.id} = 1 AND ${list.paymentOrderVersionId} = ${versionId}`,
+    sql`SELECT ${pick(h, 'id')} FROM ${h} JOIN ${version} ON ${version.createTime} < ${h.heldTime}
+         WHERE ${h.id} = 1 AND ${version.id} = ${versionId}`,
   );
   return found !== null;
 }

@@ -148,7 +148,15 @@ describe('the hold of payments', function () {
     expect(await resume()).to.equal(200);
 
     for (const company of companies) expect(await company.paid()).to.deep.equal([ALL, NONE]);
-    const again = [...(await send(await unordered.approveOrder())), ...(await send(approved))];
+    await approved.makeList();
+    expect([
+      (await approved.download()).code,
+      (await t.download(`${approved.path}/payment-list`)).code,
+    ]).to.deep.equal(Array(2).fill('MAY_BE_AT_BANK'));
+    const again = [
+      ...(await send(await unordered.approveOrder())),
+      ...transfersOf((await approved.download('batchNo=1&again=true')).bytes),
+    ];
     expect(again.map(({ accountNo }) => accountNo)).to.deep.equal([
       sent[0]![1]!.accountNo,
       sent[1]![1]!.accountNo,

@@ -8,7 +8,7 @@ import { type LeftOutReason, wordsOfLeftOut } from '../../../domain/payments/lis
 import type { Text } from '../../../domain/text.ts';
 import { unconfirmed } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
-import { isListBeforeHold } from '../../../store/installation/payment-holds.ts';
+import { isOrderBeforeHold } from '../../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import type { Batch } from '../../../store/payments/lists/batches.ts';
 import type { BlockedBill, Findings } from './check-files.ts';
@@ -78,8 +78,8 @@ const PAYS_TWICE: Text = {
 async function findRepeated(db: Db, files: readonly FileForBank[]): Promise<Map<FileForBank, Text>> {
   const repeated = new Map<FileForBank, Text>();
   for (const [versionId, own] of Map.groupBy(files, (file) => file.paymentOrderVersionId)) {
-    // The download of a list from before a restore may be lost.
-    const isOld = await isListBeforeHold(db, versionId);
+    // The download of an order from before a restore may be lost.
+    const isOld = await isOrderBeforeHold(db, versionId);
     for (const file of own)
       if (isOld || file.downloads > 0 || file.hasBankResult) repeated.set(file, whyAtBank(file, isOld));
   }
@@ -96,8 +96,8 @@ function whyAtBank({ name, downloads, downloadedBy, downloadTime }: FileForBank,
   }
   if (isOld)
     return {
-      en: `The last payment hold began after ${name.en} was made, so it may have gone to the bank already.`,
-      zh: `${name.zh}生成于上次全部止付之前，可能已提交银行。`,
+      en: `The order is older than the last payment hold, so the payments in ${name.en} may have gone to the bank already.`,
+      zh: `付款单提交于上次全部止付之前，${name.zh}中的付款可能已提交银行。`,
     };
   if (downloads > 0)
     return { en: `Somebody may have downloaded ${name.en}.`, zh: `${name.zh}可能已被下载。` };
