@@ -139,8 +139,9 @@ async function noticeCopiedFolder(tx: Transaction, { found, next }: FolderIdenti
   const { folderIdentity, aliveTime, cause } = (await lockRow(tx))!;
   if (folderIdentity !== null && !found.includes(folderIdentity) && cause !== 'RESTORE')
     await writeHold(tx, { cause: 'COPIED_FOLDER', missingSince: new Date(isoInstant(aliveTime)) });
-  // The folder identifies its server. An embedded MariaDB gets another id with each new port.
-  await changeRow(tx, 'noting the data folder', assign(h, { folderIdentity: next, serverId: SERVER_ID }));
+  // An embedded MariaDB gets another id with each new port, so only the folder identifies it.
+  const serverId = sql`IF(VERSION() LIKE '%MariaDB%', ${SERVER_ID}, ${h.serverId})`;
+  await changeRow(tx, 'noting the data folder', assign(h, { folderIdentity: next, serverId }));
 }
 
 export function storeNoticedLoss(store: Store): Promise<void> {
