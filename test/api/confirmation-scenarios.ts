@@ -279,17 +279,20 @@ export const AT_THE_BANK: readonly Scenario<Treasury>[] = [
     isOwnKnowledge: true,
     async prepare(treasury) {
       const { plane, store } = treasury.world;
-      const { order } = await (await openBooks(treasury, 1)).send(['2026-01']);
+      const company = await treasury.addCompany(1);
+      await company.saveTemplate();
+      const order = await company.approveOrder(['2026-01']);
+      await order.makeList();
       await noticeRestoreAtStart(store);
       await pretendFailover(store);
-      const { body }: Answer = await plane.ask('GET', `${order.path}/bank-files?batchNo=1&again=true`);
+      const { body }: Answer = await plane.ask('GET', `${order.path}/bank-files?batchNo=1`);
       expect(body.code).to.equal('DATA_GAP_UNANSWERED');
-      const lastReceived = { paymentOrderId: order.id, batchNo: 1 };
+      // This scenario runs before any download.
       return (toConfirm) =>
         plane.ask(
           'POST',
           '/data-gap/answers',
-          'version' in toConfirm ? { ...toConfirm, lastReceived } : body.toConfirm,
+          'version' in toConfirm ? { ...toConfirm, lastReceived: null } : body.toConfirm,
         );
     },
   },

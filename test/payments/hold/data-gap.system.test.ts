@@ -3,10 +3,14 @@ import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts';
 import { noticeRestore } from '../../../src/actions/payments/jobs/notice-restore.ts';
+import { RECENT_DOWNLOAD_DAYS } from '../../../src/domain/payments/hold/data-gap.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
+import { OperationAudit } from '../../../src/store/entities/engine.ts';
 import { noticeRestoreAtStart, storeNoticedLoss } from '../../../src/store/installation/payment-holds.ts';
-import { sql } from '../../../src/store/statement.ts';
+import { alias, sql } from '../../../src/store/statement.ts';
 import type { ClusterEvent } from '../../../src/telemetry/log/cluster-events.ts';
+import { asApprover } from '../../support/api/approval.ts';
+import { ADMIN_TOKEN as PLANE_TOKEN } from '../../support/api/control-plane.ts';
 import { resumeWithTwoUsers } from '../../support/api/payment-hold.ts';
 import { pretendFailover, pretendPause } from '../../support/faults/data-gaps.ts';
 import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
@@ -19,6 +23,7 @@ import { serve, untilStarted } from '../../support/system/served.ts';
 import { codeOf, type Order, openTreasury, type Treasury, transfersOf } from '../lists/transfers-set-up.ts';
 
 const UNANSWERED = 'DATA_GAP_UNANSWERED';
+const Audit = alias(OperationAudit);
 let t: Treasury;
 let events: ClusterEvent[];
 
@@ -43,6 +48,21 @@ const say = async (downloadedLater: boolean, version?: string) =>
   codeOf(await send({ version: version ?? (await gap())!.version, downloadedLater }, 'Xu'));
 const name = async (lastReceived: object | null) =>
   codeOf(await send({ version: (await gap())!.version, lastReceived }));
+
+/** Downloads as the program that `name` answers for, unless other headers are given. */
+async function receive(
+  path: string,
+  headers: Record<string, string> = { authorization: `Bearer ${PLANE_TOKEN}` },
+): Promise<void> {
+  const response = await fetch(`${t.world.plane.url}/admin/api/v1${path}`, { headers });
+  await response.arrayBuffer();
+  expect(response.status).to.equal(200);
+}
+const fileOf = ({ path }: Order) => `${path}/bank-files?batchNo=1`;
+const ageDownloads = (days: number) =>
+  t.world.store.change(
+    sql`UPDATE ${Audit} SET ${Audit.createTime} = NOW(3) - INTERVAL ${days} DAY WHERE ${Audit.action} LIKE '%DOWNLOAD'`,
+  );
 
 async function approveOrder(stations = 1): Promise<Order> {
   const company = await t.addCompany(stations);
@@ -176,31 +196,66 @@ describe('the question about a data gap', function () {
     expect(await hold()).to.include({ missingSince });
   });
 
-  it('HLD-10 a program names its last file, and cannot answer for another person’s later download', async () => {
-    const [earlier, last] = [await listOrder(), await listOrder()];
-    await earlier.download();
-    await t.download(`${last.path}/payment-list`);
+  it('HLD-10 a program names its last file, and answers only if nobody else has downloaded recently', async () => {
+    const [others, own] = [await listOrder(), await listOrder()];
+    await others.download();
+    await ageDownloads(RECENT_DOWNLOAD_DAYS - 1);
+    await receive(`${own.path}/payment-list`);
     await pretendFailover(t.world.store);
     const { version } = (await gap())!;
     expect([
       codeOf(await send({ version })),
       codeOf(await send({ version, downloadedLater: false })),
       await name(null),
-      await name({ paymentOrderId: earlier.id, batchNo: 1 }),
-      await name(last.version),
-    ]).to.deep.equal([
-      ...Array(2).fill('LAST_RECEIVED_REQUIRED'),
-      ...Array(2).fill('LATER_DOWNLOAD_KNOWN'),
-      200,
-    ]);
+      await name(own.version),
+    ]).to.deep.equal([...Array(2).fill('LAST_RECEIVED_REQUIRED'), ...Array(2).fill('PERSON_MUST_ANSWER')]);
+    await ageDownloads(RECENT_DOWNLOAD_DAYS + 1);
+    expect(await name(own.version)).to.equal(200);
+    await receive(`${fileOf(others)}&again=true`);
+    expect(codeOf(await send({ version, lastReceived: own.version })), 'a repeated answer').to.equal(200);
     expect([await gap(), await hold()]).to.deep.equal([null, null]);
+  });
+
+  it('HLD-10 a file is not known if only somebody else has downloaded it', async () => {
+    const order = await listOrder();
+    await receive(fileOf(order), await asApprover(t.world.store));
+    await pretendFailover(t.world.store);
+    await name({ paymentOrderId: order.id, batchNo: 1 });
+    expect(await hold()).to.include({ cause: 'LOST_DOWNLOAD' });
+  });
+
+  it('HLD-10 a file is not known if it was downloaded only after the gap', async () => {
+    const order = await listOrder();
+    await pretendFailover(t.world.store);
+    const { version } = (await gap())!;
+    await say(false);
+    await receive(fileOf(order));
+    await send({ version, lastReceived: { paymentOrderId: order.id, batchNo: 1 } });
+    expect(await hold()).to.include({ cause: 'LOST_DOWNLOAD' });
+  });
+
+  it('HLD-2 HLD-9 a start with a data folder notices another MySQL server', async () => {
+    const { store } = t.world;
+    const start = () => noticeRestoreAtStart(store, { found: ['marker'], next: 'marker' });
+    // An embedded MariaDB has no identity but its folder.
+    const isMySql = !getStack().databaseVersion.startsWith('MariaDB');
+    await start();
+    expect([await gap(), events]).to.deep.equal([null, []]);
+    await pretendFailover(store);
+    await start();
+    expect((await gap()) !== null).to.equal(isMySql);
+    expect(events.some(({ event }) => event === 'database server changed')).to.equal(isMySql);
+    await pretendFailover(store);
+    await pretendPause(store, 16);
+    await start();
+    expect((await hold())?.cause).to.equal(isMySql ? 'OTHER_SERVER' : undefined);
   });
 
   for (const lost of ['list', 'download of the list', 'download of the bank file'])
     it(`HLD-10 a hold begins if the data lacks the ${lost} that a program names`, async () => {
       const order = lost === 'list' ? await approveOrder() : await listOrder();
       const isBatch = lost.endsWith('bank file');
-      if (isBatch) await t.download(`${order.path}/payment-list`);
+      if (isBatch) await receive(`${order.path}/payment-list`);
       await pretendFailover(t.world.store);
       await name(isBatch ? { paymentOrderId: order.id, batchNo: 1 } : order.version);
       expect(await hold()).to.include({ cause: 'LOST_DOWNLOAD' });

@@ -4,11 +4,7 @@
  * Protected by: the row of the hold, which whoever notices a gap locks too.
  */
 
-import {
-  type LastDownload,
-  type ReceivedFile,
-  speaksForAll,
-} from '../../../domain/payments/hold/data-gap.ts';
+import type { LastDownload, ReceivedFile } from '../../../domain/payments/hold/data-gap.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { closeOpenGap, findStoredGap } from '../../../store/installation/data-gaps.ts';
 import {
@@ -17,7 +13,11 @@ import {
   storeNoticedLoss,
   writeHold,
 } from '../../../store/installation/payment-holds.ts';
-import { findLastDownload, isDownloadKnown } from '../../../store/payments/hold/downloads.ts';
+import {
+  findLastDownload,
+  hasOtherDownloader,
+  isDownloadKnown,
+} from '../../../store/payments/hold/downloads.ts';
 import type { Store } from '../../../store/store.ts';
 import { refuse } from '../refusals.ts';
 
@@ -52,26 +52,32 @@ const GAP_CHANGED = refuse('DATA_GAP_CHANGED', {
   zh: '该问题已过时。请重新查看后再回答。',
 });
 
-const LATER_DOWNLOAD = refuse('LATER_DOWNLOAD_KNOWN', {
-  en: 'Rooftally knows a later download than the one that you have named. A clerk or cashier must answer on the console’s page “Payment hold”.',
-  zh: '在您所指的文件之后还有其他下载记录。须由财务人员或出纳在“全部止付”页面回答。',
+const PERSON_MUST_ANSWER = refuse('PERSON_MUST_ANSWER', {
+  en: 'Rooftally knows downloads that your answer does not cover, so somebody else may have received a lost file. A clerk or cashier must answer on the console’s page “Payment hold”.',
+  zh: '系统中有您的回答未涵盖的下载记录，其他人可能收到过已丢失的文件。须由财务人员或出纳在“全部止付”页面回答。',
 });
 
 /**
  * "Nothing was lost" counts only for the gap that was shown. A lost download begins a hold also if a further gap has
  * arisen, or if somebody else has just answered otherwise.
  *
- * @throws RefusedError `DATA_GAP_CHANGED`, `LATER_DOWNLOAD_KNOWN`
+ * @throws RefusedError `DATA_GAP_CHANGED`, `PERSON_MUST_ANSWER`
  */
 export function answerDataGap(store: Store, { version, says, actor }: GapAnswer): Promise<void> {
   return store.transaction('answer data gap', async (tx) => {
     await noticeLostData(tx);
     const gap = await findStoredGap(tx);
-    const isLost = typeof says === 'boolean' ? says : says !== null && !(await isDownloadKnown(tx, says));
-    if (gap === null || (gap.version !== version && !(isLost && gap.isOpen))) throw GAP_CHANGED;
+    if (gap === null) throw GAP_CHANGED;
+    const isLost =
+      typeof says === 'boolean' ? says : says !== null && !(await isDownloadKnown(tx, says, actor, gap));
+    if (gap.version !== version && !(isLost && gap.isOpen)) throw GAP_CHANGED;
     if (!isLost && !gap.isOpen) return;
-    if (!isLost && typeof says !== 'boolean' && !speaksForAll(says, actor, await findLastDownload(tx)))
-      throw LATER_DOWNLOAD;
+    if (!isLost && typeof says !== 'boolean') {
+      // An API client knows only its own downloads.
+      const speaksForAll =
+        says === null ? (await findLastDownload(tx)) === null : !(await hasOtherDownloader(tx, actor, gap));
+      if (!speaksForAll) throw PERSON_MUST_ANSWER;
+    }
     const { missingSince } = gap;
     await recordOperation(tx, {
       actor,

@@ -1,29 +1,41 @@
 /** Reads which downloads of payment lists and bank files the database knows (HLD-10). */
 
-import type { LastDownload, ReceivedFile } from '../../../domain/payments/hold/data-gap.ts';
+import {
+  type LastDownload,
+  RECENT_DOWNLOAD_DAYS,
+  type ReceivedFile,
+} from '../../../domain/payments/hold/data-gap.ts';
 import type { Db } from '../../db.ts';
 import { OperationAudit } from '../../entities/engine.ts';
-import { PaymentOrderTable } from '../../entities/payment.ts';
-import { PaymentBatch } from '../../entities/payment-batch.ts';
+import { PaymentOrderTable, PaymentOrderVersionTable } from '../../entities/payment.ts';
 import { PaymentListCompany } from '../../entities/payment-list.ts';
+import type { StoredGap } from '../../installation/data-gaps.ts';
 import { isoInstant } from '../../instant.ts';
 import { alias, is, pick, type Statement, sql } from '../../statement.ts';
+import { toDatetime } from '../../text-in-sql.ts';
 
 const audit = alias(OperationAudit, 'a');
-const batch = alias(PaymentBatch, 'b');
 const company = alias(PaymentListCompany, 'c');
 const entry = alias(OperationAudit, 'entry');
 const order = alias(PaymentOrderTable, 'o');
+const version = alias(PaymentOrderVersionTable, 'v');
 
 interface DownloadEntry {
   readonly id: string;
   readonly orderNo: string;
   readonly actor: string;
   readonly createTime: string;
-  readonly afterState: { amount: string; batchNo?: number; paymentOrderVersionId?: string };
+  readonly afterState: {
+    amount: string;
+    batchNo?: number;
+    paymentOrderVersionId?: string;
+    projectCompanyName?: string | null;
+  };
 }
 
-function lastIdOf(action: 'PAYMENT_LIST_DOWNLOAD' | 'PAYMENT_BATCH_DOWNLOAD'): Statement {
+const DOWNLOADS = ['PAYMENT_LIST_DOWNLOAD', 'PAYMENT_BATCH_DOWNLOAD'] as const;
+
+function lastIdOf(action: (typeof DOWNLOADS)[number] | 'DATA_GAP_ANSWER' | 'PAYMENTS_HOLD'): Statement {
   return sql`COALESCE((SELECT MAX(${entry.id}) FROM ${entry.by('idx_audit_action')} WHERE ${is(entry.action, action)}), 0)`;
 }
 
@@ -47,19 +59,63 @@ export async function findLastDownload(db: Db): Promise<LastDownload | null> {
   };
 }
 
-/** False if the list is missing, and also if only the record of its download is. */
-export async function isDownloadKnown(db: Db, file: ReceivedFile): Promise<boolean> {
+/** Whether anybody but this client has downloaded a list or bank file in the time before the gap. */
+export async function hasOtherDownloader(
+  db: Db,
+  client: string,
+  { missingSince }: StoredGap,
+): Promise<boolean> {
+  const found = await db.maybeOne(
+    sql`SELECT ${pick(audit, 'id')} FROM ${audit.by('idx_audit_action')}
+         WHERE ${is(audit.action, DOWNLOADS)} AND ${audit.actor} <> ${client}
+           AND ${audit.createTime} > CAST(${toDatetime(missingSince)} AS DATETIME(3)) - INTERVAL ${RECENT_DOWNLOAD_DAYS} DAY LIMIT 1`,
+  );
+  return found !== null;
+}
+
+/**
+ * Whether this client's download of the file was recorded before the gap. Any other download may be of a file that has
+ * the same number, but was made again after the loss.
+ */
+export async function isDownloadKnown(
+  db: Db,
+  file: ReceivedFile,
+  client: string,
+  gap: StoredGap,
+): Promise<boolean> {
   if ('batchNo' in file) {
-    const found = await db.maybeOne(
-      sql`SELECT ${pick(batch, 'downloads')} FROM ${batch}
-           WHERE ${batch.paymentOrderId} = ${file.paymentOrderId} AND ${batch.batchNo} = ${file.batchNo}`,
-    );
-    return found !== null && found.downloads > 0;
+    const own = await listOwnDownloads(db, file.paymentOrderId, client, gap);
+    return own.some(({ batchNo }) => batchNo === file.batchNo);
   }
   const all = await db.many(
-    sql`SELECT ${pick(company, 'projectCompanyId', 'awaitsDownload')} FROM ${company}
+    sql`SELECT ${pick(version, 'paymentOrderId')}, ${pick(company, 'projectCompanyId', 'projectCompanyName', 'awaitsDownload')}
+          FROM ${company} JOIN ${version} ON ${version.id} = ${company.paymentOrderVersionId}
          WHERE ${company.paymentOrderVersionId} = ${file.paymentOrderVersionId}`,
   );
   const named = all.filter(({ projectCompanyId: id }) => (file.projectCompanyId ?? id) === id);
-  return named.length > 0 && named.every(({ awaitsDownload }) => awaitsDownload === 0);
+  if (named.length === 0) return false;
+  const own = (await listOwnDownloads(db, named[0]!.paymentOrderId, client, gap)).filter(
+    ({ paymentOrderVersionId }) => paymentOrderVersionId === file.paymentOrderVersionId,
+  );
+  return named.every(
+    ({ projectCompanyName: name, awaitsDownload }) =>
+      awaitsDownload === 0 && own.some(({ projectCompanyName }) => (projectCompanyName ?? name) === name),
+  );
+}
+
+/** Nothing is downloaded while a gap is open. An answer or a hold closes it, and later downloads are left out. */
+async function listOwnDownloads(
+  db: Db,
+  orderId: string,
+  client: string,
+  { isOpen }: StoredGap,
+): Promise<DownloadEntry['afterState'][]> {
+  const isBeforeGap = isOpen
+    ? sql`TRUE`
+    : sql`${audit.id} < GREATEST(${lastIdOf('DATA_GAP_ANSWER')}, ${lastIdOf('PAYMENTS_HOLD')})`;
+  const rows = await db.many<Pick<DownloadEntry, 'afterState'>>(
+    sql`SELECT ${pick(audit, 'afterState')} FROM ${audit.by('idx_audit_target')}
+         WHERE ${audit.target} = ${orderId} AND ${is(audit.action, DOWNLOADS)} AND ${audit.actor} = ${client} AND ${isBeforeGap}`,
+  );
+  return rows.map(({ afterState }) => afterState);
 }
