@@ -1,6 +1,7 @@
 /** A dump is loaded after the bank has paid. */
 import { expect } from 'chai';
 import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts';
+import { resumePayments } from '../../../src/actions/payments/hold/resume-payments.ts';
 import { newReference } from '../../../src/domain/payments/lists/payment-reference.ts';
 import { BankLine } from '../../../src/store/entities/bank.ts';
 import { BankAccount } from '../../../src/store/entities/bank-account.ts';
@@ -8,9 +9,11 @@ import { PaymentHold } from '../../../src/store/entities/installation.ts';
 import { noticeRestoreAtStart } from '../../../src/store/installation/payment-holds.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { debitOf, openBooks } from '../../bank/bank-set-up.ts';
+import { APPROVER, asApprover } from '../../support/api/approval.ts';
 import { expectSameInPages } from '../../support/api/control-plane.ts';
 import { resumeWithTwoUsers } from '../../support/api/payment-hold.ts';
 import { Differences } from '../../support/database/tables.ts';
+import { pretendHoldIsOld } from '../../support/faults/data-gaps.ts';
 import { dumpDatabase } from '../../support/servers/backups.ts';
 import { ask, makePayableRoofs } from '../../support/worlds/payments.ts';
 import {
@@ -309,7 +312,7 @@ describe('the hold of payments', function () {
     expect(await book({ takesOldest: true })).to.include({ booked: 0, left: 2 });
   });
 
-  it('HLD-7 the audits show missing statements until they cover the days from the loss to the hold', async () => {
+  it('HLD-7 the audits show missing statements until they cover the loss period', async () => {
     const { store } = t.world;
     const books = await openBooks(t, 1);
     const missingFrom = async () =>
@@ -317,6 +320,7 @@ describe('the hold of payments', function () {
         (one) => one.accountId === books.accountId,
       )!.missingFromDay;
     await hold({ missingSince: '2026-04-05T00:00:00Z' });
+    await pretendHoldIsOld(store);
     await resume();
     const { path } = await books.company.approveOrder();
     expect((await t.get(path)).concerns!.reasons.map(({ reason }) => reason)).to.include(
@@ -334,13 +338,13 @@ describe('the hold of payments', function () {
     await books.statement([interest], { firstDay: '2026-04-01', lastDay: today() });
     expect(await t.get('/payment-hold/open-items')).to.include({ evidence: null });
 
-    // The statement of today was in the backup, so it lacks the rest of the day.
+    // The bank may have a lost file that it has not debited yet, so today's statement proves nothing.
     await hold({ missingSince: new Date().toISOString() });
+    await books.statement([interest], { firstDay: '2026-04-01', lastDay: today() });
     expect(await missingFrom()).to.equal(today());
     await resume();
-    expect(await missingFrom()).to.equal(today());
     await books.statement([interest], { firstDay: '2026-04-01', lastDay: today() });
-    expect(await t.get('/payment-hold/open-items')).to.include({ evidence: null });
+    expect(await missingFrom()).to.equal(today());
   });
 
   it('HLD-5 HLD-6 a list from before the hold takes no unknown payment, and its first download warns', async () => {
@@ -376,7 +380,14 @@ describe('the hold of payments, where bank statements can prove nothing', functi
     const explanation = { reason: 'Asked the bank', version: (await evidence()).version };
     const ofToken = await plane.ask('POST', '/payment-hold/explanations', explanation);
     expect(ofToken.body.detail).to.contain('rooftally users add');
+    const headers = await asApprover(t.world.store);
+    const asProgram = async (path: string, body: object) =>
+      codeOf(await plane.ask('POST', path, body, { headers }));
+    expect(await asProgram('/payment-hold/explanations', explanation)).to.equal('SECOND_PERSON_REQUIRED');
     await t.post('Lin', '/payment-hold/explanations', explanation);
+    // That token lacks the admin's role, so the action is called with its name.
+    const ofProgram = await resumePayments(t.world.store, APPROVER, 'Compared').catch((error) => error);
+    expect(ofProgram).to.include({ code: 'SECOND_PERSON_REQUIRED' });
     expect(await end(), 'the admin token').to.equal('SECOND_PERSON_REQUIRED');
     await resumeWithTwoUsers(t.world.store);
 
@@ -386,6 +397,8 @@ describe('the hold of payments, where bank statements can prove nothing', functi
       firstDay: '2026-04-01',
       lastDay: today(),
     });
+    expect(await end(), 'the bank may yet debit a lost file').to.equal('LOSS_NOT_PROVED');
+    await pretendHoldIsOld(t.world.store);
     expect(await evidence()).to.include({ isProved: true });
     await makePayableRoofs(t.world, { stations: 1, withoutOurBills: true, months: ['2026-01'] });
     expect(await evidence()).to.include({ isProved: false, lacksAccount: true });

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
+import { DEBIT_DELAY_DAYS } from '../../../src/domain/bank/match-lines.ts';
 import { addDays } from '../../../src/domain/month.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
 import { PaymentHold } from '../../../src/store/entities/installation.ts';
@@ -91,6 +92,14 @@ describe('after a restore that has lost the batch of February', function () {
   }
   const reason = 'Asked the bank';
   const resume = async (who: string) => (await ask(who, '/payment-hold/end', { reason })).code ?? 'RESUMED';
+  /** Begins a hold that is so old that today's statement can prove its loss period. */
+  async function holdLongAgo(): Promise<void> {
+    const days = DEBIT_DELAY_DAYS + 1;
+    await ask('Zhao', '/payment-hold', { reason, missingSince: `${addDays(today(), -days - 1)}T00:00:00Z` });
+    await t.world.store.change(
+      plain(`UPDATE ${name}.payment_hold SET held_time = held_time - INTERVAL ${days} DAY`),
+    );
+  }
   const concerns = async () =>
     (await ask('Qian', order.path)).concerns.reasons.map((one: UnknownBody) => one.reason);
   const openDebits = async () =>
@@ -169,7 +178,7 @@ describe('after a restore that has lost the batch of February', function () {
     expect(await resume('Zhao'), 'a hold without lost data').to.equal('RESUMED');
     expect(await concerns()).to.include('NOT_PROVED_BY_BANK');
 
-    await ask('Zhao', '/payment-hold', { reason, missingSince: `${addDays(today(), -1)}T00:00:00Z` });
+    await holdLongAgo();
     expect(await resume('Zhao')).to.equal('DEBITS_OPEN');
     const { evidence } = await ask('Zhao', '/payment-hold/open-items');
     expect(evidence).to.include({ openDebits: 1, openAmount: '220.00', isProved: false });
@@ -190,7 +199,7 @@ describe('after a restore that has lost the batch of February', function () {
   });
 
   it('HLD-7 PYT-8 with the bank’s files one admin ends the hold, and the card that was replaced is held', async () => {
-    await ask('Zhao', '/payment-hold', { reason, missingSince: `${today()}T00:00:00+08:00` });
+    await holdLongAgo();
     expect(await resume('Qian'), 'an explanation serves one hold').to.equal('DEBITS_OPEN');
     await ask('Zhao', `${order.path}/void`, { reason });
     await untilShown('/payment-hold/open-items', ({ orders }) => orders.length === 0);

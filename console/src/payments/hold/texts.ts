@@ -67,8 +67,8 @@ export const paymentHold = (t: Say, language: Language) => ({
   evidence: t('5. Compare with the bank’s statements', '5. 对照银行流水'),
   period: (first: string, last: string) =>
     t(
-      `Each paying account needs its bank statements from ${first} to ${last}, with no unreconciled debits.`,
-      `每个付款账户都需要 ${first} 至 ${last} 的银行流水，且没有未达的扣款。`,
+      `Each paying account needs its bank statements from ${first} to ${last}, with no unreconciled debits. The bank may debit a lost file days later, and a day counts only if it had ended before the import.`,
+      `每个付款账户都需要 ${first} 至 ${last} 的银行流水，且没有未达的扣款。银行可能在数日后才按丢失的文件扣款；导入时尚未结束的日期不计在内。`,
     ),
   proved: t('Every debit on the bank statements is recorded in the books.', '银行流水中没有账上缺少的扣款。'),
   notProved: t(
@@ -85,7 +85,8 @@ export const paymentHold = (t: Say, language: Language) => ({
   ),
   open: (debits: number, amount: string) =>
     t(`Unreconciled debits: ${debits}, totalling ${amount}`, `未达扣款 ${debits} 笔，共 ${amount}`),
-  missingFrom: (day: string) => t(`No bank statement from ${day} onwards`, `缺少 ${day} 起的流水`),
+  missingFrom: (day: string) =>
+    t(`No complete bank statement from ${day} onwards`, `缺少 ${day} 起的完整流水`),
   complete: t('Complete', '已齐全'),
   explain: t('Explain the debits', '说明未达的扣款'),
   explainAbout: (debits: number, amount: string) =>

@@ -1,10 +1,10 @@
 /** Asks the account statements whether the books have every payment of the days whose data was lost (HLD-7). */
 
-import { findUncoveredDay } from '../../../domain/bank/coverage.ts';
 import { compareIds } from '../../../domain/ids.ts';
 import { maskedAccount } from '../../../domain/masked.ts';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import { dayOf } from '../../../domain/month.ts';
+import { findUnprovedDay, lastDayToProve } from '../../../domain/payments/hold/loss-period.ts';
 import { sha256Hex } from '../../../domain/sha256.ts';
 import { findLastOperation } from '../../../store/audit/operation-audit.ts';
 import { listAccounts, lockReconciliation } from '../../../store/bank/accounts.ts';
@@ -14,8 +14,8 @@ import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import {
   findUnprovedPeriod,
   hasCompanyWithoutAccount,
-  listImportIdsSince,
   listPayingIdsSince,
+  listUploadDaysSince,
   saveUnprovedPeriod,
   sumOpenDebits,
 } from '../../../store/payments/hold/evidence.ts';
@@ -30,7 +30,7 @@ export async function readBankEvidence(db: Db & Pick<Store, 'secretKeys'>) {
   const period = hold?.missingSince
     ? {
         missingSince: [hold.missingSince, earlier?.missingSince ?? NO_END].sort()[0]!,
-        lastDay: dayOf(hold.heldTime),
+        lastDay: lastDayToProve(hold.heldTime),
         acceptedLineId: '0',
       }
     : earlier;
@@ -44,18 +44,20 @@ export async function readBankEvidence(db: Db & Pick<Store, 'secretKeys'>) {
     const open = await sumOpenDebits(db, id, period === earlier ? period : { ...period, lastDay: NO_END });
     if (open.day === null && !versionIds.some((one) => used.includes(one))) continue;
     const all = await listBankStatements(db, [id]);
-    const fresh = await listImportIdsSince(
+    const fresh = await listUploadDaysSince(
       db,
       all.map((one) => one.importId),
       missingSince,
     );
-    const statements = all.filter(({ importId, isComplete }) => isComplete === 1 && fresh.includes(importId));
+    const statements = all
+      .filter(({ importId, isComplete }) => isComplete === 1 && fresh.has(importId))
+      .map((one) => ({ ...one, uploadDay: fresh.get(one.importId)! }));
     lineIds.push(String(open.lastId));
     accounts.push({
       accountId: id,
       holder,
       accountNo: maskedAccount(lastFour),
-      missingFromDay: findUncoveredDay(days, statements, await listDaySums(db, id)),
+      missingFromDay: findUnprovedDay(days, statements, await listDaySums(db, id)),
       openDebits: Number(open.debits),
       openAmount: moneyText(sumOf([open.amount])),
       firstOpenDay: open.day,

@@ -103,10 +103,12 @@ async function weighEvidence(tx: Transaction, actor: string): Promise<object> {
 
 function unexplained({
   firstDay,
+  lastDay,
   openDebits,
   openAmount,
 }: {
   readonly firstDay: string;
+  readonly lastDay: string;
   readonly openDebits: number;
   readonly openAmount: string;
 }): RefusedError {
@@ -114,8 +116,8 @@ function unexplained({
     return refuse('LOSS_NOT_PROVED', {
       en:
         `No bank statements prove that the books have every payment since ${firstDay}. Import the statements of ` +
-        `all paying accounts. Otherwise a clerk must explain how the payments were checked, ${TWO_USERS.en}`,
-      zh: `没有银行流水能证实账上已有 ${firstDay} 以来的全部付款。请导入各付款账户的银行流水；否则须先由财务人员说明核实情况，${TWO_USERS.zh}`,
+        `all paying accounts up to ${lastDay}, after that day has ended. Otherwise a clerk must explain how the payments were checked, ${TWO_USERS.en}`,
+      zh: `没有银行流水能证实账上已有 ${firstDay} 以来的全部付款。请在 ${lastDay} 之后导入各付款账户截至该日的银行流水；否则须先由财务人员说明核实情况，${TWO_USERS.zh}`,
     });
   return refuse('DEBITS_OPEN', {
     en:

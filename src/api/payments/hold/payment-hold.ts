@@ -94,7 +94,10 @@ const bankEvidence = namedSchema(
         firstOpenDay: text.nullable(),
         missingFromDay: text
           .nullable()
-          .meta({ description: 'The first day that the account’s bank statements do not cover.' }),
+          .meta({
+            description:
+              'The first day that the account’s bank statements do not cover, or that had not ended at their upload.',
+          }),
       }),
     ),
   }),

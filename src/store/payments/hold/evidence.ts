@@ -27,12 +27,16 @@ export async function findUnprovedPeriod(db: Db): Promise<Unproved | null> {
   return row && { ...row, missingSince: isoInstant(row.missingSince) };
 }
 
-/** A statement that was uploaded before the loss cannot have the rest of that day. */
-export async function listImportIdsSince(db: Db, ids: readonly string[], time: string): Promise<string[]> {
+/** The day of each upload after this time, by its id. */
+export async function listUploadDaysSince(
+  db: Db,
+  ids: readonly string[],
+  time: string,
+): Promise<Map<string, string>> {
   const rows = await db.many(
-    sql`SELECT ${pick(upload, 'id')} FROM ${upload} WHERE ${upload.id} IN (${['0', ...ids]}) AND ${upload.createTime} > ${toDatetime(time)}`,
+    sql`SELECT ${pick(upload, 'id', 'createTime')} FROM ${upload} WHERE ${upload.id} IN (${['0', ...ids]}) AND ${upload.createTime} > ${toDatetime(time)}`,
   );
-  return rows.map(({ id }) => id);
+  return new Map(rows.map(({ id, createTime }) => [id, dayOf(isoInstant(createTime))]));
 }
 
 /** The caller holds the lock of the reconciliation. */
