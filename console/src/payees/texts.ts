@@ -119,8 +119,8 @@ export const bankAccounts = (t: Say, language: Language) => ({
     label: t('Hold', '止付'),
     title: t('Hold this account?', '止付此账户？'),
     about: t(
-      'The account is not used for payments until another account number is approved or another person lifts the hold.',
-      '止付后不再用此账户付款，直到批准了另一个账号，或由另一人解除止付。',
+      'The account is not used for payments, at any station, until another account number is approved or another person lifts the hold.',
+      '止付后所有电站都不再用此账户付款，直到批准了另一个账号，或由另一人解除止付。',
     ),
   },
   free: {

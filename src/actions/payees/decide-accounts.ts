@@ -13,7 +13,7 @@ import { hasSameNumber, isOwners } from '../../domain/payees/judge-entry.ts';
 import type { RefusedError } from '../../errors/errors.ts';
 import { listAccessOf } from '../../store/audit/account-access.ts';
 import { openNumber } from '../../store/payees/account-numbers.ts';
-import { listSameCards } from '../../store/payees/same-cards.ts';
+import { listLiveWithSameNumber, listSameCards } from '../../store/payees/same-cards.ts';
 import {
   decideIfWaiting,
   endHoldsOfReplaced,
@@ -223,6 +223,18 @@ export async function holdPayees(
   return idsOf(held);
 }
 
+/**
+ * Like `holdPayees`, for a fault of the account itself: its number is put on hold wherever it is used (PYE-8). A caller
+ * that already holds guards may deadlock on those of the other stations; its transaction then runs again (ENG-13).
+ */
+export async function holdNumbers(
+  tx: Transaction,
+  ids: readonly string[],
+  author: Author,
+): Promise<string[]> {
+  return holdPayees(tx, [...new Set([...ids, ...(await listLiveWithSameNumber(tx, ids))])], author);
+}
+
 /** Frees those that are held only for a lost key, and can be read again. @returns how many */
 export async function freeAfterKeyLoss(
   tx: Transaction,
@@ -238,9 +250,11 @@ export async function freeAfterKeyLoss(
 /** For a clerk who learns without a payment that an account is wrong. @throws RefusedError */
 export async function holdAccount(store: Store, id: string, author: Author): Promise<void> {
   await store.transaction('hold bank account', async (tx) => {
+    // All guards are locked at once, and so in their order.
+    await lockVersions(tx, [id, ...(await listLiveWithSameNumber(tx, [id]))]);
     const version = await lockVersion(tx, id);
     if (!canBeHeld(version)) throw refusals.wrongStatus(version.status);
-    await holdPayees(tx, [id], author);
+    await holdNumbers(tx, [id], author);
   });
 }
 

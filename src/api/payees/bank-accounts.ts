@@ -278,7 +278,8 @@ const reject = command('POST /bank-accounts/{id}/reject', {
 const hold = command('POST /bank-accounts/{id}/hold', {
   ...ON_VERSION,
   id: 'holdBankAccount',
-  summary: 'Put an approved bank account version on hold, so that no payment uses it',
+  summary:
+    'Put an approved bank account version on hold, and all others with its number, so that no payment uses them',
   needsReason: true,
   body: reasonBody,
   async run({ store }, { reason }, call) {

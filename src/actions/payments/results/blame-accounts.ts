@@ -1,7 +1,7 @@
 /**
  * Puts the payee's bank account on hold after a failed or returned payment, so that no more money is sent to it
- * (PYT-7). Each change of an account creates a new version. The hold is for the version that was saved with the payment
- * order, or for its successor with the same number. It is not set if another number has replaced that one.
+ * (PYT-7). Each change of an account creates a new version. The hold is for the number that was saved with the payment
+ * order, wherever that number is still in force (PYE-8).
  *
  * Holds are written under the stations' guards, the rows that are locked so that one transaction at a time changes a
  * station. Failures and the accounts saved with an order are read without a lock, because they are never edited.
@@ -18,7 +18,7 @@ import { readHistories } from '../../../store/payments/results/result-history.ts
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import type { Author } from '../../payees/account-audit.ts';
-import { holdPayees } from '../../payees/decide-accounts.ts';
+import { holdNumbers, holdPayees } from '../../payees/decide-accounts.ts';
 import { noSuchOrder, refuse } from '../refusals.ts';
 
 /**
@@ -36,7 +36,7 @@ export async function holdBlamedPayees(
   );
   for (const [reason, same] of Map.groupBy(blaming, (result) => result.reason ?? null)) {
     const payeeIds = same.flatMap(({ orderBillId }) => kept.get(orderBillId)?.payeeId ?? []);
-    if (payeeIds.length > 0) await holdPayees(tx, payeeIds, { actor, reason });
+    if (payeeIds.length > 0) await holdNumbers(tx, payeeIds, { actor, reason });
   }
 }
 
@@ -95,6 +95,6 @@ export function holdPayeesOfOrder(
         });
       return payeeId;
     });
-    return holdPayees(tx, payeeIds, author);
+    return holdNumbers(tx, payeeIds, author);
   });
 }
