@@ -21,13 +21,12 @@ export async function listEffectsOnOrders(db: Db, change: PlanChange): Promise<E
     db,
     ordered.map(({ orderBillId }) => orderBillId),
   );
-  const plans = { before: change.before?.rows ?? [], after: change.after.rows, months: change.months };
   return ordered.flatMap((month) => {
     const concerns = stored.filter((one) => one.orderBillId === month.orderBillId && one.isLate === 0);
     const step = mayBeSent.has(month.paymentOrderVersionId) ? 'DOWNLOADED' : month.step;
     const effect = effectOnOrder(
       { ...month, step, concerns, isProposal: month.paymentBasis === 'PROPOSAL' },
-      plans,
+      change,
     );
     const { paymentOrderId, orderNo, billYearMonth, amount } = month;
     return effect === null ? [] : { paymentOrderId, orderNo, billYearMonth, amount, effect };

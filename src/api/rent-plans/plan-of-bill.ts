@@ -1,7 +1,7 @@
 /** Shows one of our bills beside its station's rent plan (PLN-2, PLN-6). */
 import { z } from 'zod';
 import { amount, moneyText } from '../../domain/money.ts';
-import { calculationOf, expectedRent, type RentPlan } from '../../domain/rent-plans/rent-plan.ts';
+import { calculationOf, expectedRentOfBill, type RentPlan } from '../../domain/rent-plans/rent-plan.ts';
 import type { Language } from '../../domain/text.ts';
 import { money, namedSchema, text } from '../fields.ts';
 
@@ -21,11 +21,13 @@ export const billPlan = namedSchema(
 
 /** Null if the station has no plan, or the month lies before it. */
 export function planOfBill(
-  { rows }: Pick<RentPlan, 'rows'> = { rows: [] },
+  plan: RentPlan | undefined,
   bill: { readonly billYearMonth: string; readonly rent: string; readonly fromPlan: number },
   language: Language,
 ) {
-  const rent = expectedRent(rows, bill.billYearMonth, bill.fromPlan === 1);
+  const rent = expectedRentOfBill(plan, bill.billYearMonth, bill.fromPlan === 1);
+  const isTakenBack = bill.fromPlan === 1 && bill.billYearMonth < (plan?.billFromMonth ?? '');
+  const rows = isTakenBack ? [] : (plan?.rows ?? []);
   const calculation = calculationOf(rows, bill.billYearMonth, { namesPeriod: true })?.[language] ?? null;
   if (rent === null) return null;
   return {

@@ -4,7 +4,7 @@ import type { Concern } from '../payments/audit/concern.ts';
 import { isWithinConfirmedPlan } from '../payments/audit/rises.ts';
 import type { Words } from '../words.ts';
 import type { PlannedMonth } from './planned-month.ts';
-import { expectedRent, lastDayOf, type PlanRow } from './rent-plan.ts';
+import { expectedRentOfBill, lastDayOf, type RentPlan } from './rent-plan.ts';
 
 export const ORDER_EFFECTS = [
   'APPROVER_ASKED',
@@ -51,8 +51,8 @@ export interface OrderedMonth {
 }
 
 interface Change {
-  readonly before: readonly PlanRow[];
-  readonly after: readonly PlanRow[];
+  readonly before: RentPlan | null;
+  readonly after: RentPlan;
   readonly months: readonly PlannedMonth[];
 }
 
@@ -68,10 +68,10 @@ export function effectOnOrder(ordered: OrderedMonth, { before, after, months }: 
   const { billYearMonth: month, step, ourRent } = ordered;
   const ofPartner = months.filter(({ partnerOrgId }) => partnerOrgId === ordered.partnerOrgId);
   const isWaiting = ofPartner.some((one) => one.billYearMonth === month && one.state === 'IN_ORDER');
-  const planned = expectedRent(after, month, isWaiting);
-  const isChanged = planned !== expectedRent(before, month, isWaiting);
+  const planned = expectedRentOfBill(after, month, isWaiting);
+  const isChanged = planned !== expectedRentOfBill(before, month, isWaiting);
 
-  const hasLeaseEnded = isWaiting && (lastDayOf(after)?.slice(0, 7) ?? month) < month;
+  const hasLeaseEnded = isWaiting && (lastDayOf(after.rows)?.slice(0, 7) ?? month) < month;
   if (isChanged && hasLeaseEnded) return step === 'AWAITS_APPROVAL' ? 'LEFT_OFF' : STOPPED_AS[step];
   const isConfirmed =
     step !== 'AWAITS_APPROVAL' &&

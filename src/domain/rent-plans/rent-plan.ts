@@ -185,6 +185,17 @@ export function expectedRent(rows: readonly PlanRow[], month: string, fromPlan =
   return hasBegun || fromPlan ? (rentOfMonth(rows, month) ?? '0.00') : null;
 }
 
+/** Like `expectedRent`. A bill that the plan has generated is also taken back if it lies before the first month to bill. */
+export function expectedRentOfBill(
+  plan: RentPlan | null | undefined,
+  month: string,
+  fromPlan: boolean,
+): string | null {
+  return fromPlan && month < (plan?.billFromMonth ?? month)
+    ? '0.00'
+    : expectedRent(plan?.rows ?? [], month, fromPlan);
+}
+
 /** Last month, so that an old lease creates no arrears by surprise (PLN-4). */
 export const defaultBillFromMonth = (currentMonth: string): string => addMonths(currentMonth, -1);
 

@@ -3,7 +3,7 @@
 import { type BasisChanges, latestBasis } from '../../ledger/payment-terms.ts';
 import { amount } from '../../money.ts';
 import { warningsOf } from '../../payees/bank-account.ts';
-import { expectedRent, type PlanRow } from '../../rent-plans/rent-plan.ts';
+import { expectedRentOfBill, type RentPlan } from '../../rent-plans/rent-plan.ts';
 import { type Concern, NO_DETAILS, type TermChange } from './concern.ts';
 
 type Nullable<Name extends string> = Readonly<Record<Name, string | null>>;
@@ -31,7 +31,7 @@ export interface LateEntry extends Nullable<'formerRent' | 'formerWithheld' | 'n
 }
 
 /** A waiting month has the plan's bill, which would have changed but for its order. */
-type Plan = Nullable<'waitingMonths'> & { readonly rows: readonly PlanRow[] };
+type Plan = Nullable<'waitingMonths'> & RentPlan;
 
 export function askAboutBill(
   bill: Standing,
@@ -56,7 +56,7 @@ function askAboutAmount({ theirs: now, ours: was }: Standing): Answer | null {
 }
 
 function askAboutPlan({ billYearMonth: subject, ourRent: now }: Standing, plan?: Plan): Answer | null {
-  const was = expectedRent(plan?.rows ?? [], subject, plan?.waitingMonths?.includes(subject));
+  const was = expectedRentOfBill(plan, subject, plan?.waitingMonths?.includes(subject) ?? false);
   const isAbove = was !== null && amount(now).greaterThan(was);
   return isAbove ? { reason: 'ABOVE_PLAN', cause: 'PLAN', fact: `${was} ${now}`, subject, was, now } : null;
 }
