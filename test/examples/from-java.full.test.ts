@@ -83,7 +83,7 @@ describe('coming from the Java system', () => {
 
     const list = await lin.download(`/payment-orders/${paymentOrderId}/payment-list?format=csv`);
     expect(list).to.contain(PAYING_ACCOUNT_NO);
-    const file = await lin.download(`/payment-orders/${paymentOrderId}/bank-files?batchNo=1`);
+    const file = await lin.download(`/payment-orders/${paymentOrderId}/bank-files?batchNo=1&again=true`);
     const [, ...transfers] = file.trim().split('\n');
     expect(transfers.map((line) => line.split(',').slice(1, 4))).to.have.deep.members([
       ['9900003714250201634', '程文斌', '400.00'],

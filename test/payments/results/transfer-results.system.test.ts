@@ -133,7 +133,7 @@ describe('payment: results of transfers', () => {
 
   it('TRF-7 the filled list answers month by month, and the bank’s file confirms it', async () => {
     const { order, first } = await send();
-    const list = (await office.download(`${order.path}/payment-list?format=csv`)).bytes.toString();
+    const list = (await office.download(`${order.path}/payment-list?format=csv&again=true`)).bytes.toString();
     await office.upload(list.replaceAll(/^(RT.*),,,/gm, '$1,Paid,,'));
     expect(await office.upload([first])).to.deep.equal(['UNCHANGED']);
     expect(await company.paid()).to.deep.equal([PAID, PAID]);

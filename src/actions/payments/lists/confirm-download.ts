@@ -47,7 +47,7 @@ export async function requireConfirmed(
 
   const { sent = [], unsent = [] } = Object.groupBy(
     files.filter((file) => file.blocked.length > 0),
-    (file) => (repeated.has(file) || file.isInOtherFile ? 'sent' : 'unsent'),
+    (file) => (repeated.has(file) ? 'sent' : 'unsent'),
   );
   const sentences = [
     ...repeated.values(),
@@ -81,12 +81,16 @@ async function findRepeated(db: Db, files: readonly FileForBank[]): Promise<Map<
     // The download of an order from before a restore may be lost.
     const isOld = await isOrderBeforeHold(db, versionId);
     for (const file of own)
-      if (isOld || file.downloads > 0 || file.hasBankResult) repeated.set(file, whyAtBank(file, isOld));
+      if (isOld || file.downloads > 0 || file.isInOtherFile || file.hasBankResult)
+        repeated.set(file, whyAtBank(file, isOld));
   }
   return repeated;
 }
 
-function whyAtBank({ name, downloads, downloadedBy, downloadTime }: FileForBank, isOld: boolean): Text {
+function whyAtBank(
+  { name, downloads, downloadedBy, downloadTime, isInOtherFile }: FileForBank,
+  isOld: boolean,
+): Text {
   if (downloadTime !== null) {
     const time = shanghaiTime(isoInstant(downloadTime));
     return {
@@ -101,6 +105,11 @@ function whyAtBank({ name, downloads, downloadedBy, downloadTime }: FileForBank,
     };
   if (downloads > 0)
     return { en: `Somebody may have downloaded ${name.en}.`, zh: `${name.zh}可能已被下载。` };
+  if (isInOtherFile)
+    return {
+      en: `Payments of ${name.en} may have gone to the bank in another file of this order.`,
+      zh: `${name.zh}中的款项可能已通过本付款单的其他文件提交银行。`,
+    };
   return {
     en: `There are already bank results for months in ${name.en}.`,
     zh: `${name.zh}中的账期已有银行结果。`,

@@ -2,8 +2,9 @@
 import type { Language } from '../../../domain/text.ts';
 import type { UserRole } from '../../../domain/users/user-role.ts';
 import { RefusedError } from '../../../errors/errors.ts';
-import { findLastOperation, recordOperation } from '../../../store/audit/operation-audit.ts';
+import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
+import { findLastListDownload } from '../../../store/payments/hold/downloads.ts';
 import { type Batch, listBatches, listBillsOfList } from '../../../store/payments/lists/batches.ts';
 import {
   type ListCompany,
@@ -54,9 +55,14 @@ interface ListDownload extends Omit<ListPart, 'paymentOrderVersionId'>, Download
  * `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED`
  */
 export async function beginListDownload(store: Store, request: ListDownload): Promise<ListToSend> {
-  const { versionId } = await store.transaction('find payment list to download', (tx) =>
-    lockList(tx, request),
-  );
+  const found = await store.transaction('find payment list to download', async (tx) => {
+    const list = await lockList(tx, request);
+    if (list.numbers === 'MASKED') await auditDownload(tx, request, list, {});
+    return list;
+  });
+  // Nobody can pay with masked numbers, so such a list is not checked, and does not count as a download (PYT-6).
+  if (found.numbers === 'MASKED') return found;
+  const { versionId } = found;
   const part = { ...request, paymentOrderVersionId: versionId };
   const findings = await checkList(store, part);
   return store.transaction('download payment list', async (tx) => {
@@ -67,7 +73,12 @@ export async function beginListDownload(store: Store, request: ListDownload): Pr
         zh: `付款单 ${list.orderNo} 刚刚生成了新的付款清单，请重新下载。`,
       });
     await requireConfirmed(tx, [await describeList(tx, part, findings)], request);
-    await recordDownload(tx, request, list, findings);
+    await markDownloaded(
+      tx,
+      versionId,
+      list.companies.map((one) => one.projectCompanyId),
+    );
+    await auditDownload(tx, request, list, auditOfBlocked(findings));
     return list;
   });
 }
@@ -120,9 +131,7 @@ export async function checkList(store: Store, part: ListPart): Promise<Findings>
 export async function describeList(db: Db, part: ListPart, findings: Findings): Promise<FileForBank> {
   const { paymentOrderId, paymentOrderVersionId } = part;
   const isFirst = !(await listDownloadedCompanies(db, paymentOrderVersionId)).some((id) => isIn(part, id));
-  const last = isFirst
-    ? null
-    : await findLastOperation(db, { action: 'PAYMENT_LIST_DOWNLOAD', target: paymentOrderId });
+  const last = isFirst ? null : await findLastListDownload(db, paymentOrderId);
   return {
     ...findings,
     name: { en: 'the payment list', zh: '付款清单' },
@@ -134,17 +143,12 @@ export async function describeList(db: Db, part: ListPart, findings: Findings): 
   };
 }
 
-async function recordDownload(
+async function auditDownload(
   tx: Transaction,
   { paymentOrderId, projectCompanyId, operator }: ListDownload,
   { versionId: paymentOrderVersionId, companies, numbers }: ListToSend,
-  findings: Findings,
+  ofBlocked: ReturnType<typeof auditOfBlocked>,
 ): Promise<void> {
-  await markDownloaded(
-    tx,
-    paymentOrderVersionId,
-    companies.map((one) => one.projectCompanyId),
-  );
   const { billCount: items, amount } = sumCompanies(companies);
   const projectCompanyName = projectCompanyId === null ? null : companies[0]!.projectCompanyName;
   const ofAccounts = numbers === null ? {} : { hasWholeNumbers: numbers === 'WHOLE' };
@@ -159,7 +163,7 @@ async function recordDownload(
       items,
       amount,
       ...ofAccounts,
-      ...auditOfBlocked(findings),
+      ...ofBlocked,
     },
     reason: null,
   });

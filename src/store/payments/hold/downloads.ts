@@ -12,7 +12,7 @@ import { PaymentListCompany } from '../../entities/payment-list.ts';
 import type { StoredGap } from '../../installation/data-gaps.ts';
 import { isoInstant } from '../../instant.ts';
 import { alias, is, pick, type Statement, sql } from '../../statement.ts';
-import { toDatetime } from '../../text-in-sql.ts';
+import { memberText, toDatetime } from '../../text-in-sql.ts';
 
 const audit = alias(OperationAudit, 'a');
 const company = alias(PaymentListCompany, 'c');
@@ -35,8 +35,14 @@ interface DownloadEntry {
 
 const DOWNLOADS = ['PAYMENT_LIST_DOWNLOAD', 'PAYMENT_BATCH_DOWNLOAD'] as const;
 
+/** A list with masked numbers cannot be paid, so its entry is no download (PYT-6). */
+function isNotMasked({ afterState }: typeof audit): Statement {
+  return sql`NOT (${memberText(afterState, 'hasWholeNumbers')} <=> 'false')`;
+}
+
 function lastIdOf(action: (typeof DOWNLOADS)[number] | 'DATA_GAP_ANSWER' | 'PAYMENTS_HOLD'): Statement {
-  return sql`COALESCE((SELECT MAX(${entry.id}) FROM ${entry.by('idx_audit_action')} WHERE ${is(entry.action, action)}), 0)`;
+  return sql`COALESCE((SELECT ${entry.id} FROM ${entry.by('idx_audit_action')}
+    WHERE ${is(entry.action, action)} AND ${isNotMasked(entry)} ORDER BY ${entry.action} DESC, ${entry.id} DESC LIMIT 1), 0)`;
 }
 
 export async function findLastDownload(db: Db): Promise<LastDownload | null> {
@@ -59,6 +65,17 @@ export async function findLastDownload(db: Db): Promise<LastDownload | null> {
   };
 }
 
+export function findLastListDownload(
+  db: Db,
+  paymentOrderId: string,
+): Promise<{ actor: string; time: string } | null> {
+  return db.maybeOne(
+    sql`SELECT ${pick(audit, 'actor')}, ${audit.createTime.as('time')} FROM ${audit.by('idx_audit_target')}
+         WHERE ${audit.target} = ${paymentOrderId} AND ${is(audit.action, 'PAYMENT_LIST_DOWNLOAD')} AND ${isNotMasked(audit)}
+         ORDER BY ${audit.id} DESC LIMIT 1`,
+  );
+}
+
 /** Whether anybody but this client has downloaded a list or bank file in the time before the gap. */
 export async function hasOtherDownloader(
   db: Db,
@@ -67,7 +84,7 @@ export async function hasOtherDownloader(
 ): Promise<boolean> {
   const found = await db.maybeOne(
     sql`SELECT ${pick(audit, 'id')} FROM ${audit.by('idx_audit_action')}
-         WHERE ${is(audit.action, DOWNLOADS)} AND ${audit.actor} <> ${client}
+         WHERE ${is(audit.action, DOWNLOADS)} AND ${audit.actor} <> ${client} AND ${isNotMasked(audit)}
            AND ${audit.createTime} > CAST(${toDatetime(missingSince)} AS DATETIME(3)) - INTERVAL ${RECENT_DOWNLOAD_DAYS} DAY LIMIT 1`,
   );
   return found !== null;
