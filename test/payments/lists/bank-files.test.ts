@@ -1,4 +1,5 @@
 /** Transfers, batches and templates, through the operators' API (TRF-1 to TRF-6). */
+
 import { CFB, read } from '@e965/xlsx';
 import { expect } from 'chai';
 import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
@@ -10,6 +11,7 @@ import { OwnerChange } from '../../../src/store/entities/station-history.ts';
 import { getSealedNumber } from '../../../src/store/payees/versions.ts';
 import { insertTemplate } from '../../../src/store/payments/lists/bank-templates.ts';
 import { alias, insertInto, sql } from '../../../src/store/statement.ts';
+import { despiteOf } from '../../support/api/confirming.ts';
 import { listAudit } from '../../support/api/control-plane.ts';
 import { givePayees, givePayingAccounts } from '../../support/rows/payees.ts';
 import {
@@ -111,7 +113,8 @@ describe('payment: bank files', () => {
     expect(both.map(({ code }) => code)).to.have.members([200, 'MAY_BE_AT_BANK']);
     await company.saveTemplate({ format: 'csv' });
     await givePayees(office.world.store, company.stations);
-    expect((await order.download('batchNo=1&again=true&despite=PAYEE_REPLACED:9')).bytes).to.deep.equal(
+    const despite = despiteOf((await order.download()).bytes, 'PAYEE_REPLACED:9');
+    expect((await order.download(`batchNo=1&again=true&despite=${despite}`)).bytes).to.deep.equal(
       both.find(({ code }) => code === 200)!.bytes,
     );
     expect((await lastAudit()).after).to.include({ batchNo: 1, downloads: 2, amount: '990.00' });
@@ -161,7 +164,8 @@ describe('payment: bank files', () => {
     });
     expect((await order.download()).code).to.equal('PAYMENT_STOPPED');
     expect((await order.download('batchNo=1&again=true')).code).to.equal('PAYMENT_STOPPED');
-    expect((await order.download('batchNo=1&despite=PAYMENT_STOPPED:3')).code).to.equal(200);
+    const despite = despiteOf((await order.download()).bytes, 'PAYMENT_STOPPED:3');
+    expect((await order.download(`batchNo=1&despite=${despite}`)).code).to.equal(200);
   });
 
   it('OBS-4 the download warns of a card that was held, also after another has replaced it', async () => {
@@ -172,7 +176,8 @@ describe('payment: bank files', () => {
     const { code, bytes } = await order.download();
     expect(code).to.equal('BILLS_BLOCKED');
     expect(bytes.toString()).to.include('收款账户已更换');
-    expect((await order.download('batchNo=1&despite=PAYEE_REPLACED:3')).code).to.equal(200);
+    const despite = despiteOf((await order.download()).bytes, 'PAYEE_REPLACED:3');
+    expect((await order.download(`batchNo=1&despite=${despite}`)).code).to.equal(200);
   });
 
   it('TRF-4 a template cannot bring its own account or amount, and belongs to a paying account', async () => {
@@ -284,7 +289,7 @@ describe('payment: bank files', () => {
     expect(rowsOf(bytes)[1]!.slice(-3)).to.deep.equal(['2200001234', '河南省', '安阳市']);
     await givePayees(store, [company.stations[0]!], { ...card, province: '山东省' });
     await givePayingAccounts(store, [company.id], { accountNo, customerNo: '2200005678' });
-    const despite = 'PAYEE_REPLACED:3,PAYING_ACCOUNT_REPLACED:6';
+    const despite = despiteOf((await order.download()).bytes, 'PAYEE_REPLACED:3,PAYING_ACCOUNT_REPLACED:6');
     expect((await order.download(`batchNo=1&again=true&despite=${despite}`)).bytes).to.deep.equal(bytes);
     expect((await enter({ accountNo: '41050199000000003162' })).body.hasTemplate).to.equal(false);
   });

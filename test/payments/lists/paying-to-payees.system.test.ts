@@ -4,6 +4,7 @@
  * Each test begins with a partner that has the term, and two payable bills of 110.00 in a project company of their own.
  * Lin and Wang are clerks; Lin is also an admin, and Chen a viewer.
  */
+
 import { expect } from 'chai';
 import { countDueMonths } from '../../../src/actions/overview/jobs/count-months.ts';
 import { RESULT_COLUMNS, resultRowOf } from '../../../src/actions/payments/results/result-columns.ts';
@@ -12,6 +13,7 @@ import { readTable } from '../../../src/files/read-table.ts';
 import { CompanyChange, OwnerChange } from '../../../src/store/entities/station-history.ts';
 import { insertInto, sql } from '../../../src/store/statement.ts';
 import { decideOrder } from '../../support/api/approval.ts';
+import { despiteOf } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
@@ -305,7 +307,8 @@ describe('payment: paying to payees', () => {
     const before = await listText();
     await replaceFirst();
     expect(await notices()).to.deep.equal(['PAYEE_REPLACED', null]);
-    expect(await (await download('Lin', 'csv', 'PAYEE_REPLACED:1')).text()).to.equal(before);
+    const despite = despiteOf(await listText(), 'PAYEE_REPLACED:1');
+    expect(await (await download('Lin', 'csv', despite)).text()).to.equal(before);
   });
 
   it('PYT-4 PYT-5 a new paying account stops the whole list; a revision takes it, and needs a new audit', async () => {

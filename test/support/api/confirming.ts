@@ -2,6 +2,7 @@
  * For tests whose subject is not the confirmation: a person who reads a refusal, and repeats the request with its
  * `toConfirm` (CNF-1). Any refusal with another code reaches the test.
  */
+import { expect } from 'chai';
 import { RefusedError } from '../../../src/errors/errors.ts';
 
 interface Problem {
@@ -41,3 +42,14 @@ export const confirmingWarnings = confirming('WARNINGS_NOT_ACCEPTED', 'NEW_WARNI
 export const confirmingFlow = confirming('FLOW_AFFECTS_MONEY');
 export const confirmingPlan = confirming('PLAN_NOT_SEEN');
 export const confirmingBalance = confirming('OPENING_BALANCE_NOT_SEEN');
+
+/**
+ * @param refusal the body of a refused download
+ * @param expected its reasons with their numbers of bills, such as `PAYMENT_STOPPED:3`
+ * @returns the `despite` that confirms it
+ */
+export function despiteOf(refusal: string | Buffer, expected: string): string {
+  const { despite } = JSON.parse(refusal.toString()).toConfirm;
+  expect(despite.replaceAll(/:\w{12}(?=,|$)/g, '')).to.equal(expected);
+  return despite;
+}

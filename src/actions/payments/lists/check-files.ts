@@ -22,7 +22,7 @@ export interface FileToCheck {
   listBills(db: Db): Promise<BillOfFile[]>;
 }
 
-export interface BlockedBill extends Pick<BillOfFile, 'platformStationNo'> {
+export interface BlockedBill extends Pick<BillOfFile, 'orderBillId' | 'platformStationNo'> {
   readonly reasons: readonly LeftOutReason[];
 }
 
@@ -45,7 +45,7 @@ export async function checkFiles(store: Store, files: readonly FileToCheck[]): P
         hasBankResult: bills.some((bill) => bill.isAnswered || bill.obstacles.includes('UNMATCHED_RESULT')),
         blocked: bills.flatMap(({ orderBillId, isAnswered, obstacles, platformStationNo }) => {
           const reasons = [...new Set([...obstacles, ...(late.get(orderBillId) ?? [])])].filter(keepsBack);
-          return isAnswered || reasons.length === 0 ? [] : { platformStationNo, reasons };
+          return isAnswered || reasons.length === 0 ? [] : { orderBillId, platformStationNo, reasons };
         }),
       });
   }

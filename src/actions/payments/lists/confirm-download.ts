@@ -3,6 +3,7 @@
  * the file has bills that must not be paid now (OBS-4).
  */
 
+import { createHash } from 'node:crypto';
 import { shanghaiTime } from '../../../domain/month.ts';
 import { type LeftOutReason, wordsOfLeftOut } from '../../../domain/payments/lists/left-out-words.ts';
 import type { Text } from '../../../domain/text.ts';
@@ -18,7 +19,7 @@ const NAMED_MAX = 20;
 export interface DownloadConfirmation {
   /** The person knows that the bank may have the file already. */
   readonly isAgain: boolean;
-  /** Each is a reason with the number of its bills, such as `PAYMENT_STOPPED:3`. So a further stop is asked about anew. */
+  /** Each is a reason with the number and a digest of its bills. So another stopped bill is asked about anew. */
   readonly despite: readonly string[];
 }
 
@@ -41,7 +42,7 @@ export async function requireConfirmed(
 ): Promise<void> {
   const repeated = await findRepeated(db, files);
   const obstacles = groupByReason(files.flatMap((file) => file.blocked));
-  const despite = obstacles.map(([reason, bills]) => `${reason}:${bills.length}`);
+  const despite = obstacles.map(([reason, bills]) => `${reason}:${bills.length}:${digestOf(bills)}`);
   const lacksAgain = repeated.size > 0 && !confirmed.isAgain;
   if (!lacksAgain && despite.every((one) => confirmed.despite.includes(one))) return;
 
@@ -119,6 +120,11 @@ function whyAtBank(
 function groupByReason(bills: readonly BlockedBill[]): [LeftOutReason, BlockedBill[]][] {
   const reasons = [...new Set(bills.flatMap((bill) => bill.reasons))];
   return reasons.map((reason) => [reason, bills.filter((bill) => bill.reasons.includes(reason))]);
+}
+
+function digestOf(bills: readonly BlockedBill[]): string {
+  const ids = bills.map((bill) => bill.orderBillId).sort();
+  return createHash('sha256').update(ids.join()).digest('hex').slice(0, 12);
 }
 
 function nameStations(reason: LeftOutReason, bills: readonly BlockedBill[]): Text {

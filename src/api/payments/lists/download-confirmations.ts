@@ -12,7 +12,7 @@ export const DOWNLOAD_CONFIRMATIONS = {
   despite: confirms(
     ['PAYMENT_STOPPED', 'BILLS_BLOCKED'],
     filter.text(
-      'Download although the file has bills that must not be paid now. Names each reason with its number of bills, as the refusal’s `toConfirm` does: PAYMENT_STOPPED:3,ABOVE_PLAN:1.',
+      'Download although the file has bills that must not be paid now. Take it from the refusal’s `toConfirm`. It names each reason with the number and a digest of its bills: PAYMENT_STOPPED:3:9f2c41d7b05e.',
     ),
   ),
 };
