@@ -26,6 +26,7 @@ import {
   EARLIER_MONTHS_MIN,
   findUnusualRents,
 } from '../../../domain/payments/audit/unusual-rent.ts';
+import { isRespelling } from '../../../domain/register/versions.ts';
 import { FIRST_OWNER } from '../../../domain/stations/periods.ts';
 import type { Db } from '../../../store/db.ts';
 import type { AuditPlan } from '../../../store/entities/payment.ts';
@@ -61,6 +62,7 @@ import {
 import {
   BUYER_CHANGED_SINCE_SUBMIT,
   INHERITED_SINCE_SUBMIT,
+  RENAMED_SINCE_SUBMIT,
   SOLD_SINCE_SUBMIT,
 } from '../../../store/payments/audit/sold-since-submit.ts';
 import {
@@ -224,6 +226,8 @@ async function findNewConcerns(
   for (const [finders, some] of searches)
     for (const finder of some.length === 0 ? [] : finders)
       found.push(...(await runFinder(db, finder, some, search)));
+  const renamed = await runFinder(db, RENAMED_SINCE_SUBMIT, bills, search);
+  found.push(...renamed.filter(({ was, now }) => !isRespelling(was!, now!)));
   found.push(...(await findRentBeforeTakeover(db, order.partnerOrgId, withLaterKinds, search)));
   const differing = new Set(found.flatMap((one) => (one.cause === 'DIFFERENCE' ? one.orderBillId : [])));
   found.push(
