@@ -1,8 +1,11 @@
 /** What happens between an order's approval and its download. The stations 1 to 3 have a plan of 100 a month. */
 import { expect } from 'chai';
 import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
+import { findLastDownload } from '../../../src/store/payments/hold/downloads.ts';
 import { addPlanner, monthly } from '../../rent-plans/plans-set-up.ts';
-import { listAudit } from '../../support/api/control-plane.ts';
+import { ADMIN_TOKEN, listAudit } from '../../support/api/control-plane.ts';
+import { addUser, signedInAs } from '../../support/api/users.ts';
+import { cardNo } from '../../support/rows/payees.ts';
 import { codeOf } from '../audit/audit-set-up.ts';
 import { type Desk, openDesk, reason, USUAL } from '../audit/company-set-up.ts';
 
@@ -18,13 +21,19 @@ describe('the last check before the bank', function () {
   });
   after(() => desk.world.close());
 
-  async function submit({ withPayees = false, isSold = false, terms = {} } = {}) {
+  async function submit({
+    withPayees = false,
+    isSold = false,
+    terms = {},
+    card = null as object | null,
+  } = {}) {
     const company = await addPlanner(desk, { ...terms, paysToPayees: withPayees });
     for (const no of [1, 2, 3]) await company.plan(july(100), JULY, { stationId: await company.idOf(no) });
     const changeOwner = (edit: object) =>
       company.change('POST', `/own-stations/${company.id}/history`, { subject: 'OWNER', ...edit });
     if (isSold) await changeOwner({ action: 'NEW', fromMonth: JULY, householdName: '买方' });
     if (withPayees) await company.giveAccounts('Zhao');
+    const cardId = card && (await company.givePayee(1, 'Zhao', card));
     await company.theirs(7, 'paymentBasis' in terms ? { 1: [100, 0, 100], 2: [100, 0, 100] } : USUAL);
     const order = await company.submit(7);
     const file = `${order.path}/${withPayees ? 'bank-files?batchNo=1' : 'payment-list?format=csv'}`;
@@ -38,11 +47,14 @@ describe('the last check before the bank', function () {
       return `/household-events/${filed.body.id}`;
     };
     return {
-      ...{ company, order, ask, report, changeOwner },
-      /** @returns the status, or the refusal's code and what confirms it */
+      ...{ company, order, cardId, ask, report, changeOwner },
+      /** @returns the status, or the refusal's code and what confirms it, without the digests of the bills */
       async download(query = '') {
         const answer = await ask(query);
-        return answer.status === 200 ? 200 : [answer.body.code, answer.body.toConfirm];
+        if (answer.status === 200) return 200;
+        const { code, toConfirm } = answer.body;
+        const despite = toConfirm.despite?.replaceAll(/:\w{12}(?=,|$)/g, '');
+        return [code, { ...toConfirm, ...(despite && { despite }) }];
       },
       async approve(reasons: readonly string[] = []) {
         // A refused approval stores the concerns that have arisen since the submit.
@@ -125,7 +137,7 @@ describe('the last check before the bank', function () {
   });
 
   it('OBS-4 LST-11 a reported death keeps the list back, and each obstacle and a repetition need their own answer', async () => {
-    const { company, download, report } = await list();
+    const { company, ask, download, report } = await list();
     await report({ kind: 'DIED', newOwner: '继承人' });
     const refusal = ['PAYMENT_STOPPED', { despite: 'PAYMENT_STOPPED:1' }];
     expect([await download(), await download('again=true')]).to.deep.equal([refusal, refusal]);
@@ -133,14 +145,15 @@ describe('the last check before the bank', function () {
     await company.change('PUT', `/own-stations/${await company.idOf(2)}/payment-stop`, { stopped: true });
     await company.plan(july(80));
     const despite = 'PAYMENT_STOPPED:2,ABOVE_PLAN:1';
-    for (const part of ['PAYMENT_STOPPED:1,ABOVE_PLAN:1', 'PAYMENT_STOPPED:2', 'true'])
+    const shown: string = (await ask()).body.toConfirm.despite;
+    for (const part of [...shown.split(','), despite, 'true'])
       expect(await download(`despite=${part}`), part).to.deep.equal(['PAYMENT_STOPPED', { despite }]);
-    expect(await download(`despite=${despite}`)).to.equal(200);
+    expect(await download(`despite=${shown}`)).to.equal(200);
     expect((await listAudit(desk.world.store)).at(-1)!.after).to.deep.include({
       downloadedDespite: ['PAYMENT_STOPPED', 'ABOVE_PLAN'],
     });
-    expect(await download(`despite=${despite}`)).to.deep.equal(['MAY_BE_AT_BANK', { again: true, despite }]);
-    expect(await download(`despite=${despite}&again=true`)).to.equal(200);
+    expect(await download(`despite=${shown}`)).to.deep.equal(['MAY_BE_AT_BANK', { again: true, despite }]);
+    expect(await download(`despite=${shown}&again=true`)).to.equal(200);
   });
 
   it('OBS-4 a downloaded batch keeps its bills, and no refusal advises a withdrawal', async () => {
@@ -235,6 +248,98 @@ describe('the last check before the bank', function () {
       billYearMonth: JULY,
       amount: '100.00',
     });
+  });
+
+  it('OBS-4 a confirmation holds only for the bills that were shown', async () => {
+    const { company, ask, download } = await list();
+    const setStop = async (no: number, stopped: boolean) =>
+      company.change('PUT', `/own-stations/${await company.idOf(no)}/payment-stop`, { stopped });
+    await setStop(1, true);
+    const { despite } = (await ask()).body.toConfirm;
+    await setStop(1, false);
+    await setStop(2, true);
+    expect(await download(`despite=${despite}`)).to.deep.equal([
+      'PAYMENT_STOPPED',
+      { despite: 'PAYMENT_STOPPED:1' },
+    ]);
+  });
+
+  for (const how of ['a failure', 'a later flag', 'a clerk'])
+    it(`PYE-8 OBS-4 a card that ${how} puts on hold keeps the file of another station back`, async () => {
+      const card = { accountNo: cardNo(880_000 + how.length), holder: '户主1' };
+      const first = await submit({ withPayees: true, card });
+      const second = await submit({ withPayees: true, card });
+      for (const scene of [first, second]) {
+        await scene.approve(['NEW_ACCOUNT', 'SHARED_ACCOUNT']);
+        await scene.makeList();
+      }
+      expect(await first.download()).to.equal(200);
+      const { orderBillId } = (await first.order.bills()).find(
+        (one) => one.platformStationId === first.company.id,
+      )!;
+      const failure = { eventId: `closed-${orderBillId}`, orderBillId, outcome: 'FAILED', reason };
+      const results = [{ ...failure, blamesAccount: how === 'a failure' }];
+      expect(codeOf(await first.order.post('Lin', 'payment-results', { results }))).to.equal(200);
+      if (how === 'a clerk')
+        await desk.send('Lin', 'POST', `/bank-accounts/${first.cardId}/hold`, { reason });
+      if (how === 'a later flag')
+        await desk.send('Lin', 'POST', `${first.order.path}/payee-holds`, {
+          orderBillIds: [orderBillId],
+          reason,
+        });
+
+      expect(await second.download()).to.deep.equal(['BILLS_BLOCKED', { despite: 'PAYEE_HELD:1' }]);
+      const { items } = await desk.get('/bank-accounts?status=HELD');
+      expect(items.find(({ id }) => id === second.cardId)).to.include({ heldBy: 'Lin' });
+      await desk.send('Wang', 'POST', `/bank-accounts/${first.cardId}/free`, { reason, everywhere: true });
+      expect(await second.download()).to.equal(200);
+    });
+
+  it('PLN-6 PLN-11 a plan that now bills from a later month keeps the ordered month back', async () => {
+    const { company, download } = await list();
+    const { orders } = await company.preview({ rows: july(100), billFromMonth: '2025-08' });
+    expect(orders.map(({ effect }) => effect)).to.deep.equal(['KEPT_BACK']);
+    await company.plan(july(100), '2025-08');
+    expect(await download()).to.deep.equal(['BILLS_BLOCKED', { despite: 'ABOVE_PLAN:1' }]);
+    expect((await company.bills())[0]!.plan).to.include({ rent: '0.00', calculation: null });
+    await company.plan(july(100), JULY);
+    expect(await download()).to.equal(200);
+  });
+
+  it('TRF-3 LST-11 a list and its batch warn of each other, and a masked list is no download', async () => {
+    const askList = ({ path }: { path: string }, query = '') =>
+      desk.send('Lin', 'GET', `${path}/payment-list?format=csv${query}`);
+    const listFirst = await list({ withPayees: true });
+    expect((await askList(listFirst.order)).status).to.equal(200);
+    expect(await listFirst.download()).to.deep.equal(['MAY_BE_AT_BANK', { again: true }]);
+    expect(await listFirst.download('again=true')).to.equal(200);
+
+    const { order, download } = await list({ withPayees: true });
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(desk.world.store, 'Chen', ['viewer']));
+    const askMasked = () =>
+      desk.world.plane.ask('GET', `${order.path}/payment-list?format=csv`, undefined, { headers });
+    const last = await findLastDownload(desk.world.store);
+    expect((await askMasked()).status).to.equal(200);
+    expect(await order.show()).to.include({ downloaded: 'NOTHING' });
+    expect(await findLastDownload(desk.world.store)).to.deep.equal(last);
+    expect(await download()).to.equal(200);
+    expect(codeOf(await askList(order))).to.equal('MAY_BE_AT_BANK');
+    expect((await askList(order, '&again=true')).status).to.equal(200);
+    expect((await askMasked()).status).to.equal(200);
+    expect((await askList(order)).body.detail).to.match(/^Lin downloaded/);
+  });
+
+  it('AUD-9 OBS-4 a correction to another person’s name keeps the file back, unless the approver has confirmed it', async () => {
+    for (const withPayees of [false, true]) {
+      const { company, download } = await list({ withPayees });
+      await company.change('PUT', `/own-stations/${company.id}`, { householdName: '欧阳明' });
+      expect(await download()).to.deep.equal(['BILLS_BLOCKED', { despite: 'OWNER_IN_DOUBT:1' }]);
+    }
+    const { company, approve, makeList, download } = await submit();
+    await company.change('PUT', `/own-stations/${company.id}`, { householdName: '欧阳明' });
+    await approve(['OWNER_IN_DOUBT']);
+    await makeList();
+    expect(await download()).to.equal(200);
   });
 
   it('OBS-4 a corrected spelling of the owner’s name stops nothing', async () => {

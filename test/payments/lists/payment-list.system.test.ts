@@ -227,10 +227,10 @@ describe('payment: the payment list', () => {
 
   it('LST-2 each download has the same bytes and is audited, whatever has changed since', async () => {
     await send();
-    const bytesOf = async (name: string) => {
+    const bytesOf = async (name: string, more = '') => {
       const files = [
-        await download('format=csv&again=true', name),
-        await download('format=xlsx&again=true', name),
+        await download(`format=csv&again=true${more}`, name),
+        await download(`format=xlsx&again=true${more}`, name),
       ];
       return Promise.all(files.map(async (file) => Buffer.from(await file.arrayBuffer())));
     };
@@ -242,7 +242,9 @@ describe('payment: the payment list', () => {
            WHERE ${Mappings.partnerOrgId} = ${roofs.partnerOrgId}`,
     );
     expect(await codeOf(makeList('zh'))).to.equal(200);
-    expect(await bytesOf('Wang')).to.deep.equal(first);
+    const { despite } = JSON.parse(await (await download()).text()).toConfirm;
+    expect(despite).to.match(/^OWNER_IN_DOUBT:[^,]+$/);
+    expect(await bytesOf('Wang', `&despite=${despite}`)).to.deep.equal(first);
     // Bytes 10 to 13 of a zip file have the time and date of its first part: midnight of 1 January 2000.
     expect(first[1]!.toString('hex', 10, 14)).to.equal('00002128');
 
