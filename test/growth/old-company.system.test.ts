@@ -12,14 +12,7 @@ import { confirmingBills } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
 import { type MadeMapping, makeMapping } from '../support/rows/factory.ts';
-import {
-  ask,
-  listPushedBills,
-  locksOf,
-  openPayments,
-  type Payments,
-  submitAll,
-} from '../support/worlds/payments.ts';
+import { ask, locksOf, openPayments, type Payments, submitAll } from '../support/worlds/payments.ts';
 import { acceptPush, makeStagedPartner } from '../support/worlds/stages.ts';
 
 const ROOFS = 8;
@@ -64,6 +57,7 @@ describe('growth: rows read in the fifth year', function () {
 async function openCompany(world: Payments, { paymentBasis, preRent, paid }: (typeof CASES)[number]) {
   const { store, stages } = world;
   const { partnerOrgId } = await makeStagedPartner(store);
+  const get = async <Path extends string>(path: Path) => (await world.plane.ask('GET', path)).body;
   const mappings: MadeMapping[] = [];
   while (mappings.length < ROOFS)
     mappings.push(
@@ -108,14 +102,19 @@ async function openCompany(world: Payments, { paymentBasis, preRent, paid }: (ty
       return result;
     };
     await counted(() => receive(months));
-    const verifications = (await listPushedBills(store, partnerOrgId))
-      .filter(({ billYearMonth }) => months.includes(billYearMonth))
-      .map(({ partnerBillId, acceptNo }) => ({
-        partnerBillId,
-        acceptNo,
-        partnerQueryStatus: 'VERIFIED',
-        reason: 'Seen',
-      }));
+    // Like the console, the requests confirm at once what a person has been shown.
+    const verifications: object[] = [];
+    for (const month of months)
+      for (const { id, acceptNo, comparison } of (
+        await get(`/partner-bills?partnerOrgId=${partnerOrgId}&billYearMonth=${month}`)
+      ).items)
+        verifications.push({
+          partnerBillId: id,
+          acceptNo,
+          partnerQueryStatus: 'VERIFIED',
+          reason: 'Seen',
+          shown: comparison!.shown,
+        });
     const { orderId, versionId: paymentOrderVersionId } = await counted(async () => {
       await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
       const submit = await submitAll(world, { partnerOrgId, months });
@@ -130,12 +129,14 @@ async function openCompany(world: Payments, { paymentBasis, preRent, paid }: (ty
       paidTime: `${monthNo(last + 1)}-10T08:00:00.000Z`,
     }));
     expect(results).to.have.length(ROOFS * months.length);
+    const path = `/payment-orders/${orderId}` as const;
+    const { factCount, reasons } = (await get(path)).concerns!;
     await counted(async () => {
-      const path = `/payment-orders/${orderId}`;
       await decideOrder(world, path, {
         paymentOrderVersionId,
         eventId: `audit-${orderId}`,
         result: 'APPROVED',
+        confirmed: { factCount, reasons: reasons.map(({ reason }) => reason) },
       });
       await ask(world, `${path}/payment-list`, { paymentOrderVersionId });
       await ask(world, `${path}/payment-results`, { paymentOrderVersionId, results });

@@ -326,7 +326,7 @@ export class Play {
     const hasLateConcern = ({ station, orderBillId }: (typeof ordered)[number]) => {
       const isAt = (one: { readonly station: unknown }) => one.station === station;
       const reasons = [
-        ...(corrected.some(isAt) ? ['UNUSUAL_RENT', 'OUR_BILL_CHANGED'] : []),
+        ...(corrected.some(isAt) ? ['UNUSUAL_RENT', 'OUR_BILL_CHANGED', 'OUR_BILLS_LATE'] : []),
         ...(excluded.some(isAt) ? ['MAY_BE_PAID', 'UNUSUAL_RENT'] : []),
       ];
       // A list without lines is refused, and stores no concern.

@@ -177,7 +177,7 @@ const IN_AN_ORDER: Record<
     if (answer === 200) return;
     const { detail, toConfirm } = JSON.parse(bytes.toString());
     expect(detail).to.include(OBSTACLES[code!].words.zh);
-    expect(toConfirm.despite.split(',')).to.include(`${code}:1`);
+    expect(toConfirm.despite).to.match(new RegExp(`(^|,)${code}:1:[0-9a-f]+(,|$)`));
     const confirmed = await office.download(`${path}/bank-files?${new URLSearchParams(toConfirm)}`);
     expect(confirmed.code).to.equal(200);
   },

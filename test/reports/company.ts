@@ -21,7 +21,6 @@ import { until, untilIdle } from '../../examples/errands/wait.ts';
 import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
-import { confirmingBills } from '../support/api/confirming.ts';
 
 export const PASSWORD = 'a long test password';
 export const [EAST, WEST, NORTH] = ['东方新能源', '西岭新能源', '北川新能源'] as const;
@@ -247,11 +246,12 @@ export async function setUpCompany(server: BenchServer) {
       }
       await untilIdle(store);
       const verifications = (await itemsOf(`/partner-bills?billYearMonth=${monthOf(month)}`)).map(
-        ({ id, acceptNo }) => ({
+        ({ id, acceptNo, comparison }) => ({
           ...{ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Agreed by phone' },
+          shown: comparison?.shown,
         }),
       );
-      await confirmingBills({ verifications }, (sent) => api.post('/verifications', sent));
+      await api.post('/verifications', { verifications });
       await settle();
     },
     /** Submits and approves all that is due, and makes its payment lists. */

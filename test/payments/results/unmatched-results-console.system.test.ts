@@ -76,7 +76,8 @@ describe('console: returns and unmatched results', function () {
     const { page, open } = visit;
     const dialog = page.getByRole('dialog');
     const chosen = unused.splice(0, 2);
-    const { path, paymentOrderVersionId, bills } = await publish(chosen);
+    const { path, paymentOrderVersionId, bills, approve } = await publish(chosen);
+    await approve();
     const results = bills.map(({ orderBillId, amount }) => ({
       eventId: `paid-${orderBillId}`,
       outcome: 'PAID',

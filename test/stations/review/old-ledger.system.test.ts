@@ -61,7 +61,7 @@ describe('stations: a ledger that is outdated, incomplete or mistyped', () => {
           rows: [],
           reason: 'Never built',
         },
-        async (sent) => office.tryPost('li', `${await office.pathOf(stationNo)}/rent-plan`, sent),
+        async (sent) => office.post('li', `${await office.pathOf(stationNo)}/rent-plan`, sent),
       );
     expect(await office.endsOf(await books.check(rows))).to.deep.equal([
       'PLAN_WAS_REMOVED',

@@ -10,7 +10,7 @@ interface Problem {
   readonly toConfirm?: object;
 }
 
-/** @returns a function whose `send` returns the response, or throws an error that ends with the problem document */
+/** @returns a function whose `send` returns the response, or throws an error that contains the problem document */
 export function confirming(...codes: readonly string[]) {
   const asks = (problem: Problem | undefined) => codes.includes(problem?.code ?? '') && problem?.toConfirm;
   return async <Body extends object, Result>(
@@ -32,7 +32,7 @@ export function confirming(...codes: readonly string[]) {
 
 function problemOf(error: unknown): Problem | undefined {
   if (error instanceof RefusedError) return { ...error.members, code: error.code };
-  const json = /\{.*"toConfirm".*\}$/.exec(error instanceof Error ? error.message : '');
+  const json = /\{.*"toConfirm".*\}/.exec(error instanceof Error ? error.message : '');
   return json === null ? undefined : JSON.parse(json[0]);
 }
 
