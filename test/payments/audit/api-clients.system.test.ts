@@ -56,9 +56,10 @@ describe('approvals by API clients', () => {
 
     await company.change('POST', `${order.path}/void`);
     await company.runJob();
-    const { partnerBillId, acceptNo } = (await company.files.billsOf(monthOf(8)))[0]!;
+    const { items } = await desk.get(`/partner-bills?partnerOrgId=${company.files.partnerOrgId}`);
+    const { id: partnerBillId, acceptNo, comparison } = items[0]!;
     const verdict = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', side: 'PLATFORM' };
-    await company.change('POST', '/verifications', verdict);
+    await company.change('POST', '/verifications', { ...verdict, shown: comparison!.shown });
     const corrected = await desk.submit(company.files, [8]);
     await company.pay(corrected);
     expect((await corrected.show()).paidAmount).to.equal('32.26');
