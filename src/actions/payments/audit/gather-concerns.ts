@@ -103,7 +103,13 @@ export async function gatherConcerns(
       bills.at(-1)?.orderBillId ?? BEFORE_FIRST_ID,
       BILLS_AT_ONCE,
     );
-    const found = await findNewConcerns(tx, order, search, bills, 'before the audit');
+    const found = await findNewConcerns(
+      tx,
+      order,
+      search,
+      bills,
+      plan.concerns ? 'before the audit' : 'at the submit',
+    );
     await insertConcerns(tx, versionId, found.concerns, 'before the audit');
     proven.push(...found.proven);
   } while (bills.length === BILLS_AT_ONCE);
@@ -186,7 +192,7 @@ async function findNewConcerns(
   order: OrderRow,
   search: Search,
   bills: readonly AuditedBill[],
-  when: 'before the audit' | 'late',
+  when: 'at the submit' | 'before the audit' | 'late',
 ): Promise<{ concerns: Concern[]; proven: ProvenConcern[] }> {
   if (bills.length === 0) return { concerns: [], proven: [] };
   const hasProposals = (await listPartnersWithProposals(db)).includes(order.partnerOrgId);
@@ -226,7 +232,8 @@ async function findNewConcerns(
   for (const [finders, some] of searches)
     for (const finder of some.length === 0 ? [] : finders)
       found.push(...(await runFinder(db, finder, some, search)));
-  const renamed = await runFinder(db, RENAMED_SINCE_SUBMIT, bills, search);
+  // The submit has only just stored the names, and the approval compares them anyway.
+  const renamed = when === 'at the submit' ? [] : await runFinder(db, RENAMED_SINCE_SUBMIT, bills, search);
   found.push(...renamed.filter(({ was, now }) => !isRespelling(was!, now!)));
   found.push(...(await findRentBeforeTakeover(db, order.partnerOrgId, withLaterKinds, search)));
   const differing = new Set(found.flatMap((one) => (one.cause === 'DIFFERENCE' ? one.orderBillId : [])));
