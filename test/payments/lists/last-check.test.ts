@@ -312,6 +312,11 @@ describe('the last check before the bank', function () {
     const listFirst = await list({ withPayees: true });
     expect((await askList(listFirst.order)).status).to.equal(200);
     expect(await listFirst.download()).to.deep.equal(['MAY_BE_AT_BANK', { again: true }]);
+    expect((await listFirst.ask()).body.detail).to.match(
+      /^Payments of batch 1 are also in the payment list, which Lin downloaded at \d{4}-/,
+    );
+    const { listDownloads } = await desk.get(`${listFirst.order.path}/batches`);
+    expect(listDownloads.map((one) => [one.batchNo, one.downloadedBy])).to.deep.equal([[1, 'Lin']]);
     expect(await listFirst.download('again=true')).to.equal(200);
 
     const { order, download } = await list({ withPayees: true });
@@ -323,7 +328,11 @@ describe('the last check before the bank', function () {
     expect(await order.show()).to.include({ downloaded: 'NOTHING' });
     expect(await findLastDownload(desk.world.store)).to.deep.equal(last);
     expect(await download()).to.equal(200);
+    expect((await desk.get(`${order.path}/batches`)).listDownloads).to.deep.equal([]);
     expect(codeOf(await askList(order))).to.equal('MAY_BE_AT_BANK');
+    expect((await askList(order)).body.detail).to.include(
+      'in the bank file of batch 1, which Lin downloaded at',
+    );
     expect((await askList(order, '&again=true')).status).to.equal(200);
     expect((await askMasked()).status).to.equal(200);
     expect((await askList(order)).body.detail).to.match(/^Lin downloaded/);

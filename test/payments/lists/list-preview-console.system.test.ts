@@ -172,4 +172,24 @@ describe('console: the bills that an order leaves out', function () {
     await Promise.all([page.waitForEvent('download'), button('仍要下载').click()]);
     expect((await office.get(path)).downloaded).to.equal('ALL');
   });
+
+  it('TRF-3 the order’s page names the download of the payment list that has a batch’s payments', async () => {
+    const company = await office.addCompany(1);
+    await company.saveTemplate({ format: 'csv' });
+    const { id: orderId } = await company.approveOrder();
+    await page.goto(`/console/payment-orders/${orderId}`);
+    await button('生成银行文件').click();
+    await page.getByRole('dialog').getByRole('button', { name: '生成银行文件' }).click();
+    await page.getByRole('cell', { name: '尚未下载' }).waitFor();
+    const status = await page.evaluate(
+      async (path) => (await fetch(path)).status,
+      `/admin/api/v1/payment-orders/${orderId}/payment-list`,
+    );
+    expect(status).to.equal(200);
+    await page.reload();
+    await page.getByText(/^Wang 于 .* 下载了含本批款项的付款清单$/).waitFor();
+    expect(await page.getByText('尚未下载').count()).to.equal(0);
+    await button('下载银行文件').click();
+    await page.getByText(/第 1 批中的款项也在付款清单中，该文件已由 Wang 于 .* 下载。/).waitFor();
+  });
 });

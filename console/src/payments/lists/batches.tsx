@@ -5,6 +5,7 @@ import { maskedAccount } from '../../../../src/domain/masked.ts';
 import { isSamePerson } from '../../../../src/domain/users/user-name.ts';
 import {
   type PaymentBatch,
+  type PaymentBatches,
   type PaymentOrderDetail,
   releaseBatch,
   rewriteBatch,
@@ -19,15 +20,20 @@ import { BankTemplateButton } from './bank-template.tsx';
 import { DownloadBankFiles } from './download-bank-files.tsx';
 import { WithdrawButton } from './withdraw-button.tsx';
 
+export type ShownBatch = PaymentBatch & {
+  /** The download of a payment list that has the batch's payments. */
+  readonly inList: PaymentBatches['listDownloads'][number] | undefined;
+};
+
 const NOT_PAID = { withdraw: withdrawBatch, release: releaseBatch };
 
-export function Batches({ order, batches }: { order: PaymentOrderDetail; batches: readonly PaymentBatch[] }) {
+export function Batches({ order, batches }: { order: PaymentOrderDetail; batches: readonly ShownBatch[] }) {
   const { batches: words, paymentList, filters } = useTexts();
   const formats = useFormats();
   return (
     <>
       <span className="soft">{words.about}</span>
-      <Table<PaymentBatch>
+      <Table<ShownBatch>
         size="small"
         rowKey="batchNo"
         dataSource={batches}
@@ -60,15 +66,16 @@ export function Batches({ order, batches }: { order: PaymentOrderDetail; batches
   );
 }
 
-function State({ batch }: { batch: PaymentBatch }) {
+function State({ batch }: { batch: ShownBatch }) {
   const { batches: words } = useTexts();
   const formats = useFormats();
-  const { downloadedBy, downloadTime, downloads, withdrawnBy, withdrawalReason, hasTemplate } = batch;
+  const { downloadedBy, downloadTime, downloads, withdrawnBy, withdrawalReason, hasTemplate, inList } = batch;
   return (
     <div className="marks">
       {downloadTime === null
-        ? words[hasTemplate ? 'notDownloaded' : 'noTemplate']
+        ? inList === undefined && words[hasTemplate ? 'notDownloaded' : 'noTemplate']
         : words.downloaded(downloadedBy!, formats.time(downloadTime), downloads)}
+      {inList && <div>{words.inList(inList.downloadedBy, formats.time(inList.downloadTime))}</div>}
       {batch.inFenBy === null ? null : <Alert type="warning" showIcon title={words.inFen(batch.inFenBy)} />}
       {withdrawnBy === null ? null : (
         <div>
@@ -79,7 +86,7 @@ function State({ batch }: { batch: PaymentBatch }) {
   );
 }
 
-function Actions({ order, batch }: { order: PaymentOrderDetail; batch: PaymentBatch }) {
+function Actions({ order, batch }: { order: PaymentOrderDetail; batch: ShownBatch }) {
   const { batches: words } = useTexts();
   const me = useMe();
   const { batchNo, withdrawnBy, releasedBy, hasTemplate } = batch;
@@ -102,7 +109,7 @@ function Actions({ order, batch }: { order: PaymentOrderDetail; batch: PaymentBa
         orderId={order.id}
         batchNo={batchNo}
         size="small"
-        type={batch.downloads === 0 ? 'primary' : 'default'}
+        type={batch.downloads === 0 && batch.inList === undefined ? 'primary' : 'default'}
         disabled={!hasTemplate}
       />
       <BankTemplateButton account={batch.payingAccount} isNext={!hasTemplate} />

@@ -6,7 +6,6 @@ import { centsOf } from '../../../../src/domain/decimal-text.ts';
 import type { Language } from '../../../../src/domain/text.ts';
 import {
   makePaymentList,
-  type PaymentBatch,
   type PaymentList,
   type PaymentOrderDetail,
   showBatchesOptions,
@@ -20,7 +19,7 @@ import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
 import { GapQuestion } from '../hold/gap-question.tsx';
-import { Batches } from './batches.tsx';
+import { Batches, type ShownBatch } from './batches.tsx';
 import { DownloadBankFiles, DownloadList } from './download-bank-files.tsx';
 import { LeftOutBills, listPreviewOptions } from './list-preview.tsx';
 import { WithdrawButton } from './withdraw-button.tsx';
@@ -42,12 +41,17 @@ interface Props {
 export function PaymentListCards({ order, versionId }: Props) {
   const enabled = order.paymentList?.status === 'SENT' && order.paymentList.hasAccounts;
   const query = useQuery({ ...showBatchesOptions({ path: { id: order.id } }), enabled });
-  const batches = query.data?.batches.filter((one) => one.paymentOrderVersionId === versionId) ?? [];
+  const batches = (query.data?.batches ?? [])
+    .filter((one) => one.paymentOrderVersionId === versionId)
+    .map((one) => ({
+      ...one,
+      inList: query.data?.listDownloads.find(({ batchNo }) => batchNo === one.batchNo),
+    }));
   const card = <ListCard order={order} versionId={versionId} batches={batches} />;
   return enabled ? <Loaded query={query}>{() => card}</Loaded> : card;
 }
 
-function ListCard({ order, versionId, batches }: Props & { readonly batches: readonly PaymentBatch[] }) {
+function ListCard({ order, versionId, batches }: Props & { readonly batches: readonly ShownBatch[] }) {
   const { paymentList: words, batches: ofBatches } = useTexts();
   const { paymentList: list } = order;
   const hasOpenBills = order.orderStatus === 'OPEN' && order.locks.held > 0;
@@ -63,7 +67,8 @@ function ListCard({ order, versionId, batches }: Props & { readonly batches: rea
   const needsList =
     list?.status === 'SENT' &&
     batches.reduce((sum, one) => sum + centsOf(one.amount), 0n) < centsOf(list.amount);
-  const isWaiting = list?.status === 'SENT' && order.downloaded === 'NOTHING';
+  const isWaiting =
+    list?.status === 'SENT' && order.downloaded === 'NOTHING' && !batches.some((one) => one.inList);
   return (
     <Card
       size="small"

@@ -109,6 +109,11 @@ export const batches = (t: Say) => ({
       `Downloaded by ${person} at ${time}${count > 1 ? `, ${count} times in all` : ''}`,
       `${person} 于 ${time} 下载${count > 1 ? `，共下载 ${count} 次` : ''}`,
     ),
+  inList: (person: string, time: string) =>
+    t(
+      `${person} downloaded the payment list with these payments at ${time}`,
+      `${person} 于 ${time} 下载了含本批款项的付款清单`,
+    ),
   withdrawn: (person: string, reason: string) =>
     t(`Withdrawn by ${person}: ${reason}`, `${person} 已撤销：${reason}`),
   released: (person: string) =>

@@ -11,6 +11,7 @@ import { unconfirmed } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { isOrderBeforeHold } from '../../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../../store/instant.ts';
+import type { FileDownload } from '../../../store/payments/hold/downloads.ts';
 import type { Batch } from '../../../store/payments/lists/batches.ts';
 import type { BlockedBill, Findings } from './check-files.ts';
 
@@ -32,7 +33,11 @@ export interface FileForBank
   readonly name: Text;
   /** Its bills were downloaded in the other form: a batch's in the payment list, or the list's in a batch. */
   readonly isInOtherFile: boolean;
+  /** Null also if it is not known who downloaded the other file. */
+  readonly otherFile: (FileDownload & { readonly name: Text }) | null;
 }
+
+export const LIST_NAME: Text = { en: 'the payment list', zh: '付款清单' };
 
 /** @throws RefusedError `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED` */
 export async function requireConfirmed(
@@ -89,7 +94,7 @@ async function findRepeated(db: Db, files: readonly FileForBank[]): Promise<Map<
 }
 
 function whyAtBank(
-  { name, downloads, downloadedBy, downloadTime, isInOtherFile }: FileForBank,
+  { name, downloads, downloadedBy, downloadTime, isInOtherFile, otherFile }: FileForBank,
   isOld: boolean,
 ): Text {
   if (downloadTime !== null) {
@@ -97,6 +102,13 @@ function whyAtBank(
     return {
       en: `${downloadedBy} downloaded ${name.en} at ${time}.`,
       zh: `${name.zh}已由 ${downloadedBy} 于 ${time} 下载。`,
+    };
+  }
+  if (otherFile !== null) {
+    const time = shanghaiTime(isoInstant(otherFile.downloadTime));
+    return {
+      en: `Payments of ${name.en} are also in ${otherFile.name.en}, which ${otherFile.downloadedBy} downloaded at ${time}.`,
+      zh: `${name.zh}中的款项也在${otherFile.name.zh}中，该文件已由 ${otherFile.downloadedBy} 于 ${time} 下载。`,
     };
   }
   if (isOld)

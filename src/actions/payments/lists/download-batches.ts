@@ -12,6 +12,7 @@ import { writeForm } from '../../../files/write/form.ts';
 import type { Db } from '../../../store/db.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { openNumberToPay } from '../../../store/payees/account-numbers.ts';
+import { type FileDownload, findListDownloadsOfBatches } from '../../../store/payments/hold/downloads.ts';
 import { findLayout } from '../../../store/payments/lists/bank-templates.ts';
 import {
   type Batch,
@@ -32,6 +33,7 @@ import {
   auditOfBlocked,
   type DownloadConfirmation,
   type FileForBank,
+  LIST_NAME,
   requireConfirmed,
 } from './confirm-download.ts';
 import { batchWithdrawn } from './sent-to-bank.ts';
@@ -102,15 +104,22 @@ export async function describeBatches(
   findings: readonly Findings[],
 ): Promise<FileForBank[]> {
   const downloadedParts = new Map<string, string[]>();
-  for (const versionId of new Set(batches.map((batch) => batch.paymentOrderVersionId)))
-    downloadedParts.set(versionId, await listDownloadedCompanies(db, versionId));
+  const listDownloads = new Map<string, Map<number, FileDownload>>();
+  for (const [versionId, own] of Map.groupBy(batches, (batch) => batch.paymentOrderVersionId)) {
+    const parts = await listDownloadedCompanies(db, versionId);
+    downloadedParts.set(versionId, parts);
+    if (parts.length > 0)
+      listDownloads.set(versionId, await findListDownloadsOfBatches(db, own[0]!.paymentOrderId, own));
+  }
   return batches.map((batch, at) => {
+    const ofList = listDownloads.get(batch.paymentOrderVersionId)?.get(batch.batchNo);
     const order = downloadedParts.size === 1 ? '' : `${batch.orderNo} `;
     return {
       ...batch,
       ...findings[at]!,
       name: { en: `${order}batch ${batch.batchNo}`, zh: `${order}第 ${batch.batchNo} 批` },
       isInOtherFile: downloadedParts.get(batch.paymentOrderVersionId)!.includes(batch.projectCompanyId),
+      otherFile: ofList === undefined ? null : { ...ofList, name: LIST_NAME },
     };
   });
 }

@@ -23,6 +23,7 @@ import {
   auditOfBlocked,
   type DownloadConfirmation,
   type FileForBank,
+  LIST_NAME,
   requireConfirmed,
 } from './confirm-download.ts';
 import { batchWithdrawn, getPayableList } from './sent-to-bank.ts';
@@ -132,14 +133,24 @@ export async function describeList(db: Db, part: ListPart, findings: Findings): 
   const { paymentOrderId, paymentOrderVersionId } = part;
   const isFirst = !(await listDownloadedCompanies(db, paymentOrderVersionId)).some((id) => isIn(part, id));
   const last = isFirst ? null : await findLastListDownload(db, paymentOrderId);
+  const downloaded = (await listBatchesOfPart(db, part)).filter((batch) => batch.downloads > 0);
+  const other = downloaded.find((batch) => batch.downloadTime !== null);
   return {
     ...findings,
-    name: { en: 'the payment list', zh: '付款清单' },
+    name: LIST_NAME,
     paymentOrderVersionId,
     downloads: isFirst ? 0 : 1,
     downloadedBy: last?.actor ?? null,
     downloadTime: last?.time ?? null,
-    isInOtherFile: (await listBatchesOfPart(db, part)).some((batch) => batch.downloads > 0),
+    isInOtherFile: downloaded.length > 0,
+    otherFile:
+      other === undefined
+        ? null
+        : {
+            name: { en: `the bank file of batch ${other.batchNo}`, zh: `第 ${other.batchNo} 批银行文件` },
+            downloadedBy: other.downloadedBy!,
+            downloadTime: other.downloadTime!,
+          },
   };
 }
 

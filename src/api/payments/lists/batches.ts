@@ -28,6 +28,7 @@ import { safeName } from '../../../files/write/names.ts';
 import { UNDATED } from '../../../files/write/xlsx.ts';
 import { malformed } from '../../../http/query.ts';
 import { instantOrNull, isoInstant } from '../../../store/instant.ts';
+import { findListDownloadsOfBatches } from '../../../store/payments/hold/downloads.ts';
 import { type Batch, listBatches } from '../../../store/payments/lists/batches.ts';
 import { findOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/store.ts';
@@ -71,11 +72,31 @@ const batch = namedSchema(
     releasedBy: text.nullable(),
   }),
 );
-const batches = namedSchema('PaymentBatches', z.strictObject({ batches: z.array(batch) }));
+const batches = namedSchema(
+  'PaymentBatches',
+  z.strictObject({
+    batches: z.array(batch),
+    listDownloads: z
+      .array(z.strictObject({ batchNo: count, downloadedBy: text, downloadTime: instant }))
+      .meta({
+        description:
+          'The batches whose payments were downloaded in the payment list, each with the last such download.',
+      }),
+  }),
+);
 
 async function showBatches(store: Store, orderId: string): Promise<Answer<typeof batches>> {
   if ((await findOrder(store, orderId)) === null) throw noSuchOrder(orderId);
-  return { batches: (await listBatches(store, orderId)).map(viewOf) };
+  const all = await listBatches(store, orderId);
+  const inList = await findListDownloadsOfBatches(store, orderId, all);
+  return {
+    batches: all.map(viewOf),
+    listDownloads: [...inList].map(([batchNo, { downloadedBy, downloadTime }]) => ({
+      batchNo,
+      downloadedBy,
+      downloadTime: isoInstant(downloadTime),
+    })),
+  };
 }
 
 function viewOf(one: Batch): Answer<typeof batch> {

@@ -13,6 +13,7 @@ import type { StoredGap } from '../../installation/data-gaps.ts';
 import { isoInstant } from '../../instant.ts';
 import { alias, is, pick, type Statement, sql } from '../../statement.ts';
 import { memberText, toDatetime } from '../../text-in-sql.ts';
+import type { Batch } from '../lists/batches.ts';
 
 const audit = alias(OperationAudit, 'a');
 const company = alias(PaymentListCompany, 'c');
@@ -74,6 +75,33 @@ export function findLastListDownload(
          WHERE ${audit.target} = ${paymentOrderId} AND ${is(audit.action, 'PAYMENT_LIST_DOWNLOAD')} AND ${isNotMasked(audit)}
          ORDER BY ${audit.id} DESC LIMIT 1`,
   );
+}
+
+export interface FileDownload {
+  readonly downloadedBy: string;
+  readonly downloadTime: string;
+}
+
+/** @returns by batch number, the last download of a payment list that has the batch's payments */
+export async function findListDownloadsOfBatches(
+  db: Db,
+  paymentOrderId: string,
+  batches: readonly Pick<Batch, 'batchNo' | 'paymentOrderVersionId' | 'projectCompanyName'>[],
+): Promise<Map<number, FileDownload>> {
+  const entries = await db.many<Pick<DownloadEntry, 'actor' | 'createTime' | 'afterState'>>(
+    sql`SELECT ${pick(audit, 'actor', 'createTime', 'afterState')} FROM ${audit.by('idx_audit_target')}
+         WHERE ${audit.target} = ${paymentOrderId} AND ${is(audit.action, 'PAYMENT_LIST_DOWNLOAD')} AND ${isNotMasked(audit)}
+         ORDER BY ${audit.id} DESC`,
+  );
+  const found = new Map<number, FileDownload>();
+  for (const { batchNo, paymentOrderVersionId, projectCompanyName: name } of batches) {
+    const last = entries.find(
+      ({ afterState: list }) =>
+        list.paymentOrderVersionId === paymentOrderVersionId && (list.projectCompanyName ?? name) === name,
+    );
+    if (last !== undefined) found.set(batchNo, { downloadedBy: last.actor, downloadTime: last.createTime });
+  }
+  return found;
 }
 
 /** Whether anybody but this client has downloaded a list or bank file in the time before the gap. */
