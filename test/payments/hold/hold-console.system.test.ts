@@ -116,6 +116,8 @@ describe('console: the hold of payments', function () {
     await act('将吻合的付款入账');
     await act('说明核实情况');
     await page.getByText('林会计 已说明').waitFor();
+    await page.getByText('现在可由 林会计 以外的管理员解除止付').waitFor();
+    expect(await page.getByRole('button', { name: '解除全部止付' }).isDisabled()).to.equal(true);
     await page.context().clearCookies();
     await page.goto('/');
     await signIn(page, '王主管');

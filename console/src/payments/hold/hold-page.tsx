@@ -6,6 +6,7 @@ import dayjs from 'dayjs';
 import { type ReactNode, useId, useState } from 'react';
 import { Link } from 'react-router';
 import { LOST_DATA } from '../../../../src/domain/payments/hold/lost-data.ts';
+import { isSamePerson } from '../../../../src/domain/users/user-name.ts';
 import {
   type HoldItems,
   holdPayments,
@@ -22,6 +23,7 @@ import { Loaded } from '../../parts/loaded.tsx';
 import { Page } from '../../parts/page.tsx';
 import { instantOf } from '../../shanghai-time.ts';
 import { useLanguage, useTexts } from '../../texts/language.ts';
+import { useMe } from '../../use-has-role.ts';
 import { EvidenceOfBank } from './bank-evidence.tsx';
 import { GapQuestion } from './gap-question.tsx';
 import { UnknownPayments } from './unknown-payments.tsx';
@@ -171,8 +173,10 @@ function Steps({ orders, unknownReports, evidence, access }: HoldItems) {
 function Resume({ unknownReports, evidence }: Pick<HoldItems, 'unknownReports' | 'evidence'>) {
   const { paymentHold: words } = useTexts();
   const isUnproved = evidence?.isProved === false;
-  const isUnexplained = isUnproved && evidence.explained === null;
-  const ofBank = isUnproved && words.twoPeople;
+  const me = useMe();
+  const explainer = evidence?.explained?.actor;
+  const awaitsOther = isUnproved && (explainer === undefined || isSamePerson(explainer, me?.name ?? ''));
+  const ofBank = isUnproved && (explainer === undefined ? words.twoPeople : words.secondPerson(explainer));
   const warning = unknownReports > 0 ? words.waiting(unknownReports) : ofBank;
   const alert = warning && <Alert type="warning" showIcon title={warning} />;
   return (
@@ -184,7 +188,7 @@ function Resume({ unknownReports, evidence }: Pick<HoldItems, 'unknownReports' |
           label={words.resume}
           about={alert || words.resumeNow}
           reason="required"
-          button={{ disabled: unknownReports > 0 || isUnexplained }}
+          button={{ disabled: unknownReports > 0 || awaitsOther }}
           run={(reason) => resumePayments({ body: { reason }, throwOnError: true })}
         />
       </div>

@@ -105,6 +105,11 @@ export const paymentHold = (t: Say, language: Language) => ({
     'Bank statements do not prove the books. So a clerk must give an explanation in step 5, and a different user must then resume payments.',
     '账面未经银行流水证实，须先由财务人员在第 5 步说明原因，再由另一位用户解除止付。',
   ),
+  secondPerson: (actor: string) =>
+    t(
+      `Bank statements do not prove the books. ${actor} has given an explanation in step 5, so an admin other than ${actor} can now resume payments.`,
+      `账面未经银行流水证实。${actor} 已在第 5 步说明原因，现在可由 ${actor} 以外的管理员解除止付。`,
+    ),
   noLoss: t(
     'No data loss was recorded for this hold. An admin resumes payments once the reason for the hold is resolved.',
     '这次止付没有登记数据缺失。起因消除后，由管理员解除止付。',
