@@ -5,10 +5,12 @@ import { CFB } from '@e965/xlsx';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
+import { noticeRestoreAtStart } from '../../../src/store/installation/payment-holds.ts';
 import { decideOrder } from '../../support/api/approval.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../../support/browser/shared-browser.ts';
+import { pretendFailover } from '../../support/faults/data-gaps.ts';
 import { ask, makePayableRoofs, submitAll } from '../../support/worlds/payments.ts';
 import { openTreasury, type Treasury, transfersOf } from './transfers-set-up.ts';
 
@@ -191,5 +193,28 @@ describe('console: the bills that an order leaves out', function () {
     expect(await page.getByText('尚未下载').count()).to.equal(0);
     await button('下载银行文件').click();
     await page.getByText(/第 1 批中的款项也在付款清单中，该文件已由 Wang 于 .* 下载。/).waitFor();
+  });
+
+  it('HLD-10 the order’s page and the download dialog show only the question about a data gap, until it is answered', async () => {
+    const company = await office.addCompany(1);
+    await company.saveTemplate({ format: 'csv' });
+    const { id: orderId } = await company.approveOrder();
+    await noticeRestoreAtStart(office.world.store);
+    await pretendFailover(office.world.store);
+    await page.goto(`/console/payment-orders/${orderId}`);
+    await button('没有人下载过').waitFor();
+    expect(await button('生成银行文件').count()).to.equal(0);
+
+    await page.goto('/console/today');
+    await button('下载银行文件').click();
+    const dialog = page.getByRole('dialog').first();
+    await button('没有人下载过').waitFor();
+    await settle(page);
+    expect(await dialog.getByText(/须先由财务人员或出纳/).count()).to.equal(0);
+    expect(await dialog.getByRole('button', { name: /^下载/ }).count()).to.equal(0);
+    await button('没有人下载过').click();
+    await page.getByRole('dialog').last().getByRole('button', { name: '取消' }).waitFor();
+    await button('没有人下载过').last().click();
+    await dialog.getByRole('button', { name: /^下载（/, disabled: false }).waitFor();
   });
 });

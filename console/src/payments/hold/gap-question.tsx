@@ -6,11 +6,16 @@ import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { useTexts } from '../../texts/language.ts';
 
+/** No file can be made or downloaded while this returns a gap. */
+export function useOpenGap() {
+  return useQuery({ ...showDataGapOptions(), staleTime: 0 }).data?.gap ?? null;
+}
+
 export function GapQuestion() {
   const { gap: words } = useTexts().paymentHold;
   const formats = useFormats();
-  const gap = useQuery({ ...showDataGapOptions(), staleTime: 0 }).data?.gap;
-  if (gap == null) return null;
+  const gap = useOpenGap();
+  if (gap === null) return null;
   const { version, missingSince, lastDownload: last } = gap;
   const answer = (downloadedLater: boolean) => () =>
     answerDataGap({ body: { version, downloadedLater }, throwOnError: true });

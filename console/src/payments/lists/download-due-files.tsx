@@ -34,7 +34,7 @@ import { Loaded } from '../../parts/loaded.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
-import { GapQuestion } from '../hold/gap-question.tsx';
+import { GapQuestion, useOpenGap } from '../hold/gap-question.tsx';
 import { BankTemplateButton } from './bank-template.tsx';
 import {
   AS_FILE,
@@ -176,6 +176,13 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
     onSettled: () => queries.invalidateQueries(),
   });
   const isBusy = download.isPending;
+  const gap = useOpenGap();
+  if (gap !== null && !isBusy)
+    return (
+      <Modal open title={title} width={720} footer={null} mask={{ closable: false }} onCancel={close}>
+        <GapQuestion />
+      </Modal>
+    );
   return (
     <Modal
       open
@@ -200,7 +207,6 @@ function Dialog({ title, close }: { title: string; close: () => void }) {
     >
       {making === null ? null : <ListProgress {...making} />}
       <Flex vertical gap={10}>
-        <GapQuestion />
         {notes.map((note) => (
           <Alert key={note} type="warning" showIcon title={note} />
         ))}

@@ -18,7 +18,7 @@ import { Loaded } from '../../parts/loaded.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { useLanguage, useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
-import { GapQuestion } from '../hold/gap-question.tsx';
+import { GapQuestion, useOpenGap } from '../hold/gap-question.tsx';
 import { Batches, type ShownBatch } from './batches.tsx';
 import { DownloadBankFiles, DownloadList } from './download-bank-files.tsx';
 import { LeftOutBills, listPreviewOptions } from './list-preview.tsx';
@@ -54,12 +54,20 @@ export function PaymentListCards({ order, versionId }: Props) {
 function ListCard({ order, versionId, batches }: Props & { readonly batches: readonly ShownBatch[] }) {
   const { paymentList: words, batches: ofBatches } = useTexts();
   const { paymentList: list } = order;
+  const gap = useOpenGap();
   const hasOpenBills = order.orderStatus === 'OPEN' && order.locks.held > 0;
   if (list === null && !(hasOpenBills && order.auditStatus === 'APPROVED')) return null;
   if (list?.isBeingMade)
     return (
       <Card size="small" title={words.title}>
         <ListProgress list={list} approved={order.approvedAmount ?? list.amount} />
+      </Card>
+    );
+  const title = list === null || batches.length > 0 ? ofBatches.title : words.title;
+  if (hasOpenBills && gap !== null)
+    return (
+      <Card size="small" title={title}>
+        <GapQuestion />
       </Card>
     );
   const live = batches.filter(({ withdrawnBy }) => withdrawnBy === null);
@@ -72,7 +80,7 @@ function ListCard({ order, versionId, batches }: Props & { readonly batches: rea
   return (
     <Card
       size="small"
-      title={list === null || batches.length > 0 ? ofBatches.title : words.title}
+      title={title}
       extra={
         list && (
           <StateTag tone={isWaiting ? 'warn' : TONES[list.status]}>
@@ -82,7 +90,6 @@ function ListCard({ order, versionId, batches }: Props & { readonly batches: rea
       }
     >
       <Flex vertical gap={8}>
-        {hasOpenBills ? <GapQuestion /> : null}
         {list === null ? (
           words.none
         ) : (
