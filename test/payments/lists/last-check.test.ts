@@ -97,7 +97,9 @@ describe('the last check before the bank', function () {
     for (const zip of [`${order.path}/bank-files`, `/bank-files?batches=${order.orderId}-1`])
       expect(codeOf(await desk.send('Lin', 'GET', zip))).to.equal('BILLS_BLOCKED');
     const { detail } = (await ask()).body;
-    expect(detail).to.match(/^Above the rent plan: \S+1\. .* withdraw the file/);
+    expect(detail).to.match(
+      /^Above the rent plan: \S+1 \(bills of 100\.00 in total\)\. .* withdraw the file/,
+    );
     expect(await dueRefusal()).to.equal(detail);
     expect(await order.show()).to.include({ downloaded: 'NOTHING' });
 

@@ -22,7 +22,7 @@ export interface FileToCheck {
   listBills(db: Db): Promise<BillOfFile[]>;
 }
 
-export interface BlockedBill extends Pick<BillOfFile, 'orderBillId' | 'platformStationNo'> {
+export interface BlockedBill extends Pick<BillOfFile, 'orderBillId' | 'platformStationNo' | 'amount'> {
   readonly reasons: readonly LeftOutReason[];
 }
 
@@ -43,9 +43,11 @@ export async function checkFiles(store: Store, files: readonly FileToCheck[]): P
     for (const [file, bills] of billsOf)
       findings.set(file, {
         hasBankResult: bills.some((bill) => bill.isAnswered || bill.obstacles.includes('UNMATCHED_RESULT')),
-        blocked: bills.flatMap(({ orderBillId, isAnswered, obstacles, platformStationNo }) => {
+        blocked: bills.flatMap(({ orderBillId, isAnswered, obstacles, platformStationNo, amount }) => {
           const reasons = [...new Set([...obstacles, ...(late.get(orderBillId) ?? [])])].filter(keepsBack);
-          return isAnswered || reasons.length === 0 ? [] : { orderBillId, platformStationNo, reasons };
+          return isAnswered || reasons.length === 0
+            ? []
+            : { orderBillId, platformStationNo, amount, reasons };
         }),
       });
   }

@@ -4,6 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { moneyText, sumOf } from '../../../domain/money.ts';
 import { shanghaiTime } from '../../../domain/month.ts';
 import { type LeftOutReason, wordsOfLeftOut } from '../../../domain/payments/lists/left-out-words.ts';
 import type { Text } from '../../../domain/text.ts';
@@ -143,7 +144,11 @@ function nameStations(reason: LeftOutReason, bills: readonly BlockedBill[]): Tex
   const words = wordsOfLeftOut(reason);
   const numbers = [...new Set(bills.map((bill) => bill.platformStationNo ?? '–'))];
   const { en, zh } = enumerate(numbers.map((number) => ({ en: number, zh: number })));
-  return { en: `${words.en}: ${en}.`, zh: `${words.zh}：${zh}。` };
+  const total = moneyText(sumOf(bills.map((bill) => bill.amount)));
+  return {
+    en: `${words.en}: ${en} (bills of ${total} in total).`,
+    zh: `${words.zh}：${zh}（账单共 ${total} 元）。`,
+  };
 }
 
 function adviseBeforeDownload(files: readonly FileForBank[]): Text {
