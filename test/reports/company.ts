@@ -21,6 +21,7 @@ import { until, untilIdle } from '../../examples/errands/wait.ts';
 import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
+import type { BodyOf } from '../support/api/answer-types.ts';
 
 export const PASSWORD = 'a long test password';
 export const [EAST, WEST, NORTH] = ['东方新能源', '西岭新能源', '北川新能源'] as const;
@@ -245,12 +246,13 @@ export async function setUpCompany(server: BenchServer) {
         await importFile(api, `kind=bills&partner=${PARTNERS[partner].partnerOrgId}`, file);
       }
       await untilIdle(store);
-      const verifications = (await itemsOf(`/partner-bills?billYearMonth=${monthOf(month)}`)).map(
-        ({ id, acceptNo, comparison }) => ({
-          ...{ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Agreed by phone' },
-          shown: comparison?.shown,
-        }),
+      const { items } = await api.get<BodyOf<'GET', '/partner-bills'>>(
+        `/partner-bills?billYearMonth=${monthOf(month)}`,
       );
+      const verifications = items.map(({ id, acceptNo, comparison }) => ({
+        ...{ partnerBillId: id, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Agreed by phone' },
+        shown: comparison?.shown,
+      }));
       await api.post('/verifications', { verifications });
       await settle();
     },
