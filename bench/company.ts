@@ -1,6 +1,5 @@
 /** Sets up a company: partners, stations, payees, and paying accounts with their bank templates. */
 
-import { createApproverToken } from '../examples/errands/approver.ts';
 import type { AdminClient } from '../examples/errands/client.ts';
 import { approvePayees, importFile } from '../examples/errands/errands.ts';
 import { until, untilIdle } from '../examples/errands/wait.ts';
@@ -37,7 +36,6 @@ export interface Company {
   /** The ids of the paying accounts, by the name of their project company. */
   readonly accounts: ReadonlyMap<string, string>;
   readonly payeeImportId: string;
-  readonly approverToken: string;
 }
 
 export interface Watcher {
@@ -131,7 +129,6 @@ export async function setUpCompany(
     partners,
     accounts: await addPayingAccounts(api, clerk),
     payeeImportId: payees!,
-    approverToken: await createApproverToken(server.store),
   };
 }
 
