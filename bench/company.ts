@@ -36,6 +36,7 @@ export interface Company {
   /** The ids of the paying accounts, by the name of their project company. */
   readonly accounts: ReadonlyMap<string, string>;
   readonly payeeImportId: string;
+  readonly approverToken: string;
 }
 
 export interface Watcher {
@@ -129,6 +130,7 @@ export async function setUpCompany(
     partners,
     accounts: await addPayingAccounts(api, clerk),
     payeeImportId: payees!,
+    approverToken: await server.call('createApproverToken'),
   };
 }
 

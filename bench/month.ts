@@ -3,7 +3,6 @@
  * when that month has ended. The benchmark and `test/growth/` run these steps, and measure each in their own way.
  */
 
-import { createApproverToken } from '../examples/errands/approver.ts';
 import { type AdminClient, expectState } from '../examples/errands/client.ts';
 import {
   answerDataGap,
@@ -66,7 +65,6 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
   const { call } = company.server;
   const [month, day] = [monthAt(index), payDayOf(index)];
   const step = stepsOf(company, watcher);
-  const approverToken = await createApproverToken(company.server.store);
   const subjects: Subjects = {};
   const pages = (after: string, more: Subjects) =>
     showPages(company, watcher, { after, index }, Object.assign(subjects, more));
@@ -96,7 +94,9 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
 
   const orders = await step('submit', ({ api }, at) => submit(api, sessions[at]!));
   await pages('submit', { 'payment-orders': orders[0]!.paymentOrderId });
-  await step('audit', ({ api }, at) => approve(api.withToken(approverToken), orders[at]!, EXPECTED_CONCERNS));
+  await step('audit', ({ api }, at) =>
+    approve(api.withToken(company.approverToken), orders[at]!, EXPECTED_CONCERNS),
+  );
   await answerGap();
   await step('payment list', ({ api }, at) => makePaymentList(api, orders[at]!));
   const sent = await step('bank files', ({ api }, at) => downloadBankFiles(api, orders[at]!));
@@ -110,7 +110,10 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
     if (!sent[at]!.some(failsOnce)) return [];
     const order = await submit(api, await select(api, partnerOrgId, month));
     await untilIdle(company.server.store);
-    await approve(api.withToken(approverToken), order, [...EXPECTED_CONCERNS, ...OF_FAILED_TRANSFERS]);
+    await approve(api.withToken(company.approverToken), order, [
+      ...EXPECTED_CONCERNS,
+      ...OF_FAILED_TRANSFERS,
+    ]);
     await makePaymentList(api, order);
     return answer(partner, await downloadBankFiles(api, order), () => false);
   });

@@ -5,6 +5,7 @@ import { type Company, type Partner, setUpCompany, stepsOf, type Watcher } from 
 import { billsFile, monthAt, payeesFile, stationsFile } from '../../../bench/company-files.ts';
 import { payMonth } from '../../../bench/month.ts';
 import type { BenchServer } from '../../../bench/server.ts';
+import { createApproverToken } from '../../../examples/errands/approver.ts';
 import { approvePayees, importFile } from '../../../examples/errands/errands.ts';
 import { untilIdle, untilPushesCompleted } from '../../../examples/errands/wait.ts';
 import { inSteps } from '../../../src/domain/in-steps.ts';
@@ -54,7 +55,8 @@ function serverOf(requests: Requests): BenchServer {
     apis: [api],
     // With workers, all partners take each step at the same time.
     workers: [{}],
-    call: async () => {},
+    call: async (name: string) =>
+      name === 'createApproverToken' ? read(() => createApproverToken(store)) : undefined,
     store: {
       one: (statement: Statement) => read(() => store.one(statement)),
       maybeOne: (statement: Statement) => read(() => store.maybeOne(statement)),
