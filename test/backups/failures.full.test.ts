@@ -38,6 +38,7 @@ describe('backups: failures', function () {
       REDIS_URL: getStack().redisUrl,
       ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
+      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_DRAIN_MS: '0',
       ROOFTALLY_FIGURES_INTERVAL_MS: '200',

@@ -3,6 +3,7 @@
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { pick, sql } from '../../src/store/statement.ts';
+import { confirmingBills } from '../support/api/confirming.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -141,7 +142,9 @@ describe('console: bulk actions', () => {
           partnerQueryStatus: 'VERIFIED',
           reason: 'first look',
         }));
-        await askControlOrThrow(world.system.url, 'POST', '/verifications', { verifications });
+        await confirmingBills({ verifications }, (sent) =>
+          askControlOrThrow(world.system.url, 'POST', '/verifications', sent),
+        );
         await pushBills(partner, mappings, words.month);
 
         await visit.open(`/today?month=${words.month}`);
