@@ -92,12 +92,10 @@ const bankEvidence = namedSchema(
       z.strictObject({
         ...{ accountId: id, holder: text, accountNo: text, openDebits: count, openAmount: money },
         firstOpenDay: text.nullable(),
-        missingFromDay: text
-          .nullable()
-          .meta({
-            description:
-              'The first day that the account’s bank statements do not cover, or that had not ended at their upload.',
-          }),
+        missingFromDay: text.nullable().meta({
+          description:
+            'The first day that the account’s bank statements do not cover, or that had not ended at their upload.',
+        }),
       }),
     ),
   }),

@@ -31,11 +31,9 @@ import { releasedWord } from '../../released/words.ts';
 
 export const concernReason = namedSchema(
   'ConcernReason',
-  z
-    .enum(CONCERN_REASONS)
-    .meta({
-      description: CONCERN_REASONS.map((reason) => `- \`${reason}\`: ${CONCERN_WORDS[reason].en}`).join('\n'),
-    }),
+  z.enum(CONCERN_REASONS).meta({
+    description: CONCERN_REASONS.map((reason) => `- \`${reason}\`: ${CONCERN_WORDS[reason].en}`).join('\n'),
+  }),
 );
 const concernSums = z.array(
   namedSchema('ConcernSum', z.strictObject({ reason: concernReason, bills: count, amount: money })),
