@@ -15,7 +15,7 @@ import { FileImport } from '../src/store/entities/import.ts';
 import { PartnerAccountLog, PartnerBill, PlatformBill } from '../src/store/entities/income.ts';
 import { StatementEntry } from '../src/store/entities/monthly-statement.ts';
 import { PushNumber } from '../src/store/entities/numbers.ts';
-import { OrderAudit, OrderConcern } from '../src/store/entities/order-audit.ts';
+import { OrderAudit, OrderConcern, OwnBillEntry } from '../src/store/entities/order-audit.ts';
 import { OrderPaidSum, OrderVersionFigures } from '../src/store/entities/order-figures.ts';
 import {
   AsyncOperationLog,
@@ -48,6 +48,7 @@ function by<Name extends string>(column: Name, tables: readonly Table<Partial<Re
 export const MONTHLY_TABLES = [
   ...by('createTime', [
     PlatformBill,
+    OwnBillEntry,
     PartnerBill,
     IncomeDifference,
     PartnerAccountLog,
