@@ -10,7 +10,7 @@ import type { Stack } from '../../../src/stack/embedded-stack.ts';
 import { PaymentHold } from '../../../src/store/entities/installation.ts';
 import { noticeRestoreAtStart } from '../../../src/store/installation/payment-holds.ts';
 import { closeStore } from '../../../src/store/open-store.ts';
-import { alias, sql } from '../../../src/store/statement.ts';
+import { alias, identifier, sql } from '../../../src/store/statement.ts';
 import { fileIn, runExpecting } from '../../backups/commands.ts';
 import { type Books, openBooks } from '../../bank/bank-set-up.ts';
 import { type Moved, statementFile, withBalances } from '../../bank/statement-files.ts';
@@ -97,7 +97,7 @@ describe('after a restore that has lost the batch of February', function () {
     const days = DEBIT_DELAY_DAYS + 1;
     await ask('Zhao', '/payment-hold', { reason, missingSince: `${addDays(today(), -days - 1)}T00:00:00Z` });
     await t.world.store.change(
-      plain(`UPDATE ${name}.payment_hold SET held_time = held_time - INTERVAL ${days} DAY`),
+      sql`UPDATE ${identifier(name)}.${Hold} SET ${Hold.heldTime} = ${Hold.heldTime} - INTERVAL ${days} DAY`,
     );
   }
   const concerns = async () =>
