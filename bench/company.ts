@@ -3,6 +3,7 @@
 import type { AdminClient } from '../examples/errands/client.ts';
 import { approvePayees, importFile } from '../examples/errands/errands.ts';
 import { until, untilIdle } from '../examples/errands/wait.ts';
+import type { ConcernReason } from '../src/domain/payments/audit/concern.ts';
 import { BANK_PRESETS } from '../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../src/store/owed/stale-stations.ts';
 import {
@@ -37,6 +38,8 @@ export interface Company {
   readonly accounts: ReadonlyMap<string, string>;
   readonly payeeImportId: string;
   readonly approverToken: string;
+  /** Concerns that its orders have besides those that the benchmark's files cause. */
+  readonly otherConcerns?: readonly ConcernReason[];
 }
 
 export interface Watcher {

@@ -65,6 +65,7 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
   const { call } = company.server;
   const [month, day] = [monthAt(index), payDayOf(index)];
   const step = stepsOf(company, watcher);
+  const expected = [...EXPECTED_CONCERNS, ...(company.otherConcerns ?? [])];
   const subjects: Subjects = {};
   const pages = (after: string, more: Subjects) =>
     showPages(company, watcher, { after, index }, Object.assign(subjects, more));
@@ -94,9 +95,7 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
 
   const orders = await step('submit', ({ api }, at) => submit(api, sessions[at]!));
   await pages('submit', { 'payment-orders': orders[0]!.paymentOrderId });
-  await step('audit', ({ api }, at) =>
-    approve(api.withToken(company.approverToken), orders[at]!, EXPECTED_CONCERNS),
-  );
+  await step('audit', ({ api }, at) => approve(api.withToken(company.approverToken), orders[at]!, expected));
   await answerGap();
   await step('payment list', ({ api }, at) => makePaymentList(api, orders[at]!));
   const sent = await step('bank files', ({ api }, at) => downloadBankFiles(api, orders[at]!));
@@ -110,10 +109,7 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
     if (!sent[at]!.some(failsOnce)) return [];
     const order = await submit(api, await select(api, partnerOrgId, month));
     await untilIdle(company.server.store);
-    await approve(api.withToken(company.approverToken), order, [
-      ...EXPECTED_CONCERNS,
-      ...OF_FAILED_TRANSFERS,
-    ]);
+    await approve(api.withToken(company.approverToken), order, [...expected, ...OF_FAILED_TRANSFERS]);
     await makePaymentList(api, order);
     return answer(partner, await downloadBankFiles(api, order), () => false);
   });

@@ -102,7 +102,8 @@ async function addThirdPartner(company: Company, watcher: Watcher): Promise<Comp
     const { id } = await importFile(api, 'kind=payees', payeesFile(roofs));
     await approvePayees(await api.asNewClerk('second-clerk'), id);
   });
-  return { ...company, partners: [...company.partners, partner] };
+  // The partners push estimates before our own bills are imported.
+  return { ...company, partners: [...company.partners, partner], otherConcerns: ['OUR_BILLS_LATE'] };
 }
 
 /** The partner pushes an estimate for each roof. The month's file of bills then corrects them all. */
