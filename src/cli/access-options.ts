@@ -1,6 +1,6 @@
 /** The options that `rooftally users` and `rooftally tokens` share. `--data` and `--reason` apply to all their commands. */
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { Argument, type Command, InvalidArgumentError, Option } from 'commander';
 import { isBlank } from '../domain/blank-text.ts';
 import { REASON_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { USER_ROLES, type UserRole } from '../domain/users/user-role.ts';
@@ -20,6 +20,24 @@ export function parseRoles(text: string): UserRole[] {
   throw new InvalidArgumentError(
     say({ en: `The roles are ${USER_ROLES.join(', ')}.`, zh: `可用角色：${USER_ROLES.join(', ')}。` }),
   );
+}
+
+export function rolesOption(byDefault: UserRole): Option {
+  const roles = USER_ROLES.join(', ');
+  return new Option(
+    '--roles <roles>',
+    say({ en: `separated by commas: ${roles}`, zh: `以逗号分隔：${roles}` }),
+  )
+    .argParser(parseRoles)
+    .default([byDefault]);
+}
+
+/** @param hint says where the number is listed */
+export function numberArgument(hint: string): Argument {
+  return new Argument('<number>', hint).argParser((text) => {
+    if (/^[1-9]\d{0,18}$/.test(text)) return text;
+    throw new InvalidArgumentError(hint);
+  });
 }
 
 export function reasonOption(): Option {

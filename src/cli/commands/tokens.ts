@@ -4,11 +4,11 @@ import { Command, InvalidArgumentError } from 'commander';
 import { createProgramToken, revokeProgramToken } from '../../actions/users/program-tokens.ts';
 import { PROGRAM_NAME_RULE, readProgramName, stateOfToken } from '../../domain/users/program-token.ts';
 import { actorOfToken } from '../../domain/users/user-name.ts';
-import { USER_ROLES, type UserRole } from '../../domain/users/user-role.ts';
+import type { UserRole } from '../../domain/users/user-role.ts';
 import { PROGRAM_TOKEN_STATE_WORDS } from '../../domain/users/user-words.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { listProgramTokens, type ProgramTokenRow } from '../../store/users/program-tokens.ts';
-import { authorOf, parseRoles, reasonOption, withDatabase } from '../access-options.ts';
+import { authorOf, numberArgument, reasonOption, rolesOption, withDatabase } from '../access-options.ts';
 import { dataOption } from '../data-folder.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { print, printError, printJson } from '../output/print.ts';
@@ -42,15 +42,7 @@ function createCommand(): Command {
       }),
     )
     .argument('<name>', say({ en: 'the name of the API client', zh: '程序的名称' }), parseName)
-    .option(
-      '--roles <roles>',
-      say({
-        en: `separated by commas: ${USER_ROLES.join(', ')}`,
-        zh: `以逗号分隔：${USER_ROLES.join(', ')}`,
-      }),
-      parseRoles,
-      ['clerk'],
-    )
+    .addOption(rolesOption('clerk'))
     .addOption(jsonOption())
     .action(async (name: string, { roles, json }: JsonOptions & { roles: UserRole[] }, command: Command) => {
       const { created, token } = await withDatabase(command, (store) =>
@@ -99,10 +91,7 @@ function revokeCommand(): Command {
   const hint = say({ en: 'The number is in "tokens list".', zh: '编号见 "tokens list"。' });
   return new Command('revoke')
     .description(say({ en: 'Revoke a token at once', zh: '立即吊销令牌' }))
-    .argument('<number>', hint, (text) => {
-      if (/^[1-9]\d{0,18}$/.test(text)) return text;
-      throw new InvalidArgumentError(hint);
-    })
+    .addArgument(numberArgument(hint))
     .action(async (id: string, _options, command: Command) => {
       const actor = actorOfToken(
         await withDatabase(command, (store) => revokeProgramToken(store, id, authorOf(command))),

@@ -1,6 +1,6 @@
 /** `rooftally users`: manages the users of the console. It needs the database, but no admin token. */
 
-import { Command, InvalidArgumentError } from 'commander';
+import { Command } from 'commander';
 import {
   admitIdentity,
   bindIdentity,
@@ -15,7 +15,14 @@ import { instantOrNull } from '../../store/instant.ts';
 import type { Store } from '../../store/store.ts';
 import { type IdentityRow, listIdentities } from '../../store/users/identities.ts';
 import { listUsers } from '../../store/users/users.ts';
-import { authorOf, parseRoles, reasonOption, withDatabase } from '../access-options.ts';
+import {
+  authorOf,
+  numberArgument,
+  parseRoles,
+  reasonOption,
+  rolesOption,
+  withDatabase,
+} from '../access-options.ts';
 import { dataOption } from '../data-folder.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { print, printJson } from '../output/print.ts';
@@ -55,15 +62,7 @@ function addCommand(): Command {
       say({ en: 'Add a user; the first one must be an admin', zh: '添加用户；第一个用户必须是管理员' }),
     )
     .argument('<name>', say({ en: 'the name to sign in with', zh: '登录用户名' }))
-    .option(
-      '--roles <roles>',
-      say({
-        en: `separated by commas: ${USER_ROLES.join(', ')}`,
-        zh: `以逗号分隔：${USER_ROLES.join(', ')}`,
-      }),
-      parseRoles,
-      ['admin'],
-    )
+    .addOption(rolesOption('admin'))
     .addHelpText('after', passwordHelp('add li --roles admin,operator'))
     .action(async (name: string, { roles }: { roles: readonly UserRole[] }, command: Command) => {
       const password = await readPassword();
@@ -243,10 +242,7 @@ function unbindCommand(): Command {
 
 function decisionCommand(verb: string, description: string): Command {
   const hint = say({ en: 'The number is in "users identities".', zh: '编号见 "users identities"。' });
-  return new Command(verb).description(description).argument('<number>', hint, (text) => {
-    if (/^[1-9]\d{0,18}$/.test(text)) return text;
-    throw new InvalidArgumentError(hint);
-  });
+  return new Command(verb).description(description).addArgument(numberArgument(hint));
 }
 
 async function decide(command: Command, work: (store: Store) => Promise<IdentityRow>): Promise<void> {
