@@ -47,26 +47,24 @@ export async function findOrder(db: Db, id: string): Promise<OrderRow | null> {
   );
 }
 
-/** The users who submitted the order's published versions. Only the creator of a selection can submit it (PAY-1). */
-export async function listSubmitters(db: Db, orderId: string): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(session, 'creatorUserId')} FROM ${orderVersion}
+function listPublishedSessions(db: Db, orderId: string) {
+  return db.many(
+    sql`SELECT ${pick(session, 'id', 'creatorUserId')} FROM ${orderVersion}
           JOIN ${session} ON ${session.id} = ${orderVersion.sessionId}
          WHERE ${orderVersion.paymentOrderId} = ${orderId} AND ${is(orderVersion.versionBuildStatus, 'PUBLISHED')}
          ORDER BY ${session.creatorUserId}`,
   );
-  return rows.map(({ creatorUserId }) => creatorUserId);
+}
+
+/** The users who submitted the order's published versions. Only the creator of a selection can submit it (PAY-1). */
+export async function listSubmitters(db: Db, orderId: string): Promise<string[]> {
+  return [...new Set((await listPublishedSessions(db, orderId)).map(({ creatorUserId }) => creatorUserId))];
 }
 
 /** The submitters, and also the admin token if it has submitted in their name (USR-15). */
 export async function listSubmittingActors(db: Db, orderId: string): Promise<string[]> {
-  const rows = await db.many(
-    sql`SELECT ${pick(session, 'id', 'creatorUserId')} FROM ${orderVersion}
-          JOIN ${session} ON ${session.id} = ${orderVersion.sessionId}
-         WHERE ${orderVersion.paymentOrderId} = ${orderId} AND ${is(orderVersion.versionBuildStatus, 'PUBLISHED')}`,
-  );
   const actors: string[] = [];
-  for (const { id, creatorUserId } of rows) {
+  for (const { id, creatorUserId } of await listPublishedSessions(db, orderId)) {
     const submit = await findLastOperation(db, { action: 'PAYMENT_SESSION_SUBMIT', target: id });
     actors.push(creatorUserId, submit?.actor ?? creatorUserId);
   }
