@@ -260,7 +260,7 @@ const DOWNLOADS: Record<string, (order: Order) => string> = {
   'GET /bank-files': ({ id }) => `/bank-files?batches=${id}-1`,
 };
 
-/** What happens between making a list and downloading it, by the code of the refusal. */
+/** The change between making a list and downloading it, by the code of the refusal. */
 const BEFORE_DOWNLOAD: Record<
   string,
   (treasury: Treasury, company: Company, download: Send) => Promise<unknown>

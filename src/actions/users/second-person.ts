@@ -12,7 +12,7 @@ const ASKED = {
   zh: '此项由 {} 经办，须由另一位财务人员登录后批准。',
 };
 
-/** What each rule says to the person who has asked. */
+/** Each rule's refusal for a requester who tries to decide the request. */
 const RULES = {
   /** PAY-12 */
   ORDER: {

@@ -1,4 +1,4 @@
-/** What happens between an order's approval and its download. The stations 1 to 3 have a plan of 100 a month. */
+/** Changes between an order's approval and its download. The stations 1 to 3 have a plan of 100 a month. */
 import { expect } from 'chai';
 import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
 import { findLastDownload } from '../../../src/store/payments/hold/downloads.ts';

@@ -14,7 +14,7 @@ import { checkList, describeList } from './download-payment-list.ts';
 export interface DueFile {
   readonly order: WaitingOrder;
   readonly batch: Batch | null;
-  /** What a download would answer now. */
+  /** The refusal that a download would get now; null if it would succeed. */
   readonly refusal: RefusedError | null;
 }
 

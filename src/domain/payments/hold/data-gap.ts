@@ -20,5 +20,5 @@ export type ReceivedFile =
   | { readonly paymentOrderId: string; readonly batchNo: number }
   | { readonly paymentOrderVersionId: string; readonly projectCompanyId?: string | undefined };
 
-/** Whoever has downloaded in so many days before a gap may have done so in the gap too. Some rent is paid once a year. */
+/** A user or token that downloaded within so many days before a gap may have downloaded in it too. Some rent is paid once a year. */
 export const RECENT_DOWNLOAD_DAYS = 400;
