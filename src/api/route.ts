@@ -85,7 +85,7 @@ interface Described<Address extends string, Needed extends Service> {
   readonly summary: string;
   /** The route exists only in a process that has this service. */
   readonly needs?: Needed;
-  /** The route that new programs use instead. This one keeps working (RUN-16). */
+  /** The route that new programs use instead. */
   readonly successor?: `${'GET' | 'POST'} /${string}`;
   /** It reads or writes a whole month, so a client may get its answer later (`late-answers.ts`). */
   readonly takesLong?: true;

@@ -1,4 +1,4 @@
-/** Doubts that let a row pass with a warning. `test/releases/receipts/` compares the rows themselves with each release. */
+/** Doubts that let a row pass with a warning. `receipts/` compares the rows themselves with their record. */
 import { expect } from 'chai';
 import { cardNo, TEST_KEYS } from '../support/rows/payees.ts';
 import { openPayments, type Payments } from '../support/worlds/payments.ts';

@@ -1,4 +1,4 @@
-/** Today's code keeps both promises to the users of each release: their data opens whole, and their programs work. */
+/** The stored data of each release opens whole in today's code. */
 
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -6,14 +6,10 @@ import { expect } from 'chai';
 import { createConnection } from 'mysql2/promise';
 import { readConfig } from '../../config/config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
-import { environmentSchema } from '../../config/settings.ts';
-import { buildProgram, COMMAND_NAMES } from '../../src/cli/program.ts';
-import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { addFigures } from '../../src/domain/statements/figures.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { type Running, startRooftally } from '../../src/main.ts';
-import { openApiDocument } from '../../src/partner-api/openapi.ts';
 import { BankAccount } from '../../src/store/entities/bank-account.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { StatementEntry } from '../../src/store/entities/monthly-statement.ts';
@@ -26,7 +22,6 @@ import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
-import { fetchMetrics } from '../support/api/metrics.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -34,8 +29,7 @@ import { getStack } from '../support/run/servers.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 import { spawnRooftally } from '../support/system/served.ts';
 import { askUntil, clientOf } from './client.ts';
-import { missingOffers, offersOfApi, offersOfCommands, offersOfMetrics } from './offers.ts';
-import { hasOffers, RELEASES, readDump, readOffers } from './releases.ts';
+import { RELEASES, readDump } from './releases.ts';
 import {
   DETAILS,
   LEDGER_PARTNER,
@@ -322,30 +316,6 @@ for (const commit of RELEASES)
         const { closing } = addFigures(opening.stored.map(({ figures }) => figures));
         const { items, firstMonth } = await askControlOrThrow(running.address, 'GET', '/statement-lines');
         expect(items[0]).to.include({ month: firstMonth, figure: 'opening', amount: closing });
-      });
-
-    if (hasOffers(commit))
-      it('RUN-16 every route, field, command, flag, variable and metric of the release still exists', async () => {
-        const program = await buildProgram(...COMMAND_NAMES);
-        const present = [
-          ...offersOfApi(openApiDocument()),
-          ...offersOfApi(adminOpenApiDocument()),
-          ...(await offersOfCommands(async (names) =>
-            names
-              .reduce((parent, name) => parent.commands.find((one) => one.name() === name)!, program)
-              .helpInformation(),
-          )),
-          ...Object.keys(environmentSchema.shape).map((name) => `variable ${name}`),
-          ...offersOfMetrics(await fetchMetrics(running.address)),
-        ];
-        const earlier = readOffers(commit);
-        expect(new Set(earlier.map((line) => line.split(' ')[0]))).to.have.keys(
-          'route',
-          'command',
-          'variable',
-          'metric',
-        );
-        expect(missingOffers(earlier, present)).to.deep.equal([]);
       });
   });
 

@@ -1,6 +1,6 @@
 /** The code of each release, and the files that `record.ts` has written for it. */
 import { execSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
@@ -8,7 +8,6 @@ import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 
 export const ADMIN_PATH = '/admin/api/v1';
 export const DUMP = 'dump.json.br';
-const OFFERS = 'offers.txt';
 
 export const folderOf = (commit: string) => join(import.meta.dirname, commit);
 
@@ -17,15 +16,6 @@ export const RELEASES = readdirSync(import.meta.dirname).filter((name) => /^[0-9
 /** The statements that create and fill the release's tables. */
 export function readDump(commit: string): string[] {
   return JSON.parse(brotliDecompressSync(readFileSync(join(folderOf(commit), DUMP))).toString());
-}
-
-/** Only the releases before 0.7.0 have a list of their routes, fields and commands. */
-export const hasOffers = (commit: string) => existsSync(join(folderOf(commit), OFFERS));
-
-export function readOffers(commit: string): string[] {
-  return readFileSync(join(folderOf(commit), OFFERS), 'utf8')
-    .trim()
-    .split('\n');
 }
 
 /** Copies the release's code from the git history. @returns a temporary folder, which the caller removes */

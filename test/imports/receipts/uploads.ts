@@ -1,4 +1,4 @@
-/** The files whose receipts are compared between releases. After a change, record each release again. */
+/** The files whose receipts are recorded. After a change, run `record.ts`. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cardNo } from '../../support/rows/payees.ts';

@@ -6,7 +6,7 @@
 /** A line for each row of the file, by the name of the upload. */
 export type Receipts = ReadonlyMap<string, readonly string[]>;
 
-export const RECEIPTS = 'receipts.txt';
+export const RECEIPTS = new URL('receipts.txt', import.meta.url);
 /** Ends the name of an upload with `answers=likely`. */
 export const LIKELY = ' (likely)';
 const SAME_AS = ' == ';

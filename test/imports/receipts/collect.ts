@@ -1,14 +1,15 @@
-/** Starts the code of a release on an empty database, uploads each file, and describes what its import would write. */
+/** Starts Rooftally on an empty database, uploads each file, and describes what its import would write. */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { createConnection } from 'mysql2/promise';
+import { PROJECT_FOLDER } from '../../../src/cli/folders.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
+import { type Answer, type Ask, askUntil, clientOf } from '../../releases/client.ts';
+import { reason } from '../../releases/office.ts';
 import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
 import { ADMIN_TOKEN } from '../../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT, untilStarted, watchProcess } from '../../support/system/served.ts';
-import { type Answer, type Ask, askUntil, clientOf } from '../client.ts';
-import { reason } from '../office.ts';
 import { enterOffices, type Office } from './offices.ts';
 import { LIKELY, type Receipts } from './receipts-file.ts';
 import { listUploads, type Upload } from './uploads.ts';
@@ -21,8 +22,7 @@ const GENERATED = ['reference', 'orderBillId', 'platformStationId', 'projectComp
 const PLAN_DETAIL =
   /^(firstDay|lastDay|term|endedOn|firstRent|panels|panelPrice|yearlyRent|monthlyRent)[0-9]*$/;
 
-/** @param folder has the release's code and packages */
-export async function collectReceipts(folder: string, { databaseUrl, redisUrl }: Stack): Promise<Receipts> {
+export async function collectReceipts({ databaseUrl, redisUrl }: Stack): Promise<Receipts> {
   const name = `rooftally_test_${randomBytes(6).toString('hex')}`;
   const server = await createConnection(databaseUrl);
   await server.query(`CREATE DATABASE ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
@@ -37,7 +37,12 @@ export async function collectReceipts(folder: string, { databaseUrl, redisUrl }:
     ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
     ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
   };
-  const args = ['--import', import.meta.resolve('./fixed-date.ts'), join(folder, 'src/cli/main.ts'), 'serve'];
+  const args = [
+    '--import',
+    import.meta.resolve('./fixed-date.ts'),
+    join(PROJECT_FOLDER, 'src/cli/main.ts'),
+    'serve',
+  ];
   const served = watchProcess(spawn(process.execPath, args, { env }));
   try {
     return await uploadAll(await untilStarted(served));
@@ -50,16 +55,13 @@ export async function collectReceipts(folder: string, { databaseUrl, redisUrl }:
 
 async function uploadAll(url: string): Promise<Receipts> {
   const password = randomBytes(16).toString('hex');
-  const { ask, read } = clientOf({ url, adminToken: ADMIN_TOKEN, userPassword: password });
+  const { ask } = clientOf({ url, adminToken: ADMIN_TOKEN, userPassword: password });
   for (const name of ['lin', 'wang'])
     await ask('/users', { name, password, roles: ['admin', 'clerk'], reason });
   const offices = await enterOffices(ask);
-  const hasLikely = JSON.stringify(await read('/admin/openapi.json')).includes('"likely"');
   const requests = listUploads().flatMap((upload) => [
     { ...upload, query: '' },
-    ...(hasLikely && !upload.answers
-      ? [{ ...upload, name: upload.name + LIKELY, query: '&answers=likely' }]
-      : []),
+    ...(upload.answers ? [] : [{ ...upload, name: upload.name + LIKELY, query: '&answers=likely' }]),
   ]);
   const receipts = new Map(requests.map(({ name }) => [name, [] as string[]]));
   const waiting = requests.values();
@@ -97,7 +99,7 @@ function filledIn(file: Buffer, { references }: Office): Buffer {
   return Buffer.from(text, 'latin1');
 }
 
-/** Messages, questions and warnings are left out, because a release may add or reword them. */
+/** Messages, questions and warnings are left out, because adding or rewording them changes no stored value. */
 function describeRow({ outcome, code, amount, values, changes }: Answer): string {
   if (outcome === 'REFUSED' || outcome === 'UNCHANGED') return `${outcome} ${code ?? ''}`.trim();
   const changed = Object.entries<string[]>(changes ?? {}).map(([name, [, after]]) => [name, after]);

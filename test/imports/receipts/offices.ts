@@ -1,7 +1,7 @@
-/** The partners, stations and orders that the sample files refer to, entered through the API of any release. */
+/** The partners, stations and orders that the sample files refer to, entered through the API. */
 import { ACCOUNT_WARNINGS } from '../../../src/domain/payees/bank-account.ts';
-import { type Answer, type Ask, askUntil } from '../client.ts';
-import { openOffice, reason } from '../office.ts';
+import { type Answer, type Ask, askUntil } from '../../releases/client.ts';
+import { openOffice, reason } from '../../releases/office.ts';
 
 interface Books {
   readonly company: string;
