@@ -298,7 +298,7 @@ describe('bank: facts about bank results', () => {
     expect(ofList.body.detail).to.include(`Import ${id} `);
     expect(await withdraw(order, { despiteStatement: true })).to.equal(200);
 
-    await office.imports.settle(await steer('resume'));
+    await office.imports.drain(await steer('resume'));
     expect(await unfinished()).to.deep.equal([]);
     expect((await reports()).map(({ outcome, status }) => `${outcome} ${status}`)).to.deep.equal([
       'PAID OPEN',

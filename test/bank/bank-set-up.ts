@@ -40,7 +40,7 @@ export async function openBooks(office: Treasury, stations = 2) {
   const company = await office.addCompany(stations);
   const { id: accountId, accountNo } = company.paying;
   const work = async () => {
-    await company.settle();
+    await company.drain();
     await reconcile(store);
   };
   const lines = async (query = 'state=OPEN') =>

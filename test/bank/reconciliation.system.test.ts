@@ -68,22 +68,22 @@ describe('bank: the reconciliation', () => {
     const ofOrder = `kind=results&order=${order.id}`;
     const unusual = resultFile([{ ...transfers[0]!, result: '状态Z9' }]);
     const uploadUnusual = async (who: 'Xu' | 'Lin') =>
-      office.imports.settle(await upload(ofOrder, unusual, who));
+      office.imports.drain(await upload(ofOrder, unusual, who));
     const { id: answeredId, questions } = await uploadUnusual('Xu');
     const answers = { [questions[0]!.code]: 'paid' };
-    const answered = await office.imports.settle(
+    const answered = await office.imports.drain(
       await office.post('Xu', `/imports/${answeredId}/checks`, { answers, reason: undefined }),
     );
     files.push(answered);
     // Until a clerk has confirmed the file, its answer does not count for other files.
     expect((await uploadUnusual('Lin')).questions[0]!.answer).to.equal(null);
     // The cashier's second upload of the same file takes its place.
-    const replaced = await office.imports.settle(await upload(ofOrder, resultFile([transfers[1]!])));
+    const replaced = await office.imports.drain(await upload(ofOrder, resultFile([transfers[1]!])));
     for (const [one, who] of [
       [transfers[1]!, 'Xu'],
       [transfers[1]!, 'Lin'],
     ] as const)
-      files.push(await office.imports.settle(await upload(ofOrder, resultFile([one]), who)));
+      files.push(await office.imports.drain(await upload(ofOrder, resultFile([one]), who)));
     const [own, , ofClerk] = files.map(({ id }) => `/imports/${id}`);
     const refused = [`${own}/start`, `${ofClerk}/checks`, `${ofClerk}/decline`, '/reconciliation/sign-offs'];
     for (const path of refused)
@@ -91,7 +91,7 @@ describe('bank: the reconciliation', () => {
     for (const kind of ['bank-lines', 'earlier-payments', 'payees', 'stations'])
       expect(codeOf(await upload(`kind=${kind}`, 'a,b')), kind).to.equal('ROLE_MISSING');
     for (const who of ['Xu', 'Lin'] as const) await office.post(who, `${own}/decline`, { reason: undefined });
-    await office.imports.settle(await office.post('Xu', `${own}/checks`, { reason: undefined }));
+    await office.imports.drain(await office.post('Xu', `${own}/checks`, { reason: undefined }));
     const auditOf = async (action: string) =>
       (await office.get(`/operations?action=${action}`)).items.map(
         ({ actor, target }) => `${actor} ${target}`,
@@ -106,7 +106,7 @@ describe('bank: the reconciliation', () => {
       '000000',
     ]);
     for (const { id } of files.slice(0, 2))
-      await office.imports.settle(await office.post('Lin', `/imports/${id}/start`));
+      await office.imports.drain(await office.post('Lin', `/imports/${id}/start`));
     expect([await countHandedOver(), await books.company.paid()]).to.deep.equal([
       undefined,
       Array(2).fill([110, 0, 0]),
@@ -119,7 +119,7 @@ describe('bank: the reconciliation', () => {
     const rows = all.map(({ accountNo, holder, amount, purpose }) =>
       [accountNo, holder, amount, purpose].join(),
     );
-    const { id, refusals } = await office.imports.settle(
+    const { id, refusals } = await office.imports.drain(
       await office.imports.upload('kind=results', ['账号,户名,金额,摘要', ...rows].join('\n'), {
         headers: office.browsers.Xu,
       }),
@@ -136,7 +136,7 @@ describe('bank: the reconciliation', () => {
       'kind=results',
       resultFile(all.map((one) => ({ ...one, time: PAY_DAY }))),
     );
-    await office.imports.settle(await office.post('Wang', `/imports/${id}/start`));
+    await office.imports.drain(await office.post('Wang', `/imports/${id}/start`));
     await books.statement(all.map((one) => debitOf(one)));
     const { accountId } = books;
     const marks = async () => [

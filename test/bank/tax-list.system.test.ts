@@ -72,7 +72,7 @@ describe('bank: the tax list of a month', function () {
       projectCompanyId: next.company.id,
     });
     await next.answer([await roof.send(9, next)]);
-    await roof.settle();
+    await roof.drain();
     await next.work();
 
     const paid = [6, 9].map((month) => Math.round(rentUpTo(month) * 100));

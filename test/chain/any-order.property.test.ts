@@ -138,7 +138,7 @@ const shuffles = fc
 const repeats = fc.nat(9).map((nth) => new Step(`repeat ${nth}`, (world) => world.repeat(nth)));
 const unlocks = fc.nat(9).map((nth) => new Step(`unlock ${nth}`, (world) => world.unlock(nth)));
 /** Runs all stages until no work is left. */
-const settles = fc.constant(new Step('settle', (world) => world.settle()));
+const settles = fc.constant(new Step('settle', (world) => world.drain()));
 
 const anyStep = fc.oneof(
   { weight: 6, arbitrary: pushes },
@@ -187,7 +187,7 @@ for (const combineStages of [false, true])
           const world = await new ChainWorld(stages, api, new ChainModel(plans)).make();
           let kills = 0;
           for (const one of steps) if (!one.isKill || ++kills <= KILLS_MAX) await one.run(world);
-          await world.settle();
+          await world.drain();
           await world.compare();
           // This finding is expected: in the model, both partners are mapped to one platform station.
           await assertConsistent(stages.store, ['MAPPINGS_OVERLAP']);

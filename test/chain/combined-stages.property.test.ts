@@ -38,8 +38,9 @@ import {
   StageControls,
   Tasks,
 } from '../support/database/tables.ts';
+import { drain } from '../support/engine/drain.ts';
 import { setStagePaused } from '../support/engine/stage-pauses.ts';
-import { changeTasks, countOpenWork, listTasks, makeTasksDue } from '../support/engine/tasks.ts';
+import { changeTasks, listTasks } from '../support/engine/tasks.ts';
 import { DyingStore } from '../support/faults/dying-store.ts';
 import {
   type MadeMapping,
@@ -69,7 +70,6 @@ const UNMAPPED = STATIONS - 1;
 /** They equal those of a pushed bill with a rent of 120 and a deduction of 10. */
 const OUR_AMOUNTS = { settlement_amount: '180.00', pre_rent: '100.00', deduction_amount: '10.00' };
 const THREE = [0, 1, 2];
-const ROUNDS_MAX = 40;
 /** A third crash could end a task as CRASHED (ENG-11). */
 const KILLS_MAX = 2;
 
@@ -146,7 +146,6 @@ class World {
   readonly #stages: Stages;
   #mappings: MadeMapping[] = [];
   #kills = 0;
-  #hasOrder = false;
   #isPaymentEnabled = true;
 
   constructor(payments: Payments) {
@@ -207,7 +206,7 @@ class World {
       }
       case 'verdict':
         // Whether a bill can be verified depends on how far its push has come.
-        await this.settle();
+        await this.drain();
         if (one.paused !== null) await setStagePaused(store, one.paused, true, 'operator');
         await this.giveVerdict(one.stations, one.verdict);
         return;
@@ -222,7 +221,7 @@ class World {
         if (++this.#kills <= KILLS_MAX) await this.#kill(one.stage, one.commits);
         return;
       case 'cancel snapshot task':
-        await this.settle();
+        await this.drain();
         await changeTasks(
           store,
           {
@@ -269,8 +268,7 @@ class World {
   /** Publishes an order with all payable bills. */
   async submit(): Promise<OpenSubmit> {
     const submit = await submitAll(this.#payments, { partnerOrgId: PARTNER, months: MONTHS });
-    this.#hasOrder = true;
-    await this.settle();
+    await this.drain();
     return submit;
   }
 
@@ -291,7 +289,7 @@ class World {
     const body = { paymentOrderVersionId: versionId, results };
     const { status } = await plane.ask('POST', `/payment-orders/${orderId}/payment-results`, body);
     if (request.paused !== null) await setStagePaused(store, request.paused, false, 'operator');
-    if (request.settles) await this.settle();
+    if (request.settles) await this.drain();
     return status;
   }
 
@@ -307,16 +305,11 @@ class World {
   }
 
   /** Resumes all stages, and works until nothing is in progress. */
-  async settle(): Promise<void> {
+  async drain(): Promise<void> {
     const { store } = this.#stages;
     for (const one of CHAIN) await setStagePaused(store, one, false, 'operator');
-    for (let round = 0; round < ROUNDS_MAX; round++) {
-      await makeTasksDue(store, { claimable: 1 });
-      for (const one of CHAIN) await this.#stages.turn(one, PARTNER);
-      if ((await countOpenWork(store)) === 0) return;
-      if (this.#hasOrder) await this.#payments.settle(PARTNER);
-    }
-    throw new Error(`the chain does not come to rest in ${ROUNDS_MAX} rounds`);
+    const stages = [...CHAIN, 'payment-submit', 'lock-release', 'session-cleanup'] as const;
+    await drain(this.#payments.engine, { stages, withScheduled: true });
   }
 
   /**
@@ -431,7 +424,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     expect(await places(combinedWorld)).to.deep.equal([Place.CURRENT, Place.CURRENT, Place.CURRENT]);
     expect(new Set(await places(separateWorld)).size).to.equal(1);
     expect(await places(separateWorld)).to.not.include(Place.CURRENT);
-    await separateWorld.settle();
+    await separateWorld.drain();
     await expectSameRows(combinedWorld, separateWorld);
   });
 
@@ -440,7 +433,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     const worlds = await makeWorlds(true);
     for (const world of worlds) {
       await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 10 }] });
-      await world.settle();
+      await world.drain();
       await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 121, deduction: 200 }] });
     }
     for (const { store } of [combined, separate])
@@ -478,7 +471,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     );
     const ofEngine = CHAIN.slice(1).flatMap((later) => [`slot ${later}`, `task ${later}`]);
     expect(updated.map(({ what }) => what)).to.have.members(['place', 'difference', 'totals', ...ofEngine]);
-    await separateWorld.settle();
+    await separateWorld.drain();
     await expectSameRows(combinedWorld, separateWorld);
   });
 
@@ -503,7 +496,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
     for (const { store } of [combined, separate])
       await changeTasks(store, { stage: 'bill-snapshot' }, { activation: Activation.STOPPED });
-    for (const world of [combinedWorld, separateWorld]) await world.settle();
+    for (const world of [combinedWorld, separateWorld]) await world.drain();
     await expectSameRows(combinedWorld, separateWorld);
     expect((await combinedWorld.rows()).pushed_row_place![1]).to.include({ place: Place.SNAPSHOT_PENDING });
   });
@@ -534,7 +527,7 @@ describe('the chain: stages in one transaction have the same result as separate 
         kind: 'push',
         rows: THREE.map((at) => ({ station: at, month: 0, rent: 110, deduction: 0 })),
       });
-      await world.settle();
+      await world.drain();
     }
     return worlds;
   };
@@ -551,7 +544,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     expect(await payableInSnapshots()).to.deep.equal(['110.00', '110.00', '110.00']);
     expect(await listTasks(combined.store)).to.deep.equal(tasksBefore);
     expect(await separateWorld.giveVerdict(THREE, 'VERIFIED')).to.have.length(1);
-    await separateWorld.settle();
+    await separateWorld.drain();
     await expectSameRows(combinedWorld, separateWorld);
   });
 
@@ -564,13 +557,13 @@ describe('the chain: stages in one transaction have the same result as separate 
     }));
     for (const [at, world] of [combinedWorld, separateWorld].entries()) {
       await world.giveVerdict(THREE, 'VERIFIED');
-      await world.settle();
+      await world.drain();
       const { status, text } = await payments[at]!.plane.ask('POST', '/platform-bills', {
         partnerOrgId: PARTNER,
         bills,
       });
       expect(status, text).to.equal(200);
-      await world.settle();
+      await world.drain();
     }
     expect(await payableInSnapshots()).to.deep.equal(['0.00', '0.00', '0.00']);
     expect(await listTasks(combined.store, { stage: 'account-shard', pushId: NO_PUSH })).to.deep.equal([]);
@@ -600,7 +593,7 @@ describe('the chain: stages in one transaction have the same result as separate 
       expect(await world.giveVerdict(THREE, 'VERIFIED')).to.have.length(1);
       expect(await payableInSnapshots()).to.deep.equal(['0.00', '0.00', '0.00']);
       await combined.store.change(sql`UPDATE ${Partners} SET ${Partners.paused} = 0`);
-      await world.settle();
+      await world.drain();
       expect(await payableInSnapshots()).to.deep.equal(['110.00', '110.00', '110.00']);
     });
 
@@ -618,7 +611,7 @@ describe('the chain: stages in one transaction have the same result as separate 
         IF NEW.${PartnerAccounts.partnerStationNo} = 'S1' THEN SIGNAL SQLSTATE '22000' SET MYSQL_ERRNO = 1366; END IF`);
     for (const world of worlds) {
       expect(await world.giveVerdict(THREE, 'VERIFIED')).to.have.length(1);
-      await world.settle();
+      await world.drain();
     }
     for (const { store } of [combined, separate]) await store.change(sql`DROP TRIGGER refuse`);
     expect(await payableInSnapshots()).to.deep.equal(['110.00', '0.00', '110.00']);
@@ -637,7 +630,7 @@ describe('the chain: stages in one transaction have the same result as separate 
       expect(await world.listUncheckedStations()).to.deep.equal([]);
       // The deductions of 400.00 now exceed the pre-rent of 300.00.
       await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 200 }] });
-      await world.settle();
+      await world.drain();
       expect(await world.listUncheckedStations()).to.deep.equal([platformOf(0)]);
     }
     await expectSameRows(...worlds);
@@ -663,10 +656,10 @@ describe('the chain: stages in one transaction have the same result as separate 
           for (const event of events) {
             // Pushes must not overlap: whether the earlier row ends as SUPERSEDED or as CURRENT would depend on timing.
             // any-order.property.test.ts tests overlapping pushes, with combined and with separate stages.
-            if (event.kind === 'push') await world.settle();
+            if (event.kind === 'push') await world.drain();
             await world.apply(event);
           }
-          await world.settle();
+          await world.drain();
         }
         await expectSameRows(combinedWorld, separateWorld);
         // If a verdict's account was skipped because of a cancelled snapshot task, the inspection reports this.
@@ -695,7 +688,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     for (const world of worlds) {
       await world.apply({ kind: 'push', rows: pushed });
       await world.apply({ kind: 'verdict', stations: THREE, verdict: 'VERIFIED', paused: null });
-      await world.settle();
+      await world.drain();
       orders.push(await world.submit());
     }
     return { worlds, orders };
@@ -728,7 +721,7 @@ describe('the chain: stages in one transaction have the same result as separate 
           expect(await worlds[0].sendResults(orders[0]!, request, no))
             .to.equal(await worlds[1].sendResults(orders[1]!, request, no))
             .and.be.oneOf([200, 409, 422]);
-        for (const world of worlds) await world.settle();
+        for (const world of worlds) await world.drain();
         await expectSameRows(...worlds);
       },
     );

@@ -68,7 +68,7 @@ describe('events: their causes, and the results of a partner’s bills', () => {
     const roofs = await makePayableRoofs(world, { stations: 5 });
     const partner = await clientOf(roofs);
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     // Locks and bills are both in the order of the stations.
     const [excluded, paid, returned, reversed, failed] = (await locksOf(world.store, orderId)).map(
       ({ orderBillId }) => ({ orderBillId, eventId: `result-${orderBillId}` }),
@@ -82,7 +82,7 @@ describe('events: their causes, and the results of a partner’s bills', () => {
         { orderBillId: excluded!.orderBillId, reason: INTERNAL, partnerReason: '合同已终止' },
       ],
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const report = (...results: object[]) =>
       world.plane.ask('POST', `${order}/payment-results`, { paymentOrderVersionId, results });
     const payment = { outcome: 'PAID', amount: '110.00', paidTime: PAID_TIME };
@@ -217,7 +217,7 @@ describe('events: their causes, and the results of a partner’s bills', () => {
       const kept = await world.plane.ask('GET', `/unmatched-results?paymentOrderId=${orderId}&status=OPEN`);
       const ids = kept.body.items.map(({ id }) => id);
       await ask(world, '/unmatched-results/decisions', { ids, decision: 'BOOK', reason: INTERNAL });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
     };
     await returnPart('30.00', RETURNED_TIME, [{ partnerReason: '超过限额' }]);
     await returnPart('5.00', '2026-02-04T08:00:00.000Z', [{}, { partnerReason: '手续费' }]);

@@ -25,7 +25,7 @@ describe('growth: rows read for failed transfers', function () {
     await order.makeList();
     const transfers = transfersOf((await order.download()).bytes);
     await office.upload(transfers.map((one) => ({ ...one, result: '失败' })));
-    await company.settle();
+    await company.drain();
     const reads: number[] = [];
     const listed: string[] = [];
     for (let cursor: string | null = ''; cursor !== null; ) {

@@ -142,7 +142,7 @@ async function openCompany(world: Payments, { paymentBasis, preRent, paid }: (ty
       await ask(world, `${path}/payment-results`, { paymentOrderVersionId, results });
       await writeJournal(store, []);
     });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     return rows / ROOFS;
   };
 }

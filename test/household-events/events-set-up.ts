@@ -54,7 +54,7 @@ export async function openEventsWorld() {
       async approve(eventId: string, body: object = {}, person: Person = 'wang') {
         const seen = { acceptedWarnings: ACCOUNT_WARNINGS, shown: (await preview(eventId)).body.shown };
         const answer = await post(person, `/household-events/${eventId}/approve`, { ...seen, ...body });
-        await world.settle(partnerOrgId);
+        await world.drain(partnerOrgId);
         return answer;
       },
       reject: (eventId: string, person: Person = 'wang') =>

@@ -99,12 +99,12 @@ describe('household events: money', () => {
   it('HAP-8 an approval decides only about amounts that its clerk has seen', async () => {
     await withRent();
     const submit = await submitAll(office.world, house.roofs);
-    await office.world.settle(house.roofs.partnerOrgId);
+    await office.world.drain(house.roofs.partnerOrgId);
     const { id } = (await house.file({ ...SOLD, paidToSeller: 'PAY_RIGHT_OWNER' })).body;
     const { money, shown } = (await house.preview(id)).body;
     expect(money).to.include({ orderedForSeller: '200.00', paidToSeller: '0.00' });
     await payPublished(office.world, submit, '100.00');
-    await office.world.settle(house.roofs.partnerOrgId);
+    await office.world.drain(house.roofs.partnerOrgId);
     expect((await house.approve(id, { shown })).body.code).to.equal('MONEY_CHANGED_SINCE_SHOWN');
     expect([await house.owners(), await house.isStopped()]).to.deep.equal([['张三'], true]);
     await house.approve(id);

@@ -56,7 +56,7 @@ export async function openBankSampleOffice() {
   await plane.ask('PUT', `/bank-accounts/${paying!.id}/template`, BANK_PRESETS.CCB);
   await verify(world, await listPushedBills(store, partnerOrgId));
   const { orderId, versionId } = await submitAll(world, { partnerOrgId, months: ['2026-10'] });
-  await world.settle(partnerOrgId);
+  await world.drain(partnerOrgId);
   const path = `/payment-orders/${orderId}` as const;
   const version = { paymentOrderVersionId: versionId };
   await decideOrder(world, path, { ...version, eventId: 'audit', result: 'APPROVED' });

@@ -135,7 +135,7 @@ describe('imports: differences and their answers', () => {
       Object.fromEntries((await differencesOf(one)).map(({ code }, at) => [code, given[at] ?? ''])),
     );
   const continueWith = async ({ id }: Upload) =>
-    office.imports.settle(await world.plane.ask('POST', `/imports/${id}/continue`, {}));
+    office.imports.drain(await world.plane.ask('POST', `/imports/${id}/continue`, {}));
   const rename = (no: number, name: string) =>
     world.store.change(
       sql`UPDATE ${station} SET ${station.householdName} = ${name} WHERE ${station.stationNo} = ${`W${office.code}${no}`}`,
@@ -253,7 +253,7 @@ describe('imports: differences and their answers', () => {
       partnerOrgId,
       months: [AUGUST],
     });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     Object.assign(KINDS, { stations: realKind });
     await office.run('stations', '电站编号,户主姓名,变更起始账期', `W#1,买方,${AUGUST}`);
     const path = `/payment-orders/${orderId}` as const;
@@ -279,7 +279,7 @@ describe('imports: differences and their answers', () => {
       partnerOrgId,
       months: [AUGUST],
     });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     await upload('户主1', '乙', '户主3');
     const { items } = (await world.plane.ask('GET', `/payment-orders/${orderId}/bills`)).body;
     expect(items.flatMap(({ obstacles }) => obstacles)).to.deep.equal(['OPEN_QUESTION']);

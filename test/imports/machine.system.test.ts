@@ -312,7 +312,7 @@ describe('imports: the machine', () => {
       { ...worker.engine, limits: { ...worker.engine.limits, slotLeaseMs: 5_000 } },
     );
     expect([outcome, lost instanceof FencedOutError]).to.deep.equal(['FENCED', true]);
-    expect((await imports.settle(uploaded)).state).to.equal('CHECKED');
+    expect((await imports.drain(uploaded)).state).to.equal('CHECKED');
   });
 
   it('IMP-4 an import that an earlier release has checked opens, and can be carried out', async () => {

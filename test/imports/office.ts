@@ -29,20 +29,20 @@ export async function openOffice(world: Payments, terms: object = {}) {
     if (status !== 200) throw new Error(text);
     return body.items;
   };
-  const settle = async () => {
+  const drain = async () => {
     await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
   };
   const check = (kind: string, ...lines: string[]) =>
     imports.check(`kind=${kind}&partner=${code}`, lines.join('\n').replaceAll('#', code));
   const start = async ({ id }: { id: string }) => {
     const ended = await imports.start(id, { reason: 'Wrong file' });
-    await settle();
+    await drain();
     return ended;
   };
   const run = async (kind: string, ...lines: string[]) => start(await check(kind, ...lines));
   const preview = async ({ id }: { id: string }) =>
-    imports.settle(await world.plane.ask('POST', `/imports/${id}/undo`, {}));
+    imports.drain(await world.plane.ask('POST', `/imports/${id}/undo`, {}));
   const billsOf = async (month: string) =>
     (await listPushedBills(world.store, partnerOrgId)).filter((one) => one.billYearMonth === month);
   const values = async (path: string, names: string) => valuesOf(await list(path), names);
@@ -51,7 +51,7 @@ export async function openOffice(world: Payments, terms: object = {}) {
     partnerOrgId,
     imports,
     list,
-    settle,
+    drain,
     check,
     start,
     run,
@@ -75,7 +75,7 @@ export async function openOffice(world: Payments, terms: object = {}) {
         partnerOrgId,
         months: [month],
       });
-      await world.settle(partnerOrgId);
+      await world.drain(partnerOrgId);
       const path = `/payment-orders/${orderId}`;
       await decideOrder(world, path, {
         paymentOrderVersionId,
@@ -89,7 +89,7 @@ export async function openOffice(world: Payments, terms: object = {}) {
         `kind=results&order=${orderId}`,
         ['合作方站号,账期,金额,付款结果', ...lines].join('\n'),
       );
-      await world.settle(partnerOrgId);
+      await world.drain(partnerOrgId);
     },
     books: async () => ({
       bills: await values(

@@ -16,6 +16,7 @@ import {
   payAll,
   verify,
 } from '../support/worlds/payments.ts';
+import { CHAIN } from '../support/worlds/stages.ts';
 
 describe('terms of payment in files and pushes', () => {
   let world: Payments;
@@ -48,12 +49,9 @@ describe('terms of payment in files and pushes', () => {
       ...mappingColumns,
     });
     const query = (kind: string) => `kind=${kind}&partner=${partnerOrgId}`;
-    const settle = async () => {
-      await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
-      await world.turn('account-full', partnerOrgId);
-    };
+    const drain = () => world.drain(partnerOrgId, [...CHAIN, 'account-full']);
     const bills = async () => {
-      await settle();
+      await drain();
       const { body } = await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`);
       return body.items.toSorted((a, b) => a.billYearMonth.localeCompare(b.billYearMonth));
     };
@@ -66,7 +64,7 @@ describe('terms of payment in files and pushes', () => {
       statuses: async () => (await bills()).map(({ paymentStatus }) => paymentStatus),
       proposals: async () => (await bills()).map(({ preRent }) => preRent),
       verifyAll: async () => {
-        await settle();
+        await drain();
         await verify(world, await listPushedBills(world.store, partnerOrgId));
       },
       pushTable: (table: string, query = '') =>
@@ -142,7 +140,7 @@ describe('terms of payment in files and pushes', () => {
       await imports.checkAgain(id, { columns: [{ heading: '垫付', name: 'preRent' }] });
       const started = await world.plane.ask('POST', `/imports/${id}/start`, {});
       await roof.change(PROPOSAL);
-      await imports.settle(started);
+      await imports.drain(started);
       expect(await outcomesOf(id)).to.deep.equal(['INVALID_FIELD']);
       expect(lastColumnOf(await imports.check(roof.query('bills'), file))).to.equal(null);
     });

@@ -42,15 +42,6 @@ describe('console: previews of result files', function () {
     return { id: order.id, rows };
   }
 
-  /** The set-up does the tasks itself. A running worker could hold one, and the set-up would go on before its end. */
-  async function sendBetweenTests(roofs: number): Promise<Row[]> {
-    let rows: Row[] = [];
-    await system.restart(async () => {
-      ({ rows } = await sendSingleTransfers(roofs));
-    });
-    return rows;
-  }
-
   before(async () => {
     treasury = await openTreasury();
     small = await sendSecondMonth(2);
@@ -200,7 +191,7 @@ describe('console: previews of result files', function () {
   });
 
   it('IMP-53 copies and an incomplete file are not folded, and the summary says what it counts twice', async () => {
-    const [whole, copied, failed] = await sendBetweenTests(3);
+    const [whole, copied, failed] = (await system.restart(() => sendSingleTransfers(3))).rows;
     const page = await openImport('Lin');
     await drop(page, {
       '完整.csv': resultFile([whole!]),
@@ -227,7 +218,7 @@ describe('console: previews of result files', function () {
   });
 
   it('IMP-51 IMP-53 the start of a query raises no doubt, only a doubtful file is unfolded, and its button leads to it', async () => {
-    const [first, ...others] = await sendBetweenTests(8);
+    const [first, ...others] = (await system.restart(() => sendSingleTransfers(8))).rows;
     const page = await openImport('Lin');
     await drop(page, {
       '查询.csv': `起始日期：${daysAgo(20)} 截止日期：${today()}\n${resultFile(small.plain)}`,

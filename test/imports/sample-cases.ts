@@ -120,7 +120,7 @@ export async function openSampleCases(
   async function sendToBank(partnerOrgId: string) {
     await verify(world, await listPushedBills(store, partnerOrgId));
     const { orderId, versionId } = await submitAll(world, { partnerOrgId, months: [billFromMonth] });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
     const version = { paymentOrderVersionId: versionId };
     await decideOrder(world, path, { ...version, eventId: orderId, result: 'APPROVED' });
@@ -131,7 +131,7 @@ export async function openSampleCases(
   async function start(partnerOrgId: string, { id }: ImportView): Promise<void> {
     await imports.start(id, { reason: REASON });
     await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     const ids = (await plane.ask('GET', '/bank-accounts?status=WAITING')).body.items.map((one) => one.id);
     const approval = { actor: '复核员', reason: null, acceptedWarnings: ACCOUNT_WARNINGS };
     if (ids.length > 0)

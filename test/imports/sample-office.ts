@@ -27,7 +27,7 @@ export async function openSampleOffice() {
   await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
   await verify(world, await listPushedBills(world.store, partnerOrgId));
   const { orderId, versionId } = await submitAll(world, { partnerOrgId, months: ['2026-10'] });
-  await world.settle(partnerOrgId);
+  await world.drain(partnerOrgId);
   const version = { paymentOrderVersionId: versionId };
   await decideOrder(world, `/payment-orders/${orderId}`, {
     ...version,

@@ -62,7 +62,7 @@ describe('mistakes with imports', function () {
     await office.imports.start(preview.id, { reason: 'Wrong month' });
     // The comparison has not run yet.
     await assertNoFindings(world.store);
-    await office.settle();
+    await office.drain();
     expect(await office.books()).to.deep.equal(before);
     expect(await office.list('/overpayments')).to.be.empty;
     expect(await office.imports.show(wrong.id)).to.include({ undo: 'NOTHING_LEFT', undoId: preview.id });
@@ -114,7 +114,7 @@ describe('mistakes with imports', function () {
     for (const month of [AUGUST, SEPTEMBER]) await verify(world, await office.billsOf(month));
     await office.pay(AUGUST);
     const { orderId } = await submitAll(world, { ...office, months: [SEPTEMBER] });
-    await world.settle(office.partnerOrgId);
+    await world.drain(office.partnerOrgId);
     for (const kind of ['own-bills', 'bills']) await office.run(kind, BILLS, `#1,${OCTOBER},90`);
     const before = await office.books();
     for (const one of previews)
@@ -125,7 +125,7 @@ describe('mistakes with imports', function () {
       ]);
     expect(await office.books()).to.deep.equal(before);
     await ask(world, `/payment-orders/${orderId}/void`, { reason: 'Wrong month' });
-    await office.settle();
+    await office.drain();
     for (const one of both)
       expect(await office.codesOf(await office.undo(one))).to.deep.equal([
         'PAID_SINCE',
@@ -198,9 +198,9 @@ describe('mistakes with imports', function () {
       bills: [{ partnerBillId: held!.id, excess: '100.00' }],
       reason: 'Agreed',
     });
-    await office.settle();
+    await office.drain();
     const { orderId } = await submitAll(world, { ...office, months: [SEPTEMBER] });
-    await office.settle();
+    await office.drain();
     expect(JSON.stringify(await get(`/payment-orders/${orderId}`))).to.contain('DIFFERS_FROM_BOOKS');
   });
 
@@ -335,7 +335,7 @@ describe('mistakes with imports', function () {
         await withdraw(side, SEPTEMBER),
         await withdraw(side, SEPTEMBER),
       ]).to.deep.equal(['BILL_PAID', undefined, 'NO_SUCH_BILL']);
-    await office.settle();
+    await office.drain();
     const { bills, ours, balances } = await office.books();
     expect([bills.length, ours.length, balances]).to.deep.equal([
       5,
@@ -367,7 +367,7 @@ describe('mistakes with imports', function () {
     const steer = (how: string) => world.plane.ask('POST', `/imports/${id}/${how}`, {});
     await steer('start');
     expect((await steer('undo')).body.code).to.equal('CANNOT_BE_UNDONE');
-    expect(await office.imports.settle(await steer('stop'))).to.include({
+    expect(await office.imports.drain(await steer('stop'))).to.include({
       state: 'STOPPED',
       pendingRows: 250,
     });

@@ -82,7 +82,7 @@ describe('months that are carried forward', function () {
         billYearMonth: monthOf(1),
         reason: 'Wrong',
       });
-      await home.settle();
+      await home.drain();
       expect(await home.states()).to.deep.equal(['SETTLED', 'PAID', 100, 'SETTLED']);
     });
 
@@ -100,7 +100,7 @@ describe('months that are carried forward', function () {
         results: [{ eventId: 'return', orderBillId, ...RETURNED }],
       });
       expect(await countCarried()).to.equal(0);
-      await home.settle();
+      await home.drain();
       expect(await home.states()).to.deep.equal(['SETTLED', 190, 100]);
     });
 
@@ -123,7 +123,7 @@ describe('months that are carried forward', function () {
       await home.receive({ 4: [100, 200] });
       expect(await countCarried()).to.equal(2);
       await other.report(await other.order(1), paid('100.00'));
-      await home.settle();
+      await home.drain();
       expect(await home.states()).to.deep.equal(['SETTLED', 'PAID', HELD]);
     });
 
@@ -139,7 +139,7 @@ describe('months that are carried forward', function () {
         reason: 'Sold',
       };
       await ask(world, `/own-stations/${station().platformStationId}/history`, sale);
-      await home.settle();
+      await home.drain();
       expect(await countCarried()).to.equal(0);
     });
 

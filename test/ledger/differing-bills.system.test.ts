@@ -81,7 +81,7 @@ describe('verifying matching and differing bills', () => {
     const { id } = await ask(world, '/bulk-verifications', { partnerOrgId: roofs.partnerOrgId, ...choice });
     const started = await world.plane.ask('POST', `/bulk-verifications/${id}/start`, body);
     await world.turn('bulk-action', NO_PARTNER);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     return started;
   };
   const differingOf = async (orderId: string, query = '') =>
@@ -222,11 +222,11 @@ describe('verifying matching and differing bills', () => {
   it('VER-4 a revised order keeps the difference, and the upgrade finds it in stored orders', async () => {
     await verifyAll();
     const { orderId } = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { versionId } = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: orderId },
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const read = async () =>
       (await differingOf(orderId, `&paymentOrderVersionId=${versionId}`)).map(
         ({

@@ -122,7 +122,7 @@ describe('the terms of payment', () => {
       expect((await home.changeTerms({ roundingAllowance })).status, String(roundingAllowance)).to.equal(400);
     for (const roundingAllowance of [10, '10.00']) {
       expect((await home.changeTerms({ roundingAllowance })).body).to.include({ roundingAllowance: '10.00' });
-      await home.settle();
+      await home.drain();
       expect(await countRefreshes()).to.equal(1);
     }
     const changes = JSON.stringify(await listOperations(world, 'PARTNER_CHANGE', partnerOrgId));
@@ -140,7 +140,7 @@ describe('the terms of payment', () => {
     const change = async (edit: object, ...states: (string | number)[]) => {
       const path = `/own-stations/${home.mapping.platformStationId}/history`;
       await ask(world, path, { subject: 'OWNER', reason: 'Deed', ...edit });
-      await home.settle();
+      await home.drain();
       expect(await home.states()).to.deep.equal(states);
       await assertNoFindings(world.store);
     };
@@ -171,7 +171,7 @@ describe('the terms of payment', () => {
       'PRE_RENT_NOT_CHECKED',
     );
     await askPreRentChecks().runOnce(world.engine);
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal([100, 'PRE_RENT_FAILED']);
   });
 
@@ -183,7 +183,7 @@ describe('the terms of payment', () => {
     expect([tooEarly.status, tooEarly.body.code]).to.deep.equal([409, 'BASIS_TOO_EARLY']);
 
     expect((await home.changeTerms(PROPOSAL)).body).to.include({ ...PROPOSAL, paymentBasisFrom: monthOf(7) });
-    await home.settle();
+    await home.drain();
     await home.receive({ 5: [100, 40], 8: [100, 40] });
     expect(await home.states()).to.deep.equal([100, 'PAID', 40, 40]);
     expect([(await home.bill(6)).comparison!.status, (await home.bill(7)).comparison!.status]).to.deep.equal([
@@ -208,10 +208,10 @@ describe('the terms of payment', () => {
     const earliest = async () => (await get(`/partners/${home.partnerOrgId}/basis-change`)).earliestMonth;
     expect(await earliest()).to.equal(monthOf(8));
     await ask(world, `/payment-orders/${orderId}/void`, { reason: 'Wrong basis' });
-    await home.settle();
+    await home.drain();
     expect(await earliest()).to.equal(null);
     await home.changeTerms(PROPOSAL);
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal(['SETTLED']);
   });
 
@@ -224,7 +224,7 @@ describe('the terms of payment', () => {
     const { paymentOrderId } = await ask(world, `/payment-sessions/${id}/submit`, {});
     await world.turn('payment-submit', home.partnerOrgId);
     expect(await locksOf(world.store, paymentOrderId)).to.deep.equal([]);
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal([40]);
   });
 
@@ -240,7 +240,7 @@ describe('the terms of payment', () => {
     const change = { paymentBasis: 'RENT', paymentBasisFrom: monthOf(8) };
     expect((await home.changeTerms({ ...change, withheldRent: '100' })).body.code).to.equal('WITHHELD_RENT');
     expect((await home.changeTerms({ ...change, withheldRent: '160' })).status).to.equal(200);
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal([30, 'SETTLED', 'NOT_VERIFIED']);
     expect(await home.bill(8)).to.include({ lostVerification: 'BASIS_CHANGED' });
   });
@@ -256,7 +256,7 @@ describe('the terms of payment', () => {
     await home.beginMonth(10);
     expect(await home.states()).to.deep.equal([100, 100, 'NOT_DUE']);
     await moveCutOffs().runOnce(world.engine);
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal([100, 100, 100]);
   });
 });

@@ -34,7 +34,7 @@ import {
   makePlatformWorld,
   type PlatformWorld,
 } from '../support/worlds/platform-bills.ts';
-import { acceptPush, bill, claim, unclaim } from '../support/worlds/stages.ts';
+import { acceptPush, bill, CHAIN, claim, unclaim } from '../support/worlds/stages.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
@@ -52,7 +52,7 @@ describe('control: platform bills, two changes at the same time', () => {
     own = await makePlatformWorld(world);
     await own.send({ bills: [own.bill(0, JANUARY)] });
     await push('120.00');
-    await settle();
+    await drain();
   });
 
   const push = (rent: string) =>
@@ -60,10 +60,7 @@ describe('control: platform bills, two changes at the same time', () => {
       { mapping: own.stations[0]!, bills: [bill(JANUARY, { rent })] },
     ]);
   const change = (rent: string) => own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, rent })] });
-  async function settle(): Promise<void> {
-    await world.turn('bill-station', own.partnerOrgId);
-    await own.settle();
-  }
+  const drain = () => world.drain(own.partnerOrgId, CHAIN);
 
   /** Prepares the stage as the engine would, which needs a slot. Then does its work, and stops before the commit. */
   async function stopWork(stage: StageName): Promise<Stopped> {
@@ -88,7 +85,7 @@ describe('control: platform bills, two changes at the same time', () => {
   }
 
   async function assertEnds(expected: { ours: string; theirs: string; verdict: string }): Promise<void> {
-    await settle();
+    await drain();
     const row = await world.store.one(
       sql`SELECT ${difference.platformRent} ours, ${difference.partnerRent} theirs,
                  ${partnerBill.partnerQueryStatus} verdict
@@ -151,9 +148,9 @@ describe('control: platform bills, two changes at the same time', () => {
     );
     // Refused, because our changed bill has not been compared yet.
     expect(answer.body.code).to.equal('DIFFERENCE_BEHIND');
-    await own.settle();
+    await own.drain();
     await change('120.00');
-    await own.settle();
+    await own.drain();
     await verify(world, bills);
     expect((await change('90.00')).body.verdictsReset).to.equal(1);
     await assertEnds({ ours: '90.00', theirs: '120.00', verdict: 'NOT_VERIFIED' });
@@ -206,7 +203,7 @@ describe('control: platform bills, two changes at the same time', () => {
     await middle.release();
     expect((await Promise.all(both)).map((answer) => answer.body.changed)).to.deep.equal([3, 3]);
     expect(await deadlocks()).to.deep.equal(before);
-    await settle();
+    await drain();
     await assertNoFindings(world.store);
   });
 });

@@ -4,7 +4,7 @@
  *
  * Each test has a new partner with two stations (`own`). `own.bill(0, month)` builds our bill of the first station, by
  * default with `MATCHING_AMOUNTS`: the same as the partner's bill (rent 120.00, pre-rent 100.00, deduction 10.00,
- * frozen 0.00). `own.send` posts bills and deletions; `own.settle` runs the comparison and the stages after it.
+ * frozen 0.00). `own.send` posts bills and deletions; `own.drain` runs the comparison and the stages after it.
  */
 
 import { expect } from 'chai';
@@ -117,7 +117,7 @@ describe('control: platform bills', () => {
       world.plane.ask('POST', '/verifications', sent),
     );
     expect(answer.status, answer.text).to.equal(200);
-    await world.settle(own.partnerOrgId);
+    await world.drain(own.partnerOrgId);
   }
 
   describe('what a request writes', () => {
@@ -294,7 +294,7 @@ describe('control: platform bills', () => {
       await pushPartnerBills();
       const body = { bills: [own.bill(0, JANUARY)], deletions: [] };
       await own.send(body);
-      await own.settle();
+      await own.drain();
       await setAllVerdicts('VERIFIED');
       const times = () =>
         world.store.many(sql`SELECT ${PlatformBills.id}, ${PlatformBills.updateTime}
@@ -312,7 +312,7 @@ describe('control: platform bills', () => {
       expect(status).to.equal(200);
       expect(answer).to.include({ created: 0, changed: 0, unchanged: 1, verdictsReset: 0 });
       expect(answer.taskCodes).to.deep.equal([]);
-      await own.settle();
+      await own.drain();
       expect([
         await storedBills(),
         await messages(),
@@ -351,7 +351,7 @@ describe('control: platform bills', () => {
           ({ action }) => action === 'PLATFORM_BILL_CHANGED',
         );
         expect(changed!.after.verdictReset.was).to.equal(verdict);
-        await own.settle();
+        await own.drain();
         expect((await ledger())[0]).to.include({
           status: 'MISMATCHED',
           verdict: 'NOT_VERIFIED',
@@ -363,12 +363,12 @@ describe('control: platform bills', () => {
 
     it('DEC-25 the verification is kept if no compared amount changes; a missing amount counts as 0', async () => {
       await own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, freezeAmount: null })] });
-      await own.settle();
+      await own.drain();
       await setAllVerdicts('VERIFIED');
       const version = (await ledger())[0]!.version;
       const { body } = await own.send({ bills: [own.bill(0, JANUARY)] });
       expect(body).to.include({ changed: 1, verdictsReset: 0 });
-      await own.settle();
+      await own.drain();
       expect((await ledger())[0]).to.include({ verdict: 'VERIFIED', payment: 'PAYABLE', version });
       await assertNoFindings(world.store);
     });
@@ -376,7 +376,7 @@ describe('control: platform bills', () => {
     it('DEC-7 DEC-25 deleting our bill always ends the verification', async () => {
       // All our amounts become 0, so that the deletion changes no compared amount.
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '0.00' })] });
-      await own.settle();
+      await own.drain();
       await setAllVerdicts('UNQUALIFIED');
       expect((await own.send({ deletions: [own.deletion(0, JANUARY)] })).body.verdictsReset).to.equal(1);
       expect((await verdicts())[0]).to.deep.equal(reset);
@@ -405,7 +405,7 @@ describe('control: platform bills', () => {
       expect((await verdictOn(0)).body.code).to.equal('DIFFERENCE_BEHIND');
       expect((await verdictOn(1)).status, 'another station’s').to.equal(200);
       expect((await verdictOn(2)).status, 'another month’s').to.equal(200);
-      await own.settle();
+      await own.drain();
       expect((await verdictOn(0)).status).to.equal(200);
     });
 

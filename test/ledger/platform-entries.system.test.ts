@@ -7,7 +7,7 @@
  *
  * Each test starts with a new partner with one station (`own`). `own.send` changes our bills over the API, which
  * creates a message. `own.bill(0, JANUARY)` is our bill for the first station, by default with the same amounts as a
- * pushed bill (a rent of 120.00). `turn` runs the due messages, and `own.settle` the following stages too. `claimOne`
+ * pushed bill (a rent of 120.00). `turn` runs the due messages, and `own.drain` the following stages too. `claimOne`
  * and `work` run one message without the engine, so that a test can watch its statements or catch its error.
  */
 
@@ -135,7 +135,7 @@ describe('actors: difference, platform bills', () => {
   };
   /** Runs all due tasks, then checks that the stored results follow from the bills of both sides. */
   async function assertSettled(): Promise<void> {
-    await own.settle();
+    await own.drain();
     expect(await listLedgerFaults(store, own.partnerOrgId)).to.deep.equal([]);
     expect(await checkPlaces(store)).to.deep.equal([]);
     await assertNoFindings(store);
@@ -158,7 +158,7 @@ describe('actors: difference, platform bills', () => {
     it('DIF-4 DIF-7 if only we have a bill, the difference is PLATFORM_ONLY and not payable; with the partner’s bill the same row becomes MATCHED', async () => {
       await useNewPartner(1, { mapping: { project_company_id: '901' } });
       await own.send({ bills: [own.bill(0, JANUARY)] });
-      await own.settle();
+      await own.drain();
       const [row] = await ledger();
       expect(row).to.include({
         status: 'PLATFORM_ONLY',
@@ -214,7 +214,7 @@ describe('actors: difference, platform bills', () => {
       await pushBills(store, other, [bill(JANUARY)]);
       await world.stages.turnsUpTo('bill-snapshot', other.partnerOrgId);
       await own.send({ bills: [own.bill(0, JANUARY)] });
-      await own.settle();
+      await own.drain();
       expect((await ledger())[0]).to.include({ status: 'PLATFORM_ONLY' });
       expect((await refreshes())[0]!.platformAccountScopes[0]).to.include({ partnerAccountId: null });
     });
@@ -259,7 +259,7 @@ describe('actors: difference, platform bills', () => {
 
     it('DEC-7 if neither side has a bill any more, the difference is kept with MATCHED and amounts of 0, and is not ready', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
-      await own.settle();
+      await own.drain();
       const [before] = await ledger();
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       await assertSettled();
@@ -283,10 +283,10 @@ describe('actors: difference, platform bills', () => {
 
     it('DIF-7 the difference names the accounts of both sides that exist', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
-      await own.settle();
+      await own.drain();
       await pushAndProcess([FEBRUARY]);
       await own.send({ bills: [own.bill(0, FEBRUARY)] });
-      await own.settle();
+      await own.drain();
       const rows = await store.many(
         sql`SELECT ${differences.shareMonth} month, ${differences.partnerAccountId} IS NULL noPartner,
                    ${differences.platformAccountId} = ${ourAccounts.id} ours
@@ -502,9 +502,9 @@ describe('actors: difference, platform bills', () => {
       );
       const places = await store.many(sql`SELECT * FROM ${Places} WHERE ${Places.pushId} = ${made.pushId}`);
       await own.send({ bills: [own.bill(0, JANUARY)] });
-      await own.settle();
+      await own.drain();
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
-      await own.settle();
+      await own.drain();
       const rows = await store.many(
         sql`SELECT ${Differences.status}, ${Differences.preRentCheckResult} result,
                    ${Differences.preRentCheckReason} reason FROM ${Differences}
@@ -519,7 +519,7 @@ describe('actors: difference, platform bills', () => {
     it('DIF-15 ENG-2 if the account tasks cannot be created, all differences are rolled back, and the written bills are kept', async () => {
       await useNewPartner(1, { mapping: { project_company_id: '903' } });
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
-      await own.settle();
+      await own.drain();
       const before = { ledger: await ledger(), summaries: await summaries('903') };
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '2.00' })] });
       // The difference exists, so the code of the next account task is predictable. Another task takes it first.
@@ -769,7 +769,7 @@ describe('actors: difference, platform bills', () => {
       const platformStationId = own.stations[0]!.platformStationId!;
       const first = own;
       await first.send({ bills: [first.bill(0, JANUARY)] });
-      await first.settle();
+      await first.drain();
       // The mappings share no month, because the inspection would report that (DEC-28).
       await store.change(
         sql`UPDATE ${Mappings} SET ${Mappings.activeToMonth} = '2025-12'

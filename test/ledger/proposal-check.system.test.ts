@@ -84,7 +84,7 @@ describe('the check of proposals', () => {
       paymentOrderVersionId,
       language: 'en',
     });
-    await home.settle();
+    await home.drain();
     return answer;
   }
 
@@ -146,7 +146,7 @@ describe('the check of proposals', () => {
         decision,
         reason: 'Asked the bank',
       });
-      await home.settle();
+      await home.drain();
     };
     await home.report(order, paid('20.00'));
     expect(await home.states()).to.deep.equal(['PAID', 70, HELD]);
@@ -221,10 +221,10 @@ describe('the check of proposals', () => {
     const next = await makeHousehold(world, { paymentBasis: 'PROPOSAL' }, home);
     await next.receive({ 8: [100, 100], 9: [100, 100] });
     await home.report(await home.order(7), paid('300.00'));
-    await next.settle();
+    await next.drain();
     expect(await next.states()).to.deep.equal([HELD, HELD]);
     await home.setOurRents({ 6: 100 });
-    await next.settle();
+    await next.drain();
     expect(await next.states(), 'a third of it was June’s rent').to.deep.equal([HELD, 100]);
     await setOpening('100.00');
     expect(await next.states(), 'and a third was older rent').to.deep.equal([100, 100]);
@@ -242,7 +242,7 @@ describe('the check of proposals', () => {
     const activeToMonth = (await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body
       .items[0]!.billYearMonth;
     await ask(world, '/station-mappings', { partnerOrgId, partnerStationNo, activeToMonth });
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal([HELD]);
   });
 
@@ -385,7 +385,7 @@ describe('the check of proposals', () => {
     await home.judge([7]);
     expect(await home.states()).to.deep.equal([HELD, 200]);
     await ask(world, `/payment-orders/${orderId}/void`, { reason: 'Wrong' });
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal([100, HELD]);
   });
 
@@ -404,7 +404,7 @@ describe('the check of proposals', () => {
     const { paymentOrderId } = await ask(world, `/payment-sessions/${id}/submit`, {});
     await world.turn('payment-submit', partnerOrgId);
     expect(await locksOf(world.store, paymentOrderId)).to.deep.equal([]);
-    await home.settle();
+    await home.drain();
   });
 
   it('AMT-6 the payment list leaves off a bill that is held since its order was made', async () => {

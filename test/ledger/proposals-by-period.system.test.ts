@@ -41,7 +41,7 @@ describe('proposals by period', () => {
       ...value,
       reason: 'Contract',
     });
-    await home.settle();
+    await home.drain();
   }
   const withheld = async () =>
     (await world.plane.ask('GET', `/household-accounts?partnerOrgId=${home.partnerOrgId}`)).body.items.map(

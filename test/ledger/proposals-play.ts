@@ -13,12 +13,11 @@ import { BillLock, OrderBill } from '../../src/store/entities/payment.ts';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { listConcerns } from '../../src/store/payments/audit/concerns.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
-import { listWaitingWork } from '../../src/store/tasks/task-figures.ts';
 import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
 import { expectSameJudgements } from '../support/checks/carried-books.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
-import { Tasks } from '../support/database/tables.ts';
+import { drain } from '../support/engine/drain.ts';
 import { type MadeMapping, makeMapping } from '../support/rows/factory.ts';
 import { ask, type Payments } from '../support/worlds/payments.ts';
 import { acceptPush } from '../support/worlds/stages.ts';
@@ -51,7 +50,6 @@ const STAGES: readonly StageName[] = [
   'account-shard',
   'bill-snapshot',
 ];
-const ROUNDS_MAX = 30;
 /** With few round amounts, a rest often equals a sum, or misses it by one fen. */
 const RENTS = [10_000, 10_000, 10_000, 5_000, 15_000, 0];
 const DEDUCTIONS = [0, 0, 0, 0, 0, 0, 0, 0, 0, 1_000, 5_000, 12_000];
@@ -97,7 +95,6 @@ export class Play {
   #first = 0;
   #today = 0;
   /** Pushed bills wait for their comparison without a task. */
-  #hasPushed = false;
 
   constructor(world: Payments, random: Random) {
     this.#world = world;
@@ -194,7 +191,6 @@ export class Play {
     }));
     await acceptPush(this.#world.store, this.#partnerOrgId, stations);
     await this.#world.turn('bill-station', this.#partnerOrgId);
-    this.#hasPushed = true;
   }
 
   /** Most proposals are the month's rent, nothing, or all that has not been proposed yet. */
@@ -237,7 +233,7 @@ export class Play {
 
   /** Verifies most bills that wait. Rejects a few, also verified ones, and takes some rejections back. */
   async giveVerdicts(): Promise<void> {
-    await this.settle();
+    await this.drain();
     const verifications = [];
     for (const { station, bill, partnerBillId, acceptNo } of await this.#readBills()) {
       const share = { NOT_VERIFIED: 0.85, VERIFIED: 0.02, UNQUALIFIED: 0.2 }[bill.verdict];
@@ -264,14 +260,14 @@ export class Play {
     );
     if (payable.length === 0) return;
     const opened = { partnerOrgId: this.#partnerOrgId, months: months.map(monthText) };
-    await this.settle();
+    await this.drain();
     const session = `/payment-sessions/${(await ask(this.#world, '/payment-sessions', opened)).id}`;
-    await this.settle();
+    await this.drain();
     await ask(this.#world, `${session}/bills`, {});
     const { paymentOrderId, paymentOrderVersionId } = await ask(this.#world, `${session}/submit`, {});
     const isDisturbed = this.#random.chance(0.4);
     if (isDisturbed) await this.#correctSome(0.5);
-    await this.settle();
+    await this.drain();
     const lines = await this.#readLines(paymentOrderVersionId);
     if (!isDisturbed) expect(lines.map(nameOf), 'the bills of the order').to.have.members(payable);
     if (lines.length === 0) return void (await ask(this.#world, `${session}/cancel`));
@@ -422,31 +418,18 @@ export class Play {
     }
   }
 
-  async settle(): Promise<void> {
-    const { store, stages } = this.#world;
-    for (let round = 0; round < ROUNDS_MAX; round++) {
-      const waiting = (await listWaitingWork(store)).map(({ stage }) => stage);
-      const due = STAGES.filter(
-        (stage) => waiting.includes(stage) || (stage === 'income-diff' && this.#hasPushed),
-      );
-      this.#hasPushed = false;
-      if (due.length === 0) return;
-      // A submit that has met a bill before its refresh is postponed.
-      if (round > 0)
-        await store.change(
-          sql`UPDATE ${Tasks} SET ${Tasks.nextExecuteTime} = NOW(3) WHERE ${Tasks.claimable} = 1`,
-        );
-      for (const stage of due)
-        await (stage === 'account-full' ? stages : this.#world).turn(stage, this.#partnerOrgId);
-    }
-    throw new Error(
-      `work is left after ${ROUNDS_MAX} rounds: ${JSON.stringify(await listWaitingWork(store))}`,
-    );
+  /** A submit that has met a bill before its refresh is postponed, so scheduled tasks run too. */
+  drain(): Promise<void> {
+    return drain(this.#world.engine, {
+      stages: STAGES,
+      partnerOrgId: this.#partnerOrgId,
+      withScheduled: true,
+    });
   }
 
   /** Does all waiting work, and compares each bill with the model. */
   async compare(): Promise<void> {
-    await this.settle();
+    await this.drain();
     const rows = await this.#readBills();
     expect(rows.length).to.equal(sum(this.#stations, ({ bills }) => bills.size));
     const results = new Map(this.#stations.flatMap((station) => [...check(station, this.#today)]));

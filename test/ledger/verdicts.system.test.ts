@@ -132,7 +132,7 @@ describe('ledger: verdicts and checks after later pushes', () => {
       }),
     );
     await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
   };
   const selectable = async ({ partnerOrgId }: Roofs, months = [JANUARY, FEBRUARY]) => {
     const session = await openSession(world, { partnerOrgId, months });
@@ -143,7 +143,7 @@ describe('ledger: verdicts and checks after later pushes', () => {
     const roofs = await makePayableRoofs(world, { stations: 3 });
     await verify(world, [roofs.bills[0]!], 'UNQUALIFIED');
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const [lock] = await locksOf(world.store, submit.orderId);
     await decideOrder(world, `/payment-orders/${submit.orderId}`, {
       eventId: `audit-${submit.orderId}`,
@@ -152,7 +152,7 @@ describe('ledger: verdicts and checks after later pushes', () => {
       unqualifiedBills: [{ orderBillId: lock!.orderBillId, reason: 'wrong roof' }],
     });
     await ask(world, `/payment-orders/${submit.orderId}/void`, { reason: 'begin again' });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await push(roofs, [bill(JANUARY)]);
     return roofs;
   };
@@ -206,7 +206,7 @@ describe('ledger: verdicts and checks after later pushes', () => {
         ask(world, `/bulk-verifications/${id}/start`, sent),
       );
       await world.turn('bulk-action', NO_PARTNER);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await statesOf(roofs)).to.deep.equal([WAITING, WAITING, PAYABLE]);
       expect(JSON.stringify(await get(`/bulk-actions/${id}/items`)).match(/REJECTED_BEFORE/g)).to.have.length(
         2,
@@ -321,7 +321,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
           const [{ id: partnerBillId, acceptNo }] = await billsOf(roofs);
           const verifications = [{ partnerBillId, acceptNo, partnerQueryStatus, reason: 'looked at' }];
           await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
-          await world.settle(roofs.partnerOrgId);
+          await world.drain(roofs.partnerOrgId);
         };
         await correct('4.00');
         await push(roofs, [bill(FEBRUARY, { pre_rent: '0.00' })], isCombined);
@@ -366,7 +366,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
       await push(roofs, [bill(JANUARY)]);
       expect(await statesOf(roofs)).to.deep.equal([WAITING, HELD]);
       await writeOurs(roofs, JANUARY);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await statesOf(roofs)).to.deep.equal([PAYABLE, PAYABLE]);
     });
 
@@ -391,7 +391,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
           },
         ],
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await writeOurs(roofs, JANUARY, { rent: '200.00' });
       await push(roofs, [bill(JANUARY, { rent: '200.00' })]);
       expect(await statesOf(roofs)).to.deep.equal([WAITING, WAITING]);
@@ -427,7 +427,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
         await push({ partnerOrgId, mappings: [await makeMapping(world.store, partnerOrgId, later)] }, [
           bill(FEBRUARY),
         ]);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         expect(await statesOf(roofs)).to.deep.equal([PAYABLE]);
       });
 
@@ -444,7 +444,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
       );
       await askPreRentChecks().runOnce(world.engine);
       await world.stages.turn('account-full', partnerOrgId);
-      await world.settle(partnerOrgId);
+      await world.drain(partnerOrgId);
       expect(await statesOf(roofs)).to.deep.equal([PAYABLE, WAITING]);
     });
 
@@ -470,7 +470,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
       expect((await approve(roofs, { excess: '5.00', reason: 'cash' })).body.code).to.equal('CHANGED_SINCE');
       for (const reason of ['advanced in cash', 'a double click'])
         expect((await approve(roofs, { excess: '6.00', reason })).body.result).to.equal('APPROVED');
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await statesOf(roofs)).to.deep.equal([PAYABLE]);
       expect((await billsOf(roofs))[0].preRentApproval.reason).to.equal('advanced in cash');
       const entries = (await listAudit(world.store)).filter(({ action }) => action === 'DEDUCTION_APPROVE');
@@ -482,13 +482,13 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
     it('VER-15 VER-16 a bill that fails the check while an order holds it is reported until it is approved', async () => {
       const roofs = await makePayableRoofs(world, { stations: 1, bill: { pre_rent: '10.00' } });
       await submitAll(world, roofs);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await push(roofs, [bill(FEBRUARY, { pre_rent: '0.00' })]);
       expect(String(await assertNoFindings(world.store).catch((error) => error))).to.include(
         'PRE_RENT_NOT_CHECKED',
       );
       await approve(roofs, { excess: '10.00', reason: 'advanced in cash' });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await statesOf(roofs)).to.deep.equal([PAYABLE, WAITING]);
       await assertNoFindings(world.store);
     });
@@ -496,7 +496,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
     it('VER-16 an approval does not cover a larger excess, and a bill that passes takes none', async () => {
       const roofs = await makeHeld();
       await approve(roofs, { excess: '6.00', reason: 'advanced in cash' });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await push(roofs, [bill(FEBRUARY, { pre_rent: '9.99' })]);
       expect(await statesOf(roofs)).to.deep.equal([HELD, WAITING]);
       expect((await billsOf(roofs))[0].preRentApproval).to.equal(null);
@@ -532,7 +532,7 @@ ${roofs.mappings[0]!.partnerStationNo},${JANUARY},120,0.50,${period},true`;
     const refreshing = world.stages.turn('account-full', partnerOrgId);
     await untilWaiting(world.store).finally(() => mayCommit.give());
     await Promise.all([pushing, refreshing]);
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['PAYMENT_DISABLED']);
     expect(await statesOf(roofs)).to.deep.equal([WAITING]);
   });

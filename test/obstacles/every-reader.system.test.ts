@@ -143,7 +143,7 @@ const IN_AN_ORDER: Record<
   async 'payments/orders/reservations.ts'({ world, roofs }, code, plant) {
     const { sessionId, orderId } = await submitAll(world, roofs);
     await plant();
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { orderState } = await get(`/payment-orders/${orderId}`);
     expect(orderState, `session ${sessionId}`).to.equal(code === null ? 'OPEN' : 'SUBMIT_FAILED');
   },
@@ -194,7 +194,7 @@ async function inSelection(
 
 async function approveOrder({ world, roofs }: Scene) {
   const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
-  await world.settle(roofs.partnerOrgId);
+  await world.drain(roofs.partnerOrgId);
   const path = `/payment-orders/${orderId}` as const;
   await decideOrder(world, path, {
     paymentOrderVersionId,

@@ -77,7 +77,7 @@ export const PLANTS: Readonly<Record<ObstacleCode, Plant>> = {
   LOCKED_BY_ORDER: {
     async plant({ world, roofs }) {
       await submitAll(world, roofs);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
     },
   },
   SETTLED: { pushed: { bill: { freeze_amount: '110.00' } } },
@@ -92,7 +92,7 @@ export const PLANTS: Readonly<Record<ObstacleCode, Plant>> = {
     async plant(scene) {
       const other = await addOtherPartner(scene);
       await submitAll(scene.world, other);
-      await scene.world.settle(other.partnerOrgId);
+      await scene.world.drain(other.partnerOrgId);
     },
   },
   PAYMENT_STOPPED: later(({ world, station }) =>

@@ -324,7 +324,7 @@ describe('control: households', () => {
 
   it('CON-1 ACC-8 CON-4 for a bill in an order, the page shows the order, the time, and that the bill cannot be pushed again', async () => {
     const submit = await submitAll(world, { partnerOrgId: roofs.partnerOrgId, months: [OCTOBER] });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { outcome, lock } = await readMonth(OCTOBER);
     expect(outcome).to.deep.include({ code: 'IN_PAYMENT', actor: 'NOBODY' });
     expect(lock).to.deep.include({ paymentOrderId: submit.orderId, orderCreatorUserId: 'admin-token' });
@@ -361,7 +361,7 @@ describe('control: households', () => {
       },
     };
     expect((await readMonth(OCTOBER)).outcome).to.deep.equal(expected);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const released = await readMonth(OCTOBER);
     expect(released.lock).to.equal(null);
     expect(released.outcome).to.deep.equal(expected);

@@ -98,7 +98,7 @@ describe('the steps of the month', function () {
     const order = await first.company.approveOrder(['2026-02', '2026-03']);
     expect(await openSteps()).to.deep.equal(['ORDER 880.00 next', 'BANK 440.00']);
     await submitAll(office.world, second.company.roofs);
-    await second.company.settle();
+    await second.company.drain();
     await order.makeList();
     await order.download();
     expect(await openSteps()).to.deep.equal(['ORDER 220.00 next', 'AUDIT 660.00', 'RESULTS 440.00']);
@@ -106,13 +106,13 @@ describe('the steps of the month', function () {
 
   it('INB-4 INB-7 a rejected order waits in the step of the order', async () => {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(office.world, first.company.roofs);
-    await first.company.settle();
+    await first.company.drain();
     await decideOrder(office.world, `/payment-orders/${orderId}`, {
       paymentOrderVersionId,
       eventId: 'no',
       result: 'REJECTED',
     });
-    await first.company.settle();
+    await first.company.drain();
     expect(await openSteps()).to.deep.equal(['ORDER 1320.00 next']);
     const { steps, toPay } = await office.get('/today?condensed=true');
     expect([steps[2]!.amount, toPay.amount]).to.deep.equal(['660.00', '660.00']);
@@ -306,7 +306,7 @@ describe('the steps of the month', function () {
     const { world } = office;
     const roofs = await makePayableRoofs(world, { stations: 1, withoutOurBills: true });
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
     await decideOrder(world, path, { paymentOrderVersionId, eventId: 'list', result: 'APPROVED' });
     await ask(world, `${path}/payment-list`, { paymentOrderVersionId });

@@ -106,7 +106,7 @@ describe('a household’s passbook', () => {
         );
         if (!('decision' in asked!)) throw new Error(asked!.refusal.code);
         await approveDecisions(store, [asked.decision.id], null, { name: 'Wang' });
-        await house.settle();
+        await house.drain();
       },
     };
   }
@@ -170,7 +170,7 @@ describe('a household’s passbook', () => {
     const amounts = { rent: '100.00', pre_rent: '100.00', deduction_amount: '10.00', freeze_amount: '40.00' };
     const bills = [{ bill_year_month: monthOf(6), ...amounts, reason: '屋顶维修' }];
     await acceptPush(office.world.store, house.partnerOrgId, [{ mapping: house.mapping, bills }]);
-    await house.settle();
+    await house.drain();
     await house.judge([6]);
     expect(await house.pay(6, '100.00')).to.equal('4、6月租金');
     expect(await house.lines()).to.deep.equal([
@@ -233,7 +233,7 @@ describe('a household’s passbook', () => {
     await confirmingWarnings({}, (sent) =>
       office.post('Wang', `/overpayment-settlements/${id}/approve`, sent),
     );
-    await house.settle();
+    await house.drain();
     expect(await house.lines()).to.deep.equal(['PAID 70', 'OFFSET 30, TO_PAY 70']);
     expect((await house.passbook(4)).entries[0]!.sent).to.include({ lastFour: null, amount: '100.00' });
     expect((await house.passbook(5)).entries[0]).to.include({ billMonth: monthOf(4), sent: null });

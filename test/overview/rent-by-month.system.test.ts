@@ -22,7 +22,7 @@ describe('Today: rent by month', function () {
   }
 
   async function earnedAndOpen(): Promise<number[][]> {
-    await office.settle();
+    await office.drain();
     const { months } = await office.get('/today');
     const { byMonth } = await office.get('/owner-balance-sums?withMonths=true');
     const openIn = (month: string) => Number(byMonth!.find((one) => one.month === month)?.amount ?? 0);
@@ -58,7 +58,7 @@ describe('Today: rent by month', function () {
 
   it('INB-5 every month of an owed quarter is late, although no partner has ever sent a bill', async () => {
     await (await office.addHome()).setOurRents({ 7: 100, 8: 100, 9: 100 });
-    await office.settle();
+    await office.drain();
     moveTo(10);
     const { steps, inbox } = await office.get('/today?condensed=true');
     expect(steps[0]!.amount).to.equal('300.00');

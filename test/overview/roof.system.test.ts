@@ -193,7 +193,7 @@ describe('a roof', () => {
         ...more,
       });
       await asClerk(`/overpayment-settlements/${id}/approve`);
-      await house.settle();
+      await house.drain();
     };
     await settle('OFFSET', '30.00', { offsetMonth: monthOf(2) });
     const buyer = await sell(house, 3, '张三', '李四');

@@ -275,7 +275,7 @@ describe('what we owe: from bills to the lists', () => {
     await home.receive({ 7: [100, 0], 8: [100, 0], 9: [100, 300] });
     await home.report(await home.order(9), paid('300.00'));
     await changeOwner({ fromMonth: monthOf(8), householdName: '买方' });
-    await home.settle();
+    await home.drain();
     const scope = `partnerOrgId=${home.partnerOrgId}`;
     expect(await get(`/owner-balance-sums?${scope}`)).to.include({ isFilling: false, isBehind: true });
     await renewAllStale(world.store);

@@ -94,7 +94,7 @@ describe('owed: a correction is made once', () => {
       expect(Number(pending.amount)).to.equal(payable[0] + payable[1]);
       await office.post('Lin', `/bulk-verifications/${id}/start`, { acceptedWarnings: [EARLIER] });
       await office.world.turn('bulk-action', NO_PARTNER);
-      await office.settle();
+      await office.drain();
       expect(await home.states()).to.deep.equal(payable);
     });
 

@@ -36,9 +36,9 @@ export async function openOffice() {
   };
   let homes: Household[] = [];
   const get = async <Path extends string>(path: Path) => (await plane.ask('GET', path)).body;
-  async function settle(): Promise<void> {
+  async function drain(): Promise<void> {
     await renewAllStale(store);
-    for (const home of homes) await home.settle();
+    for (const home of homes) await home.drain();
   }
   /** Does not wait for the recalculation of the accounts. */
   function postAtOnce(who: keyof typeof browsers, path: string, body: object = {}): Promise<Answer> {
@@ -47,7 +47,7 @@ export async function openOffice() {
   }
   async function post(...request: Parameters<typeof postAtOnce>): Promise<Answer> {
     const answer = await postAtOnce(...request);
-    await settle();
+    await drain();
     return answer;
   }
   /** @returns for each id, its status or the code of its refusal */
@@ -84,7 +84,7 @@ export async function openOffice() {
       }));
       const body = { paymentOrderVersionId: order.versionId, results };
       await ask(world, `/payment-orders/${order.orderId}/payment-results`, body);
-      await settle();
+      await drain();
     }
     return {
       ...home,
@@ -97,13 +97,13 @@ export async function openOffice() {
           householdName: '买方',
         };
         await ask(world, `${path}/history`, { ...sale, reason: 'Contract' });
-        await settle();
+        await drain();
       },
       async changeMapping(changes: object): Promise<void> {
         const { partnerOrgId, mapping } = home;
         const key = { partnerOrgId, partnerStationNo: mapping.partnerStationNo };
         await ask(world, '/station-mappings', { ...key, ...changes, reason: 'Contract' });
-        await settle();
+        await drain();
       },
       /** Lin asks, and Wang approves. @returns the decision's id */
       async decide(...asked: Parameters<typeof request>): Promise<string> {
@@ -114,7 +114,7 @@ export async function openOffice() {
       },
       /** Pays all that is payable. */
       async pay(): Promise<void> {
-        await settle();
+        await drain();
         await confirm(await home.order(7, 8, 9, 10));
       },
       /** For each owner, the sum of each reason. `!` marks open work. */
@@ -138,7 +138,7 @@ export async function openOffice() {
   }
 
   return {
-    ...{ world, get, post, postAtOnce, judge, settle, addHome },
+    ...{ world, get, post, postAtOnce, judge, drain, addHome },
     /** Lin asks, and Wang approves. @returns the status, or the code of the refusal */
     async undo(id: string): Promise<string> {
       const { status, body } = await post('Lin', `/owner-decisions/${id}/undo`);
@@ -153,7 +153,7 @@ export async function openOffice() {
       ),
     /** Ends a test. */
     async inspect(): Promise<void> {
-      await settle();
+      await drain();
       homes = [];
       await assertNoFindings(store);
     },

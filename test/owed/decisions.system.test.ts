@@ -88,7 +88,7 @@ describe('owed: decisions', function () {
       await home.decide('PAY');
       expect(await home.states()).to.deep.equal(['SETTLED', 'SETTLED', 300]);
       await home.receive({ 10: [100, 120] });
-      await office.settle();
+      await office.drain();
       expect(await home.states()).to.deep.equal(['SETTLED', 'SETTLED', 180, 120]);
       await home.pay();
       expect([await home.received(), await home.owed()]).to.deep.equal([[300], ['NOT_PROPOSED 100']]);
@@ -312,10 +312,10 @@ describe('owed: decisions', function () {
       await home.pay();
       const other = await office.addHome({}, home);
       await other.receive({ 8: [100, null] });
-      await office.settle();
+      await office.drain();
       const { partnerOrgId } = other;
       const session = await ask(office.world, '/payment-sessions', { partnerOrgId, months: [monthOf(8)] });
-      await other.settle();
+      await other.drain();
       const { items } = await office.get(`/payment-sessions/${session.id}/candidates`);
       expect(items.map(({ reason }) => reason)).to.deep.equal(['MONTH_PAID_TO_OTHER_PARTNER']);
       expect([await home.received(), await home.owed()]).to.deep.equal([[300], ['']]);

@@ -129,7 +129,7 @@ describe('owed: one book, in all its stories', () => {
     expect(await home.states()).to.deep.equal([100]);
 
     await home.changeTerms(MONTHLY);
-    await home.settle();
+    await home.drain();
     expect(await home.bill(7)).to.include({ paymentBasis: 'PROPOSAL', ourAmounts: null });
   });
 
@@ -139,7 +139,7 @@ describe('owed: one book, in all its stories', () => {
     await home.push({ 7: [130, 0] });
     await home.judge([7]);
     await home.changeTerms({ paymentBasis: 'RENT', paymentBasisFrom: monthOf(7) });
-    await home.settle();
+    await home.drain();
     expect(await home.bill(7)).to.include({ paymentBasis: 'RENT', lostVerification: 'BASIS_CHANGED' });
   });
 
@@ -156,7 +156,7 @@ describe('owed: one book, in all its stories', () => {
     const preview = await ask(office.world, '/bulk-verifications', { askedAgain: 'true', side: 'PLATFORM' });
     await confirmingBills({}, (sent) => office.post('Lin', `/bulk-verifications/${preview.id}/start`, sent));
     await office.world.turn('bulk-action', NO_PARTNER);
-    await office.settle();
+    await office.drain();
     expect([await home.owed(), await office.countInInbox('PAID_BILLS_CHANGED')]).to.deep.equal([
       ['BILL_OVERPAID! -60'],
       0,
@@ -286,7 +286,7 @@ describe('owed: one book, in all its stories', () => {
     const home = await office.addHome(MONTHLY);
     await home.receive(proposing(50));
     await home.payEarlier(7, '100.00');
-    await office.settle();
+    await office.drain();
     expect([await home.owed(), await office.countInInbox('BILLS_OVERPAID')]).to.deep.equal([[''], 0]);
     await assertNoFindings(office.world.store);
     expect((await settleBill(home, 7, { kind: 'REFUNDED', amount: '50' })).warnings).to.deep.equal([

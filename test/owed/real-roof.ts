@@ -46,8 +46,8 @@ export class RealRoof {
     await this.#take(step).catch((error: unknown) => {
       throw new Error(`step ${this.stepsDone}: ${JSON.stringify(step)}`, { cause: error });
     });
-    for (const home of this.#homes.values()) await home.settle();
-    await this.#office.settle();
+    for (const home of this.#homes.values()) await home.drain();
+    await this.#office.drain();
     this.stepsDone++;
   }
 
@@ -131,7 +131,7 @@ export class RealRoof {
         await acceptPush(world.store, partnerOrgId, [
           { mapping, bills: [{ bill_year_month: monthOf(step.month), ...amounts }] },
         ]);
-        await home.settle();
+        await home.drain();
         return step.kind === 'theirs' && home.judge([step.month]);
       }
       case 'order':

@@ -14,7 +14,7 @@ describe('owed: undecided differences', () => {
   after(() => office.world.close());
 
   async function shown({ bill, partnerOrgId }: Home) {
-    await office.settle();
+    await office.drain();
     const { stationId } = await bill(7);
     const { months } = await office.get(`/stations/${stationId}/months?to=${monthOf(8)}`);
     const { owed, undecided } = await office.get(`/owner-balance-sums?partnerOrgId=${partnerOrgId}`);

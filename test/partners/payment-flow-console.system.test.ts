@@ -31,7 +31,7 @@ describe('console: who pays, and undecided differences', function () {
     await handedOver.receive({ 7: [100, null] });
     await handedOver.report(await handedOver.order(7), { outcome: 'FAILED' });
     await handedOver.changeTerms({ paymentFlow: 'DISABLED' });
-    await office.settle();
+    await office.drain();
     system = await startTestSystem({ database: office.world.stages.testStore });
     await addUser(system.store, 'Zhao', ['clerk', 'admin']);
     const options = { locale: 'zh-CN', reducedMotion: 'reduce', baseURL: system.url } as const;

@@ -23,12 +23,12 @@ describe('partners: who pays the households', () => {
 
   async function setFlow(home: Home, paymentFlow: string | null): Promise<void> {
     expect((await home.changeTerms({ paymentFlow })).status).to.equal(200);
-    await home.settle();
-    await office.settle();
+    await home.drain();
+    await office.drain();
   }
   const preview = ({ partnerOrgId }: Home) => office.get(`/partners/${partnerOrgId}/flow-change`);
   const sums = async ({ partnerOrgId }: Home) => {
-    await office.settle();
+    await office.drain();
     return (await office.get(`/owner-balance-sums?partnerOrgId=${partnerOrgId}`)).byReason;
   };
   const warned = async ({ orderId }: OpenSubmit) =>
@@ -64,7 +64,7 @@ describe('partners: who pays the households', () => {
       });
     expect((await change(home, { paymentFlow: null })).status).to.equal(200);
     expect((await change(home, { paymentFlow: 'DISABLED' })).body.code).to.equal('FLOW_AFFECTS_MONEY');
-    await office.settle();
+    await office.drain();
     expect(Object.values(await sums(home))).to.deep.equal(['200.00']);
     expect((await change(home, { paymentFlow: 'DISABLED', affectedRent: 200 })).status).to.equal(200);
   });
@@ -131,7 +131,7 @@ describe('partners: who pays the households', () => {
       reason: 'The partner has paid',
     }));
     await decideOrder(office.world, path, { ...approval, unqualifiedBills });
-    await home.settle();
+    await home.drain();
     expect((await office.get(`/payment-orders/${order.orderId}/list-preview`)).amount).to.equal('100.00');
   });
 
@@ -194,7 +194,7 @@ describe('partners: who pays the households', () => {
     for (const paymentFlow of ['DISABLED', null])
       expect((await home.changeTerms({ paymentFlow })).body.code).to.equal('OPEN_ORDERS');
     await home.handOverDespiteOrders();
-    await office.settle();
+    await office.drain();
     expect(await sums(home)).to.deep.equal({ IN_ORDER: '200.00' });
 
     await home.report(july, paid('100.00'));
@@ -258,7 +258,7 @@ describe('partners: who pays the households', () => {
     await setFlow(home, 'DISABLED');
     await home.setOurRents({ 7: 100, 8: 100 });
     await home.push(proposing(0, 0));
-    await office.settle();
+    await office.drain();
     await home.setOurRents({ 9: 100 });
     await home.push({ 9: [100, 300] });
     await home.payEarlier(9, '300.00');
@@ -291,7 +291,7 @@ describe('partners: who pays the households', () => {
     await home.pay();
     await setFlow(home, 'DISABLED');
     await home.setOurRents({ 7: 60 });
-    await office.settle();
+    await office.drain();
     expect(await changes()).to.deep.equal({ ourRent: 60, undecided: 40, netRent: 100 });
   });
 

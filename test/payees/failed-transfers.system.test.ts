@@ -53,7 +53,7 @@ describe('payees: failed transfers', () => {
     return async (result: string, reason = '') => {
       const lines = transfers.map(({ purpose, amount }) => [purpose, amount, result, reason, today()].join());
       await office.upload(['摘要,金额,交易状态,失败原因,交易时间', ...lines].join('\n'), order);
-      await company.settle();
+      await company.drain();
     };
   }
 
@@ -69,7 +69,7 @@ describe('payees: failed transfers', () => {
     const { id } = await post('Lin', `/own-stations/${roof}/household-events`, { happening, card: buyers });
     const { shown } = await post('Wang', `/household-events/${id}/previews`, { reason: undefined });
     await post('Wang', `/household-events/${id}/approve`, { shown, acceptedWarnings: ACCOUNT_WARNINGS });
-    await company.settle();
+    await company.drain();
   }
 
   const listed = async () =>

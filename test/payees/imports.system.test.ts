@@ -106,11 +106,11 @@ describe('payees: imports', () => {
       `P${stored},,,,杨桂英,${cardNo(++serial)},农业银行,,`,
       `P${soldLater},杨桂兰,,,杨桂兰,${cardNo(++serial)},农业银行,,`,
     ];
-    const { id } = await world.imports.settle(await world.upload('operator', 'stations', file));
+    const { id } = await world.imports.drain(await world.upload('operator', 'stations', file));
     await world.store.insert(
       insertInto(OwnerChange, { platformStationId: soldLater, fromMonth: '2026-06', formerName: '卖方' }),
     );
-    await world.imports.settle(await world.post('operator', `/imports/${id}/start`));
+    await world.imports.drain(await world.post('operator', `/imports/${id}/start`));
     expect(await endsOf(id)).to.deep.equal([
       'CREATED',
       'CREATED',

@@ -56,8 +56,8 @@ export async function startPayeesWorld(options: TestStoreOptions = {}) {
     upload,
     finishDecision,
     async importFile(uploader: Person, kind: string, lines: readonly string[], starter = uploader) {
-      const { id } = await imports.settle(await upload(uploader, kind, lines));
-      return imports.settle(await post(starter, `/imports/${id}/start`));
+      const { id } = await imports.drain(await upload(uploader, kind, lines));
+      return imports.drain(await post(starter, `/imports/${id}/start`));
     },
     /** Sends the decision for what is waiting now. */
     async decideImport(person: Person, importId: string, decision: 'approve' | 'reject', body: object = {}) {

@@ -135,7 +135,7 @@ describe('payees: the accounts of many companies', () => {
       'A3,己公司,晴耕',
       `A4,己公司,${cardNo(1)}`,
     ];
-    const checked = await world.imports.settle(await world.upload('operator', 'stations', lines));
+    const checked = await world.imports.drain(await world.upload('operator', 'stations', lines));
     expect(checked.unknownPartners).to.deep.equal(['晴耕', '向阳']);
     const create = (name: string) => world.plane.ask('POST', '/partners', { name });
     for (const name of checked.unknownPartners) {

@@ -5,7 +5,7 @@
  * Each case has a new partner with one payable bill. The one test body at the end of the file runs `arrange`, cancels
  * the waiting task, checks the `outcome`, runs `afterwards`, and finally submits the bill in a new order. A case that
  * has published an order voids it, so that the bill is free for this. No worker runs by itself: `world.step` runs one
- * transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of submits, releases, accounts
+ * transaction of a stage, `world.turn` all its due work, and `world.drain` all due work of submits, releases, accounts
  * and snapshots.
  */
 
@@ -144,7 +144,7 @@ describe('tasks of every stage that an operator cancels', () => {
       outcome: 'refused',
       arrange: async () => {
         await submitAndStopBefore('BUILD');
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         await voidOrder();
       },
     },
@@ -154,7 +154,7 @@ describe('tasks of every stage that an operator cancels', () => {
       outcome: 'refused',
       arrange: async () => {
         await submitAndStopBefore('BUILD');
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         const revision = { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId: CREATOR };
         await submitAll(world, roofs, { session: revision });
         // Handing the order over makes the revision invalid. It fails, and its release requests the clean-up.
@@ -217,7 +217,7 @@ describe('tasks of every stage that an operator cancels', () => {
     await pushAndStopAfter('bill-snapshot');
     await verify(world, await listPushedBills(world.store, roofs.partnerOrgId));
     const next = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { session, locks } = await stateOf(world.store, next);
     expect([session, locks.ACTIVE]).to.deep.equal(['PUBLISHED', 1]);
   };
@@ -246,7 +246,7 @@ describe('tasks of every stage that an operator cancels', () => {
       } else {
         expect([answer.status, shown.cannotCancel], answer.text).to.deep.equal([200, null]);
       }
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       if (outcome === 'resumed') {
         // A further push arrives while the task is cancelled. Its refresh cannot use a cancelled task, and fails.
         await pushAndStopAfter('bill-snapshot');
@@ -259,7 +259,7 @@ describe('tasks of every stage that an operator cancels', () => {
         });
       }
       await afterwards?.();
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await expectBillsPayable();
     });
 });

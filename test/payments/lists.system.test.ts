@@ -92,7 +92,7 @@ describe('payment: lists', () => {
       sql`UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1
            WHERE ${PartnerBills.partnerOrgId} = ${roofs.partnerOrgId}`,
     );
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { body } = await get(`/payment-orders?partnerOrgId=${roofs.partnerOrgId}&status=OPEN`);
     expect(idsOf(body)).to.deep.equal([submit.orderId]);
     const { body: order } = await get(`/payment-orders/${submit.orderId}`);

@@ -114,7 +114,7 @@ describe('payment: one table refuses writes for five minutes', () => {
         await outage({ table, ...refusal }, roofs.partnerOrgId, () =>
           world.turn('payment-submit', roofs.partnerOrgId),
         );
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         expect(await stateOf(world.store, submit)).to.deep.include({
           session: 'PUBLISHED',
           version: 'PUBLISHED',

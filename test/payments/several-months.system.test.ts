@@ -57,7 +57,7 @@ describe('payment: several months of a station in one request', () => {
     ours = await makePlatformWorld(world);
     await push(EARLIER);
     expect((await ours.send({ bills: [ours.bill(0, LATER, AMOUNTS)] })).status).to.equal(200);
-    await ours.settle();
+    await ours.drain();
     await push(LATER);
   });
 
@@ -88,7 +88,7 @@ describe('payment: several months of a station in one request', () => {
       (await confirmingBills({ verifications }, (sent) => world.plane.ask('POST', '/verifications', sent)))
         .status,
     ).to.equal(200);
-    await world.settle(ours.partnerOrgId);
+    await world.drain(ours.partnerOrgId);
   };
 
   it('DIF-11 DEC-5 DEC-8 with both bills verified, our account has the payable amount of our bill, and the partner’s account that of both', async () => {
@@ -194,7 +194,7 @@ describe('payment: several months of a station in one request', () => {
     expect(marked).to.deep.equal({ rent: '40.00' });
     await ours.send({ bills: [later] });
     expect(await totals()).to.deep.equal(both);
-    await ours.settle();
+    await ours.drain();
   });
 
   it('DEC-5 DEC-20 the totals of a station for the pre-rent check cover all months and partners', async () => {
@@ -220,6 +220,6 @@ describe('payment: several months of a station in one request', () => {
     expect(body).to.include({ changed: 1, verdictsReset: 1 });
     // This would throw if the pending comparison of our bill also blocked the other partner's verification.
     await verify(world, other.bills, 'UNQUALIFIED');
-    await ours.settle();
+    await ours.drain();
   });
 });

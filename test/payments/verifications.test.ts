@@ -3,7 +3,7 @@
  *
  * Each test has a new partner with two stations and one unverified bill each, which matches our own bill. Once it is
  * verified and refreshed, it has 110.00 to pay (rent 120.00 - deduction 10.00). `verdictOf(index)` builds the verdict
- * VERIFIED for a bill, and `send` posts verdicts. The refresh runs only with `world.settle`; `verify` does both.
+ * VERIFIED for a bill, and `send` posts verdicts. The refresh runs only with `world.drain`; `verify` does both.
  */
 
 import { expect } from 'chai';
@@ -86,7 +86,7 @@ describe('payment: verification', () => {
       reverify: 0,
       status: 'NOT_VERIFIED',
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await stored(0)).to.include({ status: 'PAYABLE', payable: '110.00' });
     expect((await stored(1)).status).to.equal('NOT_VERIFIED');
   });
@@ -107,7 +107,7 @@ describe('payment: verification', () => {
     const task = await getTask<{ acceptNo: string }>(world.store, { taskCode: body.taskCodes });
     // '0' stands for "no push".
     expect([task.pushId, task.taskData.acceptNo]).to.deep.equal(['0', '0']);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect([await rows(), await checks()]).to.deep.equal(before);
     expect((await stored(0)).status).to.equal('PAYABLE');
   });
@@ -262,7 +262,7 @@ describe('payment: verification', () => {
     const { orderId } = await submitAll(world, roofs, {
       selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const rejection = (index: number) =>
       verdictOf(index, { partnerQueryStatus: 'UNQUALIFIED', reason: 'wrong roof' });
     const { status, body } = await send(rejection(0), rejection(1));
@@ -273,7 +273,7 @@ describe('payment: verification', () => {
     expect([(await stored(0)).bill, (await stored(1)).bill]).to.deep.equal(['VERIFIED', 'VERIFIED']);
     expect((await send(verdictOf(0), rejection(1))).body).to.include({ verified: 1, unchanged: 1 });
     await ask(world, `/payment-orders/${orderId}/void`, { reason: 'wrong roof' });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect((await send(rejection(0))).body).to.include({ verified: 1 });
   });
 

@@ -36,7 +36,7 @@ describe('importing a bill for several months', () => {
       async run(file: string) {
         const { id, rows } = await preview(file);
         if (rows.CREATED + rows.CHANGED > 0) expect((await imports.start(id)).state).to.equal('DONE');
-        await office.settle();
+        await office.drain();
         return (await imports.rowsOf(id)).map(({ code, outcome }) => code ?? outcome);
       },
       async rents() {
@@ -61,9 +61,9 @@ describe('importing a bill for several months', () => {
       changes: { '2025-07': [null, '108.33'], '2025-08': [null, '108.33'], '2025-09': [null, '108.34'] },
     });
     await imports.start(id);
-    await office.settle();
+    await office.drain();
     expect(await roof.rents()).to.deep.equal([108.33, 108.33, 108.34]);
-    const undo = await imports.settle(await office.world.plane.ask('POST', `/imports/${id}/undo`, {}));
+    const undo = await imports.drain(await office.world.plane.ask('POST', `/imports/${id}/undo`, {}));
     await imports.start(undo.id, { reason: 'Wrong file' });
     expect(await roof.rents()).to.deep.equal([]);
   });

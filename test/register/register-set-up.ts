@@ -77,7 +77,7 @@ export async function startRegisterWorld() {
   }
 
   const previewUndo = async (id: string) =>
-    imports.settle(await world.plane.ask('POST', `/imports/${id}/undo`, {}));
+    imports.drain(await world.plane.ask('POST', `/imports/${id}/undo`, {}));
   const undo = async (id: string) => imports.start((await previewUndo(id)).id, { reason: 'Wrong file' });
   return { ...world, send, makeHouse, previewUndo, undo };
 }

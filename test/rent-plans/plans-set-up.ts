@@ -42,12 +42,12 @@ export async function addPlanner(desk: Desk, terms: object = {}) {
         (sent) => desk.send(who, 'POST', `/own-stations/${stationId}/rent-plan`, sent),
       );
       expect(answer.status, answer.text).to.equal(200);
-      await files.settle();
+      await files.drain();
       return answer.body as { outcome: string; addedRent: string; months: PlannedMonth[] };
     },
     async runJob(month = NOW) {
       await followDuePlans(desk.world.store, month);
-      await files.settle();
+      await files.drain();
     },
   };
 }

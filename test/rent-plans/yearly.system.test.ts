@@ -39,7 +39,7 @@ describe('rent plans: a year in advance', function () {
   async function payYear(company: Awaited<ReturnType<typeof addPlanner>>) {
     const { partnerOrgId } = company.files;
     const { orderId, versionId } = await submitAll(desk.world, { partnerOrgId, months: YEAR });
-    await company.files.settle();
+    await company.files.drain();
     await approvePublished(desk.world, { orderId, versionId });
     const results = (await desk.get(`/payment-orders/${orderId}/bills`)).items.map(
       ({ orderBillId, amount }) => ({
@@ -51,7 +51,7 @@ describe('rent plans: a year in advance', function () {
     expect(
       (await desk.send('token', 'POST', `/payment-orders/${orderId}/payment-results`, body)).status,
     ).to.equal(200);
-    await company.files.settle();
+    await company.files.drain();
   }
 
   async function countInInbox(code: string): Promise<number> {

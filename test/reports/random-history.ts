@@ -113,19 +113,19 @@ export class PlayedRoof {
     const billed = MONTHS.filter((_, at) => bills[at]! % 4 > 0);
     for (const month of billed) await this.#push(home, month, bills[MONTHS.indexOf(month)]!);
     if (billed.length > 0) await home.judge(billed);
-    await this.#settle();
+    await this.#drain();
   }
 
   /** @returns whether the step has changed anything */
   async take(step: Step): Promise<boolean> {
     const isTaken = await this.#take(step, pick(this.#homes, step.choice >> 2)!);
-    await this.#settle();
+    await this.#drain();
     return isTaken;
   }
 
-  async #settle(): Promise<void> {
-    for (const home of this.#homes) await home.settle();
-    await this.#office.settle();
+  async #drain(): Promise<void> {
+    for (const home of this.#homes) await home.drain();
+    await this.#office.drain();
     await writeJournal(this.#office.world.store, []);
   }
 
@@ -192,7 +192,7 @@ export class PlayedRoof {
     return this.#post('/platform-bills', { partnerOrgId, ...change });
   }
 
-  async #push({ partnerOrgId, mapping, settle }: Home, month: number, choice: number): Promise<void> {
+  async #push({ partnerOrgId, mapping, drain }: Home, month: number, choice: number): Promise<void> {
     const isProposal = this.#history.paymentBasis === 'PROPOSAL';
     const deduction = [30, 120][choice % 11];
     const bill = {
@@ -204,7 +204,7 @@ export class PlayedRoof {
       freeze_amount: yuan(choice % 7 === 3 ? 25 : undefined),
     };
     await acceptPush(this.#office.world.store, partnerOrgId, [{ mapping, bills: [bill] }]);
-    await settle();
+    await drain();
   }
 
   async #listBills({ partnerOrgId }: Home) {
@@ -229,7 +229,7 @@ export class PlayedRoof {
     if (!(await this.#listBills(home)).some(({ state }) => state === 'TO_PAY')) return false;
     const before = await this.#readOwedByCompany();
     this.#openOrders.push(await home.order(...MONTHS));
-    await this.#settle();
+    await this.#drain();
     // An order has its companies from the bills, so it proves that the rent stood under the company that pays it.
     // Of two partners' bills for one month, either may pay it.
     if (this.#homes.length === 1)

@@ -105,7 +105,7 @@ describe('reports: rare stations', () => {
     await home.receive(proposing(0, 200, 0));
     await home.pay();
     await home.changeTerms({ paymentFlow: 'DISABLED' });
-    await office.settle();
+    await office.drain();
     expect(await changes()).to.deep.equal([{ ourRent: 100 }, { ourRent: 100 }, {}]);
   });
 
@@ -133,7 +133,7 @@ describe('reports: rare stations', () => {
         ...move,
         reason: 'Contract',
       });
-      await office.settle();
+      await office.drain();
       expect(await companies()).to.deep.equal(before);
     });
 
@@ -149,7 +149,7 @@ describe('reports: rare stations', () => {
       reason: 'Contract',
     });
     await home.receive({ 7: [120, null], 8: [100, null] });
-    await office.settle();
+    await office.drain();
     const { accounts } = await office.get('/reports/cash-forecast');
     const companies = accounts.flatMap((account) => account.companies);
     // The new company pays only August. July's remainder of 20 stays with the former company.

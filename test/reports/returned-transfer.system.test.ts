@@ -15,7 +15,7 @@ describe('reports: a returned transfer', function () {
   it('RPT-7 a proposal’s transfer keeps the months of its quarter when the bank returns it', async () => {
     const roof = await openRoof(office);
     await office.upload([{ ...roof.transfer, result: '退票', serialNo: 'Q2A0002' }]);
-    await roof.settle();
+    await roof.drain();
     await office.post('Lin', `/own-stations/${roof.stationId}/register`, {
       village: 'Willow',
       reason: undefined,

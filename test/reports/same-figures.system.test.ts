@@ -34,7 +34,7 @@ describe('reports: the same figures on all pages', () => {
       ...{ subject: 'COMPANY', action: 'NEW', fromMonth: monthOf(fromMonth) },
       ...{ projectCompanyId: NEW, reason: 'Contract' },
     });
-    await office.settle();
+    await office.drain();
   }
 
   const byCompany = (rows: readonly (readonly [companyId: string, amount: string])[]) =>
@@ -48,7 +48,7 @@ describe('reports: the same figures on all pages', () => {
   }
 
   async function readEarned(): Promise<number[]> {
-    await office.settle();
+    await office.drain();
     return (await office.get('/today')).months.toReversed().map(({ earned }) => Number(earned));
   }
 
@@ -62,7 +62,7 @@ describe('reports: the same figures on all pages', () => {
     const { items } = await office.get(`/owner-balances?projectCompanyId=${NEW}`);
     expect(items.map(({ amount }) => amount)).to.deep.equal(['100.00']);
     await home.report(order, { outcome: 'FAILED' });
-    await office.settle();
+    await office.drain();
     await expectOwed({ former: 60, new: 200 });
   });
 
@@ -80,7 +80,7 @@ describe('reports: the same figures on all pages', () => {
     await move(home, 7);
     await expectOwed({ new: 40 });
     await home.receive({ 8: [100, 140] });
-    await office.settle();
+    await office.drain();
     await expectOwed({ new: 140 });
   });
 
@@ -106,8 +106,8 @@ describe('reports: the same figures on all pages', () => {
       await acceptPush(office.world.store, home.partnerOrgId, [
         { mapping: home.mapping, bills: [bill(billed)] },
       ]);
-      await home.settle();
-      await office.settle();
+      await home.drain();
+      await office.drain();
       const { inbox } = await office.get('/today?condensed=true');
       const late = inbox.find(({ code, month }) => code === 'BILLS_LATE' && month === unbilled);
       expect(late?.amount).to.equal('100.00');

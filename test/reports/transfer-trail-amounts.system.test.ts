@@ -91,7 +91,7 @@ describe('the trail of an amount that differs from its bills', () => {
       paymentOrderVersionId: order.versionId,
       results: [failure],
     });
-    await home.settle();
+    await home.drain();
     expect((await pay(home, 7))('OTHER_PAYMENT')).to.deep.equal([
       `TODAY | 2025-07 | Failed transfer · 2026-01-05 · ${reference}`,
     ]);

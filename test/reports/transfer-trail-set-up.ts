@@ -50,7 +50,7 @@ export async function openRoof(office: Treasury) {
   const post = async (who: 'Lin' | 'Wang', path: string, body: object) => {
     const answer = await office.post(who, path, body);
     expect(answer.status, answer.text).to.be.below(300);
-    await house.settle();
+    await house.drain();
   };
   const savePlan = (firstPrice: string) => {
     const panels = { unit: 'PANEL_YEAR', panels: 62 };
@@ -99,7 +99,7 @@ export async function openRoof(office: Treasury) {
   await savePlan('35');
   const transfer = await send(6, books);
   await office.upload([{ ...transfer, time: PAY_DAY, serialNo: 'Q2A0001' }]);
-  await house.settle();
+  await house.drain();
   await books.statement([debitOf(transfer)]);
   expect(await books.signOff()).to.be.below(300);
   return { ...house, books, stationId, transfer, savePlan, verify, send };

@@ -105,7 +105,7 @@ describe('the trail of a transfer', function () {
     const returned = await roof.send(9, next);
     await next.answer([returned]);
     await next.answer([returned], '退票', '2026-04-12');
-    await roof.settle();
+    await roof.drain();
     await next.statement([debitOf(returned), creditOf(returned)]);
     const second = await find(returned.reference);
     expect(second.of('CALCULATION', 'amount')).to.eql(

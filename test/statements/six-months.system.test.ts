@@ -222,7 +222,7 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
       if (payable.length === 0) return;
       const months = [...new Set(payable.map(({ month }) => month))];
       const { orderId, versionId } = await submitAll(world, { partnerOrgId, months });
-      await world.settle(partnerOrgId);
+      await world.drain(partnerOrgId);
       await approvePublished(world, { orderId, versionId });
       const { items } = await get(`/payment-orders/${orderId}/bills`);
       const path = `/payment-orders/${orderId}/payment-results`;
@@ -283,15 +283,15 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
           -1 - below(3_000),
         );
         await correct(pickFrom(counted), 1 + below(3_000));
-        await world.settle(partnerOrgId);
+        await world.drain(partnerOrgId);
         for (const bill of own.filter((one) => overpaidOf(one) > 0).slice(-2)) await settle(bill, own);
-        await world.settle(partnerOrgId);
+        await world.drain(partnerOrgId);
         await pay(partnerOrgId, own);
-        await world.settle(partnerOrgId);
+        await world.drain(partnerOrgId);
       }
       await move(pickFrom(stations)!);
       await moveAndReturn();
-      for (const { partnerOrgId } of partners) await world.settle(partnerOrgId);
+      for (const { partnerOrgId } of partners) await world.drain(partnerOrgId);
     }
 
     async function expectStatements(month: string, postings: readonly Posting[]): Promise<void> {

@@ -72,7 +72,7 @@ describe('stations: changes of owner and company', () => {
     householdName,
   });
   const move = (fromMonth: string) => ({ subject: 'COMPANY', action: 'NEW', fromMonth, projectCompanyId: B });
-  const settle = () => world.settle(roofs.partnerOrgId);
+  const drain = () => world.drain(roofs.partnerOrgId);
   const push = async (month: string, header = {}) => {
     await acceptPush(world.store, roofs.partnerOrgId, [
       { mapping: roofs.mappings[0]!, header, bills: [bill(month)] },
@@ -81,12 +81,12 @@ describe('stations: changes of owner and company', () => {
   };
   const pay = async (month: string) => {
     const { submit } = await payAll(world, { ...roofs, months: [month] });
-    await settle();
+    await drain();
     return submit;
   };
   const order = async (month: string) => {
     const submit = await submitAll(world, { ...roofs, months: [month] });
-    await settle();
+    await drain();
     return submit;
   };
   const report = async (submit: OpenSubmit, result: object) => {
@@ -96,7 +96,7 @@ describe('stations: changes of owner and company', () => {
       paymentOrderVersionId: submit.versionId,
       results: [{ eventId: `result-${orderBillId}`, orderBillId, ...result }],
     });
-    await settle();
+    await drain();
   };
   /** Oldest month first. The three lists of bills must agree. */
   const shown = async (
@@ -251,7 +251,7 @@ describe('stations: changes of owner and company', () => {
     });
     expect(byId.body.code).to.equal('OTHER_COMPANIES');
     const { orderId } = await submitAll(world, roofs, { session: { projectCompanyIds: [B] } });
-    await settle();
+    await drain();
     const { items } = await get(`/payment-orders/${orderId}/bills`);
     expect(items.map((one) => [one.billYearMonth, one.projectCompanyName])).to.deep.equal([
       [MARCH, B],
@@ -260,7 +260,7 @@ describe('stations: changes of owner and company', () => {
     await change({ subject: 'COMPANY', action: 'TAKE_BACK', period: MARCH });
     expect(await shown('projectCompanyName', `projectCompanyId=${B}`)).to.deep.equal([B, B]);
     await ask(world, `/payment-orders/${orderId}/void`, { reason: 'Wrong company' });
-    await settle();
+    await drain();
     expect(await shown('projectCompanyName', `projectCompanyId=${B}`)).to.deep.equal([]);
     await assertNoFindings(world.store, ['MAPPINGS_OVERLAP']);
   });
@@ -270,7 +270,7 @@ describe('stations: changes of owner and company', () => {
     await change(move(JANUARY));
     const session = { mode: 'REVISE', paymentOrderId: orderId };
     await submitAll(world, { ...roofs, months: [JANUARY] }, { session, selection: { orderBills: true } });
-    await settle();
+    await drain();
     expect((await get(`/payment-orders/${orderId}/bills`)).items[0]).to.include({ projectCompanyName: B });
     expect(await shown('projectCompanyName')).to.deep.equal([B, B, B, B]);
   });
@@ -290,7 +290,7 @@ describe('stations: changes of owner and company', () => {
 
   it('HIS-3 the rest of a partly paid month is paid by the company that has paid its first part', async () => {
     await payAll(world, { ...roofs, months: [JANUARY] }, '50.00');
-    await settle();
+    await drain();
     expect((await change(move(JANUARY))).months[0]).to.include({ state: 'PARTLY_PAID' });
     const { orderId } = await order(JANUARY);
     expect((await get(`/payment-orders/${orderId}/bills`)).items[0]).to.include({
@@ -460,7 +460,7 @@ describe('stations: changes of owner and company', () => {
     ];
     const verification = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason: 'Test' };
     await confirmingBills({ verifications: [verification] }, (sent) => ask(world, '/verifications', sent));
-    await settle();
+    await drain();
     const approve = async (path: string, body: object) => {
       const { id } = (await world.plane.ask('POST', path, { reason: 'Test', ...body })).body as {
         id: string;
@@ -471,7 +471,7 @@ describe('stations: changes of owner and company', () => {
         { reason: null, acceptedWarnings: ['DEDUCTION', 'OTHER_NAME'] },
         { name: 'Wang' },
       );
-      await settle();
+      await drain();
       return id;
     };
     const overpaid = { partnerBillId: roofs.bills[0]!.partnerBillId, amount: '30.00' };

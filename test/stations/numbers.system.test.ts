@@ -77,7 +77,7 @@ describe('stations: the partner’s numbers, and returns', () => {
   const push = async (...bills: (readonly [stationNo: string, month: number])[]) => {
     const stations = bills.map(([stationNo, month]) => stationOf(stationNo, [monthOf(month)]));
     const { receipts } = (await partner().push({ stations })).body;
-    await home.settle();
+    await home.drain();
     return receipts;
   };
   const search = async (text: string) => (await ask(world, '/search', { text })).stations;
@@ -197,11 +197,11 @@ describe('stations: the partner’s numbers, and returns', () => {
       acceptPush(world.store, home.partnerOrgId, [{ mapping: home.mapping, bills: [bill(monthOf(4))] }]);
     await late();
     expect(await codeOf(change(first, second))).to.equal('STATION_HAS_WORK_UNDER_WAY');
-    await home.settle();
+    await home.drain();
     await change(first, second);
     // The factory stores the push without a check, as if it had been checked before the change.
     const { pushId } = await late();
-    await home.settle();
+    await home.drain();
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['STATION_FAILED']);
     expect(await accounts()).to.deep.equal([second]);
   });
@@ -231,7 +231,7 @@ describe('stations: the partner’s numbers, and returns', () => {
       `${second},2025-02,成功,100.00,2025-09-20`,
     ]);
     expect(answer.status, answer.text).to.be.below(300);
-    await home.settle();
+    await home.drain();
     expect(await home.states()).to.deep.equal(['PAID', 'PAID', 100]);
 
     const found = await ask(world, '/search', { text: lines[0]!.reference.toLowerCase() });
@@ -347,11 +347,11 @@ describe('stations: the partner’s numbers, and returns', () => {
     await world.store.change(
       sql`UPDATE ${Mappings} SET ${Mappings.activeToMonth} = ${monthOf(1)} WHERE ${Mappings.partnerOrgId} = ${home.partnerOrgId}`,
     );
-    await home.settle();
+    await home.drain();
     expect(await locksOf(world.store, submit.orderId)).to.deep.equal([]);
     await makeList(listed);
     expect(await linesOf(listed)).to.have.length(1);
-    await home.settle();
+    await home.drain();
 
     const session = await openSession(world, { ...march, months: [monthOf(2)] });
     const { items } = (await world.plane.ask('GET', `/payment-sessions/${session.id}/candidates`)).body;

@@ -54,7 +54,7 @@ describe('large work in parts', function () {
       id,
       whole: `IMPORT:${id}`,
       show: () => imports.show(id),
-      finish: () => imports.settle(started),
+      finish: () => imports.drain(started),
       countBills: () =>
         countRows(
           world.store,
@@ -141,7 +141,7 @@ describe('large work in parts', function () {
     const { store } = world;
     const roofs = await makePayableRoofs(world, { stations: 2, months: MONTHS.slice(0, 1) });
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const path = `/payment-orders/${orderId}`;
     await decideOrder(world, path, {
       paymentOrderVersionId,

@@ -74,10 +74,10 @@ describe('control: reasons', () => {
       const file = `platformStationNo,billYearMonth,rent\nS-1,2025-02,${rent}\n`;
       return `/imports/${(await imports.check('kind=own-bills', file)).id}/start`;
     };
-    await imports.settle(await asLin('POST', await check('1.00'), {}));
+    await imports.drain(await asLin('POST', await check('1.00'), {}));
     const start = await check('2.00');
     expect((await asLin('POST', start, {})).body.code).to.equal('REASON_REQUIRED');
-    await imports.settle(await asLin('POST', start, { reason: 'meter read again' }));
+    await imports.drain(await asLin('POST', start, { reason: 'meter read again' }));
     const changed = (await listAudit(testStore.store)).findLast(
       ({ action }) => action === 'PLATFORM_BILL_CHANGED',
     );

@@ -32,20 +32,20 @@ export async function openOffice() {
     (await world.plane.ask('GET', path, undefined, { headers: browsers.get(who)! })).body;
 
   async function submit(
-    home: Pick<Household, 'partnerOrgId' | 'settle'>,
+    home: Pick<Household, 'partnerOrgId' | 'drain'>,
     numbers: readonly number[],
     session: object = {},
   ) {
     const roofs = { partnerOrgId: home.partnerOrgId, months: numbers.map(monthOf) };
     const made = await submitAll(world, roofs, { session: { creatorUserId: 'Lin', ...session } });
-    await home.settle();
+    await home.drain();
     const path = `/payment-orders/${made.orderId}` as const;
     const post = async (who: string, to: string, body: object = {}) => {
       const answer = await send(who, 'POST', `${path}/${to}`, {
         paymentOrderVersionId: made.versionId,
         ...body,
       });
-      await home.settle();
+      await home.drain();
       return answer;
     };
     const bills = async (query = '') => (await get(`${path}/bills?${query}`)).items;

@@ -33,7 +33,7 @@ function changesOf({ asLi }: Desk, company: Company, payees: readonly string[]) 
   const attempt = async (path: string, body: object = {}) => {
     const { status, text } = await asLi.plane.ask('POST', path, { reason, ...body });
     expect(status, text).to.be.oneOf([200, 201, 404, 409]);
-    await files.settle();
+    await files.drain();
   };
   const load = (side: 'ours' | 'theirs') => async (one: Figures) =>
     void imports.push(await company[side](one.month, { [one.no]: [one.rent, one.deduction, one.proposal] }));
@@ -76,10 +76,10 @@ function changesOf({ asLi }: Desk, company: Company, payees: readonly string[]) 
     async undo() {
       const last = imports.pop();
       const answer = last && (await asLi.plane.ask('POST', `/imports/${last.id}/undo`, {}));
-      const preview = answer?.status === 202 ? await files.imports.settle(answer) : null;
+      const preview = answer?.status === 202 ? await files.imports.drain(answer) : null;
       const started = preview && (await asLi.plane.ask('POST', `/imports/${preview.id}/start`, { reason }));
-      if (started?.status === 202) await files.imports.settle(started);
-      await files.settle();
+      if (started?.status === 202) await files.imports.drain(started);
+      await files.drain();
     },
   };
 }

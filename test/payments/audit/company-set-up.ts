@@ -42,7 +42,7 @@ export async function openDesk() {
     const change = async (method: 'POST' | 'PUT', path: string, body: object = {}) => {
       const answer = await asLi.plane.ask(method, path, { reason, ...body });
       expect(answer.status, answer.text).to.be.below(300);
-      await files.settle();
+      await files.drain();
       return answer.body as { id: string; warnings: string[] };
     };
     const load = (kind: string) => (month: number, lines: Lines) =>
@@ -80,7 +80,7 @@ export async function openDesk() {
         const mapping = { ...(await mappingOf(no)), partnerStationId: '' } as unknown as MadeMapping;
         const bills = [{ bill_year_month: monthOf(month), rent: '100.00' }];
         await acceptPush(store, partnerOrgId, [{ mapping, header: { household_name: name }, bills }]);
-        await files.settle();
+        await files.drain();
       },
       async receive(month: number, lines = USUAL) {
         await ours(month, lines);
@@ -95,7 +95,7 @@ export async function openDesk() {
       async verify(month: number) {
         const bills = await files.billsOf(monthOf(month));
         await verify(office.world, bills, 'VERIFIED', reason);
-        await files.settle();
+        await files.drain();
       },
       async submit(month: number) {
         await this.verify(month);

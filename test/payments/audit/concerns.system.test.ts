@@ -63,7 +63,7 @@ describe('the concerns of an audit', () => {
         }),
       ),
     ).to.equal(200);
-    await home.settle();
+    await home.drain();
   }
 
   async function failByHand(order: Order) {
@@ -83,7 +83,7 @@ describe('the concerns of an audit', () => {
     expect(
       codeOf(await office.send('Lin', 'POST', '/unmatched-results/decisions', { ids, decision, reason })),
     ).to.equal(200);
-    await home.settle();
+    await home.drain();
   }
 
   it('AUD-1 an ordinary month has none, also if our bill comes last, or was corrected before the partner’s came', async () => {
@@ -272,7 +272,7 @@ describe('the concerns of an audit', () => {
     await first.makeList();
     await first.post('Wang', 'payment-list/withdrawals', { reason });
     await office.send('Lin', 'POST', `${first.path}/void`, { reason });
-    await home.settle();
+    await home.drain();
     const second = await submit(8);
     expect((await second.texts()).join()).to.match(
       /^Was on the payment list of RIPO-\d+; paid 0.00 of 132.20$/,
@@ -397,7 +397,7 @@ describe('the concerns of an audit', () => {
     await home.handOverDespiteOrders();
     expect((await order.makeList()).text).to.contain('The partner pays the household directly');
     await home.changeTerms({ paymentFlow: 'ENABLED' });
-    await home.settle();
+    await home.drain();
     await order.makeList();
     expect(await order.listed()).to.deep.equal([8]);
   });
@@ -440,7 +440,7 @@ describe('the concerns of an audit', () => {
     const rowsFor = async (stations: number) => {
       const roofs = await makePayableRoofs(world, { stations, withoutOurBills: true });
       const { orderId } = await submitAll(world, roofs);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const before = await countRowsRead(world.store);
       expect((await office.get(`/payment-orders/${orderId}`)).concerns!.reasons[0]!.bills).to.equal(stations);
       for (const concern of ['VERIFIED_DESPITE_DIFFERENCE', 'UNUSUAL_RENT'])

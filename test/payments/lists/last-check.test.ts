@@ -73,7 +73,7 @@ describe('the last check before the bank', function () {
         const { shown } = (await desk.send('Wang', 'POST', `${event}/previews`, {})).body;
         const approval = await desk.send('Wang', 'POST', `${event}/approve`, { shown, acceptedWarnings: [] });
         expect(approval.status, approval.text).to.equal(200);
-        await company.files.settle();
+        await company.files.drain();
       },
       dueRefusal: async () =>
         (await desk.get('/due-bank-files')).files.find((one) => one.paymentOrderId === order.orderId)!
@@ -109,7 +109,7 @@ describe('the last check before the bank', function () {
     expect(codeOf(await desk.send('Wang', 'POST', `${order.path}/batches/1/release`, { reason }))).to.equal(
       200,
     );
-    await company.files.settle();
+    await company.files.drain();
     await company.runJob();
     await company.theirs(7, { 1: [32.26] });
     const next = await company.submit(7);
@@ -167,7 +167,7 @@ describe('the last check before the bank', function () {
       expect(body.detail)
         .to.include('Above the rent plan')
         .and.not.match(/withdraw/i);
-    await company.files.settle();
+    await company.files.drain();
     expect((await order.show()).locks.held).to.equal(3);
   });
 

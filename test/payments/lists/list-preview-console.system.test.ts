@@ -71,7 +71,7 @@ describe('console: the bills that an order leaves out', function () {
     const company = await office.addCompany(3);
     await company.saveTemplate({ format: 'csv' });
     const { orderId } = await submitAll(office.world, company.roofs);
-    await company.settle();
+    await company.drain();
     await stop(company.stations[0]!);
 
     await page.goto(`/console/payment-orders/${orderId}`);
@@ -150,7 +150,7 @@ describe('console: the bills that an order leaves out', function () {
     const { world } = office;
     const roofs = await makePayableRoofs(world, { stations: 1 });
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
     await decideOrder(world, path, { paymentOrderVersionId, eventId: 'plan', result: 'APPROVED' });
     await ask(world, `${path}/payment-list`, { paymentOrderVersionId });

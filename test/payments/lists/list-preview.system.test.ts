@@ -31,14 +31,14 @@ describe('the preview of a payment list', function () {
 
   async function submit(company: Company) {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(office.world, company.roofs);
-    await company.settle();
+    await company.drain();
     const path: Path = `/payment-orders/${orderId}`;
     const send = async (to: string, body: object, who: 'Lin' | 'Wang' = 'Wang') => {
       const headers = { ...office.browsers[who], 'content-type': 'application/json' };
       const answer = await confirmingConcerns({ paymentOrderVersionId, ...body }, (sent) =>
         office.world.plane.ask('POST', `${path}/${to}`, sent, { headers }),
       );
-      await company.settle();
+      await company.drain();
       return codeOf(answer);
     };
     return {
@@ -73,7 +73,7 @@ describe('the preview of a payment list', function () {
       reason: 'Old ledger',
     });
     expect(changed.status, changed.text).to.be.below(300);
-    await company.settle();
+    await company.drain();
     expect(await reasonsOf(order.path)).to.deep.equal([...before, 'TERMS_CHANGED 3 330.00']);
     const shown = await previewOf(order.path);
     expect(shown).to.include({ bills: 3, amount: '330.00', bankFileAmount: '330.00' });

@@ -79,7 +79,7 @@ describe('payment: paying to payees', () => {
     ).to.equal(200);
   const setTerm = (paysToPayees: boolean) =>
     world.plane.ask('PUT', `/partners/${roofs.partnerOrgId}`, { paysToPayees });
-  const settle = () => world.settle(roofs.partnerOrgId);
+  const drain = () => world.drain(roofs.partnerOrgId);
   const orderPath = (rest = '') => `/payment-orders/${submit.orderId}${rest}`;
   const ofVersion = () => ({ paymentOrderVersionId: submit.versionId });
   const orderBills = async () => (await get(orderPath('/bills'))).items;
@@ -95,7 +95,7 @@ describe('payment: paying to payees', () => {
   const replaceFirst = async (choices = {}) => (await givePayees(world.store, [stations[0]!], choices))[0]!;
   const publish = async (options: Parameters<typeof submitAll>[2] = {}) => {
     submit = await submitAll(world, roofs, options);
-    await settle();
+    await drain();
   };
   const revise = () =>
     publish({ session: { mode: 'REVISE', paymentOrderId: submit.orderId }, selection: { orderBills: true } });
@@ -232,7 +232,7 @@ describe('payment: paying to payees', () => {
     await giveAccounts();
     submit = await submitAll(world, roofs);
     await replaceFirst({ isWaiting: true });
-    await settle();
+    await drain();
     expect(await orderBills()).to.have.length(1);
     const dropped = await get(`/payment-sessions/${submit.sessionId}/bills?dropped=true`);
     expect(fieldOf(dropped.items, 'reason')).to.deep.equal(['PAYEE_WAITING']);
@@ -286,7 +286,7 @@ describe('payment: paying to payees', () => {
       await change();
       expect(await notices()).to.deep.equal([accountNotice, null]);
       expect((await makeList()).body).to.include({ billCount: 1, hasAccounts: true });
-      await settle();
+      await drain();
       const locks = await locksOf(world.store, submit.orderId);
       expect(locks.map((lock) => lock.releaseReason)).to.deep.equal(['NOT_ON_PAYMENT_LIST', null]);
       expect((await get(orderPath())).accountNotices).to.deep.equal([{ accountNotice, bills: 1 }]);
@@ -365,7 +365,7 @@ describe('payment: paying to payees', () => {
     await giveAccounts();
     await decide('Lin', payees[0]!.id, 'hold');
     submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await approve();
     expect((await makeList()).body).to.include({ billCount: 2, hasAccounts: false });
     expect(await listText()).to.include('Month,Amount,Payment order,');
@@ -402,7 +402,7 @@ describe('payment: paying to payees', () => {
     const file = (await listText()).replaceAll(/^(RT.*),,,/gm, (_, line) => `${line},${results.shift()}`);
     const imports = importsOn(world.plane, world.engine);
     const { id } = await imports.run(`kind=results&order=${submit.orderId}`, file);
-    await settle();
+    await drain();
     const bills = await orderBills();
     expect(fieldOf(bills, 'paymentResult')).to.deep.equal(['FAILED', 'PAID']);
     const written = [await imports.rowsOf(id), await listAudit(world.store), await get('/events?limit=200')];
@@ -430,14 +430,14 @@ describe('payment: paying to payees', () => {
       amount: '110.00',
       paidTime: '2026-02-01T08:00:00Z',
     });
-    await settle();
+    await drain();
     await report({
       outcome: 'RETURNED',
       orderBillId: second,
       returnedTime: '2026-02-03T08:00:00Z',
       blamesAccount: true,
     });
-    await settle();
+    await drain();
     expect(await gaps()).to.deep.equal(['PAYEE_HELD', 'PAYEE_HELD']);
   });
 
@@ -448,7 +448,7 @@ describe('payment: paying to payees', () => {
     const [first, second] = fieldOf(await orderBills(), 'orderBillId');
     await report({ outcome: 'FAILED', orderBillId: first, blamesAccount: true });
     await report({ outcome: 'FAILED', orderBillId: second });
-    await settle();
+    await drain();
     expect(await gaps()).to.deep.equal([null, null]);
   });
 });

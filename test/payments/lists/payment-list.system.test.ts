@@ -49,7 +49,7 @@ describe('payment: the payment list', () => {
   };
   const orderPath = (rest = '', { orderId } = submit) => `/payment-orders/${orderId}${rest}`;
   const ofVersion = ({ versionId } = submit) => ({ paymentOrderVersionId: versionId });
-  const settle = () => world.settle(roofs.partnerOrgId);
+  const drain = () => world.drain(roofs.partnerOrgId);
   const showOrder = async () => (await world.plane.ask('GET', orderPath())).body;
   const references = async (): Promise<(string | null)[]> =>
     (await world.plane.ask('GET', orderPath('/bills'))).body.items.map(
@@ -114,7 +114,7 @@ describe('payment: the payment list', () => {
              WHERE ${Mappings.platformStationId} = ${platformStationId}`,
       );
     submit = await submitAll(world, roofs, { session: { creatorUserId: 'Lin' } });
-    await settle();
+    await drain();
     billIds = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
   });
 
@@ -155,7 +155,7 @@ describe('payment: the payment list', () => {
       paidAmount: '0.00',
       sentToBank: true,
     });
-    await settle();
+    await drain();
     expect(await heldLocks()).to.equal(2);
   });
 
@@ -190,9 +190,9 @@ describe('payment: the payment list', () => {
     const overdrawn = bill('2026-02', { pre_rent: '0.00', deduction_amount: '100.00' });
     await acceptPush(world.store, roofs.partnerOrgId, [{ mapping: roofs.mappings[0]!, bills: [overdrawn] }]);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
-    await settle();
+    await drain();
     expect((await makeList()).body).to.include({ billCount: 2, amount: '220.00' });
-    await settle();
+    await drain();
     expect(await releaseReasons()).to.deep.equal(['NOT_ON_PAYMENT_LIST', null, null]);
   });
 
@@ -209,7 +209,7 @@ describe('payment: the payment list', () => {
       selection: { orderBillIds: [billIds[1]] },
     };
     expect(await codeOf(postAs('Lin', '/lock-releases', ofListed))).to.equal('409 RELEASE_NOT_IMPLIED');
-    await settle();
+    await drain();
     expect(await releaseReasons()).to.deep.equal(['NOT_ON_PAYMENT_LIST', null, 'PAYMENT_FAIL']);
     expect((await showOrder()).locks).to.deep.equal({ held: 1, released: 2 });
 
@@ -221,7 +221,7 @@ describe('payment: the payment list', () => {
       reason: 'Not paid',
     });
     submit = await submitAll(world, roofs);
-    await settle();
+    await drain();
     expect(await showOrder()).to.include({ billCount: 2 });
   });
 
@@ -236,7 +236,7 @@ describe('payment: the payment list', () => {
     };
     const first = await bytesOf('Lin');
     await report({ ...PAID, orderBillId: billIds[0] });
-    await settle();
+    await drain();
     await world.store.change(
       sql`UPDATE ${Mappings} SET ${Mappings.householdName} = 'Other', ${Mappings.projectCompanyName} = 'Other'
            WHERE ${Mappings.partnerOrgId} = ${roofs.partnerOrgId}`,
@@ -273,7 +273,7 @@ describe('payment: the payment list', () => {
         'RELEASE_NOT_IMPLIED',
       );
     }
-    await settle();
+    await drain();
     expect(await heldLocks()).to.equal(3);
   });
 
@@ -290,7 +290,7 @@ describe('payment: the payment list', () => {
     await withdraw('Wang');
     expect((await withdraw('Wang')).body.withdrawals).to.have.length(2);
     expect(await codeOf(releaseAs('Lin'))).to.equal(202);
-    await settle();
+    await drain();
     expect(await heldLocks()).to.equal(0);
     expect(await codeOf(voidAs('Lin'))).to.equal(200);
   });
@@ -313,7 +313,7 @@ describe('payment: the payment list', () => {
     const session = (await reviseAs('Lin')).body;
     await postAs('Lin', `/payment-sessions/${session.id}/bills`, { orderBills: true, change: 'ADD' });
     const { body } = await postAs('Lin', `/payment-sessions/${session.id}/submit`, {});
-    await settle();
+    await drain();
     expect(await codeOf(makeList())).to.equal('409 OTHER_VERSION');
     submit = { ...submit, versionId: body.paymentOrderVersionId };
     await approve();
@@ -324,7 +324,7 @@ describe('payment: the payment list', () => {
     await postAs('Lin', `/payment-sessions/${next.id}/submit`, {});
     expect(await codeOf(makeList())).to.equal('409 REVISE_LIVE');
     await ask(world, `/payment-sessions/${next.id}/cancel`);
-    await settle();
+    await drain();
     expect((await makeList()).body).to.include({ status: 'SENT', billCount: 3 });
     expect(new Set([...before, ...(await references())]).size).to.equal(6);
   });
@@ -336,7 +336,7 @@ describe('payment: the payment list', () => {
     const session = (await reviseAs('Lin')).body;
     await postAs('Lin', `/payment-sessions/${session.id}/bills`, { orderBills: true, change: 'ADD' });
     await postAs('Lin', `/payment-sessions/${session.id}/submit`, {});
-    await settle();
+    await drain();
     const ofNextVersion = `,${roofs.bills[1]!.partnerStationNo},2026-01,110.00,成功`;
     const file = ['付款参考号,合作方站号,账期,金额,付款结果', `${paid},,,110.00,成功`, ofNextVersion].join(
       '\n',
@@ -370,7 +370,7 @@ describe('payment: the payment list', () => {
       ).to.have.length(1);
       roofs = await makePayableRoofs(world, { stations: 1 });
       submit = await submitAll(world, roofs, { session: { creatorUserId: 'Lin' } });
-      await settle();
+      await drain();
     }
   });
 
@@ -380,7 +380,7 @@ describe('payment: the payment list', () => {
     await ask(world, `${task}/stop`);
     expect(await codeOf(makeList())).to.equal('409 RELEASE_UNDER_WAY');
     await ask(world, `${task}/resume`);
-    await settle();
+    await drain();
     expect(await codeOf(makeList())).to.equal('409 NOTHING_TO_PAY');
   });
 
@@ -395,7 +395,7 @@ describe('payment: the payment list', () => {
     const paid = await report({ ...PAID, reference: first!.toLowerCase() });
     expect(paid.body.results[0]).to.include({ orderBillId: billIds[0], amount: '110.00' });
     expect(await codeOf(report({ outcome: 'FAILED', reference: second }))).to.equal(200);
-    await settle();
+    await drain();
     expect(await showOrder()).to.deep.include({ paidAmount: '110.00', locks: { held: 1, released: 2 } });
   });
 
@@ -410,7 +410,7 @@ describe('payment: the payment list', () => {
       ...submit,
       versionId: (await postAs('Lin', `${session}/submit`, {})).body.paymentOrderVersionId,
     };
-    await settle();
+    await drain();
     await approve();
 
     expect((await report({ ...PAID, reference: first }, withdrawn)).status).to.equal(409);
@@ -436,7 +436,7 @@ describe('payment: the payment list', () => {
       );
       const { status, text } = await upload(filled);
       expect(status, text).to.equal(200);
-      await settle();
+      await drain();
       expect(await showOrder(), text).to.deep.include({
         paidAmount: '220.00',
         locks: { held: 0, released: 3 },

@@ -114,11 +114,11 @@ export async function openTreasury(options?: Parameters<typeof openPayments>[0])
         })),
       );
     const paying = (await givePayingAccounts(store, [id], { bankName: '建行城东支行' }))[0]!;
-    const settle = () => world.settle(partnerOrgId);
+    const drain = () => world.drain(partnerOrgId);
 
     async function approveOrder(months = QUARTER) {
       const { orderId, versionId } = await submitAll(world, { ...roofs, months });
-      await settle();
+      await drain();
       const path = `/payment-orders/${orderId}` as const;
       const version = { paymentOrderVersionId: versionId };
       await decideOrder(world, path, {
@@ -145,13 +145,13 @@ export async function openTreasury(options?: Parameters<typeof openPayments>[0])
       stations,
       payees,
       paying,
-      settle,
+      drain,
       approveOrder,
       saveTemplate: (changes: object = {}): Promise<Answer> =>
         plane.ask('PUT', `/bank-accounts/${paying.id}/template`, { ...BANK_PRESETS.CCB, ...changes }),
       /** By station, and in each by month. */
       async paid() {
-        await settle();
+        await drain();
         const { items } = await get(`/partner-bills?partnerOrgId=${partnerOrgId}`);
         return stations.map((station) =>
           items
@@ -162,7 +162,7 @@ export async function openTreasury(options?: Parameters<typeof openPayments>[0])
       },
       /** The bills that a new order could take. */
       async selectable() {
-        await settle();
+        await drain();
         const session = await ask(world, '/payment-sessions', {
           partnerOrgId,
           months: QUARTER,

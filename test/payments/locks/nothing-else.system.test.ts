@@ -56,7 +56,7 @@ describe('lock release: no other effects', () => {
     // A paid bill and a published order that no release below is about.
     const others = await publish();
     await payFirstBill(others);
-    await world.settle(others.roofs.partnerOrgId);
+    await world.drain(others.roofs.partnerOrgId);
   });
   after(() => world.close());
 
@@ -68,7 +68,7 @@ describe('lock release: no other effects', () => {
   async function publish(): Promise<Published> {
     const roofs = await makePayableRoofs(world);
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     return { roofs, submit };
   }
 
@@ -158,7 +158,7 @@ describe('lock release: no other effects', () => {
         items.map(({ heldBy }) => heldBy),
         'reserved before the refresh',
       ).to.deep.equal([null, null]);
-      await home.settle();
+      await home.drain();
     }
 
     it('LCK-21 with proposals, the account stage checks them again', async () => {
@@ -187,7 +187,7 @@ describe('lock release: no other effects', () => {
         reason: 'Contract',
       };
       await ask(world, `/own-stations/${home.mapping.platformStationId}/history`, change);
-      await home.settle();
+      await home.drain();
       const countMoved = async () =>
         (await world.plane.ask('GET', `/differences?projectCompanyId=${projectCompanyId}`)).body.items.length;
       expect(await countMoved()).to.equal(1);

@@ -3,7 +3,7 @@
  *
  * Each test has a new partner with two payable bills. `asClerk` sends a request as a signed-in person; all other
  * requests use the admin token. No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn`
- * all its due work, and `world.settle` all due work of submits, releases, accounts and snapshots.
+ * all its due work, and `world.drain` all due work of submits, releases, accounts and snapshots.
  */
 
 import { expect } from 'chai';
@@ -61,7 +61,7 @@ describe('payment: who released a bill lock', () => {
 
   it('USR-8 LCK-2 CON-4 the lock shows the person who voided the order, and the reason', async () => {
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await asClerk(`/payment-orders/${submit.orderId}/void`, { reason: 'wrong account' });
     expect((await listAudit(world.store)).at(-1)).to.include({
       actor: CLERK,
@@ -69,7 +69,7 @@ describe('payment: who released a bill lock', () => {
       target: submit.orderId,
       reason: 'wrong account',
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const [release, ...others] = await releasesOf(submit);
     expect(others).to.deep.equal([]);
     expect(release).to.include({
@@ -95,7 +95,7 @@ describe('payment: who released a bill lock', () => {
       target: submit.sessionId,
       reason: 'not this month',
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const [release] = await releasesOf(submit);
     expect(release).to.include({ releasedBy: CLERK, note: 'not this month', releaseReason: 'SUBMIT_CANCEL' });
   });
@@ -113,7 +113,7 @@ describe('payment: who released a bill lock', () => {
 
   it('USR-8 LCK-2 of several requests, a lock shows the first one that has its reason and includes its bill', async () => {
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const bills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
     const request = (actor: string, lockReleaseReason: string, orderBillId: string) =>
       accept(world.store, {
@@ -143,9 +143,9 @@ describe('payment: who released a bill lock', () => {
     await ask(world, `/payment-sessions/${session.id}/bills`, { partnerBillIds: [first, second] });
     // Another order takes the second bill. So the clerk's submit reserves the first bill, and then fails.
     await submitAll(world, roofs, { selection: { partnerBillIds: [second] } });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await asClerk(`/payment-sessions/${session.id}/submit`, { batchSize: 1 });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { body } = await world.plane.ask('GET', `/payment-sessions/${session.id}`);
     expect(body.status).to.equal('SUBMIT_FAILED');
     await ask(world, `/payment-sessions/${session.id}/cancel`);

@@ -3,7 +3,7 @@
  *
  * Each test begins with a published order of three stations with one bill each; its locks are ACTIVE and its audit is
  * PENDING. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `roofs.bills` and `orderBills` (ids) have the
- * same order. No worker runs by itself: `world.settle` runs all due work of submits, releases, accounts and snapshots.
+ * same order. No worker runs by itself: `world.drain` runs all due work of submits, releases, accounts and snapshots.
  * `stateOf` counts the locks of the whole order by status, and gives the status of the version's release tasks by
  * reason.
  *
@@ -53,7 +53,7 @@ describe('payment: results of audits', () => {
   beforeEach(async () => {
     roofs = await makePayableRoofs(world, { stations: 3 });
     submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     orderBills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
   });
 
@@ -150,7 +150,7 @@ describe('payment: results of audits', () => {
       reason: 'wrong roof',
       difference: 'UNQUALIFIED',
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await read()).to.include({ status: 'UNQUALIFIED', payable: '0.00' });
     expect((await locksOf(world.store, submit.orderId)).map((lock) => lock.releaseReason)).to.deep.equal([
       'REVIEW_APPROVED_UNQUALIFIED',
@@ -242,7 +242,7 @@ describe('payment: results of audits', () => {
 
   it('PAY-6 a repeated result gets the first response; other content with the same id, or a second result, is refused', async () => {
     const first = await send({ unqualifiedBills: [unqualified(0)] }, 'audit-again');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect((await send({ unqualifiedBills: [unqualified(0)] }, 'audit-again')).body).to.deep.equal(
       first.body,
     );
@@ -263,7 +263,7 @@ describe('payment: results of audits', () => {
     const again = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: submit.orderId },
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await auditStatus()).to.equal('PENDING');
     expect((await send({})).body.code, 'the earlier version is not the one in force').to.equal(
       'OTHER_VERSION',

@@ -8,7 +8,7 @@
  * without building anything.
  *
  * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
- * `world.settle` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
+ * `world.drain` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
  * order by status, and gives the status of the version's release tasks by reason.
  */
 
@@ -146,7 +146,7 @@ describe('payment: build', () => {
       const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { freeze_amount: '15.00', current_payable: '999.00' });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await setBill(roofs.bills[0]!.partnerBillId, { freeze_amount: '0.00' });
       const { body } = await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`);
       // 110.00 less the 15.00 that were frozen during the build.
@@ -234,7 +234,7 @@ describe('payment: build', () => {
           releases: { BUILD_FAILED: TaskStatus.PENDING },
         });
         expect((await buildTask(submit)).errorMessage).to.contain(reason);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         expect((await stateOf(world.store, submit)).releases).to.deep.equal({
           BUILD_FAILED: TaskStatus.SUCCESS,
         });
@@ -283,11 +283,11 @@ describe('payment: build', () => {
       const submit = await submitAll(world, roofs);
       const { partnerBillId } = roofs.bills[0]!;
       await setBill(partnerBillId, { partner_query_status: 'UNQUALIFIED' });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await setBill(partnerBillId, { partner_query_status: 'VERIFIED' });
       const again = await ask(world, `/payment-sessions/${submit.sessionId}/submit`);
       expect(again.paymentOrderId).to.equal(submit.orderId);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const versions = await world.store.many(
         sql`SELECT ${Versions.targetDataVersion} number, ${Versions.submitAttempt} attempt,
                    ${Versions.versionBuildStatus} status, ${Versions.submitToken.as('token')}
@@ -559,7 +559,7 @@ describe('payment: build', () => {
         locks: { RESERVED: 1 },
         releases: { BUILD_FAILED: TaskStatus.PENDING },
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         locks: { RELEASED: 1 },
         releases: { BUILD_FAILED: TaskStatus.SUCCESS },

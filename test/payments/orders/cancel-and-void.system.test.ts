@@ -6,7 +6,7 @@
  * locks of the whole order by status, and gives the status of the version's release tasks by reason.
  *
  * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
- * `world.settle` all due work of submits, releases, accounts and snapshots. The steps of a submit are: reserve the
+ * `world.drain` all due work of submits, releases, accounts and snapshots. The steps of a submit are: reserve the
  * bills (one step, or one for each station with `batchSize: 1`), end the build, publish, activate the locks (also in
  * groups), end the activation, plan the audit.
  */
@@ -54,7 +54,7 @@ describe('payment: cancelling and voiding', () => {
     world.plane.ask('POST', `/payment-orders/${submit.orderId}/void`, { reason: 'wrong account' });
   const publishOrder = async () => {
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     return submit;
   };
 
@@ -97,7 +97,7 @@ describe('payment: cancelling and voiding', () => {
             LOCK_RELEASE: 'INIT',
           },
         });
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         const { version, locks, releases, phases, published: pointer } = await stateOf(world.store, submit);
         expect(phases.LOCK_RELEASE).to.equal('DONE');
         expect([version, pointer, releases]).to.deep.equal([
@@ -113,7 +113,7 @@ describe('payment: cancelling and voiding', () => {
         ).to.equal(true);
         // The bills can be submitted again.
         const next = await submitAll(world, roofs);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         expect((await stateOf(world.store, next)).version).to.equal('PUBLISHED');
       });
 
@@ -122,7 +122,7 @@ describe('payment: cancelling and voiding', () => {
       await step(3);
       expect((await stateOf(world.store, submit)).session).to.equal('PUBLISHED_LOCK_SYNCING');
       expect((await cancel(submit)).body.code).to.equal('ALREADY_PUBLISHED');
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await cancel(submit)).body.code).to.equal('ALREADY_PUBLISHED');
       expect(await stateOf(world.store, submit)).to.deep.include({ locks: { ACTIVE: 2 }, releases: {} });
     });
@@ -137,7 +137,7 @@ describe('payment: cancelling and voiding', () => {
       await step(2);
       expect((await stateOf(world.store, submit)).session).to.equal('SUBMIT_FAILED');
       expect((await cancel(submit)).status).to.equal(200);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         session: 'CANCELLED',
         version: 'BUILD_FAILED',
@@ -150,14 +150,14 @@ describe('payment: cancelling and voiding', () => {
         session: { creatorUserId: 'lin' },
         selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const submit = await submitAll(world, roofs, {
         session: { mode: 'REVISE', paymentOrderId: first.orderId, creatorUserId: 'lin' },
       });
       await step(1);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 1, RESERVED: 1 });
       await cancel(submit);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         version: 'CANCELLED',
         published: '1',
@@ -171,7 +171,7 @@ describe('payment: cancelling and voiding', () => {
       const submit = await publishOrder();
       const { status, body } = await voidOrder(submit);
       expect([status, body.orderStatus]).to.deep.equal([200, 'VOID']);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         locks: { RELEASED: 2 },
         releases: { ORDER_VOID: TaskStatus.SUCCESS },
@@ -219,7 +219,7 @@ describe('payment: cancelling and voiding', () => {
           second.versionId,
         ]);
         expect((await voidOrder(first)).status).to.equal(200);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         expect(await stateOf(world.store, first)).to.deep.include({
           locks: { RELEASED: 2 },
           releases: { REVISE_REMOVED: TaskStatus.CANCELLED, ORDER_VOID: TaskStatus.SUCCESS },
@@ -233,11 +233,11 @@ describe('payment: cancelling and voiding', () => {
         const first = await submitAll(world, roofs, {
           selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
         });
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         // Version 2 is cancelled before it has a lock. Version 3 reserves a bill, fails, and is left with its lock.
         const empty = await revise(first, roofs.bills[1]!.partnerBillId);
         await ask(world, `/payment-sessions/${empty.sessionId}/cancel`);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         const failed = await revise(first, roofs.bills[1]!.partnerBillId);
         await step(1);
         await cancelTask(submitTaskCode(failed.versionId, 'BUILD'));
@@ -248,7 +248,7 @@ describe('payment: cancelling and voiding', () => {
           releases: { BUILD_FAILED: TaskStatus.CANCELLED },
         });
         expect((await voidOrder(first)).status).to.equal(200);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         expect(await stateOf(world.store, failed)).to.deep.include({
           locks: { RELEASED: 2 },
           releases: { BUILD_FAILED: TaskStatus.CANCELLED, ORDER_VOID: TaskStatus.SUCCESS },
@@ -264,7 +264,7 @@ describe('payment: cancelling and voiding', () => {
         await cancelTask(submitTaskCode(submit.versionId, 'BUILD'));
         await cancelRelease(submit);
         expect((await voidOrder(submit)).status).to.equal(200);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         expect(await stateOf(world.store, submit)).to.deep.include({
           published: null,
           locks: { RELEASED: 2 },
@@ -382,7 +382,7 @@ describe('payment: cancelling and voiding', () => {
       expect((await voidOrder(submit)).body.code, 'built').to.equal('SUBMIT_UNDER_WAY');
       await step(1);
       expect((await voidOrder(submit)).body.code).to.equal('SUBMIT_UNDER_WAY');
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await voidOrder(submit)).status).to.equal(200);
     });
 

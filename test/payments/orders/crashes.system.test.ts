@@ -5,7 +5,7 @@
  *
  * `makePayableRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
  * bill each for January 2026. With `batchSize: 1`, each bill is a batch of its own. No worker runs by itself:
- * `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of
+ * `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.drain` all due work of
  * submits, releases, accounts and snapshots.
  */
 import { expect } from 'chai';
@@ -122,7 +122,7 @@ describe('payment: crashes', () => {
     }
     expect([await countAll(), await readSession()]).to.deep.equal(before);
     await ask(world, `/payment-sessions/${session.id}/submit`);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
   });
 
   for (let done = 0; done < STEPS_OF_A_SUBMIT; done++)
@@ -133,7 +133,7 @@ describe('payment: crashes', () => {
       const claimed = await claimNext(roofs);
       expect(claimed.tasks, 'there is more to do').to.have.length(1);
       await dieBeforeCommit(claimed);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await expectOneSubmit(submit);
     });
 
@@ -153,7 +153,7 @@ describe('payment: crashes', () => {
     });
     // The revision removes bill 0, keeps bill 1 and adds bill 2.
     const first = await submitAll(world, roofs, { selection: named(0, 1) });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const revise = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: first.orderId },
       selection: named(1, 2),
@@ -169,7 +169,7 @@ describe('payment: crashes', () => {
       await dieBeforeCommit(claimed);
       await world.step('payment-submit', roofs.partnerOrgId);
     }
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await stateOf(world.store, revise)).to.deep.include({
       session: 'PUBLISHED',
       published: '2',

@@ -5,7 +5,7 @@
  *
  * Each test begins with a submit of two stations with one bill each (rent 120.00), of which no step has run. Step 1
  * reserves both bills, step 2 ends the build, and step 3 publishes. No worker runs by itself: `world.step` runs one
- * transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of submits, releases, accounts
+ * transaction of a stage, `world.turn` all its due work, and `world.drain` all due work of submits, releases, accounts
  * and snapshots. `stateOf` counts the locks of the whole order by status, and gives the status of the version's release
  * tasks by reason.
  *
@@ -89,13 +89,13 @@ describe('payment: two operations at the same time', () => {
         'another submit of the version',
         sql`UPDATE ${Versions} SET ${column} WHERE ${Versions.id} = ${submit.versionId}`,
       );
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const { status, errorCode } = await readTask(world.store, submitTaskCode(submit.versionId, 'BUILD'));
       expect([status, errorCode]).to.deep.equal([TaskStatus.CANCELLED, 'SUBMIT_GIVEN_UP']);
       expect(await locksOf(world.store, submit.orderId)).to.deep.equal([]);
       // The build's task has ended, but the version is still in the state BUILDING. Cancel it, as an operator would.
       await cancel();
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
     });
 
   describe('a cancel and a build', () => {
@@ -107,7 +107,7 @@ describe('payment: two operations at the same time', () => {
         session: 'CANCELLED',
         locks: { RESERVED: 2 },
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ RELEASED: 2 });
     });
 
@@ -181,7 +181,7 @@ describe('payment: two operations at the same time', () => {
     it('PAY-4 PAY-7 publish before cancel: the version stays published and keeps its locks', async () => {
       const first = await stopWork('payment-submit');
       expect(await inOrder(first, () => codeOf(cancel()))).to.equal('ALREADY_PUBLISHED');
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         version: 'PUBLISHED',
         session: 'PUBLISHED',
@@ -193,7 +193,7 @@ describe('payment: two operations at the same time', () => {
     it('PAY-4 PAY-7 cancel before publish: the version is never published', async () => {
       const first = await stopCommand(world.store, cancel);
       await inOrder(first, () => world.turn('payment-submit', roofs.partnerOrgId));
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         version: 'CANCELLED',
         published: null,
@@ -218,7 +218,7 @@ describe('payment: two operations at the same time', () => {
         locks: { RESERVED: 2 },
         releases: { BUILD_FAILED: TaskStatus.CANCELLED },
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 2 });
     });
 
@@ -283,7 +283,7 @@ describe('payment: two operations at the same time', () => {
       const first = await stopWork('payment-submit');
       // The second submit runs in slot 2, because the first one holds slot 1.
       await inOrder(first, () => world.turn('payment-submit', roofs.partnerOrgId, 2));
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 2 });
       expect(await stateOf(world.store, other)).to.deep.include({
         version: 'BUILD_FAILED',
@@ -313,14 +313,14 @@ describe('payment: two operations at the same time', () => {
       ]);
       await world.turn('lock-release', roofs.partnerOrgId);
       await makeTasksDue(world.store, { id: waiting.id });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 2, RELEASED: 2 });
     });
   });
 
   describe('an order that is published', () => {
     it('PAY-7 PAY-2 if an order is voided while a revision is submitted, only one of the two succeeds', async () => {
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const session = await ask(world, '/payment-sessions', {
         mode: 'REVISE',
         partnerOrgId: roofs.partnerOrgId,
@@ -335,12 +335,12 @@ describe('payment: two operations at the same time', () => {
         world.plane.ask('POST', `/payment-sessions/${session.id}/submit`),
       );
       expect(body.code).to.equal('ORDER_NOT_OPEN');
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ RELEASED: 2 });
     });
 
     it('LCK-29 PAY-4 if an order is handed over while its revision is published, the publish is refused if it comes second', async () => {
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const revise = await submitAll(world, roofs, {
         session: { mode: 'REVISE', paymentOrderId: submit.orderId },
       });
@@ -357,7 +357,7 @@ describe('payment: two operations at the same time', () => {
     });
 
     it('DEC-13 PAY-4 DEC-26 a payment that arrives while a revision is published is refused if it names the replaced version', async () => {
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await submitAll(world, roofs, { session: { mode: 'REVISE', paymentOrderId: submit.orderId } });
       await steps(2);
       const [lock] = await locksOf(world.store, submit.orderId);
@@ -377,7 +377,7 @@ describe('payment: two operations at the same time', () => {
         }),
       );
       expect(body.code).to.equal('OTHER_VERSION');
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 2 });
     });
   });

@@ -3,7 +3,7 @@
  * published, its locks are activated, and its audit is planned.
  *
  * The partner has 3 stations × 2 months = 6 verified bills. Each bill has 110.00 to pay (rent 120.00 - deduction
- * 10.00). `submitAll` selects and submits them, and `world.settle` runs the tasks that follow.
+ * 10.00). `submitAll` selects and submits them, and `world.drain` runs the tasks that follow.
  */
 import { expect } from 'chai';
 import {
@@ -42,7 +42,7 @@ describe('payment: a submit without errors', () => {
       locks: {},
       releases: {},
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await stateOf(world.store, submit)).to.deep.equal({
       session: 'PUBLISHED',
       version: 'PUBLISHED',

@@ -32,7 +32,7 @@ describe('proposals in an order', () => {
 
     const scope = { partnerOrgId: home.partnerOrgId, months: [7, 8].map(monthOf) };
     await submitAll(world, scope, { session: { mode: 'REVISE', paymentOrderId: orderId } });
-    await home.settle();
+    await home.drain();
     expect((await get(`/payment-orders/${orderId}`)).currentPublishVersion).to.equal('2');
     await home.setOurRents({ 6: 10 });
     await home.push({ 6: [10, 0, 50] });

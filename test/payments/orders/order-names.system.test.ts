@@ -50,7 +50,7 @@ describe('payment: the names and bills that people saw', () => {
   };
   const publish = async (options: Parameters<typeof submitAll>[2] = {}) => {
     const { orderId } = await submitAll(world, roofs, options);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     return orderId;
   };
   const firstBill = async (orderId: string) => (await get(`/payment-orders/${orderId}/bills`)).items[0];

@@ -228,7 +228,7 @@ describe('payment: publishing and activating', () => {
     beforeEach(async () => {
       roofs = await makePayableRoofs(world, { stations: 3 });
       first = await submitAll(world, roofs, { selection: { partnerBillIds: ids([0, 1]) } });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
     });
 
     const ids = (indexes: readonly number[]) => indexes.map((index) => roofs.bills[index]!.partnerBillId);
@@ -282,14 +282,14 @@ describe('payment: publishing and activating', () => {
     it('PAY-5 LCK-14 kept locks are taken over from the last published version, with new session, attempt, token and order bill', async () => {
       // Version 2 is published, version 3 fails, and version 4 is the second attempt of the same selection.
       await revise([0, 1]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const third = await revise([0, 1, 2]);
       await ask(world, `/tasks/${submitTaskCode(third.versionId, 'BUILD')}/cancel`, {
         reason: 'start again',
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const again = await ask(world, `/payment-sessions/${third.sessionId}/submit`);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const label = await labelOf({ versionId: again.paymentOrderVersionId });
       expect(label).to.include({ sessionId: third.sessionId, submitAttempt: 2, dataVersion: '4' });
       expect(await labels([0, 1, 2])).to.deep.equal([label, label, label]);
@@ -454,7 +454,7 @@ describe('payment: publishing and activating', () => {
         { versionId: first.versionId, bills: 2, amount: '220.00', status: 'PENDING' },
       ]);
       const submit = await revise([0, 1, 2]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await plans(first))[1]).to.deep.equal({
         versionId: submit.versionId,
         bills: 3,

@@ -7,7 +7,7 @@
  * order's locks, the oldest first.
  *
  * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
- * `world.settle` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
+ * `world.drain` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
  * order by status, and gives the status of the version's release tasks by reason.
  */
 
@@ -50,7 +50,7 @@ describe('payment: revising an order', () => {
       session: { creatorUserId: CREATOR },
       selection: { partnerBillIds: ids([0, 1]) },
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
   });
 
   const ids = (indexes: readonly number[]) => indexes.map((index) => roofs.bills[index]!.partnerBillId);
@@ -82,7 +82,7 @@ describe('payment: revising an order', () => {
     expect((await stateOf(world.store, first)).releases).to.deep.equal({
       REVISE_REMOVED: TaskStatus.PENDING,
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect((await locks())[0]).to.include({ lockStatus: 'RELEASED', releaseReason: 'REVISE_REMOVED' });
     expect(await stateOf(world.store, submit)).to.deep.include({
       session: 'PUBLISHED',
@@ -110,7 +110,7 @@ describe('payment: revising an order', () => {
 
   it('PAY-5 if no bill was removed, nothing is released; the batch size does not change the result', async () => {
     const submit = await revise({ partnerBillIds: ids([0, 1, 2]) }, 1);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await stateOf(world.store, submit)).to.deep.include({
       session: 'PUBLISHED',
       locks: { ACTIVE: 3 },
@@ -124,7 +124,7 @@ describe('payment: revising an order', () => {
       sql`UPDATE ${PartnerBills} SET ${PartnerBills.freezeAmount} = 50 WHERE ${PartnerBills.id} = ${ids([0])[0]!}`,
     );
     const submit = await revise({ partnerBillIds: ids([0, 2]) });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const items: { partnerBillId: string; amount: string }[] = await bills(submit.versionId);
     expect(items.find((item) => item.partnerBillId === ids([0])[0])?.amount).to.equal('110.00');
   });
@@ -144,7 +144,7 @@ describe('payment: revising an order', () => {
     // A cancelled revision provides an earlier version for which a release can be requested later.
     const cancelled = await revise({ partnerBillIds: ids([0]) });
     await ask(world, `/payment-sessions/${cancelled.sessionId}/cancel`);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const submit = await revise({ partnerBillIds: ids([1, 2]) });
     await publishOnly();
     expect((await stateOf(world.store, submit)).version).to.equal('PUBLISHED');
@@ -182,11 +182,11 @@ describe('payment: revising an order', () => {
       ).status,
     ];
     expect(await askAll()).to.deep.equal([409, 409, 409]);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await stateOf(world.store, submit)).to.deep.include({ session: 'PUBLISHED' });
     expect((await locks())[0]).to.include({ id: removed!.id, releaseReason: 'REVISE_REMOVED' });
     expect(await askAll()).to.deep.equal([202, 202, 202]);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect((await locks())[1], 'it is the revision’s by now').to.include({
       id: kept!.id,
       lockStatus: 'ACTIVE',
@@ -273,7 +273,7 @@ describe('payment: revising an order', () => {
         const phase = steps < 3 ? 'BUILD' : 'PUBLISH';
         const task = await readTask(world.store, submitTaskCode(submit.versionId, phase));
         expect([task.status, task.errorCode]).to.deep.equal([TaskStatus.CANCELLED, 'INVALID_REVISE_SESSION']);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         const state = await stateOf(world.store, submit);
         expect([state.version, state.session]).to.deep.equal(['CANCELLED', 'CANCELLED']);
         expect((await locks()).slice(0, 2).map((lock) => lock.lockStatus)).to.deep.equal([

@@ -54,7 +54,7 @@ describe('payment: a second person', () => {
     await world.turn('bill-snapshot', partnerOrgId);
     expect(await codeOf(postAs(name, `/payment-sessions/${id}/bills`, selection))).to.equal(200);
     const { body } = await postAs(name, `/payment-sessions/${id}/submit`, {});
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     return { sessionId: id, orderId: body.paymentOrderId, versionId: body.paymentOrderVersionId };
   };
   let lastEvent = 0;
@@ -111,7 +111,7 @@ describe('payment: a second person', () => {
     roofs = await makePayableRoofs(world, { stations: 1 });
     // `console:<name>` is the name of a person who signed in with the admin token. It counts as the user Lin.
     submit = await submitAll(world, roofs, { session: { creatorUserId: 'console:lin' } });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await codeOf(audit('Lin'))).to.equal('403 SECOND_PERSON_REQUIRED');
     expect(await codeOf(audit('Wang'))).to.equal(200);
   });

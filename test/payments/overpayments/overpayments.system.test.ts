@@ -90,7 +90,7 @@ describe('overpayments', () => {
         reason: 'Confirmed',
       }));
     await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
   }
   const get = async <Path extends string>(path: Path) => (await world.plane.ask('GET', path)).body;
   const postAs = (name: string, path: string, body: object = {}): Promise<Answer> =>
@@ -110,7 +110,7 @@ describe('overpayments', () => {
     });
   async function approve(id: string, body: object = {}, name = 'Wang') {
     const answer = await postAs(name, `/overpayment-settlements/${id}/approve`, body);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     return codeOf(answer);
   }
   async function settle(kind: string, amount: string): Promise<string> {
@@ -141,7 +141,7 @@ describe('overpayments', () => {
       paymentOrderVersionId: paid.submit.versionId,
       results: [{ eventId: `back-${january()}`, outcome, ...fields }],
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
   }
   const february = () => ({ partnerOrgId: roofs.partnerOrgId, months: [FEBRUARY] });
 
@@ -393,7 +393,7 @@ describe('overpayments', () => {
     expect(await approve(id)).to.equal('EXCEEDS_PAYABLE');
     await push({ [FEBRUARY]: '300.00' });
     await submitAll(world, february());
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await approve(id)).to.equal('PAYMENT_LOCKED');
     expect(codeOf(await request('OFFSET', '1.00'))).to.equal('PAYMENT_LOCKED');
     expect(await figures(FEBRUARY)).to.deep.equal(['0.00', '300.00']);
@@ -446,7 +446,7 @@ describe('overpayments', () => {
     expect(await overpaid()).to.deep.equal([]);
     expect(await findings()).to.deep.equal([]);
     const { orderId } = await submitAll(world, february());
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await locksOf(world.store, orderId)).to.have.length(1);
     expect((await get(`/payment-orders/${orderId}/bills`)).items[0]!.amount).to.equal('50.00');
     await assertNoFindings(world.store, ['OVERPAID']);
@@ -498,7 +498,7 @@ describe('overpayments', () => {
     expect(await figures(FEBRUARY)).to.deep.equal(['0.00', '300.00']);
     const second = await settle('OFFSET', '100.00');
     await submitAll(world, february());
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(codeOf(await undo(second))).to.equal('PAYMENT_LOCKED');
   });
 

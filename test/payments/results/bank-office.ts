@@ -78,7 +78,7 @@ export class Office {
 
   /** Runs the tasks that earlier errands have left, such as the release of bills. */
   async work(): Promise<void> {
-    for (const { partnerOrgId } of this.partners) await this.#world.settle(partnerOrgId);
+    for (const { partnerOrgId } of this.partners) await this.#world.drain(partnerOrgId);
   }
 
   async get<Path extends string>(path: Path) {
@@ -133,7 +133,7 @@ export class Office {
     if (partnerBillIds.length > 0) await this.#post('Lin', `${path}/bills`, { partnerBillIds });
     const submitted = partnerBillIds.length > 0 ? await this.#post('Lin', `${path}/submit`, {}) : null;
     const order = revised ?? { id: submitted?.paymentOrderId, roofs };
-    if (submitted !== null) await this.#world.settle(partnerOrgId);
+    if (submitted !== null) await this.#world.drain(partnerOrgId);
     if (submitted === null || (await this.#versionOf(order)) !== submitted.paymentOrderVersionId) {
       await this.#post('Lin', `${path}/cancel`, { reason: 'Nothing to pay' });
       return null;

@@ -47,14 +47,14 @@ describe('payments: every bank result has a place', () => {
   afterEach(async () => expect(await findings()).to.deep.equal([]));
 
   const get = async (path: string) => ((await world.plane.ask('GET', path as never)) as Answer).body;
-  const settle = () => world.settle(roofs.partnerOrgId);
+  const drain = () => world.drain(roofs.partnerOrgId);
   const findings = async () =>
     (
       await Promise.all([bankResultsDiffer, unmatchedResultIgnored].map((rule) => rule.find(world.store)))
     ).flatMap(({ rows }) => rows);
   async function sendToBank() {
     order = await submitAll(world, roofs);
-    await settle();
+    await drain();
     const version = { paymentOrderVersionId: order.versionId };
     await decideOrder(world, `/payment-orders/${order.orderId}`, {
       ...version,
@@ -74,7 +74,7 @@ describe('payments: every bank result has a place', () => {
     const imports = importsOn(world.plane, world.engine);
     const { id } = await imports.check(`kind=results&order=${order.orderId}`, fileOf(rows));
     expect(await imports.start(id)).to.include({ state: 'DONE', pendingRows: 0 });
-    await settle();
+    await drain();
     lastRows = (await get(`/imports/${id}/rows`)).items;
     return lastRows.map(({ outcome, code }) => code ?? outcome);
   }
@@ -86,7 +86,7 @@ describe('payments: every bank result has a place', () => {
       headers: clerk,
     });
     expect(answer.status, answer.text).to.equal(200);
-    await settle();
+    await drain();
   }
   const listBankResults = async (): Promise<Record<string, string>[]> =>
     (await get(`/payment-reports?partnerOrgId=${roofs.partnerOrgId}`)).items.toReversed();
@@ -99,7 +99,7 @@ describe('payments: every bank result has a place', () => {
       decision,
       reason: 'asked the bank',
     });
-    await settle();
+    await drain();
     return refused[0]?.code ?? 'done';
   }
   const paid = async ({ orderId } = order) => (await get(`/payment-orders/${orderId}`)).paidAmount;

@@ -81,7 +81,7 @@ describe('results: closed cards', () => {
     const { path } = await company.approveOrder([month]);
     const { items } = await treasury.get(`${path}/bills?concern=CARD_FAILED`);
     await treasury.world.plane.ask('POST', `${path}/void`, {});
-    await company.settle();
+    await company.drain();
     return items.flatMap(({ concerns }) =>
       concerns.flatMap((one) => (one.reason === 'CARD_FAILED' ? one.text : [])),
     );
@@ -91,7 +91,7 @@ describe('results: closed cards', () => {
     const company = await treasury.addCompany(3);
     const january = await sendToBank(treasury, company, '2026-01');
     await treasury.upload(fileOf('交易状态,失败原因', january.rows, ['成功,', '失败,系统繁忙', '失败,']));
-    await company.settle();
+    await company.drain();
     const warnings = await warningsIn(company, '2026-02');
     expect(warnings).to.have.length(2);
     expect(warnings.join()).to.include(january.rows[1]!.accountNo.slice(-4)).and.include('系统繁忙');
@@ -99,7 +99,7 @@ describe('results: closed cards', () => {
     await givePayees(treasury.world.store, [company.stations[2]!]);
     expect(await warningsIn(company, '2026-02')).to.have.length(1);
     await treasury.upload((await sendToBank(treasury, company, '2026-02')).rows);
-    await company.settle();
+    await company.drain();
     expect(await warningsIn(company, '2026-03')).to.deep.equal([]);
   });
 
@@ -112,7 +112,7 @@ describe('results: closed cards', () => {
     );
     await givePayees(store, company.stations);
     await treasury.upload((await sendToBank(treasury, company, '2026-02')).rows);
-    await company.settle();
+    await company.drain();
     await givePayees(store, company.stations, { accountNo });
     expect(await warningsIn(company, '2026-03')).to.have.length(1);
   });
@@ -134,7 +134,7 @@ describe('results: closed cards', () => {
     const january = await sendToBank(treasury, company, '2026-01');
     const february = await company.approveOrder(['2026-02']);
     await treasury.upload(fileOf('交易状态', january.rows, ['失败']));
-    await company.settle();
+    await company.drain();
     await february.makeList();
     expect((await february.batches()).map(({ amount }) => amount)).to.deep.equal(['110.00']);
   });

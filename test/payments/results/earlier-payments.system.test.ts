@@ -2,7 +2,7 @@
  * Payments that were made before Rooftally (PAY-13).
  *
  * `makePayableRoofs` gives a verified bill for January 2026 with 110.00 to pay. No worker runs by itself:
- * `world.settle` does the due work. Rows are given to the kind of import as the table reader yields them.
+ * `world.drain` does the due work. Rows are given to the kind of import as the table reader yields them.
  */
 
 import { expect } from 'chai';
@@ -102,7 +102,7 @@ describe('earlier payments', () => {
   });
   async function record(amount: string, month = JANUARY, of = roofs): Promise<string> {
     const [outcome] = await importRows(of.partnerOrgId, [rowOf(amount, month, of)]);
-    await world.settle(of.partnerOrgId);
+    await world.drain(of.partnerOrgId);
     return outcome!;
   }
   const get = async <Path extends string>(path: Path) => (await world.plane.ask('GET', path)).body;
@@ -115,7 +115,7 @@ describe('earlier payments', () => {
   async function reverseNewest(reason = 'Wrong amount') {
     const { id } = (await listed())[0]!;
     const answer = await world.plane.ask('POST', `/earlier-payments/${id}/reverse`, { reason });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     return answer;
   }
   async function countSelectable(of = roofs): Promise<number> {
@@ -178,7 +178,7 @@ describe('earlier payments', () => {
     expect([await record('40.00'), await record('40.00')]).to.deep.equal(['CREATED', 'UNCHANGED']);
     expect(await figures()).to.deep.equal(['PARTIALLY_PAID', '40.00', '70.00']);
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await amountsInOrders()).to.deep.equal(['70.00']);
     expect(await record('40.00')).to.equal('UNCHANGED');
     await expectCleanInspection();
@@ -216,7 +216,7 @@ describe('earlier payments', () => {
       },
       (sent) => ask(world, '/verifications', sent),
     );
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await figures(FEBRUARY)).to.deep.equal(['PAID', '120.00', '0.00']);
     await expectCleanInspection();
   });
@@ -272,9 +272,9 @@ describe('earlier payments', () => {
     await world.step('payment-submit', roofs.partnerOrgId);
     expect((await write([paymentOf('40.00')])).map(codeOf)).to.deep.equal(['PAYMENT_LOCKED']);
     expect(await record('40.00', JANUARY, other)).to.equal('PAYMENT_LOCKED');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await payPublished(world, submit, '30.00');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await record('40.00')).to.equal('ALREADY_PAID');
     expect(await record('40.00', JANUARY, other)).to.equal('MONTH_PAID_TO_OTHER_PARTNER');
     expect(await listed()).to.deep.equal([]);
@@ -289,7 +289,7 @@ describe('earlier payments', () => {
       () => world.turn('payment-submit', roofs.partnerOrgId),
       (tx) => recordEarlierPayments(tx, [paymentOf('110.00')], ORIGIN),
     );
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await amountsInOrders()).to.deep.equal(['110.00']);
     await expectCleanInspection();
   });
@@ -298,7 +298,7 @@ describe('earlier payments', () => {
     await submitAll(world, roofs);
     await importRows(roofs.partnerOrgId, [rowOf('40.00')]);
     await world.turn('account-shard', roofs.partnerOrgId);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await amountsInOrders()).to.deep.equal(['70.00']);
   });
 
@@ -309,7 +309,7 @@ describe('earlier payments', () => {
       write([paymentOf('40.00', JANUARY, other)]),
     ]);
     expect(ends.flat().map(codeOf)).to.have.members(['CREATED', 'MONTH_PAID_TO_OTHER_PARTNER']);
-    for (const { partnerOrgId } of [roofs, other]) await world.settle(partnerOrgId);
+    for (const { partnerOrgId } of [roofs, other]) await world.drain(partnerOrgId);
   });
 
   it('PAY-13 PAY-8 OVP-8 another partner’s bill is held back; the inspection shows both payments unless the second is approved', async () => {
@@ -423,10 +423,10 @@ describe('earlier payments', () => {
   it('PAY-13 it is not reversed while an order holds the month; afterwards a correction must fit the bill', async () => {
     await record('40.00');
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect((await reverseNewest()).body.code).to.equal('PAYMENT_LOCKED');
     await payPublished(world, submit, '70.00');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect((await reverseNewest()).status).to.equal(200);
     expect([await record('40.01'), await record('30.00')]).to.deep.equal(['ALREADY_PAID', 'CREATED']);
     expect(await figures()).to.deep.equal(['PARTIALLY_PAID', '100.00', '10.00']);
@@ -445,7 +445,7 @@ describe('earlier payments', () => {
 
   it('PAY-13 INV-1 EARLIER_PAYMENT_IGNORED finds an order that holds too much, and a payment without a mapping', async () => {
     const submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await insertEarlierPayments(world.store, [paymentOf('0.01')], ORIGIN);
     const [inOrder] = await found('EARLIER_PAYMENT_IGNORED');
     expect(inOrder).to.include({ paymentOrderId: submit.orderId, amountInOrder: '110.00' });

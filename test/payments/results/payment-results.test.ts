@@ -7,7 +7,7 @@
  * earlier payment, each with a new event id. `send` posts results.
  *
  * A result only requests the release of its lock, so the bill stays locked until the test runs that work. No worker
- * runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.settle` all
+ * runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.drain` all
  * due work of submits, releases, accounts and snapshots.
  */
 
@@ -62,7 +62,7 @@ describe('payment: results of payments', () => {
   const arrange = async ({ isApproved = true } = {}) => {
     roofs = await makePayableRoofs(world, { stations: 3 });
     submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     if (isApproved) await approvePublished(world, submit);
     orderBills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
   };
@@ -139,7 +139,7 @@ describe('payment: results of payments', () => {
   const otherOrder = async () => {
     const others = await makePayableRoofs(world, { stations: 1 });
     const other = await submitAll(world, others);
-    await world.settle(others.partnerOrgId);
+    await world.drain(others.partnerOrgId);
     const [lock] = await locksOf(world.store, other.orderId);
     return { ...other, orderBillId: lock!.orderBillId };
   };
@@ -163,7 +163,7 @@ describe('payment: results of payments', () => {
         PARTIAL_PAYMENT: TaskStatus.PENDING,
         PAYMENT_FAIL: TaskStatus.PENDING,
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await lockReasons()).to.deep.equal(['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL']);
       expect(await projection(0)).to.deep.equal([
         'PAID 110.00 0.00',
@@ -217,17 +217,17 @@ describe('payment: results of payments', () => {
         partnerOrgId: roofs.partnerOrgId,
       });
       expect(taskData.orderBillIds).to.deep.equal([orderBills[0], orderBills[1]]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await lockReasons()).to.deep.equal(['PAYMENT_SUCCESS', 'PAYMENT_SUCCESS', 'ACTIVE']);
     });
 
     it('DEC-13 DEC-11 after a partial payment, the remainder can be selected and paid', async () => {
       await send([paid(0, '30.00')]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const next = await submitAll(world, roofs, {
         selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       await approvePublished(world, next);
       const [lock] = await locksOf(world.store, next.orderId);
       const rest = { ...paid(0, '80.00'), orderBillId: lock!.orderBillId };
@@ -235,7 +235,7 @@ describe('payment: results of payments', () => {
         lockReleaseReason: 'PAYMENT_SUCCESS',
         paidAmount: '80.00',
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await projection(0))[0]).to.equal('PAID 110.00 0.00');
     });
 
@@ -301,7 +301,7 @@ describe('payment: results of payments', () => {
               FROM ${Differences} ORDER BY ${Differences.id}`);
       const before = [await places(), await check()];
       await send([paid(0, '110.00')]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect([await places(), await check()]).to.deep.equal(before);
     });
   });
@@ -312,7 +312,7 @@ describe('payment: results of payments', () => {
     it('DEC-26 PAY-6 a repeated event gets the first response and has no further effect', async () => {
       const result = paid(0, '30.00');
       const first = await send([result]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const again = await send([result]);
       expect(again.body).to.deep.equal(first.body);
       expect(await facts()).to.have.length(1);
@@ -381,11 +381,11 @@ describe('payment: results of payments', () => {
     it('DEC-13 DEC-26 ACC-15 a reversal is recorded with a negative amount, needs no lock, and makes the bill payable again', async () => {
       const payment = paid(0, '110.00');
       await send([payment]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const { status, body } = await send([reversed(payment.eventId)]);
       expect([status, body.results[0]!.amount]).to.deep.equal([200, '-110.00']);
       expect((await facts()).map((fact) => fact.amount)).to.deep.equal(['110.00', '-110.00']);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await projection(0))[0]).to.equal('PAYABLE 0.00 110.00');
     });
 
@@ -408,11 +408,11 @@ describe('payment: results of payments', () => {
     it('DEC-26 a payment of an earlier version can be reversed, too', async () => {
       const payment = paid(0, '30.00');
       await send([payment]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const again = await submitAll(world, roofs, {
         session: { mode: 'REVISE', paymentOrderId: submit.orderId },
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, again)).published).to.equal('2');
       expect((await send([reversed(payment.eventId)])).status).to.equal(200);
       expect((await facts()).map((fact) => fact.amount)).to.deep.equal(['30.00', '-30.00']);
@@ -421,11 +421,11 @@ describe('payment: results of payments', () => {
     it('DEC-13 a payment records event, version, bills, amount and time; its reversal has the same version and bills, and its own time', async () => {
       const payment = { ...paid(0, '30.00'), paidTime: '2026-02-01T23:59:59.123Z' };
       await send([payment]);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const again = await submitAll(world, roofs, {
         session: { mode: 'REVISE', paymentOrderId: submit.orderId },
       });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       const back = { ...reversed(payment.eventId), paidTime: '2026-02-02T00:00:00.000Z' };
       expect((await send([back], again.versionId)).status).to.equal(200);
       const common = {
@@ -561,7 +561,7 @@ describe('payment: results of payments', () => {
 
       it('DEC-26 a bill without a lock of this version is refused', async () => {
         await send([failed(0)]);
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         for (const result of [paid(0, '1.00'), failed(0)])
           await expectRefused(send([paid(1, '1.00'), result]), 409, 'BILL_NOT_LOCKED');
       });
@@ -578,7 +578,7 @@ describe('payment: results of payments', () => {
         const again = await submitAll(world, roofs, {
           session: { mode: 'REVISE', paymentOrderId: submit.orderId },
         });
-        await world.settle(roofs.partnerOrgId);
+        await world.drain(roofs.partnerOrgId);
         await expectRefused(send([paid(0, '1.00')]), 409, 'OTHER_VERSION');
         await approvePublished(world, again);
         await expectRefused(send([paid(0, '1.00')], again.versionId), 409, 'BILL_NOT_LOCKED');
@@ -601,7 +601,7 @@ describe('payment: results of payments', () => {
     await world.turn('lock-release', roofs.partnerOrgId);
     // Skips the delay of the postponed publish.
     await makeTasksDue(world.store, { partnerOrgId: roofs.partnerOrgId, status: TaskStatus.PENDING });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await stateOf(world.store, again)).to.deep.include({
       version: 'BUILD_FAILED',
       failureCode: 'RESERVED_LOCK_INCOMPLETE',

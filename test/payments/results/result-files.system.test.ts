@@ -2,7 +2,7 @@
  * The two routes that take a file of payment results and answer at once: each row gets a receipt, and no result is recorded twice.
  *
  * Each test begins with a published order of four stations with one bill of 110.00 each for January 2026. A recorded
- * result requests the release of its lock, and `world.settle` runs it.
+ * result requests the release of its lock, and `world.drain` runs it.
  *
  * The files are Chinese: 成功 is "paid", 失败 "failed", 退票 "returned by the bank" (a failure, if nothing was paid), and 未付 "not paid"
  * (unclear). 付款失败原因 is the column for the reason of a failure, such as 户名不符 (wrong
@@ -35,7 +35,7 @@ describe('payment: results from a file', () => {
   beforeEach(async () => {
     roofs = await makePayableRoofs(world, { stations: 4 });
     submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await approvePublished(world, submit);
   });
 
@@ -123,7 +123,7 @@ describe('payment: results from a file', () => {
       '“金额” must be an amount with at most two decimals, such as 1234',
     ]);
     expect((await showOrder()).paidAmount).to.equal('110.00');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const again = await upload('imports', file, 'zh');
     expect(again).to.deep.include({ paid: { bills: 0, amount: '0.00' }, failed: 0, alreadyRecorded: 2 });
     expect(again.receipts[4].message).to.equal('该付款单中没有这张账单。');
@@ -154,7 +154,7 @@ describe('payment: results from a file', () => {
         `The file says that the bill was paid, but its payment is recorded as failed or reversed. Ask the bank before you pay the bill again.${kept}`,
       ]);
       expect((await showOrder()).paidAmount, moment).to.equal('110.00');
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
     }
   });
 
@@ -268,9 +268,9 @@ describe('payment: results from a file', () => {
   it('PAY-17 PAY-16 a result that may be old is confirmed in the query, and its reason is audited', async () => {
     const file = [HEADINGS, line(0, '', '失败', '')].join('\n');
     await upload('imports', file);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await approvePublished(world, submit);
     const again = await world.plane.ask(
       'POST',
@@ -324,7 +324,7 @@ describe('payment: results from a file', () => {
     expect(text)
       .to.contain(',110.00,失败,,,0.00,')
       .and.to.contain(',110.00,成功,2026-02-01 16:00:00,,110.00,');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const answer = await upload('imports', text);
     // The other two rows have an empty result, so they record nothing.
     expect(answer).to.deep.include({ paid: { bills: 0, amount: '0.00' }, alreadyRecorded: 2, refused: 2 });

@@ -49,7 +49,7 @@ describe('payments: sample files of payment results', () => {
     const roofs = await makePayableRoofs(world, { stations: 2, months: ['2026-08', '2026-10'] });
     const submit = await submitAll(world, roofs);
     ({ orderId } = submit);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await approvePublished(world, submit);
     // Both lists are in the order of stations and months.
     for (const [at, { platformStationId, partnerBillId }] of roofs.bills.entries()) {

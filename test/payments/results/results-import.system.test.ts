@@ -55,9 +55,9 @@ describe('payments: the import of payment results', () => {
   });
   after(() => world.close());
   const publishOrder = async ({ isApproved = true } = {}) => {
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     submit = await submitAll(world, roofs);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     if (isApproved) await approvePublished(world, submit);
     bills = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body
       .items as unknown as typeof bills;

@@ -134,7 +134,7 @@ describe('results: files of the second month', () => {
     const company = await treasury.addCompany(3);
     const order = await sendToBank(treasury, company, '2026-01');
     await treasury.upload(order.plain.slice(0, 2), order);
-    await company.settle();
+    await company.drain();
     const amountIn = async (query: string) => {
       const { inbox } = (await treasury.world.plane.ask('GET', `/today?${query}`)).body;
       return inbox.find(({ page }) => page === `/payment-orders/${order.id}`)?.amount;

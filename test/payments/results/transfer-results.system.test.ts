@@ -237,7 +237,7 @@ describe('payment: results of transfers', () => {
     const { order, first, second } = await send();
     const rows = [first, second].map((row) => ({ ...bare(row), result: '失败' }));
     await office.upload(rows, order);
-    await company.settle();
+    await company.drain();
     await office.upload([rows[0]!, { ...rows[1]!, result: '退票' }], (await send()).order);
     expect(new Set(await waiting())).to.deep.equal(new Set(['MAY_BE_OLD null', 'MAY_BE_OLD 110.00']));
     expect(await company.selectable()).to.have.length(0);

@@ -42,16 +42,16 @@ describe('payments: results that do not fit, returns and reversals', () => {
     bills = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body.items;
   });
 
-  const settle = () => world.settle(roofs.partnerOrgId);
+  const drain = () => world.drain(roofs.partnerOrgId);
   async function publish(options: Parameters<typeof submitAll>[2] = {}) {
     const submitted = await submitAll(world, roofs, options);
-    await settle();
+    await drain();
     await approvePublished(world, submitted);
     return submitted;
   }
   async function voidOrder({ orderId } = submit) {
     await ask(world, `/payment-orders/${orderId}/void`);
-    await settle();
+    await drain();
   }
 
   let lastEvent = 0;
@@ -84,7 +84,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
   /** Sends one request, and does the work that follows. @returns 200, or the status and code of the refusal */
   async function send(...results: object[]) {
     const { status, body } = await post(results);
-    await settle();
+    await drain();
     return status === 200 ? status : `${status} ${body.code}`;
   }
 
@@ -98,7 +98,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
       { headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' } },
     );
     expect(status, text).to.equal(200);
-    await settle();
+    await drain();
     const receipts: { status: string; code: string | null; isKept: boolean }[] = body.receipts;
     return receipts.map(({ status, code, isKept }) => `${code ?? status}${isKept ? '*' : ''}`);
   }
@@ -116,7 +116,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
       decision,
       reason: 'statement of 3 February',
     });
-    await settle();
+    await drain();
     return [answer.decided, ...answer.refused.map(({ code }) => code)];
   }
   const showOrder = async () => (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body;
@@ -168,7 +168,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     await voidOrder();
     const next = await submitAll(world, roofs);
     await post([paid()]);
-    await settle();
+    await drain();
     const { items } = (await world.plane.ask('GET', `/payment-sessions/${next.sessionId}/bills?dropped=true`))
       .body;
     expect(items.map(({ reason }) => reason)).to.deep.equal(['UNMATCHED_RESULT']);
@@ -401,7 +401,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     const { creatorUserId } = await showOrder();
     const session = { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId };
     submit = await submitAll(world, roofs, { session });
-    await settle();
+    await drain();
     const [revised] = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body.items;
     const late = paid('110.00', DAY_1, 1);
     const browser = signedInAs(ADMIN_TOKEN, await addUser(world.store, 'Zhou', ['clerk']));
@@ -488,7 +488,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     const asClerk = { headers: { ...clerk, 'content-type': 'application/json' } };
     expect((await post([reversal(mistaken)], asClerk)).body.code).to.equal('REASON_REQUIRED');
     expect((await post([{ ...reversal(mistaken), reason: 'wrong row' }], asClerk)).status).to.equal(200);
-    await settle();
+    await drain();
 
     const doubtfulOf = async ({ orderId }: OpenSubmit) =>
       (await world.plane.ask('GET', `/payment-orders/${orderId}/doubtful-bills`)).body.items.map((one) => [

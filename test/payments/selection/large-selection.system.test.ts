@@ -90,7 +90,7 @@ describe('payment: a large selection', function () {
     await select({});
   }
 
-  /** `world.settle` would read all tasks. A turn may end early on a busy machine. */
+  /** `world.drain` would read all tasks. A turn may end early on a busy machine. */
   const untilSubmitted = () =>
     eventually('the audit to be planned', async () => {
       await world.turn('payment-submit', partnerOrgId);
@@ -129,7 +129,7 @@ describe('payment: a large selection', function () {
 
   it('PAY-18 asking for the totals again, and removing or adding one bill, read few rows', async () => {
     await ask(world, `/payment-orders/${(await get(path)).paymentOrderId}/void`, { reason: 'select again' });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     await selectAll(FEBRUARY);
     const totals = await get(`${path}/candidate-totals`);
     expect(totals.selectable).to.deep.equal({ bills: STATIONS, amount: '115500.00' });

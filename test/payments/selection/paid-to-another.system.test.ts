@@ -4,7 +4,7 @@
  * In each test, two partners (`first`, `second`) have a verified, unpaid bill for the same platform station and January
  * 2026. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). Both mappings begin in 2010-01 and have no end.
  * `submitAll` only submits an order; `payAll` also publishes and pays it, by default in full. No worker runs by itself:
- * `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of
+ * `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.drain` all due work of
  * submits, releases, accounts and snapshots.
  */
 import { expect } from 'chai';
@@ -113,7 +113,7 @@ describe('payment: a month that was paid to another partner', () => {
       await reverse(submit, eventIds[0]!);
       await expectSelectable(second);
       await payAll(world, second);
-      await world.settle(first.partnerOrgId);
+      await world.drain(first.partnerOrgId);
       await expectRefused(first);
     });
 
@@ -259,7 +259,7 @@ describe('payment: a month that was paid to another partner', () => {
         reason: 'It was a mistake',
       });
       expect((await withdraw(body.id)).body, 'said again').to.deep.equal(withdrawn.body);
-      await world.settle(second.partnerOrgId);
+      await world.drain(second.partnerOrgId);
       expect((await selectionOf(submit.sessionId)).dropped).to.deep.equal([{ reason: REASON, bills: 1 }]);
     });
 
@@ -269,7 +269,7 @@ describe('payment: a month that was paid to another partner', () => {
       const submit = await submitAll(world, second);
       await world.step('payment-submit', second.partnerOrgId);
       expect((await withdraw(body.id)).status, 'reserved').to.equal(409);
-      await world.settle(second.partnerOrgId);
+      await world.drain(second.partnerOrgId);
       const held = await withdraw(body.id);
       expect([held.status, held.body.code, held.body.paymentOrderId]).to.deep.equal([
         409,
@@ -277,7 +277,7 @@ describe('payment: a month that was paid to another partner', () => {
         submit.orderId,
       ]);
       const [eventId] = await payPublished(world, submit);
-      await world.settle(second.partnerOrgId);
+      await world.drain(second.partnerOrgId);
       expect((await withdraw(body.id)).status, 'paid').to.equal(409);
       await reverse(submit, eventId!);
       expect((await withdraw(body.id)).status, 'taken back').to.equal(200);
@@ -307,7 +307,7 @@ describe('payment: a month that was paid to another partner', () => {
     const paidInBetween = async (selection: object) => {
       const submit = await submitAll(world, second, { selection });
       await payAll(world, first);
-      await world.settle(second.partnerOrgId);
+      await world.drain(second.partnerOrgId);
       return submit;
     };
 
@@ -335,16 +335,16 @@ describe('payment: a month that was paid to another partner', () => {
     it('PAY-8 DEC-12 if two orders are submitted at the same time, the second one cannot reserve the month, neither before nor after the payment of the first', async () => {
       const ours = await submitAll(world, first);
       const theirs = await submitAll(world, second);
-      await world.settle(first.partnerOrgId);
+      await world.drain(first.partnerOrgId);
       await payPublished(world, ours);
       // The first order's lock is still live, because its release was requested but has not run yet.
       await world.turn('payment-submit', second.partnerOrgId);
       expect((await selectionOf(theirs.sessionId)).dropped).to.deep.equal([
         { reason: `LOCKED_BY_ORDER:${ours.orderId}`, bills: 1 },
       ]);
-      await world.settle(first.partnerOrgId);
+      await world.drain(first.partnerOrgId);
       await ask(world, `/payment-sessions/${theirs.sessionId}/submit`);
-      await world.settle(second.partnerOrgId);
+      await world.drain(second.partnerOrgId);
       expect((await selectionOf(theirs.sessionId)).dropped).to.deep.equal([{ reason: REASON, bills: 1 }]);
       const paid = await world.store.many(
         sql`SELECT ${fact.id} FROM ${fact}

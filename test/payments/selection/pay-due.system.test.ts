@@ -48,10 +48,10 @@ describe('payment: everything that is due', () => {
     // The snapshots are created first.
     expect((await pay(roofs, shown)).body).to.deep.equal({ paymentOrderId: null });
     const { id } = await openSession(world, roofs, { creatorUserId: 'colleague' });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await ask(world, `/payment-sessions/${id}/bills`, {});
     expect((await pay(roofs, shown)).status).to.equal(202);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await ordersOf(roofs)).to.deep.equal(['AUDIT 330.00']);
     expect(await preview(roofs)).to.deep.include({ bills: 0, leftOut: shown.leftOut });
     expect((await pay(roofs, shown)).body.code).to.equal('DUE_CHANGED');
@@ -71,7 +71,7 @@ describe('payment: everything that is due', () => {
     const roofs = await makePayableRoofs(world, { stations: 2 });
     const { fingerprint } = await preview(roofs);
     await pay(roofs, { fingerprint });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     await using cleanups = new AsyncDisposableStack();
     const start = async () =>
       cleanups.adopt(await startControlPlane({ engine: world.engine, leases: world.stages.leases }), (one) =>
@@ -110,7 +110,7 @@ describe('payment: everything that is due', () => {
     expect(JSON.stringify(ends))
       .to.match(/"paymentOrderId":"\d+"/)
       .and.to.contain('DUE_CHANGED');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await ordersOf(roofs)).to.deep.equal(['AUDIT 220.00']);
   });
 
@@ -135,7 +135,7 @@ describe('payment: everything that is due', () => {
     const running = await preview(roofs);
     expect(running.submittingOrderIds).to.have.length(1);
     expect((await pay(roofs, running)).body.code).to.equal('DUE_CHANGED');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await ordersOf(roofs)).to.deep.equal(['AUDIT 220.00']);
   });
 
@@ -146,13 +146,13 @@ describe('payment: everything that is due', () => {
     await ask(world, `/payment-sessions/${id}/bills`, { partnerBillIds });
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
     await ask(world, `/payment-sessions/${id}/submit`);
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const pages = async (): Promise<string[]> =>
       (await get('/inbox')).lines.map(({ page }: { page: string }) => page);
     const failed = '/payment-sessions?status=SUBMIT_FAILED';
     expect(await pages()).to.include(failed);
     const { paymentOrderId } = (await pay(roofs, await preview(roofs))).body;
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await ordersOf(roofs)).to.deep.equal(['AUDIT 110.00', 'VOID null']);
     expect(await pages())
       .to.include(`/payment-audit?order=${paymentOrderId}`)

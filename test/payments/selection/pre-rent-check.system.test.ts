@@ -3,7 +3,7 @@
  *
  * The check passes if a station's pre-rent covers its deduction. `makePayableRoofs` creates a partner with verified bills
  * of which nothing is paid yet: by default two stations with one bill each for January 2026. Each bill has 110.00 to
- * pay (rent 120.00 - deduction 10.00). Its default pre-rent is 100.00. No worker runs by itself: `world.settle` runs
+ * pay (rent 120.00 - deduction 10.00). Its default pre-rent is 100.00. No worker runs by itself: `world.drain` runs
  * all due work of submits, releases, accounts and snapshots. The whole database is inspected after the last test, so a
  * test that damages rows repairs them at its end.
  */
@@ -86,7 +86,7 @@ describe('payment: pre-rent check', () => {
       }),
     );
     await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
   };
   const setFlow = async (partnerOrgId: string, paymentFlow: string) => {
     const answer = await confirmingFlow({ paymentFlow }, (sent) =>
@@ -210,7 +210,7 @@ describe('payment: pre-rent check', () => {
         sql`UPDATE ${Differences} SET ${Differences.preRentCheckResult} = NULL
              WHERE ${Differences.stationId} = ${roofs.mappings[0]!.platformStationId!}`,
       );
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 1 });
       const { body } = await world.plane.ask('GET', `/payment-sessions/${submit.sessionId}`);
       expect(body.selection.dropped).to.deep.equal([{ reason: 'PRE_RENT_NOT_CHECKED', bills: 1 }]);
@@ -222,7 +222,7 @@ describe('payment: pre-rent check', () => {
       const roofs = await makePayableRoofs(world, { stations: 1, bill: { deduction_amount: '0.00' } });
       await forgetChecks(roofs.partnerOrgId);
       const submit = await submitAll(world, roofs);
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 1 });
     });
   });

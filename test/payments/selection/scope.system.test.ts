@@ -89,7 +89,7 @@ describe('payment: the scope of a selection', () => {
         unfinishedBills: 0,
       });
       const submit = await submitAll(world, roofs, { session: { projectCompanyIds: [NORTH] } });
-      await world.settle(roofs.partnerOrgId);
+      await world.drain(roofs.partnerOrgId);
       expect(await listBillIds(`/payment-orders/${submit.orderId}/bills`)).to.deep.equal([billIds[2]]);
     });
 
@@ -125,7 +125,7 @@ describe('payment: the scope of a selection', () => {
     expect(await payableMonths()).to.deep.equal([JANUARY, FEBRUARY]);
 
     const submit = await submitAll(world, { partnerOrgId, months: [JANUARY] });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     expect(await payableMonths(), 'January is in an order').to.deep.equal([FEBRUARY]);
 
     await approvePublished(world, submit);
@@ -143,7 +143,7 @@ describe('payment: the scope of a selection', () => {
         { eventId: `failed-${failed}`, outcome: 'FAILED', orderBillId: failed },
       ],
     });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     expect(await payableMonths()).to.deep.equal([JANUARY, FEBRUARY]);
 
     const path = `/payment-sessions/${(await openSession(world, roofs)).id}`;

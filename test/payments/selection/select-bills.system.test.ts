@@ -3,7 +3,7 @@
  *
  * `makePayableRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
  * bill each for January 2026. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `roofs.bills` is ordered by
- * station and month. No worker runs by itself: `world.settle` runs all due work of submits, releases, accounts and
+ * station and month. No worker runs by itself: `world.drain` runs all due work of submits, releases, accounts and
  * snapshots.
  */
 
@@ -70,7 +70,7 @@ describe('payment: selecting bills', () => {
     const holder = await submitAll(world, roofs, {
       selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { id } = await openSession(world, roofs);
     const { items } = await get(`/payment-sessions/${id}/candidates`);
     const byBill = new Map(items.map((item: { partnerBillId: string }) => [item.partnerBillId, item]));
@@ -242,7 +242,7 @@ describe('payment: selecting bills', () => {
     const roofs = await makePayableRoofs(world, { stations: 2 });
     const submit = await submitAll(world, roofs);
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const { items } = await get(`/payment-sessions/${submit.sessionId}/bills?dropped=true`);
     // The account refresh that follows the verification is not finished yet.
     expect(items.map((item: { reason: string }) => item.reason)).to.deep.equal(['WORK_UNDER_WAY']);
@@ -255,7 +255,7 @@ describe('payment: selecting bills', () => {
     const first = await submitAll(world, roofs, {
       selection: { partnerBillIds: roofs.bills.slice(0, 2).map((bill) => bill.partnerBillId) },
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     const order = await get(`/payment-orders/${first.orderId}`);
     expect(order).to.deep.include({
       months: [JANUARY],

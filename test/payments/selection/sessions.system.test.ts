@@ -3,7 +3,7 @@
  *
  * The tests share one partner (`roofs`) with 3 stations × 2 months = 6 verified bills. Each bill has 110.00 to pay
  * (rent 120.00 - deduction 10.00). A test that submits bills creates its own partner (`paid`), whose bills are not paid
- * yet either. `submitAll` selects and submits all bills, and `world.settle` publishes the order.
+ * yet either. `submitAll` selects and submits all bills, and `world.drain` publishes the order.
  *
  * `select` without a body selects all payable bills by filter. In its answer, `chosen` counts the selected bills, and
  * `named` those of them that were selected by their id.
@@ -94,7 +94,7 @@ describe('payment: sessions and their bills', () => {
           creatorUserId,
         });
       expect((await revise('lin')).body.code).to.equal('ORDER_NOT_PUBLISHED');
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       expect((await revise('wang')).body.code).to.equal('NOT_THE_CREATOR');
       expect((await revise('lin')).status).to.equal(201);
       const second = await revise('lin');
@@ -118,7 +118,7 @@ describe('payment: sessions and their bills', () => {
     it('PAY-1 an order of another partner cannot be revised', async () => {
       const paid = await makePayableRoofs(world, { stations: 1 });
       const { orderId } = await submitAll(world, paid);
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       const requested = { mode: 'REVISE', partnerOrgId: roofs.partnerOrgId, months: roofs.months };
       const { status, body } = await world.plane.ask('POST', '/payment-sessions', {
         ...requested,
@@ -130,10 +130,10 @@ describe('payment: sessions and their bills', () => {
     it('PAY-1 after a revision was published, another one can be opened', async () => {
       const paid = await makePayableRoofs(world, { stations: 1 });
       const { orderId } = await submitAll(world, paid);
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       const session = { mode: 'REVISE', paymentOrderId: orderId };
       const first = await submitAll(world, paid, { session });
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       const next = await openSession(world, paid, session);
       expect([next.status, next.id !== first.sessionId]).to.deep.equal(['SELECTING', true]);
     });
@@ -141,7 +141,7 @@ describe('payment: sessions and their bills', () => {
     it('PAY-1 after a revision was cancelled, another one can be opened', async () => {
       const paid = await makePayableRoofs(world, { stations: 1 });
       const { orderId } = await submitAll(world, paid, { session: { creatorUserId: 'lin' } });
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       const requested = {
         mode: 'REVISE',
         partnerOrgId: paid.partnerOrgId,
@@ -322,7 +322,7 @@ describe('payment: sessions and their bills', () => {
     it('DEC-11 PAY-3 a revision can select bills that its published version holds, but not those of other versions of the order', async () => {
       const paid = await makePayableRoofs(world);
       const { orderId } = await submitAll(world, paid);
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       const session = await openSession(world, paid, { mode: 'REVISE', paymentOrderId: orderId });
       const [own, other] = paid.bills.map((one) => one.partnerBillId) as [string, string];
       await world.store.changeExactly(
@@ -369,7 +369,7 @@ describe('payment: sessions and their bills', () => {
       const paid = await makePayableRoofs(world, { stations: 1 });
       const first = await submitAll(world, paid);
       expect(world.wake.woken.at(-1)).to.equal(`payment-submit/${paid.partnerOrgId}`);
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       const second = await submitAll(world, paid, {
         session: { mode: 'REVISE', paymentOrderId: first.orderId },
       });
@@ -390,7 +390,7 @@ describe('payment: sessions and their bills', () => {
         (await world.plane.ask('POST', `/payment-sessions/${sessionId}/submit`)).body.code;
       const submit = await submitAll(world, paid);
       expect(await again(submit.sessionId), 'under way').to.equal('SESSION_NOT_OPEN');
-      await world.settle(paid.partnerOrgId);
+      await world.drain(paid.partnerOrgId);
       expect(await again(submit.sessionId), 'published').to.equal('SESSION_NOT_OPEN');
       const given = await openSession(world, paid);
       await ask(world, `/payment-sessions/${given.id}/cancel`);

@@ -179,7 +179,7 @@ describe('payment: missing snapshots', () => {
       partnerQueryStatus: 'UNQUALIFIED',
       reason: 'wrong roof',
     });
-    await world.settle(roofs.partnerOrgId);
+    await world.drain(roofs.partnerOrgId);
     expect(await snapshots()).to.deep.equal([]);
   });
 

@@ -92,23 +92,21 @@ export async function openLedgerOffice() {
       query = 'kind=stations&answers=review',
     ) {
       const upload = imports.upload(`${query}&partner=${partnerOrgId}`, csvOf(rows), sessions.get('li'));
-      const checked = await imports.settle(await upload);
+      const checked = await imports.drain(await upload);
       if (Object.keys(answers).length === 0) return checked;
       const codes = new Map(
         (await differencesOf(checked)).map((one) => [`${one.stationNo} ${one.question}`, one.code]),
       );
       expect([...codes.keys()]).to.include.members(Object.keys(answers));
       const given = Object.entries(answers).map(([name, answer]) => [codes.get(name), answer]);
-      return imports.settle(
+      return imports.drain(
         await post('li', `/imports/${checked.id}/checks`, { answers: Object.fromEntries(given) }),
       );
     }
     async function start({ id }: ImportView, person: Person = 'li') {
-      const ended = await imports.settle(
-        await post(person, `/imports/${id}/start`, { reason: 'New ledger' }),
-      );
+      const ended = await imports.drain(await post(person, `/imports/${id}/start`, { reason: 'New ledger' }));
       await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
-      await world.settle(partnerOrgId);
+      await world.drain(partnerOrgId);
       return ended;
     }
     async function run(...asked: Parameters<typeof check>) {
@@ -126,7 +124,7 @@ export async function openLedgerOffice() {
       ).to.deep.equal([]);
     }
     const undo = async ({ id }: ImportView) =>
-      start(await imports.settle(await post('li', `/imports/${id}/undo`)));
+      start(await imports.drain(await post('li', `/imports/${id}/undo`)));
 
     await start(await imports.checkAgain((await check(ledger)).id, { billFromMonth: FIRST_MONTH }));
     await approveCards();

@@ -76,7 +76,7 @@ describe('stations: the open questions of a ledger', () => {
   const openItemsOf = ({ questions }: ImportView) =>
     questions.flatMap(({ items = [] }) => items.filter(({ answer }) => answer === null));
   const checkAgain = async ({ id }: ImportView, body: object) =>
-    office.imports.settle(await office.post('li', `/imports/${id}/checks`, body));
+    office.imports.drain(await office.post('li', `/imports/${id}/checks`, body));
   async function answerItems(checked: ImportView, answer: string) {
     const items = openItemsOf(checked);
     return checkAgain(checked, { answers: Object.fromEntries(items.map(({ code }) => [code, answer])) });
@@ -255,7 +255,7 @@ describe('stations: the open questions of a ledger', () => {
     const { world } = office;
     const books = await begin();
     await submitAll(world, { partnerOrgId: books.partnerOrgId, months: [FIRST_MONTH] });
-    await world.settle(books.partnerOrgId);
+    await world.drain(books.partnerOrgId);
     await books.check([{ ...books.one, 租金已付至: daysOf(FIRST_MONTH).lastDay }, books.other]);
     await books.run([{ ...books.other, 解约日期: END }], { [`${books.prefix}2 LEASE_ENDS`]: 'take' });
     expect(await books.obstacles()).to.deep.equal([`LOCKED_BY_ORDER,${OPEN}`, 'LOCKED_BY_ORDER,LEASE_ENDED']);
@@ -340,7 +340,7 @@ describe('stations: the open questions of a ledger', () => {
         households[0] ? 'stop' : 'take',
       ]);
       await checkAgain(checked, { answers: Object.fromEntries(answers) });
-      await imports.settle(await world.plane.ask('POST', `${path}/start`, { reason: 'Ledger' }, init));
+      await imports.drain(await world.plane.ask('POST', `${path}/start`, { reason: 'Ledger' }, init));
       const stops = (await office.get('/payment-stops')).items;
       expect(stops.find(({ platformStationNo }) => platformStationNo === one.电站编号)!.reason).to.equal(
         `${checked.id}: ${finding}`,

@@ -42,7 +42,7 @@ describe('stations: the ledger of the next month', () => {
       pushed.filter(({ billYearMonth }) => months.includes(billYearMonth)),
     );
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(world, { partnerOrgId, months });
-    await world.settle(partnerOrgId);
+    await world.drain(partnerOrgId);
     const path = `/payment-orders/${orderId}` as const;
     await decideOrder(world, path, {
       paymentOrderVersionId,
@@ -70,7 +70,7 @@ describe('stations: the ledger of the next month', () => {
       付款结果: '成功',
     }));
     await imports.run(`kind=results&order=${orderId}`, csvOf(results));
-    await world.settle(books.partnerOrgId);
+    await world.drain(books.partnerOrgId);
     await books.expectSettled(ledger);
 
     const replacement = { holder: '王北', accountNo: newCard(), bankName: '中国农业银行' };
@@ -120,7 +120,7 @@ describe('stations: the ledger of the next month', () => {
     await books.expectSettled(edited);
     for (const stationNo of ['R1', 'R2', 'R6']) await office.approveEvent(stationNo);
     await office.approveCards();
-    await world.settle(books.partnerOrgId);
+    await world.drain(books.partnerOrgId);
     await books.expectSettled(edited);
 
     const balances = [];

@@ -7,7 +7,6 @@ import { randomBytes } from 'node:crypto';
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import type { Engine, EngineLimits } from '../../../src/engine/engine.ts';
-import { TurnGate } from '../../../src/engine/turn-gate.ts';
 import type { Wake } from '../../../src/engine/wake.ts';
 import type { Db } from '../../../src/store/db.ts';
 import { AS, joined, pick, type Statement, sql } from '../../../src/store/statement.ts';
@@ -21,6 +20,7 @@ import { openTestStore, type TestStore, type TestStoreOptions } from '../databas
 import { plain } from '../database/plain-sql.ts';
 import { Slots, Tasks } from '../database/tables.ts';
 import type { AnyColumns, Columns } from '../rows/factory.ts';
+import { ManualGate } from './manual-mode.ts';
 import { getTask, type StoredTask } from './tasks.ts';
 import { makeToyTables, ToyHandler } from './toy-handler.ts';
 
@@ -113,7 +113,7 @@ export function makeEngine(store: Store, parts: EngineParts = {}): TestEngine {
     limits: { ...LIMITS, ...parts.limits },
     worker: parts.worker ?? 'worker-a',
     presence: parts.presence ?? null,
-    turns: new TurnGate(),
+    turns: new ManualGate(store),
     stopping: stopping.signal,
   };
   return { engine, toy, wake, observed, stopping };

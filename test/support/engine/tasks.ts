@@ -59,29 +59,6 @@ export async function countTasks(db: Db, filter: TaskFilter = {}): Promise<numbe
   return Number(tasks);
 }
 
-/**
- * Calls `turn` for each of the stages, in their order, that has such a task when its time comes.
- * @returns whether any had one
- */
-export async function turnWhereTasksAre<Stage extends string>(
-  db: Db,
-  stages: readonly Stage[],
-  filter: TaskFilter,
-  turn: (stage: Stage) => Promise<unknown>,
-): Promise<boolean> {
-  let rest = stages;
-  while (rest.length > 0) {
-    const found = await db.many(
-      sql`SELECT DISTINCT ${pick(Tasks, 'stage')} FROM ${Tasks} ${conditionsOf({ ...filter, stage: [...rest] })}`,
-    );
-    const next = rest.find((stage) => found.some((one) => one.stage === stage));
-    if (next === undefined) break;
-    await turn(next);
-    rest = rest.slice(rest.indexOf(next) + 1);
-  }
-  return rest !== stages;
-}
-
 /** Counts the tasks whose rows no transaction has locked. */
 export async function countUnlockedTasks(db: Db): Promise<number> {
   return (await db.many(sql`SELECT * FROM ${Tasks} ${FOR_SHARE} SKIP LOCKED`)).length;

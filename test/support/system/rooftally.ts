@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Config, readConfig } from '../../../config/config.ts';
 import type { SchedulerJob } from '../../../src/engine/scheduler/scheduler.ts';
-import { type Running, startRooftally } from '../../../src/main.ts';
+import { startRooftally } from '../../../src/main.ts';
 import type { Role } from '../../../src/process/options.ts';
 import { AS, pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
@@ -16,6 +16,7 @@ import { checkPlaces } from '../checks/recompute-places.ts';
 import { assertNoFindings } from '../checks/verify.ts';
 import { openTestStore, type TestStore, type TestStoreOptions } from '../database/database.ts';
 import { Places } from '../database/tables.ts';
+import { noteWorkers } from '../engine/manual-mode.ts';
 import { TEST_KEYS_SETTING } from '../rows/payees.ts';
 import { sizeOf } from '../run/full-run.ts';
 import { getStack } from '../run/servers.ts';
@@ -34,8 +35,11 @@ export interface TestSystem {
   readonly url: string;
   /** Environment variables for other processes of the same system. */
   readonly environment: Readonly<Record<string, string>>;
-  /** Stops Rooftally, runs `meanwhile`, and starts Rooftally again at another address. */
-  restart(meanwhile: () => Promise<void>): Promise<void>;
+  /**
+   * Stops Rooftally, runs `work`, and starts Rooftally again at another address. Only meanwhile may the test run tasks
+   * itself, unless the system has no role `worker` (`manual-mode.ts`).
+   */
+  restart<Result>(work: () => Promise<Result>): Promise<Result>;
   stop(): Promise<void>;
 }
 
@@ -76,7 +80,12 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
   const roles = options.roles ?? ['api', 'worker', 'scheduler'];
   const chooseJobs = (jobs: readonly SchedulerJob[]) =>
     jobs.filter(({ name }) => !skippedJobs.includes(name));
-  let running: Running = await startRooftally({ config, roles, chooseJobs, readDisk });
+  const start = async () => {
+    const started = await startRooftally({ config, roles, chooseJobs, readDisk });
+    const noteStopped = noteWorkers(config.databaseUrl, roles);
+    return { address: started.address, stop: () => started.stop().finally(noteStopped) };
+  };
+  let running = await start();
   return {
     store: database.store,
     database,
@@ -84,10 +93,11 @@ export async function startTestSystem(options: TestSystemOptions = {}): Promise<
       return running.address;
     },
     environment,
-    restart: async (meanwhile) => {
+    restart: async (work) => {
       await running.stop();
-      await meanwhile();
-      running = await startRooftally({ config, roles, chooseJobs, readDisk });
+      const result = await work();
+      running = await start();
+      return result;
     },
     stop: async () => {
       await running.stop();

@@ -2,6 +2,7 @@
 import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { noteWorkers } from '../engine/manual-mode.ts';
 import { until } from './rooftally.ts';
 
 const MAIN = fileURLToPath(new URL('../../../src/cli/main.ts', import.meta.url));
@@ -23,7 +24,9 @@ export interface Served {
 }
 
 export function serve(environment: Readonly<Record<string, string>>, role = 'all'): Served {
-  return spawnRooftally(['serve', '--role', role], environment);
+  const served = spawnRooftally(['serve', '--role', role], environment);
+  served.child.once('exit', noteWorkers(environment.DATABASE_URL, [role]));
+  return served;
 }
 
 /** Runs any command. The process gets only these environment variables and `BARE_ENVIRONMENT`. */

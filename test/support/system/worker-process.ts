@@ -7,6 +7,7 @@ import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
 import { Tasks } from '../database/tables.ts';
+import { noteWorkers } from '../engine/manual-mode.ts';
 import { FULL_RUN } from '../run/full-run.ts';
 import type { TestSystem } from './rooftally.ts';
 import { until } from './rooftally.ts';
@@ -83,6 +84,7 @@ export function spawnServe(
     },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
+  child.once('exit', noteWorkers(environment.DATABASE_URL ?? system.environment.DATABASE_URL, [role].flat()));
   return { child, exited: once(child, 'exit').then(([code]) => code as number | null) };
 }
 

@@ -23,7 +23,8 @@ import { memberText } from '../../../src/store/text-in-sql.ts';
 import { confirmingBills } from '../api/confirming.ts';
 import type { Answer, PartnerApi } from '../api/partner-api.ts';
 import { PartnerAccounts, type PushedRows, Slots, Tasks } from '../database/tables.ts';
-import { countOpenWork, getTask } from '../engine/tasks.ts';
+import { drain } from '../engine/drain.ts';
+import { getTask } from '../engine/tasks.ts';
 import { DyingStore } from '../faults/dying-store.ts';
 import {
   type Columns,
@@ -59,7 +60,6 @@ const r = alias(PushedRow, 'r');
 const w = alias(PushedRowPlace, 'w');
 
 export const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
-const ROUNDS_MAX = 40;
 const DYING_WORKER = 'worker-that-dies';
 
 export class ChainWorld {
@@ -302,13 +302,6 @@ export class ChainWorld {
     );
   }
 
-  async #makeAllDue(): Promise<void> {
-    await this.#store.change(
-      sql`UPDATE ${Tasks} SET ${Tasks.nextExecuteTime} = NOW(3)
-           WHERE ${Tasks.claimable} = 1 AND ${Tasks.nextExecuteTime} > NOW(3)`,
-    );
-  }
-
   /**
    * Gives all bills the verdict VERIFIED or UNQUALIFIED, except one in every `skipEvery`. A verdict is refused if the
    * bill's difference is missing or out of date.
@@ -349,13 +342,13 @@ export class ChainWorld {
   }
 
   /** Works until nothing is in progress. Bill locks remain. */
-  async settle(): Promise<void> {
-    for (let round = 0; round < ROUNDS_MAX; round++) {
-      await this.#makeAllDue();
-      for (const partner of this.#partners.keys()) for (const stage of CHAIN) await this.turn(stage, partner);
-      if ((await countOpenWork(this.#store)) === 0) return;
-    }
-    throw new Error(`the chain does not come to rest in ${ROUNDS_MAX} rounds`);
+  async drain(): Promise<void> {
+    const ids = [...this.#partners.keys()].map((partner) => this.#orgId(partner));
+    await drain(this.#stages.engine, {
+      stages: CHAIN,
+      withScheduled: true,
+      turn: (stage, partnerOrgId) => this.turn(stage, ids.indexOf(partnerOrgId)),
+    });
   }
 
   /** Compares bills, differences, places and totals with the model. Call it when nothing is in progress. */

@@ -14,12 +14,12 @@ export async function payEarlier(
   await world.store.transaction('test', (tx) =>
     recordEarlierPayments(tx, payments, { importId: '1', actor: 'Lin' }),
   );
-  await world.settle(partnerOrgId);
+  await world.drain(partnerOrgId);
 }
 
 /** Reverses all earlier payments of the partner. */
 export async function reverseEarlier(world: Payments, partnerOrgId: string): Promise<void> {
   const { body } = await world.plane.ask('GET', `/earlier-payments?partnerOrgId=${partnerOrgId}`);
   for (const { id } of body.items) await ask(world, `/earlier-payments/${id}/reverse`, { reason: 'Wrong' });
-  await world.settle(partnerOrgId);
+  await world.drain(partnerOrgId);
 }

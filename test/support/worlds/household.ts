@@ -13,7 +13,7 @@ import { alias, joined, sql } from '../../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../../src/store/tasks/guards.ts';
 import { confirmingBills, confirmingFlow } from '../api/confirming.ts';
 import { listAudit } from '../api/control-plane.ts';
-import { turnWhereTasksAre } from '../engine/tasks.ts';
+import { countTasks } from '../engine/tasks.ts';
 import { type MadeMapping, makeMapping } from '../rows/factory.ts';
 import {
   approvePublished,
@@ -67,15 +67,14 @@ export async function makeHousehold(
   const platformStationId = mapping.platformStationId!;
   let lastEvent = 0;
 
-  async function settle(): Promise<void> {
-    const waiting = { partnerOrgId, status: WAITING };
-    const work = (stage: (typeof STAGES)[number]) => world.turn(stage, partnerOrgId);
-    for (let round = 0; await turnWhereTasksAre(store, STAGES, waiting, work); round++)
-      if (round === 10) throw new Error('The partner’s tasks do not end');
+  async function drain(): Promise<void> {
+    await world.drain(partnerOrgId, STAGES);
+    if ((await countTasks(store, { partnerOrgId, stage: [...STAGES], status: WAITING })) > 0)
+      throw new Error('The partner’s tasks do not end');
   }
-  const settled = async <Result>(work: Promise<Result>) => {
+  const drained = async <Result>(work: Promise<Result>) => {
     const result = await work;
-    await settle();
+    await drain();
     return result;
   };
   const bills = async () =>
@@ -100,7 +99,7 @@ export async function makeHousehold(
         side,
         reason: 'Seen',
       }));
-    await settled(confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent)));
+    await drained(confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent)));
   }
 
   /** Pushes the partner's bills, by the number of their month, and leaves them unverified. */
@@ -111,7 +110,7 @@ export async function makeHousehold(
       pre_rent: preRent?.toFixed(2) ?? null,
       deduction_amount: deduction?.toFixed(2) ?? null,
     }));
-    await settled(acceptPush(store, partnerOrgId, [{ mapping, bills: rows }]));
+    await drained(acceptPush(store, partnerOrgId, [{ mapping, bills: rows }]));
   }
 
   async function setOurRents(
@@ -124,17 +123,17 @@ export async function makeHousehold(
       rent: rent.toFixed(2),
       deductionAmount: deductions[Number(month)]?.toFixed(2),
     }));
-    await settled(ask(world, '/platform-bills', { partnerOrgId, bills: ours }));
+    await drained(ask(world, '/platform-bills', { partnerOrgId, bills: ours }));
   }
 
   if (Object.keys(terms).length > 0) {
     await changeTerms(terms);
-    await settled(moveCutOffsTo(store, partnerOrgId, monthOf(9)));
+    await drained(moveCutOffsTo(store, partnerOrgId, monthOf(9)));
   }
   return {
     partnerOrgId,
     mapping,
-    settle,
+    drain,
     bill,
     judge,
     push,
@@ -181,7 +180,7 @@ export async function makeHousehold(
           await listDifferencesOfBills(tx, partnerOrgId, months),
         );
       });
-      await settled(work);
+      await drained(work);
     },
     /** Records an earlier payment, made on the last day of 2025. @param name the person whom its row names */
     payEarlier(month: number, amount: string, name: string | null = null) {
@@ -200,11 +199,11 @@ export async function makeHousehold(
         },
       };
       const origin = { importId: '0', actor: 'Lin' };
-      return settled(
+      return drained(
         store.transaction('record a payment', (tx) => recordEarlierPayments(tx, [payment], origin)),
       );
     },
-    beginMonth: (month: number) => settled(moveCutOffsTo(store, partnerOrgId, monthOf(month))),
+    beginMonth: (month: number) => drained(moveCutOffsTo(store, partnerOrgId, monthOf(month))),
     async approve(month: number, body: object = {}) {
       const { id: partnerBillId, proposalCheck } = await bill(month);
       const request = {
@@ -212,15 +211,15 @@ export async function makeHousehold(
         reason: 'Agreed',
         ...body,
       };
-      return settled(ask(world, '/proposal-approvals', request));
+      return drained(ask(world, '/proposal-approvals', request));
     },
-    order: (...months: number[]) => settled(submitAll(world, { partnerOrgId, months: months.map(monthOf) })),
+    order: (...months: number[]) => drained(submitAll(world, { partnerOrgId, months: months.map(monthOf) })),
     /** Approves the order if that is still to be done, and reports a result for its first bill. */
     async report({ orderId, versionId }: OpenSubmit, result: object) {
       await approvePublished(world, { orderId, versionId });
       const { orderBillId } = (await locksOf(store, orderId))[0]!;
       const results = [{ eventId: `result-${orderId}-${++lastEvent}`, orderBillId, ...result }];
-      return settled(
+      return drained(
         plane.ask('POST', `/payment-orders/${orderId}/payment-results`, {
           paymentOrderVersionId: versionId,
           results,

@@ -11,7 +11,7 @@ import { sessionCleanupActor } from '../../../actors/session-cleanup.ts';
 import type { StageName } from '../../../src/domain/tasks/stage.ts';
 import type { Engine } from '../../../src/engine/engine.ts';
 import type { HandlerRegistry } from '../../../src/engine/stage-handler.ts';
-import { type TurnOutcome, takeTurn } from '../../../src/engine/take-turn.ts';
+import type { TurnOutcome } from '../../../src/engine/take-turn.ts';
 import { PartnerAccount, PartnerBill } from '../../../src/store/entities/income.ts';
 import { StationMappingTable } from '../../../src/store/entities/partner.ts';
 import { PaymentOrderTable, PaymentOrderVersionTable } from '../../../src/store/entities/payment.ts';
@@ -35,9 +35,9 @@ import {
   type PushedRows,
   Tasks,
 } from '../database/tables.ts';
+import { drain, turnOf } from '../engine/drain.ts';
 import type { RecordingWake } from '../engine/engine.ts';
 import { type HeldRows, holdRows } from '../engine/engine.ts';
-import { turnWhereTasksAre, UNFINISHED } from '../engine/tasks.ts';
 import {
   type Columns,
   type MadeMapping,
@@ -74,8 +74,8 @@ export interface Payments {
   turn(stage: StageName, partnerOrgId: string, slotNo?: number): Promise<TurnOutcome>;
   /** Does the work of one transaction, as the engine does, and then gives the slot back. */
   step(stage: StageName, partnerOrgId: string): Promise<TurnOutcome>;
-  /** Does all due work of payments and of the stages after them. */
-  settle(partnerOrgId: string): Promise<void>;
+  /** Runs the partner's due tasks: by default, those of payments and of the stages after them. */
+  drain(partnerOrgId: string, stages?: readonly StageName[]): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -86,8 +86,6 @@ const AFTER_PAYMENT: readonly StageName[] = [
   'account-shard',
   'bill-snapshot',
 ];
-/** Each round may create work for the next one. */
-const SETTLE_ROUNDS = 3;
 
 export async function openPayments(options: StagesOptions = {}): Promise<Payments> {
   const stages = await openStages(options);
@@ -106,29 +104,16 @@ export async function openPayments(options: StagesOptions = {}): Promise<Payment
   const engine: Engine = { ...stages.engine, handlers };
   // No worker runs here, so a manual run has nothing to wait for.
   const plane = await startControlPlane({ engine, runWaitMaxMs: 0 });
-  const turn = (stage: StageName, partnerOrgId: string, slotNo = 1) =>
-    takeTurn(engine, handlers.get(stage)!, { stage, partnerOrgId, slotNo }, { contended: false });
   return {
     store: stages.store,
     stages,
     engine,
     wake: stages.wake,
     plane,
-    turn,
-    step: (stage, partnerOrgId) =>
-      takeTurn(
-        // With a time slice of 0, the turn ends after its first transaction of work.
-        { ...engine, limits: { ...engine.limits, sliceMs: 0 } },
-        handlers.get(stage)!,
-        { stage, partnerOrgId, slotNo: 1 },
-        { contended: false },
-      ),
-    settle: async (partnerOrgId) => {
-      const unfinished = { partnerOrgId, status: UNFINISHED };
-      const work = (stage: StageName) => turn(stage, partnerOrgId);
-      for (let round = 0; round < SETTLE_ROUNDS; round++)
-        if (!(await turnWhereTasksAre(stages.store, AFTER_PAYMENT, unfinished, work))) return;
-    },
+    turn: turnOf(engine),
+    // With a time slice of 0, the turn ends after its first transaction of work.
+    step: turnOf({ ...engine, limits: { ...engine.limits, sliceMs: 0 } }),
+    drain: (partnerOrgId, named = AFTER_PAYMENT) => drain(engine, { stages: named, partnerOrgId }),
     close: async () => {
       await plane.close();
       await stages.close();
@@ -254,7 +239,7 @@ export async function verify(
     sql`SELECT ${pick(PartnerBills, 'partnerOrgId')} FROM ${PartnerBills}
          WHERE ${PartnerBills.id} = ${bills[0]!.partnerBillId}`,
   );
-  await world.settle(partnerOrgId);
+  await world.drain(partnerOrgId);
 }
 
 /** Sends a POST request. It throws if the answer is not a success, so that a test stops where its preparation fails. */
@@ -316,9 +301,9 @@ export async function payAll(
   amount = '110.00',
 ): Promise<{ readonly submit: OpenSubmit; readonly eventIds: readonly string[] }> {
   const submit = await submitAll(world, roofs);
-  await world.settle(roofs.partnerOrgId);
+  await world.drain(roofs.partnerOrgId);
   const eventIds = await payPublished(world, submit, amount);
-  await world.settle(roofs.partnerOrgId);
+  await world.drain(roofs.partnerOrgId);
   return { submit, eventIds };
 }
 

@@ -42,7 +42,7 @@ export interface PlatformWorld {
   deletion(index: number, billYearMonth: string): object;
   send(body: { bills?: readonly object[]; deletions?: readonly object[] }): Promise<Answer>;
   /** Does all due work at the stages after the station stage. */
-  settle(): Promise<void>;
+  drain(): Promise<void>;
 }
 
 export async function makePlatformWorld(
@@ -70,10 +70,7 @@ export async function makePlatformWorld(
     }),
     deletion: billKeyOf,
     send: (body) => world.plane.ask('POST', '/platform-bills', { partnerOrgId, ...body }),
-    settle: async () => {
-      for (const stage of ['income-diff', 'account-shard', 'bill-snapshot'] as const)
-        await world.turn(stage, partnerOrgId);
-    },
+    drain: () => world.drain(partnerOrgId, ['income-diff', 'account-shard', 'bill-snapshot']),
   };
 }
 

@@ -20,8 +20,7 @@ import { ensureSlots } from '../../../src/engine/ensure-slots.ts';
 import type { LeaseOptions } from '../../../src/engine/leases/lease.ts';
 import type { ClaimedTask, StageHandler, TaskResults } from '../../../src/engine/stage-handler.ts';
 import { takeSlot } from '../../../src/engine/take-slot.ts';
-import { type TurnOutcome, takeTurn } from '../../../src/engine/take-turn.ts';
-import { TurnGate } from '../../../src/engine/turn-gate.ts';
+import type { TurnOutcome } from '../../../src/engine/take-turn.ts';
 import type { Db } from '../../../src/store/db.ts';
 import { Push, PushedRowPlace } from '../../../src/store/entities/push.ts';
 import { openPushes } from '../../../src/store/pushes/open-pushes.ts';
@@ -41,7 +40,9 @@ import {
   Slots,
   Tasks,
 } from '../database/tables.ts';
+import { turnOf } from '../engine/drain.ts';
 import { RecordingObserver, RecordingWake } from '../engine/engine.ts';
+import { ManualGate, requireManualMode } from '../engine/manual-mode.ts';
 import { changeTasks } from '../engine/tasks.ts';
 import {
   type Columns,
@@ -118,11 +119,10 @@ export async function openStages(options: StagesOptions = {}): Promise<Stages> {
     },
     worker: 'worker-a',
     presence: null,
-    turns: new TurnGate(),
+    turns: new ManualGate(store),
     stopping: new AbortController().signal,
   };
-  const turn = (stage: StageName, partnerOrgId: string, slotNo = 1) =>
-    takeTurn(engine, handlers.get(stage)!, { stage, partnerOrgId, slotNo }, { contended: false });
+  const turn = turnOf(engine);
   return {
     store,
     testStore,
@@ -360,6 +360,7 @@ export async function claim(
   partnerOrgId: string,
   slotNo = 1,
 ): Promise<Claimed> {
+  requireManualMode(stages.store);
   const taken = await takeSlot(stages.engine, { stage, partnerOrgId, slotNo });
   if (taken === null) throw new Error(`slot ${slotNo} at ${stage} is taken`);
   return { right: taken.right, tasks: taken.claim.tasks };
