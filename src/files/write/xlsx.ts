@@ -6,6 +6,7 @@
 import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
+import { columnLetters } from '../sheet.ts';
 import { type ColumnFormat, fitWidths } from './column-widths.ts';
 import type { Cell } from './csv.ts';
 import { SHEET_NAME_LENGTH_MAX, safeName } from './names.ts';
@@ -161,15 +162,9 @@ async function writeRows(
 /** @param number from 1 */
 function rowOf(cells: readonly Cell[], number: number, formatOf: (column: number) => CellFormat): string {
   const cellsXml = cells.map((cell, column) =>
-    cellOf(cell, `${columnName(column)}${number}`, formatOf(column)),
+    cellOf(cell, `${columnLetters(column)}${number}`, formatOf(column)),
   );
   return `<row r="${number}">${cellsXml.join('')}</row>`;
-}
-
-/** 0 is A, 25 is Z, 26 is AA. */
-export function columnName(column: number): string {
-  const letter = String.fromCharCode(65 + (column % 26));
-  return column < 26 ? letter : columnName(Math.floor(column / 26) - 1) + letter;
 }
 
 /** In the XML, `r` is the address (such as B7), `s` the style, `t` the type, `v` a number and `is` an inline string. */
