@@ -36,7 +36,7 @@ export function* chunksOf(file: FileBytes, start = 0, end = file.size): Generato
 
 /** The file has no name, so the system removes it when it is closed, also if the process is killed. */
 export async function openTemporaryFile(directory = tmpdir()): Promise<FileHandle> {
-  const path = join(directory, `rooftally-table-${randomUUID()}`);
+  const path = join(directory, `rooftally-temporary-${randomUUID()}`);
   const file = await open(path, 'wx+', 0o600);
   try {
     await unlink(path);

@@ -160,5 +160,5 @@ function openTemporaryFiles(): string[] {
   return readdirSync(folder)
     .map((fd) => join(folder, fd))
     .flatMap((link) => (existsSync(link) ? [readlinkSync(link)] : []))
-    .filter((path) => path.includes('rooftally-table-'));
+    .filter((path) => path.includes('rooftally-temporary-'));
 }

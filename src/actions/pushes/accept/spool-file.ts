@@ -1,11 +1,7 @@
-/**
- * A temporary file for one request. It is deleted as soon as it is open and exists only as long as its handle, so that
- * even a killed process leaves no file behind.
- */
-import { type FileHandle, mkdtemp, open, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** A temporary file for one request. It exists only as long as its handle. */
+import type { FileHandle } from 'node:fs/promises';
 import { unavailable } from '../../../errors/errors.ts';
+import { openTemporaryFile } from '../../../files/file-bytes.ts';
 
 export class SpoolFile implements AsyncDisposable {
   readonly #file: FileHandle;
@@ -20,14 +16,7 @@ export class SpoolFile implements AsyncDisposable {
    * @throws RefusedError 503 if the disk is full, read-only or gone. All methods do this.
    */
   static open(directory: string | undefined): Promise<SpoolFile> {
-    return orUnavailable(async () => {
-      const folder = await mkdtemp(join(directory ?? tmpdir(), 'rooftally-spool-'));
-      try {
-        return new SpoolFile(await open(join(folder, 'spool'), 'wx+', 0o600));
-      } finally {
-        await rm(folder, { recursive: true });
-      }
-    });
+    return orUnavailable(async () => new SpoolFile(await openTemporaryFile(directory)));
   }
 
   get sizeBytes(): number {
