@@ -4,6 +4,7 @@
  * what the payload is.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
+import { parseCookie } from 'cookie';
 import type { CookieOptions, Request, Response } from 'express';
 import { isHttps } from '../../http/https.ts';
 
@@ -51,11 +52,7 @@ export function sessionCookie(request: Request): string | null {
 }
 
 export function readCookie(request: Request, wanted: string): string | null {
-  for (const part of (request.headers.cookie ?? '').split(';')) {
-    const [name, value] = part.trim().split('=', 2);
-    if (name === wanted && value !== undefined && value !== '') return value;
-  }
-  return null;
+  return parseCookie(request.headers.cookie ?? '')[wanted] || null;
 }
 
 /** The browser sends this cookie to all our pages. Scripts and other sites cannot use it. */
@@ -66,8 +63,7 @@ export function cookieFor(request: Request): { name: string; options: CookieOpti
 
 export function setSessionCookie(request: Request, response: Response, sealed: string): void {
   const { name, options } = cookieFor(request);
-  // `encode: String` turns off URL encoding, because `sessionCookie` does not decode.
-  response.cookie(name, sealed, { ...options, maxAge: SESSION_MS, encode: String });
+  response.cookie(name, sealed, { ...options, maxAge: SESSION_MS });
 }
 
 function sign(key: Buffer, content: string): Buffer {

@@ -95,7 +95,7 @@ function keepAttempt(response: Response, key: Buffer, attempt: Attempt): void {
     path: COMPANY_LOGIN_PATH,
   };
   const sealed = sealSession(key, JSON.stringify(attempt), Date.now() + ATTEMPT_MS);
-  response.cookie(ATTEMPT_COOKIE, sealed, { ...options, maxAge: ATTEMPT_MS, encode: String });
+  response.cookie(ATTEMPT_COOKIE, sealed, { ...options, maxAge: ATTEMPT_MS });
 }
 
 function readAttempt(request: Request, key: Buffer): Attempt | null {
