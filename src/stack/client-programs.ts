@@ -3,7 +3,8 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { download, findOnPath, type LocateRequest, listSources } from './locate.ts';
+import which from 'which';
+import { download, type LocateRequest, listSources } from './locate.ts';
 import { type DatabaseFlavour, type Invocation, SERVER_ENVIRONMENT } from './programs.ts';
 import type { ServerSource } from './server-sources.ts';
 import { StackError } from './stack-error.ts';
@@ -37,7 +38,7 @@ export async function locateClients({
   log,
 }: ClientRequest): Promise<Clients> {
   const installed = await findWorking(flavour, (command) => {
-    const executable = findOnPath(command, searchPath);
+    const executable = which.sync(command, { path: searchPath, nothrow: true });
     return executable === null ? null : { executable, leadingArgs: [] };
   });
   if (installed !== null) return installed;

@@ -2,8 +2,9 @@
 // A program counts only when its server has started; otherwise the next one is tried (RUN-13).
 // The reason why each candidate was not usable is collected in `rejections`, for the error if nothing is found.
 
-import { accessSync, constants, existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import which from 'which';
 import {
   CONDA_INSTALLERS,
   hasCondaEnvironment,
@@ -75,7 +76,9 @@ export function withAdministrationFolders(searchPath: string): string {
 export function listSources(searchPath: string, packagesFolder: string): ServerSource[] {
   return chooseSources({
     system: readOperatingSystem(),
-    installer: CONDA_INSTALLERS.flatMap((name) => findOnPath(name, searchPath) ?? [])[0] ?? null,
+    installer:
+      CONDA_INSTALLERS.flatMap((name) => which.sync(name, { path: searchPath, nothrow: true }) ?? [])[0] ??
+      null,
     hasCondaEnvironment: hasCondaEnvironment(packagesFolder),
   });
 }
@@ -166,7 +169,9 @@ interface Candidate {
 
 async function listOnPath(kind: keyof Programs, search: Search): Promise<Candidate[]> {
   const candidates: Candidate[] = [];
-  for (const executable of COMMANDS[kind].flatMap((command) => findOnPath(command, search.searchPath) ?? []))
+  for (const executable of COMMANDS[kind].flatMap(
+    (command) => which.sync(command, { path: search.searchPath, nothrow: true }) ?? [],
+  ))
     candidates.push(...(await examine(executable, { executable, leadingArgs: [] }, null, search)));
   return candidates;
 }
@@ -196,21 +201,6 @@ async function examine(
   const tooOld = version && `${nameWithVersion(version)} is older than ${VERSION_MIN[version.flavour]}`;
   reject(search, name, tooOld ?? 'it does not run on this machine');
   return [];
-}
-
-/** Returns the first executable file of this name in the folders of `searchPath`, as a shell would. */
-export function findOnPath(command: string, searchPath: string): string | null {
-  const folders = searchPath.split(':').filter(Boolean);
-  return folders.map((folder) => join(folder, command)).find(isExecutable) ?? null;
-}
-
-function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK);
-    return statSync(file).isFile();
-  } catch {
-    return false;
-  }
 }
 
 interface Downloaded {

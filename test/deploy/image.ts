@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { findOnPath } from '../../src/stack/locate.ts';
+import which from 'which';
 import { openMirror } from '../../src/stack/private-apt.ts';
 import { DEPLOY_FOLDER, fromCondaForge, log, PACKAGES_FOLDER, run } from './programs.ts';
 
@@ -130,7 +130,7 @@ async function prepareBase(): Promise<string> {
   for (const file of globSync(`${await apt.download(BASE_PACKAGES, () => {})}/*.deb`))
     await run('dpkg-deb', ['--extract', file, root]);
 
-  const npm = resolve(realpathSync(findOnPath('npm', process.env.PATH ?? '')!), '../..');
+  const npm = resolve(realpathSync(which.sync('npm')), '../..');
   cpSync(process.execPath, join(root, 'usr/local/bin/node'));
   cpSync(npm, join(root, 'usr/local/lib/node_modules/npm'), { recursive: true, dereference: true });
   symlinkSync('../lib/node_modules/npm/bin/npm-cli.js', join(root, 'usr/local/bin/npm'));

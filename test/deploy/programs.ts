@@ -1,8 +1,8 @@
 /** Fetches the programs of `npm run test:deploy` into `.stack/deploy`, and runs them. Nothing is installed. */
 import { execFile } from 'node:child_process';
 import { join, resolve } from 'node:path';
+import which from 'which';
 import { prepareCondaEnvironment } from '../../src/stack/conda-packages.ts';
-import { findOnPath } from '../../src/stack/locate.ts';
 
 export const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
 export const DEPLOY_FOLDER = join(PROJECT_FOLDER, '.stack/deploy');
@@ -13,7 +13,7 @@ export const log = (line: string) => console.log(`      ${line}`);
 
 /** @returns the folder of an environment with these packages of conda-forge */
 export function fromCondaForge(...packages: string[]): Promise<string> {
-  const micromamba = findOnPath('micromamba', process.env.PATH ?? '');
+  const micromamba = which.sync('micromamba', { nothrow: true });
   if (micromamba === null) throw new Error('npm run test:deploy needs micromamba on the PATH');
   const name = packages[0]!.replace('=', '-');
   return prepareCondaEnvironment(

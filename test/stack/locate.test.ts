@@ -72,11 +72,11 @@ describe('stack: finding the servers', () => {
   });
 
   it('only the given folders are searched, to which a stack adds the machine’s sbin folders', async () => {
-    const access = mock.method(fs, 'accessSync');
+    const stat = mock.method(fs, 'statSync');
     syncBuiltinESMExports();
     await locatePrograms(request()).catch(String);
-    const folders = new Set(access.mock.calls.map((call) => dirname(String(call.arguments[0]))));
-    access.mock.restore();
+    const folders = new Set(stat.mock.calls.map((call) => dirname(String(call.arguments[0]))));
+    stat.mock.restore();
     syncBuiltinESMExports();
     expect([...folders]).to.deep.equal([bin]);
     expect(withAdministrationFolders('/bin')).to.equal('/bin:/usr/local/sbin:/usr/sbin');

@@ -4,9 +4,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import which from 'which';
 import { MACHINE_SUITE, unpackPackages } from '../../../src/stack/debian-packages.ts';
 import { waitForLock } from '../../../src/stack/folder-lock.ts';
-import { findOnPath } from '../../../src/stack/locate.ts';
 import { type OperatingSystem, readOperatingSystem } from '../../../src/stack/operating-system.ts';
 import { libraryFoldersIn } from '../../../src/stack/unpacked-root.ts';
 
@@ -92,7 +92,7 @@ function listInstalled(
 ): string[] {
   const folders = platform === 'darwin' ? ['/Applications', `${HOME}/Applications`] : [];
   return [
-    ...COMMANDS.flatMap((command) => findOnPath(command, PATH ?? '') ?? []),
+    ...COMMANDS.flatMap((command) => which.sync(command, { path: PATH ?? '', nothrow: true }) ?? []),
     ...folders.flatMap((folder) =>
       MAC_APPLICATIONS.map((name) => `${folder}/${name}.app/Contents/MacOS/${name}`),
     ),

@@ -3,9 +3,9 @@
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import which from 'which';
 import { MACHINE_SUITE, type PackageSet, unpackPackages } from '../../../src/stack/debian-packages.ts';
 import { endFormerServer } from '../../../src/stack/former-server.ts';
-import { findOnPath } from '../../../src/stack/locate.ts';
 import { pollUntil } from '../../../src/stack/poll.ts';
 import { LOOPBACK } from '../../../src/stack/ports.ts';
 import type { Invocation } from '../../../src/stack/programs.ts';
@@ -40,7 +40,7 @@ interface LocateOptions {
 
 export async function findPrometheus(options: LocateOptions): Promise<PrometheusPrograms> {
   const onPath = (name: string): Invocation | null => {
-    const executable = findOnPath(name, options.searchPath);
+    const executable = which.sync(name, { path: options.searchPath, nothrow: true });
     return executable === null ? null : { executable, leadingArgs: [] };
   };
   const [prometheus, promtool] = [onPath('prometheus'), onPath('promtool')];
