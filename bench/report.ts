@@ -1,6 +1,6 @@
 /** The benchmark's results as lines of text. Columns have fixed widths, because each line is printed at once. */
-import { grouped } from '../src/cli/output/figures.ts';
 import { table } from '../src/cli/output/table.ts';
+import { grouped } from '../src/domain/decimal-text.ts';
 import { PARTNERS } from './company-files.ts';
 import { type Cost, costOf, processorMsOf, sumCosts } from './cost.ts';
 import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';

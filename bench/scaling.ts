@@ -1,7 +1,7 @@
 /** Measures what more workers bring: the month of one or several partners, and work whose answer is known. */
 import { existsSync } from 'node:fs';
 import { stretchPolling } from '../examples/errands/wait.ts';
-import { grouped } from '../src/cli/output/figures.ts';
+import { grouped } from '../src/domain/decimal-text.ts';
 import { STAGES } from '../src/domain/tasks/stage.ts';
 import { AS, sql } from '../src/store/statement.ts';
 import type { Store } from '../src/store/store.ts';

@@ -1,7 +1,7 @@
 /** Writes the result of a run into a document as Markdown tables, and replaces the previous result. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
-import { grouped } from '../src/cli/output/figures.ts';
+import { grouped } from '../src/domain/decimal-text.ts';
 import {
   COLUMNS,
   cellsOf,

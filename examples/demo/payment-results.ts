@@ -1,6 +1,6 @@
 /** Scene 5: results of audit and bank for the published order, and the release of its locks (PAY-6, DEC-13, DEC-14). */
 import type { ApiClient } from '../../src/cli/client/api-client.ts';
-import { grouped } from '../../src/cli/output/figures.ts';
+import { grouped } from '../../src/domain/decimal-text.ts';
 import { ADMIN_API, listBills, locksText, type Submitted, waitFor } from './payment-api.ts';
 import { type SceneBill, waitForStatuses } from './payment-bills.ts';
 import type { Scene } from './payment-scene.ts';

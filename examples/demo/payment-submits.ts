@@ -5,7 +5,7 @@
  * states that it has seen, which `payment-verdict.ts` checks.
  */
 import { ApiError } from '../../src/cli/client/api-client.ts';
-import { grouped } from '../../src/cli/output/figures.ts';
+import { grouped } from '../../src/domain/decimal-text.ts';
 import type { DemoContext } from './demo-context.ts';
 import {
   ADMIN_API,

@@ -39,3 +39,10 @@ export function centsOf(text: string | null): bigint {
   if (text === null || !AMOUNT_PATTERN.test(text.replace(/^-/, ''))) return 0n;
   return toCents(toDecimals(text, 2));
 }
+
+const GROUPING = new Intl.NumberFormat('en');
+
+/** Separates thousands: "1234567.80" becomes "1,234,567.80". The decimals stay as they are, so nothing is rounded. */
+export function grouped(figure: string | number): string {
+  return String(figure).replace(/(?<=^-?)\d+/, (whole) => GROUPING.format(BigInt(whole)));
+}

@@ -6,8 +6,8 @@ import { expect } from 'chai';
 import { type PushReport, rowsAt, rowsThatReached } from '../../src/cli/client/push-report.ts';
 import { notesOf, type PlacedBill } from '../../src/cli/client/read-notes.ts';
 import { coverageText } from '../../src/cli/output/coverage-text.ts';
-import { grouped } from '../../src/cli/output/figures.ts';
 import { PLACE_EXPLANATIONS, PLACE_ORDER } from '../../src/cli/output/place-explanations.ts';
+import { grouped } from '../../src/domain/decimal-text.ts';
 import { shanghaiTime } from '../../src/domain/month.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 
@@ -140,6 +140,8 @@ describe('figures', () => {
     ['1000', '1,000'],
     ['1234567.80', '1,234,567.80'],
     ['-1234.5', '-1,234.5'],
+    ['-0.50', '-0.50'],
+    ['9999999999999999.99', '9,999,999,999,999,999.99'],
   ] as const) {
     it(`${given} is written as ${written}`, () => expect(grouped(given)).to.equal(written));
   }

@@ -8,6 +8,7 @@
  * A bill has an exception if it was refused, failed, skipped or cancelled.
  */
 
+import { grouped } from '../../domain/decimal-text.ts';
 import { describeDiskSpace, diskSpaceOf } from '../../domain/disk-space.ts';
 
 import { moneyText, sumOf } from '../../domain/money.ts';
@@ -122,12 +123,12 @@ function composeGapMessage({ missingSince }: DataGapNews, wording: Wording): Mes
 
 function composePushMessage(push: PushNews, wording: Wording): Message {
   const { translate, link } = wordsOf(wording);
-  const [bills, exceptions] = [withCommas(push.bills), withCommas(push.exceptions)];
+  const [bills, exceptions] = [grouped(push.bills), grouped(push.exceptions)];
   const amount = disclosableAmount([push]);
   const rent: Text =
     amount === null
       ? EMPTY_TEXT
-      : { en: `, ${withCommas(amount)} yuan of rent`, zh: `，涉及租金 ${withCommas(amount)} 元` };
+      : { en: `, ${grouped(amount)} yuan of rent`, zh: `，涉及租金 ${grouped(amount)} 元` };
   const name = plainName(push.partnerName);
   const text = translate({
     en: `Push ${push.pushNo ?? push.pushId} of ${name} has ended: ${exceptions} of ${bills} bills have exceptions${rent.en}.`,
@@ -145,8 +146,8 @@ function composePushesMessage(pushes: readonly PushNews[], wording: Wording, lis
   const rent: Text =
     amount === null
       ? EMPTY_TEXT
-      : { en: `, ${withCommas(amount)} yuan of rent`, zh: `，涉及租金 ${withCommas(amount)} 元` };
-  const exceptions = withCommas(pushes.reduce((sum, push) => sum + push.exceptions, 0));
+      : { en: `, ${grouped(amount)} yuan of rent`, zh: `，涉及租金 ${grouped(amount)} 元` };
+  const exceptions = grouped(pushes.reduce((sum, push) => sum + push.exceptions, 0));
   const total = translate({
     en: `${exceptions} bills have exceptions in total${rent.en}.`,
     zh: `共 ${exceptions} 条账单异常${rent.zh}。`,
@@ -154,17 +155,17 @@ function composePushesMessage(pushes: readonly PushNews[], wording: Wording, lis
   const mostFirst = pushes.toSorted((a, b) => b.exceptions - a.exceptions);
   const listed = mostFirst.slice(0, listedMax).map((push) => ({
     text: translate({
-      en: `${plainName(push.partnerName)}, push ${push.pushNo ?? push.pushId}: ${withCommas(push.exceptions)} of ${withCommas(push.bills)} bills`,
-      zh: `${plainName(push.partnerName)}，报送 ${push.pushNo ?? push.pushId}：${withCommas(push.bills)} 条账单中 ${withCommas(push.exceptions)} 条异常`,
+      en: `${plainName(push.partnerName)}, push ${push.pushNo ?? push.pushId}: ${grouped(push.exceptions)} of ${grouped(push.bills)} bills`,
+      zh: `${plainName(push.partnerName)}，报送 ${push.pushNo ?? push.pushId}：${grouped(push.bills)} 条账单中 ${grouped(push.exceptions)} 条异常`,
     }),
     url: link(`/pushes/${push.pushId}`),
   }));
   const more = pushes.length - listed.length;
   const rest = translate({
-    en: `and ${withCommas(more)} more pushes`,
-    zh: `另有 ${withCommas(more)} 次报送`,
+    en: `and ${grouped(more)} more pushes`,
+    zh: `另有 ${grouped(more)} 次报送`,
   });
-  const count = withCommas(pushes.length);
+  const count = grouped(pushes.length);
   return {
     title: translate({
       en: `Rooftally: ${count} pushes have exceptions`,
@@ -208,8 +209,8 @@ function composeFindingsMessage(rules: readonly RuleNews[], wording: Wording, li
     return broken
       ? translate({ en: `${en}: this check failed`, zh: `${zh}：检查未能执行` })
       : translate({
-          en: `${en}: ${withCommas(found)} (${withCommas(fresh)} new)`,
-          zh: `${zh}：${withCommas(found)} 处（新增 ${withCommas(fresh)} 处）`,
+          en: `${en}: ${grouped(found)} (${grouped(fresh)} new)`,
+          zh: `${zh}：${grouped(found)} 处（新增 ${grouped(fresh)} 处）`,
         });
   });
   const more = rules.length - listed.length;
@@ -261,9 +262,4 @@ const NAME_LENGTH_MAX = 40;
 function plainName(name: string): string {
   const plain = name.replace(/[<>[\]@`\p{Cc}]/gu, ' ').trim();
   return plain.length <= NAME_LENGTH_MAX ? plain : `${plain.slice(0, NAME_LENGTH_MAX - 1)}…`;
-}
-
-/** Returns `1,234,567.50` for `1234567.50`. */
-function withCommas(figure: string | number): string {
-  return String(figure).replace(/\B(?=(\d{3})+(?!\d))(?<!\.\d*)/g, ',');
 }

@@ -1,8 +1,9 @@
 /** Shows the progress of a backup or a restore, and lets Ctrl-C end it in order. */
+
+import { grouped } from '../../domain/decimal-text.ts';
 import { Failure } from '../../errors/errors.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
 import { untilInterrupted } from '../interruption.ts';
-import { grouped } from '../output/figures.ts';
 import { print } from '../output/print.ts';
 import { say } from '../output/say.ts';
 import type { Watch } from './backup-file.ts';

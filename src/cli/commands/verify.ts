@@ -6,13 +6,13 @@
 import { Command } from 'commander';
 import { rules } from '../../actions/inspection/all.ts';
 import { runRules } from '../../actions/inspection/run-rules.ts';
+import { grouped } from '../../domain/decimal-text.ts';
 import type { FindingSubject } from '../../domain/inspection/finding-subject.ts';
 import { type Finding, isClean, type RuleResult, type RuleText } from '../../domain/inspection/inspection.ts';
 import type { Text } from '../../domain/text.ts';
 import { nameFindings } from '../../store/inspection/finding-subjects.ts';
 import { type DataOptions, dataOption } from '../data-folder.ts';
 import { chooseDatabase, withStore } from '../database.ts';
-import { grouped } from '../output/figures.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';

@@ -1,9 +1,11 @@
 /** Names the actors that the bills of a push have passed, and says at the end whether the push has succeeded. */
+
+import { grouped } from '../../domain/decimal-text.ts';
 import { type FunnelStage, funnelStageNumber, placesOf } from '../../domain/pushes/place.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 import { STAGE_WORDS } from '../../domain/tasks/task-words.ts';
 import { type PushReport, rowsAt, rowsThatReached } from '../client/push-report.ts';
-import { countOf, grouped } from './figures.ts';
+import { countOf } from './figures.ts';
 import { say } from './say.ts';
 import { padEnd } from './table.ts';
 

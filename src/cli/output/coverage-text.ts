@@ -4,12 +4,13 @@
  * gets a line with its rows and their amount, followed by an indented line for each reason.
  */
 
+import { grouped } from '../../domain/decimal-text.ts';
 import { shanghaiTime } from '../../domain/month.ts';
 import type { Share } from '../../domain/pushes/funnel.ts';
 import { PLACE_MEANINGS, type PlaceName } from '../../domain/pushes/place.ts';
 import type { Words } from '../../domain/words.ts';
 import type { PlaceSum, PushReport } from '../client/push-report.ts';
-import { countOf, grouped, share } from './figures.ts';
+import { countOf, share } from './figures.ts';
 import { PLACE_EXPLANATIONS, PLACE_ORDER } from './place-explanations.ts';
 import { say } from './say.ts';
 

@@ -1,13 +1,8 @@
 /** Formats figures for people: grouped digits and unchanged decimals. */
+
+import { grouped } from '../../domain/decimal-text.ts';
 import type { Share } from '../../domain/pushes/funnel.ts';
 import { say } from './say.ts';
-
-/** Separates thousands: "1234567.80" becomes "1,234,567.80". It works on the text, so amounts are never rounded. */
-export function grouped(digits: string | number): string {
-  const [whole = '', fraction] = String(digits).split('.');
-  const groups = whole.replace(/\B(?=(\d{3})+$)/g, ',');
-  return fraction === undefined ? groups : `${groups}.${fraction}`;
-}
 
 /** Returns text such as "1 row" or "12,000 rows". */
 export function countOf(rows: number): string {

@@ -2,10 +2,11 @@
  * Draws the funnel of pushes: how many of their rows (bills) have reached each stage of processing (COV-1). Each push
  * is a column, and each stage a line. A cell has the number of rows, and a bar for their share of all rows sent.
  */
+
+import { grouped } from '../../domain/decimal-text.ts';
 import { FUNNEL_STAGES, type FunnelStage } from '../../domain/pushes/place.ts';
 import type { Words } from '../../domain/words.ts';
 import { type PushReport, rowsInProgress, rowsThatReached } from '../client/push-report.ts';
-import { grouped } from './figures.ts';
 import { say } from './say.ts';
 import { padEnd } from './table.ts';
 

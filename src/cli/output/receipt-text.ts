@@ -1,7 +1,8 @@
 /** The answer to a push as text: how much was accepted, and each refused bill with its reason. Pure functions. */
 
+import { grouped } from '../../domain/decimal-text.ts';
 import type { PrintedReceipt, PushReply } from '../client/push-report.ts';
-import { countOf, grouped } from './figures.ts';
+import { countOf } from './figures.ts';
 import { say } from './say.ts';
 
 const REFUSED_SHOWN_MAX = 20;

@@ -1,10 +1,12 @@
 /** Says on a terminal how many bills of a push are still in progress, and why they wait (COV-7). */
+
+import { grouped } from '../../domain/decimal-text.ts';
 import type { PushDelay } from '../../domain/pushes/push-delay.ts';
 import { sameText } from '../../domain/text.ts';
 import type { Words } from '../../domain/words.ts';
 import { type PushReport, rowsInProgress, rowsThatReached } from '../client/push-report.ts';
 import { pauseLines } from './coverage-text.ts';
-import { countOf, grouped } from './figures.ts';
+import { countOf } from './figures.ts';
 import { say } from './say.ts';
 
 const DELAY_WORDS: Words<PushDelay> = {

@@ -1,4 +1,6 @@
 /** Chooses the width of each column of a workbook from its heading and its first rows (CON-3). */
+
+import { grouped } from '../../domain/decimal-text.ts';
 import { widthOf } from '../../domain/text-width.ts';
 import type { Cell } from './csv.ts';
 
@@ -27,7 +29,7 @@ export function fitWidths(
   return headings.map((heading, column) => {
     const format = formatOf(column);
     const texts = measured.map((cells) => String(cells[column] ?? '')).filter(isFilled);
-    const shown = format === 'amount' ? texts.map(withSeparators) : texts;
+    const shown = format === 'amount' ? texts.map(grouped) : texts;
     const sample = format === 'amount' || format === 'date' ? SAMPLES[format] : '';
     const widest = [...shown, sample].reduce((max, text) => Math.max(max, widthOf(text)), widthOf(heading));
     const fitted = Math.ceil(widest * ROOM.factor) + ROOM.added;
@@ -36,5 +38,3 @@ export function fitWidths(
 }
 
 const isFilled = (cell: Cell): boolean => cell !== null && cell !== '';
-
-const withSeparators = (amount: string): string => amount.replace(/\d(?=(\d{3})+\.)/g, '$&,');
