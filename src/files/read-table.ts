@@ -10,6 +10,7 @@
  */
 
 import { type FileHandle, open } from 'node:fs/promises';
+import PQueue from 'p-queue';
 import { bytesInMemory, bytesOnDisk, openTemporaryFile } from './file-bytes.ts';
 import type { FormSheet } from './form-builder.ts';
 import { HeadingMatcher } from './headings.ts';
@@ -19,7 +20,6 @@ import type { StoredRow } from './sheet-reader.ts';
 import type { FileTable, ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
 import { TableBuilder, type TableIndex } from './table-builder.ts';
 import { headingsMissing, headingTwice, noFile, TABLE_LIMITS, tooManyBytes } from './table-refusals.ts';
-import { Turns } from './turns.ts';
 import type { UpperRows } from './upper-rows.ts';
 
 export { normaliseHeading } from './headings.ts';
@@ -33,8 +33,8 @@ export type TableSource =
 const ON_THE_SPOT_BYTES_MAX = 64 * 1024;
 const SMALL_BYTES_MAX = 2 ** 20;
 
-/** Each worker needs memory, so few run at once. Small files have their own turns, and never wait for large ones. */
-const TURNS = { small: new Turns(2), large: new Turns(2) };
+/** Each worker needs memory, so few run at once. Small files have their own queue, and never wait for large ones. */
+const QUEUES = { small: new PQueue({ concurrency: 2 }), large: new PQueue({ concurrency: 2 }) };
 
 /** Where the groups of rows are kept. */
 interface StoredRows {
@@ -167,10 +167,16 @@ async function readSource(
       return { index, readGroup: async (no) => groups[no]!, close: async () => {} };
     }
   }
-  using _turn = await TURNS[size <= SMALL_BYTES_MAX ? 'small' : 'large'].take(options.signal);
-  await using copy = 'bytes' in source ? await openTemporaryFile(options.temporaryDir) : null;
-  if ('bytes' in source) await copy!.writeFile(source.bytes);
-  return await readInWorker((given ?? copy)!, size, request, options);
+  const read = async () => {
+    await using copy = 'bytes' in source ? await openTemporaryFile(options.temporaryDir) : null;
+    if ('bytes' in source) await copy!.writeFile(source.bytes);
+    return await readInWorker((given ?? copy)!, size, request, options);
+  };
+  let reading: Promise<StoredRows> | undefined;
+  // After an abort the queue rejects at once. But a worker that has started must end before its file is closed.
+  return await QUEUES[size <= SMALL_BYTES_MAX ? 'small' : 'large']
+    .add(() => (reading = read()), { signal: options.signal })
+    .catch((reason: unknown) => reading ?? Promise.reject(reason));
 }
 
 async function readInWorker(
