@@ -5,6 +5,7 @@
  */
 import { PassThrough, type Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { create } from 'content-disposition';
 import type { Request, RequestHandler, Response } from 'express';
 import type { LateFile } from '../domain/no-answer.ts';
 import { LANGUAGES, type Language, type Text } from '../domain/text.ts';
@@ -174,17 +175,11 @@ function headersOf<Item>({ name, month = null, format, language }: TableToSend<I
 
 /**
  * The header `Content-Disposition`, with a file name such as `differences-2026-10.csv`. Beside a Chinese name it also
- * has the English one, for old programs (RFC 6266).
+ * has the English one, for clients such as curl that read only ASCII names (RFC 6266).
  */
 export function dispositionOf(name: Text, month: string | null, format: string, language: Language): string {
   const ending = `${month === null ? '' : `-${month}`}.${format}`;
-  const ascii = name.en.replace(/[^ -~]+/g, '_');
-  const plain = `attachment; filename="${ascii}${ending}"`;
-  if (language === 'en' && ascii === name.en) return plain;
-  const encoded = encodeURIComponent(name[language] + ending)
-    .replaceAll('(', '%28')
-    .replaceAll(')', '%29');
-  return `${plain}; filename*=UTF-8''${encoded}`;
+  return create(name[language] + ending, { fallback: name.en.replace(/[^ -~]+/g, '_') + ending });
 }
 
 async function nameWithPartner(

@@ -229,7 +229,7 @@ describe('control: exports', () => {
   });
 
   it('CON-3 the name of a file has its month and format, and is Chinese only for Chinese readers', () => {
-    const english = 'attachment; filename="notes-2026-10.xlsx"';
+    const english = 'attachment; filename=notes-2026-10.xlsx';
     expect(dispositionOf(NOTES, '2026-10', 'xlsx', 'en')).to.equal(english);
     expect(dispositionOf(NOTES, '2026-10', 'xlsx', 'zh')).to.equal(
       `${english}; filename*=UTF-8''%E5%A4%87%E6%B3%A8-2026-10.xlsx`,
