@@ -8,6 +8,7 @@
 
 import { routeOf } from '../../queues/route.ts';
 import { NO_PARTNER, NO_PUSH } from '../domain/ids.ts';
+import { inSteps } from '../domain/in-steps.ts';
 import type { StageName } from '../domain/tasks/stage.ts';
 import { TaskFailure } from '../errors/errors.ts';
 import { setSlotCount } from '../store/tasks/slots.ts';
@@ -31,8 +32,7 @@ export async function acceptTasks(tx: Transaction, seeds: readonly TaskSeed[]): 
   const seedByCode = new Map(seeds.map((seed) => [seed.taskCode, seed]));
   const codes = [...seedByCode.keys()].sort();
   const found = new Map<string, TaskIdentity>();
-  for (let from = 0; from < codes.length; from += CHUNK_SIZE_MAX) {
-    const chunk = codes.slice(from, from + CHUNK_SIZE_MAX);
+  for (const chunk of inSteps(codes, CHUNK_SIZE_MAX)) {
     await insertTasksIfAbsent(
       tx,
       chunk.map((code) => seedByCode.get(code)!),

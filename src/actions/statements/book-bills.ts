@@ -5,6 +5,7 @@
  * Protected by: the guards of the platform stations, which the caller holds, and the shared lock of the period.
  */
 import { monthTimeMs } from '../../domain/clocks.ts';
+import { inSteps } from '../../domain/in-steps.ts';
 import { amount } from '../../domain/money.ts';
 import { laterMonth, shanghaiMonth } from '../../domain/month.ts';
 import { bookBill } from '../../domain/statements/booking.ts';
@@ -24,10 +25,8 @@ type Companies = ReadonlyMap<string, string>;
  * @param companies by difference, if a bill is to be booked under another company than its own
  */
 export function bookBillsAtEnd(tx: Transaction, diffIds: readonly string[], companies?: Companies): void {
-  for (let from = 0; from < diffIds.length; from += BILLS_AT_ONCE)
-    tx.atEnd(async (atEnd) =>
-      bookBills(atEnd, await listBillFacts(atEnd, diffIds.slice(from, from + BILLS_AT_ONCE)), companies),
-    );
+  for (const some of inSteps(diffIds, BILLS_AT_ONCE))
+    tx.atEnd(async (atEnd) => bookBills(atEnd, await listBillFacts(atEnd, some), companies));
 }
 
 /** Call it before the bills are deleted. An earlier payment is booked only while its month has a bill (UND-5). */

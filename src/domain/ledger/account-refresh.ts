@@ -9,6 +9,7 @@
  */
 
 import { BEFORE_FIRST_ID, compareIds } from '../ids.ts';
+import { inSteps } from '../in-steps.ts';
 import { type Traced, tracedBy } from '../parent-trace.ts';
 import { sha256Hex } from '../sha256.ts';
 import type { Side } from './difference.ts';
@@ -128,11 +129,7 @@ export function shardScopes(scopes: readonly AccountScope[]): AccountScope[][] {
   const sorted = [...scopes].sort((left, right) =>
     compareIds(left.platformStationId, right.platformStationId),
   );
-  const shards: AccountScope[][] = [];
-  for (let from = 0; from < sorted.length; from += ACCOUNTS_PER_TASK_MAX) {
-    shards.push(sorted.slice(from, from + ACCOUNTS_PER_TASK_MAX));
-  }
-  return shards;
+  return [...inSteps(sorted, ACCOUNTS_PER_TASK_MAX)];
 }
 
 /** The change that causes a refresh. */

@@ -4,6 +4,8 @@
  * A run checks the consistency rules, either for all data or for recent changes (its scope). It goes through
  * `beginInspection`, `setCheckedRules` and `saveInspectionResults`. A finding is one violation of a rule.
  */
+
+import { inSteps } from '../../domain/in-steps.ts';
 import type {
   Finding,
   FindingReference,
@@ -74,8 +76,7 @@ export async function saveInspectionResults(
 }
 
 async function insertFindings(db: Db, runId: string, result: RuleResult): Promise<void> {
-  for (let from = 0; from < result.findings.length; from += FINDINGS_PER_INSERT) {
-    const chunk = result.findings.slice(from, from + FINDINGS_PER_INSERT);
+  for (const chunk of inSteps(result.findings, FINDINGS_PER_INSERT)) {
     await db.change(
       insertInto(
         InspectionFinding,

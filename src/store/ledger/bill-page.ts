@@ -10,6 +10,7 @@
  * one list (null is skipped).
  */
 
+import { inSteps } from '../../domain/in-steps.ts';
 import { addMonths } from '../../domain/month.ts';
 import type { Db } from '../db.ts';
 import { StationSelectionItem } from '../entities/console.ts';
@@ -236,8 +237,9 @@ async function findKeysOfPartner(
   const { month, partnerOrgId, id, inListOrder } = source;
   const months = await listMonths(db, source, filter, cursor);
   const found: BillCursor[] = [];
-  for (let from = 0; from < months.length && found.length <= limit; from += MONTHS_AT_ONCE) {
-    const ofMonths = months.slice(from, from + MONTHS_AT_ONCE).map((one) => {
+  for (const some of inSteps(months, MONTHS_AT_ONCE)) {
+    if (found.length > limit) break;
+    const ofMonths = some.map((one) => {
       const before = cursor?.month === one ? sql`${id} < ${cursor.id}` : null;
       const conditions = [
         sql`${month} = ${one}`,

@@ -1,5 +1,6 @@
 /** Finds the months whose rent a bill pays, for the purpose of its transfer and for its owner's sheet (TRF-9). */
 
+import { inSteps } from '../../domain/in-steps.ts';
 import { coverRents } from '../../domain/owed/cover.ts';
 import type { CoverSource } from '../../domain/owed/cover-sources.ts';
 import { listCoveredMonths } from '../../domain/owed/covered-months.ts';
@@ -30,12 +31,8 @@ export async function readPaidMonths<Bill extends PartnerBillMonth>(
   const paid = new Map(bills.map((bill) => [bill, [{ month: bill.billYearMonth, isOpening: false }]]));
   const billsAt = Map.groupBy(bills, (bill) => bill.platformStationId);
   const stationIds = await listStationsToRead(db, bills);
-  for (let from = 0; from < stationIds.length; from += STATIONS_PER_READ)
-    for (const [id, books] of await readRoofs(
-      db,
-      stationIds.slice(from, from + STATIONS_PER_READ),
-      options,
-    )) {
+  for (const some of inSteps(stationIds, STATIONS_PER_READ))
+    for (const [id, books] of await readRoofs(db, some, options)) {
       const coverage = coverRents(books);
       for (const bill of billsAt.get(id)!) {
         const includes = (source: CoverSource) =>

@@ -4,6 +4,7 @@
  */
 
 import { NO_PUSH } from '../../domain/ids.ts';
+import { inSteps } from '../../domain/in-steps.ts';
 import { Place } from '../../domain/pushes/place.ts';
 import { stationTaskCode } from '../../domain/tasks/task-codes.ts';
 import type { Db } from '../db.ts';
@@ -82,10 +83,10 @@ async function listStationRanges(
 ): Promise<RowRange[]> {
   const codes = pushIds.flatMap((pushId) => partnerStationNos.map((no) => stationTaskCode(pushId, no)));
   const ranges: RowRange[] = [];
-  for (let from = 0; from < codes.length; from += CODES_PER_STATEMENT_MAX) {
+  for (const some of inSteps(codes, CODES_PER_STATEMENT_MAX)) {
     const rows = await db.many<{ taskData: RowRange }>(
       sql`SELECT ${pick(tasks, 'taskData')} FROM ${tasks.by('uk_task_code_business')}
-        WHERE ${tasks.taskCode} IN (${codes.slice(from, from + CODES_PER_STATEMENT_MAX)})`,
+        WHERE ${tasks.taskCode} IN (${some})`,
     );
     ranges.push(...rows.map((row) => row.taskData));
   }

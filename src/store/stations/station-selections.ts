@@ -5,6 +5,7 @@
  */
 
 import { isId } from '../../domain/ids.ts';
+import { inSteps } from '../../domain/in-steps.ts';
 import { spellingsOf } from '../../domain/overview/search-terms.ts';
 import { readClock } from '../clock.ts';
 import type { Db } from '../db.ts';
@@ -64,8 +65,7 @@ export async function findStationsByNumber(db: Db, numbers: readonly string[]): 
     const known = new Set<string>();
     const spellings = [...new Set(remaining.flatMap(spellingsOf))];
     const candidates = lookup.isNumeric ? spellings.filter((number) => isId(number)) : spellings;
-    for (let from = 0; from < candidates.length; from += CHUNK_SIZE_MAX) {
-      const chunk = candidates.slice(from, from + CHUNK_SIZE_MAX);
+    for (const chunk of inSteps(candidates, CHUNK_SIZE_MAX)) {
       const rows = await db.many(
         narrowed<{ id: string; number: string }>(
           sql`SELECT ${mapping.id.as('id')}, ${lookup.number.as('number')} FROM ${lookup.from}
@@ -91,8 +91,7 @@ export async function insertStationList(
   const id = await db.insert(
     insertInto(StationSelection, { numberCount, unknownNumbers: JSON.stringify(unknown), createdBy }),
   );
-  for (let from = 0; from < stationIds.length; from += CHUNK_SIZE_MAX) {
-    const chunk = stationIds.slice(from, from + CHUNK_SIZE_MAX);
+  for (const chunk of inSteps(stationIds, CHUNK_SIZE_MAX)) {
     await db.changeExactly(
       chunk.length,
       'keeping a selection of stations',

@@ -8,6 +8,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { compareIds, NO_PARTNER } from '../../domain/ids.ts';
+import { inSteps } from '../../domain/in-steps.ts';
 import { earlierMonth } from '../../domain/month.ts';
 import type { GuardKind } from '../../domain/tasks/engine-states.ts';
 import { BusyError } from '../../errors/errors.ts';
@@ -108,8 +109,7 @@ export async function lockGuards(db: Db, guards: readonly GuardWithFence[]): Pro
   });
   const sorted = distinct(wanted);
   let affected = 0;
-  for (let from = 0; from < sorted.length; from += CHUNK_SIZE_MAX)
-    affected += await lockChunk(db, sorted.slice(from, from + CHUNK_SIZE_MAX));
+  for (const chunk of inSteps(sorted, CHUNK_SIZE_MAX)) affected += await lockChunk(db, chunk);
   // An updated row counts twice, and an outdated lease updates nothing. So the fences are normally not read.
   const isEachFenceWritten = affected === 2 * sorted.length && sorted.length === wanted.length;
   if (!isEachFenceWritten) await rejectStaleFences(db, wanted);
@@ -250,8 +250,7 @@ async function selectFences(
   locking: Statement,
 ): Promise<Map<string, string>> {
   const fences = new Map<string, string>();
-  for (let from = 0; from < keys.length; from += CHUNK_SIZE_MAX) {
-    const chunk = keys.slice(from, from + CHUNK_SIZE_MAX);
+  for (const chunk of inSteps(keys, CHUNK_SIZE_MAX)) {
     const rows = await db.many(
       sql`SELECT ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
          FROM ${g.by('PRIMARY')}

@@ -3,6 +3,8 @@
  *
  * A station has one snapshot task, which is reused for each change. Its generation counts these requests.
  */
+
+import { inSteps } from '../../domain/in-steps.ts';
 import { parentTraceOf } from '../../domain/parent-trace.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import { traceparentFor } from '../../telemetry/tracing/spans.ts';
@@ -53,8 +55,7 @@ export async function renewTasks(
 }
 
 async function writeRenewals(db: Db, renewals: readonly Renewal[]): Promise<void> {
-  for (let from = 0; from < renewals.length; from += CHUNK_SIZE_MAX) {
-    const chunk = renewals.slice(from, from + CHUNK_SIZE_MAX);
+  for (const chunk of inSteps(renewals, CHUNK_SIZE_MAX)) {
     await db.changeExactly(
       chunk.length,
       'requesting tasks again',

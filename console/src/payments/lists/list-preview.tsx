@@ -2,6 +2,7 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { Alert, Flex, Progress, Spin, Table } from 'antd';
 import { useState } from 'react';
+import { inSteps } from '../../../../src/domain/in-steps.ts';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
 import {
   type BillsAndAmount,
@@ -42,8 +43,8 @@ export async function hasPreviewedBills(
 ): Promise<boolean> {
   if (list.billCount !== preview.bills) return false;
   const leftOut = preview.leftOut.flatMap((one) => one.orderBillIds);
-  for (let from = 0; from < leftOut.length; from += BILL_IDS_MAX) {
-    const query = { orderBillIds: leftOut.slice(from, from + BILL_IDS_MAX).join(), limit: BILL_IDS_MAX };
+  for (const some of inSteps(leftOut, BILL_IDS_MAX)) {
+    const query = { orderBillIds: some.join(), limit: BILL_IDS_MAX };
     const { data } = await listOrderBills({ path: { id }, query, throwOnError: true });
     if (data.items.some(({ reference }) => reference !== null)) return false;
   }

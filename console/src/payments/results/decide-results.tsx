@@ -4,6 +4,7 @@
  */
 import { Alert, Flex } from 'antd';
 import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
+import { inSteps } from '../../../../src/domain/in-steps.ts';
 import {
   decideUnmatchedResults,
   type ListPaymentReportsData,
@@ -123,13 +124,13 @@ async function decideInPieces(
 ): Promise<Decided> {
   const ids = results.map(({ id }) => id);
   const total: Decided = { decided: 0, refused: [] };
-  for (let from = 0; from < ids.length; from += RESULTS_PER_REQUEST) {
-    const body = { ids: ids.slice(from, from + RESULTS_PER_REQUEST), decision, reason, withTransfer: true };
+  for (const [step, some] of [...inSteps(ids, RESULTS_PER_REQUEST)].entries()) {
+    const body = { ids: some, decision, reason, withTransfer: true };
     const { data } = await decideUnmatchedResults({ body, throwOnError: true });
     total.decided += data.decided;
     // A request also decides the other months of its transfers. So a later request may find some results already
     // decided, which is no error.
-    total.refused.push(...data.refused.filter(({ code }) => from === 0 || code !== 'ALREADY_DECIDED'));
+    total.refused.push(...data.refused.filter(({ code }) => step === 0 || code !== 'ALREADY_DECIDED'));
   }
   return total;
 }

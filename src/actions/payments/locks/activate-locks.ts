@@ -9,6 +9,7 @@
  * step.
  */
 
+import { inSteps } from '../../../domain/in-steps.ts';
 import { ORDER_BILL_IDS_MAX } from '../../../domain/payments/locks/lock-release.ts';
 import type { SubmitTaskData } from '../../../domain/payments/orders/payment-submit.ts';
 import type { ClaimedTask, TaskResult } from '../../../engine/stage-handler.ts';
@@ -145,8 +146,7 @@ async function finish(
   // The phase ends before the releases are requested. Until then, releases from the earlier version are refused
   // (LCK-3).
   progress.finish(task);
-  for (let from = 0; from < removed.length; from += ORDER_BILL_IDS_MAX) {
-    const orderBillIds = removed.slice(from, from + ORDER_BILL_IDS_MAX);
+  for (const orderBillIds of inSteps(removed, ORDER_BILL_IDS_MAX)) {
     await acceptLockRelease(tx, {
       paymentOrderVersionId: earlier!.id,
       lockReleaseReason: 'REVISE_REMOVED',

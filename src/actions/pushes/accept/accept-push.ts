@@ -13,6 +13,7 @@
  */
 
 import { routeOf } from '../../../../queues/route.ts';
+import { inSteps } from '../../../domain/in-steps.ts';
 import { isBillMonth } from '../../../domain/month.ts';
 import { tracedBy } from '../../../domain/parent-trace.ts';
 import type { PushAmounts, PushCode, PushCounts } from '../../../domain/pushes/push-outcome.ts';
@@ -105,10 +106,10 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpire
   await openPushes(tx, [pushId]);
   await storeIdentity(tx, acceptance, pushId, replacesExpired);
   await writeRows(tx, acceptance, pushId);
-  for (let from = 0; from < ranges.length; from += TASKS_AT_ONCE_MAX) {
+  for (const some of inSteps(ranges, TASKS_AT_ONCE_MAX)) {
     await acceptTasks(
       tx,
-      ranges.slice(from, from + TASKS_AT_ONCE_MAX).map((station) => stationTask(station, pushId, acceptance)),
+      some.map((station) => stationTask(station, pushId, acceptance)),
     );
   }
   await acceptance.writeAlso?.(tx, pushId);
@@ -155,20 +156,15 @@ async function writeRows(tx: Transaction, acceptance: Acceptance, pushId: string
  * sorted by station and month. A row's position in it gives its `rowNo`.
  */
 async function* rowsToWrite({ push, order, rowResults }: Acceptance): AsyncGenerator<NewPushedRow[]> {
-  for (let from = 0; from < order.length; from += ROWS_READ_AT_ONCE_MAX) {
-    const indexes = [...order.subarray(from, from + ROWS_READ_AT_ONCE_MAX)];
+  let rowNo = 0;
+  for (const step of inSteps(order, ROWS_READ_AT_ONCE_MAX)) {
+    const indexes = [...step];
     const lines = await push.lines.lines(indexes.map((index) => push.rows.line(index)));
     const stations = await stationValues(push, indexes);
-    for (let start = 0; start < indexes.length; start += ROWS_WRITTEN_AT_ONCE_MAX) {
-      const end = Math.min(start + ROWS_WRITTEN_AT_ONCE_MAX, indexes.length);
-      const rows: NewPushedRow[] = [];
-      for (let at = start; at < end; at++) {
-        rows.push(
-          newRow(push, rowResults, { index: indexes[at]!, rowNo: from + at + 1, line: lines[at]!, stations }),
-        );
-      }
-      yield rows;
-    }
+    for (const some of inSteps([...indexes.entries()], ROWS_WRITTEN_AT_ONCE_MAX))
+      yield some.map(([at, index]) =>
+        newRow(push, rowResults, { index, rowNo: ++rowNo, line: lines[at]!, stations }),
+      );
   }
 }
 

@@ -5,6 +5,8 @@
  * A row is addressed by its `index` in the request. `order` lists these indexes by station and month, so that
  * duplicates follow each other. `shownStationNo` is the station number as it was sent; a valid station always has one.
  */
+
+import { inSteps } from '../../../domain/in-steps.ts';
 import type { MappedStation } from '../../../domain/pushes/judge-row.ts';
 import { isActive } from '../../../domain/stations/mapping-period.ts';
 import type { StationNumbers } from '../../../domain/stations/station-numbers.ts';
@@ -35,8 +37,7 @@ export async function checkAcceptance(
   const presentNoOf: PresentNoOf = (sentNo) => renumbered.get(sentNo)?.partnerStationNo ?? sentNo;
   const order = orderRows(push, presentNoOf);
   const rowResults = new AcceptanceResults(push, mappingOf, presentNoOf);
-  for (let from = 0; from < order.length; from += ROWS_AT_ONCE_MAX) {
-    const indexes = order.subarray(from, from + ROWS_AT_ONCE_MAX);
+  for (const indexes of inSteps(order, ROWS_AT_ONCE_MAX)) {
     await loadLocks(push, indexes, mappingOf, lookups.lockCheck, rowResults);
     for (const index of indexes) rowResults.judge(index);
   }

@@ -8,6 +8,7 @@
  * something else: a pasted list of stations that serves as a filter.
  */
 
+import { inSteps } from '../../../domain/in-steps.ts';
 import type { Db } from '../../db.ts';
 import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
 import { StationMappingTable } from '../../entities/partner.ts';
@@ -177,8 +178,7 @@ export type SelectedBill = Picked<
 const CHUNK_SIZE_MAX = 1000;
 
 export async function selectNamed(db: Db, sessionId: string, bills: readonly SelectedBill[]): Promise<void> {
-  for (let from = 0; from < bills.length; from += CHUNK_SIZE_MAX) {
-    const chunk = bills.slice(from, from + CHUNK_SIZE_MAX);
+  for (const chunk of inSteps(bills, CHUNK_SIZE_MAX)) {
     await db.change(
       sql`${insertInto(
         SelectionSessionBill,
