@@ -2,7 +2,7 @@
 // Asking for its version shows that it answers. It is never emptied or stopped.
 
 import { readGreeting } from './mysql-greeting.ts';
-import { readRedisVersion } from './redis-protocol.ts';
+import { readRedisVersion } from './redis-version.ts';
 import type { Server } from './server.ts';
 import { StackError } from './stack-error.ts';
 import type { StackServer } from './stack-server.ts';

@@ -7,7 +7,7 @@ import { readOrMakePassword } from './password.ts';
 import { pollUntil } from './poll.ts';
 import { LOOPBACK } from './ports.ts';
 import type { RedisProgram } from './programs.ts';
-import { readRedisVersion } from './redis-protocol.ts';
+import { readRedisVersion } from './redis-version.ts';
 import { type Server, startOnFreePort } from './server.ts';
 
 const READY_TIMEOUT_MS = 30_000;

@@ -10,7 +10,7 @@ import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { findCommandLine, isAlive } from '../../src/stack/process-table.ts';
-import { askRedis } from '../../src/stack/redis-protocol.ts';
+import { readRedisVersion } from '../../src/stack/redis-version.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { getStack } from '../support/run/servers.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
@@ -120,7 +120,7 @@ describe('stack: a private stack', () => {
     url.password = '';
     const refusal = await query({ databaseUrl: url.href }, 'SELECT 1').catch((error: Error) => error.message);
     expect(refusal).to.include('Access denied');
-    const ping = askRedis({ url: `redis://127.0.0.1:${stack.redis.port}`, timeoutMs: 10_000 }, [['PING']]);
+    const ping = readRedisVersion({ url: `redis://127.0.0.1:${stack.redis.port}`, timeoutMs: 10_000 });
     expect(await ping.catch((error: Error) => error.message)).to.include('NOAUTH');
   });
 

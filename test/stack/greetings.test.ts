@@ -1,7 +1,7 @@
 /**
- * Finds out which server answers at an address, without a client library. MySQL sends a greeting with its version
+ * Finds out which server answers at an address. MySQL sends a greeting with its version
  * before any login. `packet(kind, text)` builds one: kind 10 is the usual protocol version, and 0xff is an error, whose
- * text begins with a two-byte error number. The replies of Redis are explained in `src/stack/redis-protocol.ts`.
+ * text begins with a two-byte error number.
  */
 
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ import { expect } from 'chai';
 import { connectGivenDatabase, connectGivenRedis } from '../../src/stack/given-servers.ts';
 import { parseGreeting, readGreeting } from '../../src/stack/mysql-greeting.ts';
 import { LOOPBACK } from '../../src/stack/ports.ts';
-import { askRedis, readRedisVersion } from '../../src/stack/redis-protocol.ts';
+import { readRedisVersion } from '../../src/stack/redis-version.ts';
 import { getStack } from '../support/run/servers.ts';
 
 describe('stack: detecting the type of a server', () => {
@@ -29,15 +29,9 @@ describe('stack: detecting the type of a server', () => {
     );
   });
 
-  it('the complete response of Redis is read, however it is split', async () => {
-    const replies = await askRedis({ url: getStack().redisUrl, timeoutMs: 5_000 }, [
-      ['PING'],
-      ['INFO'],
-      ['ECHO', 'ü'],
-    ]);
-    expect(replies).to.have.length(3);
-    expect(replies[0]).to.equal('PONG');
-    expect(replies[1]).to.include('redis_version:');
+  it('Redis is recognised by its answer', async () => {
+    const version = await readRedisVersion({ url: getStack().redisUrl, timeoutMs: 5_000 });
+    expect(version).to.match(/^(Redis|Valkey) \d+\.\d+/);
   });
 
   it('a server of another type is reported as such', async () => {
@@ -60,19 +54,35 @@ describe('stack: detecting the type of a server', () => {
     expect(refusal).to.include('NOAUTH');
   });
 
-  it('the answer to the login is left out, a missing value is empty, and Valkey is recognised', () =>
-    // Each connection gets these three replies: for AUTH, for GET or PING, and for INFO.
-    withServer('+OK\r\n$-1\r\n$20\r\nvalkey_version:8.1.0\r\n', async (port) => {
-      const target = { url: `redis://:password@${LOOPBACK}:${port}`, timeoutMs: 5_000 };
-      expect(await askRedis(target, [['GET', 'a']])).to.deep.equal(['']);
-      expect(await readRedisVersion(target)).to.equal('Valkey 8.1.0');
+  it('Valkey is recognised, and the login has the decoded user and password', () =>
+    withRedis({ info: '$20\r\nvalkey_version:8.1.0' }, async (port, received) => {
+      const url = `redis://a%40b:%C3%BC@${LOOPBACK}:${port}`;
+      expect(await readRedisVersion({ url, timeoutMs: 5_000 })).to.equal('Valkey 8.1.0');
+      expect(received.join(' ')).to.match(/auth a@b ü/i);
     }));
+
+  it('a Redis that is still loading its data does not count as serving', () =>
+    withRedis({ ping: '-LOADING', info: '$19\r\nredis_version:8.0.6' }, async (port) => {
+      const target = { url: `redis://${LOOPBACK}:${port}`, timeoutMs: 5_000 };
+      expect(await readRedisVersion(target).catch(String)).to.include('LOADING');
+    }));
+
+  it('a closed port and a silent server are reported with their causes', async () => {
+    const ask = (port: number) =>
+      readRedisVersion({ url: `redis://${LOOPBACK}:${port}`, timeoutMs: 200 }).catch(String);
+    const server = createServer((socket) => socket.resume()).listen(0, LOOPBACK);
+    await once(server, 'listening');
+    const { port } = server.address() as AddressInfo;
+    expect(await ask(port)).to.include('timed out');
+    await once(server.close(), 'close');
+    expect(await ask(port)).to.include('ECONNREFUSED');
+  });
 
   it('an incomplete response is not used', async () => {
     // `$4` announces four bytes, but only three follow.
     await withServer('$4\r\nPON', async (port) => {
       const target = { url: `redis://${LOOPBACK}:${port}`, timeoutMs: 5_000 };
-      expect(await askRedis(target, [['PING']]).catch((error) => error)).to.be.instanceOf(Error);
+      expect(await readRedisVersion(target).catch((error) => error)).to.be.instanceOf(Error);
     });
     await withServer(packet(10, '8.4.3').subarray(0, -1).toString(), async (port) => {
       expect(await readGreeting({ host: LOOPBACK, port, timeoutMs: 5_000 }).catch(String)).to.include(
@@ -81,28 +91,13 @@ describe('stack: detecting the type of a server', () => {
     });
   });
 
-  it('the login to Redis has the decoded user and password', async () => {
-    let received = '';
-    const server = createServer((socket) =>
-      socket.once('data', (chunk) => {
-        received = String(chunk);
-        socket.end('+OK\r\n');
-      }),
-    ).listen(0, LOOPBACK);
-    await once(server, 'listening');
-    const url = `redis://a%40b:%C3%BC@${LOOPBACK}:${(server.address() as AddressInfo).port}`;
-    await askRedis({ url, timeoutMs: 5_000 }, []).finally(() => server.close());
-    // In the protocol of Redis, `*3` announces three arguments, and `$n` one of n bytes.
-    expect(received.split('\r\n').join(' ')).to.equal('*3 $4 AUTH $3 a@b $2 ü ');
-  });
-
   it('a configured server has the usual port by default, and errors name its setting', async () => {
     // A TCP connection to a multicast address fails at once.
-    for (const [connect, name, port] of [
-      [connectGivenDatabase, 'DATABASE_URL', 3306],
-      [connectGivenRedis, 'REDIS_URL', 6379],
+    for (const [connect, name, scheme, port] of [
+      [connectGivenDatabase, 'DATABASE_URL', 'mysql', 3306],
+      [connectGivenRedis, 'REDIS_URL', 'redis', 6379],
     ] as const) {
-      expect(await connect('any://224.0.0.1').catch(String)).to.include(`${name} (224.0.0.1:${port})`);
+      expect(await connect(`${scheme}://224.0.0.1`).catch(String)).to.include(`${name} (224.0.0.1:${port})`);
       expect(await connect('nothing').catch(String)).to.include(`${name} is not an address`);
     }
   });
@@ -131,4 +126,28 @@ async function withServer(says: string, run: (port: number) => Promise<void>): P
   } finally {
     server.close();
   }
+}
+
+/** A server that answers each command with its reply in `replies`, or else with OK. `received` has the commands' words. */
+async function withRedis(
+  replies: Readonly<Record<string, string>>,
+  run: (port: number, received: readonly string[]) => Promise<void>,
+): Promise<void> {
+  const received: string[] = [];
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => {})
+      .on('data', (chunk) => {
+        // In the protocol of Redis, `*3` announces a command of three words, and `$n` a word of n bytes.
+        for (const command of String(chunk)
+          .split(/\*\d+\r\n/)
+          .slice(1)) {
+          const words = command.split('\r\n').filter((_, at) => at % 2 === 1);
+          received.push(...words);
+          socket.write(`${replies[words[0]!.toLowerCase()] ?? '+OK'}\r\n`);
+        }
+      }),
+  ).listen(0, LOOPBACK);
+  await once(server, 'listening');
+  await run((server.address() as AddressInfo).port, received).finally(() => server.close());
 }

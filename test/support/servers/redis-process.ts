@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { locatePrograms, withAdministrationFolders } from '../../../src/stack/locate.ts';
 import { pollUntil } from '../../../src/stack/poll.ts';
-import { askRedis } from '../../../src/stack/redis-protocol.ts';
+import { readRedisVersion } from '../../../src/stack/redis-version.ts';
 import {
   type Server,
   type ServerSpecification,
@@ -61,7 +61,7 @@ export async function startRedisProcess(
       },
       whenReady: async (signal) => {
         const ask = () =>
-          askRedis({ url: `redis://127.0.0.1:${port}`, timeoutMs: ANSWER_TIMEOUT_MS, signal }, [['PING']]);
+          readRedisVersion({ url: `redis://127.0.0.1:${port}`, timeoutMs: ANSWER_TIMEOUT_MS, signal });
         await pollUntil(() => ask().catch(() => null), {
           everyMs: 20,
           timeoutMs: 30_000,
