@@ -1,64 +1,76 @@
-/**
- * `LiveLines` rewrites its last lines with ANSI escape sequences, which begin with `\u001b[`. Then `2A` moves the
- * cursor up two lines, `2K` erases the line, and `0J` erases everything below the cursor.
- */
 import { expect } from 'chai';
 import { LiveLines } from '../../src/cli/output/live-lines.ts';
+import { table } from '../../src/cli/output/table.ts';
 
-function screen(options: { isTTY: boolean; columns?: number }) {
-  const written: string[] = [];
-  return { ...options, write: (text: string) => written.push(text), written };
+/** A terminal that knows the ANSI sequences for moving up (A) and down (B), and for erasing a line (2K). */
+function terminal(size: { columns: number; rows: number }) {
+  const shown = [''];
+  let at = 0;
+  const write = (text: string) => {
+    for (const [token, count, command] of text
+      .replaceAll('\u001b', '␛')
+      .matchAll(/␛\[(\d*)([A-Z])|\n|[^␛\n]+/g)) {
+      if (token === '\n') at += 1;
+      else if (command === 'A') at -= Number(count);
+      else if (command === 'B') at += Number(count);
+      else if (command === 'K' && count === '2') shown[at] = '';
+      else if (command === undefined) shown[at] = (shown[at] ?? '') + token;
+    }
+  };
+  return { lines: new LiveLines({ isTTY: true, ...size, write }), text: () => shown.join('\n').trimEnd() };
 }
 
 describe('lines that are updated on a terminal', () => {
-  it('new lines replace the previous ones', () => {
-    const terminal = screen({ isTTY: true, columns: 80 });
-    const lines = new LiveLines(terminal);
-    lines.show(['a 1', 'b 1']);
-    lines.show(['a 2', 'b 2']);
-    expect(terminal.written[0]).not.to.contain('\u001b[2A');
-    expect(terminal.written[1]).to.contain('\u001b[2A').and.to.contain('a 2\n').and.to.contain('b 2\n');
-  });
-
-  it('lines that are kept are not replaced', () => {
-    const terminal = screen({ isTTY: true, columns: 80 });
-    const lines = new LiveLines(terminal);
-    lines.show(['a 1']);
+  it('new lines replace the previous ones, and no lines erase them', () => {
+    const { lines, text } = terminal({ columns: 80, rows: 24 });
+    lines.show(['a 1', 'b 1', 'c 1']);
+    lines.show(['a 1', 'b 2']);
+    expect(text()).to.equal('a 1\nb 2');
+    lines.show([]);
     lines.keep();
-    lines.show(['c 1']);
-    expect(terminal.written[1]).not.to.contain('\u001b[1A');
+    lines.show(['d']);
+    expect(text()).to.equal('d');
   });
 
-  it('lines are cut to the width of the terminal, because wrapped lines would be counted wrongly', () => {
-    const terminal = screen({ isTTY: true, columns: 6 });
-    new LiveLines(terminal).show(['1234567890']);
-    // The last of the six columns stays free.
-    expect(terminal.written[0]).to.contain('12345\n');
+  it('lines that are kept are not replaced, and are whole even on a low terminal', () => {
+    const { lines, text } = terminal({ columns: 80, rows: 3 });
+    lines.show(['a', 'b', 'c', 'd']);
+    lines.keep();
+    lines.show(['e']);
+    expect(text()).to.equal('a\nb\nc\nd\ne');
   });
 
-  it('a Chinese character counts as two columns when a line is cut', () => {
-    const terminal = screen({ isTTY: true, columns: 6 });
-    new LiveLines(terminal).show(['正在等待']);
-    expect(terminal.written[0]).to.contain('正在\n');
+  it('a long line is wrapped and replaced whole, and a Chinese character counts as two columns', () => {
+    const { lines, text } = terminal({ columns: 6, rows: 24 });
+    lines.show(['正在等待𠮷']);
+    expect(text()).to.equal('正在等\n待𠮷');
+    lines.show(['done']);
+    expect(text()).to.equal('done');
   });
 
-  it('without a terminal, each line is written once, without control characters', () => {
-    const log = screen({ isTTY: false });
-    const lines = new LiveLines(log);
+  it('a terminal that does not know its size shows the lines', () => {
+    const { lines, text } = terminal({ columns: 0, rows: 0 });
+    lines.show(['a 1', 'b 1']);
+    expect(text()).to.equal('a 1\nb 1');
+  });
+
+  it('without a terminal, each line is written once, without control characters, also after it was kept', () => {
+    const written: string[] = [];
+    const lines = new LiveLines({ write: (text) => written.push(text) });
     lines.show(['a 1', 'b 1']);
     lines.show(['a 1', 'b 2']);
-    expect(log.written).to.deep.equal(['a 1\n', 'b 1\n', 'b 2\n']);
+    lines.keep();
+    lines.show(['b 2']);
+    expect(written).to.deep.equal(['a 1\n', 'b 1\n', 'b 2\n']);
   });
+});
 
-  it('old text is erased in each line and below the last; without a terminal, kept lines are not repeated', () => {
-    const [terminal, log] = [screen({ isTTY: true }), screen({ isTTY: false })];
-    for (const lines of [new LiveLines(terminal), new LiveLines(log)]) {
-      lines.show(['a']);
-      lines.show(['b']);
-      lines.keep();
-      lines.show(['b']);
-    }
-    expect(terminal.written[1]).to.equal('\u001b[1A\u001b[2Kb\n\u001b[0J');
-    expect(log.written).to.deep.equal(['a\n', 'b\n']);
+describe('tables on a terminal', () => {
+  it('a rare Chinese character takes two columns, like any other', () => {
+    const rows = [
+      ['𠮷田', '1'],
+      ['吉田', '2'],
+    ];
+    expect(table(['name', 'no'], rows)).to.deep.equal(['name  no', '𠮷田  1', '吉田  2']);
   });
 });

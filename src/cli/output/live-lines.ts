@@ -1,29 +1,38 @@
 /**
  * Lines that change while a person watches: a terminal rewrites them in place, other outputs get each new line once.
  */
+
+import { createLogUpdate } from 'log-update';
 import { escapeControls } from './print.ts';
-import { cutTo } from './table.ts';
 
 /** The output, such as `process.stdout`. */
 export interface Screen {
   readonly isTTY?: boolean;
   readonly columns?: number;
+  readonly rows?: number;
   write(text: string): unknown;
 }
 
-const COLUMNS_DEFAULT = 100;
-
-// ANSI escape sequences.
-const ERASE_LINE = '\u001b[2K';
-const ERASE_BELOW = '\u001b[0J';
-const cursorUp = (lines: number) => `\u001b[${lines}A`;
+/** A terminal that does not know its size reports 0. */
+const SIZE_DEFAULT = { columns: 100, rows: 24 };
 
 export class LiveLines {
   readonly #screen: Screen;
+  readonly #update: ReturnType<typeof createLogUpdate>;
   #shown: readonly string[] = [];
 
   constructor(screen: Screen) {
     this.#screen = screen;
+    const sized = {
+      write: (text: string) => screen.write(text),
+      get columns() {
+        return screen.columns || SIZE_DEFAULT.columns;
+      },
+      get rows() {
+        return screen.rows || SIZE_DEFAULT.rows;
+      },
+    };
+    this.#update = createLogUpdate(sized as NodeJS.WriteStream, { showCursor: true });
   }
 
   /** Whether the output is a terminal, on which lines can be rewritten. */
@@ -31,27 +40,26 @@ export class LiveLines {
     return this.#screen.isTTY === true;
   }
 
-  /** The last column stays free, because a line that wraps would break the counting of lines. */
+  /** The last column stays free, because some terminals wrap a line that fills it. */
   get width(): number {
-    return (this.#screen.columns || COLUMNS_DEFAULT) - 1;
+    return (this.#screen.columns || SIZE_DEFAULT.columns) - 1;
   }
 
   /** On a terminal, the lines replace those shown before. Elsewhere, only new lines are written. */
   show(given: readonly string[]): void {
     const lines = given.map(escapeControls);
-    if (this.isLive) this.#rewrite(lines);
-    else for (const line of lines) if (!this.#shown.includes(line)) this.#screen.write(`${line}\n`);
+    if (!this.isLive) {
+      for (const line of lines) if (!this.#shown.includes(line)) this.#screen.write(`${line}\n`);
+    } else if (lines.length === 0) this.#update.clear();
+    else this.#update(`${lines.join('\n')}\n`);
     this.#shown = lines;
   }
 
   /** Keeps the lines that are shown. On a terminal, the next lines appear below them. */
   keep(): void {
-    if (this.isLive) this.#shown = [];
-  }
-
-  #rewrite(lines: readonly string[]): void {
-    const up = this.#shown.length > 0 ? cursorUp(this.#shown.length) : '';
-    const text = lines.map((line) => `${ERASE_LINE}${cutTo(line, this.width)}\n`).join('');
-    this.#screen.write(`${up}${text}${ERASE_BELOW}`);
+    if (!this.isLive || this.#shown.length === 0) return;
+    // Live lines are cut to the terminal's height. Kept lines are written whole.
+    this.#update.persist(`${this.#shown.join('\n')}\n`);
+    this.#shown = [];
   }
 }

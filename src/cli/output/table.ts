@@ -1,11 +1,11 @@
 /** Formats rows as a table in which each column is as wide as its widest cell. Pure functions. */
-import { widthOf } from '../../domain/text-width.ts';
+import stringWidth from 'string-width';
 
 const GAP = '  ';
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const widths = head.map((title, column) =>
-    Math.max(widthOf(title), ...rows.map((row) => widthOf(row[column] ?? ''))),
+    Math.max(stringWidth(title), ...rows.map((row) => stringWidth(row[column] ?? ''))),
   );
   const line = (cells: readonly string[]) =>
     cells
@@ -17,15 +17,5 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 
 /** Pads the text to a width in terminal columns. */
 export function padEnd(text: string, width: number): string {
-  return text + ' '.repeat(Math.max(0, width - widthOf(text)));
-}
-
-/** Cuts the text to a width in terminal columns. */
-export function cutTo(text: string, width: number): string {
-  let cut = '';
-  for (const character of text) {
-    if (widthOf(cut + character) > width) break;
-    cut += character;
-  }
-  return cut;
+  return text + ' '.repeat(Math.max(0, width - stringWidth(text)));
 }

@@ -1,7 +1,7 @@
 /** Chooses the width of each column of a workbook from its heading and its first rows (CON-3). */
 
+import stringWidth from 'string-width';
 import { grouped } from '../../domain/decimal-text.ts';
-import { widthOf } from '../../domain/text-width.ts';
 import type { Cell } from './csv.ts';
 
 /** Capital letters and bold headings are wider than digits. */
@@ -31,7 +31,10 @@ export function fitWidths(
     const texts = measured.map((cells) => String(cells[column] ?? '')).filter(isFilled);
     const shown = format === 'amount' ? texts.map(grouped) : texts;
     const sample = format === 'amount' || format === 'date' ? SAMPLES[format] : '';
-    const widest = [...shown, sample].reduce((max, text) => Math.max(max, widthOf(text)), widthOf(heading));
+    const widest = [...shown, sample].reduce(
+      (max, text) => Math.max(max, stringWidth(text)),
+      stringWidth(heading),
+    );
     const fitted = Math.ceil(widest * ROOM.factor) + ROOM.added;
     return Math.min(WIDTH_MAX, Math.max(fitted, texts.length === 0 ? UNMEASURED[format] : 0));
   });
