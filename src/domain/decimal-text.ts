@@ -34,10 +34,16 @@ export function centsText(cents: bigint): string {
   return `${digits.slice(0, -2)}.${digits.slice(-2)}`;
 }
 
-/** A missing amount, or a text that is none, counts as 0. */
+/** For text that people have typed. @returns null if it is no amount with at most two decimals */
+export function findCents(text: string): bigint | null {
+  return AMOUNT_PATTERN.test(text.replace(/^-/, '')) ? toCents(toDecimals(text, 2)) : null;
+}
+
+/** A missing amount counts as 0. @throws Error if the text is no amount; it is not quoted, as it may be an account number */
 export function centsOf(text: string | null): bigint {
-  if (text === null || !AMOUNT_PATTERN.test(text.replace(/^-/, ''))) return 0n;
-  return toCents(toDecimals(text, 2));
+  const cents = text === null ? 0n : findCents(text);
+  if (cents === null) throw new Error('Broken assumption: a text is not an amount');
+  return cents;
 }
 
 const GROUPING = new Intl.NumberFormat('en');

@@ -56,6 +56,7 @@ describe('bank: the import of statements', () => {
       await books.importFile(LINES, { account: '99999999' }),
       await books.importFile(statementFile('CCB', LINES, '11001234567890')),
       await books.importFile(LINES.with(4, { ...LINES[4]!, out: '1.5O' })),
+      await books.importFile(LINES.with(4, { ...LINES[4]!, balance: '1.005' })),
       await books.importFile('交易日期,金额\n2026-04-10,5.00'),
     ];
     expect(ended.map(({ refusal }) => refusal?.code)).to.deep.equal([
@@ -65,6 +66,7 @@ describe('bank: the import of statements', () => {
       'OTHER_BALANCE',
       'ACCOUNT_NOT_NAMED',
       'OTHER_ACCOUNT',
+      'LINE_UNREADABLE',
       'LINE_UNREADABLE',
       'DIRECTION_NOT_READ',
     ]);

@@ -5,7 +5,9 @@ import { tolerance } from '../../src/api/partners/partners.ts';
 import { paymentResultsBody } from '../../src/api/payments/results/order-results.ts';
 import {
   AMOUNT_PATTERN,
+  centsOf,
   centsText,
+  findCents,
   PRICE_PATTERN,
   RATIO_PATTERN,
   toCents,
@@ -74,6 +76,14 @@ describe('decimals as written', () => {
     expect(PRICE_PATTERN.test('999999999999.999999')).to.equal(true);
     expect(PRICE_PATTERN.test('1000000000000')).to.equal(false);
     expect(PRICE_PATTERN.test('0.1234567')).to.equal(false);
+  });
+
+  it('DEC-1 a missing amount counts as 0, but a text that is no amount never does', () => {
+    expect([null, '7', '-7.5', '0.05'].map(centsOf)).to.deep.equal([0n, 700n, -750n, 5n]);
+    for (const text of ['', 'abc', '1,200.00', '1.005', '6217009900045600109']) {
+      expect(findCents(text), text).to.equal(null);
+      expect(() => centsOf(text), text).to.throw(/^Broken assumption: a text is not an amount$/);
+    }
   });
 
   it('DEC-17 cents can be converted to text and back', () => {

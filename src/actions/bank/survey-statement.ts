@@ -3,7 +3,7 @@
 import { total } from '../../domain/bank/candidate.ts';
 import type { BankStatement } from '../../domain/bank/coverage.ts';
 import type { MarginFigure, Margins } from '../../domain/bank/statement-margins.ts';
-import { centsOf, centsText } from '../../domain/decimal-text.ts';
+import { centsOf, centsText, findCents } from '../../domain/decimal-text.ts';
 import { findAnswer } from '../../domain/imports/doubt.ts';
 import { dayOf } from '../../domain/month.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -120,6 +120,10 @@ export function statementOf(
 
 const BALANCE_ROW = /笔数|合计|总计|总额|余额|总金额|期初|结转|承[前上]/;
 const NO_AMOUNT = { en: 'It has no amount.', zh: '没有金额。' };
+const NO_BALANCE = {
+  en: 'Its balance must be an amount with at most two decimals.',
+  zh: '余额必须是最多两位小数的金额。',
+};
 const BOTH_SIDES = { en: 'It has both money in and money out.', zh: '同时有收入和支出金额。' };
 
 async function readLines(table: Table<BankColumn>): Promise<SurveyedLine[]> {
@@ -137,7 +141,8 @@ async function readLines(table: Table<BankColumn>): Promise<SurveyedLine[]> {
         throw unreadableLine(rowNo, NO_AMOUNT);
       if (credit !== 0n && debit !== 0n) throw unreadableLine(rowNo, BOTH_SIDES);
       if (credit === debit) continue;
-      const balance = cells.balance === null ? null : centsOf(cells.balance);
+      const balance = cells.balance === null ? null : findCents(cells.balance);
+      if (balance === null && cells.balance !== null) throw unreadableLine(rowNo, NO_BALANCE);
       lines.push({
         ...{ at, rowNo, credit, debit, balance },
         time: cells.time!,

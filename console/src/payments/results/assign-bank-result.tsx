@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Checkbox, Flex, Input } from 'antd';
 import { useState } from 'react';
-import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
+import { centsOf, centsText, findCents } from '../../../../src/domain/decimal-text.ts';
 import {
   assignReport,
   type FoundStation,
@@ -32,7 +32,8 @@ export function AssignBankResult({ bankResult }: { bankResult: PaymentReport }) 
     setShares({});
   };
   const whole = bankResult.wholeAmount ?? bankResult.amount;
-  const sum = centsText(Object.values(shares).reduce((all, one) => all + centsOf(one), 0n));
+  const typed = Object.values(shares).map(findCents);
+  const sum = centsText(typed.reduce<bigint>((all, cents) => all + (cents ?? 0n), 0n));
   const months = Object.entries(shares).map(([billYearMonth, amount]) => ({
     billYearMonth,
     ...(whole && { amount }),
@@ -44,7 +45,7 @@ export function AssignBankResult({ bankResult }: { bankResult: PaymentReport }) 
       title={`${bankResult.namedAs ?? bankResult.householdName} · ${resultOutcomes[bankResult.outcome]} ${whole === null ? '' : formats.money(whole)}`}
       width={620}
       reason="required"
-      ready={months.length > 0 && (whole ?? sum) === sum}
+      ready={months.length > 0 && !typed.includes(null) && (whole ?? sum) === sum}
       button={{ size: 'small' }}
       onOpen={() => choose(null)}
       run={(reason) => assignReport({ path: { id: bankResult.id }, body: { ...station!, months, reason } })}

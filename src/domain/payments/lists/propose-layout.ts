@@ -1,5 +1,5 @@
 /** Tells headings, example transfers and the rows around them apart, and proposes the content of each (TRF-10). */
-import { centsOf } from '../../decimal-text.ts';
+import { findCents } from '../../decimal-text.ts';
 import { maskLongNumbers, plainDigits } from '../../masked.ts';
 import { TEMPLATE_LIMITS, unitOfNotes } from './bank-template.ts';
 import { proposeColumn, type TemplateColumn, unitOf } from './template-headings.ts';
@@ -12,7 +12,7 @@ export const COLUMNS_MIN = 3;
 
 const isAccount = (text: string) => /^'?(\d[\d*x]{9,31}|\d\.\d+E\+\d+)$/i.test(plainDigits(text));
 const isWord = (text: string) => /\p{L}/u.test(text) && !isAccount(text);
-const centsIn = (text = '') => centsOf(text.replace(/[,¥￥元]/g, ''));
+const centsIn = (text = '') => findCents(text.replace(/[,¥￥元]/g, '')) ?? 0n;
 const isLabelled = (row: Row) => /\{\{/.test(markExamples([row.filter(isWord)], false).join());
 const isExample = (row: Row) =>
   row.length >= COLUMNS_MIN && row.some(isAccount) && row.some(isWord) && !isLabelled(row);
