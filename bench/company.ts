@@ -118,7 +118,7 @@ export async function setUpCompany(
       ...(equal && { caps: equal.caps }),
     });
   for (const job of ['move-cut-offs', 'inspect']) await server.call('runJob', job);
-  const clerk = await api.asNewClerk('clerk');
+  const clerk = api.withToken(await server.call('createClerkToken'));
   const step = stepsOf({ server, partners }, watcher);
   await step('stations', ({ partnerOrgId, roofs }) =>
     importFile(api, `kind=stations&partner=${partnerOrgId}`, stationsFile(roofs)),

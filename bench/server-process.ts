@@ -1,8 +1,8 @@
 /** The measured process: by default a server with all roles. It tells its parent its address, and then answers its calls. */
 import { readConfig } from '../config/config.ts';
 import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
-import { createApproverToken } from '../examples/errands/approver.ts';
 import { takeOverClocks } from '../examples/errands/calendar.ts';
+import { createApproverToken, createClerkToken } from '../examples/errands/second-parties.ts';
 import type { Engine } from '../src/engine/engine.ts';
 import type { SchedulerJob } from '../src/engine/scheduler/scheduler.ts';
 import { startRooftally } from '../src/main.ts';
@@ -79,6 +79,7 @@ const calls = {
   runRareWork: (name: string) => rareWork.find((one) => one.name === name)!.run(),
   inspectByDay: (changed: Changed) => inspectByDay(engine.store, changed),
   createApproverToken: () => createApproverToken(engine.store),
+  createClerkToken: () => createClerkToken(engine.store),
   verify: () => verify(engine.store),
 };
 export type ServerCalls = typeof calls;

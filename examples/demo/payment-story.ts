@@ -8,7 +8,7 @@
  */
 
 import { ApiClient } from '../../src/cli/client/api-client.ts';
-import { createApproverToken } from '../errands/approver.ts';
+import { createApproverToken } from '../errands/second-parties.ts';
 import type { DemoContext } from './demo-context.ts';
 import { openSession, WANG } from './payment-api.ts';
 import { chooseBills, verifyBills, waitForStatuses } from './payment-bills.ts';

@@ -1,6 +1,5 @@
 /** Sends the requests of the benchmark and of the demo's clerks to the operators' API. Every answer that is not a success is an error. */
 
-import { randomUUID } from 'node:crypto';
 import { type LateAnswer, RESPOND_ASYNC } from '../../src/domain/no-answer.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { pollMs, until } from './wait.ts';
@@ -19,13 +18,6 @@ export class AdminClient {
   constructor(url: string, credentials: Readonly<Record<string, string>>) {
     this.#url = url;
     this.#credentials = credentials;
-  }
-
-  /** Creates a clerk, and signs in. The admin token may not approve bank accounts. */
-  async asNewClerk(name: string): Promise<AdminClient> {
-    const password = randomUUID();
-    await this.post('/users', { name, password, roles: ['admin', 'clerk'] });
-    return AdminClient.signIn(this.#url, name, password);
   }
 
   /** The same server, for a client with this token. */

@@ -47,7 +47,7 @@ describe('backups on other servers', () => {
     const backUp = async (data: string, environment = on97) =>
       fileIn(await runExpecting(0, ['backup', '--data', data], environment));
     started = await startAsCompany({ dataFolder: first, environment: on97 });
-    await payFirstMonth(started.url);
+    await payFirstMonth(started.url, first);
     await started.stop();
     // MySQL 8.4 is first on the PATH, but cannot open this data.
     await backUp(first, on84);
@@ -92,7 +92,7 @@ describe('backups on other servers', () => {
       const keys = { ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING, ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN };
       const environment = { ...servers.addresses, ...keys, ROOFTALLY_BACKUP_DIR: FOLDER };
       started = await startAsCompany({ environment });
-      await payFirstMonth(started.url);
+      await payFirstMonth(started.url, environment);
       await started.stop();
       const file = fileIn(await runExpecting(0, ['backup'], environment));
 

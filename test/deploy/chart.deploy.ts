@@ -204,7 +204,7 @@ describe('the Helm chart', () => {
     });
 
     it('RUN-30 RUN-31 the pods pay a first month, each group of workers with its own stages', async () => {
-      await payFirstMonth(podOf('api').urlOf('http'));
+      await payFirstMonth(podOf('api').urlOf('http'), servers.addresses);
       const tasks = await withStore(
         { databaseUrl: servers.addresses.DATABASE_URL, databaseTls: null },
         async (store) => {

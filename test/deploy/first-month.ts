@@ -1,6 +1,5 @@
 /** The first month of the manual, from an empty database to the payment, with the command line. */
 import { expect } from 'chai';
-import { AdminClient } from '../../examples/errands/client.ts';
 import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT } from '../support/system/served.ts';
 import { run } from './programs.ts';
@@ -9,12 +8,16 @@ const EXAMPLE = 'examples/first-month';
 const PARTNER = { orgCode: 'XIANGYANG', name: '向阳光伏', paymentFlow: 'ENABLED' };
 const MONTH = '2026-10';
 
-/** Fails unless all three bills are paid in the end. */
-export async function payFirstMonth(url: string): Promise<void> {
+/**
+ * Fails unless all three bills are paid in the end.
+ * @param installation its data folder, or the settings that name its database
+ */
+export async function payFirstMonth(url: string, installation: string | object): Promise<void> {
+  const [options, settings] =
+    typeof installation === 'string' ? [['--data', installation], {}] : [[], installation];
   const tokenOf = async (name: string) => {
-    const user = await new AdminClient(url, { authorization: `Bearer ${ADMIN_TOKEN}` }).asNewClerk(name);
-    return (await user.post<{ token: string }>('/program-tokens', { name: 'script', roles: ['clerk'] }))
-      .token;
+    const args = ['src/cli/main.ts', 'tokens', 'create', name, ...options];
+    return (await run(process.execPath, args, { env: { ...BARE_ENVIRONMENT, ...settings } })).stdout.trim();
   };
   const tokens = { SUBMITTER_TOKEN: await tokenOf('submitter'), APPROVER_TOKEN: await tokenOf('approver') };
   const node = (...args: string[]) =>

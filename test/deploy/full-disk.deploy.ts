@@ -93,7 +93,7 @@ describe('a full disk', () => {
       free();
       await untilTrue('"ready"', async () => (await readiness()).status === 'ready');
       expect(await untilDone(url, key, accepted.body.pushId, DEADLINE_MS)).to.include({ state: 'COMPLETE' });
-      await payFirstMonth(url);
+      await payFirstMonth(url, dataFolder);
       const verify = spawnRooftally(['verify', '--data', dataFolder], {});
       expect(await verify.exited, verify.output()).to.equal(0);
       expect(read('rooftally.log')).to.contain('/admin/api/v1/partner-bills');

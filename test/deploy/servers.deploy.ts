@@ -40,7 +40,7 @@ describe('other servers', () => {
       served = serve({ ...required, ...settings });
       const url = await untilStarted(served);
 
-      await payFirstMonth(url);
+      await payFirstMonth(url, required);
 
       expect(await findFailingReads(url)).to.deep.equal([]);
       for (const command of ['doctor', 'verify']) {

@@ -4,9 +4,9 @@
  */
 
 import { expect } from 'chai';
-import { createApproverToken } from '../../examples/errands/approver.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import { approve, importFile, submit } from '../../examples/errands/errands.ts';
+import { createApproverToken } from '../../examples/errands/second-parties.ts';
 import { untilIdle } from '../../examples/errands/wait.ts';
 import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';

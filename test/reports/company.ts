@@ -5,7 +5,6 @@
 
 import { cardOf, fileOf } from '../../bench/company-files.ts';
 import type { BenchServer } from '../../bench/server.ts';
-import { createApproverToken } from '../../examples/errands/approver.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import {
   answerDataGap,
@@ -17,7 +16,9 @@ import {
   type Order,
   type Transfer,
 } from '../../examples/errands/errands.ts';
+import { createApproverToken } from '../../examples/errands/second-parties.ts';
 import { until, untilIdle } from '../../examples/errands/wait.ts';
+import { createUser } from '../../src/actions/users/user-accounts.ts';
 import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
@@ -136,8 +137,13 @@ export type Company = Awaited<ReturnType<typeof setUpCompany>>;
 
 export async function setUpCompany(server: BenchServer) {
   const { api, store, call, url } = server;
-  for (const [name, role] of Object.entries({ boss: 'admin', lin: 'clerk', wang: 'clerk', chen: 'viewer' }))
-    await api.post('/users', { name, password: PASSWORD, roles: [role] });
+  const roles = { boss: 'admin', lin: 'clerk', wang: 'clerk', chen: 'viewer' } as const;
+  for (const [name, role] of Object.entries(roles))
+    await createUser(
+      store,
+      { name, password: PASSWORD, roles: [role] },
+      { actor: 'command-line', reason: null },
+    );
   const signIn = (name: string) => AdminClient.signIn(url, name, PASSWORD);
   for (const [name, terms] of Object.entries(PARTNERS))
     await api.post('/partners', { ...terms, name, orgCode: name.toUpperCase(), paysToPayees: true });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { readSecretKeys } from '../../config/config.ts';
-import { createApproverToken } from '../../examples/errands/approver.ts';
+import { createApproverToken } from '../../examples/errands/second-parties.ts';
 import { ROUTES } from '../../src/api/routes.ts';
 import { rotateKeyCommand } from '../../src/cli/commands/rotate-key.ts';
 import { findGeneratedKey, secretKeyFile } from '../../src/cli/data-folder.ts';

@@ -16,7 +16,7 @@ import { LoginIdentity } from '../../src/store/entities/user.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { saveIdentity } from '../../src/store/users/identities.ts';
 import { listAudit } from '../support/api/control-plane.ts';
-import { addUser, PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
+import { addUser, asClientOf, PASSWORD, sendFirstAccountForm } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
@@ -27,7 +27,7 @@ import { getStack } from '../support/run/servers.ts';
 import { makeSigningKey, startLoginProvider } from '../support/servers/login-provider.ts';
 import { startReceiver } from '../support/servers/receivers.ts';
 import { runCommand } from '../support/system/commands.ts';
-import { ADMIN_TOKEN, askControl, askControlOrThrow, until } from '../support/system/rooftally.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/system/rooftally.ts';
 
 const ME = '/admin/api/v1/me';
 const WAIT_MS = 90_000;
@@ -120,8 +120,15 @@ describe('the company login', function () {
   const sees = (page: Page, name: string) => page.getByRole('heading', { name }).waitFor();
   const statusOf = async (page: Page) => (await page.request.get(ME)).status();
   const identities = async () => (await askControlOrThrow(url, 'GET', '/identities')).items;
+  /** Only a person gives access (USR-23), so these requests have a token of the admin. */
+  async function askAsAdmin(method: string, path: string, body: object) {
+    const client = await asClientOf(database.store, adminId);
+    return fetch(`${url}/admin/api/v1${path}`, { ...client, method, body: JSON.stringify(body) });
+  }
   const codeOf = async (method: string, path: string, body: object) =>
-    (await askControl(url, method, path, body)).body.code;
+    ((await (await askAsAdmin(method, path, body)).json()) as { code?: string }).code;
+  const decide = async (path: string, body: object) =>
+    expect((await askAsAdmin('POST', path, body)).status, path).to.equal(200);
   const sendPassword = (name: string, password = PASSWORD) =>
     fetch(`${url}/admin/login`, {
       method: 'POST',
@@ -141,7 +148,7 @@ describe('the company login', function () {
   async function signInClerk() {
     const userId = await addUser(database.store, 'clerk', ['clerk']);
     const id = await addWaiting('s-1');
-    await askControlOrThrow(url, 'POST', `/identities/${id}/bind`, { userName: 'clerk' });
+    await decide(`/identities/${id}/bind`, { userName: 'clerk' });
     const page = await openWindow();
     await begin(page);
     await typeAtProvider(page, 's-1', 'clerk');
@@ -291,7 +298,7 @@ describe('the company login', function () {
 
     await page.context().clearCookies({ name: /^rooftally/ });
     const ofOtherIssuer = await addWaiting('s-2', 'https://former.example/');
-    await askControlOrThrow(url, 'POST', `/identities/${ofOtherIssuer}/bind`, { userName: 'clerk' });
+    await decide(`/identities/${ofOtherIssuer}/bind`, { userName: 'clerk' });
     for (const [sub, name] of [
       ['s-2', 'clerk'],
       ['S-1', 'admin'],
@@ -406,7 +413,7 @@ describe('the company login', function () {
   });
 
   it('SSO-6 the last admin with a password stays, and a wrong emergency admin is named', async () => {
-    await askControlOrThrow(url, 'POST', `/identities/${await addWaiting('s-1')}/admit`, {
+    await decide(`/identities/${await addWaiting('s-1')}/admit`, {
       userName: 'second',
       roles: ['admin'],
     });
@@ -430,7 +437,7 @@ describe('the company login', function () {
     expect((await sendFirstAccountForm(link, { name: 'rescue', password: PASSWORD })).status).to.equal(303);
     expect((await listAudit(database.store)).map(({ action }) => action)).to.include('EMERGENCY_SIGN_IN');
     const { id } = (await askControlOrThrow(url, 'GET', '/users')).items[0]!;
-    await addUser(database.store, 'second', ['admin']);
+    adminId = await addUser(database.store, 'second', ['admin']);
     for (const change of [{ disabled: true }, { roles: ['clerk'] }])
       expect(await codeOf('PUT', `/users/${id}`, change)).to.equal('EMERGENCY_ADMIN');
   });

@@ -1,5 +1,6 @@
 /** Tokens for programs. `plane` has an admin token; `other` is a second process that has none. */
 import { expect } from 'chai';
+import { changeUser } from '../../src/actions/users/user-accounts.ts';
 import { loadConsoleSecret } from '../../src/api/access/console-secret.ts';
 import type { UserRole } from '../../src/domain/users/user-role.ts';
 import { ProgramToken } from '../../src/store/entities/user.ts';
@@ -86,7 +87,7 @@ describe('control: program tokens', () => {
       [{ roles: ['admin'] }, 'VALID', 200],
       [{ disabled: true }, 'SUSPENDED', 401],
     ] as const) {
-      await plane.ask('PUT', `/users/${userId}`, change);
+      await changeUser(testStore.store, userId, change, { actor: 'test', reason: null });
       expect((await plane.ask('GET', '/program-tokens')).body.items[0]!.state).to.equal(state);
       expect((await showMe(token)).status).to.equal(status);
     }

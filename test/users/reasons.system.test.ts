@@ -12,7 +12,7 @@ import {
   startControlPlane,
 } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import { addUser, asClientOf, PASSWORD, signedInAs } from '../support/api/users.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { makeEngine, openToyStore } from '../support/engine/engine.ts';
 
@@ -53,6 +53,7 @@ describe('control: reasons', () => {
 
   it('USR-14 a person gives a visible reason, which the audit keeps; a program needs none', async () => {
     const user = `/users/${await addUser(testStore.store, 'Wang', [])}`;
+    const client = await asClientOf(testStore.store, await addUser(testStore.store, 'Zhao', ['admin']));
     const bills = [{ platformStationNo: 'S-1', billYearMonth: '2025-01', rent: '1.00' }];
     for (const [method, path, body] of [
       ['POST', '/platform-bills', { partnerOrgId, bills }],
@@ -65,7 +66,10 @@ describe('control: reasons', () => {
       const reason = path.padEnd(500, '因');
       expect((await asLin(method, path, { ...body, reason })).status, path).to.equal(200);
       expect(await lastReason()).to.equal(reason);
-      expect((await plane.ask(method, path, body)).status, path).to.equal(200);
+      expect(
+        (await plane.ask(method, path, body, path.startsWith(user) ? client : {})).status,
+        path,
+      ).to.equal(200);
     }
   });
 

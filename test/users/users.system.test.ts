@@ -9,12 +9,14 @@ import { createHook } from 'node:async_hooks';
 import { expect } from 'chai';
 import { checkPassword } from '../../src/actions/users/check-password.ts';
 import { hashPassword } from '../../src/actions/users/password.ts';
+import { createProgramToken } from '../../src/actions/users/program-tokens.ts';
 import { changeUser, createUser, getUserId } from '../../src/actions/users/user-accounts.ts';
-import { USER_ROLES } from '../../src/domain/users/user-role.ts';
+import { USER_ROLES, type UserRole } from '../../src/domain/users/user-role.ts';
 import { ConsoleSession, ConsoleUser } from '../../src/store/entities/user.ts';
 import { isLockedElsewhere } from '../../src/store/locked-elsewhere.ts';
 import { AS, alias, pick, sql } from '../../src/store/statement.ts';
 import { endSession, findSessionUser, insertSession } from '../../src/store/users/console-sessions.ts';
+import { saveIdentity } from '../../src/store/users/identities.ts';
 import {
   findActiveUser,
   findUser,
@@ -34,7 +36,7 @@ import {
   listAudit,
   startControlPlane,
 } from '../support/api/control-plane.ts';
-import { addUser, PASSWORD, signedInAs } from '../support/api/users.ts';
+import { addUser, asClientOf, PASSWORD, signedInAs } from '../support/api/users.ts';
 import { type TestStore, withRollback } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import { EARLIER, expectCases } from '../support/database/row-cases.ts';
@@ -128,13 +130,14 @@ describe('control: users', () => {
       password: 'x'.repeat(length),
       roles: ['admin' as const],
     });
+    const client = await asClientOf(testStore.store, await addUser(testStore.store, 'Zhao', ['admin']));
     for (const account of [9, 201].map(accountOf)) {
-      expect((await plane.ask('POST', '/users', account)).body.code).to.equal('MALFORMED_BODY');
+      expect((await plane.ask('POST', '/users', account, client)).body.code).to.equal('MALFORMED_BODY');
       const created = createUser(testStore.store, account, { actor: 'test', reason: null });
       expect(await created.catch((error) => error.code)).to.equal('BAD_PASSWORD');
     }
     for (const account of [10, 200].map(accountOf))
-      expect((await plane.ask('POST', '/users', account)).status).to.equal(201);
+      expect((await plane.ask('POST', '/users', account, client)).status).to.equal(201);
     expect((await signIn({ name: 'Li 200', password: 'x'.repeat(200) })).status).to.equal(303);
   });
 
@@ -396,12 +399,22 @@ describe('control: users', () => {
   });
 
   it('USR-6 USR-8 USR-5 the first user must be an admin, and each refusal says what to do first', async () => {
-    const account = { name: ' Ｌi  Wei ', password: PASSWORD, reason: 'new colleague' };
-    expect((await plane.ask('POST', '/users', { ...account, roles: [] })).body.detail).to.contain(
-      'no admin yet',
+    const { store } = testStore;
+    const create = (roles: UserRole[]) =>
+      createUser(
+        store,
+        { name: ' Ｌi  Wei ', password: PASSWORD, roles },
+        { actor: 'test', reason: 'new colleague' },
+      );
+    expect(await create([]).catch((error) => error.message)).to.contain('no admin yet');
+    const id = await create(['admin']);
+    const { body } = await plane.ask(
+      'PUT',
+      `/users/${id}`,
+      { roles: [], reason: 'moved' },
+      { headers: signedInAs(ADMIN_TOKEN, id) },
     );
-    const { id } = (await plane.ask('POST', '/users', { ...account, roles: ['admin'] })).body;
-    expect((await plane.ask('PUT', `/users/${id}`, { roles: [] })).body.detail).to.contain('the last admin');
+    expect(body.detail).to.contain('the last admin');
     expect((await listAudit(testStore.store)).at(-1)).to.include({
       action: 'USER_CREATE',
       target: 'Li Wei',
@@ -422,9 +435,43 @@ describe('control: users', () => {
       expect(await act().catch((error) => error)).to.include({ code, kind: 'conflict' });
     for (const { body } of [
       await plane.ask('PUT', '/users/0', {}),
-      await plane.ask('POST', '/users/0/password', { password: PASSWORD }),
+      await plane.ask('POST', '/users/0/password', { password: PASSWORD }, await asClientOf(store, id)),
     ])
       expect(body).to.include({ status: 404, code: 'NO_SUCH_USER' });
+  });
+
+  it('USR-23 a token of no person gives nobody access, also as the first user, but can take access away', async () => {
+    const { store } = testStore;
+    const wanted = { name: 'script', roles: ['admin'], userId: null } as const;
+    const { token } = await createProgramToken(store, wanted, { actor: 'command-line', reason: null });
+    const account = { name: 'Wu', password: PASSWORD, roles: ['admin', 'clerk'] };
+    expect((await plane.ask('POST', '/users', account)).body.code).to.equal('PERSON_REQUIRED');
+
+    await addUser(store, 'Zhao', ['admin']);
+    const user = `/users/${await addUser(store, 'Li', [])}`;
+    const { id } = await saveIdentity(store, {
+      issuer: 'https://login.example',
+      subject: 's-1',
+      name: null,
+      email: null,
+    });
+    const auditBefore = await listAudit(store);
+    for (const secret of [ADMIN_TOKEN, token])
+      for (const [method, path, body] of [
+        ['POST', '/users', account],
+        ['POST', `${user}/password`, { password: `${PASSWORD} again` }],
+        ['PUT', user, { roles: ['clerk'] }],
+        ['PUT', user, { disabled: false }],
+        ['POST', `/identities/${id}/admit`, { userName: 'Wu', roles: ['clerk'] }],
+        ['POST', `/identities/${id}/bind`, { userName: 'Li' }],
+      ] as const) {
+        const headers = { authorization: `Bearer ${secret}`, 'content-type': 'application/json' };
+        const answer = await plane.ask(method, path, body, { headers });
+        expect(answer.body, path).to.include({ status: 403, code: 'PERSON_REQUIRED' });
+      }
+    expect(await listAudit(store)).to.deep.equal(auditBefore);
+    expect((await plane.ask('PUT', user, { disabled: true })).status).to.equal(200);
+    expect((await plane.ask('POST', `/identities/${id}/reject`, {})).status).to.equal(200);
   });
 
   it('USR-5 the list shows when a user was created, signed in and was disabled', async () => {
@@ -449,11 +496,11 @@ describe('control: users', () => {
   });
 
   it('USR-3 USR-5 a change keeps the fields that it leaves out', async () => {
-    await addUser(testStore.store, 'Zhao', ['admin']);
+    const client = await asClientOf(testStore.store, await addUser(testStore.store, 'Zhao', ['admin']));
     const path = `/users/${await addUser(testStore.store, 'Li', ['clerk'])}`;
     const { roles, disabledTime } = (await plane.ask('PUT', path, { disabled: true })).body;
     expect(roles).to.deep.equal(['viewer', 'clerk']);
-    expect((await plane.ask('PUT', path, { roles: [] })).body).to.deep.include({
+    expect((await plane.ask('PUT', path, { roles: [] }, client)).body).to.deep.include({
       roles: ['viewer'],
       disabledTime,
     });
@@ -549,15 +596,12 @@ describe('control: users', () => {
 
     // `plane.ask` throws if a successful answer does not match its schema in the OpenAPI document.
     it('CON-4 the answers to changes of a user match their description', async () => {
-      const { status, body } = await plane.ask('POST', '/users', {
-        name: 'Described',
-        password: PASSWORD,
-        roles: ['clerk'],
-      });
-      const changed = await plane.ask('PUT', `/users/${body.id}`, { roles: ['operator'] });
-      const renewed = await plane.ask('POST', `/users/${body.id}/password`, {
-        password: `${PASSWORD} again`,
-      });
+      const client = await asClientOf(testStore.store, admin);
+      const account = { name: 'Described', password: PASSWORD, roles: ['clerk'] };
+      const { status, body } = await plane.ask('POST', '/users', account, client);
+      const changed = await plane.ask('PUT', `/users/${body.id}`, { roles: ['operator'] }, client);
+      const password = `${PASSWORD} again`;
+      const renewed = await plane.ask('POST', `/users/${body.id}/password`, { password }, client);
       expect([status, changed.status, renewed.status]).to.deep.equal([201, 200, 200]);
     });
 

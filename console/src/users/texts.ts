@@ -192,8 +192,8 @@ export const people = (t: Say, language: Language) => ({
   },
   account: t('My account', '我的账号'),
   byToken: t(
-    'You are signed in with the admin token. Create a user with the role “Admin” first, then sign in as that user.',
-    '您以管理令牌登录。请先创建一个管理员用户，然后以该用户登录。',
+    'You are signed in with the admin token. It cannot create users. Create the first one with “rooftally users add”, then sign in as that user.',
+    '您以管理令牌登录。管理令牌不能创建用户。请用“rooftally users add”创建第一个用户，然后以该用户登录。',
   ),
   changePassword: t('Change password', '修改密码'),
   changePasswordAbout: t(

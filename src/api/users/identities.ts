@@ -17,6 +17,7 @@ import { IDENTITY_STATE_WORDS } from '../../domain/users/user-words.ts';
 import { findLastOperation } from '../../store/audit/operation-audit.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { type IdentityRow, listIdentities } from '../../store/users/identities.ts';
+import { requirePerson } from '../access/require-person.ts';
 import { id, instant, namedSchema, text } from '../fields.ts';
 import { column } from '../headings.ts';
 import { pageOf, readIdCursor } from '../list-parameters.ts';
@@ -105,8 +106,10 @@ const admit = command('POST /identities/{id}/admit', {
   id: 'admitIdentity',
   summary: 'Create a user without a password for an identity',
   body: z.strictObject({ userName, roles: z.array(z.enum(USER_ROLES)), reason }),
-  run: async ({ store }, { userName: name, roles, reason }, call) =>
-    identityView(await admitIdentity(store, call.path.id, { name, roles }, authorOf(call, reason))),
+  async run({ store }, { userName: name, roles, reason }, call) {
+    requirePerson(call.operator);
+    return identityView(await admitIdentity(store, call.path.id, { name, roles }, authorOf(call, reason)));
+  },
 });
 
 const bind = command('POST /identities/{id}/bind', {
@@ -115,10 +118,11 @@ const bind = command('POST /identities/{id}/bind', {
   summary: 'Let an identity sign in as an existing user',
   needsReason: true,
   body: z.strictObject({ userName, reason }),
-  run: async ({ store }, { userName, reason }, call) =>
-    identityView(
-      await bindIdentity(store, call.path.id, await getUserId(store, userName), authorOf(call, reason)),
-    ),
+  async run({ store }, { userName, reason }, call) {
+    requirePerson(call.operator);
+    const userId = await getUserId(store, userName);
+    return identityView(await bindIdentity(store, call.path.id, userId, authorOf(call, reason)));
+  },
 });
 
 const reject = command('POST /identities/{id}/reject', {

@@ -17,6 +17,7 @@ import { RefusedError } from '../../errors/errors.ts';
 import { addressOf } from '../../http/wrong-tokens.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { findUser, findUserPassword, type ListedUser, listUsers } from '../../store/users/users.ts';
+import { requirePerson } from '../access/require-person.ts';
 import { checkReason } from '../access/require-reason.ts';
 import { setSessionCookie } from '../access/session.ts';
 import { beginUserSession } from '../access/signed-in.ts';
@@ -140,8 +141,10 @@ const create = command('POST /users', {
   status: 201,
   body: z.strictObject({ name: userName, password, roles, reason }),
   answer: user,
-  run: async ({ store, companyLogin }, { reason, ...account }, call) =>
-    getUser({ store, companyLogin }, await createUser(store, account, authorOf(call, reason))),
+  async run({ store, companyLogin }, { reason, ...account }, call) {
+    requirePerson(call.operator);
+    return getUser({ store, companyLogin }, await createUser(store, account, authorOf(call, reason)));
+  },
 });
 
 const change = command('PUT /users/{id}', {
@@ -151,6 +154,7 @@ const change = command('PUT /users/{id}', {
   body: z.strictObject({ roles: roles.optional(), disabled: z.boolean().optional(), reason }),
   answer: user,
   async run({ store, companyLogin }, { reason, ...requested }, call) {
+    if (requested.roles !== undefined || requested.disabled === false) requirePerson(call.operator);
     if (requested.roles !== undefined) checkReason(call.request, reason);
     const { id, name } = await getUser({ store, companyLogin }, readPathId(call.path.id, noSuchUser));
     const losesAccess = requested.disabled === true || requested.roles?.includes('admin') === false;
@@ -168,6 +172,7 @@ const resetPassword = command('POST /users/{id}/password', {
   body: z.strictObject({ password, reason }),
   answer: user,
   async run({ store, companyLogin }, { password, reason }, call) {
+    requirePerson(call.operator);
     const { id } = await getUser({ store, companyLogin }, readPathId(call.path.id, noSuchUser));
     await changePassword(store, id, password, authorOf(call, reason));
     return getUser({ store, companyLogin }, id);

@@ -5,8 +5,8 @@ import { type Company, type Partner, setUpCompany, stepsOf, type Watcher } from 
 import { billsFile, monthAt, payeesFile, stationsFile } from '../../../bench/company-files.ts';
 import { payMonth } from '../../../bench/month.ts';
 import type { BenchServer } from '../../../bench/server.ts';
-import { createApproverToken } from '../../../examples/errands/approver.ts';
 import { approvePayees, importFile } from '../../../examples/errands/errands.ts';
+import { createApproverToken, createClerkToken } from '../../../examples/errands/second-parties.ts';
 import { untilIdle, untilPushesCompleted } from '../../../examples/errands/wait.ts';
 import { inSteps } from '../../../src/domain/in-steps.ts';
 import { shanghaiMonth } from '../../../src/domain/month.ts';
@@ -55,8 +55,10 @@ function serverOf(requests: Requests): BenchServer {
     apis: [api],
     // With workers, all partners take each step at the same time.
     workers: [{}],
-    call: async (name: string) =>
-      name === 'createApproverToken' ? read(() => createApproverToken(store)) : undefined,
+    async call(name: string) {
+      const create = { createApproverToken, createClerkToken }[name];
+      return create && read(() => create(store));
+    },
     store: {
       one: (statement: Statement) => read(() => store.one(statement)),
       maybeOne: (statement: Statement) => read(() => store.maybeOne(statement)),
@@ -100,7 +102,7 @@ async function addThirdPartner(company: Company, watcher: Watcher): Promise<Comp
     });
     await importFile(api, `kind=stations&partner=${terms.partnerOrgId}`, stationsFile(roofs));
     const { id } = await importFile(api, 'kind=payees', payeesFile(roofs));
-    await approvePayees(await api.asNewClerk('second-clerk'), id);
+    await approvePayees(api.withToken(await company.server.call('createClerkToken')), id);
   });
   // The partners push estimates before our own bills are imported.
   return { ...company, partners: [...company.partners, partner], otherConcerns: ['OUR_BILLS_LATE'] };

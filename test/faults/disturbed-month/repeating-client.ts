@@ -2,7 +2,6 @@
  * An API client that goes on after crashes, as docs/operations/admin-api.md and failed-work.md describe it. It repeats
  * unanswered requests, retries tasks that have failed with `CRASHED`, and submits a failed order again.
  */
-import { randomUUID } from 'node:crypto';
 import { AdminClient } from '../../../examples/errands/client.ts';
 import { listTasks } from '../../support/engine/tasks.ts';
 import { ADMIN_TOKEN } from '../../support/system/rooftally.ts';
@@ -13,7 +12,6 @@ type Fields = Readonly<Record<string, string>>;
 /** The refusals of a repeated request whose first attempt took effect. All other requests can simply be repeated. */
 const DONE_ALREADY: Readonly<Record<string, readonly string[]>> = {
   '/partners': ['PARTNER_EXISTS'],
-  '/users': ['USER_EXISTS'],
   '/imports/{id}/payees/approve': ['IMPORT_STILL_RUNNING', 'PAYEES_CHANGED_SINCE_SHOWN', 'NOTHING_CHOSEN'],
   '/bank-accounts/{id}/approve': ['ACCOUNT_STATUS_CHANGED'],
   '/payment-sessions/{id}/submit': ['SESSION_NOT_OPEN'],
@@ -133,16 +131,6 @@ export class RepeatingClient extends AdminClient {
     )
       return Buffer.from('{}');
     throw new Error(`${method} ${path}${isRepeated ? ', repeated' : ''}: ${status} ${bytes}`);
-  }
-
-  override async asNewClerk(name: string): Promise<AdminClient> {
-    const password = randomUUID();
-    await this.post('/users', { name, password, roles: ['admin', 'clerk'] });
-    const form = { 'content-type': 'application/x-www-form-urlencoded' };
-    const login = String(new URLSearchParams({ name, password }));
-    const { cookies } = await this.#requests.send('POST', '/admin/login', form, login);
-    const cookie = cookies.map((one) => one.split(';')[0]).join('; ');
-    return new RepeatingClient(this.#requests, { cookie });
   }
 
   override post<Answer>(path: string, body: string | object): Promise<Answer> {

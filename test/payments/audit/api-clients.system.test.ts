@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from 'chai';
 import { createProgramToken } from '../../../src/actions/users/program-tokens.ts';
+import { createUser } from '../../../src/actions/users/user-accounts.ts';
 import { addPlanner, monthly } from '../../rent-plans/plans-set-up.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import { PASSWORD } from '../../support/api/users.ts';
@@ -105,7 +106,9 @@ describe('approvals by API clients', () => {
 
   it('USR-15 a user whom the admin token has created is warned about the token’s order in another name', async () => {
     const order = await desk.submit(await addHome(100), [7], { creatorUserId: 'somebody' });
-    await admin('/users', { name: 'Invented', password: PASSWORD, roles: ['clerk'] });
+    // Release 0.7.0 let the admin token do this.
+    const invented = { name: 'Invented', password: PASSWORD, roles: ['clerk'] } as const;
+    await createUser(desk.world.store, invented, { actor: 'admin-token', reason: null });
     const { url } = desk.world.plane;
     const { headers } = await desk.world.plane.askBare('/admin/login', {
       method: 'POST',

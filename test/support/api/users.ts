@@ -1,6 +1,7 @@
 /** Creates users of the console, and requests of browsers in which they are signed in. */
 
 import { hashPassword } from '../../../src/actions/users/password.ts';
+import { createProgramToken } from '../../../src/actions/users/program-tokens.ts';
 import { AdminToken } from '../../../src/api/access/admin-token.ts';
 import { COOKIE_NAME, SESSION_MS } from '../../../src/api/access/session.ts';
 import { sealUserSession } from '../../../src/api/access/signed-in.ts';
@@ -8,6 +9,7 @@ import { userNameKey } from '../../../src/domain/users/user-name.ts';
 import type { UserRole } from '../../../src/domain/users/user-role.ts';
 import { completeRoles } from '../../../src/domain/users/user-role.ts';
 import type { Db } from '../../../src/store/db.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { insertSession } from '../../../src/store/users/console-sessions.ts';
 import { insertUser } from '../../../src/store/users/users.ts';
 
@@ -37,6 +39,13 @@ const secretOf = (userId: string) => `secret-of-user-${userId}`;
 export function signedInAs(adminToken: string, userId: string, signInNumber = 1): Record<string, string> {
   const session = sealUserSession(new AdminToken(adminToken), { secret: secretOf(userId), signInNumber });
   return { cookie: `${COOKIE_NAME}=${session}`, 'sec-fetch-site': 'same-origin' };
+}
+
+/** The request options of an API client with a token of this admin. Unlike the admin token, it may give access. */
+export async function asClientOf(store: Store, userId: string): Promise<RequestInit> {
+  const wanted = { name: 'accounts', roles: ['admin'], userId } as const;
+  const { token } = await createProgramToken(store, wanted, { actor: 'test', reason: null });
+  return { headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' } };
 }
 
 /** Sends the form behind a first-account link, as a browser does. A success is a redirect that sets the cookie. */
