@@ -15,6 +15,10 @@ export function secretKeyList() {
     .refine((keys) => keys.every((key) => KEY.test(key)), `${KEY_FORM}, several with commas`);
 }
 
+export function readKeyLines(file: string): string[] {
+  return readFileSync(file, 'utf8').match(/\S+/g) ?? [];
+}
+
 /** The name of a file with one key on each line. */
 export function secretKeyLines() {
   return z.string().transform((file, context): string[] => {
@@ -23,7 +27,7 @@ export function secretKeyLines() {
       return z.NEVER;
     };
     try {
-      const keys = readFileSync(file, 'utf8').match(/\S+/g) ?? [];
+      const keys = readKeyLines(file);
       return keys.every((key) => KEY.test(key))
         ? keys
         : refuse(`has a line that is no key; a key ${KEY_FORM}`);

@@ -9,12 +9,13 @@ import { join, resolve } from 'node:path';
 import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { givenDataHome } from '../../config/data-home.ts';
+import { readKeyLines } from '../../config/secret-keys.ts';
 import type { GeneratedKey } from '../domain/backups/backup-status.ts';
 import { isAlive } from '../stack/process-table.ts';
 import { checkOf } from '../store/secret-box.ts';
 import { chooseDataFolderOfClone } from './default-data-folder.ts';
 import { PROJECT_FOLDER, WORK_FOLDER } from './folders.ts';
-import { findNewestKey, newKey, readKeyLines, writeKeyFile } from './key-file.ts';
+import { findNewestKey, newKey, writeKeyFile } from './key-file.ts';
 import { say } from './output/say.ts';
 
 export const DEFAULT_DATA_FOLDER =

@@ -1,8 +1,9 @@
 /** Makes encryption keys, and keeps them in a file with one key on each line. */
 
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, renameSync, writeFileSync } from 'node:fs';
 import { givenKeySources } from '../../config/key-sources.ts';
+import { readKeyLines } from '../../config/secret-keys.ts';
 import type { GeneratedKey } from '../domain/backups/backup-status.ts';
 import { sha256Hex } from '../domain/sha256.ts';
 
@@ -11,10 +12,6 @@ const SECRET_KEY_BYTES = 32;
 /** Its name is its own, so it cannot be mistaken for a lost key, or for one in an older backup (SEC-8). */
 export function newKey(prefix: 'folder' | 'key'): string {
   return `${prefix}-${randomBytes(4).toString('hex')}:${randomBytes(SECRET_KEY_BYTES).toString('base64')}`;
-}
-
-export function readKeyLines(file: string): string[] {
-  return readFileSync(file, 'utf8').match(/\S+/g) ?? [];
 }
 
 /** The key on the first line, without its secret. */

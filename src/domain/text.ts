@@ -21,6 +21,11 @@ export function joinTexts(texts: readonly Text[]): Text {
   return { en: texts.map((text) => text.en).join('; '), zh: texts.map((text) => text.zh).join('；') };
 }
 
+/** Joins whole sentences. Chinese has no space between them. */
+export function joinSentences(texts: readonly Text[]): Text {
+  return { en: texts.map((text) => text.en).join(' '), zh: texts.map((text) => text.zh).join('') };
+}
+
 /**
  * The end of a list that shows only `shownCount` of `count` items: ` and 2 more`. Chinese gives the total instead:
  * ` 等 3 笔`. Empty if all items are shown.

@@ -21,6 +21,8 @@ export interface Scenario<World> {
   readonly code: string;
   /** Only the caller knows the values, so `toConfirm` must not suggest them. `prepare` adds them to the repetition. */
   readonly isOwnKnowledge?: true;
+  /** The question has several answers, so `toConfirm` must suggest none. This one is among those of `toChoose`. */
+  readonly choice?: Readonly<Record<string, string>>;
   /** The tables in which the refusal stores what it has found, so that the person is shown it. */
   readonly renews?: readonly string[];
   prepare(world: World): Promise<Send>;
@@ -105,6 +107,7 @@ export const IN_OFFICE: readonly Scenario<Office>[] = [
     route: 'POST /verifications',
     fields: ['side'],
     code: 'LARGE_EXCESS',
+    choice: { side: 'PLATFORM' },
     prepare: async (office) => verifyingAugust(office, await billAugust(office, 600)),
   },
   {
@@ -123,6 +126,7 @@ export const IN_OFFICE: readonly Scenario<Office>[] = [
     route: 'POST /bulk-verifications/{id}/start',
     fields: ['largeExcess'],
     code: 'LARGE_EXCESS',
+    choice: { largeExcess: 'EXTRA_RENT' },
     prepare: async (office) => startingBulk(office, await billAugust(office, 600)),
   },
   {

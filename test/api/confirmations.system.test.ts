@@ -117,7 +117,7 @@ function describeScenarios<
     });
     after(() => opened.world.close());
 
-    for (const { route, fields, code, isOwnKnowledge, renews = [], prepare } of scenarios)
+    for (const { route, fields, code, isOwnKnowledge, choice, renews = [], prepare } of scenarios)
       it(`CNF-1 ${route} without ${fields.join(' and ')} gets ${code} and writes nothing, and succeeds with toConfirm`, async () => {
         const send = await prepare(opened);
         const before = await readAllData(opened.world.store);
@@ -128,10 +128,14 @@ function describeScenarios<
         const refused = await send({});
         expect([refused.status, refused.body?.code], refused.text).to.deep.equal([409, code]);
         const suggested = fields.filter((name) => name in refused.body.toConfirm);
-        expect(suggested).to.deep.equal(isOwnKnowledge ? [] : fields);
+        expect(suggested).to.deep.equal(isOwnKnowledge || choice ? [] : fields);
+        for (const [name, value] of Object.entries(choice ?? {})) {
+          expect(refused.body.toChoose[name]).to.include(value);
+          expect((await send(refused.body.toConfirm)).body.code).to.equal(code);
+        }
         expect(await listChangedTables()).to.deep.equal([]);
 
-        const repeated = await send(refused.body.toConfirm);
+        const repeated = await send({ ...refused.body.toConfirm, ...choice });
         expect(repeated.status, repeated.text).to.be.below(300);
         expect(await listChangedTables()).not.to.deep.equal([]);
       });

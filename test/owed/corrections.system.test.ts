@@ -133,12 +133,14 @@ describe('owed: a correction is made once', () => {
     const send = (body: object) => office.world.plane.ask('POST', '/verifications', body);
     const { body } = await send({ verifications: [july, august, september] });
     const verifications = [
-      { ...july, side: 'PARTNER', shown: bills[0]!.comparison!.shown },
+      { ...july, shown: bills[0]!.comparison!.shown },
       august,
       { ...september, shown: bills[2]!.comparison!.shown },
     ];
     expect(body).to.deep.include({ code: 'LARGE_EXCESS', toConfirm: { verifications } });
-    expect((await send({ verifications })).body.verified).to.equal(3);
+    expect((await send({ verifications })).body.code).to.equal('LARGE_EXCESS');
+    const chosen = [{ ...verifications[0], side: 'PARTNER' }, ...verifications.slice(1)];
+    expect((await send({ verifications: chosen })).body.verified).to.equal(3);
     expect((await send({ verifications: [july, august, september] })).body.unchanged).to.equal(3);
   });
 

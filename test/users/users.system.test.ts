@@ -408,18 +408,13 @@ describe('control: users', () => {
       );
     expect(await create([]).catch((error) => error.message)).to.contain('no admin yet');
     const id = await create(['admin']);
-    const { body } = await plane.ask(
-      'PUT',
-      `/users/${id}`,
-      { roles: [], reason: 'moved' },
-      { headers: signedInAs(ADMIN_TOKEN, id) },
-    );
-    expect(body.detail).to.contain('the last admin');
-    expect((await listAudit(testStore.store)).at(-1)).to.include({
+        expect((await listAudit(testStore.store)).at(-1)).to.include({
       action: 'USER_CREATE',
       target: 'Li Wei',
       reason: 'new colleague',
     });
+    const { body } = await plane.ask('PUT', `/users/${id}`, { roles: [] }, await asClientOf(store, id));
+    expect(body.detail).to.contain('the last admin');
   });
 
   it('USR-5 a user is found by any spelling of the name; unknown users and reserved names are refused', async () => {

@@ -1,7 +1,7 @@
 /** The questions that a person answers before the preview of a bulk verification is started (VER-33, OWE-18). */
 import { needsReason } from '../../domain/bulk/bulk-action.ts';
-import { describeWarning, type WarningCode } from '../../domain/owed/warning-words.ts';
-import type { Text } from '../../domain/text.ts';
+import { findUnaccepted, type WarningCode } from '../../domain/owed/warning-words.ts';
+import { joinSentences, type Text } from '../../domain/text.ts';
 import { unconfirmed } from '../../errors/errors.ts';
 import { findBulkAction } from '../../store/bulk/bulk-actions.ts';
 import { listDoubtfulBills } from '../../store/bulk/doubtful-bills.ts';
@@ -38,20 +38,22 @@ export async function requirePreviewAnswers(
   const isAnswered = (choice.largeExcess ?? largeExcess) !== undefined;
   const excesses = isAnswered ? 0 : (await listLargeExcesses(db, billIds, choice.side)).length;
   const warnings = (await listWarnedBills(db, billIds, WARNED_BILLS_MAX)).flatMap((one) => one.warnings);
-  const unseen = warnings.find(({ code }) => !acceptedWarnings.includes(code));
-  if (excesses === 0 && unseen === undefined) return;
+  const unaccepted = findUnaccepted(warnings, acceptedWarnings);
+  if (excesses === 0 && unaccepted === null) return;
 
-  const texts = [
-    excesses === 0 ? [] : askAboutExcesses(excesses),
-    unseen ? describeWarning(unseen) : [],
-  ].flat();
-  const detail = {
-    en: `Nothing was verified. Check the warnings of this preview. ${texts.map(({ en }) => en).join(' ')}`,
-    zh: `未核对任何账单。请检查此预览的提醒。${texts.map(({ zh }) => zh).join('')}`,
-  };
-  throw unconfirmed(excesses > 0 ? 'LARGE_EXCESS' : 'WARNINGS_NOT_ACCEPTED', detail, {
-    ...(excesses > 0 && { largeExcess: 'EXTRA_RENT' }),
-    ...(unseen && { acceptedWarnings: [...new Set(warnings.map(({ code }) => code))] }),
+  const detail = joinSentences([
+    {
+      en: 'Nothing was verified. Check the warnings of this preview.',
+      zh: '未核对任何账单。请检查此预览的提醒。',
+    },
+    ...(excesses === 0 ? [] : [askAboutExcesses(excesses)]),
+    ...(unaccepted === null ? [] : [unaccepted.text]),
+  ]);
+  const toConfirm = unaccepted?.answer ?? {};
+  if (excesses === 0) throw unconfirmed('WARNINGS_NOT_ACCEPTED', detail, toConfirm);
+  // Either answer can be the one that pays wrongly, so none is suggested.
+  throw unconfirmed('LARGE_EXCESS', detail, toConfirm, {
+    toChoose: { largeExcess: ['OTHER_MONTHS', 'EXTRA_RENT'] },
   });
 }
 

@@ -6,8 +6,7 @@ import {
   type Doubt,
   findAnswer,
   isReview,
-  joinTexts,
-} from '../../domain/imports/doubt.ts';
+  } from '../../domain/imports/doubt.ts';
 import type { Question, QuestionItem } from '../../domain/imports/question.ts';
 import { findItemAnswer } from '../../domain/imports/question-items.ts';
 import { maskCardNumbers } from '../../domain/masked.ts';
@@ -16,6 +15,7 @@ import { listedRows } from '../../files/table-refusals.ts';
 import type { Store } from '../../store/store.ts';
 import type { ImportContext, PlacedDoubt } from './import-kind.ts';
 import { FileDifferences } from './review/file-differences.ts';
+import { joinSentences } from '../../domain/text.ts';
 
 /** Of the items with their own answer, and of the others. Further ones are listed once these are answered. */
 const ITEMS_MAX = 500;
@@ -65,7 +65,7 @@ export class AskedQuestions {
       };
     });
     const ofDifferences = [...this.#unreviewed.values()].map((findings) => {
-      const { en, zh } = joinTexts([...findings.values()].slice(0, QUOTED_DIFFERENCES_MAX));
+      const { en, zh } = joinSentences([...findings.values()].slice(0, QUOTED_DIFFERENCES_MAX));
       const { size } = findings;
       return {
         en: `Check ${size} ${size === 1 ? 'roof' : 'roofs'}: ${maskCardNumbers(en)}`,

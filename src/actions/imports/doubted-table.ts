@@ -6,7 +6,6 @@
 import {
   type AnsweredDoubt,
   doubtsOfStrike,
-  joinTexts,
   leftOutNote,
   refusalOfDoubts,
 } from '../../domain/imports/doubt.ts';
@@ -26,6 +25,7 @@ import type {
 } from './import-kind.ts';
 import { likelyCellsOf } from './review/roof-questions.ts';
 import { stationNoOf } from './review/waiting-rows.ts';
+import { joinSentences } from '../../domain/text.ts';
 
 type Checked = CheckedRow<string, unknown>;
 /** By the position of the row in the table. */
@@ -233,7 +233,7 @@ function verdictOfWithheld({ cells, faults, doubts = [] }: DoubtedRow): RowVerdi
     return { outcome: 'UNCHANGED', note: { code: 'LEFT_OUT', message: HANDLED_TEXT } };
   const refusal = refusalOfDoubts(doubts);
   if (refusal === null) return { outcome: 'UNCHANGED', note: leftOutNote(doubts[0]!) };
-  const message = joinTexts([...faults, refusal].map((one) => one.message));
+  const message = joinSentences([...faults, refusal].map((one) => one.message));
   return { outcome: 'REFUSED', refusal: { ...refusal, message }, amount: cells.rent ?? null };
 }
 

@@ -1,5 +1,4 @@
 /** Says so if a row is refused for a value that may stand in a column that was not read (IMP-16). */
-import { joinTexts } from '../../domain/imports/doubt.ts';
 import {
   ACCOUNT_MISMATCHES,
   ALL_PAID_NOT_STATED,
@@ -10,6 +9,7 @@ import { NO_STATION_NAMED } from '../../domain/stations/naming-faults.ts';
 import type { TableColumns, TableLayout } from '../../files/table.ts';
 import { quoted } from '../../files/table-refusals.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
+import { joinSentences } from '../../domain/text.ts';
 
 const STATION = ['platformStationNo', 'partnerStationNo', 'platformStationId'];
 /** Each refusal, and the columns of which one must be read to avoid it. */
@@ -40,6 +40,6 @@ export function namingUnreadColumns(
       en: `No column is read as ${needed.en}. If one of the unread columns has it (${others.en}), assign that column.`,
       zh: `没有任何一列被读作${needed.zh}。如果它在未读取的列中（${others.zh}），请指定该列的含义。`,
     };
-    return { ...row, refusal: { ...row.refusal!, message: joinTexts([advice, row.refusal!.message]) } };
+    return { ...row, refusal: { ...row.refusal!, message: joinSentences([advice, row.refusal!.message]) } };
   };
 }

@@ -2,10 +2,11 @@
  * The questions that a person answers before a bill is verified (VER-2, VER-33, OWE-18). One refusal names all open
  * questions of a request, so that one repetition can answer them.
  */
+import { SIDES } from '../../domain/ledger/difference.ts';
 import { hasLargeExcess, paysPartnersAmount } from '../../domain/ledger/large-excess.ts';
 import type { VerdictRequest } from '../../domain/ledger/verification.ts';
-import { describeWarning, type Warning, type WarningCode } from '../../domain/owed/warning-words.ts';
-import { andOthers, type Text } from '../../domain/text.ts';
+import { findUnaccepted, type Warning, type WarningCode } from '../../domain/owed/warning-words.ts';
+import { andOthers, joinSentences, type Text } from '../../domain/text.ts';
 import { unconfirmed } from '../../errors/errors.ts';
 import { listDoubtfulAmong } from '../../store/bulk/doubtful-bills.ts';
 import type { Db } from '../../store/db.ts';
@@ -62,13 +63,16 @@ export async function requireAnswers(
   const toConfirm = isSingle
     ? answersOf(verifications[0]!)
     : { verifications: verifications.map((one) => ({ ...one, ...answersOf(one) })) };
-  const texts = kinds.map(describe);
-  const detail = {
-    en: `Nothing was verified. ${texts.map(({ en }) => en).join(' ')}`,
-    zh: `未核对任何账单。${texts.map(({ zh }) => zh).join('')}`,
-  };
+  const detail = joinSentences([
+    { en: 'Nothing was verified.', zh: '未核对任何账单。' },
+    ...kinds.map(describe),
+  ]);
   const faults = open.map(({ bill: { partnerBillId }, code }) => ({ partnerBillId, code }));
-  throw unconfirmed(kinds[0]![0]!.code, detail, toConfirm, { faults });
+  const { code } = kinds[0]![0]!;
+  throw unconfirmed(code, detail, toConfirm, {
+    faults,
+    ...(code === 'LARGE_EXCESS' && { toChoose: { side: SIDES } }),
+  });
 }
 
 function listOpenQuestions(
@@ -78,18 +82,13 @@ function listOpenQuestions(
 ): Question[] {
   const open: Question[] = [];
   const paysPartners = paysPartnersAmount(side, bill.ourAmounts !== null);
+  // Either side can be the one that pays wrongly, so none is suggested.
   if (side === undefined && paysPartners && hasLargeExcess(bill))
-    open.push({ code: 'LARGE_EXCESS', bill, text: askAboutExcess(bill), answer: { side: 'PARTNER' } });
+    open.push({ code: 'LARGE_EXCESS', bill, text: askAboutExcess(bill), answer: {} });
   // Our amount is what the warning of a correction recommends.
   const relevant = warnings.filter(({ code }) => paysPartners || code !== 'MAY_CORRECT_EARLIER_MONTH');
-  const unseen = relevant.find(({ code }) => !acceptedWarnings.includes(code));
-  if (unseen !== undefined)
-    open.push({
-      code: 'WARNINGS_NOT_ACCEPTED',
-      bill,
-      text: describeWarning(unseen),
-      answer: { acceptedWarnings: relevant.map(({ code }) => code) },
-    });
+  const unaccepted = findUnaccepted(relevant, acceptedWarnings);
+  if (unaccepted !== null) open.push({ code: 'WARNINGS_NOT_ACCEPTED', bill, ...unaccepted });
   const isPlain = bill.diffStatus === 'MATCHED' && bill.rejectedBy === null && Number(bill.wasAsked) === 0;
   if (shown === undefined && !isPlain)
     open.push({ code: 'BILL_NOT_SEEN', bill, text: NOT_SEEN, answer: { shown: bill.shown! } });

@@ -17,7 +17,7 @@ import {
   type Refusal,
 } from '../../domain/owed/plan-decision.ts';
 import { listSettledMonths, type RoofBooks } from '../../domain/owed/roof-books.ts';
-import { describeWarning, type Warning, type WarningCode } from '../../domain/owed/warning-words.ts';
+import { findUnaccepted, type Warning, type WarningCode } from '../../domain/owed/warning-words.ts';
 import { listDecisionWarnings } from '../../domain/owed/warnings.ts';
 import { SETTLEMENT_STATUS_WORDS } from '../../domain/payments/overpayments/overpayment-words.ts';
 import { RefusedError, unconfirmed } from '../../errors/errors.ts';
@@ -211,11 +211,11 @@ async function refuseUnaccepted(
 ): Promise<RefusedError | null> {
   const warned = [...(await readDecisionWarnings(db, decisions))].filter(([, some]) => some.length > 0);
   const warnings = warned.flatMap(([, some]) => some);
-  const unseen = warnings.find(({ code }) => !accepted.includes(code));
-  if (unseen === undefined) return null;
-  const acceptedWarnings = [...new Set(warnings.map(({ code }) => code))];
+  const unaccepted = findUnaccepted(warnings, accepted);
   const warnedIds = warned.map(([id]) => id);
-  return unconfirmed('WARNINGS_NOT_ACCEPTED', describeWarning(unseen), { acceptedWarnings }, { warnedIds });
+  return (
+    unaccepted && unconfirmed('WARNINGS_NOT_ACCEPTED', unaccepted.text, unaccepted.answer, { warnedIds })
+  );
 }
 
 /** The person who asked may reject a request too, to withdraw it. */

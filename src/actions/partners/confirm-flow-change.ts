@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { amount } from '../../domain/money.ts';
 import type { PaymentFlow } from '../../domain/partners/partner.ts';
 import { OPEN_ORDER_STEPS } from '../../domain/payments/orders/order-step.ts';
-import type { Text } from '../../domain/text.ts';
+import { joinSentences, type Text } from '../../domain/text.ts';
 import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
 import { listOrders } from '../../store/payments/session-and-order-lists.ts';
@@ -42,7 +42,7 @@ export async function requireConfirmedFlow(
   if (!lacksRent && !lacksUnsettled) return;
 
   const texts = [asksRent ? RENT_TEXTS[wanted](preview.amount) : [], asksUnsettled ? UNSETTLED : []].flat();
-  const detail = { en: texts.map(({ en }) => en).join(' '), zh: texts.map(({ zh }) => zh).join('') };
+  const detail = joinSentences(texts);
   throw unconfirmed('FLOW_AFFECTS_MONEY', detail, {
     ...(asksRent && { affectedRent: preview.amount }),
     ...(asksUnsettled && { unsettled }),

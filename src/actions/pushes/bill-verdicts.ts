@@ -19,7 +19,7 @@ import { judgeRow } from '../../domain/pushes/judge-row.ts';
 import { withFieldWords } from '../../domain/pushes/pushed-field-words.ts';
 import type { BillValues, StationValues } from '../../domain/pushes/pushed-fields.ts';
 import type { Refusal } from '../../domain/pushes/refusal.ts';
-import type { Text } from '../../domain/text.ts';
+import { joinSentences, type Text } from '../../domain/text.ts';
 import type { Db } from '../../store/db.ts';
 import type { PushedValues } from '../../store/ledger/former-bills.ts';
 import { findPartner } from '../../store/partners/partners.ts';
@@ -170,7 +170,7 @@ function refusalOf(read: ReadRow, judged: JudgedTable): RowRefusal {
   ];
   return {
     code: (faults[0] ?? ofStation!).reason,
-    message: { en: sentences.map(({ en }) => en).join(' '), zh: sentences.map(({ zh }) => zh).join('') },
+    message: joinSentences(sentences),
   };
 }
 

@@ -1,10 +1,10 @@
 /** Says in what a partner's bill differs from ours, for the clerk and for the partner (VER-30, VER-32). */
-import { joinTexts } from '../imports/doubt.ts';
 import { amount, moneyText, sumOf } from '../money.ts';
 import { type PlanRow, rentOfMonth } from '../rent-plans/rent-plan.ts';
 import type { Text } from '../text.ts';
 import { type Compared, type ComparedBill, comparedAmountsOf, suffixOf } from './compared-amounts.ts';
 import type { DifferenceStatus } from './difference.ts';
+import { joinSentences } from '../text.ts';
 
 export type ComparedSides = ComparedBill &
   Readonly<Record<`diff${Capitalize<Compared>}` | 'partnerRent' | 'platformRent', string>> & {
@@ -23,7 +23,7 @@ const AMOUNT_WORDS: Readonly<Record<Compared, Text>> = {
 export function causeOfDifference(bill: ComparedSides, plan: readonly PlanRow[] = []): Text {
   if (bill.status === 'PARTNER_ONLY')
     return { en: 'We have no bill for this month.', zh: '我方没有该账期的账单。' };
-  return joinTexts(
+  return joinSentences(
     comparedAmountsOf(bill).flatMap((name) => {
       const difference = amount(bill[`diff${suffixOf(name)}`]);
       if (difference.isZero()) return [];

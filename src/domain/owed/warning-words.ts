@@ -235,3 +235,16 @@ function monthsOf(items: Items): string {
   const months = [...new Set(items.map(({ month }) => month))].sort();
   return months.length > NAMED_MONTHS_MAX ? `${months[0]} – ${months.at(-1)}` : months.join(', ');
 }
+
+/** @returns the text of the first warning that is not accepted, and the answer that accepts all; null if there is none */
+export function findUnaccepted(
+  warnings: readonly Warning[],
+  accepted: readonly WarningCode[],
+): { readonly text: Text; readonly answer: { readonly acceptedWarnings: WarningCode[] } } | null {
+  const first = warnings.find(({ code }) => !accepted.includes(code));
+  if (first === undefined) return null;
+  return {
+    text: describeWarning(first),
+    answer: { acceptedWarnings: [...new Set(warnings.map(({ code }) => code))] },
+  };
+}

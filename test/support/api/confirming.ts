@@ -7,12 +7,14 @@ import { RefusedError } from '../../../src/errors/errors.ts';
 
 interface Problem {
   readonly code?: string;
-  readonly toConfirm?: object;
+  readonly toConfirm?: { readonly verifications?: readonly { readonly partnerBillId: string }[] };
+  readonly toChoose?: { readonly side?: unknown };
+  readonly faults?: readonly { readonly partnerBillId: string; readonly code: string }[];
 }
 
 /** @returns a function whose `send` returns the response, or throws an error that contains the problem document */
 export function confirming(...codes: readonly string[]) {
-  const asks = (problem: Problem | undefined) => codes.includes(problem?.code ?? '') && problem?.toConfirm;
+  const asks = (problem: Problem | undefined) => codes.includes(problem?.code ?? '') && answerTo(problem!);
   return async <Body extends object, Result>(
     body: Body,
     send: (body: Body) => Promise<Result>,
@@ -28,6 +30,18 @@ export function confirming(...codes: readonly string[]) {
     }
     return send({ ...body, ...toConfirm });
   };
+}
+
+/** `toConfirm` suggests no answer about a large excess. This person takes it for extra rent. */
+function answerTo({ toConfirm, toChoose, faults }: Problem): object | undefined {
+  if (toChoose === undefined) return toConfirm;
+  if (toChoose.side === undefined) return { ...toConfirm, largeExcess: 'EXTRA_RENT' };
+  const isAsked = (id: string) =>
+    faults!.some((one) => one.partnerBillId === id && one.code === 'LARGE_EXCESS');
+  const verifications = toConfirm!.verifications?.map((one) =>
+    isAsked(one.partnerBillId) ? { ...one, side: 'PARTNER' } : one,
+  );
+  return verifications === undefined ? { ...toConfirm, side: 'PARTNER' } : { verifications };
 }
 
 function problemOf(error: unknown): Problem | undefined {

@@ -3,7 +3,7 @@
  * answers about texts, which the end of the import remembers (IMP-66).
  */
 import { ANSWERED_TEXT, shownFinding, WHOLE_ROW } from '../../../domain/imports/difference.ts';
-import { type AnsweredDoubt, joinTexts } from '../../../domain/imports/doubt.ts';
+import { type AnsweredDoubt, } from '../../../domain/imports/doubt.ts';
 import { isExempt, STOPPING_ANSWERS, stopsPayment } from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
@@ -19,6 +19,7 @@ import type { DoubtedRow } from '../import-kind.ts';
 import { contextOf } from '../import-table.ts';
 import { type NewDifference, storedStationNo } from './file-differences.ts';
 import { stationNoOf } from './waiting-rows.ts';
+import { joinSentences } from '../../../domain/text.ts';
 
 const NAMED_MAX = 8;
 
@@ -141,6 +142,6 @@ function textFields(one: AnsweredDoubt, stops: boolean) {
 }
 
 function shownOf(doubts: readonly { readonly finding: Text }[]): StoredDifference['shown'] {
-  const { en, zh } = joinTexts(doubts.map(({ finding }) => finding));
+  const { en, zh } = joinSentences(doubts.map(({ finding }) => finding));
   return shownFinding({ en: maskCardNumbers(en), zh: maskCardNumbers(zh) });
 }

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import { shanghaiTime } from '../../../domain/month.ts';
 import { type LeftOutReason, wordsOfLeftOut } from '../../../domain/payments/lists/left-out-words.ts';
-import type { Text } from '../../../domain/text.ts';
+import { joinSentences, type Text } from '../../../domain/text.ts';
 import { unconfirmed } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { isOrderBeforeHold } from '../../../store/installation/payment-holds.ts';
@@ -66,7 +66,7 @@ export async function requireConfirmed(
   const isStopped = obstacles.some(([reason]) => reason === 'PAYMENT_STOPPED');
   throw unconfirmed(
     lacksAgain ? 'MAY_BE_AT_BANK' : isStopped ? 'PAYMENT_STOPPED' : 'BILLS_BLOCKED',
-    { en: sentences.map(({ en }) => en).join(' '), zh: sentences.map(({ zh }) => zh).join('') },
+    joinSentences(sentences),
     { ...(repeated.size > 0 && { again: true }), ...(despite.length > 0 && { despite: despite.join() }) },
   );
 }

@@ -3,7 +3,7 @@
  * these bills are joined again, because each row of the file has one receipt (IMP-63).
  */
 import { isPeriod, monthsOfPeriod } from '../../../domain/bill-period.ts';
-import { findAnswer, joinTexts } from '../../../domain/imports/doubt.ts';
+import { findAnswer, } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import { BILL_AMOUNTS, moneyText, sumOf } from '../../../domain/money.ts';
@@ -17,6 +17,7 @@ import type { CheckedRow, DoubtFinder, ImportContext, RowVerdict } from '../../i
 import type { PushColumn } from '../push-columns.ts';
 import { billRows, type PushTable } from '../table-events.ts';
 import { readPeriodMonths } from './period-months.ts';
+import { joinSentences } from '../../../domain/text.ts';
 
 const BILLS_AT_ONCE = 500;
 
@@ -53,7 +54,7 @@ export async function planSplits(db: Db, context: ImportContext, table: PushTabl
       if (row.faults.length > 0)
         return refused({
           code: 'INVALID_FIELD',
-          message: joinTexts(row.faults.map(({ message }) => message)),
+          message: joinSentences(row.faults.map(({ message }) => message)),
         });
       if (!known.has(period)) return refused(periodRefusal('UNKNOWN_STATION'));
       const twice = months.filter((month) => rowsPerMonth.get(keyOf(row, month))! > 1);

@@ -1,6 +1,5 @@
 /** The file and the books disagree on whether a lease's rent is owed at all (CHG-13, CHG-14). */
 import type { Doubt } from '../../imports/doubt.ts';
-import { joinTexts } from '../../imports/doubt.ts';
 import { amount, moneyText, sumOf } from '../../money.ts';
 import { addMonths, earlierMonth } from '../../month.ts';
 import type { OpenItem } from '../../owed/accounts.ts';
@@ -11,6 +10,7 @@ import { type RentPlan, rowText } from '../../rent-plans/rent-plan.ts';
 import { doubtAbout, type NamedStation } from './booked-roof.ts';
 import { addedRentOf } from './leases.ts';
 import { LEASE_ENDS, PAID_IN_LEDGER, PLAN_WAS_REMOVED } from './questions.ts';
+import { joinSentences } from '../../text.ts';
 
 /**
  * Clerks mark a month as paid when they send it to the bank, so rent on a payment list raises no doubt.
@@ -63,5 +63,5 @@ export function withPaidBeyondEnd<One extends Doubt>(
     en: `${paid} yuan are already paid for the time after the end. The household’s page will ask what happens to them.`,
     zh: `终止之后的租金已付 ${paid} 元，农户页面会提示处理。`,
   };
-  return months.length === 0 ? doubt : { ...doubt, finding: joinTexts([doubt.finding, sentence]) };
+  return months.length === 0 ? doubt : { ...doubt, finding: joinSentences([doubt.finding, sentence]) };
 }

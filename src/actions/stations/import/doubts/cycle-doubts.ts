@@ -1,6 +1,6 @@
 /** The doubts about a row's payment cycle: what its word means, and in which month its year begins (IMP-38, IMP-64). */
 
-import { type Doubt, isReview, joinTexts, option } from '../../../../domain/imports/doubt.ts';
+import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.ts';
 import { cycleOfWord } from '../../../../domain/imports/presets.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { askingAboutWords } from '../../../../domain/imports/unknown-words.ts';
@@ -23,6 +23,7 @@ import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findMappings, findPartners } from '../../find-named.ts';
 import { CYCLE_OPTIONS, likelyCycle, readCycle } from '../mapping-rows.ts';
 import { placeOf } from '../row-place.ts';
+import { joinSentences } from '../../../../domain/text.ts';
 
 const CYCLE_CELLS = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
 
@@ -59,7 +60,7 @@ export const unknownCycles: DoubtFinder = async (store, partnerOrgId, { layout: 
       // 年付 names no first month, so a station keeps the one that it has.
       const kept = cycle && { [partsOfCycle(cycle).kind]: { paymentCycle: cycle } };
       const doubt = ask(at, row.cells.paymentCycle + qualifier);
-      const finding = joinTexts([doubt.finding, ...hintsOf(row)]);
+      const finding = joinSentences([doubt.finding, ...hintsOf(row)]);
       return { ...doubt, finding, cellsOf: { ...CYCLE_CELLS, ...kept } };
     };
     const doubts = new Map(unknown.map((row) => [row, [doubtOf(row)]]));

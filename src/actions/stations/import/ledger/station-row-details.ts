@@ -1,6 +1,5 @@
 /** Checks the register's cells in a row of a ledger. A cell that cannot be stored is reported, and never refuses its row (REG-3). */
 
-import { joinTexts } from '../../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../../domain/imports/import.ts';
 import { hasPhoneNumber } from '../../../../domain/masked.ts';
 import {
@@ -35,6 +34,7 @@ import { findUnavailableFields } from '../../../register/write-details.ts';
 import { readForRows } from '../../find-named.ts';
 import { type Checked, changesOf, isOpen, type Pass, type PassVerdict } from './pass.ts';
 import type { StationRow } from './station-rows.ts';
+import { joinSentences } from '../../../../domain/text.ts';
 
 /** Of several rows of one roof, the first with any details counts. Call `warn` after the last row. */
 export async function readDetails(
@@ -77,7 +77,7 @@ export async function readDetails(
         en: `A value in ${en} is left out; the rent is not affected.`,
         zh: `${zh}有一项内容不导入，不影响租金。`,
       };
-      context.show?.({ warnings: [joinTexts([leftOut, fault])] });
+      context.show?.({ warnings: [joinSentences([leftOut, fault])] });
     }
   };
   return { pass, warn };
@@ -98,7 +98,7 @@ async function chooseFields(
     const { en, zh } = quoted(skipped.map((field) => FIELD_NAMES[field]));
     show?.({
       warnings: [
-        joinTexts([{ en: `Not imported: ${en}.`, zh: `${zh}不导入。` }, unavailable!.refusal.detail]),
+        joinSentences([{ en: `Not imported: ${en}.`, zh: `${zh}不导入。` }, unavailable!.refusal.detail]),
       ],
     });
   }
@@ -182,5 +182,5 @@ export function judgeCells(
 }
 
 export function noteOf(faults: readonly Text[]): { readonly note: RowRefusal } | undefined {
-  return faults.length === 0 ? undefined : { note: { code: DETAILS_LEFT_OUT, message: joinTexts(faults) } };
+  return faults.length === 0 ? undefined : { note: { code: DETAILS_LEFT_OUT, message: joinSentences(faults) } };
 }

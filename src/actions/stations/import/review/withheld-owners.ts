@@ -1,5 +1,5 @@
 /** Compares the owners of the rows that are held back or refused, so that a remark or a wrong cell hides no change of owner (IMP-33). */
-import { type Doubt, isReview, joinTexts } from '../../../../domain/imports/doubt.ts';
+import { type Doubt, isReview, } from '../../../../domain/imports/doubt.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
 import { isNewNumber } from '../../../../domain/stations/review/cards.ts';
 import { doubtOfOwner, identifyOwner } from '../../../../domain/stations/review/owners.ts';
@@ -15,6 +15,7 @@ import {
   readUnpaidRent,
   writtenCardOf,
 } from './compared-row.ts';
+import { joinSentences } from '../../../../domain/text.ts';
 
 const LEFT_OUT = {
   en: 'To record this change, go to the question about the row’s remark, and choose the answer that imports the row.',
@@ -96,7 +97,7 @@ function ofUnwrittenRow(doubt: Doubt, advice: Text): Doubt {
   return {
     ...doubt,
     isAskedIfLeftOut: true,
-    finding: joinTexts([doubt.finding, advice]),
+    finding: joinSentences([doubt.finding, advice]),
     difference: {
       ...doubt.difference!,
       options: { spelling: unavailable, sale: unavailable, death: unavailable },
