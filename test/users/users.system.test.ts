@@ -408,7 +408,7 @@ describe('control: users', () => {
       );
     expect(await create([]).catch((error) => error.message)).to.contain('no admin yet');
     const id = await create(['admin']);
-        expect((await listAudit(testStore.store)).at(-1)).to.include({
+    expect((await listAudit(testStore.store)).at(-1)).to.include({
       action: 'USER_CREATE',
       target: 'Li Wei',
       reason: 'new colleague',

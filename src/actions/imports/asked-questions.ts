@@ -6,16 +6,16 @@ import {
   type Doubt,
   findAnswer,
   isReview,
-  } from '../../domain/imports/doubt.ts';
+} from '../../domain/imports/doubt.ts';
 import type { Question, QuestionItem } from '../../domain/imports/question.ts';
 import { findItemAnswer } from '../../domain/imports/question-items.ts';
 import { maskCardNumbers } from '../../domain/masked.ts';
 import type { Text } from '../../domain/text.ts';
+import { joinSentences } from '../../domain/text.ts';
 import { listedRows } from '../../files/table-refusals.ts';
 import type { Store } from '../../store/store.ts';
 import type { ImportContext, PlacedDoubt } from './import-kind.ts';
 import { FileDifferences } from './review/file-differences.ts';
-import { joinSentences } from '../../domain/text.ts';
 
 /** Of the items with their own answer, and of the others. Further ones are listed once these are answered. */
 const ITEMS_MAX = 500;

@@ -11,6 +11,7 @@ import {
 } from '../../domain/imports/doubt.ts';
 import type { Continuation } from '../../domain/imports/import.ts';
 import { stopsPayment } from '../../domain/imports/open-questions.ts';
+import { joinSentences } from '../../domain/text.ts';
 import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
 import type { FileTable, Table, TableRow } from '../../files/table.ts';
 import type { Store } from '../../store/store.ts';
@@ -25,7 +26,6 @@ import type {
 } from './import-kind.ts';
 import { likelyCellsOf } from './review/roof-questions.ts';
 import { stationNoOf } from './review/waiting-rows.ts';
-import { joinSentences } from '../../domain/text.ts';
 
 type Checked = CheckedRow<string, unknown>;
 /** By the position of the row in the table. */

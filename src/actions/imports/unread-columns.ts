@@ -6,10 +6,10 @@ import {
   SHEETS_WITHOUT_RESULT,
 } from '../../domain/payments/results/result-refusals.ts';
 import { NO_STATION_NAMED } from '../../domain/stations/naming-faults.ts';
+import { joinSentences } from '../../domain/text.ts';
 import type { TableColumns, TableLayout } from '../../files/table.ts';
 import { quoted } from '../../files/table-refusals.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
-import { joinSentences } from '../../domain/text.ts';
 
 const STATION = ['platformStationNo', 'partnerStationNo', 'platformStationId'];
 /** Each refusal, and the columns of which one must be read to avoid it. */

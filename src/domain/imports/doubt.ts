@@ -153,4 +153,3 @@ export const SIMILAR_COMPANY: Question = {
     SKIP,
   ],
 };
-

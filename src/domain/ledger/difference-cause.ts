@@ -2,9 +2,9 @@
 import { amount, moneyText, sumOf } from '../money.ts';
 import { type PlanRow, rentOfMonth } from '../rent-plans/rent-plan.ts';
 import type { Text } from '../text.ts';
+import { joinSentences } from '../text.ts';
 import { type Compared, type ComparedBill, comparedAmountsOf, suffixOf } from './compared-amounts.ts';
 import type { DifferenceStatus } from './difference.ts';
-import { joinSentences } from '../text.ts';
 
 export type ComparedSides = ComparedBill &
   Readonly<Record<`diff${Capitalize<Compared>}` | 'partnerRent' | 'platformRent', string>> & {

@@ -3,10 +3,11 @@ import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { createConnection } from 'mysql2/promise';
+import { withStore } from '../../../src/cli/database.ts';
 import { PROJECT_FOLDER } from '../../../src/cli/folders.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
 import { type Answer, type Ask, askUntil, clientOf } from '../../releases/client.ts';
-import { reason } from '../../releases/office.ts';
+import { addUser, PASSWORD } from '../../support/api/users.ts';
 import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
 import { ADMIN_TOKEN } from '../../support/system/rooftally.ts';
 import { BARE_ENVIRONMENT, untilStarted, watchProcess } from '../../support/system/served.ts';
@@ -45,7 +46,7 @@ export async function collectReceipts({ databaseUrl, redisUrl }: Stack): Promise
   ];
   const served = watchProcess(spawn(process.execPath, args, { env }));
   try {
-    return await uploadAll(await untilStarted(served));
+    return await uploadAll(await untilStarted(served), env.DATABASE_URL);
   } finally {
     served.child.kill('SIGKILL');
     await served.exited;
@@ -53,11 +54,11 @@ export async function collectReceipts({ databaseUrl, redisUrl }: Stack): Promise
   }
 }
 
-async function uploadAll(url: string): Promise<Receipts> {
-  const password = randomBytes(16).toString('hex');
-  const { ask } = clientOf({ url, adminToken: ADMIN_TOKEN, userPassword: password });
-  for (const name of ['lin', 'wang'])
-    await ask('/users', { name, password, roles: ['admin', 'clerk'], reason });
+async function uploadAll(url: string, databaseUrl: string): Promise<Receipts> {
+  const { ask } = clientOf({ url, adminToken: ADMIN_TOKEN, userPassword: PASSWORD });
+  await withStore({ databaseUrl, databaseTls: null }, async (store) => {
+    for (const name of ['lin', 'wang']) await addUser(store, name, ['admin', 'clerk']);
+  });
   const offices = await enterOffices(ask);
   const requests = listUploads().flatMap((upload) => [
     { ...upload, query: '' },

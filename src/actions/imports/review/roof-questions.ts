@@ -3,10 +3,11 @@
  * answers about texts, which the end of the import remembers (IMP-66).
  */
 import { ANSWERED_TEXT, shownFinding, WHOLE_ROW } from '../../../domain/imports/difference.ts';
-import { type AnsweredDoubt, } from '../../../domain/imports/doubt.ts';
+import type { AnsweredDoubt } from '../../../domain/imports/doubt.ts';
 import { isExempt, STOPPING_ANSWERS, stopsPayment } from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
+import { joinSentences } from '../../../domain/text.ts';
 import type { TableRow } from '../../../files/table.ts';
 import { quoted } from '../../../files/table-refusals.ts';
 import type { Db } from '../../../store/db.ts';
@@ -19,7 +20,6 @@ import type { DoubtedRow } from '../import-kind.ts';
 import { contextOf } from '../import-table.ts';
 import { type NewDifference, storedStationNo } from './file-differences.ts';
 import { stationNoOf } from './waiting-rows.ts';
-import { joinSentences } from '../../../domain/text.ts';
 
 const NAMED_MAX = 8;
 

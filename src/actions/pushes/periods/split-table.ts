@@ -3,12 +3,13 @@
  * these bills are joined again, because each row of the file has one receipt (IMP-63).
  */
 import { isPeriod, monthsOfPeriod } from '../../../domain/bill-period.ts';
-import { findAnswer, } from '../../../domain/imports/doubt.ts';
+import { findAnswer } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import { BILL_AMOUNTS, moneyText, sumOf } from '../../../domain/money.ts';
 import { type PeriodSplit, SPLIT_PERIOD, splitPeriod } from '../../../domain/pushes/period-split.ts';
 import { periodRefusal, proposedWith } from '../../../domain/pushes/period-words.ts';
+import { joinSentences } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { TABLE_LIMITS } from '../../../files/read-table.ts';
 import type { TableRow } from '../../../files/table.ts';
@@ -17,7 +18,6 @@ import type { CheckedRow, DoubtFinder, ImportContext, RowVerdict } from '../../i
 import type { PushColumn } from '../push-columns.ts';
 import { billRows, type PushTable } from '../table-events.ts';
 import { readPeriodMonths } from './period-months.ts';
-import { joinSentences } from '../../../domain/text.ts';
 
 const BILLS_AT_ONCE = 500;
 

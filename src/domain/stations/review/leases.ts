@@ -1,6 +1,6 @@
 /** Compares a file's lease with the stored plan, and makes the plan that the answers ask for (CHG-5, CHG-6). */
 import { OUT_OF_DATE } from '../../imports/difference.ts';
-import { type AnsweredDoubt, type Doubt, } from '../../imports/doubt.ts';
+import type { AnsweredDoubt, Doubt } from '../../imports/doubt.ts';
 import { amount, moneyText } from '../../money.ts';
 import { addDays, addMonths, daysOf } from '../../month.ts';
 import { NO_END } from '../../rent-plans/lease.ts';
@@ -12,9 +12,9 @@ import {
   yearlyRentOf,
 } from '../../rent-plans/rent-plan.ts';
 import type { Text } from '../../text.ts';
+import { joinSentences } from '../../text.ts';
 import { doubtAbout, type NamedStation } from './booked-roof.ts';
 import { CHANGE_MONTHS_AHEAD_MAX, LEASE_ENDS, LEASE_RUNS_ON, OTHER_START, OTHER_TERMS } from './questions.ts';
-import { joinSentences } from '../../text.ts';
 
 /** Sorted, and without overlaps. */
 type Rows = readonly PlanRow[];

@@ -7,10 +7,10 @@ import { listPaidAfterLease, sumUpPaid } from '../../owed/paid-beyond-end.ts';
 import type { RoofBooks } from '../../owed/roof-books.ts';
 import type { PlanRow } from '../../rent-plans/rent-plan.ts';
 import { type RentPlan, rowText } from '../../rent-plans/rent-plan.ts';
+import { joinSentences } from '../../text.ts';
 import { doubtAbout, type NamedStation } from './booked-roof.ts';
 import { addedRentOf } from './leases.ts';
 import { LEASE_ENDS, PAID_IN_LEDGER, PLAN_WAS_REMOVED } from './questions.ts';
-import { joinSentences } from '../../text.ts';
 
 /**
  * Clerks mark a month as paid when they send it to the bank, so rent on a payment list raises no doubt.

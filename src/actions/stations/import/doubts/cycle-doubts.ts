@@ -13,6 +13,7 @@ import {
 import { dayOf } from '../../../../domain/month.ts';
 import { readRange } from '../../../../domain/rent-plans/lease.ts';
 import type { Text } from '../../../../domain/text.ts';
+import { joinSentences } from '../../../../domain/text.ts';
 import type { Table, TableRow } from '../../../../files/table.ts';
 import type { Db } from '../../../../store/db.ts';
 import { findPartnerTerms } from '../../../../store/ledger/difference-inputs.ts';
@@ -23,7 +24,6 @@ import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findMappings, findPartners } from '../../find-named.ts';
 import { CYCLE_OPTIONS, likelyCycle, readCycle } from '../mapping-rows.ts';
 import { placeOf } from '../row-place.ts';
-import { joinSentences } from '../../../../domain/text.ts';
 
 const CYCLE_CELLS = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
 

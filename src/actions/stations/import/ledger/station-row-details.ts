@@ -24,6 +24,7 @@ import {
   type Register,
 } from '../../../../domain/register/versions.ts';
 import type { Text } from '../../../../domain/text.ts';
+import { joinSentences } from '../../../../domain/text.ts';
 import type { TableLayout, TableRow } from '../../../../files/table.ts';
 import { listedRows, quoted } from '../../../../files/table-refusals.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
@@ -34,7 +35,6 @@ import { findUnavailableFields } from '../../../register/write-details.ts';
 import { readForRows } from '../../find-named.ts';
 import { type Checked, changesOf, isOpen, type Pass, type PassVerdict } from './pass.ts';
 import type { StationRow } from './station-rows.ts';
-import { joinSentences } from '../../../../domain/text.ts';
 
 /** Of several rows of one roof, the first with any details counts. Call `warn` after the last row. */
 export async function readDetails(
@@ -182,5 +182,7 @@ export function judgeCells(
 }
 
 export function noteOf(faults: readonly Text[]): { readonly note: RowRefusal } | undefined {
-  return faults.length === 0 ? undefined : { note: { code: DETAILS_LEFT_OUT, message: joinSentences(faults) } };
+  return faults.length === 0
+    ? undefined
+    : { note: { code: DETAILS_LEFT_OUT, message: joinSentences(faults) } };
 }

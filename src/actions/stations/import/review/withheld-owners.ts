@@ -1,9 +1,10 @@
 /** Compares the owners of the rows that are held back or refused, so that a remark or a wrong cell hides no change of owner (IMP-33). */
-import { type Doubt, isReview, } from '../../../../domain/imports/doubt.ts';
+import { type Doubt, isReview } from '../../../../domain/imports/doubt.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
 import { isNewNumber } from '../../../../domain/stations/review/cards.ts';
 import { doubtOfOwner, identifyOwner } from '../../../../domain/stations/review/owners.ts';
 import type { Text } from '../../../../domain/text.ts';
+import { joinSentences } from '../../../../domain/text.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import type { DoubtedRow, DoubtFinder } from '../../../imports/import-kind.ts';
 import { readPayee } from '../../../payees/payee-rows.ts';
@@ -15,7 +16,6 @@ import {
   readUnpaidRent,
   writtenCardOf,
 } from './compared-row.ts';
-import { joinSentences } from '../../../../domain/text.ts';
 
 const LEFT_OUT = {
   en: 'To record this change, go to the question about the row’s remark, and choose the answer that imports the row.',
