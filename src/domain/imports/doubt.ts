@@ -1,5 +1,5 @@
 /** The doubts that a row can raise, and the question that settles each (IMP-7). */
-import type { Text } from '../text.ts';
+import { joinSentences, type Text } from '../text.ts';
 import type { Difference } from './difference.ts';
 import type { RowRefusal } from './import.ts';
 import type { Answers, Question, QuestionItem } from './question.ts';
@@ -153,3 +153,38 @@ export const SIMILAR_COMPANY: Question = {
     SKIP,
   ],
 };
+
+/** Null if every doubt is answered. */
+export function refusalOfDoubts(doubts: readonly AnsweredDoubt[] = []): RowRefusal | null {
+  const open = doubts.filter(({ answer }) => answer === null);
+  if (open.length === 0) return null;
+  const questions = [...new Set(open.map(({ question }) => question))];
+  return {
+    code: [NOT_PAID, CAME_BACK].includes(questions[0]!)
+      ? 'RESULT_UNCLEAR'
+      : (open[0]!.refusalCode ?? questions[0]!.code),
+    message: joinSentences([...open.map(({ finding }) => finding), ...questions.map(({ text }) => text)]),
+  };
+}
+
+export function leftOutNote({ finding }: Doubt): RowRefusal {
+  const leftOut = {
+    en: 'The row is left out because of the answer to an import question.',
+    zh: '按所作回答，此行不导入。',
+  };
+  return { code: 'LEFT_OUT', message: joinSentences([finding, leftOut]) };
+}
+
+const STRUCK: Doubt = {
+  question: STRUCK_THROUGH,
+  finding: { en: 'The row is struck through.', zh: '此行带有删除线。' },
+};
+
+/** A download of refused rows has lost the line through a row, but has the reason (IMP-5). */
+export function doubtsOfStrike(row: {
+  readonly isStruck?: true;
+  readonly written: readonly (string | null)[];
+}): Doubt[] {
+  const { en, zh } = STRUCK.finding;
+  return row.isStruck || row.written.some((cell) => cell?.includes(en) || cell?.includes(zh)) ? [STRUCK] : [];
+}
