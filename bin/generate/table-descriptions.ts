@@ -123,8 +123,7 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
       'The last time that a person entered or increased our own bill for a month, with the former figures.',
     book_change:
       'A change that approvers are shown: new terms of a mapping, a lifted payment stop, or a bill’s exclusion by an approver.',
-    doubtful_month:
-      'A month of a station that had a dismissed or reversed payment, so that later orders can warn about it.',
+    doubtful_month: 'Unused. Processes of 0.7.0 write it during a rolling upgrade.',
   },
   'Payment lists and bank files': {
     payment_list: 'The payment list of an approved order version, which the cashier takes to the bank.',

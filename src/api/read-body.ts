@@ -32,7 +32,7 @@ export function parseBodies(): RequestHandler {
 const parseFile = express.raw({ ...PARSER_OPTIONS, limit: FILE_MIB_MAX * 2 ** 20 });
 
 /**
- * Reads a small file into memory, for the routes that answer at once. It also becomes `request.body`.
+ * Reads a small file into memory. It also becomes `request.body`.
  * @throws RefusedError 413 that names the limit
  */
 export function readFileBody(request: Request): Promise<Uint8Array> {
@@ -46,8 +46,8 @@ export function readFileBody(request: Request): Promise<Uint8Array> {
 
 function fileTooLarge(): RefusedError {
   return new RefusedError('too-large', 'BODY_TOO_LARGE', {
-    en: `The file is larger than ${FILE_MIB_MAX} MiB, the limit of this request. Divide it, or upload it as an import.`,
-    zh: `文件超过了此请求的上限 ${FILE_MIB_MAX} MiB。请拆分文件，或通过导入功能上传。`,
+    en: `The file is larger than ${FILE_MIB_MAX} MiB, the limit of this request.`,
+    zh: `文件超过了此请求的上限 ${FILE_MIB_MAX} MiB。`,
   });
 }
 

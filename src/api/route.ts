@@ -85,8 +85,6 @@ interface Described<Address extends string, Needed extends Service> {
   readonly summary: string;
   /** The route exists only in a process that has this service. */
   readonly needs?: Needed;
-  /** The route that new programs use instead. */
-  readonly successor?: `${'GET' | 'POST'} /${string}`;
   /** It reads or writes a whole month, so a client may get its answer later (`late-answers.ts`). */
   readonly takesLong?: true;
   /** The parts of the path that are ids, each with its error. They are checked before the body (`readPathId`). */

@@ -49,7 +49,6 @@ import { BATCH_ROUTES } from './payments/lists/batches.ts';
 import { ORDER_ROUTES } from './payments/orders/payment-orders.ts';
 import { OVERPAYMENT_ROUTES } from './payments/overpayments/overpayments.ts';
 import { EARLIER_PAYMENT_ROUTES } from './payments/results/earlier-payments.ts';
-import { checkResultFile, importResultFile } from './payments/results/result-files.ts';
 import { UNMATCHED_RESULT_ROUTES } from './payments/results/unmatched-results.ts';
 import { APPROVAL_ROUTES } from './payments/selection/double-payment-approvals.ts';
 import { SESSION_ROUTES } from './payments/selection/payment-sessions.ts';
@@ -57,9 +56,6 @@ import { PAYMENT_STOP_ROUTES } from './payments/stops/payment-stops.ts';
 import { PUSH_ROUTES } from './pushes/pushes.ts';
 import { PHONE_ROUTES } from './register/phones.ts';
 import { REGISTER_ROUTES } from './register/register.ts';
-import { listDoubtful } from './released/doubtful-bills.ts';
-import { showErrands } from './released/errands.ts';
-import { MAPPING_IMPORT_ROUTES } from './released/mapping-imports.ts';
 import { RENT_PLAN_ROUTES } from './rent-plans/rent-plans.ts';
 import { ACCOUNTING_SUMMARY_ROUTES } from './reports/accounting-summary.ts';
 import { CASH_FORECAST_ROUTES } from './reports/cash-forecast.ts';
@@ -93,7 +89,6 @@ const DECLARED = [
   listAudit,
   showToday,
   showInbox,
-  showErrands,
   listCompanyMonths,
   searchRoute,
   showStationMonths,
@@ -132,10 +127,7 @@ const DECLARED = [
   showDisk,
   showLateAnswer,
   showDemo,
-  checkResultFile,
-  importResultFile,
   ...UNMATCHED_RESULT_ROUTES,
-  listDoubtful,
   ...PAYMENT_HOLD_ROUTES,
   ...DATA_GAP_ROUTES,
   ...BATCH_ROUTES,
@@ -171,7 +163,6 @@ const DECLARED = [
   ...UNDO_ROUTES,
   ...BACKUP_ROUTES,
   ...IMPORT_FILE_ROUTES,
-  ...MAPPING_IMPORT_ROUTES,
 ] as const;
 
 /** Each route with the types of its address and its answer. */

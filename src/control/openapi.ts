@@ -54,13 +54,12 @@ function answerSchemas(): Json {
 }
 
 function describe(path: string, route: Route): Json {
-  const { needsReason = false, id, summary, status = 200, body, answer, file, successor } = route;
+  const { needsReason = false, id, summary, status = 200, body, answer, file } = route;
   const parameters = parametersOf(route);
   return {
     operationId: id,
     summary,
-    description: `Needs the role \`${rolesOf(route).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}${route.takesLong ? LATE : ''}${successor ? ` New API clients should use \`${successor}\`.` : ''}`,
-    ...(successor === undefined ? {} : { deprecated: true }),
+    description: `Needs the role \`${rolesOf(route).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}${route.takesLong ? LATE : ''}`,
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(route.takesFile === true ? { requestBody: { required: true, content: FILE_CONTENT } } : {}),

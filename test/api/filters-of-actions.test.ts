@@ -4,7 +4,7 @@
  *
  * `filters-set-up.ts` describes the rows and how to read a case.
  */
-import { sharedView } from '../../src/api/imports/import-view.ts';
+import { importView } from '../../src/api/imports/import-view.ts';
 import { bulkActionTaskCode, ItemState } from '../../src/domain/bulk/bulk-action.ts';
 import { wholeReleaseKey } from '../../src/domain/payments/locks/lock-release.ts';
 import { findLastOperation } from '../../src/store/audit/operation-audit.ts';
@@ -304,7 +304,11 @@ describe('control: filters', () => {
         { upload: {}, uploadRow: {} },
         async (db) =>
           (await listImports(db, { kind: null, partnerOrgId: '1' }, FIRST_PAGE)).items.map(
-            (one) => sharedView(one).pendingRows,
+            (one) =>
+              importView(test.store, one, {
+                operator: { name: 'Lin', roles: ['viewer'], userId: '1', isAdminToken: false },
+                language: 'en',
+              }).pendingRows,
           ),
         [
           [{ upload: [{}, { id: 2 }] }, [0, 1]],

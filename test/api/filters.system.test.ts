@@ -38,7 +38,6 @@ const WITHOUT_ROWS = [
   '/callback-deliveries',
   '/leases',
   '/findings',
-  '/payment-orders/{id}/doubtful-bills',
 ];
 
 /** Filters that do not simply compare the field of their name: the first needs `side=PLATFORM`, the second adds rows. */

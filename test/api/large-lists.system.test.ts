@@ -180,7 +180,7 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
     const under = path.replace('/admin/api/v1', '');
     // Leases, workers and late answers are in Redis. The test data contains no bulk actions, imports or payment lists.
     if (get === undefined || /^\/(leases|workers|late-answers)/.test(under)) return [];
-    if (/^\/(bulk-actions|imports|station-mapping-imports)\/\{id\}/.test(under)) return [];
+    if (/^\/(bulk-actions|imports)\/\{id\}/.test(under)) return [];
     // `test/growth/transfers.system.test.ts` counts the rows of bank files.
     if (under.endsWith('/payment-list') || under.endsWith('/bank-files')) return [];
     // These need a village or a transfer, which the test data lacks. `bench/reports.ts` counts their rows.

@@ -102,7 +102,7 @@ describe('console: a routine month', function () {
   const fileOfEach = (headings: string, end = '') =>
     Object.fromEntries(PARTNERS.map((name, at) => [name, [headings, `S-${at},${MONTH},132.20${end}`]]));
 
-  it('CON-63 ORD-2 ORD-3 from our own bills to the bank’s results in at most 50 clicks', async () => {
+  it('CON-63 ORD-2 INB-1 from our own bills to the bank’s results in at most 50 clicks', async () => {
     clicks = 0;
     const ours = [
       '合作方,合作方站号,账期,租金',

@@ -19,8 +19,6 @@ import { insertRow } from '../support/rows/factory.ts';
 import { getStack } from '../support/run/servers.ts';
 
 const PUSHES = sql`SELECT ${Pushes.pushId} id FROM ${Pushes}`;
-/** The loader imports the stations first, and then the mappings. */
-const MAPPINGS_IMPORT_ID = 2;
 /** Columns that may contain codes: users quote an error code to support, and choose organisation codes themselves. */
 const CODE_COLUMNS: readonly string[] = ['errorCode', 'orgCode'];
 /** Matches codes such as `NOT_VERIFIED` and `PAYABLE`, but not numbers of stations and orders, which have digits. */
@@ -82,9 +80,7 @@ describe('the operators’ API on the example data', () => {
     )) {
       const isCode = (cell: string, at: number) =>
         CODE.test(cell) && !CODE_COLUMNS.includes(columns[at]!.field);
-      const listPath = path
-        .replace('station-mapping-imports/:id', `station-mapping-imports/${MAPPINGS_IMPORT_ID}`)
-        .replace(/(payment-orders|payment-sessions|bulk-actions|imports)\/:id/, '$1/1');
+      const listPath = path.replace(/(payment-orders|payment-sessions|bulk-actions|imports)\/:id/, '$1/1');
       const pushes = listPath.includes(':pushId')
         ? await database.store.many(row<{ id: string }>(PUSHES))
         : [{ id: '' }];

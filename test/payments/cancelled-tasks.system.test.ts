@@ -88,10 +88,12 @@ describe('tasks of every stage that an operator cancels', () => {
     // The headings: station number, partner's station id, project company, its id, first month.
     const file =
       '合作方电站编码,合作方电站编号,项目公司,项目公司编号,生效月份\nNEW,SID,Sunny project,77,2026-01';
-    const path = `/partners/${roofs.partnerOrgId}/station-mappings/imports`;
-    const { body } = await world.plane.ask('POST', path, file);
-    await ask(world, `/station-mapping-imports/${body.id}/start`, { reason: 'takeover' });
-    return body.id;
+    const { id } = await importsOn(world.plane, world.engine).check(
+      `kind=mappings&partner=${roofs.partnerOrgId}`,
+      file,
+    );
+    await ask(world, `/imports/${id}/start`, { reason: 'takeover' });
+    return id;
   };
   const verifyAll = async () => {
     const { id } = await ask(world, '/bulk-verifications', { partnerOrgId: roofs.partnerOrgId });
@@ -191,7 +193,7 @@ describe('tasks of every stage that an operator cancels', () => {
         const id = await importMappings();
         const slot = { stage: 'mapping-import', partnerOrgId: NO_PARTNER, slotNo: 1 } as const;
         await takeTurn(world.engine, importActor('mapping-import'), slot, { contended: false });
-        expect((await world.plane.ask('GET', `/station-mapping-imports/${id}`)).body.state).to.equal('DONE');
+        expect((await world.plane.ask('GET', `/imports/${id}`)).body.state).to.equal('DONE');
       },
     },
     {

@@ -18,6 +18,7 @@ import { findVersion } from '../../src/store/payments/orders/payment-orders.ts';
 import { cancelOpenPhases, listBatches } from '../../src/store/payments/orders/submit-batches.ts';
 import { type Statement, sql } from '../../src/store/statement.ts';
 import { listAudit } from '../support/api/control-plane.ts';
+import { checkResultFile, endsOf, importResultFile, type ResultFile } from '../support/api/result-files.ts';
 import {
   AuditPlans,
   Batches,
@@ -187,17 +188,16 @@ describe('payment: rows that miss one condition', () => {
     const awaitApproval = () =>
       changeRow(world.store, Orders, { id: submit.orderId }, { audit_status: 'PENDING' });
     const makeBill = async () => (await makeBillWithLock(world.store, submit)).orderBillId;
-    /** Sends a file whose rows report payments of 100.00, unless they say otherwise. Returns the receipts. */
-    const sendFile = async (
-      action: 'imports' | 'import-checks',
+    /** Sends a file whose rows report payments of 100.00, unless they say otherwise. */
+    const sendFile = (
+      take: typeof checkResultFile,
       rows: { orderBillId: string | null; amount?: string; result?: string; reason?: string }[],
-    ): Promise<{ rowNo: number; status: string }[]> => {
+    ): Promise<ResultFile> => {
       const lines = rows.map(({ orderBillId, amount = '100.00', result = 'paid', reason }) =>
         [orderBillId, amount, result, reason].join(','),
       );
       const file = ['orderBillId,amount,paymentResult,failureReason', ...lines].join('\n');
-      const path = `/payment-orders/${submit.orderId}/payment-results/${action}`;
-      return (await world.plane.ask('POST', path, file)).body.receipts;
+      return take(world, submit.orderId, file);
     };
 
     it('PAY-10 each row of a long file gets its receipt, and a repeated bill is found 1,000 rows later', async () => {
@@ -206,11 +206,11 @@ describe('payment: rows that miss one condition', () => {
       const file = [first, ...Array(999).fill(null), first, `00${last}`].map((orderBillId) => ({
         orderBillId,
       }));
-      const receipts = await sendFile('import-checks', file);
+      const { receipts } = await sendFile(checkResultFile, file);
       expect(receipts.map(({ rowNo }) => rowNo)).to.deep.equal(file.map((_, at) => at + 2));
-      expect(receipts.filter(({ status }) => status === 'PAID').map(({ rowNo }) => rowNo)).to.deep.equal([
-        2, 1003,
-      ]);
+      expect(receipts.filter(({ outcome }) => outcome === 'CREATED').map(({ rowNo }) => rowNo)).to.deep.equal(
+        [2, 1003],
+      );
     });
 
     it('PAY-10 DEC-26 if one row is refused because the audit has excluded its bill, the rows before and after it are still recorded', async () => {
@@ -221,9 +221,9 @@ describe('payment: rows that miss one condition', () => {
         { orderBillId: excluded },
         { orderBillId: failed, result: 'failed', reason: 'x'.repeat(256) },
       ];
-      const send = async () => (await sendFile('imports', file)).map(({ status }) => status);
-      expect(await send()).to.deep.equal(['PAID', 'REFUSED', 'FAILED']);
-      expect(await send()).to.deep.equal(['ALREADY_RECORDED', 'REFUSED', 'ALREADY_RECORDED']);
+      const send = async () => endsOf(await sendFile(importResultFile, file));
+      expect(await send()).to.deep.equal(['PAID', 'BILL_NOT_LOCKED*', 'FAILED']);
+      expect(await send()).to.deep.equal(['UNCHANGED', 'BILL_NOT_LOCKED', 'UNCHANGED']);
       const bills = await listOrderBills(
         world.store,
         { ...submit, stationSelection: null },
@@ -332,7 +332,7 @@ describe('payment: rows that miss one condition', () => {
              WHERE ${Locks.paymentOrderId} = ${submit.orderId}`,
       );
       await sendFile(
-        'imports',
+        importResultFile,
         ids.map((orderBillId) => ({ orderBillId })),
       );
       expect((await readOrderFigures(store, submit.orderId)).paidAmount).to.equal('50100.00');
@@ -341,8 +341,8 @@ describe('payment: rows that miss one condition', () => {
     it('PAY-10 a payment that did not come from a file counts as recorded while its bill is still locked', async () => {
       const orderBillId = await makeBill();
       await makeFact(world.store, orderBillId, `paid-${orderBillId}`, '1.00');
-      const [receipt] = await sendFile('import-checks', [{ orderBillId, amount: '1.00' }]);
-      expect(receipt!.status).to.equal('ALREADY_RECORDED');
+      const checked = await sendFile(checkResultFile, [{ orderBillId, amount: '1.00' }]);
+      expect(endsOf(checked)).to.deep.equal(['UNCHANGED']);
     });
 
     it('PAY-6 a repeated payment may order its fields differently, but must have the same bill, time and version', async () => {

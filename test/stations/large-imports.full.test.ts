@@ -88,14 +88,14 @@ describe('imports of many station mappings', function () {
 
   const ask: AskOrThrow = (method, path, body) => askControlOrThrow(server.url, method, path, body);
   const upload = async (partnerOrgId: string, file: Buffer): Promise<ShownImport> => {
-    const path = `/partners/${partnerOrgId}/station-mappings/imports`;
+    const path = `/imports?kind=mappings&partner=${partnerOrgId}`;
     const response = await fetch(`${server.url}/admin/api/v1${path}`, {
       method: 'POST',
       headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'application/octet-stream' },
       body: new Uint8Array(file),
     });
     const text = await response.text();
-    expect(response.status, text.slice(0, 300)).to.equal(201);
+    expect(response.status, text.slice(0, 300)).to.equal(202);
     return JSON.parse(text);
   };
   /** Sends pushes of another partner, one after the other, and returns how long they took. */
@@ -125,17 +125,18 @@ describe('imports of many station mappings', function () {
   };
   const untilSeen = (id: string, what: string, isSeen: (one: ShownImport) => boolean) =>
     until(`import ${id} to be ${what}`, DEADLINE_MS, async () => {
-      const one: ShownImport = await ask('GET', `/station-mapping-imports/${id}`);
+      const one: ShownImport = await ask('GET', `/imports/${id}`);
       return isSeen(one) ? one : null;
     });
+  const untilChecked = ({ id }: ShownImport) => untilSeen(id, 'checked', ({ state }) => state === 'CHECKED');
   /** Starts the import, and kills the server in the middle of it. */
   const carryOut = async (id: string) => {
     const fromMs = performance.now();
-    await ask('POST', `/station-mapping-imports/${id}/start`, { reason: 'Takeover' });
+    await ask('POST', `/imports/${id}/start`, { reason: 'Takeover' });
     const waitsDuringImport = FULL_RUN ? await pushOthers() : null;
     await untilSeen(id, 'under way', ({ pendingRows }) => pendingRows < ROWS);
     await restart();
-    const atKill: ShownImport = await ask('GET', `/station-mapping-imports/${id}`);
+    const atKill: ShownImport = await ask('GET', `/imports/${id}`);
     const done = await untilSeen(id, 'done', ({ state }) => state === 'DONE');
     expect(atKill.pendingRows, 'rows that the killed server had left').to.be.within(1, ROWS - 1);
     expect(done.pendingRows).to.equal(0);
@@ -145,9 +146,9 @@ describe('imports of many station mappings', function () {
   const receiptsOf = async (id: string) => {
     const receipts = new Map<number, string>();
     for (let cursor: string | null = ''; cursor !== null; ) {
-      const page: BodyOf<'GET', '/station-mapping-imports/{id}/rows'> = await ask(
+      const page: BodyOf<'GET', '/imports/{id}/rows'> = await ask(
         'GET',
-        `/station-mapping-imports/${id}/rows?limit=200${cursor}`,
+        `/imports/${id}/rows?limit=200${cursor}`,
       );
       for (const row of page.items) receipts.set(row.rowNo, `${row.outcome} ${row.isDone}`);
       cursor = page.nextCursor === null ? null : `&cursor=${page.nextCursor}`;
@@ -186,24 +187,29 @@ describe('imports of many station mappings', function () {
     const csv = Buffer.from([headings, ...rows].map((cells) => cells.join(',')).join('\r\n'));
     const waitsWithoutImport = FULL_RUN ? await pushOthers() : null;
 
-    // Kill the server while it checks the file. No import may remain. `stopWrites` makes the insert of the last row
-    // wait, so that the check cannot end before. This row has the number ROWS + 1, because the headings are row 1.
+    // Kill the server while it checks the file. The next server checks it again. `stopWrites` makes the insert of
+    // the last row wait, so that the check cannot end before. Its number is ROWS + 1, because the headings are row 1.
     const lastRow = await stopWrites(
       system.database,
       sql`INSERT ON ${ImportRows}`,
       sql`NEW.${ImportRows.rowNo} > ${ROWS}`,
     );
-    const lost = upload(partnerOrgId, csv).catch(() => null);
+    const interrupted = await upload(partnerOrgId, csv);
     await until('the check to be under way', DEADLINE_MS, () =>
       system.store.maybeOne(sql`SELECT 1 FROM ${ImportRows} LIMIT 1`),
     );
     await restart();
     await lastRow.end();
-    expect(await lost).to.equal(null);
-    expect((await ask('GET', '/station-mapping-imports')).items).to.deep.equal([]);
+    expect((await untilChecked(interrupted)).rows).to.deep.equal({
+      CREATED: ROWS,
+      CHANGED: 0,
+      UNCHANGED: 0,
+      REFUSED: 0,
+    });
+    expect(await changesOf('STATION_MAPPING_CREATE')).to.deep.equal([0, 0]);
 
     const checkedFromMs = performance.now();
-    const { result: created, longestMs } = await longestAnswer(upload(partnerOrgId, csv));
+    const { result: created, longestMs } = await longestAnswer(upload(partnerOrgId, csv).then(untilChecked));
     const checkMs = performance.now() - checkedFromMs;
     expect(created.rows).to.deep.equal({ CREATED: ROWS, CHANGED: 0, UNCHANGED: 0, REFUSED: 0 });
     const first = await carryOut(created.id);
@@ -216,7 +222,7 @@ describe('imports of many station mappings', function () {
       [...headings, '失效月份'],
       rows.map((cells) => [...cells, '2030-12']),
     );
-    const changed = await longestAnswer(upload(partnerOrgId, xlsx));
+    const changed = await longestAnswer(upload(partnerOrgId, xlsx).then(untilChecked));
     expect(changed.result.rows).to.deep.equal({ CREATED: 0, CHANGED: ROWS, UNCHANGED: 0, REFUSED: 0 });
     const second = await carryOut(changed.result.id);
     expect([...(await receiptsOf(changed.result.id)).values()]).to.deep.equal(

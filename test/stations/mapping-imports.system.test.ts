@@ -1,7 +1,7 @@
 /**
- * Imports many station mappings from a file: the server checks it, a worker imports it, and each row gets a receipt.
+ * Imports many station mappings from a file: a worker checks and imports it, and each row gets a receipt.
  *
- * Each test has a new partner. `checkFile` uploads CSV lines, `start` confirms the import, `runWorker` takes one turn,
+ * Each test has a new partner. `checkFile` has CSV lines checked, `start` confirms the import, `runWorker` takes one turn,
  * and `carryOut` starts an import and runs it to its end. `makeMapping` creates a mapping that is active since
  * 2010-01; a platform station has the number `P<id>` by default.
  */
@@ -17,13 +17,19 @@ import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sameText } from '../../src/domain/text.ts';
 import type { StageHandler } from '../../src/engine/stage-handler.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
-import { readTable } from '../../src/files/read-table.ts';
 import type { Db } from '../../src/store/db.ts';
 import { sql } from '../../src/store/statement.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { failNewTask, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
-import { type ControlPlane, listAudit, startControlPlane } from '../support/api/control-plane.ts';
+import {
+  ADMIN_TOKEN,
+  type ControlPlane,
+  listAudit,
+  startControlPlane,
+} from '../support/api/control-plane.ts';
 import { exportedRoutes } from '../support/api/declared-routes.ts';
+import { importsOn } from '../support/api/imports.ts';
+import { addUser, signedInAs } from '../support/api/users.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { expectCases, type Row, type Variant } from '../support/database/row-cases.ts';
 import { Audits, Imports, Mappings, PropStations } from '../support/database/tables.ts';
@@ -66,14 +72,15 @@ describe('control: imports of station mappings', () => {
   });
 
   const checkFile = (lines: readonly string[], headings = HEADINGS) =>
-    plane.ask('POST', `/partners/${partnerOrgId}/station-mappings/imports`, [headings, ...lines].join('\n'));
-  const rowsOf = async (id: string) =>
-    (await plane.ask('GET', `/station-mapping-imports/${id}/rows`)).body.items;
+    importsOn(plane, worker.engine).check(
+      `kind=mappings&partner=${partnerOrgId}`,
+      [headings, ...lines].join('\n'),
+    );
+  const rowsOf = async (id: string) => (await plane.ask('GET', `/imports/${id}/rows`)).body.items;
   /** For each row, the code of its refusal, or else its outcome. */
   const outcomesOf = async (id: string) =>
     (await rowsOf(id)).map((row: { outcome: string; code: string | null }) => row.code ?? row.outcome);
-  const start = (id: string) =>
-    plane.ask('POST', `/station-mapping-imports/${id}/start`, { reason: 'Takeover' });
+  const start = (id: string) => plane.ask('POST', `/imports/${id}/start`, { reason: 'Takeover' });
   /** Imports run in the slots of partner '0', which stands for work without a partner. */
   const runWorker = (actor = importActor('mapping-import')) =>
     takeTurn(
@@ -89,7 +96,7 @@ describe('control: imports of station mappings', () => {
     expect((await start(id)).status).to.equal(202);
     for (;;) {
       await runWorker();
-      const { body } = await plane.ask('GET', `/station-mapping-imports/${id}`);
+      const { body } = await plane.ask('GET', `/imports/${id}`);
       if (body.state === 'DONE') return body;
       expect(body.state).to.equal('RUNNING');
     }
@@ -106,7 +113,7 @@ describe('control: imports of station mappings', () => {
       partner_station_no: 'OPEN',
     });
     const before = await mappings();
-    const { status, body } = await checkFile([
+    const checked = await checkFile([
       `NEW,SID-NEW,ROOF-1,Sunny project,77,2026-01,`,
       `OPEN,${open.partnerStationId},ROOF-2,,,,`,
       `OPEN,${open.partnerStationId},ROOF-3,,,,`,
@@ -117,9 +124,9 @@ describe('control: imports of station mappings', () => {
       `MONTH,SID,,Sunny project,77,yesterday,`,
       `COMPANY,SID,,Nobody knows it,,2026-01,`,
     ]);
-    expect([status, body.state], JSON.stringify(body)).to.deep.equal([201, 'CHECKED']);
-    expect(body.rows).to.deep.equal({ CREATED: 1, CHANGED: 1, UNCHANGED: 0, REFUSED: 7 });
-    expect(await outcomesOf(body.id)).to.deep.equal([
+    expect(checked.state, checked.refusal?.message).to.equal('CHECKED');
+    expect(checked.rows).to.deep.equal({ CREATED: 1, CHANGED: 1, UNCHANGED: 0, REFUSED: 7 });
+    expect(await outcomesOf(checked.id)).to.deep.equal([
       'CREATED',
       'CHANGED',
       'REPEATED_IN_FILE',
@@ -130,31 +137,30 @@ describe('control: imports of station mappings', () => {
       'INVALID_FIELD',
       'UNKNOWN_COMPANY',
     ]);
-    const rows = await rowsOf(body.id);
-    expect(rows[1]).to.deep.include({ rowNo: 3, changes: { platformStationId: [null, 'ROOF-2'] } });
+    const rows = await rowsOf(checked.id);
+    expect(rows[1]).to.deep.include({ rowNo: 3, changes: { platformStationNo: [null, 'ROOF-2'] } });
     for (const row of rows.slice(2)) expect(row.message, row.code!).to.match(/\w/);
     expect(await mappings()).to.deep.equal(before);
     expect(await listAudit(store)).to.deep.equal([]);
   });
 
   it('CON-42 a receipt names the wrong columns by their headings, in the requested language', async () => {
-    const { body } = await checkFile([
+    const checked = await checkFile([
       'A,,,Sunny project,77,,',
       'B,SID,,Sunny project,x,2026-01,',
       `${'C'.repeat(65)},SID,,,,,`,
       ',SID,,,,,',
     ]);
-    const rows = await rowsOf(body.id);
-    expect(await outcomesOf(body.id)).to.deep.equal(['FIELDS_MISSING', ...Array(3).fill('INVALID_FIELD')]);
+    const rows = await rowsOf(checked.id);
+    expect(await outcomesOf(checked.id)).to.deep.equal(['FIELDS_MISSING', ...Array(3).fill('INVALID_FIELD')]);
     expect(rows[2]!.partnerStationNo).to.equal('C'.repeat(64));
     expect(rows[3]!.message).to.equal('“合作方电站编码” must not be empty.');
     for (const [language, fault] of [
       ['en', 'must be a positive'],
       ['zh', '正整数'],
     ] as const) {
-      const [missing, invalid] = (
-        await plane.ask('GET', `/station-mapping-imports/${body.id}/rows?lang=${language}`)
-      ).body.items;
+      const [missing, invalid] = (await plane.ask('GET', `/imports/${checked.id}/rows?lang=${language}`)).body
+        .items;
       const { columns } = new Map(exportedRoutes()).get('/station-mappings')!;
       const headingOf = (name: string) => columns.find(({ field }) => field === name)!.heading[language];
       expect(missing!.message).to.contain(headingOf('activeFromMonth'));
@@ -166,16 +172,20 @@ describe('control: imports of station mappings', () => {
     const { store } = testStore;
     const { platformStationId } = await makeMapping(store, (await makePartner(store)).partnerOrgId);
     const { orgCode } = (await plane.ask('GET', `/partners/${partnerOrgId}`)).body;
-    const { body } = await checkFile(
+    const checked = await checkFile(
       [`A,SID,P${platformStationId},Sunny project,77,2026/1,2026/3,${orgCode},${'r'.repeat(256)},red`],
       `${HEADINGS},partnerName,overlapReason,Colour`,
     );
-    expect(body).to.deep.include({ ignoredHeadings: ['Colour'], createdBy: 'admin-token', startTime: null });
-    await changeRow(store, Imports, { id: body.id }, { create_time: '2036-01-01' });
-    const done = await carryOut(body.id);
+    expect(checked).to.deep.include({
+      ignoredHeadings: ['Colour'],
+      createdBy: 'admin-token',
+      startTime: null,
+    });
+    await changeRow(store, Imports, { id: checked.id }, { create_time: '2036-01-01' });
+    const done = await carryOut(checked.id);
     expect(done.createTime).to.equal('2036-01-01T00:00:00.000Z');
     expect(done.startTime).to.be.a('string').and.not.to.equal(done.createTime);
-    expect((await rowsOf(body.id))[0]).to.include({ outcome: 'CREATED', isDone: true });
+    expect((await rowsOf(checked.id))[0]).to.include({ outcome: 'CREATED', isDone: true });
     expect((await mappings())[0]).to.include({
       activeFromMonth: '2026-01',
       activeToMonth: '2026-03',
@@ -196,13 +206,13 @@ describe('control: imports of station mappings', () => {
         project_company_id,
         project_company_name,
       });
-    const { body } = await checkFile([
+    const checked = await checkFile([
       'A,,,Namesake,,,',
       'B,,,Namesake,,,',
       'C,NEW-ID,,Namesake,,,',
       'D,,,Namesake,512,,',
     ]);
-    expect(await outcomesOf(body.id)).to.deep.equal([
+    expect(await outcomesOf(checked.id)).to.deep.equal([
       'COMPANY_NOT_UNIQUE',
       'UNCHANGED',
       'CHANGED',
@@ -219,18 +229,18 @@ describe('control: imports of station mappings', () => {
     ] as const)
       await makeMapping(store, partnerOrgId, { project_company_id, project_company_name });
     for (const station_no of ['TWIN', 'TWIN']) await makePropStation(store, { station_no });
-    const { body } = await checkFile([
+    const checked = await checkFile([
       'A,SID-A,,Single,,2026-01,',
       'B,SID-B,,Twin,,2026-01,',
       'C,SID-C,TWIN,Single,,2026-01,',
     ]);
     // Two companies are called "Twin", so row B gets no company id, which a new mapping needs.
-    expect(await outcomesOf(body.id)).to.deep.equal(['CREATED', 'FIELDS_MISSING', 'STATION_NOT_UNIQUE']);
-    expect((await rowsOf(body.id))[0]!.changes!.projectCompanyId).to.deep.equal([null, '501']);
+    expect(await outcomesOf(checked.id)).to.deep.equal(['CREATED', 'FIELDS_MISSING', 'STATION_NOT_UNIQUE']);
+    expect((await rowsOf(checked.id))[0]!.changes!.projectCompanyId).to.deep.equal([null, '501']);
   });
 
   it('RET-1 an upload needs a partner that exists, and removes old imports', async () => {
-    const unknown = await plane.ask('POST', '/partners/999/station-mappings/imports', 'partnerStationNo\nA');
+    const unknown = await plane.ask('POST', '/imports?kind=mappings&partner=999', 'partnerStationNo\nA');
     expect(unknown.body.code).to.equal('NO_SUCH_PARTNER');
     const old = await insertNumberedRow(testStore.store, Imports, {
       partner_org_id: partnerOrgId,
@@ -240,7 +250,7 @@ describe('control: imports of station mappings', () => {
       create_time: '2020-01-01',
     });
     await checkFile(['A,,,,,,']);
-    expect((await plane.ask('GET', `/station-mapping-imports/${old}`)).body).to.include({
+    expect((await plane.ask('GET', `/imports/${old}`)).body).to.include({
       status: 404,
       code: 'NO_SUCH_IMPORT',
     });
@@ -248,30 +258,30 @@ describe('control: imports of station mappings', () => {
 
   it('the rows of an unknown import are not found, also as a file', async () => {
     for (const query of ['', '?format=csv']) {
-      const { status, body } = await plane.ask('GET', `/station-mapping-imports/999999/rows${query}`);
+      const { status, body } = await plane.ask('GET', `/imports/999999/rows${query}`);
       expect([status, body.code]).to.deep.equal([404, 'NO_SUCH_IMPORT']);
     }
   });
 
   it('CON-42 a row that names another partner is refused', async () => {
     const other = await makePartner(testStore.store);
-    const { body } = await checkFile(
+    const checked = await checkFile(
       [partnerOrgId, other.partnerOrgId, ''].map(
         (named, at) => `S${at},SID${at},,Sunny project,77,2026-01,,${named}`,
       ),
       `${HEADINGS},partnerName`,
     );
-    expect(await outcomesOf(body.id)).to.deep.equal(['CREATED', 'OTHER_PARTNER', 'CREATED']);
+    expect(await outcomesOf(checked.id)).to.deep.equal(['CREATED', 'OTHER_PARTNER', 'CREATED']);
   });
 
   it('CON-42 a row without a platform station is not a duplicate of another row, whatever station numbers exist', async () => {
     // The station's number is also the row number of B in the file.
     await makePropStation(testStore.store, { station_no: '3' });
-    const { body } = await checkFile([
+    const checked = await checkFile([
       'A,SID-A,3,Sunny project,77,2026-01,',
       'B,SID-B,,Sunny project,77,2026-01,',
     ]);
-    expect(await outcomesOf(body.id)).to.deep.equal(['CREATED', 'CREATED']);
+    expect(await outcomesOf(checked.id)).to.deep.equal(['CREATED', 'CREATED']);
   });
 
   it('CON-42 CON-4 the import makes exactly the shown changes, with audit and reason; importing the same file again changes nothing', async function () {
@@ -292,7 +302,7 @@ describe('control: imports of station mappings', () => {
       (_, at) => `S-${at + 1},SID-${at + 1},F-${partnerOrgId}-${at + 1},Sunny project,77,2026-01,`,
     );
     const first = await checkFile(lines);
-    const done = await carryOut(first.body.id);
+    const done = await carryOut(first.id);
     expect(done.rows).to.deep.equal({ CREATED: count, CHANGED: 0, UNCHANGED: 0, REFUSED: 0 });
     expect(done.pendingRows).to.equal(0);
     const made = await mappings();
@@ -305,8 +315,8 @@ describe('control: imports of station mappings', () => {
     expect(audited.filter(({ action }) => action === 'STATION_MAPPING_CREATE')).to.have.length(count);
     expect(audited.at(-1)).to.include({ actor: 'admin-token', reason: 'Takeover' });
     const again = await checkFile(lines);
-    expect(again.body.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: count, REFUSED: 0 });
-    await carryOut(again.body.id);
+    expect(again.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: count, REFUSED: 0 });
+    await carryOut(again.id);
     expect(await mappings()).to.deep.equal(made);
   });
 
@@ -316,7 +326,7 @@ describe('control: imports of station mappings', () => {
       { length: 101 },
       (_, index) => `S-${index},SID-${index},,Sunny project,77,2026-01,`,
     );
-    const { id } = (await checkFile(lines)).body;
+    const { id } = await checkFile(lines);
     await start(id);
     const steps: unknown[] = [];
     const actor = importActor('mapping-import');
@@ -343,14 +353,14 @@ describe('control: imports of station mappings', () => {
     const { store } = testStore;
     await makePropStation(store, { station_no: `M-${partnerOrgId}` });
     await makeMapping(store, partnerOrgId, { partner_station_no: 'S-1', platform_station_id: null });
-    const { body } = await checkFile([`S-1,,M-${partnerOrgId},,,,`]);
+    const checked = await checkFile([`S-1,,M-${partnerOrgId},,,,`]);
     await plane.ask('POST', '/station-mappings', {
       partnerOrgId,
       partnerStationNo: 'S-1',
       activeFromMonth: '2026-02',
     });
-    await carryOut(body.id);
-    expect(await outcomesOf(body.id)).to.deep.equal(['CHANGED_MEANWHILE']);
+    await carryOut(checked.id);
+    expect(await outcomesOf(checked.id)).to.deep.equal(['CHANGED_MEANWHILE']);
     expect((await mappings())[0]).to.include({ platformStationId: null, activeFromMonth: '2026-02' });
   });
 
@@ -359,19 +369,19 @@ describe('control: imports of station mappings', () => {
     const roof = await makePropStation(store);
     await makeMapping(store, partnerOrgId, { partner_station_no: 'OLD', platform_station_id: null });
     const notStarted = await checkFile(['OTHER,SID-1,,Sunny project,77,2026-01,']);
-    const { body } = await checkFile([
+    const checked = await checkFile([
       `OLD,,P${roof},,,2026-02,2026-09`,
       `TWICE,SID-2,P${roof},Sunny project,77,2026-01,`,
       'NEW,SID-3,,Sunny project,77,2026-01,',
     ]);
-    expect((await rowsOf(body.id))[0]!.changes).to.deep.equal({
-      platformStationId: [null, `P${roof}`],
+    expect((await rowsOf(checked.id))[0]!.changes).to.deep.equal({
+      platformStationNo: [null, `P${roof}`],
       activeFromMonth: ['2010-01', '2026-02'],
       activeToMonth: [null, '2026-09'],
     });
     const created = await makeMapping(store, partnerOrgId, { partner_station_no: 'NEW' });
-    await carryOut(body.id);
-    expect(await outcomesOf(body.id)).to.deep.equal(['CHANGED', 'REPEATED_IN_FILE', 'CHANGED_MEANWHILE']);
+    await carryOut(checked.id);
+    expect(await outcomesOf(checked.id)).to.deep.equal(['CHANGED', 'REPEATED_IN_FILE', 'CHANGED_MEANWHILE']);
     const [kept, changed, ...others] = await mappings();
     expect(kept).to.include(created);
     expect(changed).to.include({
@@ -380,18 +390,7 @@ describe('control: imports of station mappings', () => {
       activeToMonth: '2026-09',
     });
     expect(others).to.deep.equal([]);
-    expect((await rowsOf(notStarted.body.id))[0]).to.include({ outcome: 'CREATED', isDone: false });
-  });
-
-  it('CON-42 a file with more than 25,000 rows is refused; a file may have exactly as many rows as the limit', async () => {
-    const { status, body } = await checkFile(Array(25_001).fill('S'), 'partnerStationNo');
-    expect([status, body.code]).to.deep.equal([413, 'TOO_MANY_ROWS']);
-    expect(body.detail).to.contain('the limit of 25,000.');
-    const columns = { no: { kind: 'text', heading: { en: 'No', zh: '编号' }, required: true } } as const;
-    await using table = await readTable({ bytes: Buffer.from('no\nA\nB') }, columns, {
-      limits: { rowsMax: 2 },
-    });
-    expect(table.rowCount).to.equal(2);
+    expect((await rowsOf(notStarted.id))[0]).to.include({ outcome: 'CREATED', isDone: false });
   });
 
   it('CON-42 CON-21 an exported list can be imported without changes', async () => {
@@ -399,21 +398,22 @@ describe('control: imports of station mappings', () => {
     await makeMapping(store, partnerOrgId);
     await makeMapping(store, partnerOrgId, { platform_station_id: null, active_to_month: '2026-03' });
     const file = await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}&format=csv`);
-    const { body } = await checkFile(
+    const checked = await checkFile(
       [file.text.split(/\r?\n/).slice(1).join('\n')],
       file.text.split(/\r?\n/)[0]!,
     );
-    expect(body.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: 2, REFUSED: 0 });
+    expect(checked.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: 2, REFUSED: 0 });
   });
 
-  it('CON-42 an import is started only with a reason, and only once, even if it is requested twice', async () => {
-    const { body } = await checkFile([`S-1,SID-1,,Sunny project,77,2026-01,`]);
+  it('CON-42 a person starts an import only with a reason; it starts only once, even if it is requested twice', async () => {
+    const checked = await checkFile([`S-1,SID-1,,Sunny project,77,2026-01,`]);
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(testStore.store, 'Lin', ['operator']));
     for (const without of [{}, { reason: ' ' }])
-      expect((await plane.ask('POST', `/station-mapping-imports/${body.id}/start`, without)).status).to.equal(
+      expect((await plane.ask('POST', `/imports/${checked.id}/start`, without, { headers })).status).to.equal(
         400,
       );
-    expect([(await start(body.id)).status, (await start(body.id)).status]).to.deep.equal([202, 202]);
-    const other = await plane.ask('POST', `/station-mapping-imports/${body.id}/start`, {
+    expect([(await start(checked.id)).status, (await start(checked.id)).status]).to.deep.equal([202, 202]);
+    const other = await plane.ask('POST', `/imports/${checked.id}/start`, {
       reason: 'Another',
     });
     expect([other.status, other.body.code]).to.deep.equal([409, 'STARTED_ALREADY']);
@@ -423,8 +423,8 @@ describe('control: imports of station mappings', () => {
 
   it('CON-42 a failed import is shown as running as soon as its task is run manually', async () => {
     const { store } = testStore;
-    const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
-    const readState = async () => (await plane.ask('GET', `/station-mapping-imports/${id}`)).body.state;
+    const { id } = await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,']);
+    const readState = async () => (await plane.ask('GET', `/imports/${id}`)).body.state;
     await start(id);
     const task = (await findTaskByCode(store, mappingImportTaskCode(id)))!;
     await failNewTask(store, task.id, { code: 'UNEXPECTED', text: sameText('No attempts are left') });
@@ -453,7 +453,7 @@ describe('control: imports of station mappings', () => {
   });
 
   it('CON-42 USR-8 an import runs in the name of who started it, and another person cannot start it again', async () => {
-    const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    const { id } = await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,']);
     await startImport(testStore.store, {
       importId: id,
       importer: { name: 'Li' },
@@ -484,9 +484,9 @@ describe('control: imports of station mappings', () => {
   ] as const)
     it(`CON-42 ${behaviour}`, async () => {
       const { store } = testStore;
-      const { id } = (
-        await checkFile(['A', 'B', 'C'].map((no) => `${no},SID-${no},,Sunny project,77,2026-01,`))
-      ).body;
+      const { id } = await checkFile(
+        ['A', 'B', 'C'].map((no) => `${no},SID-${no},,Sunny project,77,2026-01,`),
+      );
       await start(id);
       await store.change(
         sql`CREATE TRIGGER break_one BEFORE INSERT ON ${Mappings} FOR EACH ROW
@@ -516,7 +516,7 @@ describe('control: imports of station mappings', () => {
 
   it('CON-42 ENG-1 starting creates one task without partner and push, and one audit entry; an unknown import is not found', async () => {
     const { store } = testStore;
-    const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    const { id } = await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,']);
     await start(id);
     await start(id);
     const taskCode = mappingImportTaskCode(id);

@@ -6,9 +6,9 @@ import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
 import { decideOrder } from '../support/api/approval.ts';
-import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
+import { endsOf, importResultFile } from '../support/api/result-files.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { Credentials, Mappings } from '../support/database/tables.ts';
 import { makeMapping } from '../support/rows/factory.ts';
@@ -107,10 +107,7 @@ describe('stations: the partner’s numbers, and returns', () => {
            WHERE ${line.paymentOrderVersionId} = ${versionId} ORDER BY ${line.billYearMonth}`,
     );
   const uploadResults = ({ orderId }: { orderId: string }, rows: readonly string[]) =>
-    world.plane.ask('POST', `/payment-orders/${orderId}/payment-results/imports`, undefined, {
-      headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' },
-      body: ['合作方站号,账期,付款结果,实付金额,付款时间', ...rows].join('\n'),
-    });
+    importResultFile(world, orderId, ['合作方站号,账期,付款结果,实付金额,付款时间', ...rows].join('\n'));
 
   it('NUM-1 NUM-2 NUM-5 a correction keeps bills, orders and payments with one station', async () => {
     const january = await home.order(1);
@@ -230,7 +227,7 @@ describe('stations: the partner’s numbers, and returns', () => {
       `${first},2025-01,成功,100.00,2025-09-20`,
       `${second},2025-02,成功,100.00,2025-09-20`,
     ]);
-    expect(answer.status, answer.text).to.be.below(300);
+    expect(endsOf(answer)).to.deep.equal(['PAID', 'PAID']);
     await home.drain();
     expect(await home.states()).to.deep.equal(['PAID', 'PAID', 100]);
 

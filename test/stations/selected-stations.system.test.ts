@@ -34,7 +34,6 @@ import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/rows/r
 const WITHOUT_STATIONS = [
   '/bulk-actions',
   '/imports',
-  '/station-mapping-imports',
   '/partners',
   '/project-companies',
   '/bank-lines',

@@ -11,7 +11,6 @@ import { lockReconciliation } from '../../store/bank/accounts.ts';
 import { listEntriesBy } from '../../store/bank/journal.ts';
 import type { StoredLine } from '../../store/bank/lines.ts';
 import type { Db } from '../../store/db.ts';
-import { markDoubtful } from '../../store/payments/orders/doubtful-bills.ts';
 import { listHolds } from '../../store/payments/results/bank-result-holds.ts';
 import {
   listBankResultsBy,
@@ -58,7 +57,6 @@ export async function closeExplained(
           by,
         );
       }
-      if (line.decidedBy !== null) await markDoubtful(tx, monthsOf(open));
       await afterPayment(tx, { pending: monthsOf(open) });
     });
 }

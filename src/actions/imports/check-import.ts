@@ -52,15 +52,8 @@ class ReplacedError extends Error {}
 
 type Write = <T>(work: (tx: Transaction) => Promise<T>) => Promise<T>;
 
-/**
- * @param limits lower those of the reader
- * @returns why the whole file is refused, or null
- */
-export async function checkImport(
-  run: LongWork,
-  stored: StoredImport,
-  limits: { readonly rowsMax?: number } = {},
-): Promise<RefusedError | null> {
+/** @returns why the whole file is refused, or null */
+export async function checkImport(run: LongWork, stored: StoredImport): Promise<RefusedError | null> {
   const write: Write = (work) =>
     run.transaction('check import', async (tx) => {
       if (!isBeingChecked(await lockImport(tx, stored.id), stored.checkNo)) throw new ReplacedError();
@@ -85,7 +78,7 @@ export async function checkImport(
   try {
     await removeRows();
     try {
-      if (stored.undoesImportId === null) await checkFile(run, stored, limits, write);
+      if (stored.undoesImportId === null) await checkFile(run, stored, write);
       else await checkUndo(run, stored, write);
     } catch (error) {
       // A retry would not bring the key back, and the person would wait without a message.
@@ -107,13 +100,8 @@ export function isBeingChecked(stored: StoredImport | null, checkNo: number): st
 }
 
 /** Only the rows of a result file tell its bank, so the file is read again if that bank's choices are new to the import. */
-async function checkFile(
-  run: LongWork,
-  stored: StoredImport,
-  limits: { readonly rowsMax?: number },
-  write: Write,
-): Promise<void> {
-  const read = (one: StoredImport) => readImportTable(run.store, one, { signal: run.signal, limits }, 'anew');
+async function checkFile(run: LongWork, stored: StoredImport, write: Write): Promise<void> {
+  const read = (one: StoredImport) => readImportTable(run.store, one, { signal: run.signal }, 'anew');
   await using table = await read(stored);
   const recalled = await recallBankLayout(run.store, stored, table);
   if (recalled === null) return await checkTable(run, stored, table, write);

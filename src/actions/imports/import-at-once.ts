@@ -14,14 +14,10 @@ import { pushImport, writeNextRows } from './run-import.ts';
  * @returns the id of the import
  * @throws RefusedError if the whole file is refused; then nothing is kept
  */
-export async function checkAtOnce(
-  store: Store,
-  upload: Upload,
-  limits: { readonly rowsMax?: number } = {},
-): Promise<string> {
+export async function checkAtOnce(store: Store, upload: Upload): Promise<string> {
   const importId = await receiveImport(store, upload);
   await beginCheck(store, importId, 0, await mergeChoices(store, await getImport(store, importId), {}));
-  const refused = await checkImport(withoutTask(store), await getImport(store, importId), limits);
+  const refused = await checkImport(withoutTask(store), await getImport(store, importId));
   if (refused !== null) {
     await deleteImport(store, importId);
     throw refused;

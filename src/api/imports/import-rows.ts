@@ -18,13 +18,7 @@ import { list } from '../route.ts';
 import type { PageQuery } from '../serve-list.ts';
 import { getImport } from './import-view.ts';
 
-export const OUTCOME_COLUMN = column('outcome', 'Result', '结果');
 export const ROW_NO_COLUMN = column('rowNo', 'Row', '行号');
-
-export const ROW_FILTERS = {
-  outcome: filter.oneOf(ROW_OUTCOMES, 'Only rows with this outcome.'),
-  stationSelection: filter.stationSelection,
-};
 
 /** The rows have no private values, also if an earlier release has stored them (SEC-2). */
 export async function readRows(
@@ -54,7 +48,8 @@ const listRows = list('GET /imports/{id}/rows', {
   id: 'listImportRows',
   summary: 'List the receipts of an import, one for each row of the file',
   filters: {
-    ...ROW_FILTERS,
+    outcome: filter.oneOf(ROW_OUTCOMES, 'Only rows with this outcome.'),
+    stationSelection: filter.stationSelection,
     blamesAccount: filter.flag(
       'For bank results with answers=review: whether the payment failed because of the payee’s account.',
     ),
@@ -90,7 +85,7 @@ const listRows = list('GET /imports/{id}/rows', {
   pageName: 'ImportRows',
   file: {
     name: { en: 'import-rows', zh: '导入结果' },
-    columns: [ROW_NO_COLUMN, 'partnerStationNo', 'amount', OUTCOME_COLUMN, 'message'],
+    columns: [ROW_NO_COLUMN, 'partnerStationNo', 'amount', column('outcome', 'Result', '结果'), 'message'],
     words: { outcome: ROW_OUTCOME_WORDS },
   },
   async read({ store }, given, page, { path, language }) {

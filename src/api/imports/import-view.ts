@@ -33,21 +33,6 @@ import { questionFields, questionsView } from './import-questions.ts';
 
 export const importKindName = namedSchema('ImportKindName', z.enum(IMPORT_KINDS));
 
-/** The fields that imports of station mappings have too. */
-export const sharedFields = {
-  rows: z.strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count }).meta({
-    description: 'The number of rows by outcome: expected before the import, and actual after it.',
-  }),
-  pendingRows: count.meta({ description: 'Rows that are still to be processed.' }),
-  ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that are not imported.' }),
-  createdBy: text,
-  createTime: instant,
-  /** Null until the import is started. */
-  startedBy: text.nullable(),
-  startTime: instant.nullable(),
-  reason: text.nullable(),
-};
-
 export const leaseYears = z
   .string()
   .regex(/^[1-9][0-9]?-([1-9][0-9]?)?$/)
@@ -189,7 +174,17 @@ export const fileImport = namedSchema(
       })
       .nullable()
       .meta({ description: 'Stored lines that this bank statement shows to be duplicates.' }),
-    ...sharedFields,
+    rows: z.strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count }).meta({
+      description: 'The number of rows by outcome: expected before the import, and actual after it.',
+    }),
+    pendingRows: count.meta({ description: 'Rows that are still to be processed.' }),
+    ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that are not imported.' }),
+    createdBy: text,
+    createTime: instant,
+    /** Null until the import is started. */
+    startedBy: text.nullable(),
+    startTime: instant.nullable(),
+    reason: text.nullable(),
     amount: money.nullable().meta({
       description: 'The total amount of the new and changed rows. Null: the rows contain no amounts.',
     }),
@@ -268,10 +263,27 @@ export function importView(
   const { layout, refusal, groups } = one;
   const doubles = layout?.doubles;
   const refused = groups.filter(({ outcome }) => outcome === 'REFUSED');
-  const shared = sharedView(one);
+  const counted = (outcome: RowOutcome) => rowsOf(groups.filter((group) => group.outcome === outcome));
+  const pending = rowsOf(groups.filter((group) => isCarriedOut(group) && !group.isDone));
+  // Stored totals are those from before the start, until the import ends.
+  const pendingRows = one.totals === null ? pending : Math.max(0, pending - one.progress);
   const rowsWith = ({ code }: { code: string }) => rowsOf(groups.filter((group) => group.code === code));
   return {
-    ...shared,
+    id: one.id,
+    partnerName: one.partnerName,
+    rows: {
+      CREATED: counted('CREATED'),
+      CHANGED: counted('CHANGED'),
+      UNCHANGED: counted('UNCHANGED'),
+      REFUSED: counted('REFUSED'),
+    },
+    pendingRows,
+    ignoredHeadings: one.ignoredHeadings.map(maskLongNumbers),
+    createdBy: one.createdBy,
+    createTime: isoInstant(one.createTime),
+    startedBy: one.startedBy,
+    startTime: instantOrNull(one.startTime),
+    reason: one.reason,
     kind: one.kind,
     partnerOrgId: one.partnerOrgId === NO_PARTNER ? null : one.partnerOrgId,
     paymentOrderId: one.paymentOrderId,
@@ -282,7 +294,7 @@ export function importView(
     fileRemovedTime: instantOrNull(one.fileRemovedTime),
     state: one.state,
     checkNo: one.checkNo,
-    progress: progressOf(one, shared.pendingRows),
+    progress: progressOf(one, pendingRows),
     refusal: refusal === null ? null : { code: refusal.code, message: show(refusal.message) },
     format: layout?.format ?? null,
     encoding: layout?.encoding ?? null,
@@ -333,29 +345,6 @@ export function importView(
     undo: undoStateOf(one),
     undoId: one.undoId,
     undoesImportId: one.undoesImportId,
-  };
-}
-
-export function sharedView(one: ShownImport) {
-  const counted = (outcome: RowOutcome) => rowsOf(one.groups.filter((group) => group.outcome === outcome));
-  const pending = rowsOf(one.groups.filter((group) => isCarriedOut(group) && !group.isDone));
-  return {
-    id: one.id,
-    partnerName: one.partnerName,
-    rows: {
-      CREATED: counted('CREATED'),
-      CHANGED: counted('CHANGED'),
-      UNCHANGED: counted('UNCHANGED'),
-      REFUSED: counted('REFUSED'),
-    },
-    // Stored totals are those from before the start, until the import ends.
-    pendingRows: one.totals === null ? pending : Math.max(0, pending - one.progress),
-    ignoredHeadings: one.ignoredHeadings.map(maskLongNumbers),
-    createdBy: one.createdBy,
-    createTime: isoInstant(one.createTime),
-    startedBy: one.startedBy,
-    startTime: instantOrNull(one.startTime),
-    reason: one.reason,
   };
 }
 

@@ -38,7 +38,7 @@ export const OrderPaidSum = defineTable({
   },
 });
 
-/** A station's month that had a dismissed payment or a reversal. The search for doubtful bills begins here (RES-5). */
+/** Unused. Processes of 0.7.0 write it during a rolling upgrade, so it can be dropped once they are shut out. */
 export const DoubtfulMonth = defineTable({
   name: 'DoubtfulMonth',
   tableName: 'doubtful_month',

@@ -69,17 +69,13 @@ export interface ImportFilter {
   readonly kind: ImportKindName | null;
   readonly partnerOrgId: string | null;
   readonly paymentOrderId?: string | null;
-  /** Only imports that have a partner, and whose file has passed its check. */
-  readonly onlyChecked?: boolean;
 }
 
 /** Newest first. */
 export async function listImports(db: Db, filter: ImportFilter, page: IdPageRequest) {
-  const { kind, partnerOrgId, paymentOrderId = null, onlyChecked = false } = filter;
+  const { kind, partnerOrgId, paymentOrderId = null } = filter;
   const conditions = [
-    onlyChecked
-      ? sql`${i.isComplete} = 1 AND ${i.refusal} IS NULL AND ${i.partnerOrgId} <> 0 AND ${i.undoesImportId} IS NULL`
-      : IS_SHOWN,
+    IS_SHOWN,
     kind === null ? null : is(i.kind, kind),
     partnerOrgId === null ? null : sql`${i.partnerOrgId} = ${partnerOrgId}`,
     paymentOrderId === null ? null : sql`${i.paymentOrderId} = ${paymentOrderId}`,

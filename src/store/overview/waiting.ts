@@ -1,4 +1,4 @@
-/** Counts the rows that wait for a person, and reads who has asked for the approvals among them (INB-1, ORD-3). */
+/** Counts the rows that wait for a person, and reads who has asked for the approvals among them (INB-1). */
 
 import type { Enterers } from '../../domain/payees/bank-account.ts';
 import { Activation, TaskStatus } from '../../domain/tasks/task-status.ts';

@@ -87,16 +87,15 @@ describe('named approvers, and what an order waits for', () => {
     expect(codeOf(await order.audit('Lin'))).to.equal('SECOND_PERSON_REQUIRED');
   });
 
-  it('ORD-2 ORD-3 INB-1 the step, the errand and the list’s filters follow an order to its end', async () => {
+  it('ORD-2 INB-1 the step, the errand and the list’s filters follow an order to its end', async () => {
     const order = await submit(7, 8);
     const errandOf = async (who: string) => {
-      const { orders } = (await office.send(who, 'GET', '/errands')).body;
-      const its = orders.find(({ id }: { id: string }) => id === order.orderId);
+      const { next } = await order.show();
       const { lines } = (await office.send(who, 'GET', '/inbox')).body;
       const pages = [`/payment-orders/${order.orderId}`, `/payment-audit?order=${order.orderId}`];
       const line = lines.find(({ page }: { page: string }) => pages.includes(page));
-      expect([line?.code, line?.isYours]).to.deep.equal([its && `ORDER_${its.next.errand}`, its?.isYours]);
-      return its?.isYours ? its.next.errand : null;
+      expect(line?.code ?? null).to.equal(next && `ORDER_${next.errand}`);
+      return line?.isYours ? next!.errand : null;
     };
     const state = async () => [(await order.show()).step, await errandOf('Lin'), await errandOf('Wang')];
     const found = async (query: string) =>

@@ -12,7 +12,7 @@ import { getSealedNumber } from '../../../src/store/payees/versions.ts';
 import { insertTemplate } from '../../../src/store/payments/lists/bank-templates.ts';
 import { alias, insertInto, sql } from '../../../src/store/statement.ts';
 import { despiteOf } from '../../support/api/confirming.ts';
-import { listAudit } from '../../support/api/control-plane.ts';
+import { ADMIN_TOKEN, listAudit } from '../../support/api/control-plane.ts';
 import { givePayees, givePayingAccounts } from '../../support/rows/payees.ts';
 import {
   type Company,
@@ -205,6 +205,21 @@ describe('payment: bank files', () => {
     for (const preset of Object.values(BANK_PRESETS))
       expect(codeOf(await company.saveTemplate(preset))).to.equal(200);
     expect(await lastAudit()).to.include({ action: 'PAYING_ACCOUNT_TEMPLATE' });
+  });
+
+  it('TRF-10 a template above 5 MiB is refused with the limit, in both languages', async () => {
+    for (const [language, limit] of [
+      ['en', 'larger than 5 MiB'],
+      ['zh', '上限 5 MiB'],
+    ] as const) {
+      const headers = { authorization: `Bearer ${ADMIN_TOKEN}`, 'accept-language': language };
+      const file = 'x'.repeat(5 * 2 ** 20 + 1);
+      const { status, body } = await office.world.plane.ask('POST', '/bank-template-checks', file, {
+        headers,
+      });
+      expect([status, body.code]).to.deep.equal([413, 'BODY_TOO_LARGE']);
+      expect(body.detail).to.contain(limit);
+    }
   });
 
   it('TRF-10 a stored template with an example total or another unit still opens, and writes no new file', async () => {

@@ -10,6 +10,7 @@ import { sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { decideOrder } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
+import { checkResultFile, endsOf, importResultFile } from '../../support/api/result-files.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { Mappings } from '../../support/database/tables.ts';
 import {
@@ -96,11 +97,7 @@ describe('payment: the payment list', () => {
       results: [{ eventId: `list-${++lastEvent}`, ...result }],
     });
   const PAID = { outcome: 'PAID', amount: '110.00', paidTime: '2026-02-01T08:00:00.000Z' };
-  const upload = (lines: readonly string[]) =>
-    world.plane.ask('POST', orderPath('/payment-results/imports'), undefined, {
-      headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' },
-      body: lines.join('\r\n'),
-    });
+  const upload = (lines: readonly string[]) => importResultFile(world, submit.orderId, lines.join('\r\n'));
   const releaseReasons = async () =>
     (await locksOf(world.store, submit.orderId)).map((lock) => lock.releaseReason);
   const heldLocks = async () => (await showOrder()).locks.held;
@@ -329,7 +326,7 @@ describe('payment: the payment list', () => {
     expect(new Set([...before, ...(await references())]).size).to.equal(6);
   });
 
-  it('RES-1 a clerk’s file for a withdrawn list is kept while the next version is not approved', async () => {
+  it('RES-1 a file for a withdrawn list is kept while the next version is not approved', async () => {
     await send();
     const [paid] = await references();
     await withdraw('Wang');
@@ -341,23 +338,11 @@ describe('payment: the payment list', () => {
     const file = ['付款参考号,合作方站号,账期,金额,付款结果', `${paid},,,110.00,成功`, ofNextVersion].join(
       '\n',
     );
-    for (const action of ['import-checks', 'imports']) {
-      const { body, text }: Answer = await world.plane.ask(
-        'POST',
-        orderPath(`/payment-results/${action}`),
-        file,
-        {
-          headers: { ...browsers.get('Lin')!, 'content-type': 'text/csv' },
-        },
-      );
-      expect(
-        body.receipts?.map(({ code, isKept }: Record<string, unknown>) => [code, isKept]),
-        text,
-      ).to.deep.equal([
-        ['OTHER_VERSION', true],
-        ['AUDIT_NOT_APPROVED', false],
+    for (const take of [checkResultFile, importResultFile])
+      expect(endsOf(await take(world, submit.orderId, file))).to.deep.equal([
+        'OTHER_VERSION*',
+        'AUDIT_NOT_APPROVED',
       ]);
-    }
   });
 
   it('LST-5 of a list and a revision, a void or a release at the same moment, exactly one succeeds', async () => {
@@ -434,10 +419,9 @@ describe('payment: the payment list', () => {
       const filled = lines.map((line) =>
         line.startsWith('RT') ? line.replace(/,,,$/, `,${line.includes('North') ? failed : paid},,`) : line,
       );
-      const { status, text } = await upload(filled);
-      expect(status, text).to.equal(200);
+      expect(endsOf(await upload(filled))).to.have.members(['PAID', 'PAID', 'FAILED']);
       await drain();
-      expect(await showOrder(), text).to.deep.include({
+      expect(await showOrder()).to.deep.include({
         paidAmount: '220.00',
         locks: { held: 0, released: 3 },
       });
@@ -461,11 +445,11 @@ describe('payment: the payment list', () => {
     const [first] = await references();
     await upload(['附言,交易金额,交易结果', `1月租金 ${first},110.00,成功`]);
     const { partnerStationNo, billYearMonth } = roofs.bills[1]!;
-    const { text } = await upload([
+    const { receipts } = await upload([
       '付款参考号,合作方站号,账期,金额,付款结果',
       `RT000000000000,${partnerStationNo},${billYearMonth},110.00,成功`,
     ]);
-    expect(text).to.include('No payment list has the reference RT000000000000');
+    expect(receipts[0]!.message).to.include('No payment list has the reference RT000000000000');
     await upload(['付款参考号,金额,付款结果', `${first},110.00,成功`, 'RT000000000000,110.00,成功']);
     const kept = await world.plane.ask('GET', `/unmatched-results?paymentOrderId=${submit.orderId}`);
     expect(kept.body.items.map((one) => one.namedAs)).to.deep.equal([

@@ -207,12 +207,11 @@ describe('payment: a second person', () => {
     expect(await codeOf(pay('Wang'))).to.equal('409 AUDIT_NOT_APPROVED');
     // The headings are "order bill id" and "amount".
     const file = `明细编号,金额\n${(await locksOf(world.store, submit.orderId))[0]!.orderBillId},110.00`;
-    for (const action of ['import-checks', 'imports']) {
-      const path = `/payment-orders/${submit.orderId}/payment-results/${action}`;
-      const headers = { ...browsers.get('Lin')!, 'content-type': 'text/csv' };
-      const answer = await world.plane.ask('POST', path, file, { headers });
-      expect(answer.body.code, action).to.equal('AUDIT_NOT_APPROVED');
-    }
+    const headers = { ...browsers.get('Lin')!, 'content-type': 'text/csv' };
+    const upload = world.plane.ask('POST', `/imports?kind=results&order=${submit.orderId}`, file, {
+      headers,
+    });
+    expect(await codeOf(upload)).to.equal('409 AUDIT_NOT_APPROVED');
     await audit('Wang');
     expect(await codeOf(pay('Lin'))).to.equal(200);
   });

@@ -214,8 +214,10 @@ describe('payments: every bank result has a place', () => {
     expect([await paid(), await places()]).to.deep.equal(['0.00', ['PAID DISMISSED', 'PAID OPEN']]);
     await decide('DISMISS', 1);
     await sendToBank();
-    const [doubtful] = (await get(`/payment-orders/${order.orderId}/doubtful-bills`)).items;
-    expect(doubtful).to.include({ reversedAmount: '110.00', dismissedAmount: '110.00' });
+    const [warned] = (await get(`/payment-orders/${order.orderId}/bills?concern=MAY_BE_PAID`)).items;
+    expect(warned.concerns.map(({ text }: { text: string }) => text).join())
+      .to.match(/A payment of 110\.00 in \S+ was returned or reversed/)
+      .and.to.match(/a payment of 110\.00 was dismissed/);
   });
 
   it('RES-10 RES-3 a failure that is taken back holds its month, because the bank may still pay', async () => {

@@ -9,7 +9,6 @@ import { resultsImport } from '../../../src/actions/payments/results/results-imp
 import { takePaymentResults } from '../../../src/actions/payments/results/take-payment-results.ts';
 import { type ResultRequest, writeResults } from '../../../src/actions/payments/results/write-results.ts';
 import { readTable } from '../../../src/files/read-table.ts';
-import { listDoubtfulBills } from '../../../src/store/payments/orders/doubtful-bills.ts';
 import { listOrderBills } from '../../../src/store/payments/orders/order-bill-lists.ts';
 import { readOrderFigures, storeVersionFigures } from '../../../src/store/payments/orders/order-figures.ts';
 import { row, sql } from '../../../src/store/statement.ts';
@@ -91,7 +90,7 @@ describe('payments: the list and the results of a large order', () => {
     return { submit, lines };
   };
 
-  it('ORD-1 RES-5 the pages of a large order read only their own rows, also with the statistics of empty tables', async function () {
+  it('ORD-1 the pages of a large order read only their own rows, also with the statistics of empty tables', async function () {
     this.timeout(BILLS * 30);
     const { store } = world;
     for (const table of ['order_bill', 'bill_lock', 'fact', 'failure', 'event']) {
@@ -135,7 +134,6 @@ describe('payments: the list and the results of a large order', () => {
       expect(await countReads((tx) => listOrderBills(tx, { ...all, ...filter }, page))).to.be.below(
         MEASURED_STEP * 30,
       );
-    expect(await countReads((tx) => listDoubtfulBills(tx, all, { ...page, afterId: '0' }))).to.be.below(50);
   });
 
   it('PAY-10 checking and recording some rows reads as little at the end of a large order as in a small one', async function () {

@@ -1,5 +1,5 @@
 /**
- * The two routes that take a file of payment results and answer at once: each row gets a receipt, and no result is recorded twice.
+ * A file of payment results, from its upload to its receipts: each row gets a receipt, and no result is recorded twice.
  *
  * Each test begins with a published order of four stations with one bill of 110.00 each for January 2026. A recorded
  * result requests the release of its lock, and `world.drain` runs it.
@@ -12,7 +12,8 @@
 import { expect } from 'chai';
 import { IS_KEPT } from '../../../src/domain/payments/results/result-refusals.ts';
 import { findLastOperation } from '../../../src/store/audit/operation-audit.ts';
-import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
+import { importsOn } from '../../support/api/imports.ts';
+import { checkResultFile, endsOf, importResultFile, showResultFile } from '../../support/api/result-files.ts';
 import {
   approvePublished,
   locksOf,
@@ -39,26 +40,11 @@ describe('payment: results from a file', () => {
     await approvePublished(world, submit);
   });
 
-  const upload = async (action: `${'imports' | 'import-checks'}${string}`, file: string, language = 'en') => {
-    const { status, text, body } = await world.plane.ask(
-      'POST',
-      `/payment-orders/${submit.orderId}/payment-results/${action}`,
-      file,
-      {
-        headers: {
-          authorization: `Bearer ${ADMIN_TOKEN}`,
-          'content-type': 'text/csv',
-          'accept-language': language,
-        },
-      },
-    );
-    expect(status, text).to.equal(200);
-    return body;
-  };
+  const check = (file: string, statements?: { allPaid: boolean }) =>
+    checkResultFile(world, submit.orderId, file, statements);
+  const upload = (file: string, statements?: Parameters<typeof importResultFile>[3]) =>
+    importResultFile(world, submit.orderId, file, statements);
   const showOrder = async () => (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body;
-  /** For each row, the code of its refusal, or else its status. */
-  const codesOf = ({ receipts }: { receipts: { status: string; code: string | null }[] }) =>
-    receipts.map(({ status, code }) => code ?? status);
   /** A row for January of the station with this index. `cells` begins with amount, result and time. */
   const line = (index: number, ...cells: string[]) =>
     [roofs.mappings[index]!.partnerStationNo, '2026-01', ...cells].join(',');
@@ -75,48 +61,39 @@ describe('payment: results from a file', () => {
       'NO-SUCH,2026-01,1.00,成功,',
       line(3, 'abc', '成功', ''),
     ].join('\n');
-    const checked = await upload('import-checks', file);
+    const checked = await check(file);
     expect(checked).to.deep.include({
-      paid: { bills: 1, amount: '110.00' },
-      failed: 1,
-      alreadyRecorded: 0,
-      refused: 4,
+      amount: '110.00',
+      failures: { rows: 1, amount: '110.00' },
+      rows: { CREATED: 2, CHANGED: 0, UNCHANGED: 0, REFUSED: 4 },
     });
     expect((await showOrder()).paidAmount).to.equal('0.00');
-    const { paymentOrderVersionId, items } = (
-      await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)
-    ).body;
+    const { items } = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body;
     const { orderBillId, partnerStationNo, householdName } = items[0]!;
-    expect(checked).to.include({ paymentOrderId: submit.orderId, paymentOrderVersionId });
-    expect(checked.receipts[0]).to.include({
+    expect(checked).to.include({ paymentOrderId: submit.orderId });
+    expect(checked.receipts[0]!.amount).to.equal('110.00');
+    expect(checked.receipts[0]!.values).to.include({
       orderBillId,
       partnerStationNo,
-      householdName,
       billYearMonth: '2026-01',
-      amount: '110.00',
       paidTime: '2026-01-31T16:00:00.000Z',
     });
+    expect(checked.receipts[0]!.values.householdName ?? null).to.equal(householdName);
     // The row of the unknown station.
-    expect(checked.receipts[4]).to.include({
-      orderBillId: null,
-      partnerStationNo: null,
-      billYearMonth: null,
-    });
-    const { receipts } = await upload('imports', file);
-    expect(
-      receipts.map((receipt: { rowNo: number; status: string }) => [receipt.rowNo, receipt.status]),
-    ).to.deep.equal([
-      [2, 'PAID'],
-      [3, 'FAILED'],
+    expect(checked.receipts[4]!.values.orderBillId ?? null).to.equal(null);
+    const recorded = await upload(file);
+    const { receipts } = recorded;
+    expect(endsOf(recorded).slice(0, 2)).to.deep.equal(['PAID', 'FAILED']);
+    expect(receipts.map(({ rowNo, outcome }) => [rowNo, outcome])).to.deep.equal([
+      [2, 'CREATED'],
+      [3, 'CREATED'],
       [4, 'REFUSED'],
       [5, 'REFUSED'],
       [6, 'REFUSED'],
       [7, 'REFUSED'],
     ]);
     // Each message is compared up to its first colon or full stop, which may be a decimal point.
-    expect(
-      receipts.slice(2).map((receipt: { message: string }) => receipt.message.split(/[:.]/)[0]),
-    ).to.deep.equal([
+    expect(receipts.slice(2).map(({ message }) => message!.split(/[:.]/)[0])).to.deep.equal([
       'The amount 999',
       'This bill is in the file twice',
       'This payment order has no such bill',
@@ -124,32 +101,39 @@ describe('payment: results from a file', () => {
     ]);
     expect((await showOrder()).paidAmount).to.equal('110.00');
     await world.drain(roofs.partnerOrgId);
-    const again = await upload('imports', file, 'zh');
-    expect(again).to.deep.include({ paid: { bills: 0, amount: '0.00' }, failed: 0, alreadyRecorded: 2 });
-    expect(again.receipts[4].message).to.equal('该付款单中没有这张账单。');
+    const again = await showResultFile(world, (await upload(file)).id, 'zh');
+    expect(again.rows).to.include({ CREATED: 0, UNCHANGED: 2 });
+    expect(again.receipts[4]!.message).to.equal('该付款单中没有这张账单。');
     expect((await showOrder()).paidAmount).to.equal('110.00');
     expect((await showOrder()).locks).to.deep.equal({ held: 2, released: 2 });
   });
 
-  it('PAY-10 CON-4 a partial payment is recorded once, although the file is sent twice at the same time and again before the release', async () => {
+  it('PAY-10 CON-4 a partial payment is recorded once, although two imports of the file are started at the same time, and another one before the release', async () => {
     const file = [HEADINGS, line(0, '40.00', '成功', ''), line(1, '', '失败', '')].join('\n');
-    const both = await Promise.all([upload('imports', file), upload('imports', file)]);
-    expect(both.map(({ refused }) => refused)).to.deep.equal([0, 0]);
+    const both = [await check(file), await check(file)];
+    const started = await Promise.all(
+      both.map(({ id }) => world.plane.ask('POST', `/imports/${id}/start`, {})),
+    );
+    const ends: string[][] = [];
+    for (const answer of started) {
+      const { id } = await importsOn(world.plane, world.engine).drain(answer);
+      ends.push(endsOf(await showResultFile(world, id)));
+    }
+    expect(ends.flat()).to.have.members(['PAID', 'FAILED', 'UNCHANGED', 'UNCHANGED']);
     expect((await showOrder()).paidAmount).to.equal('40.00');
-    const again = await upload('imports', file);
-    expect(again).to.deep.include({ failed: 0, alreadyRecorded: 2, refused: 0 });
+    expect(endsOf(await upload(file))).to.deep.equal(['UNCHANGED', 'UNCHANGED']);
     expect((await showOrder()).paidAmount).to.equal('40.00');
   });
 
   it('PAY-10 a row that contradicts the recorded result is refused, before and after the release', async () => {
     const rows = [line(0, '110.00', '成功', ''), line(1, '', '失败', '')];
-    expect((await upload('imports', [HEADINGS, ...rows].join('\n'))).refused).to.equal(0);
+    expect((await upload([HEADINGS, ...rows].join('\n'))).rows.REFUSED).to.equal(0);
     const others = [line(0, '', '失败', ''), line(1, '110.00', '成功', '')];
     for (const moment of ['before', 'after']) {
-      const { refused, receipts } = await upload('imports', [HEADINGS, ...others].join('\n'));
-      expect(refused, moment).to.equal(2);
+      const { rows: counts, receipts } = await upload([HEADINGS, ...others].join('\n'));
+      expect(counts.REFUSED, moment).to.equal(2);
       const kept = moment === 'before' ? ` ${IS_KEPT.en}` : '';
-      expect(receipts.map(({ message }: { message: string }) => message)).to.deep.equal([
+      expect(receipts.map(({ message }) => message)).to.deep.equal([
         `The file says that the payment failed, but 110.00 is recorded as paid. If the whole payment came back, write “returned”.${kept}`,
         `The file says that the bill was paid, but its payment is recorded as failed or reversed. Ask the bank before you pay the bill again.${kept}`,
       ]);
@@ -162,7 +146,8 @@ describe('payment: results from a file', () => {
     const file = [`${HEADINGS},付款失败原因,Colour`, line(0, '', '退票', '2026-02-01', '户名不符')].join(
       '\n',
     );
-    expect(await upload('imports', file)).to.deep.include({ failed: 1, ignoredHeadings: ['Colour'] });
+    const recorded = await upload(file);
+    expect([endsOf(recorded), recorded.ignoredHeadings]).to.deep.equal([['RETURNED'], ['Colour']]);
     const { items } = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body;
     expect(items.map((bill: { failureReason: string | null }) => bill.failureReason)).to.have.members([
       '户名不符',
@@ -170,13 +155,6 @@ describe('payment: results from a file', () => {
       null,
       null,
     ]);
-  });
-
-  it('PAY-17 a file has at most 10,000 rows', async () => {
-    const path = `/payment-orders/${submit.orderId}/payment-results/imports`;
-    const { status, body } = await world.plane.ask('POST', path, `amount\n${'1\n'.repeat(10_001)}`);
-    expect(status).to.equal(413);
-    expect(body.detail).to.contain('limit of 10,000');
   });
 
   it('PAY-10 a row pays the bill of its station and month, with its amount and time; a bill of another order is refused', async () => {
@@ -191,8 +169,8 @@ describe('payment: results from a file', () => {
       `,,1.00,paid,,${foreign!.orderBillId}`,
       line(0, '', 'paid').replace('2026-01', '2026-02'),
     ];
-    const { receipts } = await upload('imports', [`${HEADINGS},orderBillId`, ...rows].join('\n'));
-    expect(receipts.map(({ message }: { message: string }) => message)).to.deep.equal([
+    const { receipts } = await upload([`${HEADINGS},orderBillId`, ...rows].join('\n'));
+    expect(receipts.map(({ message }) => message)).to.deep.equal([
       null,
       `The row belongs to payment order ${foreignNo}, but this is payment order ${(await showOrder()).orderNo}. Upload it there, even if that order is void. ${IS_KEPT.en}`,
       'The amount is missing.',
@@ -209,7 +187,7 @@ describe('payment: results from a file', () => {
   it('PAY-14 a success beside a flag that says it came back is not recorded', async () => {
     const rows = [line(0, '110.00', '成功', '', '是'), line(1, '110.00', '成功', '', '否')];
     const file = [`${HEADINGS},退票标志`, ...rows].join('\n');
-    expect(codesOf(await upload('import-checks', file))).to.deep.equal(['RESULT_UNCLEAR', 'PAID']);
+    expect(endsOf(await check(file))).to.deep.equal(['RESULT_UNCLEAR*', 'PAID']);
   });
 
   it('PAY-14 a row without a clear result counts neither as paid nor as failed', async () => {
@@ -218,9 +196,9 @@ describe('payment: results from a file', () => {
       line(0, '110.00', '', '', '户名不符'),
       line(1, '110.00', '未付', '', ''),
     ].join('\n');
-    const { refused, receipts } = await upload('imports', file);
-    expect(refused, JSON.stringify(receipts)).to.equal(2);
-    expect(receipts[0].message).to.contain('Write “failed”');
+    const { rows, receipts } = await upload(file);
+    expect(rows.REFUSED, JSON.stringify(receipts)).to.equal(2);
+    expect(receipts[0]!.message).to.contain('Write “failed”');
     expect(await showOrder()).to.deep.include({ paidAmount: '0.00', locks: { held: 4, released: 0 } });
   });
 
@@ -231,75 +209,50 @@ describe('payment: results from a file', () => {
     it(`PAY-14 the exported bills of an order record nothing until results are filled in, in ${language}`, async () => {
       const path = `/payment-orders/${submit.orderId}/bills?format=csv&lang=${language}`;
       const { text } = await world.plane.ask('GET', path);
-      for (const action of ['imports', 'imports?allPaid=true'] as const)
-        expect(codesOf(await upload(action, text))).to.deep.equal(Array(4).fill('NO_RESULT'));
+      for (const allPaid of [false, true])
+        expect(endsOf(await upload(text, { allPaid }))).to.deep.equal(Array(4).fill('NO_RESULT'));
       expect((await showOrder()).paidAmount).to.equal('0.00');
-      const { paid, refused } = await upload('imports', text.replaceAll(',110.00,,', `,110.00,${word},`));
-      expect([paid, refused]).to.deep.equal([{ bills: 4, amount: '440.00' }, 0]);
+      const filled = await upload(text.replaceAll(',110.00,,', `,110.00,${word},`));
+      expect([endsOf(filled), filled.amount]).to.deep.equal([Array(4).fill('PAID'), '440.00']);
+      expect((await showOrder()).paidAmount).to.equal('440.00');
     });
 
-  it('PAY-17 a file without a result column counts as paid only if every column was read, and it is no download', async () => {
-    const check = async (heading: string, cell: string, query = '') =>
-      codesOf(
-        await upload(`import-checks${query}`, `合作方站号,账期,金额${heading}\n${line(0, '110.00')}${cell}`),
-      )[0];
-    expect(await check('', '')).to.equal('PAID');
-    expect(await check('', '', '?allPaid=false')).to.equal('ALL_PAID_NOT_STATED');
-    // Further rows may follow a heading such as “These failed:”.
-    expect(await check('', '\n以下付款失败：')).to.equal('ALL_PAID_NOT_STATED');
-    // A remark; the paid amount and the lock, as in a download without a result column.
+  it('PAY-14 a file without a result column counts as paid only if the caller states it', async () => {
+    // A plain list; a remark; the paid amount and the lock, as in a download without a result column.
     for (const [heading, cell] of [
+      ['', ''],
       [',备注', ',代发'],
       [',已付金额', ',0.00'],
       [',已付金额,锁定状态', ',0.00,已锁定'],
     ] as const) {
-      expect(await check(heading, cell), heading).to.equal('ALL_PAID_NOT_STATED');
-      expect(await check(heading, cell, '?allPaid=true'), heading).to.equal('PAID');
+      const file = `合作方站号,账期,金额${heading}\n${line(0, '110.00')}${cell}`;
+      expect(endsOf(await upload(file)), heading).to.deep.equal(['ALL_PAID_NOT_STATED']);
+      expect(endsOf(await check(file, { allPaid: true })), heading).to.deep.equal(['PAID']);
     }
+    expect((await showOrder()).paidAmount).to.equal('0.00');
   });
 
-  it('PAY-17 a list whose title speaks of failures does not count as paid', async () => {
-    const check = async (title: string) =>
-      codesOf(await upload('import-checks', `${title}\n合作方站号,账期,金额\n${line(0, '110.00')}`))[0];
-    expect(await check('代发失败明细')).to.equal('ALL_PAID_NOT_STATED');
-    expect(await check('代发明细')).to.equal('PAID');
+  it('PAY-14 IMP-8 a list whose title speaks of failures does not count as paid, even if the caller states it', async () => {
+    const countPaid = async (title: string) =>
+      (await check(`${title}\n合作方站号,账期,金额\n${line(0, '110.00')}`, { allPaid: true })).rows.CREATED;
+    expect([await countPaid('代发失败明细'), await countPaid('代发明细')]).to.deep.equal([0, 1]);
   });
 
-  it('PAY-17 PAY-16 a result that may be old is confirmed in the query, and its reason is audited', async () => {
+  it('PAY-16 a result that may be old is confirmed with a reason, which is audited', async () => {
     const file = [HEADINGS, line(0, '', '失败', '')].join('\n');
-    await upload('imports', file);
+    await upload(file);
     await world.drain(roofs.partnerOrgId);
     submit = await submitAll(world, roofs);
     await world.drain(roofs.partnerOrgId);
     await approvePublished(world, submit);
-    const again = await world.plane.ask(
-      'POST',
-      `/payment-orders/${submit.orderId}/payment-results/imports`,
-      file,
-    );
-    expect([again.status, again.body.code]).to.deep.equal([409, 'FILE_OF_OTHER_ORDER']);
-    expect(codesOf(await upload('imports', `${file}\n`))).to.deep.equal(['RESULT_MAY_BE_OLD']);
-    expect(codesOf(await upload('imports?resultsConfirmedBecause=asked', `${file}\n`))).to.deep.equal([
-      'FAILED',
-    ]);
+    expect((await check(file)).refusal?.code).to.equal('FILE_OF_OTHER_ORDER');
+    expect(endsOf(await upload(`${file}\n`))).to.deep.equal(['RESULT_MAY_BE_OLD*']);
+    expect(endsOf(await upload(`${file}\n`, { resultsConfirmedBecause: 'asked' }))).to.deep.equal(['FAILED']);
     const audited = await findLastOperation(world.store, {
       action: 'PAYMENT_RESULTS',
       target: submit.orderId,
     });
     expect(audited?.reason).to.equal('asked');
-  });
-
-  it('PAY-17 a file above 5 MiB is refused with the limit, in both languages', async () => {
-    const path = `/payment-orders/${submit.orderId}/payment-results/import-checks`;
-    for (const [language, limit] of [
-      ['en', 'larger than 5 MiB'],
-      ['zh', '上限 5 MiB'],
-    ] as const) {
-      const headers = { authorization: `Bearer ${ADMIN_TOKEN}`, 'accept-language': language };
-      const { status, body } = await world.plane.ask('POST', path, 'x'.repeat(5 * 2 ** 20 + 1), { headers });
-      expect([status, body.code]).to.deep.equal([413, 'BODY_TOO_LARGE']);
-      expect(body.detail).to.contain(limit);
-    }
   });
 
   it('PAY-10 the exported bills have columns for the results; existing results are filled in and are not changed by the upload', async () => {
@@ -325,9 +278,9 @@ describe('payment: results from a file', () => {
       .to.contain(',110.00,失败,,,0.00,')
       .and.to.contain(',110.00,成功,2026-02-01 16:00:00,,110.00,');
     await world.drain(roofs.partnerOrgId);
-    const answer = await upload('imports', text);
+    const answer = await upload(text);
     // The other two rows have an empty result, so they record nothing.
-    expect(answer).to.deep.include({ paid: { bills: 0, amount: '0.00' }, alreadyRecorded: 2, refused: 2 });
+    expect(answer.rows).to.include({ CREATED: 0, UNCHANGED: 2, REFUSED: 2 });
   });
 
   it('PAY-10 a file for an order without a published version is refused', async () => {
@@ -335,7 +288,7 @@ describe('payment: results from a file', () => {
     const { orderId } = await submitAll(world, other);
     const { status, body } = await world.plane.ask(
       'POST',
-      `/payment-orders/${orderId}/payment-results/imports`,
+      `/imports?kind=results&order=${orderId}`,
       'amount\n1.00\n',
     );
     expect([status, body.code]).to.deep.equal([409, 'ORDER_NOT_PUBLISHED']);

@@ -82,28 +82,7 @@ describe('payments: sample files of payment results', () => {
     // The reader does not guess which cells belong together, so it refuses the row of an amount that a comma has split.
     const outcome = right[path.endsWith('thousands-without-quotes.csv') ? 1 : 0]!;
 
-    it(`PAY-17 ${path} gives its expected result in one request`, async () => {
-      const address = `/payment-orders/${orderId}/payment-results/import-checks`;
-      const { status, text, body } = await world.plane.ask('POST', address, undefined, { body: read(path) });
-      expect(status, text).to.equal(200);
-      const receipts: (Result & { status: string; message: string | null })[] = body.receipts;
-      expectOutcome(
-        outcome,
-        receipts
-          .filter(({ status }) => status !== 'REFUSED')
-          .map(({ partnerStationNo, billYearMonth, status, amount, paidTime, failureReason }) => ({
-            partnerStationNo,
-            billYearMonth,
-            result: status,
-            amount,
-            paidTime,
-            failureReason,
-          })),
-        receipts.flatMap(({ message }) => message ?? []),
-      );
-    });
-
-    it(`PAY-10 ${path} gives its expected result as an import`, async () => {
+    it(`PAY-10 ${path} gives its expected result`, async () => {
       const imports = importsOn(world.plane, world.engine);
       const { id, refusal } = await imports.check(`kind=results&order=${orderId}`, read(path));
       expect(refusal).to.equal(null);

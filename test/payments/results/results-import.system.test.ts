@@ -139,7 +139,7 @@ describe('payments: the import of payment results', () => {
     expect(coded.messages[0]).to.contain('“返回码” may have payment results');
   });
 
-  it('PAY-14 PAY-16 a person assigns the amount and states “all paid”; the file then belongs to its order on every path', async () => {
+  it('PAY-14 PAY-16 a person assigns the amount and states “all paid”; the file then belongs to its order', async () => {
     const imports = importsOn(world.plane, world.engine);
     const file = ['合作方站号,账期,Sum', line(0, '110'), line(1, '40')].join('\n');
     const upload = () => imports.check(`kind=results&order=${submit.orderId}`, file);
@@ -154,12 +154,10 @@ describe('payments: the import of payment results', () => {
 
     await publishOrder();
     expect((await upload()).refusal?.code).to.equal('FILE_OF_OTHER_ORDER');
-    const path = `/payment-orders/${submit.orderId}/payment-results/imports`;
-    expect((await world.plane.ask('POST', path, file)).body.code).to.equal('FILE_OF_OTHER_ORDER');
-    const atOnce = [`${HEADINGS},付款单号`, line(0, '', '失败', (await showOrder()).orderNo)].join('\n');
-    expect((await world.plane.ask('POST', path, atOnce)).body.failed).to.equal(1);
+    const named = [`${HEADINGS},付款单号`, line(0, '', '失败', (await showOrder()).orderNo)].join('\n');
+    expect((await imports.run(`kind=results&order=${submit.orderId}`, named)).rows.CREATED).to.equal(1);
     await publishOrder();
-    const again = await imports.check(`kind=results&order=${submit.orderId}`, atOnce);
+    const again = await imports.check(`kind=results&order=${submit.orderId}`, named);
     expect(again.refusal?.code).to.equal('FILE_OF_OTHER_ORDER');
   });
 

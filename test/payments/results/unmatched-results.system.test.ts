@@ -5,10 +5,11 @@
 import { expect } from 'chai';
 import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts';
 import { findLastOperation } from '../../../src/store/audit/operation-audit.ts';
-import { DoubtfulMonth, OrderVersionFigures } from '../../../src/store/entities/order-figures.ts';
-import { alias, sql } from '../../../src/store/statement.ts';
+import { PaymentFact } from '../../../src/store/entities/payment-result.ts';
+import { alias, pick, sql } from '../../../src/store/statement.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
+import { checkResultFile, endsOf, importResultFile } from '../../support/api/result-files.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import {
   approvePublished,
@@ -22,6 +23,8 @@ import {
   type Payments,
   submitAll,
 } from '../../support/worlds/payments.ts';
+
+const fact = alias(PaymentFact);
 
 const DAY_1 = '2026-02-01T08:00:00.000Z';
 const DAY_2 = '2026-02-02T08:00:00.000Z';
@@ -89,18 +92,13 @@ describe('payments: results that do not fit, returns and reversals', () => {
   }
 
   const line = (at: number, cells: string) => `${bills[at]!.partnerStationNo},${JANUARY},${cells}`;
-  /** @returns the status or code of each row, with a star if the row is kept */
-  async function upload(lines: string[], action: 'imports' | 'import-checks' = 'imports') {
-    const { body, text, status }: Answer = await world.plane.ask(
-      'POST',
-      `/payment-orders/${submit.orderId}/payment-results/${action}`,
-      [HEADINGS, ...lines].join('\n'),
-      { headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' } },
-    );
-    expect(status, text).to.equal(200);
+  /** @returns the result or code of each row, with a star if the row is kept */
+  async function upload(lines: string[], take = importResultFile) {
+    const taken = await take(world, submit.orderId, [HEADINGS, ...lines].join('\n'));
     await drain();
-    const receipts: { status: string; code: string | null; isKept: boolean }[] = body.receipts;
-    return receipts.map(({ status, code, isKept }) => `${code ?? status}${isKept ? '*' : ''}`);
+    const ends = endsOf(taken);
+    expect(taken.keptRows).to.equal(ends.filter((end) => end.endsWith('*')).length);
+    return ends;
   }
 
   const listKept = async (status = 'OPEN') =>
@@ -121,6 +119,17 @@ describe('payments: results that do not fit, returns and reversals', () => {
   }
   const showOrder = async () => (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body;
   const booked = async () => (await showOrder()).paidAmount;
+  const results = async () =>
+    (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body.items.map(
+      (one) => one.paymentResult,
+    );
+  /** The amounts of a bill's payments and reversals. */
+  const entriesOf = async (at: number) =>
+    (
+      await world.store.many(
+        sql`SELECT ${pick(fact, 'amount')} FROM ${fact} WHERE ${fact.orderBillId} = ${bills[at]!.orderBillId} ORDER BY ${fact.id}`,
+      )
+    ).map(({ amount }) => amount);
   const outcome = async () =>
     (await world.plane.ask('GET', `/stations/${bills[0]!.stationId}/months?to=${JANUARY}`)).body.months[0]!
       .outcome;
@@ -240,7 +249,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect(await waiting()).to.deep.equal([]);
     const lines = [line(0, '110.00,成功,,'), unknown, 'OTHER,2026-01,1.00,失败,,'];
     expect(await upload(lines)).to.deep.equal(['PAID', `${code}*`, code]);
-    expect(await upload(lines)).to.deep.equal(['ALREADY_RECORDED', code, code]);
+    expect(await upload(lines)).to.deep.equal(['UNCHANGED', code, code]);
     expect(await listKept()).to.have.length(1);
     expect((await listKept())[0]).to.include({
       mismatch: 'UNKNOWN_BILL',
@@ -307,15 +316,18 @@ describe('payments: results that do not fit, returns and reversals', () => {
     const payment = [line(0, '110.00,成功,2026-02-01,')];
     const returns = [line(0, '110.00,退票,2026-02-03,账户已销户'), line(1, '110.00,退票,,户名不符')];
     await upload(payment);
-    expect(await upload(returns)).to.deep.equal(['RETURNED', 'FAILED']);
-    expect(await upload(returns)).to.deep.equal(['ALREADY_RECORDED', 'ALREADY_RECORDED']);
-    expect(await upload(payment)).to.deep.equal(['ALREADY_RECORDED']);
+    expect(await upload(returns)).to.deep.equal(['RETURNED', 'RETURNED']);
+    expect([await entriesOf(0), await entriesOf(1)]).to.deep.equal([['110.00', '-110.00'], []]);
+    expect(await results()).to.deep.equal(['FAILED', 'FAILED']);
+    expect(await upload(returns)).to.deep.equal(['UNCHANGED', 'UNCHANGED']);
+    expect(await upload(payment)).to.deep.equal(['UNCHANGED']);
     expect([await booked(), await waiting()]).to.deep.equal(['0.00', []]);
     expect((await outcome()).parameters.reason).to.equal('账户已销户');
   });
 
   it('RES-6 a payment that is reported after its return waits together with that return', async () => {
-    expect(await upload([line(0, '110.00,退票,2026-02-02,')])).to.deep.equal(['FAILED']);
+    expect(await upload([line(0, '110.00,退票,2026-02-02,')])).to.deep.equal(['RETURNED']);
+    expect([await entriesOf(0), await results()]).to.deep.equal([[], ['FAILED', null]]);
     await send(paid());
     expect(await waiting()).to.deep.equal([
       'RETURNED 110.00 NO_SUCH_PAYMENT',
@@ -354,7 +366,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
   it('RES-2 a file’s payment at another time of the same day is a second payment', async () => {
     await upload([line(0, '110.00,成功,2026-02-01 10:00:37,')]);
     for (const time of ['2026-02-01', '2026-02-01 10:00'])
-      expect(await upload([line(0, `110.00,成功,${time},`)]), time).to.deep.equal(['ALREADY_RECORDED']);
+      expect(await upload([line(0, `110.00,成功,${time},`)]), time).to.deep.equal(['UNCHANGED']);
     expect(await upload([line(0, '110.00,成功,2026-02-01 15:00,')])).to.deep.equal([
       'DIFFERS_FROM_RECORDED*',
     ]);
@@ -368,7 +380,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
       line(1, '200.00,成功,2099-01-01,'),
     ];
     const codes = ['PAID', 'ROW_REPEATED*', 'ROW_REPEATED*', 'TIME_IN_FUTURE'];
-    expect([await upload(lines, 'import-checks'), await waiting()]).to.deep.equal([codes, []]);
+    expect([await upload(lines, checkResultFile), await waiting()]).to.deep.equal([codes, []]);
     expect(await upload(lines)).to.deep.equal(codes);
     expect(await upload([line(1, '110.00,成功,,'), line(1, ',失败,,')])).to.deep.equal([
       'ROWS_CONTRADICT*',
@@ -442,20 +454,20 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect([await waiting(), await booked()]).to.deep.equal([['PAID 200.00 MORE_THAN_THE_BILL'], '110.00']);
   });
 
-  it('RES-5 a later order shows a reversal that a process of an earlier release has booked, also if that one submits it', async () => {
+  /** For each bill that may have been paid before, the texts that say why. */
+  const warningsOf = async ({ orderId }: OpenSubmit) =>
+    (await world.plane.ask('GET', `/payment-orders/${orderId}/bills?concern=MAY_BE_PAID`)).body.items.map(
+      ({ concerns }) =>
+        concerns.flatMap(({ reason, text }) => (reason === 'MAY_BE_PAID' ? text : [])).join('\n'),
+    );
+
+  it('RES-5 a later order shows a reversal that a program has sent without a reason', async () => {
     const mistaken = paid();
     await send(mistaken);
     await send(reversal(mistaken));
-    await world.store.change(sql`DELETE FROM ${alias(DoubtfulMonth)}`);
-    const { orderId } = await publish();
-    const reversed = async () =>
-      (await world.plane.ask('GET', `/payment-orders/${orderId}/doubtful-bills`)).body.items.map(
-        (one) => one.reversedAmount,
-      );
-    expect(await reversed()).to.deep.equal(['110.00']);
-    for (const table of [alias(DoubtfulMonth), alias(OrderVersionFigures)])
-      await world.store.change(sql`DELETE FROM ${table}`);
-    expect(await reversed()).to.deep.equal(['110.00']);
+    const warnings = await warningsOf(await publish());
+    expect(warnings).to.have.length(1);
+    expect(warnings[0]).to.match(/A payment of 110\.00 in \S+ was returned or reversed/);
   });
 
   it('RES-5 RUN-4 a later order shows the whole reason of a reversal, however many bytes it has', async () => {
@@ -470,9 +482,8 @@ describe('payments: results that do not fit, returns and reversals', () => {
     );
     await world.plane.ask('POST', '/unmatched-results/decisions', { ids, decision: 'BOOK', reason });
     await send({ ...reversal(again), reason });
-    const { orderId } = await publish();
-    const { items } = (await world.plane.ask('GET', `/payment-orders/${orderId}/doubtful-bills`)).body;
-    expect(items[0]!.reasons.split(reason)).to.have.length(3);
+    const [warning] = await warningsOf(await publish());
+    expect(warning!.split(reason)).to.have.length(3);
   });
 
   it('RES-5 RES-7 a later order shows a dismissed payment and a reversal, for which a person must give a reason', async () => {
@@ -490,16 +501,14 @@ describe('payments: results that do not fit, returns and reversals', () => {
     expect((await post([{ ...reversal(mistaken), reason: 'wrong row' }], asClerk)).status).to.equal(200);
     await drain();
 
-    const doubtfulOf = async ({ orderId }: OpenSubmit) =>
-      (await world.plane.ask('GET', `/payment-orders/${orderId}/doubtful-bills`)).body.items.map((one) => [
-        one.dismissedAmount,
-        one.reversedAmount,
-        one.reasons.split(': ')[1],
-      ]);
-    expect(await doubtfulOf(await publish())).to.deep.equal([
-      ['110.00', null, 'statement of 3 February'],
-      [null, '110.00', 'wrong row'],
-    ]);
+    const [dismissed, reversed, ...others] = await warningsOf(await publish());
+    expect(dismissed)
+      .to.match(/a payment of 110\.00 was dismissed.*statement of 3 February/)
+      .and.not.to.contain('reversed');
+    expect(reversed)
+      .to.match(/A payment of 110\.00 in \S+ was returned or reversed.*wrong row/)
+      .and.not.to.contain('dismissed');
+    expect(others).to.deep.equal([]);
     await send({ ...mistaken, eventId: 'really-paid' });
     expect(await waiting(), 'the bank really makes the reversed payment').to.have.length(1);
   });

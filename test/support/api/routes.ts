@@ -62,7 +62,6 @@ const ID_QUERIES: readonly (readonly [route: RegExp, statement: Statement<{ valu
   [/\/own-stations\/\{id\}/, sql`SELECT ${PropStations.id.as('value')} FROM ${PropStations} LIMIT 30`],
   [/\/project-companies\/\{id\}/, sql`SELECT ${ProjectCompanies.id.as('value')} FROM ${ProjectCompanies}`],
   [/\/station-mappings\/\{id\}/, sql`SELECT ${Mappings.id.as('value')} FROM ${Mappings} LIMIT 30`],
-  [/\/station-mapping-imports\/\{id\}/, sql`SELECT ${Imports.id.as('value')} FROM ${Imports}`],
   [/\/imports\/\{id\}/, sql`SELECT ${Imports.id.as('value')} FROM ${Imports}`],
   [/\/import-kinds\/\{kind\}/, sql`SELECT DISTINCT ${Imports.kind.as('value')} FROM ${Imports}`],
   [/\/station-selections\/\{id\}/, sql`SELECT ${StationSelections.id.as('value')} FROM ${StationSelections}`],

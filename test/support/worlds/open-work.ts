@@ -102,38 +102,40 @@ async function makePublishedOrder(store: Store, partnerOrgId: string) {
 /** A payment that a clerk can reverse. It has a partner of its own, so it changes no other bill. */
 async function importEarlierPayment({ store, url }: TestSystem): Promise<void> {
   const roofs = await makeRoofs(store, { stations: 1, months: [MONTH] });
-  const query = `kind=earlier-payments&partner=${roofs.partner.partnerOrgId}`;
-  const response = await fetch(`${url}/admin/api/v1/imports?${query}`, {
-    method: 'POST',
-    headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' },
-    body: `partnerStationNo,billYearMonth,amount\n${roofs.pushOf()[0]!.partnerStationNo},${MONTH},10.00`,
-  });
-  const text = await response.text();
-  expect(response.ok, text).to.equal(true);
-  const path = `/imports/${JSON.parse(text).id}`;
-  const untilState = (state: string) =>
-    until(
-      `the import to be ${state}`,
-      DEADLINE_MS,
-      async () => (await askControlOrThrow(url, 'GET', path)).state === state || null,
-    );
-  await untilState('CHECKED');
-  await askControlOrThrow(url, 'POST', `${path}/start`, {});
-  await untilState('DONE');
+  const importId = await checkFile(url, `kind=earlier-payments&partner=${roofs.partner.partnerOrgId}`, [
+    'partnerStationNo,billYearMonth,amount',
+    `${roofs.pushOf()[0]!.partnerStationNo},${MONTH},10.00`,
+  ]);
+  await askControlOrThrow(url, 'POST', `/imports/${importId}/start`, {});
+  await untilState(url, importId, 'DONE');
 }
 
 /** @returns the id of the import */
-async function uploadMappings(url: string, partnerOrgId: string): Promise<string> {
-  const lines = [
+function uploadMappings(url: string, partnerOrgId: string): Promise<string> {
+  return checkFile(url, `kind=mappings&partner=${partnerOrgId}`, [
     'partnerStationNo,partnerStationId,platformStationNo,projectCompanyId,projectCompanyName,activeFromMonth',
     'S-1,SID-1,,77,Sunny project,2026-01',
-  ];
-  const response = await fetch(`${url}/admin/api/v1/partners/${partnerOrgId}/station-mappings/imports`, {
+  ]);
+}
+
+/** @returns the id of the import */
+async function checkFile(url: string, query: string, lines: readonly string[]): Promise<string> {
+  const response = await fetch(`${url}/admin/api/v1/imports?${query}`, {
     method: 'POST',
     headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/csv' },
     body: lines.join('\n'),
   });
   const text = await response.text();
   expect(response.ok, text).to.equal(true);
-  return JSON.parse(text).id;
+  const { id } = JSON.parse(text);
+  await untilState(url, id, 'CHECKED');
+  return id;
+}
+
+async function untilState(url: string, importId: string, state: string): Promise<void> {
+  await until(
+    `the import to be ${state}`,
+    DEADLINE_MS,
+    async () => (await askControlOrThrow(url, 'GET', `/imports/${importId}`)).state === state || null,
+  );
 }

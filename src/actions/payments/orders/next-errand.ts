@@ -12,7 +12,7 @@ import { sumLockedBills } from '../../../store/payments/locks/bill-locks.ts';
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
 import { type ListedOrder, listOrders } from '../../../store/payments/session-and-order-lists.ts';
 
-export const WAITING_ORDERS_MAX = 100;
+const WAITING_ORDERS_MAX = 100;
 
 export type WaitingOrder = ListedOrder & {
   readonly next: NextErrand;

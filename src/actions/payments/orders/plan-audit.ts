@@ -6,7 +6,6 @@
 import { isCurrentVersion } from '../../../domain/payments/orders/payment-submit.ts';
 import type { ClaimedTask, TaskResult } from '../../../engine/stage-handler.ts';
 import { AuditPlan } from '../../../store/entities/payment.ts';
-import { markDoubtfulOfVersion } from '../../../store/payments/orders/doubtful-bills.ts';
 import { storeVersionFigures } from '../../../store/payments/orders/order-figures.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { announceVersion } from '../../events/announce.ts';
@@ -21,7 +20,6 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   const { bills, amount } = await storeVersionFigures(tx, order.id, version.id);
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await gatherConcerns(tx, order, await tx.add(AuditPlan, { ...plan, status: 'PENDING' }));
-  await markDoubtfulOfVersion(tx, version.id);
   order.startAudit(version);
   if (isCurrentVersion(order, version))
     await announceVersion(tx, 'order.awaiting_audit', order, { paymentOrderVersionId: version.id, bills });

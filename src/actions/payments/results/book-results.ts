@@ -7,7 +7,6 @@
  * stations' guards, the rows that are locked so that one transaction at a time changes a station.
  */
 import { PAYMENT_REASONS } from '../../../domain/payments/results/payment-result.ts';
-import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import { advancePaidSum } from '../../../store/payments/orders/order-figures.ts';
 import { reduceWriteOffs } from '../../../store/payments/overpayments/reduce-write-offs.ts';
 import { insertEventsIfNew } from '../../../store/payments/results/payment-events.ts';
@@ -70,7 +69,6 @@ async function writeOfVersion(
   );
   await announceBookings(tx, partnerOrgId, bookings);
   const reversed = billsOf(bookings.filter(({ payment }) => payment?.reversedEventId != null));
-  await markDoubtful(tx, reversed);
   await reduceWriteOffs(tx, reversed);
   // A failure moves no money, so only bills with a payment or reversal need their paid and payable amounts
   // recalculated.

@@ -319,7 +319,6 @@ async function judgeReadings(db: Db, order: PublishedOrder | null, readings: rea
       payment === undefined
         ? { places: [], ofArrivals: own.map((one) => unknown.placeOf.get(one)!) }
         : placeBankResults(payment, bankResults);
-    const isPaid = places.some(({ outcome, status }) => outcome === 'PAID' && status === 'BOOKED');
     // Nothing needs writing if all of the bill's rows are already stored, unless a new confirmation by the uploader now
     // lets one be booked.
     const isKnown =
@@ -328,7 +327,7 @@ async function judgeReadings(db: Db, order: PublishedOrder | null, readings: rea
       const further = payment !== undefined && at === 0 ? bankResults.slice(1) : [];
       verdicts.set(
         keyOf(reading),
-        verdictOf(reading, ofArrivals[at]!, payment, { further, isFirst: at === 0, isPaid, isKnown }),
+        verdictOf(reading, ofArrivals[at]!, payment, { further, isFirst: at === 0, isKnown }),
       );
     }
   }

@@ -18,7 +18,6 @@ import type {
 import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
-import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import { listHolds } from '../../../store/payments/results/bank-result-holds.ts';
 import {
   listBankResultsBy,
@@ -225,8 +224,6 @@ export async function noteFacts(
     facts.flatMap(({ says, bankResult }) => (says === 'TRUE' ? bankResult : [])),
     requester.name,
   );
-  const dismissed = facts.filter(({ says, bankResult }) => says === 'FALSE' && bankResult.outcome === 'PAID');
-  await markDoubtful(tx, monthsOf(dismissed.map(({ bankResult }) => bankResult)));
   await afterPayment(tx, { pending: monthsOf(facts.map(({ bankResult }) => bankResult)) });
 }
 

@@ -22,7 +22,6 @@ import { isSameArrival, isSameMovement } from '../../../domain/payments/results/
 import { assert, RefusedError } from '../../../errors/errors.ts';
 import { recordOperations } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
-import { markDoubtful } from '../../../store/payments/orders/doubtful-bills.ts';
 import { reduceWriteOffs } from '../../../store/payments/overpayments/reduce-write-offs.ts';
 import {
   type BankResultSubject,
@@ -243,7 +242,6 @@ export async function reverseEarlierPayments(
   for (const bankResult of await listEarlierBankResults(tx, payments))
     if (bankResult.status === 'BOOKED' && months.has(monthKey(bankResult)))
       await moveBankResult(tx, bankResult, { status: 'DISMISSED' }, { actor, reason });
-  await markDoubtful(tx, payments);
   await reduceWriteOffs(tx, payments);
   await recordOperations(
     tx,

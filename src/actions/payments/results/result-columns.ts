@@ -142,7 +142,7 @@ export function describeHeadings({
 }
 
 /** Whether the column is free text, in which a payment reference or a word about the result may appear. */
-export function isFreeText(column: Layout['columns'][number] | undefined): boolean {
+function isFreeText(column: Layout['columns'][number] | undefined): boolean {
   return (
     column !== undefined && (column.name === null || column.name === 'serialNo' || column.name === 'holder')
   );

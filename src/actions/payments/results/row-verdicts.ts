@@ -13,7 +13,6 @@ export type Verdict = RowVerdict<ResultRequest>;
 interface RowOfBill {
   readonly further: readonly BankResult[];
   readonly isFirst: boolean;
-  readonly isPaid: boolean;
   readonly isKnown: boolean;
 }
 
@@ -21,7 +20,7 @@ export function verdictOf(
   reading: Reading & { readonly bankResult: BankResult },
   place: BankResultPlace,
   payment: OrderPayment | undefined,
-  { further, isFirst, isPaid, isKnown }: RowOfBill,
+  { further, isFirst, isKnown }: RowOfBill,
 ): Verdict {
   const { orderBillId, bankResult, refusal, needsOrder, needsConfirmation } = reading;
   const end = endOfRow({ bankResult, place, doubt: refusal }, payment);
@@ -36,7 +35,6 @@ export function verdictOf(
     further,
     expected: end,
     isFurther: !isFirst && orderBillId !== null,
-    takesBack: isPaid && bankResult.outcome === 'RETURNED',
   };
   const toStore = isKnown ? {} : { request };
   if (end.outcome === 'REFUSED') return { outcome: end.outcome, refusal: end.refusal, found, ...toStore };

@@ -42,8 +42,6 @@ export interface ResultRequest extends Omit<Arrival, 'bankResult'> {
    */
   readonly expected: RowEnd;
   readonly isFurther: boolean;
-  /** The row is a return of a payment. */
-  readonly takesBack: boolean;
   /** If the row is about a transfer with several bills: the requests for the other bills. */
   readonly otherBills?: readonly ResultRequest[];
 }
@@ -55,7 +53,7 @@ function arrivalsOf(row: ResultRequest): RequestedArrival[] {
   return [row, ...(row.otherBills ?? [])].map((request) => ({ ...request, bankResult: request.report }));
 }
 
-export interface ResultSource {
+interface ResultSource {
   readonly paymentOrderId: string | null;
   readonly fileDigest: string;
   readonly requester: Requester;

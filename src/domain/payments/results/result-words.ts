@@ -70,11 +70,6 @@ export function deniesPayment(text: string): boolean {
   );
 }
 
-/** Whether the title of a list or the name of its sheet may mean that its rows were not paid. */
-export function isTitleOfUnpaid(title: string): boolean {
-  return /失败|退票|退汇|退回|未成功|[未待]支?付|fail|reject|return|unpaid/iu.test(title);
-}
-
 const PART_OF_RESULT =
   /成功|失败|退票|退汇|退回|拒绝|冲正|撤销|不符|有误|错误|异常|不足|销户|\b(fail|succe|reject|error|invalid)/iu;
 

@@ -112,7 +112,7 @@ async function findPublishedId(db: Db, orderId: string): Promise<string | null> 
   return found?.id ?? null;
 }
 
-export function findStoredFigures(db: Db, versionId: string): Promise<VersionFigures | null> {
+function findStoredFigures(db: Db, versionId: string): Promise<VersionFigures | null> {
   return db.maybeOne(
     sql`SELECT ${FIGURES} FROM ${figures} WHERE ${figures.paymentOrderVersionId} = ${versionId}`,
   );

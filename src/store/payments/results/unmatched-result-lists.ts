@@ -118,7 +118,7 @@ function isForMonthOf(orderId: string): Statement {
         AND ${ordered.billYearMonth} = ${unmatched.billYearMonth}) > 0`;
 }
 
-export function isOfStations(
+function isOfStations(
   row: { readonly partnerOrgId: Statement; readonly platformStationId: Statement },
   stationSelection: string,
 ): Statement {
