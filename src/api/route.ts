@@ -65,7 +65,7 @@ export interface Services {
   readonly backups?: BackupReporter | undefined;
   /** Only the demo has it. */
   readonly readDemoOffers?: ((store: Store) => Promise<DemoOffers>) | undefined;
-  /** If undefined, the API has no list of leases. */
+  /** If undefined, the API has no list of workers and no asynchronous responses. */
   readonly leases?: Pick<LeaseOptions, 'redis' | 'prefix'>;
   /** If undefined, nobody can start an inspection, and findings are not shown. */
   readonly inspection?: Inspector;

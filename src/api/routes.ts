@@ -68,13 +68,13 @@ import { HISTORY_ROUTES } from './stations/history.ts';
 import { exportLedger } from './stations/ledger-export.ts';
 import { previewMappingEnd } from './stations/mapping-end.ts';
 import { MAPPING_ROUTES } from './stations/mappings.ts';
-import { NOTE_ROUTES } from './stations/notes.ts';
+import { createNote } from './stations/notes.ts';
 import { COMPANY_ROUTES } from './stations/project-companies.ts';
 import { STATION_LIST_ROUTES } from './stations/station-lists.ts';
 import { STATION_NUMBER_ROUTES } from './stations/station-numbers.ts';
 import { OWN_STATION_ROUTES } from './stations/stations.ts';
-import { CONCURRENCY_ROUTES } from './tasks/concurrency.ts';
 import { MANUAL_RUN_ROUTES } from './tasks/manual-runs.ts';
+import { listSlots } from './tasks/slots.ts';
 import { STAGE_ROUTES } from './tasks/stages.ts';
 import { TASK_ROUTES } from './tasks/tasks.ts';
 import { WORKLOAD_ROUTES } from './tasks/workload.ts';
@@ -95,7 +95,7 @@ const DECLARED = [
   showRoof,
   listMissingStationsRoute,
   ...STATION_LIST_ROUTES,
-  ...NOTE_ROUTES,
+  createNote,
   ...REGISTER_ROUTES,
   ...PHONE_ROUTES,
   ...TASK_ROUTES,
@@ -103,7 +103,7 @@ const DECLARED = [
   ...STAGE_ROUTES,
   ...WORKLOAD_ROUTES,
   showUpgrade,
-  ...CONCURRENCY_ROUTES,
+  listSlots,
   ...INSPECTION_ROUTES,
   ...RETENTION_ROUTES,
   ...PARTNER_ROUTES,

@@ -343,7 +343,7 @@ describe('control: exports', () => {
       route({ query: { format: 'csv', lang: 'en' } } as never, response as never, () => {});
     const ends = Array.from({ length: 5 }, () => begin().catch((error) => error.code ?? error.message));
     await setImmediate();
-    const refused = await plane.ask('GET', '/notes?format=csv');
+    const refused = await plane.ask('GET', '/pushes?format=csv');
     for (const { reject } of reads) reject(new Error('away'));
     expect(await Promise.all(ends)).to.deep.equal(['away', 'away', 'away', 'away', 'TOO_MANY_EXPORTS']);
     expect([refused.status, refused.headers.get('retry-after')]).to.deep.equal([503, '10']);

@@ -8,7 +8,6 @@ import { nameHousehold } from '../../src/actions/stations/save-mapping.ts';
 import { searchTerms } from '../../src/domain/overview/search-terms.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import type { Db } from '../../src/store/db.ts';
-import { listAccounts } from '../../src/store/ledger/accounts.ts';
 import {
   listBillLocks,
   listDifferences,
@@ -64,33 +63,6 @@ describe('control: filters', () => {
       part: null,
     };
     const stationRows = { partner: {}, mapping: {}, selected: {} };
-
-    it('CON-11 accounts are those of the selected stations, without deleted ones', async () => {
-      const list = (side: 'PARTNER' | 'PLATFORM') => async (db: Db) =>
-        (
-          await listAccounts(
-            db,
-            { ...NO_FILTER, side, partnerOrgId: '1', partnerStationNo: null, stationSelection: '1' },
-            FIRST_PAGE,
-          )
-        ).items;
-      await expectFound(test.store, { ...stationRows, account: {} }, list('PARTNER'), {
-        notFound: [
-          { account: { del_flag: 1 } },
-          { account: OTHER.partner },
-          { account: OTHER.stationNo },
-          { selected: { selection_id: 2 } },
-          { mapping: OTHER.partner, account: OTHER.partner },
-        ],
-      });
-      await expectFound(test.store, { ...stationRows, ownAccount: {} }, list('PLATFORM'), {
-        notFound: [
-          { ownAccount: { del_flag: 1 } },
-          { ownAccount: OTHER.partner },
-          { ownAccount: { small_station_id: 2 } },
-        ],
-      });
-    });
 
     it('CON-11 a station has the rows of its own partner only, in the months that were asked for', async () => {
       for (const stationSelection of [null, '1']) {

@@ -36,12 +36,11 @@ const WITHOUT_ROWS = [
   '/events',
   '/callbacks',
   '/callback-deliveries',
-  '/leases',
   '/findings',
 ];
 
-/** Filters that do not simply compare the field of their name: the first needs `side=PLATFORM`, the second adds rows. */
-const UNLIKE_THEIR_FIELDS = ['/accounts?platformStationId', '/platform-bills?deleted'];
+/** Filters that do not simply compare the field of their name: this one adds rows. */
+const UNLIKE_THEIR_FIELDS = ['/platform-bills?deleted'];
 
 describe('control: filters', () => {
   setUpLists();
@@ -106,7 +105,6 @@ describe('control: filters', () => {
   async function hasEffect(list: string, name: string, values: readonly string[]): Promise<boolean> {
     // These filters only work together with another one.
     const togetherWith: Readonly<Record<string, string>> = {
-      '/accounts?platformStationId': 'side=PLATFORM',
       '/missing-stations?hideNotDue': 'month=2098-01',
       '/operations?subjectKind': `target=${rows.billId}`,
     };
@@ -141,13 +139,7 @@ describe('control: filters', () => {
       const cursors = ['x.2026-10', '1.2026-13', '1.2026-10.1'].map(
         (cursor) => `/payment-sessions/${rows.sessionId}/bills?cursor=${cursor}`,
       );
-      for (const path of [
-        '/accounts?platformStationId=1',
-        '/accounts?side=PLATFORM&partnerStationNo=1',
-        '/operations?subjectKind=ORDER',
-        '/pushes?format=csv&cursor=1',
-        ...cursors,
-      ])
+      for (const path of ['/operations?subjectKind=ORDER', '/pushes?format=csv&cursor=1', ...cursors])
         expect((await plane.ask('GET', path)).status, path).to.equal(400);
     });
 

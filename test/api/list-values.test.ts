@@ -21,7 +21,6 @@ import { findListedAction, listItems, sumRetriedPlaces } from '../../src/store/b
 import { sumItems } from '../../src/store/bulk/item-sums.ts';
 import { listImports, showImport } from '../../src/store/imports/import-lists.ts';
 import { isoInstant } from '../../src/store/instant.ts';
-import { listAccounts } from '../../src/store/ledger/accounts.ts';
 import type { BillCursor } from '../../src/store/ledger/bill-page.ts';
 import {
   listBillLocks,
@@ -54,7 +53,7 @@ import {
   sumChosen,
 } from '../../src/store/payments/selection/session-bill-lists.ts';
 import { countPushes, findPushOwner, listAnyPushes, loadPushes } from '../../src/store/pushes/push-lists.ts';
-import { findMonthOfDifference, getNote, listNotes } from '../../src/store/stations/notes.ts';
+import { findMonthOfDifference, getNote } from '../../src/store/stations/notes.ts';
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';
 import { listNamesOfRows } from '../../src/store/stations/station-names.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
@@ -160,9 +159,6 @@ describe('control: filters', () => {
           });
           expectOne((await listSnapshots(...args)).rows, held);
           expectOne((await listBillLocks(...args)).rows, { orderNo: 'PO1', orderCreatorUserId: 'Wu' });
-          expectOne((await listNotes(...args)).items, note);
-          for (const side of ['PARTNER', 'PLATFORM'] as const)
-            expectOne((await listAccounts(db, { ...filter, side }, FIRST_PAGE)).items, { side });
           expectOne(await listChosen(db, session, { ...filter, dropped: false }, FIRST_PAGE), held);
           expectOne(
             (await listItems(db, '1', { ...filter, state: null, reason: null }, { afterItemNo: 0, limit: 1 }))

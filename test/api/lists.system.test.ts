@@ -6,7 +6,6 @@
 
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
-import { listAccountsRoute } from '../../src/api/ledger/accounts.ts';
 import { listDifferencesRoute } from '../../src/api/ledger/differences.ts';
 import { listPartnerBillsRoute } from '../../src/api/ledger/partner-bills.ts';
 import { listPlatformBillsRoute } from '../../src/api/ledger/platform-bills.ts';
@@ -25,9 +24,8 @@ import type { Route } from '../../src/api/route.ts';
 import { listAllTasks } from '../../src/api/tasks/tasks.ts';
 import { liveLockKey } from '../../src/domain/payments/orders/payment-submit.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
-import { acquireLeases } from '../../src/engine/leases/lease.ts';
+import { startHeartbeat } from '../../src/engine/heartbeat.ts';
 import { AS, sql } from '../../src/store/statement.ts';
-import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { callRoute, routeOn } from '../support/api/call-route.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import type { TestStore } from '../support/database/database.ts';
@@ -44,7 +42,6 @@ import {
   Audits,
   Differences,
   OpenPushes,
-  PartnerAccounts,
   type Partners,
   Places,
   PushCompletions,
@@ -60,7 +57,6 @@ import {
   insertRow,
   insertRows,
   makeBillLock,
-  makePlatformAccount,
   makeSnapshot,
   releaseBillLock,
 } from '../support/rows/factory.ts';
@@ -76,7 +72,7 @@ describe('control: lists', () => {
   let testStore: TestStore;
   let plane: ControlPlane;
   let redis: Redis;
-  // The star is special in a Redis pattern. If it is not escaped, the leases of `{listsX}` below are found too.
+  // The star is special in a Redis pattern. If it is not escaped, the workers of `{listsX}` below are found too.
   const leasePrefix = '{lists*}';
 
   before(async () => {
@@ -120,9 +116,6 @@ describe('control: lists', () => {
   /** For each list, a function that creates one of its rows. */
   const rowMakers: Record<string, () => Promise<string>> = {
     '/differences': () => makeDifference({}),
-    '/accounts': () => makePartnerAccount({}),
-    '/accounts?side=PLATFORM': () =>
-      makePlatformAccount(testStore.store, { partnerOrgId: '7', platformStationId: '1' }),
     '/snapshots': () => makeAnySnapshot({}),
     '/locks': () => makeBillLock(testStore.store, { platformStationId: nextStation(), month: '2024-01' }),
     '/pushes': () => makePush({}),
@@ -138,14 +131,6 @@ describe('control: lists', () => {
       share_month: '2024-01',
       project_company_id: '3',
       status: 'MATCHED',
-      ...columns,
-    });
-  const makePartnerAccount = (columns: Columns<typeof PartnerAccounts>) =>
-    insertNumberedRow(testStore.store, PartnerAccounts, {
-      partner_org_id: '7',
-      partner_station_no: `S${nextStation()}`,
-      push_id: '1',
-      accept_no: '1',
       ...columns,
     });
   const makeAnySnapshot = (columns: Columns<typeof Snapshots>) =>
@@ -227,26 +212,6 @@ describe('control: lists', () => {
     expect(await idsOf('/differences?partnerOrgId=8&status=MATCHED')).to.deep.equal([]);
     for (const query of ['status=DIFFERENT', 'billYearMonth=2024-1', 'platformStationId=P1'])
       await expectMalformed(`/differences?${query}`);
-  });
-
-  it('CON-2 /accounts shows the partner’s side, or the platform’s side on request', async () => {
-    const own = await makePartnerAccount({ partner_station_no: 'S-own', total_rent: '1.20' });
-    await makePartnerAccount({ del_flag: 1 });
-    const platform = await makePlatformAccount(testStore.store, {
-      partnerOrgId: '7',
-      platformStationId: '55',
-    });
-    const [shown] = await items('/accounts?partnerOrgId=7&partnerStationNo=S-own');
-    expect(shown).to.include({ id: own, side: 'PARTNER', totalRent: '1.20' });
-    expect(await idsOf('/accounts')).to.deep.equal([own]);
-    expect(await items('/accounts?side=PLATFORM&platformStationId=55')).to.have.length(1);
-    expect((await items('/accounts?side=PLATFORM'))[0]).to.include({
-      id: platform,
-      side: 'PLATFORM',
-      platformStationId: '55',
-    });
-    await expectMalformed('/accounts?side=OTHER');
-    await expectMalformed('/accounts?platformStationId=55');
   });
 
   it('CON-2 a partner’s pages are full and complete across years without bills, also for one station', async () => {
@@ -482,7 +447,6 @@ describe('control: lists', () => {
         { difference: storedTimes },
         { ...times, bothSidesReady: false },
       ],
-      ['an account', listAccountsRoute, { account: storedTimes }, times],
       [
         'a partner’s bill',
         listPartnerBillsRoute,
@@ -748,57 +712,12 @@ describe('control: lists', () => {
       await expectMalformed(`/slots?${query}`);
   });
 
-  it('ENG-16 ENG-17 /guards shows the rows that make writes about a station sequential, sorted in the order of locking', async () => {
-    const { store } = testStore;
-    const keys = [
-      partnerStationGuard('7', 'A:1'),
-      partnerStationGuard('7', 'B'),
-      partnerStationGuard('10', 'A'),
-      platformStationGuard('9'),
-      platformStationGuard('10'),
-    ];
-    await store.transaction('test', (tx) =>
-      lockGuards(
-        tx,
-        keys.toReversed().map((key) => ({ key, fence: '4' })),
-      ),
+  it('CON-4 /workers shows only the workers of its own Redis prefix', async () => {
+    const stops = [leasePrefix, '{listsX}'].map((prefix) =>
+      startHeartbeat({ redis, prefix }, { name: prefix, release: '1.0.0', stages: [] }),
     );
-    const seen = await readAllPages('/guards', 2);
-    expect(seen.map(({ name }) => name)).to.deep.equal([
-      'partner:7:A:1',
-      'partner:7:B',
-      'partner:10:A',
-      'platform:9',
-      'platform:10',
-    ]);
-    expect(seen[0]).to.deep.equal({
-      name: 'partner:7:A:1',
-      kind: 'PARTNER_STATION',
-      partnerOrgId: '7',
-      platformStationId: null,
-      partnerStationNo: 'A:1',
-      fence: '4',
-    });
-    expect(await items('/guards?kind=PLATFORM_STATION')).to.have.length(2);
-    expect(await items('/guards?platformStationId=9')).to.have.length(1);
-    for (const query of ['kind=nowhere', 'cursor=platform:', 'cursor=partner:7', 'stage=bill-station'])
-      await expectMalformed(`/guards?${query}`);
-  });
-
-  it('ENG-18 CON-4 /leases shows which worker is processing which station at this moment', async () => {
-    const held = await acquireLeases({ redis, prefix: leasePrefix, leaseMs: 20_000 }, [
-      { name: 'platform:9', floor: '0' },
-      { name: 'partner:7:A', floor: '0' },
-    ]);
-    const neighbour = await acquireLeases({ redis, prefix: '{listsX}', leaseMs: 20_000 }, [
-      { name: 'platform:9', floor: '0' },
-    ]);
-    const seen = await items('/leases');
-    await neighbour.release();
-    expect(seen.map(({ name }) => name)).to.deep.equal(['partner:7:A', 'platform:9']);
-    expect(new Set(seen.map(({ token }) => token)).size, 'asked for together').to.equal(1);
-    for (const { remainingMs } of seen) expect(remainingMs).to.be.within(1, 20_000);
-    await held.release();
-    expect(await items('/leases')).to.deep.equal([]);
+    const { workers } = (await plane.ask('GET', '/workers')).body;
+    for (const stop of stops) stop();
+    expect(workers.map(({ name }) => name)).to.deep.equal([leasePrefix]);
   });
 });

@@ -1,10 +1,12 @@
 /** Follows `after-restore.md` on real processes. A snapshot was restored in place, and has lost a raise with its payment. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { newReference } from '../../src/domain/payments/lists/payment-reference.ts';
 import { type Office, openOffice, proposing, SELLER } from '../owed/decisions-set-up.ts';
 import { resultFile } from '../payments/lists/transfers-set-up.ts';
 import type { UnknownBody } from '../support/api/answer-types.ts';
+import { listOverpaidAmounts } from '../support/api/overpaid.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { getBlock } from '../support/checks/pages.ts';
 import { givePayees, TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -97,7 +99,7 @@ describe('after a restore in place that has lost a decision', function () {
       `/own-stations/${home.platformStationId}/accounts`,
       ({ accounts }) => accounts[0].parts.length === 0,
     );
-    expect((await ask('/overpayments')).items).to.deep.equal([]);
+    expect(await listOverpaidAmounts(ask, home.partnerOrgId)).to.deep.equal([]);
     await runExpecting(0, ['verify'], settings);
   });
 });

@@ -16,6 +16,7 @@ import {
   today,
   transfersOf,
 } from '../payments/lists/transfers-set-up.ts';
+import { listOverpaidBills } from '../support/api/overpaid.ts';
 import { Differences, Mappings, Partners } from '../support/database/tables.ts';
 import { APRIL, type Books, creditOf, debitOf, FEE, openBooks, PAY_DAY } from './bank-set-up.ts';
 import { type Moved, statementFile, withBalances } from './statement-files.ts';
@@ -501,7 +502,7 @@ describe('bank: the reconciliation', () => {
     const { first, second, debits } = await sendPaid();
     await books.statement([...debits, debitOf(first), { ...creditOf(second), fen: 4_000 }]);
     await bookAll();
-    const { partnerBillId } = (await office.get(`/overpayments?partnerOrgId=${partnerOrgId}`)).items[0]!;
+    const { partnerBillId } = (await listOverpaidBills((path) => office.get(path), partnerOrgId))[0]!;
     const { body } = await office.post('Lin', '/overpayment-settlements', {
       partnerBillId,
       kind: 'REFUNDED',

@@ -178,8 +178,15 @@ describe('console: people', () => {
       await page.getByRole('row', { name: text }).waitFor();
       await page.getByRole('textbox', { name: '添加备注' }).waitFor({ state: 'detached' });
     }
-    const { items } = await askControlOrThrow(world.system.url, 'GET', '/notes');
-    expect(items.map(({ text }) => text)).to.deep.equal(['下周补推', '已电话联系']);
+    const { items } = await askControlOrThrow(
+      world.system.url,
+      'GET',
+      `/missing-stations?partnerOrgId=${PARTNER}`,
+    );
+    const noted = items.filter(({ noteCount }) => noteCount > 0);
+    expect(noted.map(({ noteCount, lastNote }) => [noteCount, lastNote?.text])).to.deep.equal([
+      [2, '下周补推'],
+    ]);
     await context.close();
   });
 

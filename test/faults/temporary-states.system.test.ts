@@ -183,7 +183,7 @@ describe('temporary states of the platform', () => {
   });
 
   /**
-   * The described GET routes of operators, except those that do not read the database: `/leases`, `/late-answers`,
+   * The described GET routes of operators, except those that do not read the database: `/late-answers`,
    * `/import-kinds`, `/disk`, `/backup-status` outside `start`, `/demo` outside the demo, `/company-login` without an emergency admin, and
    * `/me` for the admin token.
    */
@@ -195,7 +195,7 @@ describe('temporary states of the platform', () => {
       .filter(
         ([path, methods]) =>
           'get' in methods &&
-          !/\/(leases|me|company-login|disk|backup-status|demo)$|\/(import-kinds|late-answers)/.test(path),
+          !/\/(me|company-login|disk|backup-status|demo)$|\/(import-kinds|late-answers)/.test(path),
       )
       .map(([path]) =>
         path

@@ -9,7 +9,7 @@ import express, { type RequestHandler } from 'express';
 import { pino } from 'pino';
 import { AdminToken } from '../../src/api/access/admin-token.ts';
 import { sealTokenSession } from '../../src/api/access/signed-in.ts';
-import { listHeldLeases } from '../../src/api/tasks/concurrency.ts';
+import { showWorkers } from '../../src/api/tasks/workload.ts';
 import { docsRouter } from '../../src/control/docs-router.ts';
 import { createOpsApp } from '../../src/control/ops-app.ts';
 import { consoleRouter } from '../../src/control/serve-console.ts';
@@ -79,7 +79,7 @@ describe('probes, headers and files', () => {
     }
   });
 
-  it('RUN-5 while Redis is unavailable, the list of leases is answered with 503 and Retry-After', async () => {
+  it('RUN-5 while Redis is unavailable, the list of workers is answered with 503 and Retry-After', async () => {
     const redis = new Proxy(
       {},
       {
@@ -89,7 +89,9 @@ describe('probes, headers and files', () => {
       },
     ) as never;
     const { status, headers, text } = await get(
-      asProgram(listHeldLeases.serve({ leases: { redis, prefix: 'test' } } as never)),
+      asProgram(
+        showWorkers.serve({ store: { many: async () => [] }, leases: { redis, prefix: 'test' } } as never),
+      ),
       '/',
     );
     expect([status, headers['retry-after'], JSON.parse(text).code]).to.deep.equal([503, '5', 'REDIS_AWAY']);

@@ -8,6 +8,7 @@ import { FileImport } from '../../src/store/entities/import.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { PaymentStop } from '../../src/store/entities/payment-stop.ts';
 import { alias, assign, insertInto, pick, sql } from '../../src/store/statement.ts';
+import { listOverpaidAmounts } from '../support/api/overpaid.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { ask, openPayments, type Payments, submitAll, verify } from '../support/worlds/payments.ts';
 import { AUGUST, BILLS, OCTOBER, openOffice, SEPTEMBER, STATIONS } from './office.ts';
@@ -48,7 +49,7 @@ describe('mistakes with imports', function () {
     ]);
     await office.start(wrong);
     const harmed = await office.books();
-    expect(await office.list('/overpayments')).to.have.length(1);
+    expect(await listOverpaidAmounts(get, office.partnerOrgId)).to.deep.equal(['20.00']);
     const preview = await office.preview(wrong);
     expect((await office.imports.rowsOf(preview.id))[1]!.changes).to.deep.equal({
       rent: ['80.00', '100.00'],
@@ -64,7 +65,7 @@ describe('mistakes with imports', function () {
     await assertNoFindings(world.store);
     await office.drain();
     expect(await office.books()).to.deep.equal(before);
-    expect(await office.list('/overpayments')).to.be.empty;
+    expect(await listOverpaidAmounts(get, office.partnerOrgId)).to.be.empty;
     expect(await office.imports.show(wrong.id)).to.include({ undo: 'NOTHING_LEFT', undoId: preview.id });
     expect((await office.run('bills', `${BILLS},数据版本`, `#1,${SEPTEMBER},101,2`)).rows.CHANGED).to.equal(
       1,

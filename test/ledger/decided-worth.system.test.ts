@@ -1,6 +1,8 @@
 /** Bills that clerks have raised or cut, from the selection to the statement (AMT-1). A bill is [rent, proposal, deduction]. */
+
 import { expect } from 'chai';
 import { type Office, openOffice } from '../payments/audit/audit-set-up.ts';
+import { listOverpaidAmounts } from '../support/api/overpaid.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { type Household, makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
 
@@ -31,8 +33,8 @@ describe('a raised or cut bill', () => {
     return Object.fromEntries(items.map(({ figure, amount }) => [figure, amount]));
   }
 
-  const overpaidOf = async ({ partnerOrgId }: Household) =>
-    (await office.get(`/overpayments?partnerOrgId=${partnerOrgId}`)).items.map((one) => one.overpaid);
+  const overpaidOf = ({ partnerOrgId }: Household) =>
+    listOverpaidAmounts((path) => office.get(path), partnerOrgId);
 
   it('AMT-1 AUD-1 a paid RENT bill is raised: the outstanding amount is paid, and is overpaid only without the raise', async () => {
     const home = await makeHousehold(office.world, {});

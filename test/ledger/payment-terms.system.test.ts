@@ -5,6 +5,7 @@ import { askPreRentChecks } from '../../src/actions/ledger/jobs/ask-pre-rent-che
 import { moveCutOffs } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { insertInto } from '../../src/store/statement.ts';
+import { listOverpaidAmounts } from '../support/api/overpaid.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { payEarlier } from '../support/worlds/earlier-payments.ts';
@@ -46,8 +47,7 @@ describe('the terms of payment', () => {
       billYearMonth: monthOf(month),
     }));
     await payEarlier(world, home.partnerOrgId, months, '90.00');
-    const overpaid = async () =>
-      (await get(`/overpayments?partnerOrgId=${home.partnerOrgId}`)).items.map((one) => one.overpaid);
+    const overpaid = () => listOverpaidAmounts(get, home.partnerOrgId);
     expect([await home.states(), await overpaid()]).to.deep.equal([['PAID', 'PAID'], ['10.00']]);
     await home.receive({ 3: [100, 90] });
     expect(await overpaid()).to.deep.equal([]);

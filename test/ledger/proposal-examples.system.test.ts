@@ -10,6 +10,7 @@ import type { PaymentCycle } from '../../src/domain/ledger/payment-terms.ts';
 import type { AskOrThrow } from '../support/api/answer-types.ts';
 import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
+import { readSurpluses } from '../support/api/overpaid.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { countOpenWork } from '../support/engine/tasks.ts';
@@ -287,10 +288,14 @@ class Station {
 
   async readStatuses(): Promise<Statuses> {
     await untilAtRest();
-    const overpayments = (await ask('GET', `/overpayments?partnerOrgId=${this.#partnerOrgId}`)).items;
-    const statuses = (await this.#listBills()).map(({ id, billYearMonth, paymentStatus, currentPayable }) => {
+    const bills = await this.#listBills();
+    const surpluses = await readSurpluses(
+      system.store,
+      bills.map(({ id }) => id),
+    );
+    const statuses = bills.map(({ id, billYearMonth, paymentStatus, currentPayable }) => {
       const month = (Object.keys(MONTHS) as Month[]).find((name) => MONTHS[name] === billYearMonth);
-      const overpaid = overpayments.find(({ partnerBillId }) => partnerBillId === id)?.overpaid;
+      const overpaid = surpluses.get(id);
       const status = currentPayable === '0.00' ? paymentStatus : `${paymentStatus} ${currentPayable}`;
       return [month, overpaid === undefined ? status : `${status}, ${overpaid} overpaid`];
     });

@@ -15,6 +15,7 @@ import { listConcerns } from '../../src/store/payments/audit/concerns.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
 import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
+import { readSurpluses } from '../support/api/overpaid.ts';
 import { expectSameJudgements } from '../support/checks/carried-books.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { drain } from '../support/engine/drain.ts';
@@ -453,9 +454,15 @@ export class Play {
         return excess > 0 ? [`${nameOf({ station, bill })} ${yuan(excess)}`] : [];
       }),
     );
-    const { items } = (await this.#world.plane.ask('GET', '/overpayments?limit=200')).body;
+    const proposed = (await this.#readBills()).filter(({ bill }) => bill.proposal !== null);
+    const surpluses = await readSurpluses(
+      this.#world.store,
+      proposed.map(({ partnerBillId }) => partnerBillId),
+    );
     expect(
-      items.map((one) => `${one.partnerStationNo} ${one.billYearMonth} ${one.overpaid}`),
+      proposed
+        .filter((one) => surpluses.has(one.partnerBillId))
+        .map((one) => `${nameOf(one)} ${surpluses.get(one.partnerBillId)}`),
     ).to.have.members(overpaid);
     await assertNoFindings(this.#world.store, overpaid.length > 0 ? ['OVERPAID'] : []);
   }

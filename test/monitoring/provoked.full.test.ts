@@ -21,13 +21,13 @@ import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {
+  BulkActions,
   Guards,
   InspectionResults,
   PartnerAccounts,
   PartnerBills,
   PushIdentities,
   Slots,
-  StationNotes,
   UnmatchedResults,
 } from '../support/database/tables.ts';
 import { makeTask } from '../support/engine/engine.ts';
@@ -548,8 +548,8 @@ if (FULL_RUN)
         // The runbook only excludes an outage and then refers to the log, which `provoke` checks.
         expectedOutput: () => /"database":"ok"/,
         provoke: async () => {
-          await store.change(sql`RENAME TABLE ${StationNotes} TO station_note_away`);
-          const answer = await ask('/notes');
+          await store.change(sql`RENAME TABLE ${BulkActions} TO bulk_action_away`);
+          const answer = await ask('/bulk-actions');
           const { traceId } = (await answer.json()) as { traceId: string };
           expect(answer.status).to.equal(500);
           await until('the reason to be in the log', DEADLINE_MS, async () =>
@@ -560,7 +560,7 @@ if (FULL_RUN)
               ? true
               : null,
           );
-          return () => store.change(sql`RENAME TABLE station_note_away TO station_note`);
+          return () => store.change(sql`RENAME TABLE bulk_action_away TO bulk_action`);
         },
       },
     ];

@@ -238,7 +238,6 @@ describe('control: households', () => {
     expect(
       (await readMonth(OCTOBER, difference.stationId)).notes.map((one: { text: string }) => one.text),
     ).to.deep.equal(['and again', text]);
-    expect((await get(`/notes?differenceId=${difference.id}`)).items).to.have.length(2);
     expect((await world.plane.ask('POST', '/notes', { differenceId: '999999', text })).status).to.equal(404);
     const { items: all } = await get('/differences');
     expect(
@@ -247,16 +246,16 @@ describe('control: households', () => {
     ).to.have.length(1);
   });
 
-  it('CON-4 notes are filtered by station and by month', async () => {
+  it('CON-4 a station’s month shows only its own notes', async () => {
     const silentId = await idOf(silentNo);
-    await post('/notes', { stationId: silentId, billYearMonth: '2020-01', text: 'first' });
-    await post('/notes', { stationId: silentId, billYearMonth: '2020-02', text: 'other month' });
-    await post('/notes', { stationId, billYearMonth: '2020-01', text: 'other station' });
-    const textsOf = async (query: string) =>
-      (await get(`/notes?${query}`)).items.map((note: { text: string }) => note.text);
-    expect(await textsOf(`stationId=${silentId}`)).to.deep.equal(['other month', 'first']);
-    expect(await textsOf('billYearMonth=2020-01')).to.deep.equal(['other station', 'first']);
-    expect(await textsOf(`stationId=${silentId}&billYearMonth=2020-01`)).to.deep.equal(['first']);
+    await post('/notes', { stationId: silentId, billYearMonth: '2026-01', text: 'first' });
+    await post('/notes', { stationId: silentId, billYearMonth: '2026-02', text: 'other month' });
+    await post('/notes', { stationId, billYearMonth: '2026-01', text: 'other station' });
+    const textsOf = async (month: string, id: string) =>
+      (await readMonth(month, id)).notes.map((note: { text: string }) => note.text);
+    expect(await textsOf('2026-01', silentId)).to.deep.equal(['first']);
+    expect(await textsOf('2026-02', silentId)).to.deep.equal(['other month']);
+    expect(await textsOf('2026-01', stationId)).to.deep.equal(['other station']);
   });
 
   it('CON-11 CON-4 pasted station numbers filter every list of bills, and unknown numbers are named', async () => {
@@ -267,16 +266,8 @@ describe('control: households', () => {
     expect(selection).to.deep.include({ numbers: 3, stations: 2, unknown: ['NOBODY-7'] });
     const filter = `stationSelection=${selection.stationSelection}`;
     const wanted = [first!.partnerStationNo, second!.partnerStationNo].sort();
-    for (const list of [
-      'differences',
-      'partner-bills',
-      'platform-bills',
-      'snapshots',
-      'accounts',
-      'accounts?side=PLATFORM',
-      'station-mappings',
-    ]) {
-      const { items } = await get(`/${list}${list.includes('?') ? '&' : '?'}${filter}`);
+    for (const list of ['differences', 'partner-bills', 'platform-bills', 'snapshots', 'station-mappings']) {
+      const { items } = await get(`/${list}?${filter}`);
       expect(
         [...new Set(items.map((one: { partnerStationNo: string }) => one.partnerStationNo))].sort(),
         list,

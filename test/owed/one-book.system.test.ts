@@ -7,6 +7,7 @@ import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';
+import { listOverpaidAmounts } from '../support/api/overpaid.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
@@ -162,10 +163,9 @@ describe('owed: one book, in all its stories', () => {
       0,
     ]);
     expect(await office.countInInbox('BILLS_OVERPAID')).to.equal(3);
-    expect((await office.get(`/overpayments?partnerOrgId=${home.partnerOrgId}`)).total).to.deep.equal({
-      bills: 3,
-      amount: '60.00',
-    });
+    expect(await listOverpaidAmounts((path) => office.get(path), home.partnerOrgId)).to.deep.equal(
+      Array(3).fill('20.00'),
+    );
 
     await home.receive(byRent(10));
     for (const month of [7, 8, 9])

@@ -11,6 +11,7 @@ import { alias, insertInto, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { confirmingWarnings } from '../support/api/confirming.ts';
+import { readSurpluses } from '../support/api/overpaid.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { type Home, type Office, openOffice, proposing } from './decisions-set-up.ts';
 
@@ -103,7 +104,7 @@ describe('the stored accounts', () => {
     await home.sell(8);
     await home.decide('REFUNDED');
     await home.receive({ 9: [100, 100] });
-    expect((await office.get(`/overpayments?partnerOrgId=${home.partnerOrgId}`)).items).to.deep.equal([]);
+    expect(await readSurpluses(office.world.store, [(await home.bill(9)).id])).to.be.empty;
     const again = { partnerBillId: (await home.bill(9)).id, kind: 'REFUNDED', amount: '200.00' };
     expect((await office.post('Lin', '/overpayment-settlements', again)).body).to.include({
       code: 'EXCEEDS_OVERPAYMENT',

@@ -383,11 +383,6 @@ describe('starting and stopping', () => {
       });
     });
 
-    it('operators see the leases under the configured prefix', async () => {
-      await redis.set('{configured}:lease:platform:999999', 'token', 'PX', 60_000);
-      expect(JSON.stringify(await askControlOrThrow(running.address, 'GET', '/leases'))).to.include('999999');
-    });
-
     it('ENG-7 ENG-18 without wakes a push completes under leases of the configured length, and a skipped job does not run', async () => {
       const scripts = mock.method(Redis.prototype, 'eval');
       const roofs = await makeRoofs(testStore.store, { stations: 1, months: ['2026-01'] });

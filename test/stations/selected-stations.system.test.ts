@@ -43,7 +43,6 @@ const WITHOUT_STATIONS = [
   '/statement-lines',
   '/project-company-months',
   '/slots',
-  '/leases',
   '/users',
   '/identities',
   '/program-tokens',
@@ -94,23 +93,13 @@ describe('control: lists by pasted station numbers', () => {
     ['/tasks', 'taskCode', (made: RelatedRows) => [...made.taskCodes]],
     ['/payment-orders', 'id', (made: RelatedRows) => [made.orderId]],
     ['/payment-sessions', 'id', (made: RelatedRows) => [made.sessionId]],
-    ['/notes', 'text', (made: RelatedRows) => [`note of ${made.partnerOrgId}`]],
     ['/double-payment-approvals', 'partnerBillId', (made: RelatedRows) => [made.billId]],
     ['/earlier-payments', 'recordedBy', (made: RelatedRows) => [`clerk of ${made.partnerOrgId}`]],
     ['/unmatched-results', 'receivedFrom', (made: RelatedRows) => [`bank of ${made.partnerOrgId}`]],
     ['/bank-accounts', 'platformStationId', (made: RelatedRows) => [made.platformStationId]],
-    ['/overpayments', 'partnerBillId', (made: RelatedRows) => [made.billId]],
     ['/overpayment-settlements', 'partnerBillId', (made: RelatedRows) => [made.billId]],
     ['/owner-decisions', 'platformStationId', (made: RelatedRows) => [made.platformStationId]],
     ['/operations', 'target', (made: RelatedRows) => [...made.targets]],
-    [
-      '/guards',
-      'name',
-      (made: RelatedRows) => [
-        `partner:${made.partnerOrgId}:${STATION_NO}`,
-        `platform:${made.platformStationId}`,
-      ],
-    ],
   ] as const)
     it(`CON-11 ${list} returns the rows of these stations, and none of another partner with the same number`, async () => {
       const all = await plane.ask('GET', list);
@@ -179,7 +168,6 @@ describe('control: lists by pasted station numbers', () => {
       'platform-bills',
       'snapshots',
       'locks',
-      'accounts',
       'station-mappings',
     ]) {
       const partners = async (query: string) =>

@@ -1,9 +1,9 @@
 /** The routes for bills, accounts, snapshots and bill locks. */
 
 import { listLockReleasesRoute, listLocksRoute, releaseLocksRoute } from '../payments/locks/bill-locks.ts';
-import { fullRefreshRoute, listAccountsRoute } from './accounts.ts';
 import { billTotalsRoute } from './bill-totals.ts';
 import { listDifferencesRoute } from './differences.ts';
+import { fullRefreshRoute } from './full-refreshes.ts';
 import { listHouseholdAccountsRoute } from './household-accounts.ts';
 import { listPartnerBillsRoute, verificationTotalsRoute, verifyBillsRoute } from './partner-bills.ts';
 import { listPartnerDifferencesRoute } from './partner-differences.ts';
@@ -20,7 +20,6 @@ export const LEDGER_ROUTES = [
   listPlatformBillsRoute,
   changePlatformBillsRoute,
   withdrawBillRoute,
-  listAccountsRoute,
   listHouseholdAccountsRoute,
   listSnapshotsRoute,
   createSnapshotsRoute,

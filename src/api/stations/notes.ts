@@ -17,48 +17,13 @@ import {
   getNote,
   hasStation,
   insertNote,
-  listNotes,
   type StationMonth,
 } from '../../store/stations/notes.ts';
 import * as fields from '../body-fields.ts';
-import { id, month, namedSchema, note, stationFields } from '../fields.ts';
-import { filter } from '../filters.ts';
-import { column, STATION } from '../headings.ts';
-import { readIdCursor } from '../list-parameters.ts';
-import { command, list } from '../route.ts';
+import { id, month, namedSchema, note } from '../fields.ts';
+import { command } from '../route.ts';
 import { MUST_BE_MONTH } from '../schema-texts.ts';
 import { shortText } from './fields.ts';
-
-const noteOfMonth = { ...note.shape, stationId: id, billYearMonth: month };
-
-const listRoute = list('GET /notes', {
-  id: 'listNotes',
-  summary: 'List notes on bill months of stations, newest first',
-  filters: {
-    stationId: filter.id('Only notes on this station.'),
-    billYearMonth: filter.month('Only notes on this month.'),
-    differenceId: filter.id('Only notes on the station’s month of this difference.'),
-    stationSelection: filter.stationSelection,
-  },
-  item: namedSchema('StationNote', z.strictObject({ ...stationFields, ...noteOfMonth })),
-  pageName: 'Notes',
-  file: {
-    name: { en: 'notes', zh: '备注' },
-    columns: [
-      ...STATION,
-      'billYearMonth',
-      column('text', 'Text', '内容'),
-      column('author', 'By', '填写人'),
-      'createTime',
-    ],
-  },
-  async read({ store }, { differenceId, ...given }, { cursor, limit }) {
-    const stationMonth = differenceId === null ? {} : await monthOfDifference(store, differenceId);
-    const page = { beforeId: readIdCursor(cursor), limit };
-    const { items, nextCursor } = await listNotes(store, { ...given, ...stationMonth }, page);
-    return { items: items.map((one) => ({ ...one, createTime: isoInstant(one.createTime) })), nextCursor };
-  },
-});
 
 const text = shortText(NOTE_LENGTH_MAX);
 
@@ -67,13 +32,13 @@ export const noteBody = z.union([
   z.strictObject({ differenceId: fields.id, text }),
 ]);
 
-const createRoute = command('POST /notes', {
+export const createNote = command('POST /notes', {
   id: 'createNote',
   summary: 'Add a note to a bill month of a station, or to a difference',
   role: 'clerk',
   status: 201,
   body: noteBody,
-  answer: namedSchema('WrittenNote', z.strictObject(noteOfMonth)),
+  answer: namedSchema('WrittenNote', note.extend({ stationId: id, billYearMonth: month })),
   async run({ store }, body, { operator }) {
     const stationMonth = 'differenceId' in body ? await monthOfDifference(store, body.differenceId) : body;
     const { stationId } = stationMonth;
@@ -84,8 +49,6 @@ const createRoute = command('POST /notes', {
     return { ...written, createTime: isoInstant(written.createTime) };
   },
 });
-
-export const NOTE_ROUTES = [listRoute, createRoute] as const;
 
 async function monthOfDifference(db: Db, differenceId: string): Promise<StationMonth> {
   const stationMonth = await findMonthOfDifference(db, differenceId);

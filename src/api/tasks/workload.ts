@@ -104,7 +104,7 @@ const listCurrentPauses = show('GET /pauses', {
 
 export const liveWorker = z.strictObject({ name: text, release: text, stages: z.array(stageName), running });
 
-const showWorkers = show('GET /workers', {
+export const showWorkers = show('GET /workers', {
   id: 'showWorkers',
   summary: 'Show the worker processes that have sent a heartbeat in the last ten seconds',
   needs: 'leases',

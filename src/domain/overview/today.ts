@@ -59,7 +59,6 @@ export const LINKED_LISTS = [
   'differences',
   'partner-bills',
   'payment-sessions',
-  'overpayments',
   'overpayment-settlements',
   'tasks',
   'findings',

@@ -5,8 +5,7 @@ export const SLOT_STATES = ['FREE', 'HELD', 'EXPIRED'] as const;
 export type SlotState = (typeof SLOT_STATES)[number];
 
 /** A guard row protects either a partner's station or one of ours. */
-export const GUARD_KINDS = ['PARTNER_STATION', 'PLATFORM_STATION'] as const;
-export type GuardKind = (typeof GUARD_KINDS)[number];
+export type GuardKind = 'PARTNER_STATION' | 'PLATFORM_STATION';
 
 /** A pause stops either a stage or a partner. */
 export const PAUSE_KINDS = ['STAGE', 'PARTNER'] as const;

@@ -1,7 +1,7 @@
-/** Words for stages, tasks, slots and guards. */
+/** Words for stages, tasks and slots. */
 
 import type { Words } from '../words.ts';
-import type { GuardKind, SlotState } from './engine-states.ts';
+import type { SlotState } from './engine-states.ts';
 import type { StageName } from './stage.ts';
 import type { TaskStatus } from './task-status.ts';
 
@@ -33,10 +33,4 @@ export const SLOT_STATE_WORDS: Words<SlotState> = {
   FREE: { en: 'Free', zh: '空闲' },
   HELD: { en: 'In use', zh: '使用中' },
   EXPIRED: { en: 'Expired', zh: '已过期' },
-};
-
-/** The kinds of things that a guard protects. */
-export const GUARD_KIND_WORDS: Words<GuardKind> = {
-  PARTNER_STATION: { en: 'Partner’s station', zh: '合作方电站' },
-  PLATFORM_STATION: { en: 'Our station', zh: '我方电站' },
 };

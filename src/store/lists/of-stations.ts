@@ -20,7 +20,6 @@ import { SelectionSessionBill } from '../entities/selection.ts';
 import { wanted, wantedStations } from '../ledger/bill-page.ts';
 import { alias, pick, picked, type Statement, sql } from '../statement.ts';
 import { numberChange } from '../stations/number-changes.ts';
-import { kindOf } from '../tasks/guards.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const mapping = alias(StationMappingTable, 'm');
@@ -140,19 +139,6 @@ export function targetsOfStations(selection: string): Statement {
           STRAIGHT_JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${wanted.partnerOrgId}
              AND ${partnerAccount.partnerStationNo} = ${wanted.partnerStationNo}
           STRAIGHT_JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`;
-}
-
-/**
- * Selects the keys of the stations' guards as (its_kind, its_partner, its_station, its_number). Columns that a
- * kind of guard does not use are 0 or ''.
- */
-export function guardsOfStations(selection: string): Statement {
-  return sql`
-    SELECT ${kindOf('PARTNER_STATION')} its_kind, ${wanted.partnerOrgId} its_partner, CAST(0 AS UNSIGNED) its_station,
-           ${wanted.partnerStationNo} its_number
-      FROM ${stationsOfSelection(selection)}
-    UNION SELECT ${kindOf('PLATFORM_STATION')}, 0, ${wanted.platformStationId}, ''
-      FROM ${stationsOfSelection(selection)}`;
 }
 
 /** For `FROM`: the rows of the stations' platform stations. @param table with an index that begins with `station` */

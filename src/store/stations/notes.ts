@@ -4,12 +4,9 @@
  */
 
 import type { Db } from '../db.ts';
-import { StationNote, StationSelectionItem } from '../entities/console.ts';
+import { StationNote } from '../entities/console.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
-import { loadRows } from '../lists/load-rows.ts';
-import { joinByStationNo, stationNames } from '../lists/names.ts';
 import { alias, insertInto, pick, sql } from '../statement.ts';
 
 export interface StationMonth {
@@ -19,7 +16,6 @@ export interface StationMonth {
 
 const noteTable = alias(StationNote, 'n');
 const mapping = alias(StationMappingTable, 'm');
-const selectionItem = alias(StationSelectionItem, 'i');
 const difference = alias(IncomeDifference, 'd');
 
 export async function hasStation(db: Db, stationId: string): Promise<boolean> {
@@ -60,42 +56,4 @@ const NOTE = sql`SELECT ${pick(noteTable, 'id', 'billYearMonth', 'author', 'crea
 
 export function getNote(db: Db, id: string) {
   return db.one(sql`${NOTE} WHERE ${noteTable.id} = ${id}` as typeof NOTE);
-}
-
-/** Newest first. A filter that is null is not applied. */
-export async function listNotes(
-  db: Db,
-  filter: {
-    readonly stationId: string | null;
-    readonly billYearMonth: string | null;
-    /** The id of a stored list of stations. */
-    readonly stationSelection: string | null;
-  },
-  page: IdPageRequest,
-) {
-  const { stationId, billYearMonth, stationSelection } = filter;
-  const filters = [
-    stationId === null ? null : sql`${noteTable.stationMappingId} = ${stationId}`,
-    billYearMonth === null ? null : sql`${noteTable.billYearMonth} = ${billYearMonth}`,
-  ];
-  const from =
-    stationSelection === null
-      ? noteTable
-      : sql`${selectionItem}
-        STRAIGHT_JOIN ${noteTable} ON ${noteTable.stationMappingId} = ${selectionItem.stationMappingId}
-        AND ${selectionItem.selectionId} = ${stationSelection}`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: noteTable.id }, filters, page);
-  const items = await loadRows(
-    db,
-    ids,
-    sql`SELECT ${pick(noteTable, 'id', 'billYearMonth', 'author', 'createTime')}, ${noteTable.noteText.as('text')},
-               ${pick(mapping, 'partnerOrgId', 'platformStationId')}, ${stationNames},
-               ${noteTable.stationMappingId.as('stationId')}
-          FROM ${noteTable}
-          JOIN ${mapping}
-            ON ${mapping.id} = ${noteTable.stationMappingId}
-               ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
-         WHERE ${noteTable.id} IN (${ids})`,
-  );
-  return { items, nextCursor };
 }

@@ -55,15 +55,6 @@ export function guardText(key: GuardKey): string {
     : `partner:${key.partnerOrgId}:${key.partnerStationNo}`;
 }
 
-/** The reverse of `guardText`; null if the text names no guard. */
-export function guardOfText(text: string): GuardKey | null {
-  const [, platformStationId, partnerOrgId, partnerStationNo] =
-    /^(?:platform:(\d{1,20})|partner:(\d{1,20}):(.{1,64}))$/s.exec(text) ?? [];
-  if (platformStationId !== undefined) return platformStationGuard(platformStationId);
-  if (partnerOrgId === undefined || partnerStationNo === undefined) return null;
-  return partnerStationGuard(partnerOrgId, partnerStationNo);
-}
-
 export function kindOf(kind: GuardKind): number {
   return kind === 'PARTNER_STATION' ? PARTNER_STATION : PLATFORM_STATION;
 }

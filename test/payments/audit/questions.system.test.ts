@@ -8,6 +8,7 @@ import { OrderBillNames } from '../../../src/store/entities/payment-list.ts';
 import { insertBookChanges } from '../../../src/store/payments/audit/changed-amounts.ts';
 import { alias, insertInto, sql, tableName } from '../../../src/store/statement.ts';
 import { STATIONS } from '../../imports/office.ts';
+import { listOverpaidBills } from '../../support/api/overpaid.ts';
 import { monthOf } from '../../support/worlds/household.ts';
 import { verify } from '../../support/worlds/payments.ts';
 import { codeOf, type Order } from './audit-set-up.ts';
@@ -324,7 +325,9 @@ describe('the questions of an audit', function () {
     ]);
     await company.receive(7, { 1: [80] });
     await verify(desk.world, await company.files.billsOf(monthOf(7)));
-    const { partnerBillId } = (await company.files.list('/overpayments'))[0]!;
+    const { partnerBillId } = (
+      await listOverpaidBills((path) => desk.get(path), company.files.partnerOrgId)
+    )[0]!;
     const { id } = await company.change('POST', '/overpayment-settlements', {
       partnerBillId,
       kind: 'WRITTEN_OFF',

@@ -7,6 +7,7 @@ import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { approveSubmitted } from '../../support/api/approval.ts';
 import { confirmingBills } from '../../support/api/confirming.ts';
+import { listOverpaidAmounts } from '../../support/api/overpaid.ts';
 import { findAccessibilityProblems } from '../../support/browser/accessibility.ts';
 import {
   type ConsoleWorld,
@@ -170,7 +171,8 @@ describe('overpayments in the console', () => {
     await second.page.reload();
     await button(second.page, '批准').click();
     await confirm(second.page, '批准');
-    expect((await askControlOrThrow(world.system.url, 'GET', '/overpayments')).items).to.deep.equal([]);
+    const get = (path: string) => askControlOrThrow(world.system.url, 'GET', path);
+    expect(await listOverpaidAmounts(get, partnerOrgId)).to.deep.equal([]);
     expect([...clerk.browserErrors, ...second.browserErrors]).to.deep.equal([]);
   });
 });

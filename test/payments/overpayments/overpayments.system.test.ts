@@ -9,6 +9,7 @@ import { rules } from '../../../src/actions/inspection/all.ts';
 import { runRules } from '../../../src/actions/inspection/run-rules.ts';
 import { renewAllStale } from '../../../src/actions/owed/jobs/renew-accounts.ts';
 import { verifyText } from '../../../src/cli/commands/verify.ts';
+import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { billResultsSchema } from '../../../src/partner-api/list-bill-results.ts';
 import { eventListSchema } from '../../../src/partner-api/list-events.ts';
 import { nameFindings } from '../../../src/store/inspection/finding-subjects.ts';
@@ -16,6 +17,7 @@ import { verifyUntouchedBills } from '../../../src/store/ledger/rule-verificatio
 import { sql } from '../../../src/store/statement.ts';
 import { confirmingBills, confirmingFlow } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
+import { listOverpaidAmounts, listOverpaidBills } from '../../support/api/overpaid.ts';
 import { startPartnerApi } from '../../support/api/partner-api.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { assertNoFindings } from '../../support/checks/verify.ts';
@@ -119,8 +121,7 @@ describe('overpayments', () => {
     return body.id;
   }
   const undo = (id: string) => postAs('Lin', `/overpayment-settlements/${id}/undo`, { reason: 'A mistake' });
-  const overpaid = async () =>
-    (await get(`/overpayments?partnerOrgId=${roofs.partnerOrgId}`)).items.map((one) => one.overpaid);
+  const overpaid = () => listOverpaidAmounts(get, roofs.partnerOrgId);
   /** The paid and the payable amount. */
   async function figures(month: string): Promise<string[]> {
     const { items } = await get(`/partner-bills?partnerOrgId=${roofs.partnerOrgId}&billYearMonth=${month}`);
@@ -297,21 +298,32 @@ describe('overpayments', () => {
   });
 
   it('OVP-1 OVP-7 an overpayment shows for the household, on Today, in the next selection, and by name in the inspection', async () => {
-    const { stationId } = (await get(`/overpayments?partnerOrgId=${roofs.partnerOrgId}`)).items[0]!;
-    const { items, total } = await get(`/overpayments?stationId=${stationId}`);
-    expect(total).to.deep.equal({ bills: 1, amount: '5000.00' });
-    expect(items[0]).to.include({ billYearMonth: JANUARY, paidAmount: '5132.20', billAmount: '132.20' });
+    expect(await listOverpaidBills(get, roofs.partnerOrgId)).to.deep.equal([
+      {
+        partnerBillId: january(),
+        partnerStationNo: roofs.mappings[0]!.partnerStationNo,
+        billYearMonth: JANUARY,
+        overpaid: '5000.00',
+      },
+    ]);
+    expect(await figures(JANUARY)).to.deep.equal(['5132.20', '0.00']);
     await renewAllStale(world.store);
     await request('REFUNDED', '100.00');
-    const { attention } = await get(`/today?month=${FEBRUARY}`);
-    expect(attention.find(({ code }) => code === 'SETTLEMENTS_PENDING')?.link).to.deep.equal({
-      list: 'overpayment-settlements',
-      filter: { status: 'PENDING' },
-    });
-    const all = (await get('/overpayments')).total!;
-    expect(attention.find(({ code }) => code === 'BILLS_OVERPAID')).to.include({
-      count: all.bills,
-      amount: all.amount,
+    const line = (await get(`/today?month=${FEBRUARY}`)).inbox.find(({ code }) => code === 'BILLS_OVERPAID')!;
+    expect(line.details.find(({ code }) => code === 'SETTLEMENTS_PENDING')?.page).to.equal(
+      '/overpayment-settlements?status=PENDING',
+    );
+    const owners = (await get('/owner-balances?reason=BILL_OVERPAID&limit=200')).items;
+    expect(owners.find(({ partnerOrgId }) => partnerOrgId === roofs.partnerOrgId)?.amount).to.equal(
+      '-5000.00',
+    );
+    const all = [];
+    for (const partnerOrgId of new Set(owners.map((owner) => owner.partnerOrgId!)))
+      all.push(...(await listOverpaidAmounts(get, partnerOrgId)));
+    expect(line).to.include({
+      count: all.length,
+      amount: moneyText(sumOf(all)),
+      page: '/owner-balances?reason=BILL_OVERPAID',
     });
     const session = await openSession(world, february());
     const [candidate] = (await get(`/payment-sessions/${session.id}/candidates`)).items;
@@ -319,7 +331,7 @@ describe('overpayments', () => {
 
     const named = await nameFindings(world.store, await findings());
     expect(named).to.have.length(1);
-    const { householdName } = items[0]!;
+    const { householdName } = candidate!;
     expect(householdName).to.be.a('string');
     expect(named[0]!.subject).to.include({ householdName, billYearMonth: JANUARY, amount: '5000.00' });
     // Other rules name only a lock, a pushed row, a roof or a task.
@@ -432,7 +444,7 @@ describe('overpayments', () => {
     await rename('张三');
     await payAll(world, february(), '300.00');
     await push({ [FEBRUARY]: '200.00', '2026-03': '200.00' });
-    const { items } = await get(`/overpayments?partnerOrgId=${roofs.partnerOrgId}`);
+    const items = await listOverpaidBills(get, roofs.partnerOrgId);
     const path = `/overpayments/${items[1]!.partnerBillId}/offset-months` as const;
     expect((await get(path)).months[0]!.warnings).to.deep.equal([]);
     await rename('王五');

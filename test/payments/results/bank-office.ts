@@ -7,6 +7,7 @@ import { expect } from 'chai';
 import { confirmingConcerns } from '../../support/api/approval.ts';
 import { confirming } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
+import { listOverpaidBills } from '../../support/api/overpaid.ts';
 import {
   FEBRUARY,
   JANUARY,
@@ -321,9 +322,9 @@ export class Office {
 
   async listOverpayments() {
     const pages = this.partners.map(({ partnerOrgId }) =>
-      this.get(`/overpayments?partnerOrgId=${partnerOrgId}`),
+      listOverpaidBills((path) => this.get(path), partnerOrgId),
     );
-    return (await Promise.all(pages)).flatMap(({ items }) => items);
+    return (await Promise.all(pages)).flat();
   }
 
   async settle(month: Month, kind: 'REFUNDED' | 'OFFSET' | 'WRITTEN_OFF', fen: number): Promise<void> {

@@ -4,7 +4,6 @@ import { Place } from '../../../src/domain/pushes/place.ts';
 import { snapshotTaskCode, stationTaskCode } from '../../../src/domain/tasks/task-codes.ts';
 import { pick, sql } from '../../../src/store/statement.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { lockGuards, partnerStationGuard, platformStationGuard } from '../../../src/store/tasks/guards.ts';
 import {
   type AnyTable,
   Audits,
@@ -228,13 +227,6 @@ export async function makeRelatedRows(store: Store) {
   await insertRow(store, Audits, { actor: 'Lin', action: 'BILL_VERIFICATION', target: billId });
   // This operation concerns something else that has the same id.
   await insertRow(store, Audits, { actor: 'Lin', action: 'PARTNER_CHANGE', target: billId });
-  // Locking the guards creates their rows.
-  await store.transaction('test', (tx) =>
-    lockGuards(tx, [
-      { key: partnerStationGuard(partnerOrgId, STATION_NO) },
-      { key: platformStationGuard(platformStationId) },
-    ]),
-  );
   const taskCodes = [stationCode, `message ${pushId}`, `account ${pushId}`, snapshotCode];
   const platformStationNo = `P${platformStationId}`;
   return {

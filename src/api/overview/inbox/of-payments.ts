@@ -90,7 +90,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
         .map(({ parts, amount }) => ({
           count: Number(parts),
           amount,
-          to: link('overpayments', {}),
+          to: '/owner-balances?reason=BILL_OVERPAID',
         })),
   },
   {

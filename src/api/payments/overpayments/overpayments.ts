@@ -1,4 +1,4 @@
-/** Months that were paid more than their bill is worth, and their settlements (OVP-1 to OVP-6). */
+/** The settlements of months that were paid more than their bill's amount due (OVP-2 to OVP-6). */
 
 import { z } from 'zod';
 import {
@@ -10,7 +10,6 @@ import {
   requestSettlement,
   requestUndoing,
 } from '../../../actions/payments/overpayments/settle-overpayment.ts';
-import { isId } from '../../../domain/ids.ts';
 import { amount, moneyText } from '../../../domain/money.ts';
 import {
   OFFSET_WARNINGS,
@@ -25,12 +24,6 @@ import {
   SETTLEMENT_STATUS_WORDS,
 } from '../../../domain/payments/overpayments/overpayment-words.ts';
 import { SETTLEMENT_KINDS } from '../../../domain/payments/overpayments/settlement-kinds.ts';
-import { AS_RETURNED, malformed } from '../../../http/query.ts';
-import {
-  listOverpayments,
-  type OverpaymentCursor,
-  sumOverpayments,
-} from '../../../store/payments/overpayments/overpayments.ts';
 import { listSettlements } from '../../../store/payments/overpayments/settlements.ts';
 import {
   findSettlingBill,
@@ -39,71 +32,15 @@ import {
 import { APPROVAL_COLUMNS } from '../../approval-columns.ts';
 import * as fields from '../../body-fields.ts';
 import { confirms } from '../../confirmations.ts';
-import { billsAndAmount, id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
+import { id, instant, money, month, namedSchema, stationFields, text } from '../../fields.ts';
 import { filter } from '../../filters.ts';
-import { amountColumn, column, STATION } from '../../headings.ts';
+import { column, STATION } from '../../headings.ts';
 import { readIdCursor } from '../../list-parameters.ts';
 import { ownerWarnings, warningsIn } from '../../owed/warnings.ts';
 import { command, list, show } from '../../route.ts';
 import { message } from '../../schema-texts.ts';
 
-const filters = {
-  partnerOrgId: filter.partnerOrgId,
-  stationId: filter.id('Only for this station mapping.'),
-  stationSelection: filter.stationSelection,
-};
 const warnings = z.array(z.enum(OFFSET_WARNINGS));
-
-const listRoute = list('GET /overpayments', {
-  id: 'listOverpayments',
-  summary: 'List the months that were paid more than their bill’s amount due, and are not settled',
-  filters,
-  item: namedSchema(
-    'Overpayment',
-    z.strictObject({
-      ...stationFields,
-      partnerBillId: id,
-      billYearMonth: month,
-      paidAmount: money.meta({ description: 'Payments minus reversals, after refunds and offsets.' }),
-      billAmount: money.meta({
-        description:
-          'The bill’s amount due. With the payment basis RENT and no adjustment: rent minus deduction and frozen amount.',
-      }),
-      writtenOff: money,
-      overpaid: money.meta({ description: '`paidAmount` minus `billAmount` and `writtenOff`.' }),
-      pending: money.meta({
-        description: 'The sum of the overpayment’s settlements that are awaiting approval.',
-      }),
-    }),
-  ),
-  pageName: 'Overpayments',
-  extra: {
-    total: billsAndAmount
-      .nullable()
-      .meta({ description: 'The total over all pages. Only the first page includes it.' }),
-  },
-  file: {
-    name: { en: 'overpayments', zh: '多付款' },
-    columns: [
-      ...STATION,
-      'billYearMonth',
-      'paidAmount',
-      amountColumn('billAmount', 'Bill amount', '账单金额'),
-      amountColumn('writtenOff', 'Written off', '已核销'),
-      amountColumn('overpaid', 'Overpaid', '多付金额'),
-      amountColumn('pending', 'Waits for approval', '待批准'),
-    ],
-  },
-  async read({ store }, given, { cursor, limit }) {
-    const rows = await listOverpayments(store, given, { after: readCursor(cursor), limit: limit + 1 });
-    const last = rows.length > limit ? rows[limit - 1]! : null;
-    return {
-      total: cursor === null ? await sumOverpayments(store, given) : null,
-      items: rows.slice(0, limit).map(({ accountId: _account, ...overpayment }) => overpayment),
-      nextCursor: last === null ? null : `${last.accountId}.${last.partnerBillId}`,
-    };
-  },
-});
 
 const offsetMonthsRoute = show('GET /overpayments/{partnerBillId}/offset-months', {
   id: 'showOffsetMonths',
@@ -176,7 +113,9 @@ const listSettlementsRoute = list('GET /overpayment-settlements', {
   id: 'listOverpaymentSettlements',
   summary: 'List the settlements of overpayments',
   filters: {
-    ...filters,
+    partnerOrgId: filter.partnerOrgId,
+    stationId: filter.id('Only for this station mapping.'),
+    stationSelection: filter.stationSelection,
     platformStationId: filter.id('Only for this station of ours.'),
     status: filter.oneOf(SETTLEMENT_STATUSES, 'Only settlements in this status.'),
   },
@@ -284,7 +223,6 @@ const undoRoute = command('POST /overpayment-settlements/{id}/undo', {
 });
 
 export const OVERPAYMENT_ROUTES = [
-  listRoute,
   offsetMonthsRoute,
   listSettlementsRoute,
   requestRoute,
@@ -292,10 +230,3 @@ export const OVERPAYMENT_ROUTES = [
   rejectRoute,
   undoRoute,
 ] as const;
-
-function readCursor(cursor: string | null): OverpaymentCursor | null {
-  if (cursor === null) return null;
-  const [accountId = '', partnerBillId = '', ...rest] = cursor.split('.');
-  if (!isId(accountId) || !isId(partnerBillId) || rest.length > 0) throw malformed('cursor', AS_RETURNED);
-  return { accountId, partnerBillId };
-}

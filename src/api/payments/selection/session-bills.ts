@@ -27,7 +27,7 @@ import {
 import { AS_RETURNED, malformed } from '../../../http/query.ts';
 import { readVerifiedDespite } from '../../../store/ledger/differing-verifications.ts';
 import { withHolder } from '../../../store/ledger/holders.ts';
-import { sumOverpaymentsByStation } from '../../../store/payments/overpayments/overpayments.ts';
+import { sumOverpaymentsByStation } from '../../../store/payments/overpayments/overpaid-stations.ts';
 import {
   type CandidateGroup,
   type ChosenCursor,
