@@ -8,8 +8,9 @@ import { randomUUID } from 'node:crypto';
 import { ApiClient } from '../../src/cli/client/api-client.ts';
 import type { PushReply } from '../../src/cli/client/push-report.ts';
 import { areAllComplete, watchPushes } from '../../src/cli/client/watch-pushes.ts';
-import { OBSTACLE_WORDS } from '../../src/domain/obstacles/obstacles.ts';
-import type { AccountGap } from '../../src/domain/payments/account-gaps.ts';
+import { OBSTACLE_WORDS, type ObstacleCode } from '../../src/domain/obstacles/obstacles.ts';
+import { ACCOUNT_GAPS } from '../../src/domain/payments/account-gaps.ts';
+
 import type { Text } from '../../src/domain/text.ts';
 import type { DemoContext } from './demo-context.ts';
 import { enterExampleAccounts } from './example-payees.ts';
@@ -84,7 +85,7 @@ interface Bill {
   readonly billYearMonth: string;
   readonly paymentStatus: string;
   readonly currentPayable: string;
-  readonly accountGap: AccountGap | null;
+  readonly obstacles: readonly ObstacleCode[];
   readonly proposalCheck: { readonly available: string; readonly excess: string } | null;
 }
 
@@ -177,9 +178,10 @@ function describeBill({
   paymentStatus,
   currentPayable,
   proposalCheck,
-  accountGap,
+  obstacles,
 }: Bill): Text {
-  if (accountGap !== null) {
+  const accountGap = ACCOUNT_GAPS.find((gap) => obstacles.includes(gap));
+  if (accountGap !== undefined) {
     const { en, zh } = OBSTACLE_WORDS[accountGap];
     return {
       en: `  ${partnerStationNo}: ${currentPayable} CNY payable, but it cannot be selected yet. ${en}.`,

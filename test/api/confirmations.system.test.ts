@@ -19,7 +19,7 @@ const NO_CONFIRMATIONS: Readonly<Record<string, readonly string[]>> = {
     ...['hasHeadings', 'isOfBank', 'splitsByBank', 'blamesAccount', 'downloadedLater'],
   ],
   'it chooses the form of the answer, or filters': [
-    ...['dateCells', 'masked', 'byWorker', 'askedAgain', 'lacksAccount'],
+    ...['dateCells', 'masked', 'byWorker', 'askedAgain'],
     'POST /import-recognitions expected',
   ],
   'without it, the request does less': [

@@ -153,7 +153,7 @@ describe('control: filters', () => {
       });
       const path = `/payment-sessions/${session}/candidate-totals`;
       expect((await plane.ask('GET', `${path}?billYearMonth=2026-10`)).body).to.deep.include({
-        notSelectable: [],
+        notPayable: [],
         differingChosen: { bills: 0, amount: '0.00' },
         blockedChosen: 0,
         byObstacle: [],

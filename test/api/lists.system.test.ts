@@ -599,10 +599,10 @@ describe('control: lists', () => {
         { partner: {}, session },
         async (db) => {
           // `unfinishedBills` is bills minus snapshots. There are only snapshots here, so it would be negative.
-          const { notSelectable, unfinishedBills } = await callRoute(routeOn(db, showCandidateTotals), {
+          const { notPayable, unfinishedBills } = await callRoute(routeOn(db, showCandidateTotals), {
             params,
           });
-          return [notSelectable[0].reason, unfinishedBills];
+          return [notPayable[0].reason, unfinishedBills];
         },
         [
           [snapshotsOf('NOT_VERIFIED', 'UNQUALIFIED', 'UNQUALIFIED'), ['UNQUALIFIED', 0]],

@@ -12,6 +12,7 @@ import {
   type Visit,
 } from '../support/browser/console-world.ts';
 import { openAllSteps } from '../support/browser/follow-figures.ts';
+import { withAllDetails } from '../support/checks/today.ts';
 import { ProjectCompanies } from '../support/database/tables.ts';
 import { insertRow } from '../support/rows/factory.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
@@ -140,8 +141,8 @@ describe('console: months, companies and phones', function () {
   it('CON-14 the start page shows October, and September’s returned payment beside twelve months', async () => {
     const { page, open } = visit;
     await until('September to be counted', STEP_TIMEOUT_MS, async () => {
-      const { otherMonths } = await ask('GET', '/today');
-      return otherMonths[0]?.attention.some(({ code }) => code === 'PAYMENTS_FAILED') || null;
+      const { inbox } = await ask('GET', '/today');
+      return inbox.some(({ code, month }) => code === 'PAYMENTS_FAILED' && month === SEPTEMBER) || null;
     });
     await open('/today');
     await page.getByRole('heading', { level: 1, name: '今日' }).waitFor();
@@ -197,10 +198,12 @@ describe('console: months, companies and phones', function () {
 
   it('CON-14 differences are no open work once every bill of the month has its verdict', async () => {
     const codes = await until('the rejections to be counted', STEP_TIMEOUT_MS, async () => {
-      const open = (await ask('GET', `/today?month=${OCTOBER}`)).attention.map(({ code }) => code);
-      return open.includes('BILLS_NOT_VERIFIED') ? null : open;
+      const open = withAllDetails((await ask('GET', `/today?month=${OCTOBER}`)).inbox)
+        .filter(({ month }) => month === OCTOBER)
+        .map(({ code }) => code);
+      return open.includes('NOT_VERIFIED') ? null : open;
     });
-    expect(codes).to.include('BILLS_UNQUALIFIED').and.not.include('BILLS_MISMATCHED');
+    expect(codes).to.include('UNQUALIFIED').and.not.include('BILLS_MISMATCHED');
   });
 
   it('CON-15 a company’s months lead to its bills, and its orders are found', async () => {

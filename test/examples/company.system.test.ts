@@ -135,7 +135,8 @@ describe('the demo’s company', function () {
     const { month, inbox } = await get('/today');
     expect(month).to.equal(addMonths(thisMonth, -1));
     expect(inbox.map(({ code, count }) => `${count} ${code}`)).to.have.members([
-      '70 MISSING_STATIONS',
+      '70 BILLS_LATE',
+      '1 TRANSFERS_FAILED',
       '1 NOT_VERIFIED',
       '1 PAYMENTS_FAILED',
       '1 HOUSEHOLD_EVENT_WAITING',

@@ -160,7 +160,7 @@ describe('the demo, on a complete system', () => {
       ({ status }) => status === 'PUBLISHED',
     );
     // A payable bill that an order has locked counts only as IN_PAYMENT (CON-9).
-    expect(await expectTodayMatchesLists(get, bill.billYearMonth)).to.include('IN_PAYMENT');
+    expect(await expectTodayMatchesLists(get, bill.billYearMonth)).to.include('BEING_PAID');
     await clearLeftovers(context);
     expect(locksText(await listBills(admin, order))).to.equal('1 RELEASED for ORDER_VOID');
     expect(output).to.deep.equal([

@@ -194,9 +194,9 @@ describe('console: dropping files', function () {
       mappings.map((one) => one.projectCompanyId!),
     );
     for (const { id } of accounts) await ask('PUT', `/bank-accounts/${id}/template`, BANK_PRESETS.CCB);
-    const countBills = async (code: string) =>
-      (await ask('GET', '/today')).parts.find((one) => one.code === code)?.bills;
-    await waitFor('the comparison', async () => (await countBills('NOT_VERIFIED')) === ROOFS.length);
+    const countBills = async (state: string) =>
+      (await ask('GET', '/today')).states.find((one) => one.state === state)?.bills;
+    await waitFor('the comparison', async () => (await countBills('TO_CHECK')) === ROOFS.length);
     const bills = (await ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).items;
     await ask('POST', '/verifications', {
       verifications: bills.map(({ id, acceptNo }) => ({
@@ -205,7 +205,7 @@ describe('console: dropping files', function () {
         partnerQueryStatus: 'VERIFIED',
       })),
     });
-    await waitFor('the verification', async () => (await countBills('PAYABLE')) === bills.length);
+    await waitFor('the verification', async () => (await countBills('TO_PAY')) === bills.length);
     const session = await ask('POST', '/payment-sessions', {
       partnerOrgId,
       months: [MONTH],
@@ -213,7 +213,7 @@ describe('console: dropping files', function () {
     });
     await waitFor('the candidates', async () => {
       const { items } = await ask('GET', `/payment-sessions/${session.id}/candidates`);
-      return items.filter(({ reason }) => reason === null).length === bills.length;
+      return items.filter(({ state }) => state === 'TO_PAY').length === bills.length;
     });
     await ask('POST', `/payment-sessions/${session.id}/bills`, {});
     const { paymentOrderId, paymentOrderVersionId } = await ask(

@@ -236,18 +236,12 @@ describe('terms of payment in files and pushes', () => {
       const verifications = bills.map(({ id, acceptNo }) => ({ partnerBillId: id, acceptNo, ...verdict }));
       await confirmingBills({ verifications }, (sent) => ask(world, '/verifications', sent));
       expect(await roof.statuses()).to.deep.equal(['SETTLED', 'NO_PROPOSAL']);
-      const attentionIn = async (month: string) =>
-        (await get(`/today?month=${month}`)).attention.filter(
-          ({ code }) => code === 'BILLS_WITHOUT_PROPOSAL',
-        );
-      const link = {
-        list: 'partner-bills',
-        filter: { billYearMonth: '2025-04', paymentStatus: 'NO_PROPOSAL' },
-      };
-      expect(await attentionIn('2025-04')).to.deep.equal([
-        { code: 'BILLS_WITHOUT_PROPOSAL', count: 1, amount: null, link },
+      const linesIn = async (month: string) =>
+        (await get('/inbox')).lines.filter((line) => line.code === 'NO_PROPOSAL' && line.month === month);
+      expect((await linesIn('2025-04')).map(({ count, page }) => [count, page])).to.deep.equal([
+        [1, '/bills?billYearMonth=2025-04&obstacle=NO_PROPOSAL'],
       ]);
-      expect(await attentionIn('2025-03')).to.deep.equal([]);
+      expect(await linesIn('2025-03')).to.deep.equal([]);
       const differences = await get(`/differences?partnerOrgId=${roof.partnerOrgId}`);
       for (const { items } of [differences, await get(`/bulk-actions/${id}/items`)])
         expect(items.map((one) => `${one.billYearMonth} ${one.lacksProposal}`)).to.have.members([

@@ -42,8 +42,8 @@ describe('a raised or cut bill', () => {
     await pay(home, 1, '90.00');
     await home.overwrite(1, { raisedTo: '290.00' });
     expect(await home.bill(1)).to.include({ rent: '100.00', raisedTo: '290.00', currentPayable: '200.00' });
-    const { parts } = await office.get(`/today?month=${monthOf(1)}`);
-    expect(parts.find(({ code }) => code === 'PAYABLE')).to.include({ amount: '200.00' });
+    const { states } = await office.get(`/today?month=${monthOf(1)}`);
+    expect(states.find(({ state }) => state === 'TO_PAY')).to.include({ amount: '200.00' });
     expect(await statementOf(home)).to.include({
       deductions: '10.00',
       corrections: '200.00',

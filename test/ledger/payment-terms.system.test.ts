@@ -6,6 +6,7 @@ import { moveCutOffs } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { insertInto } from '../../src/store/statement.ts';
 import { listOverpaidAmounts } from '../support/api/overpaid.ts';
+import { describeStates, withAllDetails } from '../support/checks/today.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { payEarlier } from '../support/worlds/earlier-payments.ts';
@@ -31,8 +32,8 @@ describe('the terms of payment', () => {
     await home.judge([1, 2]);
     expect((await home.bill(2)).comparison).to.include({ status: 'MATCHED', diffPreRent: '170.00' });
     expect(await home.states()).to.deep.equal(['SETTLED', 170]);
-    const { parts } = await get(`/today?month=${monthOf(2)}`);
-    expect(parts.map(({ code, amount }) => [code, amount])).to.deep.equal([['PAYABLE', '170.00']]);
+    const today = await get(`/today?month=${monthOf(2)}`);
+    expect([describeStates(today), today.deducted]).to.deep.equal([['TO_PAY 1 170.00'], '0.00']);
     const { items } = await get(`/statement-lines?partnerOrgId=${home.partnerOrgId}`);
     const figures = Object.fromEntries(items.map(({ figure, amount }) => [figure, amount]));
     expect(figures).to.include({ rent: '170.00', deductions: '0.00', closing: '170.00' });
@@ -250,9 +251,12 @@ describe('the terms of payment', () => {
     await home.receive({ 6: [100, null], 9: [100, null], 10: [100, null] });
     expect(await home.states()).to.deep.equal([100, 'NOT_DUE', 'NOT_DUE']);
     expect((await home.bill(9)).proposalCheck).to.include({ dueMonth: monthOf(10) });
-    const { attention, parts } = await get(`/today?month=${monthOf(9)}`);
-    expect(parts.map(({ code }) => code)).to.deep.equal(['NOT_DUE']);
-    expect(attention.filter(({ link }) => link.list === 'partner-bills')).to.deep.equal([]);
+    const { inbox, states } = await get(`/today?month=${monthOf(9)}`);
+    const received = states.filter(({ state, bills }) => state !== 'NO_BILL' && bills > 0);
+    expect(received.map(({ state }) => state)).to.deep.equal(['NOT_DUE']);
+    expect(
+      withAllDetails(inbox).filter(({ month, page }) => month === monthOf(9) && page.startsWith('/bills')),
+    ).to.deep.equal([]);
     await home.beginMonth(10);
     expect(await home.states()).to.deep.equal([100, 100, 'NOT_DUE']);
     await moveCutOffs().runOnce(world.engine);

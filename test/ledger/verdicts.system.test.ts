@@ -18,7 +18,7 @@ import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills, confirmingFlow } from '../support/api/confirming.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
-import { expectTodayMatchesLists } from '../support/checks/today.ts';
+import { describeStates, expectTodayMatchesLists, withAllDetails } from '../support/checks/today.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { plain } from '../support/database/plain-sql.ts';
 import {
@@ -161,23 +161,28 @@ describe('ledger: verdicts and checks after later pushes', () => {
   const REJECTIONS = ['CLERK: not as agreed', 'AUDIT: wrong roof', null];
 
   describe('a month that is sent again', () => {
-    const partsOf = async (month: string) =>
-      (await get(`/today?month=${month}`)).parts.map(
-        (part: Record<string, string>) => `${part.code} ${part.bills} ${part.amount}`,
-      );
+    const figuresOf = async (month: string) => {
+      const today = await get(`/today?month=${month}`);
+      return [
+        ...describeStates(today).filter((one) => !one.startsWith('NO_BILL')),
+        `deducted ${today.deducted}`,
+      ];
+    };
 
     it('VER-10 paid bills stay paid in lists, Today and the selection; a correction makes no figure negative', async () => {
       const month = '2026-05';
       const roofs = await makePayableRoofs(world, { months: [month] });
       await payAll(world, roofs);
-      const before = await partsOf(month);
-      expect(before).to.deep.equal(['PAID 2 220.00', 'WITHHELD 0 20.00']);
+      const before = await figuresOf(month);
+      expect(before).to.deep.equal(['DONE 2 220.00', 'deducted 20.00']);
 
       await push(roofs, [bill(month)]);
       expect(await statesOf(roofs)).to.deep.equal(Array(2).fill('NOT_VERIFIED PAID 0.00'));
-      expect(await partsOf(month)).to.deep.equal(before);
+      expect(await figuresOf(month)).to.deep.equal(before);
       expect(
-        (await get(`/today?month=${month}`)).attention.map(({ code }: { code: string }) => code),
+        withAllDetails((await get(`/today?month=${month}`)).inbox)
+          .filter((one) => one.month === month)
+          .map(({ code }) => code),
       ).to.not.include('VERIFICATIONS_LOST');
       await expectTodayMatchesLists(get, month);
       const session = await openSession(world, roofs);
@@ -188,12 +193,12 @@ describe('ledger: verdicts and checks after later pushes', () => {
       expect(refused.body.faults?.[0]).to.include({ reason: 'PAID' });
 
       await push(roofs, [bill(month, { rent: '30.00' })]);
-      expect(await partsOf(month)).to.deep.equal(['PAID 2 220.00']);
+      expect(await figuresOf(month)).to.deep.equal(['DONE 2 220.00', 'deducted 0.00']);
       expect((await get(`/today?month=${month}`)).received).to.deep.equal({ bills: 2, amount: '60.00' });
 
       await push(roofs, [bill(month, { rent: '150.00' })]);
       expect(await statesOf(roofs)).to.deep.equal([WAITING, WAITING]);
-      expect(await partsOf(month)).to.deep.equal(['PAID 0 220.00', 'NOT_VERIFIED 2 80.00']);
+      expect(await figuresOf(month)).to.deep.equal(['TO_CHECK 2 60.00', 'DONE 0 220.00', 'deducted 20.00']);
     });
 
     it('VER-11 a bill that a clerk or the audit has rejected says so, and is verified only on its own', async () => {

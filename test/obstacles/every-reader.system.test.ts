@@ -29,17 +29,11 @@ type Planted = ObstacleCode | null;
 const plantOf = (code: Planted): Plant => (code === null ? {} : PLANTS[code]);
 const listOf = (code: Planted) => (code === null ? [] : [code]);
 const fieldsOf = (code: Planted) => ({ state: stateOf(code), obstacles: listOf(code) });
-const RELEASED_REASONS: Partial<Record<ObstacleCode, ObstacleCode>> = {
-  MONTH_IN_OTHER_ORDER: 'LOCKED_BY_ORDER',
-  OPEN_QUESTION: 'PAYMENT_STOPPED',
-  LEASE_ENDED: 'PAYMENT_STOPPED',
-};
 /** These obstacles are planted by a change of the order's accounts, which the payment list names first (PYT-4). */
 const PLANTED_BY: Partial<Record<ObstacleCode, string>> = {
   NO_PAYEE: 'OWNER_CHANGED',
   NO_PAYING_ACCOUNT: 'COMPANY_CHANGED',
 };
-const releasedReason = (code: Planted) => code && (RELEASED_REASONS[code] ?? code);
 
 let scenes = 0;
 let office: Treasury;
@@ -113,10 +107,7 @@ const AT_REST: Record<string, (scene: Scene & { before: Today }, code: Planted) 
   },
   'payments/selection/session-bill-lists.ts': (scene, code) =>
     inSelection(scene, async (path) => {
-      expect((await get(`${path}/candidates`)).items[0]).to.deep.include({
-        ...fieldsOf(code),
-        reason: releasedReason(code),
-      });
+      expect((await get(`${path}/candidates`)).items[0]).to.deep.include(fieldsOf(code));
       const totals = await get(`${path}/candidate-totals`);
       expect(totals.byObstacle.map(({ obstacle }) => obstacle)).to.deep.equal(listOf(code));
       expect(totals.selectable.amount).to.equal(code === null ? '110.00' : '0.00');
@@ -131,7 +122,7 @@ const AT_REST: Record<string, (scene: Scene & { before: Today }, code: Planted) 
         partnerBillIds: [scene.bill.partnerBillId],
       });
       const reasons = body.faults?.map(({ reason }) => reason!.split(':')[0]) ?? [];
-      expect(reasons).to.deep.equal(listOf(releasedReason(code)));
+      expect(reasons).to.deep.equal(listOf(code));
     }),
 };
 

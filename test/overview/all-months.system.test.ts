@@ -1,4 +1,3 @@
-/** The open work of all months, the stored counts of large months, and the months of project companies. */
 import { expect } from 'chai';
 import { countDueMonths } from '../../src/actions/overview/jobs/count-months.ts';
 import { isCountDue, STATIONS_IN_REQUEST_MAX } from '../../src/domain/overview/month-counts.ts';
@@ -95,13 +94,12 @@ describe('control: all months', () => {
   }
 
   it('CON-14 a failed payment stays in sight when the next month’s bills have arrived', async () => {
-    const { month, otherMonths, months } = await get('/today');
+    const { month, otherMonths, months, inbox } = await get('/today');
     expect([month, ...otherMonths.map((one) => one.month)]).to.deep.equal([JUNE, MAY, APRIL]);
     const may = await get(`/today?month=${MAY}`);
-    const failed = may.attention.find(({ code }) => code === 'PAYMENTS_FAILED');
-    expect(failed).to.include({ count: 1, amount: '14.00' });
-    expect(otherMonths[0]!.attention).to.deep.include(failed);
-    expect(otherMonths[0]!.attention.map(({ code }) => code)).not.to.include('BILLS_MISMATCHED');
+    const ofMay = inbox.filter((line) => line.month === MAY);
+    expect(ofMay.find(({ code }) => code === 'PAYMENTS_FAILED')).to.include({ count: 1, amount: '14.00' });
+    expect(ofMay.map(({ code }) => code)).not.to.include('BILLS_MISMATCHED');
     expect(months.map((one) => one.month)).to.deep.equal([JUNE, MAY, APRIL]);
     expect(months[1]).to.deep.include({
       expected: may.expected,

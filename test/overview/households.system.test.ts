@@ -8,9 +8,11 @@
  * The tests of the first group share these rows and depend on their order: October is submitted for payment near the
  * end, and the test of the failed payment uses that payment order.
  */
+
 import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
+import { describeStates, expectTodayMatchesLists } from '../support/checks/today.ts';
 import { Mappings, Places, PushedRows, Pushes, StationSelections } from '../support/database/tables.ts';
 import { withProcessClock } from '../support/engine/clock.ts';
 import { insertRow, makeMapping, makePartner } from '../support/rows/factory.ts';
@@ -134,16 +136,12 @@ describe('control: households', () => {
     expect((await readMonth('2026-09')).outcome.code).to.equal('WAITS_FOR_VERIFICATION');
   });
 
-  it('CON-6 COV-5 COV-6 expected is received plus missing, and received is the sum of its parts, also for each partner', async () => {
+  it('CON-6 COV-5 COV-6 expected is received plus missing, and the sum of the states, also for each partner', async () => {
     const today = await get(`/today?month=${OCTOBER}`);
     const cents = (share: { amount: string }) => Math.round(Number(share.amount) * 100);
     expect(today.expected.bills).to.equal(4);
     expect(today.missing.bills).to.equal(1);
     expect(cents(today.expected)).to.equal(cents(today.received) + cents(today.missing));
-    const sum = (of: (part: { bills: number; amount: string }) => number) =>
-      today.parts.reduce((total: number, part: { bills: number; amount: string }) => total + of(part), 0);
-    expect(sum(cents)).to.equal(cents(today.received));
-    expect(sum((part) => part.bills)).to.equal(today.received.bills);
     expect(
       today.partners.find((one: { partnerOrgId: string }) => one.partnerOrgId === roofs.partnerOrgId),
     ).to.deep.include({
@@ -151,10 +149,7 @@ describe('control: households', () => {
       expected: today.expected,
       missing: today.missing,
     });
-    for (const { link, count } of today.attention) {
-      const { items } = await get(`/${link.list}?${new URLSearchParams(link.filter)}`);
-      expect(items.length, JSON.stringify(link)).to.equal(count);
-    }
+    await expectTodayMatchesLists(get, OCTOBER);
   });
 
   it('COV-5 missing stations are listed by month, with the expected amount and the last month that was sent', async () => {
@@ -322,11 +317,7 @@ describe('control: households', () => {
     const [held] = (await get(`/locks?partnerOrgId=${roofs.partnerOrgId}`)).items;
     expect(held).to.include({ orderNo: lock.orderNo, partnerName: '晴耕阳光' });
     const today = await get(`/today?month=${OCTOBER}`);
-    expect(today.parts.find((one: { code: string }) => one.code === 'IN_PAYMENT')).to.deep.include({
-      bills: 3,
-      amount: '330.00',
-    });
-    expect(today.parts.map((one: { code: string }) => one.code)).not.to.include('PAYABLE');
+    expect(describeStates(today).filter((one) => one.includes('PA'))).to.deep.equal(['BEING_PAID 3 330.00']);
   });
 
   it('CON-1 CON-4 a failed payment shows its time, its reason and who must act, even while the order still holds the bill', async () => {

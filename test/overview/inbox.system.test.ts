@@ -66,7 +66,7 @@ describe('the inbox', () => {
       'BILLS_TO_PAY 2 70.00',
       'NOT_VERIFIED 3 52.00 > BILLS_MISMATCHED 2 7.00 > VERIFICATIONS_LOST 1 16.00',
       'UNQUALIFIED 1 18.00',
-      'MISSING_STATIONS 3 131.00',
+      'BILLS_LATE 3 131.00',
       'PUSHES_WITH_EXCEPTIONS 2 71.00',
     ]);
     await expectTodayMatchesLists(get, MAY);
@@ -126,7 +126,7 @@ describe('the inbox', () => {
     await makeMappings(store, '8', STATION_MONTHS_IN_REQUEST_MAX / 2);
     await store.change(sql`DELETE FROM ${locks} WHERE ${locks.billYearMonth} = ${APRIL}`);
     const shown = async () => {
-      const { toPay, steps, recountingMonths } = await get('/today?condensed=true');
+      const { toPay, steps, recountingMonths } = await get('/today');
       expect(steps[2]!.amount).to.equal(toPay.amount);
       return [toPay.amount, ...recountingMonths];
     };
@@ -160,9 +160,10 @@ describe('the inbox', () => {
     expect((await get('/today')).toPay).to.include({ bills: 4, amount: '164.00' });
     await stop('7/failed');
     await stop('7/paid');
-    expect(await linesOf(null)).to.include(
-      'PAYMENT_STOPS 2 > PAYMENT_STOPPED 2 94.00 > BLOCKED_AFTER_FAILURE 1 80.00 > BLOCKED_AFTER_FAILURE 1 14.00',
-    );
+    expect(await linesOf(null)).to.include.members([
+      'PAYMENT_STOPS 2 > PAYMENT_STOPPED 2 94.00',
+      'TRANSFERS_FAILED 2 94.00',
+    ]);
     expect((await linesOf(MAY)).join()).not.to.match(/FAIL|STOP/);
     const { toPay, blocked } = await get('/today');
     expect(toPay).to.include({ bills: 2, amount: '70.00' });

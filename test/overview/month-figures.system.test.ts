@@ -16,8 +16,10 @@
  * `found`, and none for each in `notFound`. By default, ids are 1, the month is 2026-10, the partner's rent is 10,
  * ours is 20, a payment is 3, and `acceptNo` is 5. `sent` is a pushed row.
  */
+
 import { expect } from 'chai';
 import { readMonth } from '../../src/actions/monitoring/figures.ts';
+import { countMonth } from '../../src/actions/overview/count-month.ts';
 import { showStationMonths } from '../../src/api/overview/station-months.ts';
 import { showToday } from '../../src/api/overview/today.ts';
 import { searchTerms } from '../../src/domain/overview/search-terms.ts';
@@ -36,7 +38,7 @@ import { sql } from '../../src/store/statement.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
 import { callRoute, routeOn } from '../support/api/call-route.ts';
 import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/api/control-plane.ts';
-import { expectTodayMatchesLists } from '../support/checks/today.ts';
+import { describeStates, expectTodayMatchesLists, withAllDetails } from '../support/checks/today.ts';
 import { openTestStore, type TestStore, withRollback } from '../support/database/database.ts';
 import {
   EARLIER,
@@ -105,7 +107,15 @@ describe('control: a month with bills in every state', () => {
 
   it('CON-4 CON-6 ACC-8 each part and each partner has its own bills and amount', async () => {
     const today = await get(`/today?month=${MAY}`);
-    expect(linesOf(today.parts, 'code', 'bills', 'amount')).to.deep.equal([
+    // The metrics show the parts.
+    expect(
+      linesOf(
+        (await countMonth(test.store, MAY)).parts.map((part) => ({ ...part })),
+        'code',
+        'bills',
+        'amount',
+      ),
+    ).to.deep.equal([
       'PAID 1 120.00', // 100 + 20; the partly paid bill itself counts as payable
       'IN_PAYMENT 2 23.00', // 11 + 12
       'PAYMENT_FAILED 1 14.00',
@@ -136,21 +146,14 @@ describe('control: a month with bills in every state', () => {
     });
   });
 
-  it('CON-4 a brief answer leaves the deprecated lists empty, and is otherwise the same', async () => {
-    const [whole, brief] = [await get(`/today?month=${MAY}`), await get(`/today?month=${MAY}&brief=true`)];
-    const listsOf = (one: typeof whole) => [one.parts, one.attention, one.otherMonths[0]!.attention];
-    for (const list of listsOf(whole)) expect(list).to.not.be.empty;
-    expect(listsOf(brief)).to.deep.equal([[], [], []]);
-    expect(brief).to.deep.include({ states: whole.states, toPay: whole.toPay, steps: whole.steps });
-  });
-
-  it('CON-6 CON-9 COV-5 bills of a push that is being processed are received, and lead to the pushes of their month', async () => {
+  it('CON-6 CON-9 COV-5 bills of a push that is being processed are received, but have no bill yet', async () => {
     // `bill` has a rent of 120.00 by default.
     const month = '2026-02';
     await acceptPush(test.store, '7', [{ mapping: mappings.get('7/settled')!, bills: [bill(month)] }]);
-    const { parts, partners } = await get(`/today?month=${month}`);
-    expect(parts).to.deep.equal([
-      { code: 'PROCESSING', ...share(1, 120), link: { list: 'pushes', filter: { month } } },
+    const { states, missing, received, partners } = await get(`/today?month=${month}`);
+    expect(received).to.deep.equal(share(1, 120));
+    expect(describeStates({ states })).to.deep.equal([
+      `NO_BILL ${missing.bills + 1} ${(Number(missing.amount) + 120).toFixed(2)}`,
     ]);
     expect(partners[0]!.received).to.deep.equal(share(1, 120));
   });
@@ -158,21 +161,22 @@ describe('control: a month with bills in every state', () => {
   it('CON-9 COV-6 each number that needs attention has its amount, and is the length of its list', async () => {
     await makeTask(test.store, 'failed', { status: TaskStatus.FAILED, retry_count: 8 });
     await test.store.change(sql`UPDATE ${Sessions} SET ${Sessions.status} = 'SUBMIT_FAILED' LIMIT 2`);
-    const { attention } = await get(`/today?month=${MAY}`);
-    expect(linesOf(attention, 'code', 'count', 'amount')).to.deep.equal([
+    const { inbox, states } = await get(`/today?month=${MAY}`);
+    const entries = withAllDetails(inbox).filter(({ month }) => (month ?? MAY) === MAY);
+    expect(linesOf(entries, 'code', 'count', 'amount')).to.include.members([
       'PAYMENTS_FAILED 1 14.00',
-      'MISSING_STATIONS 3 131.00',
+      'BILLS_LATE 3 131.00',
       'PUSHES_WITH_EXCEPTIONS 2 71.00',
       'MAPPINGS_INCOMPLETE 1',
       'BILLS_MISMATCHED 2 7.00', // 7/new differs by 3, 7/changed by -4
-      'BILLS_NOT_VERIFIED 3 52.00',
+      'NOT_VERIFIED 3 52.00',
       'VERIFICATIONS_LOST 1 16.00',
-      'BILLS_UNQUALIFIED 1 18.00',
-      'BILLS_PAYABLE 2 70.00',
-      'BILLS_IN_PAYMENT 2 23.00',
+      'UNQUALIFIED 1 18.00',
+      'BILLS_TO_PAY 2 70.00',
       'SUBMITS_FAILED 2',
       'TASKS_FAILED 1',
     ]);
+    expect(describeStates({ states })).to.include('BEING_PAID 2 23.00');
     await expectTodayMatchesLists(get, MAY);
   });
 
@@ -697,7 +701,7 @@ describe('control: a month with bills in every state', () => {
             { ...result, code: 'A', findingCount: 2 },
             { ...result, code: 'B', findingCount: 3 },
           ]);
-          const { month, partners, pausedStages, attention } = await callRoute(routeOn(db, showToday), {
+          const { month, partners, pausedStages, inbox } = await callRoute(routeOn(db, showToday), {
             query: { month: OCTOBER },
           });
           return {
@@ -705,7 +709,7 @@ describe('control: a month with bills in every state', () => {
             paused: partners[0].paused,
             underWay: partners[0].underWay,
             pausedStages,
-            attention,
+            inbox: linesOf(inbox, 'code', 'count', 'page', 'amount'),
           };
         },
         [
@@ -716,25 +720,18 @@ describe('control: a month with bills in every state', () => {
               paused: true,
               underWay: share(1, 10),
               pausedStages: [{ stage: 'income-diff', updatedBy: 'Lin', since: day(1) }],
-              attention: [
-                {
-                  code: 'INSPECTION_FINDINGS',
-                  count: 5,
-                  amount: null,
-                  link: { list: 'findings', filter: {} },
-                },
-              ],
+              inbox: ['INSPECTION_FINDINGS 5 /findings'],
             },
           ],
         ],
       ));
 
     it('CON-9 each item that needs attention leads to a list with its month and its state', async () => {
-      const { attention } = await get(`/today?month=${MAY}`);
-      expect(attention.map((item: Item) => item.link)).to.deep.include.members([
-        { list: 'pushes', filter: { month: MAY, needsAttention: 'true' } },
-        { list: 'differences', filter: { billYearMonth: MAY, status: 'MISMATCHED' } },
-        { list: 'partner-bills', filter: { billYearMonth: MAY, lostVerification: 'PUSHED_AGAIN' } },
+      const { inbox } = await get(`/today?month=${MAY}`);
+      expect(withAllDetails(inbox).map(({ page }) => page)).to.include.members([
+        `/pushes?month=${MAY}&needsAttention=true`,
+        `/bills?billYearMonth=${MAY}&comparison=MISMATCHED&verification=NOT_VERIFIED`,
+        `/bills?billYearMonth=${MAY}&lostVerification=PUSHED_AGAIN`,
       ]);
     });
 

@@ -114,7 +114,7 @@ describe('the steps of the month', function () {
     });
     await first.company.drain();
     expect(await openSteps()).to.deep.equal(['ORDER 1320.00 next']);
-    const { steps, toPay } = await office.get('/today?condensed=true');
+    const { steps, toPay } = await office.get('/today');
     expect([steps[2]!.amount, toPay.amount]).to.deep.equal(['660.00', '660.00']);
   });
 
@@ -122,14 +122,10 @@ describe('the steps of the month', function () {
     const { all } = await first.send();
     await first.answer(all.slice(0, 1), '失败');
     await office.post('Lin', `/bank-accounts/${first.company.payees[0]!.id}/hold`);
-    const linesOf = async (query: string) =>
-      (await office.get(`/today?${query}`)).inbox
-        .map((line) => [line, ...line.details].map(({ code, count }) => `${code} ${count}`).join(' > '))
-        .filter((line) => /FAIL|HELD/.test(line));
-    expect(await linesOf('condensed=true')).to.deep.equal(['TRANSFERS_FAILED 3 > ACCOUNTS_HELD 1']);
-    expect(await linesOf('')).to.deep.equal([
-      `ACCOUNTS_HELD 1 > PAYEE_HELD 3${' > BLOCKED_AFTER_FAILURE 1'.repeat(3)}`,
-    ]);
+    const lines = (await office.get('/today')).inbox
+      .map((line) => [line, ...line.details].map(({ code, count }) => `${code} ${count}`).join(' > '))
+      .filter((line) => /FAIL|HELD/.test(line));
+    expect(lines).to.deep.equal(['TRANSFERS_FAILED 3 > ACCOUNTS_HELD 1']);
     const page = await openToday();
     await page.getByRole('link', { name: '失败转账：3 张账单尚未重付' }).click();
     await page.locator('.totals').getByText('¥330.00').waitFor();

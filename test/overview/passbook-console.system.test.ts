@@ -96,7 +96,7 @@ describe('a household’s passbook in the console', function () {
     const { id } = await askControlOrThrow(url, 'POST', '/payment-sessions', selection);
     await until('the bill to be selectable', STEP_TIMEOUT_MS, async () => {
       const { items } = await askControlOrThrow(url, 'GET', `/payment-sessions/${id}/candidates`);
-      return items.find(({ reason }) => reason === null) ?? null;
+      return items.find(({ state }) => state === 'TO_PAY') ?? null;
     });
     await askControlOrThrow(url, 'POST', `/payment-sessions/${id}/bills`, {});
     const order = await askControlOrThrow(url, 'POST', `/payment-sessions/${id}/submit`, {});

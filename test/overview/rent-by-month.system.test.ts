@@ -29,13 +29,13 @@ describe('Today: rent by month', function () {
     return months.toReversed().map(({ month, earned }) => [Number(earned), openIn(month)]);
   }
 
-  it('INB-5 a quarterly bill is late after its quarter, and released requests count it from the start', async () => {
+  it('INB-5 a quarterly bill is late after its quarter, and unfiltered lists show it from the start', async () => {
     const [quarterly, monthly] = [await office.addHome(), await office.addHome()];
     await monthly.changeMapping({ paymentCycle: 'LAST_MONTH' });
     for (const home of [quarterly, monthly]) await home.setOurRents({ 8: 100, 9: 100 });
     const august = `month=${monthOf(8)}`;
     const count = async (isOn: boolean) => {
-      const { inbox } = await office.get(`/today?${august}&condensed=${isOn}`);
+      const { inbox } = await office.get(`/today?${august}`);
       return [
         inbox
           .filter(({ month }) => month === monthOf(8))
@@ -47,7 +47,7 @@ describe('Today: rent by month', function () {
     };
     moveTo(9);
     expect(await count(true)).to.deep.equal(['BILLS_LATE 100.00', 1, 1]);
-    expect(await count(false)).to.deep.equal(['MISSING_STATIONS 200.00', 2, 4]);
+    expect(await count(false)).to.deep.equal(['BILLS_LATE 100.00', 2, 4]);
     const { partners } = await office.get(`/today?${august}`);
     expect(partners.filter(({ late }) => late.bills > 0).map((one) => one.partnerOrgId)).to.deep.equal([
       monthly.partnerOrgId,
@@ -60,7 +60,7 @@ describe('Today: rent by month', function () {
     await (await office.addHome()).setOurRents({ 7: 100, 8: 100, 9: 100 });
     await office.drain();
     moveTo(10);
-    const { steps, inbox } = await office.get('/today?condensed=true');
+    const { steps, inbox } = await office.get('/today');
     expect(steps[0]!.amount).to.equal('300.00');
     expect(inbox.filter(({ code }) => code === 'BILLS_LATE').map(({ month }) => month)).to.deep.equal(
       [7, 8, 9].map((month) => monthOf(month)),
@@ -69,7 +69,7 @@ describe('Today: rent by month', function () {
 
   it('INB-5 a company with only quarterly partners awaits no bills during a quarter', async () => {
     await office.addHome();
-    const awaited = async () => (await office.get('/today?condensed=true')).steps[0]!.awaitedMonths;
+    const awaited = async () => (await office.get('/today')).steps[0]!.awaitedMonths;
     moveTo(9);
     expect(await awaited()).to.deep.equal([]);
     moveTo(10);

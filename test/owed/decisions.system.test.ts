@@ -317,7 +317,7 @@ describe('owed: decisions', function () {
       const session = await ask(office.world, '/payment-sessions', { partnerOrgId, months: [monthOf(8)] });
       await other.drain();
       const { items } = await office.get(`/payment-sessions/${session.id}/candidates`);
-      expect(items.map(({ reason }) => reason)).to.deep.equal(['MONTH_PAID_TO_OTHER_PARTNER']);
+      expect(items.map(({ obstacles }) => obstacles[0])).to.deep.equal(['MONTH_PAID_TO_OTHER_PARTNER']);
       expect([await home.received(), await home.owed()]).to.deep.equal([[300], ['']]);
     });
   });

@@ -8,6 +8,7 @@ import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { ADMIN_TOKEN, listAudit } from '../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../support/api/users.ts';
+import { withAllDetails } from '../support/checks/today.ts';
 import { PropStations } from '../support/database/tables.ts';
 import { makePropStation } from '../support/rows/factory.ts';
 import { cardNo, TEST_KEYS } from '../support/rows/payees.ts';
@@ -39,7 +40,7 @@ describe('payees: versions', () => {
   const sell = (platformStationId: string, fromMonth: string) =>
     world.store.insert(insertInto(OwnerChange, { platformStationId, fromMonth, formerName: '卖方' }));
   const openWork = async (code: string): Promise<number> =>
-    (await world.get('/today')).attention.find((one: { code: string }) => one.code === code)?.count ?? 0;
+    withAllDetails((await world.get('/inbox')).lines).find((one) => one.code === code)?.count ?? 0;
 
   it('INB-1 waiting accounts are for a clerk who has not entered all of them', async () => {
     const lineOf = async (person: Person) =>

@@ -343,9 +343,10 @@ describe('payment: lists', () => {
         },
         async (db) => {
           const request = { params: { id: '1' } };
-          const [{ reason }] = (await callRoute(routeOn(db, listCandidatesRoute), request)).items;
-          const { notSelectable } = await callRoute(routeOn(db, showCandidateTotals), request);
-          expect(notSelectable[0]?.reason ?? null).to.equal(reason);
+          const [{ obstacles }] = (await callRoute(routeOn(db, listCandidatesRoute), request)).items;
+          const reason = obstacles[0] ?? null;
+          const { notPayable } = await callRoute(routeOn(db, showCandidateTotals), request);
+          expect(notPayable[0]?.reason ?? null).to.equal(reason);
           const selectable = await callRoute(routeOn(db, listCandidatesRoute), {
             ...request,
             query: { selectable: 'true' },

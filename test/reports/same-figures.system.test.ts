@@ -108,7 +108,7 @@ describe('reports: the same figures on all pages', () => {
       ]);
       await home.drain();
       await office.drain();
-      const { inbox } = await office.get('/today?condensed=true');
+      const { inbox } = await office.get('/today');
       const late = inbox.find(({ code, month }) => code === 'BILLS_LATE' && month === unbilled);
       expect(late?.amount).to.equal('100.00');
     });

@@ -160,7 +160,7 @@ async function compareForecast(office: Office, books: RoofBooks): Promise<void> 
 }
 
 async function compareToday(office: Office, books: RoofBooks): Promise<void> {
-  const { months, inbox, toPay } = await office.get(`/today?condensed=true&month=${monthOf(10)}`);
+  const { months, inbox, toPay } = await office.get(`/today?month=${monthOf(10)}`);
   const charted = months.map(({ month }) => month);
   expectSame(
     'Today’s earned rent',
@@ -175,7 +175,7 @@ async function compareToday(office: Office, books: RoofBooks): Promise<void> {
   expect(toPay.amount, 'Today’s amount to pay').to.equal(moneyText(total(payable.map(outstandingOf))));
 
   // A missing bill is late even if its month was waived or paid otherwise, so Today may count more bills, never fewer.
-  const shownByDefault = (await office.get('/today?condensed=true')).inbox;
+  const shownByDefault = (await office.get('/today')).inbox;
   const lateIn = (lines: typeof inbox, month: string) =>
     lines.find((one) => one.code === 'BILLS_LATE' && one.month === month);
   const isExpected = (partnerOrgId: string, month: string) => {

@@ -352,7 +352,7 @@ describe('stations: the partner’s numbers, and returns', () => {
 
     const session = await openSession(world, { ...march, months: [monthOf(2)] });
     const { items } = (await world.plane.ask('GET', `/payment-sessions/${session.id}/candidates`)).body;
-    expect(items.map(({ reason }) => reason)).to.deep.equal(['MONTH_NOT_MAPPED']);
+    expect(items.map(({ obstacles }) => obstacles[0])).to.deep.equal(['MONTH_NOT_MAPPED']);
     const selectable = await world.plane.ask(
       'GET',
       `/payment-sessions/${session.id}/candidates?selectable=true`,

@@ -33,9 +33,6 @@ import { PaymentState, stoppedBillsOf } from './payment-state.tsx';
 import { UndecidedNotice, useUndecidedBills, VerifyTogetherButton } from './undecided-bills.tsx';
 import { BillDifference, householdOf, takesVerdict, VerdictButton } from './verdict-button.tsx';
 
-/** Saved addresses may still have these. */
-const OLDER_FILTERS = ['part', 'paymentStatus', 'lacksAccount'] as const;
-
 type Query = NonNullable<ListPartnerBillsData['query']>;
 
 export function BillsPage() {
@@ -49,7 +46,7 @@ export function BillsPage() {
     'verification',
     'lostVerification',
     'askedAgain',
-    ...OLDER_FILTERS,
+    'part',
   ]);
   const filters = { ...useBillFilters(), ...own };
   const listFilters = filters as Pick<Query, keyof typeof filters>;
@@ -65,7 +62,7 @@ export function BillsPage() {
     verification: verification && verifications[verification],
     askedAgain: filters.askedAgain && verifying.askedAgain,
     lostVerification: lostVerification && bulk.lostVerifications[lostVerification],
-    ...Object.fromEntries(OLDER_FILTERS.map((name) => [name, filters[name] && words.ofLink])),
+    part: filters.part && words.ofLink,
   });
   const query = useInfiniteQuery({
     ...listPartnerBillsInfiniteOptions({ query: { ...listFilters, wait: 'false' } }),

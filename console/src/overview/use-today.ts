@@ -8,7 +8,7 @@ const WHILE_WORKING_REFRESH_MS = 2_000;
 
 export function useToday(filters: { readonly month?: string } = {}) {
   return useQuery({
-    ...showTodayOptions({ query: { ...filters, brief: 'true', condensed: 'true' } }),
+    ...showTodayOptions({ query: filters }),
     // The user comes back from a cure, and must not find its line again.
     refetchOnMount: 'always',
     placeholderData: keepPreviousData,

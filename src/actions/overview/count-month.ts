@@ -3,7 +3,6 @@
 import { OBSTACLE_CODES, readObstacles } from '../../domain/obstacles/obstacles.ts';
 import type { BillsOfReason, MonthFigures, PartnerFigures } from '../../domain/overview/month-counts.ts';
 import { type BillGroup, type Bills, NO_BILLS, partsOf, sumOfBills } from '../../domain/overview/today.ts';
-import { accountGapIn } from '../../domain/payments/account-gaps.ts';
 import type { Db } from '../../store/db.ts';
 import {
   countMatchingToCheck,
@@ -46,7 +45,6 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     inPayment: await readInPayment(db, month),
     paymentFailed: sumOfBills(failedPayments),
   };
-  const lacking = groups.filter((group) => accountGapIn(readObstacles(group.obstacles)) !== null);
   return {
     billed: billedOf(groups),
     earned: await sumEarnedRent(db, month),
@@ -57,15 +55,12 @@ export async function countMonth(db: Db, month: string): Promise<MonthFigures> {
     failed: sumOfBills([...failed.values()]),
     pushesWithExceptions: [...pushes.values()].reduce((sum, one) => sum + one, 0),
     held: sumOfBills(groups.filter((group) => group.paymentStatus === 'PRE_RENT_FAILED').map(rentOf)),
-    lackingAccount: sumOfBills(lacking.map(({ bills, payable }) => ({ bills, amount: payable }))),
     reasons: sumByReason(groups, 0),
     arisenInOrders: sumByReason(
       groups.filter(({ obstacles }) => obstacles.startsWith('LOCKED_BY_ORDER,')),
       1,
     ),
     failedPayments,
-    withoutProposal: sumOfBills(groups.filter((group) => group.paymentStatus === 'NO_PROPOSAL').map(rentOf))
-      .bills,
     ...(await readBillsToCheck(db, month)),
     matchingToCheck: groups.some((one) => one.paymentStatus === 'NOT_VERIFIED')
       ? await countMatchingToCheck(db, month)

@@ -1,6 +1,6 @@
 /** Reads the figures of months for a request: counted now if that is cheap, otherwise as they were stored (CON-14). */
 
-import { firstObstaclesOf, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
+import { firstObstaclesOf } from '../../domain/obstacles/obstacles.ts';
 import {
   blockedByLookUps,
   type CompanyPayments,
@@ -8,7 +8,6 @@ import {
   STATION_MONTHS_IN_REQUEST_MAX,
   STATIONS_IN_REQUEST_MAX,
 } from '../../domain/overview/month-counts.ts';
-import { ACCOUNT_GAPS } from '../../domain/payments/account-gaps.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import type { PartnerBillFilter } from '../../store/ledger/bills.ts';
@@ -86,11 +85,9 @@ export async function withPayments<Row extends Summary>(db: Db, summaries: reado
 export async function findCountedBlockedIds(
   db: Db,
   month: string | null,
-  filter: Pick<PartnerBillFilter, 'state' | 'obstacle' | 'lacksAccount'>,
+  filter: Pick<PartnerBillFilter, 'state' | 'obstacle'>,
 ): Promise<readonly string[] | null> {
-  const wanted: readonly (ObstacleCode | null)[] = filter.lacksAccount
-    ? ACCOUNT_GAPS
-    : firstObstaclesOf(filter);
+  const wanted = firstObstaclesOf(filter);
   if (wanted.includes(null) || filter.state === 'BEING_PAID') return null;
   if ((await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1)) <= STATIONS_IN_REQUEST_MAX) return null;
   const counted = (await listCountedMonths(db)).filter((one) => (month ?? one.month) === one.month);

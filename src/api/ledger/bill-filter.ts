@@ -29,11 +29,9 @@ export const partnerBillFilters = {
   projectCompanyId: filter.projectCompanyId,
   verification: filter.oneOf(VERIFICATIONS, 'Only bills with this verification status.'),
   paymentStatus: filter.oneOf(PAYMENT_STATUSES, 'Only bills in this payment status.'),
-  // The start page divides a month's money into parts, such as paid, payable and not verified, and links to this
-  // list.
   part: filter.oneOf(
     BILL_PARTS,
-    'Only bills that count in this entry of `parts` in GET /today. Bills that an order has locked are in IN_PAYMENT, not in PAYABLE.',
+    'Only bills in this part of the received rent. A payable bill is in IN_PAYMENT if an order has locked it, else in PAYMENT_FAILED if its last payment failed, else in PAYABLE.',
   ),
   lostVerification: filter.oneOf(
     LOST_VERIFICATIONS,
@@ -46,7 +44,6 @@ export const partnerBillFilters = {
   askedAgain: filter.flag(
     'True: only paid bills that need a new verdict, because the figures of the side that was not chosen for payment, or a proposal’s deduction or frozen amount, have changed.',
   ),
-  lacksAccount: filter.flag('True: only bills that have an `accountGap`.'),
   state: filter.oneOf(BILL_STATES, 'Only bills in this state. For NO_BILL, see GET /missing-stations.'),
   obstacle: filter.oneOf(
     OBSTACLE_CODES,

@@ -7,8 +7,7 @@ import { DIFFERENCE_STATUS_WORDS } from '../../domain/ledger/bill-words.ts';
 import { SIDES } from '../../domain/ledger/difference.ts';
 import { PAYMENT_BASIS_WORDS } from '../../domain/ledger/term-words.ts';
 import { LOST_VERIFICATIONS, VERDICTS } from '../../domain/ledger/verification.ts';
-import { OBSTACLE_WORDS, readObstacles, stateFieldsOf } from '../../domain/obstacles/obstacles.ts';
-import { ACCOUNT_GAPS, accountGapIn } from '../../domain/payments/account-gaps.ts';
+import { stateFieldsOf } from '../../domain/obstacles/obstacles.ts';
 import { isoInstant, isoTimes } from '../../store/instant.ts';
 import { sumUndecidedBills, type UndecidedKind } from '../../store/ledger/bill-comparisons.ts';
 import { listPartnerBills } from '../../store/ledger/bills.ts';
@@ -91,13 +90,6 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       paymentFailed: z
         .boolean()
         .meta({ description: 'The bill is payable, and its last payment failed or came back.' }),
-      paymentStopped: z
-        .boolean()
-        .meta({ description: 'The bill is payable, but its station has a payment stop.' }),
-      accountGap: namedSchema('AccountGap', z.enum(ACCOUNT_GAPS)).nullable().meta({
-        description:
-          'With the term `paysToPayees`: why a payable bill that is in no order cannot be selected.',
-      }),
       ...times,
       ...stateFields,
     }),
@@ -121,7 +113,6 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       amountColumn('proposalCheck.excess', 'Beyond our books', '超出我方账面'),
       column('proposalCheck.dueMonth', 'Due in', '到期付款月份'),
       ...PROPOSAL_APPROVAL_COLUMNS,
-      column('accountGap', 'About the accounts', '账户提示'),
       ...STATE_COLUMNS,
       amountColumn('raisedTo', 'Raised to', '调增至'),
       amountColumn('cutTo', 'Cut to', '调减至'),
@@ -130,7 +121,6 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
     words: {
       'comparison.status': DIFFERENCE_STATUS_WORDS,
       paymentBasis: PAYMENT_BASIS_WORDS,
-      accountGap: OBSTACLE_WORDS,
       ...STATE_WORDS,
     },
   },
@@ -146,8 +136,6 @@ export const listPartnerBillsRoute = list('GET /partner-bills', {
       ...withVerdictMarks(withHolder(withNotes(row))),
       lastPushTime: isoInstant(row.lastPushTime),
       paymentFailed: Number(row.paymentFailed) === 1,
-      paymentStopped: readObstacles(row.obstacles).includes('PAYMENT_STOPPED'),
-      accountGap: accountGapIn(readObstacles(row.obstacles)),
       ...isoTimes(row),
       ...stateFieldsOf(row.obstacles),
     }));

@@ -11,6 +11,7 @@ import { lateBillsOf } from '../../domain/overview/late-bills.ts';
 import {
   awaitsRecount,
   type CountedMonth,
+  hasOpenWork,
   MONTHS_IN_CHART,
   type PartnerFigures,
 } from '../../domain/overview/month-counts.ts';
@@ -36,11 +37,8 @@ import {
   stageName,
   text,
 } from '../fields.ts';
-import { filter } from '../filters.ts';
 import { billState, obstacle } from '../ledger/state-fields.ts';
-import { attentionItem, openWorkOf, releasedFields, releasedOf } from '../released/today.ts';
 import { show } from '../route.ts';
-import { condenseCases } from './inbox/condensed.ts';
 import { inboxCauses, inboxLines, readCases, uncountedMonths } from './inbox.ts';
 import { listLink } from './list-link.ts';
 import { monthOrLatest } from './missing-stations.ts';
@@ -67,13 +65,11 @@ const today = namedSchema(
     }),
     missing: billsAndAmount,
     received: billsAndAmount.meta({
-      description: 'The sum of `parts`, less any amount paid beyond the rent of a bill.',
+      description: 'The stored bills, and the accepted bills that are not stored yet.',
     }),
-    ...releasedFields,
-    otherMonths: z.array(z.strictObject({ month, asOf: countedAt, attention: z.array(attentionItem) })).meta({
-      description:
-        'All other months that need action, newest first. In these months, a differing bill needs action only until it has a verdict, so it counts as BILLS_NOT_VERIFIED.',
-    }),
+    otherMonths: z
+      .array(z.strictObject({ month, asOf: countedAt }))
+      .meta({ description: 'All other months with bills that are missing or not done, newest first.' }),
     months: z
       .array(
         z.strictObject({
@@ -167,13 +163,7 @@ export const showToday = show('GET /today', {
   id: 'showToday',
   summary: 'Show the month in bills and amounts, and what needs attention',
   takesLong: true,
-  filters: {
-    month: monthOrLatest,
-    brief: filter.flag('True: `parts` and every `attention` are empty.'),
-    condensed: filter.flag(
-      'True: `inbox`, `causes` and `steps` are as in the console. BILLS_LATE replaces MISSING_STATIONS, one line TRANSFERS_FAILED replaces all BLOCKED_AFTER_FAILURE, ORDER_REVISE has no amount, and a partly paid order has only the amount that awaits results.',
-    ),
-  },
+  filters: { month: monthOrLatest },
   answer: today,
   async read({ store: db }, { operator }, given) {
     // This is read first: work that ends during the count must lead to another request.
@@ -186,8 +176,7 @@ export const showToday = show('GET /today', {
     const currentMonth = shanghaiMonth(nowMs);
     const bankMonths = await listBankMonths(db);
     const cases = await readCases({ store: db, months: all, defaultMonth, nowMs, bankMonths });
-    const inboxCases = given.condensed ? condenseCases(cases, all, currentMonth) : cases;
-    const inbox = arrangeInbox(inboxCases, operator);
+    const inbox = arrangeInbox(cases, operator);
     const lastEndedMonth = addMonths(currentMonth, -1);
     const latest = monthsUpTo(defaultMonth, MONTHS_IN_CHART);
     const charted = latest.includes(month) ? latest : monthsUpTo(month, MONTHS_IN_CHART);
@@ -199,12 +188,9 @@ export const showToday = show('GET /today', {
       expected: sumOfBills([received, missing]),
       missing,
       received,
-      ...(given.brief ? { parts: [], attention: [] } : releasedOf(shown, cases)),
       otherMonths: all
-        .filter((one) => one !== shown)
-        .map((one) => ({ month: one.month, asOf: one.asOf, attention: openWorkOf(one, currentMonth) }))
-        .filter(({ attention }) => attention.length > 0)
-        .map((one) => (given.brief ? { ...one, attention: [] } : one)),
+        .filter((one) => one !== shown && hasOpenWork(one.figures))
+        .map(({ month, asOf }) => ({ month, asOf })),
       months: all.filter((one) => charted.includes(one.month)).map(monthInBrief),
       uncountedMonths: [...uncounted],
       recountingMonths: all.filter(({ figures }) => awaitsRecount(figures, mark)).map((one) => one.month),
@@ -220,15 +206,14 @@ export const showToday = show('GET /today', {
       ...statesOf(shown),
       ...toPayAndBlocked(all),
       inbox,
-      causes: sumCauses(inboxCases, inbox),
+      causes: sumCauses(cases, inbox),
       steps: stepsOf({
         lines: inbox,
         shown,
         months: all,
         lastEndedMonth,
-        isBilledLater:
-          given.condensed === true && (await areAllBilledLater(db, lastEndedMonth, currentMonth)),
-        isPresent: given.condensed === true && month === defaultMonth,
+        isBilledLater: await areAllBilledLater(db, lastEndedMonth, currentMonth),
+        isPresent: month === defaultMonth,
         bankMonths,
       }),
       isWorking,

@@ -23,8 +23,6 @@ export interface Source {
 export interface Case extends Partial<Pick<Source, 'actor' | 'within' | 'cure'>> {
   readonly count: number;
   readonly amount?: string | null;
-  /** Of a partly paid order. The console shows it instead of `amount` (INB-7). */
-  readonly remainingAmount?: string | null;
   readonly month?: string;
   readonly since?: string | null;
   /** Names a single thing, such as an order. */
@@ -32,7 +30,7 @@ export interface Case extends Partial<Pick<Source, 'actor' | 'within' | 'cure'>>
   /** As in `NextErrand`. */
   readonly people?: readonly string[];
   readonly except?: readonly string[];
-  /** A list, or the address of a page in the console. Only a case with a list is also in Today's `attention`. */
+  /** A list, or the address of a page in the console. */
   readonly to: Link | string;
 }
 

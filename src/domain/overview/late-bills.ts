@@ -12,7 +12,7 @@ export function lastExpectedMonthOf(cycle: PaymentCycle | null, currentMonth: st
 
 /** @param partnerOrgId left out for all partners */
 export function lateBillsOf(
-  { month, figures }: CountedMonth,
+  { month, figures }: Pick<CountedMonth, 'month' | 'figures'>,
   currentMonth: string,
   partnerOrgId?: string,
 ): Bills {

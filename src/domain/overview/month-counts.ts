@@ -46,12 +46,8 @@ export interface MonthFigures {
   /** Pushed rows that were refused or have failed. */
   readonly failed: Bills;
   readonly pushesWithExceptions: number;
-  /** The bills with the status `PRE_RENT_FAILED`, with their rent. Stored counts have this name. */
+  /** The bills with the status `PRE_RENT_FAILED`. Not used. It is stored because a running release 0.7.0 reads it. */
   readonly held: Bills;
-  /** Payable bills without an approved payee or paying account. */
-  readonly lackingAccount: Bills;
-  /** The number of verified bills that lack their proposal. */
-  readonly withoutProposal: number;
   /** Each stored bill once, under its first obstacle. Figures of release 0.3.0 lack this, and are counted again. */
   readonly reasons: readonly BillsOfReason[];
   /** Those of them that are payable and in no order, and whose last payment failed. */
@@ -142,13 +138,13 @@ export function hasOpenPayments({ reasons }: MonthFigures): boolean {
   return reasons.some(({ obstacle }) => obstacle === null || OBSTACLES[obstacle].when !== 'status');
 }
 
+export function hasOpenWork({ reasons, missing }: MonthFigures): boolean {
+  return missing.bills > 0 || reasons.some(({ obstacle }) => stateOf(obstacle) !== 'DONE');
+}
+
 /** Whether something has happened since a month with open work was counted and stored (INB-7). */
-export function awaitsRecount(
-  { activityMark, reasons, missing }: MonthFigures,
-  presentMark: string,
-): boolean {
-  const hasOpenWork = missing.bills > 0 || reasons.some(({ obstacle }) => stateOf(obstacle) !== 'DONE');
-  return hasOpenWork && activityMark !== undefined && activityMark !== presentMark;
+export function awaitsRecount(figures: MonthFigures, presentMark: string): boolean {
+  return hasOpenWork(figures) && figures.activityMark !== undefined && figures.activityMark !== presentMark;
 }
 
 /** With more, a page of their list fills soon. */

@@ -300,8 +300,8 @@ function outcomeOfPayableBill(facts: MonthFacts, bill: MonthBill): MonthOutcome 
   // The lock of a failed payment is being released, and `outcomeIfLocked` has answered for any other.
   const obstacle = bill.obstacles.find(isLookedUp);
   if (obstacle !== undefined) {
-    const released = OBSTACLES[obstacle].when === 'accounts' ? 'ACCOUNT_NEEDED' : 'BLOCKED';
-    const code = obstacle === 'PAYMENT_STOPPED' ? obstacle : released;
+    const general = OBSTACLES[obstacle].when === 'accounts' ? 'ACCOUNT_NEEDED' : 'BLOCKED';
+    const code = obstacle === 'PAYMENT_STOPPED' ? obstacle : general;
     return outcome(code, OBSTACLES[obstacle].actor, { amount: bill.currentPayable, reason: obstacle });
   }
   if (failedPayment !== null) {

@@ -12,7 +12,6 @@ export const STEP_STATES = ['OPEN', 'AWAITED', 'DONE', 'IDLE'] as const;
 
 /** The codes of the inbox's lines that belong to a step. */
 export const STEP_OF_LINE: Readonly<Partial<Record<string, MonthStep>>> = {
-  MISSING_STATIONS: 'BILLS',
   BILLS_LATE: 'BILLS',
   NOT_VERIFIED: 'CHECK',
   BILLS_TO_PAY: 'ORDER',

@@ -1,4 +1,4 @@
-/** The numbers of the page "Today": where the money of a month is, and what needs attention. */
+/** The numbers of the page "Today": where the money of a month is. */
 
 import type { PaymentStatus } from '../ledger/payment-status.ts';
 import { type Amount, amount, moneyText, sumOf } from '../money.ts';
@@ -25,38 +25,11 @@ export type BillPart = (typeof BILL_PARTS)[number];
 export const RECEIVED_PARTS = [...BILL_PARTS, 'PROCESSING'] as const;
 export type ReceivedPart = (typeof RECEIVED_PARTS)[number];
 
-/** The kinds of entries in the page's list of things to do, the most urgent first. */
-export const ATTENTION_CODES = [
-  'RESULTS_UNMATCHED',
-  'PAYMENTS_FAILED',
-  'BILLS_OVERPAID',
-  'SETTLEMENTS_PENDING',
-  'ACCOUNTS_HELD',
-  'ACCOUNTS_WAITING',
-  'MISSING_STATIONS',
-  'PUSHES_WITH_EXCEPTIONS',
-  'MAPPINGS_INCOMPLETE',
-  'BILLS_MISMATCHED',
-  'BILLS_NOT_VERIFIED',
-  'VERIFICATIONS_LOST',
-  'BILLS_UNQUALIFIED',
-  'BILLS_WITHOUT_PROPOSAL',
-  'BILLS_HELD',
-  'BILLS_LACK_ACCOUNT',
-  'BILLS_PAYABLE',
-  'BILLS_IN_PAYMENT',
-  'SUBMITS_FAILED',
-  'TASKS_FAILED',
-  'INSPECTION_FINDINGS',
-] as const;
-export type AttentionCode = (typeof ATTENTION_CODES)[number];
-
 /** Lists of the operators' API that a number can link to. */
 export const LINKED_LISTS = [
   'missing-stations',
   'pushes',
   'station-mappings',
-  'differences',
   'partner-bills',
   'payment-sessions',
   'overpayment-settlements',

@@ -1,5 +1,5 @@
 /** Why the bank accounts of a bill keep it from being selected (PYT-2), or from being on a payment list (PYT-4). */
-import { OBSTACLE_WORDS, type ObstacleCode } from '../obstacles/obstacles.ts';
+import { OBSTACLE_WORDS } from '../obstacles/obstacles.ts';
 import type { Words } from '../words.ts';
 
 /** The month's owner has no payee that may be paid, or the month's project company no paying account. */
@@ -28,12 +28,6 @@ export type AccountChange = (typeof ACCOUNT_CHANGES)[number];
 /** `CHANGED_IN_REVISION` only tells the auditor to look again. The bill can be paid (PYT-5). */
 export const ACCOUNT_NOTICES = [...ACCOUNT_CHANGES, 'CHANGED_IN_REVISION'] as const;
 export type AccountNotice = (typeof ACCOUNT_NOTICES)[number];
-
-/** The released field `accountGap`: only a bill that is mapped and in no order has it. */
-export function accountGapIn(obstacles: readonly ObstacleCode[]): AccountGap | null {
-  if (obstacles.includes('LOCKED_BY_ORDER') || obstacles.includes('MONTH_NOT_MAPPED')) return null;
-  return ACCOUNT_GAPS.find((gap) => obstacles.includes(gap)) ?? null;
-}
 
 export const ACCOUNT_NOTICE_WORDS: Words<AccountNotice> = {
   ...(Object.fromEntries(ACCOUNT_GAPS.map((gap) => [gap, OBSTACLE_WORDS[gap]])) as Words<AccountGap>),

@@ -35,7 +35,7 @@ import {
   mappedStationId,
   notesOf,
 } from '../lists/names.ts';
-import { isInState, lacksAccount, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
+import { isInState, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isBilledOrLate } from '../overview/late-bills.ts';
 import {
   AS,
@@ -209,7 +209,6 @@ export interface PartnerBillFilter extends BillFilter {
   /** True: only paid bills whose verdict is asked again (VER-21). */
   readonly askedAgain?: boolean | null;
   /** True: only payable bills that lack a bank account (PYT-2). */
-  readonly lacksAccount?: boolean | null;
   readonly state?: BillState | null;
   /** Only bills with this first obstacle. */
   readonly obstacle?: ObstacleCode | null;
@@ -275,7 +274,6 @@ export function partnerBillFilters(filter: PartnerBillFilter) {
     // Last, because they read other tables.
     projectCompanyId === null ? null : sql`${COMPANY_OF_BILL} = ${projectCompanyId}`,
     comparison === null ? null : hasComparison(comparison),
-    filter.lacksAccount === true ? lacksAccount(partnerBill) : null,
     filter.state || filter.obstacle ? isInState(partnerBill, filter) : null,
   ];
 }

@@ -2,11 +2,9 @@
 
 import { PAYABLE_STATUSES, PAYMENT_STATUSES } from '../../domain/ledger/payment-status.ts';
 import { firstObstaclesOf, isLookedUp, type ObstacleCode } from '../../domain/obstacles/obstacles.ts';
-import { ACCOUNT_GAPS } from '../../domain/payments/account-gaps.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { isInOrder } from '../ledger/in-order-or-failed.ts';
-import { IS_TERM_IN_USE } from '../payments/selection/account-gaps.ts';
 import { alias, type Columns, is, isNot, type Statement, sql } from '../statement.ts';
 import { isActiveIn } from '../stations/mapped-months.ts';
 import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from './look-ups.ts';
@@ -94,10 +92,4 @@ export function hasFirstObstacle(of: ListedBill, wanted: readonly (ObstacleCode 
   const found = obstaclesOfBill(of, 'UP_TO_ORDER', looksUp ? {} : { lookedUp: sql`NULL` });
   return sql`(${is(of.paymentStatus, statuses)}
     AND SUBSTRING_INDEX(${found}, ',', 1) IN (${wanted.map((code) => code ?? '')}))`;
-}
-
-/** The released filter `lacksAccount`, which also finds a bill whose first obstacle is another. */
-export function lacksAccount(of: ListedBill): Statement {
-  return sql`(${is(of.paymentStatus, PAYABLE_STATUSES)} AND ${IS_TERM_IN_USE}
-    AND ${obstaclesOfBill(of, 'UP_TO_ORDER')} REGEXP ${`^(?!.*MONTH_NOT_MAPPED).*(${ACCOUNT_GAPS.join('|')})`})`;
 }

@@ -424,13 +424,17 @@ describe('the concerns of an audit', () => {
     await ask(world, `/payment-sessions/${id}/bills`);
     expect([codeOf(await stop(true)), codeOf(await stop(true))]).to.deep.equal([200, 200]);
     expect((await office.get('/payment-stops')).items[0]).to.include({ reason, stoppedBy: 'Lin' });
-    expect((await office.get(`/payment-sessions/${id}/candidates`)).items[0]!.reason).to.equal(
+    expect((await office.get(`/payment-sessions/${id}/candidates`)).items[0]!.obstacles[0]).to.equal(
       'PAYMENT_STOPPED',
     );
     await ask(world, `/payment-sessions/${id}/submit`);
     expect((await order.makeList()).text).to.contain('payments are stopped');
-    expect(await home.bill(8)).to.include({ currentPayable: '132.20', paymentStopped: true, heldBy: null });
-    expect((await order.bills())[0]!.paymentStopped).to.equal(true);
+    expect(await home.bill(8)).to.deep.include({
+      currentPayable: '132.20',
+      obstacles: ['PAYMENT_STOPPED'],
+      heldBy: null,
+    });
+    expect((await order.bills())[0]!.obstacles).to.include('PAYMENT_STOPPED');
     await stop(false);
     expect(await (await submit(8)).bills()).to.have.length(1);
   });

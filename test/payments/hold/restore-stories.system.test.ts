@@ -149,7 +149,7 @@ describe('after a restore that has lost the batch of February', function () {
     const path = `/payment-sessions/${(await ask('Zhao', '/payment-sessions', { partnerOrgId, months: ['2026-02'] })).id}`;
     await untilShown(
       `${path}/candidates`,
-      ({ items }) => items?.filter((one: UnknownBody) => one.reason === null).length === 2,
+      ({ items }) => items?.filter((one: UnknownBody) => one.state === 'TO_PAY').length === 2,
     );
     await ask('Zhao', `${path}/bills`, {});
     const { paymentOrderId, paymentOrderVersionId, detail } = await ask('Zhao', `${path}/submit`, {});

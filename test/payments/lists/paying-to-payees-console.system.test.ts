@@ -66,7 +66,7 @@ describe('console: paying to payees', function () {
     await page.getByRole('row').getByRole('link', { name: '录入收款账户' }).first().click();
     await page.getByRole('button', { name: '录入收款账户' }).waitFor();
 
-    const bills = (await ask('GET', `/partner-bills?${OF_MONTH}&lacksAccount=true`)).items.slice(0, 2);
+    const bills = (await ask('GET', `/partner-bills?${OF_MONTH}&obstacle=NO_PAYEE`)).items.slice(0, 2);
     const stations = bills.map((bill) => bill.platformStationId!);
     const [oldCard, otherCard] = await givePayees(store, stations);
     await givePayingAccounts(

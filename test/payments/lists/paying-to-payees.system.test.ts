@@ -9,6 +9,7 @@ import { expect } from 'chai';
 import { countDueMonths } from '../../../src/actions/overview/jobs/count-months.ts';
 import { RESULT_COLUMNS, resultRowOf } from '../../../src/actions/payments/results/result-columns.ts';
 import { STATIONS_IN_REQUEST_MAX } from '../../../src/domain/overview/month-counts.ts';
+import { ACCOUNT_GAPS } from '../../../src/domain/payments/account-gaps.ts';
 import { readTable } from '../../../src/files/read-table.ts';
 import { CompanyChange, OwnerChange } from '../../../src/store/entities/station-history.ts';
 import { insertInto, sql } from '../../../src/store/statement.ts';
@@ -17,6 +18,7 @@ import { despiteOf } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../../support/api/control-plane.ts';
 import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
+import { withAllDetails } from '../../support/checks/today.ts';
 import { countRowsRead } from '../../support/database/rows-read.ts';
 import { Mappings, ProjectCompanies } from '../../support/database/tables.ts';
 import { insertRow, makeMappings, makePropStations } from '../../support/rows/factory.ts';
@@ -87,7 +89,11 @@ describe('payment: paying to payees', () => {
     items.map((item) => item[name]);
   const notices = async () => fieldOf(await orderBills(), 'accountNotice');
   const gaps = async () =>
-    fieldOf((await get(`/partner-bills?partnerOrgId=${roofs.partnerOrgId}`)).items, 'accountGap').sort();
+    (await get(`/partner-bills?partnerOrgId=${roofs.partnerOrgId}`)).items
+      .map(
+        ({ obstacles }: { obstacles: string[] }) => ACCOUNT_GAPS.find((gap) => gap === obstacles[0]) ?? null,
+      )
+      .sort();
   const giveAccounts = async () => {
     payees = await givePayees(world.store, stations, { bankCode: '102100099996' });
     paying = (await givePayingAccounts(world.store, [companyId]))[0]!;
@@ -144,15 +150,15 @@ describe('payment: paying to payees', () => {
     const session = `/payment-sessions/${(await openSession(world, roofs)).id}`;
     const partnerBillIds = [roofs.bills[0]!.partnerBillId];
     const lackingToday = async () =>
-      (await get(`/today?month=${JANUARY}`)).attention.find(
-        ({ code }: { code: string }) => code === 'BILLS_LACK_ACCOUNT',
+      withAllDetails((await get(`/today?month=${JANUARY}`)).inbox).find(
+        ({ code, month }) => code === 'NO_PAYEE' && month === JANUARY,
       );
     const expectGap = async (reason: string) => {
       expect((await get(`${session}/candidate-totals`)).notPayable).to.deep.equal([
         { reason, bills: 2, amount: '220.00' },
       ]);
       const { items } = await get(`${session}/candidates?selectable=false`);
-      expect(fieldOf(items, 'reason')).to.deep.equal([reason, reason]);
+      expect(fieldOf(items, 'obstacles')).to.deep.equal([[reason], [reason]]);
       expect((await ask(world, `${session}/bills`, {})).toSubmit.billCount).to.equal(0);
       const { body } = await world.plane.ask('POST', `${session}/bills`, { partnerBillIds });
       expect(fieldOf(body.faults, 'reason')).to.deep.equal([reason]);
@@ -164,10 +170,8 @@ describe('payment: paying to payees', () => {
       });
     };
     await expectGap('NO_PAYEE');
-    const lacking = await lackingToday();
-    expect((await get(`/partner-bills?${new URLSearchParams(lacking.link.filter)}`)).items).to.have.length(
-      lacking.count,
-    );
+    const lacking = (await lackingToday())!;
+    expect((await get(`/partner-bills?${lacking.page.split('?')[1]}`)).items).to.have.length(lacking.count);
     await givePayees(world.store, stations, { isWaiting: true });
     await expectGap('PAYEE_WAITING');
     for (const { id } of await givePayees(world.store, stations)) await decide('Lin', id, 'hold');
@@ -190,7 +194,7 @@ describe('payment: paying to payees', () => {
     const count = async (more: string) =>
       (
         await get(
-          `/partner-bills?partnerOrgId=${roofs.partnerOrgId}&billYearMonth=${JANUARY}&lacksAccount=true${more}`,
+          `/partner-bills?partnerOrgId=${roofs.partnerOrgId}&billYearMonth=${JANUARY}&state=BLOCKED${more}`,
         )
       ).items.length;
     const counts = async () => [await count('&wait=false'), await count('')];

@@ -171,7 +171,7 @@ export async function openTreasury(options?: Parameters<typeof openPayments>[0])
         await world.turn('bill-snapshot', partnerOrgId);
         const { items } = await get(`/payment-sessions/${session.id}/candidates`);
         await post('Lin', `/payment-sessions/${session.id}/cancel`);
-        return items.filter(({ reason }) => reason === null);
+        return items.filter(({ state }) => state === 'TO_PAY');
       },
     };
   }

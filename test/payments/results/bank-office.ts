@@ -129,7 +129,7 @@ export class Office {
     const path = `/payment-sessions/${session.id}` as const;
     const { items } = await this.get(`${path}/candidates`);
     const partnerBillIds = items
-      .filter((one) => one.reason === null && takes())
+      .filter((one) => one.state === 'TO_PAY' && takes())
       .map((one) => one.partnerBillId);
     if (partnerBillIds.length > 0) await this.#post('Lin', `${path}/bills`, { partnerBillIds });
     const submitted = partnerBillIds.length > 0 ? await this.#post('Lin', `${path}/submit`, {}) : null;

@@ -162,8 +162,8 @@ describe('earlier payments', () => {
   it('PAY-13 a month that was paid in full is paid on both sides and on Today, and cannot be selected', async () => {
     const paidToday = async () =>
       Number(
-        (await get(`/today?month=${JANUARY}`)).parts.find(({ code }: { code: string }) => code === 'PAID')
-          ?.amount ?? 0,
+        (await get(`/today?month=${JANUARY}`)).months.find(({ month }) => month === JANUARY)?.paid.amount ??
+          0,
       );
     const before = await paidToday();
     expect(await record('110.00')).to.equal('CREATED');

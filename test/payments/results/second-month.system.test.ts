@@ -135,11 +135,8 @@ describe('results: files of the second month', () => {
     const order = await sendToBank(treasury, company, '2026-01');
     await treasury.upload(order.plain.slice(0, 2), order);
     await company.drain();
-    const amountIn = async (query: string) => {
-      const { inbox } = (await treasury.world.plane.ask('GET', `/today?${query}`)).body;
-      return inbox.find(({ page }) => page === `/payment-orders/${order.id}`)?.amount;
-    };
-    expect([await amountIn('condensed=true'), await amountIn('')]).to.deep.equal(['110.00', '330.00']);
+    const { inbox } = (await treasury.world.plane.ask('GET', '/today')).body;
+    expect(inbox.find(({ page }) => page === `/payment-orders/${order.id}`)?.amount).to.equal('110.00');
   });
 
   it('IMP-51 a title, or one row’s date or purpose, puts the whole file in doubt', async () => {

@@ -136,7 +136,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
   async function reasonsAgainst(whose: PayableRoofs) {
     const { id } = await openSession(world, whose);
     const { items } = (await world.plane.ask('GET', `/payment-sessions/${id}/candidates`)).body;
-    return items.map(({ reason }) => reason);
+    return items.map(({ obstacles }) => obstacles[0] ?? null);
   }
 
   it('RES-1 RES-2 RES-3 RES-4 a payment after a void is kept once, holds the month for every partner, and is booked', async () => {
@@ -159,8 +159,8 @@ describe('payments: results that do not fit, returns and reversals', () => {
       paymentsOnHold: 0,
       refusedForGap: 0,
     });
-    const { attention } = (await world.plane.ask('GET', '/today')).body;
-    expect(attention[0]).to.include({ code: 'RESULTS_UNMATCHED', count: before + 1 });
+    const { inbox } = (await world.plane.ask('GET', '/today')).body;
+    expect(inbox.find(({ code }) => code === 'RESULTS_UNMATCHED')).to.include({ count: before + 1 });
 
     expect(await decideAll('BOOK')).to.deep.equal([1]);
     expect(await send(late), 'the sender’s repeat gets the answer of a recorded result').to.equal(200);

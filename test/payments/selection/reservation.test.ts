@@ -4,7 +4,6 @@ import {
   isTemporaryReason,
   judgeReservation,
   type Reservation,
-  reasonAgainst,
 } from '../../../src/domain/payments/selection/reservation.ts';
 
 /** The order that wants to reserve the bill. */
@@ -145,11 +144,5 @@ describe('domain: which bills can be reserved for payment', () => {
     };
     for (const [reason, bill] of Object.entries(bills))
       expect(judgeReservation({ ...bill, lock }, ORDER)).to.deep.equal(refused(reason));
-  });
-
-  it('DEC-12 PAY-9 the released reason is the first obstacle, and names the lock of any order alike', () => {
-    expect(reasonAgainst([])).to.equal(null);
-    expect(reasonAgainst(['PAYMENT_STOPPED', 'NO_PAYEE'])).to.equal('PAYMENT_STOPPED');
-    expect(reasonAgainst(['MONTH_IN_OTHER_ORDER'])).to.equal('LOCKED_BY_ORDER');
   });
 });

@@ -151,15 +151,11 @@ describe('payment: the scope of a selection', () => {
       selectable: { bills: 3, amount: '330.00' },
       notPayable: [{ reason: 'NOT_VERIFIED', bills: 2, amount: '220.00' }],
       nothingDue: [{ reason: 'PAID', bills: 1, amount: '0.00' }],
-      notSelectable: [
-        { reason: 'NOT_VERIFIED', bills: 2, amount: '240.00' },
-        { reason: 'PAID', bills: 1, amount: '120.00' },
-      ],
     });
     expect(await listBillIds(`${path}/candidates?selectable=false&nothingDue=false`)).to.have.length(2);
     const { items } = await get(`${path}/candidates?nothingDue=true`);
     expect(items).to.have.length(1);
-    expect(items[0]).to.include({ reason: 'PAID', proposal: null });
+    expect(items[0]).to.deep.include({ obstacles: ['PAID'], proposal: null });
   });
 
   it('PAY-20 the payable months are those of the chosen project companies', async () => {

@@ -74,18 +74,15 @@ describe('payment: selecting bills', () => {
     const { id } = await openSession(world, roofs);
     const { items } = await get(`/payment-sessions/${id}/candidates`);
     const byBill = new Map(items.map((item: { partnerBillId: string }) => [item.partnerBillId, item]));
-    const reasons = roofs.bills.map((bill) => (byBill.get(bill.partnerBillId) as { reason: string }).reason);
+    const reasons = roofs.bills.map(
+      (bill) => (byBill.get(bill.partnerBillId) as { obstacles: string[] }).obstacles[0] ?? null,
+    );
     expect(reasons).to.deep.equal(['LOCKED_BY_ORDER', null, null, 'NOT_VERIFIED']);
     expect(byBill.get(roofs.bills[0]!.partnerBillId)).to.deep.include({ currentPayable: '110.00' });
     const { heldBy } = byBill.get(roofs.bills[0]!.partnerBillId) as { heldBy: { paymentOrderId: string } };
     expect(heldBy.paymentOrderId).to.equal(holder.orderId);
     expect(await get(`/payment-sessions/${id}/candidate-totals`)).to.deep.equal({
       selectable: { bills: 2, amount: '220.00' },
-      // Bills that cannot be selected are counted with their rent.
-      notSelectable: [
-        { reason: 'LOCKED_BY_ORDER', bills: 1, amount: '120.00' },
-        { reason: 'NOT_VERIFIED', bills: 1, amount: '120.00' },
-      ],
       notPayable: [
         { reason: 'LOCKED_BY_ORDER', bills: 1, amount: '110.00' },
         { reason: 'NOT_VERIFIED', bills: 1, amount: '110.00' },
@@ -166,7 +163,6 @@ describe('payment: selecting bills', () => {
     const path = `/payment-sessions/${own.id}`;
     expect(await get(`${path}/candidate-totals?billYearMonth=${JANUARY}`)).to.deep.equal({
       selectable: { bills: 2, amount: '220.00' },
-      notSelectable: [],
       notPayable: [],
       nothingDue: [],
       differingChosen: { bills: 0, amount: '0.00' },
@@ -232,7 +228,7 @@ describe('payment: selecting bills', () => {
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
     const path = `/payment-sessions/${id}/candidates?chosen=true&selectable=false`;
     const { items } = await get(path);
-    expect(items.map((item: { reason: string }) => item.reason)).to.deep.equal(['UNQUALIFIED']);
+    expect(items.map((item: { obstacles: string[] }) => item.obstacles[0])).to.deep.equal(['UNQUALIFIED']);
     const { selection } = await select(id, { change: 'REMOVE', unpayable: true });
     expect(selection).to.deep.include({ chosen: 2, amount: '220.00' });
     expect((await get(path)).items).to.deep.equal([]);

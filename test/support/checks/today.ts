@@ -2,9 +2,12 @@
  * Checks the data of the console's page "Today": its numbers add up, and each is the length of the list that it links
  * to (CON-6, CON-9).
  */
+
 import { expect } from 'chai';
 import { LINKED_LISTS, listPath } from '../../../src/domain/overview/today.ts';
+import type { BodyOf } from '../api/answer-types.ts';
 
+type InboxLine = BodyOf<'GET', '/inbox'>['lines'][number];
 interface Bills {
   readonly bills: number;
   readonly amount: string;
@@ -22,7 +25,7 @@ type Get = (
   path: string,
 ) => Promise<{ readonly items: readonly object[]; readonly nextCursor: string | null }>;
 
-/** @returns the codes of the parts into which the received bills are divided, such as `IN_PAYMENT` */
+/** @returns the states that have bills, such as `BEING_PAID` */
 export async function expectTodayMatchesLists(get: Get, month: string): Promise<string[]> {
   // biome-ignore lint/suspicious/noExplicitAny: the schema of the answer is checked elsewhere
   const today = (await get(`/today?month=${month}`)) as any;
@@ -41,7 +44,6 @@ export async function expectTodayMatchesLists(get: Get, month: string): Promise<
     expect(await lengthOf(list, filter), `${month} ${what} ${JSON.stringify(filter)}`).to.equal(count);
 
   expectSum(today.expected, [today.received, today.missing]);
-  expectSum(today.received, today.parts);
   const byPartner = (name: 'expected' | 'received' | 'missing') =>
     today.partners.map((partner: Record<string, Bills>) => partner[name]);
   for (const name of ['expected', 'received', 'missing'] as const) expectSum(today[name], byPartner(name));
@@ -50,8 +52,6 @@ export async function expectTodayMatchesLists(get: Get, month: string): Promise<
     filter: { billYearMonth: month },
   });
   await expectListLength('missing', today.missing.bills, { list: 'missing-stations', filter: { month } });
-  for (const { code, bills, link } of today.parts) await expectListLength(code, bills, link);
-  for (const { code, count, link } of today.attention) await expectListLength(code, count, link);
   expectSum(today.expected, [...today.states, { bills: 0, amount: today.deducted }]);
   // The stored figures of other months may be behind their lists (CON-14).
   const areAllCurrent =
@@ -74,7 +74,23 @@ export async function expectTodayMatchesLists(get: Get, month: string): Promise<
     await expectListLength('missing', missing.bills, { list: 'missing-stations', filter: ofPartner });
     await expectListLength('pushes', pushesWithExceptions, { list: 'pushes', filter: pushes });
   }
-  return today.parts.map((part: { code: string }) => part.code);
+  return today.states.flatMap(({ state, bills }: Bills & { state: string }) => (bills > 0 ? state : []));
+}
+
+/** The states of Today that have bills or money, each as in `TO_PAY 2 220.00`. */
+export function describeStates({
+  states,
+}: {
+  readonly states: readonly (Bills & { readonly state: string })[];
+}): string[] {
+  return states
+    .filter(({ bills, amount }) => bills > 0 || amount !== '0.00')
+    .map(({ state, bills, amount }) => `${state} ${bills} ${amount}`);
+}
+
+/** The lines of an inbox, each followed by its details. */
+export function withAllDetails(lines: readonly InboxLine[]): InboxLine['details'] {
+  return lines.flatMap((line) => [line, ...line.details]);
 }
 
 function expectSum(whole: Bills, parts: readonly Bills[]): void {

@@ -51,7 +51,7 @@ function NewSelection() {
   // Null until the user changes the months.
   const [chosenMonths, setMonths] = useState<string[] | null>(null);
   // Not today's month, but the latest past month for which any partner has sent bills.
-  const newest = useQuery(showTodayOptions({ query: { brief: 'true' } })).data?.month;
+  const newest = useQuery(showTodayOptions()).data?.month;
   const payable = useQuery({
     ...showPayableMonthsOptions({
       path: { partnerOrgId: partnerOrgId ?? '' },

@@ -208,7 +208,7 @@ function NothingPayable({
   const [month = ''] = session.months;
   const { partnerOrgId } = session;
   const ofMonth = session.months.length > 1 ? '' : `&billYearMonth=${month}`;
-  const hasBills = totals.notSelectable.length > 0;
+  const hasBills = totals.byObstacle.length > 0;
   const hasNotPayable = totals.notPayable.length > 0;
   return (
     <Alert

@@ -9,7 +9,7 @@
 import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import { takesSelection } from '../../../domain/payments/orders/payment-submit.ts';
 import { SESSION_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
-import { lockedBy, reasonAgainst } from '../../../domain/payments/selection/reservation.ts';
+import { lockedBy } from '../../../domain/payments/selection/reservation.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
@@ -213,8 +213,8 @@ async function selectByIds(
   await requireSessionCompanies(tx, session, [...found.values()]);
   const faults = distinct.flatMap((partnerBillId) => {
     const bill = found.get(partnerBillId);
-    const reason = bill === undefined ? 'NO_SNAPSHOT' : reasonAgainst(readObstacles(bill.obstacles));
-    if (reason === null) return [];
+    const reason = bill === undefined ? 'NO_SNAPSHOT' : readObstacles(bill.obstacles)[0];
+    if (reason === undefined) return [];
     return { partnerBillId, reason: reason === 'LOCKED_BY_ORDER' ? lockedBy(bill!.lockOrderId) : reason };
   });
   if (faults.length > 0) {

@@ -3,7 +3,8 @@ import { shanghaiMonth } from '../../../domain/month.ts';
 import { BILL_STATE_WORDS, showsReason } from '../../../domain/obstacles/bill-state.ts';
 import { OBSTACLE_CODES, OBSTACLES, type ObstacleCode } from '../../../domain/obstacles/obstacles.ts';
 import type { Case } from '../../../domain/overview/inbox.ts';
-import type { MonthFigures } from '../../../domain/overview/month-counts.ts';
+import { lateBillsOf } from '../../../domain/overview/late-bills.ts';
+import type { CountedMonth, MonthFigures } from '../../../domain/overview/month-counts.ts';
 import { billsOfReason, sumByReason } from '../../../domain/overview/month-states.ts';
 import { type Bills, billsLink, link, subtractBills, sumOfBills } from '../../../domain/overview/today.ts';
 import { ANY_PUSH, countPushes } from '../../../store/pushes/push-lists.ts';
@@ -20,16 +21,37 @@ const CAUSES: Partial<Record<ObstacleCode, string>> = {
   PAYING_ACCOUNT_HELD: 'ACCOUNTS_HELD',
 };
 
+/** The failed bills of all months that are in no new order, whether they can be paid again or not (INB-6). */
+export const FAILED_TRANSFERS: InboxSource = {
+  code: 'TRANSFERS_FAILED',
+  actor: 'CLERK',
+  words(count) {
+    const { en, zh } = counted('bill', 'awaiting a new payment attempt', '张账单尚未重付')(count);
+    return { en: `Failed transfers: ${en}`, zh: `失败转账：${zh}` };
+  },
+  read: ({ months }) => [
+    caseOf(sumOfBills(months.flatMap(({ figures }) => figures.failedPayments)), '/failed-transfers'),
+  ],
+};
+
+export function countFailedOnHeldCards(months: readonly CountedMonth[]): number {
+  const failed = months.flatMap(({ figures }) => figures.failedPayments);
+  return sumOfBills(failed.filter(({ obstacle }) => obstacle === 'PAYEE_HELD')).bills;
+}
+
 export const BILL_SOURCES: readonly InboxSource[] = [
   {
     code: 'BLOCKED_IN_ORDER',
     actor: 'CLERK',
     words: counted('bill', 'in a payment order must not be paid now', '张账单已在付款单中，但现在不应付款'),
-    read: ofEachReason('arisenInOrders', (obstacle, month) =>
-      OBSTACLES[obstacle].warnsDownload
-        ? { subject: OBSTACLES[obstacle].words, to: billsLink(month, { state: 'BEING_PAID', obstacle }) }
-        : null,
-    ),
+    read: ({ months }) =>
+      months.flatMap(({ month, figures }) =>
+        figures.arisenInOrders.flatMap(({ obstacle, ...bills }) => {
+          if (obstacle === null || !OBSTACLES[obstacle].warnsDownload) return [];
+          const to = billsLink(month, { state: 'BEING_PAID', obstacle });
+          return { ...caseOf(bills, to), month, subject: OBSTACLES[obstacle].words };
+        }),
+      ),
   },
   {
     code: 'PAYMENTS_FAILED',
@@ -51,15 +73,6 @@ export const BILL_SOURCES: readonly InboxSource[] = [
     ),
   },
   ...OBSTACLE_CODES.flatMap(sourceOfObstacle),
-  {
-    code: 'BLOCKED_AFTER_FAILURE',
-    actor: 'CLERK',
-    words: counted('blocked bill', 'whose payment failed', '张账单付款失败，且暂不能付'),
-    read: ofEachReason('failedPayments', (obstacle, month) => ({
-      within: [obstacle],
-      to: billsLink(month, { obstacle, part: 'PAYMENT_FAILED' }),
-    })),
-  },
   {
     code: 'BILLS_MISMATCHED',
     actor: 'CLERK',
@@ -89,11 +102,14 @@ export const BILL_SOURCES: readonly InboxSource[] = [
     ),
   },
   {
-    code: 'MISSING_STATIONS',
+    code: 'BILLS_LATE',
     actor: 'PARTNER',
     words: counted('bill', 'missing', '张账单缺报'),
-    read: ofEachMonth(({ missing }, month, { nowMs }) =>
-      month < shanghaiMonth(nowMs) ? caseOf(missing, link('missing-stations', { month })) : [],
+    read: ofEachMonth((figures, month, { nowMs }) =>
+      caseOf(
+        lateBillsOf({ month, figures }, shanghaiMonth(nowMs)),
+        link('missing-stations', { month, hideNotDue: 'true' }),
+      ),
     ),
   },
   {
@@ -144,9 +160,12 @@ function sourceOfObstacle(obstacle: ObstacleCode): InboxSource[] {
           ? ofEachMonth((figures, month) =>
               caseOf(billsOfReason(figures, obstacle), billsLink(month, { obstacle })),
             )
-          : ({ months }) => [
-              { ...caseOf(sumByReason(months, obstacle), billsLink(null, { obstacle })), within: [cause] },
-            ],
+          : ({ months }) => {
+              const bills = sumByReason(months, obstacle);
+              // The line of failed transfers has all of these bills already.
+              if (obstacle === 'PAYEE_HELD' && bills.bills === countFailedOnHeldCards(months)) return [];
+              return [{ ...caseOf(bills, billsLink(null, { obstacle })), within: [cause] }];
+            },
     },
   ];
 }
@@ -159,19 +178,5 @@ function ofEachMonth(read: (figures: MonthFigures, month: string, known: Known) 
   return (known: Known): Case[] =>
     known.months.flatMap(({ figures, month }) =>
       [read(figures, month, known)].flat().map((one) => ({ ...one, month })),
-    );
-}
-
-/** A case for each month and obstacle of these figures, unless `describe` gives null. */
-function ofEachReason(
-  name: 'failedPayments' | 'arisenInOrders',
-  describe: (obstacle: ObstacleCode, month: string) => Omit<Case, 'count'> | null,
-) {
-  return ({ months }: Known): Case[] =>
-    months.flatMap(({ month, figures }) =>
-      figures[name].flatMap(({ obstacle, bills: count, amount }) => {
-        const described = obstacle && describe(obstacle, month);
-        return described ? { ...described, month, count, amount } : [];
-      }),
     );
 }

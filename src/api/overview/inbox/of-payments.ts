@@ -1,7 +1,9 @@
 /** The inbox's sources about payments: the hold, orders, results, overpayments, bank accounts and reconciliation. */
+
 import type { WaitingOrder } from '../../../actions/payments/orders/next-errand.ts';
 import { MONTH_STATE_WORDS } from '../../../domain/bank/bank-words.ts';
 import type { Case } from '../../../domain/overview/inbox.ts';
+import { sumByReason } from '../../../domain/overview/month-states.ts';
 import { link } from '../../../domain/overview/today.ts';
 import {
   CASHIER_ERRANDS,
@@ -22,6 +24,7 @@ import {
 } from '../../../store/overview/waiting.ts';
 import { sumPendingSettlements } from '../../../store/payments/overpayments/settlements.ts';
 import { sumOpenResults } from '../../../store/payments/results/bank-results.ts';
+import { countFailedOnHeldCards, FAILED_TRANSFERS } from './of-bills.ts';
 import { counted, type InboxSource, namedInAll, subjectOf } from './source.ts';
 
 export const PAYMENT_HOLD: InboxSource = {
@@ -127,7 +130,9 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
       'on hold: enter new account details or allow payments again',
       '个银行账户已止付，等待变更或解除止付',
     ),
-    async read({ store }) {
+    async read({ store, months }) {
+      const followsFailures =
+        countFailedOnHeldCards(months) > 0 && sumByReason(months, 'PAYING_ACCOUNT_HELD').bills === 0;
       const waiting = await countHeldWithWaitingReplacement(store);
       const subject = {
         en: `${waiting} of them with a replacement awaiting approval`,
@@ -136,6 +141,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
       return {
         ...(await countAccounts(store, 'HELD')),
         ...(waiting > 0 && { subject }),
+        within: followsFailures ? [FAILED_TRANSFERS.code] : [],
         to: link('bank-accounts', { status: 'HELD' }),
       };
     },
@@ -178,8 +184,8 @@ function caseOfOrder({ id, orderNo, partnerName, amount, next, ...order }: Waiti
   const hasFailed = order.step === 'SUBMIT' && order.lastVersionStatus === 'BUILD_FAILED';
   return {
     count: 1,
-    amount: order.listedAmount ?? amount,
-    remainingAmount: order.remainingAmount,
+    // A new order cannot pay the amount of an order that awaits its revision, so the order step must not offer it.
+    amount: next.errand === 'REVISE' ? null : (order.remainingAmount ?? order.listedAmount ?? amount),
     since: isoInstant(order.createTime),
     subject: subjectOf(orderNo, partnerName),
     people: next.people,

@@ -4,7 +4,7 @@
  */
 import { HOUSEHOLD_EVENTS_WAITING } from '../../household-events/inbox-source.ts';
 import { RENT_PLAN_SOURCES } from '../../rent-plans/inbox-sources.ts';
-import { BILL_SOURCES } from './of-bills.ts';
+import { BILL_SOURCES, FAILED_TRANSFERS } from './of-bills.ts';
 import { OPERATION_SOURCES } from './of-operations.ts';
 import { OWNER_SOURCES } from './of-owners.ts';
 import { DATA_GAP, PAYMENT_HOLD, PAYMENT_SOURCES } from './of-payments.ts';
@@ -12,6 +12,7 @@ import type { InboxSource } from './source.ts';
 
 /** Lines of the same age keep this order. */
 export const SOURCES: readonly InboxSource[] = [
+  FAILED_TRANSFERS,
   PAYMENT_HOLD,
   DATA_GAP,
   ...BILL_SOURCES,

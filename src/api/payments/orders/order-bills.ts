@@ -46,7 +46,6 @@ const orderBill = namedSchema(
     projectCompanyName: text.nullable(),
     ...keptAccountFields,
     ...concernFields,
-    paymentStopped: z.boolean().meta({ description: 'The bill’s station has a payment stop now.' }),
     reference: text.nullable().meta({ description: 'Null: the bill is on no payment list.' }),
     billYearMonth: month,
     amount: money,
@@ -186,7 +185,6 @@ function orderBillView({
   return {
     ...bill,
     kept: bill.kept === 1,
-    paymentStopped: readObstacles(bill.obstacles).includes('PAYMENT_STOPPED'),
     obstacles: bill.lockStatus === 'RELEASED' ? [] : readObstacles(bill.obstacles),
     paymentResult: isPaid ? 'PAID' : resultIfUnpaid,
     paidTime: isPaid ? instantOrNull(paidTime) : null,

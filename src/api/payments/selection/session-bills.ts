@@ -19,11 +19,7 @@ import { moneyText, sumOf } from '../../../domain/money.ts';
 import { isMonth } from '../../../domain/month.ts';
 import { OBSTACLE_CODES, readObstacles, stateFieldsOf } from '../../../domain/obstacles/obstacles.ts';
 import { REASON_AGAINST_WORDS } from '../../../domain/payments/payment-words.ts';
-import {
-  codeOfReason,
-  REASONS_AGAINST,
-  reasonAgainst,
-} from '../../../domain/payments/selection/reservation.ts';
+import { codeOfReason, REASONS_AGAINST } from '../../../domain/payments/selection/reservation.ts';
 import { AS_RETURNED, malformed } from '../../../http/query.ts';
 import { readVerifiedDespite } from '../../../store/ledger/differing-verifications.ts';
 import { withHolder } from '../../../store/ledger/holders.ts';
@@ -87,9 +83,6 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       currentPayable: money,
       paidAmount: money,
       chosen: z.boolean(),
-      reason: reason
-        .nullable()
-        .meta({ description: 'Why the bill cannot be selected; null: it can be selected.' }),
       overpaidAtStation,
       verifiedDespite,
       heldBy: holder,
@@ -105,13 +98,12 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       'rent',
       'currentPayable',
       'paidAmount',
-      'reason',
       ...VERIFIED_DESPITE_COLUMNS,
       OVERPAID_COLUMN,
       amountColumn('proposal', 'Proposal', '拟付租金'),
       ...STATE_COLUMNS,
     ],
-    words: { reason: REASON_AGAINST_WORDS, ...STATE_WORDS },
+    words: STATE_WORDS,
   },
   async read({ store }, { selectable, chosen, differing, nothingDue, wait, ...given }, page, { path }) {
     const session = await getSelectingSession(store, path.id);
@@ -141,7 +133,6 @@ export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates',
       currentPayable: row.currentPayable,
       paidAmount: row.paidAmount,
       chosen: Number(row.isChosen) === 1,
-      reason: reasonOf(row),
       overpaidAtStation: overpaid.get(row.stationId) ?? null,
       verifiedDespite: despite.get(row.partnerBillId!) ?? null,
       heldBy: row.heldBy,
@@ -165,9 +156,6 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
     'PaymentCandidateTotals',
     z.strictObject({
       selectable: billsAndAmount,
-      notSelectable: byReasons.meta({
-        description: 'The bills of `notPayable` and `nothingDue`. The amounts are their rents.',
-      }),
       notPayable: byReasons.meta({
         description: 'Bills that an obstacle keeps from being paid, with their outstanding amounts.',
       }),
@@ -209,9 +197,8 @@ export const showCandidateTotals = show('GET /payment-sessions/{id}/candidate-to
         groups.filter((group) => reasonOf(group) === null),
         'payable',
       ),
-      notSelectable: totalsByReason(groups, 'rent'),
-      notPayable: totalsByReason(others, 'outstanding'),
-      nothingDue: totalsByReason(nothingDue, 'outstanding'),
+      notPayable: totalsByReason(others),
+      nothingDue: totalsByReason(nothingDue),
       differingChosen: figures.differingChosen,
       blockedChosen: groups.reduce(
         (sum, group) => sum + (reasonOf(group) === null ? 0 : Number(group.chosenBills)),
@@ -311,12 +298,12 @@ function filterOf(
   };
 }
 
-const reasonOf = (row: { readonly obstacles: string }) => reasonAgainst(readObstacles(row.obstacles));
+const reasonOf = (row: { readonly obstacles: string }) => readObstacles(row.obstacles)[0] ?? null;
 
 /** Of the bills that cannot be selected, the most frequent reason first. */
-function totalsByReason(groups: readonly CandidateGroup[], money: 'rent' | 'outstanding') {
+function totalsByReason(groups: readonly CandidateGroup[]) {
   return [...Map.groupBy(groups, reasonOf)]
-    .flatMap(([reason, ofReason]) => (reason === null ? [] : { reason, ...totalOf(ofReason, money) }))
+    .flatMap(([reason, ofReason]) => (reason === null ? [] : { reason, ...totalOf(ofReason, 'outstanding') }))
     .sort((one, other) => other.bills - one.bills);
 }
 

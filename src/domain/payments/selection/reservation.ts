@@ -50,25 +50,14 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
   if (bill.underWay) return refuse('WORK_UNDER_WAY');
   const { paymentStatus, currentPayable } = project(basis, bill.paymentEnabled);
   if (!isPayableStatus(paymentStatus)) return refuse(paymentStatus);
-  const obstacle = reasonAgainst(bill.obstacles);
-  if (obstacle !== null) return refuse(obstacle);
+  const [obstacle] = bill.obstacles;
+  if (obstacle !== undefined) return refuse(obstacle);
   return isOwnLock ? { kind: 'keep' } : { kind: 'reserve', amount: currentPayable };
 }
 
 /** Why a bill cannot be selected, or was left out of an order. `LOCKED_BY_ORDER` is followed by the order's id. */
 export const REASONS_AGAINST = ['NO_SNAPSHOT', 'BILL_GONE', 'WORK_UNDER_WAY', ...OBSTACLE_CODES] as const;
 export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
-
-const RELEASED_REASONS: Partial<Record<ObstacleCode, ObstacleCode>> = {
-  MONTH_IN_OTHER_ORDER: 'LOCKED_BY_ORDER',
-  OPEN_QUESTION: 'PAYMENT_STOPPED',
-  LEASE_ENDED: 'PAYMENT_STOPPED',
-};
-
-/** The released field `reason`, which has only the released codes. Null: the bill can be selected. */
-export function reasonAgainst([first]: readonly ObstacleCode[]): ObstacleCode | null {
-  return first === undefined ? null : (RELEASED_REASONS[first] ?? first);
-}
 
 /** The reason without the order id of `LOCKED_BY_ORDER`. */
 export function codeOfReason(reason: string): ReasonAgainst {

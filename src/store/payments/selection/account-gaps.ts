@@ -48,4 +48,4 @@ export function accountGapOf(place: BillPlace): Statement {
 }
 
 /** MySQL runs this once, so it saves all look-ups in a company that does not use the term. */
-export const IS_TERM_IN_USE = sql`(SELECT MAX(${partner.paysToPayees}) FROM ${partner}) = 1`;
+const IS_TERM_IN_USE = sql`(SELECT MAX(${partner.paysToPayees}) FROM ${partner}) = 1`;
