@@ -1,8 +1,7 @@
-/** The result as `--json` prints it. Programs read the fields of earlier releases, so their names and shapes stay. */
+/** The result as `--json` prints it. */
 
 import type { Cost } from './cost.ts';
 import type { EngineFigures } from './engine-figures.ts';
-import { billsOf } from './push-data.ts';
 import { MEASURES, type Measure, type PushSpeed } from './push-speed.ts';
 import { type BenchResult, type CompanyResult, pushMsOf } from './results.ts';
 import { type Spread, spreadOf } from './spread.ts';
@@ -26,7 +25,6 @@ function engineFields(monthEnds: PushSpeed, engine: EngineFigures) {
     emptyTasks: engine.emptyTasks,
     memoryMb: rounded(engine.peakMemoryMb),
     idle: { partners: idle.partners, mysqlShare: rounded(idle.mysqlShare, 2) },
-    ...correctionFields(corrections),
   };
 }
 
@@ -49,29 +47,6 @@ function measureOf({ kind, stations, rounds }: PushSpeed, measure: Measure) {
       commits: perStation('commits'),
       binaryLogKb: perStation('binaryLogBytes', 1024),
     },
-  };
-}
-
-/** The fields of the first release, which measured only pushes of twelve bills for each station. */
-function correctionFields(speed: PushSpeed) {
-  const billsOfStation = billsOf('correction', 0).months.length;
-  const [raw, station, chain] = [
-    measureOf(speed, 'upsert'),
-    measureOf(speed, 'station'),
-    measureOf(speed, 'chain'),
-  ];
-  const perSecond = (factor: number) => ({
-    raw: raw.stationsPerSecond.median * factor,
-    station: station.stationsPerSecond.median * factor,
-    chain: chain.stationsPerSecond.median * factor,
-  });
-  return {
-    bills: speed.stations * billsOfStation,
-    // Otherwise the run has failed.
-    everyRowCurrent: true,
-    stationsPerSecond: perSecond(1),
-    billsPerSecond: perSecond(billsOfStation),
-    ratios: { stationToRaw: station.toUpsert.median, chainToRaw: chain.toUpsert.median },
   };
 }
 

@@ -27,10 +27,7 @@ const NO_CONFIRMATIONS: Readonly<Record<string, readonly string[]>> = {
     'POST /bank-account-approvals acceptedWarnings',
     'POST /imports/{id}/payees/approve acceptedWarnings',
   ],
-  'the request changes nothing, or ignores the field': [
-    'POST /own-stations/{id}/rent-plan-previews basedOn',
-    'POST /payment-orders/{id}/batches/{batchNo}/rewrite despiteStatement',
-  ],
+  'the request changes nothing': ['POST /own-stations/{id}/rent-plan-previews basedOn'],
   'a submit pays nothing, and the approver judges the order as it was built': [
     'POST /payment-sessions/{id}/submit expected',
   ],

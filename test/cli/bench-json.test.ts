@@ -1,4 +1,4 @@
-/** The fields that releases have printed with `rooftally bench --json`, from invented measurements. */
+/** The fields that `rooftally bench --json` prints, from invented measurements. */
 import { expect } from 'chai';
 import { costOf } from '../../bench/cost.ts';
 import { jsonOf } from '../../bench/json.ts';
@@ -54,7 +54,7 @@ describe('cli: the JSON of the benchmark', () => {
     ],
   });
 
-  it('has the fields of 0.1.0', () => {
+  it('has the figures of the engine and of the largest company', () => {
     expect(json).to.deep.include({
       database,
       durability,
@@ -79,16 +79,6 @@ describe('cli: the JSON of the benchmark', () => {
       stationsPerSecond: spread(33),
       toUpsert: spread(0.33),
       perStation: { nodeMs: 30, mysqlMs: 30, statements: 30, commits: 30, binaryLogKb: 0.03 },
-    });
-  });
-
-  it('has the fields of the first release, whose pushes had twelve bills for each station', () => {
-    expect(json).to.deep.include({
-      bills: 1_200,
-      everyRowCurrent: true,
-      stationsPerSecond: { raw: 100, station: 50, chain: 33 },
-      billsPerSecond: { raw: 1_200, station: 600, chain: 396 },
-      ratios: { stationToRaw: 0.5, chainToRaw: 0.33 },
     });
   });
 });

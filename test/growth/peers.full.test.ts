@@ -50,7 +50,7 @@ describe('the benchmark beside other job engines', function () {
     expect(killedPush!.waitMs).to.be.within(0, killedPush!.redoneMs);
   });
 
-  it('has the released fields of `emptyTasks`', async () => {
+  it('measures empty tasks in batches, singly and in BullMQ alone', async () => {
     const { databaseUrl, redisUrl } = getStack();
     const rates = await measureEmptyTasks({ databaseUrl, redisUrl });
     expect(rates).to.have.all.keys('batches', 'single', 'bullMq');

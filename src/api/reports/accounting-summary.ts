@@ -75,10 +75,7 @@ const showAccountingSummary = show('GET /reports/accounting-summary', {
     readAccountingSummary(store, query.month, (share) => reportProgress(response, share)),
 });
 
-/** The columns of release 0.6.0 keep their positions. */
-const FILE_COLUMNS = PERIODS.flatMap((period) =>
-  ACCOUNTING_FIGURES.map((figure) => ({ period, figure })),
-).toSorted((one, other) => Number(one.figure === 'undecided') - Number(other.figure === 'undecided'));
+const FILE_COLUMNS = PERIODS.flatMap((period) => ACCOUNTING_FIGURES.map((figure) => ({ period, figure })));
 
 const exportAccountingSummary = download('GET /reports/accounting-summary/file', {
   id: 'exportAccountingSummary',

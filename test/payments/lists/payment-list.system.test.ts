@@ -146,7 +146,6 @@ describe('payment: the payment list', () => {
     ]);
     expect(await showOrder()).to.include({
       amount: '330.00',
-      submittedAmount: '330.00',
       approvedAmount: '220.00',
       approvedBillCount: 2,
       paidAmount: '0.00',

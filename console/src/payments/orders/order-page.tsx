@@ -85,7 +85,7 @@ function Order({ order }: { order: PaymentOrderDetail }) {
             label: payments.order.bills,
             children: order.billCount === null ? '–' : formats.count(order.billCount),
           },
-          { key: 'amount', label: paymentList.submitted, children: <Amount value={order.submittedAmount} /> },
+          { key: 'amount', label: paymentList.submitted, children: <Amount value={order.amount} /> },
           { key: 'approved', label: paymentList.approved, children: <Amount value={order.approvedAmount} /> },
           { key: 'paid', label: payments.order.paid, children: <Amount value={order.paidAmount} /> },
           { key: 'locked', label: payments.order.withoutResult, children: formats.count(order.locks.held) },

@@ -300,6 +300,8 @@ export const despiteStatement = confirms(
   'True: withdraw or release the transfers, although a bank statement or a result file shows some of them as paid.',
 );
 
+const withdrawal = z.strictObject({ reason: fields.reason, despiteStatement });
+
 function changeRoute(
   address: `POST /payment-orders/{id}/batches/{batchNo}/${'rewrite' | 'withdraw' | 'release'}`,
   change: (store: Store, change: BatchChange) => Promise<void>,
@@ -310,12 +312,7 @@ function changeRoute(
     role: 'clerk',
     needsReason: true,
     ids: { id: noSuchOrder, batchNo: noSuchBatch },
-    body: z.strictObject({
-      reason: fields.reason,
-      despiteStatement: address.endsWith('/rewrite')
-        ? z.boolean().optional().meta({ description: 'Has no effect on this route.' })
-        : despiteStatement,
-    }),
+    body: address.endsWith('/rewrite') ? withdrawal.omit({ despiteStatement: true }) : withdrawal,
     answer: batches,
     async run({ store }, body, { path, operator }) {
       await change(store, {

@@ -71,8 +71,7 @@ const orderFields = {
     description:
       'The number of bills in the published version. Null until the submit has prepared the version for approval.',
   }),
-  amount: money.nullable(),
-  submittedAmount: money.nullable().meta({ description: 'The same as `amount`: all bills of the version.' }),
+  amount: money.nullable().meta({ description: 'The sum of all bills of the version, as submitted.' }),
   approvedBillCount: count.nullable(),
   approvedAmount: money.nullable().meta({
     description:
@@ -269,7 +268,6 @@ function orderView({ lastVersionStatus: last, cycleMonth: _month, publishedId: _
     ...row,
     orderState,
     months: JSON.parse(row.months) as string[],
-    submittedAmount: row.amount,
     approvedBillCount: row.approvedBillCount === null ? null : Number(row.approvedBillCount),
     sentToBank: Number(row.sentToBank) === 1,
     ...isoTimes(row),
