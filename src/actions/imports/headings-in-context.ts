@@ -22,7 +22,7 @@ const GRID_NUMBER = /^发电户号$/u;
 /** In our own files, these may name a dealer, the user who exported the file, or a construction phase. */
 const VAGUE_NAME = /^(客户姓名|用户姓名|所属项目)$/u;
 
-/** Headings of ledgers that mean a column only with such values. An earlier release left them unread for programs. */
+/** Headings of ledgers that mean a column only with such values. */
 const LIKELY_IN_LEDGERS = [
   ['projectCompanyName', /^(所属项目|项目名称|项目)$/u, /./],
   ['accountNo', /^(卡号|[账帐]号|银行卡|银行账户)$/u, /[0-9]{4}/],
@@ -30,7 +30,7 @@ const LIKELY_IN_LEDGERS = [
   ['partnerName', /^(代理商|经销商|渠道商)(名称)?$/u, /./],
 ] as const;
 
-/** Released requests leave these unread, and warn of them (IMP-39). */
+/** An upload without `answers=review` leaves these unread, and warns of them (IMP-39). */
 const KNOWN_IN_REVIEWS = [
   [
     'householdName',

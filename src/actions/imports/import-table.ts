@@ -91,7 +91,7 @@ export async function readImportTable(
   if (kind.readTable) {
     const choose = (readWith: ReadColumns) =>
       kind.readTable!(inContext(readWith), { ...options, assignments, remembered });
-    // A trial with the wrong columns can refuse a whole file, and released requests keep their results (IMP-28).
+    // A trial with the wrong columns can refuse a whole file, so only a review makes one (IMP-28).
     return await (isReview(options.answers) ? readOnce({ file }, columns, choose) : choose(readWhole));
   }
   if (mayBeEmpty) return withOneRow(await read(columns, remembered), Object.keys(columns));

@@ -25,7 +25,7 @@ export interface Doubt {
   readonly isAboutTable?: boolean | undefined;
   /** It is asked although another answer leaves the row out. */
   readonly isAskedIfLeftOut?: boolean;
-  /** The released question that included this row. Its answer counts while `question` has none. */
+  /** The broader question that includes this row. Its answer counts while `question` has none. */
   readonly formerQuestion?: Question;
 }
 

@@ -307,8 +307,7 @@ function canDecide(
   currentMonth: string,
 ): boolean {
   if (kind === 'WAIT') return item.workMonth !== null;
-  // PAY creates a missing bill only if the request names the reason NO_BILL. API clients of earlier releases expect PAY
-  // only to adjust existing bills.
+  // A new bill is a larger step than an adjustment, so PAY creates one only if the request names the reason NO_BILL.
   if (kind === 'PAY' && item.reason === 'NO_BILL' && partReason === null) return false;
   // The current month's bill is not late yet, so it is created only if the request names that month.
   if (kind === 'PAY' && item.reason === 'NO_BILL' && item.month >= currentMonth && month === null)

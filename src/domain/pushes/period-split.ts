@@ -18,7 +18,7 @@ export const SPLIT_PERIOD: Question = {
   ],
 };
 
-/** Other requests refuse a period as an invalid month, as released (IMP-28). */
+/** Otherwise a period is refused as an invalid month (IMP-28). */
 export const readsPeriods = (answers: Answers | undefined): boolean =>
   isReview(answers) || findAnswer(SPLIT_PERIOD, answers) !== null;
 

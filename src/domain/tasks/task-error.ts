@@ -80,7 +80,7 @@ function textOfValue(value: Value | undefined): Text {
   return { en: fill(en, 'en'), zh: fill(zh, 'zh') };
 }
 
-/** A reason may name a payment order after a colon. The English text keeps the code, because programs read it. */
+/** A reason may name a payment order after a colon. The English text keeps the code, because it must equal the stored text. */
 function textOfReason(value: Value | undefined): Text {
   const [code = '', orderId] = String(value).split(':');
   const word = REASON_WORDS[code]?.zh ?? code;

@@ -1,6 +1,6 @@
 /**
- * The console's English wording of `TASK_TEXTS` (ENG-22). The stored English texts cannot change: programs read them in
- * responses and exports, and a stored error is translated only while its English text is the same.
+ * The console's English wording of `TASK_TEXTS` (ENG-22). The stored English texts cannot change, because
+ * a stored error is translated only while its English text is the same.
  */
 import type { TASK_TEXTS } from './task-error-words.ts';
 

@@ -215,7 +215,7 @@ export async function readPlans<Name extends string>(
   }
   for (const [plan, own] of leases) plan.rows = own.rows;
   if (isReview(answers)) await refuseIncompletePlans(context, table, keysOf, plans);
-  // Other requests have their released question about some of these roofs.
+  // Outside a review, a lease that is in doubt has its own question.
   await settleSecondRows(
     context,
     [...parts].filter(([plan]) => isReview(answers) || !leases.get(plan)!.isInDoubt),

@@ -117,7 +117,7 @@ export async function findTexts(
       const namesOtherHolder = cells.holder != null && cells.holder !== cells.householdName;
       if (isHarmlessRemark(heading, cell, namesOtherHolder)) return [];
       if (hasLastDay && findEnd('lease', heading, cell)?.isCertain) return [];
-      // Other requests have their released questions about these.
+      // Outside a review, these cells have their own questions.
       if (!inReview && (endWordOf(heading, cell) || findTerm(heading, cell))) return [];
       // The heading may be the grave part, as with 是 under 是否过户.
       const isSerious = hasEnd || isGrave(cell) || (isGraveHeading(heading) && !SAYS_NO.test(cell));

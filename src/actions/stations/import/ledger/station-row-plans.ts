@@ -67,7 +67,7 @@ export async function readStationTable(read: ReadColumns, options: ReadOptions):
     const mayHaveRents = columns.some(
       ({ heading, samples }) => samples.length > 0 && RENT_HEADING.test(heading),
     );
-    // Such as "Price per panel per year". Other requests keep their released preset (IMP-28).
+    // Such as "Price per panel per year". Only a review looks for such a heading (IMP-28).
     const matcher = new HeadingMatcher(PLAN_COLUMNS, options);
     const hasKnownPrice =
       isReview(options.answers) &&
