@@ -5,7 +5,7 @@ import { askPreRentChecks } from '../../src/actions/ledger/jobs/ask-pre-rent-che
 import { moveCutOffs } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
 import { OwnerChange } from '../../src/store/entities/station-history.ts';
 import { insertInto } from '../../src/store/statement.ts';
-import { listOverpaidAmounts } from '../support/api/overpaid.ts';
+import { readSurpluses } from '../support/api/overpaid.ts';
 import { describeStates, withAllDetails } from '../support/checks/today.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { listTasks } from '../support/engine/tasks.ts';
@@ -48,7 +48,8 @@ describe('the terms of payment', () => {
       billYearMonth: monthOf(month),
     }));
     await payEarlier(world, home.partnerOrgId, months, '90.00');
-    const overpaid = () => listOverpaidAmounts(get, home.partnerOrgId);
+    const billIds = [(await home.bill(3)).id, (await home.bill(4)).id];
+    const overpaid = async () => [...(await readSurpluses(world.store, billIds)).values()];
     expect([await home.states(), await overpaid()]).to.deep.equal([['PAID', 'PAID'], ['10.00']]);
     await home.receive({ 3: [100, 90] });
     expect(await overpaid()).to.deep.equal([]);

@@ -454,13 +454,13 @@ export class Play {
         return excess > 0 ? [`${nameOf({ station, bill })} ${yuan(excess)}`] : [];
       }),
     );
-    const proposed = (await this.#readBills()).filter(({ bill }) => bill.proposal !== null);
+    const bills = await this.#readBills();
     const surpluses = await readSurpluses(
       this.#world.store,
-      proposed.map(({ partnerBillId }) => partnerBillId),
+      bills.map(({ partnerBillId }) => partnerBillId),
     );
     expect(
-      proposed
+      bills
         .filter((one) => surpluses.has(one.partnerBillId))
         .map((one) => `${nameOf(one)} ${surpluses.get(one.partnerBillId)}`),
     ).to.have.members(overpaid);
