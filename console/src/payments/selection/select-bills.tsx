@@ -275,7 +275,11 @@ function BlockedBills({ session }: { session: PaymentSessionDetail }) {
         <ul style={{ margin: 0, paddingInlineStart: 20 }}>
           {blocked.slice(0, 10).map((bill) => (
             <li key={bill.id}>
-              {payments.submit.failedBill(nameOf(bill), bill.billYearMonth, payments.reason(bill.reason!))}
+              {payments.submit.failedBill(
+                nameOf(bill),
+                bill.billYearMonth,
+                payments.reason(bill.obstacles[0]!),
+              )}
             </li>
           ))}
         </ul>
