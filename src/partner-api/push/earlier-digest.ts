@@ -18,7 +18,7 @@ import { STATION_FIELDS } from '../../domain/pushes/pushed-fields.ts';
 import { numberOrText } from '../../domain/pushes/pushed-spellings.ts';
 import type { RawValue } from '../../domain/pushes/raw-value.ts';
 import { isFinalRefusal } from '../../errors/errors.ts';
-import type { PushOptions } from '../push/push-options.ts';
+import type { PushOptions } from './push-options.ts';
 
 const NUMBER_COLUMNS = ['period', 'sharingBlockCount', 'dataVersion'];
 
