@@ -84,8 +84,6 @@ x-settings: &settings
   NO_PROXY:
   NODE_USE_ENV_PROXY:
   NODE_EXTRA_CA_CERTS:
-  ROOFTALLY_KICK_ENABLED:
-  ROOFTALLY_KICK_SHARE:
 
 x-rooftally: &rooftally # The service "migrate" builds it. Parallel builds of one image can fail with "already exists".
   image: rooftally

@@ -9,10 +9,10 @@ import { z } from 'zod';
 import { namesSentinels } from './addresses.ts';
 import { companyLoginFaults, companyLoginOf } from './company-login.ts';
 import { ConfigError } from './config-error.ts';
-import { formerSettingWarnings, withoutReplacedNames } from './former-settings.ts';
 import { httpsFaults, httpsOf } from './https.ts';
 import { nearestName } from './nearest-name.ts';
 import { keyTextsOf, secretKeysOf } from './secret-keys.ts';
+import { settingWarnings } from './setting-warnings.ts';
 import { environmentSchema } from './settings.ts';
 import { tracingFaults, tracingOf } from './tracing.ts';
 import { secretFaults } from './webhooks.ts';
@@ -26,10 +26,10 @@ export type Config = Readonly<ReturnType<typeof toConfig>>;
  */
 export function readConfig(environment: NodeJS.ProcessEnv = process.env): Config {
   const given = settingsIn(environment);
-  const parsed = environmentSchema.safeParse(withoutReplacedNames(given));
+  const parsed = environmentSchema.safeParse(given);
   const unknown = unknownNames(Object.keys(given));
   if (!parsed.success) throw new ConfigError([...unknown, ...parsed.error.issues.map(describeIssue)]);
-  const config = toConfig(parsed.data, formerSettingWarnings(given));
+  const config = toConfig(parsed.data, settingWarnings(given));
   const faults = [...unknown, ...crossChecks(config, parsed.data)];
   if (faults.length > 0) throw new ConfigError(faults);
   return deepFreeze(config);
@@ -122,12 +122,12 @@ function toConfig(env: Settings, warnings: readonly string[]) {
       importSlots: env.ROOFTALLY_IMPORT_SLOTS,
       bulkSlots: env.ROOFTALLY_BULK_SLOTS,
       /** Whether new tasks wake a worker at once. Otherwise they wait for the scheduler's scan. */
-      wakeEnabled: env.ROOFTALLY_KICK_ENABLED ?? env.ROOFTALLY_WAKE_ENABLED,
+      wakeEnabled: env.ROOFTALLY_WAKE_ENABLED,
       /**
        * The share of these wakes that are sent, from 0 to 1. It lets an operator turn wakes on or off gradually.
        * No work is lost: the scan finds the tasks whose wake was not sent (ENG-7).
        */
-      wakeShare: env.ROOFTALLY_KICK_SHARE ?? env.ROOFTALLY_WAKE_SHARE,
+      wakeShare: env.ROOFTALLY_WAKE_SHARE,
     },
     scheduler: {
       scanIntervalMs: env.ROOFTALLY_SCAN_INTERVAL_MS,

@@ -17,7 +17,7 @@ const positive = (defaultValue: number) => z.coerce.number().int().positive().de
 const between = (min: number, max: number) => z.coerce.number().int().min(min).max(max);
 const atLeast = (min: number, defaultValue: number, why: string) =>
   z.coerce.number().int().min(min, `must be at least ${min}: ${why}`).default(defaultValue);
-/** A longer lease would be treated as a clock error, so it is shortened. `former-settings.ts` warns about it. */
+/** A longer lease would be treated as a clock error, so it is shortened. `setting-warnings.ts` warns about it. */
 const leaseDuration = (min: number, defaultValue: number, why: string) =>
   atLeast(min, defaultValue, why).transform((ms) => Math.min(ms, LEASE_MAX_MS));
 const flag = () => z.enum(['true', 'false', '1', '0']).transform((text) => text === 'true' || text === '1');
@@ -293,15 +293,6 @@ const messages = {
     ),
 };
 
-const formerNames = {
-  ROOFTALLY_KICK_ENABLED: flag()
-    .optional()
-    .describe('Works as `ROOFTALLY_WAKE_ENABLED` if that is not set, with a warning.'),
-  ROOFTALLY_KICK_SHARE: share()
-    .optional()
-    .describe('Works as `ROOFTALLY_WAKE_SHARE` if that is not set, with a warning.'),
-};
-
 /** The groups by their headings in the manual. */
 export const SETTING_GROUPS: Readonly<Record<string, Readonly<Record<string, z.ZodType>>>> = {
   'MySQL and Redis': servers,
@@ -314,7 +305,6 @@ export const SETTING_GROUPS: Readonly<Record<string, Readonly<Record<string, z.Z
   Backups: backups,
   'Messages and callbacks': messages,
   Traces: tracingVariables,
-  'Former names': formerNames,
 };
 
 /** The keys are the names of the environment variables. */
@@ -329,7 +319,6 @@ export const environmentSchema = z.object({
   ...backups,
   ...messages,
   ...tracingVariables,
-  ...formerNames,
 });
 
 const PROXY_NAMES: ReadonlySet<string> = new Set(['loopback', 'linklocal', 'uniquelocal']);

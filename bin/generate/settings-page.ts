@@ -10,7 +10,7 @@ const INTRODUCTION = `<!-- Made by "npm run generate" from config/settings.ts. -
 
 Settings are environment variables. An empty one counts as not set. Names that end in \`_MS\` are milliseconds; a switch is \`true\`, \`false\`, \`1\` or \`0\`.
 
-A process does not start if a value is wrong or a name that begins with \`ROOFTALLY_\` is unknown; one message lists all mistakes. A former name, a lease above 60000 (it counts as 60000) and \`?charset=utf8mb4\` in \`DATABASE_URL\` only give a warning.
+A process does not start if a value is wrong or a name that begins with \`ROOFTALLY_\` is unknown; one message lists all mistakes. A lease above 60000 (it counts as 60000) and \`?charset=utf8mb4\` in \`DATABASE_URL\` only give a warning.
 `;
 
 const PUSH_LIMITS = '../partners/push.md#limits';

@@ -73,7 +73,7 @@ const SETTINGS: readonly [path: string, name: string, text: string, value?: unkn
   ['tasks.wakeShare', 'ROOFTALLY_WAKE_SHARE', '0.5'],
   ['workerName', 'ROOFTALLY_WORKER_NAME', 'worker-1'],
 ];
-/** These have tests of their own: TLS, keys for signing secrets, messages, traces, company login and former settings. */
+/** These have tests of their own: TLS, keys for signing secrets, messages, traces, company login and warnings. */
 const TESTED_ELSEWHERE = [
   'http.tls',
   'warnings',
@@ -231,6 +231,13 @@ describe('settings', () => {
       nearestName(name, ['ABCDEFGHI', 'ABCDEFGH']),
     );
     expect(suggested).to.deep.equal([...Array(4).fill('ABCDEFGH'), null]);
+  });
+
+  it('RUN-3 a setting with KICK in place of WAKE is refused, and the message has the right name', () => {
+    for (const end of ['ENABLED', 'SHARE'])
+      expect(() => readConfig({ ...SERVERS, [`ROOFTALLY_KICK_${end}`]: '0' })).to.throw(
+        `ROOFTALLY_KICK_${end} is not known; did you mean ROOFTALLY_WAKE_${end}?`,
+      );
   });
 
   it('ING-2 ING-7 ING-10 ACC-3 the limits of pushes have the documented defaults, and each follows its setting', () => {

@@ -335,10 +335,9 @@ describe('metrics: figures of one process', () => {
       'rooftally_batches_halved_total{stage="bill-snapshot"} 1',
       'rooftally_transaction_conflicts_total 1',
       'rooftally_wakes_total{stage="lock-release",outcome="off"} 1',
-      'rooftally_kicks_total{stage="lock-release",outcome="off"} 1',
       'rooftally_webhook_sends_total{webhook="finance",outcome="refused"} 1',
       'rooftally_callback_sends_total{callback="7",state="FAILED"} 1',
-      'rooftally_removals_held_back_total{job="nonces",removal="nonces"} 1',
+      'rooftally_removals_held_back_total{removal="nonces"} 1',
     ]);
   });
 

@@ -86,7 +86,6 @@ function createObserver(
     [],
   );
   const wakes = counter('wakes_total', 'Wakes after a commit', ['stage', 'outcome']);
-  const kicks = counter('kicks_total', 'Deprecated name of rooftally_wakes_total', ['stage', 'outcome']);
   const found = counter('scan_finds_total', 'Slots woken by the scan for due work', []);
   const dead = counter('scan_dead_slots_total', 'Slots with an expired lease, found by the scan', []);
   const completions = counter(
@@ -140,9 +139,7 @@ function createObserver(
     rescued: (stage, tasks) => rescued.inc({ stage }, tasks),
     batchHalved: (stage) => halved.inc({ stage }),
     conflict: () => conflicts.inc(),
-    woken(stage, outcome) {
-      for (const counted of [wakes, kicks]) counted.inc({ stage, outcome });
-    },
+    woken: (stage, outcome) => wakes.inc({ stage, outcome }),
     scanned(woken, deadSlots, tookMs) {
       found.inc(woken);
       dead.inc(deadSlots);

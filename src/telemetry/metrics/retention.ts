@@ -31,8 +31,8 @@ export function retentionObserver(
   });
   const skipped = new Counter({
     name: 'rooftally_removals_held_back_total',
-    help: 'Times that nothing old was removed because the clocks of database and process differ by five minutes or more; use the label removal, because Prometheus renames the deprecated job to exported_job',
-    labelNames: ['job', 'removal'],
+    help: 'Times that nothing old was removed because the clocks of database and process differ by five minutes or more',
+    labelNames: ['removal'],
     registers,
   });
   return {
@@ -40,7 +40,7 @@ export function retentionObserver(
       for (const [table, count] of Object.entries(removed)) rows.inc({ table }, count);
       transactions.observe(tookMs / 1000);
     },
-    removalSkipped: (job) => skipped.inc({ job, removal: job }),
+    removalSkipped: (job) => skipped.inc({ removal: job }),
     retentionRan(end, kept) {
       runs.inc({ end });
       // Expired pushes that are still needed. They are a gauge of the whole installation, not a counter.

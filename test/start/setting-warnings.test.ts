@@ -1,10 +1,9 @@
-/** The settings and the metric of the first release that have changed since. */
+/** Values of settings that only give a warning. */
 
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig, readDatabaseConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
-import { fetchMetrics } from '../support/api/metrics.ts';
 import { openTestStore } from '../support/database/database.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { makeRoofs } from '../support/rows/roofs.ts';
@@ -15,23 +14,7 @@ const DATABASE_URL = 'mysql://user:secret@db.example/rooftally';
 const read = (settings: Readonly<Record<string, string>>) =>
   readConfig({ DATABASE_URL, REDIS_URL: 'redis://redis.example', ...settings });
 
-describe('settings of earlier releases', () => {
-  it("RUN-14 a former name works, and the warning gives today's name", () => {
-    const { tasks, warnings } = read({ ROOFTALLY_KICK_ENABLED: 'false', ROOFTALLY_KICK_SHARE: '0' });
-    expect(tasks).to.include({ wakeEnabled: false, wakeShare: 0 });
-    expect(warnings).to.deep.equal([
-      'ROOFTALLY_KICK_ENABLED is deprecated; rename it to ROOFTALLY_WAKE_ENABLED',
-      'ROOFTALLY_KICK_SHARE is deprecated; rename it to ROOFTALLY_WAKE_SHARE',
-    ]);
-    expect(() => read({ ROOFTALLY_KICK_SHARE: '2' })).to.throw('ROOFTALLY_KICK_SHARE');
-  });
-
-  it("RUN-14 if both names are set, today's name counts", () => {
-    const { tasks, warnings } = read({ ROOFTALLY_KICK_SHARE: '0.2', ROOFTALLY_WAKE_SHARE: '1' });
-    expect(tasks.wakeShare).to.equal(1);
-    expect(warnings.join()).to.contain('ROOFTALLY_KICK_SHARE is ignored');
-  });
-
+describe('warnings about settings', () => {
   it('RUN-14 a lease above 60 seconds counts as 60 seconds, with a warning', () => {
     for (const [name, path] of [
       ['ROOFTALLY_SLOT_LEASE_MS', 'tasks.slotLeaseMs'],
@@ -52,7 +35,7 @@ describe('settings of earlier releases', () => {
     expect(() => read({ DATABASE_URL: `${DATABASE_URL}?charset=utf8` })).to.throw('"charset"');
   });
 
-  it('RUN-14 a process with these settings logs the warnings, processes a push, and exports both names of the wakes', async () => {
+  it('RUN-14 a process with these settings logs the warnings, and processes a push', async () => {
     const testStore = await openTestStore();
     const logged: string[] = [];
     const config = read({
@@ -63,7 +46,6 @@ describe('settings of earlier releases', () => {
       ROOFTALLY_PORT: '0',
       ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
       ROOFTALLY_DRAIN_MS: '0',
-      ROOFTALLY_KICK_ENABLED: 'true',
       ROOFTALLY_SLOT_LEASE_MS: '120000',
     });
     const logTo = { write: (line: string) => void logged.push(line) };
@@ -72,15 +54,11 @@ describe('settings of earlier releases', () => {
       const roofs = await makeRoofs(testStore.store, { stations: 1, months: ['2026-01'] });
       const { pushId } = (await push(running.address, roofs.partner.key, roofs.pushOf())).body;
       await untilDone(running.address, roofs.partner.key, pushId);
-      const metrics = await fetchMetrics(running.address);
-      const seriesOf = (name: string) =>
-        metrics.match(new RegExp(`(?<=^rooftally_${name}_total)\\{.*`, 'gm'));
-      expect(seriesOf('kicks')).to.be.an('array').that.deep.equals(seriesOf('wakes'));
     } finally {
       await running.stop();
       await testStore.drop();
     }
-    expect(config.warnings).to.have.length(3);
+    expect(config.warnings).to.have.length(2);
     expect(logged.map((line) => JSON.parse(line).msg)).to.include.members([...config.warnings]);
   });
 });
