@@ -6,7 +6,7 @@ export const APPROVAL_COLUMNS = [
   'status',
   column('requestedBy', 'Requested by', '申请人'),
   'createTime',
-  column('decidedBy', 'Decided by', '审批人'),
-  column('decidedTime', 'Decided at', '审批时间'),
-  column('decisionReason', 'Reason of the decision', '审批意见'),
+  column('decidedBy', 'Decided by', '复核人'),
+  column('decidedTime', 'Decided at', '复核时间'),
+  column('decisionReason', 'Reason of the decision', '复核意见'),
 ] as const;

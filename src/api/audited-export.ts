@@ -47,7 +47,7 @@ export async function sendAuditedTable<Name extends string>(
     headings: columns.map((column) => headings[column][language]),
     hasAmounts: columns.map((column) => amounts.includes(column)),
     textColumns: columns.flatMap((column, at) => (identifiers.includes(column) ? at : [])),
-    dateColumns: columns.flatMap((column, at) => (dateCells && dates.includes(column) ? at : [])),
+    dateColumns: columns.flatMap((column, at) => (dateCells !== false && dates.includes(column) ? at : [])),
     async read(cursor) {
       const page = await read(cursor, language);
       // Before the first byte, so that an interrupted download is recorded too.

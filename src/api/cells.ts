@@ -27,9 +27,8 @@ import type { Language, Text } from '../domain/text.ts';
 import { USER_ROLE_WORDS } from '../domain/users/user-words.ts';
 import type { Words } from '../domain/words.ts';
 import type { Cell } from '../files/write/csv.ts';
-import { releasedWord } from './released/words.ts';
 
-/** For each column, the translations of its codes, such as `VERIFIED` → "verified" and "已校核". */
+/** For each column, the translations of its codes, such as `VERIFIED` → "verified" and "已核对". */
 export type ColumnWords = Readonly<Record<string, Words>>;
 
 /** Columns whose codes mean the same in every list. */
@@ -69,7 +68,6 @@ const AUDIT_FORMATS = {
   count: String,
   month: (month: string) => month,
   time: shanghaiTime,
-  word: releasedWord,
   isExport: true,
 } as const;
 
@@ -107,7 +105,7 @@ function describeAuditState(item: object, when: 'before' | 'after', language: La
 }
 
 function textOf(value: string, language: Language, words: Words | null): string {
-  const word = words?.[value] && releasedWord(words[value], language);
+  const word = words?.[value]?.[language];
   if (word !== undefined) return word.charAt(0).toUpperCase() + word.slice(1);
   return INSTANT.test(value) ? shanghaiTime(value) : value;
 }

@@ -78,7 +78,9 @@ export const filter = {
   time,
   oneOf,
   flag,
-  dateCells: flag('True: an XLSX file has days and times as date cells, in Shanghai time. Default: as text.'),
+  dateCells: flag(
+    'False: an XLSX file has days and times as text. Default: as date cells, in Shanghai time.',
+  ),
   hideNotDue: flag(
     'True: a bill that the partner has not sent is listed only if it is late: its month has ended, and is due by the payment cycle.',
   ),

@@ -95,7 +95,7 @@ export function serveList<Spec extends Filters>(db: Db, list: ListDefinition<Spe
         language,
         headings: columns.map(({ heading }) => heading[language]),
         hasAmounts: columns.map(({ isAmount }) => isAmount),
-        dateColumns: columns.flatMap(({ isDate }, at) => (dateCells && isDate ? at : [])),
+        dateColumns: columns.flatMap(({ isDate }, at) => (dateCells !== false && isDate ? at : [])),
         read: (after) => list.read(given, { cursor: after, limit: EXPORT_PAGE_SIZE }, request, language),
         cellsOf: (item) =>
           columns.map(({ field, emptyWithout }) =>

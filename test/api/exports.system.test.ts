@@ -115,23 +115,24 @@ describe('control: exports', () => {
     });
   });
 
-  it('CON-3 times are date cells only on request, and a name that looks like a day stays text', async () => {
+  it('CON-3 times are date cells unless text is asked for, and a name that looks like a day stays text', async () => {
     await makePartner(testStore.store, { name: '2026-10-01', create_time: '2026-09-30 16:30:00' });
     const path = '/partners?search=2026-10-01&lang=en';
     const rowOf = async (query: string) =>
       (await readXlsx(Buffer.from(await (await download(`${path}&format=xlsx${query}`)).arrayBuffer())))[0]!
         .data[1]!;
-    const [released, withDates] = [await rowOf(''), await rowOf('&dateCells=true')];
-    expect(released).to.include('2026-10-01').and.include('2026-10-01 00:30:00');
+    const [withTexts, withDates] = [await rowOf('&dateCells=false'), await rowOf('')];
+    expect(withTexts).to.include('2026-10-01').and.include('2026-10-01 00:30:00');
     expect(withDates).to.deep.equal(
-      released.map((cell) => (cell === '2026-10-01 00:30:00' ? new Date('2026-10-01T00:30:00Z') : cell)),
+      withTexts.map((cell) => (cell === '2026-10-01 00:30:00' ? new Date('2026-10-01T00:30:00Z') : cell)),
     );
+    expect(await rowOf('&dateCells=true')).to.deep.equal(withDates);
     const csvOf = async (query: string) => (await download(`${path}&format=csv${query}`)).text();
-    expect(await csvOf('&dateCells=true')).to.equal(await csvOf(''));
+    expect(await csvOf('&dateCells=false')).to.equal(await csvOf(''));
     expect((await download(`${path}&format=xlsx&dateCells=yes`)).status).to.equal(400);
   });
 
-  it('CON-3 each file that the console’s export button offers accepts its request for date cells', async () => {
+  it('CON-3 the files that are no lists accept `dateCells` too', async () => {
     const files = [
       'import-kinds/stations/template',
       'household-ledger',
@@ -258,7 +259,7 @@ describe('control: exports', () => {
       after_state: '{"auditStatus":"APPROVED","unqualifiedBills":1,"months":["2026-10"]}',
     });
     const text = await (await download('/operations?format=csv&lang=zh')).text();
-    // Before: "audit: pending". After: "audit: approved; unqualified bills: 1". The unchanged months are left out.
+    // Before: "approval: awaiting approval". After: "approval: approved; rejected bills: 1". The unchanged months are left out.
     expect(text).to.contain(',审核: 审核中,"审核: 审核通过; 不合格账单: 1",');
   });
 

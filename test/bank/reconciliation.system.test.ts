@@ -477,7 +477,11 @@ describe('bank: the reconciliation', () => {
     const { first, debits } = await sendPaid();
     await books.statement([...debits, FEE]);
     const sheet = rowsOf(
-      (await office.download(`/reconciliation?accountId=${books.accountId}&month=2026-04&format=xlsx`)).bytes,
+      (
+        await office.download(
+          `/reconciliation?accountId=${books.accountId}&month=2026-04&format=xlsx&dateCells=false`,
+        )
+      ).bytes,
     );
     expect(sheet.at(-1)).to.include.members([-1.5, FEE.day, '没有相符的付款']);
     const { version } = await books.month();

@@ -1,18 +1,16 @@
-/**
- * The console and the manuals use only the Chinese words of the glossary.
- * The released words of exports stand in `src/api/`: in the lists' columns, and in `released/words.ts` (CON-3).
- */
+/** The console, its exports and the manuals use only the Chinese words of the glossary. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
 
 const CONSOLE = 'console/src/**/{texts,*-texts,shared}.ts';
 const MANUALS = 'docs/{clerks,partners}/**/*.zh-CN.md';
-const ALL = [CONSOLE, MANUALS, 'src/domain/**/*-words.ts', 'src/api/overview/inbox/*.ts'];
-/** Every text for people, also messages and the demo's. Only `released/` keeps earlier words. */
+/** A payment list must have the same bytes at every download, so its headings do not follow the glossary (LST-2). */
+const API = 'src/api/**/!(payment-list-file).ts';
+const ALL = [CONSOLE, MANUALS, 'src/domain/**/*-words.ts', API];
+/** Every text for people, also messages and the demo's. */
 const EVERYWHERE = [
   '{console/src,examples/demo}/**/*.{ts,tsx}',
-  'src/{actions,cli,control,domain,partner-api}/**/*.ts',
-  'src/api/{*,!(released)/**/*}.ts',
+  'src/{actions,api,cli,control,domain,partner-api}/**/*.ts',
   MANUALS,
 ];
 

@@ -50,7 +50,7 @@ describe('ledger: household accounts', () => {
     const ofStation = `/household-accounts?stationId=${account.stationId}`;
     expect((await get(ofStation)).items).to.deep.equal([account]);
     const { text } = await world.plane.ask('GET', `${ofStation}&format=csv&lang=zh`);
-    expect(text).to.contain('截止账期,期初余额,我方累计租金,累计抵扣,累计已付,暂扣未支付租金');
+    expect(text).to.contain('截止账期,期初余额,我方累计租金,累计抵扣,累计已付,累计未付租金');
     expect(text).to.contain(`${cutOffMonth},-20.50,240.00,20.00,110.00,89.50`);
   });
 

@@ -5,7 +5,6 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { releasedWord } from '../../src/api/released/words.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import { BILL_STATE_WORDS, BILL_STATES, showsReason } from '../../src/domain/obstacles/bill-state.ts';
 import {
@@ -52,7 +51,7 @@ const AT_REST: Record<string, (scene: Scene & { before: Today }, code: Planted) 
     for (const one of OBSTACLE_CODES) expect(await found(`obstacle=${one}`), one).to.equal(one === code);
     const { text } = await world.plane.ask('GET', `${path}&format=csv&lang=en`);
     expect(text).to.include(
-      `${BILL_STATE_WORDS[stateOf(code)].en},${code === null ? '' : releasedWord(OBSTACLES[code].words, 'en')}`,
+      `${BILL_STATE_WORDS[stateOf(code)].en},${code === null ? '' : OBSTACLES[code].words.en}`,
     );
   },
   async 'overview/station-months.ts'({ partnerOrgId, month }, code) {

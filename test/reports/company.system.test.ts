@@ -196,9 +196,11 @@ describe('reports: a company’s months', function () {
       inYuan((name) => sumOver(name, [3], rentOf)),
     );
     expect(totalOf(sheets.village, '已付金额')).to.equal(sum(company.moved.map(({ fen }) => fen)) / 100);
-    expect(sheets.village.flat()).to.include(ODD_NAME).and.include(dayOf(4, 2));
-    const withDates = await sheetOf(lin, `/reports/village-list/file?${VILLAGE}&dateCells=true`);
-    expect(withDates.flat()).to.deep.include(new Date(dayOf(4, 2)));
+    expect(sheets.village.flat())
+      .to.include(ODD_NAME)
+      .and.deep.include(new Date(dayOf(4, 2)));
+    const withTexts = await sheetOf(lin, `/reports/village-list/file?${VILLAGE}&dateCells=false`);
+    expect(withTexts.flat()).to.include(dayOf(4, 2));
     for (const rows of Object.values(sheets)) expect(rows.flat().join()).to.include('制表时间：2026-04-10');
   });
 

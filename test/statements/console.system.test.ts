@@ -49,7 +49,7 @@ describe('console: the monthly statement', function () {
     await page.locator('.statement .returned').getByText('¥0.00').waitFor();
     const download = page.waitForEvent('download');
     await (await offerExport(page)).click();
-    expect((await download).suggestedFilename()).to.match(/^月度对账单-\d{4}-\d\d\.xlsx$/);
+    expect((await download).suggestedFilename()).to.match(/^应付月报-\d{4}-\d\d\.xlsx$/);
 
     await page.locator('.statement .unverified a').click();
     await page.getByText('“未计入：未核对”合计 ¥120.00').waitFor();

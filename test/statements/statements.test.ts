@@ -123,7 +123,7 @@ describe('monthly statements', () => {
       const fileOf = async (month: string) =>
         (await world.plane.ask('GET', `/${list}?month=${month}&format=csv&lang=zh`)).text;
       expect(await fileOf(lastMonth), list)
-        .to.include('对账月份,已结账,')
+        .to.include('入账月份,已结账,')
         .and.include(',是,');
       expect(await fileOf(thisMonth), list)
         .to.include(',否,')

@@ -186,7 +186,13 @@ describe('stations: export, edit and import of the ledger', function () {
       const township = await addRoofs(roofs);
       for (const [at, [column, edit]] of Object.entries(EDITS).entries()) {
         const { form, pick } = edits[at]!;
-        const query = { ...form, township, ...(PRIVATE.includes(column) && { masked: 'false' }) };
+        // The edited cells are saved without their formats, so the days must be text.
+        const query = {
+          ...form,
+          township,
+          dateCells: 'false',
+          ...(PRIVATE.includes(column) && { masked: 'false' }),
+        };
         const { bytes, cells } = await downloadLedger(world.plane, query);
         await expectUnchanged(bytes);
         const position = COLUMNS.indexOf(column as Column);
@@ -207,7 +213,7 @@ describe('stations: export, edit and import of the ledger', function () {
     const roof = { partners: 2, isSold: false, hasDefaultCompany: true, note: null };
     const township = await addRoofs(Object.keys(PLANS).map(() => roof));
     for (const lang of ['zh', 'en']) {
-      const { bytes, cells } = await downloadLedger(world.plane, { township, lang, dateCells: 'true' });
+      const { bytes, cells } = await downloadLedger(world.plane, { township, lang });
       // A workbook stores 15 March 2019 and 14 March 2039 as these numbers.
       const periods = cells.map((row) => [row[COLUMNS.indexOf('firstDay')], row[COLUMNS.indexOf('lastDay')]]);
       expect(periods).to.deep.include([43_539, 50_843]);

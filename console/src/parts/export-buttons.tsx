@@ -24,7 +24,7 @@ export function ExportButtons({ label, also = [], onDownload, busyLabel, ...firs
   const { language: lang, texts } = useLanguage();
   const itemsOf = ({ list, filters }: ExportedList, prefix = '') =>
     Object.entries({ xlsx: 'Excel', csv: 'CSV' }).map(([format, name]) => {
-      const address = withQuery(`/admin/api/v1/${list}`, { ...filters, format, lang, dateCells: 'true' });
+      const address = withQuery(`/admin/api/v1/${list}`, { ...filters, format, lang });
       const onClick = (event: React.MouseEvent) => {
         if (onDownload === undefined) return;
         event.preventDefault();

@@ -75,8 +75,7 @@ export function codeWords(language: Language) {
     versionStatuses: wordsIn(language, VERSION_STATUS_WORDS),
     lockStatuses: wordsIn(language, LOCK_STATUS_WORDS),
     taskStatuses: wordsIn(language, TASK_STATUS_WORDS),
-    /** Exports keep the released words for NO_SNAPSHOT, although such a bill is done and can be paid. */
-    places: wordsIn(language, { ...PLACE_WORDS, NO_SNAPSHOT: PLACE_WORDS.CURRENT }),
+    places: wordsIn(language, PLACE_WORDS),
     remedies: wordsIn(language, REMEDY_WORDS),
     actors: wordsIn(language, ACTOR_WORDS),
     pushStates: wordsIn(language, PUSH_STATE_WORDS),

@@ -2,7 +2,7 @@
  * The ledger as a table that the import of stations reads back (REG-10, REG-11). Each value stands in one cell only, so
  * that an edit cannot contradict another row: a roof's further rows have just a price step or a further partner.
  */
-import { EXPORTED_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
+import { PAYMENT_CYCLE_WORDS } from '../../domain/ledger/term-words.ts';
 import { maskedAccount } from '../../domain/masked.ts';
 import { amount, moneyText } from '../../domain/money.ts';
 import { addMonths } from '../../domain/month.ts';
@@ -86,7 +86,7 @@ export async function readLedgerPage(
       partnerStationNo: mapping.partnerStationNo,
       activeFromMonth: mapping.activeFromMonth,
       activeToMonth: mapping.activeToMonth,
-      paymentCycle: mapping.paymentCycle && EXPORTED_CYCLE_WORDS[mapping.paymentCycle][language],
+      paymentCycle: mapping.paymentCycle && PAYMENT_CYCLE_WORDS[mapping.paymentCycle][language],
       nameAtPartner: mapping.householdName === roof.householdName ? null : mapping.householdName,
     });
     // The company in a roof's first row is also the station's default, so only a mapping with that company fits there.

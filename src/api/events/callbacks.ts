@@ -92,7 +92,7 @@ const listAll = list('GET /callbacks', {
       'partnerName',
       ORIGIN,
       column('pending', 'Waiting', '待送达'),
-      column('failed', 'Given up', '已放弃'),
+      column('failed', 'Abandoned', '已放弃'),
       column('createdBy', 'Created by', '创建人'),
       'createTime',
     ],

@@ -12,7 +12,6 @@ import { RefusedError } from '../../errors/errors.ts';
 import { TABLE_LIMITS } from '../../files/read-table.ts';
 import { count, namedSchema, text } from '../fields.ts';
 import { filter } from '../filters.ts';
-import { releasedWord } from '../released/words.ts';
 import { download, show } from '../route.ts';
 import { sendTable } from '../serve-list.ts';
 import { importKindName } from './import-view.ts';
@@ -113,7 +112,7 @@ const template = download('GET /import-kinds/{kind}/template', {
         zh: `可用的导入类型：${IMPORT_KINDS.join('、')}。`,
       });
     await sendTable(call.response, {
-      name: { en: `${name}-template`, zh: `${releasedWord(IMPORT_KIND_WORDS[name], 'zh')}模板` },
+      name: { en: `${name}-template`, zh: `${IMPORT_KIND_WORDS[name].zh}模板` },
       format: format ?? 'xlsx',
       language,
       headings: Object.values(columnsFor(KINDS[name].columns, paymentBasis ?? 'RENT'))

@@ -41,9 +41,9 @@ export const verifiedDespite = namedSchema(
 ).nullable();
 
 export const VERIFIED_DESPITE_COLUMNS = [
-  amountColumn('verifiedDespite.diffRent', 'Verified despite a difference of rent', '带差异校核的租金差异'),
-  column('verifiedDespite.verifiedBy', 'Verified despite a difference by', '带差异校核人'),
-  column('verifiedDespite.reason', 'Verified despite a difference because', '带差异校核原因'),
+  amountColumn('verifiedDespite.diffRent', 'Verified despite a difference of rent', '带差异核对的租金差异'),
+  column('verifiedDespite.verifiedBy', 'Verified despite a difference by', '带差异核对人'),
+  column('verifiedDespite.reason', 'Verified despite a difference because', '带差异核对原因'),
 ] as const;
 
 export const billDetailFields = {
@@ -123,7 +123,7 @@ export const BILL_DETAIL_COLUMNS = [
   ...BILL_DETAILS.filter((name) => name !== 'reason' && name !== 'remark').map((name) =>
     column(name, FIELD_WORDS[name].en, FIELD_WORDS[name].zh),
   ),
-  column('lastPushChanges', 'Changed by the last push', '最近一次推送的变更'),
+  column('lastPushChanges', 'Changed by the last push', '最近一次报送的变更'),
   column('partnerReason', 'Explanation for the partner', '给合作方的说明'),
 ] as const;
 

@@ -21,7 +21,7 @@ export const DEDUCTION_AMOUNT_COLUMN = amountColumn('deductionAmount', 'Deductio
 export const FREEZE_AMOUNT_COLUMN = amountColumn('freezeAmount', 'Frozen', '冻结金额');
 export const PARTNER_RENT_COLUMN = amountColumn('partnerRent', 'Partner’s rent', '合作方租金');
 export const PLATFORM_RENT_COLUMN = amountColumn('platformRent', 'Our rent', '我方租金');
-export const PARTNER_QUERY_STATUS_COLUMN = column('partnerQueryStatus', 'Verification', '校核状态');
+export const PARTNER_QUERY_STATUS_COLUMN = column('partnerQueryStatus', 'Verification', '核对状态');
 
 /** The amounts of a missing bill are 0.00 in JSON, but empty in a file. */
 export const ofPartnerBill = (amount: Column): Column => ({ ...amount, emptyWithout: 'partnerBillId' });
@@ -67,7 +67,7 @@ export const verdictMarks = {
     }),
 };
 export const VERDICT_MARK_COLUMNS = [
-  column('verifiedByRule', 'Verified by the rule', '按规则自动校核'),
+  column('verifiedByRule', 'Verified by the rule', '按规则自动核对'),
   column('rejectedBefore.at', 'Last rejected at', '最近不合格时间'),
   column('rejectedBefore.reason', 'Last rejected because', '最近不合格原因'),
   column('preRentApproval.by', 'Deduction approved by', '抵扣批准人'),

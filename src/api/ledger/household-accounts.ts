@@ -68,7 +68,7 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
       amountColumn('ourRent', 'Our rent to the cut-off', '我方累计租金'),
       amountColumn('deductions', 'Deductions', '累计抵扣'),
       amountColumn('paid', 'Paid', '累计已付'),
-      amountColumn('withheld', 'Withheld rent', '暂扣未支付租金'),
+      amountColumn('withheld', 'Withheld rent', '累计未付租金'),
     ],
     words: { paymentCycle: PAYMENT_CYCLE_WORDS },
   },

@@ -59,7 +59,7 @@ export const listMissingStationsRoute = list('GET /missing-stations', {
     columns: [
       ...STATION,
       'projectCompanyName',
-      column('lastMonth', 'Last month sent', '最近推送账期'),
+      column('lastMonth', 'Last month sent', '最近报送账期'),
       amountColumn('expectedAmount', 'Expected rent', '预计租金'),
       column('refusedPush.message', 'Why it was refused', '拒收原因'),
       ...LAST_NOTE,

@@ -20,8 +20,6 @@ import { listPartnerNames } from '../../store/statements/statement-lists.ts';
 import { id, instant, money, month, namedSchema, partnerName, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
 import { amountColumn, column, STATION } from '../headings.ts';
-import { earlierWording } from '../released/earlier-wording.ts';
-import { releasedWord } from '../released/words.ts';
 import { list, show } from '../route.ts';
 
 const SCOPE = { partnerOrgId: filter.partnerOrgId, projectCompanyId: filter.projectCompanyId };
@@ -191,11 +189,7 @@ const listBalances = list('GET /owner-balances', {
       column('lastPayment.time', 'Last paid at', '最近付款时间'),
       amountColumn('lastPayment.amount', 'Last payment', '最近付款金额'),
       ...OWED_REASONS.map((reason) =>
-        amountColumn(
-          `byReason.${reason}`,
-          releasedWord(OWED_REASON_WORDS[reason], 'en'),
-          earlierWording(OWED_REASON_WORDS[reason]).zh,
-        ),
+        amountColumn(`byReason.${reason}`, OWED_REASON_WORDS[reason].en, OWED_REASON_WORDS[reason].zh),
       ),
     ],
     words: { reason: OWED_REASON_WORDS },

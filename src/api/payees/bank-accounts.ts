@@ -73,7 +73,7 @@ const listAll = list('GET /bank-accounts', {
       column('replaces.accountNo', 'Account number before', '原账号'),
       column('enteredBy', 'Entered by', '录入人'),
       'createTime',
-      column('decidedBy', 'Decided by', '审批人'),
+      column('decidedBy', 'Decided by', '复核人'),
       column('province', 'Bank’s province', '开户省份'),
       column('city', 'Bank’s city', '开户城市'),
       column('customerNo', 'Customer number', '客户号'),

@@ -115,13 +115,13 @@ export const listAnyPushesRoute = list('GET /pushes', {
   ),
   pageName: 'Pushes',
   file: {
-    name: { en: 'pushes', zh: '推送' },
+    name: { en: 'pushes', zh: '报送' },
     columns: [
       'pushId',
       'partnerName',
       column('acceptedAt', 'Received at', '接收时间'),
       'state',
-      column('isStale', 'Older than what is there', '早于已有的推送'),
+      column('isStale', 'Older than the stored bills', '早于已有的报送'),
       column('requestedCount', 'Bills received', '收到账单数'),
       amountColumn('requestedAmount', 'Amount received', '收到金额'),
       column('acceptedCount', 'Accepted bills', '接收账单数'),
@@ -131,7 +131,7 @@ export const listAnyPushesRoute = list('GET /pushes', {
       column('attention.rows', 'Bills to attend to', '待处理账单数'),
       amountColumn('attention.amount', 'Amount to attend to', '待处理金额'),
       column('traceId', 'Trace id', '追踪编号'),
-      column('pushNo', 'Push number', '推送序号'),
+      column('pushNo', 'Push number', '报送序号'),
     ],
   },
   async read({ store }, given, { cursor, limit }) {
@@ -209,7 +209,7 @@ export const listPushRowsRoute = list('GET /pushes/{pushId}/bills', {
   ),
   pageName: 'PushRows',
   file: {
-    name: { en: 'push-rows', zh: '推送明细' },
+    name: { en: 'push-rows', zh: '报送明细' },
     columns: [
       'partnerStationNo',
       'householdName',

@@ -16,8 +16,6 @@ import { BANK_COLUMNS } from '../bank/fields.ts';
 import { count, id, money, month, namedSchema, text } from '../fields.ts';
 import { columnOf } from '../headings.ts';
 import { reportProgress } from '../late-answers.ts';
-import { earlierWording } from '../released/earlier-wording.ts';
-import { releasedWord } from '../released/words.ts';
 import { download, show } from '../route.ts';
 import {
   described,
@@ -94,10 +92,7 @@ const exportCashForecast = download('GET /reports/cash-forecast/file', {
 export const CASH_FORECAST_ROUTES = [showCashForecast, exportCashForecast] as const;
 
 function fileOf(report: CashForecastReport): ReportFile {
-  const amounts = [
-    ...CASH_FIGURES.map((name) => earlierWording(CASH_WORDS[name])),
-    ...report.months.map(sameText),
-  ];
+  const amounts = [...CASH_FIGURES.map((name) => CASH_WORDS[name]), ...report.months.map(sameText)];
   return {
     ...report,
     name: { en: 'cash-forecast', zh: '资金预测' },
@@ -116,8 +111,7 @@ function fileOf(report: CashForecastReport): ReportFile {
 function rowsOf({ accounts, total }: CashForecastReport, language: Language): Cell[][] {
   const amountsOf = (one: CashFigures) => [...CASH_FIGURES.map((name) => one[name]), ...one.byMonth];
   const rows = accounts.flatMap(({ account, companies, ...sums }) => {
-    const name =
-      account === null ? releasedWord(NO_ACCOUNT, language) : `${account.bankName} ${account.accountNo}`;
+    const name = account === null ? NO_ACCOUNT[language] : `${account.bankName} ${account.accountNo}`;
     return [
       ...companies.map((one) => [one.projectCompanyName, name, ...amountsOf(one)]),
       ...(companies.length > 1 ? [[ACCOUNT_TOTAL[language], name, ...amountsOf(sums)]] : []),

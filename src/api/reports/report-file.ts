@@ -82,7 +82,9 @@ function tableOf(
     language,
     headings: columns.map((heading) => heading[language]),
     hasAmounts: columns.map((heading) => file.amounts.includes(heading)),
-    dateColumns: columns.flatMap((heading, at) => (dateCells && file.dates?.includes(heading) ? at : [])),
+    dateColumns: columns.flatMap((heading, at) =>
+      dateCells !== false && file.dates?.includes(heading) ? at : [],
+    ),
     read: async () => ({ items, nextCursor: null }),
     cellsOf: (row) => row,
   };

@@ -16,7 +16,6 @@ import { id, money, month, namedSchema, stationFields, text } from '../fields.ts
 import { filter } from '../filters.ts';
 import { amountColumn, column, STATION } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
-import { releasedWord } from '../released/words.ts';
 import { list } from '../route.ts';
 
 const SCOPE_FILTERS = {
@@ -42,11 +41,11 @@ const ownerFields = {
   projectCompanyName: text.nullable(),
 };
 
-const MONTH_COLUMN = column('month', 'Statement month', '对账月份');
+const MONTH_COLUMN = column('month', 'Statement month', '入账月份');
 /** A file travels without its page, and must not look final while its month is open. */
 const FINAL_COLUMN = column('isFinal', 'Month is closed', '已结账');
 const FIGURE_COLUMNS = FIGURES.map((name) =>
-  amountColumn(name, FIGURE_WORDS[name].en, releasedWord(FIGURE_WORDS[name], 'zh')),
+  amountColumn(name, FIGURE_WORDS[name].en, FIGURE_WORDS[name].zh),
 );
 
 const listStatements = list('GET /statements', {
@@ -65,7 +64,7 @@ const listStatements = list('GET /statements', {
   // Each page adds up the whole month.
   pageSizes: { usual: 200, max: 1_000 },
   file: {
-    name: { en: 'statements', zh: '月度对账汇总' },
+    name: { en: 'statements', zh: '应付月报汇总' },
     columns: [MONTH_COLUMN, FINAL_COLUMN, 'partnerName', 'projectCompanyName', ...FIGURE_COLUMNS],
   },
   async read({ store }, { by, partnerOrgId, projectCompanyId, ...given }, { cursor, limit }) {
@@ -100,7 +99,7 @@ const listLines = list('GET /statement-lines', {
   pageName: 'StatementLines',
   extra: monthFields,
   file: {
-    name: { en: 'statement', zh: '月度对账单' },
+    name: { en: 'statement', zh: '应付月报' },
     columns: [
       MONTH_COLUMN,
       FINAL_COLUMN,
@@ -156,7 +155,7 @@ const listBills = list('GET /statement-bills', {
   ),
   pageName: 'StatementBills',
   file: {
-    name: { en: 'statement-bills', zh: '月度对账明细' },
+    name: { en: 'statement-bills', zh: '应付月报明细' },
     columns: [MONTH_COLUMN, ...STATION, 'projectCompanyName', 'billYearMonth', ...FIGURE_COLUMNS],
   },
   async read({ store }, given, { cursor, limit }) {

@@ -67,7 +67,7 @@ const listRoute = list('GET /station-mappings', {
   item: namedSchema('StationMapping', z.strictObject({ ...stationFields, ...mappingFields })),
   pageName: 'StationMappings',
   file: {
-    name: { en: 'station-mappings', zh: '电站映射' },
+    name: { en: 'station-mappings', zh: '站号对照' },
     columns: [
       'partnerName',
       'partnerStationNo',

@@ -52,8 +52,7 @@ export interface ReadableFormats {
   count(value: number): string;
   month(month: string): string;
   time(instant: string): string;
-  word?(word: Text, language: Language): string;
-  /** Exports keep the internal ids and the few raw fields that they were released with. */
+  /** An export is read without the console's links, so it also has the internal ids and the time of the change. */
   readonly isExport?: true;
 }
 
@@ -263,8 +262,6 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
 
 /** Fields whose names match this are technical and are hidden, unless `AUDIT_FIELDS` has a word for them. */
 const TECHNICAL = /(Id|Ids|No|Code|Codes|Keys|Count|Selection|replaced)$/;
-/** Exports have these fields without words. */
-const RAW_IN_EXPORTS = ['chosenSide', 'stations', 'was'];
 const INSTANT = /^\d{4}-\d{2}-\d{2}T/;
 
 export function describeChanges(
@@ -282,12 +279,11 @@ export function describeChanges(
   const names = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
     (name) => !hidden.includes(name) && isVisibleChange(name, before[name], after[name]),
   );
-  const format = (name: string, value: unknown) =>
-    formatValue(value, findField(name, formats), language, formats);
+  const format = (name: string, value: unknown) => formatValue(value, AUDIT_FIELDS[name], language, formats);
   return [
     ...describeResults(after.results, language, formats),
     ...names.flatMap((name): ChangedField[] => {
-      const field = nameOf(name, language, formats);
+      const field = nameOf(name, language);
       if (!AUDIT_FIELDS[name]?.isId || formats.isExport)
         return [
           {
@@ -299,10 +295,6 @@ export function describeChanges(
       return name in before && name in after ? [{ field, before: null, after: CHANGED[language] }] : [];
     }),
   ];
-}
-
-function findField(name: string, { isExport }: ReadableFormats): Field | undefined {
-  return isExport && RAW_IN_EXPORTS.includes(name) ? undefined : AUDIT_FIELDS[name];
 }
 
 function isVisibleChange(name: string, before: unknown, after: unknown): boolean {
@@ -318,9 +310,9 @@ function isEmpty(value: unknown): boolean {
 }
 
 /** The label of a field. In a partner's numbers of slots (`caps`), the field names are names of stages. */
-function nameOf(name: string, language: Language, formats: ReadableFormats): string {
-  const word = findField(name, formats)?.name ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS];
-  return formats.word && word ? formats.word(word, language) : (word?.[language] ?? name);
+function nameOf(name: string, language: Language): string {
+  const word = AUDIT_FIELDS[name]?.name ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS];
+  return word?.[language] ?? name;
 }
 
 /** A list of objects is shown by its length, and a single object by its fields. */
@@ -339,8 +331,7 @@ function formatValue(
     if (INSTANT.test(value)) return formats.time(value);
     if (definition?.words === COLUMN_CONTENT_WORDS)
       return value.replace(/(?<==)\w+/g, (code) => definition.words?.[code]?.[language] ?? code);
-    const word = definition?.words?.[value];
-    return formats.word && word ? formats.word(word, language) : (word?.[language] ?? value);
+    return definition?.words?.[value]?.[language] ?? value;
   }
   if (definition === AUDIT_FIELDS.answerLabels) return (value as Text)[language];
   if (Array.isArray(value))

@@ -51,16 +51,6 @@ export const PAYMENT_CYCLE_WORDS = Object.fromEntries(
   PAYMENT_CYCLES.map((cycle) => [cycle, wordOfCycle(cycle)]),
 ) as Words<PaymentCycle>;
 
-/** Exported files keep the released wording, and imports read both wordings (CON-3). */
-export const EXPORTED_CYCLE_WORDS: Words<PaymentCycle> = {
-  ...PAYMENT_CYCLE_WORDS,
-  LAST_MONTH: { ...PAYMENT_CYCLE_WORDS.LAST_MONTH, en: 'Each month for the last' },
-  LAST_QUARTER: { ...PAYMENT_CYCLE_WORDS.LAST_QUARTER, en: 'After each quarter' },
-  QUARTER_AHEAD: { ...PAYMENT_CYCLE_WORDS.QUARTER_AHEAD, en: 'Each quarter in advance' },
-  LAST_YEAR: { ...PAYMENT_CYCLE_WORDS.LAST_YEAR, en: 'After each year' },
-  LAST_BILL: { ...PAYMENT_CYCLE_WORDS.LAST_BILL, en: 'Up to our newest bill' },
-};
-
 /** For a mapping without a cycle of its own. */
 export const PARTNERS_CYCLE_WORD: Text = { en: 'Same as the partner’s cycle', zh: '同合作方' };
 

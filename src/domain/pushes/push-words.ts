@@ -27,7 +27,8 @@ export const PLACE_WORDS: Words<PlaceName> = {
   SKIPPED: { en: 'Payable amount not updated', zh: '应付未更新' },
   SNAPSHOT_PENDING: { en: 'Snapshot awaiting update', zh: '等待更新快照' },
   SNAPSHOT_FAILED: { en: 'Snapshot could not be updated', zh: '更新快照失败' },
-  NO_SNAPSHOT: { en: 'Month not open for payment yet', zh: '该账期尚未开放付款' },
+  // Such a bill can be paid: its snapshot is made when a clerk begins to select bills.
+  NO_SNAPSHOT: { en: 'Done', zh: '完成' },
   CURRENT: { en: 'Done', zh: '完成' },
   CANCELLED: { en: 'Cancelled', zh: '已撤销' },
 };

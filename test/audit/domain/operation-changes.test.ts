@@ -131,7 +131,7 @@ describe('domain: changes in an entry of the audit', () => {
       expect(wordsOf(after, before, 'zh')).to.deep.equal(zh);
     });
 
-  it('USR-8 the export keeps the ids and the raw fields that it was released with', () => {
+  it('USR-8 the export has the page’s words, and also the ids and the time of the change', () => {
     const after = {
       platformStationId: '7',
       chosenSide: 'PLATFORM',
@@ -142,9 +142,9 @@ describe('domain: changes in an entry of the audit', () => {
     const changes = describeChanges({ before: null, after }, 'zh', { ...formats, isExport: true });
     expect(changes.map((one) => `${one.field}: ${one.after}`)).to.deep.equal([
       '我方电站: 7',
-      'chosenSide: PLATFORM',
-      'stations: 2',
-      '核对已失效: was VERIFIED',
+      '按哪一方的金额付款: 我方',
+      '电站数: 2',
+      '核对已失效: 原为 已核对',
       'updateTime: 2026-01-02 03:04:00.000',
     ]);
   });

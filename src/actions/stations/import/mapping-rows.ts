@@ -3,11 +3,7 @@
 import { isId } from '../../../domain/ids.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
 import { CYCLE_KINDS, PAYMENT_CYCLES, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
-import {
-  EXPORTED_CYCLE_WORDS,
-  PARTNERS_CYCLE_WORD,
-  PAYMENT_CYCLE_WORDS,
-} from '../../../domain/ledger/term-words.ts';
+import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../../domain/ledger/term-words.ts';
 import { FIRST_BILL_MONTH } from '../../../domain/month.ts';
 import { readMonth } from '../../../domain/spellings.ts';
 import type { MappingRefusal } from '../../../domain/stations/judge-mapping.ts';
@@ -65,14 +61,20 @@ type MappingCells = TableRow<keyof typeof MAPPING_COLUMNS>['cells'];
 /** An empty cell changes nothing, so this code removes a mapping's own cycle. */
 const PARTNERS_CYCLE = 'PARTNER';
 const CYCLE_CELLS = { ...PAYMENT_CYCLE_WORDS, [PARTNERS_CYCLE]: PARTNERS_CYCLE_WORD };
-const EARLIER_CYCLE_CELLS = {
-  ...EXPORTED_CYCLE_WORDS,
-  [PARTNERS_CYCLE]: { ...PARTNERS_CYCLE_WORD, en: 'As the partner' },
-};
+/** People keep their files for years, so these words of older exports are read too. */
+const OTHER_CYCLE_CELLS = {
+  LAST_MONTH: 'Each month for the last',
+  LAST_QUARTER: 'After each quarter',
+  QUARTER_AHEAD: 'Each quarter in advance',
+  LAST_YEAR: 'After each year',
+  LAST_BILL: 'Up to our newest bill',
+  [PARTNERS_CYCLE]: 'As the partner',
+} satisfies Partial<Record<keyof typeof CYCLE_CELLS, string>>;
 const CYCLE_CODES = new Map(
-  [...Object.entries(CYCLE_CELLS), ...Object.entries(EARLIER_CYCLE_CELLS)].flatMap(([code, { en, zh }]) =>
-    [code, en, zh].map((text) => [normaliseHeading(text), code] as const),
-  ),
+  [
+    ...Object.entries(CYCLE_CELLS).map(([code, { en, zh }]) => [code, [code, en, zh]] as const),
+    ...Object.entries(OTHER_CYCLE_CELLS).map(([code, text]) => [code, [text]] as const),
+  ].flatMap(([code, texts]) => texts.map((text) => [normaliseHeading(text), code] as const)),
 );
 export const CYCLE_OPTIONS = ([...CYCLE_KINDS, PARTNERS_CYCLE] as const).map((value) => ({
   value,

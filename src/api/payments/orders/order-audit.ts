@@ -5,11 +5,10 @@ import { findAuditorConcerns } from '../../../actions/payments/audit/auditor-acc
 import { describeChanges } from '../../../domain/audit/operation-changes.ts';
 import { isAmong } from '../../../domain/payments/audit/approvers.ts';
 import { CONCERN_REASONS, reasonsFor, type TermChange } from '../../../domain/payments/audit/concern.ts';
-import { CAUSE_WORDS } from '../../../domain/payments/audit/concern-causes.ts';
 import { CONCERN_WORDS, describeConcern } from '../../../domain/payments/audit/concern-words.ts';
 import { ORDER_ERRANDS } from '../../../domain/payments/orders/order-step.ts';
 import { AUDIT_DECISIONS } from '../../../domain/payments/orders/payment-submit.ts';
-import type { Language, Text } from '../../../domain/text.ts';
+import type { Language } from '../../../domain/text.ts';
 import { userOf } from '../../../domain/users/user-name.ts';
 import type { Answer } from '../../../http/route-parts.ts';
 import {
@@ -26,8 +25,6 @@ import { listSubmitters, listSubmittingActors } from '../../../store/payments/or
 import type { ListedOrder } from '../../../store/payments/session-and-order-lists.ts';
 import type { Store } from '../../../store/store.ts';
 import { count, id, instant, money, namedSchema, text } from '../../fields.ts';
-import { earlierWording } from '../../released/earlier-wording.ts';
-import { releasedWord } from '../../released/words.ts';
 
 export const concernReason = namedSchema(
   'ConcernReason',
@@ -185,7 +182,6 @@ export async function readConcernFields(
       isLate === 1 || (!isOfOrder(reason) && (settledFor === null || settledFor !== auditor)),
   );
   const byBill = Map.groupBy(shown, (one) => one.orderBillId);
-  const inFile = (word: Text) => releasedWord(word, language);
   return (orderBillId) => {
     const found = byBill.get(orderBillId) ?? [];
     const concerns = found.map((one) => ({
@@ -195,11 +191,8 @@ export async function readConcernFields(
     }));
     return {
       concerns,
-      concernsText: found
-        .map((one) => {
-          const fact = describeConcern(one, language, inFile, earlierWording(CAUSE_WORDS[one.cause]));
-          return `${inFile(CONCERN_WORDS[one.reason])}: ${fact}`;
-        })
+      concernsText: concerns
+        .map(({ reason, text }) => `${CONCERN_WORDS[reason][language]}: ${text}`)
         .join('; '),
     };
   };

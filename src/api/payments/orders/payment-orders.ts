@@ -167,7 +167,7 @@ const listRoute = list('GET /payment-orders', {
       'partnerName',
       CREATOR_USER_ID_COLUMN,
       column('orderState', 'Status', '状态'),
-      column('auditStatus', 'Audit', '审核状态'),
+      column('auditStatus', 'Approval', '审核状态'),
       'billCount',
       'amount',
       'createTime',

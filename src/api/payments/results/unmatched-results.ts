@@ -120,7 +120,7 @@ const listResults = list('GET /unmatched-results', {
   item: unmatchedResult,
   pageName: 'UnmatchedResults',
   file: {
-    name: { en: 'unmatched-results', zh: '不符的付款结果' },
+    name: { en: 'unmatched-results', zh: '不符的银行结果' },
     columns: COLUMNS,
     words: { outcome: RESULT_OUTCOME_WORDS, mismatch: MISMATCH_WORDS, status: UNMATCHED_STATUS_WORDS },
   },

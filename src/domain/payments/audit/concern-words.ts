@@ -178,17 +178,12 @@ const VALUE_WORDS: Partial<Record<ConcernCause, Readonly<Record<string, Text>>>>
 };
 
 /** For example "Opening balance: 0.00 → 500.00 (Lin: as in the old ledger)". */
-export function describeConcern(
-  concern: Concern,
-  language: Language,
-  say = (word: Text) => word[language],
-  template: Text = CAUSE_WORDS[concern.cause],
-) {
+export function describeConcern(concern: Concern, language: Language): string {
   const { cause, actor, note } = concern;
-  const fact = template[language].replace(/\{(\w+)\}/g, (_, name: 'subject' | 'was' | 'now') => {
+  const fact = CAUSE_WORDS[cause][language].replace(/\{(\w+)\}/g, (_, name: 'subject' | 'was' | 'now') => {
     const value = concern[name] ?? '–';
     const word = VALUE_WORDS[cause]?.[value];
-    return word ? say(word) : value;
+    return word?.[language] ?? value;
   });
   const said = [actor, note].filter((one) => one !== null);
   if (said.length === 0) return fact;
