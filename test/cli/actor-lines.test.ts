@@ -44,7 +44,8 @@ describe('the actors and the outcome of a watched push', () => {
   ] as const)
     it(`COV-7 a push with ${JSON.stringify(fields)} shows its bills in progress, and why they wait`, () => {
       const report = { ...reportOf(['STATION_PENDING', 'CURRENT']), state: 'IN_PROGRESS', ...fields };
-      const [progress, ...lines] = waitingLines(report as PushReport);
+      const [progress, ...lines] = waitingLines(report as PushReport, true);
+      expect(waitingLines(report as PushReport, false), 'in a log').to.deep.equal(lines);
       expect(progress).to.equal('Still in progress: 1 of 2 rows');
       expect(lines.map((line) => line.trim().split(': ')[0])).to.deep.equal(reasons);
     });

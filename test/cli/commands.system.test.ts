@@ -40,8 +40,14 @@ function rooftally(
 
 /** @returns the lines that stay on the screen, with one space between columns */
 async function onTerminal(args: readonly string[]): Promise<string[]> {
-  return screenOf((await rooftally(args, AS_TERMINAL)).out).map((line) => line.trim().replace(/ +/g, ' '));
+  return screenOf((await rooftally(args, AS_TERMINAL)).out).map(singleSpaced);
 }
+
+async function inPipe(args: readonly string[]): Promise<string[]> {
+  return (await rooftally(args)).out.trimEnd().split('\n').map(singleSpaced);
+}
+
+const singleSpaced = (line: string): string => line.trim().replace(/ +/g, ' ');
 
 describe('the rooftally command', () => {
   const folder = mkdtempSync(join(tmpdir(), 'rooftally-'));
@@ -104,11 +110,13 @@ describe('the rooftally command', () => {
     const { code, out } = first;
     expect(code).to.equal(0);
     expect(out).to.contain('ACCEPTED, 4 of 4 rows, 480.00 of 480.00 CNY accepted');
-    expect(out).to.contain('current: 4 of 4 rows, 480.00 of 480.00 CNY');
+    expect(out).to.contain('Success: 4 rows with 480.00 CNY processed.');
   });
 
-  it('COV-0 on a terminal, watch shows only the actors and the outcome; piped output has the figures too', async () => {
-    expect(await onTerminal(['watch', '1', ...asPartner])).to.deep.equal([
+  it('COV-0 watch shows the actors and the outcome, on a terminal as in a pipe', async () => {
+    const shown = await onTerminal(['watch', '1', ...asPartner]);
+    expect(await inPipe(['watch', '1', ...asPartner])).to.deep.equal(shown);
+    expect(shown).to.deep.equal([
       'push 1',
       'bill-station Store bills 4 rows passed',
       'income-diff Compare bills 4 rows passed',
@@ -116,7 +124,6 @@ describe('the rooftally command', () => {
       'bill-snapshot Update snapshots 4 rows passed',
       'Success: 4 rows with 480.00 CNY processed.',
     ]);
-    expect(first.out).to.match(/^push 1: requested 4 > .* > in difference 4 > .*; 0 in progress$/m);
     expect(JSON.parse((await rooftally(['watch', '1', '--json', ...asPartner], AS_TERMINAL)).out)).to.include(
       {
         state: 'COMPLETE',
@@ -149,7 +156,7 @@ describe('the rooftally command', () => {
     writeFileSync(csv, bodyIn(FORMS[5]!, roofs.pushOf() as unknown as StationToSend[]));
     const { code, out } = await rooftally(['push', csv, '--watch', ...asPartner]);
     expect(code).to.equal(0);
-    expect(out).to.contain('current: 4 of 4 rows, 480.00 of 480.00 CNY');
+    expect(out).to.contain('Success: 4 rows with 480.00 CNY processed.');
   });
 
   it('ING-5 push exits with 1 if every row was refused, and shows the reasons', async () => {
@@ -172,7 +179,7 @@ describe('the rooftally command', () => {
   it('watch without an id shows the latest push', async () => {
     const { code, out } = await rooftally(['watch', ...asPartner]);
     expect(code).to.equal(0);
-    expect(out).to.contain('current: 4 of 4 rows, 480.00 of 480.00 CNY');
+    expect(out).to.contain('Success: 4 rows with 480.00 CNY processed.');
   });
 
   it('status lists the latest pushes', async () => {
@@ -183,7 +190,7 @@ describe('the rooftally command', () => {
       .and.to.match(/^1 .*ACCEPTED +4 of 4 +480\.00/m);
   });
 
-  it('COV-0 COV-7 on a terminal, a push says that it is paused, and ends with its exceptions', async () => {
+  it('COV-0 COV-7 a push says that it is paused, and ends with its exceptions', async () => {
     const { partner, pushOf } = await makeRoofs(system.store, { stations: 2, months: ['2026-10'] });
     const access = ['--url', system.url, '--key', partner.key];
     const partly = join(folder, 'partly.json');
@@ -194,25 +201,26 @@ describe('the rooftally command', () => {
     expect((await onTerminal(['watch', '--deadline', '0', ...access])).join('\n')).to.match(
       /^push \d+\nStill in progress: 1 of 2 rows\npaused since .*$/,
     );
+    expect((await inPipe(['watch', '--deadline', '0', ...access])).join('\n')).to.match(
+      /^push \d+\npaused since .*$/,
+    );
     await linesOf(`resume --partner ${partner.partnerOrgId}`);
     expect((await onTerminal(['watch', ...access])).slice(5).join('\n')).to.match(
       /^1 row 120.00 CNY refused: invalid data \(INVALID\)\n- row 1, .*\nAttention: 1 of 2 rows .*$/,
     );
   });
 
-  it('on a terminal, status begins with the stages and shows partners by their code; piped, with the pushes', async () => {
+  it('status begins with the stages and shows partners by their code, on a terminal as in a pipe', async () => {
     const { partnerOrgId, orgCode } = roofs.partner;
     await linesOf(`pause --partner ${partnerOrgId}`);
     const [shown, piped] = [await onTerminal(['status', ...asAdmin]), await linesOf('status')];
     await linesOf(`resume --partner ${partnerOrgId}`);
-    for (const [lines, titles, partner] of [
-      [shown, ['stage', 'paused', 'worker', 'push', 'Only'], orgCode],
-      [piped, ['push', 'stage', 'paused', 'worker', 'Only'], partnerOrgId],
-    ] as const) {
+    const titles = ['stage', 'paused', 'worker', 'push', 'Only'];
+    for (const lines of [shown, piped]) {
       const tables = lines.slice(1).join('\n').split('\n\n');
       expect(tables.map((table) => table.split(' ')[0])).to.deep.equal(titles);
-      expect(tables[titles.indexOf('paused')]).to.contain(`\n${partner} `);
-      expect(tables[titles.indexOf('push')]).to.contain(`\n1 ${partner} ACCEPTED`);
+      expect(tables[titles.indexOf('paused')]).to.contain(`\n${orgCode} `);
+      expect(tables[titles.indexOf('push')]).to.contain(`\n1 ${orgCode} ACCEPTED`);
     }
   });
 

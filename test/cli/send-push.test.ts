@@ -14,6 +14,7 @@ import type { Command } from 'commander';
 import { ApiClient, ApiError } from '../../src/cli/client/api-client.ts';
 import type { PushReport } from '../../src/cli/client/push-report.ts';
 import { readNotes } from '../../src/cli/client/read-notes.ts';
+import { PARTNERS_PATH } from '../../src/cli/client/read-partners.ts';
 import { contentHeaders, sendPush } from '../../src/cli/client/send-push.ts';
 import { areAllComplete } from '../../src/cli/client/watch-pushes.ts';
 import { pushCommand } from '../../src/cli/commands/push.ts';
@@ -54,6 +55,10 @@ describe('requests of the command line', () => {
   let answer: { status: number; body: object };
   let seen: { request: IncomingMessage; body: string };
   const server = createServer(async (request, response) => {
+    if (request.url!.startsWith(PARTNERS_PATH))
+      return void response.end(
+        JSON.stringify({ items: [{ partnerOrgId: '7', orgCode: 'SEVEN' }], nextCursor: null }),
+      );
     seen = { request, body: await text(request) };
     response.writeHead(answer.status, { 'content-type': 'application/json' });
     response.end(JSON.stringify(answer.body));
@@ -119,15 +124,15 @@ describe('requests of the command line', () => {
       partnerOrgId: '7',
       status: 'FAILED',
       retryCount: 3,
-      // The list shows the first 70 characters.
-      errorMessage: 'x'.repeat(71),
+      // The list shows the first 100 characters.
+      errorMessage: 'x'.repeat(101),
     };
     const args = 'list --type A --status FAILED --partner-org-id 7 --business-key K --cursor 9';
     expect(await run(tasksCommand(), args, { items: [task], nextCursor: '8' })).to.deep.include({
       path: '/admin/api/v1/tasks?type=A&status=FAILED&partnerOrgId=7&businessKey=K&cursor=9',
       lines: [
-        'task stage partner status retries error',
-        `T income-diff 7 FAILED 3 ${'x'.repeat(70)}`,
+        'task stage partner status retries message',
+        `T income-diff SEVEN FAILED 3 ${'x'.repeat(100)}…`,
         'more: --cursor 8',
       ],
     });
@@ -191,8 +196,8 @@ describe('requests of the command line', () => {
     // The same body answers all requests of the command.
     const body = { status: 'ready', items: [push], stages: [], pauses: [], workers: [], ...upgraded };
     const { lines } = await run(statusCommand(), '', body);
-    expect(lines[1]).to.equal('push partner code accepted rows accepted CNY received (Shanghai)');
-    expect(lines[2]).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
+    const at = lines.indexOf('push partner code accepted rows accepted CNY received (Shanghai)');
+    expect(lines[at + 1]).to.equal('5 SEVEN PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
   });
 
   it('status shows the tasks of each stage, the pauses and the workers', async () => {
@@ -207,14 +212,15 @@ describe('requests of the command line', () => {
       ],
       workers: [{ name: 'a:1', release: '0.6.0', running: 3, stages: ['import', 'bulk-action'] }],
     });
-    expect(lines.slice(2).filter(Boolean)).to.deep.equal([
+    expect(lines.slice(1).filter(Boolean)).to.deep.equal([
       'stage waiting delayed running failed',
       'import 1 2 3 4',
       'paused since (Shanghai) by reason',
       'import 2026-02-01 00:00:00 gao -',
-      '7 Sun 2026-02-01 00:00:00 gao why',
+      'SEVEN Sun 2026-02-01 00:00:00 gao why',
       'worker release running stages',
       'a:1 0.6.0 3 import, bulk-action',
+      'push partner code accepted rows accepted CNY received (Shanghai)',
       "Only release 0.7.0 is running. The owners' accounts are up to date.",
     ]);
   });
@@ -224,11 +230,11 @@ describe('requests of the command line', () => {
       mock.method(ApiClient.prototype, 'get', async (path: string) => {
         if (path.endsWith('/workers')) throw error;
         if (path.endsWith('/upgrade')) throw new ApiError('', 404, {});
-        return { items: [], stages: [], pauses: [] };
+        return { items: [], nextCursor: null, stages: [], pauses: [] };
       });
       const args = `--url ${client.url} --token t`;
       const { lines } = await runCommand(statusCommand(), args).finally(() => mock.reset());
-      const [workers, upgrade] = lines.filter(Boolean).slice(-2);
+      const [workers, , upgrade] = lines.filter(Boolean).slice(-3);
       expect(workers).to.contain('The workers cannot be listed');
       expect(upgrade).to.contain('older than 0.7.0');
     }

@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { pipedTasksText, type TaskItem, tasksText } from '../../src/cli/output/task-text.ts';
+import { type TaskItem, tasksText } from '../../src/cli/output/task-text.ts';
 import { type TaskError, taskError } from '../../src/domain/tasks/task-error.ts';
 
 const CODES = new Map([['7', 'QINGGENG']]);
@@ -13,7 +13,7 @@ function taskWith({ text }: TaskError, partnerOrgId = '7'): TaskItem {
 const spaced = (lines: readonly string[]) => lines.map((line) => line.replace(/ +/g, ' '));
 
 describe('the list of tasks', () => {
-  it('a terminal shows the partner’s code, and calls no summary an error', () => {
+  it('it shows the partner’s code, and calls no summary an error', () => {
     expect(
       spaced(tasksText([taskWith(released(1, 1)), taskWith(released(21, 11), '0')], CODES)),
     ).to.deep.equal([
@@ -23,7 +23,7 @@ describe('the list of tasks', () => {
     ]);
   });
 
-  it('a terminal shows one lock in the singular, also in errors', () => {
+  it('it shows one lock in the singular, also in errors', () => {
     const counts = { reason: 'ORDER_VOID', versionId: '1', releasedCount: 1, batchCount: 1 };
     for (const [error, shown] of [
       [taskError('LOCKS_LEFT', { left: 1, versionId: '3' }), '1 lock of version 3 is still held'],
@@ -31,12 +31,5 @@ describe('the list of tasks', () => {
       [taskError('PUBLISHED_AFTER_RELEASE', counts), '1 lock released in 1 batch'],
     ] as const)
       expect(tasksText([taskWith(error)], CODES)[1]).to.contain(shown);
-  });
-
-  it('piped output keeps its released columns and texts', () => {
-    expect(spaced(pipedTasksText([taskWith(released(1, 1))]))).to.deep.equal([
-      'task stage partner status retries error',
-      'T lock-release 7 SUCCESS 0 ORDER_VOID of version 1: 1 locks released in 1 batches, none left',
-    ]);
   });
 });

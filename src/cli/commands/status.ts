@@ -4,9 +4,9 @@ import { type AdminOptions, adminClient, withAdminOptions } from '../client/choo
 import { readPartnerCodes } from '../client/read-partners.ts';
 import { readStatus } from '../client/read-status.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
-import { isTerminal, print, printJson } from '../output/print.ts';
+import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
-import { pipedStatusText, statusText } from '../output/status-text.ts';
+import { statusText } from '../output/status-text.ts';
 
 export function statusCommand(): Command {
   return withAdminOptions(new Command('status'))
@@ -26,6 +26,5 @@ async function showStatus(options: AdminOptions & JsonOptions): Promise<void> {
   if (options.json) return printJson({ url: client.url, status, ...(await readStatus(client)) });
   print(say({ en: `${client.url} is ${status}`, zh: `${client.url} 状态：${status}` }));
   const cluster = await readStatus(client);
-  const lines = isTerminal() ? statusText(cluster, await readPartnerCodes(client)) : pipedStatusText(cluster);
-  for (const line of lines) print(line);
+  for (const line of statusText(cluster, await readPartnerCodes(client))) print(line);
 }

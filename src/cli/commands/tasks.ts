@@ -7,9 +7,9 @@ import type { ApiClient } from '../client/api-client.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
 import { readPartnerCodes } from '../client/read-partners.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
-import { isTerminal, print, printJson } from '../output/print.ts';
+import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
-import { pipedTasksText, type TaskItem, tasksText, withSingulars } from '../output/task-text.ts';
+import { type TaskItem, tasksText, withSingulars } from '../output/task-text.ts';
 
 const TASKS_PATH = '/admin/api/v1/tasks';
 
@@ -118,10 +118,7 @@ async function list(options: ListOptions): Promise<void> {
   const client = adminClient(options);
   const page = await client.get<{ items: TaskItem[]; nextCursor: string | null }>(`${TASKS_PATH}?${query}`);
   if (options.json) return printJson(page);
-  const lines = isTerminal()
-    ? tasksText(page.items, await readPartnerCodes(client))
-    : pipedTasksText(page.items);
-  for (const line of lines) print(line);
+  for (const line of tasksText(page.items, await readPartnerCodes(client))) print(line);
   if (page.nextCursor !== null)
     print(say({ en: `more: --cursor ${page.nextCursor}`, zh: `下一页：--cursor ${page.nextCursor}` }));
 }
@@ -146,7 +143,7 @@ async function run(stage: string, taskCodes: readonly string[], options: RunOpti
   const { selected, succeeded, failed, skipped, cancelled, items } = reply;
   for (const { taskCode, outcome, reason } of items) {
     const word = OUTCOME_WORDS[outcome];
-    const message = isTerminal() ? withSingulars(reason ?? '') : (reason ?? '');
+    const message = withSingulars(reason ?? '');
     print(`${taskCode}  ${word === undefined ? outcome : say(word)}  ${message}`.trimEnd());
   }
   const counts = say({

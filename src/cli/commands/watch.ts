@@ -11,11 +11,10 @@ import {
 import { readNotes } from '../client/read-notes.ts';
 import { areAllComplete, watchPushes } from '../client/watch-pushes.ts';
 import { actorLines, outcomeLine } from '../output/actor-lines.ts';
-import { coverageText, exceptionsText } from '../output/coverage-text.ts';
-import { progressLine } from '../output/funnel.ts';
+import { exceptionsText } from '../output/coverage-text.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { LiveLines } from '../output/live-lines.ts';
-import { isTerminal, print, printJson } from '../output/print.ts';
+import { print, printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
 import { waitingLines } from '../output/waiting-lines.ts';
 
@@ -49,7 +48,7 @@ export function watchCommand(): Command {
     .action(async (givenPushId: string | undefined, options: WatchOptions) => {
       const { client, ...push } =
         givenPushId === undefined ? await findLatestPush(options) : await findNamedPush(options, givenPushId);
-      if (isTerminal() && !options.json) print(labelOf(push));
+      if (!options.json) print(labelOf(push));
       await watchToTheEnd(client, push, options);
     });
 }
@@ -65,29 +64,26 @@ function labelOf({ pushId, pushNo = pushId }: PushNames): string {
   return say({ en: `push ${pushNo}`, zh: `报送 ${pushNo}` });
 }
 
-/** A terminal gets the actors, the exceptions and the outcome. Piped output also has the figures of each step. */
+/** Prints the actors, the exceptions and the outcome. */
 export async function watchToTheEnd(
   client: ApiClient,
   names: PushNames,
   { deadline, json }: WatchOptions = { deadline: DEADLINE_DEFAULT_S },
 ): Promise<void> {
   const push = { label: labelOf(names), client, pushId: names.pushId };
+  const lines = new LiveLines(json ? { write: () => {} } : process.stdout);
   const [report] = await watchPushes({
     pushes: [push],
     until: areAllComplete,
     what: say({ en: 'the push to complete', zh: '报送处理完成' }),
     deadlineMs: deadline * 1000,
-    lines: new LiveLines(json ? { write: () => {} } : process.stdout),
+    lines,
     draw: (columns) =>
-      columns.flatMap((column) =>
-        isTerminal()
-          ? [...actorLines(column.report), ...waitingLines(column.report)]
-          : [progressLine(column), ...actorLines(column.report)],
-      ),
+      columns.flatMap(({ report }) => [...actorLines(report), ...waitingLines(report, lines.isLive)]),
   });
   // The notes say why bills were refused, failed, skipped or replaced. They are not the notes that users write.
   const notes = await readNotes(push, report!);
   if (json) return printJson({ ...report, notes });
-  for (const line of (isTerminal() ? exceptionsText : coverageText)(report!, notes)) print(line);
+  for (const line of exceptionsText(report!, notes)) print(line);
   print(outcomeLine(report!));
 }

@@ -7,11 +7,6 @@ export function escapeControls(line: string): string {
   return line.replace(CONTROLS, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** Whether a person reads the output. Piped output keeps the lines that scripts rely on. */
-export function isTerminal(): boolean {
-  return process.stdout.isTTY === true;
-}
-
 export function print(line: string): void {
   console.log(escapeControls(line));
 }

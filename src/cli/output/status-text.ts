@@ -11,11 +11,6 @@ export function statusText(status: ClusterStatus, codes: PartnerCodes): string[]
   return [...workLines(status, codes), '', ...pushLines(status, codes), ...upgradeLines(status)];
 }
 
-/** Scripts read the pushes by their line numbers, and the partners by their ids. */
-export function pipedStatusText(status: ClusterStatus): string[] {
-  return [...pushLines(status, new Map()), '', ...workLines(status, new Map()), ...upgradeLines(status)];
-}
-
 function workLines(status: ClusterStatus, codes: PartnerCodes): string[] {
   return [...stageLines(status), '', ...pauseLines(status, codes), '', ...workerLines(status)];
 }

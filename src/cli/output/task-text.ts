@@ -1,4 +1,4 @@
-/** A list of tasks as a table. Scripts read the piped form, so it stays as it was released. */
+/** A list of tasks as a table. */
 import { NO_PARTNER } from '../../domain/ids.ts';
 import type { PartnerCodes } from '../client/read-partners.ts';
 import { say } from './say.ts';
@@ -15,10 +15,9 @@ export interface TaskItem {
   readonly errorMessage: string | null;
 }
 
-const PIPED_MESSAGE_LENGTH_MAX = 70;
 const MESSAGE_LENGTH_MAX = 100;
 
-/** Programs read the stored English texts, so these have no singular. */
+/** The stored English texts have no singular. */
 const SINGULARS = [
   [/(?<=: )1 locks(?= released in )/, '1 lock'],
   [/(?<= released in )1 batches\b/, '1 batch'],
@@ -38,22 +37,6 @@ export function tasksText(tasks: readonly TaskItem[], codes: PartnerCodes): stri
     status,
     String(retryCount),
     shortened(withSingulars(errorMessage ?? '')),
-  ]);
-  return table(head.split(','), rows);
-}
-
-export function pipedTasksText(tasks: readonly TaskItem[]): string[] {
-  const head = say({
-    en: 'task,stage,partner,status,retries,error',
-    zh: '任务,处理阶段,合作方,状态,重试次数,错误',
-  });
-  const rows = tasks.map(({ taskCode, stage, partnerOrgId, status, retryCount, errorMessage }) => [
-    taskCode,
-    stage,
-    partnerOrgId,
-    status,
-    String(retryCount),
-    (errorMessage ?? '').slice(0, PIPED_MESSAGE_LENGTH_MAX),
   ]);
   return table(head.split(','), rows);
 }

@@ -1,4 +1,4 @@
-/** Says on a terminal how many bills of a push are still in progress, and why they wait (COV-7). */
+/** Says how many bills of a push are still in progress, and why they wait (COV-7). */
 
 import { grouped } from '../../domain/decimal-text.ts';
 import type { PushDelay } from '../../domain/pushes/push-delay.ts';
@@ -20,13 +20,16 @@ const DELAY_WORDS: Words<PushDelay> = {
   },
 };
 
-export function waitingLines(report: PushReport): string[] {
+/** @param isLive if not, the count is left out, because each new count would stay as a line of its own */
+export function waitingLines(report: PushReport, isLive: boolean): string[] {
   if (report.state !== 'IN_PROGRESS') return [];
   const [left, all] = [grouped(rowsInProgress(report)), countOf(rowsThatReached(report, 'requested'))];
   // A newer server may name a delay that this release does not know.
   const delay = report.delayedBy ? [say(DELAY_WORDS[report.delayedBy] ?? sameText(report.delayedBy))] : [];
   return [
-    say({ en: `Still in progress: ${left} of ${all}`, zh: `尚未完成：${left} / ${all}` }),
+    ...(isLive
+      ? [say({ en: `Still in progress: ${left} of ${all}`, zh: `尚未完成：${left} / ${all}` })]
+      : []),
     ...[...pauseLines(report), ...delay].map((reason) => `  ${reason}`),
   ];
 }
