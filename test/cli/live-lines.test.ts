@@ -1,23 +1,14 @@
 import { expect } from 'chai';
 import { LiveLines } from '../../src/cli/output/live-lines.ts';
 import { table } from '../../src/cli/output/table.ts';
+import { screenOf } from '../support/system/terminal.ts';
 
-/** A terminal that knows the ANSI sequences for moving up (A) and down (B), and for erasing a line (2K). */
 function terminal(size: { columns: number; rows: number }) {
-  const shown = [''];
-  let at = 0;
+  let output = '';
   const write = (text: string) => {
-    for (const [token, count, command] of text
-      .replaceAll('\u001b', '␛')
-      .matchAll(/␛\[(\d*)([A-Z])|\n|[^␛\n]+/g)) {
-      if (token === '\n') at += 1;
-      else if (command === 'A') at -= Number(count);
-      else if (command === 'B') at += Number(count);
-      else if (command === 'K' && count === '2') shown[at] = '';
-      else if (command === undefined) shown[at] = (shown[at] ?? '') + token;
-    }
+    output += text;
   };
-  return { lines: new LiveLines({ isTTY: true, ...size, write }), text: () => shown.join('\n').trimEnd() };
+  return { lines: new LiveLines({ isTTY: true, ...size, write }), text: () => screenOf(output).join('\n') };
 }
 
 describe('lines that are updated on a terminal', () => {

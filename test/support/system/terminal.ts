@@ -3,14 +3,17 @@
 /** Environment variables for the command. A real terminal would need `script`, whose options differ between systems. */
 export const AS_TERMINAL = { NODE_OPTIONS: '--import=data:text/javascript,process.stdout.isTTY=true' };
 
-/** Applies the escape sequences of `LiveLines`, which moves the cursor up and replaces everything below it. */
+/** Applies the escape sequences of `LiveLines` for moving up (A) and down (B), and for erasing a line (2K). */
 export function screenOf(output: string): string[] {
-  const [first = '', ...sequences] = output.split('\u001b[');
-  let screen = first;
-  for (const sequence of sequences) {
-    const [, count, command, text] = /^(\d+)([AJK])(.*)$/s.exec(sequence)!;
-    if (command === 'A') screen = screen.replace(new RegExp(`(?:.*\\n){${count}}$`), '');
-    screen += text;
+  const shown = [''];
+  let at = 0;
+  const tokens = output.replaceAll('\u001b', '␛').matchAll(/␛\[([?\d]*)([A-Za-z])|\n|[^␛\n]+/g);
+  for (const [token, count, command] of tokens) {
+    if (token === '\n') at += 1;
+    else if (command === 'A') at -= Number(count);
+    else if (command === 'B') at += Number(count);
+    else if (command === 'K' && count === '2') shown[at] = '';
+    else if (command === undefined) shown[at] = (shown[at] ?? '') + token;
   }
-  return screen.trimEnd().split('\n');
+  return shown.join('\n').trimEnd().split('\n');
 }
