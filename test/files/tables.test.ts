@@ -35,12 +35,17 @@ describe('files: text files', () => {
     expect(await linesOf('a,b,c\nd,e,f\ng,h,i\n站号\t账期\nA1\t2026-08\n\x1a')).to.deep.equal(['A1 2026-08']);
   });
 
-  it('FIL-2 a stray quote belongs to the text, unless it hides where a cell ends', async () => {
+  it('FIL-2 a stray quote belongs to the text, unless the cell begins with it', async () => {
     const head = '站号,账期,备注\n';
-    expect(await linesOf(`${head}A1,2026-08,5" pipe\nA2,2026-08,"Sun" Ltd\n`)).to.deep.equal([
+    expect(await linesOf(`${head}A1,2026-08,5" pipe\nA2,2026-08,the "Sun" Ltd\n`)).to.deep.equal([
       'A1 2026-08 5" pipe',
-      'A2 2026-08 "Sun" Ltd',
+      'A2 2026-08 the "Sun" Ltd',
     ]);
+    for (const cell of ['"Sun" Ltd', ' "a,b" c', '="a,b', '="a"&"b,c"'])
+      for (const rest of ['', 'A3,2026-08,"b"\n']) {
+        const { code, members } = await refusalOf(`${head}A1,2026-08,\nA2,2026-08,${cell}\n${rest}`);
+        expect([code, members.line], cell).to.deep.equal(['MALFORMED_CSV', 3]);
+      }
     for (const rest of ['', 'A3,2026-08,"b"\n']) {
       const refusal = await refusalOf(`${head}A1,2026-08,\nA2,2026-08,"a\n${rest}`);
       expect(refusal).to.include({ code: 'MALFORMED_CSV', kind: 'invalid' });
@@ -49,10 +54,18 @@ describe('files: text files', () => {
     expect((await linesOf(`${head}A1,2026-08,"a\nA2,2026-08,5"\n`))[0]).to.match(/!row$/);
   });
 
+  it('FIL-2 a comma in quotes never splits an amount, also after a blank or in a formula, and line ends may be mixed', async () => {
+    const { rows, lines } = await read(
+      `${HEAD}A1,2026-08,="1,234.50"\rA2,2026-08, "2,086.07" \r\nA3,2026-08,3\n`,
+    );
+    expect(lines).to.deep.equal(['A1 2026-08 1234.50', 'A2 2026-08 2086.07', 'A3 2026-08 3.00']);
+    expect(rows.map(({ rowNo }) => rowNo)).to.deep.equal([2, 3, 4]);
+  });
+
   it('FIL-2 records are whole wherever the pieces of a long file end', async () => {
     const lines = Array.from(
       { length: 2600 },
-      (_, at) => `A${at},2026-08,"${'说""'.repeat(at % 7)}\r\nb"\t\r\n`,
+      (_, at) => `A${at},2026-08,${at % 2 ? '=' : ''}"${'说""'.repeat(at % 7)}\r\nb"\t\r\n`,
     );
     const { rows } = await read(`站号,账期,备注\r\n${lines.join('')}`);
     expect(rows.map(({ rowNo, cells }) => [rowNo, cells.remark])).to.deep.equal(

@@ -167,7 +167,7 @@ describe('the spellings of a push', () => {
     expect((await client.push(WITH_JAVA_FIELDS, request)).body).to.include({ code: 'IDEMPOTENCY', pushId });
   });
 
-  /** The first digest was computed by 0.5.0, the others by the last release that knew only one spelling of each field. */
+  /** The first digest was computed by 0.5.0, the last by 0.7.0, the others by the last release that knew only one spelling of each field. */
   const earlier: [what: string, type: string, body: string, digest: string][] = [
     [
       'JSON with rows that it refused for the Java system’s fields',
@@ -198,6 +198,12 @@ describe('the spellings of a push', () => {
       'text/csv',
       'partnerStationNo,billYearMonth,rent\nOLD,2026-05,7\n合计,,9\n',
       '677b361e2f7e5147a17033a0b1f7e832200f50e19d9e5dc354785bd0b84f8882',
+    ],
+    [
+      'CSV with a cell that begins with a stray quote',
+      'text/csv',
+      'partnerStationNo,billYearMonth,rent,remark\nOLD,2026-05,7,"Sun" Ltd\n',
+      '2da8cdb4fa0707c244d7e6a1889751155407cf71f81886e9261c303809e0b4b0',
     ],
   ];
   for (const [what, type, body, digest] of earlier) {

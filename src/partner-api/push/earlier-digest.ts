@@ -62,6 +62,8 @@ async function* readPlainCsv(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<
     bom: true,
     record_delimiter: ['\r\n', '\n'],
     skip_empty_lines: true,
+    // A cell such as `"Sun" Ltd` is refused today, but may be part of a stored push.
+    relax_quotes: true,
     max_record_size: LINE_BYTES_MAX,
   });
   // An error of either stream is thrown by the loop. Each piece is copied, because the next one overwrites it.
