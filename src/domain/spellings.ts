@@ -62,11 +62,30 @@ function unmarked(text: string): string {
   return plainText(text).replace(/^['`‘’]\s*/, '');
 }
 
+const GARBLED = fault(
+  'seems to be Chinese in GBK that was read in another encoding. Correct it, or save the file as CSV in UTF-8 or as XLSX',
+  '疑似 GBK 编码的中文被按其他编码读取而成的乱码。请更正，或将文件另存为 UTF-8 编码的 CSV 文件或 XLSX 文件',
+);
+/** The characters that have two bytes in UTF-8, as a Chinese character has in GBK. */
+const NARROW = /[\x80-\u07ff]/;
+/** Their real uses: accents in a Latin word, a single sign or Greek letter, and placeholders such as ××. */
+const REAL_NARROW =
+  /(?<=[A-Za-z])[À-ɏ\p{sc=Inherited}]+|[À-ɏ]{1,2}(?=[a-z])|(?<![\x80-\u07ff])[¡-¿÷Α-ω](?! *[\x80-\x9f¡-\u07ff])|[×\xa0]/gu;
+/** Chinese text, or a word of another alphabet, shows that the encoding is right. */
+const REAL_TEXT = /[\u0800-\u{10ffff}]|\p{sc=Cyrillic}{4}|\p{sc=Greek}{4}|\p{sc=Arabic}{4}/u;
+
+/** A name in GBK can be valid UTF-8 by chance: 郑伟 is then a Hebrew accent and a Greek letter (FIL-2). */
+function isGarbled(text: string): boolean {
+  return NARROW.test(text) && !REAL_TEXT.test(text) && NARROW.test(text.replace(REAL_NARROW, ''));
+}
+
 export function readText(text: string): Reading {
+  if (isGarbled(text)) return GARBLED;
   return SHORTENED_NUMBER.test(text) ? DIGITS_LOST : { value: text.replace(/^['`](?=[0-9]+[Xx]?$|$)/, '') };
 }
 
 export function readCode(text: string): Reading {
+  if (isGarbled(text)) return GARBLED;
   const code = unmarked(text);
   return SHORTENED_NUMBER.test(code) ? DIGITS_LOST : { value: code };
 }

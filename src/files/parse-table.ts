@@ -39,11 +39,11 @@ export function findWorkbookFormat(file: FileBytes): 'xlsx' | 'xls' | null {
   return start.startsWith('504b0304') ? 'xlsx' : start === 'd0cf11e0a1b11ae1' ? 'xls' : null;
 }
 
-export function findFormat(file: FileBytes, charset: string | undefined): Source {
+export async function findFormat(file: FileBytes, charset: string | undefined): Promise<Source> {
   const format = findWorkbookFormat(file);
   if (format !== null) return { format, encoding: null };
   if (/^(%PDF-|MIME-Version:|\{\\rtf)/.test(file.read(0, 16).toString('latin1'))) throw unreadable();
-  const encoding = findEncoding(file, charset);
+  const encoding = await findEncoding(file, charset);
   const [start = ''] = textOf(file, encoding, () => {});
   if (!/^\s*<[?!a-z]/i.test(start)) return { format: 'csv', encoding };
   if (/<(\w+:)?Workbook[\s>]/.test(start) && !/<html/i.test(start)) return { format: 'xml', encoding };
@@ -73,7 +73,7 @@ export async function parseTable(
         textLengthMax,
         storeGroup: output.storeGroup,
       });
-  const source = findFormat(file, request.charset);
+  const source = await findFormat(file, request.charset);
   const onChunk = () => output.onProgress(builder.rowCount);
   const text = () => textOf(file, source.encoding!, onChunk);
   // A form may have no headings. The right delimiter then sets its example account apart.

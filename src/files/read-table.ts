@@ -157,7 +157,7 @@ async function readSource(
   if (size > request.limits.bytesMax) throw tooManyBytes(request.limits.bytesMax);
   if (size <= ON_THE_SPOT_BYTES_MAX) {
     const file = 'bytes' in source ? bytesInMemory(source.bytes) : bytesOnDisk(given!.fd, size);
-    if (findFormat(file, request.charset).format === 'csv') {
+    if ((await findFormat(file, request.charset)).format === 'csv') {
       const groups: string[] = [];
       const index = await parseTable(file, request, {
         storeGroup: (json) => groups.push(json),

@@ -148,8 +148,8 @@ export function unreadable(): RefusedError {
 
 export function wrongEncoding(): RefusedError {
   return new RefusedError('unsupported', 'UNREADABLE_FILE', {
-    en: 'The encoding of the file is unknown, mixed or not the declared one. Save it as CSV in UTF-8 or GBK, or as XLSX.',
-    zh: '文件的编码无法识别、混用了多种编码或与声明的不符。请另存为 UTF-8 或 GBK 编码的 CSV 文件，或 XLSX 文件。',
+    en: 'The encoding of the file is unknown, mixed or not the declared one. It is found from the first 200 kB, so GBK needs Chinese text there. Save the file as CSV in UTF-8, or as XLSX.',
+    zh: '文件的编码无法识别、混用了多种编码或与声明的不符。编码根据文件的前 200 kB 识别，因此 GBK 文件的这一部分须含有中文。请另存为 UTF-8 编码的 CSV 文件，或 XLSX 文件。',
   });
 }
 

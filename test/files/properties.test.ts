@@ -118,8 +118,9 @@ function rowsOf<Cell>(
   ];
 }
 
-async function expectBills(file: Buffer, { bills }: RandomTable): Promise<void> {
-  const { rows } = await read(file);
+async function expectBills(file: Buffer, { bills, encoding }: RandomTable): Promise<void> {
+  // Without a byte order mark, UTF-16 is found with certainty only if it is declared.
+  const { rows } = await read(file, /^utf-16.e$/.test(encoding) ? { charset: encoding } : {});
   expect(rows.map(({ cells, faults }) => ({ ...cells, faults }))).to.deep.equal(
     bills.map((one) => ({ ...valuesOf(one), ratio: null, deduction: null, faults: [] })),
   );

@@ -9,12 +9,59 @@ const BODY = 'A1,2026-08,10.00\nA2,2026-09,20.50\n';
 const LINES = ['A1 2026-08 10.00', 'A2 2026-09 20.50'];
 
 describe('files: text files', () => {
-  it('FIL-2 a few GBK names that are valid UTF-8 by chance are read as GBK, and real UTF-8 stays', async () => {
-    const file = (name: string) => `station,month,remark\nA1,2026-08,${name}\n`;
-    for (const name of ['郑伟', '谢英', '钱梅', '卢强'])
-      expect(await linesOf(encode(file(name), 'gbk'))).to.deep.equal([`A1 2026-08 ${name}`]);
-    for (const name of ['José Müller', '¥40', 'a\u00a0b', 'Иванов', '郑伟'])
-      expect(await linesOf(file(name))).to.deep.equal([`A1 2026-08 ${name}`]);
+  const fileOf = (...names: string[]) =>
+    `station,month,remark\n${names.map((name) => `A1,2026-08,${name}\n`).join('')}`;
+
+  it('FIL-2 a GBK name that is valid UTF-8 by chance is refused with the cause, unless GBK is declared', async () => {
+    for (const name of ['郑伟', '谢英', '钱梅', '卢强', '陆 路', '魏巍', '郑伟1']) {
+      const { lines, rows } = await read(encode(fileOf(name), 'gbk'));
+      expect(lines, name).to.deep.equal(['A1 2026-08 !remark']);
+      expect(rows[0]!.faults[0]!.message.en).to.contain('GBK').and.contain('UTF-8');
+      expect(await linesOf(encode(fileOf(name), 'gbk'), { charset: 'GBK' })).to.deep.equal([
+        `A1 2026-08 ${name}`,
+      ]);
+    }
+    expect(await linesOf(encode('station,month\n豫A001,2026-08\n', 'gbk'))).to.deep.equal([
+      '2026-08 !station',
+    ]);
+  });
+
+  it('FIL-2 real UTF-8 stays, and so does GBK with one name in many rows', async () => {
+    for (const name of [
+      'José Müller',
+      'Émile',
+      'Jose\u0301',
+      '¥40',
+      'a\u00a0b',
+      'Иванов Ян',
+      '××',
+      'Φ10',
+      '郑伟',
+      '买买提·艾力',
+    ])
+      expect(await linesOf(fileOf(name))).to.deep.equal([`A1 2026-08 ${name}`]);
+    const lines = await linesOf(encode(fileOf(...Array(20).fill('张三')), 'gbk'));
+    expect(lines).to.deep.equal(Array(20).fill('A1 2026-08 张三'));
+  });
+
+  it('FIL-2 Chinese text that begins after 200 kB is read as UTF-8 or as declared; other GBK is refused with the cause', async () => {
+    const file = fileOf(...Array(250).fill('x'.repeat(1000)), '张三');
+    expect((await linesOf(file)).at(-1)).to.equal('A1 2026-08 张三');
+    expect((await linesOf(encode(file, 'gbk'), { charset: 'gb2312' })).at(-1)).to.equal('A1 2026-08 张三');
+    const { en, zh } = (await refusalOf(encode(file, 'gbk'))).detail;
+    for (const text of [en, zh]) expect(text).to.contain('200 kB');
+  });
+
+  it('FIL-2 UTF-16 without a byte order mark is read as declared; undeclared, it may be refused, but is never misread', async () => {
+    for (const encoding of ['utf-16le', 'utf-16be'] as const) {
+      expect(await linesOf(encode(HEAD + BODY, encoding))).to.deep.equal(LINES);
+      for (const line of ['1001,2020-01,100.00', '4567,2026-08,987.65']) {
+        const file = encode(`station,month,amount\n${`${line}\n`.repeat(30)}`, encoding);
+        const right = Array(30).fill(line.replaceAll(',', ' '));
+        expect(await linesOf(file).catch((error) => error.code)).to.be.deep.oneOf([right, 'UNREADABLE_FILE']);
+        expect(await linesOf(file, { charset: encoding })).to.deep.equal(right);
+      }
+    }
   });
 
   it('FIL-2 a file with mixed encodings, or not in the declared one, is refused', async () => {

@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { PushedRow, PushIdentity } from '../../src/store/entities/push.ts';
 import { alias, pick, sql } from '../../src/store/statement.ts';
+import { encode } from '../files/write-files.ts';
 import {
   type PartnerApi,
   type PartnerClient,
@@ -168,7 +169,7 @@ describe('the spellings of a push', () => {
   });
 
   /** The first digest was computed by 0.5.0, the last by 0.7.0, the others by the last release that knew only one spelling of each field. */
-  const earlier: [what: string, type: string, body: string, digest: string][] = [
+  const earlier: [what: string, type: string, body: string, digest: string, statusOfOther?: number][] = [
     [
       'JSON with rows that it refused for the Java system’s fields',
       'application/json',
@@ -204,9 +205,10 @@ describe('the spellings of a push', () => {
       'text/csv',
       'partnerStationNo,billYearMonth,rent,remark\nOLD,2026-05,7,"Sun" Ltd\n',
       '2da8cdb4fa0707c244d7e6a1889751155407cf71f81886e9261c303809e0b4b0',
+      400,
     ],
   ];
-  for (const [what, type, body, digest] of earlier) {
+  for (const [what, type, body, digest, statusOfOther = 422] of earlier) {
     it(`ING-2 a push that an earlier release accepted is recognised when it is repeated: ${what}`, async () => {
       const request = { identity: digest, headers: { 'content-type': type } };
       const { pushId } = (
@@ -216,7 +218,38 @@ describe('the spellings of a push', () => {
         sql`UPDATE ${identities} SET ${identities.contentDigest} = ${digest} WHERE ${identities.pushId} = ${pushId}`,
       );
       expect((await client.push(body, request)).body).to.include({ code: 'IDEMPOTENCY', pushId });
-      expect((await client.push(body.replace('2026-05', '2026-04'), request)).status).to.equal(422);
+      expect((await client.push(body.replace('2026-05', '2026-04'), request)).status).to.equal(statusOfOther);
+    });
+  }
+
+  /** Release 0.7.0 read the name in each table as 郑伟, and computed the digest. */
+  const tableOf = (month: string, blankLines = 0) =>
+    `partnerStationNo,billYearMonth,rent,householdName\n${'\n'.repeat(blankLines)}OLD,${month},7,郑伟\n`;
+  const encoded: [what: string, type: string, bodyOf: (month: string) => Buffer][] = [
+    ['GBK that is valid UTF-8', 'text/csv', (month) => encode(tableOf(month), 'gbk')],
+    ['GBK after 200 kB', 'text/csv', (month) => encode(tableOf(month, 200_000), 'gbk')],
+    [
+      'UTF-16 that is declared as UTF-8',
+      'text/csv; charset=utf-8',
+      (month) => encode(tableOf(month), 'utf-16be'),
+    ],
+    ['UTF-8 that is declared as GBK', 'text/csv; charset=gbk', (month) => Buffer.from(tableOf(month))],
+  ];
+  for (const [at, [what, type, bodyOf]] of encoded.entries()) {
+    it(`ING-2 FIL-2 a stored push is recognised although its encoding is found differently today: ${what}`, async () => {
+      const digest = 'cc0c36a1848dc21f198fc931e195d8776a62832a191b4c71c5281c66884cb65f';
+      const identity = `encoded-${at}`;
+      const { pushId } = (await client.push({ stations: [stationOf('OLD', ['2026-01'])] }, { identity }))
+        .body;
+      await database.store.change(
+        sql`UPDATE ${identities} SET ${identities.contentDigest} = ${digest} WHERE ${identities.pushId} = ${pushId}`,
+      );
+      const request = { identity, headers: { 'content-type': type } };
+      expect((await client.push(bodyOf('2026/5'), request)).body).to.include({ code: 'IDEMPOTENCY', pushId });
+      expect((await client.push(bodyOf('2026/4'), request)).body.code).to.be.oneOf([
+        'IDENTITY_REUSED',
+        'MALFORMED_BODY',
+      ]);
     });
   }
 });

@@ -77,11 +77,12 @@ describe('a table as the body of a push', () => {
       const right: { rows?: 'clean' | Row[]; says?: string[] }[] = EXPECTED.files[`bills/${name}`].right;
       const { rows } = right.find((one) => one.rows !== undefined) ?? {};
       const { says } = right.find((one) => one.says !== undefined) ?? {};
-      const { status, body } = await send(file, { headers, query: '?dryRun=true' });
-      if (rows !== undefined && (status < 400 || says === undefined))
+      const { status, body, text } = await send(file, { headers, query: '?dryRun=true' });
+      const isRejected = body.code === 'REJECTED';
+      if (rows !== undefined && ((status < 400 && !isRejected) || says === undefined))
         return await expectReadAs(file, rows === 'clean' ? EXPECTED.clean.bills : rows, headers);
-      expect(status).to.be.oneOf([400, 422]);
-      expect(body.detail).to.contain.oneOf(says!);
+      if (!isRejected) expect(status).to.be.oneOf([400, 422]);
+      expect(isRejected ? text : body.detail).to.contain.oneOf(says!);
     });
   }
 

@@ -5,67 +5,28 @@
 import { chunksOf, type FileBytes } from '../file-bytes.ts';
 import { unreadable, wrongEncoding } from '../table-refusals.ts';
 
-const SAMPLE_BYTES = 4096;
+/** Without this limit, a Chinese file with few names is often taken for another language. */
+const ENCODINGS = ['utf-8', 'utf-8-sig', 'utf-16', 'utf-16-le', 'utf-16-be', 'gb18030'];
 
-/** @param charset what the sender has declared; other names than those of UTF-8 and GBK are often only a default */
-export function findEncoding(file: FileBytes, charset = ''): string {
-  const start = file.read(0, SAMPLE_BYTES);
-  const mark = start.toString('hex', 0, 3);
-  if (mark.startsWith('fffe')) return 'utf-16le';
-  if (mark.startsWith('feff')) return 'utf-16be';
-  if (mark === 'efbbbf') return 'utf-8';
-  if (start.includes(0)) return utf16Of(start);
-  if (/^utf-?8$/i.test(charset)) return 'utf-8';
-  const { invalidCount, wideCount, hasOddLetters } = surveyAsUtf8(file);
-  if (invalidCount > 0) {
-    // Read as GB 18030, a damaged UTF-8 file would give wrong names without an error.
-    if (wideCount > 2 * invalidCount + 2) throw wrongEncoding();
-    return 'gb18030';
-  }
-  return wideCount === 0 && (hasOddLetters || /^gb/i.test(charset)) ? 'gb18030' : 'utf-8';
-}
-
-/** In UTF-16, every digit, delimiter and line end has a zero byte, always on the same side. */
-function utf16Of(start: Buffer): string {
-  const zeros = [0, 0];
-  for (const [at, byte] of start.entries()) if (byte === 0) zeros[at % 2]!++;
-  const [even, odd] = zeros as [number, number];
-  if (Math.max(even, odd) < start.length / 20 || Math.min(even, odd) > Math.max(even, odd) / 4)
-    throw unreadable();
-  return odd > even ? 'utf-16le' : 'utf-16be';
-}
-
-/** Plausible uses of two-byte UTF-8: accents in a Latin word, a single sign, or a word of another alphabet. */
-const PLAUSIBLE =
-  /(?<=[a-z])[À-ɏ]+|[À-ɏ]{1,2}(?=[a-z])|(?<![^\0-\x7f])[\xa0-¿×÷]\xa0*(?![^\0-\x7f])|\p{Script=Cyrillic}{4,}|\p{Script=Greek}{4,}|\p{Script=Arabic}{4,}/giu;
-
-/** A few GBK characters can be valid UTF-8 by chance: 郑伟 is then a Hebrew accent and a Greek letter. */
-function surveyAsUtf8(file: FileBytes) {
-  const decoder = new TextDecoder();
-  let [invalidCount, wideCount, oddCount, narrowCount] = [0, 0, 0, 0];
-  const survey = (text: string) => {
-    if (!/[^\0-\x7f]/.test(text)) return;
-    const narrowBefore = narrowCount;
-    for (let at = 0; at < text.length; at++) {
-      const code = text.charCodeAt(at);
-      if (code === 0xfffd) invalidCount++;
-      else if (code >= 0x800) wideCount++;
-      else if (code >= 0x80) narrowCount++;
-    }
-    if (wideCount === 0 && narrowCount > narrowBefore)
-      oddCount += text.replace(PLAUSIBLE, '').replace(/[\0-\x7f]+/g, '').length;
-  };
-  for (const chunk of chunksOf(file)) survey(decoder.decode(chunk, { stream: true }));
-  survey(decoder.decode());
-  // The replacement character itself is valid UTF-8.
-  if (invalidCount > 0 && isValid(file, 'utf-8')) [invalidCount, wideCount] = [0, wideCount + invalidCount];
-  return { invalidCount, wideCount, hasOddLetters: oddCount * 2 >= narrowCount && oddCount > 0 };
-}
-
-function isValid(file: FileBytes, encoding: string): boolean {
-  const decoder = new TextDecoder(encoding, { fatal: true });
-  for (const chunk of chunksOf(file)) if (decode(decoder, chunk) === null) return false;
-  return decode(decoder) !== null;
+/**
+ * @param charset what the sender has declared; only a byte order mark counts more
+ * @returns a label for `TextDecoder`
+ */
+export async function findEncoding(file: FileBytes, charset = ''): Promise<string> {
+  // Its models need 50 MB, which a process or thread that reads no text file does not spend.
+  const { chardet } = await import('jschardet');
+  const sample = file.read(0, chardet.DEFAULT_MAX_BYTES);
+  const { encoding } = chardet.detect(sample, {
+    includeEncodings: ENCODINGS,
+    noMatchEncoding: 'gb18030',
+    compatNames: false,
+  });
+  if (encoding === 'utf-8-sig') return 'utf-8';
+  if (encoding === 'utf-16') return sample[0] === 0xfe ? 'utf-16be' : 'utf-16le';
+  // The name UTF-16 alone does not tell the byte order.
+  const name = /^(gb|utf-?8$|utf-16[lb]e$)/i.test(charset) ? charset : encoding;
+  if (name === null) throw unreadable();
+  return /^gb/i.test(name) ? 'gb18030' : name.toLowerCase().replace(/^utf-?(8|16)-?/, 'utf-$1');
 }
 
 /** @param chunk none at the end of the file */
@@ -85,7 +46,8 @@ export function textOf(file: FileBytes, encoding: string, onChunk: () => void): 
       for (const chunk of chunksOf(file)) {
         onChunk();
         const text = decode(decoder, chunk);
-        if (text === null) throw wrongEncoding();
+        // U+0A00 is no character, but a line feed of UTF-16 in the wrong byte order.
+        if (text === null || text.includes('\u0a00')) throw wrongEncoding();
         // Only binary files, such as images, contain the character NUL.
         if (text.includes('\0')) throw unreadable();
         yield text;

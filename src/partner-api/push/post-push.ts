@@ -36,6 +36,7 @@ import { monthTimeMs } from '../../domain/clocks.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { monthRulesOf } from '../../domain/pushes/check-row.ts';
 import { shownIdentity } from '../../domain/pushes/request-identity.ts';
+import { isFinalRefusal } from '../../errors/errors.ts';
 import { languageOf } from '../../http/language.ts';
 import { toProblem } from '../../http/problem.ts';
 import { traceIdOf } from '../../http/trace.ts';
@@ -116,7 +117,9 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
     ...partner,
     key: options.identityKey,
     hasContent: async (stored) =>
-      stored === contentDigest || (await isEarlierDigest(stored, body, options, ingest.limits)),
+      stored === contentDigest ||
+      (await isEarlierDigest(stored, body, options, ingest.limits)) ||
+      (await isDigestInOtherEncoding(stored, body, options, partner, ingest)),
   });
   let read: ReadPush;
   try {
@@ -184,6 +187,32 @@ async function readPush(
       ? tableBodyEvents(body, { ...format, strict, limits, db: store, partner })
       : eventsOf(isList ? jsonStationList : format.source, body);
   return checkRows(events, totals, rules, limits);
+}
+
+/** A stored table may have been read in another encoding than the one that is found today (ING-2). */
+async function isDigestInOtherEncoding(
+  digest: string,
+  body: SpoolFile,
+  options: PushOptions,
+  partner: CredentialOwner,
+  ingest: Ingest,
+): Promise<boolean> {
+  if (options.format.kind !== 'table') return false;
+  const hasZeroBytes = (await body.read(0, Math.min(body.sizeBytes, 4096))).includes(0);
+  const other = /^gb/i.test(options.format.charset ?? '') ? 'utf-8' : 'gb18030';
+  for (const charset of hasZeroBytes ? ['utf-16le', 'utf-16be'] : [other])
+    try {
+      await using push = await readPush(
+        body,
+        { ...options, format: { kind: 'table', charset } },
+        partner,
+        ingest,
+      );
+      if (push.contentDigest === digest) return true;
+    } catch (error) {
+      if (!isFinalRefusal(error)) throw error;
+    }
+  return false;
 }
 
 /** A table that is refused as a whole may have been accepted by an earlier release, which read less of it (ING-2). */
