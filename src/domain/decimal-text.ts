@@ -46,9 +46,7 @@ export function centsOf(text: string | null): bigint {
   return cents;
 }
 
-const GROUPING = new Intl.NumberFormat('en');
-
 /** Separates thousands: "1234567.80" becomes "1,234,567.80". The decimals stay as they are, so nothing is rounded. */
 export function grouped(figure: string | number): string {
-  return String(figure).replace(/(?<=^-?)\d+/, (whole) => GROUPING.format(BigInt(whole)));
+  return String(figure).replace(/(?<=^-?)\d+/, (whole) => BigInt(whole).toLocaleString('en'));
 }
