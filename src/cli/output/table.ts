@@ -1,11 +1,19 @@
 /** Formats rows as a table in which each column is as wide as its widest cell. Pure functions. */
-import stringWidth from 'string-width';
+import { createRequire } from 'node:module';
 
 const GAP = '  ';
 
+const require = createRequire(import.meta.url);
+
+/** Loading `string-width` would slow the start of a short command by a third, so it waits for a text that needs it. */
+function widthOf(text: string): number {
+  if (/^[ -~]*$/.test(text)) return text.length;
+  return (require('string-width') as typeof import('string-width')).default(text);
+}
+
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const widths = head.map((title, column) =>
-    Math.max(stringWidth(title), ...rows.map((row) => stringWidth(row[column] ?? ''))),
+    Math.max(widthOf(title), ...rows.map((row) => widthOf(row[column] ?? ''))),
   );
   const line = (cells: readonly string[]) =>
     cells
@@ -17,5 +25,5 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 
 /** Pads the text to a width in terminal columns. */
 export function padEnd(text: string, width: number): string {
-  return text + ' '.repeat(Math.max(0, width - stringWidth(text)));
+  return text + ' '.repeat(Math.max(0, width - widthOf(text)));
 }
