@@ -1,8 +1,6 @@
 /** Which address shows which page. Each page is loaded when it is first opened. */
 import { createBrowserRouter, Navigate } from 'react-router';
-import { ToImport, ToMappingImports, ToResultsImport } from './imports/former-addresses.tsx';
 import { BrokenPage } from './shell/broken-page.tsx';
-import { Moved } from './shell/moved.tsx';
 import { NotFoundPage } from './shell/not-found-page.tsx';
 import { Shell } from './shell/shell.tsx';
 
@@ -53,8 +51,6 @@ export const router = createBrowserRouter(
           path: 'payment-orders/:orderId',
           lazy: async () => ({ Component: (await import('./payments/orders/order-page.tsx')).OrderPage }),
         },
-        { path: 'payment-orders/:orderId/results', element: <ToResultsImport /> },
-        { path: 'payment-sessions', element: <Navigate to="/payment-orders?step=SUBMIT" replace /> },
         {
           path: 'payment-audit',
           lazy: async () => ({
@@ -95,8 +91,6 @@ export const router = createBrowserRouter(
           path: 'imports/:importId',
           lazy: async () => ({ Component: (await import('./imports/import-page.tsx')).ImportPage }),
         },
-        { path: 'station-mappings/imports', element: <ToMappingImports /> },
-        { path: 'station-mappings/imports/:importId', element: <ToImport /> },
         {
           path: 'unmatched-results',
           lazy: async () => ({
@@ -119,9 +113,6 @@ export const router = createBrowserRouter(
             Component: (await import('./payments/results/earlier-payments.tsx')).EarlierPaymentsPage,
           }),
         },
-        { path: 'payment-stops', element: <Moved to="/households?only=STOPPED" /> },
-        { path: 'overpayments', element: <Moved to="/owner-balances?reason=BILL_OVERPAID" /> },
-        { path: 'overpayment-settlements', element: <Moved to="/owner-decisions" /> },
         {
           path: 'owner-decisions',
           lazy: async () => ({ Component: (await import('./owed/decisions/decisions.tsx')).DecisionsPage }),
@@ -178,8 +169,6 @@ export const router = createBrowserRouter(
             Component: (await import('./payments/selection/approvals-page.tsx')).ApprovalsPage,
           }),
         },
-        { path: 'station-mappings', element: <Moved to="/households" /> },
-        { path: 'own-stations', element: <Moved to="/households" /> },
         {
           path: 'households',
           lazy: async () => ({ Component: (await import('./stations/households-page.tsx')).HouseholdsPage }),
@@ -216,7 +205,6 @@ export const router = createBrowserRouter(
             Component: (await import('./owed/balances/balances-page.tsx')).BalancesPage,
           }),
         },
-        { path: 'household-accounts', element: <Moved to="/owner-balances" /> },
         {
           path: 'operations',
           lazy: async () => ({ Component: (await import('./tasks/operations-page.tsx')).OperationsPage }),

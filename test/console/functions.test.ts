@@ -115,7 +115,7 @@ describe('console: addresses', () => {
     const ofTask = { ...ofPush, taskCode: 'A:4' };
     for (const [targetType, targetId, detail, path] of [
       ['SLOT', '1', ofTask, '/operations'],
-      ['STATION_MAPPING', '1', ofTask, '/station-mappings?partnerOrgId=2'],
+      ['STATION_MAPPING', '1', ofTask, '/households?partnerOrgId=2'],
       ['PUSHED_ROW', '7/8', ofTask, '/pushes/7'],
       ['PUSH', '7', ofMonth, '/pushes/7'],
       ['TASK', 'B:9', ofPush, '/tasks?code=B%3A9'],

@@ -84,7 +84,7 @@ describe('console: questions of an import', () => {
 
   it('IMP-11 the form warns of a similar number before the station is created', async () => {
     const { page, open } = await world.visit({ locale: 'zh-CN' });
-    await open('/own-stations');
+    await open('/households');
     await page.getByRole('button', { name: '新建电站' }).click();
     await page.getByRole('dialog').getByRole('textbox').first().fill('731');
     await page.getByText('已有电站 000731').waitFor();

@@ -1,4 +1,4 @@
-/** The menu with its tabs, former addresses, the list of households, and a push as a clerk sees it. */
+/** The menu with its tabs, the list of households, and a push as a clerk sees it. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
@@ -57,7 +57,7 @@ describe('console: the menu', function () {
       '/pay': '付款',
       '/payment-orders/1': '付款',
       '/stations/33': '农户',
-      '/overpayments': '应付租金',
+      '/owner-balances': '应付租金',
     })) {
       await clerk.moveTo(path);
       expect(await marked(), path).to.equal(entry);
@@ -83,19 +83,6 @@ describe('console: the menu', function () {
     const lists = [...routes].map(([, path]) => path!).filter((path) => !WITHOUT_TAB.includes(path));
     expect([...new Set(reached)]).to.have.members(lists);
     await context.close();
-  });
-
-  it('CON-64 former addresses lead to the present ones, with their filters', async () => {
-    for (const [former, present] of Object.entries({
-      '/own-stations?rentPlan=ENDING': '/households?rentPlan=ENDING',
-      '/station-mappings?partnerOrgId=860101&incomplete=true':
-        '/households?partnerOrgId=860101&incomplete=true',
-      '/payment-stops': '/households?only=STOPPED',
-      '/household-accounts?partnerOrgId=860101': '/owner-balances?partnerOrgId=860101',
-    })) {
-      await clerk.open(former);
-      expect(page.url()).to.equal(`${world.system.url}/console${present}`);
-    }
   });
 
   it('CON-64 the views of Bills keep the partner and the month, and name the same states', async () => {

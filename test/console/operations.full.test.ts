@@ -361,10 +361,9 @@ describe('console: operations', function () {
     const pagesOfStages = {
       'payment-submit': ['/pay', `/payment-sessions/${sessionId}`],
       'lock-release': [`/payment-orders/${orderId}`],
-      import: ['/imports', `/imports/${importId}`, `/payment-orders/${orderId}/results`],
-      // These addresses and that of an order's results lead to the import pages.
-      'mapping-import': ['/station-mappings/imports', `/station-mappings/imports/${importId}`],
-      'income-diff': ['/station-mappings'],
+      import: ['/imports', `/imports/${importId}`, `/imports/new?kind=results&order=${orderId}`],
+      'mapping-import': ['/imports', `/imports/${importId}`],
+      'income-diff': ['/households'],
       'bulk-action': ['/bulk-actions'],
     };
     const { page, context, open, moveTo } = await world.visit({ locale: 'zh-CN' });

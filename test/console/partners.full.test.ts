@@ -200,7 +200,7 @@ describe('console: partners', () => {
           'COMPLETE_WITH_EXCEPTIONS',
         );
 
-        await visit.open(`/station-mappings?partnerOrgId=${partnerOrgId}&incomplete=true`);
+        await visit.open(`/households?partnerOrgId=${partnerOrgId}&incomplete=true`);
         await button(words.complete).click();
         await choose(dialog().getByLabel(words.platformStation), `ROOF-${partnerOrgId}`);
         await expectAccessible();

@@ -116,7 +116,7 @@ describe('a roof in the console', function () {
 
   it('ROF-1 our stations lead to one page with the periods, and with the months of both partners', async () => {
     const { page, open } = visit;
-    await open('/own-stations');
+    await open('/households');
     await page.getByLabel('姓名/站号/电话/身份证/卡号').fill(`P${platformStationId}`);
     await page.keyboard.press('Enter');
     await page

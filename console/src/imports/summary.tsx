@@ -362,9 +362,9 @@ function resultPathOf({ id, kind, partnerOrgId, paymentOrderId, pushId }: Import
   switch (kind) {
     case 'stations':
     case 'rent-plans':
-      return '/own-stations';
+      return '/households';
     case 'mappings':
-      return withQuery('/station-mappings', { partnerOrgId });
+      return withQuery('/households', { partnerOrgId });
     case 'own-bills':
       return withQuery('/differences', { partnerOrgId });
     case 'bills':

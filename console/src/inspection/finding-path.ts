@@ -20,7 +20,7 @@ export function findingPath({ targetType, targetId, detail }: Finding): string |
   if (targetType === 'BANK_MONTH')
     return reconciliationPath({ accountId: targetId.split('/')[0]!, month: targetId.slice(-7) });
   if (targetType === 'SLOT') return '/operations';
-  if (targetType === 'STATION_MAPPING') return `/station-mappings?partnerOrgId=${partnerOrgId}`;
+  if (targetType === 'STATION_MAPPING') return `/households?partnerOrgId=${partnerOrgId}`;
   // The id of a pushed row is `pushId/rowNo`.
   if (targetType === 'PUSHED_ROW') return pushPath(targetId.split('/', 1)[0]!);
   if (paymentOrderId !== null) return orderPath(paymentOrderId);

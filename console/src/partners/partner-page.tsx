@@ -69,11 +69,11 @@ function Figures({ partner }: { partner: ListedPartner }) {
         </span>
         <span>
           {words.stations}: {formats.count(stationCount)} ·{' '}
-          <Link to={`/station-mappings?${ofPartner}`}>{words.seeStations}</Link>
+          <Link to={`/households?${ofPartner}`}>{words.seeStations}</Link>
           {incompleteStationCount === 0 ? null : (
             <>
               {' · '}
-              <Link to={`/station-mappings?${ofPartner}&incomplete=true`}>
+              <Link to={`/households?${ofPartner}&incomplete=true`}>
                 {words.incomplete(formats.count(incompleteStationCount))}
               </Link>
             </>

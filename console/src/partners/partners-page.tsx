@@ -104,7 +104,7 @@ function Stations({ partner }: { partner: ListedPartner }) {
       <span className="figure">{formats.count(stationCount)}</span>
       {incompleteStationCount === 0 ? null : (
         <div>
-          <Link to={`/station-mappings?partnerOrgId=${partnerOrgId}&incomplete=true`}>
+          <Link to={`/households?partnerOrgId=${partnerOrgId}&incomplete=true`}>
             {words.incomplete(formats.count(incompleteStationCount))}
           </Link>
         </div>

@@ -33,8 +33,8 @@ interface Entry {
   readonly roles: readonly UserRole[];
   /** Addresses and their names. The entry opens the first. */
   readonly views: (texts: Texts) => Readonly<Record<string, string>>;
-  /** Further pages that belong to the entry, as do all pages below a view. */
-  readonly pages?: readonly string[];
+  /** The first parts of further addresses that belong to the entry, as do all pages below a view. */
+  readonly sections?: readonly string[];
   /** The filters that stay when the view changes. */
   readonly keeps?: readonly string[];
 }
@@ -70,7 +70,7 @@ const MENU: readonly Entry[] = [
       '/earlier-payments': texts.earlierPayments.title,
       '/double-payment-approvals': texts.approvals.title,
     }),
-    pages: ['/pay', '/payment-audit', '/bank-checklist'],
+    sections: ['pay', 'payment-audit', 'bank-checklist'],
     keeps: ['partnerOrgId', 'stationSelection'],
   },
   {
@@ -90,7 +90,7 @@ const MENU: readonly Entry[] = [
       '/households': shell.allHouseholds,
       '/bank-accounts?status=WAITING': shell.waitingAccounts,
     }),
-    pages: ['/stations', '/own-stations'],
+    sections: ['stations', 'own-stations'],
     keeps: ['stationSelection'],
   },
   {
@@ -159,9 +159,10 @@ function useViewPath(): string {
 
 function useCurrentEntry(): Entry | undefined {
   const texts = useTexts();
-  const section = `/${useViewPath().split('/')[1]}`;
-  return MENU.find(({ views, pages = [] }) =>
-    [...Object.keys(views(texts)), ...pages].map(pathOf).includes(section),
+  const [, section = ''] = useViewPath().split('/');
+  return MENU.find(
+    ({ views, sections = [] }) =>
+      sections.includes(section) || Object.keys(views(texts)).map(pathOf).includes(`/${section}`),
   );
 }
 

@@ -14,7 +14,7 @@ export const RENT_PLAN_SOURCES = (
     words: counted('rent plan', en, zh),
     read: async ({ store }) => ({
       count: await countPlans(store, notice),
-      to: `/own-stations?rentPlan=${notice}`,
+      to: `/households?rentPlan=${notice}`,
     }),
   }),
 );

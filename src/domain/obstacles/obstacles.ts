@@ -106,7 +106,7 @@ const TABLE = {
     when: 'stop',
     allowsOffset: true,
     words: { en: 'The station’s payments are stopped', zh: '该电站已止付' },
-    cure: { words: { en: 'See the stop', zh: '查看止付' }, page: '/payment-stops', tab: 'months' },
+    cure: { words: { en: 'See the stop', zh: '查看止付' }, page: '/households?only=STOPPED', tab: 'months' },
   },
   OPEN_QUESTION: {
     ...BLOCKS,
@@ -129,7 +129,7 @@ const TABLE = {
     when: 'outsideMapping',
     actor: 'OPERATOR',
     words: { en: 'The station is not mapped to this partner in this month', zh: '该账期电站不属于此合作方' },
-    cure: { words: { en: 'Check the mapping', zh: '检查站号对照' }, page: '/station-mappings' },
+    cure: { words: { en: 'Check the mapping', zh: '检查站号对照' }, page: '/households' },
   },
   UNMATCHED_RESULT: {
     ...BLOCKS,

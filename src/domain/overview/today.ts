@@ -29,10 +29,7 @@ export type ReceivedPart = (typeof RECEIVED_PARTS)[number];
 export const LINKED_LISTS = [
   'missing-stations',
   'pushes',
-  'station-mappings',
   'partner-bills',
-  'payment-sessions',
-  'overpayment-settlements',
   'tasks',
   'findings',
   'unmatched-results',

@@ -311,7 +311,7 @@ describe('overpayments', () => {
     await request('REFUNDED', '100.00');
     const line = (await get(`/today?month=${FEBRUARY}`)).inbox.find(({ code }) => code === 'BILLS_OVERPAID')!;
     expect(line.details.find(({ code }) => code === 'SETTLEMENTS_PENDING')?.page).to.equal(
-      '/overpayment-settlements?status=PENDING',
+      '/owner-decisions?status=PENDING',
     );
     const owners = (await get('/owner-balances?reason=BILL_OVERPAID&limit=200')).items;
     expect(owners.find(({ partnerOrgId }) => partnerOrgId === roofs.partnerOrgId)?.amount).to.equal(

@@ -250,9 +250,4 @@ describe('console: paying everything that is due', function () {
     await clerk.goto('/console/failed-transfers');
     await clerk.getByText('新卡待批准').waitFor();
   });
-
-  it('PAY-22 the former list of selections leads to the orders', async () => {
-    await clerk.goto('/console/payment-sessions?status=SUBMIT_FAILED');
-    await clerk.waitForURL(/payment-orders\?step=SUBMIT/);
-  });
 });

@@ -111,7 +111,7 @@ describe('payment: the scope of a selection in the console', () => {
     this.timeout(TEST_TIMEOUT_MS);
     const { page, open, context, browserErrors } = await world.visit({ locale: 'en-GB' });
     const figures = /We owe ¥220\.00/;
-    await open(`/household-accounts?projectCompanyId=${COMPANY.id}`);
+    await open(`/owner-balances?projectCompanyId=${COMPANY.id}`);
     const owners = page
       .getByRole('region', { name: 'Owners' })
       .getByRole('row', { name: /Household \d.*¥220\.00/ });

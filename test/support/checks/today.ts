@@ -25,6 +25,13 @@ type Get = (
   path: string,
 ) => Promise<{ readonly items: readonly object[]; readonly nextCursor: string | null }>;
 
+/** The lists that these lines of the inbox count. Their pages have other names and filters. */
+const COUNTED_IN: Readonly<Record<string, Link>> = {
+  MAPPINGS_INCOMPLETE: { list: 'station-mappings', filter: { incomplete: 'true' } },
+  SUBMITS_FAILED: { list: 'payment-sessions', filter: { status: 'SUBMIT_FAILED' } },
+  SETTLEMENTS_PENDING: { list: 'overpayment-settlements', filter: { status: 'PENDING' } },
+};
+
 /** @returns the states that have bills, such as `BEING_PAID` */
 export async function expectTodayMatchesLists(get: Get, month: string): Promise<string[]> {
   // biome-ignore lint/suspicious/noExplicitAny: the schema of the answer is checked elsewhere
@@ -65,6 +72,7 @@ export async function expectTodayMatchesLists(get: Get, month: string): Promise<
     const { pathname, searchParams } = new URL(page, 'http://console');
     const list = LINKED_LISTS.find((one) => listPath({ list: one, filter: {} }) === pathname);
     if (list) await expectListLength(code, count, { list, filter: Object.fromEntries(searchParams) });
+    else if (code in COUNTED_IN) await expectListLength(code, count, COUNTED_IN[code]!);
   }
   for (const { partnerOrgId, received, missing, pushesWithExceptions } of today.partners) {
     const ofPartner = { month, partnerOrgId };

@@ -105,7 +105,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     words: counted('station', 'not yet mapped to one of our stations', '个电站的站号对照缺少我方电站'),
     read: async ({ store }) => ({
       ...(await countIncompleteMappings(store)),
-      to: link('station-mappings', { incomplete: 'true' }),
+      to: '/households?incomplete=true',
     }),
   },
   {

@@ -71,7 +71,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
     words: counted('payment submission', 'that failed', '次付款提交失败'),
     read: async ({ store }) => ({
       ...(await countFailedSubmits(store)),
-      to: link('payment-sessions', { status: 'SUBMIT_FAILED' }),
+      to: '/payment-orders?step=SUBMIT',
     }),
   },
   {
@@ -104,7 +104,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
     read: async ({ store }) => ({
       ...(await sumPendingSettlements(store)),
       except: namedInAll((await listRequestersOfSettlements(store)).map((name) => [name])),
-      to: link('overpayment-settlements', { status: 'PENDING' }),
+      to: '/owner-decisions?status=PENDING',
     }),
   },
   {
@@ -160,7 +160,7 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
       return {
         ...stops,
         within: ofEvents === stops.count ? ['HOUSEHOLD_EVENT_WAITING'] : [],
-        to: '/payment-stops',
+        to: '/households?only=STOPPED',
       };
     },
   },
