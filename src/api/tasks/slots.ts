@@ -49,7 +49,7 @@ export const listSlots = list('GET /slots', {
       'state',
       column('retired', 'Retired', '已撤销'),
       column('holder', 'Held by', '持有者'),
-      column('fence', 'Fence', '栅栏编号'),
+      column('fence', 'Fencing token', '栅栏编号'),
       column('leaseEnd', 'Held until', '持有至'),
       column('takenAt', 'Held since', '持有自'),
     ],
