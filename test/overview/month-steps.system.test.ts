@@ -113,8 +113,9 @@ describe('the steps of the month', function () {
       result: 'REJECTED',
     });
     await first.company.drain();
-    expect(await openSteps()).to.deep.equal(['ORDER 1320.00 next']);
-    const { steps, toPay } = await office.get('/today');
+    expect(await openSteps()).to.deep.equal(['ORDER 660.00 next']);
+    const { steps, toPay, inbox } = await office.get('/today');
+    expect(inbox.find(({ code }) => code === 'ORDER_REVISE')).to.include({ count: 1, amount: null });
     expect([steps[2]!.amount, toPay.amount]).to.deep.equal(['660.00', '660.00']);
   });
 

@@ -1,4 +1,5 @@
 /** The work list of failed transfers, its export, and the import of that export with new cards. */
+
 import { CFB } from '@e965/xlsx';
 import { expect } from 'chai';
 import { ACCOUNT_WARNINGS } from '../../src/domain/payees/bank-account.ts';
@@ -10,6 +11,7 @@ import {
   transfersOf,
 } from '../payments/lists/transfers-set-up.ts';
 import { expectSameInPages, listAudit } from '../support/api/control-plane.ts';
+import { withAllDetails } from '../support/checks/today.ts';
 import { cardNo, givePayees } from '../support/rows/payees.ts';
 import { ask } from '../support/worlds/payments.ts';
 import { fillForm, readForm } from './card-form.ts';
@@ -106,7 +108,9 @@ describe('payees: failed transfers', () => {
     expect(await enter(file)).to.deep.equal(['CHANGED', 'UNCHANGED']);
     expect(await preview(file)).to.deep.equal(['UNCHANGED', 'UNCHANGED']);
     expect(await states()).to.deep.equal(['WAITING', 'UNCHANGED']);
-    const held = (await office.get('/inbox')).lines.find(({ code }) => code === 'ACCOUNTS_HELD');
+    const held = withAllDetails((await office.get('/inbox')).lines).find(
+      ({ code }) => code === 'ACCOUNTS_HELD',
+    );
     expect(held!.subject!.en).to.equal('1 of them with a replacement awaiting approval');
     await approve(0);
     expect(await states()).to.deep.equal(['REPLACED', 'UNCHANGED']);
