@@ -16,6 +16,7 @@ import { addFigures, NO_FIGURES } from '../../../src/domain/statements/figures.t
 import { monthOf, numberOf, rounded, total } from '../../ledger/domain/memory-station.ts';
 import { assertPromise } from '../../support/run/promises.ts';
 import { type Choice, MemoryRoof, text } from './memory-roof.ts';
+import { submit } from './submit.ts';
 
 const MONTHS = [7, 8, 9, 10];
 const FURTHER_MONTHS = [11, 12];
@@ -96,6 +97,8 @@ const pick = <One>(all: readonly One[], choice: number): One | undefined => all[
 
 export class AnyClerk {
   readonly roof: MemoryRoof;
+  /** The months that a submit or a list has left out, after a late move to another company (AMT-6). */
+  readonly leftOut: number[] = [];
   readonly #given: Actions;
   /** The API also checks advances, and takes a payment by hand only from a bank's file. */
   readonly #isForApi: boolean;
@@ -136,7 +139,7 @@ export class AnyClerk {
 
   /**
    * Approves one "Pay it". Two correct bills come before the next order, and the purses must still get all of it.
-   * @returns false if the product offers none
+   * @returns false if the product offers none, or if a late move to another company holds it (AMT-6)
    */
   payItOnce(): boolean {
     const { roof } = this;
@@ -156,12 +159,16 @@ export class AnyClerk {
     if (offer === undefined) return false;
     const { ownerId, amount } = offer;
     const before = this.#purses.get(ownerId) ?? 0;
+    const leftOutBefore = this.leftOut.length;
     this.#move(ownerId, 'PAY', { amount });
     for (const month of FURTHER_MONTHS)
       roof.push(month, { preRent: 100 }).plan(month, 100).judge(month, 'VERIFIED');
     payRuns();
     this.#rejectReservingRepeats();
     payRuns();
+    const isHeldRaise = (month: number) =>
+      roof.billOf(month)!.raisedTo !== null && roof.judgementOf(month)?.result === 'HELD';
+    if (this.leftOut.slice(leftOutBefore).some(isHeldRaise)) return false;
     const further = FURTHER_MONTHS.filter((month) => roof.ownerIn(month) === ownerId).map((month) =>
       Number(roof.billOf(month)!.paid),
     );
@@ -278,17 +285,10 @@ export class AnyClerk {
     this.#bank(2, '0');
   }
 
-  /** One submit judges all its bills first, and its list judges them again. */
   #order(months: readonly number[]): void {
     const { roof } = this;
     const before = this.#uncoveredMoney();
-    const payable = months.filter((month) => roof.payableOf(month) > 0);
-    for (const month of payable) {
-      expect(roof.payableOf(month), `month ${month} was to pay, but the order refuses it`).to.be.above(0);
-      roof.order(month);
-    }
-    for (const month of payable)
-      expect(roof.judgementOf(month)!.result, `month ${month} on the list`).to.equal('PASSED');
+    this.leftOut.push(...submit(roof, months));
     expect(this.#uncoveredMoney(), 'money beyond the known rent').to.be.at.most(before);
     if (roof.bills.some(({ paymentStatus }) => paymentStatus === 'PRE_RENT_FAILED'))
       this.#seen.add(`a held ${this.#given.basis} bill`);

@@ -8,7 +8,9 @@ import { ownersOf } from '../../../src/domain/overview/roof-periods.ts';
 import { listOptions } from '../../../src/domain/owed/decision-options.ts';
 import { type PaymentEvidence, recipientOf } from '../../../src/domain/owed/recipient.ts';
 import { monthOf, numberOf } from '../../ledger/domain/memory-station.ts';
+import { AnyClerk } from './any-clerk.ts';
 import { type MappingTerms, MemoryRoof } from './memory-roof.ts';
+import { submit } from './submit.ts';
 
 const SELLER = '0';
 const byRent = (terms: MappingTerms = {}) => new MemoryRoof({ cycle: null, basis: 'RENT', ...terms });
@@ -60,6 +62,57 @@ describe('no month is paid through two bills', () => {
     const order = roof.order(9);
     expect(roof.judgementOf(9)!.result).to.equal('PASSED');
     expect(roof.settle(order).itemsOfOwner()).to.deep.equal([]);
+  });
+
+  it('AMT-6 after a late move, ordering a supplementary payment holds another bill, which the submit leaves out', () => {
+    const actions = (
+      [
+        // We have no bill for October. August's 100 are paid, and then the move from August on is recorded.
+        ['plan', 10, 3],
+        ['company', 8, 0],
+        ['payIt', 8, 0],
+        // September proposes 200 and stays unverified. October proposes 100.
+        ['push', 9, 8],
+        ['push', 10, 37],
+        ['judge', 10, 0],
+        ['order', 7, 0],
+      ] as const
+    ).map(([kind, month, choice], at) => ({ kind, month, choice, paysAll: at === 0 }));
+    const clerk = new AnyClerk({
+      basis: 'PROPOSAL',
+      cycle: null,
+      opening: 150,
+      first: [0, 37, 0, 0],
+      actions,
+    });
+    clerk.act();
+    const { roof } = clerk;
+    expect(clerk.leftOut).to.deep.equal([10]);
+    expect(roof.payments.at(-1)).to.include({ month: monthOf(8), amount: '100.00', projectCompanyId: '1' });
+    // The order pays the former company's rent. So September's bill passes now, and reserves all of the new company's.
+    expect([9, 10].map((month) => roof.judgementOf(month)!.result)).to.deep.equal(['PASSED', 'HELD']);
+    expect(roof.judge(9, 'UNQUALIFIED').payable()).to.deep.equal({ A10: 100 });
+  });
+
+  it('AMT-6 after a late move, the outstanding amount of a partly paid month holds another bill in the same way', () => {
+    const roof = new MemoryRoof({ cycle: null, opening: 150 })
+      .plan(7, 100)
+      .receive(8, { preRent: 100 })
+      .pay(8);
+    roof.changeCompany(8).receive(8, { preRent: 200 }).receive(9, { preRent: 200 });
+    roof.push(10, { preRent: 100 }).judge(10, 'VERIFIED');
+    expect(roof.payable()).to.deep.equal({ A8: 100, A10: 100 });
+    expect(submit(roof, [8, 9, 10])).to.deep.equal([10]);
+    expect(roof.payable()).to.deep.equal({ A9: 200 });
+  });
+
+  it('AMT-6 after a late move, an order lowers a held supplementary payment, which then keeps it off the list', () => {
+    const roof = new MemoryRoof({ cycle: null, opening: 150 }).propose([100, 100]).pay(7).pay(8);
+    roof.decide('PAY', SELLER);
+    roof.changeCompany(8).plan(10, 100).push(9, { preRent: 100 }).judge(9, 'VERIFIED');
+    expect([roof.billOf(8)!.raisedTo, roof.payable()]).to.deep.equal(['250.00', { A9: 100 }]);
+    expect(submit(roof, [9])).to.deep.equal([9]);
+    expect(roof.payable()).to.deep.equal({ A8: 50 });
   });
 });
 
