@@ -81,7 +81,7 @@ async function runLane(run, lane, execArgv) {
 }
 
 function failureOf(name) {
-  return { name, passed: 0, failed: 1, seconds: 0 };
+  return { name, passed: 0, failed: 1, randomFailures: [], seconds: 0 };
 }
 
 function noteResult(run, file, result) {
@@ -94,7 +94,10 @@ function noteResult(run, file, result) {
   );
 }
 
-/** Prints the slowest files, the failed files and the sum of all. @returns the exit code and the numbers of tests */
+/**
+ * Prints the slowest files, the failed files, the failed random tests and the sum of all.
+ * @returns the exit code, the numbers of tests, and the failed random tests
+ */
 export function printSum(results) {
   const passed = results.reduce((total, result) => total + result.passed, 0);
   const failed = results.reduce((total, result) => total + result.failed, 0);
@@ -104,6 +107,8 @@ export function printSum(results) {
   console.log();
   for (const { name, firstFailure } of results.filter((result) => result.failed > 0))
     console.log(`Failed in ${name}${firstFailure === undefined ? '' : `\n  ${firstFailure}`}`);
+  const randomFailures = results.flatMap((result) => result.randomFailures);
+  for (const failure of randomFailures) console.log(`\nA random test failed in ${failure}\n`);
   console.log(`${passed} passed, ${failed} failed`);
-  return { code: failed === 0 && passed > 0 ? 0 : 1, passed, failed };
+  return { code: failed === 0 && passed > 0 ? 0 : 1, passed, failed, randomFailures };
 }

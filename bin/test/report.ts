@@ -19,6 +19,8 @@ export interface PartResult {
   readonly commit: string;
   readonly passed: number;
   readonly failed: number;
+  /** Each with its seed and its smallest history. */
+  readonly randomFailures: readonly string[];
   readonly durationMs: number;
   readonly output: string;
 }
@@ -44,10 +46,12 @@ export function withSection(report: string, part: string, result: PartResult): s
   return [HEAD, ...Object.keys(FULL_PARTS).map((name) => `## ${name}\n\n${textOf(name)}\n`)].join('\n');
 }
 
-function describe({ commit, passed, failed, durationMs, output }: PartResult): string {
+function describe({ commit, passed, failed, randomFailures, durationMs, output }: PartResult): string {
   const day = new Date().toISOString().slice(0, 10);
   return [
     `${day}, commit ${commit}: ${passed} passed, ${failed} failed, in ${(durationMs / 60_000).toFixed(1)} minutes.`,
     `${availableParallelism()} cores; ${SERVERS.exec(output)?.[1] ?? 'no servers'}; Node ${process.versions.node}.`,
+    // Indented, so that no line of a failure is read as a heading.
+    ...randomFailures.map((failure) => `\nA random test failed:\n\n${failure.replace(/^(?=.)/gm, '    ')}`),
   ].join('\n');
 }

@@ -9,6 +9,21 @@ const FILES = {
   pure: `import { noteFigure } from '../support/run/figures.ts'; it('adds', () => noteFigure('rows', '7'));`,
   stored: `import '../support/run/servers.ts'; it('stores', () => {});`,
   focused: `it.only('chosen', () => {}); it('other', () => {});`,
+  random: `import fc from 'fast-check';
+    import { assertProperty } from '../support/run/properties.ts';
+    const both = (value) => ({ short: value, full: value });
+    const size = { runs: both(100), runsMin: both(100), limitMs: both(0) };
+    const refuse = (number) => { if (number >= 42) throw new Error('too high'); };
+    it('plain', () => { throw new Error('not random'); });
+    it('long', () => fc.assert(fc.property(fc.constant('x'.repeat(3000)), fc.nat(), (_, number) => refuse(number))));
+    it('late', function () {
+      let hasFailed = false;
+      return assertProperty('late', size, fc.constantFrom(42, 43, 44), async (number) => {
+        hasFailed ||= number > 42;
+        if (number > 42) refuse(number);
+        if (hasFailed) await new Promise(() => this.timeout(1));
+      });
+    });`,
 };
 
 describe('architecture: the runner of the tests', () => {
@@ -63,6 +78,16 @@ describe('architecture: the runner of the tests', () => {
       env: { PATH: process.env.PATH },
     });
     expect(stdout).to.contain('1 of 1 tests').and.to.contain('interrupted: false');
+  });
+
+  it('the report names the seed and the whole smallest history of each failed random test, also after a timeout', () => {
+    const { status, stdout } = run(['pure', 'random'], { ROOFTALLY_TEST_SEED: '-5' });
+    const [, long, late, ...others] = stdout.split('A random test failed in ');
+    expect(long).to.match(
+      /: long\n.*seed: -5,.*\["x{3000}",42\].*too high\nRepeat: ROOFTALLY_TEST_SEED=-5 npm test --/s,
+    );
+    expect(late).to.match(/: late\n.*seed: -5 .*Smallest counterexample so far: \[4[34]\]/s);
+    expect([others, status]).to.deep.equal([[], 1]);
   });
 
   it('figures are printed on request', () => {

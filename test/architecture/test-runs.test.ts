@@ -48,7 +48,13 @@ describe('architecture: the runs of the tests', () => {
   });
 
   it('a part writes its own section of the report, with its commit and without figures, and leaves the others', () => {
-    const result = { passed: 3, failed: 0, durationMs: 90_000, output: 'Measured: rows → 7' };
+    const result = {
+      passed: 3,
+      failed: 0,
+      randomFailures: [],
+      durationMs: 90_000,
+      output: 'Measured: rows → 7',
+    };
     const first = withSection('', 'lists', { ...result, commit: 'aaaa' });
     const second = withSection(first, 'faults', { ...result, commit: 'bbbb' });
     expect(sectionIn(second, 'lists'))
@@ -56,6 +62,14 @@ describe('architecture: the runs of the tests', () => {
       .and.not.to.contain('rows');
     expect(sectionIn(second, 'faults')).to.contain('commit bbbb');
     expect(sectionIn(second, 'growth')).to.equal(NOT_RUN);
+  });
+
+  it('a failed random test stays in its part’s section when another part runs', () => {
+    const result = { commit: 'aaaa', passed: 3, failed: 1, durationMs: 90_000, output: '' };
+    const randomFailures = ['{ seed: 7 }\n## lists\nCounterexample: [1]'];
+    const first = withSection('', 'rules', { ...result, randomFailures });
+    const second = withSection(first, 'lists', { ...result, randomFailures: [] });
+    expect(sectionIn(second, 'rules')).to.match(/seed: 7.*Counterexample: \[1\]$/s);
   });
 
   it('without a browser its tests are skipped with one sentence, but never in CI', async () => {

@@ -129,7 +129,7 @@ describe('actors: station', () => {
             accountWinner!.dataVersion,
           ]);
         });
-        await fc.assert(run, { numRuns: 8, endOnFailure: true });
+        await fc.assert(run, { numRuns: 8 });
       });
     }
 

@@ -7,6 +7,7 @@ import { inspect } from 'node:util';
 import Mocha from 'mocha';
 import options from '../../../.mocharc.json' with { type: 'json' };
 import { isCi } from '../../../bin/test/runs.ts';
+import { describeRandomFailure } from './random-failures.ts';
 import { failOnComplaints, mochaGlobalTeardown, shared, startServersIfWanted, witnesses } from './stack.ts';
 
 interface FileResult {
@@ -14,6 +15,8 @@ interface FileResult {
   failed: number;
   /** The title of the first failure, the beginning of its message, its lines in the file, and the open pages. */
   firstFailure?: string;
+  /** Each failure of a random test, with its seed and its smallest history. */
+  randomFailures: string[];
   /** Loading the file, and its hooks. */
   setUpS: number;
   testsS: number;
@@ -32,7 +35,7 @@ for await (const [file] of messages) {
 await mochaGlobalTeardown();
 
 async function runFile(file: string): Promise<FileResult> {
-  const result: FileResult = { passed: 0, failed: 0, setUpS: 0, testsS: 0 };
+  const result: FileResult = { passed: 0, failed: 0, randomFailures: [], setUpS: 0, testsS: 0 };
   let seen: Promise<string[]> | undefined;
   // The base reporter prints nothing.
   const mocha = new Mocha({
@@ -61,6 +64,8 @@ async function runFile(file: string): Promise<FileResult> {
           .on('fail', (failed, error) => {
             result.failed++;
             result.firstFailure ??= `${failed.title}: ${summaryOf(file, error)}`;
+            const random = describeRandomFailure(file, failed.fullTitle(), error);
+            if (random !== null) result.randomFailures.push(random);
             seen ??= Promise.all(witnesses.map((describe) => describe()));
             printFailure(file, failed, error);
           });

@@ -3,6 +3,7 @@
  * path and the smallest counterexample. `ROOFTALLY_TEST_SEED=…` (and `ROOFTALLY_TEST_PATH=…`) repeats the same cases,
  * for every property.
  */
+import { randomInt } from 'node:crypto';
 import fc, { type Parameters, type RunDetails } from 'fast-check';
 import { noteFigure } from './figures.ts';
 import { type Size, sizeOf } from './full-run.ts';
@@ -19,6 +20,29 @@ export interface PropertySize {
   readonly limitMs: Size;
   /** Begin with long cases, because the short ones are too simple to find anything. */
   readonly unbiased?: boolean;
+}
+
+/** A property that is being tested. `latest` is its current case, or after a failure its smallest failing case. */
+interface Progress {
+  readonly seed: number;
+  failed: boolean;
+  latest: unknown;
+}
+
+const unfinished = new Set<Progress>();
+
+/**
+ * Ends the properties that their test has left behind, as after its timeout. Reducing a counterexample can take that long.
+ * @returns the seed and the smallest history of each, which no error would name otherwise
+ */
+export function abandonProperties(): string[] {
+  const abandoned = [...unfinished];
+  unfinished.clear();
+  return abandoned.map(
+    ({ seed, failed, latest }) =>
+      `The test ended before its property\n{ seed: ${seed} }\n` +
+      `${failed ? 'Smallest counterexample so far' : 'Current case'}: ${fc.stringify([latest])}`,
+  );
 }
 
 /**
@@ -47,20 +71,27 @@ export async function checkProperty<T>(
   if (runsMin < 1 || runsMin > numRuns) throw new RangeError(`runsMin must be from 1 to ${numRuns}`);
   const endMs = performance.now() + sizeOf(size.limitMs);
   let tried = 0;
-  let failed = false;
+  const seed = fc.readConfigureGlobal().seed ?? randomInt(2 ** 31);
+  const progress: Progress = { seed, failed: false, latest: undefined };
   const property = fc.asyncProperty(cases, async (one) => {
+    if (!unfinished.has(progress)) return;
     // After a failure, further cases are still tested to find the smallest counterexample.
-    if (!failed && tried >= runsMin && performance.now() > endMs) return;
+    if (!progress.failed && tried >= runsMin && performance.now() > endMs) return;
+    if (!progress.failed) progress.latest = one;
     tried++;
     try {
       await holdsFor(one);
     } catch (error) {
-      failed = true;
+      Object.assign(progress, { failed: true, latest: one });
       throw error;
     }
   });
-  const run = await fc.check(property, { numRuns, ...parametersOf<T>(size) });
-  return { run, tried };
+  unfinished.add(progress);
+  try {
+    return { run: await fc.check(property, { numRuns, seed, ...parametersOf<T>(size) }), tried };
+  } finally {
+    unfinished.delete(progress);
+  }
 }
 
 function parametersOf<T>({ unbiased }: PropertySize): Parameters<[T]> {

@@ -11,6 +11,7 @@ import { type Stack, startStack } from '../../../src/stack/embedded-stack.ts';
 import type { MysqlOptions } from '../../../src/stack/mysql.ts';
 import { printFigures } from './figures.ts';
 import { FULL_RUN } from './full-run.ts';
+import { abandonProperties } from './properties.ts';
 import { noteServersFound, serverSearch } from './server-search.ts';
 import { exitIfStillOpen } from './still-open.ts';
 import './data-home.ts';
@@ -86,6 +87,7 @@ export const mochaHooks = {
 
 /** A hook that throws would skip all later tests. `error` fails only the test that has just run. */
 export function failOnComplaints(this: Context): void {
+  for (const abandoned of abandonProperties()) complaints.add(abandoned);
   if (complaints.size === 0) return;
   (this.test as Hook).error(new Error([...complaints].join('\n')));
   complaints.clear();
