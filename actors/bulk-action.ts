@@ -106,7 +106,7 @@ async function openAction(
         keys: [`${partnerOrgId}/${partnerStationNo}`],
       })),
     stepOfPart: async (among) => (await changeNext(among)) === progress.stepSize,
-    // The final sums are counted anew: during an upgrade, a worker of an earlier release may have done some steps.
+    // The final sums are counted anew: an action that an earlier release has begun lacks the sums of those steps.
     step: async () =>
       (await changeNext()) > 0
         ? { kind: 'continues' }

@@ -5,7 +5,6 @@
 export const RARE_JOBS = [
   'inspect',
   'ask-pre-rent-checks',
-  'bind-earlier-questions',
   'remove-old-rows',
   'forget-events',
   'read figures',

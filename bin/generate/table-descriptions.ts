@@ -228,6 +228,8 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
       'No rows. The table’s auto-increment counter supplies the ids of stations, project companies and partners.',
     allowed_release:
       'A release that has used this database. Releases older than the oldest row may no longer use it.',
+    data_conversion:
+      'A conversion of stored data that a migration has requested, and when the scheduler finished it.',
     used_key:
       'A fingerprint of an encryption key that processes have used, and when a process last reported it.',
     backup_outcome: 'The outcome of the latest backup. There is at most one row.',

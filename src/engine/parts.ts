@@ -129,7 +129,7 @@ async function stepOfPart(
   open: (taskData: unknown) => Promise<DivisibleWork>,
 ): Promise<TaskResult> {
   const whole = await findWhole(tx, part.whole);
-  // A worker of an earlier release knows no parts, and writes any pending rows while it has the whole.
+  // A running whole may write any pending rows, so its parts wait.
   if (whole?.status === TaskStatus.RUNNING) return { kind: 'postponed', dueInMs: BUSY_DUE_IN_MS, busy: true };
   const isWanted = whole?.status === TaskStatus.PENDING && Number(whole.isStopped) === 0;
   if (isWanted && (await (await open(whole.taskData)).stepOfPart(part.rowNos))) return { kind: 'continues' };

@@ -10,6 +10,7 @@ import { rules } from '../actions/inspection/all.ts';
 import { inspect } from '../actions/inspection/inspect.ts';
 import { inspectRegularly } from '../actions/inspection/jobs/inspect.ts';
 import { askPreRentChecks } from '../actions/ledger/jobs/ask-pre-rent-checks.ts';
+import { convertAcceptedAmounts } from '../actions/ledger/jobs/convert-accepted-amounts.ts';
 import { moveCutOffs } from '../actions/ledger/jobs/move-cut-offs.ts';
 import { announceFindings, announcePush, insertNews } from '../actions/messages/announce.ts';
 import { forgetMessages } from '../actions/messages/jobs/forget-messages.ts';
@@ -21,7 +22,6 @@ import { renewStaleAccounts } from '../actions/owed/jobs/renew-accounts.ts';
 import { forgetNonces } from '../actions/partners/jobs/forget-nonces.ts';
 import { findInvalidSessions } from '../actions/payments/jobs/find-invalid-sessions.ts';
 import { noticeRestore } from '../actions/payments/jobs/notice-restore.ts';
-import { findForgottenPushes } from '../actions/pushes/jobs/find-forgotten-pushes.ts';
 import { numberCompletions } from '../actions/pushes/jobs/number-completions.ts';
 import { writePlannedBills } from '../actions/rent-plans/jobs/write-planned-bills.ts';
 import { removeOldRows } from '../actions/retention/jobs/remove-old-rows.ts';
@@ -88,6 +88,8 @@ export function buildJobs(
   const messages = sendMessages({ ...config.messages, wording: config.messages });
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
   return [
+    bindEarlierQuestions(),
+    convertAcceptedAmounts(),
     keepSlots(),
     noticeRestore(
       hasWebhooks ? (tx, missingSince) => insertNews(tx, webhooks, { kind: 'DATA_GAP', missingSince }) : null,
@@ -96,7 +98,6 @@ export function buildJobs(
     writePlannedBills(),
     scanDueWork(scanIntervalMs),
     mendDueTimes(),
-    findForgottenPushes(),
     completions,
     publishEvents(scanIntervalMs),
     sendCallbacks(scanIntervalMs, {
@@ -108,7 +109,6 @@ export function buildJobs(
     forgetNonces(),
     forgetWrongPasswords(),
     askPreRentChecks(),
-    bindEarlierQuestions(),
     closeStatementMonths(),
     countMonths(),
     renewStaleAccounts(),

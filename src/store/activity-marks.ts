@@ -12,20 +12,14 @@ const bankResult = alias(UnmatchedResult);
 const slot = alias(StageSlot);
 const task = alias(Task);
 
-const REQUESTS = [
-  sql`(SELECT MAX(${audit.id}) FROM ${audit})`,
-  sql`(SELECT MAX(${push.pushId}) FROM ${push})`,
-];
-
-/** Changes with each push, and with each change that a person makes. */
-export function readRequestMark(db: Db): Promise<string> {
-  return readMark(db, REQUESTS);
-}
-
-/** Also changes with the bank's reports, with the month in Shanghai, and all the time while tasks run or wait. */
+/**
+ * Changes with each push, each change that a person makes, the bank's reports, and the month in Shanghai. It changes all
+ * the time while tasks run or wait.
+ */
 export function readActivityMark(db: Db): Promise<string> {
   return readMark(db, [
-    ...REQUESTS,
+    sql`(SELECT MAX(${audit.id}) FROM ${audit})`,
+    sql`(SELECT MAX(${push.pushId}) FROM ${push})`,
     sql`(SELECT MAX(${bankResult.id}) FROM ${bankResult})`,
     sql`(SELECT MAX(${guard.lastPeriod}) FROM ${guard})`,
     sql`MONTH(UTC_TIMESTAMP() + INTERVAL 8 HOUR)`,

@@ -9,6 +9,10 @@ import { monotonicMs } from '../telemetry/clock.ts';
 import { refuseUnfinishedRestore } from './backups/whole-database.ts';
 import { isDatabaseUnavailable } from './database-unavailable.ts';
 import { requireAllowedRelease } from './installation/releases.ts';
+import {
+  refuseUnsupportedReleases,
+  shutOutUnsupportedReleases,
+} from './installation/unsupported-releases.ts';
 import { findProductFault } from './row-locks.ts';
 import { checkBinaryLog } from './schema-check.ts';
 import { AS, sql } from './statement.ts';
@@ -132,8 +136,8 @@ export interface MigrateOptions {
  * Brings the schema up to date. If several pods start at once, one of them migrates; the others wait and then find
  * nothing to do.
  * @returns the names of the migrations that were run, in order
- * @throws Failure `MIGRATION_BUSY` if another process holds the lock for five minutes, `TABLE_IN_USE`, or
- * `DATABASE_NOT_READY` if the connection pool is too small
+ * @throws Failure `MIGRATION_BUSY` if another process holds the lock for five minutes, `TABLE_IN_USE`,
+ * `RELEASE_TOO_OLD`, `OLDER_RELEASE_RUNS`, or `DATABASE_NOT_READY` if the connection pool is too small
  */
 export async function migrate(store: Store, options: MigrateOptions = {}): Promise<string[]> {
   const poolMax = store.orm.config.get('pool').max ?? MIGRATION_CONNECTIONS;
@@ -161,7 +165,10 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
       );
     }
     try {
-      return await runMigrations(store, options);
+      const stopped = await refuseUnsupportedReleases(store);
+      const names = await runMigrations(store, options);
+      await shutOutUnsupportedReleases(store, stopped);
+      return names;
     } finally {
       await tx.many(sql`SELECT RELEASE_LOCK(${MIGRATION_LOCK})`);
       await tx.change(sql`SET SESSION wait_timeout = ${USUAL_IDLE_TIMEOUT_S}`);

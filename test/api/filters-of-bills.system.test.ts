@@ -23,8 +23,6 @@ import {
   listOrderBillsByStation,
 } from '../../src/store/payments/results/named-order-bills.ts';
 import { listAnyPushes, loadPushes } from '../../src/store/pushes/push-lists.ts';
-import { addMissingPushMonths } from '../../src/store/pushes/push-months.ts';
-import { sql } from '../../src/store/statement.ts';
 import { findMonthOfDifference } from '../../src/store/stations/notes.ts';
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';
 import { listNamesOfRows } from '../../src/store/stations/station-names.ts';
@@ -40,7 +38,7 @@ import {
   type RowCase,
   type Rows,
 } from '../support/database/row-cases.ts';
-import { type PushedRows, PushMonths } from '../support/database/tables.ts';
+import type { PushedRows } from '../support/database/tables.ts';
 import type { Columns } from '../support/rows/factory.ts';
 import { setUpLists, test } from './filters-set-up.ts';
 
@@ -370,32 +368,6 @@ describe('control: filters', () => {
         {
           found: [{ sent: [], pushMonth: {} }, { pushMonth: OTHER.push }],
           notFound: [{ sent: OTHER.month }, { sent: OTHER.push }, { pushMonth: OTHER.month }],
-        },
-      );
-    });
-
-    it('missing months are added to the newest pushes before the given one, if these have accepted bills', async () => {
-      await expectFound(
-        test.store,
-        { push: { accepted_count: 1 }, sent: {} },
-        async (db) => {
-          // Handles at most one push, with an id below 3.
-          await addMissingPushMonths(db, '3', 1);
-          return db.many(sql`SELECT 1 FROM ${PushMonths}`);
-        },
-        {
-          found: [
-            { pushMonth: OTHER.month },
-            { push: [{}, { push_id: 3 }] },
-            { sent: { bill_year_month: '2026-12' } },
-          ],
-          notFound: [
-            { push: { accepted_count: 0 } },
-            { push: { retired_at: LATER } },
-            // Push 2 is handled first, and has no rows.
-            { push: [{}, OTHER.push] },
-            { sent: { bill_year_month: '2026-13' } },
-          ],
         },
       );
     });

@@ -41,7 +41,6 @@ import {
   PushedRows,
   Pushes,
   PushIdentities,
-  PushMonths,
   Sessions,
   Slots,
   StopRequests,
@@ -188,12 +187,6 @@ describe('kill -9 of a scheduler', function () {
    */
   async function acceptPushToRepair(): Promise<string> {
     const pushId = await accept(pausedRoofs);
-    await system.store.changeExactly(
-      1,
-      'forgetting',
-      sql`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ${pushId}`,
-    );
-    await system.store.change(sql`DELETE FROM ${PushMonths} WHERE ${PushMonths.pushId} = ${pushId}`);
     await changeTasks(system.store, { pushId }, { nextExecuteTime: sql`NOW(3) + INTERVAL 1 HOUR` });
     return pushId;
   }
@@ -354,15 +347,11 @@ describe('kill -9 of a scheduler', function () {
       expect(await count(StopRequests)).to.equal(0);
     });
 
-    it('ENG-19 COV-4 while it corrects the effects of a wrong clock or an older version', async () => {
+    it('ENG-19 while it corrects the effects of a wrong clock', async () => {
       const pushId = await acceptPushToRepair();
       created.pushes.push({ roofs: pausedRoofs, pushId });
       await killSchedulerAt(`UPDATE ${Tasks.text} written`);
       expect(await countTasks(system.store, { pushId, nextExecuteTime: sql`> NOW(3)` })).to.equal(0);
-      await killSchedulerAt('INSERT push_month written');
-      expect(await count(sql`${PushMonths} WHERE ${PushMonths.pushId} = ${pushId}`)).to.equal(MONTHS.length);
-      await killSchedulerAt('INSERT open_push written');
-      expect(await count(sql`${OpenPushes} WHERE ${OpenPushes.pushId} = ${pushId}`)).to.equal(1);
     });
   }
 

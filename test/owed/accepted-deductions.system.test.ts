@@ -1,9 +1,14 @@
 /** The stored side of accepted deductions, through the API. Our rent is 100 a month from July. */
 import { expect } from 'chai';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
-import { alias, insertInto, sql } from '../../src/store/statement.ts';
+import { convertAcceptedAmounts } from '../../src/actions/ledger/jobs/convert-accepted-amounts.ts';
+import { PartnerBill } from '../../src/store/entities/income.ts';
+import { isConversionPending } from '../../src/store/installation/conversions.ts';
+import { stopAsking } from '../../src/store/ledger/chosen-sides.ts';
+import { alias, assign, sql } from '../../src/store/statement.ts';
+import { requestConversion, runConversion } from '../support/engine/conversions.ts';
 import { monthOf } from '../support/worlds/household.ts';
-import { HELD, type Office, openOffice, proposing } from './decisions-set-up.ts';
+import { listPushedBills } from '../support/worlds/payments.ts';
+import { HELD, type Home, type Office, openOffice, proposing } from './decisions-set-up.ts';
 
 const MONTHLY = { paymentBasis: 'PROPOSAL', autoVerifyUpTo: '1000' };
 const DEDUCTED = { 7: [100, 100, 90] } as const;
@@ -22,11 +27,6 @@ describe('owed: a partner cannot lower an owner’s rent unseen', () => {
     await home.receive({ 7: [100, 100 - deduction, deduction] });
     await home.pay();
     return home;
-  }
-  async function besideOlderRelease<Result>(work: () => Promise<Result>): Promise<Result> {
-    const { store } = office.world;
-    await store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
-    return work().finally(() => store.change(sql`DELETE FROM ${alias(AllowedRelease)}`));
   }
 
   it('OWE-16 INB-1 90 stay owed, and the inbox asks about July until a clerk decides', async () => {
@@ -127,18 +127,73 @@ describe('owed: a partner cannot lower an owner’s rent unseen', () => {
     expect([await home.received(), await home.owed()]).to.deep.equal([[230], ['']]);
   });
 
-  it('OWE-16 RUN-56 the rule begins with a bill’s first push or verdict after release 0.5.0 has stopped', async () => {
-    const [resent, verified] = await besideOlderRelease(async () => {
-      const home = await payJuly();
-      await home.push(DEDUCTED);
-      return [home, await payJuly(30)] as const;
+  /** That release stored no accepted amounts, asked about no deduction, and held August's proposal in each history. */
+  async function storeAsRelease050({ partnerOrgId }: Home): Promise<void> {
+    const { store } = office.world;
+    const bill = alias(PartnerBill);
+    const own = sql`${bill.partnerOrgId} = ${partnerOrgId}`;
+    const held = assign(bill, { proposalCheck: 'HELD', paymentStatus: HELD, currentPayable: '0.00' });
+    await store.change(sql`UPDATE ${bill} SET ${bill.acceptedAmounts} = NULL WHERE ${own}`);
+    await store.change(
+      sql`UPDATE ${bill} SET ${held} WHERE ${own} AND ${bill.billYearMonth} = ${monthOf(8)}`,
+    );
+    const bills = await listPushedBills(store, partnerOrgId);
+    await stopAsking(
+      store,
+      bills.map(({ partnerBillId }) => partnerBillId),
+    );
+  }
+
+  async function resendJuly(): Promise<Home> {
+    const home = await payJuly();
+    await home.push(DEDUCTED);
+    return home;
+  }
+
+  async function rejectJuly(): Promise<Home> {
+    const home = await resendJuly();
+    await home.judge([7], 'UNQUALIFIED');
+    return home;
+  }
+
+  async function payTheirRent(): Promise<Home> {
+    const home = await office.addHome({});
+    await home.setOurRents({ 7: 100 });
+    await home.push({ 7: [130, null] });
+    await home.judge([7], 'VERIFIED', 'PARTNER');
+    await home.pay();
+    await home.changeTerms({ paymentBasis: 'PROPOSAL', paymentBasisFrom: monthOf(8) });
+    return home;
+  }
+
+  for (const [what, enterJuly, expected] of [
+    ['a paid but unverified deduction', resendJuly, { august: HELD, owed: ['BLOCKED 100'], asked: 1 }],
+    ['a rejected deduction', rejectJuly, { august: 100, owed: ['TO_PAY 100'], asked: 0 }],
+    ['a paid RENT difference', payTheirRent, { august: 100, owed: ['TO_PAY 100'], asked: 0 }],
+  ] as const)
+    it(`OWE-16 RUN-60 ${what} of release 0.5.0 is converted to the same history entered today`, async () => {
+      const { store, engine } = office.world;
+      const askedBefore = await countAsked();
+      const home = await enterJuly();
+      await home.receive({ 8: [100, 100] });
+      await home.setOurRents({ 9: 0 });
+      await home.push({ 9: [5, 5] });
+      const read = async () => ({
+        states: await home.states(),
+        accounts: await home.accounts(),
+        asked: (await countAsked()) - askedBefore,
+      });
+      const today = await read();
+      expect({ august: today.states[1], owed: await home.owed(), asked: today.asked }).to.deep.equal(
+        expected,
+      );
+      expect(today.states[2], 'a bill without a verdict').to.equal('NOT_VERIFIED');
+
+      await storeAsRelease050(home);
+      await requestConversion(store, 'convert-accepted-amounts');
+      await runConversion(engine, convertAcceptedAmounts());
+      await office.drain();
+      expect(await isConversionPending(store)).to.equal(false);
+      expect(await read()).to.deep.equal(today);
     });
-    await resent.receive({ 8: [100, 100] });
-    expect([await resent.owed(), await countAsked()]).to.deep.equal([['BLOCKED 10'], 0]);
-    await resent.judge([7], 'UNQUALIFIED');
-    expect(await resent.owed()).to.deep.equal(['TO_PAY 100']);
-    await verified.push({ 7: [100, 70, 90] });
-    expect([await verified.owed(), await countAsked()]).to.deep.equal([[''], 1]);
-    await verified.judge([7]);
-  });
 });

@@ -131,19 +131,18 @@ describe('the stored accounts', () => {
     expect(await home.states()).to.deep.equal(before);
   });
 
-  it('OWE-10 OWE-11 a change by a process that sets no mark is a finding, until the catch-up has reached it', async () => {
+  it('OWE-10 OWE-11 a change that sets no mark is a finding, until a walk has reached it', async () => {
     await renewed();
     await home.setOurRents({ 10: 100 });
     await store.change(
-      sql`UPDATE ${guard} SET ${guard.owedFromMonth} = NULL, ${guard.lastPeriod} = ${guard.lastPeriod} - 2
+      sql`UPDATE ${guard} SET ${guard.owedFromMonth} = NULL
            WHERE ${guard.platformStationId} = ${home.platformStationId}`,
     );
     expect(await renewed()).to.deep.equal(quarter('TO_PAY'));
     const { rows } = await accountsNotBooks.find(store);
     expect(rows).to.have.length(1);
     expect(rows[0]).to.include({ platformStationId: home.platformStationId });
-    await store.change(insertInto(OwedWalk, { cause: 'CATCH_UP', subjectId: '0' }));
-    await renewed();
+    await store.change(insertInto(OwedWalk, { cause: 'TERMS', subjectId: home.partnerOrgId }));
     expect(await renewed()).to.deep.equal([...quarter('TO_PAY'), '10 NO_BILL 100']);
   });
 });

@@ -2,15 +2,13 @@
  * Completions of pushes: their number, time and result, with the real stages, read through the partners' API (COV-4).
  *
  * A push in progress has a row in `open_push`, which remembers one unfinished bill (`waitsForRow`). The job checks the
- * push again when this bill has finished, and checks at most 50 pushes in a run. A second job, `findForgottenPushes`,
- * adds the rows of `open_push` that an older version has not written.
+ * push again when this bill has finished, and checks at most 50 pushes in a run.
  *
  * Each test has a new partner. A bill has a rent of 120.00 if it comes from `accept` or `bill`, and 100.00 if it comes
  * from `stationOf`. `makeBarePush` creates a push that is not open, with one row of 1.00 at each given place.
  */
 
 import { expect } from 'chai';
-import { findForgottenPushes } from '../../src/actions/pushes/jobs/find-forgotten-pushes.ts';
 import {
   completePush,
   type NumberedCompletion,
@@ -30,7 +28,6 @@ import {
 import {
   findWaitingRow,
   listOpenPushes,
-  listUnopenedPushes,
   openPushes,
   rememberWaitingRow,
 } from '../../src/store/pushes/open-pushes.ts';
@@ -38,15 +35,7 @@ import { moveRows } from '../../src/store/pushes/places.ts';
 import { AS, pick, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
-import {
-  Mappings,
-  OpenPushes,
-  Places,
-  PushCompletions,
-  Pushes,
-  PushMonths,
-  Tasks,
-} from '../support/database/tables.ts';
+import { Mappings, OpenPushes, Places, PushCompletions, Pushes, Tasks } from '../support/database/tables.ts';
 import { holdRows, signal, untilWaiting } from '../support/engine/engine.ts';
 import { changeTasks, getTask, listTasks } from '../support/engine/tasks.ts';
 import {
@@ -158,64 +147,6 @@ describe('scheduler: completed pushes', () => {
     expect(reported.map((one) => [one.pushId, one.number, one.state])).to.deep.equal([
       [pushId, 1, 'COMPLETE'],
     ]);
-  });
-
-  describe('pushes of a process with an older version', () => {
-    /** Retires the pushes of earlier tests, which would otherwise be found as forgotten. */
-    beforeEach(() =>
-      store.change(sql`UPDATE ${Pushes} SET ${Pushes.retiredAt} = NOW(3) WHERE ${Pushes.retiredAt} IS NULL`),
-    );
-    const find = () => findForgottenPushes().runOnce(stages.engine);
-    /** The older version stores a push without its row in `open_push`. */
-    const forget = (pushId: string) =>
-      store.change(sql`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ${pushId}`);
-
-    it('COV-4 a push that the older version accepted is completed like any other', async () => {
-      const { pushId } = await accept(['2026-01']);
-      await forget(pushId);
-      await runStages();
-      await runJob();
-      expect(await completions(pushId), 'nobody knows of it').to.deep.equal([]);
-      await find();
-      await runJob();
-      expect(await completions(pushId)).to.have.length(1);
-      await find();
-      await runJob();
-      expect(await completions(pushId), 'once').to.have.length(1);
-    });
-
-    it('a push that the older version accepted is found by its months', async () => {
-      const mapping = await makeMapping(store, partner.partnerOrgId);
-      const stations = [stationOf(mapping.partnerStationNo, ['2026-01', '2026-02'])];
-      const { body } = await api.as(partner).push({ stations });
-      const months = () =>
-        store.many(
-          sql`SELECT ${PushMonths.billYearMonth.as('month')} FROM ${PushMonths}
-               WHERE ${PushMonths.pushId} = ${body.pushId} ORDER BY month`,
-        );
-      const before = await months();
-      expect(before).to.have.length(2);
-      await store.change(sql`DELETE FROM ${PushMonths} WHERE ${PushMonths.pushId} = ${body.pushId}`);
-      await find();
-      expect(await months()).to.deep.equal(before);
-    });
-
-    it('COV-4 if the older version retried failed rows, the push is completed again; otherwise it is not', async () => {
-      const { pushId } = await accept(['2026-01', '2026-02']);
-      const { pushId: notRetried } = await accept(['2026-03']);
-      await runStages();
-      for (const id of [pushId, notRetried]) await setPlace(id, 1, 'DIFF_FAILED', 'inDifference');
-      await runJob();
-      await setPlace(pushId, 1, 'CURRENT');
-      await find();
-      await find();
-      await runJob();
-      expect((await completions(pushId)).map((one: { state: string }) => one.state)).to.deep.equal([
-        'COMPLETE_WITH_EXCEPTIONS',
-        'COMPLETE',
-      ]);
-      expect(await completions(notRetried)).to.have.length(1);
-    });
   });
 
   it('COV-4 an empty push is complete from the beginning', async () => {
@@ -552,50 +483,6 @@ describe('scheduler: completed pushes', () => {
       expect(
         await Promise.all([1, 2, 3, 4].map((number) => findMostExceptions(store, pushId, number))),
       ).to.deep.equal([0, 3, 3, 5]);
-    });
-
-    it('COV-4 a push may be forgotten unless it is open, retired, or its last completion has no exceptions', async () => {
-      const [never, failed, failedLater] = [
-        await makeCompletedPush(),
-        await makeCompletedPush(1),
-        await makeCompletedPush(0, 1),
-      ];
-      await makeCompletedPush(1, 0);
-      await makeBarePush(store, [], { retired_at: '2026-01-01' });
-      await openPushes(store, [await makeCompletedPush()]);
-      // A seventh push serves as the cursor, so that exactly the six above are read.
-      expect(await listUnopenedPushes(store, await makeCompletedPush(), 6)).to.deep.equal({
-        unopened: [
-          { pushId: failedLater, hadExceptions: true },
-          { pushId: failed, hadExceptions: true },
-          { pushId: never, hadExceptions: false },
-        ],
-        lastPushId: never,
-      });
-      expect((await listUnopenedPushes(store, never, 100_000)).lastPushId).to.equal(null);
-    });
-
-    it('COV-4 a push is reopened if a row continues, or the number or amount of its exceptions has changed; three are compared in a run', async () => {
-      await store.change(sql`UPDATE ${Pushes} SET ${Pushes.retiredAt} = NOW(3)`);
-      // The last completion of each push records one exception of 1.00. Then a rent of 0 gives `otherAmount` one
-      // exception of 0.00, and `otherCount` two of 1.00 together.
-      const otherAmount = await makeBarePush(store, ['DIFF_FAILED']);
-      const otherCount = await makeBarePush(store, ['DIFF_FAILED', 'DIFF_FAILED']);
-      const unchanged = await makeBarePush(store, ['DIFF_FAILED']);
-      const continuing = await makeBarePush(store, ['DIFF_PENDING']);
-      await addCompletion(unchanged, 2);
-      for (const pushId of [otherAmount, otherCount, unchanged, continuing]) await addCompletion(pushId, 1);
-      for (const push_id of [otherAmount, otherCount])
-        await changeRow(store, Places, { push_id, row_no: 1 }, { rent: 0 });
-      const finder = findForgottenPushes();
-      const find = async () => {
-        await finder.runOnce(stages.engine);
-        return (await listOpenPushes(store, '0', 9)).map((push) => push.pushId);
-      };
-      // The newest three are compared first.
-      expect(await find()).to.deep.equal([otherCount, continuing]);
-      const newest = await makeBarePush(store);
-      expect(await find()).to.deep.equal([otherAmount, otherCount, continuing, newest]);
     });
 
     it('COV-4 an open push waits only while its own remembered row is in progress', async () => {

@@ -2,11 +2,9 @@
 
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { listAllowedReleases } from '../../src/store/installation/releases.ts';
 import { alias, sql } from '../../src/store/statement.ts';
@@ -23,6 +21,7 @@ import {
   untilStarted,
   watchProcess,
 } from '../support/system/served.ts';
+import { copyAsRelease } from './releases.ts';
 
 const LATER = '99.0.0';
 const allowed = alias(AllowedRelease);
@@ -34,12 +33,7 @@ describe('releases: a later one on the same database', function () {
   let copy: string;
   before(async () => {
     database = await openTestStore();
-    copy = mkdtempSync(join(tmpdir(), 'rooftally-later-'));
-    for (const name of ['actors', 'config', 'queues', 'src'])
-      cpSync(join(PROJECT_FOLDER, name), join(copy, name), { recursive: true });
-    symlinkSync(join(PROJECT_FOLDER, 'node_modules'), join(copy, 'node_modules'));
-    const ours = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));
-    writeFileSync(join(copy, 'package.json'), JSON.stringify({ ...ours, version: LATER }));
+    copy = copyAsRelease(LATER);
   });
   after(async () => {
     for (const { child } of processes) child.kill('SIGKILL');

@@ -1,12 +1,11 @@
-/** A worker of release 0.6.0 holds no named lock. Beside it, today's scheduler notices only the deaths it can prove. */
+/** Workers of the previous release and of today's code take over each other's tasks. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { AllowedRelease } from '../../src/store/entities/installation.ts';
-import { AS, insertInto, sql } from '../../src/store/statement.ts';
+import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { countEffects } from '../support/checks/effects.ts';
-import { Slots } from '../support/database/tables.ts';
 import { countTasks } from '../support/engine/tasks.ts';
 import { untilKilledAt } from '../support/faults/killed-process.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
@@ -23,12 +22,12 @@ import {
   untilStarted,
   type WorkerProcess,
 } from '../support/system/worker-process.ts';
-import { checkOut } from './releases.ts';
+import { checkOut, PREVIOUS } from './releases.ts';
 
 const STATIONS = 3_000;
 const DEADLINE_MS = 120_000;
 
-describe('releases: noticing dead workers beside a worker of 0.6.0', function () {
+describe(`releases: noticing dead workers beside a worker of ${PREVIOUS.release}`, function () {
   this.timeout(600_000);
   let checkout: string;
   let system: TestSystem;
@@ -36,11 +35,17 @@ describe('releases: noticing dead workers beside a worker of 0.6.0', function ()
   const workers: WorkerProcess[] = [];
 
   before(async () => {
-    checkout = checkOut('412f6cd4');
-    const environment = { ROOFTALLY_SLOT_LEASE_MS: '30000', ROOFTALLY_STATION_LEASE_MS: '20000' };
+    checkout = checkOut(PREVIOUS.commit);
+    // A task that waited for its slot's lease would miss the deadline.
+    const environment = {
+      ROOFTALLY_SLOT_LEASE_MS: String(2 * DEADLINE_MS),
+      ROOFTALLY_STATION_LEASE_MS: '20000',
+    };
     system = await startTestSystem({ roles: ['api', 'scheduler'], environment });
     // As in a rolling upgrade, the old release has worked here a moment ago. A new database would shut it out.
-    await system.store.change(insertInto(AllowedRelease, { name: '0.6.0', seenTime: sql`NOW(3)` }));
+    await system.store.change(
+      sql`${insertInto(AllowedRelease, { name: PREVIOUS.release })} ON DUPLICATE KEY UPDATE ${alias(AllowedRelease).seenTime} = NOW(3)`,
+    );
     roofs = await makeRoofs(system.store, { stations: STATIONS, months: ['2026-01'] });
   });
   afterEach(async () => {
@@ -67,8 +72,6 @@ describe('releases: noticing dead workers beside a worker of 0.6.0', function ()
         roofs.pushOf(() => ({ rent })),
       )
     ).body.pushId;
-  const readFirstLeaseEnd = async () =>
-    (await system.store.one(sql`SELECT MIN(${Slots.leaseEnd}) ${AS.text('end')} FROM ${Slots}`)).end;
 
   async function expectDoneOnce(pushId: string): Promise<void> {
     const { key, partnerOrgId } = roofs.partner;
@@ -87,7 +90,7 @@ describe('releases: noticing dead workers beside a worker of 0.6.0', function ()
     const lost = await countTasks(system.store, { pushId, status: TaskStatus.RUNNING });
     await startOldWorker('old');
     await expectDoneOnce(pushId);
-    // The slots still have the dead worker's mark, but only its own tasks have run twice.
+    // Only the dead worker's own tasks have run twice.
     const repeated = await countTasks(system.store, {
       pushId,
       stage: 'bill-station',
@@ -96,14 +99,12 @@ describe('releases: noticing dead workers beside a worker of 0.6.0', function ()
     expect([lost > 0, repeated]).to.deep.equal([true, lost]);
   });
 
-  it('ENG-24 ENG-11 the tasks of a dead old worker wait for its lease', async () => {
+  it('ENG-24 the tasks of a dead old worker do not wait for its lease', async () => {
     await startOldWorker('old');
     const pushId = await pushAll('102.00');
     const { taskIds } = await killOneWhileRunning(system, workers, DEADLINE_MS, 'bill-station');
-    const leaseEnd = await readFirstLeaseEnd();
     await startOldWorker('other');
     await expectDoneOnce(pushId);
-    const repeated = { id: taskIds, runningAttempt: sql`> 1` };
-    expect(await countTasks(system.store, { ...repeated, startedTime: sql`< ${leaseEnd}` })).to.equal(0);
+    expect(await countTasks(system.store, { id: taskIds, runningAttempt: sql`> 1` })).to.be.above(0);
   });
 });

@@ -1,10 +1,18 @@
-/** Which releases `GET /upgrade` names as older ones. `upgrade-status.full.test.ts` follows a real upgrade. */
+/** Which releases may work on a database. The full tests of this folder use their real processes. */
 import { expect } from 'chai';
 import { AllowedRelease } from '../../src/store/entities/installation.ts';
-import { readReleasesAtWork } from '../../src/store/installation/releases.ts';
+import {
+  findOlderReleaseRefusal,
+  listAllowedReleases,
+  readReleasesAtWork,
+} from '../../src/store/installation/releases.ts';
+import { migrate } from '../../src/store/open-store.ts';
+import { listWalks } from '../../src/store/owed/stale-stations.ts';
 import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { RELEASE } from '../../src/telemetry/release.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { makePartner } from '../support/rows/factory.ts';
+import { until } from '../support/system/rooftally.ts';
 
 describe('releases: the releases at work', () => {
   let database: TestStore;
@@ -45,5 +53,51 @@ describe('releases: the releases at work', () => {
       older: [],
       shutOutAt: null,
     });
+  });
+
+  it('RUN-56 a feature is refused until the releases before its own are shut out', async () => {
+    await readAfter({ [RELEASE]: 0, '99.0.0': 0 });
+    expect((await findOlderReleaseRefusal(database.store, '99.0.0'))?.code).to.equal('OLDER_RELEASE_RUNS');
+    expect(await findOlderReleaseRefusal(database.store, RELEASE)).to.equal(null);
+  });
+
+  const listNames = async () => (await listAllowedReleases(database.store)).map(({ name }) => name);
+
+  it('RUN-59 a migration is refused while a release before 0.7.0 renews its note, and shuts nothing out', async () => {
+    const { store } = database;
+    const allowed = alias(AllowedRelease);
+    await readAfter({ '0.6.0': 0 });
+    let outcome: unknown = null;
+    migrate(store).then(
+      (names) => (outcome = names),
+      (error: unknown) => (outcome = error),
+    );
+    await until('the migration to end', 10_000, async () => {
+      await store.change(sql`UPDATE ${allowed} SET ${allowed.seenTime} = NOW(3)`);
+      return outcome;
+    });
+    expect(outcome).to.include({ code: 'OLDER_RELEASE_RUNS' });
+    expect(await listNames()).to.deep.equal(['0.6.0']);
+  });
+
+  it('RUN-59 a migration waits for a release that has just stopped, shuts it out, and has the accounts recalculated', async () => {
+    const { store } = database;
+    const { partnerOrgId } = await makePartner(store);
+    await readAfter({ '0.4.0': 300, '0.6.0': 29 });
+    await migrate(store);
+    expect(await listNames()).to.deep.equal([RELEASE]);
+    expect((await listWalks(store)).map(({ subjectId }) => subjectId)).to.deep.equal([partnerOrgId]);
+  });
+
+  it('RUN-59 a running release 0.7.0 stays allowed', async () => {
+    await readAfter({ '0.6.0': 60, '0.7.0': 0 });
+    await migrate(database.store);
+    expect(await listNames()).to.deep.equal(['0.7.0']);
+  });
+
+  it('RUN-59 a database on which no process has worked gets a minimum too', async () => {
+    await database.store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
+    await migrate(database.store);
+    expect(await listNames()).to.deep.equal([RELEASE]);
   });
 });

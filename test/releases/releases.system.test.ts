@@ -1,7 +1,6 @@
 /** The stored data of each release opens whole in today's code. */
 
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { createConnection } from 'mysql2/promise';
 import { readConfig } from '../../config/config.ts';
@@ -16,13 +15,15 @@ import { StatementEntry } from '../../src/store/entities/monthly-statement.ts';
 import { StoredOpenItem } from '../../src/store/entities/owed.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { placeOfBill } from '../../src/store/inspection/work-under-way.ts';
+import { isConversionPending } from '../../src/store/installation/conversions.ts';
+import { listAllowedReleases } from '../../src/store/installation/releases.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
 import { alias, pick, sql, tableName } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
+import { compareReleases } from '../../src/telemetry/release.ts';
 import { compareWithBooking } from '../statements/unbooked.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
-import { plain } from '../support/database/plain-sql.ts';
 import { listTasks } from '../support/engine/tasks.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
@@ -59,6 +60,8 @@ for (const commit of RELEASES)
     let migrated: Map<string, Table>;
     let unfinished: { status: number }[];
     let opening: Awaited<ReturnType<typeof compareWithBooking>>;
+    let allowed: string[];
+    let isConverting: boolean;
     let store: Store;
     let running: Running;
 
@@ -75,6 +78,8 @@ for (const commit of RELEASES)
       store = await openStore(
         mikroOrmOptions({ databaseUrl: database.environment.DATABASE_URL, poolMax: 2 }),
       );
+      allowed = (await listAllowedReleases(store)).map(({ name }) => name);
+      isConverting = await isConversionPending(store);
       unfinished = await listUnfinished();
       opening = await compareWithBooking(store);
       const config = readConfig(database.environment);
@@ -101,7 +106,7 @@ for (const commit of RELEASES)
     async function finishWork(): Promise<void> {
       await askControlOrThrow(running.address, 'POST', '/stages/payment-submit/resume', {});
       await until('all work to end', DEADLINE_MS, async () =>
-        (await listUnfinished()).length === 0 ? true : null,
+        !(await isConversionPending(store)) && (await listUnfinished()).length === 0 ? true : null,
       );
     }
 
@@ -110,12 +115,20 @@ for (const commit of RELEASES)
       for (const [name, { rows }] of dumped) {
         // This row names the server, and the dump comes from another one (IDS-1).
         if (name === 'installation') continue;
+        // The releases before 0.7.0 are shut out (RUN-59).
+        if (name === 'allowed_release') continue;
         const now = new Set(migrated.get(name)!.rows);
         const expected = name === 'payment_order_counter' ? rows.map(skippedAhead) : rows;
         expect(expected.filter((row) => !now.has(row)).slice(0, 3), name).to.deep.equal([]);
         // A migration asks for the owners' accounts to be calculated again.
         if (name !== 'schema_migration' && name !== 'owed_walk') expect(now.size, name).to.equal(rows.length);
       }
+    });
+
+    it('RUN-59 RUN-60 the migration shuts out the releases before 0.7.0, and the scheduler converts the data', async () => {
+      expect(allowed.map((name) => compareReleases(name, '0.7.0') >= 0)).to.deep.equal([true]);
+      expect(isConverting).to.equal(true);
+      await finishWork();
     });
 
     it('RUN-15 a running push and a waiting submit finish, and the inspection finds nothing new', async () => {
@@ -212,11 +225,11 @@ for (const commit of RELEASES)
         expect(line).to.include(OVERPAID[commit]!.inbox);
       });
 
-    // In 0.5.0, a deduction counted without a verification, and a raise could lapse. Its bills keep their earnings.
-    const hasProposalFaults = commit === '4d4edf3c';
+    // In 0.5.0, an approved raise could lapse. The upgrade does not approve it again.
+    const hasLapsedRaise = commit === '4d4edf3c';
 
     if (dump.some((text) => text.includes(PROPOSAL_PARTNER)))
-      it('RUN-15 proposals with deductions and raises read as they did, and no more is payable', async () => {
+      it('RUN-15 proposals with deductions and raises read as if they were entered today, and no more is payable', async () => {
         await finishWork();
         const get = <Path extends string>(path: Path) => askControlOrThrow(running.address, 'GET', path);
         const roofs: Record<string, string[]> = {};
@@ -244,34 +257,34 @@ for (const commit of RELEASES)
             '2026-07 PAID, paid 100.00',
             '2026-08 PAYABLE, paid 0.00',
             'TO_PAY 10.00',
-            ...(hasProposalFaults ? [] : ['NOT_PROPOSED 90.00']),
+            'NOT_PROPOSED 90.00',
           ],
           rejected: ['2026-07 UNQUALIFIED, paid 0.00', paid, 'NOT_PROPOSED 100.00'],
           requested: [forgotten, paid, 'NOT_PROPOSED 100.00', 'PAY PENDING'],
           approved: [forgotten, raised, 'TO_PAY 100.00', 'PAY APPROVED'],
           lapsed: [
             forgotten,
-            hasProposalFaults ? paid : raised,
+            hasLapsedRaise ? paid : raised,
             '2026-09 PAYABLE, paid 0.00',
             'TO_PAY 100.00',
-            hasProposalFaults ? 'NOT_PROPOSED 100.00' : 'TO_PAY 100.00',
+            hasLapsedRaise ? 'NOT_PROPOSED 100.00' : 'TO_PAY 100.00',
             'PAY APPROVED',
           ],
         });
       });
 
     if (dump.some((text) => text.includes(PROPOSAL_PARTNER)))
-      it('OWE-16 the manual’s statement lists the paid month whose deduction counts without a verification', async () => {
-        const manual = readFileSync(
-          new URL('../../docs/operations/release-notices.md', import.meta.url),
-          'utf8',
-        );
-        const listed = JSON.stringify(
-          await store.many(plain(/```sql\n([^`]+accepted_amounts[^`]+)```/.exec(manual)![1]!)),
-        );
-        expect(Object.values(PROPOSAL_ROOFS).filter((roof) => listed.includes(roof))).to.deep.equal(
-          hasProposalFaults ? [PROPOSAL_ROOFS.resent] : [],
-        );
+      it('OWE-16 the inbox asks about the paid month whose deduction nobody has verified', async () => {
+        await finishWork();
+        const get = <Path extends string>(path: Path) => askControlOrThrow(running.address, 'GET', path);
+        const { items } = await get('/partner-bills?askedAgain=true');
+        const proposals = items.filter(({ paymentBasis }) => paymentBasis === 'PROPOSAL');
+        expect(proposals.map((one) => [one.partnerStationNo, one.billYearMonth])).to.deep.include([
+          PROPOSAL_ROOFS.resent,
+          '2026-07',
+        ]);
+        const line = (await get('/inbox')).lines.find(({ code }) => code === 'PAID_BILLS_CHANGED');
+        expect(line?.count).to.equal(items.length);
       });
 
     if (dump.some((text) => text.includes(LEDGER_PARTNER)))

@@ -1,11 +1,6 @@
-/** The real code of an earlier release, taken from the git history, and today's code work on one database. */
-
-import { spawn } from 'node:child_process';
-import { randomBytes, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect } from 'chai';
-import { createConnection } from 'mysql2/promise';
 import { setUpCompany, UNWATCHED } from '../../bench/company.ts';
 import {
   billsFile,
@@ -16,8 +11,7 @@ import {
   resultsFile,
 } from '../../bench/company-files.ts';
 import type { BenchServer } from '../../bench/server.ts';
-import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
-import { AdminClient } from '../../examples/errands/client.ts';
+import type { AdminClient } from '../../examples/errands/client.ts';
 import {
   approve,
   downloadBankFiles,
@@ -32,93 +26,42 @@ import { amount, moneyText } from '../../src/domain/money.ts';
 import { dayOf } from '../../src/domain/month.ts';
 import { CONCERN_REASONS } from '../../src/domain/payments/audit/concern.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
-import { StationGuard } from '../../src/store/entities/engine.ts';
-import { OwedWalk } from '../../src/store/entities/owed.ts';
-import { closeStore, openStore } from '../../src/store/open-store.ts';
-import { listWalks, readAccountsState } from '../../src/store/owed/stale-stations.ts';
-import { AS, alias, sql } from '../../src/store/statement.ts';
+import { isConversionPending } from '../../src/store/installation/conversions.ts';
+import { readAccountsState } from '../../src/store/owed/stale-stations.ts';
+import { AS, sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { runExpecting } from '../backups/commands.ts';
 import { PartnerBills } from '../support/database/tables.ts';
 import { listTasks } from '../support/engine/tasks.ts';
-import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
-import { getStack } from '../support/run/servers.ts';
-import { ADMIN_TOKEN, until } from '../support/system/rooftally.ts';
-import { BARE_ENVIRONMENT, type Served, untilStarted, watchProcess } from '../support/system/served.ts';
-import { checkOut } from './releases.ts';
+import { until } from '../support/system/rooftally.ts';
+import { checkOut, PREVIOUS } from './releases.ts';
+import { openSharedDatabase, type SharedDatabase } from './shared-database.ts';
 
 /** More than are done without parts (ENG-23). */
 const ROOFS = Array.from({ length: 1_200 }, (_, roof) => roof);
 const PARTNER = '7001';
 const DEADLINE_MS = 300_000;
-const [guard, walk] = [alias(StationGuard), alias(OwedWalk)];
 
 interface BalancePage {
   readonly items: readonly { readonly householdName: string; readonly balance: string }[];
   readonly nextCursor: string | null;
 }
 
-for (const [release, commit] of Object.entries({
-  '0.3.0': '8bb07892',
-  '0.4.0': '7dbc01f1',
-  '0.5.0': '4d4edf3c',
-  '0.6.0': '412f6cd4',
-}))
-  describe(`releases: a rolling upgrade from ${release}`, function () {
-    upgradeFrom.call(this, commit);
-  });
-
-function upgradeFrom(this: Mocha.Suite, commit: string): void {
+describe(`releases: a rolling upgrade from ${PREVIOUS.release}`, function () {
   this.timeout(1_200_000);
-  const name = `rooftally_rolling_${randomBytes(4).toString('hex')}`;
-  const processes: Served[] = [];
   let checkout: string;
-  let environment: Record<string, string>;
+  let database: SharedDatabase;
   let store: Store;
 
-  async function onServer(statement: string): Promise<void> {
-    const connection = await createConnection(getStack().databaseUrl);
-    await connection.query(statement).finally(() => connection.end());
-  }
-
   before(async () => {
-    checkout = checkOut(commit);
-    await onServer(`CREATE DATABASE ${name} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
-    const databaseUrl = Object.assign(new URL(getStack().databaseUrl), { pathname: `/${name}` }).href;
-    environment = {
-      DATABASE_URL: databaseUrl,
-      REDIS_URL: getStack().redisUrl,
-      ROOFTALLY_REDIS_PREFIX: name.replaceAll('_', '-'),
-      ROOFTALLY_PORT: '0',
-      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
-      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
-    };
-    store = await openStore(mikroOrmOptions({ databaseUrl, poolMax: 2 }));
+    checkout = checkOut(PREVIOUS.commit);
+    database = await openSharedDatabase();
+    store = database.store;
   });
   after(async () => {
-    for (const { child } of processes) child.kill('SIGKILL');
-    await Promise.all(processes.map(({ exited }) => exited));
-    await closeStore(store);
-    await onServer(`DROP DATABASE ${name}`);
+    await database.close();
     rmSync(checkout, { recursive: true });
   });
-
-  async function start(folder: string, role: string) {
-    const args = [join(folder, 'src/cli/main.ts'), 'serve', '--role', role];
-    const served = watchProcess(
-      spawn(process.execPath, args, { env: { ...BARE_ENVIRONMENT, ...environment } }),
-    );
-    processes.push(served);
-    const url = await untilStarted(served);
-    return {
-      url,
-      api: new AdminClient(url, { authorization: `Bearer ${ADMIN_TOKEN}` }),
-      async stop() {
-        served.child.kill('SIGTERM');
-        expect(await served.exited, served.output()).to.equal(0);
-      },
-    };
-  }
 
   const untilTrue = (what: string, isTrue: () => Promise<boolean>) =>
     until(what, DEADLINE_MS, async () => (await isTrue()) || null);
@@ -126,7 +69,10 @@ function upgradeFrom(this: Mocha.Suite, commit: string): void {
     listTasks(store, { ...filter, status: [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED] });
   const untilDone = () => untilTrue('all tasks', async () => (await listUnfinished()).length === 0);
   const untilCalculated = () =>
-    untilTrue('the accounts', async () => !(await readAccountsState(store)).isBehind);
+    untilTrue(
+      'the accounts',
+      async () => !(await isConversionPending(store)) && !(await readAccountsState(store)).isBehind,
+    );
 
   /** The partner's bills of the month, ten in each push. Each call sends the next push. */
   function pushesOf(key: string, month: string) {
@@ -176,13 +122,14 @@ function upgradeFrom(this: Mocha.Suite, commit: string): void {
     for (const comparison of ['DIFFERING', 'MATCHED'] as const) await verify(api, PARTNER, month, comparison);
   }
 
-  it('RUN-55 OWE-10 ENG-23 the old release takes pushes all the while; afterwards no bill is lost, and each owner’s balance is right', async () => {
-    const [paid, duringMigration, besideNewWorker, withoutMarks] = [
+  it('RUN-55 RUN-59 OWE-10 ENG-23 the old release takes pushes all the while; afterwards no bill is lost, and each owner’s balance is right', async () => {
+    const [paid, duringMigration, besideNewWorker, byOldWorker] = [
       monthAt(0),
       monthAt(1),
       monthAt(2),
       monthAt(3),
     ];
+    const { start, environment } = database;
     const importOurs = (api: AdminClient, month: string) =>
       importFile(api, `kind=own-bills&partner=${PARTNER}`, ownBillsFile(ROOFS, month));
 
@@ -199,7 +146,7 @@ function upgradeFrom(this: Mocha.Suite, commit: string): void {
     const withoutAccounts = { ...UNWATCHED, background: async () => {} };
     await setUpCompany(server, ROOFS.length, withoutAccounts, { partners: 1, caps: {} });
     const { key } = await old.api.post<{ key: string }>(`/partners/${PARTNER}/credentials`, {});
-    for (const month of [paid, duringMigration, withoutMarks]) await importOurs(old.api, month);
+    for (const month of [paid, duringMigration, byOldWorker]) await importOurs(old.api, month);
     await importFile(old.api, `kind=bills&partner=${PARTNER}`, billsFile(ROOFS, paid, 'RENT'));
     await verifyMonth(old.api, paid);
     const order = await submit(old.api, await select(old.api, PARTNER, paid));
@@ -234,21 +181,11 @@ function upgradeFrom(this: Mocha.Suite, commit: string): void {
     await untilDone();
     await newWorker.stop();
 
-    // The old worker changes stations whose accounts are stored already. One of 0.3.0 marks none of them.
-    await whilePushing(key, withoutMarks, old.url, Promise.resolve());
-    await verifyMonth(old.api, withoutMarks);
+    // The old worker changes stations whose accounts are stored already.
+    await whilePushing(key, byOldWorker, old.url, Promise.resolve());
+    await verifyMonth(old.api, byOldWorker);
     await Promise.all([old.stop(), oldWorker.stop()]);
     await start(PROJECT_FOLDER, 'worker');
-
-    // A quarter of an hour passes.
-    await store.transaction('test', async (tx) => {
-      await tx.change(sql`UPDATE ${walk} SET ${walk.reached} = ${walk.reached} - 3`);
-      await tx.change(sql`UPDATE ${guard} SET ${guard.lastPeriod} = ${guard.lastPeriod} - 3`);
-    });
-    const { last } = await store.one(sql`SELECT MAX(${guard.lastPeriod}) ${AS.text('last')} FROM ${guard}`);
-    await untilTrue('the catch-up', async () =>
-      (await listWalks(store)).every(({ reached }) => Number(reached) >= Number(last)),
-    );
     await untilCalculated();
     await untilDone();
 
@@ -277,4 +214,4 @@ function upgradeFrom(this: Mocha.Suite, commit: string): void {
     );
     await runExpecting(0, ['verify'], environment);
   });
-}
+});

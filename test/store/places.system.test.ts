@@ -23,12 +23,10 @@ import {
   moveToSnapshot,
   type PlaceMove,
 } from '../../src/store/pushes/places.ts';
-import { addMissingPushMonths } from '../../src/store/pushes/push-months.ts';
 import { readPushOrder } from '../../src/store/pushes/push-order.ts';
 import { pick, row, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { plain } from '../support/database/plain-sql.ts';
-import { type Row as CaseRow, expectCases, OTHER } from '../support/database/row-cases.ts';
 import {
   Differences,
   OpenPushes,
@@ -37,7 +35,6 @@ import {
   Places,
   PushedRows,
   Pushes,
-  PushMonths,
   Snapshots,
 } from '../support/database/tables.ts';
 import { withProcessClock } from '../support/engine/clock.ts';
@@ -530,41 +527,6 @@ describe('store: places of pushed rows', () => {
     expect(await minutesAhead(-3)).to.be.closeTo(0, 1);
     expect(await minutesAhead(60)).to.be.closeTo(0, 1);
     expect(await minutesAhead(-60)).to.be.closeTo(-60, 1);
-  });
-
-  it('missing months are added to at most 20 pushes at once, and only from their own rows with valid months', () => {
-    const ids = Array.from({ length: 21 }, (_, index) => index + 1);
-    const sentFor = (...months: string[]) =>
-      months.map(
-        (bill_year_month, index): CaseRow<'sent'> => ({
-          bill_year_month,
-          row_no: index + 1,
-          receipt_index: index,
-        }),
-      );
-    // Each case changes a push with one row (`sent`) of 2026-10, and gives the number of stored months of all pushes.
-    return expectCases(
-      database.store,
-      { push: { accepted_count: 1 }, sent: {} },
-      async (db) => {
-        await addMissingPushMonths(db, null, 30);
-        return (await db.many(sql`SELECT 1 FROM ${PushMonths}`)).length;
-      },
-      [
-        [
-          {
-            push: ids.map((id): CaseRow<'push'> => ({ push_id: id, accept_no: id })),
-            sent: ids.map((id): CaseRow<'sent'> => ({ push_id: id })),
-          },
-          20,
-        ],
-        [{ sent: sentFor('2026-01', '2026-09', '2026-09') }, 2],
-        [{ sent: sentFor('2026-00', '12026-01', '2026-011', '226-01') }, 0],
-        [{ sent: OTHER.push }, 0],
-        // The stored month of another push, and the added one.
-        [{ pushMonth: OTHER.push }, 2],
-      ],
-    );
   });
 
   it('COV-2 a row that another transaction has moved since it was read is not overwritten', async () => {

@@ -44,7 +44,6 @@ import { type SurveyedLine, statementOf, surveyLines } from './survey-statement.
 interface LineRequest {
   /** Absent if the file has no new line. */
   readonly line?: Omit<NewBankLine, 'voucherNo'>;
-  /** It stands beside `line`, because a worker of release 0.6.0 writes each field of `line` to a column. */
   readonly voucherNo?: string | null;
   /** Only in the first request. */
   readonly statement?: BankStatement & { readonly accountId: string };

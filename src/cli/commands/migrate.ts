@@ -1,4 +1,4 @@
-/** `rooftally migrate`: updates the database schema. It can be run at any time. */
+/** `rooftally migrate`: updates the database schema. It can be repeated. */
 import { Command } from 'commander';
 import { readConfig } from '../../../config/config.ts';
 import { claimInstallation } from '../../store/installation/claim-installation.ts';

@@ -4,7 +4,7 @@
  */
 import { amount, greaterOf, lesserOf, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import type { CheckedBill, Deduction, MonthAmount, OurRent, StationBooks } from './earned-sums.ts';
-import { earningsOf, isAgreed, keepsRulesOf050 } from './earnings.ts';
+import { earningsOf, isAgreed } from './earnings.ts';
 import { countedOf, type OurAmounts } from './worth.ts';
 
 type Bills = Pick<StationBooks, 'bills' | 'ourRents'>;
@@ -15,9 +15,9 @@ export function listDeductions(books: Bills): Deduction[] {
     rent: countedOf(bill).rent,
     amount: checkedDeductionOf(bill, oursIn(books, bill.month)),
   }));
-  // Release 0.5.0 ignored these, so they count only once a later bill has been pushed or judged.
+  // These count once the partner has billed a later month.
   const unbilled = listUnbilledDeductions(books)
-    .filter(({ month }) => books.bills.some((bill) => bill.month > month && !keepsRulesOf050(bill)))
+    .filter(({ month }) => books.bills.some((bill) => bill.month > month))
     .map(({ month, amount: rent, deduction }) => ({ month, rent, amount: deduction! }));
   return [...ofBills, ...unbilled];
 }
@@ -31,7 +31,6 @@ export function listUnbilledDeductions({ bills, ourRents }: Bills): OurRent[] {
 
 function checkedDeductionOf(bill: CheckedBill, ours: OurAmounts | undefined): string {
   const pushed = countedOf(bill).deduction ?? '0.00';
-  if (keepsRulesOf050(bill)) return pushed;
   const earned = earningsOf(bill, ours)?.deduction ?? '0.00';
   return bill.verdict === 'UNQUALIFIED' || amount(earned).greaterThan(pushed) ? earned : pushed;
 }
@@ -42,7 +41,7 @@ function checkedDeductionOf(bill: CheckedBill, ours: OurAmounts | undefined): st
  */
 export function listAcceptedDifferences(books: Bills): MonthAmount[] {
   return books.bills
-    .filter((bill) => bill.paymentBasis === 'RENT' && !keepsRulesOf050(bill) && isAgreed(bill))
+    .filter((bill) => bill.paymentBasis === 'RENT' && isAgreed(bill))
     .map((bill) => {
       const ours = amount(oursIn(books, bill.month)?.rent);
       const { rent, deduction } = countedOf(bill);

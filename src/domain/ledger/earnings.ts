@@ -19,16 +19,11 @@ export type AcceptedAmounts = Partial<Withheld>;
 
 export interface EarningBill extends ValuedBill {
   readonly verdict: string | null;
-  /** Null: see `keepsRulesOf050`. */
+  /** Null means the same as empty: nothing was accepted. */
   readonly acceptedAmounts: AcceptedAmounts | null;
 }
 
 const WITHHELD = ['deduction', 'freeze'] as const;
-
-/** Whether the bill has not changed since release 0.5.0, and so is still calculated as in that release (OWE-16). */
-export function keepsRulesOf050({ acceptedAmounts }: Pick<EarningBill, 'acceptedAmounts'>): boolean {
-  return acceptedAmounts === null;
-}
 
 /** Whether the bill is verified or paid in full. A push ends a verification, but not a payment. */
 export function isAgreed(bill: EarningBill): boolean {
@@ -49,9 +44,8 @@ type Proposal = Withheld & Pick<EarningBill, 'verdict' | 'acceptedAmounts' | 'pa
 
 /** The deduction and frozen amount that count for a proposal. */
 export function withheldOf(bill: Proposal, ours: Withheld | undefined): Withheld {
-  const takesPushed = bill.verdict === 'VERIFIED' || keepsRulesOf050(bill);
   const accepted = hasAccepted(bill) ? bill.acceptedAmounts : ours;
-  const { deduction = null, freeze = null } = (takesPushed ? bill : accepted) ?? {};
+  const { deduction = null, freeze = null } = (bill.verdict === 'VERIFIED' ? bill : accepted) ?? {};
   return { deduction, freeze };
 }
 

@@ -308,8 +308,7 @@ function judgePeriod(books: PeriodBooks, isApproved: (bill: CheckedBill) => bool
  * @param kept the remaining part of its kept excess
  */
 export function endedApprovalOf(approval: ProposalApproval, kept: string): ProposalApproval | null {
-  // Release 0.3.0 does not know `isEnded`, but ends an approval whose figure has grown, as a negative one always has.
-  return amount(kept).isZero() ? null : { ...approval, kept, isEnded: true, overByMonth: '-0.01' };
+  return amount(kept).isZero() ? null : { ...approval, kept, isEnded: true };
 }
 
 /**

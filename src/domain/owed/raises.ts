@@ -8,22 +8,15 @@
  * unpaid rent is left for it.
  */
 
-import { keepsRulesOf050 } from '../ledger/earnings.ts';
 import { dueMonthOf } from '../ledger/payment-terms.ts';
 import { addMonths } from '../month.ts';
 import type { CoverSource } from './cover-sources.ts';
 import { allowanceOf, mappingOf, ourBillOf, type RoofBooks } from './roof-books.ts';
 import { type Cover, cover, displace, type Rents, release } from './take-rent.ts';
 
-/**
- * Whether `raise`, an amount that clerks have added to a bill, is allocated to rent before the proposals of later
- * months are. Release 0.5.0 allocated every raise after all bills. Bills that have not changed since that release are
- * still calculated by its rules, so its order is kept if all the later proposals are such bills (RUN-56).
- */
+/** Whether a later month has a proposal. The raise is then allocated before it, and otherwise after all bills. */
 export function comesBeforeProposals({ bills }: RoofBooks, raise: CoverSource): boolean {
-  return bills.some(
-    (bill) => bill.month > raise.month && bill.paymentBasis === 'PROPOSAL' && !keepsRulesOf050(bill),
-  );
+  return bills.some((bill) => bill.month > raise.month && bill.paymentBasis === 'PROPOSAL');
 }
 
 /**

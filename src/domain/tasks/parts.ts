@@ -25,7 +25,7 @@ export interface RowChoice {
   readonly among?: readonly number[] | undefined;
 }
 
-/** The data of a part's task. An earlier release finds no import or action in it, and so writes nothing. */
+/** The data of a part's task. */
 export interface Part {
   /** The code of the task that was divided. */
   readonly whole: string;

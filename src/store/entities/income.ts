@@ -131,13 +131,13 @@ export const PartnerBill = defineTable({
     proposalApproval: p.json<ProposalApproval>().nullable(),
     /** The figures of our own bill, while a verdict has chosen our side. No push changes them (VER-20). */
     ourAmounts: p.json<OurAmounts>().nullable(),
-    /** They count while a proposal is not verified. Null: the bill has not changed since release 0.5.0 (OWE-16). */
+    /** They count while a proposal is not verified. Null means the same as empty: nothing was accepted (OWE-16). */
     acceptedAmounts: p.json<AcceptedAmounts>().nullable(),
     /** Clerks have decided that the bill is worth at least this. No push changes it (AMT-1). */
     raisedTo: money().nullable(),
     /** Clerks have decided that the bill is worth at most this, unless it is raised. No push changes it (AMT-1). */
     cutTo: money().nullable(),
-    /** 0: with the basis PROPOSAL, only the rent is compared with ours. Release 0.3.0 writes such bills (DIF-7). */
+    /** 0: with the basis PROPOSAL, only the rent is compared with ours (DIF-7). */
     comparesDeductions: flag(),
     /** A generated column. 1: the paid amount exceeds what the partner asks for. It ignores a raise or cut (OVP-1). */
     paidTooMuch: p

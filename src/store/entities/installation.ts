@@ -95,6 +95,15 @@ export const AllowedRelease = defineTable({
   properties: { name: text(32).primary(), seenTime: createdAt() },
 });
 
+export type ConversionName = 'bind-earlier-questions' | 'convert-accepted-amounts';
+
+/** A migration adds the row, and the scheduler's job of the same name converts the stored data once (RUN-60). */
+export const DataConversion = defineTable({
+  name: 'DataConversion',
+  tableName: 'data_conversion',
+  properties: { name: text(64).$type<ConversionName>().primary(), doneTime: instant().nullable() },
+});
+
 /** The keys that processes have had, and when one of them has last said so (SEC-9). */
 export const UsedKey = defineTable({
   name: 'UsedKey',

@@ -73,12 +73,12 @@ export const OwedWalk = defineTable({
     id: id().primary(),
     /**
      * UPGRADE: the first calculation of a partner's stations. TERMS: its terms have changed. ACCOUNTS: a paying account
-     * has. CATCH_UP: the stations that processes of release 0.3.0 may have changed.
+     * has.
      */
-    cause: text(16).$type<'UPGRADE' | 'TERMS' | 'ACCOUNTS' | 'CATCH_UP'>(),
+    cause: text(16).$type<'UPGRADE' | 'TERMS' | 'ACCOUNTS'>(),
     /** The partner, or with ACCOUNTS the project company. */
     subjectId: id(),
-    /** The last station that is marked; with CATCH_UP, the last period of guards. */
+    /** The last station that is marked. */
     reached: id().defaultRaw('0'),
     createTime: createdAt(),
   },

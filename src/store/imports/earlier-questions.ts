@@ -4,6 +4,7 @@ import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
 import type { Db } from '../db.ts';
 import { FileImport, FileImportRow } from '../entities/import.ts';
 import { ImportDifference } from '../entities/import-difference.ts';
+import { isConversionPending } from '../installation/conversions.ts';
 import { AS, alias, is, pick, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 import { BOOKS_DIGEST, IS_WAITING } from './waiting-differences.ts';
@@ -20,6 +21,13 @@ export async function listEarlierReviews(db: Db): Promise<string[]> {
            AND ${memberText(i.layout, 'bindsQuestions')} IS NULL ORDER BY ${i.id}`,
   );
   return rows.map(({ id }) => id);
+}
+
+/** Whether such questions may wait without stopping payment yet. The search reads all imports, so it comes second. */
+export async function hasUnboundReviews(db: Db): Promise<boolean> {
+  return (
+    (await isConversionPending(db, 'bind-earlier-questions')) && (await listEarlierReviews(db)).length > 0
+  );
 }
 
 /** @returns those of the imports that release 0.6.0 has checked */

@@ -16,7 +16,7 @@ const allowed = alias(AllowedRelease);
 export const NOTE_EVERY_MS = 10_000;
 const UNSEEN_MINUTES = 10;
 /** A release counts as running until it has missed three notes. */
-const RUNNING_SECONDS = (3 * NOTE_EVERY_MS) / 1_000;
+export const RUNNING_SECONDS = (3 * NOTE_EVERY_MS) / 1_000;
 const TOO_OLD = 'RELEASE_TOO_OLD';
 
 /** Oldest first. */
@@ -59,7 +59,7 @@ export async function requireAllowedRelease(db: Db): Promise<void> {
   });
 }
 
-/** For a new feature that earlier releases would ignore. @param since its first release */
+/** For a new feature that the previous release would ignore during a rolling upgrade. @param since its first release */
 export async function findOlderReleaseRefusal(db: Db, since: string): Promise<RefusedError | null> {
   const [oldest] = await listAllowedReleases(db);
   if (oldest === undefined || compareReleases(oldest.name, since) >= 0) return null;

@@ -22,7 +22,7 @@ export async function numberPush(db: Db, pushId: string): Promise<void> {
   await db.changeExactly(1, 'giving a push its number', insertInto(PushNumber, { pushNo, pushId }));
 }
 
-/** An expression. A push that an older process accepted during an upgrade has no number, and is known by its id. */
+/** An expression. A stored push without a number is known by its id. */
 export function pushNoOf(pushId: Statement): Statement {
   return sql`CAST(COALESCE((SELECT ${numbered.pushNo} FROM ${numbered} WHERE ${numbered.pushId} = ${pushId}), ${pushId})
     AS CHAR)`;
@@ -67,7 +67,7 @@ export async function takeOrderNo(db: Db): Promise<string> {
   const mayBeRestored = idsAbove !== last.idsAbove && BigInt(idsAbove) > baseOfInstallation(number);
   const prefix = number === 0 ? 'RIPO-' : `RIPO-${number}-`;
   let next = BigInt(last.lastNumber) + 1n + (mayBeRestored ? SKIPPED_ORDERS + BigInt(last.minutesAgo) : 0n);
-  // During an upgrade, an older process numbers its orders without the counter.
+  // Stored orders of an earlier release may have numbers above the counter.
   while (await isOrderNoTaken(db, `${prefix}${next}`)) next++;
   await db.changeExactly(
     1,

@@ -3,8 +3,6 @@
  * copied only when it loses its verification. Assign these values first, because they read the bill's old values.
  */
 import type { Verdict } from '../../domain/ledger/verification.ts';
-import type { Db } from '../db.ts';
-import { findOlderReleaseRefusal } from '../installation/releases.ts';
 import { type Columns, is, type Statement, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
@@ -18,40 +16,23 @@ type Bill = Columns<
   | 'reverifyFlag'
 >;
 
-export interface AcceptedAmountsSql {
-  readonly ofNewBill: Statement;
-  /** Before a push, or a change of our own bill, ends the verdict. */
-  beforeChange(bill: Bill): Statement;
-  /** @param ourDeduction NULL if our own bill states none */
-  atVerdict(bill: Bill, verdict: Verdict, ourDeduction: Statement): Statement;
-}
+export const NOTHING_ACCEPTED = sql`JSON_OBJECT()`;
 
-const NONE = sql`JSON_OBJECT()`;
-const unchanged = (bill: Bill): Statement => bill.acceptedAmounts;
-
-/** The same as `keepsRulesOf050` of `domain/ledger/earnings.ts`, for statements. */
-export function keepsRulesOf050(bill: Columns<'acceptedAmounts'>): Statement {
-  return sql`${bill.acceptedAmounts} IS NULL`;
-}
-
-/** A process of release 0.5.0 would not keep the amounts up to date, so none are stored while one may run (RUN-56). */
-export async function readAcceptedAmountsSql(db: Db): Promise<AcceptedAmountsSql> {
-  return (await findOlderReleaseRefusal(db, '0.6.0')) === null
-    ? { ofNewBill: NONE, beforeChange, atVerdict }
-    : { ofNewBill: sql`NULL`, beforeChange: unchanged, atVerdict: unchanged };
-}
-
-function beforeChange(bill: Bill): Statement {
+/** Before a push, or a change of our own bill, ends the verdict. */
+export function acceptedBeforeChange(bill: Bill): Statement {
   const asText = (column: Statement) => sql`CAST(COALESCE(${column}, 0.00) AS CHAR)`;
   // `reverifyFlag` is set if an earlier push of this transaction has replaced the verified amounts already.
   return sql`IF(${is(bill.paymentBasis, 'PROPOSAL')} AND ${is(bill.partnerQueryStatus, 'VERIFIED')} AND ${bill.reverifyFlag} = 0,
     JSON_OBJECT('deduction', ${asText(bill.deductionAmount)}, 'freeze', ${asText(bill.freezeAmount)}),
-    COALESCE(${bill.acceptedAmounts}, ${NONE}))`;
+    COALESCE(${bill.acceptedAmounts}, ${NOTHING_ACCEPTED}))`;
 }
 
-/** The rule OWE-16 has these cases as a table. */
-function atVerdict(bill: Bill, verdict: Verdict, ourDeduction: Statement): Statement {
-  const kept = sql`COALESCE(${bill.acceptedAmounts}, ${NONE})`;
+/**
+ * The rule OWE-16 has these cases as a table.
+ * @param ourDeduction NULL if our own bill states none
+ */
+export function acceptedAtVerdict(bill: Bill, verdict: Verdict, ourDeduction: Statement): Statement {
+  const kept = sql`COALESCE(${bill.acceptedAmounts}, ${NOTHING_ACCEPTED})`;
   if (verdict === 'VERIFIED') return kept;
   const decimal = (value: Statement) => sql`CAST(${value} AS DECIMAL(18, 2))`;
   const member = (name: string) => decimal(memberText(bill.acceptedAmounts, name));
@@ -62,5 +43,5 @@ function atVerdict(bill: Bill, verdict: Verdict, ourDeduction: Statement): State
   // Withdrawing a verification never brings back a higher deduction that it has replaced.
   const isWithdrawn = sql`IF(${is(bill.partnerQueryStatus, 'VERIFIED')}, ${accepted} >= ${rejected},
     ${accepted} = ${rejected} AND ${isDisputed})`;
-  return sql`IF(${isWithdrawn}, ${NONE}, ${kept})`;
+  return sql`IF(${isWithdrawn}, ${NOTHING_ACCEPTED}, ${kept})`;
 }

@@ -38,7 +38,7 @@ import {
   sql,
   tableName,
 } from '../statement.ts';
-import { readAcceptedAmountsSql } from './accepted-amounts.ts';
+import { acceptedBeforeChange, NOTHING_ACCEPTED } from './accepted-amounts.ts';
 import { inGroups, listStationAccountsWithBills } from './carried-sums.ts';
 import { withPreRentLimit } from './counted-pre-rent.ts';
 import { isAnyImported, keepReplacedBills } from './former-bills.ts';
@@ -115,13 +115,11 @@ const NEW_VALUES = sql`${partnerBill.previousValues} = ${withPreRentLimit(PREVIO
 type TermsOfPushes = Awaited<ReturnType<typeof readTermsOfPushes>>;
 
 /** The partner is read before the bills are written, so that its row is not locked. */
-async function readTermsOfPushes(db: Db, pushIds: readonly string[]) {
-  const terms =
-    await db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'comparesDeductions', 'basisChanges')}, ${isAnyImported(pushIds)} ${AS.numeric('isImported')}
+function readTermsOfPushes(db: Db, pushIds: readonly string[]) {
+  return db.one(sql`SELECT ${pick(partner, 'versioned', 'keepsVerdicts', 'comparesDeductions', 'basisChanges')}, ${isAnyImported(pushIds)} ${AS.numeric('isImported')}
       FROM ${push}
       JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
       WHERE ${push.pushId} IN (${pushIds}) LIMIT 1`);
-  return { ...terms, accepted: await readAcceptedAmountsSql(db) };
 }
 
 /**
@@ -132,7 +130,7 @@ async function updateExistingBills(
   db: Db,
   ranges: readonly RowRange[],
   pushIds: readonly string[],
-  { versioned, keepsVerdicts, comparesDeductions, accepted }: TermsOfPushes,
+  { versioned, keepsVerdicts, comparesDeductions }: TermsOfPushes,
 ): Promise<number> {
   // If the partner sends no `dataVersion` with its bills, all have the version 0.
   const version = versioned === 1 ? sql`COALESCE(${pushedRow.dataVersion}, 0)` : sql`0`;
@@ -145,7 +143,7 @@ async function updateExistingBills(
     setFlag(partnerBill.comparesDeductions, comparesDeductions),
   ];
   return db.change(
-    sql`${UPDATE} SET ${partnerBill.acceptedAmounts} = ${accepted.beforeChange(partnerBill)},
+    sql`${UPDATE} SET ${partnerBill.acceptedAmounts} = ${acceptedBeforeChange(partnerBill)},
       ${joined(flags, ', ')}, ${NEW_VALUES}, ${partnerBill.dataVersion} = ${version}
       WHERE ${push.pushId} IN (${pushIds}) AND ${inRanges(pushedRow, ranges)} AND ${pushedRow.accepted} = 1
         AND ${isLaterInSql({ dataVersion: version, acceptNo: push.acceptNo }, partnerBill)}`,
@@ -167,7 +165,7 @@ async function insertMissingBills(db: Db, ranges: readonly RowRange[], terms: Te
    ${columnNames(PartnerBill, 'paymentBasis', 'comparesDeductions', 'acceptedAmounts', ...WRITTEN.map(([name]) => name))},
          ${columnNames(PartnerBill, ...OF_WITHDRAWN, 'createTime')})
   SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
-         ${basis}, ${terms.comparesDeductions}, ${terms.accepted.ofNewBill}, ${joined(SOURCES, ', ')},
+         ${basis}, ${terms.comparesDeductions}, ${NOTHING_ACCEPTED}, ${joined(SOURCES, ', ')},
          ${pick(withdrawn, ...OF_WITHDRAWN)}, COALESCE(${withdrawn.createTime}, NOW(3))
     FROM ${ROWS_WITH_PARTNER} STRAIGHT_JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}
        LEFT JOIN ${withdrawn.by('uk_withdrawn_bill')}
@@ -256,10 +254,7 @@ export async function resetVerification(
   if (billIds.length === 0) return;
   const isMarked = why === 'PUSHED_AGAIN' ? sql`AND ${bills.reverifyFlag} = 1` : sql``;
   // A push has kept the accepted amounts already, and those of another basis do not count.
-  const accepted =
-    why === 'PLATFORM_BILL_CHANGED'
-      ? (await readAcceptedAmountsSql(db)).beforeChange(bills)
-      : bills.acceptedAmounts;
+  const accepted = why === 'PLATFORM_BILL_CHANGED' ? acceptedBeforeChange(bills) : bills.acceptedAmounts;
   // `partnerQueryStatus` is the verification status. `AND NOT` skips bills that already have these values.
   await db.change(sql`UPDATE ${bills.by('PRIMARY')}
       SET ${bills.acceptedAmounts} = ${accepted},

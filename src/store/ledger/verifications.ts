@@ -14,7 +14,7 @@ import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { AS, alias, assign, outerAlias, pick, type RowOf, sql, valueById } from '../statement.ts';
-import { readAcceptedAmountsSql } from './accepted-amounts.ts';
+import { acceptedAtVerdict } from './accepted-amounts.ts';
 import { isEnteredByUs, wasAsked } from './chosen-sides.ts';
 import { liftPreRentLimit } from './counted-pre-rent.ts';
 import { DIFFERENCE_AMOUNTS } from './difference-of-bill.ts';
@@ -145,7 +145,6 @@ export async function writeVerdicts(
   by: Rejecter,
 ): Promise<void> {
   await forgetStationTotals(db);
-  const accepted = await readAcceptedAmountsSql(db);
   for (const [verdict, equal] of Map.groupBy(verdicts, (one) => one.partnerQueryStatus)) {
     const rows = equal.map((one) => ({ ...one, id: one.partnerBillId }));
     const ourDeduction = valueById(bill.id, rows, (row) => row.ourDeduction ?? null);
@@ -166,7 +165,7 @@ export async function writeVerdicts(
       equal.length,
       'writing verdicts on bills',
       sql`UPDATE ${bill.by('PRIMARY')}
-        SET ${bill.acceptedAmounts} = ${accepted.atVerdict(bill, verdict, ourDeduction)},
+        SET ${bill.acceptedAmounts} = ${acceptedAtVerdict(bill, verdict, ourDeduction)},
             ${assign(bill, { partnerQueryStatus: verdict })}, ${ofRejection}, ${bill.verifiedByRule} = 0,
             ${bill.reverifyFlag} = 0, ${bill.lostVerification} = NULL, ${bill.updateTime} = NOW(3)
         WHERE ${bill.id} IN (${rows.map((row) => row.id)})`,

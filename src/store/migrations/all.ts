@@ -95,6 +95,7 @@ import { Migration20270512EditedPlaces } from './20270512-edited-places.ts';
 import { Migration20270520VoucherNumbers } from './20270520-voucher-numbers.ts';
 import { Migration20270530PersonlessTokens } from './20270530-personless-tokens.ts';
 import { Migration20270601DataGap } from './20270601-data-gap.ts';
+import { Migration20270605DataConversions } from './20270605-data-conversions.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -192,4 +193,5 @@ export const migrations = [
   Migration20270520VoucherNumbers,
   Migration20270530PersonlessTokens,
   Migration20270601DataGap,
+  Migration20270605DataConversions,
 ];

@@ -7,7 +7,6 @@ import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
-import { keepsRulesOf050 } from '../ledger/accepted-amounts.ts';
 import { countedOf, outstandingOf } from '../ledger/worth.ts';
 import { AS, alias, integers, is, pick, type Statement, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
@@ -25,7 +24,7 @@ const IS_AGREED_RENT = sql`${is(bill.paymentBasis, 'RENT')} AND ${IS_AGREED}`;
 const RENT = sql`IF(${IS_AGREED_RENT}, ${countedOf(bill, 'rent')}, ${difference.platformRent})`;
 const DEDUCTION = sql`CASE
   WHEN ${IS_AGREED_RENT} THEN COALESCE(${countedOf(bill, 'deduction')}, 0)
-  WHEN ${IS_VERIFIED} OR (${IS_AGREED} AND ${keepsRulesOf050(bill)}) THEN COALESCE(${bill.deductionAmount}, 0)
+  WHEN ${IS_VERIFIED} THEN COALESCE(${bill.deductionAmount}, 0)
   WHEN ${is(bill.paymentBasis, 'PROPOSAL')} AND ${ACCEPTED_DEDUCTION} IS NOT NULL
     THEN COALESCE(CAST(NULLIF(${ACCEPTED_DEDUCTION}, 'null') AS DECIMAL(18, 2)), 0)
   ELSE ${difference.platformDeduction} END`;

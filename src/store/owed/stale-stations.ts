@@ -7,8 +7,8 @@ import type { Db } from '../db.ts';
 import { StationGuard } from '../entities/engine.ts';
 import { OwedWalk } from '../entities/owed.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
-import { AS, alias, insertInto, isNot, type Picked, pick, type Statement, sql } from '../statement.ts';
-import { kindOf, periodOf, platformStationGuard } from '../tasks/guards.ts';
+import { AS, alias, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
+import { kindOf, platformStationGuard } from '../tasks/guards.ts';
 
 const guard = alias(StationGuard);
 const mapping = alias(StationMappingTable, 'm');
@@ -89,9 +89,7 @@ export async function markStations(db: Db, stationIds: readonly string[], fromMo
     ${guard.owedFromMonth} = LEAST(COALESCE(${guard.owedFromMonth}, ${fromMonth}), ${fromMonth})`);
 }
 
-export type Walk = Picked<typeof walk, 'id' | 'cause' | 'subjectId' | 'reached'> & {
-  readonly ageDays: number | string;
-};
+export type Walk = Picked<typeof walk, 'id' | 'cause' | 'subjectId' | 'reached'>;
 
 export async function requestWalks(
   db: Db,
@@ -116,13 +114,12 @@ export async function requestWalksOfAllPartners(db: Db): Promise<void> {
     );
 }
 
-/** Whether a walk has not ended, apart from that which only catches up. */
-export const IS_WALKING = sql`EXISTS (SELECT 1 FROM ${walk} WHERE ${isNot(walk.cause, 'CATCH_UP')})`;
+/** Whether a walk has not ended. */
+export const IS_WALKING = sql`EXISTS (SELECT 1 FROM ${walk})`;
 
 export function listWalks(db: Pick<Db, 'many'>): Promise<Walk[]> {
   return db.many(
-    sql`SELECT ${pick(walk, 'id', 'cause', 'subjectId', 'reached')}, DATEDIFF(NOW(), ${walk.createTime}) ${AS.numeric('ageDays')}
-          FROM ${walk} ORDER BY ${walk.id}`,
+    sql`SELECT ${pick(walk, 'id', 'cause', 'subjectId', 'reached')} FROM ${walk} ORDER BY ${walk.id}`,
   );
 }
 
@@ -136,7 +133,7 @@ export async function moveWalk(db: Db, { id }: Walk, reached: string | null): Pr
 }
 
 /** The next stations of a partner, or the next mappings of a project company. */
-export function listStationsOfWalk(db: Db, { cause, subjectId, reached }: Walk, limit: number) {
+export function listStationsOfWalk(db: Db, { cause, subjectId, reached }: Omit<Walk, 'id'>, limit: number) {
   const [index, subject, key] =
     cause === 'ACCOUNTS'
       ? [mapping.by('idx_mapping_company'), mapping.projectCompanyId, mapping.id]
@@ -148,17 +145,6 @@ export function listStationsOfWalk(db: Db, { cause, subjectId, reached }: Walk, 
   );
 }
 
-/** The stations that were last locked after this period, and at least a whole period ago, so that their work has ended. */
-export async function listStationsLockedAfter(db: Db, period: string) {
-  const { last } = await db.one(sql`SELECT ${periodOf(sql`NOW()`)} - 2 ${AS.text('last')}`);
-  if (Number(last) <= Number(period)) return null;
-  const rows = await db.many(
-    sql`SELECT ${pick(guard, 'platformStationId')} FROM ${guard.by('idx_guard_period')}
-         WHERE ${guard.lastPeriod} > ${period} AND ${guard.lastPeriod} <= ${last} AND ${guard.kind} = ${kindOf('PLATFORM_STATION')}`,
-  );
-  return { last: String(last), stationIds: rows.map((row) => row.platformStationId) };
-}
-
 export interface AccountsState {
   /** The first calculation after an upgrade has not ended, so sums are incomplete and decisions wait. */
   readonly isFilling: boolean;
@@ -167,7 +153,7 @@ export interface AccountsState {
 }
 
 export async function readAccountsState(db: Db): Promise<AccountsState> {
-  const walks = (await listWalks(db)).filter(({ cause }) => cause !== 'CATCH_UP');
+  const walks = await listWalks(db);
   return {
     isFilling: walks.some(({ cause }) => cause === 'UPGRADE'),
     isBehind: walks.length > 0 || (await listStaleStations(db, 1)).length > 0,

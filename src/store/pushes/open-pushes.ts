@@ -10,19 +10,13 @@
 import { compareIds } from '../../domain/ids.ts';
 import { placesOf } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
-import { OpenPush as OpenPushTable, Push, PushCompletion, PushedRowPlace } from '../entities/push.ts';
-import { AS, alias, insertInto, is, pick, picked, sql } from '../statement.ts';
+import { OpenPush as OpenPushTable, PushedRowPlace } from '../entities/push.ts';
+import { AS, alias, insertInto, pick, picked, sql } from '../statement.ts';
 import { placesNamed } from './place-lists.ts';
 
-const completion = alias(PushCompletion, 'c');
-const latest = alias(PushCompletion, 'l');
-const openPush = alias(OpenPushTable, 'o');
 const opened = alias(OpenPushTable);
 const places = alias(PushedRowPlace);
-const pushes = alias(Push);
 const awaitedRow = alias(PushedRowPlace, 'row_of');
-/** The columns of the subquery `p` in `listUnopenedPushes`. */
-const examinedPush = picked(Push, 'p');
 /** The columns of the subquery `open` in `listOpenPushes`. */
 const page = picked(OpenPushTable, 'open');
 
@@ -50,51 +44,6 @@ export async function openPushesThatWaitFor(db: Db, snapshotTaskId: string): Pro
     db,
     rows.map((row) => row.pushId),
   );
-}
-
-/**
- * A push that is missing in `open_push` although it may be in progress, for example after an older program accepted it.
- */
-export interface UnopenedPush {
-  readonly pushId: string;
-  /** True: its latest completion had exceptions, whose rows may have continued since. False: it has no completion. */
-  readonly hadExceptions: boolean;
-}
-
-export interface UnopenedPushes {
-  readonly unopened: readonly UnopenedPush[];
-  /** The last push that was examined; null if there are no older ones. */
-  readonly lastPushId: string | null;
-}
-
-/**
- * Examines up to `limit` pushes before the given one, newest first. Null begins with the newest push. This is a single
- * statement, so that acceptance and completion are read at the same moment.
- */
-export async function listUnopenedPushes(
-  db: Db,
-  beforePushId: string | null,
-  limit: number,
-): Promise<UnopenedPushes> {
-  // A push needs no check if the removal of its rows has begun (`retiredAt`), if it is open already, or if its latest
-  // completion had no exceptions.
-  const rows = await db.many<{ pushId: string; state: string | null; needsNoCheck: number | string }>(
-    sql`SELECT ${pick(examinedPush, 'pushId')}, ${pick(completion, 'state')},
-            (${examinedPush.retiredAt} IS NOT NULL OR ${openPush.pushId} IS NOT NULL
-             OR COALESCE(${is(completion.state, 'COMPLETE')}, FALSE)) ${AS.numeric('needsNoCheck')}
-       FROM (SELECT ${pick(pushes, 'pushId', 'retiredAt')}
-               FROM ${pushes} ${beforePushId === null ? sql`` : sql`WHERE ${pushes.pushId} < ${beforePushId}`}
-              ORDER BY ${pushes.pushId} DESC LIMIT ${limit}) p
-       LEFT JOIN ${openPush} ON ${openPush.pushId} = ${examinedPush.pushId}
-       LEFT JOIN ${completion} ON ${completion.pushId} = ${examinedPush.pushId}
-        AND ${completion.completionNo} = (SELECT MAX(${latest.completionNo}) FROM ${latest}
-                WHERE ${latest.pushId} = ${examinedPush.pushId})
-      ORDER BY ${examinedPush.pushId} DESC`,
-  );
-  const unopened = rows
-    .filter(({ needsNoCheck }) => Number(needsNoCheck) === 0)
-    .map(({ pushId, state }) => ({ pushId, hadExceptions: state !== null }));
-  return { unopened, lastPushId: rows.length < limit ? null : rows.at(-1)!.pushId };
 }
 
 export interface OpenPush {

@@ -28,8 +28,8 @@ export function setMark(lease: MarkedLease, presence: Presence | null): Statemen
 }
 
 /**
- * SQL condition: the lease is marked with a lock that is free. A process of an earlier release raises the fence but
- * leaves the mark of the previous holder, so a mark counts only at its own fence.
+ * SQL condition: the lease is marked with a lock that is free. A new holder raises the fence before it replaces
+ * the previous holder's mark, so a mark counts only at its own fence.
  */
 export function isHolderAbsent(lease: MarkedLease, witness: Presence | null): Statement {
   return sql`(${lease.presenceFence} = ${lease.fence} AND ${isAbsent(lease.presenceLock, witness)})`;

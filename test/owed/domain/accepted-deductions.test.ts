@@ -71,9 +71,7 @@ describe('only an accepted deduction counts', () => {
   it('AMT-4 our own deduction of 30 counts if the partner’s July is missing or rejected', () => {
     const roof = new MemoryRoof({ cycle: null }).setOurs(7, { deduction: 30 }).receive(8, { preRent: 200 });
     expect(excessOfAugust(roof)).to.equal(30);
-    expect(excessOfAugust(roof.asUpgraded())).to.equal(0);
-    expect(excessOfAugust(roof.receive(6, FULL)), 'after an earlier bill').to.equal(0);
-    expect(excessOfAugust(roof.receive(9)), 'after a later bill').to.equal(30);
+    expect(excessOfAugust(roof.asUpgraded())).to.equal(30);
     expect(excessOfAugust(roof.push(7, DEDUCTED).judge(7, 'UNQUALIFIED'))).to.equal(30);
   });
 
@@ -95,13 +93,26 @@ describe('only an accepted deduction counts', () => {
     expect([excessOfAugust(roof.receive(8, { preRent: 130 })), balanceOf(roof)]).to.deep.equal([30, 100]);
   });
 
-  it('OWE-16 a bill of release 0.5.0 keeps its earnings until its next push or verdict', () => {
-    const resent = () => paidJuly().push(7, DEDUCTED).receive(8, FULL).asUpgraded();
-    expect(
-      [resent(), resent().push(7, DEDUCTED), resent().judge(7, 'UNQUALIFIED')].map(balanceOf),
-    ).to.deep.equal([10, 100, 100]);
-    expect(resent().judge(7, 'UNQUALIFIED').asUpgraded().payable()).to.deep.equal({});
-    expect(offeredOf(july(DEDUCTED).judge(7, 'UNQUALIFIED').receive(8, FULL).asUpgraded())).to.equal(10);
-    expect(paidRent(130).receive(8, FULL).asUpgraded().payable()).to.deep.equal({});
-  });
+  for (const [what, enter, balance, payable] of [
+    ['a paid but unverified deduction', () => paidJuly().push(7, DEDUCTED), 100, {}],
+    ['a rejected deduction', () => july(DEDUCTED).judge(7, 'UNQUALIFIED'), 200, { A8: 100 }],
+    [
+      'a paid and rejected deduction',
+      () => paidJuly().push(7, DEDUCTED).judge(7, 'UNQUALIFIED'),
+      100,
+      { A8: 100 },
+    ],
+    ['a paid RENT difference', () => paidRent(130), 100, { A8: 100 }],
+  ] as const)
+    it(`OWE-16 ${what} of release 0.5.0 equals the same history entered today`, () => {
+      const resultOf = (roof: MemoryRoof) => [
+        balanceOf(roof),
+        roof.payable(),
+        roof.itemsOfOwner(),
+        offeredOf(roof),
+      ];
+      const upgraded = resultOf(enter().receive(8, FULL).asUpgraded());
+      expect(upgraded).to.deep.equal(resultOf(enter().receive(8, FULL)));
+      expect(upgraded.slice(0, 2)).to.deep.equal([balance, payable]);
+    });
 });

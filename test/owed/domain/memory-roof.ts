@@ -184,7 +184,7 @@ export class MemoryRoof {
   judge(month: number, verdict: Choice, partner = this.partner): this {
     const bill = this.billOf(month, partner)!;
     const isWithdrawn = verdict === 'UNQUALIFIED' && this.#losesAccepted(bill);
-    if (isWithdrawn || bill.acceptedAmounts === null) bill.acceptedAmounts = {};
+    if (isWithdrawn) bill.acceptedAmounts = {};
     bill.verdict = verdict === 'UNQUALIFIED' ? verdict : 'VERIFIED';
     if (verdict === 'PARTNER' && !this.entered.has(bill)) bill.ourAmounts = null;
     if (verdict === 'PLATFORM') bill.ourAmounts = this.#ourAmountsOf(bill);
@@ -203,7 +203,6 @@ export class MemoryRoof {
   #endVerdict(bill: Stored<RoofBill>): void {
     const { deduction, freeze, verdict, paymentBasis } = bill;
     if (verdict === 'VERIFIED' && paymentBasis === 'PROPOSAL') bill.acceptedAmounts = { deduction, freeze };
-    bill.acceptedAmounts ??= {};
     bill.verdict = 'NOT_VERIFIED';
   }
 
@@ -213,7 +212,7 @@ export class MemoryRoof {
     return this;
   }
 
-  /** The bills so far were written by release 0.5.0. */
+  /** The bills so far were written by release 0.5.0, which stored no accepted amounts. */
   asUpgraded(): this {
     for (const bill of this.bills) bill.acceptedAmounts = null;
     return this.refresh();

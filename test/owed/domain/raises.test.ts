@@ -60,7 +60,11 @@ const CASES: readonly Case[] = [
     (r) => r.push(9, { preRent: 100 }).judge(9, 'VERIFIED'),
     { A8: 100 },
   ],
-  ['gives way to any bill of release 0.5.0', (r) => r.receive(9, { preRent: 100 }).asUpgraded(), { A9: 100 }],
+  [
+    'stays before a bill of release 0.5.0',
+    (r) => r.receive(9, { preRent: 100 }).asUpgraded(),
+    { A8: 100, A9: 100 },
+  ],
   [
     'stays when a proposal of 1,000 is verified and held',
     (r) => r.receive(9, { preRent: 1000 }),

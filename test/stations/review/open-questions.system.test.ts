@@ -2,7 +2,7 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { bindAll, bindEarlierQuestions } from '../../../src/actions/imports/jobs/bind-earlier-questions.ts';
+import { bindEarlierQuestions } from '../../../src/actions/imports/jobs/bind-earlier-questions.ts';
 import type { ImportView } from '../../../src/api/imports/import-view.ts';
 import { EXEMPT_QUESTIONS } from '../../../src/domain/imports/open-questions.ts';
 import { itemOf } from '../../../src/domain/imports/question-items.ts';
@@ -10,16 +10,16 @@ import { addMonths, daysOf } from '../../../src/domain/month.ts';
 import type { Db } from '../../../src/store/db.ts';
 import { FileImport } from '../../../src/store/entities/import.ts';
 import { ImportDifference } from '../../../src/store/entities/import-difference.ts';
-import { AllowedRelease } from '../../../src/store/entities/installation.ts';
 import { rememberAssignments } from '../../../src/store/imports/import-files.ts';
 import { removeOldImports } from '../../../src/store/imports/old-imports.ts';
 import { forgetTexts } from '../../../src/store/imports/text-answers.ts';
 import { listWaitingOf, recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
-import { alias, insertInto, sql } from '../../../src/store/statement.ts';
+import { alias, sql } from '../../../src/store/statement.ts';
 import { plantQuestion } from '../../imports/planted-question.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
-import { listPushedBills, submitAll, verify } from '../../support/worlds/payments.ts';
+import { requestConversion, runConversion } from '../../support/engine/conversions.ts';
+import { approvePublished, listPushedBills, submitAll, verify } from '../../support/worlds/payments.ts';
 import {
   csvOf,
   FIRST_MONTH,
@@ -436,32 +436,48 @@ describe('stations: the open questions of a ledger', () => {
       await recordBooks(store, checked.id, 0);
       await markAsCheckedByOldRelease(store, checked.id);
       expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
-      await bindAll(store);
+      await requestConversion(store, 'bind-earlier-questions');
+      await runConversion(office.world.engine, bindEarlierQuestions());
       expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
     });
 
-  it('IMP-65 RUN-37 the search for such remarks runs at its start, and then only while release 0.6.0 may work', async () => {
-    const { store, engine } = office.world;
-    const job = bindEarlierQuestions();
-    const checkAsOldRelease = async () => {
-      const books = await begin();
+  it('IMP-65 RUN-60 payment lists wait for the search for such remarks, which runs once', async () => {
+    const { world } = office;
+    const { store, engine } = world;
+    async function checkAsOldRelease(books: Awaited<ReturnType<typeof begin>>): Promise<void> {
       const { id } = await books.check([{ ...books.one, 备注: '已过户' }, books.other]);
       await store.change(sql`DELETE FROM ${line} WHERE ${line.importId} = ${id}`);
       await markAsCheckedByOldRelease(store, id);
-      return books;
-    };
-    const isFound = async (books: Awaited<ReturnType<typeof begin>>) => {
-      await job.runOnce(engine);
-      return (await books.obstacles())[0] === OPEN;
-    };
-    expect(await isFound(await checkAsOldRelease()), 'at the start').to.equal(true);
-    const second = await checkAsOldRelease();
-    expect(await isFound(second), 'without the old release').to.equal(false);
-    await store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
-    expect(await isFound(second), 'beside it').to.equal(true);
-    expect(await isFound(await checkAsOldRelease()), 'beside it again').to.equal(true);
-    const last = await checkAsOldRelease();
-    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
-    expect(await isFound(last), 'once more after its end').to.equal(true);
+    }
+    const books = await begin();
+    const order = await submitAll(world, { partnerOrgId: books.partnerOrgId, months: [FIRST_MONTH] });
+    await world.drain(books.partnerOrgId);
+    await approvePublished(world, order);
+    const makeList = () =>
+      office.tryPost('li', `/payment-orders/${order.orderId}/payment-list`, {
+        paymentOrderVersionId: order.versionId,
+        language: 'en',
+      });
+    await checkAsOldRelease(books);
+    await requestConversion(store, 'bind-earlier-questions');
+    expect((await makeList()).body.code).to.equal('UPGRADE_UNFINISHED');
+    expect((await office.get('/upgrade')).state).to.equal('RECALCULATING');
+
+    await runConversion(engine, bindEarlierQuestions());
+    expect(await books.obstacles()).to.deep.equal([`LOCKED_BY_ORDER,${OPEN}`, 'LOCKED_BY_ORDER']);
+    const made = await makeList();
+    expect(made.status, made.text).to.equal(200);
+    const { items } = await office.get(`/payment-orders/${order.orderId}/bills`);
+    expect(
+      items.filter(({ concerns }) => concerns.some(({ reason }) => reason === 'NOT_SELECTABLE')),
+    ).to.have.length(1);
+
+    const later = await begin();
+    await checkAsOldRelease(later);
+    await runConversion(engine, bindEarlierQuestions());
+    expect(await later.obstacles(), 'a new scheduler does not search again').to.deep.equal([
+      PAYABLE,
+      PAYABLE,
+    ]);
   });
 });

@@ -1,15 +1,14 @@
 /**
  * Lets the questions that release 0.6.0 has left waiting stop payment too (IMP-65). That release stored a row's question
- * without its station, and only when the import ended. During a rolling upgrade it may still check files, so the job
- * repeats. Its search reads all imports, so it rests once that release is shut out (RUN-37).
+ * without its station, and only when the import ended. The job runs once, and payment lists wait for it (RUN-60).
  */
 import { WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import { isExempt } from '../../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
 import { TITLE } from '../../../domain/imports/text-marks.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
-import type { SchedulerJob } from '../../../engine/scheduler/scheduler.ts';
-import { DAY_MS, watchChanges } from '../../../engine/scheduler/watch-changes.ts';
+import { convertOnce } from '../../../engine/scheduler/convert-once.ts';
+import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
 import { shortened } from '../../../files/table-refusals.ts';
 import {
   bindLines,
@@ -19,39 +18,27 @@ import {
   markBound,
 } from '../../../store/imports/earlier-questions.ts';
 import { lockImport, type StoredImport } from '../../../store/imports/imports.ts';
-import { findOlderReleaseRefusal } from '../../../store/installation/releases.ts';
 import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { findRoofsOfLines } from '../review/roof-questions.ts';
 import { keepRowsOfOpenQuestions } from '../review/waiting-rows.ts';
 
-const RUN_EVERY_MS = 300_000;
 const STEP_SIZE = 500;
 
-export function bindEarlierQuestions(): SchedulerJob {
-  const versionOf = watchChanges(DAY_MS);
-  let searchedVersion = '';
-  return {
-    name: 'bind-earlier-questions',
-    everyMs: RUN_EVERY_MS,
-    async runOnce({ store }) {
-      const mayOldReleaseWork = (await findOlderReleaseRefusal(store, '0.7.0')) !== null;
-      const version = versionOf(String(mayOldReleaseWork));
-      if (!mayOldReleaseWork && version === searchedVersion) return;
-      await bindAll(store);
-      searchedVersion = version;
-    },
-  };
+export function bindEarlierQuestions(): BackgroundJob {
+  return convertOnce('bind-earlier-questions', bindAll);
 }
 
-export async function bindAll(store: Store): Promise<void> {
-  for (const id of await listEarlierReviews(store))
+async function bindAll(store: Store, stopping: AbortSignal): Promise<void> {
+  for (const id of await listEarlierReviews(store)) {
+    stopping.throwIfAborted();
     await store.transaction('bind earlier questions', async (tx) => {
       const stored = await lockImport(tx, id);
       if (stored?.isComplete === 1 && stored.layout !== null && !stored.layout.bindsQuestions)
         await bindQuestions(tx, stored);
     });
+  }
 }
 
 async function bindQuestions(tx: Transaction, stored: StoredImport): Promise<void> {

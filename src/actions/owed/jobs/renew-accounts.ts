@@ -5,13 +5,11 @@
  * Protected by: the guards of the platform stations. It skips those that are locked.
  */
 
-import { inSteps } from '../../../domain/in-steps.ts';
 import { inBackground } from '../../../engine/scheduler/in-background.ts';
 import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
 import {
   HAS_STALE_STATIONS_OR_WALKS,
   listStaleStations,
-  listStationsLockedAfter,
   listStationsOfWalk,
   listWalks,
   markStations,
@@ -29,8 +27,6 @@ const RUN_EVERY_MS = 2_000;
 /** A step of the month changes a station several times. So the job waits for the workers, but at most this long. */
 const WAIT_MAX_MS = 120_000;
 const STATIONS_AT_ONCE = 250;
-/** By then, all processes of release 0.3.0 have ended. Their locks set no mark. */
-const CATCH_UP_DAYS = 7;
 
 export function renewStaleAccounts(): BackgroundJob {
   let waitingSinceMs: number | null = null;
@@ -54,10 +50,7 @@ interface Run {
 export async function renewAllStale(store: Store, run: Run = {}): Promise<void> {
   const skipped: string[] = [];
   await renewMarked(store, run, skipped);
-  for (const walk of await listWalks(store)) {
-    if (walk.cause === 'CATCH_UP') await catchUp(store, walk);
-    else await walkStations(store, walk, run, skipped);
-  }
+  for (const walk of await listWalks(store)) await walkStations(store, walk, run, skipped);
 }
 
 /** @param skipped the function adds the stations that are locked or have failed; the next run tries them again */
@@ -93,11 +86,4 @@ async function walkStations(store: Store, walk: Walk, run: Run, skipped: string[
     reached = next.at(-1)!.reached;
     await moveWalk(store, walk, reached);
   }
-}
-
-async function catchUp(store: Store, walk: Walk): Promise<void> {
-  const locked = await listStationsLockedAfter(store, walk.reached);
-  if (locked === null) return;
-  for (const ids of inSteps(locked.stationIds, STATIONS_AT_ONCE)) await markStations(store, ids, ALL_MONTHS);
-  await moveWalk(store, walk, Number(walk.ageDays) > CATCH_UP_DAYS ? null : locked.last);
 }

@@ -1,8 +1,12 @@
-/** Keeps submits, lists and bank files back while payments are on hold (HLD-1), and lists and files after a data gap (HLD-9). */
+/**
+ * Keeps submits, lists and bank files back while payments are on hold (HLD-1). Lists and files also wait after a data gap
+ * (HLD-9), and until an upgrade has made obstacles of the stored questions (IMP-65).
+ */
 
 import { HOLD_CAUSE_WORDS } from '../../../domain/payments/hold/payment-hold.ts';
 import { RefusedError, unconfirmed } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
+import { hasUnboundReviews } from '../../../store/imports/earlier-questions.ts';
 import { markRefusedIfOpen } from '../../../store/installation/data-gaps.ts';
 import {
   type DbWithFailover,
@@ -33,15 +37,21 @@ const GAP_UNANSWERED = refuse('DATA_GAP_UNANSWERED', {
   zh: 'Rooftally 曾停止运行，或数据库服务器已更换，数据可能缺失。须先由财务人员或出纳在“全部止付”页面确认最后一次下载。',
 });
 
+const UPGRADE_UNFINISHED = refuse('UPGRADE_UNFINISHED', {
+  en: 'The upgrade is still checking which open questions of imported ledgers stop a payment. Try again in a few minutes. If this continues, ask your operator to check that the scheduler runs.',
+  zh: '升级仍在检查已导入台账中哪些未答复的问题需要暂停付款，请几分钟后再试。如持续出现，请运维人员检查调度进程是否在运行。',
+});
+
 /**
  * Call it in the transaction that makes or gives out the list or file, so that both see the same server.
- * @throws RefusedError `PAYMENTS_HELD`, `DATA_GAP_UNANSWERED`
+ * @throws RefusedError `PAYMENTS_HELD`, `DATA_GAP_UNANSWERED`, `UPGRADE_UNFINISHED`
  */
 export async function requireNoHoldOrGap(db: DbWithFailover): Promise<void> {
   // An answer turns a gap into a hold. In the other order, both reads could find nothing.
   const gapStart = await findGapStart(db);
   await requireNoHold(db);
   if (gapStart !== null) throw GAP_UNANSWERED;
+  if (await hasUnboundReviews(db)) throw UPGRADE_UNFINISHED;
 }
 
 /**

@@ -48,7 +48,7 @@ export async function storeAccountChanges(
 ): Promise<void> {
   for (const [change, same] of Map.groupBy(bills, (one) => one.change))
     if (change !== null)
-      // Not counted: a bill that a worker of the previous release has built may have no row.
+      // Not counted: a bill that an earlier release has built may have no row.
       await db.change(
         sql`UPDATE ${names} SET ${assign(names, { accountNotice: change })}
              WHERE ${names.orderBillId} IN (${same.map((one) => one.orderBillId)})`,

@@ -53,7 +53,7 @@ export function joinKeptNames(orderBillId: Statement): Statement {
   return sql`LEFT JOIN ${keptNames} ON ${keptNames.orderBillId} = ${orderBillId}`;
 }
 
-/** A bill has no kept names if a worker of the previous release has built it during an upgrade. */
+/** A bill that an earlier release has built may have no kept names. */
 export function keptOr(kept: Statement, current: Statement): Statement {
   return sql`IF(${keptNames.orderBillId} IS NULL, ${current}, ${kept})`;
 }
