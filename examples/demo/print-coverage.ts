@@ -10,7 +10,7 @@ import type { SentPush } from './send-example.ts';
 
 export async function printCoverage({ say }: DemoContext, push: SentPush, report: PushReport): Promise<void> {
   const { expected } = push;
-  const pushNo = report.pushNo ?? push.pushId;
+  const { pushNo } = report;
   say({
     en: `\n${expected.orgCode} ${expected.partnerName}, push ${pushNo} (${expected.file}: ${expected.title.en})`,
     zh: `\n${expected.orgCode} ${expected.partnerName}，报送 ${pushNo}（${expected.file}：${expected.title.zh}）`,

@@ -2,8 +2,7 @@
 
 import { expect } from 'chai';
 import { lockBankAccount } from '../../src/store/bank/accounts.ts';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
-import { alias, insertInto, sql } from '../../src/store/statement.ts';
+import { sql } from '../../src/store/statement.ts';
 import {
   codeOf,
   masked,
@@ -154,11 +153,6 @@ describe('bank: the reconciliation', () => {
 
     const require = (needsOtherPerson: boolean) =>
       office.world.plane.ask('PUT', '/sign-off-rule', { needsOtherPerson });
-    const { store } = office.world;
-    await store.change(insertInto(AllowedRelease, { name: '0.4.0' }));
-    const besideOlder = [await require(true), await require(false)];
-    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
-    expect(besideOlder.map(({ status }) => status)).to.deep.equal([409, 200]);
     await require(true);
     const body = { accountId, month: '2026-04', version: (await books.month()).version };
     const answers = [

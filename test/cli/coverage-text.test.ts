@@ -13,9 +13,12 @@ import { Place } from '../../src/domain/pushes/place.ts';
 
 const REPORT: PushReport = {
   pushId: '7',
+  pushNo: '7',
   traceId: 't',
   state: 'COMPLETE_WITH_EXCEPTIONS',
   asOf: '2026-11-30T18:42:07.000Z',
+  pausedSince: null,
+  delayedBy: null,
   stationOutcome: 'PARTIAL_SUCCESS',
   funnel: [{ stage: 'requested', rows: 12_000, amount: '1440000.00', dropped: [], pending: NOTHING() }],
   places: [

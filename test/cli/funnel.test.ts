@@ -11,9 +11,12 @@ import { FUNNEL_STAGES } from '../../src/domain/pushes/place.ts';
 function reportOf(rows: readonly number[]): PushReport {
   return {
     pushId: '7',
+    pushNo: '7',
     traceId: 't',
     state: 'IN_PROGRESS',
     asOf: '2026-11-30T10:42:07.000Z',
+    pausedSince: null,
+    delayedBy: null,
     stationOutcome: null,
     funnel: FUNNEL_STAGES.map((stage, index) => ({
       stage,

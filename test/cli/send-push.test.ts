@@ -185,7 +185,8 @@ describe('requests of the command line', () => {
 
   it('status shows the accepted and the sent rows of a push, and its time in Shanghai', async () => {
     const push = {
-      pushId: '5',
+      pushId: '905',
+      pushNo: '5',
       partnerOrgId: '7',
       code: 'PARTIALLY_ACCEPTED',
       requestedCount: 4,
@@ -210,7 +211,7 @@ describe('requests of the command line', () => {
         { ...pause, stage: 'import', partnerOrgId: null, partnerName: null },
         { ...pause, stage: null, partnerOrgId: '7', partnerName: 'Sun', reason: 'why' },
       ],
-      workers: [{ name: 'a:1', release: '0.6.0', running: 3, stages: ['import', 'bulk-action'] }],
+      workers: [{ name: 'a:1', release: '0.7.0', running: 3, stages: ['import', 'bulk-action'] }],
     });
     expect(lines.slice(1).filter(Boolean)).to.deep.equal([
       'stage waiting delayed running failed',
@@ -219,25 +220,20 @@ describe('requests of the command line', () => {
       'import 2026-02-01 00:00:00 gao -',
       'SEVEN Sun 2026-02-01 00:00:00 gao why',
       'worker release running stages',
-      'a:1 0.6.0 3 import, bulk-action',
+      'a:1 0.7.0 3 import, bulk-action',
       'push partner code accepted rows accepted CNY received (Shanghai)',
       "Only release 0.7.0 is running. The owners' accounts are up to date.",
     ]);
   });
 
-  it('status works without Redis and with an older server, and does not claim that no worker runs', async () => {
-    for (const error of [new ApiError('', 503, { code: 'REDIS_AWAY' }), new ApiError('', 404, {})]) {
-      mock.method(ApiClient.prototype, 'get', async (path: string) => {
-        if (path.endsWith('/workers')) throw error;
-        if (path.endsWith('/upgrade')) throw new ApiError('', 404, {});
-        return { items: [], nextCursor: null, stages: [], pauses: [] };
-      });
-      const args = `--url ${client.url} --token t`;
-      const { lines } = await runCommand(statusCommand(), args).finally(() => mock.reset());
-      const [workers, , upgrade] = lines.filter(Boolean).slice(-3);
-      expect(workers).to.contain('The workers cannot be listed');
-      expect(upgrade).to.contain('older than 0.7.0');
-    }
+  it('status works without Redis, and does not claim that no worker runs', async () => {
+    mock.method(ApiClient.prototype, 'get', async (path: string) => {
+      if (path.endsWith('/workers')) throw new ApiError('', 503, { code: 'REDIS_AWAY' });
+      return { items: [], nextCursor: null, stages: [], pauses: [], ...upgraded };
+    });
+    const args = `--url ${client.url} --token t`;
+    const { lines } = await runCommand(statusCommand(), args).finally(() => mock.reset());
+    expect(lines.filter(Boolean).at(-3)).to.contain('The workers cannot be listed');
   });
 
   it('watch refuses a deadline that is not a number of seconds, because it would wait forever', () => {
@@ -257,7 +253,14 @@ describe('requests of the command line', () => {
     // The same body answers the list of pushes, in which the command first looks for the number.
     answer = {
       status: 200,
-      body: { items: [], state: 'IN_PROGRESS', funnel: [{ pending: { rows: 2 } }], places },
+      body: {
+        items: [],
+        pushNo: '7',
+        pausedSince: null,
+        state: 'IN_PROGRESS',
+        funnel: [{ pending: { rows: 2 } }],
+        places,
+      },
     };
     for (const [args, seconds] of [
       [[], 600],

@@ -28,6 +28,7 @@ describe('texts for the terminal', () => {
     }));
     const lines = receiptText({
       pushId: '7',
+      pushNo: '7',
       traceId: 't',
       code: 'PARTIALLY_ACCEPTED',
       counts: { requested: 1_022, accepted: 1_000, refused: 22 },

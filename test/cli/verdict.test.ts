@@ -17,9 +17,12 @@ function reportOf(places: object): PushReport {
   const sums = Object.entries(places).map(([place, sum]) => ({ place, ...sum }) as PlaceSum);
   return {
     pushId: '1',
+    pushNo: '1',
     traceId: 't',
     state: 'COMPLETE',
     asOf: '',
+    pausedSince: null,
+    delayedBy: null,
     stationOutcome: null,
     funnel: [],
     places: sums,
@@ -33,6 +36,7 @@ function flawless(): Observed[] {
     fileTotals: expected.requested,
     reply: {
       pushId: '1',
+      pushNo: '1',
       traceId: 't',
       code: 'PARTIALLY_ACCEPTED',
       counts: { requested: expected.requested.rows, accepted: expected.accepted.rows, refused: 0 },

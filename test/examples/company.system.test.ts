@@ -262,7 +262,11 @@ describe('the demo’s company', function () {
       const cwd = mkdtempSync(join(tmpdir(), 'rooftally-manual-'));
       const partners = PARTNERS.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey }));
       const state = { pid: process.pid, url: running.address, databaseUrl: '', adminToken: ADMIN_TOKEN };
-      writeDemoState({ ...state, userPassword: password, partners, files: {} }, [], join(cwd, '.stack/demo'));
+      writeDemoState(
+        { ...state, userPassword: password, partners, files: {}, settings: {} },
+        [],
+        join(cwd, '.stack/demo'),
+      );
       const scripts = PAGES.filter((name) => name.startsWith('docs/partners/'))
         .flatMap(blocksOf)
         .flatMap(({ language, text }, index) => {

@@ -67,6 +67,7 @@ describe('the examples in the documents', () => {
       userPassword: '',
       partners: example.partners.map(({ orgCode, demoKey }) => ({ orgCode, key: demoKey })),
       files: Object.fromEntries(readExpectation().pushes.map(({ file, orgCode }) => [file, orgCode])),
+      settings: {},
     };
     writeDemoState(state, await CLUSTER_SCENE.listBillsToPush(system.store), join(project, '.stack/demo'));
     const admin = signedInAs(ADMIN_TOKEN, await addUser(system.store, 'sun', ['admin']));

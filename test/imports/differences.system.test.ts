@@ -9,11 +9,10 @@ import { option, refusalOfDoubts } from '../../src/domain/imports/doubt.ts';
 import type { Answers, Question } from '../../src/domain/imports/question.ts';
 import { itemOf } from '../../src/domain/imports/question-items.ts';
 import { sameText } from '../../src/domain/text.ts';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { PropStation } from '../../src/store/entities/partner.ts';
 import { findImport } from '../../src/store/imports/imports.ts';
 import { countWaitingByImport } from '../../src/store/imports/waiting-differences.ts';
-import { alias, insertInto, pick, sql, tableName } from '../../src/store/statement.ts';
+import { alias, pick, sql } from '../../src/store/statement.ts';
 import { allRows } from '../files/read-files.ts';
 import { decideOrder, sendDecision } from '../support/api/approval.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
@@ -325,10 +324,10 @@ describe('imports: differences and their answers', () => {
     expect(body.questions[0]!.items![0]).to.include({ code: null, value: '****' });
   });
 
-  it('IMP-36 RUN-56 a review is refused while a process of 0.5.0 may run', async () => {
-    await world.store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
-    const refused = await office.imports.upload('kind=stations&answers=review', '站号\n1');
-    await world.store.change(sql`DELETE FROM ${tableName(AllowedRelease)}`);
-    expect(refused.text).to.contain('OLDER_RELEASE_RUNS');
+  it('IMP-36 a later check cannot turn an ordinary import into a review', async () => {
+    const ordinary = await office.check('stations', ...linesOf(['户主1', '户主2', '户主3']));
+    await answer(ordinary, { REVIEW: 'take' });
+    const { choices } = (await findImport(world.store, ordinary.id))!;
+    expect(choices!.statements.answers ?? {}).to.not.have.property('REVIEW');
   });
 });

@@ -2,9 +2,7 @@
 
 import { expect } from 'chai';
 import { readCurrentMonth } from '../../src/store/clock.ts';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { findImport } from '../../src/store/imports/imports.ts';
-import { alias, insertInto, is, sql } from '../../src/store/statement.ts';
 import { type ConsoleWorld, startConsoleWorld, type Visit } from '../support/browser/console-world.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -114,15 +112,5 @@ describe('console: the review of a ledger', () => {
     await visit.page.getByRole('row', { name: 'QH701' }).getByText('新建').waitFor();
     const figures = await visit.page.locator('.figures > div').allTextContents();
     expect(figures).to.include.members(['不变0', '不导入1']);
-  });
-
-  it('IMP-36 during a rolling upgrade, the console uploads with the likely answers', async () => {
-    const { store } = world.system;
-    const allowed = alias(AllowedRelease);
-    await store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
-    await upload([roof(800)]).finally(() =>
-      store.change(sql`DELETE FROM ${allowed} WHERE ${is(allowed.name, '0.5.0')}`),
-    );
-    expect((await shownImport()).choices!.statements.answers).to.deep.equal({ LIKELY_ANSWERS: 'take' });
   });
 });

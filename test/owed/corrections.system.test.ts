@@ -2,8 +2,6 @@
 
 import { expect } from 'chai';
 import { NO_PARTNER } from '../../src/domain/ids.ts';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
-import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { monthOf } from '../support/worlds/household.ts';
 import { ask } from '../support/worlds/payments.ts';
 import { type Home, type Office, openOffice, proposing, SELLER } from './decisions-set-up.ts';
@@ -168,16 +166,6 @@ describe('owed: a correction is made once', () => {
     await home.receive({ 7: [100, null], 8: [100, null], 9: [100, null] });
     expect([await home.received(), await home.owed()]).to.deep.equal([[400], ['']]);
     expect(await home.states()).to.deep.equal(Array(4).fill('PAID'));
-  });
-
-  it('VER-33 RUN-56 a bulk verification with other months is refused while a worker of 0.6.0 may run', async () => {
-    const { store } = office.world;
-    await store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
-    const { body } = await office.world.plane.ask('POST', '/bulk-verifications', {
-      largeExcess: 'OTHER_MONTHS',
-    });
-    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
-    expect(body.code).to.equal('OLDER_RELEASE_RUNS');
   });
 
   it('OWE-16 a changed deduction warns although the bill matches ours', async () => {

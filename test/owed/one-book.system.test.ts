@@ -3,8 +3,6 @@
 import { expect } from 'chai';
 import { NO_PARTNER } from '../../src/domain/ids.ts';
 import { bridgeOf } from '../../src/domain/owed/bridge.ts';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
-import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';
 import { listOverpaidAmounts } from '../support/api/overpaid.ts';
@@ -97,7 +95,7 @@ describe('owed: one book, in all its stories', () => {
     expect((await home.owed())[SELLER]).to.equal('');
   });
 
-  it('VER-20 our amount is refused without our bill, with proposals, in an order, and while release 0.4.0 may run', async () => {
+  it('VER-20 our amount is refused without our bill, with proposals, and in an order', async () => {
     const [home, proposals] = [await office.addHome({}), await office.addHome(MONTHLY)];
     await proposals.receive(proposing(100));
     await home.receive(byRent(7, 8));
@@ -109,11 +107,6 @@ describe('owed: one book, in all its stories', () => {
       await chooseSide(home, 7, 'PLATFORM'),
     ];
     expect(refusals).to.deep.equal(['NO_BILL_OF_OURS', 'OUR_RENT_COUNTS_ANYWAY', 'PAYMENT_LOCKED']);
-
-    const { store } = office.world;
-    await store.change(insertInto(AllowedRelease, { name: '0.4.0' }));
-    expect(await chooseSide(home, 8, 'PLATFORM')).to.equal('OLDER_RELEASE_RUNS');
-    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
     expect(await chooseSide(home, 8, 'PLATFORM')).to.equal(200);
   });
 
@@ -207,18 +200,6 @@ describe('owed: one book, in all its stories', () => {
     await home.push(byRent(7));
     expect(await home.bill(7)).to.include({ enteredByUs: false, paymentStatus: 'PAID' });
     expect([await home.received(), await home.owed()]).to.deep.equal([[100], ['']]);
-  });
-
-  it('OWE-15 RUN-56 no bill is entered while release 0.4.0 may run', async () => {
-    const home = await office.addHome({});
-    await home.setOurRents({ 7: 100 });
-    const { store } = office.world;
-    await store.change(insertInto(AllowedRelease, { name: '0.4.0' }));
-    const { decision } = await home.request('PAY', SELLER, MISSING);
-    const outcomes = await office.judge('approve', [decision.id]);
-    await store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
-    expect([outcomes, await home.owed()]).to.deep.equal([['OLDER_RELEASE_RUNS'], ['NO_BILL 100']]);
-    expect(await office.judge('approve', [decision.id])).to.deep.equal(['APPROVED']);
   });
 
   it('OWE-15 an entered bill follows our bill whatever side a verdict names, and the partner’s lower bill asks again', async () => {

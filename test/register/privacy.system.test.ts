@@ -4,10 +4,8 @@ import { createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { giveUpKeys } from '../../src/actions/secrets/give-up-keys.ts';
 import { rotateKey } from '../../src/actions/secrets/rotate-key.ts';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { listRequests } from '../../src/store/imports/import-secrets.ts';
 import { listRegisters, listStationsWithNumber } from '../../src/store/register/registers.ts';
-import { insertInto } from '../../src/store/statement.ts';
 import { findInDatabase } from '../secrets/find-numbers.ts';
 import { storeAddressesAndNotesInClear, storeImportInClear } from '../secrets/without-key.ts';
 import { TEST_KEYS } from '../support/rows/payees.ts';
@@ -132,17 +130,5 @@ describe('register: private values', () => {
     expect((await house.reveal()).address).to.equal(ADDRESS);
     await world.imports.start(preview.id);
     expect((await house.reveal()).address).to.equal(moved);
-  });
-
-  it('REG-9 RUN-56 nothing private is stored while release 0.5.0 may run', async () => {
-    await world.store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
-    const house = await world.makeHouse({}, 'likely');
-    const { id } = await house.check({ 电站名称: '东屋' }, {}, 'likely');
-    await world.imports.checkAgain(id, { columns: [{ heading: '联系电话', name: 'phone' }] });
-    expect((await world.imports.start(id)).warnings.join()).to.contain('0.5.0');
-    expect((await world.post('li', `${house.path}/register`, { phone: PHONE })).body.code).to.equal(
-      'OLDER_RELEASE_RUNS',
-    );
-    expect((await house.reveal()).hasPrivateValues).to.equal(false);
   });
 });

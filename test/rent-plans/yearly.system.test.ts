@@ -3,8 +3,6 @@ import { expect } from 'chai';
 import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
 import { withFirstMonth } from '../../src/domain/ledger/payment-terms.ts';
 import { addMonths, daysOf } from '../../src/domain/month.ts';
-import { AllowedRelease } from '../../src/store/entities/installation.ts';
-import { insertInto } from '../../src/store/statement.ts';
 import { BILLS } from '../imports/office.ts';
 import { type Desk, openDesk, reason } from '../payments/audit/company-set-up.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -182,24 +180,5 @@ describe('rent plans: a year in advance', function () {
     await company.plan([monthly(130)]);
     expect(await company.rents()).to.deep.equal(YEAR.slice(0, 2).map((month) => `${month} 130.00`));
     await assertNoFindings(desk.world.store);
-  });
-
-  it('AMT-3 RUN-56 the new cycles and first months are refused while a process of 0.6.0 may run', async () => {
-    const company = await addPlanner(desk);
-    const { partnerOrgId, partnerStationNo } = await company.mappingOf(1);
-    await desk.world.store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
-    const { ask } = desk.asLi.plane;
-    const codesOf = async (paymentCycle: string) => [
-      (await ask('POST', '/partners', { name: paymentCycle, paymentCycle })).body.code,
-      (await ask('PUT', `/partners/${partnerOrgId}`, { paymentCycle, reason })).body.code,
-      (await ask('POST', '/station-mappings', { partnerOrgId, partnerStationNo, paymentCycle, reason })).body
-        .code,
-      ...(await company.files.codesOf(
-        await company.files.check('stations', '电站编号,付款周期', `W#2,${paymentCycle}`),
-      )),
-    ];
-    for (const cycle of ['YEAR_AHEAD', 'THIS_YEAR', 'LAST_YEAR_07'])
-      expect(await codesOf(cycle), cycle).to.deep.equal(Array(4).fill('OLDER_RELEASE_RUNS'));
-    expect((await codesOf('LAST_YEAR')).filter(Boolean)).to.deep.equal([]);
   });
 });

@@ -5,7 +5,13 @@ import { useQuery } from '@tanstack/react-query';
 import { Button, Card, Flex, Radio, Table } from 'antd';
 import { useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
-import { type Import, type ImportKind, type ImportKinds, showPartnerOptions } from '../api/client.ts';
+import {
+  type Import,
+  type ImportKind,
+  type ImportKinds,
+  showPartnerOptions,
+  uploadImport,
+} from '../api/client.ts';
 import { readFilters, useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { importPath } from '../links.ts';
@@ -23,7 +29,6 @@ import { addFiles, useDrop } from './drop/dropped-files.ts';
 import { FileList } from './drop/file-list.tsx';
 import { useHandedOverFiles } from './handed-over.tsx';
 import { type Subject, SubjectField, useMegabytes, useTooLarge } from './subject-field.tsx';
-import { uploadFile } from './upload-file.ts';
 import { queryOfBasis, useImportKinds } from './use-import-kinds.ts';
 
 export function NewImportPage() {
@@ -131,7 +136,8 @@ function FileDrop({ kinds, onList }: FileDropProps) {
     }: Subject & { file: File; kind: ImportKind }) => {
       if (file.size > kinds.bytesMax) throw new Error(tooLarge);
       const subject = needs === 'order' ? { order } : needs === 'account' ? { account } : { partner };
-      return uploadFile(file, { kind: name, ...subject });
+      const query = { kind: name, ...subject, fileName: file.name, answers: 'review' } as const;
+      return (await uploadImport({ query, body: file, throwOnError: true })).data;
     },
   });
   const send = (chosen: FileList | null) => {

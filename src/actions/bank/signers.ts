@@ -8,7 +8,6 @@ import type { StoredEntry } from '../../store/bank/journal.ts';
 import { listSumsSince } from '../../store/bank/sent-payments.ts';
 import { listDownloads, needsOtherSigner, saveNeedsOtherSigner } from '../../store/bank/signers.ts';
 import type { Db } from '../../store/db.ts';
-import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { isoInstant } from '../../store/instant.ts';
 import type { Store } from '../../store/store.ts';
 import { listUsers } from '../../store/users/users.ts';
@@ -49,8 +48,6 @@ export async function readSigner(
 
 export function changeSignOffRule(store: Store, needsOtherPerson: boolean, author: Author): Promise<void> {
   return store.transaction('change the rule for sign-offs', async (tx) => {
-    const refused = needsOtherPerson && (await findOlderReleaseRefusal(tx, '0.5.0'));
-    if (refused) throw refused;
     await lockReconciliation(tx);
     const before = { needsOtherPerson: await needsOtherSigner(tx) };
     await saveNeedsOtherSigner(tx, needsOtherPerson);

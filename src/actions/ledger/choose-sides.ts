@@ -3,7 +3,6 @@ import { NOTHING_OF_OURS } from '../../domain/ledger/chosen-side.ts';
 import type { VerdictRequest } from '../../domain/ledger/verification.ts';
 import { amount } from '../../domain/money.ts';
 import type { Db } from '../../store/db.ts';
-import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { readOurBills, stopAsking, writeOurAmounts } from '../../store/ledger/chosen-sides.ts';
 import { listBillsInOrders, type VerifiableBill } from '../../store/ledger/verifications.ts';
 
@@ -15,12 +14,10 @@ export function changesSide({ side }: VerdictRequest, bill: VerifiableBill): boo
   return side !== undefined && (side === 'PLATFORM') !== (bill.ourAmounts !== null);
 }
 
-/** @returns the bills whose side cannot be changed @throws RefusedError `OLDER_RELEASE_RUNS` */
+/** @returns the bills whose side cannot be changed */
 export async function listFaultsOfSides(db: Db, requests: readonly VerdictRequest[], bills: Bills) {
   const changing = listChanging(requests, bills);
   const toOurs = changing.filter(({ ourAmounts }) => ourAmounts === null);
-  const refused = toOurs.length > 0 && (await findOlderReleaseRefusal(db, '0.5.0'));
-  if (refused) throw refused;
   const ourBillOf = await readOurBills(db, toOurs);
   const inOrders = await listBillsInOrders(
     db,

@@ -7,7 +7,6 @@ import { refusalOfObstacle } from '../../domain/imports/undo.ts';
 import { basisOfMonth } from '../../domain/ledger/payment-terms.ts';
 import { totalOf } from '../../domain/owed/balances.ts';
 import type { Refusal } from '../../domain/owed/plan-decision.ts';
-import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { insertEnteredPush, listEnteredPushes, readOurBills } from '../../store/ledger/chosen-sides.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import type { StoredDecision } from '../../store/owed/decisions.ts';
@@ -35,8 +34,6 @@ export async function planEnteredBills(
   const { id, platformStationId } = decision;
   const writes: Write[] = [];
   for (const [partnerOrgId, openItems] of itemsByPartner(decision)) {
-    const refused = await findOlderReleaseRefusal(tx, '0.5.0');
-    if (refused !== null) return { code: refused.code, message: refused.detail };
     const { partnerStationNo } = (await findPartnersStation(tx, partnerOrgId, platformStationId))!;
     const months = [...new Set(openItems.map(({ month }) => month))];
     if (await isUnderWay(tx, partnerOrgId, partnerStationNo, months)) return BILL_UNDER_WAY;

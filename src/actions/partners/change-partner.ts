@@ -27,7 +27,6 @@ import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { Partner } from '../../store/entities/partner.ts';
 import { findPartner } from '../../store/partners/partners.ts';
-import { requireKnownCycle } from '../../store/partners/payment-terms.ts';
 import { recheckPlansOfPartner } from '../../store/rent-plans/rent-plans.ts';
 import { changePause } from '../../store/tasks/pauses.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -107,7 +106,6 @@ async function apply(
   const { actor, reason, paymentCycle = partner.paymentCycle } = change;
   const changesTerms = basis !== null || paymentCycle !== partner.paymentCycle;
   if (changesTerms) {
-    await requireKnownCycle(tx, paymentCycle);
     const bases = basis === null ? partner.basisChanges : withBasisChange(partner.basisChanges, basis);
     const currentMonth = shanghaiMonth(await readMonthTimeMs(tx));
     partner.changeTerms(bases, paymentCycle, currentMonth);

@@ -9,7 +9,6 @@ import { readMonthTimeMs } from '../../store/clock.ts';
 import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { Partner } from '../../store/entities/partner.ts';
 import { generatePartnerId } from '../../store/partners/partners.ts';
-import { requireKnownCycle } from '../../store/partners/payment-terms.ts';
 import { listPartnersNamed } from '../../store/stations/named.ts';
 import type { Store } from '../../store/store.ts';
 
@@ -44,7 +43,6 @@ export async function createPartner(store: Store, partner: NewPartner, actor: st
         en: `A partner with the name “${partner.name}” already exists.`,
         zh: `名为“${partner.name}”的合作方已存在。`,
       });
-    await requireKnownCycle(tx, paymentCycle);
     const currentMonth = shanghaiMonth(await readMonthTimeMs(tx));
     const isTaken = await hitsUniqueKey(async () => {
       const created = await tx.add(Partner, {

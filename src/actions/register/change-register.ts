@@ -33,7 +33,7 @@ import {
   markDetailsErased,
 } from '../../store/register/registers.ts';
 import type { Store } from '../../store/store.ts';
-import { type DetailAuthor, findUnavailableFields, writeDetails } from './write-details.ts';
+import { type DetailAuthor, writeDetails } from './write-details.ts';
 
 /** @throws RefusedError */
 export async function getRegister(
@@ -72,8 +72,6 @@ export function editDetails(
   }
   return store.transaction('edit household details', async (tx) => {
     const register = await getRegister(tx, stationId, lockRegisters);
-    const unavailable = await findUnavailableFields(tx);
-    if (unavailable?.fields.some((field) => values[field] != null)) throw unavailable.refusal;
     const owner = getPerson(register.owners, wanted ?? presentOwnerOf(register));
     await writeDetails(tx, [{ register, owner, values }], 'EDIT', author);
     return getRegister(tx, stationId);

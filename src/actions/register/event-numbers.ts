@@ -10,7 +10,7 @@ import { findOwnerNamed } from '../../domain/register/versions.ts';
 import { deleteDetails, insertDetails, listRegisters } from '../../store/register/registers.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { openCells, type SealedCells } from './sealed-cells.ts';
-import { type DetailAuthor, findUnavailableFields, writeDetails } from './write-details.ts';
+import { type DetailAuthor, writeDetails } from './write-details.ts';
 
 interface NamedEvent {
   readonly id: string;
@@ -25,7 +25,6 @@ export async function keepEventNumbers(
   sealed: SealedCells,
   { actor: enteredBy, importId = null }: DetailAuthor,
 ): Promise<void> {
-  if ((await findUnavailableFields(tx)) !== null) return;
   const register = (await listRegisters(tx, [platformStationId])).get(platformStationId)!;
   // The approver may have seen the numbers already, so a repeated filing does not replace them.
   if (register.waiting.some((one) => one.eventId === eventId)) return;

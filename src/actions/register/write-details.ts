@@ -9,10 +9,8 @@ import {
   isPrivateField,
   maskDetail,
   OWNER_FIELDS,
-  PRIVATE_FIELDS,
   PUBLIC_FIELDS,
   REGISTER_FIELDS,
-  type RegisterField,
 } from '../../domain/register/fields.ts';
 import {
   type DetailSource,
@@ -21,10 +19,7 @@ import {
   type Person,
   type Register,
 } from '../../domain/register/versions.ts';
-import type { RefusedError } from '../../errors/errors.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
-import type { Db } from '../../store/db.ts';
-import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { insertDetails, listRegisters, savePlaces } from '../../store/register/registers.ts';
 import type { Transaction } from '../../store/transaction.ts';
 
@@ -119,12 +114,4 @@ export async function keepNumbersAfterRename(
     };
   });
   await writeDetails(tx, edits, 'RENAME', author);
-}
-
-/** The fields that cannot be stored now, and why. The key rotation of release 0.5.0 would miss them (RUN-56). */
-export async function findUnavailableFields(
-  db: Db,
-): Promise<{ readonly fields: readonly RegisterField[]; readonly refusal: RefusedError } | null> {
-  const refusal = await findOlderReleaseRefusal(db, '0.6.0');
-  return refusal && { fields: PRIVATE_FIELDS, refusal };
 }

@@ -5,7 +5,6 @@
  */
 
 import { isId } from '../../domain/ids.ts';
-import { isUnknownTo060 } from '../../domain/ledger/payment-terms.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { type Judgement, judgeMapping, type MappingRefusal } from '../../domain/stations/judge-mapping.ts';
 import { reachesBeyond } from '../../domain/stations/mapping-period.ts';
@@ -18,12 +17,10 @@ import {
   requestedMapping,
 } from '../../domain/stations/station-mapping.ts';
 import { formerNumberOf, wasNumberOf } from '../../domain/stations/station-numbers.ts';
-import type { Text } from '../../domain/text.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
-import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
-import { beginCycles, findCycleRefusal } from '../../store/partners/payment-terms.ts';
+import { beginCycles } from '../../store/partners/payment-terms.ts';
 import { insertBookChanges, type NewBookChange } from '../../store/payments/audit/changed-amounts.ts';
 import { recheckPlans } from '../../store/rent-plans/rent-plans.ts';
 import { defaultCompanyOf, listStationsNamed } from '../../store/stations/named.ts';
@@ -86,7 +83,7 @@ export async function changeMappings(
   const outcomes = await judgeMappings(tx, partnerOrgId, requests);
   await write(tx, outcomes);
   await audit(tx, requests, outcomes, actor);
-  await recordTerms(
+  await insertBookChanges(
     tx,
     outcomes.flatMap((one, at) => changesOfTerms(one, actor, requests[at]!.reason ?? null)),
   );
@@ -124,10 +121,6 @@ export async function judgeMappings(
   const facts = await readMappingFacts(db, partnerOrgId, plans.filter(needsCheck), pending);
   const newNos = plans.flatMap(({ before, after }) => (before === null ? after.partnerStationNo : []));
   const renumbered = await findRenumbered(db, partnerOrgId, newNos);
-  const tooEarly = await findCycleRefusal(
-    db,
-    plans.map(({ after }) => after.paymentCycle),
-  );
   return plans.map((plan): MappingOutcome => {
     const { requested, before, missing, after } = plan;
     const former = renumbered.get(after.partnerStationNo);
@@ -136,8 +129,6 @@ export async function judgeMappings(
     if (missing.length > 0) return { kind: 'REFUSED', before, refusal: fieldsMissing(missing) };
     if (before !== null && !needsCheck(plan)) return { kind: 'UNCHANGED', before };
     if (hasChangedSince(before, requested)) return { kind: 'REFUSED', before, refusal: CHANGED_MEANWHILE };
-    if (tooEarly !== null && isUnknownTo060(after.paymentCycle))
-      return { kind: 'REFUSED', before, refusal: olderReleaseRuns(tooEarly.detail) };
     const judgement = judgeMapping(before, after, requested, facts.of(plan));
     // Only in memory: the following requests are judged as if this change were already stored.
     if (judgement.refusal === null) facts.recordChange(before, judgement.mapping);
@@ -202,10 +193,6 @@ const CHANGED_MEANWHILE: MappingRefusal = {
   },
   remedy: { en: 'Check it again.', zh: '请重新检查。' },
 };
-
-function olderReleaseRuns(fault: Text): MappingRefusal {
-  return { kind: 'conflict', code: 'OLDER_RELEASE_RUNS', fault, remedy: { en: '', zh: '' } };
-}
 
 function fieldsMissing(missing: readonly string[]): MappingRefusal {
   return {
@@ -274,16 +261,6 @@ function changesOfTerms(outcome: MappingOutcome, actor: string, note: string | n
   return terms
     .filter(({ was, now }) => was !== now)
     .map((term) => ({ ...term, partnerOrgId, platformStationId, billYearMonth: null, actor, note }));
-}
-
-/** Earlier releases do not know `FIRST_CYCLE`, and would leave its bills off the payment list (RUN-56). */
-async function recordTerms(tx: Transaction, changes: readonly NewBookChange[]): Promise<void> {
-  const isFirstCycle = ({ cause }: NewBookChange) => cause === 'FIRST_CYCLE';
-  const isTooEarly = changes.some(isFirstCycle) && (await findOlderReleaseRefusal(tx, '0.6.0')) !== null;
-  await insertBookChanges(
-    tx,
-    changes.map((one) => (isTooEarly && isFirstCycle(one) ? { ...one, cause: 'CYCLE' } : one)),
-  );
 }
 
 /**

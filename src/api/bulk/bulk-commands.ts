@@ -26,7 +26,6 @@ import { RefusedError } from '../../errors/errors.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
 import { findBulkAction, findChoice } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
-import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { findStation } from '../../store/overview/station-months.ts';
 import { confirms } from '../confirmations.ts';
 import * as fields from '../fields.ts';
@@ -215,9 +214,6 @@ export const BULK_COMMAND_ROUTES = [
 async function billsOf(db: Db, chosenBy: object) {
   const given = toFilterValues(VERIFICATION_CHOICES, chosenBy);
   if (given.stationSelection !== null) await requireStationList(db, given.stationSelection);
-  // A worker of 0.6.0 would pay the partner's amount (RUN-56).
-  const refused = given.largeExcess === 'OTHER_MONTHS' && (await findOlderReleaseRefusal(db, '0.7.0'));
-  if (refused) throw refused;
   return { ...billFilter(given), side: given.side ?? undefined };
 }
 

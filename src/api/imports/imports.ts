@@ -15,7 +15,6 @@ import { RefusedError } from '../../errors/errors.ts';
 import { normaliseHeading, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import { asOneOf, malformed } from '../../http/query.ts';
 import { listImports, type ShownImport } from '../../store/imports/import-lists.ts';
-import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import { checkReason } from '../access/require-reason.ts';
 import { checkRole } from '../access/require-role.ts';
 import { billMonth } from '../body-fields.ts';
@@ -73,8 +72,6 @@ const uploadImport = upload('POST /imports', {
     if (name === null) throw malformed('kind', asOneOf(IMPORT_KINDS));
     const kind = KINDS[name];
     checkPreparer(call, { kind: name, createdBy: operator.name });
-    const refused = answers === 'review' && (await findOlderReleaseRefusal(store, '0.6.0'));
-    if (refused) throw refused;
     const importId = await receiveImport(store, {
       ...named,
       kind,

@@ -12,8 +12,7 @@ export type PrintedReceipt = Omit<Receipt, 'contentHash' | 'reason'> & { readonl
 /** The immediate answer to a push. */
 export interface PushReply {
   readonly pushId: string;
-  /** Missing in the answers of an older server. */
-  readonly pushNo?: string;
+  readonly pushNo: string;
   readonly traceId: string;
   /** For example `ACCEPTED`, `PARTIALLY_ACCEPTED` or `REJECTED`. */
   readonly code: string;
@@ -32,15 +31,14 @@ export interface PlaceSum extends Share {
 /** The progress of a push at the time `asOf`. */
 export interface PushReport {
   readonly pushId: string;
-  /** Missing in the answers of an older server. */
-  readonly pushNo?: string;
+  readonly pushNo: string;
   readonly traceId: string;
   readonly state: PushState;
   readonly asOf: string;
-  /** Null or missing if processing is not paused. */
-  readonly pausedSince?: string | null;
-  /** Null or missing if no lost worker and no lock delays the push. */
-  readonly delayedBy?: PushDelay | null;
+  /** Null if processing is not paused. */
+  readonly pausedSince: string | null;
+  /** Null if no lost worker and no lock delays the push. */
+  readonly delayedBy: PushDelay | null;
   /** The overall result of saving the stations. Null until each station has had its first attempt. */
   readonly stationOutcome: string | null;
   readonly funnel: readonly FunnelStep[];

@@ -6,7 +6,7 @@ import { type ApiClient, ApiError } from './api-client.ts';
 
 interface PushItem {
   readonly pushId: string;
-  readonly pushNo?: string;
+  readonly pushNo: string;
   readonly partnerOrgId: string;
   /** The result of the push, such as `PARTIALLY_ACCEPTED`. */
   readonly code: string;
@@ -21,10 +21,9 @@ export type Upgrade = z.infer<typeof upgrade>;
 
 export interface ClusterStatus extends z.infer<typeof workload> {
   readonly pushes: readonly PushItem[];
-  /** Null if Redis does not answer, or if the server's release cannot list its workers. */
+  /** Null if Redis does not answer. */
   readonly workers: readonly WorkerItem[] | null;
-  /** Null if the server's release cannot report an upgrade. */
-  readonly upgrade: Upgrade | null;
+  readonly upgrade: Upgrade;
 }
 
 export async function readStatus(client: ApiClient): Promise<ClusterStatus> {
@@ -33,13 +32,10 @@ export async function readStatus(client: ApiClient): Promise<ClusterStatus> {
   const [load, workers, upgrade] = await Promise.all([
     client.get<z.infer<typeof workload>>('/admin/api/v1/workload'),
     readWorkers(client).catch((error: unknown) => {
-      if (error instanceof ApiError && (error.code === 'REDIS_AWAY' || error.status === 404)) return null;
+      if (error instanceof ApiError && error.code === 'REDIS_AWAY') return null;
       throw error;
     }),
-    client.get<Upgrade>('/admin/api/v1/upgrade').catch((error: unknown) => {
-      if (error instanceof ApiError && error.status === 404) return null;
-      throw error;
-    }),
+    client.get<Upgrade>('/admin/api/v1/upgrade'),
   ]);
   return { pushes, ...load, workers, upgrade };
 }

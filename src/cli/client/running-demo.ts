@@ -14,8 +14,8 @@ export interface DemoState {
   readonly pid: number;
   readonly url: string;
   readonly databaseUrl: string;
-  /** The settings for an added worker. The demo of a release before 0.6.0 has none. */
-  readonly settings?: Readonly<Record<string, string>>;
+  /** The settings for an added worker. */
+  readonly settings: Readonly<Record<string, string>>;
   readonly adminToken: string;
   /** The password of all example users. */
   readonly userPassword: string;

@@ -68,11 +68,11 @@ function draw(watch: Watch, reports: readonly PushReport[]): string[] {
 }
 
 function timedOut(watch: Watch, reports: readonly PushReport[]): Failure {
-  const unfinished = watch.pushes.flatMap(({ label, pushId }, index) => {
+  const unfinished = watch.pushes.flatMap(({ label }, index) => {
     const places = reports[index]!.places.filter(({ place, rows }) => place.endsWith('_PENDING') && rows > 0);
     const rowsByPlace = places.map(({ place, rows }) => `${place} ${rows}`).join(', ');
     return rowsInProgress(reports[index]!) > 0
-      ? [`${label} (${reports[index]!.pushNo ?? pushId}): ${rowsByPlace}`]
+      ? [`${label} (${reports[index]!.pushNo}): ${rowsByPlace}`]
       : [];
   });
   const listed = unfinished.join('; ');

@@ -60,7 +60,7 @@ function placeLines(places: readonly PlaceName[], report: PushReport, notes: rea
 }
 
 export function pauseLines({ pausedSince }: PushReport): string[] {
-  if (pausedSince === undefined || pausedSince === null) return [];
+  if (pausedSince === null) return [];
   const since = shanghaiTime(pausedSince);
   return [
     say({

@@ -15,10 +15,10 @@ export function receiptText(reply: PushReply): string[] {
   return [
     say({
       en:
-        `push ${reply.pushNo ?? reply.pushId ?? '(not stored)'}: ${reply.code}, ${grouped(counts.accepted)} of ${countOf(counts.requested)}, ` +
+        `push ${reply.pushNo ?? '(not stored)'}: ${reply.code}, ${grouped(counts.accepted)} of ${countOf(counts.requested)}, ` +
         `${grouped(amounts.accepted)} of ${grouped(amounts.requested)} CNY accepted`,
       zh:
-        `报送 ${reply.pushNo ?? reply.pushId ?? '（未保存）'}：${reply.code}，接收 ${grouped(counts.accepted)} / ${countOf(counts.requested)}，` +
+        `报送 ${reply.pushNo ?? '（未保存）'}：${reply.code}，接收 ${grouped(counts.accepted)} / ${countOf(counts.requested)}，` +
         `${grouped(amounts.accepted)} / ${grouped(amounts.requested)} 元`,
     }),
     ...refused

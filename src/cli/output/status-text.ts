@@ -21,7 +21,7 @@ function upgradeLines({ upgrade }: ClusterStatus): string[] {
 
 function pushLines({ pushes }: ClusterStatus, codes: PartnerCodes): string[] {
   const rows = pushes.map((push) => [
-    push.pushNo ?? push.pushId,
+    push.pushNo,
     codes.get(push.partnerOrgId) ?? push.partnerOrgId,
     push.code,
     say({
@@ -64,8 +64,8 @@ function workerLines({ workers }: ClusterStatus): string[] {
   if (workers === null)
     return [
       say({
-        en: 'The workers cannot be listed: Redis does not answer, or the server is older than 0.6.0.',
-        zh: '无法列出工作进程：Redis 无响应，或服务器版本低于 0.6.0。',
+        en: 'The workers cannot be listed: Redis does not answer.',
+        zh: '无法列出工作进程：Redis 无响应。',
       }),
     ];
   if (workers.length === 0)

@@ -3,13 +3,7 @@ import { shanghaiTime } from '../../domain/month.ts';
 import type { Text } from '../../domain/text.ts';
 import type { Upgrade } from '../client/read-status.ts';
 
-export function upgradeText(upgrade: Upgrade | null): Text {
-  if (upgrade === null)
-    return {
-      en: 'This server is older than 0.7.0, and cannot say how far an upgrade is. Ask a server of the new release.',
-      zh: '此服务器的版本低于 0.7.0，无法显示升级进度。请查询新版本的服务器。',
-    };
-  const { state, release, olderReleases, waitsUntil } = upgrade;
+export function upgradeText({ state, release, olderReleases, waitsUntil }: Upgrade): Text {
   const older = olderReleases
     .filter(({ isRunning }) => isRunning || state === 'WAITING')
     .map((one) => one.release);

@@ -114,10 +114,6 @@ export const MONTHS_AHEAD_MAX = Math.max(...CYCLE_KINDS.map(monthsAheadOf));
 
 export const isPaidAhead = (cycle: PaymentCycle | null): boolean => monthsAheadOf(cycle) > 0;
 
-/** Release 0.6.0 has only one yearly cycle, and fails on the others (RUN-56). */
-export const isUnknownTo060 = (cycle: PaymentCycle | null): boolean =>
-  isYearly(cycle) && cycle !== 'LAST_YEAR';
-
 /** The months that a cycle pays at once, around this month. */
 export function periodOf(cycle: PaymentCycle | null, month: string): { firstMonth: string; months: number } {
   const { months, firstMonthNo } = calendarOf(cycle);

@@ -1,6 +1,3 @@
-/** Statements for changing a partner's basis and cycle (AMT-2, AMT-3). */
-import { isUnknownTo060, type PaymentCycle } from '../../domain/ledger/payment-terms.ts';
-import type { RefusedError } from '../../errors/errors.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
@@ -8,7 +5,6 @@ import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { EarlierPayment } from '../entities/payment-result.ts';
 import { UnmatchedResult } from '../entities/unmatched-result.ts';
-import { findOlderReleaseRefusal } from '../installation/releases.ts';
 import { payableValueOf } from '../ledger/worth.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
@@ -27,20 +23,6 @@ export async function listPartnersInOtherMonth(db: Db, month: string): Promise<s
     sql`SELECT ${pick(partner, 'partnerOrgId')} FROM ${partner} WHERE ${partner.cycleMonth} <> ${month}`,
   );
   return rows.map(({ partnerOrgId }) => partnerOrgId);
-}
-
-/** Null unless a process may still run that does not know one of these cycles (RUN-56). */
-export async function findCycleRefusal(
-  db: Db,
-  cycles: readonly (PaymentCycle | null)[],
-): Promise<RefusedError | null> {
-  return cycles.some(isUnknownTo060) ? findOlderReleaseRefusal(db, '0.7.0') : null;
-}
-
-/** @throws RefusedError `OLDER_RELEASE_RUNS` */
-export async function requireKnownCycle(db: Db, cycle: PaymentCycle | null): Promise<void> {
-  const refusal = await findCycleRefusal(db, [cycle]);
-  if (refusal !== null) throw refusal;
 }
 
 /** From now on the partner's stations are checked. Call it when one of its mappings gets a cycle. */

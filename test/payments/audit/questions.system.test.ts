@@ -2,11 +2,10 @@
 
 import { expect } from 'chai';
 import { recordOperation } from '../../../src/store/audit/operation-audit.ts';
-import { AllowedRelease } from '../../../src/store/entities/installation.ts';
 import { AuditedTerms } from '../../../src/store/entities/order-audit.ts';
 import { OrderBillNames } from '../../../src/store/entities/payment-list.ts';
 import { insertBookChanges } from '../../../src/store/payments/audit/changed-amounts.ts';
-import { alias, insertInto, sql, tableName } from '../../../src/store/statement.ts';
+import { alias, sql, tableName } from '../../../src/store/statement.ts';
 import { STATIONS } from '../../imports/office.ts';
 import { listOverpaidBills } from '../../support/api/overpaid.ts';
 import { monthOf } from '../../support/worlds/household.ts';
@@ -223,15 +222,6 @@ describe('the questions of an audit', function () {
     await (await submitWithCycles(company)).audit('Wang', { result: 'REJECTED', reason });
     await company.receive(8, { 4: [100] });
     expect(await ticksOf(await company.submit(8))).to.deep.equal(['CYCLE_SET 1']);
-  });
-
-  it('AUD-10 RUN-56 while release 0.5.0 may run, the cycle of a new mapping flags its bills', async () => {
-    const { store } = desk.world;
-    await store.change(insertInto(AllowedRelease, { name: '0.5.0' }));
-    const order = await submitWithCycles(await desk.addCompany()).finally(() =>
-      store.change(sql`DELETE FROM ${alias(AllowedRelease)}`),
-    );
-    expect(await ticksOf(order)).to.deep.equal(['TERMS_CHANGED 3']);
   });
 
   it('AUD-6 a push sets another name on a list without payees', async () => {

@@ -1,7 +1,5 @@
 /** A closed card must not be sent to the bank again, even if the result file does not say why its transfer failed. */
 import { expect } from 'chai';
-import { AllowedRelease } from '../../../src/store/entities/installation.ts';
-import { insertInto, sql, tableName } from '../../../src/store/statement.ts';
 import { givePayees } from '../../support/rows/payees.ts';
 import { type Company, openTreasury, type Row, type Treasury } from '../lists/transfers-set-up.ts';
 import { sendToBank } from './two-months.ts';
@@ -115,18 +113,6 @@ describe('results: closed cards', () => {
     await company.drain();
     await givePayees(store, company.stations, { accountNo });
     expect(await warningsIn(company, '2026-03')).to.have.length(1);
-  });
-
-  it('AUD-12 RUN-56 the concern is not stored while a release may run that could not show it', async () => {
-    const { store } = treasury.world;
-    const company = await treasury.addCompany(1);
-    await treasury.upload(
-      fileOf('交易状态', (await sendToBank(treasury, company, '2026-01')).rows, ['失败']),
-    );
-    await store.change(insertInto(AllowedRelease, { name: '0.6.0' }));
-    const besideOlder = await warningsIn(company, '2026-02');
-    await store.change(sql`DELETE FROM ${tableName(AllowedRelease)}`);
-    expect([besideOlder.length, (await warningsIn(company, '2026-02')).length]).to.deep.equal([0, 1]);
   });
 
   it('AUD-12 AUD-3 a failure after the approval keeps no bill off the payment list', async () => {

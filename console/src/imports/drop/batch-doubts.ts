@@ -7,7 +7,6 @@ import { useFormats } from '../../formats.ts';
 import { useTexts } from '../../texts/language.ts';
 import { hasWork, lacksColumn } from '../preview.ts';
 
-/** A server of release 0.6.0 does not send the field. */
 const batchesOf = (one: Import) => one.answeredBatches ?? [];
 
 const findOverlapping = (one: Import, all: readonly Import[], overlap: 'transfers' | 'batch') =>

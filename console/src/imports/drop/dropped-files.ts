@@ -13,9 +13,9 @@ import {
   listImportKinds,
   type Recognition,
   recogniseImport,
+  uploadImport,
 } from '../../api/client.ts';
 import { queryClient } from '../../api/query-client.ts';
-import { uploadFile } from '../upload-file.ts';
 
 export interface Choice {
   readonly kind?: ImportKindName | undefined;
@@ -170,14 +170,8 @@ const readBytesMax = (): Promise<number> =>
   });
 
 async function recognise({ file, name, choice, expected }: DroppedFile): Promise<Recognition> {
-  const ask = async (hints: Pick<Origin, 'expected'> & { fileName?: string }) =>
-    (await recogniseImport({ query: { kind: choice?.kind, ...hints }, body: file!, throwOnError: true }))
-      .data;
-  return ask({ expected, fileName: name }).catch((error) => {
-    // During a rolling upgrade, a server of release 0.6.0 does not know the hints.
-    if (error?.code === 'MALFORMED_QUERY') return ask({});
-    throw error;
-  });
+  const query = { kind: choice?.kind, expected, fileName: name };
+  return (await recogniseImport({ query, body: file!, throwOnError: true })).data;
 }
 
 async function send(one: DroppedFile): Promise<Partial<DroppedFile>> {
@@ -202,7 +196,8 @@ async function send(one: DroppedFile): Promise<Partial<DroppedFile>> {
   if (drop.run === null) removeFiles((other) => other.identity === identity && other.dropNo !== dropNo);
   if (drop.files.some((other) => other.identity === identity))
     return { found, note: 'twice', isSettled: true };
-  const { id } = await uploadFile(body, { kind, ...subject });
+  const query = { kind, ...subject, fileName: body.name, answers: 'review' } as const;
+  const { id } = (await uploadImport({ query, body, throwOnError: true })).data;
   if (batchNo !== null) await checkImport({ path: { id }, body: { batchNo }, throwOnError: true });
   const isPreselected = named !== undefined && choice?.partner === undefined;
   return { found, identity, importId: id, ...(isPreselected && { isAsked: true }) };

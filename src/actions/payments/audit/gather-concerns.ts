@@ -30,7 +30,6 @@ import { isRespelling } from '../../../domain/register/versions.ts';
 import { FIRST_OWNER } from '../../../domain/stations/periods.ts';
 import type { Db } from '../../../store/db.ts';
 import type { AuditPlan } from '../../../store/entities/payment.ts';
-import { findOlderReleaseRefusal } from '../../../store/installation/releases.ts';
 import { listPartnersWithProposals } from '../../../store/ledger/checked-stations.ts';
 import { findPartner } from '../../../store/partners/partners.ts';
 import { listAudits, readTerms } from '../../../store/payments/audit/audits.ts';
@@ -200,9 +199,6 @@ async function findNewConcerns(
   const asked = bills.filter(({ keptRent }) => when !== 'late' || keptRent !== null);
   // An order that an earlier release has approved must keep its bills.
   const unapproved = when === 'late' ? [] : bills;
-  // A process of release 0.6.0 could not show an order that has a later kind of concern.
-  const withLaterKinds =
-    when === 'late' || (await findOlderReleaseRefusal(db, '0.7.0')) !== null ? [] : bills;
   // With a payee, the list finds a sale as a change of the bill's accounts (PYT-4).
   const { ofFirstOwners = [], ofBuyers = [] } = Object.groupBy(
     bills.filter(({ payeeId }) => when !== 'late' || payeeId === null),
@@ -226,7 +222,7 @@ async function findNewConcerns(
       unapproved.filter(({ hasLargerPayment }) => Number(hasLargerPayment) === 1),
     ],
     [[OTHER_MONTH_OVERPAID], unapproved],
-    [[FAILED_CARD], withLaterKinds.filter(({ payeeId }) => payeeId !== null)],
+    [[FAILED_CARD], unapproved.filter(({ payeeId }) => payeeId !== null)],
   ];
   const found: FoundConcern[] = await findHighRents(db, bills);
   for (const [finders, some] of searches)
@@ -235,7 +231,7 @@ async function findNewConcerns(
   // The submit has only just stored the names, and the approval compares them anyway.
   const renamed = when === 'at the submit' ? [] : await runFinder(db, RENAMED_SINCE_SUBMIT, bills, search);
   found.push(...renamed.filter(({ was, now }) => !isRespelling(was!, now!)));
-  found.push(...(await findRentBeforeTakeover(db, order.partnerOrgId, withLaterKinds, search)));
+  found.push(...(await findRentBeforeTakeover(db, order.partnerOrgId, unapproved, search)));
   const differing = new Set(found.flatMap((one) => (one.cause === 'DIFFERENCE' ? one.orderBillId : [])));
   found.push(
     ...(await askQuestions(db, asked)).filter(

@@ -6,7 +6,6 @@ import {
   byField,
   DETAILS_LEFT_OUT,
   type DetailChanges,
-  FIELD_NAMES,
   maskDetail,
   PUBLIC_FIELDS,
   REGISTER_FIELDS,
@@ -26,12 +25,11 @@ import {
 import type { Text } from '../../../../domain/text.ts';
 import { joinSentences } from '../../../../domain/text.ts';
 import type { TableLayout, TableRow } from '../../../../files/table.ts';
-import { listedRows, quoted } from '../../../../files/table-refusals.ts';
+import { listedRows } from '../../../../files/table-refusals.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
 import type { Store } from '../../../../store/store.ts';
 import type { ImportContext } from '../../../imports/import-kind.ts';
 import { openCells, type RowDetails, sealCells } from '../../../register/sealed-cells.ts';
-import { findUnavailableFields } from '../../../register/write-details.ts';
 import { readForRows } from '../../find-named.ts';
 import { type Checked, changesOf, isOpen, type Pass, type PassVerdict } from './pass.ts';
 import type { StationRow } from './station-rows.ts';
@@ -42,7 +40,7 @@ export async function readDetails(
   context: ImportContext,
   layout: TableLayout,
 ): Promise<{ readonly pass: Pass; warn(): void }> {
-  const fields = await chooseFields(store, context, layout);
+  const fields = listFilledFields(layout);
   const seen = new Set<string | null>();
   const reported = new Map<string, { readonly fault: Text; readonly rowNos: number[] }>();
   const hasDetails = ({ cells }: TableRow) => fields.some((field) => cells[field] != null);
@@ -83,26 +81,10 @@ export async function readDetails(
   return { pass, warn };
 }
 
-/** The fields that the file has. Warns of those that cannot be stored now. */
-async function chooseFields(
-  store: Store,
-  { show }: ImportContext,
-  { columns }: TableLayout,
-): Promise<RegisterField[]> {
-  const filled = REGISTER_FIELDS.filter((field) =>
+function listFilledFields({ columns }: TableLayout): RegisterField[] {
+  return REGISTER_FIELDS.filter((field) =>
     columns.some(({ name, samples }) => name === field && samples.length > 0),
   );
-  const unavailable = filled.length === 0 ? null : await findUnavailableFields(store);
-  const skipped = filled.filter((field) => unavailable?.fields.includes(field));
-  if (skipped.length > 0) {
-    const { en, zh } = quoted(skipped.map((field) => FIELD_NAMES[field]));
-    show?.({
-      warnings: [
-        joinSentences([{ en: `Not imported: ${en}.`, zh: `${zh}不导入。` }, unavailable!.refusal.detail]),
-      ],
-    });
-  }
-  return filled.filter((field) => !skipped.includes(field));
 }
 
 function judgeDetails(

@@ -17,7 +17,6 @@ import { type DetailChange, doubtOfDetail } from '../../../../domain/stations/re
 import { ID_NUMBER_OF_OTHER } from '../../../../domain/stations/review/questions.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
 import { sealCells } from '../../../register/sealed-cells.ts';
-import { findUnavailableFields } from '../../../register/write-details.ts';
 import { askAbout, type ComparedRow, type Review } from './compared-row.ts';
 import { listStoredHolders, type NumberHolders } from './number-holders.ts';
 
@@ -67,7 +66,6 @@ async function listChanges({ store }: Review, all: readonly ComparedRow[]): Prom
       one.cells.platformStationNo != null && REGISTER_FIELDS.some((field) => cellOf(one, field) != null),
   );
   if (rows.length === 0) return [];
-  const unavailable = (await findUnavailableFields(store))?.fields ?? [];
   const registers = await listRegisters(
     store,
     rows.flatMap(({ roof }) => roof?.station.id ?? []),
@@ -78,7 +76,7 @@ async function listChanges({ store }: Review, all: readonly ComparedRow[]): Prom
     const owner = ownerOf(one, register);
     const details = detailsOf(register, owner);
     return REGISTER_FIELDS.flatMap((field) => {
-      const cell = unavailable.includes(field) ? null : cellOf(one, field);
+      const cell = cellOf(one, field);
       const judged = cell == null ? null : judgeCell(register, owner, field, cell);
       if (judged === null || 'fault' in judged) return [];
       // The second clerk who approves the event also decides about its numbers.
