@@ -465,12 +465,7 @@ describe('stations: the open questions of a ledger', () => {
 
     await runConversion(engine, bindEarlierQuestions());
     expect(await books.obstacles()).to.deep.equal([`LOCKED_BY_ORDER,${OPEN}`, 'LOCKED_BY_ORDER']);
-    const made = await makeList();
-    expect(made.status, made.text).to.equal(200);
-    const { items } = await office.get(`/payment-orders/${order.orderId}/bills`);
-    expect(
-      items.filter(({ concerns }) => concerns.some(({ reason }) => reason === 'NOT_SELECTABLE')),
-    ).to.have.length(1);
+    expect((await makeList()).body).to.include({ billCount: 1, amount: '120.00' });
 
     const later = await begin();
     await checkAsOldRelease(later);
