@@ -7,7 +7,9 @@ import { expect } from 'chai';
 import { confirmingConcerns } from '../../support/api/approval.ts';
 import { confirming } from '../../support/api/confirming.ts';
 import { ADMIN_TOKEN, type Answer } from '../../support/api/control-plane.ts';
+import { importsOn } from '../../support/api/imports.ts';
 import { listOverpaidBills } from '../../support/api/overpaid.ts';
+import { endsOf, showResultFile } from '../../support/api/result-files.ts';
 import {
   FEBRUARY,
   JANUARY,
@@ -229,14 +231,14 @@ export class Office {
       [line.reference, yuanOf(amount), FILE_WORDS[outcome], isBrief ? day : `${day} 16:00:00`].join(','),
     );
     const file = ['付款参考号,金额,付款结果,付款时间', ...rows].join('\n');
-    const answer = await this.#post('Lin', `${path}/imports`, file);
-    this.note(
-      'receipts',
-      answer?.receipts.map(
-        (one: { code: string | null; status: string; isKept: boolean }) =>
-          `${one.code ?? one.status}${one.isKept ? '*' : ''}`,
-      ),
-    );
+    const uploaded = await this.#post('Lin', `/imports?kind=results&order=${orderId}`, file);
+    if (uploaded === null) return;
+    const imports = importsOn(this.#world.plane, this.#world.engine);
+    const finish = () => imports.drain({ status: 202, body: uploaded } as Answer);
+    await finish();
+    if ((await this.#post('Lin', `/imports/${uploaded.id}/start`, {})) === null) return;
+    await finish();
+    this.note('receipts', endsOf(await showResultFile(this.#world, uploaded.id)).join());
   }
 
   // Results that wait, and mistakes
