@@ -156,10 +156,9 @@ describe('control: the parts of a request', () => {
     // The cookie expires at 1000 ms. The last argument of `readSessionCookie` is the current time.
     const sealed = sealSession(sessionKey, '林', 1000);
     expect(
-      sessionCookie(
-        requestWith({ cookie: `x_rooftally_session=a; rooftally_session=; rooftally_session=${sealed}` }),
-      ),
+      sessionCookie(requestWith({ cookie: `x_rooftally_session=a; rooftally_session=${sealed}` })),
     ).to.equal(sealed);
+    expect(sessionCookie(requestWith({ cookie: 'rooftally_session=' }))).to.equal(null);
     expect(readSessionCookie(sessionKey, sealed, 999)).to.deep.equal({ payload: '林' });
     expect(readSessionCookie(sessionKey, sealed, 1000)).to.equal(null);
     expect(readSessionCookie(userSessionKey, sealed, 0)).to.equal(null);
