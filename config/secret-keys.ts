@@ -1,7 +1,7 @@
 /** Reads the keys for encryption: each is `name:base64` of 32 bytes. Two keys may have one name (SEC-8). */
 import { createSecretKey } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { z } from 'zod';
+import { readKeyLines } from './key-sources.ts';
 
 const KEY = /^[a-z0-9-]{1,16}:[A-Za-z0-9+/]{43}=$/;
 /** The text is secret, so the message does not repeat it. */
@@ -13,10 +13,6 @@ export function secretKeyList() {
     .string()
     .transform((text) => text.split(',').map((part) => part.trim()))
     .refine((keys) => keys.every((key) => KEY.test(key)), `${KEY_FORM}, several with commas`);
-}
-
-export function readKeyLines(file: string): string[] {
-  return readFileSync(file, 'utf8').match(/\S+/g) ?? [];
 }
 
 /** The name of a file with one key on each line. */

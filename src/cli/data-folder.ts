@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { Option } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { givenDataHome } from '../../config/data-home.ts';
-import { readKeyLines } from '../../config/secret-keys.ts';
+import { readKeyLines } from '../../config/key-sources.ts';
 import type { GeneratedKey } from '../domain/backups/backup-status.ts';
 import { isAlive } from '../stack/process-table.ts';
 import { checkOf } from '../store/secret-box.ts';

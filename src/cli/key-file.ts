@@ -2,8 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, renameSync, writeFileSync } from 'node:fs';
-import { givenKeySources } from '../../config/key-sources.ts';
-import { readKeyLines } from '../../config/secret-keys.ts';
+import { givenKeySources, readKeyLines } from '../../config/key-sources.ts';
 import type { GeneratedKey } from '../domain/backups/backup-status.ts';
 import { sha256Hex } from '../domain/sha256.ts';
 
