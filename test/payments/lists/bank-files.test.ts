@@ -3,6 +3,7 @@
 import { CFB, read } from '@e965/xlsx';
 import { expect } from 'chai';
 import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
+import { HOUSEHOLD_EVENT_WORDS } from '../../../src/domain/household-events/household-event.ts';
 import { BANK_PRESETS } from '../../../src/domain/payments/lists/bank-presets.ts';
 import { BankAccount } from '../../../src/store/entities/bank-account.ts';
 import { PaymentBatch } from '../../../src/store/entities/payment-batch.ts';
@@ -166,6 +167,31 @@ describe('payment: bank files', () => {
     expect((await order.download('batchNo=1&again=true')).code).to.equal('PAYMENT_STOPPED');
     const despite = despiteOf((await order.download()).bytes, 'PAYMENT_STOPPED:3');
     expect((await order.download(`batchNo=1&despite=${despite}`)).code).to.equal(200);
+  });
+
+  it('OBS-4 the confirmation of a stop covers neither a new stop nor a death that is reported later', async () => {
+    const order = await listOrder();
+    const station = `/own-stations/${company.stations[0]}`;
+    const stop = (stopped: boolean, reason: string) =>
+      office.world.plane.ask('PUT', `${station}/payment-stop`, { stopped, reason });
+    const despiteStop = async () =>
+      JSON.parse((await order.download()).bytes.toString()).toConfirm.despite.split(',')[0];
+    await stop(true, 'Dispute');
+    const first = await despiteStop();
+    await stop(false, 'Settled');
+    await stop(true, 'Court order');
+    const refused = await order.download(`batchNo=1&despite=${first}`);
+    expect(refused.code).to.equal('PAYMENT_STOPPED');
+    expect(refused.bytes.toString()).to.contain('Court order');
+
+    const second = await despiteStop();
+    const death = { happening: { kind: 'DIED', newOwner: '程小明' }, reason: 'Papers seen' };
+    const reported = await office.post('Lin', `${station}/household-events`, death);
+    expect(reported.status, reported.text).to.equal(201);
+    expect((await order.download()).bytes.toString()).to.contain(HOUSEHOLD_EVENT_WORDS.DIED.zh);
+    expect(await despiteStop())
+      .to.match(/^PAYMENT_STOPPED:3:/)
+      .and.not.to.equal(second);
   });
 
   it('OBS-4 the download warns of a card that was held, also after another has replaced it', async () => {

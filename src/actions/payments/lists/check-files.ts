@@ -22,7 +22,8 @@ export interface FileToCheck {
   listBills(db: Db): Promise<BillOfFile[]>;
 }
 
-export interface BlockedBill extends Pick<BillOfFile, 'orderBillId' | 'platformStationNo' | 'amount'> {
+export interface BlockedBill
+  extends Pick<BillOfFile, 'orderBillId' | 'platformStationId' | 'platformStationNo' | 'amount'> {
   readonly reasons: readonly LeftOutReason[];
 }
 
@@ -43,11 +44,11 @@ export async function checkFiles(store: Store, files: readonly FileToCheck[]): P
     for (const [file, bills] of billsOf)
       findings.set(file, {
         hasBankResult: bills.some((bill) => bill.isAnswered || bill.obstacles.includes('UNMATCHED_RESULT')),
-        blocked: bills.flatMap(({ orderBillId, isAnswered, obstacles, platformStationNo, amount }) => {
-          const reasons = [...new Set([...obstacles, ...(late.get(orderBillId) ?? [])])].filter(keepsBack);
-          return isAnswered || reasons.length === 0
-            ? []
-            : { orderBillId, platformStationNo, amount, reasons };
+        blocked: bills.flatMap(({ isAnswered, obstacles, ...bill }) => {
+          const reasons = [...new Set([...obstacles, ...(late.get(bill.orderBillId) ?? [])])].filter(
+            keepsBack,
+          );
+          return isAnswered || reasons.length === 0 ? [] : { ...bill, reasons };
         }),
       });
   }

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { moneyText, sumOf } from '../../../domain/money.ts';
 import { shanghaiTime } from '../../../domain/month.ts';
 import { type LeftOutReason, wordsOfLeftOut } from '../../../domain/payments/lists/left-out-words.ts';
-import { joinSentences, type Text } from '../../../domain/text.ts';
+import { joinSentences, sameText, type Text } from '../../../domain/text.ts';
 import { unconfirmed } from '../../../errors/errors.ts';
 import type { Db } from '../../../store/db.ts';
 import { isOrderBeforeHold } from '../../../store/installation/payment-holds.ts';
@@ -15,8 +15,12 @@ import { isoInstant } from '../../../store/instant.ts';
 import type { FileDownload } from '../../../store/payments/hold/downloads.ts';
 import type { Batch } from '../../../store/payments/lists/batches.ts';
 import type { BlockedBill, Findings } from './check-files.ts';
+import { readStopCauses, type StopCause } from './stop-causes.ts';
 
 const NAMED_MAX = 20;
+
+/** By the station's id. Only a stop has a cause beyond its reason's words. */
+type Causes = ReadonlyMap<string, StopCause>;
 
 export interface DownloadConfirmation {
   /** The person knows that the bank may have the file already. */
@@ -48,7 +52,15 @@ export async function requireConfirmed(
 ): Promise<void> {
   const repeated = await findRepeated(db, files);
   const obstacles = groupByReason(files.flatMap((file) => file.blocked));
-  const despite = obstacles.map(([reason, bills]) => `${reason}:${bills.length}:${digestOf(bills)}`);
+  const stopped = obstacles.find(([reason]) => reason === 'PAYMENT_STOPPED')?.[1] ?? [];
+  const stops = await readStopCauses(
+    db,
+    stopped.map((bill) => bill.platformStationId),
+  );
+  const causesOf = (reason: LeftOutReason): Causes => (reason === 'PAYMENT_STOPPED' ? stops : new Map());
+  const despite = obstacles.map(
+    ([reason, bills]) => `${reason}:${bills.length}:${digestOf(bills, causesOf(reason))}`,
+  );
   const lacksAgain = repeated.size > 0 && !confirmed.isAgain;
   if (!lacksAgain && despite.every((one) => confirmed.despite.includes(one))) return;
 
@@ -59,13 +71,12 @@ export async function requireConfirmed(
   const sentences = [
     ...repeated.values(),
     ...(repeated.size > 0 ? [PAYS_TWICE] : []),
-    ...obstacles.map(([reason, bills]) => nameStations(reason, bills)),
+    ...obstacles.map(([reason, bills]) => nameStations(reason, bills, causesOf(reason))),
     ...(unsent.length > 0 ? [adviseBeforeDownload(unsent)] : []),
     ...(sent.length > 0 ? [adviseAfterDownload(sent)] : []),
   ];
-  const isStopped = obstacles.some(([reason]) => reason === 'PAYMENT_STOPPED');
   throw unconfirmed(
-    lacksAgain ? 'MAY_BE_AT_BANK' : isStopped ? 'PAYMENT_STOPPED' : 'BILLS_BLOCKED',
+    lacksAgain ? 'MAY_BE_AT_BANK' : stopped.length > 0 ? 'PAYMENT_STOPPED' : 'BILLS_BLOCKED',
     joinSentences(sentences),
     { ...(repeated.size > 0 && { again: true }), ...(despite.length > 0 && { despite: despite.join() }) },
   );
@@ -135,15 +146,22 @@ function groupByReason(bills: readonly BlockedBill[]): [LeftOutReason, BlockedBi
   return reasons.map((reason) => [reason, bills.filter((bill) => bill.reasons.includes(reason))]);
 }
 
-function digestOf(bills: readonly BlockedBill[]): string {
-  const ids = bills.map((bill) => bill.orderBillId).sort();
-  return createHash('sha256').update(ids.join()).digest('hex').slice(0, 12);
+function digestOf(bills: readonly BlockedBill[], causes: Causes): string {
+  const keys = bills
+    .map((bill) => [bill.orderBillId, causes.get(bill.platformStationId)?.key].join('/'))
+    .sort();
+  return createHash('sha256').update(keys.join()).digest('hex').slice(0, 12);
 }
 
-function nameStations(reason: LeftOutReason, bills: readonly BlockedBill[]): Text {
+function nameStations(reason: LeftOutReason, bills: readonly BlockedBill[], causes: Causes): Text {
   const words = wordsOfLeftOut(reason);
-  const numbers = [...new Set(bills.map((bill) => bill.platformStationNo ?? '–'))];
-  const { en, zh } = enumerate(numbers.map((number) => ({ en: number, zh: number })));
+  const numbers = new Map(bills.map((bill) => [bill.platformStationId, bill.platformStationNo ?? '–']));
+  const { en, zh } = enumerate(
+    [...numbers].map(([id, number]) => {
+      const cause = causes.get(id)?.words;
+      return cause ? { en: `${number} “${cause.en}”`, zh: `${number}“${cause.zh}”` } : sameText(number);
+    }),
+  );
   const total = moneyText(sumOf(bills.map((bill) => bill.amount)));
   return {
     en: `${words.en}: ${en} (bills of ${total} in total).`,

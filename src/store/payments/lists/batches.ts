@@ -159,6 +159,7 @@ export async function listApprovedOrderIds(db: Db): Promise<string[]> {
 }
 
 export interface BillOfFile extends Picked<typeof line, 'orderBillId' | 'platformStationNo' | 'amount'> {
+  readonly platformStationId: string;
   /** A result is or was booked. */
   readonly isAnswered: boolean;
   readonly obstacles: readonly ObstacleCode[];
@@ -166,7 +167,7 @@ export interface BillOfFile extends Picked<typeof line, 'orderBillId' | 'platfor
 
 async function listBills(db: Db, lines: Statement, condition: Statement): Promise<BillOfFile[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(line, 'orderBillId', 'platformStationNo', 'amount')},
+    sql`SELECT ${pick(line, 'orderBillId', 'platformStationNo', 'amount')}, ${pick(bill, 'platformStationId')},
                (SELECT COUNT(${bankResult.bookedEventId}) FROM ${bankResult.by('idx_unmatched_order_bill')}
                  WHERE ${bankResult.orderBillId} = ${line.orderBillId}) ${AS.numeric('booked')},
                ${obstaclesInOrder(bill)} ${AS.text('obstacles')}

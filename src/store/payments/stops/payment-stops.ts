@@ -59,6 +59,16 @@ export async function findStopTime(db: Db, stationId: string): Promise<string | 
   return row?.createTime ?? null;
 }
 
+export function listStopsOfStations(
+  db: Db,
+  stationIds: readonly string[],
+): Promise<Picked<typeof stop, 'platformStationId' | 'reason' | 'createTime'>[]> {
+  return db.many(
+    sql`SELECT ${pick(stop, 'platformStationId', 'reason', 'createTime')} FROM ${stop}
+         WHERE ${stop.platformStationId} IN (${stationIds})`,
+  );
+}
+
 /** @returns false if the station has a stop already */
 export async function insertStopIfNone(
   db: Db,
