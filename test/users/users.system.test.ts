@@ -457,6 +457,7 @@ describe('control: users', () => {
         ['POST', `${user}/password`, { password: `${PASSWORD} again` }],
         ['PUT', user, { roles: ['clerk'] }],
         ['PUT', user, { disabled: false }],
+        ['PUT', '/partners/1/approvers', { approvers: [], reason: 'in the way' }],
         ['POST', `/identities/${id}/admit`, { userName: 'Wu', roles: ['clerk'] }],
         ['POST', `/identities/${id}/bind`, { userName: 'Li' }],
       ] as const) {

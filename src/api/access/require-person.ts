@@ -8,8 +8,8 @@ export function requirePerson({ name }: Operator): void {
   if (namesUser(name)) return;
   throw new RefusedError('forbidden', 'PERSON_REQUIRED', {
     en:
-      'Your token identifies no person, so it cannot give anybody access. Sign in as an admin, or use ' +
-      '“rooftally users”. “rooftally users add” also creates the first user.',
-    zh: '您的令牌无法证明操作人身份，不能为他人开通权限。请以管理员身份登录，或使用“rooftally users”。第一个用户也可用“rooftally users add”创建。',
+      'Your token identifies no person, so it cannot give anybody access or change who approves. Sign in as an ' +
+      'admin. “rooftally users” also manages users, and creates the first one.',
+    zh: '您的令牌无法证明操作人身份，不能为他人开通权限或更换审核人。请以管理员身份登录。也可用“rooftally users”管理用户和创建第一个用户。',
   });
 }

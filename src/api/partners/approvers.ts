@@ -7,6 +7,7 @@ import { APPROVERS_MAX } from '../../domain/payments/audit/approvers.ts';
 import { userNameKey } from '../../domain/users/user-name.ts';
 import { findPartner } from '../../store/partners/partners.ts';
 import { listApprovers } from '../../store/payments/audit/audits.ts';
+import { requirePerson } from '../access/require-person.ts';
 import * as fields from '../body-fields.ts';
 import { namedSchema, text } from '../fields.ts';
 import { authorOf, reasonForAudit } from '../reason-body.ts';
@@ -50,6 +51,7 @@ const nameRoute = command('PUT /partners/{partnerOrgId}/approvers', {
   }),
   answer: approvers,
   async run({ store }, body, call) {
+    requirePerson(call.operator);
     await nameApprovers(store, call.path.partnerOrgId, body.approvers, authorOf(call, body.reason));
     return { approvers: await listApprovers(store, call.path.partnerOrgId) };
   },

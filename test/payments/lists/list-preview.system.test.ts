@@ -1,5 +1,6 @@
 /** The preview of a payment list, compared with the files that are made afterwards. Each bill has 110.00. */
 import { expect } from 'chai';
+import { nameApprovers } from '../../../src/actions/payments/audit/named-approvers.ts';
 import { makePaymentList } from '../../../src/actions/payments/lists/make-payment-list.ts';
 import { previewList } from '../../../src/actions/payments/lists/preview-list.ts';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
@@ -113,11 +114,10 @@ describe('the preview of a payment list', function () {
     const company = await office.addCompany(1);
     await company.saveTemplate();
     const order = await submit(company);
-    const named = await office.world.plane.ask('PUT', `/partners/${company.partnerOrgId}/approvers`, {
-      approvers: ['Lin', 'Wang'],
+    await nameApprovers(office.world.store, company.partnerOrgId, ['Lin', 'Wang'], {
+      actor: 'Sun',
       reason: 'Policy',
     });
-    expect(codeOf(named)).to.equal(200);
     const { orderBillId } = (await office.get(`${order.path}/bills`)).items[0]!;
     expect(await order.approve({ unqualifiedBills: [{ orderBillId, reason: 'Disputed' }] })).to.equal(200);
     expect(await reasonsOf(order.path)).to.deep.equal(['EXCLUDED 1 110.00']);
