@@ -19,6 +19,7 @@ import { keepConnections, Retirement } from '../store/kept-connections.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from '../store/open-store.ts';
 import { checkDatabase } from '../store/schema-check.ts';
 import type { Store, StoreHooks } from '../store/store.ts';
+import { newFailover } from '../store/transaction.ts';
 import type { DiskReader } from '../telemetry/disk.ts';
 import { logEvent } from '../telemetry/log/cluster-events.ts';
 import { buildActors } from './actors.ts';
@@ -113,7 +114,10 @@ export async function openParts(
     },
   );
   store.secretKeys = config.signing.secretKeys;
-  store.failover = { isLossless: config.hasLosslessReplication, tell: (event) => logEvent(log, event) };
+  store.failover = newFailover({
+    isLossless: config.hasLosslessReplication,
+    tell: (event) => logEvent(log, event),
+  });
   // These two throw if the database is not usable, or has the data of an installation with another number.
   await checkDatabase(store);
   await claimInstallation(store, config.installation);

@@ -26,9 +26,9 @@ import type { SecretKey } from './secret-box.ts';
 import type { Statement } from './statement.ts';
 import {
   type AfterCommit,
-  DEFAULT_FAILOVER,
   type Failover,
   type NewWork,
+  newFailover,
   type Outermost,
   type SharedSlots,
   type StageCombining,
@@ -61,7 +61,7 @@ export class Store extends SqlRunner implements Db {
   /** Encrypt account numbers and uploaded files. The first key encrypts, and all can decrypt. */
   secretKeys: readonly SecretKey[] = [];
   sharedSlots: SharedSlots = {};
-  failover: Failover = DEFAULT_FAILOVER;
+  failover: Failover = newFailover();
 
   constructor(orm: MikroORM, hooks: StoreHooks = {}) {
     super(orm.em.fork());

@@ -41,15 +41,24 @@ export interface StageCombining {
 /** Replaces the default number of slots for work that belongs to no partner (ENG-5). */
 export type SharedSlots = Readonly<Partial<Record<StageName, number>>>;
 
+export interface SeenGap {
+  readonly server: string;
+  readonly missingSince: string;
+}
+
 /** How a process treats a change of the database server (HLD-9). */
 export interface Failover {
   /** The operator has declared that a promoted replica has every commit. */
   readonly isLossless: boolean;
+  /** The newest data gap that this process has seen, answered or not. */
+  readonly memory: { gap: SeenGap | null };
   /** Called after the commit, in the one process that has noticed the event. */
   tell(event: ClusterEvent): void;
 }
 
-export const DEFAULT_FAILOVER: Failover = { isLossless: false, tell: () => {} };
+export function newFailover(given: Partial<Failover> = {}): Failover {
+  return { isLossless: false, memory: { gap: null }, tell: () => {}, ...given };
+}
 
 /** State that an outermost transaction shares with its savepoints. */
 export interface Outermost {
@@ -113,7 +122,7 @@ export class Transaction extends SqlRunner implements Db {
   }
 
   get failover(): Failover {
-    return this.#outermost.failover ?? DEFAULT_FAILOVER;
+    return this.#outermost.failover ?? newFailover();
   }
 
   get sharedSlots(): SharedSlots {

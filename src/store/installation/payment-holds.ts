@@ -21,6 +21,7 @@ import { toDatetime } from '../text-in-sql.ts';
 import type { Transaction } from '../transaction.ts';
 import { closeOpenGap, findStoredGap, openGap } from './data-gaps.ts';
 import { SERVER_ID } from './installations.ts';
+import { findLostGap } from './seen-gap.ts';
 
 const h = alias(PaymentHold, 'payment_hold');
 const gap = alias(DataGap, 'gap');
@@ -37,6 +38,8 @@ const IS_OTHER_SERVER = sql`${h.serverId} <> CAST(${SERVER_ID} AS BINARY)`;
 const IS_HEARTBEAT_OLD = sql`${h.aliveTime} < NOW(3) - INTERVAL ${FAILOVER_MAX_MINUTES} MINUTE`;
 const NOTICED_CAUSE = sql`CASE WHEN ${IS_LOADED} THEN 'LOADED_DUMP'
   WHEN ${IS_OTHER_SERVER} AND ${IS_HEARTBEAT_OLD} THEN 'OTHER_SERVER' END ${AS.textOrNull('noticed')}`;
+const WITH_GAP = sql`${h} LEFT JOIN ${gap} ON ${gap.id} = ${h.id} WHERE ${h.id} = 1`;
+const SERVER_AND_GAP = sql`${SERVER_ID} ${AS.text('server')}, ${gap.missingSince} ${AS.textOrNull('storedSince')}`;
 const ALIVE = assign(h, { aliveTime: sql`NOW(3)`, serverId: SERVER_ID, tableTime: TABLE_TIME });
 
 export interface Hold {
@@ -88,10 +91,12 @@ function hasNewGap({ failover }: DbWithFailover): Statement {
  */
 export async function findGapStart(db: DbWithFailover): Promise<string | null> {
   const row = await db.maybeOne(
-    sql`SELECT COALESCE(${gap.missingSince}, IF(${hasNewGap(db)}, ${h.aliveTime}, NULL)) ${AS.textOrNull('since')}
-          FROM ${h} LEFT JOIN ${gap} ON ${gap.id} = ${h.id} AND ${gap.isOpen} = 1 WHERE ${h.id} = 1`,
+    sql`SELECT IF(${gap.isOpen} = 1, ${gap.missingSince}, IF(${hasNewGap(db)}, ${h.aliveTime}, NULL)) ${AS.textOrNull('since')},
+               ${SERVER_AND_GAP} FROM ${WITH_GAP}`,
   );
-  return instantOrNull(row?.since ?? null);
+  if (row === null) return null;
+  const lost = findLostGap(db.failover, row);
+  return instantOrNull(row.since) ?? lost?.missingSince ?? null;
 }
 
 /** Whether the order's version was submitted before the last hold, so that a list or download of it may be lost (HLD-6). */
@@ -155,22 +160,30 @@ export function storeNoticedLoss(store: Store): Promise<void> {
 export async function noticeLostData(tx: Transaction): Promise<void> {
   const row = await lockRow(tx);
   if (row === null) return;
-  const { noticed, hasGap, formerServer, server } = await tx.one(
+  const found = await tx.one(
     sql`SELECT ${NOTICED_CAUSE}, ${hasNewGap(tx)} ${AS.numericOrNull('hasGap')},
-               ${h.serverId.as('formerServer')}, ${SERVER_ID} ${AS.text('server')} FROM ${h} WHERE ${h.id} = 1`,
+               ${h.serverId.as('formerServer')}, ${SERVER_AND_GAP} FROM ${WITH_GAP}`,
   );
-  const lastHeartbeat = isoInstant(row.aliveTime);
+  const { noticed, server } = found;
+  // A new hold comes first. The lost gap is then noticed with the next heartbeat.
+  const lost = noticed === null ? findLostGap(tx.failover, found) : null;
+  const formerServer = lost?.server ?? found.formerServer;
+  const [lastHeartbeat] = [isoInstant(row.aliveTime), ...(lost ? [lost.missingSince] : [])].sort() as [
+    string,
+  ];
   const tell = (event: ClusterEvent) => tx.afterCommit(() => tx.failover.tell(event));
   if (formerServer !== null && formerServer !== server)
     tell({ event: 'database server changed', formerServer, server, lastHeartbeat });
   if (noticed !== null)
     return writeHold(tx, { cause: noticed as HoldCause, missingSince: new Date(lastHeartbeat) });
   await changeRow(tx, 'noting that Rooftally runs', ALIVE);
-  if (Number(hasGap) !== 1) return;
+  if (Number(found.hasGap) !== 1 && lost === null) return;
   tell({ event: 'data may be missing', lastHeartbeat });
-  if (row.cause === null || row.missingSince === null) return openGap(tx, lastHeartbeat);
+  if (row.cause === null || row.missingSince === null) await openGap(tx, lastHeartbeat);
   // The end of this hold and later payments may be what was lost, so the loss period now lasts until today.
-  await changeRow(tx, 'extending the hold of payments', assign(h, { heldTime: sql`NOW(3)` }));
+  else await changeRow(tx, 'extending the hold of payments', assign(h, { heldTime: sql`NOW(3)` }));
+  if (lost !== null)
+    tx.afterCommit(() => void Object.assign(tx.failover.memory, { gap: { ...lost, server } }));
 }
 
 export function clearHold(tx: Transaction): Promise<void> {

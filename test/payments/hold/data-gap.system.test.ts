@@ -1,13 +1,17 @@
 /** Most of these tests have no scheduler, so that a request meets a gap that no job has noticed yet. */
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
+import { Redis } from 'ioredis';
 import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts';
 import { noticeRestore } from '../../../src/actions/payments/jobs/notice-restore.ts';
 import { RECENT_DOWNLOAD_DAYS } from '../../../src/domain/payments/hold/data-gap.ts';
+import { sharedNote } from '../../../src/engine/leases/shared-note.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
 import { OperationAudit } from '../../../src/store/entities/engine.ts';
+import { DataGap } from '../../../src/store/entities/installation.ts';
 import { noticeRestoreAtStart, storeNoticedLoss } from '../../../src/store/installation/payment-holds.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
+import { newFailover, type SeenGap } from '../../../src/store/transaction.ts';
 import type { ClusterEvent } from '../../../src/telemetry/log/cluster-events.ts';
 import { asApprover } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN as PLANE_TOKEN } from '../../support/api/control-plane.ts';
@@ -25,15 +29,17 @@ import { codeOf, type Order, openTreasury, type Treasury, transfersOf } from '..
 const UNANSWERED = 'DATA_GAP_UNANSWERED';
 const Audit = alias(OperationAudit);
 let t: Treasury;
+let redis: Redis;
 let events: ClusterEvent[];
 
 async function open(options?: Parameters<typeof openTreasury>[0]): Promise<void> {
   t = await openTreasury(options);
   events = [];
-  t.world.store.failover = { isLossless: false, tell: (event) => events.push(event) };
+  t.world.store.failover = newFailover({ tell: (event) => events.push(event) });
   await noticeRestoreAtStart(t.world.store);
 }
 
+const newNote = () => sharedNote<SeenGap>({ redis, prefix: randomBytes(6).toString('hex') }, 'gap');
 const gap = async () => (await t.get('/data-gap')).gap;
 const hold = async () => (await t.get('/payment-hold')).hold;
 const makeList = (order: Order) => t.world.plane.ask('POST', `${order.path}/payment-list`, order.version);
@@ -78,8 +84,14 @@ async function listOrder(): Promise<Order> {
 
 describe('the question about a data gap', function () {
   this.timeout(120_000);
-  before(() => open());
-  after(() => t.world.close());
+  before(async () => {
+    await open();
+    redis = new Redis(getStack().redisUrl);
+  });
+  after(async () => {
+    redis.disconnect();
+    await t.world.close();
+  });
   afterEach(async () => {
     if (await gap()) await say(false);
     if (await hold()) await resumeWithTwoUsers(t.world.store);
@@ -125,7 +137,7 @@ describe('the question about a data gap', function () {
   it('HLD-9 only a refused request raises the alert and a message, once for a gap', async () => {
     const order = await listOrder();
     const messages: string[] = [];
-    const job = noticeRestore(async (_tx, missingSince) => void messages.push(missingSince));
+    const job = noticeRestore(async (_tx, missingSince) => void messages.push(missingSince), newNote());
     const state = async () => {
       await job.runOnce(t.world.engine);
       return [(await readUnmatchedResults(t.world.store)).refusedForGap, messages.length];
@@ -151,6 +163,37 @@ describe('the question about a data gap', function () {
       'data may be missing',
     ]);
   });
+
+  for (const witness of ['this process', 'another scheduler'])
+    it(`HLD-9 a return to the former primary, which lacks the gap that ${witness} has seen, asks once`, async () => {
+      const { store, engine } = t.world;
+      const order = await listOrder();
+      const note = newNote();
+      const job = noticeRestore(null, note);
+      await pretendFailover(store);
+      const { missingSince } = (await gap())!;
+      await say(false);
+      await job.runOnce(engine);
+      expect((await note.read())!.missingSince).to.equal(missingSince);
+
+      // The former primary has a recent heartbeat of its own, and knows no gap.
+      await store.change(sql`DELETE FROM ${alias(DataGap)}`);
+      const seen = { server: 'promoted', missingSince };
+      store.failover.memory.gap = witness === 'this process' ? seen : null;
+      events.length = 0;
+      if (witness === 'another scheduler') {
+        await note.write(seen);
+        await job.runOnce(engine);
+      }
+      expect((await order.download()).code).to.equal(UNANSWERED);
+      expect((await gap())!.missingSince).to.equal(missingSince);
+      expect(events[0]).to.include({ event: 'database server changed', formerServer: 'promoted' });
+      expect(await say(false)).to.equal(200);
+
+      store.failover.memory.gap = seen;
+      await job.runOnce(engine);
+      expect((await order.download()).code).to.equal(200);
+    });
 
   it('HLD-9 with lossless replication a failover is only logged, but a pause still asks', async () => {
     const { store } = t.world;
