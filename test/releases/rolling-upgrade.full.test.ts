@@ -11,7 +11,7 @@ import {
   resultsFile,
 } from '../../bench/company-files.ts';
 import type { BenchServer } from '../../bench/server.ts';
-import type { AdminClient } from '../../examples/errands/client.ts';
+import { AdminClient } from '../../examples/errands/client.ts';
 import {
   approve,
   downloadBankFiles,
@@ -136,8 +136,12 @@ describe(`releases: a rolling upgrade from ${PREVIOUS.release}`, function () {
     // The old release alone pays the first month.
     const old = await start(checkout, 'api');
     const [oldWorker, oldScheduler] = [await start(checkout, 'worker'), await start(checkout, 'scheduler')];
+    const password = 'a long enough password';
+    await old.api.post('/users', { name: 'wang', password, roles: ['admin', 'clerk'] });
+    const wang = await AdminClient.signIn(old.url, 'wang', password);
     const server = {
-      api: old.api,
+      // That release has no tokens without a user, so a user approves the accounts.
+      api: Object.assign(old.api, { withToken: () => wang }),
       apis: [old.api],
       workers: [],
       store,
