@@ -278,7 +278,9 @@ describe('rent plans: money', function () {
       const own = (await desk.get('/inbox')).lines.filter((line) => line.code.startsWith('RENT_PLANS'));
       const named = own.map(async ({ count, page }) => [
         count,
-        ...(await desk.get(page.replace('/households', '/own-stations') as '/own-stations')).items.map((one) => one.platformStationNo),
+        ...(await desk.get(page.replace('/households', '/own-stations') as '/own-stations')).items.map(
+          (one) => one.platformStationNo,
+        ),
       ]);
       return Promise.all(named);
     };

@@ -17,7 +17,7 @@ const configOf = (settings: Record<string, string>) =>
 
 const SOURCES = join(import.meta.dirname, '../../src');
 /** A function that returns a job. One that is given the job's name only helps to build jobs. */
-const JOB_FUNCTION = /function \w+\((?!\s*name: string)[^{]*\): (Scheduler|Background)Job \{/;
+const JOB_FUNCTION = /function \w+\((?!\s*name: )[^{]*\): (Scheduler|Background)Job \{/;
 
 /** A job has the name of its file. `everyMs` is null if the file declares no interval. */
 function listJobsInSources(): { name: string; everyMs: number | null }[] {

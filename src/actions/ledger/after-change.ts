@@ -135,6 +135,12 @@ export async function afterDecision(
   await storeOwnerAccounts(tx, idsOf(stations));
 }
 
+/** After an upgrade has converted stored bills of these stations (RUN-60). */
+export async function afterConversion(tx: Transaction, stations: readonly Station[]): Promise<void> {
+  assertGuards(tx, stations);
+  await recheckStations(tx, stations);
+}
+
 export interface HistoryChange {
   /** The stations with a change of owner, or with a mapping whose period, cycle or opening balance has changed. */
   readonly stations: readonly Station[];

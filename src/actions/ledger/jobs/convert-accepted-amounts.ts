@@ -23,7 +23,7 @@ import { listStationsOfWalk } from '../../../store/owed/stale-stations.ts';
 import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { recheckStations } from '../recheck-stations.ts';
+import { afterConversion } from '../after-change.ts';
 
 const STATIONS_AT_ONCE = 50;
 
@@ -65,7 +65,7 @@ async function convertStations(
     bills.map(({ partnerBillId }) => partnerBillId),
   );
   await askVerdictsAgain(tx, [...(await readRoofs(tx, changedIds)).values()].flatMap(listUndecidedBillIds));
-  await recheckStations(tx, bills);
+  await afterConversion(tx, bills);
 }
 
 function listUndecidedBillIds(books: RoofBooks): string[] {
