@@ -215,7 +215,9 @@ async function selectByIds(
     const bill = found.get(partnerBillId);
     const reason = bill === undefined ? 'NO_SNAPSHOT' : readObstacles(bill.obstacles)[0];
     if (reason === undefined) return [];
-    return { partnerBillId, reason: reason === 'LOCKED_BY_ORDER' ? lockedBy(bill!.lockOrderId) : reason };
+    // As at the submit, a lock through any partner names its order.
+    const isLocked = reason === 'LOCKED_BY_ORDER' || reason === 'MONTH_IN_OTHER_ORDER';
+    return { partnerBillId, reason: isLocked ? lockedBy(bill!.lockOrderId) : reason };
   });
   if (faults.length > 0) {
     const detail = {
