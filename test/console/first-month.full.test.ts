@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'chai';
 import type { Browser, Page } from 'playwright-core';
 import { csvOf, encode, type TestRows, xlsxOf } from '../files/write-files.ts';
+import type { BodyOf } from '../support/api/answer-types.ts';
 import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
 import { approveOrder } from '../support/browser/approve-order.ts';
@@ -14,6 +15,7 @@ import { collectBrowserErrors, settle, signIn } from '../support/browser/console
 import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { unfold } from '../support/browser/unfold.ts';
+import { withAllDetails } from '../support/checks/today.ts';
 import { until } from '../support/system/rooftally.ts';
 import { type StartedRooftally, startAsCompany } from '../support/system/started-rooftally.ts';
 
@@ -44,7 +46,7 @@ const rentOf = ({ number }: Station, { baseRent }: Month) => baseRent + number /
 /** 300.00 in each month. */
 const frozenOf = ({ number }: Station) => (number % 10 === 0 ? 10 : 0);
 
-const PAID_AUGUST = { PAID: '40987.50', WITHHELD: '300.00' };
+const PAID_AUGUST = { DONE: '40987.50', deducted: '300.00' };
 
 interface Spreadsheet {
   readonly name: string;
@@ -169,26 +171,27 @@ describe('console: the first months of a new company', () => {
 
   /** The data of the start page for a month, requested by the clerk who is signed in. */
   const overviewOf = ({ month }: Month) =>
-    page.evaluate<{ received: { bills: number }; parts: { code: string; amount: string }[] }>(
+    page.evaluate<BodyOf<'GET', '/today'>>(
       `fetch('/admin/api/v1/today?month=${month}').then((response) => response.json())`,
     );
 
   const untilProcessed = (month: Month) =>
     until(`the bills of ${month.month} to be processed`, STEP_TIMEOUT_MS, async () => {
-      const { received, parts } = await overviewOf(month);
-      const isBusy = parts.some(({ code, amount }) => code === 'PROCESSING' && amount !== '0.00');
+      const { received, states } = await overviewOf(month);
+      const isBusy = states.some(({ state, bills }) => state === 'NO_BILL' && bills > 0);
       return (received.bills === STATIONS.length && !isBusy) || null;
     });
 
-  /** The money of a month as the start page divides it, without the parts that are empty. */
+  /** The money of a month as the start page divides it, without the states that are empty. */
   async function untilMonthIs(month: Month, expected: Record<string, string>): Promise<void> {
     let seen: Record<string, string> = {};
     await until(
       `the money of ${month.month} to be ${JSON.stringify(expected)}`,
       STEP_TIMEOUT_MS,
       async () => {
-        const parts = (await overviewOf(month)).parts.filter(({ amount }) => amount !== '0.00');
-        seen = Object.fromEntries(parts.map(({ code, amount }) => [code, amount]));
+        const { states, deducted } = await overviewOf(month);
+        const all = [...states.map(({ state, amount }) => [state, amount]), ['deducted', deducted]];
+        seen = Object.fromEntries(all.filter(([, amount]) => amount !== '0.00'));
         return isDeepStrictEqual(seen, expected) || null;
       },
       async () => JSON.stringify(seen),
@@ -291,7 +294,7 @@ describe('console: the first months of a new company', () => {
 
     await page.goto(new URL(`/console/bills?billYearMonth=${AUGUST.month}`, page.url()).href);
     await verifyAll('¥41,287.50');
-    await untilMonthIs(AUGUST, { PAYABLE: '40987.50', WITHHELD: '300.00' });
+    await untilMonthIs(AUGUST, { TO_PAY: '40987.50', deducted: '300.00' });
     await menu('付款');
     await page.getByRole('heading', { name: '付款单', exact: true }).waitFor();
     await link('付款').click();
@@ -333,7 +336,7 @@ describe('console: the first months of a new company', () => {
     await page.keyboard.press('Enter');
     await page.waitForURL(/billYearMonth=2026-09/);
     await verifyAll('¥44,287.50');
-    await untilMonthIs(SEPTEMBER, { PAYABLE: '43987.50', WITHHELD: '300.00' });
+    await untilMonthIs(SEPTEMBER, { TO_PAY: '43987.50', deducted: '300.00' });
     await menu('付款');
     await page.getByRole('heading', { name: '付款单', exact: true }).waitFor();
     await link('付款').click();
@@ -356,7 +359,11 @@ describe('console: the first months of a new company', () => {
       .waitFor();
     await link('查看付款单').click();
     await sees('部分账单没有付清。');
-    await untilMonthIs(SEPTEMBER, { PAID: '43875.75', PAYMENT_FAILED: '111.75', WITHHELD: '300.00' });
+    await untilMonthIs(SEPTEMBER, { DONE: '43875.75', TO_PAY: '111.75', deducted: '300.00' });
+    const failed = withAllDetails((await overviewOf(SEPTEMBER)).inbox).find(
+      ({ code }) => code === 'TRANSFERS_FAILED',
+    );
+    expect(failed).to.include({ count: 1, amount: '111.75' });
     await untilMonthIs(AUGUST, PAID_AUGUST);
 
     await menu('文件');

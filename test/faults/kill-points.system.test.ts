@@ -161,7 +161,7 @@ describe('kill -9 between two commits', function () {
         const commitsOfPush = [...recorded].filter(
           (point) =>
             point.endsWith('committed') &&
-            !/^(migrate|look for locked row|check row locks|note release|notice restore|check last commit)/.test(
+            !/^(migrate|shut out releases|look for locked row|check row locks|note release|notice restore|check last commit)/.test(
               point,
             ),
         );

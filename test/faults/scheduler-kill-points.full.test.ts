@@ -93,6 +93,8 @@ const POINTS = [
   'check row locks committed',
   'note release before commit',
   'note release committed',
+  'shut out releases before commit',
+  'shut out releases committed',
   'notice restore before commit',
   'notice restore committed',
   'INSERT scheduler_leader written',
@@ -317,6 +319,7 @@ describe('kill -9 of a scheduler', function () {
       for (const step of [
         'migrate',
         'look for locked row',
+        'shut out releases',
         'check row locks',
         'note release',
         'notice restore',

@@ -23,6 +23,7 @@ import { countMonth } from '../../src/actions/overview/count-month.ts';
 import { showStationMonths } from '../../src/api/overview/station-months.ts';
 import { showToday } from '../../src/api/overview/today.ts';
 import { searchTerms } from '../../src/domain/overview/search-terms.ts';
+import { sumOfBills } from '../../src/domain/overview/today.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { sumWaitingBills } from '../../src/domain/stations/waiting-bills.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -108,9 +109,15 @@ describe('control: a month with bills in every state', () => {
   it('CON-4 CON-6 ACC-8 each part and each partner has its own bills and amount', async () => {
     const today = await get(`/today?month=${MAY}`);
     // The metrics show the parts.
+    const { parts } = await countMonth(test.store, MAY);
+    expect(sumOfBills(parts)).to.deep.equal(today.received);
+    for (const { code, bills } of parts)
+      expect((await get(`/partner-bills?billYearMonth=${MAY}&part=${code}`)).items, code).to.have.length(
+        bills,
+      );
     expect(
       linesOf(
-        (await countMonth(test.store, MAY)).parts.map((part) => ({ ...part })),
+        parts.map((part) => ({ ...part })),
         'code',
         'bills',
         'amount',
@@ -163,7 +170,7 @@ describe('control: a month with bills in every state', () => {
     await test.store.change(sql`UPDATE ${Sessions} SET ${Sessions.status} = 'SUBMIT_FAILED' LIMIT 2`);
     const { inbox, states } = await get(`/today?month=${MAY}`);
     const entries = withAllDetails(inbox).filter(({ month }) => (month ?? MAY) === MAY);
-    expect(linesOf(entries, 'code', 'count', 'amount')).to.include.members([
+    expect(linesOf(entries, 'code', 'count', 'amount')).to.have.members([
       'PAYMENTS_FAILED 1 14.00',
       'BILLS_LATE 3 131.00',
       'PUSHES_WITH_EXCEPTIONS 2 71.00',

@@ -108,12 +108,13 @@ describe('payment: results from a file', () => {
     expect((await showOrder()).locks).to.deep.equal({ held: 2, released: 2 });
   });
 
-  it('PAY-10 CON-4 a partial payment is recorded once, although two imports of the file are started at the same time, and another one before the release', async () => {
+  it('PAY-10 CON-4 a partial payment is recorded once, although two imports of the file run at the same time, and another one before the release', async () => {
     const file = [HEADINGS, line(0, '40.00', '成功', ''), line(1, '', '失败', '')].join('\n');
     const both = [await check(file), await check(file)];
     const started = await Promise.all(
       both.map(({ id }) => world.plane.ask('POST', `/imports/${id}/start`, {})),
     );
+    await Promise.all([1, 2].map(importsOn(world.plane, world.engine).turn));
     const ends: string[][] = [];
     for (const answer of started) {
       const { id } = await importsOn(world.plane, world.engine).drain(answer);

@@ -149,7 +149,7 @@ describe('payment: everything that is due', () => {
     await world.drain(roofs.partnerOrgId);
     const pages = async (): Promise<string[]> =>
       (await get('/inbox')).lines.map(({ page }: { page: string }) => page);
-    const failed = '/payment-sessions?status=SUBMIT_FAILED';
+    const failed = '/payment-orders?step=SUBMIT';
     expect(await pages()).to.include(failed);
     const { paymentOrderId } = (await pay(roofs, await preview(roofs))).body;
     await world.drain(roofs.partnerOrgId);

@@ -1,8 +1,9 @@
 /** Uploads files through the operators' API, and plays the worker of the import stages. */
 import { importActor } from '../../../actors/import.ts';
 import type { ImportView } from '../../../src/api/imports/import-view.ts';
+import { NO_PARTNER } from '../../../src/domain/ids.ts';
 import type { Engine } from '../../../src/engine/engine.ts';
-import { drain } from '../engine/drain.ts';
+import { drain, turnOf } from '../engine/drain.ts';
 import type { Answer, ControlPlane } from './control-plane.ts';
 
 const STAGES = ['import', 'mapping-import'] as const;
@@ -32,6 +33,8 @@ export function importsOn(plane: ControlPlane, engine: Engine) {
   return {
     show,
     drain: finish,
+    /** One turn with a slot of the stage `import`. Turns with different slots can run at the same time. */
+    turn: (slotNo: number) => turnOf(importing)('import', NO_PARTNER, slotNo),
     upload,
     check,
     start,
