@@ -23,7 +23,7 @@ export interface Warning {
 }
 
 /** A warning with its advice, for a refusal. */
-export function describeWarning({ message, advice }: Warning): Text {
+function describeWarning({ message, advice }: Warning): Text {
   return { en: `${message.en} ${advice.en}`, zh: message.zh + advice.zh };
 }
 

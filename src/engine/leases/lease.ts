@@ -142,7 +142,7 @@ function deadOwnerKey(prefix: string, owner: string): string {
   return `${prefix}:dead-owner:${owner}`;
 }
 
-export function leaseKey(prefix: string, name: string): string {
+function leaseKey(prefix: string, name: string): string {
   return `${prefix}:lease:${name}`;
 }
 

@@ -73,7 +73,7 @@ export const OwedWalk = defineTable({
     id: id().primary(),
     /**
      * UPGRADE: the first calculation of a partner's stations. TERMS: its terms have changed. ACCOUNTS: a paying account
-     * has.
+     * has changed.
      */
     cause: text(16).$type<'UPGRADE' | 'TERMS' | 'ACCOUNTS'>(),
     /** The partner, or with ACCOUNTS the project company. */

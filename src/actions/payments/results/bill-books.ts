@@ -175,8 +175,8 @@ export class BillBooks {
     if (last === undefined || !takesBack || (!isReturn && bankResult.amount === null))
       return [this.#fail(eventId, { time, reason, isReturn })];
     // After a partial return, the money that the household keeps is booked as a new payment. Its event id contains the
-    // id of the return's bank result, which links the two. If the return is booked a
-    // second time, that event id is already in use, so a random one is built.
+    // id of the return's bank result, which links the two. If the return is booked a second time, that event id is
+    // already in use, so a random one is built.
     const isUsed = this.#of.history.payments.some((one) => one.eventId === restEventId(bankResult.id ?? ''));
     const restOf = isUsed ? null : bankResult.id;
     return this.#takeBack(bankResult.amount ?? last.amount, eventId, {
