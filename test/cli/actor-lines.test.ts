@@ -14,7 +14,12 @@ function reportOf(bills: readonly PlaceName[]): PushReport {
     rows: 1,
     amount: '10.00',
   }));
-  return { funnel: funnelOf(groups), places: placesOf(groups) } as unknown as PushReport;
+  return {
+    funnel: funnelOf(groups),
+    places: placesOf(groups),
+    pausedSince: null,
+    delayedBy: null,
+  } as unknown as PushReport;
 }
 
 describe('the actors and the outcome of a watched push', () => {

@@ -24,7 +24,13 @@ function listJobsInSources(): { name: string; everyMs: number | null }[] {
   return globSync('**/*.ts', { cwd: SOURCES }).flatMap((file) => {
     const text = readFileSync(join(SOURCES, file), 'utf8');
     if (!file.includes('/jobs/') && !JOB_FUNCTION.test(text)) return [];
-    const digits = /^const (?:RUN|FORGET)_EVERY_MS = ([\d_]+);/m.exec(text)?.[1]?.replaceAll('_', '');
+    // All conversions share one interval.
+    const declaring = text.includes('convertOnce(')
+      ? readFileSync(join(SOURCES, 'engine/scheduler/convert-once.ts'), 'utf8')
+      : text;
+    const digits = /^const (?:RUN|FORGET|RETRY)_EVERY_MS = ([\d_]+);/m
+      .exec(declaring)?.[1]
+      ?.replaceAll('_', '');
     return { name: basename(file, '.ts'), everyMs: digits === undefined ? null : Number(digits) };
   });
 }
