@@ -62,7 +62,7 @@ function unmarked(text: string): string {
   return plainText(text).replace(/^['`‘’]\s*/, '');
 }
 
-const GARBLED = fault(
+export const GARBLED = fault(
   'seems to be Chinese in GBK that was read in another encoding. Correct it, or save the file as CSV in UTF-8 or as XLSX',
   '疑似 GBK 编码的中文被按其他编码读取而成的乱码。请更正，或将文件另存为 UTF-8 编码的 CSV 文件或 XLSX 文件',
 );
@@ -75,7 +75,7 @@ const REAL_NARROW =
 const REAL_TEXT = /[\u0800-\u{10ffff}]|\p{sc=Cyrillic}{4}|\p{sc=Greek}{4}|\p{sc=Arabic}{4}/u;
 
 /** A name in GBK can be valid UTF-8 by chance: 郑伟 is then a Hebrew accent and a Greek letter (FIL-2). */
-function isGarbled(text: string): boolean {
+export function isGarbled(text: string): boolean {
   return NARROW.test(text) && !REAL_TEXT.test(text) && NARROW.test(text.replace(REAL_NARROW, ''));
 }
 

@@ -4,6 +4,8 @@ import {
   DIGITS_LOST,
   DIGITS_MAX,
   findOtherUnit,
+  GARBLED,
+  isGarbled,
   NOT_A_MONTH,
   NOT_A_NUMBER,
   NOT_AN_AMOUNT,
@@ -72,7 +74,9 @@ function readWritten(text: string, kind: ColumnKind): Reading {
     // For money, a dash may mean zero or "not known", and an empty cell may mean "the whole amount".
     return kind === 'amount' ? DASH_AS_AMOUNT : EMPTY;
   }
-  return READERS[kind](text);
+  const reading = READERS[kind](text);
+  // The 元 of an amount in GBK is valid UTF-8 too.
+  return 'fault' in reading && isGarbled(text) ? GARBLED : reading;
 }
 
 const DASH_AS_AMOUNT = {

@@ -1,4 +1,5 @@
 /** Random tables are written in every form and read back, and random damage is done to files. */
+import { isAscii, isUtf8 } from 'node:buffer';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -118,12 +119,32 @@ function rowsOf<Cell>(
   ];
 }
 
-async function expectBills(file: Buffer, { bills, encoding }: RandomTable): Promise<void> {
-  // Without a byte order mark, UTF-16 is found with certainty only if it is declared.
-  const { rows } = await read(file, /^utf-16.e$/.test(encoding) ? { charset: encoding } : {});
-  expect(rows.map(({ cells, faults }) => ({ ...cells, faults }))).to.deep.equal(
-    bills.map((one) => ({ ...valuesOf(one), ratio: null, deduction: null, faults: [] })),
-  );
+const expectedRows = ({ bills }: RandomTable) =>
+  bills.map((one) => ({ ...valuesOf(one), ratio: null, deduction: null, faults: [] }));
+const readRows = async (file: Buffer, options: { charset?: string } = {}) =>
+  (await read(file, options)).rows.map(({ cells, faults }) => ({ ...cells, faults }));
+
+async function expectBills(file: Buffer, random: RandomTable): Promise<void> {
+  expect(await readRows(file)).to.deep.equal(expectedRows(random));
+}
+
+/**
+ * UTF-16 without a byte order mark, and GBK that is valid UTF-8, are certain only if they are declared. Undeclared, such a
+ * file or row may be refused, but is never misread.
+ */
+async function expectText(text: string, random: RandomTable): Promise<void> {
+  const { encoding } = random;
+  const file = encode(text, encoding);
+  const isAmbiguous = /^utf-16.e$/.test(encoding) || (/^gb/.test(encoding) && isUtf8(file) && !isAscii(file));
+  if (!isAmbiguous) return expectBills(file, random);
+  const expected = expectedRows(random);
+  expect(await readRows(file, { charset: encoding })).to.deep.equal(expected);
+  const rows = await readRows(file).catch((error) => void expect(error).to.be.instanceOf(RefusedError));
+  if (rows === undefined) return;
+  expect(rows).to.have.length(expected.length);
+  for (const [at, row] of rows.entries())
+    if (row.faults.length === 0) expect(row).to.deep.equal(expected[at]);
+    else expect(JSON.stringify(row.faults)).to.contain('GBK');
 }
 
 describe('files: random tables', function () {
@@ -136,11 +157,11 @@ describe('files: random tables', function () {
       fc.array(fc.constantFrom('\r\n', '\n', '\r'), { minLength: 1, maxLength: 3 }),
     );
     await assertProperty('CSV files', MANY, fc.tuple(table, form), ([random, csv]) =>
-      expectBills(encode(csvOf(rowsOf(random, textsOf), ...csv), random.encoding), random),
+      expectText(csvOf(rowsOf(random, textsOf), ...csv), random),
     );
   });
 
-  const WRITERS: Record<string, (random: RandomTable, flag: boolean) => Buffer | Promise<Buffer>> = {
+  const WRITERS: Record<string, (random: RandomTable, flag: boolean) => string | Buffer | Promise<Buffer>> = {
     'XLSX with texts': (random, sharesStrings) =>
       xlsxOf([{ rows: rowsOf(random, textsOf) }], { sharesStrings }),
     'XLSX with numbers': (random, is1904) =>
@@ -148,12 +169,18 @@ describe('files: random tables', function () {
     XLS: (random, is1904) =>
       legacyOf('biff8', [{ rows: rowsOf(random, (one) => cellsOf(one, is1904)) }], is1904),
     XML: (random) => legacyOf('xlml', [{ rows: rowsOf(random, (one) => cellsOf(one, false)) }]),
-    HTML: (random) => encode(htmlOf(rowsOf(random, textsOf)), random.encoding),
+    HTML: (random) => htmlOf(rowsOf(random, textsOf)),
   };
   for (const [format, write] of Object.entries(WRITERS))
     it(`FIL-1 FIL-5 ${format} is read back`, async () => {
-      await assertProperty(`files of ${format}`, FEW, fc.tuple(table, fc.boolean()), async ([random, flag]) =>
-        expectBills(await write(random, flag), random),
+      await assertProperty(
+        `files of ${format}`,
+        FEW,
+        fc.tuple(table, fc.boolean()),
+        async ([random, flag]) => {
+          const file = await write(random, flag);
+          return typeof file === 'string' ? expectText(file, random) : expectBills(file, random);
+        },
       );
     });
 });

@@ -24,6 +24,8 @@ describe('files: text files', () => {
     expect(await linesOf(encode('station,month\n豫A001,2026-08\n', 'gbk'))).to.deep.equal([
       '2026-08 !station',
     ]);
+    const { rows } = await read(encode('station,month,amount\nA1,2026-08,100.00元\n', 'gbk'));
+    expect(rows[0]!.faults[0]!.message.en).to.contain('GBK');
   });
 
   it('FIL-2 real UTF-8 stays, and so does GBK with one name in many rows', async () => {

@@ -46,8 +46,8 @@ export function textOf(file: FileBytes, encoding: string, onChunk: () => void): 
       for (const chunk of chunksOf(file)) {
         onChunk();
         const text = decode(decoder, chunk);
-        // U+0A00 is no character, but a line feed of UTF-16 in the wrong byte order.
-        if (text === null || text.includes('\u0a00')) throw wrongEncoding();
+        // U+0A00 and U+0D00 are line ends of UTF-16 in the wrong byte order.
+        if (text === null || /\u0a00|\u0d00/.test(text)) throw wrongEncoding();
         // Only binary files, such as images, contain the character NUL.
         if (text.includes('\0')) throw unreadable();
         yield text;
