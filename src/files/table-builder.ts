@@ -1,5 +1,3 @@
-/** Makes one table of the sheets of a file (FIL-4): chooses the sheets, joins their columns, and stores the rows. */
-import { isReview } from '../domain/imports/doubt.ts';
 import type { Answers } from '../domain/imports/question.ts';
 import { maskLongNumbers } from '../domain/masked.ts';
 import type { Text } from '../domain/text.ts';
@@ -86,9 +84,9 @@ export class TableBuilder implements SheetSink {
     return this.#sheet?.wantsRows ?? false;
   }
 
-  /** Only a review asks about comments, so no other request can fail because of them (IMP-28). */
+  /** Nobody can be asked about the comments in a partner's push, so they cannot make it fail. */
   get addComment(): SheetSink['addComment'] {
-    return isReview(this.#settings.answers) ? (comment) => this.#addComment(comment) : undefined;
+    return this.#questions === null ? undefined : (comment) => this.#addComment(comment);
   }
 
   beginSheet({ name, isHidden, delimiter }: Parameters<SheetSink['beginSheet']>[0]): void {

@@ -136,7 +136,7 @@ export interface TableRow<Name extends string = string> {
   readonly hasLostDigits?: true;
   /** The titles and notes between the row before and this one. They may hold for the following rows too. */
   readonly titles?: readonly string[];
-  /** Only in a review: the comments on its cells. `at` is the column's position, as in `written` (FIL-15). */
+  /** The comments on its cells. `at` is the column's position, as in `written` (FIL-15). */
   readonly comments?: readonly { readonly at: number; readonly text: string }[];
   /** All faults of the row. */
   readonly faults: readonly RowFault<Name>[];
@@ -165,8 +165,8 @@ export interface FileTable<Name extends string = string> extends Table<Name> {
   /** The name of that sheet, and the rows above the headings. */
   readonly titles: readonly string[];
   /**
-   * The cells of the rows above and below the table, such as an account or counts. They are not masked (REC-10). In a
-   * review, each comment outside the rows follows as a row of one cell (FIL-15).
+   * The cells of the rows above and below the table, such as an account or counts. They are not masked (REC-10). Each
+   * comment outside the rows follows as a row of one cell (FIL-15).
    */
   readonly margins: readonly (readonly string[])[];
   /** Whether a sheet or rows were not read, or a title, heading, note or total has a long number (SEC-3). */

@@ -9,7 +9,7 @@ import { unreadMoneyOf } from './unread-money.ts';
 
 /**
  * The import would do something else than the file suggests (AMT-9, PYE-4). The warnings stay after the start, because an
- * API client may start an import that nobody has previewed (IMP-28).
+ * API client may start an import that nobody has previewed.
  */
 export function FirstWarnings({ one }: { one: Import }) {
   const { none } = useTexts().partners.unknown;

@@ -5,11 +5,11 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
-import { type AskedQuestion, isReview } from '../../domain/imports/doubt.ts';
+import type { AskedQuestion } from '../../domain/imports/doubt.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
+import { CHECK_VERSION } from '../../domain/imports/import.ts';
 import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
 import { OutlookSums } from '../../domain/imports/outlook.ts';
-import { warningsOfGuesses } from '../../domain/imports/presets.ts';
 import { inSteps } from '../../domain/in-steps.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
 import { assert, isFinalRefusal, RefusedError } from '../../errors/errors.ts';
@@ -61,7 +61,6 @@ export async function checkImport(run: LongWork, stored: StoredImport): Promise<
     });
   const removeRows = async () => {
     while (await write((tx) => deleteSomeImportRows(tx, stored.id)));
-    if (!isReview(stored.choices?.statements.answers)) return;
     await write(async (tx) => {
       await reopenReplaced(tx, stored.id);
       await setAsideOpenQuestions(tx, stored.id);
@@ -131,7 +130,6 @@ async function checkTable(
   const { basis, basisChanges = null } = read;
   const ofBasis = basis === undefined ? {} : { basis, basisChanges };
   const warnings = [
-    ...(read.warnings ?? []),
     ...(prepared?.warnings ?? []),
     ...(kind.warningsOf?.(layout, basis) ?? []),
     ...(await warnOfOtherSide(run.store, stored)),
@@ -141,6 +139,7 @@ async function checkTable(
       ...layout,
       ...ofBasis,
       bindsQuestions: 'check',
+      checkVersion: CHECK_VERSION,
       warnings,
       ...more,
     });
@@ -152,9 +151,7 @@ async function checkTable(
   const recordOutlook = () => write((tx) => recordOutlookIfChecking(tx, stored, outlook.result(mixUp)));
   if (mixUp !== null) await recordOutlook();
   requireColumns(table, kind.columns);
-  const answered = isReview(stored.choices?.statements.answers)
-    ? await write((tx) => recallTableAnswers(tx, stored.id))
-    : stored;
+  const answered = await write((tx) => recallTableAnswers(tx, stored.id));
   await using doubted = await findDoubts(run.store, kind, contextOf(answered), table);
   const found: Findings = {};
   const [asked, warned] = [[] as AskedQuestion[], [...warnings]];
@@ -166,7 +163,7 @@ async function checkTable(
   const ask = (doubts: readonly PlacedDoubt[]) => doubted.asked.ask(doubts);
   const context = { ...contextOf(answered), show, ask, wholeTable: doubted.wholeTable };
   const { differences } = doubted.asked;
-  const keepsQuestions = isReview(context.statements.answers) && LEDGER_KINDS.includes(stored.kind);
+  const keepsQuestions = LEDGER_KINDS.includes(stored.kind);
   const earlierLines = { upToLineNo: keepsQuestions ? await findLastLineNo(run.store, stored.id) : 0 };
   const roofQuestions = new RoofQuestions(stored, earlierLines.upToLineNo);
   const saveDifferences = async () => {
@@ -192,7 +189,7 @@ async function checkTable(
       for (const { verdict } of checked)
         if (verdict.failedAmount !== undefined) outlook.addFailure(verdict.failedAmount);
       checkedCount += checked.filter(({ row }) => row.rowNo !== ABSENT_ROW_NO).length;
-      replacement?.see(checked);
+      replacement.see(checked);
       await saveDifferences();
       await write(async (tx) => {
         await insertImportRows(tx, stored.id, rows);
@@ -205,23 +202,19 @@ async function checkTable(
       earlierLines.upToLineNo > 0 &&
       (await write((tx) => deleteSomeDifferences(tx, stored.id, earlierLines)))
     );
-    const settled =
-      replacement === null
-        ? []
-        : await write(async (tx) => {
-            const lines = await replacement.save(tx, differences);
-            for (const step of inSteps(lines, DIFFERENCES_AT_ONCE)) await roofQuestions.save(tx, step);
-            return lines;
-          });
+    const settled = await write(async (tx) => {
+      const lines = await replacement.save(tx, differences);
+      for (const step of inSteps(lines, DIFFERENCES_AT_ONCE)) await roofQuestions.save(tx, step);
+      return lines;
+    });
     if (settled.length > 0)
       show({ settlesEarlier: true, warnings: context.continues ? [] : [warningOfSettled(settled)] });
     if (roofQuestions.warnings.length > 0) show({ warnings: roofQuestions.warnings });
-    const guesses = warningsOfGuesses([...doubted.asked.questions, ...asked], context.statements.answers);
-    if (guesses.length > 0) show({ warnings: guesses });
-    if (doubted.asked.warnings.length > 0) show({ warnings: doubted.asked.warnings });
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.
-    const questions = [...(layout.questions ?? []), ...doubted.asked.questions, ...asked];
+    const all = [...(layout.questions ?? []), ...doubted.asked.questions, ...asked];
+    // A question about the whole table is also raised by each row that waits for it.
+    const questions = [...new Map(all.map((one) => [one.code, one])).values()];
     if (doubted.asked.questions.length + Object.keys(found).length > 0)
       await recordLayout({ ...found, questions });
   }

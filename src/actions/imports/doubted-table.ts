@@ -6,6 +6,7 @@
 import {
   type AnsweredDoubt,
   doubtsOfStrike,
+  findAnswer,
   leftOutNote,
   refusalOfDoubts,
 } from '../../domain/imports/doubt.ts';
@@ -19,13 +20,14 @@ import { AskedQuestions } from './asked-questions.ts';
 import type {
   CheckedRow,
   DoubtedRow,
+  DoubtFinder,
   ImportContext,
   ImportKind,
   PlacedDoubt,
   RowVerdict,
 } from './import-kind.ts';
 import { likelyCellsOf } from './review/roof-questions.ts';
-import { stationNoOf } from './review/waiting-rows.ts';
+import { rowKeyOf } from './review/waiting-rows.ts';
 
 type Checked = CheckedRow<string, unknown>;
 /** By the position of the row in the table. */
@@ -40,7 +42,9 @@ export async function findDoubts(
   table: FileTable,
 ): Promise<DoubtedTable> {
   const finders = await Promise.all(
-    (kind.doubts ?? []).map((open) => open(store, context.partnerOrgId, table, context.statements.answers)),
+    [unclearHeadings, ...(kind.doubts ?? [])].map((open) =>
+      open(store, context.partnerOrgId, table, context.statements.answers),
+    ),
   );
   const asked = new AskedQuestions(store, context);
   const isWanted = await selectRows(table, context.continues);
@@ -73,6 +77,15 @@ export async function findDoubts(
   return new DoubtedTable(kind, table, doubts, asked);
 }
 
+/** Until a person has said what a heading means, no row can be read with certainty. */
+const unclearHeadings: DoubtFinder = async (_store, _partnerOrgId, { layout }, answers) => {
+  const open = (layout.questions ?? []).filter(
+    (one) => one.isAboutHeading && findAnswer(one, answers) === null,
+  );
+  const finding = { en: 'The meaning of a column is not clear.', zh: '有一列的含义不明确。' };
+  return async (rows) => rows.map(() => open.map((question) => ({ question, finding })));
+};
+
 const HANDLED_TEXT = { en: 'The earlier import has handled this row.', zh: '此行已在上一次导入中处理。' };
 const HANDLED_BEFORE: AnsweredDoubt = {
   question: { code: 'LEFT_OUT', text: HANDLED_TEXT, options: [] },
@@ -89,8 +102,8 @@ async function selectRows(
   const rowNos = new Set(continues.rowNos);
   const stationNos = new Set<string | null>();
   for await (const rows of table.rows())
-    for (const row of rows) if (rowNos.has(row.rowNo)) stationNos.add(stationNoOf(row));
-  return (row) => stationNos.has(stationNoOf(row));
+    for (const row of rows) if (rowNos.has(row.rowNo)) stationNos.add(rowKeyOf(row));
+  return (row) => stationNos.has(rowKeyOf(row));
 }
 
 const isSkipped = ({ answer }: AnsweredDoubt) => answer === 'skip';
@@ -211,8 +224,6 @@ class DoubtedTable implements AsyncDisposable {
     for (let next = 0; next < checked.length || this.#withheld.has(this.#position); this.#position++) {
       const one = this.#withheld.has(this.#position) ? await this.#nextWithheld() : checked[next++]!;
       if (one.question !== undefined) this.asked.countQuestion(one.question);
-      if (one.verdict.outcome !== 'REFUSED')
-        this.asked.notePassedOver(this.#doubts.get(this.#position) ?? [], one.row.rowNo);
       if (group.push(withWrittenName(one)) === RECEIPTS_AT_ONCE) yield group.splice(0);
     }
     if (group.length > 0) yield group;

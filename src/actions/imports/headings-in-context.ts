@@ -5,11 +5,9 @@
 
 import { readDirection } from '../../domain/bank/direction.ts';
 import { readPeriod } from '../../domain/bill-period.ts';
-import { findAnswer, isReview, takesLikely } from '../../domain/imports/doubt.ts';
+import { findAnswer } from '../../domain/imports/doubt.ts';
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import type { Question } from '../../domain/imports/question.ts';
-import { readsPeriods } from '../../domain/pushes/period-split.ts';
-import type { Text } from '../../domain/text.ts';
 import { normaliseHeading } from '../../files/read-table.ts';
 import type { FileColumn, FileTable, ReadOptions, TableLayout } from '../../files/table.ts';
 import type { TableInContext } from './import-kind.ts';
@@ -19,9 +17,6 @@ const PLAIN_NAME = /^(户名|姓名|name)$/u;
 const PARTNERS_ID = /^合作方电站编号$/u;
 const BILL_PERIOD = /^(结算|账单|租金|计租|计费|所属)?(期间?|周期|季度|年度)$|^(billingperiod|quarter)$/u;
 const GRID_NUMBER = /^发电户号$/u;
-/** In our own files, these may name a dealer, the user who exported the file, or a construction phase. */
-const VAGUE_NAME = /^(客户姓名|用户姓名|所属项目)$/u;
-
 /** Headings of ledgers that mean a column only with such values. */
 const LIKELY_IN_LEDGERS = [
   ['projectCompanyName', /^(所属项目|项目名称|项目)$/u, /./],
@@ -30,8 +25,8 @@ const LIKELY_IN_LEDGERS = [
   ['partnerName', /^(代理商|经销商|渠道商)(名称)?$/u, /./],
 ] as const;
 
-/** An upload without `answers=review` leaves these unread, and warns of them (IMP-39). */
-const KNOWN_IN_REVIEWS = [
+/** Further usual headings of leases. Two of one meaning are both left unread (IMP-39). */
+const USUAL_IN_LEASES = [
   [
     'householdName',
     /^((房主|房东|屋主|出租[人方])(姓名|名称)?|(户主|农户|业主)名称|owner(s?name)?)$/u,
@@ -84,16 +79,11 @@ const PARTNER_NUMBER_HEADING: Question = {
   ],
 };
 
-const OUR_NUMBER_STANDS_IN: Text = {
-  en: 'Answer the question about the column “合作方电站编号” before you confirm. Otherwise the column is imported as the partner’s internal id, and Rooftally expects the partner’s bills for newly mapped stations to use our station numbers.',
-  zh: '“合作方电站编号”被读作内部编号，而不是合作方站号，新的站号对照将使用我方站号。请先回答问题，再确认导入。',
-};
-
 export async function readInContext(
   kind: ImportKindName,
   options: ReadOptions,
   read: (options: ReadOptions) => Promise<FileTable>,
-): Promise<TableInContext & { readonly warnings?: readonly Text[] }> {
+): Promise<TableInContext> {
   let table = await read(options);
   const { meanings, isAsked } = findMeanings(kind, table.layout, options);
   if (meanings.size > 0) {
@@ -103,37 +93,17 @@ export async function readInContext(
       assignments: { ...options.assignments, ...Object.fromEntries(meanings) },
     });
   }
-  const uncertainHeadings = findUncertain(kind, table.layout, options);
-  const warnings = kind === 'stations' ? warnOfOverwriting(table.layout, uncertainHeadings) : [];
-  if (!isAsked) return { ...table, uncertainHeadings, warnings };
-  const isOpen = findAnswer(PARTNER_NUMBER_HEADING, options.answers) === null;
+  const uncertainHeadings = findUncertain(table.layout, options);
+  if (!isAsked) return { ...table, uncertainHeadings };
   const questions = [...(table.layout.questions ?? []), PARTNER_NUMBER_HEADING];
-  return {
-    ...table,
-    uncertainHeadings,
-    layout: { ...table.layout, questions },
-    warnings: isOpen && kind === 'stations' ? [OUR_NUMBER_STANDS_IN, ...warnings] : warnings,
-  };
+  return { ...table, uncertainHeadings, layout: { ...table.layout, questions } };
 }
 
-function findUncertain(kind: ImportKindName, { columns }: TableLayout, options: ReadOptions): string[] {
+function findUncertain({ columns }: TableLayout, options: ReadOptions): string[] {
   const chosen = { ...options.remembered, ...options.assignments };
-  const areNamesCertain = kind === 'bills' || takesLikely(options.answers);
   return columns.flatMap(({ name, heading }) => {
     const key = normaliseHeading(heading);
-    const isUncertain = GRID_NUMBER.test(key) || (VAGUE_NAME.test(key) && !areNamesCertain);
-    return isUncertain && name !== null && !Object.hasOwn(chosen, key) ? heading : [];
-  });
-}
-
-function warnOfOverwriting({ columns }: TableLayout, uncertainHeadings: readonly string[]): Text[] {
-  return columns.flatMap(({ name, heading }) => {
-    if (name === 'platformStationNo' || !uncertainHeadings.includes(heading)) return [];
-    const [en, zh] = name === 'householdName' ? ['household', '户主姓名'] : ['project company', '项目公司'];
-    return {
-      en: `“${heading}” is read as the ${en}, also for existing stations. If it means something else, leave the column unread.`,
-      zh: `“${heading}”被读作${zh}，已有电站也以此为准。如果该列另有含义，请将其设为不读取。`,
-    };
+    return GRID_NUMBER.test(key) && name !== null && !Object.hasOwn(chosen, key) ? heading : [];
   });
 }
 
@@ -170,12 +140,11 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
         pattern,
         fitting.map((one) => one.heading),
       );
-      const isMeant = takesLikely(options.answers) || (heading === '所属项目' && gridColumn !== undefined);
-      if (heading !== undefined && isMeant && !has(name)) meanings.set(heading, name);
+      if (heading !== undefined && !has(name)) meanings.set(heading, name);
     }
 
-  if ((kind === 'stations' || kind === 'rent-plans') && isReview(options.answers))
-    for (const [name, pattern, value] of KNOWN_IN_REVIEWS) {
+  if (kind === 'stations' || kind === 'rent-plans')
+    for (const [name, pattern, value] of USUAL_IN_LEASES) {
       const fitting = columns.filter(
         (one) => one.name === null && one.samples.some((text) => value.test(text)),
       );
@@ -188,7 +157,7 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
       if (heading !== undefined && rival === undefined && !isTaken) meanings.set(heading, name);
     }
 
-  if (kind === 'bills' && readsPeriods(options.answers) && !has('billYearMonth')) {
+  if (kind === 'bills' && !has('billYearMonth')) {
     const fitting = columns.filter((one) => one.name === null && one.samples.some(readPeriod));
     const [heading, rival] = matching(
       BILL_PERIOD,

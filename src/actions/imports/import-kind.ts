@@ -150,8 +150,10 @@ export type DoubtedRow<Name extends string = string> = TableRow<Name> & {
 };
 
 export interface TableInContext extends FileTable {
-  /** Headings that are read, but may mean something else. Their cells must not refuse a row (IMP-28). */
+  /** Headings that are read, but may mean something else. Their cells must not refuse a row (IMP-12). */
   readonly uncertainHeadings?: readonly string[];
+  /** For the bills of one partner (AMT-9). */
+  readonly basis?: PaymentBasis;
 }
 
 /** The result shares the rows of the given table, and needs no disposal of its own. */
@@ -192,8 +194,6 @@ interface KindBase<Name extends string, Request> {
   /** The upload must name this. With `partner-or-column`, the rows may name their partners instead, and with `order` their references. */
   readonly needs: 'partner' | 'partner-or-column' | 'order' | 'account';
   readonly columns: TableColumns<Name>;
-  /** If the spellings that a column takes depend on the answers. */
-  columnsFor?(answers: Answers | undefined): TableColumns<Name>;
   /** If `required` says too little: a file is recognised as this kind only with a column of each group (IMP-20). */
   readonly signs?: readonly (readonly Name[])[];
   /**

@@ -1,11 +1,10 @@
 /** Translates between a stored import and its kind: the table of its file, and the rows that are kept. */
 
 import { NO_PARTNER } from '../../domain/ids.ts';
-import { isReview } from '../../domain/imports/doubt.ts';
 import type { RowTrust } from '../../domain/imports/file-mask.ts';
 import type { ImportChoices } from '../../domain/imports/import.ts';
+import { CHECK_VERSION } from '../../domain/imports/import.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
-import type { Text } from '../../domain/text.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readOnce } from '../../files/read-once.ts';
@@ -37,11 +36,15 @@ export function contextOf(stored: StoredImport): ImportContext {
   };
 }
 
+/** An earlier release has judged the rows, by rules that asked fewer questions (IMP-36). */
+export function isCheckOutdated({ layout, undoesImportId }: StoredImport): boolean {
+  return undoesImportId === null && (layout?.checkVersion ?? 0) < CHECK_VERSION;
+}
+
 /** `basis` and `basisChanges` are present for the bills of one partner. */
 export type ImportTable = FileTable & {
   readonly basis?: PaymentBasis;
   readonly basisChanges?: BasisChanges;
-  readonly warnings?: readonly Text[];
 };
 
 /** @throws RefusedError if the import has no file */
@@ -79,7 +82,7 @@ export async function readImportTable(
   const { assignments = {}, remembered = {} } = stored.choices ?? {};
   const { mayBeEmpty = false, ...kind } = KINDS[stored.kind];
   const options = { ...given, answers: stored.choices?.statements.answers, acceptNoRows: mayBeEmpty };
-  const columns = kind.columnsFor?.(options.answers) ?? kind.columns;
+  const { columns } = kind;
   const terms = await findTermsOfBills(db, stored);
   const readWhole: ReadColumns = (wanted, all) => readTable({ file }, wanted, all);
   const inContext =
@@ -91,8 +94,7 @@ export async function readImportTable(
   if (kind.readTable) {
     const choose = (readWith: ReadColumns) =>
       kind.readTable!(inContext(readWith), { ...options, assignments, remembered });
-    // A trial with the wrong columns can refuse a whole file, so only a review makes one (IMP-28).
-    return await (isReview(options.answers) ? readOnce({ file }, columns, choose) : choose(readWhole));
+    return await readOnce({ file }, columns, choose);
   }
   if (mayBeEmpty) return withOneRow(await read(columns, remembered), Object.keys(columns));
   if (terms === null) return await read(columns, remembered);

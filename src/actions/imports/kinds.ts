@@ -12,10 +12,11 @@ import { unreadReasons } from '../payments/results/unread-reasons.ts';
 import { setPaymentStop } from '../payments/stops/stop-payments.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { periodRows } from '../pushes/periods/split-table.ts';
+import { unpaidProposals } from '../pushes/unpaid-proposals.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
 import { unknownCycles, yearsOfLeases } from '../stations/import/doubts/cycle-doubts.ts';
 import { ignoreOtherGridNumbers } from '../stations/import/doubts/grid-numbers.ts';
-import { markedEnded, oddNumbers, unreadTerms } from '../stations/import/doubts/ledger-doubts.ts';
+import { oddNumbers } from '../stations/import/doubts/odd-numbers.ts';
 import { otherHouseholds } from '../stations/import/doubts/other-households.ts';
 import { projectsAsCompanies } from '../stations/import/doubts/projects-as-companies.ts';
 import { similarCompanies, similarNumbers } from '../stations/import/doubts/similar-rows.ts';
@@ -25,6 +26,8 @@ import { ownBillsKind } from '../stations/import/import-own-bills.ts';
 import { payeesKind } from '../stations/import/import-payees.ts';
 import { payingAccountsKind } from '../stations/import/import-paying-accounts.ts';
 import { stationsKind } from '../stations/import/import-stations.ts';
+import { unknownHolders } from '../stations/import/ledger/station-row-payees.ts';
+import { unaskedPlans } from '../stations/import/ledger/station-row-plans.ts';
 import { ownersOfWithheldRows } from '../stations/import/review/withheld-owners.ts';
 import type { ImportKind } from './import-kind.ts';
 
@@ -37,8 +40,6 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     stopPayments,
     doubts: [
       oddNumbers,
-      markedEnded,
-      unreadTerms,
       unexplainedCells,
       projectsAsCompanies,
       unknownCycles,
@@ -46,6 +47,8 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
       similarNumbers('partnerStationNo'),
       similarCompanies,
       yearsOfLeases,
+      unaskedPlans,
+      unknownHolders,
       ownersOfWithheldRows,
     ],
   },
@@ -64,9 +67,9 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     ...rentPlansKind,
     stopPayments,
     prepareTable: ignoreOtherGridNumbers,
-    doubts: [markedEnded, unreadTerms, unexplainedCells, otherHouseholds],
+    doubts: [unexplainedCells, otherHouseholds],
   },
-  bills: { ...billsImport, doubts: [periodRows, otherHouseholds] },
+  bills: { ...billsImport, doubts: [unpaidProposals, periodRows, otherHouseholds] },
   'earlier-payments': {
     ...earlierPaymentsKind,
     doubts: [unpaidRows, unknownStates, otherHouseholds],
@@ -77,9 +80,9 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     ...payeesKind,
     stopPayments,
     prepareTable: ignoreOtherGridNumbers,
-    doubts: [markedEnded, unexplainedCells, otherHouseholds].map(exceptUnfilled),
+    doubts: [unexplainedCells, otherHouseholds].map(exceptUnfilled),
   },
-  'paying-accounts': { ...payingAccountsKind, doubts: [markedEnded, unexplainedCells] },
+  'paying-accounts': { ...payingAccountsKind, doubts: [unexplainedCells] },
   // A statement that lacks a line proves nothing.
   'bank-lines': { ...bankLinesKind, doubts: [unknownDirections], unanswered: 'refuse-file' },
 };

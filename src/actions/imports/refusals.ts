@@ -29,6 +29,13 @@ export function checkedAgain(): RefusedError {
   });
 }
 
+export function checkOutdated(): RefusedError {
+  return new RefusedError('conflict', 'IMPORT_CHECK_OUTDATED', {
+    en: 'An earlier release of Rooftally has checked this file, by other rules. Check it again, and confirm the new result.',
+    zh: '此文件由旧版本按旧规则检查。请重新检查，再确认新的结果。',
+  });
+}
+
 export function basisChanged(): RefusedError {
   return new RefusedError('conflict', 'BASIS_CHANGED', {
     en:

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { NO_PARTNER } from '../../domain/ids.ts';
-import { findAnswer, isReview } from '../../domain/imports/doubt.ts';
+import { findAnswer, REVIEW_MARKER } from '../../domain/imports/doubt.ts';
 import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
 import { BILL_KINDS } from '../../domain/imports/recognition.ts';
@@ -33,12 +33,19 @@ import { resumeIfStopped } from '../../store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { auditHandOver } from './audit-hand-over.ts';
 import type { Importer } from './import-kind.ts';
-import { contextOf, findTermsOfBills, REMEMBERED_PRE_RENT, requireFile } from './import-table.ts';
+import {
+  contextOf,
+  findTermsOfBills,
+  isCheckOutdated,
+  REMEMBERED_PRE_RENT,
+  requireFile,
+} from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import { layoutKeyOf } from './recognise-kind.ts';
 import {
   basisChanged,
   checkedAgain,
+  checkOutdated,
   fileRemoved,
   noSuchColumn,
   noSuchImport,
@@ -131,8 +138,9 @@ export async function mergeChoices(
   const own = { ...earlier.answers, ...statements?.answers };
   const answers = {
     ...answersAboutWords(remembered),
-    ...(isReview(own) && recallAnswers(remembered)),
+    ...recallAnswers(remembered),
     ...own,
+    ...REVIEW_MARKER,
   };
   return {
     ...(isHandedOver && { isHandedOver }),
@@ -140,7 +148,7 @@ export async function mergeChoices(
     ...(bankLayout && { bankLayout }),
     remembered,
     assignments: { ...stored.choices?.assignments, ...Object.fromEntries(given) },
-    statements: { ...earlier, ...statements, ...(Object.keys(answers).length > 0 && { answers }) },
+    statements: { ...earlier, ...statements, answers },
   };
 }
 
@@ -189,9 +197,10 @@ export async function startWith(
     if (stored.fileRemovedBy !== null) throw fileRemoved();
     if (checkNo !== undefined && checkNo !== stored.checkNo) throw checkedAgain();
     if (stored.isComplete === 0 || stored.refusal !== null) throw notChecked();
+    if (isCheckOutdated(stored)) throw checkOutdated();
     await requireSameBasis(tx, stored);
     if (stored.undoesImportId !== null) await endBeforeUndo(tx, stored, reason);
-    if (language !== undefined && isReview(stored.choices?.statements.answers))
+    if (language !== undefined && stored.undoesImportId === null)
       await recordChoices(tx, importId, { ...stored.choices!, language });
     await startIfChecked(tx, importId, {
       startedBy: importer.name,

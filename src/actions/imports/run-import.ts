@@ -22,7 +22,7 @@ import { addProgress, endIfRunning, recordProgress, type StoredImport } from '..
 import type { Transaction } from '../../store/transaction.ts';
 import { findDoubts } from './doubted-table.ts';
 import type { CheckedRow, ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
-import { contextOf, readImportTable, rowNumbering } from './import-table.ts';
+import { contextOf, isCheckOutdated, readImportTable, rowNumbering } from './import-table.ts';
 import { changedSinceCheck, paidSinceCheck } from './refusals.ts';
 import { endReview } from './review/end-review.ts';
 import { withBetterAdvice } from './unknown-stations.ts';
@@ -124,13 +124,22 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
         await recordProgress(tx, stored.id, recordedCount);
       });
     };
-    await using doubted = await findDoubts(run.store, kind, contextOf(stored), table);
-    const { pushId } = await kind.push(run.store, contextOf(stored), doubted.table, async (checked) => {
+    const context = contextOf(stored);
+    // An earlier release has started this import with a warning in place of that question.
+    const answers = {
+      ...context.statements.answers,
+      ...(isCheckOutdated(stored) && { PROPOSAL_NOT_PAID: 'take' }),
+    };
+    await using doubted = await findDoubts(run.store, kind, { ...context, statements: { answers } }, table);
+    const { pushId } = await kind.push(run.store, context, doubted.table, async (checked) => {
       for await (const group of doubted.complete(checked)) await record(group);
     });
     while (await write((tx) => endPendingRows(tx, stored.id)));
     const totals = await countImportRows(run.store, stored.id);
-    await write((tx) => endIfRunning(tx, stored.id, { totals, refusal: null }, pushId));
+    await write(async (tx) => {
+      await endReview(tx, stored);
+      await endIfRunning(tx, stored.id, { totals, refusal: null }, pushId);
+    });
   } catch (error) {
     if (!isFinalRefusal(error)) throw error;
     const refusal = { code: error.code, message: error.detail };

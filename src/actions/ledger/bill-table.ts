@@ -2,6 +2,7 @@
  * Reads a table of bills by the partner's basis. `preRent` is an advance with RENT, and the amount to pay with PROPOSAL,
  * so a heading for one meaning is never read as the other unless a person says so (AMT-9).
  */
+
 import {
   type BasisChanges,
   basisOfMonth,
@@ -13,7 +14,14 @@ import { PAYMENT_BASIS_WORDS, PROPOSAL_WORD } from '../../domain/ledger/term-wor
 import { laterMonth } from '../../domain/month.ts';
 import type { Text } from '../../domain/text.ts';
 import { HeadingMatcher } from '../../files/headings.ts';
-import type { Table, TableColumn, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+import type {
+  FileColumn,
+  Table,
+  TableColumn,
+  TableColumns,
+  TableLayout,
+  TableRow,
+} from '../../files/table.ts';
 
 const PROPOSAL_COLUMN: TableColumn = {
   kind: 'amount',
@@ -122,6 +130,10 @@ export function seemsProposal(heading: string): boolean {
   return PROPOSAL.test(heading) && !NO_AMOUNT.test(heading);
 }
 
+/** For a partner whose basis is RENT. */
+export const isUnpaidProposal = ({ name, heading, samples }: FileColumn): boolean =>
+  samples.length > 0 && name !== 'rent' && seemsProposal(heading);
+
 function rentIsPaidInstead(heading: string): Text {
   const { RENT, PROPOSAL: proposal } = PAYMENT_BASIS_WORDS;
   return {
@@ -136,7 +148,7 @@ function rentIsPaidInstead(heading: string): Text {
 export function warningsOfBasis({ columns, missing }: TableLayout, basis: PaymentBasis): Text[] {
   const filled = columns.filter(({ samples }) => samples.length > 0);
   if (basis === 'RENT') {
-    const proposal = filled.find(({ name, heading }) => name !== 'rent' && seemsProposal(heading));
+    const proposal = columns.find(isUnpaidProposal);
     return proposal === undefined ? [] : [rentIsPaidInstead(proposal.heading)];
   }
   if (missing.length > 0 || filled.some(({ name }) => name === 'preRent')) return [];

@@ -9,7 +9,6 @@
 
 import { shanghaiMonth } from '../../domain/month.ts';
 import { monthRulesOf } from '../../domain/pushes/check-row.ts';
-import { readsPeriods } from '../../domain/pushes/period-split.ts';
 import { assert } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import { readMonthTimeMs } from '../../store/clock.ts';
@@ -42,11 +41,7 @@ export const billsImport: PushKind<PushColumn> = {
   name: 'bills',
   role: 'clerk',
   needs: 'partner',
-  columns: PUSH_COLUMNS,
-  columnsFor: (answers) => ({
-    ...PUSH_COLUMNS,
-    billYearMonth: { ...PUSH_COLUMNS.billYearMonth, takesPeriod: readsPeriods(answers) },
-  }),
+  columns: { ...PUSH_COLUMNS, billYearMonth: { ...PUSH_COLUMNS.billYearMonth, takesPeriod: true } },
   undo: undoBills,
   hints: {
     partnerStationNo: {

@@ -3,7 +3,6 @@
  * columns afterwards. So they cannot make a heading ambiguous, or a row faulty or struck through.
  */
 
-import { isReview } from '../../domain/imports/doubt.ts';
 import {
   byField,
   FIELD_NAMES,
@@ -29,12 +28,8 @@ export const REGISTER_COLUMNS: TableColumns<RegisterField> = byField(REGISTER_FI
   isReadByKind: true,
 }));
 
-/** Without `answers=review`, only a column that a person has assigned for this file is read. */
 export function withRegisterColumns<Read extends FileTable>(table: Read, options: ReadOptions): Read {
-  const matcher = new HeadingMatcher(
-    withHeadingsOf(table.layout),
-    isReview(options.answers) ? options : { ...options, remembered: {} },
-  );
+  const matcher = new HeadingMatcher(withHeadingsOf(table.layout), options);
   const candidates = table.layout.columns.flatMap(({ name, heading, samples }, at) =>
     name === null ? { ...matcher.meaningOf(heading), heading, at, isEmpty: samples.length === 0 } : [],
   );
@@ -43,14 +38,12 @@ export function withRegisterColumns<Read extends FileTable>(table: Read, options
   const notes = [...table.layout.notes];
   const fields = new Map<number, RegisterField>();
   for (const field of REGISTER_FIELDS) {
-    const own = candidates.filter(
-      ({ name, isAssigned }) => name === field && (isAssigned || isReview(options.answers)),
-    );
+    const own = candidates.filter(({ name }) => name === field);
     const chosen = own.find(({ isAssigned }) => isAssigned) ?? own.find(({ isEmpty }) => !isEmpty) ?? own[0];
     if (chosen === undefined) continue;
     fields.set(chosen.at, field);
     // A second column of remarks is asked about.
-    for (const other of isReview(options.answers) && field !== 'note' ? own : [])
+    for (const other of field !== 'note' ? own : [])
       if (other !== chosen && !other.isEmpty) notes.push(notStored(other.heading, chosen.heading));
   }
   if (fields.size === 0) return table;

@@ -61,7 +61,7 @@ const importDifference = namedSchema(
 
 const listAll = list('GET /imports/{id}/differences', {
   id: 'listImportDifferences',
-  summary: 'List the differences between the books and an upload with answers=review',
+  summary: 'List the differences between the books and an upload',
   filters: {
     question: filter.text('Only the differences with this question’s code.'),
     stationSelection: filter.stationSelection,

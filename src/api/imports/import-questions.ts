@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { answersToRemember } from '../../actions/imports/review/remembered-answers.ts';
 import { showColumns, showQuestions } from '../../actions/imports/samples.ts';
-import { type AskedQuestion, answerOf, findAnswer, isReview } from '../../domain/imports/doubt.ts';
+import { type AskedQuestion, answerOf, findAnswer } from '../../domain/imports/doubt.ts';
 import { OPTION_INPUTS, type QuestionOption } from '../../domain/imports/question.ts';
 import { findItemAnswer, optionsOfItem } from '../../domain/imports/question-items.ts';
 import { showMarks } from '../../domain/imports/text-marks.ts';
@@ -98,8 +98,7 @@ export const questionFields = {
       }),
       continuesImportId: id.nullable(),
     })
-    .nullable()
-    .meta({ description: 'Null unless the file was uploaded with answers=review.' }),
+    .meta({ description: 'The differences from the books, and the rows that wait for an answer.' }),
 };
 
 export const givenAnswers = z
@@ -107,7 +106,7 @@ export const givenAnswers = z
   .optional()
   .meta({
     description:
-      'The chosen option’s value, keyed by the code of its question, item or difference. Omitted answers are kept; an empty value clears an answer.',
+      'The chosen option’s value, keyed by the code of its question, item or difference. Omitted answers are kept; an empty value clears an answer. An unknown code is refused.',
   });
 
 export function optionView(
@@ -161,7 +160,6 @@ export function questionsView(
       headings: one.headings?.map((heading) => showMarks(maskLongNumbers(heading), language)),
       items: itemsOf(one),
     }));
-  if (!isReview(answers)) return { questions, review: null };
   const groups = all
     .filter(({ differences }) => differences)
     .map((one) => ({

@@ -51,10 +51,10 @@ const listRows = list('GET /imports/{id}/rows', {
     outcome: filter.oneOf(ROW_OUTCOMES, 'Only rows with this outcome.'),
     stationSelection: filter.stationSelection,
     blamesAccount: filter.flag(
-      'For bank results with answers=review: whether the payment failed because of the payee’s account.',
+      'For bank results: whether the payment failed because of the payee’s account.',
     ),
     failsOtherwise: filter.flag(
-      'For bank results with answers=review: whether the payment to a payee failed for another reason, or without one.',
+      'For bank results: whether the payment to a payee failed for another reason, or without one.',
     ),
   },
   item: namedSchema(
@@ -62,8 +62,7 @@ const listRows = list('GET /imports/{id}/rows', {
     z.strictObject({
       sheet: text.nullable().meta({ description: 'Null unless several sheets were read.' }),
       rowNo: count.meta({
-        description:
-          'The row number in the file, from 1. With answers=review, 0 is a roof that the file lacks.',
+        description: 'The row number in the file, from 1. 0 is a roof that the file lacks.',
       }),
       partnerStationNo: text.nullable(),
       values: z

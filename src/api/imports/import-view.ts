@@ -1,6 +1,7 @@
 /** An import as the API shows it. */
 
 import { z } from 'zod';
+import { isCheckOutdated } from '../../actions/imports/import-table.ts';
 import { noSuchImport } from '../../actions/imports/refusals.ts';
 import { undoStateOf } from '../../actions/imports/request-undo.ts';
 import { maskText, showColumns } from '../../actions/imports/samples.ts';
@@ -87,6 +88,10 @@ export const fileImport = namedSchema(
     checkNo: count.meta({
       description: 'The number of the latest check of the file. Send it when you start the import.',
     }),
+    isCheckOutdated: z.boolean().meta({
+      description:
+        'An earlier release has made this preview. Check the file again before you start the import.',
+    }),
     progress: z.strictObject({ done: count, total: count }).nullable().meta({
       description: 'The progress of the running check or import, in rows. Null while the file is being read.',
     }),
@@ -125,7 +130,7 @@ export const fileImport = namedSchema(
     batchNo: count.nullable(),
     bankLayout: text.nullable().meta({
       description:
-        'Equal for result files with the same paying bank and headings. Null without answers=review, or if the bank is not known.',
+        'Equal for result files with the same paying bank and headings. Null if the bank is not known.',
     }),
     unknownPartners: z.array(text).meta({
       description:
@@ -146,7 +151,7 @@ export const fileImport = namedSchema(
     }),
     fittingBatchNos: z.array(count).nullable().meta({
       description:
-        'For a review of bank results: the batches of the order that fit the rows without a payment reference. Null: not known.',
+        'For bank results: the batches of the order that fit the rows without a payment reference. Null: not known.',
     }),
     answeredBatches: z
       .array(
@@ -164,7 +169,7 @@ export const fileImport = namedSchema(
       )
       .nullable()
       .meta({
-        description: 'For a review of bank results: the batches that the file has rows for. Null: not known.',
+        description: 'For bank results: the batches that the file has rows for. Null: not known.',
       }),
     doubles: z
       .strictObject({
@@ -294,6 +299,7 @@ export function importView(
     fileRemovedTime: instantOrNull(one.fileRemovedTime),
     state: one.state,
     checkNo: one.checkNo,
+    isCheckOutdated: one.state === 'CHECKED' && isCheckOutdated(one),
     progress: progressOf(one, pendingRows),
     refusal: refusal === null ? null : { code: refusal.code, message: show(refusal.message) },
     format: layout?.format ?? null,

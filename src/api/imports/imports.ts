@@ -7,7 +7,7 @@ import { KINDS } from '../../actions/imports/kinds.ts';
 import { receiveImport } from '../../actions/imports/receive-import.ts';
 import { requestCheck, startImport } from '../../actions/imports/request-import.ts';
 import { showColumns } from '../../actions/imports/samples.ts';
-import { LIKELY_ANSWERS, REVIEW_ANSWERS } from '../../domain/imports/doubt.ts';
+import { LIKELY_ANSWERS } from '../../domain/imports/doubt.ts';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { IMPORT_KIND_WORDS, IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
 import { isPriceName } from '../../domain/rent-plans/lease-columns.ts';
@@ -62,7 +62,7 @@ const uploadImport = upload('POST /imports', {
     account: accountName,
     answers: filter.oneOf(
       ['likely', 'review'],
-      '`likely` presets the likely answers, and starts each new mapping with the first bill of its rent plan. `review` is for interactive use: its presets are stricter, and any release may add questions.',
+      'Both values fill in the likely answers, as the console does. Without this, no question has a preset answer.',
     ),
     fileName: filter.text('The name under which the file is shown.'),
   },
@@ -78,8 +78,7 @@ const uploadImport = upload('POST /imports', {
       importer: operator,
       content: fileOf(request),
     });
-    const presets = answers === 'review' ? REVIEW_ANSWERS : LIKELY_ANSWERS;
-    const statements = { ...(account !== null && { account }), ...(answers && { answers: presets }) };
+    const statements = { ...(account !== null && { account }), ...(answers && { answers: LIKELY_ANSWERS }) };
     const isHandedOver = !operator.roles.includes(kind.role);
     await requestCheck(store, importId, { statements, isHandedOver });
     const stored = await getImport(store, importId);
@@ -169,8 +168,6 @@ const checkImport = command('POST /imports/{id}/checks', {
     checkPreparer(call, stored);
     if (stored.createdBy !== call.operator.name && revealsNumbers(stored, columns))
       checkRole(call.request, 'clerk');
-    // Only the upload chooses the mode (IMP-36).
-    const { REVIEW: _, ...given } = answers ?? {};
     const choices = {
       assignments: Object.fromEntries(
         columns.map(({ heading, name, years }) => [
@@ -179,7 +176,7 @@ const checkImport = command('POST /imports/{id}/checks', {
         ]),
       ),
       statements: {
-        ...(answers && { answers: given }),
+        ...(answers && { answers }),
         ...(allPaid === undefined ? {} : { allPaid }),
         ...(billFromMonth && { billFromMonth }),
         ...(stated && statedValues({ account: stored.choices?.statements.account, ...stated })),

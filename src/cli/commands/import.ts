@@ -8,7 +8,7 @@ import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { Failure } from '../../errors/errors.ts';
 import { type ApiClient, ApiError } from '../client/api-client.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
-import { questionLines } from '../output/import-questions.ts';
+import { differenceLines, questionLines, type ShownDifference } from '../output/import-questions.ts';
 import {
   type ImportedRow,
   type ImportReport,
@@ -26,7 +26,7 @@ const API = '/admin/api/v1';
 const POLL_MS = 250;
 /** An import survives a restart of the server, so the command waits for it. */
 const OUTAGE_MAX_MS = 120_000;
-const REFUSED_SHOWN_MAX = 50;
+const SHOWN_MAX = 50;
 
 interface ImportOptions extends AdminOptions {
   readonly partner?: string;
@@ -49,8 +49,8 @@ export function importCommand(): Command {
   return withAdminOptions(new Command('import'))
     .description(
       say({
-        en: 'Check a spreadsheet and, with --yes, import it. Exits with 1 if a row is refused',
-        zh: '检查表格文件；加 --yes 则导入。有行被拒绝时退出码为 1',
+        en: 'Check a spreadsheet and, with --yes, import it. Exits with 1 if a row is refused or waits for an answer',
+        zh: '检查表格文件；加 --yes 则导入。有行被拒绝或等待回答时退出码为 1',
       }),
     )
     .addArgument(
@@ -59,7 +59,13 @@ export function importCommand(): Command {
     .argument('<file>', 'XLSX, XLS, CSV, TSV')
     .option('--partner <code>', say({ en: 'the partner to which the file belongs', zh: '文件所属的合作方' }))
     .option('--order <number>', say({ en: 'for results: the payment order', zh: '银行结果所属的付款单' }))
-    .option('--yes', say({ en: 'import the rows that are not refused', zh: '导入未被拒绝的行' }))
+    .option(
+      '--yes',
+      say({
+        en: 'import the rows that are not refused and need no answer',
+        zh: '导入未被拒绝、也无须回答问题的行',
+      }),
+    )
     .option('--reason <reason>', say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }))
     .option(
       '--column <heading=name>',
@@ -72,8 +78,8 @@ export function importCommand(): Command {
     .option(
       '--answer <code=value>',
       say({
-        en: 'answer a question of the check, for all its rows. Answers for single rows (answers=review) are interactive: use the console',
-        zh: '回答检查提出的问题，适用于所有相关的行。逐行回答（answers=review）是交互式的，请使用控制台',
+        en: 'answer a question of the check, or one of its rows or texts; the check prints the codes',
+        zh: '回答检查提出的问题，或其中的某一行、某段文字；检查结果会列出代码',
       }),
       (value: string, before: readonly string[] = []) => [...before, value],
     )
@@ -122,21 +128,48 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
   const choices = choicesOf(options);
   const client = adminClient(options);
   const { id } = await upload(client, kind, path, options);
-  if (choices !== null) await client.post(`${API}/imports/${id}/checks`, choices);
-  let report = await follow(client, id);
-  const ofBasis = report.paymentBasis === 'PROPOSAL' ? '?paymentBasis=PROPOSAL' : '';
-  const { items: kinds } = await client.get<{ items: KindOfImport[] }>(`${API}/import-kinds${ofBasis}`);
-  printLines(readingLines(report, kinds.find(({ name }) => name === kind)!));
-  if (options.yes === true && report.state === 'CHECKED' && report.pendingRows > 0) {
-    await client.post(`${API}/imports/${id}/start`, { reason: options.reason, checkNo: report.checkNo });
-    report = await follow(client, id);
+  try {
+    if (choices !== null) await client.post(`${API}/imports/${id}/checks`, choices);
+    let report = await follow(client, id);
+    const ofBasis = report.paymentBasis === 'PROPOSAL' ? '?paymentBasis=PROPOSAL' : '';
+    const { items: kinds } = await client.get<{ items: KindOfImport[] }>(`${API}/import-kinds${ofBasis}`);
+    printLines(readingLines(report, kinds.find(({ name }) => name === kind)!));
+    if (options.yes === true && report.state === 'CHECKED' && hasWork(report)) {
+      await client.post(`${API}/imports/${id}/start`, { reason: options.reason, checkNo: report.checkNo });
+      report = await follow(client, id);
+    }
+    await printResult(client, report);
+    const isClean = report.rows.REFUSED === 0 && !hasOpenDifferences(report);
+    if (!isClean || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
+  } finally {
+    // The questions of a preview stop payments, and a mere check must not.
+    if (options.yes !== true) await client.post(`${API}/imports/${id}/decline`);
   }
-  const refused = `${API}/imports/${id}/rows?outcome=REFUSED&limit=${REFUSED_SHOWN_MAX}`;
+}
+
+const hasOpenDifferences = ({ review }: ImportReport): boolean =>
+  review.groups.some((one) => one.unanswered > 0);
+
+/** Only a started import remembers answers, and keeps all its unanswered rows in the inbox. */
+function hasWork(report: ImportReport): boolean {
+  const waits = report.rows.REFUSED > 0 && report.questions.some(({ answer }) => answer === null);
+  return report.pendingRows > 0 || report.review.hasNewAnswers || waits || hasOpenDifferences(report);
+}
+
+async function printResult(client: ApiClient, report: ImportReport): Promise<void> {
+  const list = async <Item>(path: string) =>
+    (await client.get<{ items: Item[] }>(`${API}/imports/${report.id}/${path}&limit=${SHOWN_MAX}`)).items;
   if (report.rows.REFUSED > 0)
-    printLines(refusedLines(report, (await client.get<{ items: ImportedRow[] }>(refused)).items));
-  printLines(questionLines(report.questions));
+    printLines(refusedLines(report, await list<ImportedRow>('rows?outcome=REFUSED')));
+  for (const question of report.questions) {
+    const group = report.review.groups.find(({ code }) => code === question.code);
+    if (group === undefined) printLines(questionLines(question));
+    else
+      printLines(
+        differenceLines(report.id, group, await list<ShownDifference>(`differences?question=${group.code}`)),
+      );
+  }
   printLines(resultLines(report));
-  if (report.rows.REFUSED > 0 || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
 }
 
 function choicesOf(options: ImportOptions): object | null {

@@ -1,10 +1,11 @@
 /** The output of `rooftally import`. */
+
 import type { RowOutcome } from '../../domain/imports/import.ts';
 import { type ImportState, isBrokenOff } from '../../domain/imports/import-state.ts';
 import { IMPORT_STATE_WORDS } from '../../domain/imports/import-words.ts';
 import { CONSEQUENCE_WORDS, type Outlook } from '../../domain/imports/outlook.ts';
 import type { Text } from '../../domain/text.ts';
-import type { ShownQuestion } from './import-questions.ts';
+import type { ShownGroup, ShownQuestion } from './import-questions.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
 
@@ -21,7 +22,13 @@ export interface ImportReport extends Partial<Omit<Outlook, 'mixUp' | 'failures'
     readonly name: string | null;
     readonly samples: readonly string[];
   }[];
-  readonly questions?: readonly ShownQuestion[];
+  readonly questions: readonly ShownQuestion[];
+  readonly review: {
+    readonly groups: readonly ShownGroup[];
+    readonly hasNewAnswers: boolean;
+    readonly waiting: number;
+    readonly stoppedStations: number;
+  };
   readonly missingColumns: readonly string[];
   readonly notes: readonly string[];
   readonly paymentBasis?: string | null;
@@ -131,6 +138,12 @@ export function refusedLines({ id, rows, refusals }: ImportReport, shown: readon
   return [...lines, ...hints.map((hint) => say(hint))];
 }
 
+const NOTHING = { en: 'There is nothing to import.', zh: '没有需要导入的行。' };
+const ONLY_ANSWERS = {
+  en: 'Nothing was changed. To save the answers, add --yes.',
+  zh: '尚未作任何更改。如需保存这些回答，请加 --yes。',
+};
+
 export function resultLines(report: ImportReport): string[] {
   const { id, state, refusal, amount, pushId, pushNo, pendingRows } = report;
   const word = say(IMPORT_STATE_WORDS[state]);
@@ -160,6 +173,21 @@ export function resultLines(report: ImportReport): string[] {
         zh: `新的账户须由另一位财务在 /console/imports/${id} 批准后才生效`,
       }),
     );
+  const { waiting, stoppedStations: stopped } = report.review;
+  if (waiting > 0)
+    lines.push(
+      say({
+        en: `Waiting for an answer: ${waiting}. Run the command again with --answer, or answer at /console/imports/${id}`,
+        zh: `${waiting} 项等待回答。请加 --answer 重新运行命令，或在 /console/imports/${id} 回答`,
+      }),
+    );
+  if (waiting > 0 && stopped > 0)
+    lines.push(
+      say({
+        en: `Stations that are not paid until then: ${stopped}.`,
+        zh: `回答之前，${stopped} 个电站暂停付款。`,
+      }),
+    );
   if (state === 'CHECKED')
     lines.push(
       pendingRows > 0
@@ -167,7 +195,7 @@ export function resultLines(report: ImportReport): string[] {
             en: 'Nothing was changed. To import the rows, add --yes.',
             zh: '尚未作任何更改。如需导入，请加 --yes。',
           })
-        : say({ en: 'There is nothing to import.', zh: '没有需要导入的行。' }),
+        : say(report.review.hasNewAnswers ? ONLY_ANSWERS : NOTHING),
     );
   if (isBrokenOff({ state }))
     lines.push(

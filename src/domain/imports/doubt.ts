@@ -12,11 +12,7 @@ export interface Doubt {
   readonly cellsOf?: Readonly<Record<string, Readonly<Record<string, string | null>>>>;
   /** The code of the refusal while there is no answer, if it is not that of the question. */
   readonly refusalCode?: string;
-  /** The row may well be right, so without an answer it is taken with a warning (IMP-28). */
-  readonly isMild?: boolean;
-  /** It needs an answer with `answers=review`, and is only a warning in other requests. */
-  readonly isMildOutsideReview?: boolean;
-  /** With `answers=review`, it is listed and can have its own answer. Other requests only get a warning (IMP-29). */
+  /** It is listed with both values, and can have its own answer (IMP-29). */
   readonly difference?: Difference;
   readonly item?: QuestionItem;
   /** The answer is remembered under this digest of the text and its roof (IMP-66). */
@@ -25,16 +21,12 @@ export interface Doubt {
   readonly isAboutTable?: boolean | undefined;
   /** It is asked although another answer leaves the row out. */
   readonly isAskedIfLeftOut?: boolean;
-  /** The broader question that includes this row. Its answer counts while `question` has none. */
-  readonly formerQuestion?: Question;
 }
 
 export interface AnsweredDoubt extends Doubt {
   readonly answer: string | null;
   /** The month or date, if the chosen option takes one. */
   readonly when?: string;
-  /** The doubt is mild, and nobody has answered its question. */
-  readonly isPassedOver?: boolean;
 }
 
 export interface AskedQuestion extends Question {
@@ -44,21 +36,18 @@ export interface AskedQuestion extends Question {
   readonly openRows?: number;
   readonly differences?: { readonly remembered: number; readonly effect: string | null };
   readonly items?: readonly (QuestionItem & { readonly rows: number })[];
-  /** As in `Doubt`. */
-  readonly refusalCode?: string | undefined;
 }
 
 export const LIKELY_ANSWERS = { LIKELY_ANSWERS: 'take' } as const;
 export const takesLikely = (answers: Answers | undefined): boolean => answers?.LIKELY_ANSWERS === 'take';
 
-/** An interactive upload. It has presets too, and any release may ask it further questions. */
-export const REVIEW_ANSWERS = { ...LIKELY_ANSWERS, REVIEW: 'take' } as const;
-export const isReview = (answers: Answers | undefined): boolean => answers?.REVIEW === 'take';
+/** Stored among the answers of every import. Without it, a worker of release 0.7.0 would leave questions out. */
+export const REVIEW_MARKER = { REVIEW: 'take' } as const;
 
 /** A value that the question does not offer is no answer. */
 export function findAnswer(question: Question, answers: Answers = {}): string | null {
   const { code, options, likely, hasNoPresetInReview } = question;
-  const isPreset = takesLikely(answers) && !(hasNoPresetInReview && isReview(answers));
+  const isPreset = takesLikely(answers) && !hasNoPresetInReview;
   const given = answers[code] ?? (isPreset ? likely : undefined);
   return options.find(({ value }) => value === given)?.value ?? null;
 }

@@ -16,6 +16,9 @@ export const IMPORT_KINDS = [
 ] as const;
 export type ImportKindName = (typeof IMPORT_KINDS)[number];
 
+/** Stored with each check. Raise it when a release judges rows differently, so that older previews are checked again (IMP-36). */
+export const CHECK_VERSION = 2;
+
 export const ROW_OUTCOMES = ['CREATED', 'CHANGED', 'UNCHANGED', 'REFUSED'] as const;
 export type RowOutcome = (typeof ROW_OUTCOMES)[number];
 
@@ -69,14 +72,14 @@ export interface ImportChoices {
   readonly assignments: Readonly<Record<string, string | null>>;
   /** The assignments for earlier files of the partner and kind, as they were at the upload. */
   readonly remembered: Readonly<Record<string, string | null>>;
-  /** In a review of bank results: a digest of the paying bank and the headings, whose choices `remembered` includes (IMP-52). */
+  /** For bank results: a digest of the paying bank and the headings, whose choices `remembered` includes (IMP-52). */
   readonly bankLayout?: string;
   readonly statements: ImportStatements;
   readonly declinedBy?: string;
   /** Its uploader may not start it, so it waits for a clerk (USR-21). */
   readonly isHandedOver?: boolean;
   readonly continues?: Continuation;
-  /** Of the person who has started a review. The reasons of its payment stops are written in it. */
+  /** Of the person who has started the import. The reasons of its payment stops are written in it. */
   readonly language?: Language;
 }
 

@@ -1,10 +1,10 @@
-/** Which questions of a review stop the payments of a stored roof while they wait (IMP-65). */
+/** Which questions of an import stop the payments of a stored roof while they wait (IMP-65). */
 import type { Doubt } from './doubt.ts';
 import type { ImportKindName } from './import.ts';
 import { isAboutWord } from './question.ts';
 
-/** The files whose rows describe roofs. In any other file, an unanswered row brings no bill, payment or mapping. */
-export const LEDGER_KINDS: readonly ImportKindName[] = ['stations', 'rent-plans', 'payees'];
+/** The files whose rows describe roofs. In any other file, an unanswered row brings no bill or payment. */
+export const LEDGER_KINDS: readonly ImportKindName[] = ['stations', 'mappings', 'rent-plans', 'payees'];
 
 /** Every question that is not listed here stops payment, also one that a later release adds. */
 export const EXEMPT_QUESTIONS = [

@@ -1,9 +1,7 @@
-/** Decides when a likely answer is a guess, which a review leaves to a person (IMP-38). */
+/** Decides when a likely answer is a guess, which is left to a person (IMP-38). */
 import type { PaymentCycle } from '../ledger/payment-terms.ts';
-import type { Text } from '../text.ts';
-import { isReview, takesLikely } from './doubt.ts';
 import { classOfColumn, isHarmlessRemark } from './harmless-words.ts';
-import type { Answers, Question } from './question.ts';
+import type { Answers } from './question.ts';
 import { columnCodesOf, itemOf } from './question-items.ts';
 
 interface Column {
@@ -25,7 +23,7 @@ const TOPICS = {
 };
 
 /**
- * Whether unread text speaks of the topic, or a review has an unknown column that nobody has explained yet.
+ * Whether unread text speaks of the topic, or the file has an unknown column that nobody has explained yet.
  * @param margins the cells above and below the table
  */
 export function mayBeContradicted(
@@ -45,7 +43,7 @@ export function mayBeContradicted(
       ...Object.values(columnCodesOf(heading)),
       ...[null, ...values].map((value) => itemOf(heading, value).code),
     ];
-    return columnClass === 'unknown' && isReview(answers) && !codes.some((code) => answers[code]);
+    return columnClass === 'unknown' && !codes.some((code) => answers[code]);
   };
   return columns.filter(isUnread).some(mayContradict) || margins.flat().some(speaksOfTopic);
 }
@@ -64,17 +62,4 @@ const CYCLE_WORDS: readonly (readonly [PaymentCycle, RegExp])[] = [
 export function cycleOfWord(word: string): PaymentCycle | undefined {
   const text = word.normalize('NFKC').toLowerCase().replace(/\s/g, '');
   return CYCLE_WORDS.find(([, pattern]) => pattern.test(text))?.[0];
-}
-
-/** `answers=likely` keeps its presets, but names those that a review would have asked about (IMP-28). */
-export function warningsOfGuesses(questions: readonly Question[], answers: Answers = {}): Text[] {
-  if (!takesLikely(answers) || isReview(answers)) return [];
-  return questions.flatMap(({ code, text, options, likely, hasNoPresetInReview }) => {
-    const preset = options.find(({ value }) => value === likely);
-    if (!hasNoPresetInReview || preset === undefined || answers[code]) return [];
-    return {
-      en: `Check the preset answer “${preset.label.en}”, because the file does not confirm it. ${text.en}`,
-      zh: `请检查预设的回答“${preset.label.zh}”，文件内容不足以确认它。${text.zh}`,
-    };
-  });
 }

@@ -18,19 +18,21 @@ export interface Question {
   readonly code: string;
   readonly text: Text;
   readonly options: readonly QuestionOption[];
-  /** The answer says how a column is read. A review remembers it for all files with that heading. */
+  /** The answer says how a column is read. It is remembered for all files with that heading. */
   readonly isAboutHeading?: boolean;
   /** The option that counts without an answer, if the upload has asked for the likely answers (IMP-27). */
   readonly likely?: string | undefined;
-  /** With `answers=review`, `likely` does not count. */
+  /** Only in the questions that earlier releases have stored: `likely` does not count. */
   readonly hasNoPresetInReview?: boolean;
   /** Each difference needs its own answer. */
   readonly isRowByRow?: boolean;
   /**
-   * With `answers=review`, any answer holds for later files: that of a difference for the same station number and value,
+   * Any answer holds for later files: that of a difference for the same station number and value,
    * and that of a whole table for the same headings (IMP-34).
    */
   readonly isRemembered?: boolean;
+  /** The code with which its rows are refused while it has no answer, if that is not its own. */
+  readonly refusalCode?: string | undefined;
   /** The columns that it asks about, as the file names them. */
   readonly headings?: readonly string[];
 }

@@ -37,26 +37,12 @@ function isOwnStatus(of: keyof typeof ENDS, heading: string): boolean {
   );
 }
 
-const PREDECESSOR = {
-  lease: /^([原旧老]|变更前).{0,2}(合同|协议|租约)/,
-  account: /^([原旧老]|变更前).{0,4}(卡|[账帐][户号])/,
-};
-
-/**
- * `isCertain`: the column is the row's own status, and the cell says nothing else, as in 2025年已销户.
- * @param headings all headings of the file
- */
-export function findEnd(
-  of: keyof typeof ENDS,
-  heading: string,
-  cell: string,
-  headings: readonly string[] = [],
-): End | null {
+/** `isCertain`: the column is the row's own status, and the cell says nothing else, as in 2025年已销户. */
+export function findEnd(of: keyof typeof ENDS, heading: string, cell: string): End | null {
   const end = findWordOfEnd(of, heading, cell);
   if (!end?.isCertain) return end;
-  // A remark may say why the row replaces a former card or contract.
-  const mayBeReason =
-    IS_REMARK.test(heading) && (cell === '挂失' || headings.some((one) => PREDECESSOR[of].test(one)));
+  // A remark may say why the row replaces a former card.
+  const mayBeReason = IS_REMARK.test(heading) && cell === '挂失';
   const isOfOther = cell.includes(of === 'lease' ? '账户' : '合同');
   return { ...end, isCertain: isOwnStatus(of, heading) && !mayBeReason && !isOfOther };
 }
@@ -122,30 +108,6 @@ export function findGraveWord(cell: string): string | undefined {
 
 /** No answer about another roof covers such a text. */
 export const isGrave = (cell: string): boolean => findGraveWord(cell) !== undefined;
-
-const TERM_HEADING =
-  /单价|租金|租价|元\/[年块]|[块片]数|组件总?数|[付计]租|递[增减]|[调涨降]价|涨幅|免租|[起止]租|到期|期限|租期|年限|结束|截止|(?<![0-9])[0-9]{1,2}年/;
-const OTHER_MONEY = /电价|造价|累计|已[付发]|采购|[wW瓦]/;
-const TERM_WORDS =
-  /单价|[调涨降]价|递[增减]|[上下][调浮]|调整|[改调]为|免租|减[免半]|暂停|停[付发]|付[清至]|一次性|到期|[起止]租|[续延]期|续[签租]|(?<=[0-9])(元|[年月日]起)|(?<=[第前后][0-9一二三四五六七八九十]{1,3})年|(?<=20[0-9]{2}[年./-][0-9]{1,2}[-月./0-9日]*)\p{sc=Han}{2}(?<![月日].)/u;
-
-/** A number under a heading that speaks of the rent, or a remark about a price, a step or a date. */
-export function findTerm(heading: string, cell: string): { word: string } | null {
-  const [ofHeading] = TERM_HEADING.exec(heading) ?? [];
-  if (ofHeading !== undefined && !OTHER_MONEY.test(heading) && /[1-9]/.test(cell)) return { word: ofHeading };
-  const [word] = TERM_WORDS.exec(cell.slice(0, 500)) ?? [];
-  // The question about ends has these.
-  return word === undefined || findEnd('lease', heading, cell) !== null ? null : { word };
-}
-
-/** A title or a footnote has dates and units of its own, so only a step or a price counts. */
-export function findPriceInNote(text: string): string | null {
-  return (
-    /[前后第][0-9一二三四五六七八九十]{1,2}年|递[增减]|[调涨降]价|免租|[0-9]元[/每]|每块[0-9]/.exec(
-      text,
-    )?.[0] ?? null
-  );
-}
 
 export const isOdd = (stationNo: string): boolean =>
   !/[0-9]/.test(stationNo) || /\p{sc=Han}/u.test(stationNo);

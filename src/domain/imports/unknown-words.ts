@@ -35,7 +35,7 @@ export function askingAboutWords(
   columns: readonly { readonly heading: string }[],
   options: Question['options'],
   refusalCode: string,
-  presetOf?: (word: string) => Pick<Question, 'likely' | 'hasNoPresetInReview'>,
+  likelyOf?: (word: string) => string | undefined,
 ): (columnAt: number, value: string) => Doubt {
   const headings = columns.map(({ heading }) => heading);
   const asked = new Map<string, Question>();
@@ -52,7 +52,7 @@ export function askingAboutWords(
         code: wordCodeOf(key),
         text,
         options,
-        ...presetOf?.(word),
+        ...(likelyOf && { likely: likelyOf(word) }),
       });
     const finding = { en: `The meaning of “${shown}” is not known.`, zh: `无法识别“${shown}”。` };
     return { question: asked.get(key) ?? TOO_MANY, finding, refusalCode };

@@ -1,7 +1,7 @@
 /** Divides a partner's bill for several months into monthly bills, or says why it cannot (IMP-61, IMP-62). */
-import { findAnswer, isReview, option } from '../imports/doubt.ts';
+import { option } from '../imports/doubt.ts';
 import type { RowRefusal } from '../imports/import.ts';
-import type { Answers, Question } from '../imports/question.ts';
+import type { Question } from '../imports/question.ts';
 import type { PaymentBasis } from '../ledger/payment-terms.ts';
 import { amount, BILL_AMOUNTS, lesserOf, moneyText, sumOf } from '../money.ts';
 import { alreadyBilled, type PeriodCause, periodRefusal } from './period-words.ts';
@@ -17,10 +17,6 @@ export const SPLIT_PERIOD: Question = {
     option('skip', 'Leave these rows out', '不导入这些行'),
   ],
 };
-
-/** Otherwise a period is refused as an invalid month (IMP-28). */
-export const readsPeriods = (answers: Answers | undefined): boolean =>
-  isReview(answers) || findAnswer(SPLIT_PERIOD, answers) !== null;
 
 export type BillAmounts = Readonly<Record<(typeof BILL_AMOUNTS)[number], string | null>>;
 export type MonthlyBill = BillAmounts & { readonly billYearMonth: string };

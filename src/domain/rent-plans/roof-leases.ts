@@ -10,12 +10,10 @@ export interface RoofRow {
 }
 
 export class RoofLeases {
-  /** A row may be a part or a repeat, and only a person knows which. */
-  isInDoubt = false;
   readonly #parts: { readonly mounting: string; rows: PlanRow[] }[] = [];
 
-  /** @param adds the answer for rows in doubt @returns false for a repeat */
-  add({ rows, mounting, isOfSameLease }: RoofRow, adds: boolean): boolean {
+  /** @returns false for a repeat */
+  add({ rows, mounting, isOfSameLease }: RoofRow): boolean {
     const own = normalRows(rows);
     const isRepeatIn = ({ rows: known }: { rows: PlanRow[] }) =>
       own.every((row) => known.some((one) => rowText(one) === rowText(row)));
@@ -27,9 +25,8 @@ export class RoofLeases {
     let part = isOfSameLease ? alike.find((one) => twinIn(one) === undefined) : alike[0];
     const twinned = part === undefined && alike.find((one) => mayCorrect(own[0]!, twinIn(one)!));
     if (twinned) {
-      this.isInDoubt = true;
-      if (!adds && alike.some(isRepeatIn)) return false;
-      if (!adds) part = twinned;
+      if (alike.some(isRepeatIn)) return false;
+      part = twinned;
     }
     if (part === undefined) this.#parts.push({ mounting, rows: own });
     else part.rows = normalRows([...part.rows, ...own]);

@@ -54,7 +54,11 @@ export class FileQuestions {
   }
 
   ask(question: Question): Asked {
-    return { question, answer: findAnswer(question, this.#answers) };
+    // Without an answer, the month or the amount is a fault of each row.
+    return {
+      question: { ...question, refusalCode: 'INVALID_FIELD' },
+      answer: findAnswer(question, this.#answers),
+    };
   }
 
   /** For a doubt that each table has for itself. The second code ends in `_2`. */

@@ -38,6 +38,8 @@ export interface StoredLayout {
   readonly sealedSamples?: string;
   /** When its questions were stored with their stations. After a check of release 0.6.0, a job does that (IMP-65). */
   readonly bindsQuestions?: 'check' | 'upgrade';
+  /** Absent after a check of release 0.7.0 or earlier. */
+  readonly checkVersion?: number;
   /** Its import ends questions of earlier uploads that stop payments, even if it writes no row. */
   readonly settlesEarlier?: true;
   readonly missing: readonly string[];

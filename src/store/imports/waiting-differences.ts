@@ -107,9 +107,9 @@ export async function findLastLineNo(db: Db, importId: string): Promise<number> 
 /** Oldest first. */
 export function countWaitingByImport(db: Db) {
   return db.many(
-    sql`SELECT ${pick(i, 'id', 'fileName', 'createTime')}, COUNT(*) ${AS.text('count')}
+    sql`SELECT ${pick(i, 'id', 'kind', 'fileName', 'createTime')}, COUNT(*) ${AS.text('count')}
           FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}
-         WHERE ${IS_WAITING} GROUP BY ${i.id}, ${i.fileName}, ${i.createTime} ORDER BY ${i.id}`,
+         WHERE ${IS_WAITING} GROUP BY ${i.id}, ${i.kind}, ${i.fileName}, ${i.createTime} ORDER BY ${i.id}`,
   );
 }
 
@@ -131,13 +131,17 @@ export function listWaitingOf(db: Db, importId: string) {
   );
 }
 
-/** The differences of earlier uploads that this one may replace. */
-export function listReplaceable(db: Db, { id, kind }: Pick<StoredImport, 'id' | 'kind'>) {
+/** The differences of earlier uploads that this one may replace. Two partners may use the same station numbers. */
+export function listReplaceable(
+  db: Db,
+  { id, kind, partnerOrgId }: Pick<StoredImport, 'id' | 'kind' | 'partnerOrgId'>,
+) {
   return db.many(
     sql`SELECT ${pick(d, 'importId', 'lineNo', 'field', 'question', 'platformStationId', 'valueDigest')}, (${IS_WAITING}) ${AS.numeric('isWaiting')},
                IF(${is(d.field, WHOLE_ROW)}, ${d.stationNo}, COALESCE(${ofStation(station.stationNo)}, ${d.stationNo})) ${AS.text('stationNo')}
           FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}
-         WHERE ${d.settledBy} IS NULL AND ${d.importId} < ${id} AND ${is(i.kind, kind)}`,
+         WHERE ${d.settledBy} IS NULL AND ${d.importId} < ${id} AND ${is(i.kind, kind)}
+           AND (${isNot(i.kind, ['bills', 'mappings'])} OR ${i.partnerOrgId} = ${partnerOrgId})`,
   );
 }
 
@@ -169,7 +173,11 @@ export async function settleAllOf(db: Db, importId: string): Promise<void> {
 }
 
 const ROW_IN_SHEET = sql`COALESCE(${r.sheetRowNo}, ${r.rowNo})`;
-const STATION_NO = sql`LEFT(COALESCE(${memberText(r.cells, 'platformStationNo')}, ${r.partnerStationNo}), 64)`;
+/** As `rowKeyOf`. */
+const keyOf = (stationNo: Statement) => sql`LEFT(CONCAT_WS(' ',
+  COALESCE(${stationNo}, ${r.partnerStationNo}, ${memberText(r.cells, 'projectCompanyName')}),
+  ${memberText(r.cells, 'billYearMonth')}), 64)`;
+const ROW_KEY = keyOf(memberText(r.cells, 'platformStationNo'));
 const refusedRowsOf = (importId: string) =>
   sql`FROM ${r.by('idx_import_row_outcome')} WHERE ${r.importId} = ${importId} AND ${is(r.outcome, 'REFUSED')}`;
 
@@ -201,23 +209,25 @@ export async function keepRefusedRows(db: Db, importId: string, codes: readonly 
   );
   await db.change(
     sql`INSERT INTO ${tableName(ImportDifference)} (${columns})
-        SELECT ${r.importId}, ${afterLineNo} + ${r.rowNo}, ${r.code}, ${ROW_IN_SHEET}, ${STATION_NO}, ${WHOLE_ROW}
-        ${refusedRowsOf(importId)} AND ${r.code} IN (${codes}) AND ${STATION_NO} IS NOT NULL
-          AND (${ROW_IN_SHEET}, ${STATION_NO}) NOT IN (SELECT ${pick(d, 'rowNo', 'stationNo')} FROM ${d.by('PRIMARY')}
+        SELECT ${r.importId}, ${afterLineNo} + ${r.rowNo}, ${r.code}, ${ROW_IN_SHEET}, ${ROW_KEY}, ${WHOLE_ROW}
+        ${refusedRowsOf(importId)} AND ${r.code} IN (${codes}) AND ${ROW_KEY} <> ''
+          AND (${ROW_IN_SHEET}, ${ROW_KEY}) NOT IN (SELECT ${pick(d, 'rowNo', 'stationNo')} FROM ${d.by('PRIMARY')}
             WHERE ${d.importId} = ${importId} AND ${is(d.field, WHOLE_ROW)})`,
   );
   await recordBooks(db, importId, afterLineNo + 1);
 }
 
-/** The stations whose rows an import has taken, left out as answered, or refused with one of these codes. */
-export async function listHandledStationNos(
+/** The keys of the rows that an import has taken, left out as answered, or refused with one of these codes. */
+export async function listHandledRowKeys(
   db: Db,
   importId: string,
   codes: readonly string[],
-): Promise<Set<string | null>> {
+): Promise<Set<string>> {
+  // The receipt of an accepted bill also has our number, which its row may lack.
   const rows = await db.many(
-    sql`SELECT ${STATION_NO} ${AS.textOrNull('stationNo')} FROM ${r.by('PRIMARY')}
+    sql`SELECT ${ROW_KEY} ${AS.text('ours')}, IF(${memberText(r.cells, 'billYearMonth')} IS NULL, NULL, ${keyOf(sql`NULL`)}) ${AS.textOrNull('partners')}
+          FROM ${r.by('PRIMARY')}
          WHERE ${r.importId} = ${importId} AND (${isNot(r.outcome, 'REFUSED')} OR ${r.code} IN (${codes}))`,
   );
-  return new Set(rows.map(({ stationNo }) => stationNo));
+  return new Set(rows.flatMap(({ ours, partners }) => [ours, partners ?? ours]));
 }

@@ -16,7 +16,6 @@ import { LIKELY, type Receipts } from './receipts-file.ts';
 import { listUploads, type Upload } from './uploads.ts';
 
 const FIXED_DATE = '2026-12-15';
-const UPLOADS_AT_ONCE = 3;
 /** These differ between installations. */
 const GENERATED = ['reference', 'orderBillId', 'platformStationId', 'projectCompanyId', 'orderNo'];
 /** `rentPlan` and `billedMonths` say what is written from these. */
@@ -65,24 +64,42 @@ async function uploadAll(url: string, databaseUrl: string): Promise<Receipts> {
     ...(upload.answers ? [] : [{ ...upload, name: upload.name + LIKELY, query: '&answers=likely' }]),
   ]);
   const receipts = new Map(requests.map(({ name }) => [name, [] as string[]]));
-  const waiting = requests.values();
-  const work = async () => {
-    for (const one of waiting)
-      receipts.set(one.name, await check(ask, one, offices[one.partner ?? ''], one.query));
-  };
-  await Promise.all(Array.from({ length: UPLOADS_AT_ONCE }, work));
+  // An upload replaces the questions of an earlier one of its kind, so those of one kind take turns.
+  await Promise.all(
+    [...Map.groupBy(requests, ({ kind }) => kind).values()].map(async (ofKind) => {
+      for (const one of ofKind)
+        receipts.set(one.name, await check(ask, one, offices[one.partner ?? ''], one.query));
+    }),
+  );
   return receipts;
 }
 
-/** A check writes nothing, so no upload depends on another. @returns a line for each row */
+/** Each upload is declined, so none depends on another. @returns a line for each row, question and warning */
 async function check(ask: Ask, upload: Upload, office: Office | undefined, query: string): Promise<string[]> {
   const { kind, file, answers } = upload;
   const sent = kind === 'results' ? filledIn(file, office!) : file;
   const path = `/imports/${(await ask(`/imports?kind=${kind}${subjectOf(upload, office)}${query}`, sent)).id}`;
   if (answers) await ask(`${path}/checks`, { answers });
-  const { state, refusal } = await askUntil(ask, path, (one) => one.state !== 'CHECKING');
-  if (state !== 'CHECKED') return [`FILE ${state} ${refusal?.code}`];
-  return (await ask(`${path}/rows?limit=200`)).items.map(describeRow);
+  const { state, refusal, questions, warnings } = await askUntil(
+    ask,
+    path,
+    (one) => one.state !== 'CHECKING',
+  );
+  const rows =
+    state === 'CHECKED'
+      ? (await ask(`${path}/rows?limit=200`)).items.map(describeRow)
+      : [`FILE ${state} ${refusal?.code}`];
+  await ask(`${path}/decline`, {});
+  return [
+    ...rows,
+    ...questions.map(describeQuestion).sort(),
+    ...warnings.map((text) => `WARNING ${text}`).sort(),
+  ];
+}
+
+function describeQuestion({ code, rows, answer, items = [] }: Answer): string {
+  const asked = items.map(({ heading, value }) => ` [${heading}${value === null ? '' : `: ${value}`}]`);
+  return `QUESTION ${code} rows=${rows} answer=${answer}${asked.join('').replaceAll('\n', '; ')}`;
 }
 
 function subjectOf({ kind, partner }: Upload, office: Office | undefined): string {
@@ -100,7 +117,7 @@ function filledIn(file: Buffer, { references }: Office): Buffer {
   return Buffer.from(text, 'latin1');
 }
 
-/** Messages, questions and warnings are left out, because adding or rewording them changes no stored value. */
+/** Messages are left out, because rewording them changes no stored value. */
 function describeRow({ outcome, code, amount, values, changes }: Answer): string {
   if (outcome === 'REFUSED' || outcome === 'UNCHANGED') return `${outcome} ${code ?? ''}`.trim();
   const changed = Object.entries<string[]>(changes ?? {}).map(([name, [, after]]) => [name, after]);

@@ -65,10 +65,14 @@ export async function enterOffices(ask: Ask): Promise<Record<string, Office>> {
   for (const [code, books] of Object.entries(BOOKS)) offices[code] = await enterOffice(ask, code, books);
   // An order locks its bills, so the samples of bills go to a partner with the same station numbers and no order.
   const { importFile } = await openOffice(ask, 'UNBILLED', { name: 'UNBILLED' });
-  await importFile('kind=stations&partner=UNBILLED', [
-    '电站编号,户主姓名,合作方站号,项目公司',
-    ...BOOKS.QG!.stations.map((station) => `U${station},${BOOKS.QG!.company}`),
-  ]);
+  const stations = BOOKS.QG!.stations.map((station) => `U${station},${BOOKS.QG!.company}`);
+  await importFile(
+    'kind=stations&partner=UNBILLED',
+    ['电站编号,户主姓名,合作方站号,项目公司', ...stations],
+    () => ({
+      answers: { NEW_NUMBER: 'second' },
+    }),
+  );
   return offices;
 }
 

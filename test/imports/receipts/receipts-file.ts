@@ -1,5 +1,5 @@
 /**
- * The text form of receipts. The name of an upload is followed by an indented line for each row, or by ` == ` and the name
+ * The text form of receipts. The name of an upload is followed by an indented line for each row, question and warning, or by ` == ` and the name
  * of an earlier upload with the same receipt.
  */
 

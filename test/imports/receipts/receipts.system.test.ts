@@ -10,7 +10,7 @@ const ADVICE = 'If the change is intended, run: npx node test/imports/receipts/r
 describe('imports: the receipts of the sample files', function () {
   this.timeout(1_200_000);
 
-  it('IMP-28 each file gets its recorded receipts', async () => {
+  it('IMP-2 each file gets its recorded receipts, questions and warnings', async () => {
     const recorded = parseReceipts(readFileSync(RECEIPTS, 'utf8'));
     const present = await collectReceipts(getStack());
     const changed = [...new Set([...recorded.keys(), ...present.keys()])].filter(

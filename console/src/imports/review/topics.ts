@@ -10,7 +10,6 @@ const CODES: Readonly<Record<Exclude<Topic, 'rest'>, readonly string[]>> = {
     'OTHER_OWNER',
     'UNEXPLAINED',
     'STILL_BILLED',
-    'MARKED_ENDED',
     'STRUCK_THROUGH',
     'OTHER_HOUSEHOLD',
     'OTHER_ID_NUMBER',
@@ -24,11 +23,9 @@ const CODES: Readonly<Record<Exclude<Topic, 'rest'>, readonly string[]>> = {
     'NEW_NUMBER',
     'SECOND_ROW',
     'IMPLAUSIBLE_RENT',
-    'UNREAD_TERMS',
     'PAID_IN_LEDGER',
     'MONTH_IS_PARTLY_PAID',
     'PLAN_WAS_REMOVED',
-    'REPLACES_PLAN',
     'OTHER_OPENING_BALANCE',
     'ROOF_MISSING',
   ],
@@ -49,7 +46,6 @@ const OF_NEW_ROOFS = ['SECOND_ROW', 'IMPLAUSIBLE_RENT', 'ID_NUMBER_OF_OTHER'];
 
 /** A review of a file that has stored roofs. In a first upload, how the file is read matters most. */
 export const isRepeated = ({ kind, review, rows, leftOutRows, undoesImportId }: Import): boolean =>
-  review !== null &&
   undoesImportId === null &&
   (review.groups.some(({ code }) => !OF_NEW_ROOFS.includes(code)) ||
     review.continuesImportId !== null ||

@@ -3,7 +3,6 @@
  * They take precedence over the partner's choices, which are all that earlier releases stored.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { isReview } from '../../../domain/imports/doubt.ts';
 import type { ImportChoices } from '../../../domain/imports/import.ts';
 import { answersAboutWords, withoutRecalledWords } from '../../../domain/imports/unknown-words.ts';
 import { bankOf, shortNameOf } from '../../../domain/payees/banks.ts';
@@ -27,7 +26,7 @@ type Recalled = Pick<ImportChoices, 'bankLayout' | 'remembered' | 'statements'>;
 /** @returns null if the import's choices stay as they are */
 export async function recallBankLayout(db: Db, stored: StoredImport, table: Table): Promise<Recalled | null> {
   const { kind, choices } = stored;
-  if (kind !== 'results' || choices === null || !isReview(choices.statements.answers)) return null;
+  if (kind !== 'results' || choices === null) return null;
   const bank = await findPayingBank(db, stored, table);
   if (bank === null) return null;
   const headings = table.layout.columns.map(({ heading }) => heading);

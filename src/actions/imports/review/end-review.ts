@@ -1,6 +1,5 @@
-/** Carries out the answers of a review that no row carries out, in the transaction that ends its import. */
+/** Carries out the answers that no row carries out, in the transaction that ends its import. */
 
-import { isReview } from '../../../domain/imports/doubt.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import type { Text } from '../../../domain/text.ts';
 import type { StoredImport } from '../../../store/imports/imports.ts';
@@ -15,7 +14,6 @@ const STEP_SIZE = 500;
 const REASON_LENGTH_MAX = 255;
 
 export async function endReview(tx: Transaction, stored: StoredImport): Promise<void> {
-  if (!isReview(stored.choices?.statements.answers)) return;
   await stopRoofs(tx, stored);
   await rememberTexts(tx, stored.id);
   await keepUnanswered(tx, stored);

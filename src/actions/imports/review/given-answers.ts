@@ -1,6 +1,6 @@
-/** Checks the answers to differences and items (IMP-30). */
+/** Checks the answers that a caller gives (IMP-30). */
+import { isAnswerCode, QUESTION_CODES } from '../../../domain/imports/answer-codes.ts';
 import { readChoice, type ShownDifference, SUGGESTED } from '../../../domain/imports/difference.ts';
-import { isReview } from '../../../domain/imports/doubt.ts';
 import type { Answers, Question } from '../../../domain/imports/question.ts';
 import { optionsOfItem } from '../../../domain/imports/question-items.ts';
 import { RefusedError } from '../../../errors/errors.ts';
@@ -11,11 +11,13 @@ import type { StoredImport } from '../../../store/imports/imports.ts';
 /** An empty value takes an answer back, and the answer to a difference that is gone has no effect. @throws RefusedError */
 export async function requireValidAnswers(
   db: Db,
-  { id, layout, choices }: StoredImport,
+  { id, layout }: StoredImport,
   given: Answers = {},
 ): Promise<void> {
-  if (!isReview(choices?.statements.answers)) return;
   const questions = layout?.questions ?? [];
+  const asked = questions.map(({ code }) => code);
+  const unknown = Object.keys(given).find((code) => !asked.includes(code) && !isAnswerCode(code));
+  if (unknown !== undefined) throw unknownCode(unknown, [...new Set([...asked, ...QUESTION_CODES])]);
   for (const question of questions) {
     for (const item of question.items ?? []) {
       const answer = given[item.code];
@@ -68,6 +70,13 @@ function requireChoice(
 
 function invalidAnswer(en: string, zh: string): RefusedError {
   return new RefusedError('invalid', 'INVALID_ANSWER', { en, zh });
+}
+
+function unknownCode(code: string, valid: readonly string[]): RefusedError {
+  return new RefusedError('invalid', 'NO_SUCH_QUESTION', {
+    en: `There is no question ${code}. Use the code of a listed item or difference, or one of: ${valid.join(', ')}.`,
+    zh: `没有代码为 ${code} 的问题。请使用所列条目或差异的代码，或以下代码之一：${valid.join('、')}。`,
+  });
 }
 
 function answerEachRow(code: string): RefusedError {

@@ -1,6 +1,5 @@
-/** Remembers the answers of a review when its import is started, so that the same ledger asks nothing again (IMP-31, IMP-34). */
+/** Remembers the answers of an import when it is started, so that the same ledger asks nothing again (IMP-31, IMP-34). */
 
-import { isReview } from '../../../domain/imports/doubt.ts';
 import type { ImportChoices } from '../../../domain/imports/import.ts';
 import type { Answers } from '../../../domain/imports/question.ts';
 import { answersAboutItems, findItemAnswer, itemCodeOf } from '../../../domain/imports/question-items.ts';
@@ -22,14 +21,12 @@ const HEADING_PREFIX = 'HEADING_';
 
 /** In the transaction that starts the import. */
 export async function rememberAnswers(db: Db, stored: StoredImport): Promise<void> {
-  if (!isReview(stored.choices?.statements.answers)) return;
   await rememberOutdated(db, stored.id);
   await rememberAssignments(db, stored, await listNewAnswers(db, stored));
 }
 
 /** In the transaction that starts the undo of this import. The questions that it has settled return (IMP-65, IMP-66). */
 export async function forgetAnswers(db: Db, undone: StoredImport): Promise<void> {
-  if (!isReview(undone.choices?.statements.answers)) return;
   await forgetOutdated(db, undone.id);
   await forgetTexts(db, undone.id);
   await forgetAssignments(db, undone, Object.keys(await listNewAnswers(db, undone)));

@@ -19,7 +19,7 @@ import { findStationIds, type NamingCells } from '../../stations/find-named.ts';
 import type { DoubtedRow } from '../import-kind.ts';
 import { contextOf } from '../import-table.ts';
 import { type NewDifference, storedStationNo } from './file-differences.ts';
-import { stationNoOf } from './waiting-rows.ts';
+import { rowKeyOf } from './waiting-rows.ts';
 
 const NAMED_MAX = 8;
 
@@ -79,7 +79,7 @@ export class RoofQuestions {
         code: null,
         rowNo: row.rowNo,
         platformStationId: ids[at]!,
-        stationNo: storedStationNo(stationNoOf(row) ?? ''),
+        stationNo: storedStationNo(rowKeyOf(row) ?? ''),
         isRemembered: 0,
       };
       const waiting = place.platformStationId === null ? [] : row.doubts!.filter(waits);

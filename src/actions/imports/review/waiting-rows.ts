@@ -7,8 +7,8 @@ import {
   shownFinding,
   WHOLE_ROW,
 } from '../../../domain/imports/difference.ts';
-import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
-import { isExempt, LEDGER_KINDS } from '../../../domain/imports/open-questions.ts';
+import { answerOf } from '../../../domain/imports/doubt.ts';
+import { isExempt } from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import { REGISTER_FIELDS } from '../../../domain/register/fields.ts';
 import { valueOfCell } from '../../../domain/register/judge-cell.ts';
@@ -23,7 +23,7 @@ import { findImport, type StoredImport } from '../../../store/imports/imports.ts
 import { listStoppedBy } from '../../../store/imports/open-questions.ts';
 import {
   keepRefusedRows,
-  listHandledStationNos,
+  listHandledRowKeys,
   listReplaceable,
   settleAnswered,
   settleDifferences,
@@ -42,8 +42,11 @@ const OWN_COLUMNS = [
   ...REGISTER_FIELDS,
 ];
 
-export const stationNoOf = ({ cells }: TableRow): string | null =>
-  cells.platformStationNo ?? cells.partnerStationNo ?? null;
+/** Names what a row is about, also in later files: its station or project company, and the month of a bill. */
+export function rowKeyOf({ cells }: TableRow): string | null {
+  const subject = cells.platformStationNo ?? cells.partnerStationNo ?? cells.projectCompanyName ?? null;
+  return subject === null || cells.billYearMonth == null ? subject : `${subject} ${cells.billYearMonth}`;
+}
 
 interface Replacement {
   /** Takes the verdicts of the check, group by group. */
@@ -56,8 +59,7 @@ interface Replacement {
 }
 
 /** An upload replaces an earlier difference if it differs there too, or if it has that value and agrees with the books. */
-export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Replacement | null> {
-  if (!isReview(stored.choices?.statements.answers)) return null;
+export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Replacement> {
   const earlier = await listEarlier(db, stored);
   const byStationNo = Map.groupBy(earlier, ({ stationNo }) => stationNo);
   const excused = stored.kind === 'stations' && !stored.choices?.continues ? await listExcusedRoofs(db) : [];
@@ -67,7 +69,7 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
   return {
     see(checked) {
       for (const { row, verdict } of checked) {
-        const stationNo = stationNoOf(row);
+        const stationNo = rowKeyOf(row);
         if (stationNo === null || row.rowNo === ABSENT_ROW_NO) continue;
         if (excusedIds.has(stationNo)) returnedIds.push(excusedIds.get(stationNo)!);
         for (const one of byStationNo.get(stationNo) ?? [])
@@ -156,16 +158,17 @@ export function statesField(cells: TableRow['cells'], field: string): boolean {
   );
 }
 
-/** In the transaction that ends the import of a review. */
+/** In the transaction that ends an import. */
 export async function keepUnanswered(db: Db, stored: StoredImport): Promise<void> {
   const { id, kind, layout } = stored;
   await settleAnswered(db, id);
-  if (!LEDGER_KINDS.includes(kind)) return;
+  // Doubtful payments are kept as open bank results instead (IMP-7).
+  if (kind === 'results' || kind === 'earlier-payments') return;
   await keepRowsOfOpenQuestions(db, stored);
   const earlier = (await listEarlier(db, stored)).filter(({ field }) => field === WHOLE_ROW);
   if (earlier.length === 0) return;
   const listed = (layout?.questions ?? []).flatMap(({ code, differences }) => (differences ? code : []));
-  const handled = await listHandledStationNos(db, id, [...openRefusalCodesOf(stored), ...listed]);
+  const handled = await listHandledRowKeys(db, id, [...openRefusalCodesOf(stored), ...listed]);
   await settleDifferences(
     db,
     id,

@@ -5,14 +5,13 @@
  * read, and bills with several rows. Only the rows of such bills stay in memory.
  */
 
-import { findAnswer, isReview, OTHER_HOUSEHOLD_IN_RESULTS } from '../../../domain/imports/doubt.ts';
+import { findAnswer, OTHER_HOUSEHOLD_IN_RESULTS } from '../../../domain/imports/doubt.ts';
 import type { ImportStatements } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { amount } from '../../../domain/money.ts';
 import { type BankResult, fileRowOf } from '../../../domain/payments/results/bank-result.ts';
-import { findHoldQuestion, HOLD_CARDS, holdMarkOf } from '../../../domain/payments/results/blamed-account.ts';
+import { findHoldQuestion, holdMarkOf } from '../../../domain/payments/results/blamed-account.ts';
 import { BEFORE_ORDER } from '../../../domain/payments/results/early-date.ts';
-import type { LateResults } from '../../../domain/payments/results/match-transfer.ts';
 import { namesOrder, orderBillIdOf } from '../../../domain/payments/results/name-bill.ts';
 import { placeBankResults } from '../../../domain/payments/results/place-bank-results.ts';
 import type { ResultColumn, ResultFile } from '../../../domain/payments/results/result-claim.ts';
@@ -22,9 +21,7 @@ import {
   ROWS_CONTRADICT,
 } from '../../../domain/payments/results/result-refusals.ts';
 import { looksLikeResult } from '../../../domain/payments/results/result-words.ts';
-import type { Text } from '../../../domain/text.ts';
 import type { Table } from '../../../files/table.ts';
-import { listedRows } from '../../../files/table-refusals.ts';
 import { readClock } from '../../../store/clock.ts';
 import type { Db } from '../../../store/db.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
@@ -33,11 +30,11 @@ import { listBatches, listTransfers } from '../../../store/payments/lists/batche
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { findOrderOfFile } from '../../../store/payments/results/result-files.ts';
 import type { SecretKey } from '../../../store/secret-box.ts';
-import type { CheckedRow, Findings, ImportContext } from '../../imports/import-kind.ts';
+import type { CheckedRow, ImportContext } from '../../imports/import-kind.ts';
 import { noSuchBatch, refuse } from '../refusals.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import { findFittingBatches } from './fitting-batches.ts';
-import { findLateFailures, MAY_HAVE_LATE_FAILURES } from './late-failures.ts';
+import { findLateFailures } from './late-failures.ts';
 import { listAnsweredBatches } from './list-answered-batches.ts';
 import type { PublishedOrder } from './published-order.ts';
 import { readPayments } from './read-payments.ts';
@@ -70,8 +67,7 @@ export async function* checkResults(
     const { code, message } = fileOfOtherOrder(claimedBy);
     throw refuse(code, message);
   }
-  if (order !== null && needsBatch && isReview(statements.answers))
-    show?.(await findFittingBatches(db, order.paymentOrderId, table));
+  if (order !== null && needsBatch) show?.(await findFittingBatches(db, order.paymentOrderId, table));
   const check: Check = {
     order,
     file: await describeFile(table, statements),
@@ -82,62 +78,37 @@ export async function* checkResults(
     arePaymentsOnHold: (await findPaymentHold(db)) !== null,
     isConfirmed: (statements.resultsConfirmedBecause ?? '').trim() !== '',
     takesOtherHouseholds: findAnswer(OTHER_HOUSEHOLD_IN_RESULTS, statements.answers) === 'take',
-    doubtsEarlyDates: isReview(statements.answers) && findAnswer(BEFORE_ORDER, statements.answers) !== 'take',
+    doubtsEarlyDates: findAnswer(BEFORE_ORDER, statements.answers) !== 'take',
     now: isoInstant((await readClock(db)).now),
   };
   const ofRepeated = await judgeRepeated(db, check, table, repeated);
-  const earlyRowNos: number[] = [];
-  let firstEarly: Text | undefined;
-  let takesFailureByAccount = false;
+  let earlyCount = 0;
   const isBooked = new Map<string, boolean>();
   for await (const group of table.rows()) {
     const readings = await readRows(db, check, group);
-    takesFailureByAccount ||= readings.some(
-      ({ bankResult }) =>
-        bankResult?.isByAccount && bankResult.doubt === null && bankResult.outcome !== 'PAID',
-    );
     const single = await judgeReadings(
       db,
       order,
       readings.filter((one) => !ofRepeated.has(keyOf(one))),
     );
     const ofRows = Map.groupBy(readings, ({ fileRow }) => fileRow);
-    for (const row of group) {
-      const [early] = ofRows.get(fileRowOf(row))!.flatMap(({ earlyDate }) => earlyDate ?? []);
-      if (early !== undefined) earlyRowNos.push(row.rowNo);
-      firstEarly ??= early?.message;
-    }
+    earlyCount += group.filter((row) => ofRows.get(fileRowOf(row))!.some((one) => one.earlyDate)).length;
     yield group.map((row) => {
       const own = ofRows.get(fileRowOf(row))!;
       const verdict = joinVerdicts(own.map(keyOf).map((key) => single.get(key) ?? ofRepeated.get(key)!));
       for (const { orderBillId } of own)
         if (orderBillId !== null && !isBooked.get(orderBillId))
           isBooked.set(orderBillId, verdict.outcome === 'CREATED');
-      const hold = findHoldOffer(own, statements);
+      const hold = findHoldOffer(own);
       return {
         row,
         question: own.some((one) => one.hasOtherHousehold) ? OTHER_HOUSEHOLD_IN_RESULTS : hold?.question,
-        verdict: hold !== null && isReview(statements.answers) ? markForHold(verdict, hold) : verdict,
+        verdict: hold === null ? verdict : markForHold(verdict, hold),
       };
     });
   }
-  if (isReview(statements.answers)) show?.({ answeredBatches: await listAnsweredBatches(db, isBooked) });
-  if (firstEarly !== undefined) show?.(findingsOfEarlyDates(statements, earlyRowNos, firstEarly));
-  // Only an import with `answers=review` keeps failures open that may belong to an earlier batch. Other requests book
-  // them with a warning (IMP-28).
-  if (takesFailureByAccount && !isReview(statements.answers) && (await source.findLate?.())?.size)
-    show?.({ warnings: [MAY_HAVE_LATE_FAILURES] });
-}
-
-/**
- * For rows that are dated before their order: an import with `answers=review` asks a question, and other requests book
- * the rows with a warning (IMP-28).
- */
-function findingsOfEarlyDates({ answers }: ImportStatements, rowNos: number[], first: Text): Findings {
-  if (isReview(answers)) return { questions: [{ ...BEFORE_ORDER, rows: rowNos.length }] };
-  const rows = listedRows(rowNos);
-  const en = `Check the date in ${rows.en}. Row ${rowNos[0]}: ${first.en}`;
-  return { warnings: [{ en, zh: `请检查${rows.zh}的日期。第 ${rowNos[0]} 行：${first.zh}` }] };
+  show?.({ answeredBatches: await listAnsweredBatches(db, isBooked) });
+  if (earlyCount > 0) show?.({ questions: [{ ...BEFORE_ORDER, rows: earlyCount }] });
 }
 
 interface HoldOffer {
@@ -145,11 +116,10 @@ interface HoldOffer {
   readonly failureReason: string | null;
 }
 
-function findHoldOffer(readings: readonly Reading[], { answers }: ImportStatements): HoldOffer | null {
+function findHoldOffer(readings: readonly Reading[]): HoldOffer | null {
   for (const { bill, bankResult } of readings) {
     const question = bill?.sealedNumber && bankResult ? findHoldQuestion(bankResult) : null;
-    if (question !== null && (question === HOLD_CARDS || isReview(answers)))
-      return { question, failureReason: bankResult!.bankReason };
+    if (question !== null) return { question, failureReason: bankResult!.bankReason };
   }
   return null;
 }
@@ -169,21 +139,20 @@ async function readBatch(
   db: Db,
   keys: readonly SecretKey[],
   order: PublishedOrder | null,
-  { batchNo, answers }: ImportStatements,
+  { batchNo }: ImportStatements,
   table: Table<ResultColumn>,
-): Promise<Pick<RowSource, 'batch' | 'mayHaveTransfers'> & { findLate?: () => Promise<LateResults> }> {
+): Promise<Pick<RowSource, 'batch' | 'mayHaveTransfers'>> {
   const all = order === null ? [] : await listBatches(db, order.paymentOrderId);
   const named = all.find((one) => (batchNo === undefined ? all.length === 1 : one.batchNo === batchNo));
   if (named === undefined && batchNo !== undefined) throw noSuchBatch(batchNo);
   if (named === undefined) return { batch: null, mayHaveTransfers: order === null || all.length > 0 };
   const transfers = Map.groupBy(await listTransfers(db, keys, named), (one) => one.amount);
-  const findLate = () => findLateFailures(db, named, transfers, table);
   const batch = {
     downloadTime: instantOrNull(named.downloadTime),
     transfers,
-    ...(isReview(answers) && { lateResults: await findLate() }),
+    lateResults: await findLateFailures(db, named, transfers, table),
   };
-  return { batch, mayHaveTransfers: true, findLate };
+  return { batch, mayHaveTransfers: true };
 }
 
 /**

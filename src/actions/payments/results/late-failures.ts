@@ -18,18 +18,12 @@ import {
 } from '../../../domain/payments/results/match-transfer.ts';
 import type { ResultColumn, ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import { findDays, findRentMonths } from '../../../domain/payments/results/traces.ts';
-import type { Text } from '../../../domain/text.ts';
 import type { Table, TableLayout, TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import type { Batch } from '../../../store/payments/lists/batches.ts';
 import { listMatchingBatches } from '../../../store/payments/results/batches-of-results.ts';
 import { resultRowOf } from './result-columns.ts';
-
-export const MAY_HAVE_LATE_FAILURES: Text = {
-  en: 'Check that the failures and returns without a reference belong to this batch. An earlier batch has transfers with the same accounts and amounts.',
-  zh: '请检查没有付款参考号的失败和退票是否属于本批次：此前的批次中有账号和金额相同的转账。',
-};
 
 export async function findLateFailures(
   db: Db,

@@ -1,8 +1,8 @@
 /**
- * In an import with `answers=review`: if an unread column is filled only in failed rows, asks whether it contains the
+ * If an unread column is filled only in failed rows, asks whether it contains the
  * bank's reason for the failure (IMP-54).
  */
-import { type Doubt, findAnswer, isReview, option } from '../../../domain/imports/doubt.ts';
+import { type Doubt, findAnswer, option } from '../../../domain/imports/doubt.ts';
 import type { Answers, Question } from '../../../domain/imports/question.ts';
 import { wordCodeOf } from '../../../domain/imports/unknown-words.ts';
 import { maskLongNumbers } from '../../../domain/masked.ts';
@@ -28,7 +28,7 @@ const OPTIONS = [
 export const unreadReasons: DoubtFinder = async (store, partnerOrgId, table, answers) => {
   const { layout } = table;
   const isRead = (name: string) => layout.columns.some((column) => column.name === name);
-  const isAsked = isReview(answers) && isRead('paymentResult') && !isRead('failureReason');
+  const isAsked = isRead('paymentResult') && !isRead('failureReason');
   const unread = layout.columns.flatMap(({ name, samples }, at) =>
     isAsked && name === null && samples.length > 0 ? { at, ...doubtOf(layout, at) } : [],
   );
@@ -97,9 +97,6 @@ function meaningOf(
   return findResultMeaning((answered ?? resultCellsOf(row, layout)).paymentResult ?? '');
 }
 
-/**
- * The question about one column. It is "mild": the failure itself is certain, so it is booked even without an answer.
- */
 function doubtOf({ columns }: FileTable['layout'], at: number): Doubt {
   const heading = maskLongNumbers(columns[at]!.heading).slice(0, 60).toWellFormed();
   const question: Question = {
@@ -114,5 +111,5 @@ function doubtOf({ columns }: FileTable['layout'], at: number): Doubt {
     en: `The column “${heading}” is not read, but may say why the payment failed.`,
     zh: `“${heading}”列未读取，其中可能是付款失败原因。`,
   };
-  return { question, finding, isMild: true };
+  return { question, finding };
 }

@@ -1,5 +1,5 @@
 /** Reads the leases of a whole file into one plan for each station, with its questions and warnings (IMP-17, IMP-24). */
-import { findAnswer, isReview, option, refusalOfDoubts, takesLikely } from '../../../domain/imports/doubt.ts';
+import { findAnswer, option, refusalOfDoubts, takesLikely } from '../../../domain/imports/doubt.ts';
 import { isUnread, mayBeContradicted } from '../../../domain/imports/presets.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { earlierMonth } from '../../../domain/month.ts';
@@ -22,25 +22,13 @@ import type { Db } from '../../../store/db.ts';
 import { findUsualFirstMonth } from '../../../store/rent-plans/rent-plans.ts';
 import type { DoubtedRow, ImportContext } from '../../imports/import-kind.ts';
 import { cellFaultsOf, refusalOf } from '../../stations/find-named.ts';
-import type { LeaseTableRow } from './extra-columns.ts';
 import { readPlausibleLeases } from './implausible-rents.ts';
 import { type LeaseLayout, PLAN_COLUMNS } from './lease-table.ts';
 import { beginAfterPaidDays } from './paid-until.ts';
-import { NO_RENT, SOME_RENT, warningOf, warningOfIgnored, warningOfNotes } from './plan-warnings.ts';
+import { NO_RENT, SOME_RENT, warningOf } from './plan-warnings.ts';
 import type { FilePlan } from './rent-plan-rows.ts';
 import { type RoofPart, settleSecondRows } from './second-rows.ts';
 
-const ROWS_OF_ONE_ROOF: Question = {
-  code: 'ROWS_OF_ONE_ROOF',
-  text: {
-    en: 'Some roofs have several rows with the same start and end dates. Is rent owed for each of these rows?',
-    zh: '有的电站有多行，起止日期相同。是否每一行都计租金？',
-  },
-  options: [
-    option('add', 'Yes, they are parts of the roof: add them up', '是，是屋顶的不同部分，租金相加'),
-    option('once', 'No, a row is repeated: count it once', '否，是重复的行，只算一次'),
-  ],
-};
 const PANELS_TOTAL: Question = {
   code: 'PANELS_TOTAL',
   text: {
@@ -69,8 +57,6 @@ const LEASE_TERM: Question = {
 const USUAL_YEAR = { panel: [10, 100], roof: [1_000, 100_000] } as const;
 const MOUNTING_HEADING =
   /安装(类型|方式|形式|位置)|屋[顶面](类型|形式)|坡[向面]|朝向|部位|组件(型号|规格)|mounting/i;
-const namesMounting = (cell: string, heading: string) =>
-  MOUNTING_HEADING.test(heading) || (cell.length < 8 && MOUNTING.test(cell));
 /** A remark such as 南坡调价 names no further mounting, and panels of another model may replace the former ones. */
 const namesOnlyMounting = (cell: string, heading: string) =>
   !/型号|规格|功率/.test(heading) && (MOUNTING_HEADING.test(heading) || MOUNTING.exec(cell)?.[0] === cell);
@@ -125,17 +111,11 @@ export async function readPlans<Name extends string>(
   const { answers } = context.statements;
   const { columns, leaseColumns = [] } = table.layout as LeaseLayout;
   const amounts = leaseColumns.filter(({ name }) => name !== 'panels');
-  const priceUnit = {
-    ...priceUnitOf(
-      amounts.filter(({ months }) => months === null),
-      columns,
-    ),
-    hasNoPresetInReview: mayBeContradicted('unit', columns, answers, table.margins),
-  };
-  const leaseTerm = {
-    ...LEASE_TERM,
-    hasNoPresetInReview: mayBeContradicted('term', columns, answers, table.margins),
-  };
+  const withPreset = (question: Question, topic: 'unit' | 'term'): Question =>
+    mayBeContradicted(topic, columns, answers, table.margins) ? { ...question, likely: undefined } : question;
+  const unclear = amounts.filter(({ months }) => months === null);
+  const priceUnit = withPreset(priceUnitOf(unclear, columns), 'unit');
+  const leaseTerm = withPreset(LEASE_TERM, 'term');
   const ends = columns.flatMap(({ name }, at) => (name === 'lastDay' || name === 'term' ? at : []));
   const lastYears = amounts.map(({ years }) => years?.last ?? Number.POSITIVE_INFINITY);
   const stepsEnd = lastYears.length > 1 ? Math.max(...lastYears.filter(Number.isFinite), 0) : 0;
@@ -161,7 +141,6 @@ export async function readPlans<Name extends string>(
     const isOpen = ends.some((no) => saysNoEnd(row.written[no] ?? null));
     return readLease(row, { ...terms, answeredUnit, ...(isOpen && { term: NO_END }) });
   };
-  const adds = findAnswer(ROWS_OF_ONE_ROOF, answers) === 'add';
 
   const plans = new Map<string | null, FilePlan>();
   const leases = new Map<FilePlan, RoofLeases>();
@@ -169,14 +148,13 @@ export async function readPlans<Name extends string>(
   const questions = new Set<Question>();
   const withoutRent = new Map<string, TableRow>();
   const withGaps = new Map<string, TableRow>();
-  const withIgnored = new Map<string, LeaseTableRow>();
   for await (const rows of table.rows()) {
     const keys = await keysOf(rows);
     const named = rows.filter((_, at) => keys[at] !== null);
     const leasesOfRows = await readPlausibleLeases(db, context, named, leaseColumns, read);
     for (const [at, key] of keys.entries()) {
       if (key === null) continue;
-      const row: LeaseTableRow = rows[at]!;
+      const row: TableRow = rows[at]!;
       const filled = amounts.filter(({ cell }) => row.cells[cell] != null);
       if (isOptional && !hasLease(row, leaseColumns)) {
         withoutRent.set(key, row);
@@ -194,32 +172,25 @@ export async function readPlans<Name extends string>(
         plan.faults.set(row.rowNo, lease);
         continue;
       }
-      if (row.ignoredHeadings) withIgnored.set(key, row);
       if (lease.lacksPrice) withGaps.set(key, row);
       const own = leases.get(plan) ?? new RoofLeases();
       leases.set(plan, own);
-      const mounting = unreadIn(row, isReview(answers) ? namesOnlyMounting : namesMounting);
-      plan.namesMountings ||= mounting !== '';
+      const mounting = unreadIn(row, namesOnlyMounting);
       const isOfSameLease = ROOF_CELLS.every((name) =>
         [null, plan.first.cells[name]].includes(row.cells[name]),
       );
       const part = { row, rows: lease.rows, mounting, isOfSameLease };
       parts.set(plan, [...(parts.get(plan) ?? []), part]);
-      if (own.add(part, adds) && row !== plan.first)
+      if (own.add(part) && row !== plan.first)
         plan.furtherRowNos = [...(plan.furtherRowNos ?? []), row.rowNo];
       if (lease.isCountInDoubt) questions.add(PANELS_TOTAL);
-      if (lease.isCountInDoubt && isReview(answers) && findAnswer(PANELS_TOTAL, answers) === null)
+      if (lease.isCountInDoubt && findAnswer(PANELS_TOTAL, answers) === null)
         plan.faults.set(row.rowNo, { code: PANELS_TOTAL.code, message: PANELS_TOTAL.text });
-      if (own.isInDoubt && !isReview(answers)) questions.add(ROWS_OF_ONE_ROOF);
     }
   }
   for (const [plan, own] of leases) plan.rows = own.rows;
-  if (isReview(answers)) await refuseIncompletePlans(context, table, keysOf, plans);
-  // Outside a review, a lease that is in doubt has its own question.
-  await settleSecondRows(
-    context,
-    [...parts].filter(([plan]) => isReview(answers) || !leases.get(plan)!.isInDoubt),
-  );
+  await refuseIncompletePlans(context, table, keysOf, plans);
+  await settleSecondRows(context, [...parts]);
   await beginAfterPaidDays(db, context, parts);
   for (const [key, plan] of plans) {
     withoutRent.delete(key!);
@@ -227,12 +198,7 @@ export async function readPlans<Name extends string>(
     withoutRent.set(key!, plan.first);
   }
   for (const key of withoutRent.keys()) withGaps.delete(key);
-  const warnings = [
-    ...warningOf(withoutRent, NO_RENT),
-    ...warningOf(withGaps, SOME_RENT),
-    ...warningOfIgnored(withIgnored),
-    ...(isReview(answers) ? [] : warningOfNotes(table.margins)),
-  ];
+  const warnings = [...warningOf(withoutRent, NO_RENT), ...warningOf(withGaps, SOME_RENT)];
   context.show?.({ billFromMonth, questions: [...questions], warnings });
   return { plans, billFromMonth };
 }
@@ -246,7 +212,7 @@ async function findFirstMonth(
   const usual = takesLikely(answers) ? await findUsualFirstMonth(db) : null;
   if (usual === null) return defaultBillFromMonth(currentMonth);
   // Most roofs may be paid ahead, which says nothing about a new one.
-  return isReview(answers) ? earlierMonth(usual, currentMonth) : usual;
+  return earlierMonth(usual, currentMonth);
 }
 
 /** While one row of a roof waits for an answer, its other rows would make a wrong plan. */

@@ -1,5 +1,5 @@
 /** Asks about each rent that is far from the usual ones, and reads its row again in the answered unit (IMP-41). */
-import { isReview, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import { option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { hasPhoneNumber } from '../../../domain/masked.ts';
@@ -52,14 +52,14 @@ const textOf = ({ rows }: Lease) => normalRows(rows).map(rowText).join('; ');
 /** A rent that the roof's stored plan has already is not asked about. */
 export async function readPlausibleLeases(
   db: Db,
-  { ask, partnerOrgId, statements }: ImportContext,
+  { ask, partnerOrgId }: ImportContext,
   rows: readonly TableRow[],
   columns: readonly LeaseColumn[],
   read: ReadLease,
 ): Promise<Map<TableRow, Lease | RowRefusal>> {
   const leases = new Map(rows.map((row) => [row, read(row)]));
   // The question would show the number to everybody (CHG-15).
-  for (const [row, lease] of isReview(statements.answers) ? leases : [])
+  for (const [row, lease] of leases)
     if ('rows' in lease && lease.rows.some(({ price }) => hasPhoneNumber(price)))
       leases.set(row, PHONE_AS_RENT);
   const counts = columns.filter(

@@ -63,10 +63,9 @@ export const rentPlansKind: StepwiseKind<Column, RowPlan & { readonly platformSt
       );
       yield named.map(({ row, id, refusal }) => {
         if (refusal !== null) return { row, verdict: { outcome: 'REFUSED', refusal } };
-        const { question, ...verdict } = judged.shift()!;
-        if (!('request' in verdict)) return { row, verdict, question };
-        const request = { ...verdict.request, platformStationId: id! };
-        return { row, verdict: { ...verdict, request }, question };
+        const verdict = judged.shift()!;
+        if (!('request' in verdict)) return { row, verdict };
+        return { row, verdict: { ...verdict, request: { ...verdict.request, platformStationId: id! } } };
       });
     }
   },

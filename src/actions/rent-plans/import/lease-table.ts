@@ -5,7 +5,6 @@ import { yearsText } from '../../../domain/rent-plans/lease-headings.ts';
 import { normaliseHeading } from '../../../files/read-table.ts';
 import type { FileTable, ReadOptions, TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
 import type { ReadColumns } from '../../imports/import-kind.ts';
-import { ignoringExtraColumns } from './extra-columns.ts';
 
 const UNITS = ['', '(元/块)', '(元/块/年)', '(元/块·年)', '(元/年/块)', '(元/年)', '(元/块/月)'];
 const AMOUNT = {
@@ -73,7 +72,7 @@ export const PLAN_COLUMNS = {
     takesMonth: true,
     isEnd: true,
   },
-  // The usual headings of these two are read only in a review (`headings-in-context.ts`).
+  // The usual headings of these two are in `headings-in-context.ts`.
   priceUnit: { kind: 'text', heading: { en: 'Unit of the price', zh: '单价的单位' } },
   paidUntil: {
     kind: 'text',
@@ -181,19 +180,13 @@ export async function readLeaseTable(
     ...row,
     faults: row.faults.map((one) => ({ ...one, column: partOf(one.column)?.name ?? one.column })),
   });
-  const withoutExtras = ignoringExtraColumns(
-    layout.columns,
-    layout.leaseColumns,
-    PLAN_COLUMNS.panels.spareHeadings,
-    options,
-  );
   return {
     ...table,
     layout,
     async *rows() {
       let above: TableRow | undefined;
       for await (const rows of table.rows())
-        yield rows.map(withoutExtras).map((row) => {
+        yield rows.map((row) => {
           above = hasOwners ? continued(named(row), above, layout) : named(row);
           return above;
         });

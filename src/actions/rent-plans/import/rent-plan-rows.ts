@@ -4,9 +4,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { findAnswer, isReview, leftOutNote, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import { refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
-import type { Question } from '../../../domain/imports/question.ts';
 import type { KeptChange } from '../../../domain/imports/undo.ts';
 import { lastBillMonthOf, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
 import { addMonths, earlierMonth } from '../../../domain/month.ts';
@@ -17,7 +16,6 @@ import {
   planIn,
   type RentPlan,
   rentOfMonth,
-  rowsBefore,
   rowText,
 } from '../../../domain/rent-plans/rent-plan.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
@@ -54,14 +52,13 @@ export interface FilePlan {
   unpaidFromMonth?: string;
   /** The rows after the first that have added to the plan. */
   furtherRowNos?: readonly number[];
-  namesMountings?: boolean;
-  /** With `answers=review`, for a station that exists. */
+  /** For a station that exists. */
   reviewed?: ReviewedPlan;
   /** For the station's further rows, once the first is judged. */
   verdict?: PlanVerdict;
 }
 
-type PlanVerdict = RowVerdict<RowPlan> & { readonly question?: Question };
+type PlanVerdict = RowVerdict<RowPlan>;
 
 /** A plan with a wrong row is refused in all its rows. */
 export function refusalOfPlan({ faults, rows }: FilePlan, rowNo: number): RowRefusal | null {
@@ -83,32 +80,26 @@ export async function judgePlans(
   context: ImportContext,
   stations: readonly PlannedStation[],
 ): Promise<PlanVerdict[]> {
-  const { billFromMonth: chosen, answers } = context.statements;
+  const { billFromMonth: chosen } = context.statements;
   const currentMonth = await readCurrentMonth(db);
   const existing = new Map(stations.flatMap(({ id, plan }) => (id === null ? [] : [[id, plan]])));
-  const unreviewed = () => [...existing].flatMap(([id, { reviewed }]) => (reviewed ? [] : id));
-  if (isReview(answers)) {
-    const named = await listStationsNamed(db, [], unreviewed());
-    await reviewPlans(db, context, currentMonth, new Map(named.map((one) => [existing.get(one.id)!, one])));
-  }
-  const stored = await listPlans(db, unreviewed());
-  const requestOf = (
-    id: string | null,
-    { rows, billFromMonth, unpaidFromMonth, reviewed }: FilePlan,
-  ): RowPlan => {
-    const wanted = chosen && (isReview(answers) || unpaidFromMonth) ? billFromMonth : chosen;
-    const seen = reviewed?.seen ?? planIn(stored.get(id ?? ''));
+  const unreviewed = [...existing].flatMap(([id, { reviewed }]) => (reviewed ? [] : id));
+  const named = await listStationsNamed(db, [], unreviewed);
+  await reviewPlans(db, context, currentMonth, new Map(named.map((one) => [existing.get(one.id)!, one])));
+  const requestOf = ({ rows, billFromMonth, reviewed }: FilePlan): RowPlan => {
+    const seen = reviewed?.seen ?? null;
+    // Only a chosen month moves a stored plan back.
+    const wanted = chosen === undefined && seen !== null ? seen.billFromMonth : billFromMonth;
     return {
       seen,
       after: {
-        rows: reviewed?.rows ?? [...rowsBefore(seen?.rows ?? [], rows[0]!.firstDay), ...rows],
-        billFromMonth:
-          seen === null ? billFromMonth : earlierMonth(wanted ?? seen.billFromMonth, seen.billFromMonth),
+        rows: reviewed?.rows ?? rows,
+        billFromMonth: earlierMonth(wanted, seen?.billFromMonth ?? wanted),
       },
     };
   };
   const requests = [...existing].flatMap(([id, plan]) => {
-    const { seen, after } = requestOf(id, plan);
+    const { seen, after } = requestOf(plan);
     const staysRemoved = seen === null && after.rows.length === 0;
     return staysRemoved || isDeepStrictEqual(seen, after) ? [] : { platformStationId: id, ...after };
   });
@@ -117,20 +108,14 @@ export async function judgePlans(
     if (plan.verdict !== undefined) return plan.verdict;
     const unanswered = refusalOfDoubts(plan.reviewed?.doubts);
     if (unanswered !== null) return { outcome: 'REFUSED', refusal: unanswered };
-    const request = requestOf(id, plan);
+    const request = requestOf(plan);
     const preview = previews.find((one) => one.platformStationId === id);
     if (preview?.fault) return { outcome: 'REFUSED', refusal: preview.fault };
     if (id !== null && (preview === undefined || preview.outcome === 'UNCHANGED'))
       return { outcome: 'UNCHANGED' };
-    const doubt = plan.reviewed ? null : doubtOf(request, plan, currentMonth);
-    const asked = doubt && { question: REPLACES_PLAN };
-    const answer = findAnswer(REPLACES_PLAN, answers);
-    const refusal = doubt && refusalOfDoubts([{ ...doubt, answer }]);
-    if (refusal) return { outcome: 'REFUSED', refusal, ...asked };
-    if (doubt && answer === 'skip') return { outcome: 'UNCHANGED', note: leftOutNote(doubt), ...asked };
     const months = preview?.months ?? monthsOfNew(request.after, lastBillMonthOf(cycle, currentMonth));
     const byMonth = Map.groupBy(months.filter(isFollowing), (one) => one.billYearMonth);
-    plan.verdict = { outcome: outcomeOf(request), request, ...asked };
+    plan.verdict = { outcome: outcomeOf(request), request };
     return {
       ...plan.verdict,
       ...showChange(request.seen, request.after, months),
@@ -138,32 +123,6 @@ export async function judgePlans(
       months: Object.fromEntries([...byMonth].map(([month, own]) => [month, addedRent(own)])),
     };
   });
-}
-
-const REPLACES_PLAN: Question = {
-  code: 'REPLACES_PLAN',
-  text: {
-    en: 'Should the file replace stored rent plans? They may have been corrected since the file was made.',
-    zh: '是否用文件替换现有的租金计划？这些计划可能在文件制作之后更正过。',
-  },
-  options: [
-    option('skip', 'Keep the stored plans', '保留现有计划'),
-    option('take', 'The file is right: replace them', '以文件为准，替换现有计划'),
-  ],
-};
-
-/** Only a new step from last month on may shorten a stored row without a question. */
-function doubtOf({ seen, after }: RowPlan, { rows, namesMountings }: FilePlan, currentMonth: string) {
-  const fromDay = rows[0]!.firstDay;
-  // A sun room that is built later would replace the rest of the roof.
-  const isRecent = fromDay >= addMonths(currentMonth, -1) && !namesMountings;
-  const lost = (seen?.rows ?? [])
-    .filter(({ firstDay }) => !isRecent || firstDay >= fromDay)
-    .map(rowText)
-    .filter((text) => !after.rows.map(rowText).includes(text))
-    .join('; ');
-  const finding = { en: `The file replaces “${lost}”.`, zh: `文件将替换现有计划中的“${lost}”。` };
-  return lost === '' ? null : { question: REPLACES_PLAN, finding };
 }
 
 function monthsOfNew({ rows, billFromMonth }: RentPlan, lastMonth: string): PlannedMonth[] {

@@ -1,5 +1,5 @@
 /** Asks about each row of a roof that overlaps an earlier one, and makes the roof's plan from the answers (IMP-40). */
-import { type AnsweredDoubt, isReview, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import { type AnsweredDoubt, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import { faultOfRows, normalRows, type PlanRow, rowText } from '../../../domain/rent-plans/rent-plan.ts';
@@ -47,9 +47,8 @@ const SECOND_ROW: Question = {
 
 const textOf = (rows: readonly PlanRow[]) => normalRows(rows).map(rowText).join('; ');
 
-/** Other requests than a review keep the plans that they have, and get a warning (IMP-28). */
 export async function settleSecondRows(
-  { ask, statements }: ImportContext,
+  { ask }: ImportContext,
   roofs: readonly (readonly [FilePlan, readonly RoofPart[]])[],
 ): Promise<void> {
   const withSeveral = roofs.filter(
@@ -70,8 +69,7 @@ export async function settleSecondRows(
     );
     const answered = await ask!(doubts.map(({ doubt }) => doubt));
     const answers = new Map(doubts.map(({ part }, at) => [part, answered[at]!]));
-    if (isReview(statements.answers))
-      for (const [at, [plan, all]] of step.entries()) applyAnswers(plan, all, sorted[at]!, answers);
+    for (const [at, [plan, all]] of step.entries()) applyAnswers(plan, all, sorted[at]!, answers);
   }
 }
 

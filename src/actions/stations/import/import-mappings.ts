@@ -49,6 +49,7 @@ import {
 } from './mapping-rows.ts';
 import { checkNumberRows, NEW_NUMBER_COLUMN, type NumberRow, writeNumberRows } from './number-rows.ts';
 import { refuseOutdatedRows } from './outdated-rows.ts';
+import { reviewMappings } from './review/review-mappings.ts';
 import { COMPARED_HOUSEHOLD_COLUMN, COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from './station-columns.ts';
 import { keepingRoofs } from './station-states.ts';
 import { undoRoofs } from './undo-stations.ts';
@@ -114,13 +115,23 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
     },
   },
 
-  async *check(store, { partnerOrgId }, table) {
-    const firstRows = new FirstRows();
-    const file = { partnerOrgId: partnerOrgId!, columns: COLUMNS, firstRows };
-    for await (const rows of table.rows())
-      yield await checkNumberRows<Column, RowRequest>(store, file, rows, (others) =>
-        checkRows(store, partnerOrgId!, others, firstRows),
+  async *check(store, context, table) {
+    const [partnerOrgId, firstRows] = [context.partnerOrgId!, new FirstRows()];
+    const file = { partnerOrgId, columns: COLUMNS, firstRows };
+    for await (const rows of table.rows()) {
+      const reviewed = await reviewMappings(
+        store,
+        context,
+        rows.map((row) => readRow(COLUMNS, row)),
       );
+      const answered = reviewed.flatMap(({ row, refusal }) => (refusal === null ? row : []));
+      const checked = await checkNumberRows<Column, RowRequest>(store, file, answered, (others) =>
+        checkRows(store, partnerOrgId, others, firstRows),
+      );
+      yield reviewed.map(({ row, refusal }) =>
+        refusal === null ? checked.shift()! : { row, verdict: { outcome: 'REFUSED', refusal } },
+      );
+    }
   },
 
   undo: undoRoofs,

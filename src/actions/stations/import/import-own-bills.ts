@@ -1,12 +1,11 @@
 /**
  * The import of our own bills, by the same rules as POST /platform-bills (STN-6). An amount whose column the file lacks
- * stays as it is stored; an empty cell removes it. In a review, a row that repeats a plan's bill leaves it to the plan (PLN-9).
+ * stays as it is stored; an empty cell removes it. A row that repeats a plan's bill leaves it to the plan (PLN-9).
  */
 
 import {
   type Doubt,
   findAnswer,
-  isReview,
   leftOutNote,
   option,
   refusalOfDoubts,
@@ -191,10 +190,9 @@ async function checkRows(
     (key) => key.partnerOrgId,
   ))
     states.set(partnerOrgId, await readPlatformBillState(db, { partnerOrgId, requests }, currentMonth));
-  const inReview = isReview(answers);
-  const stationIds = inReview ? keys.flatMap((key) => key?.platformStationId ?? []) : [];
+  const stationIds = keys.flatMap((key) => key?.platformStationId ?? []);
   const withChangedPlan = await listChangedTargets(db, ['PLATFORM_STATION_PLAN'], stationIds);
-  const isExport = inReview && deletedAt !== -1;
+  const isExport = deletedAt !== -1;
   const targets = isExport ? keys.flatMap((key) => (key === null ? [] : auditTargetOf(key))) : [];
   const editedBills = await listChangedTargets(
     db,
@@ -222,7 +220,7 @@ async function checkRows(
     const state = states.get(key.partnerOrgId)!;
     const seen = storedAmounts(key, state);
     const unchanged = { row, verdict: { ...shown, outcome: 'UNCHANGED' } } as const;
-    if (inReview && seen === null && YES.test(row.written[deletedAt] ?? '')) return unchanged;
+    if (seen === null && YES.test(row.written[deletedAt] ?? '')) return unchanged;
     // The partner cannot send a bill for such a month, so ours would never be matched.
     if (seen === null && !isActive(mapping!, key.billYearMonth))
       faults.push(monthNotMapped(mapping!.platformStationNo!, key.billYearMonth, [mapping!]));
@@ -235,7 +233,7 @@ async function checkRows(
       inFile.includes(name) ? cells[name] : (seen?.[name] ?? null),
     ]);
     const request = { ...key, amounts: Object.fromEntries(entries) as PlatformBillAmounts, seen };
-    const followsPlan = inReview && seen !== null && state.factsOf(request).bill!.fromPlan === true;
+    const followsPlan = seen !== null && state.factsOf(request).bill!.fromPlan === true;
     if (followsPlan && BILL_AMOUNTS.every((name) => amount(seen[name]).equals(amount(request.amounts[name]))))
       return unchanged;
     const end = judgeBill(request, state);

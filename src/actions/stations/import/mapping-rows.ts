@@ -85,13 +85,6 @@ export const CYCLE_OPTIONS = ([...CYCLE_KINDS, PARTNERS_CYCLE] as const).map((va
 export const readCycle = (cell: string | null) =>
   cycleOf(CYCLE_CODES.get(normaliseHeading(cell ?? '')) ?? null);
 
-export function likelyCycle(word: string): PaymentCycle | undefined {
-  if (/预|先|提前|advance|ahead|[两二三双][个]?[月年]/i.test(word)) return undefined;
-  if (/半年|half/i.test(word)) return 'HALF_YEAR';
-  if (/季|quarter/i.test(word)) return 'LAST_QUARTER';
-  return /月|month/i.test(word) ? 'LAST_MONTH' : 'LAST_YEAR';
-}
-
 const cycleWords = (language: Language) =>
   CYCLE_OPTIONS.map(({ label }) => `“${label[language]}”`).join(language === 'zh' ? '' : ', ');
 

@@ -1,10 +1,12 @@
 /** The inbox's sources about imports, mappings, tasks, the inspection and callbacks. */
 
 import { KINDS } from '../../../actions/imports/kinds.ts';
-import { answerOf, isReview } from '../../../domain/imports/doubt.ts';
+import { answerOf } from '../../../domain/imports/doubt.ts';
+import type { ImportKindName } from '../../../domain/imports/import.ts';
 import { ASKING_CODES, needsAssignment, WRITING_OUTCOMES } from '../../../domain/imports/import.ts';
 import { isBrokenOff } from '../../../domain/imports/import-state.ts';
 import { IMPORT_KIND_WORDS } from '../../../domain/imports/import-words.ts';
+import { LEDGER_KINDS } from '../../../domain/imports/open-questions.ts';
 import { link } from '../../../domain/overview/today.ts';
 import { sameText } from '../../../domain/text.ts';
 import { listCallbacks } from '../../../store/events/callbacks.ts';
@@ -34,16 +36,27 @@ function importsThat(isWaiting: (one: ShownImport) => boolean): InboxSource['rea
   };
 }
 
+function unansweredImports(isMeant: (kind: ImportKindName) => boolean): InboxSource['read'] {
+  return async ({ store }) =>
+    (await countWaitingByImport(store))
+      .filter(({ kind }) => isMeant(kind))
+      .map(({ id, kind, fileName, createTime, count }) => ({
+        count: Number(count),
+        since: isoInstant(createTime),
+        subject: subjectOf(fileName ?? IMPORT_KIND_WORDS[kind as ImportKindName]),
+        to: `/imports/${id}`,
+      }));
+}
+
 const isUndecided = ({ state, choices }: ShownImport): boolean =>
   state === 'CHECKED' && choices?.declinedBy === undefined;
 
 const hasWork = ({ groups }: ShownImport): boolean =>
   groups.some(({ outcome, isKept }) => isKept || WRITING_OUTCOMES.includes(outcome));
 
-/** A review may have nothing to confirm only because a question is open. Differences have their own line (IMP-33). */
+/** A preview may have nothing to confirm only because a question is open. Differences have their own line (IMP-33). */
 function hasOpenQuestion({ layout, choices, groups }: ShownImport): boolean {
   const { answers } = choices?.statements ?? {};
-  if (!isReview(answers)) return false;
   const open = (layout?.questions ?? []).filter((one) => !one.differences && answerOf(one, answers) === null);
   return open.length > 0 && groups.some(({ outcome }) => outcome === 'REFUSED');
 }
@@ -71,13 +84,13 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     code: 'IMPORT_UNANSWERED',
     actor: 'CLERK',
     words: counted('change', 'in an uploaded household ledger to review', '项台账变动待确认'),
-    read: async ({ store }) =>
-      (await countWaitingByImport(store)).map(({ id, fileName, createTime, count }) => ({
-        count: Number(count),
-        since: isoInstant(createTime),
-        subject: subjectOf(fileName ?? IMPORT_KIND_WORDS.stations),
-        to: `/imports/${id}`,
-      })),
+    read: unansweredImports((kind) => LEDGER_KINDS.includes(kind)),
+  },
+  {
+    code: 'IMPORT_ROWS_UNANSWERED',
+    actor: 'CLERK',
+    words: counted('row', 'of an imported file waiting for an answer', '行导入数据待回答问题'),
+    read: unansweredImports((kind) => !LEDGER_KINDS.includes(kind)),
   },
   {
     code: 'RESULTS_HANDED_OVER',

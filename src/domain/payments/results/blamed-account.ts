@@ -34,8 +34,8 @@ export const HOLD_CARDS: Question = {
 };
 
 /**
- * Asked only in an import with `answers=review`. It is a separate question, so that a clerk can put closed accounts on
- * hold without also holding every account that a general bank failure has affected.
+ * It is a separate question, so that a clerk can put closed accounts on hold
+ * without also holding every account that a general bank failure has affected.
  */
 export const HOLD_OTHER_CARDS: Question = {
   code: 'HOLD_OTHER_CARDS',

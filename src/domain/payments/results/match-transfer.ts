@@ -148,10 +148,8 @@ export function matchRow(
   const found = matchTransfer(row, batch);
   const standing = (row.cells.serialNo === null ? equal : same).filter(({ status }) => status !== 'REPEAT');
   if (found.reference !== undefined) {
-    // A row of an old file may come again with a new date, but with the same long serial number of the bank. Only
-    // imports with `answers=review` look for this, and only they have `lateResults`. Other requests must still book the
-    // same rows as in earlier Rooftally releases (IMP-28).
-    const mayBeRedated = batch?.lateResults !== undefined && hasLongSerial(row);
+    // A row of an old file may come again with a new date, but with the same long serial number of the bank.
+    const mayBeRedated = hasLongSerial(row);
     const isSeen = (mayBeRedated ? equal : standing).some(
       (one) =>
         one.status === 'BOOKED' && one.reference !== found.reference && one.fileDigest !== origin.fileDigest,

@@ -1,6 +1,6 @@
 /** The doubts about a row's payment cycle: what its word means, and in which month its year begins (IMP-38, IMP-64). */
 
-import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.ts';
+import { type Doubt, option } from '../../../../domain/imports/doubt.ts';
 import { cycleOfWord } from '../../../../domain/imports/presets.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { askingAboutWords } from '../../../../domain/imports/unknown-words.ts';
@@ -22,25 +22,21 @@ import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
 import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findMappings, findPartners } from '../../find-named.ts';
-import { CYCLE_OPTIONS, likelyCycle, readCycle } from '../mapping-rows.ts';
+import { CYCLE_OPTIONS, readCycle } from '../mapping-rows.ts';
 import { placeOf } from '../row-place.ts';
 
 const CYCLE_CELLS = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
 
 /** 月付 does not say in which month it is paid. */
-export const unknownCycles: DoubtFinder = async (store, partnerOrgId, { layout: { columns } }, answers) => {
+export const unknownCycles: DoubtFinder = async (store, partnerOrgId, { layout: { columns } }) => {
   const at = columns.findIndex(({ name }) => name === 'paymentCycle');
-  const ask = askingAboutWords(columns, CYCLE_OPTIONS, 'INVALID_FIELD', (word) => {
-    const likely = isReview(answers) ? cycleOfWord(word) : likelyCycle(word);
-    return { likely, hasNoPresetInReview: likely !== cycleOfWord(word) };
-  });
+  const ask = askingAboutWords(columns, CYCLE_OPTIONS, 'INVALID_FIELD', cycleOfWord);
   // Under 付款周期（预付）, 季付 has another meaning, and so needs its own answer.
-  const [qualifier = ''] =
-    (isReview(answers) && /[(（[［【](?![必选]填).+/.exec(columns[at]?.heading ?? '')) || [];
+  const [qualifier = ''] = /[(（[［【](?![必选]填).+/.exec(columns[at]?.heading ?? '') ?? [];
   // The last paid day shows whether a lease pays in advance or in arrears.
   const paidUntil = columns.find(({ name }) => name === 'paidUntil')?.heading;
   const hintsOf = ({ cells }: TableRow): Text[] => {
-    const day = isReview(answers) ? readPaidDay(cells.paidUntil ?? '') : null;
+    const day = readPaidDay(cells.paidUntil ?? '');
     if (day === null || paidUntil === undefined) return [];
     return [
       {
@@ -92,9 +88,9 @@ const NEW_YEAR_BEGINS: Question = {
   likely: 'january',
 };
 
-/** Asks in a review about each lease that newly gets a yearly cycle without a first month. */
-export const yearsOfLeases: DoubtFinder = async (store, partnerOrgId, table, answers) => {
-  if (!isReview(answers) || (table.layout as LeaseLayout).leaseColumns === undefined) return async () => [];
+/** Asks about each lease that newly gets a yearly cycle without a first month. */
+export const yearsOfLeases: DoubtFinder = async (store, partnerOrgId, table) => {
+  if ((table.layout as LeaseLayout).leaseColumns === undefined) return async () => [];
   const leases = await readLeaseStarts(table);
   const ofPartners = new Map<string | undefined, PaymentCycle | null>([[undefined, null]]);
   return async (rows) => {

@@ -11,21 +11,11 @@ import { listOwnerChanges } from '../../../../store/stations/periods.ts';
 import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import { findMappings, findStations } from '../../find-named.ts';
 
-export const otherHouseholds: DoubtFinder = async (store, partnerOrgId, { layout, uncertainHeadings }) => {
-  const uncertain = layout.columns.flatMap(({ name, heading }, at) =>
-    name === 'householdName' && uncertainHeadings?.includes(heading) ? at : [],
-  );
-  return async (rows) => {
-    if (rows.every(({ cells }) => cells.householdName == null)) return [];
-    const doubts = await compareNames(
-      store,
-      partnerOrgId,
-      rows.map(({ cells }) => cells),
-    );
-    return rows.map(({ written }, no) =>
-      doubts[no]!.map((doubt) => ({ ...doubt, isMild: uncertain.some((at) => written[at] != null) })),
-    );
-  };
+export const otherHouseholds: DoubtFinder = async (store, partnerOrgId) => async (rows) => {
+  const all = rows.map(({ cells }) => cells);
+  return all.every(({ householdName }) => householdName == null)
+    ? []
+    : compareNames(store, partnerOrgId, all);
 };
 
 async function compareNames(

@@ -50,6 +50,5 @@ function doubtOf(heading: string, companies: readonly string[]): Doubt {
       unread: { projectCompanyName: null },
       ...Object.fromEntries(companies.map((name) => [answerOf(name), { projectCompanyName: name }])),
     },
-    isMildOutsideReview: true,
   };
 }

@@ -1,6 +1,6 @@
 /** Asks one question about all unread columns, remarks and titles that are not known to be harmless (IMP-37). */
 
-import { type Doubt, isReview, option } from '../../../../domain/imports/doubt.ts';
+import { type Doubt, option } from '../../../../domain/imports/doubt.ts';
 import { STOP } from '../../../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem } from '../../../../domain/imports/question.ts';
@@ -45,8 +45,7 @@ const roofOf = ({ cells, sheet, rowNo }: TableRow) =>
 
 export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, answers = {}) => {
   const { columns, leaseColumns } = table.layout as LeaseLayout;
-  if (leaseColumns === undefined && !isReview(answers)) return async () => [];
-  const texts = await findTexts(store, partnerOrgId, table, answers);
+  const texts = await findTexts(store, partnerOrgId, table);
   const ofRows = await groupTexts(store, texts, answers, {
     scope: leaseColumns === undefined ? 'list' : 'ledger',
     rowCount: table.rowCount,
@@ -58,7 +57,7 @@ export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, 
   const doubts = new Map(items.map((item) => [item, doubtOf(question, item)]));
   const textsOf = (row: TableRow) => ofRows.get(placeOf(row)) ?? [];
   const isLeftOut = (row: TableRow) =>
-    isReview(answers) && textsOf(row).some(({ item }) => findItemAnswer(question, item, answers) === 'skip');
+    textsOf(row).some(({ item }) => findItemAnswer(question, item, answers) === 'skip');
   const billed = await findBilledRoofs(store, table, isLeftOut);
   const stillBilled = askAboutBilled([...billed]);
   return async (rows) =>
@@ -120,7 +119,6 @@ function doubtOf(question: Question, item: QuestionItem): Doubt {
       zh: `“${nameOf(item, 'zh')}”的内容未被理解，可能与租金或收款人有关。`,
     },
     cellsOf: { [WITHOUT_CARD.value]: { accountNo: null } },
-    isMildOutsideReview: true,
   };
 }
 

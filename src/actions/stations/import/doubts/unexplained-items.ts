@@ -1,7 +1,6 @@
 /** Finds the unread columns, remarks, comments and titles of a file that are not known to be harmless (IMP-37). */
 
 import { hasForm } from '../../../../domain/imports/cell-forms.ts';
-import { isReview } from '../../../../domain/imports/doubt.ts';
 import {
   classOfColumn,
   hasExpectedForm,
@@ -9,10 +8,8 @@ import {
   isHarmlessTitle,
 } from '../../../../domain/imports/harmless-words.ts';
 import { isUnread } from '../../../../domain/imports/presets.ts';
-import type { Answers } from '../../../../domain/imports/question.ts';
 import {
   findEnd,
-  findTerm,
   hasRemarkBesideName,
   hasStopBesideValue,
   isGrave,
@@ -77,10 +74,8 @@ export async function findTexts(
   store: Store,
   partnerOrgId: string | null,
   table: FileTable,
-  answers: Answers,
 ): Promise<RowTexts[]> {
   const { columns, leaseColumns, questions = [] } = table.layout as LeaseLayout;
-  const inReview = isReview(answers);
   // A person who imports only the stations of a ledger knows that its leases are not read.
   const skipsLeases = leaseColumns === undefined && questions.some(({ code }) => code === 'RENT_PLANS');
   // Without a price, a count of panels makes no rent.
@@ -92,9 +87,7 @@ export async function findTexts(
         : [],
     )
     .filter(({ at, is }) => (skipsLeases ? is === 'remarks' : is !== 'ignored' && !counts.includes(at)));
-  const read = [...columns.entries()].filter(
-    ([, { name }]) => inReview && name !== null && !NOT_SEARCHED.includes(name),
-  );
+  const read = [...columns.entries()].filter(([, { name }]) => name !== null && !NOT_SEARCHED.includes(name));
   const [endHeading, ownerHeading] = ['endedOn', 'householdName'].map(
     (wanted) => columns.find(({ name }) => name === wanted)?.heading,
   );
@@ -113,12 +106,10 @@ export async function findTexts(
           ? []
           : { heading, value: cell, is: 'grave' };
       const hasEnd = endWordOf('', cell) !== undefined;
-      if (is === 'harmless' && !hasEnd && (!inReview || hasExpectedForm(heading, cell))) return [];
+      if (is === 'harmless' && !hasEnd && hasExpectedForm(heading, cell)) return [];
       const namesOtherHolder = cells.holder != null && cells.holder !== cells.householdName;
       if (isHarmlessRemark(heading, cell, namesOtherHolder)) return [];
       if (hasLastDay && findEnd('lease', heading, cell)?.isCertain) return [];
-      // Outside a review, these cells have their own questions.
-      if (!inReview && (endWordOf(heading, cell) || findTerm(heading, cell))) return [];
       // The heading may be the grave part, as with 是 under 是否过户.
       const isSerious = hasEnd || isGrave(cell) || (isGraveHeading(heading) && !SAYS_NO.test(cell));
       if (is === 'unknown' && !isSerious)
@@ -149,7 +140,7 @@ export async function findTexts(
   const textsOfWrongCells = ({ cells, written, faults }: TableRow) =>
     columns.flatMap(({ heading, name }, at): FoundText | [] => {
       const cell = written[at];
-      if (!inReview || cell == null || name === null) return [];
+      if (cell == null || name === null) return [];
       const isRefused = name === 'accountNo' || faults.some(({ column }) => column === name);
       const isWrong =
         (name === 'paidUntil' &&
@@ -162,15 +153,13 @@ export async function findTexts(
     });
   const textsOfComments = ({ comments = [] }: TableRow) =>
     comments.flatMap(({ at, text }) =>
-      inReview && !isHarmlessRemark('', text)
-        ? remarkOf(`${columns[at]?.heading ?? ''}${COMMENT}`, text)
-        : [],
+      !isHarmlessRemark('', text) ? remarkOf(`${columns[at]?.heading ?? ''}${COMMENT}`, text) : [],
     );
-  const titlesOf = inReview ? await readingTitles(table) : () => [];
+  const titlesOf = await readingTitles(table);
   const found: RowTexts[] = [];
   for await (const rows of table.rows()) {
     const notes = await findStoredNotes(store, rows);
-    const withNewOwner = await findNewOwners(store, inReview ? rows : []);
+    const withNewOwner = await findNewOwners(store, rows);
     const withTexts = rows.flatMap((row) => {
       const texts: FoundText[] = [
         ...titlesOf(row).map((value): FoundText => ({ heading: TITLE, value, is: 'title' })),
@@ -184,7 +173,7 @@ export async function findTexts(
     const ids = await findStationIds(
       store,
       partnerOrgId,
-      inReview ? withTexts.map(({ row }) => row.cells) : [],
+      withTexts.map(({ row }) => row.cells),
     );
     const stations = new Map(
       (

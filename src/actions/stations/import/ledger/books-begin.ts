@@ -1,8 +1,8 @@
 /** Decides where the books of new roofs begin, if their first month lies inside a period of payment (IMP-26). */
-import { findAnswer, isReview, option } from '../../../../domain/imports/doubt.ts';
+import { findAnswer, option } from '../../../../domain/imports/doubt.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { inSteps } from '../../../../domain/in-steps.ts';
-import { isPaidAhead, type PaymentCycle, periodOf } from '../../../../domain/ledger/payment-terms.ts';
+import { type PaymentCycle, periodOf } from '../../../../domain/ledger/payment-terms.ts';
 import { maskLongNumbers } from '../../../../domain/masked.ts';
 import { addMonths, laterMonth } from '../../../../domain/month.ts';
 import { quoted } from '../../../../files/table-refusals.ts';
@@ -18,7 +18,7 @@ const STEP_SIZE = 500;
 const NAMED_MAX = 3;
 
 /** @param words the cycles as the file writes them */
-function questionOf(month: string, isInAdvance: boolean, words: readonly string[]): Question {
+function questionOf(month: string, words: readonly string[]): Question {
   const named = quoted([...new Set(words)].slice(0, NAMED_MAX).map(maskLongNumbers));
   const [en, zh] = words.length === 0 ? ['', ''] : [` (${named.en})`, `（${named.zh}）`];
   return {
@@ -32,8 +32,6 @@ function questionOf(month: string, isInAdvance: boolean, words: readonly string[
       option('rest', `Only the months from ${month} on`, `${month} 之前的已付：从 ${month} 开始`),
       option('none', 'Nothing: begin with the next period', '整期都已付：从下一期开始'),
     ],
-    ...(!isInAdvance && { likely: 'whole' }),
-    hasNoPresetInReview: true,
   };
 }
 
@@ -55,25 +53,22 @@ export async function beginWithPeriods(
       const period = periodOf(cycle, plan.billFromMonth);
       const hasBegun = plan.rows.some(({ firstDay }) => firstDay < plan.billFromMonth);
       const isSettled = plan.unpaidFromMonth === plan.billFromMonth;
-      if (period.firstMonth < plan.billFromMonth && hasBegun && !isSettled)
-        inside.push({ plan, cycle, ...period });
+      if (period.firstMonth < plan.billFromMonth && hasBegun && !isSettled) inside.push({ plan, ...period });
     }
     const stored = await findStoredStarts(
       db,
       inside.map(({ plan }) => plan),
     );
-    const movesBack = (plan: FilePlan) =>
-      isReview(answers) && chosen !== undefined && plan.billFromMonth < stored.get(plan)!;
+    const movesBack = (plan: FilePlan) => chosen !== undefined && plan.billFromMonth < stored.get(plan)!;
     cut.push(...inside.filter(({ plan }) => !stored.has(plan) || movesBack(plan)));
   }
   if (cut.length === 0) return;
-  const isInAdvance = cut.some(({ cycle }) => isPaidAhead(cycle));
   const cycleAt = wholeTable?.layout.columns.findIndex(({ name }) => name === 'paymentCycle') ?? -1;
   const words = cut.flatMap(({ plan }) => plan.first.written[cycleAt] ?? []);
-  const question = questionOf(cut[0]!.plan.billFromMonth, isInAdvance, words);
+  const question = questionOf(cut[0]!.plan.billFromMonth, words);
   show?.({ questions: [question] });
   const answer = findAnswer(question, answers);
-  if (answer === null && isReview(answers))
+  if (answer === null)
     for (const { plan } of cut)
       plan.faults.set(plan.first.rowNo, { code: question.code, message: question.text });
   if (answer === 'whole' || answer === 'none')

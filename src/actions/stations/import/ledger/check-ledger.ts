@@ -38,7 +38,7 @@ async function judge(passes: readonly Pass[], rows: readonly StationRow[]): Prom
     checked = checked.map((one) => {
       const added = verdicts.get(one);
       if (added === undefined) return one;
-      return { ...one, verdict: mergeVerdicts(one.verdict, added), question: added.question ?? one.question };
+      return { ...one, verdict: mergeVerdicts(one.verdict, added) };
     });
   }
   return checked;

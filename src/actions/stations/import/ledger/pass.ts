@@ -1,6 +1,5 @@
 /** A pass of the ledger's check, and how its result is merged into a row's verdict. */
 import type { RowRefusal, ShownChanges } from '../../../../domain/imports/import.ts';
-import type { Question } from '../../../../domain/imports/question.ts';
 import type { Table } from '../../../../files/table.ts';
 import type { CheckedRow, RowVerdict } from '../../../imports/import-kind.ts';
 import { refusalOf } from '../../find-named.ts';
@@ -13,7 +12,7 @@ type Verdict = Checked['verdict'];
 type RequestPart = Pick<StationRowRequest, 'named'> & Partial<StationRowRequest>;
 
 /** The result of one pass for one row. */
-export type PassVerdict = RowVerdict<RequestPart> & { readonly question?: Question | undefined };
+export type PassVerdict = RowVerdict<RequestPart>;
 
 /** Gets a group of rows with the merged verdicts of the earlier passes. It omits the rows to which it adds nothing. */
 export type Pass = (rows: readonly Checked[]) => Promise<ReadonlyMap<Checked, PassVerdict>>;
@@ -36,7 +35,6 @@ export function mergeVerdicts(earlier: Verdict, later: PassVerdict): Verdict {
   const note = notes.length > 0 && { note: refusalOf(notes) };
   const outcomes = [earlier.outcome, later.outcome];
   if (outcomes.every((one) => one === 'UNCHANGED')) return { outcome: 'UNCHANGED', ...note };
-  const { question: _, ...added } = later;
   const request = {
     company: null,
     station: null,
@@ -46,7 +44,7 @@ export function mergeVerdicts(earlier: Verdict, later: PassVerdict): Verdict {
   } as StationRowRequest;
   return {
     ...earlier,
-    ...added,
+    ...later,
     ...note,
     outcome: outcomes.includes('CREATED') ? 'CREATED' : 'CHANGED',
     request,

@@ -1,13 +1,13 @@
 /** The optional payee in a row of a file of stations. A row is written with its payee, or not at all (PYE-4). */
-import { findAnswer, option } from '../../../../domain/imports/doubt.ts';
+import { findAnswer, option, refusalOfDoubts } from '../../../../domain/imports/doubt.ts';
 import { mayBeContradicted } from '../../../../domain/imports/presets.ts';
-import type { Question } from '../../../../domain/imports/question.ts';
+import type { Answers, Question } from '../../../../domain/imports/question.ts';
 import { fault } from '../../../../domain/stations/naming-faults.ts';
 import type { Text } from '../../../../domain/text.ts';
 import type { FileColumn, Table, TableLayout, TableRow } from '../../../../files/table.ts';
 import type { Store } from '../../../../store/store.ts';
 import type { Transaction } from '../../../../store/transaction.ts';
-import type { ImportContext, RowEnd } from '../../../imports/import-kind.ts';
+import type { DoubtFinder, ImportContext, RowEnd } from '../../../imports/import-kind.ts';
 import { type Judged, judgeEntries } from '../../../payees/enter-accounts.ts';
 import {
   changesOfPayee,
@@ -65,17 +65,29 @@ const OWNERS_HOLD_CARDS: Question = {
   isRemembered: true,
 };
 
-const lacksHolder = ({ cells }: TableRow<StationColumn>) => cells.accountNo !== null && cells.holder === null;
+const lacksHolder = ({ cells }: TableRow) => cells.accountNo !== null && cells.holder === null;
+
+/** Null if the file has no cards to enter. */
+function holdersQuestionOf({ columns }: TableLayout, answers: Answers | undefined): Question | null {
+  if (!hasNumbers(columns) || missingIn(columns).includes('bankName')) return null;
+  return { ...OWNERS_HOLD_CARDS, ...(!mayBeContradicted('holder', columns, answers) && { likely: 'take' }) };
+}
+
+/** Without an answer, a new card would be dropped, and the old one paid. A row's other doubts may settle it, and come first. */
+export const unknownHolders: DoubtFinder = async (_store, _partnerOrgId, { layout }, answers) => {
+  const question = holdersQuestionOf(layout, answers);
+  if (question === null || findAnswer(question, answers) !== null) return async () => [];
+  const finding = { en: 'The card has no holder.', zh: '此行的银行卡没有写持卡人。' };
+  return async (rows) =>
+    rows.map((row) =>
+      lacksHolder(row) && refusalOfDoubts(row.doubts) === null ? [{ question, finding }] : [],
+    );
+};
 
 /** Null unless the question is asked and answered. */
 async function askAboutHolders({ statements, show }: ImportContext, table: Table<StationColumn>) {
-  const { columns } = table.layout;
-  if (!hasNumbers(columns) || missingIn(columns).includes('bankName')) return null;
-  const question = {
-    ...OWNERS_HOLD_CARDS,
-    likely: 'take',
-    hasNoPresetInReview: mayBeContradicted('holder', columns, statements.answers),
-  };
+  const question = holdersQuestionOf(table.layout, statements.answers);
+  if (question === null) return null;
   for await (const rows of table.rows())
     if (rows.some(lacksHolder)) {
       show?.({ questions: [question] });

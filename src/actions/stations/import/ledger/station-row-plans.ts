@@ -1,15 +1,23 @@
-/** The optional rent plans in a file of stations. They are read only if a person asks for it (IMP-19). */
-import { findAnswer, isReview, option, takesLikely } from '../../../../domain/imports/doubt.ts';
+/** The optional rent plans in a file of stations. They are created only if a person asks for it (IMP-19). */
+
+import { findAnswer, option, takesLikely } from '../../../../domain/imports/doubt.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import type { PaymentCycle } from '../../../../domain/ledger/payment-terms.ts';
 import { dayOf, laterMonth } from '../../../../domain/month.ts';
 import { isPriceName } from '../../../../domain/rent-plans/lease-columns.ts';
 import { HeadingMatcher } from '../../../../files/headings.ts';
-import type { FileTable, ReadOptions, Table, TableColumns, TableRow } from '../../../../files/table.ts';
+import type {
+  FileTable,
+  ReadOptions,
+  Table,
+  TableColumns,
+  TableLayout,
+  TableRow,
+} from '../../../../files/table.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import { findPartnerTerms } from '../../../../store/ledger/difference-inputs.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { ImportContext, ReadColumns } from '../../../imports/import-kind.ts';
+import type { DoubtFinder, ImportContext, ReadColumns } from '../../../imports/import-kind.ts';
 import { hasLease, readPlans } from '../../../rent-plans/import/file-plans.ts';
 import {
   type LeaseLayout,
@@ -23,6 +31,7 @@ import {
   type PlannedStation,
   refusalOfPlan,
 } from '../../../rent-plans/import/rent-plan-rows.ts';
+import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
 import { findStations } from '../../find-named.ts';
 import { END_COLUMNS } from '../review/end-columns.ts';
 import { beginWithPeriods, findStoredStarts } from './books-begin.ts';
@@ -50,37 +59,52 @@ const COLUMNS_WITH_PLANS: TableColumns = {
   ...PLAN_COLUMNS,
 };
 
-/** A file without rents is read as plans only after an answer that was given, and not after the likely one. */
+/**
+ * The leases of a file are read unless the answer is `skip`, so that stored plans are compared with them in any case. If
+ * a heading only looks like a rent, they are read only with the answer `take`.
+ */
 export async function readStationTable(read: ReadColumns, options: ReadOptions): Promise<FileTable> {
-  let question = RENT_PLANS;
-  const asking = (table: FileTable) => ({
+  const given = findAnswer(RENT_PLANS, options.answers);
+  const asking = (table: FileTable, question: Question) => ({
     ...table,
     layout: { ...table.layout, questions: [...(table.layout.questions ?? []), question] },
   });
-  if (options.answers?.RENT_PLANS !== 'take') {
-    const readsEnds = isReview(options.answers) && options.answers?.RENT_PLANS !== 'skip';
-    const table = await read({ ...STATION_COLUMNS, ...(readsEnds && END_COLUMNS) }, options);
-    const { columns } = table.layout;
-    const hasAmounts = leaseColumnsOf(table.layout, options).some(
-      ({ name, at }) => name !== 'panels' && columns[at]!.samples.length > 0,
-    );
-    const mayHaveRents = columns.some(
-      ({ heading, samples }) => samples.length > 0 && RENT_HEADING.test(heading),
-    );
-    // Such as "Price per panel per year". Only a review looks for such a heading (IMP-28).
-    const matcher = new HeadingMatcher(PLAN_COLUMNS, options);
-    const hasKnownPrice =
-      isReview(options.answers) &&
-      columns.some(
-        ({ heading, samples }) => samples.length > 0 && isPriceName(matcher.meaningOf(heading).name),
-      );
-    if (hasAmounts || hasKnownPrice) question = { ...RENT_PLANS, likely: 'take' };
-    else if (!mayHaveRents) return table;
-    if (findAnswer(question, options.answers) !== 'take') return asking(table);
-    await table[Symbol.asyncDispose]();
-  }
-  return asking(await readLeaseTable(read, COLUMNS_WITH_PLANS, options));
+  if (given === 'take') return asking(await readLeaseTable(read, COLUMNS_WITH_PLANS, options), RENT_PLANS);
+  const table = await read({ ...STATION_COLUMNS, ...(given === null && END_COLUMNS) }, options);
+  const rents = findRentColumns(table.layout, options);
+  if (rents.length === 0) return table;
+  if (given === 'skip' || !rents.some(({ isCertain }) => isCertain)) return asking(table, RENT_PLANS);
+  await table[Symbol.asyncDispose]();
+  const leases = await readLeaseTable(read, COLUMNS_WITH_PLANS, options);
+  return takesLikely(options.answers) ? asking(leases, { ...RENT_PLANS, likely: 'take' }) : leases;
 }
+
+function findRentColumns(layout: TableLayout, options: ReadOptions) {
+  const amounts = leaseColumnsOf(layout, options).flatMap(({ name, at }) => (name === 'panels' ? [] : at));
+  const matcher = new HeadingMatcher(PLAN_COLUMNS, options);
+  return layout.columns.flatMap(({ heading, samples }, at) => {
+    const isCertain = amounts.includes(at) || isPriceName(matcher.meaningOf(heading).name);
+    return samples.length > 0 && (isCertain || RENT_HEADING.test(heading)) ? { at, isCertain } : [];
+  });
+}
+
+/** A row with a rent waits for the answer, unless its lease can be compared with a stored plan. */
+export const unaskedPlans: DoubtFinder = async (store, _partnerOrgId, { layout }, answers) => {
+  const { leaseColumns, questions = [] } = layout as LeaseLayout;
+  const listed = questions.find(({ code }) => code === RENT_PLANS.code);
+  const question = listed ?? RENT_PLANS;
+  if ((listed ?? leaseColumns) === undefined || findAnswer(question, answers) !== null) return async () => [];
+  const doubt = { question, finding: { en: 'The row seems to state a rent.', zh: '此行似乎写有租金。' } };
+  if (leaseColumns === undefined) {
+    const rents = findRentColumns(layout, {});
+    return async (rows) =>
+      rows.map(({ written }) => (rents.some(({ at }) => written[at] != null) ? [doubt] : []));
+  }
+  return async (rows) => {
+    const stored = await findStoredPlans(store, rows);
+    return rows.map((row) => (hasLease(row, leaseColumns) && !stored.has(row) ? [doubt] : []));
+  };
+};
 
 const keyOf = ({ cells }: TableRow) => `${cells.platformStationId}/${cells.platformStationNo}`;
 
@@ -89,38 +113,16 @@ const isStep = ({ rowNo, sheet, cells }: TableRow, { first }: FilePlan) =>
   (rowNo !== first.rowNo || sheet !== first.sheet) &&
   Object.keys(STATION_COLUMNS).every((name) => cells[name] === null || cells[name] === first.cells[name]);
 
-const POSSIBLE_STEP = {
-  en: 'An earlier row has the same station or number. If this row is a price step, answer “Read them as rent plans”.',
-  zh: '前面已有一行是同一电站或站号。如果此行是调价，请选择“读作租金计划”。',
-};
-
-function explainSteps(checked: readonly Checked[]): [Checked, PassVerdict][] {
-  return checked.flatMap((one): [Checked, PassVerdict][] =>
-    one.verdict.outcome === 'REFUSED' && one.verdict.refusal.code === 'REPEATED_IN_FILE'
-      ? [[one, { outcome: 'REFUSED', refusal: { ...one.verdict.refusal, message: POSSIBLE_STEP } }]]
-      : [],
-  );
-}
-
 /** @returns the rows with their plans, and with the months of the mappings that follow from them */
 export async function readLedgerPlans(
   store: Store,
   context: ImportContext,
   table: Table,
 ): Promise<{ readonly table: Table<StationColumn>; readonly pass: Pass }> {
-  const { columns, leaseColumns, questions } = table.layout as LeaseLayout;
-  const { answers } = context.statements;
+  const { columns, leaseColumns } = table.layout as LeaseLayout;
   // Without leases, a row may still end a stored plan.
   const pass: Pass = (checked) => judgeRowPlans(store, context, checked);
-  if (leaseColumns === undefined) {
-    const mayHavePlans =
-      questions?.some(({ code }) => code === RENT_PLANS.code) && findAnswer(RENT_PLANS, answers) === null;
-    return {
-      table: table as Table<StationColumn>,
-      pass: async (checked) =>
-        new Map([...(mayHavePlans ? explainSteps(checked) : []), ...(await pass(checked))]),
-    };
-  }
+  if (leaseColumns === undefined) return { table: table as Table<StationColumn>, pass };
   const { plans, billFromMonth } = await readPlans(
     store,
     context,
@@ -132,7 +134,7 @@ export async function readLedgerPlans(
   const planOf = (row: TableRow) => (hasLease(row, leaseColumns) ? plans.get(keyOf(row)) : undefined);
   const hasStart = columns.some(({ name }) => name === 'activeFromMonth');
   const currentMonth = await readCurrentMonth(store);
-  const mayMove = takesLikely(answers) && context.statements.billFromMonth !== undefined;
+  const mayMove = context.statements.billFromMonth !== undefined;
   const storedStarts = await findStoredStarts(store, mayMove ? [...plans.values()] : []);
   const forStations = (given: TableRow): StationRow<string> => {
     const row = { ...given, plan: planOf(given) };
@@ -141,7 +143,6 @@ export async function readLedgerPlans(
     if (hasStart || (context.partnerOrgId ?? cells.partnerName) === null) return row;
     const leaseMonth =
       (plan?.rows[0]?.firstDay ?? (cells.firstDay && dayOf(cells.firstDay)))?.slice(0, 7) ?? null;
-    if (!takesLikely(answers)) return { ...row, cells: { ...cells, activeFromMonth: leaseMonth } };
     // No partner's bill is awaited for a month before the books begin, or after a lease that is over (IMP-26).
     const from = laterMonth(leaseMonth ?? '', plan?.billFromMonth ?? billFromMonth);
     const leaseEnd = plan?.rows.at(-1)?.lastDay.slice(0, 7) ?? currentMonth;
@@ -184,7 +185,7 @@ async function judgeRowPlans(
     if ('request' in ofPlan) verdicts.set(one, { ...ofPlan, request: { named, plan: ofPlan.request } });
     // The note says that the row is left out, which is wrong if another pass writes it.
     else if (ofPlan.outcome === 'UNCHANGED' && 'request' in one.verdict)
-      verdicts.set(one, { outcome: 'UNCHANGED', question: ofPlan.question });
+      verdicts.set(one, { outcome: 'UNCHANGED' });
     else verdicts.set(one, ofPlan);
   }
   return verdicts;

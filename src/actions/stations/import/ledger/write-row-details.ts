@@ -1,6 +1,5 @@
 /** Writes the register's cells of a ledger, unless a clerk has edited them since the check (REG-3, REG-4). */
 
-import { isReview } from '../../../../domain/imports/doubt.ts';
 import {
   byField,
   isOwnerField,
@@ -36,8 +35,8 @@ export async function writeWithDetails(
   writeRest: () => Promise<RowEnd[]>,
 ): Promise<RowEnd[]> {
   const author = { ...authorOf(context), importId: context.importId };
-  // In a review, a name changes only after a clerk has called it a spelling correction.
-  const reviewed = isReview(context.statements.answers) ? rows : [];
+  // Where the check has compared the owner, a name changes only after a clerk has called it a spelling correction.
+  const reviewed = rows.filter(({ seenOwner }) => seenOwner !== undefined);
   const before = await listRegisters(
     tx,
     reviewed.flatMap(({ named }) => named.platformStationId ?? []),

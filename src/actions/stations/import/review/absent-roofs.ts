@@ -63,12 +63,11 @@ export class AbsentRoofs {
     const answered = await askAbout(this.#review, await this.#match(fresh), ({ roof, cells, plan }) =>
       doubtOfNumber(roof.station, cells.platformStationNo!, plan, this.#review.currentMonth),
     );
-    for (const [{ roof, cells }, { answer, isPassedOver }] of answered) {
+    for (const [{ roof, cells }, { answer }] of answered) {
       const { id: platformStationId, stationNo: platformStationNo } = roof.station;
       const kept = answer !== 'renumber' && { platformStationNo, partnerStationNo: null };
       if (answer === 'second') this.#doubledIds.add(platformStationId);
-      else if (!isPassedOver)
-        this.#meanings.set(cells.platformStationNo!, { roof, cells: { platformStationId, ...kept } });
+      else this.#meanings.set(cells.platformStationNo!, { roof, cells: { platformStationId, ...kept } });
     }
     for (const one of fresh) {
       const meaning = this.#meanings.get(one.cells.platformStationNo!);

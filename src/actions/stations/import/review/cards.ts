@@ -33,7 +33,7 @@ export const CARD_OF_OUTDATED_NAME = fault(
 );
 
 export async function reviewCards(review: Review, rows: readonly KnownRow[]): Promise<void> {
-  if (review.isInteractive) for (const one of rows) assignCard(review, one);
+  for (const one of rows) assignCard(review, one);
   await reviewReplacedCards(review, rows);
 }
 
@@ -98,7 +98,7 @@ interface CardRow {
 
 /** @returns the rows with a replaced card */
 async function askAboutReplacedCards<Row extends CardRow>(
-  review: Omit<Review, 'isInteractive'>,
+  review: Review,
   rows: readonly Row[],
 ): Promise<(readonly [Row, AnsweredDoubt])[]> {
   const ownerOf = ({ roof, card }: Row) => periodIn(roof.owners, card!.fromMonth ?? review.currentMonth);

@@ -5,7 +5,7 @@ import { findPartners } from '../../find-named.ts';
 import { askAbout, type KnownRow, type Review, readUnpaidRent } from './compared-row.ts';
 
 export async function reviewCompanies(review: Review, rows: readonly KnownRow[]): Promise<void> {
-  const { store, currentMonth, isInteractive } = review;
+  const { store, currentMonth } = review;
   const moved = await findMovedRows(review, rows);
   if (moved.length === 0) return;
   const known = await findCompanies(store, {
@@ -14,9 +14,7 @@ export async function reviewCompanies(review: Review, rows: readonly KnownRow[])
   const isFormer = ({ mapping, name }: (typeof moved)[number]) =>
     mapping.companies.slice(0, -1).some(({ value }) => known.withId(value!)?.name === name);
   const unpaidRentOf = await readUnpaidRent(review, moved);
-  // Other requests refuse a former company, and change no mapping without a partner (HIS-7).
-  const asked = moved.filter((one) => isInteractive || (one.hasPartner && !isFormer(one)));
-  const answered = await askAbout(review, asked, (one) => {
+  const answered = await askAbout(review, moved, (one) => {
     const { roof, mapping, name } = one;
     const unpaid = unpaidRentOf(roof, roof.owners);
     return doubtOfCompany(roof, mapping, { name, isFormer: isFormer(one), unpaid, currentMonth });

@@ -20,8 +20,6 @@ export interface Review {
   readonly store: Store;
   readonly context: ImportContext;
   readonly currentMonth: string;
-  /** False without `answers=review`. The differences then give warnings, and the decisions are not applied. */
-  readonly isInteractive: boolean;
 }
 
 export interface ComparedRow {

@@ -53,14 +53,14 @@ export async function reviewOwners(
     const { id: ownerId, value: ownerName } = roof.owners.at(-1)!;
     decision.seenOwner = { platformStationId: roof.station.id, ownerId, ownerName };
     if (named === 'PRESENT') continue;
-    if (named === 'AWAITED' && review.isInteractive) {
+    if (named === 'AWAITED') {
       withhold(one, false);
       decision.note = EVENT_WAITS;
     } else if (cells.changeFromMonth != null) {
       // The row records its sale itself (HIS-7).
       if (named === 'OTHER') leaveOutFormerCard(one);
       one.card = null;
-    } else if (named !== 'FORMER' || review.isInteractive) differing.push(one);
+    } else differing.push(one);
   }
 
   for (const { one, answer, happening } of await askAboutOwners(review, differing)) {
@@ -112,7 +112,7 @@ async function askAboutOwners(review: Review, rows: readonly KnownRow[]) {
   );
   // An event would enter its card without the usual question.
   const withCards = answered.filter(([{ roof, card, cells }, { answer }]) => {
-    if (card === null || answer === OUT_OF_DATE.value || !review.isInteractive) return false;
+    if (card === null || answer === OUT_OF_DATE.value) return false;
     return answer === null || answer === 'spelling' || !isLeftInRow(roof, card, cells.householdName!);
   });
   await reviewReplacedCards(

@@ -5,7 +5,7 @@
  * books' value into the row. The whole file is compared first, because an open question holds back all rows of its roof.
  */
 
-import { isReview, refusalOfDoubts } from '../../../../domain/imports/doubt.ts';
+import { refusalOfDoubts } from '../../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../../domain/imports/import.ts';
 import type { Table, TableLayout, TableRow } from '../../../../files/table.ts';
 import { listedRows } from '../../../../files/table-refusals.ts';
@@ -54,8 +54,7 @@ export async function reviewLedger(
   table: Table<StationColumn>,
 ): Promise<ReviewedLedger> {
   if (context.ask === undefined) return { table, async *endMissingRoofs() {} };
-  const isInteractive = isReview(context.statements.answers);
-  const review = { store, context, isInteractive, currentMonth: await readCurrentMonth(store) };
+  const review = { store, context, currentMonth: await readCurrentMonth(store) };
   const absent = new AbsentRoofs(review, table);
   const decide = await compareTable(review, table, absent);
   return { table: mapRows(table, decide), endMissingRoofs: () => absent.reviewMissing() };
@@ -66,28 +65,25 @@ async function compareTable(review: Review, table: Table<StationColumn>, absent:
   const decisions = new Map<string, RowDecision>();
   const refusals = new Map<string, RowRefusal>();
   const owners = new Map<string, WithheldName>();
-  const repeatedIds = review.isInteractive ? await readRepeatedHolders(review.store, table) : new Map();
+  const repeatedIds = await readRepeatedHolders(review.store, table);
   const withoutCard = new Map([CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME].map((note) => [note, [] as number[]]));
   for await (const tableRows of table.rows()) {
     const rows = await findRoofs(review.store, table.layout, tableRows);
     await absent.reviewNumbers(rows);
-    if (review.isInteractive) {
-      refuseTwoOwners(rows);
-      refuseMisplacedNumbers(rows);
-      await reviewOwnersOfRefusedRows(review, rows.filter(isRefusedButReadable));
-    }
+    refuseTwoOwners(rows);
+    refuseMisplacedNumbers(rows);
+    await reviewOwnersOfRefusedRows(review, rows.filter(isRefusedButReadable));
     // A price step has only its plan. Shifted cells say nothing, and may have a card number in any column (SEC-2).
     const sound = rows.filter(
       ({ row, decision }) =>
         decision.refusal === undefined &&
         !row.hasOnlyPlan &&
-        row.faults.every(({ column }) => review.isInteractive && column !== null),
+        row.faults.every(({ column }) => column !== null),
     );
     const known = sound.filter((one): one is KnownRow => one.roof !== null);
     await reviewOwners(review, known, owners);
     await reviewCards(review, known);
     await reviewCompanies(review, known);
-    if (!review.isInteractive) continue;
     await reviewDetails(review, sound, repeatedIds);
     await reviewMappingTerms(review, known);
     await reviewLeases(review, table.layout, sound);

@@ -1,5 +1,5 @@
 /** Compares the owners of the rows that are held back or refused, so that a remark or a wrong cell hides no change of owner (IMP-33). */
-import { type Doubt, isReview } from '../../../../domain/imports/doubt.ts';
+import type { Doubt } from '../../../../domain/imports/doubt.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
 import { isNewNumber } from '../../../../domain/stations/review/cards.ts';
 import { doubtOfOwner, identifyOwner } from '../../../../domain/stations/review/owners.ts';
@@ -28,8 +28,7 @@ const REFUSED = {
 };
 
 /** It must be the kind's last finder. The review compares the other rows. */
-export const ownersOfWithheldRows: DoubtFinder = async (store, _partnerOrgId, _table, answers) => {
-  if (!isReview(answers)) return async () => [];
+export const ownersOfWithheldRows: DoubtFinder = async (store) => {
   const currentMonth = await readCurrentMonth(store);
   return async (rows: readonly DoubtedRow[]) => {
     const withheld = rows.filter((row) => isWithheld(row) && row.cells.changeFromMonth == null);
