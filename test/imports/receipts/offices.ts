@@ -70,7 +70,7 @@ export async function enterOffices(ask: Ask): Promise<Record<string, Office>> {
     'kind=stations&partner=UNBILLED',
     ['电站编号,户主姓名,合作方站号,项目公司', ...stations],
     () => ({
-      answers: { NEW_NUMBER: 'second' },
+      answers: { ODD_NUMBER: 'take', NEW_NUMBER: 'second' },
     }),
   );
   return offices;
@@ -84,10 +84,14 @@ async function enterOffice(ask: Ask, code: string, books: Books): Promise<Office
   });
   const importFile = (kind: string, lines: string[]) =>
     office.importFile(`kind=${kind}&partner=${code}`, lines);
-  await importFile('stations', [
-    '电站编号,户主姓名,合作方站号,项目公司,生效月份',
-    ...stations.map((station) => `${station},${company},2025-01`),
-  ]);
+  await office.importFile(
+    `kind=stations&partner=${code}`,
+    [
+      '电站编号,户主姓名,合作方站号,项目公司,生效月份',
+      ...stations.map((station) => `${station},${company},2025-01`),
+    ],
+    () => ({ answers: { ODD_NUMBER: 'take' } }),
+  );
   const accountId = await office.addPayingAccount(stations[0]!.split(',')[0]!, books.payingAccountNo);
   if (payees !== undefined) {
     await importFile('payees', ['电站编号,户名,账号,开户行', ...payees.map((payee) => `${payee},示例银行`)]);
