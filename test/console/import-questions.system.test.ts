@@ -1,10 +1,14 @@
-/** A question in the preview of an import, and the warning in the form of a new station. */
+/** The questions and notices on the page of an import, and the warning in the form of a new station. */
 import { expect } from 'chai';
 import { checkAtOnce, importAtOnce } from '../../src/actions/imports/import-at-once.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { receiveImport } from '../../src/actions/imports/receive-import.ts';
-import { requestCheck, startImport } from '../../src/actions/imports/request-import.ts';
+import { requestCheck } from '../../src/actions/imports/request-import.ts';
+import type { ImportKindName } from '../../src/domain/imports/import.ts';
+import { sql } from '../../src/store/statement.ts';
 import { type ConsoleWorld, startConsoleWorld } from '../support/browser/console-world.ts';
+import { Imports } from '../support/database/tables.ts';
+import { askControlOrThrow } from '../support/system/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -18,6 +22,16 @@ const uploadOf = (rows: string) => ({
   importer: { name: '林会计' },
 });
 
+const PARTNER_ID = '7801';
+
+const fileOf = (kind: ImportKindName, text: string) => ({
+  ...uploadOf(''),
+  kind: KINDS[kind],
+  partner: PARTNER_ID,
+  fileName: '白杨.csv',
+  content: [Buffer.from(text)],
+});
+
 describe('console: questions of an import', () => {
   let world: ConsoleWorld;
 
@@ -25,6 +39,15 @@ describe('console: questions of an import', () => {
     this.timeout(START_TIMEOUT_MS);
     world = await startConsoleWorld({ withPushes: false });
     await importAtOnce(world.system.store, uploadOf('000731,孟庆山'), null);
+    const partner = {
+      partnerOrgId: PARTNER_ID,
+      orgCode: 'BAIYANG',
+      name: '白杨能源',
+      paymentFlow: 'ENABLED',
+    };
+    await askControlOrThrow(world.system.url, 'POST', '/partners', partner);
+    const roofs = '站号,户主姓名,合作方站号,生效月份\n000901,杨桂英,BY-1,2025-01\n000902,程文斌,BY-2,2025-01';
+    await importAtOnce(world.system.store, fileOf('stations', roofs), '新合作方');
   });
   after(() => world.stop());
 
@@ -72,14 +95,90 @@ describe('console: questions of an import', () => {
     expect(browserErrors).to.deep.equal([]);
   });
 
-  it('IMP-28 the page of a started import warns of a row that was taken despite a doubt', async () => {
+  it('IMP-25 a hint and a station with an odd number get their own answers', async () => {
+    const upload = uploadOf('000801,韩玉兰\n000802,韩玉梅\n齐河编号001,孟庆林\n请填写站号,示例');
+    const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
+    await open(`/imports/${await checkAtOnce(world.system.store, upload)}`);
+    const choice = (group: string, name: string) =>
+      page.getByRole('radiogroup', { name: `站号 ${group}` }).getByRole('radio', { name });
+    await choice('齐河编号001', '照常导入').click();
+    await choice('请填写站号', '是说明或标题').click();
+    await page.getByRole('button', { name: '应用回答' }).click();
+    await page.getByText('确认后将导入 3 行').waitFor();
+    expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('IMP-36 the preview of an earlier release is checked again before it can be confirmed', async () => {
     const { store } = world.system;
-    const upload = uploadOf('000801,韩玉兰\n齐河编号001,孟庆林');
-    const importId = await checkAtOnce(store, upload);
-    await startImport(store, { importId, importer: upload.importer, reason: null });
-    const { page, open } = await world.visit({ locale: 'zh-CN' });
+    const importId = await checkAtOnce(store, uploadOf('000811,韩玉兰'));
+    await store.change(
+      sql`UPDATE ${Imports} SET ${Imports.layout} = JSON_REMOVE(${Imports.layout}, '$.checkVersion')
+           WHERE ${Imports.id} = ${importId}`,
+    );
+    const { page, open, browserErrors } = await world.visit({ locale: 'en-GB' });
     await open(`/imports/${importId}`);
-    await page.getByRole('alert').getByText('请检查第 3 行').waitFor();
+    const notice = page.getByRole('alert').filter({ hasText: 'An earlier release' });
+    const confirm = page.getByRole('button', { name: 'Confirm import' });
+    await notice.waitFor();
+    expect(await confirm.count()).to.equal(0);
+    await notice.getByRole('button', { name: 'Check again' }).click();
+    await confirm.click();
+    await page.getByText('Imported 1 row').waitFor();
+    expect(await notice.count()).to.equal(0);
+    expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('AMT-9 a person confirms that the rent is paid instead of the proposal', async () => {
+    const upload = fileOf('bills', '合作方站号,账期,租金,拟付租金\nBY-1,2025-09,100,80');
+    const { page, open, browserErrors } = await world.visit({ locale: 'en-GB' });
+    await open(`/imports/${await checkAtOnce(world.system.store, upload)}`);
+    const answer = page.getByRole('radio', { name: 'pay their rent' });
+    await answer.waitFor();
+    expect(await page.getByRole('button', { name: 'Confirm import' }).count()).to.equal(0);
+    await answer.click();
+    await page.getByText('Confirm to import 1 row, ¥100.00').waitFor();
+    expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('IMP-33 an unanswered bill waits in the inbox, until it is imported or declined', async () => {
+    const { page, open, browserErrors } = await world.visit({ locale: 'en-GB' });
+    const button = (name: string) => page.getByRole('button', { name });
+    const openWaiting = async (month: string) => {
+      const file = `合作方站号,户主姓名,账期,租金\nBY-1,杨桂英,${month},100\nBY-2,钱伟,${month},100`;
+      await importAtOnce(world.system.store, fileOf('bills', file), null);
+      await open('/today');
+      await page.getByRole('link', { name: '1 row of an imported file waiting for an answer' }).click();
+      await page.getByText('Not imported yet: 1 row waiting for an answer.').waitFor();
+    };
+    await openWaiting('2025-10');
+    await button('Decline the questions').click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('are not imported, and leave the inbox').waitFor();
+    await dialog.getByRole('textbox').fill('The bill is for another roof');
+    await dialog.getByRole('button', { name: 'Decline the questions' }).click();
+    await button('Answer now').waitFor({ state: 'hidden' });
+
+    await openWaiting('2025-11');
+    await button('Answer now').click();
+    await page.getByText('Only the rows that an earlier import left unanswered').waitFor();
+    await page.getByRole('radio', { name: 'The stations are right' }).click();
+    await button('Confirm import').click();
+    await page.getByText('Imported 1 row').waitFor();
+    await open('/today');
+    expect(await page.getByText('waiting for an answer').count()).to.equal(0);
+    expect(browserErrors).to.deep.equal([]);
+  });
+
+  it('IMP-48 a file of mappings that differs from the books is reviewed like a ledger', async () => {
+    const upload = fileOf('mappings', '站号,合作方站号,生效月份\n000901,BY-1,2025-03\n000731,BY-3,2025-01');
+    const { page, open, browserErrors } = await world.visit({ locale: 'en-GB' });
+    await open(`/imports/${await checkAtOnce(world.system.store, upload)}`);
+    await page.locator('dl.figures', { hasText: 'Refused by Rooftally0Not answered1' }).waitFor();
+    await page.locator('.confirm-bar', { hasText: '1 row to save' }).waitFor();
+    await page.getByRole('radiogroup', { name: '000901' }).getByRole('radio').first().click();
+    await page.getByRole('button', { name: 'Apply answers' }).click();
+    await page.locator('.confirm-bar', { hasText: '2 rows to save' }).waitFor();
+    expect(browserErrors).to.deep.equal([]);
   });
 
   it('IMP-11 the form warns of a similar number before the station is created', async () => {

@@ -21,7 +21,7 @@ import { Headings } from './headings.tsx';
 import { WaitingFiles } from './import-button.tsx';
 import { OutlookLines } from './outlook.tsx';
 import { asksForColumns, onlyAsks, refreshOf } from './preview.ts';
-import { UnsentAnswers, WaitingRows } from './review/notices.tsx';
+import { OutdatedCheck, UnsentAnswers, WaitingRows } from './review/notices.tsx';
 import { Review } from './review/review.tsx';
 import { SavedChanges } from './review/saved-changes.tsx';
 import { Rows } from './rows.tsx';
@@ -114,6 +114,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
   const isLedger = one.billFromMonth !== null;
   return (
     <>
+      <OutdatedCheck one={one} mayCheck={mayCheck} check={check} />
       <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
       {isLedger ? <Warnings one={one} /> : <OutlookLines one={one} />}

@@ -126,7 +126,7 @@ export function ImportsPage() {
                       {formats.count(one.progress.done)} / {formats.count(one.progress.total)}
                     </div>
                   ) : null}
-                  {one.review?.stoppedStations ? (
+                  {one.review.stoppedStations > 0 ? (
                     <div>
                       <StateTag tone="warn">
                         {openQuestions.stoppedShort(formats.count(one.review.stoppedStations))}

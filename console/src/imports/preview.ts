@@ -39,7 +39,7 @@ export const repeatsOf = ({ kind, rows, startedBy, pendingRows, questions }: Imp
 
 /** Sorted, because a new check may find the groups in another order. */
 export const groupsOf = ({ review }: Import) =>
-  [...(review?.groups ?? [])].sort((one, other) => one.code.localeCompare(other.code));
+  [...review.groups].sort((one, other) => one.code.localeCompare(other.code));
 
 export const hasOpenDifferences = (one: Import) => groupsOf(one).some(({ unanswered }) => unanswered > 0);
 
@@ -49,7 +49,7 @@ export const plainQuestionsOf = (one: Import) =>
 
 /** No row is written, but the start remembers answers. It is offered once the file's other questions are settled. */
 export const savesOnlyAnswers = (one: Import) =>
-  one.review?.hasNewAnswers === true &&
+  one.review.hasNewAnswers &&
   rowsToWrite(one) + one.unknownPartners.length === 0 &&
   plainQuestionsOf(one).every(({ answer }) => answer !== null);
 
@@ -62,7 +62,7 @@ export const hasWork = (one: Import) =>
 /** Questions that stop payments have their own button. */
 export const mayBeLeftOut = (one: Import) =>
   one.declinedBy === null &&
-  !one.review?.stoppedStations &&
+  one.review.stoppedStations === 0 &&
   (hasWork(one) ||
     (one.state === 'CHECKED' && hasOpenDifferences(one)) ||
     (one.startedBy === null && lacksColumn(one)));
@@ -111,11 +111,11 @@ export function asksForColumns(one: Import): boolean {
 
 /** False once the unanswered questions are declined, or a later import has settled them (IMP-33). */
 export const awaitsAnswers = ({ state, declinedBy, replacedBy, review }: Import) =>
-  state === 'DONE' ? (review?.waiting ?? 0) > 0 : (declinedBy ?? replacedBy) === null;
+  state === 'DONE' ? review.waiting > 0 : (declinedBy ?? replacedBy) === null;
 
-/** Whether a ledger's rows with this refusal only wait for the answer to a question. */
+/** Whether the rows of a ledger or of mappings with this refusal only wait for the answer to a question. */
 export const lacksAnswer = (one: Import, code: string | null) =>
-  one.kind === 'stations' &&
+  (one.kind === 'stations' || one.kind === 'mappings') &&
   awaitsAnswers(one) &&
   one.questions.some((asked) => asked.code === code && asked.answer === null);
 
@@ -128,6 +128,7 @@ export const lacksStatement = ({ state, refusals }: Import) =>
 /** Among many files, an open question is easily missed. So such a file waits. Open differences go to the inbox. */
 export const isReady = (one: Import) =>
   hasWork(one) &&
+  !one.isCheckOutdated &&
   one.declinedBy === null &&
   plainQuestionsOf(one).every(({ answer }) => answer !== null) &&
   !lacksStatement(one);

@@ -70,7 +70,8 @@ export function Summary({ one, kind, hasRole, isChanging }: SummaryProps) {
     return <UndoSummary one={one} kind={kind} />;
   const isPreview = state === 'CHECKED' && !onlyAsks(one);
   const resultPath = state === 'DONE' ? resultPathOf(one) : null;
-  const confirm = mayStart && hasWork(one) ? <Confirm one={one} kind={kind} disabled={isChanging} /> : null;
+  const mayConfirm = mayStart && hasWork(one) && !one.isCheckOutdated;
+  const confirm = mayConfirm ? <Confirm one={one} kind={kind} disabled={isChanging} /> : null;
   // The presets of a first upload must be read before it is confirmed.
   const hasBar = confirm !== null && isRepeated(one) && awaitsAnswers(one);
   const card = (
@@ -213,6 +214,8 @@ function Verdict({ one }: { one: Import }) {
       />
     );
   }
+  // The notice above the preview says what to do.
+  if (one.isCheckOutdated && one.declinedBy === null) return null;
   if ((onlyAsks(one) || (lacksStatement(one) && !hasWork(one))) && one.declinedBy === null)
     return <Alert type="info" showIcon title={words.answerFirst} />;
   if (one.declinedBy !== null) return <Alert type="info" showIcon title={words.declined(one.declinedBy)} />;
@@ -222,8 +225,7 @@ function Verdict({ one }: { one: Import }) {
   const sentence = state === 'DONE' ? words.done : words.checked;
   const ofAnswers = state === 'DONE' ? review.answersSaved : review.onlyAnswers;
   const withoutRows = savesOnlyAnswers(one) ? ofAnswers : words.nothingToDo;
-  const waits =
-    one.review !== null && awaitsAnswers(one) && one.questions.some(({ answer }) => answer === null);
+  const waits = awaitsAnswers(one) && one.questions.some(({ answer }) => answer === null);
   const ofLeftOut = waits ? review.notImported : words.refusedToo;
   const withoutRefusals = state === 'DONE' ? 'success' : one.consequences.length > 0 ? 'warning' : 'info';
   return (

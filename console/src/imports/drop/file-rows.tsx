@@ -15,7 +15,7 @@ import { useHasUnsentAnswers } from '../drafts.ts';
 import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
 import { awaitsColumns, hasWork, lacksColumn, STATE_TONES } from '../preview.ts';
-import { UnsentAnswers, WaitingRows } from '../review/notices.tsx';
+import { OutdatedCheck, UnsentAnswers, WaitingRows } from '../review/notices.tsx';
 import { Review } from '../review/review.tsx';
 import { SavedChanges } from '../review/saved-changes.tsx';
 import { Statements } from '../statements.tsx';
@@ -218,7 +218,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier, batchDo
                 {words.change}
               </Button>
             )}
-            {one.review?.stoppedStations ? null : <LeaveOut file={file} isFixed={isFixed} />}
+            {one.review.stoppedStations > 0 ? null : <LeaveOut file={file} isFixed={isFixed} />}
           </span>
         ) : null}
       </Flex>
@@ -226,6 +226,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier, batchDo
         <Alert type={note === 'changed' ? 'warning' : 'info'} showIcon title={words[note]} />
       ) : null}
       {batchDoubt === null ? null : <Alert type="warning" showIcon title={batchDoubt} />}
+      <OutdatedCheck one={one} mayCheck={mayCheck} check={check} />
       <WaitingRows one={one} kind={kind} />
       <FirstWarnings one={one} />
       <OutlookLines one={one} />

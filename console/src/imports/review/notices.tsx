@@ -1,7 +1,8 @@
-/** Notices about answers that are not sent yet, and about rows that still wait for one (IMP-33, IMP-35). */
+/** Notices about an outdated preview, answers that are not sent yet, and rows that wait for one (IMP-33, IMP-35, IMP-36). */
 
 import { Alert, Button, Flex } from 'antd';
 import { Link, useNavigate } from 'react-router';
+import { LEDGER_KINDS } from '../../../../src/domain/imports/open-questions.ts';
 import { continueImport, declineImport, type Import, type ImportKind } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { importPath } from '../../links.ts';
@@ -11,17 +12,20 @@ import { Refusal } from '../../parts/refusal.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { changeDrafts, useDrafts } from '../drafts.ts';
 import { removeFiles } from '../drop/dropped-files.ts';
-import type { CheckAgain } from '../use-check-again.ts';
+import type { QuestionsProps } from '../questions.tsx';
 
-export function UnsentAnswers({
-  one,
-  mayCheck,
-  check,
-}: {
-  one: Import;
-  mayCheck: boolean;
-  check: CheckAgain;
-}) {
+export function OutdatedCheck({ one, mayCheck, check }: QuestionsProps) {
+  const { review: words, drop } = useTexts();
+  if (!one.isCheckOutdated || one.fileBytes === null) return null;
+  const button = (
+    <Button type="primary" disabled={!mayCheck} onClick={() => check.mutate({})}>
+      {drop.checkAgain}
+    </Button>
+  );
+  return <Alert type="warning" showIcon title={words.outdated} action={button} />;
+}
+
+export function UnsentAnswers({ one, mayCheck, check }: QuestionsProps) {
   const { review: words } = useTexts();
   const formats = useFormats();
   const count = Object.keys(useDrafts('answers', one.id)).length;
@@ -45,7 +49,8 @@ export function WaitingRows({ one, kind }: { one: Import; kind: ImportKind }) {
   const formats = useFormats();
   const navigate = useNavigate();
   const { openQuestions } = useTexts();
-  const { waiting = 0, stoppedStations = 0, continuesImportId = null } = one.review ?? {};
+  const { waiting, stoppedStations, continuesImportId } = one.review;
+  const ofWaiting = LEDGER_KINDS.includes(one.kind) ? words.waiting : words.waitingRows;
   const stopped = stoppedStations === 0 ? '' : openQuestions.stopped(formats.count(stoppedStations));
   const answerNow = async () => {
     const { data } = await continueImport({ path: { id: one.id }, body: {}, throwOnError: true });
@@ -80,7 +85,7 @@ export function WaitingRows({ one, kind }: { one: Import; kind: ImportKind }) {
         <Alert
           type="warning"
           showIcon
-          title={[words.waiting(formats.count(waiting)), stopped].join(' ')}
+          title={[ofWaiting(formats.count(waiting)), stopped].join(' ')}
           description={
             <Flex gap={8} align="center" wrap>
               {one.fileBytes === null ? words.uploadAgain : button}
@@ -96,13 +101,14 @@ export function WaitingRows({ one, kind }: { one: Import; kind: ImportKind }) {
   );
 }
 
-/** Declining lets the payments of these stations go on, so the person is told, and gives a reason. */
+/** Declining lets stopped payments go on, or drops rows, so the person is told, and gives a reason. */
 function DeclineQuestions({ one: { id }, kind }: { one: Import; kind: ImportKind }) {
   const { openQuestions: words } = useTexts();
   return (
     <ActionButton
       role={kind.role}
       {...words.decline}
+      about={LEDGER_KINDS.includes(kind.name) ? words.decline.about : words.declineRows}
       reason="required"
       run={async (reason) => {
         const declined = await declineImport({ path: { id }, body: { reason } });

@@ -27,6 +27,10 @@ export const openQuestions = (t: Say) => ({
       '文件中关于这些农户的内容不会保存，系统将按现有记录照常付款。请仅在文件有误或已过时的情况下放弃。',
     ),
   },
+  declineRows: t(
+    'The rows that wait for an answer are not imported, and leave the inbox. To import them later, upload the file again.',
+    '待回答的行不会导入，并将从待办中移除。以后如需导入，请重新上传文件。',
+  ),
   grave: t('Answer this one by itself', '请单独回答'),
   allMild: (count: string) => t(`The ${count} items without a tag`, `未标注的 ${count} 项`),
   moreHouseholds: t('and more', '等'),

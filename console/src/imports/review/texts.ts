@@ -1,4 +1,4 @@
-/** Texts for the review of a ledger's changes. */
+/** Texts for the questions of an import, and the review of a ledger's changes. */
 import { counted } from '../../texts/counted.ts';
 import type { Say } from '../../texts/say.ts';
 
@@ -59,6 +59,15 @@ export const review = (t: Say) => ({
   answersSaved: t('Your answers are saved. No row has changed.', '您的回答已保存，没有更改任何行。'),
   waiting: (count: string) =>
     t(`Still to review: ${counted(count, 'change')}.`, `还有 ${count} 项变动待确认。`),
+  waitingRows: (count: string) =>
+    t(
+      `Not imported yet: ${counted(count, 'row')} waiting for an answer.`,
+      `还有 ${count} 行待回答问题，尚未导入。`,
+    ),
+  outdated: t(
+    'An earlier release of Rooftally has made this preview, by other rules. Check the file again before you confirm it.',
+    '此预览由旧版本按旧规则生成。请先重新检查文件，再确认导入。',
+  ),
   notImported: (rows: string) =>
     t(
       `Not imported: ${counted(rows, 'row')}. Rows that only lack an answer are listed on the “Today” page, where you can answer without uploading the file again.`,
@@ -66,7 +75,7 @@ export const review = (t: Say) => ({
     ),
   showSettled: t('Show the settled questions', '查看已确定的问题'),
   continue: t('Answer now', '继续回答'),
-  uploadAgain: t('The file was removed. Upload the ledger again.', '文件已删除，请重新上传台账。'),
+  uploadAgain: t('The file was removed. Upload it again.', '文件已删除，请重新上传。'),
   continues: t(
     'Only the rows that an earlier import left unanswered are checked.',
     '本次只检查上一次导入中未回答的行。',
