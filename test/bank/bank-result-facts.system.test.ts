@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { PaymentListLine } from '../../src/store/entities/payment-list.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { codeOf, openTreasury, QUARTER, type Treasury, today } from '../payments/lists/transfers-set-up.ts';
-import { type Books, creditOf, debitOf, openBooks, PAY_DAY } from './bank-set-up.ts';
+import { APRIL, type Books, creditOf, debitOf, openBooks, PAY_DAY } from './bank-set-up.ts';
 import type { Moved } from './statement-files.ts';
 
 const JANUARY = ['2026-01'];
@@ -322,37 +322,26 @@ describe('bank: facts about bank results', () => {
     expect([stations.length, new Set(stations).size]).to.deep.equal([3, 1]);
   });
 
-  it('RES-14 a payment that is dated before its order waits in a review, and is otherwise booked with a warning', async () => {
-    books = await openBooks(office, 4);
+  it('RES-14 a payment that is dated before its order waits, until a person confirms or corrects the date', async () => {
+    books = await openBooks(office, 3);
     const { all } = await books.send(JANUARY);
     const { imports } = office;
-    const check = (answers: string, at: number, day = '2026-01-04') =>
+    const check = (at: number, day = '2026-03-31') =>
       imports.check(
-        `kind=results&answers=${answers}`,
+        'kind=results',
         `付款参考号,金额,付款结果,付款时间,流水号\n${all[at]!.reference},110.00,成功,${day},S${at}`,
       );
-    const warned = await check('likely', 0);
-    expect(warned.questions).to.deep.equal([]);
-    expect(warned.warnings.join()).to.contain('2026-01-04 is before the payment order');
-    const [open, confirmed, sameDay] = [
-      await check('review', 1),
-      await check('review', 2),
-      await check('review', 3, today()),
-    ];
+    const [confirmed, open, sameDay] = [await check(0), await check(1), await check(2, APRIL.firstDay)];
     expect([open, sameDay].map(({ questions }) => questions.map(({ code }) => code))).to.deep.equal([
       ['BEFORE_ORDER'],
       [],
     ]);
+    expect((await imports.rowsOf(open.id))[0]!.message).to.contain('2026-03-31 is before the payment order');
     await imports.checkAgain(confirmed.id, { answers: { BEFORE_ORDER: 'take' } });
-    for (const { id } of [warned, open, confirmed, sameDay]) await imports.start(id);
-    expect((await reports()).map(({ status }) => status)).to.deep.equal([
-      'BOOKED',
-      'OPEN',
-      'BOOKED',
-      'BOOKED',
-    ]);
+    for (const { id } of [confirmed, open, sameDay]) await imports.start(id);
+    expect((await reports()).map(({ status }) => status)).to.deep.equal(['BOOKED', 'OPEN', 'BOOKED']);
 
-    await imports.start((await check('review', 1, today())).id);
+    await imports.start((await check(1, today())).id);
     await books.work();
     expect(await office.waiting()).to.deep.equal([]);
     const { items } = await office.get(`/payment-journal?month=${today().slice(0, 7)}&limit=200`);

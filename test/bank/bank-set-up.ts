@@ -11,6 +11,7 @@ import {
   transfersOf,
 } from '../payments/lists/transfers-set-up.ts';
 import { fenOf, sum } from '../payments/results/bank-model.ts';
+import { backdateOrder } from '../support/worlds/payments.ts';
 import { type Bank, type Moved, type Posted, statementFile, withBalances } from './statement-files.ts';
 
 export const APRIL = { firstDay: '2026-04-01', lastDay: '2026-04-30' };
@@ -52,10 +53,12 @@ export async function openBooks(office: Treasury, stations = 2) {
     await work();
     return code;
   };
-  const backdate = (orderId: string) =>
-    store.change(
+  const backdate = async (orderId: string) => {
+    await backdateOrder(store, orderId, APRIL.firstDay);
+    await store.change(
       sql`UPDATE ${lists} SET ${lists.createTime} = ${APRIL.firstDay} WHERE ${lists.paymentOrderId} = ${orderId}`,
     );
+  };
 
   async function importFile(posted: readonly Posted[] | string, stated: object = APRIL, bank: Bank = 'CCB') {
     const file = typeof posted === 'string' ? posted : statementFile(bank, posted, accountNo);

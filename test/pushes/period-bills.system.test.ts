@@ -22,9 +22,9 @@ describe('importing a bill for several months', () => {
   async function addRoof(terms: object = {}, hasOurBills = true) {
     const home = await office.addHome(terms);
     if (hasOurBills) await home.setOurRents({ 7: 100, 8: 100, 9: 100 });
-    const upload = (file: string, query = 'kind=bills&answers=review') =>
+    const upload = (file: string) =>
       imports.check(
-        `${query}&partner=${home.partnerOrgId}`,
+        `kind=bills&partner=${home.partnerOrgId}`,
         file.replaceAll('ROOF', home.mapping.partnerStationNo),
       );
     const preview = async (file: string) => imports.checkAgain((await upload(file)).id, SPLIT);
@@ -46,10 +46,10 @@ describe('importing a bill for several months', () => {
     };
   }
 
-  it('IMP-60 IMP-63 a review asks, shows the split, and can be undone; other requests must ask for it', async () => {
+  it('IMP-60 IMP-63 an import asks, shows the split, and can be undone', async () => {
     const roof = await addRoof();
-    const plain = await roof.upload(quarter(325).replace('结算期间', '账期'), 'kind=bills&answers=likely');
-    expect(plain).to.deep.include({ questions: [], refusals: [{ code: 'INVALID_FIELD', rows: 1 }] });
+    const plain = await roof.upload(quarter(325).replace('结算期间', '账期'));
+    expect(plain.refusals).to.deep.equal([{ code: 'SPLIT_PERIOD', rows: 1 }]);
     expect((await imports.checkAgain(plain.id, SPLIT)).rows.CREATED).to.equal(1);
 
     const asking = await roof.upload(quarter(325));

@@ -11,6 +11,7 @@ import { importsOn } from '../../support/api/imports.ts';
 import { listOverpaidBills } from '../../support/api/overpaid.ts';
 import { endsOf, showResultFile } from '../../support/api/result-files.ts';
 import {
+  backdateOrder,
   FEBRUARY,
   JANUARY,
   makePayableRoofs,
@@ -141,6 +142,7 @@ export class Office {
       await this.#post('Lin', `${path}/cancel`, { reason: 'Nothing to pay' });
       return null;
     }
+    await backdateOrder(this.#world.store, order.id);
     if (revised === undefined) this.orders.push(order);
     this.note(revised === undefined ? 'order' : 'revision', `${order.id}: bills ${partnerBillIds}`);
     return order;

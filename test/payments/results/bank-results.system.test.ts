@@ -15,6 +15,7 @@ import { importsOn } from '../../support/api/imports.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import {
   ask,
+  backdateOrder,
   JANUARY,
   makePayableRoofs,
   type OpenSubmit,
@@ -55,6 +56,7 @@ describe('payments: every bank result has a place', () => {
   async function sendToBank() {
     order = await submitAll(world, roofs);
     await drain();
+    await backdateOrder(world.store, order.orderId);
     const version = { paymentOrderVersionId: order.versionId };
     await decideOrder(world, `/payment-orders/${order.orderId}`, {
       ...version,

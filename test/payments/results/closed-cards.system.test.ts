@@ -16,8 +16,7 @@ describe('results: closed cards', () => {
       `序号,附言,金额,${headings}`,
       ...cells.map((own, at) => `${at + 1},${rows[at]!.reference},110,${own}`),
     ].join('\n');
-  const check = (file: string, answers = 'review') =>
-    treasury.imports.check(`kind=results&answers=${answers}`, file);
+  const check = (file: string) => treasury.imports.check('kind=results', file);
   const answer = (id: string, code: string, value: string) =>
     treasury.imports.checkAgain(id, { answers: { [code]: value } });
   const askedOf = ({ questions }: Awaited<ReturnType<typeof check>>) =>
@@ -25,15 +24,13 @@ describe('results: closed cards', () => {
   const payableRoofs = async (company: Company) =>
     new Set((await company.selectable()).map(({ platformStationId }) => platformStationId)).size;
 
-  it('IMP-54 a review asks about a column that only failed rows fill, and remembers the answer', async () => {
+  it('IMP-54 a failure waits for the question about a column that only failed rows fill, and the answer is remembered', async () => {
     const company = await treasury.addCompany(3);
     const { rows } = await sendToBank(treasury, company, '2026-01');
     const file = fileOf('交易状态,错误信息', rows, ['成功,-', '失败,账户6222020200112233445已销户', '成功,']);
-    expect(askedOf(await check(file, 'likely'))).to.deep.equal([]);
     const asked = await check(file);
     expect(askedOf(asked)).to.deep.equal(['错误信息 null', 'HOLD_OTHER_CARDS null']);
-    expect(asked.rows.CREATED).to.equal(3);
-    expect(asked.warnings.join()).to.include('错误信息');
+    expect([asked.rows.CREATED, asked.keptRows]).to.deep.equal([2, 1]);
     const answered = await answer(asked.id, asked.questions[0]!.code, 'reason');
     expect(askedOf(answered)).to.deep.equal(['错误信息 reason', 'HOLD_CARDS null']);
     await answer(asked.id, 'HOLD_CARDS', 'hold');
@@ -60,7 +57,7 @@ describe('results: closed cards', () => {
     expect(items.map(({ values }) => values.failureReason)).to.deep.equal(['F E12 卡号不存在']);
   });
 
-  it('PYT-7 a review offers to hold the card of a failure without a reason, apart from the cards that are blamed', async () => {
+  it('PYT-7 a preview offers to hold the card of a failure without a reason, apart from the cards that are blamed', async () => {
     const company = await treasury.addCompany(3);
     const { rows } = await sendToBank(treasury, company, '2026-01');
     const { id, questions } = await check(

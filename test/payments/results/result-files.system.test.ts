@@ -16,6 +16,7 @@ import { importsOn } from '../../support/api/imports.ts';
 import { checkResultFile, endsOf, importResultFile, showResultFile } from '../../support/api/result-files.ts';
 import {
   approvePublished,
+  backdateOrder,
   locksOf,
   makePayableRoofs,
   type OpenSubmit,
@@ -38,6 +39,7 @@ describe('payment: results from a file', () => {
     submit = await submitAll(world, roofs);
     await world.drain(roofs.partnerOrgId);
     await approvePublished(world, submit);
+    await backdateOrder(world.store, submit.orderId);
   });
 
   const check = (file: string, statements?: { allPaid: boolean }) =>
@@ -165,6 +167,7 @@ describe('payment: results from a file', () => {
     submit = await submitAll(world, roofs);
     await world.turn('payment-submit', roofs.partnerOrgId);
     await approvePublished(world, submit);
+    await backdateOrder(world.store, submit.orderId);
     const rows = [
       line(0, '40.00', 'PAID', '2026-02-03 09:30:00'),
       `,,1.00,paid,,${foreign!.orderBillId}`,

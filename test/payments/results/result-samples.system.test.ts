@@ -9,6 +9,7 @@ import { Mappings, OrderBills } from '../../support/database/tables.ts';
 import { changeRow } from '../../support/rows/factory.ts';
 import {
   approvePublished,
+  backdateOrder,
   makePayableRoofs,
   openPayments,
   type Payments,
@@ -51,6 +52,7 @@ describe('payments: sample files of payment results', () => {
     ({ orderId } = submit);
     await world.drain(roofs.partnerOrgId);
     await approvePublished(world, submit);
+    await backdateOrder(world.store, orderId);
     // Both lists are in the order of stations and months.
     for (const [at, { platformStationId, partnerBillId }] of roofs.bills.entries()) {
       const { partnerStationNo, rent } = clean.bills[at]!;

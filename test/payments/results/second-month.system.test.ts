@@ -14,8 +14,7 @@ describe('results: files of the second month', () => {
 
   const recognise = async (file: string) =>
     (await treasury.world.plane.ask('POST', '/import-recognitions', undefined, { body: file })).body;
-  const review = (subject: string, file: string) =>
-    treasury.imports.check(`kind=results&answers=review&${subject}`, file);
+  const check = (subject: string, file: string) => treasury.imports.check(`kind=results&${subject}`, file);
   const withResult = (row: Row | undefined, result: string): Row => ({ ...row!, result });
 
   async function twoMonths() {
@@ -25,7 +24,7 @@ describe('results: files of the second month', () => {
   }
 
   async function book(order: { id: string }, rows: readonly Row[], statements?: object) {
-    const { id } = await review(`order=${order.id}`, resultFile(rows));
+    const { id } = await check(`order=${order.id}`, resultFile(rows));
     if (statements) await treasury.imports.checkAgain(id, statements);
     await treasury.imports.start(id);
     return (await treasury.imports.rowsOf(id)).map(({ code, outcome }) => code ?? outcome);
@@ -79,7 +78,7 @@ describe('results: files of the second month', () => {
     await treasury.upload(last.plain, last);
     const codesIfSubmitted = async (days: number) => {
       const file = resultFile(current.plain.map((row) => ({ ...row, purpose: daysAgo(days) })));
-      const { id } = await review(`order=${current.id}`, file.replace('摘要', '提交日期'));
+      const { id } = await check(`order=${current.id}`, file.replace('摘要', '提交日期'));
       return (await treasury.imports.rowsOf(id)).map(({ code }) => code);
     };
     expect(await codesIfSubmitted(30)).to.deep.equal(Array(3).fill('RESULT_MAY_BE_OLD'));
@@ -96,10 +95,8 @@ describe('results: files of the second month', () => {
         resultFile(rows.map((row, at) => ({ ...row, serialNo: `${text}${at + 1}` })));
       await treasury.upload(numbered(last.plain), last);
       const subject = `order=${current.id}`;
-      expect((await review(subject, numbered(current.plain))).refusals).to.deep.equal(refusals);
-      expect((await review(subject, numbered(current.plain, 'B7713355'))).refusals).to.deep.equal([]);
-      const released = await treasury.imports.check(`kind=results&${subject}`, numbered(current.plain));
-      expect(released.rows.CREATED).to.equal(3);
+      expect((await check(subject, numbered(current.plain))).refusals).to.deep.equal(refusals);
+      expect((await check(subject, numbered(current.plain, 'B7713355'))).refusals).to.deep.equal([]);
       expect(
         await book(
           current,
@@ -120,14 +117,14 @@ describe('results: files of the second month', () => {
     const rows: Row[] = [];
     for (const batchNo of [1, 2, 3])
       rows.push({ ...transfersOf((await order.download(`batchNo=${batchNo}`)).bytes)[0]!, purpose: '' });
-    const check = (...some: Row[]) => review(`order=${order.id}`, resultFile(some));
-    const { id, fittingBatchNos } = await check(rows[1]!);
+    const checkRows = (...some: Row[]) => check(`order=${order.id}`, resultFile(some));
+    const { id, fittingBatchNos } = await checkRows(rows[1]!);
     expect(fittingBatchNos).to.deep.equal([2]);
     expect((await treasury.imports.checkAgain(id, { batchNo: 1 })).fittingBatchNos).to.deep.equal([2]);
-    expect((await check(rows[0]!, rows[2]!)).fittingBatchNos).to.deep.equal([1, 3]);
-    expect((await check({ ...rows[0]!, amount: '1.00' })).fittingBatchNos).to.deep.equal([]);
+    expect((await checkRows(rows[0]!, rows[2]!)).fittingBatchNos).to.deep.equal([1, 3]);
+    expect((await checkRows({ ...rows[0]!, amount: '1.00' })).fittingBatchNos).to.deep.equal([]);
     const threeDigits = { ...rows[0]!, accountNo: `****${rows[0]!.accountNo.slice(-3)}` };
-    expect((await check(threeDigits, rows[1]!)).fittingBatchNos).to.equal(null);
+    expect((await checkRows(threeDigits, rows[1]!)).fittingBatchNos).to.equal(null);
   });
 
   it('INB-7 Today shows only the part of an order that still awaits results', async () => {
@@ -144,7 +141,7 @@ describe('results: files of the second month', () => {
     await treasury.upload(last.plain, last);
     const withPurpose = (purpose: string) =>
       resultFile(current.plain.with(0, { ...current.plain[0]!, purpose }));
-    const refusalsOf = async (file: string) => (await review(`order=${current.id}`, file)).refusals;
+    const refusalsOf = async (file: string) => (await check(`order=${current.id}`, file)).refusals;
     for (const file of [
       `提交日期：${daysAgo(30)}\n${resultFile(current.plain)}`,
       withPurpose(daysAgo(30)),
@@ -161,9 +158,6 @@ describe('results: files of the second month', () => {
     expect(await book(current, last.plain.toReversed())).not.to.include('CREATED');
     const threeDigits = { ...two, accountNo: `****${two.accountNo.slice(-3)}` };
     const failures = [withResult(one, '失败'), withResult(threeDigits, '失败')];
-    const released = await treasury.imports.check(`kind=results&order=${current.id}`, resultFile(failures));
-    expect(released.rows.CREATED).to.equal(2);
-    expect(released.warnings.join()).to.include('An earlier batch');
     expect(await book(current, failures)).to.deep.equal(['RESULT_MAY_BE_OLD', 'RESULT_MAY_BE_OLD']);
     expect(await book(current, [three])).to.deep.equal(['CREATED']);
     expect(await book(current, [withResult(three, '退票')])).to.deep.equal(['RESULT_MAY_BE_OLD']);
@@ -194,34 +188,26 @@ describe('results: files of the second month', () => {
   it('IMP-52 columns and codes apply to all partners at the bank, and a code to no other bank', async () => {
     const { partner, first, second } = await twoBanks();
     const { company, last, current } = await twoMonths();
-    const waiting = await review(`partner=${company.partnerOrgId}`, unusualFile(current.rows));
+    const waiting = await check(`partner=${company.partnerOrgId}`, unusualFile(current.rows));
     expect(waiting.refusals).to.deep.equal([{ code: 'RESULT_NOT_READ', rows: 3 }]);
-    await teach((await review(partner, unusualFile(first.rows))).id, '指令状态', 'paid');
+    await teach((await check(partner, unusualFile(first.rows))).id, '指令状态', 'paid');
     expect((await treasury.imports.checkAgain(waiting.id, {})).amount).to.equal('330.00');
     await treasury.upload(last.plain, last);
     expect(await recognise(unusualFile(current.plain))).to.include({ paymentOrderId: current.id });
 
-    const ofOtherBank = await review(partner, unusualFile(second.rows));
+    const ofOtherBank = await check(partner, unusualFile(second.rows));
     expect(ofOtherBank.questions.map(({ answer }) => answer)).to.deep.equal([null]);
     await teach(ofOtherBank.id, '指令状态', 'failed');
-    expect((await review(partner, unusualFile(first.rows))).amount).to.equal('110.00');
-    expect((await review(`order=${current.id}`, unusualFile(current.plain))).amount).to.equal('330.00');
-    const released = await treasury.imports.check(
-      `kind=results&order=${current.id}`,
-      unusualFile(current.rows),
-    );
-    expect(released.refusals).to.deep.equal(waiting.refusals);
+    expect((await check(partner, unusualFile(first.rows))).amount).to.equal('110.00');
+    expect((await check(`order=${current.id}`, unusualFile(current.plain))).amount).to.equal('330.00');
   });
 
-  it('IMP-52 choices that are stored only for a partner, as in earlier releases, still apply at each of its banks', async () => {
+  it('IMP-52 choices that are stored only for a partner, because the bank was not known, apply at each of its banks', async () => {
     const { partner, first, second } = await twoBanks();
-    const { id } = await treasury.imports.check(
-      `kind=results&${partner}`,
-      unusualFile(first.rows, '回盘状态'),
-    );
+    const { id } = await check(partner, unusualFile(first.plain, '回盘状态'));
     expect(await teach(id, '回盘状态', 'paid')).to.include({ bankLayout: null });
     for (const { rows } of [first, second]) {
-      const checked = await review(partner, unusualFile(rows, '回盘状态'));
+      const checked = await check(partner, unusualFile(rows, '回盘状态'));
       expect((await treasury.imports.start(checked.id)).amount).to.equal('110.00');
     }
   });
@@ -230,15 +216,15 @@ describe('results: files of the second month', () => {
     const order = await sendToBank(treasury, await treasury.addCompany(2), '2026-01');
     const rows = order.rows.with(0, withResult(order.rows[0], '失败：已销户'));
     await book(order, rows, { answers: { HOLD_CARDS: 'hold' } });
-    const again = await review(`order=${order.id}`, resultFile(rows));
+    const again = await check(`order=${order.id}`, resultFile(rows));
     expect([again.rows.UNCHANGED, again.questions, again.failures]).to.deep.equal([2, [], null]);
     expect((await treasury.get(`/imports/${again.id}/rows?blamesAccount=true`)).items).to.deep.equal([]);
   });
 
-  it('IMP-53 a review lists the rows whose accounts would be held', async () => {
+  it('IMP-53 a preview lists the rows whose accounts would be held', async () => {
     const { id: orderId, rows } = await sendToBank(treasury, await treasury.addCompany(3), '2026-01');
     const results = ['成功', '失败：已销户', '失败：余额不足'];
-    const { id } = await review(
+    const { id } = await check(
       `order=${orderId}`,
       resultFile(rows.map((row, at) => withResult(row, results[at]!))),
     );

@@ -2,7 +2,7 @@
 
 import { expect } from 'chai';
 import { givePayees } from '../../support/rows/payees.ts';
-import { ask } from '../../support/worlds/payments.ts';
+import { ask, backdateOrder } from '../../support/worlds/payments.ts';
 import {
   type Company,
   codeOf,
@@ -37,6 +37,7 @@ describe('payment: results of transfers', () => {
   async function send(months = QUARTER, transfersMax = 1_000) {
     await company.saveTemplate({ transfersMax, format: 'csv' });
     const order = await company.approveOrder(months);
+    await backdateOrder(office.world.store, order.id);
     await order.makeList();
     const rows = [];
     for (const { batchNo } of await order.batches())

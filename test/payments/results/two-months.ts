@@ -2,6 +2,7 @@
 import { dayOf } from '../../../src/domain/month.ts';
 import { PaymentBatch } from '../../../src/store/entities/payment-batch.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
+import { backdateOrder } from '../../support/worlds/payments.ts';
 import {
   type Company,
   masked,
@@ -19,6 +20,7 @@ export const daysAgo = (days: number) => dayOf(new Date(Date.now() - days * 86_4
 export async function sendToBank({ world }: Treasury, company: Company, month: string, days = 0) {
   await company.saveTemplate();
   const order = await company.approveOrder([month]);
+  if (days > 0) await backdateOrder(world.store, order.id, daysAgo(days));
   await order.makeList();
   const rows: Row[] = transfersOf((await order.download()).bytes).map((one) => ({
     ...one,

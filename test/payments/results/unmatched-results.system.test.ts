@@ -14,6 +14,7 @@ import { addUser, signedInAs } from '../../support/api/users.ts';
 import {
   approvePublished,
   ask,
+  backdateOrder,
   JANUARY,
   makePayableRoofs,
   type OpenSubmit,
@@ -50,6 +51,7 @@ describe('payments: results that do not fit, returns and reversals', () => {
     const submitted = await submitAll(world, roofs, options);
     await drain();
     await approvePublished(world, submitted);
+    await backdateOrder(world.store, submitted.orderId);
     return submitted;
   }
   async function voidOrder({ orderId } = submit) {

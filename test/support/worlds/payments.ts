@@ -317,6 +317,11 @@ export async function approvePublished(
   await decideOrder(world, `/payment-orders/${orderId}`, approval);
 }
 
+/** A bank's file with a date before its order raises a question (RES-14), so a story with past dates needs an older order. */
+export async function backdateOrder(store: Store, orderId: string, day = '2026-01-31'): Promise<void> {
+  await store.change(sql`UPDATE ${o} SET ${o.createTime} = ${day} WHERE ${o.id} = ${orderId}`);
+}
+
 /** Lets the work see an order as approved, although it still awaits its approval afterwards. */
 export async function asIfApproved<Result>(
   { store }: Payments,
