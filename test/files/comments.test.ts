@@ -6,7 +6,6 @@ import type { ReadOptions } from '../../src/files/table.ts';
 import { allRows, COLUMNS, refusalOf } from './read-files.ts';
 import { xlsxOf } from './write-files.ts';
 
-const REVIEW = { answers: { REVIEW: 'take' } };
 /** Column A is empty, so a column's position in the table differs from its position in the sheet. */
 const ROWS = [
   [null, '站号', '账期', '金额'],
@@ -25,7 +24,7 @@ const xlsxWith = (notes: string, threads = '') =>
     },
   });
 
-async function commentsOf(bytes: Buffer, options: ReadOptions = REVIEW) {
+async function commentsOf(bytes: Buffer, options: ReadOptions = {}) {
   await using table = await readTable({ bytes }, COLUMNS, options);
   return { rows: (await allRows(keepingRows(table))).map((row) => row.comments), margins: table.margins };
 }
@@ -75,9 +74,12 @@ describe('files: comments on cells', () => {
     expect((await commentsOf(file)).rows).to.deep.equal([undefined, [{ at: 0, text: 'Sold' }]]);
   });
 
-  it('FIL-15 IMP-28 only a review reads comments, and limits them', async () => {
+  it('FIL-15 the comments of an upload are limited, and those of a partner’s push are not read', async () => {
     const file = await xlsxWith(note('D1', '含税') + note('B2', '长'.repeat(30_000)).repeat(170));
-    expect(await commentsOf(file, {})).to.deep.equal({ rows: [undefined, undefined], margins: [] });
-    expect((await refusalOf(file, REVIEW)).message).to.include('characters in comments');
+    expect(await commentsOf(file, { refuseShortRows: true })).to.deep.equal({
+      rows: [undefined, undefined],
+      margins: [],
+    });
+    expect((await refusalOf(file)).message).to.include('characters in comments');
   });
 });

@@ -39,7 +39,7 @@ const REMARK: Question = { code: 'REMARK', text, options: [TAKE, option('skip', 
 
 const remarks: DoubtFinder = async () => async (rows) =>
   rows.map(({ written: [, , cell] }) =>
-    cell ? [{ question: REMARK, finding: text, item: itemOf('情况', cell), isMildOutsideReview: true }] : [],
+    cell ? [{ question: REMARK, finding: text, item: itemOf('情况', cell) }] : [],
   );
 
 /** Asks about other names and missing roofs among the stations with this prefix, and only notes what it would write. */
@@ -157,14 +157,12 @@ describe('imports: differences and their answers', () => {
     expect([rest.items.map(({ after }) => after), rest.nextCursor]).to.deep.equal([['乙'], null]);
   });
 
-  it('IMP-29 another request gets a warning instead, and cannot become a review', async () => {
-    const one = await office.check('stations&answers=likely', ...linesOf(['甲', '户主2', '户主3']));
-    const { questions, warnings, rows, review } = await answer(one, { REVIEW: 'take' });
-    expect([questions, warnings, rows.CHANGED, review]).to.deep.equal([
+  it('IMP-29 an upload without presets lists the same differences, and its row waits', async () => {
+    const one = await office.check('stations', ...linesOf(['甲', '户主2', '户主3']));
+    expect([await office.codesOf(one), await answersOf(one), one.warnings]).to.deep.equal([
+      ['NAME', null, null],
+      [null],
       [],
-      [`Check 1 roof: W${office.code}1`],
-      1,
-      null,
     ]);
   });
 
@@ -322,12 +320,5 @@ describe('imports: differences and their answers', () => {
     const headers = signedInAs(ADMIN_TOKEN, await addUser(world.store, 'Viewer', ['viewer']));
     const { body } = await world.plane.ask('GET', `/imports/${id}`, undefined, { headers });
     expect(body.questions[0]!.items![0]).to.include({ code: null, value: '****' });
-  });
-
-  it('IMP-36 a later check cannot turn an ordinary import into a review', async () => {
-    const ordinary = await office.check('stations', ...linesOf(['户主1', '户主2', '户主3']));
-    await answer(ordinary, { REVIEW: 'take' });
-    const { choices } = (await findImport(world.store, ordinary.id))!;
-    expect(choices!.statements.answers ?? {}).to.not.have.property('REVIEW');
   });
 });

@@ -72,8 +72,8 @@ describe('imports: ledgers of leases', () => {
       'kind=paying-accounts',
       read('paying-accounts/closed-account-first.xlsx'),
     );
-    expect(checked.questions[0]!.text).to.contain('“备注: 销户” (row 3)');
-    expect(await office.codesOf(checked)).to.deep.equal(['MARKED_ENDED', null]);
+    expect(checked.questions[0]!.text).to.contain('“备注: 销户”');
+    expect(await office.codesOf(checked)).to.deep.equal(['UNEXPLAINED', null]);
     const [company] = (await world.plane.ask('GET', '/project-companies?limit=200')).body.items.filter(
       ({ projectCompanyName }) => projectCompanyName === '白杨坡新能源有限公司',
     );
@@ -85,7 +85,7 @@ describe('imports: ledgers of leases', () => {
     expect((await imports.check('kind=bank-lines', wrong)).state).to.equal('REFUSED');
   });
 
-  it('IMP-24 IMP-25 a doubt that may be harmless is asked, and refuses no row of a program', async () => {
+  it('IMP-25 IMP-37 IMP-40 a row waits for its answer, also if its doubt may be harmless', async () => {
     const { id } = await office.check(
       'stations',
       '电站编号,项目公司,起租日期,租期,年租金,合同状态,备注',
@@ -99,19 +99,19 @@ describe('imports: ledgers of leases', () => {
     expect(answersOf(open)).to.deep.equal({
       RENT_PLANS: 'take',
       ODD_NUMBER: null,
-      UNUSUAL_NUMBER: null,
-      MARKED_ENDED: null,
-      UNREAD_TERMS: null,
-      ROWS_OF_ONE_ROOF: null,
+      UNEXPLAINED: null,
+      SECOND_ROW: null,
     });
-    expect(await office.codesOf(open)).to.deep.equal(['ODD_NUMBER', 'MARKED_ENDED', null, null, null, null]);
-    expect(open.months[0]).to.deep.equal({ name: last, rows: 3, amount: '300.00' });
-    const answers = {
-      ODD_NUMBER: 'skip',
-      MARKED_ENDED: 'skip',
-      UNREAD_TERMS: 'skip',
-      ROWS_OF_ONE_ROOF: 'add',
-    };
+    expect(await office.codesOf(open)).to.deep.equal([
+      'ODD_NUMBER',
+      'UNEXPLAINED',
+      'UNEXPLAINED',
+      'SECOND_ROW',
+      'SECOND_ROW',
+      'ODD_NUMBER',
+    ]);
+    expect(open.months).to.deep.equal([]);
+    const answers = { ODD_NUMBER: 'skip', UNEXPLAINED: 'skip', SECOND_ROW: 'add' };
     const answered = await imports.checkAgain(id, { answers });
     expect([answered.rows.REFUSED, answered.months[0]!.amount]).to.deep.equal([0, '200.00']);
   });
@@ -130,10 +130,11 @@ describe('imports: ledgers of leases', () => {
       ...['已解约电站清单,,,,,,,', 'E4,戊,甲公司,2020-01-01,2059-12-31,,20,36'],
       '注：第11年起每块30元,,,,,,,',
     );
-    expect(answersOf(checked)).to.deep.equal({ RENT_PLANS: 'take', MARKED_ENDED: null });
-    expect(checked.warnings.join()).to.contain('“第11年”');
+    expect(answersOf(checked)).to.deep.equal({ RENT_PLANS: 'take', UNEXPLAINED: null });
+    const codeOf = (word: string) =>
+      checked.questions.flatMap(({ items = [] }) => items).find(({ value }) => value?.includes(word))!.code!;
     const { id } = await imports.checkAgain(checked.id, {
-      answers: { MARKED_ENDED: 'skip' },
+      answers: { [codeOf('已解约')]: 'skip', [codeOf('第11年')]: 'take' },
       billFromMonth: last,
     });
     const rows = (await imports.rowsOf(id)).flatMap(
@@ -156,7 +157,7 @@ describe('imports: ledgers of leases', () => {
     const own = await openOffice(world);
     const { id } = await likely(own.code, ...file('Y1'));
     const first = await imports.checkAgain(id, { answers: { RENT_PLANS: 'take' } });
-    expect([answersOf(first).UNREAD_TERMS, first.amount]).to.deep.equal([null, null]);
+    expect([answersOf(first).UNEXPLAINED, first.amount]).to.deep.equal([null, null]);
     const columns = [
       { heading: '一档单价', name: 'panelPrice', years: '1-5' },
       { heading: '二档单价', name: 'panelPrice', years: '6-' },
@@ -179,16 +180,24 @@ describe('imports: ledgers of leases', () => {
       roof(2, '季付'),
       roof(3, '月付', '2025-06-30'),
     );
-    const checked = await imports.checkAgain(id, { billFromMonth: '2026-02' });
-    expect(answersOf(checked)).to.deep.equal({
+    const open = await imports.checkAgain(id, {
+      billFromMonth: '2026-02',
+      answers: { PROJECTS_AS_COMPANIES: 'take' },
+    });
+    expect(answersOf(open)).to.deep.equal({
+      PROJECTS_AS_COMPANIES: 'take',
       RENT_PLANS: 'take',
       WORD: 'LAST_QUARTER',
       PRICE_UNIT: 'year',
       LEASE_TERM: '25',
-      PERIOD_IS_CUT: 'whole',
+      PERIOD_IS_CUT: null,
       OWNERS_HOLD_CARDS: 'take',
     });
-    expect(checked.questions.every(({ isPreset }) => isPreset)).to.equal(true);
+    expect(open.questions.flatMap(({ code, isPreset }) => (isPreset ? [] : code))).to.have.members([
+      'PROJECTS_AS_COMPANIES',
+      'PERIOD_IS_CUT',
+    ]);
+    const checked = await imports.checkAgain(id, { answers: { PERIOD_IS_CUT: 'whole' } });
     expect(checked.months.slice(0, 2).map(({ name, rows }) => `${name} ${rows}`)).to.deep.equal([
       '2026-01 1',
       '2026-02 2',
@@ -210,14 +219,16 @@ describe('imports: ledgers of leases', () => {
     expect([again.rows.CREATED, again.rows.UNCHANGED, again.consequences]).to.deep.equal([1, 2, []]);
     expect(again.billFromMonth! < last).to.equal(true);
     const earlier = await likely(own.code, HEADINGS, roof(1, '月付'), roof(2, '季付'));
-    await own.start(await imports.checkAgain(earlier.id, { billFromMonth: '2025-12' }));
+    await own.start(
+      await imports.checkAgain(earlier.id, { billFromMonth: '2025-12', answers: { PERIOD_IS_CUT: 'rest' } }),
+    );
     expect(await periods(), 'the mappings move with their plans').to.deep.equal([
       '2025-12 null LAST_MONTH',
       '2025-12 null LAST_QUARTER',
     ]);
     expect(await own.list('/platform-bills?billYearMonth=2025-12')).to.have.length(2);
     const plain = await imports.check(`kind=stations&partner=${own.code}`, `${HEADINGS}\n${roof(5, '月付')}`);
-    expect([plain.billFromMonth, answersOf(plain)]).to.deep.equal([null, { RENT_PLANS: null }]);
+    expect([answersOf(plain), plain.rows.REFUSED]).to.deep.equal([{ RENT_PLANS: null, WORD: null }, 1]);
   });
 
   it('ING-13 VER-12 IMP-27 a month that is sent again names its equal rows, and a declined file leaves the inbox', async () => {

@@ -4,7 +4,6 @@ import { expect } from 'chai';
 import { importActor } from '../../actors/import.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { withRegisterColumns } from '../../src/actions/register/register-columns.ts';
-import { REVIEW_ANSWERS } from '../../src/domain/imports/doubt.ts';
 import { IMPORT_KINDS } from '../../src/domain/imports/import.ts';
 import { checkTaskOf } from '../../src/domain/imports/import-state.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -135,7 +134,10 @@ describe('imports: the machine', () => {
     expect(await codeOfStart(id)).to.equal('IMPORT_NOT_CHECKED');
     expect((await imports.checkAgain(id, {})).checkNo).to.equal(2);
     expect(await codeOfStart(id, { checkNo: 1 })).to.equal('IMPORT_CHECKED_AGAIN');
-    expect((await imports.start(id, { checkNo: 2 })).rows.CREATED).to.equal(1);
+    expect(
+      (await imports.start(id, { checkNo: 2 })).rows.CREATED,
+      JSON.stringify(await imports.rowsOf(id)),
+    ).to.equal(1);
   });
 
   it('IMP-3 IMP-4 an assigned heading is remembered for its partner, and the bills become one push', async () => {
@@ -264,8 +266,7 @@ describe('imports: the machine', () => {
         const names = Object.keys(KINDS[kind].columns).filter((name) => name !== 'failureKey');
         const bytes = Buffer.concat([template, Buffer.from(names.map(() => '1').join())]);
         await using table = await readTable({ bytes }, KINDS[kind].columns);
-        const { layout } =
-          kind === 'stations' ? withRegisterColumns(table, { answers: REVIEW_ANSWERS }) : table;
+        const { layout } = kind === 'stations' ? withRegisterColumns(table, {}) : table;
         expect(
           layout.columns.map(({ name }) => name),
           `${kind} ${language}`,
@@ -315,7 +316,7 @@ describe('imports: the machine', () => {
     expect((await imports.drain(uploaded)).state).to.equal('CHECKED');
   });
 
-  it('IMP-4 an import that an earlier release has checked opens, and can be carried out', async () => {
+  it('IMP-36 an import that an earlier release has checked without keeping its file opens, but cannot be started', async () => {
     const { store } = testStore;
     const { partnerOrgId } = await makePartner(store);
     // Only the columns of that release.
@@ -344,9 +345,10 @@ describe('imports: the machine', () => {
       rows,
       fileBytes: null,
     });
-    expect(await imports.start(id)).to.deep.include({ state: 'DONE', rows, pendingRows: 0 });
-    const { items } = (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).body;
-    expect(items[0]).to.include({ partnerStationNo: 'A', ...company });
+    expect((await plane.ask('POST', `/imports/${id}/start`, {})).body.code).to.equal('IMPORT_CHECK_OUTDATED');
+    expect(
+      (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).body.items,
+    ).to.deep.equal([]);
   });
 
   it('RET-1 IMP-1 after 90 days an import that was started keeps its file and totals, and another one is removed', async () => {

@@ -41,6 +41,13 @@ export async function openOffice(world: Payments, terms: object = {}) {
     return ended;
   };
   const run = async (kind: string, ...lines: string[]) => start(await check(kind, ...lines));
+  /** Gives each difference the answer that is named for its question, and imports the file. */
+  const runAnswering = async (byQuestion: Record<string, string>, kind: string, ...lines: string[]) => {
+    const { id } = await check(kind, ...lines);
+    const { items } = (await world.plane.ask('GET', `/imports/${id}/differences?limit=200`)).body;
+    const answers = Object.fromEntries(items.map(({ code, question }) => [code, byQuestion[question] ?? '']));
+    return start(await imports.checkAgain(id, { answers }));
+  };
   const preview = async ({ id }: { id: string }) =>
     imports.drain(await world.plane.ask('POST', `/imports/${id}/undo`, {}));
   const billsOf = async (month: string) =>
@@ -55,6 +62,7 @@ export async function openOffice(world: Payments, terms: object = {}) {
     check,
     start,
     run,
+    runAnswering,
     preview,
     billsOf,
     stations: await run(

@@ -317,6 +317,7 @@ describe('terms of payment in files and pushes', () => {
     it('AMT-8 a change that has not seen an approval’s excess is refused, and other changes keep it', async () => {
       const roof = await makeHeldRoof();
       const { id } = await imports.check(roof.query('mappings'), '合作方站号,期初余额\nS1,10');
+      await imports.checkAgain(id, { answers: { OTHER_OPENING_BALANCE: 'take' } });
       const bills = (await listPushedBills(world.store, roof.partnerOrgId)).map(({ partnerBillId }) => ({
         partnerBillId,
         excess: '50.00',
@@ -346,17 +347,29 @@ describe('terms of payment in files and pushes', () => {
 
     it('AMT-8 in a file, an empty cell or an absent column keeps a term, and an export can be uploaded again', async () => {
       const roof = await makeRoof(PROPOSAL);
-      const run = async (kind: string, file: string) => {
-        const { id } = await imports.run(roof.query(kind), file);
+      /** The questions about these changes must be asked, and no others. */
+      const run = async (kind: string, file: string, changes: readonly string[] = []) => {
+        const { id, review } = await imports.check(roof.query(kind), file);
+        expect(
+          review.groups.map(({ code }) => code),
+          file,
+        ).to.have.members(changes);
+        await imports.checkAgain(id, { answers: Object.fromEntries(changes.map((code) => [code, 'take'])) });
+        await imports.start(id, { reason: 'Contract' });
         const { paymentCycle, openingBalance } = await roof.mapping();
         return [...(await outcomesOf(id)), paymentCycle, openingBalance];
       };
-      const cells = (text: string) => run('mappings', `合作方站号,付款周期,期初余额\nS1,${text}`);
+      const both = ['OTHER_CYCLE', 'OTHER_OPENING_BALANCE'];
+      const cells = (text: string, changes?: readonly string[]) =>
+        run('mappings', `合作方站号,付款周期,期初余额\nS1,${text}`, changes);
       const kept = ['LAST_QUARTER', '-1200.50'];
-      expect(await cells('季初支付上季度,"-1,200.5"')).to.deep.equal(['CHANGED', ...kept]);
+      expect(await cells('季初支付上季度,"-1,200.5"', both)).to.deep.equal(['CHANGED', ...kept]);
       expect(await cells(',')).to.deep.equal(['UNCHANGED', ...kept]);
       expect(await cells('季付,')).to.deep.equal(['INVALID_FIELD', ...kept]);
-      expect(await run('mappings', '合作方站号,失效月份\nS1,2040-01')).to.deep.equal(['CHANGED', ...kept]);
+      expect(await run('mappings', '合作方站号,失效月份\nS1,2040-01', ['OTHER_LAST_MONTH'])).to.deep.equal([
+        'CHANGED',
+        ...kept,
+      ]);
       for (const lang of ['zh', 'en']) {
         const { text } = await world.plane.ask(
           'GET',
@@ -366,9 +379,9 @@ describe('terms of payment in files and pushes', () => {
       }
       const { platformStationNo } = await roof.mapping();
       expect(
-        await run('stations', `平台站号,付款周期,期初余额\n${platformStationNo},half_year,7`),
+        await run('stations', `平台站号,付款周期,期初余额\n${platformStationNo},half_year,7`, both),
       ).to.deep.equal(['CHANGED', 'HALF_YEAR', '7.00']);
-      expect(await cells('同合作方,0')).to.deep.equal(['CHANGED', null, '0.00']);
+      expect(await cells('同合作方,0', both)).to.deep.equal(['CHANGED', null, '0.00']);
     });
 
     it('AMT-8 bills that have waited for their platform station are checked with the opening balance', async () => {

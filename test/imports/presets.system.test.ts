@@ -138,8 +138,7 @@ describe('imports: presets in a review', () => {
       let checked = await imports.checkAgain((await upload(ledger)).id, { billFromMonth: '2026-11' });
       for (const [question, answer] of answers.match(/\S+/g)?.map((pair) => pair.split('=')) ?? []) {
         expect(codesOf(checked), ledger).to.include(question);
-        if (!['OWNERS_HOLD_CARDS', 'PARTNER_NUMBER_HEADING'].includes(question!))
-          expect(checked.rows.REFUSED, 'waiting rows').to.be.above(0);
+        expect(checked.rows.REFUSED, 'waiting rows').to.be.above(0);
         const asked = openOf(checked)[codesOf(checked).indexOf(question!)]!;
         checked = await imports.checkAgain(checked.id, { answers: { [asked.code]: answer } });
       }
@@ -260,10 +259,8 @@ describe('imports: presets in a review', () => {
     expect((await clerk.start(await clerk.review(ledger, answers))).rows.REFUSED).to.equal(0);
     const expected = ['YEAR_AHEAD', 'YEAR_AHEAD_05', 'YEAR_AHEAD_11'];
     expect(await cycles()).to.deep.equal(expected);
-    for (const mode of ['review', 'likely']) {
-      const again = await clerk.upload(ledger, mode);
-      expect([codesOf(again), again.rows.CHANGED], mode).to.deep.equal([[], 0]);
-    }
+    const again = await clerk.upload(ledger);
+    expect([codesOf(again), again.rows.CHANGED]).to.deep.equal([[], 0]);
   });
 
   it('IMP-64 a stored roof that changes to a yearly cycle is offered its anniversary', async () => {
@@ -278,9 +275,8 @@ describe('imports: presets in a review', () => {
     );
   });
 
-  it('IMP-64 the partner’s yearly cycle is asked about too, but only in a review', async () => {
+  it('IMP-64 the partner’s yearly cycle is asked about too', async () => {
     const clerk = await openClerk({ paymentCycle: 'YEAR_AHEAD' });
-    expect(codesOf(await clerk.upload('', 'likely'))).not.to.include('YEAR_BEGINS');
     await clerk.start(await clerk.review('', 'YEAR_BEGINS=anniversary PERIOD_IS_CUT=whole'));
     expect(
       (await clerk.list('/station-mappings')).flatMap(({ paymentCycle }) => paymentCycle ?? []),
@@ -316,19 +312,17 @@ describe('imports: presets in a review', () => {
     expect((await clerk.review(ledger, '')).rows.UNCHANGED).to.equal(1);
   });
 
-  it('IMP-28 with answers=likely, each new doubt is only a warning', async () => {
+  it('IMP-27 answers=likely presets no more than answers=review, so a doubtful row waits', async () => {
     const clerk = await openClerk();
-    for (const [ledger, word] of [
-      ['合作状态=已回购', '合作状态'],
-      ['计价单位=元/块/月', '计价单位'],
-      ['付款方式=每3个月', '每3个月'],
-      ['单价= 年租金=36', '36.00 yuan a year'],
-      ['| 组件块数=38 单价=42', 'amendment'],
-      ['项目公司= 项目名称=秦桂枝22kW项目', 'project company'],
+    for (const [ledger, code] of [
+      ['合作状态=已回购', 'UNEXPLAINED'],
+      ['付款方式=每2个月', 'WORD'],
+      ['单价= 年租金=36', 'IMPLAUSIBLE_RENT'],
+      ['| 组件块数=38 单价=42', 'SECOND_ROW'],
+      ['项目公司= 项目名称=秦桂枝22kW项目', 'PROJECTS_AS_COMPANIES'],
     ] as const) {
       const checked = await clerk.upload(ledger, 'likely');
-      expect([codesOf(checked), checked.rows.REFUSED], ledger).to.deep.equal([[], 0]);
-      expect(checked.warnings.join(), ledger).to.contain(word);
+      expect([codesOf(checked), checked.rows.CREATED], ledger).to.deep.equal([[code], 0]);
     }
   });
 });

@@ -49,7 +49,7 @@ describe('imports: questions', () => {
     expect((await answer(one, { OTHER_HOUSEHOLD: 'take' })).rows.CREATED).to.equal(3);
     expect((await answer(one, { OTHER_HOUSEHOLD: 'yes' })).rows.REFUSED).to.equal(2);
     await answer(one, { OTHER_HOUSEHOLD: 'skip' });
-    expect(asked(await answer(one, { NOT_ASKED: 'take' }))).to.equal('OTHER_HOUSEHOLD 2 skip');
+    expect(asked(await answer(one, { STRUCK_THROUGH: 'take' }))).to.equal('OTHER_HOUSEHOLD 2 skip');
     const done = await start(one);
     expect(await endsOf(done)).to.equal('LEFT_OUT CREATED LEFT_OUT');
     expect([done.leftOutRows, done.rows.UNCHANGED]).to.deep.equal([2, 2]);
@@ -66,7 +66,7 @@ describe('imports: questions', () => {
   });
 
   const FILES = {
-    mappings: ['合作方站号,户主,失效月份', 'XY-101,程文斌,2030-01'],
+    mappings: ['合作方站号,户主,合作方电站编号', 'XY-101,程文斌,P-101'],
     'own-bills': ['我方站号,户主,账期,租金', 'WY-0001,程文斌,2026-06,1'],
     bills: ['合作方站号,户主,账期,租金', 'XY-101,程文斌,2026-06,1'],
     'earlier-payments': ['合作方站号,户主,账期,已付金额', 'XY-101,程文斌,2026-06,1'],
@@ -138,7 +138,7 @@ describe('imports: questions', () => {
 
   it('IMP-8 a credit row becomes the return of its payment', async () => {
     const one = await office.check('results', readSample('results/credit-row-of-return.csv'));
-    const rows = await rowsOf(await answer(one, { CAME_BACK: 'returned' }));
+    const rows = await rowsOf(await answer(one, { CAME_BACK: 'returned', BEFORE_ORDER: 'take' }));
     expect(rows.map(({ values }) => values.paymentResult)).to.deep.equal(['PAID', 'PAID', 'RETURNED']);
   });
 
@@ -245,26 +245,18 @@ describe('imports: questions', () => {
     }
   });
 
-  it('IMP-12 合作方电站编号 alone stays the id, with a warning, until a person answers', async () => {
+  it('IMP-12 合作方电站编号 alone makes its rows wait until a person says what it means', async () => {
     const one = await check('stations', '电站编号,合作方电站编号,项目公司', `E-1,XY-900,${COMPANY}`);
-    const reading = (shown: ImportView) => [
-      namesOf(shown)[1],
-      shown.warnings.length,
-      shown.questions.length,
-      shown.rows.CREATED,
-    ];
-    expect(reading(one)).to.deep.equal(['partnerStationId', 1, 1, 1]);
-    expect(reading(await answer(one, { PARTNER_NUMBER_HEADING: 'number' }))).to.deep.equal([
-      'partnerStationNo',
-      0,
-      1,
-      1,
+    expect([asked(one), await endsOf(one)]).to.deep.equal([
+      'PARTNER_NUMBER_HEADING 1 null',
+      'PARTNER_NUMBER_HEADING',
     ]);
-    expect(reading(await answer(one, { PARTNER_NUMBER_HEADING: 'id' }))).to.deep.equal([
-      'partnerStationId',
-      0,
-      1,
-      1,
-    ]);
+    for (const [meaning, name] of [
+      ['number', 'partnerStationNo'],
+      ['id', 'partnerStationId'],
+    ]) {
+      const answered = await answer(one, { PARTNER_NUMBER_HEADING: meaning });
+      expect([namesOf(answered)[1], answered.warnings, answered.rows.CREATED]).to.deep.equal([name, [], 1]);
+    }
   });
 });

@@ -1,4 +1,4 @@
-/** Which words of a file refuse a row, and which only raise a doubt. */
+/** Which words of a file say that something has ended, and which are hints. */
 import { expect } from 'chai';
 import { findEnd, saysHint } from '../../src/domain/imports/remarks.ts';
 
@@ -23,17 +23,11 @@ describe('imports: ends and hints in a file', () => {
         expect(findEnd(subject, heading!, cell!)?.isCertain, pair).to.equal(isCertain);
       }
     };
-    it(`IMP-25 the ${subject} has certainly ended if its own status says so`, () =>
+    it(`IMP-37 the ${subject} has certainly ended if its own status says so`, () =>
       expectAll(OWN_ENDS[subject], true));
-    it(`IMP-28 the end of something other than the ${subject} is only a doubt`, () =>
+    it(`IMP-37 the end of something other than the ${subject} is found, but is not certain`, () =>
       expectAll(OTHER_ENDS[subject], false));
   }
-
-  it('IMP-28 beside a former card, a remark may be about that card, but a status is the row’s own', () => {
-    const isCertain = (heading: string) =>
-      findEnd('account', heading, '已销户', ['原银行卡号', heading])?.isCertain;
-    expect(['备注', '账户状态'].map(isCertain)).to.deep.equal([false, true]);
-  });
 
   it('IMP-25 headings, instructions and examples are hints', () => {
     const hints = `电站编号 发电户号 必填且不重复 必填,最多32位 例:WY-0001 如:WY001 示例001 示例编号001 编号如WY001
@@ -41,7 +35,7 @@ describe('imports: ends and hints in a file', () => {
     expect(hints.split(/\s+/).filter((text) => !saysHint(text))).to.deep.equal([]);
   });
 
-  it('IMP-28 a station number may contain a word of a hint', () => {
+  it('IMP-25 a station number may contain a word of a hint', () => {
     const numbers =
       '齐河编号001 编号:17 编码A-07 齐河编号十二 示例村12号 唯一村3号 如东编号5 齐河001(重复) 齐河3站号';
     expect(numbers.split(' ').filter(saysHint)).to.deep.equal([]);

@@ -41,7 +41,10 @@ describe('imports: rent plans', () => {
       1,
     );
 
-    const step = await office.run('rent-plans', PLANS, `W#1,${last}-01,2059-03-14,1440`);
+    const raised = await office.check('rent-plans', PLANS, `W#1,${last}-01,2059-03-14,1440`);
+    const step = await office.start(
+      await office.imports.checkAgain(raised.id, { answers: { OTHER_TERMS: 'correct' } }),
+    );
     expect([step.rows.CHANGED, step.amount]).to.deep.equal([1, '40.00']);
     expect(await rentsOf(office)).to.deep.equal([before[0], `${last} 120.00`, `${now} 120.00`]);
     expect(await office.codesOf(await office.preview(created))).to.deep.equal(['CHANGED_SINCE']);
@@ -51,7 +54,12 @@ describe('imports: rent plans', () => {
     expect(await rentsOf(office)).to.deep.equal([]);
     const { steps } = (await world.plane.ask('GET', '/first-steps')).body;
     expect(steps).to.deep.include({ code: 'OWN_BILLS', done: false });
-    await office.run('rent-plans', PLANS, 'W#1,2019/3/15,2059/3/14,1200');
+    await office.runAnswering(
+      { PLAN_WAS_REMOVED: 'take' },
+      'rent-plans',
+      PLANS,
+      'W#1,2019/3/15,2059/3/14,1200',
+    );
     expect(await rentsOf(office)).to.deep.equal(before.slice(1));
   });
 
@@ -73,8 +81,8 @@ describe('imports: rent plans', () => {
     );
     await office.run('rent-plans', PLANS, 'W#3,2019-01-01,2059-12-31,600');
     expect(await office.codesOf(await office.start(checked))).to.deep.equal([
-      ...['INVALID_FIELD', 'PLAN_ROWS_OVERLAP', 'CHANGED_MEANWHILE'],
-      ...['INVALID_FIELD', 'PLAN_ROWS_OVERLAP', 'NO_SUCH_PLATFORM_STATION'],
+      ...['INVALID_FIELD', 'SECOND_ROW', 'CHANGED_MEANWHILE'],
+      ...['INVALID_FIELD', 'SECOND_ROW', 'NO_SUCH_PLATFORM_STATION'],
     ]);
     expect(await rentsOf(office)).to.deep.equal([`${last} 50.00`, `${now} 50.00`]);
   });
@@ -87,7 +95,7 @@ describe('imports: rent plans', () => {
     await verify(world, await office.billsOf('2024-08'));
     await office.pay('2024-08');
     const { id } = await office.check('rent-plans', PLANS, 'W#1,2024-08-01,2024-09-30,1080');
-    const lowered = await office.imports.checkAgain(id, { answers: { REPLACES_PLAN: 'take' } });
+    const lowered = await office.imports.checkAgain(id, { answers: { OTHER_TERMS: 'correct' } });
     expect(lowered.consequences).to.deep.equal([{ name: 'PAID_BILLS_CHANGE', rows: 1, amount: '-10.00' }]);
     expect((await office.imports.rowsOf(lowered.id))[0]!.changes).to.deep.include({
       billedMonths: [null, '2024-08 – 2024-09'],
@@ -105,15 +113,13 @@ describe('imports: rent plans', () => {
         ...['W#1,2019-01-01,2049-12-31,1200', 'W#1,2050-01-01,2059-12-31,1500'],
         ...['W#2,2018-12-01,2059-12-31,600', old[2]!],
       );
-      const { id } = await office.check(kind, `${PLANS},生效月份`, ...old.map((row) => `${row},2024-01`));
+      const { id } = await office.check(kind, PLANS, ...old);
       const answer = (answers: Record<string, string>) => office.imports.checkAgain(id, { answers });
-      const open = await answer({ RENT_PLANS: 'take' });
-      expect(open.questions.at(-1)).to.include({ code: 'REPLACES_PLAN', rows: 2, answer: null });
-      expect(await office.codesOf(open)).to.deep.equal(['REPLACES_PLAN', 'REPLACES_PLAN', null]);
-      expect((await office.imports.rowsOf(id))[0]!.message).to.contain('2050-01-01 – 2059-12-31: 1500');
-      expect((await answer({ REPLACES_PLAN: 'skip' })).amount).to.equal(null);
-      expect(await office.codesOf(open)).to.deep.equal(['LEFT_OUT', 'LEFT_OUT', null]);
-      await office.start(await answer({ REPLACES_PLAN: 'take' }));
+      expect(await office.codesOf({ id })).to.deep.equal(['OTHER_TERMS', 'OTHER_TERMS', null]);
+      const { items } = (await world.plane.ask('GET', `/imports/${id}/differences`)).body;
+      expect(items[0]!.before).to.contain('2050-01-01 – 2059-12-31: 1500');
+      expect((await answer({ OTHER_TERMS: 'outdated' })).rows).to.include({ CHANGED: 0, UNCHANGED: 3 });
+      await office.start(await answer({ OTHER_TERMS: 'correct' }));
       expect((await rentsOf(office)).filter((one) => one.endsWith(' 100.00'))).to.have.length(6);
     });
 
@@ -121,31 +127,35 @@ describe('imports: rent plans', () => {
     const office = await openOffice(world);
     const rows = ['W#7,甲,#公司,2024-03-15,5,62,35', 'W#7,甲,#公司,2029-03-15,5,62,40'];
     const [, step] = await office.imports.rowsOf((await office.check('stations', LEDGER, ...rows)).id);
-    expect(step!.code).to.equal('REPEATED_IN_FILE');
-    expect(step!.message).to.contain('price step').and.not.contain('Keep only one');
+    expect(step!.code).to.equal('RENT_PLANS');
+    expect(step!.message).not.to.contain('Keep only one');
   });
 
   it('IMP-14 PYE-4 a ledger with cards asks who holds them, and may also be uploaded for its payees', async () => {
     const office = await openOffice(world);
     world.store.secretKeys = TEST_KEYS;
     const file = [`${LEDGER},银行卡号,开户行`, `W#1,户主1,#公司,2024-03-15,5,62,35,${cardNo(1)},农业银行`];
-    const { id, questions } = await office.check('stations', ...file);
-    expect(questions.at(-1)).to.include({ code: 'OWNERS_HOLD_CARDS', answer: null });
+    const { id } = await office.check('stations', ...file);
+    await office.imports.checkAgain(id, { answers: { RENT_PLANS: 'skip' } });
+    expect(await office.codesOf({ id })).to.deep.equal(['OWNERS_HOLD_CARDS']);
     const holderOf = async () => (await office.imports.rowsOf(id))[0]!.changes?.holder;
     expect(await holderOf()).to.equal(undefined);
     await office.imports.checkAgain(id, { answers: { OWNERS_HOLD_CARDS: 'take' } });
-    expect(await holderOf()).to.deep.equal([null, '户主1']);
+    expect(await holderOf(), JSON.stringify(await office.imports.rowsOf(id))).to.deep.equal([null, '户主1']);
     const asPayees = await office.check('payees', ...file);
     const columns = [{ heading: '户主姓名', name: 'holder' }];
     const assigned = await office.imports.checkAgain(asPayees.id, { columns });
     expect([asPayees.warnings, assigned.warnings, assigned.rows.CREATED]).to.deep.equal([[], [], 1]);
   });
 
-  it('IMP-19 without the answer, the columns of plans create no bill and refuse nothing', async () => {
+  it('IMP-19 a row with a rent waits for the answer; with `skip`, its lease creates no bill and refuses nothing', async () => {
     const office = await openOffice(world);
-    const done = await office.run('stations', `${LEDGER},单价`, 'W#7,甲,#公司,2024-03-15,不详,62,35,面议');
+    const open = await office.check('stations', LEDGER, 'W#7,甲,#公司,2024-03-15,不详,62,35');
+    expect(await office.codesOf(open)).to.deep.equal(['RENT_PLANS']);
+    const done = await office.start(
+      await office.imports.checkAgain(open.id, { answers: { RENT_PLANS: 'skip' } }),
+    );
     expect([done.rows.CREATED, done.billFromMonth, done.amount]).to.deep.equal([1, null, null]);
-    expect(done.questions.map(({ code, answer }) => [code, answer])).to.deep.equal([['RENT_PLANS', null]]);
     expect(await rentsOf(office)).to.deep.equal([]);
   });
 
@@ -167,7 +177,11 @@ describe('imports: rent plans', () => {
     expect([done.rows.CREATED, done.rows.REFUSED, done.amount]).to.deep.equal([3, 1, '366.83']);
     expect(await rentsOf(office)).to.deep.equal([`${last} 180.83`, `${now} 186.00`]);
     const starts = (await office.list('/station-mappings')).map((one) => one.activeFromMonth);
-    expect(starts).to.include.members(['2024-03', '2024-05']).and.have.length(5);
+    expect(starts, 'new mappings begin with the books').to.have.members([
+      ...Array(3).fill('2024-01'),
+      last,
+      last,
+    ]);
 
     expect(await office.codesOf(await office.undo(done))).to.have.members([
       'HAS_PLAN',
@@ -186,7 +200,8 @@ describe('imports: rent plans', () => {
       '站号,项目公司,起租日期,租期,月租金',
       'W#7,#公司,2024-01-01,长期,100',
     );
-    const checked = await office.imports.checkAgain(id, { answers: { RENT_PLANS: 'take' } });
+    const answers = { RENT_PLANS: 'take', PERIOD_IS_CUT: 'rest' };
+    const checked = await office.imports.checkAgain(id, { answers });
     const headers = signedInAs(ADMIN_TOKEN, await addUser(world.store, 'operator', ['operator']));
     const refused = await world.plane.ask('POST', `/imports/${id}/start`, { reason: 'New' }, { headers });
     expect(refused.body.code).to.equal('ROLE_MISSING');

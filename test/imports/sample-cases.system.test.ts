@@ -21,16 +21,15 @@ const LEDGERS = {
   },
 };
 
-for (const [folder, mode, expected] of [
-  ['households', 'review', expectedIn('households')],
-  ['reviews', 'review', expectedIn('reviews')],
-  ['ledgers', 'review', LEDGERS],
-  ['ledgers', 'likely', LEDGERS],
+for (const [folder, expected] of [
+  ['households', expectedIn('households')],
+  ['reviews', expectedIn('reviews')],
+  ['ledgers', LEDGERS],
 ])
-  describe(`imports: the samples in ${folder}/ with answers=${mode}`, () => {
+  describe(`imports: the samples in ${folder}/`, () => {
     let cases: SampleCases;
     before(async () => {
-      cases = await openSampleCases(folder, mode, expected.before);
+      cases = await openSampleCases(folder, expected.before);
     });
     after(() => cases.close());
 

@@ -65,11 +65,7 @@ const REASON = 'The ledger of this month';
 export type SampleCases = Awaited<ReturnType<typeof openSampleCases>>;
 
 /** @param folder has a folder for each kind of import */
-export async function openSampleCases(
-  folder: string,
-  mode: string,
-  { company, billFromMonth, takesItems }: Books,
-) {
+export async function openSampleCases(folder: string, { company, billFromMonth, takesItems }: Books) {
   const world = await openPayments();
   const { store, plane } = world;
   store.secretKeys = TEST_KEYS;
@@ -82,7 +78,7 @@ export async function openSampleCases(
   async function upload(partnerOrgId: string, path: string, exported?: Buffer): Promise<ImportView> {
     const [kind] = path.split('/');
     const file = exported ?? readFileSync(new URL(`${folder}/${path}`, import.meta.url));
-    const query = `kind=${kind}&answers=${mode}`;
+    const query = `kind=${kind}&answers=review`;
     if (kind === 'bank-lines' || kind === 'paying-accounts') return imports.check(query, file);
     if (kind !== 'results') return imports.check(`${query}&partner=${partnerOrgId}`, file);
     const { orderId, reference } = await sendToBank(partnerOrgId);

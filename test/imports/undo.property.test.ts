@@ -35,6 +35,7 @@ const FILES = {
     (one: Row) => `#${one.no},${one.variant === 1 ? `#N${one.no},` : `,${one.rent}`}`,
   ],
 } as const;
+const ANSWERS = { OTHER_OWNER: 'spelling', OTHER_COMPANY: 'correct', OTHER_OPENING_BALANCE: 'take' };
 
 const rows = fc.uniqueArray(row, {
   minLength: 3,
@@ -87,7 +88,8 @@ describe('the undo of random files', function () {
         const before = await office.books();
         let undoneRows = 0;
         for (const [kind, [headings, lineOf]] of Object.entries(FILES)) {
-          const imported = await office.run(
+          const imported = await office.runAnswering(
+            ANSWERS,
             kind,
             headings,
             ...given.files[kind as keyof typeof FILES].map(lineOf),

@@ -237,7 +237,8 @@ describe('mistakes with imports', function () {
     const office = await openOffice(world);
     await office.bill(SEPTEMBER);
     const before = await office.books();
-    const moved = await office.run(
+    const moved = await office.runAnswering(
+      { OTHER_OWNER: 'spelling', OTHER_COMPANY: 'correct' },
       'stations',
       '电站编号,户主姓名,项目公司,变更起始账期',
       `W#1,买家,#二公司,${AUGUST}`,
@@ -247,7 +248,8 @@ describe('mistakes with imports', function () {
       ['COMPANIES_CHANGE', 2],
       ['OWNERS_CHANGE', 2],
     ]);
-    const renumbered = await office.run(
+    const renumbered = await office.runAnswering(
+      { OTHER_LAST_MONTH: 'take' },
       'mappings',
       '合作方站号,新站号,变更起始账期,失效月份',
       `#1,#N1,${OCTOBER},`,
@@ -422,7 +424,6 @@ describe('mistakes with imports', function () {
 
   it('IMP-14 the same file warns when it comes as the other side’s bills', async () => {
     const office = await openOffice(world);
-    await office.run('stations', STATIONS, 'W#1,户主,#公司,#1,2024-01');
     const file = ['合作方站号,账期,租金', `#1,${AUGUST},1`];
     await office.run('own-bills', ...file);
     expect((await office.check('own-bills', ...file)).warnings).to.deep.equal([]);

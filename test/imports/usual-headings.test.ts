@@ -1,14 +1,12 @@
-/** The headings that only a review reads. */
+/** The usual headings that are read beside those of the templates. */
 import { expect } from 'chai';
 import { readInContext } from '../../src/actions/imports/headings-in-context.ts';
 import { stationsKind } from '../../src/actions/stations/import/import-stations.ts';
+import { LIKELY_ANSWERS } from '../../src/domain/imports/doubt.ts';
 import { classOfColumn } from '../../src/domain/imports/harmless-words.ts';
 import { readTable } from '../../src/files/read-table.ts';
 
-const LIKELY = { LIKELY_ANSWERS: 'take' };
-const REVIEW = { ...LIKELY, REVIEW: 'take' };
-
-async function layoutOf(row: Record<string, string>, answers: Record<string, string> = REVIEW) {
+async function layoutOf(row: Record<string, string>, answers = {}) {
   const bytes = Buffer.from(`电站编号,${Object.keys(row)}\nA1,${Object.values(row)}`);
   await using table = await stationsKind.readTable!(
     (columns, own) => readInContext('stations', own, (all) => readTable({ bytes }, columns, all)),
@@ -17,8 +15,8 @@ async function layoutOf(row: Record<string, string>, answers: Record<string, str
   return table.layout;
 }
 
-const nameOf = async (heading: string, cell: string, answers = REVIEW as Record<string, string>) =>
-  (await layoutOf({ [heading]: cell, '单价(元/块/年)': '36' }, answers)).columns[1]!.name;
+const nameOf = async (heading: string, cell: string) =>
+  (await layoutOf({ [heading]: cell, '单价(元/块/年)': '36' })).columns[1]!.name;
 
 const OF_REGISTER = {
   phone: '业主手机号 户主手机号码 农户联系电话 客户电话 联系人电话 联系电话1 电话（必填） Mobile 电话Phone',
@@ -61,12 +59,8 @@ describe('imports: usual headings', () => {
   });
 
   for (const [name, cell, headings] of OF_LEASE)
-    it(`IMP-39 IMP-28 only a review reads further headings as ${name}`, async () => {
-      for (const heading of headings.split(' '))
-        expect([await nameOf(heading, cell), await nameOf(heading, cell, LIKELY)], heading).to.deep.equal([
-          name,
-          null,
-        ]);
+    it(`IMP-39 further headings are read as ${name}`, async () => {
+      for (const heading of headings.split(' ')) expect(await nameOf(heading, cell), heading).to.equal(name);
     });
 
   it('IMP-39 a count of something else, or a second start, is not read', async () => {
@@ -80,11 +74,9 @@ describe('imports: usual headings', () => {
     expect(columns.map(({ name }) => name)).not.to.include('firstDay');
   });
 
-  it('IMP-19 IMP-28 only a review presets rent plans for the price of our English export', async () => {
+  it('IMP-19 IMP-27 the price of our English export presets rent plans', async () => {
     const row = { 'Lease from': '2023-01-01', Panels: '30', 'Price per panel per year': '36' };
-    const presets = [await layoutOf(row), await layoutOf(row, LIKELY)].map(
-      ({ questions }) => questions![0]!.likely,
-    );
-    expect(presets).to.deep.equal(['take', undefined]);
+    const { questions } = await layoutOf(row, LIKELY_ANSWERS);
+    expect(questions![0]).to.include({ code: 'RENT_PLANS', likely: 'take' });
   });
 });

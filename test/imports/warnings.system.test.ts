@@ -1,10 +1,10 @@
-/** Doubts that let a row pass with a warning. `receipts/` compares the rows themselves with their record. */
+/** Which doubts make a row wait, and which only give a warning. `receipts/` compares the rows themselves with their record. */
 import { expect } from 'chai';
 import { cardNo, TEST_KEYS } from '../support/rows/payees.ts';
 import { openPayments, type Payments } from '../support/worlds/payments.ts';
 import { AUGUST, BILLS, openOffice } from './office.ts';
 
-describe('imports: warnings instead of refusals', () => {
+describe('imports: questions and warnings', () => {
   let world: Payments;
   let office: Awaited<ReturnType<typeof openOffice>>;
   before(async () => {
@@ -22,43 +22,28 @@ describe('imports: warnings instead of refusals', () => {
     `#2,户主2,${cardNo(2)},示例银行,挂失,已销户`,
   ];
 
-  it('IMP-28 the card that replaces a lost one is entered, and the warning stays on the import', async () => {
-    const done = await office.run('payees', ...CARDS);
-    expect(await office.codesOf(done)).to.deep.equal([null, 'MARKED_ENDED']);
-    expect(done.warnings).to.deep.equal([
-      'Check row 2, accepted despite an unanswered question. Row 2: The row says “变更原因: 挂失”.',
-    ]);
+  it('IMP-37 the card that replaces a lost one and a closed card wait, and are answered separately', async () => {
+    const checked = await office.check('payees', ...CARDS);
+    expect(await office.codesOf(checked)).to.deep.equal(['UNEXPLAINED', 'UNEXPLAINED']);
+    const answers = Object.fromEntries(
+      checked.questions[0]!.items!.map(({ code, heading }) => [
+        code,
+        heading === '变更原因' ? 'take' : 'skip',
+      ]),
+    );
+    const done = await office.start(await office.imports.checkAgain(checked.id, { answers }));
+    expect(await office.codesOf(done)).to.deep.equal([null, 'LEFT_OUT']);
+    expect(done.warnings.join()).to.contain(`stops the payments of “${office.code}2”.`);
     const { items } = (await world.plane.ask('GET', `/bank-accounts?importId=${done.id}`)).body;
     expect(items.map(({ holder }) => holder)).to.deep.equal(['户主1']);
   });
 
-  it('IMP-25 a closed card and the replacement of a lost one are asked about separately', async () => {
-    const { id, questions } = await office.check('payees', ...CARDS);
-    expect(questions.map(({ code, text }) => `${code} ${/“.*\)/.exec(text)}`)).to.deep.equal([
-      'END_MENTIONED “变更原因: 挂失” (row 2)',
-      'MARKED_ENDED “账户状态: 销户” (row 3)',
-    ]);
-    const asReleased = await office.imports.checkAgain(id, { answers: { MARKED_ENDED: 'skip' } });
-    expect([await office.codesOf(asReleased), asReleased.questions[0]!.answer]).to.deep.equal([
-      ['LEFT_OUT', 'LEFT_OUT'],
-      null,
-    ]);
-    const answered = await office.imports.checkAgain(id, { answers: { END_MENTIONED: 'take' } });
-    expect(await office.codesOf(answered)).to.deep.equal([null, 'LEFT_OUT']);
-  });
-
-  it('IMP-28 an answer ends the warning', async () => {
-    const { id } = await office.check('payees', ...CARDS);
-    const answered = await office.imports.checkAgain(id, { answers: { MARKED_ENDED: 'take' } });
-    expect([answered.warnings, answered.rows.CREATED]).to.deep.equal([[], 2]);
-  });
-
-  it('IMP-25 IMP-28 an unusual station number is taken with a warning, and a hint is refused', async () => {
+  it('IMP-25 a hint and an unusual station number wait, and each takes its own answer', async () => {
     const rows = ['请填写编号', '齐河编号001', 'N1', 'N2'].map((number) => `${number},#公司`);
     const checked = await office.check('stations', '电站编号,项目公司', ...rows);
-    expect(await office.codesOf(checked)).to.deep.equal(['ODD_NUMBER', null, null, null]);
-    expect(checked.warnings.join()).to.contain('Check row 3,');
-    const answers = { ODD_NUMBER: 'skip', UNUSUAL_NUMBER: 'take' };
+    expect(await office.codesOf(checked)).to.deep.equal(['ODD_NUMBER', 'ODD_NUMBER', null, null]);
+    const [hint, unusual] = checked.questions[0]!.items!;
+    const answers = { [hint!.code!]: 'skip', [unusual!.code!]: 'take' };
     const answered = await office.imports.checkAgain(checked.id, { answers });
     expect(await office.codesOf(answered)).to.deep.equal(['LEFT_OUT', null, null, null]);
   });
@@ -71,29 +56,34 @@ describe('imports: warnings instead of refusals', () => {
     expect(bills).to.have.members([1, 2, 3].map((no) => `${office.code}${no} ${no}0.00`));
   });
 
-  for (const [heading, name, cell, code] of [
-    ['发电户号', 'platformStationNo', 'W#2', 'STATIONS_DISAGREE'],
-    ['客户姓名', 'householdName', '示例经销商', 'OTHER_HOUSEHOLD'],
-  ])
-    it(`IMP-12 IMP-28 ${heading} refuses a row only once a person has assigned it`, async () => {
-      const checked = await office.check('own-bills', `${BILLS},${heading}`, `#1,${AUGUST},10,${cell}`);
-      expect([checked.rows.CREATED, checked.warnings.length]).to.deep.equal([1, 1]);
-      const assigned = await office.imports.checkAgain(checked.id, { columns: [{ heading, name }] });
-      expect(await office.codesOf(assigned)).to.deep.equal([code]);
-    });
-
-  it('IMP-28 a file of stations warns that 客户姓名 replaces the household', async () => {
-    const { warnings } = await office.check('stations', '电站编号,客户姓名', 'W#1,示例经销商');
-    expect(warnings.join()).to.contain('“客户姓名” is read as the household');
+  it('IMP-12 发电户号 refuses a row only once a person has assigned it', async () => {
+    const checked = await office.check('own-bills', `${BILLS},发电户号`, `#1,${AUGUST},10,W#2`);
+    expect([checked.rows.CREATED, checked.warnings.length]).to.deep.equal([1, 1]);
+    const columns = [{ heading: '发电户号', name: 'platformStationNo' }];
+    expect(await office.codesOf(await office.imports.checkAgain(checked.id, { columns }))).to.deep.equal([
+      'STATIONS_DISAGREE',
+    ]);
   });
 
-  it('IMP-28 a complete lease ignores an unclear extra cell, but no mistyped price step or end', async () => {
+  it('IMP-10 IMP-29 another name under 客户姓名 is asked about, in bills and in a ledger', async () => {
+    const bills = await office.check('own-bills', `${BILLS},客户姓名`, `#1,${AUGUST},10,示例经销商`);
+    expect(await office.codesOf(bills)).to.deep.equal(['OTHER_HOUSEHOLD']);
+    const ledger = await office.check('stations', '电站编号,客户姓名', 'W#1,示例经销商');
+    expect(await office.codesOf(ledger)).to.deep.equal(['OTHER_OWNER']);
+  });
+
+  it('IMP-17 an unclear extra cell refuses a complete lease until its column is left unread, as do a mistyped price step and end', async () => {
     const checked = await office.check(
       'rent-plans',
       '合作方站号,起租日期,租期,年租金,南坡组件,第11年起年租金,终止日期',
       ...['#1,2024-01-01,20,1200,单晶,,', '#2,2024-01-01,20,1200,,9OO,', '#3,2024-01-01,20,1200,,,2026.2.30'],
     );
-    expect(await office.codesOf(checked)).to.deep.equal([null, 'INVALID_FIELD', 'INVALID_FIELD']);
-    expect(checked.warnings.join()).to.contain('Check “南坡组件”').and.contain(`1 (“${office.code}1”)`);
+    expect(checked.rows.REFUSED).to.equal(3);
+    const choices = { columns: [{ heading: '南坡组件', name: null }], answers: { UNEXPLAINED: 'take' } };
+    expect(await office.codesOf(await office.imports.checkAgain(checked.id, choices))).to.deep.equal([
+      null,
+      'INVALID_FIELD',
+      'INVALID_FIELD',
+    ]);
   });
 });
