@@ -17,18 +17,27 @@ export async function importFile(api: AdminClient, query: string, file: string):
   return confirmImport(api, await checkFile(api, query, file));
 }
 
-/** @returns the id of the import */
-export async function checkFile(api: AdminClient, query: string, file: string): Promise<string> {
+/**
+ * @param answers by the code of their question
+ * @returns the id of the import
+ */
+export async function checkFile(
+  api: AdminClient,
+  query: string,
+  file: string,
+  answers?: Record<string, string>,
+): Promise<string> {
   const startedMs = performance.now();
   const { id } = await api.post<ImportView>(`/imports?${query}`, file);
+  if (answers !== undefined) await api.post(`/imports/${id}/checks`, { answers });
   await untilImport(api, id, 'CHECKED');
   api.previewMs += performance.now() - startedMs;
   return id;
 }
 
-/** @param answers the body of `POST /imports/{id}/checks` */
-export async function checkAgain(api: AdminClient, id: string, answers: object): Promise<void> {
-  await api.post(`/imports/${id}/checks`, answers);
+/** @param choices the body of `POST /imports/{id}/checks` */
+async function checkAgain(api: AdminClient, id: string, choices: object): Promise<void> {
+  await api.post(`/imports/${id}/checks`, choices);
   await untilImport(api, id, 'CHECKED');
 }
 

@@ -17,7 +17,6 @@ import {
   answerDataGap,
   approve,
   approvePayees,
-  checkAgain,
   checkFile,
   confirmImport,
   importFile,
@@ -40,7 +39,6 @@ import {
   PAID_MONTHS,
   PARTNERS,
   type Partner,
-  PLACE_HEADINGS,
 } from './ledger.ts';
 import { FUNDING, listBankTransfers, resultFiles, statementFile } from './pretended-bank.ts';
 
@@ -114,9 +112,8 @@ async function setUp(office: Office): Promise<Accounts> {
     demo,
     `kind=stations&fileName=${encodeURIComponent('电站台账.csv')}`,
     ledgerFile(firstMonth),
+    { RENT_PLANS: 'take', PRICE_UNIT: 'year', PERIOD_IS_CUT: 'rest' },
   );
-  const columns = Object.entries(PLACE_HEADINGS).map(([name, heading]) => ({ name, heading }));
-  await checkAgain(demo, id, { columns, answers: { RENT_PLANS: 'take', PRICE_UNIT: 'year' } });
   await confirmImport(demo, id);
   await approvePayees(wang, id);
   const { items } = await lin.get<{ items: Record<'projectCompanyId' | 'projectCompanyName', string>[] }>(

@@ -77,15 +77,11 @@ export function csvOf(rows: readonly (readonly (string | number | null)[])[]): s
   return `\uFEFF${rows.map((row) => row.join(',')).join('\r\n')}\r\n`;
 }
 
-export const PLACE_HEADINGS = { county: '区县', township: '乡镇', village: '村' };
-
 export function ledgerFile(firstMonth: string): string {
   const headings =
     '平台站号 平台电站编号 平台电站名称 户主姓名 项目公司 合作方 合作方站号 合作方电站编号 生效月份';
   return csvOf([
-    `${headings} 起租日期 到期日期 组件块数 单价 收款户名 银行卡号 开户行`
-      .split(' ')
-      .concat(Object.values(PLACE_HEADINGS)),
+    `${headings} 起租日期 到期日期 组件块数 单价 收款户名 银行卡号 开户行 区县 乡镇 村`.split(' '),
     ...ROOFS.map((roof) => {
       const { firstDay, lastDay, panels, price } = leaseOf(roof, firstMonth);
       return [
