@@ -1,5 +1,7 @@
 /** Reads the table of one sheet: finds its headings, sorts out what is no data, and passes the rows on in groups. */
+
 import { findUnitInNote, findUnitInTitle } from '../domain/declared-units.ts';
+import { isOdd } from '../domain/imports/remarks.ts';
 import { maskLongNumbers } from '../domain/masked.ts';
 import { findOtherUnit, readAmount } from '../domain/spellings.ts';
 import type { Text } from '../domain/text.ts';
@@ -253,7 +255,7 @@ export class SheetReader {
     const row = this.parts.at(-1)!.reshaping?.prepare?.(joined) ?? joined;
     const read = this.#reader.read(row);
     const isTyped = hasTypedValue(this.#columns, read.values);
-    const isTitle = !isTyped && (ownTexts(given).length === 1 || isNote(given, this.#columns, read.values));
+    const isTitle = !isTyped && (this.#isLoneText(given) || isNote(given, this.#columns, read.values));
     if ((isTitle || beginsAsTitle(given)) && this.#newTitles.push(titleOf(given)) > UPPER_ROWS)
       this.#newTitles.shift();
     if (this.#months.isActive && this.#takeAsPeriod(given, read, isTyped)) return;
@@ -277,6 +279,13 @@ export class SheetReader {
       this.#rowAbove = filled;
       this.#addData(row, read);
     }
+  }
+
+  /** In a plain list of numbers, every row has only one cell. */
+  #isLoneText(row: SheetRow): boolean {
+    const texts = ownTexts(row);
+    const isList = this.#headings.rows.every((one) => ownTexts(one).length === 1);
+    return texts.length === 1 && (!isList || isOdd(texts[0]!));
   }
 
   /** Where the month stands above the rows, a further title or row of headings may name another one. */
