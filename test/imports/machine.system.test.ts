@@ -134,10 +134,7 @@ describe('imports: the machine', () => {
     expect(await codeOfStart(id)).to.equal('IMPORT_NOT_CHECKED');
     expect((await imports.checkAgain(id, {})).checkNo).to.equal(2);
     expect(await codeOfStart(id, { checkNo: 1 })).to.equal('IMPORT_CHECKED_AGAIN');
-    expect(
-      (await imports.start(id, { checkNo: 2 })).rows.CREATED,
-      JSON.stringify(await imports.rowsOf(id)),
-    ).to.equal(1);
+    expect((await imports.start(id, { checkNo: 2 })).rows.CREATED).to.equal(1);
   });
 
   it('IMP-3 IMP-4 an assigned heading is remembered for its partner, and the bills become one push', async () => {

@@ -134,14 +134,14 @@ describe('imports: rent plans', () => {
   it('IMP-14 PYE-4 a ledger with cards asks who holds them, and may also be uploaded for its payees', async () => {
     const office = await openOffice(world);
     world.store.secretKeys = TEST_KEYS;
-    const file = [`${LEDGER},银行卡号,开户行`, `W#1,户主1,#公司,2024-03-15,5,62,35,${cardNo(1)},农业银行`];
+    const file = [`${LEDGER},银行卡号,开户行`, `W#1,户主1,#公司,2024-01-15,5,62,35,${cardNo(1)},农业银行`];
     const { id } = await office.check('stations', ...file);
     await office.imports.checkAgain(id, { answers: { RENT_PLANS: 'skip' } });
     expect(await office.codesOf({ id })).to.deep.equal(['OWNERS_HOLD_CARDS']);
     const holderOf = async () => (await office.imports.rowsOf(id))[0]!.changes?.holder;
     expect(await holderOf()).to.equal(undefined);
     await office.imports.checkAgain(id, { answers: { OWNERS_HOLD_CARDS: 'take' } });
-    expect(await holderOf(), JSON.stringify(await office.imports.rowsOf(id))).to.deep.equal([null, '户主1']);
+    expect(await holderOf()).to.deep.equal([null, '户主1']);
     const asPayees = await office.check('payees', ...file);
     const columns = [{ heading: '户主姓名', name: 'holder' }];
     const assigned = await office.imports.checkAgain(asPayees.id, { columns });

@@ -32,6 +32,9 @@ describe('imports: words, titles and unread columns', () => {
     expect(await ends(await answer(first, 'failed'), 'failureReason')).to.deep.equal(
       Array(3).fill('指令被拒绝授权'),
     );
+    expect((await sample('results/word-of-the-bank.txt')).questions[0]!.answer).to.equal('failed');
+    // The bank's answers are kept by its headings (IMP-52).
+    await answer(await office.check('results', resultsOf(['指令被拒绝授权'])), 'failed');
     const file = resultsOf(['成功', '指令 被拒绝授权']);
     const later = await office.check('results', file);
     expect(later.questions[0]!.answer).to.equal('failed');
