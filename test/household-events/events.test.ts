@@ -91,7 +91,9 @@ describe('household events: requests', () => {
     const { platformStationNo } = await office.get(`${house.path}/history`);
     const imports = importsOn(office.world.plane, office.world.engine);
     const { id } = await imports.check('kind=stations', `我方站号,户主姓名\n${platformStationNo},张三`);
-    expect(JSON.stringify(await office.get(`/imports/${id}/rows`))).to.include('FORMER_VALUE');
+    expect((await imports.rowsOf(id))[0]).to.include({ outcome: 'REFUSED', code: 'OTHER_OWNER' });
+    const { options } = (await office.get(`/imports/${id}/differences`)).items[0]!;
+    expect(options.map(({ value }: { value: string }) => value)).to.deep.equal(['sale', 'outdated']);
   });
 
   it('HAP-6 a seller who dies leaves only the seller’s months to the heir', async () => {

@@ -65,7 +65,10 @@ describe('payees: imports', () => {
       [line('0'), 'NO_SUCH_PLATFORM_STATION'],
     ] as const;
     const file = [HEADINGS, ...rows.map(([text]) => text)];
-    const { id } = await world.importFile('li', 'payees', file);
+    const { id } = await world.imports.drain(await world.upload('li', 'payees', file));
+    expect((await endsOf(id))[0], 'a remark in brackets').to.equal('UNEXPLAINED');
+    await world.imports.checkAgain(id, { answers: { UNEXPLAINED: 'take' } });
+    await world.imports.drain(await world.post('li', `/imports/${id}/start`));
     expect(await endsOf(id)).to.deep.equal(rows.map(([, end]) => end));
     expect((await listOf(id)).at(-1)).to.include({
       holder: '刘䶮𠮷\uF9B4（代）',
@@ -104,7 +107,7 @@ describe('payees: imports', () => {
       'N-2,王强,临邑,,,,,,',
       `N-3,王丽,临邑,,王丽,${cardNo(++serial)},,,`,
       `P${stored},,,,杨桂英,${cardNo(++serial)},农业银行,,`,
-      `P${soldLater},杨桂兰,,,杨桂兰,${cardNo(++serial)},农业银行,,`,
+      `P${soldLater},,临邑,,杨桂英,${cardNo(++serial)},农业银行,,`,
     ];
     const { id } = await world.imports.drain(await world.upload('operator', 'stations', file));
     await world.store.insert(
@@ -119,7 +122,7 @@ describe('payees: imports', () => {
       'CREATED',
       'PAYEE_MONTH_NEEDED',
     ]);
-    expect((await world.get(`/own-stations/${soldLater}`)).householdName).to.equal('杨桂英');
+    expect((await world.get(`/own-stations/${soldLater}`)).projectCompanyName).to.equal(null);
     expect((await listOf(id)).map((one: { warnings: string[] }) => one.warnings)).to.deep.equal([[], []]);
     expect((await world.importFile('operator', 'stations', file)).rows).to.include({
       CREATED: 0,
@@ -132,7 +135,7 @@ describe('payees: imports', () => {
     expect(await listOf(id, '&status=REJECTED')).to.have.length(2);
   });
 
-  it('PYE-2 PYE-4 the payee in a row that records a sale is the buyer’s, even with the seller’s account', async () => {
+  it('PYE-2 PYE-4 the payee in a row that records a sale is the buyer’s, and the seller’s account is left out', async () => {
     const [sold, kept, wrong] = (await newStations(3)) as [string, string, string];
     const [sellers, same] = await givePayees(world.store, [sold, kept], { bankName: '建设银行' });
     const file = [
@@ -141,11 +144,12 @@ describe('payees: imports', () => {
       `P${kept},李明,2026-06,杨桂英,${same!.accountNo},建设银行,`,
       `P${wrong},李明,2026-06,李明,${cardNo(++serial)},建设银行,2026-05`,
     ];
-    const { id } = await world.importFile('operator', 'stations', file);
-    expect(await endsOf(id)).to.deep.equal(['CREATED', 'CREATED', 'INVALID_FIELD']);
-    const [doubtful, buyers] = await listOf(id);
+    const { id, warnings } = await world.importFile('operator', 'stations', file);
+    expect(await endsOf(id)).to.deep.equal(['CREATED', 'CHANGED', 'INVALID_FIELD']);
+    expect(warnings.join()).to.contain('row 3');
+    const [buyers, ...others] = await listOf(id);
     expect(buyers).to.deep.include({ householdName: '李明', fromMonth: '2026-06', warnings: ['CHANGED'] });
-    expect(doubtful.warnings).to.deep.equal(['CHANGED', 'OTHER_HOLDER']);
+    expect([others, await world.inForceId(kept, '2026-06')]).to.deep.equal([[], null]);
     expect([await world.inForceId(sold, '2026-05'), await world.inForceId(sold, '2026-06')]).to.deep.equal([
       sellers!.id,
       buyers.id,

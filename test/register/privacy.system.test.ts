@@ -64,13 +64,14 @@ describe('register: private values', () => {
   });
 
   it('REG-7 an erasure covers former values and spellings, names the uploads, and outlasts an undo and the next upload', async () => {
-    const house = await world.makeHouse({}, 'likely');
+    const house = await world.makeHouse();
     const other = await world.makeHouse({ 户主姓名: '黄志生', 身份证号: NEW_ID });
     const uploads = [
       house.imported,
       await house.upload(),
       await house.upload({ 联系电话: NEW_PHONE }),
       await house.check(),
+      await house.check({ 联系电话: '', 身份证号: '', 地址: '', 备注: '', 机主号码: PHONE }),
     ];
     await house.changeOwner({ action: 'CORRECT', householdName: '孙庆美' });
     const answer = await house.erase({ fields: ['phone', 'idNumber', 'address', 'note'] });

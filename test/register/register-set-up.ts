@@ -32,15 +32,12 @@ export async function startRegisterWorld() {
   };
   let lastNo = 0;
 
-  async function makeHouse(first: Cells = {}, firstMode = 'review') {
+  async function makeHouse(first: Cells = {}) {
     const stationNo = `HH-${++lastNo}`;
     /** Calls every remark harmless. */
-    const check = async (cells: Cells = {}, answers: Cells = {}, mode = 'review') => {
+    const check = async (cells: Cells = {}, answers: Cells = {}) => {
       const row = { 电站编号: stationNo, ...ROW, ...cells };
-      const checked = await imports.check(
-        `kind=stations&answers=${mode}`,
-        `${Object.keys(row)}\n${Object.values(row)}`,
-      );
+      const checked = await imports.check('kind=stations', `${Object.keys(row)}\n${Object.values(row)}`);
       const open = checked.questions.filter(({ answer }) => answer === null);
       if (open.length === 0) return checked;
       const { items } = await world.get(`/imports/${checked.id}/differences`);
@@ -54,7 +51,7 @@ export async function startRegisterWorld() {
       const checked = await check(...file);
       return checked.rows.CREATED + checked.rows.CHANGED === 0 ? checked : imports.start(checked.id);
     };
-    const imported = await upload(first, {}, firstMode);
+    const imported = await upload(first);
     const { id } = (await listStationsNamed(store, [stationNo], []))[0]!;
     const path = `/own-stations/${id}`;
     const reveal = async () => (await send('li', `${path}/register/reveal`)).body;

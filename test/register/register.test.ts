@@ -140,14 +140,9 @@ describe('register: households', () => {
       expect(events).to.containSubset([{ status: 'WAITING', happening: { kind: 'NAME_CORRECTED' } }]);
     });
 
-  it('REG-3 without answers=review the columns stay unread, unless a person assigns one', async () => {
-    const house = await world.makeHouse({ 身份证号: 'wrong', 备注: '' }, 'likely');
-    expect(house.imported.columns.flatMap(({ name }) => name ?? [])).to.deep.equal([
-      'platformStationNo',
-      'householdName',
-    ]);
-    expect([house.imported.warnings, await house.people()]).to.deep.equal([[], ['孙庆梅']]);
-    const { id } = await house.check({ 机主号码: NEW_PHONE }, {}, 'likely');
+  it('REG-3 a person can assign an unknown heading to a column of the register', async () => {
+    const house = await world.makeHouse({ 联系电话: '', 身份证号: '' });
+    const { id } = await house.check({ 联系电话: '', 身份证号: '', 机主号码: NEW_PHONE });
     await world.imports.checkAgain(id, { columns: [{ heading: '机主号码', name: 'phone' }] });
     await world.imports.start(id);
     expect(await house.people()).to.deep.equal([`孙庆梅 ${NEW_PHONE}`]);
@@ -209,7 +204,7 @@ describe('register: households', () => {
 
   it('REG-2 a name that is typed over has no numbers, and the seller has them again once the sale is recorded', async () => {
     const house = await world.makeHouse();
-    await house.upload({ 户主姓名: '黄志生' }, {}, 'likely');
+    await house.changeOwner({ action: 'CORRECT', householdName: '黄志生' });
     expect(await house.people()).to.deep.equal(['黄志生', FIRST]);
     await house.changeOwner({
       action: 'NEW',
@@ -251,7 +246,8 @@ describe('register: households', () => {
     await world.undo(second.id);
     expect(await house.reveal()).to.deep.equal(before);
     await world.undo(house.imported.id);
-    const again = await world.makeHouse({ 我方电站ID: house.id }, 'likely');
+    const noDetails = { 联系电话: '', 身份证号: '', 村: '', 地址: '', 备注: '' };
+    const again = await world.makeHouse({ 我方电站ID: house.id, ...noDetails });
     expect(await again.reveal()).to.include({ village: null, hasPrivateValues: false });
   });
 

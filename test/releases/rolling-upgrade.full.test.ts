@@ -14,6 +14,9 @@ import type { BenchServer } from '../../bench/server.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import {
   approve,
+  checkAgain,
+  checkFile,
+  confirmImport,
   downloadBankFiles,
   importFile,
   select,
@@ -130,8 +133,13 @@ describe(`releases: a rolling upgrade from ${PREVIOUS.release}`, function () {
       monthAt(3),
     ];
     const { start, environment } = database;
-    const importOurs = (api: AdminClient, month: string) =>
-      importFile(api, `kind=own-bills&partner=${PARTNER}`, ownBillsFile(ROOFS, month));
+    const importOurs = async (api: AdminClient, month: string) => {
+      const id = await checkFile(api, `kind=own-bills&partner=${PARTNER}`, ownBillsFile(ROOFS, month));
+      // The new API starts no import that the old worker has checked (IMP-36).
+      while ((await api.get<{ isCheckOutdated?: boolean }>(`/imports/${id}`)).isCheckOutdated)
+        await checkAgain(api, id, {});
+      await confirmImport(api, id);
+    };
 
     // The old release alone pays the first month.
     const old = await start(checkout, 'api');

@@ -1,7 +1,8 @@
 /** Ledgers as companies write them, from the file to the rows of a plan. No database is needed. */
 import { expect } from 'chai';
 import { PLAN_COLUMNS, readLeaseTable } from '../../src/actions/rent-plans/import/lease-table.ts';
-import { findEnd, findTerm } from '../../src/domain/imports/remarks.ts';
+import { classOfColumn, isHarmlessRemark } from '../../src/domain/imports/harmless-words.ts';
+import { findEnd } from '../../src/domain/imports/remarks.ts';
 import { readLease } from '../../src/domain/rent-plans/lease.ts';
 import { addUp, faultOfRows, rentOfMonth, rowText } from '../../src/domain/rent-plans/rent-plan.ts';
 import { RoofLeases } from '../../src/domain/rent-plans/roof-leases.ts';
@@ -144,23 +145,22 @@ describe('rent plans: the rows of one roof', () => {
   const row = (firstDay: string, lastDay: string, panels: number, price: string) =>
     ({ firstDay, lastDay, unit: 'PANEL_YEAR', price, panels }) as const;
   const WHOLE = row('2020-01-01', '2044-12-31', 24, '45');
-  const roofOf = (adds: boolean, ...all: [ReturnType<typeof row>, string?, boolean?][]) => {
+  const roofOf = (...all: [ReturnType<typeof row>, string?, boolean?][]) => {
     const roof = new RoofLeases();
     for (const [one, mounting = '', isOfSameLease = true] of all)
-      roof.add({ rows: [one], mounting, isOfSameLease }, adds);
-    return `${faultOfRows(roof.rows)?.code ?? rentOfMonth(roof.rows, '2026-03')}${roof.isInDoubt ? '?' : ''}`;
+      roof.add({ rows: [one], mounting, isOfSameLease });
+    return faultOfRows(roof.rows)?.code ?? rentOfMonth(roof.rows, '2026-03');
   };
 
-  it('IMP-24 parts add up, a repeat counts once, and rows that may be either are asked about', () => {
-    expect(roofOf(false, [WHOLE, '东坡'], [WHOLE, '西坡'])).to.equal('180.00');
-    expect(roofOf(false, [WHOLE], [{ ...WHOLE, panels: 12, price: '20' }])).to.equal('110.00');
-    expect(roofOf(false, [WHOLE], [{ ...WHOLE, panels: 12 }])).to.equal('PLAN_ROWS_OVERLAP?');
-    expect(roofOf(false, [WHOLE], [WHOLE])).to.equal('90.00?');
-    expect(roofOf(true, [WHOLE], [WHOLE])).to.equal('180.00?');
-    expect(roofOf(false, [WHOLE], [{ ...WHOLE, price: '48' }])).to.equal('PLAN_ROWS_OVERLAP?');
-    expect(roofOf(true, [WHOLE], [WHOLE, '', false])).to.equal('90.00');
-    expect(roofOf(true, [WHOLE], [{ ...WHOLE, panels: 12 }, '', false])).to.equal('PLAN_ROWS_OVERLAP');
-    expect(roofOf(true, [WHOLE], [row('2025-01-01', '2044-12-31', 24, '30')])).to.equal('PLAN_ROWS_OVERLAP');
+  it('IMP-24 parts add up, a repeat counts once, and rows that may correct each other do not add up', () => {
+    expect(roofOf([WHOLE, '东坡'], [WHOLE, '西坡'])).to.equal('180.00');
+    expect(roofOf([WHOLE], [{ ...WHOLE, panels: 12, price: '20' }])).to.equal('110.00');
+    expect(roofOf([WHOLE], [{ ...WHOLE, panels: 12 }])).to.equal('PLAN_ROWS_OVERLAP');
+    expect(roofOf([WHOLE], [WHOLE])).to.equal('90.00');
+    expect(roofOf([WHOLE], [{ ...WHOLE, price: '48' }])).to.equal('PLAN_ROWS_OVERLAP');
+    expect(roofOf([WHOLE], [WHOLE, '', false])).to.equal('90.00');
+    expect(roofOf([WHOLE], [{ ...WHOLE, panels: 12 }, '', false])).to.equal('PLAN_ROWS_OVERLAP');
+    expect(roofOf([WHOLE], [row('2025-01-01', '2044-12-31', 24, '30')])).to.equal('PLAN_ROWS_OVERLAP');
   });
 
   it('IMP-24 rows that are added up keep the rent of every day', () => {
@@ -175,7 +175,7 @@ describe('rent plans: the rows of one roof', () => {
 });
 
 describe('rent plans: what a ledger says beside its columns', () => {
-  it('IMP-25 an end, a price, a step and a date are noticed, and harmless words are not', () => {
+  it('IMP-25 IMP-37 an end, a price, a step and a date are noticed, and harmless words are not', () => {
     const endOf = (heading: string, cell: string) => findEnd('lease', heading, cell)?.isCertain;
     expect([endOf('状态', '已解约'), endOf('是否解约', '是'), endOf('备注', '户主想解约')]).to.deep.equal([
       true,
@@ -189,14 +189,9 @@ describe('rent plans: what a ledger says beside its columns', () => {
     ] as const)
       expect(endOf(heading, cell), cell).to.equal(undefined);
     for (const cell of ['第11年起24元', '每五年递增5%', '2026年3月起暂停', '首年免租', '2027.6.30房屋翻建'])
-      expect(findTerm('备注', cell), cell).not.to.equal(null);
-    expect(findTerm('调价后', '24')).not.to.equal(null);
-    for (const [heading, cell] of [
-      ['备注', '合同已归档'],
-      ['签约日期', '2023年5月1日'],
-      ['上网电价', '0.38'],
-      ['地址', '3组12号'],
-    ] as const)
-      expect(findTerm(heading, cell), cell).to.equal(null);
+      expect(isHarmlessRemark('备注', cell), cell).to.equal(false);
+    expect(classOfColumn('调价后')).to.equal('unknown');
+    expect(isHarmlessRemark('备注', '合同已归档')).to.equal(true);
+    for (const heading of ['签约日期', '地址']) expect(classOfColumn(heading), heading).to.equal('harmless');
   });
 });

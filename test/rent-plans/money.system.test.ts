@@ -29,7 +29,7 @@ describe('rent plans: money', function () {
     months.map((one) => `${one.billYearMonth} ${one.state}`);
 
   it('PLN-2 the settlement amount is not compared, but an advance, a deduction and a frozen amount are', async () => {
-    const { files, plan, ours } = await addPlanner(desk, { autoVerifyUpTo: '500.00' });
+    const { id, files, plan, change } = await addPlanner(desk, { autoVerifyUpTo: '500.00' });
     await plan([monthly(100, '2025-05-01', '2025-08-31')], monthOf(5));
     await files.run(
       'bills',
@@ -50,7 +50,10 @@ describe('rent plans: money', function () {
       ...Array(3).fill('MISMATCHED 0.00 NOT_VERIFIED'),
     ]);
     await assertNoFindings(desk.world.store);
-    await ours(5, { 1: [100] });
+    await change('POST', '/platform-bills', {
+      partnerOrgId: files.partnerOrgId,
+      bills: [{ platformStationId: id, billYearMonth: monthOf(5), rent: '100.00' }],
+    });
     expect((await verdicts())[0]).to.equal('MISMATCHED 640.00 NOT_VERIFIED');
   });
 

@@ -113,7 +113,7 @@ describe('rent plans: entering, and the job', () => {
     expect(await rents()).to.include(`${NOW} 120.00`);
   });
 
-  it('PLN-9 PLN-3 in a review, only the edited row of our exported bills leaves its plan', async () => {
+  it('PLN-9 PLN-3 only the edited row of our exported bills leaves its plan', async () => {
     const { id, plan, bills, files, change } = await addPlanner(desk);
     const { partnerOrgId, imports } = files;
     await plan([monthly(100)], ago(3));
@@ -125,18 +125,17 @@ describe('rent plans: entering, and the job', () => {
     const download = async (query: string) =>
       (await desk.send('Lin', 'GET', `/platform-bills?partnerOrgId=${partnerOrgId}&format=csv&${query}`))
         .text;
-    const upload = async (answers: string, file: string) => {
-      const checked = await imports.check(`kind=own-bills&answers=${answers}`, file);
+    const upload = async (file: string) => {
+      const checked = await imports.check('kind=own-bills', file);
       expect(checked.questions).to.deep.equal([]);
       return { ...checked, outcomes: (await imports.rowsOf(checked.id)).map(({ outcome }) => outcome) };
     };
     for (const lang of ['en', 'zh'])
-      expect((await upload('review', await download(`deleted=all&lang=${lang}`))).outcomes).to.deep.equal(
+      expect((await upload(await download(`deleted=all&lang=${lang}`))).outcomes).to.deep.equal(
         Array(4).fill('UNCHANGED'),
       );
     const file = await download('lang=zh');
-    expect((await upload('likely', file)).outcomes).to.deep.equal(Array(3).fill('CHANGED'));
-    await files.start(await upload('review', file.replace('100.00', '90.00')));
+    await files.start(await upload(file.replace('100.00', '90.00')));
     expect((await bills()).map((bill) => `${bill.rent} ${bill.plan!.fromPlan}`)).to.deep.equal([
       '100.00 true',
       '100.00 true',

@@ -24,7 +24,8 @@ describe('stations: finding and exporting households', () => {
     desk = await openDesk();
     viewer = { headers: signedInAs(ADMIN_TOKEN, await addUser(desk.world.store, 'Vera', ['viewer'])) };
     company = await desk.addCompany();
-    await company.files.run(
+    await company.files.runAnswering(
+      { OTHER_OWNER: 'spelling' },
       'stations',
       '电站编号,户主姓名',
       'W#1,阿依古丽·买买提',

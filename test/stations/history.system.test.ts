@@ -116,9 +116,14 @@ describe('stations: changes of owner and company', () => {
     (await get('/statements?by=PROJECT_COMPANY')).items.find(
       (one) => one.projectCompanyId === projectCompanyId,
     );
+  const checkFile = (kind: string, lines: readonly string[]) =>
+    importsOn(world.plane, world.engine).check(
+      `kind=${kind}&partner=${roofs.partnerOrgId}`,
+      lines.join('\n'),
+    );
   const importFile = async (kind: string, lines: readonly string[]) => {
     const imports = importsOn(world.plane, world.engine);
-    const checked = await imports.check(`kind=${kind}&partner=${roofs.partnerOrgId}`, lines.join('\n'));
+    const checked = await checkFile(kind, lines);
     const { items } = await get(`/imports/${checked.id}/rows`);
     if (items.some(({ outcome }) => outcome === 'CHANGED'))
       await imports.start(checked.id, { reason: 'Contract' });
@@ -322,17 +327,35 @@ describe('stations: changes of owner and company', () => {
   it('HIS-7 a file from before a sale or a move does not correct them away', async () => {
     const headings = '平台站号,户主姓名,项目公司,变更起始账期';
     await importFile('stations', [headings, `${stationNo},李四,${B},${MARCH}`]);
-    for (const [kind, ...file] of [
-      ['stations', headings, `${stationNo},张三,,`],
-      ['stations', '平台站号,合作方编号,项目公司', `${stationNo},${key.partnerOrgId},${A}`],
-      ['mappings', '合作方站号,项目公司', `${key.partnerStationNo},${A}`],
-    ] as const)
-      expect((await importFile(kind, file))[0], file[1]).to.include({
-        outcome: 'REFUSED',
-        code: 'FORMER_VALUE',
-      });
+    const imports = importsOn(world.plane, world.engine);
+    const differenceOf = async (id: string) => (await get(`/imports/${id}/differences`)).items[0]!;
+    for (const [code, change, kind, ...file] of [
+      ['OTHER_OWNER', 'sale', 'stations', headings, `${stationNo},张三,,`],
+      [
+        'OTHER_COMPANY',
+        'from',
+        'stations',
+        '平台站号,合作方编号,项目公司',
+        `${stationNo},${key.partnerOrgId},${A}`,
+      ],
+      ['OTHER_COMPANY', 'from', 'mappings', '合作方站号,项目公司', `${key.partnerStationNo},${A}`],
+    ] as const) {
+      const { id } = await checkFile(kind, file);
+      const { options } = await differenceOf(id);
+      expect(
+        options.map(({ value }) => value),
+        file[1],
+      ).to.deep.equal([change, 'outdated']);
+      await imports.checkAgain(id, { answers: { OTHER_COMPANY: 'correct' } });
+      await imports.start(id, { reason: 'Contract' });
+      expect((await imports.rowsOf(id))[0], file[1]).to.include({ outcome: 'REFUSED', code });
+    }
     expect(await shown('householdName')).to.deep.equal(['张三', '张三', '李四', '李四']);
-    expect((await importFile('stations', [headings, `${stationNo},李思,,`]))[0]!.outcome).to.equal('CHANGED');
+    expect(await shown('projectCompanyName')).to.deep.equal([A, A, B, B]);
+    const { id } = await checkFile('stations', [headings, `${stationNo},李思,,`]);
+    await imports.checkAgain(id, { answers: { [(await differenceOf(id)).code]: 'spelling' } });
+    await imports.start(id, { reason: 'Contract' });
+    expect(await shown('householdName')).to.deep.equal(['张三', '张三', '李思', '李思']);
   });
 
   it('HIS-7 a file of mappings moves a station from a month, and corrects nothing in the same row', async () => {

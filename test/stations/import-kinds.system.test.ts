@@ -1,13 +1,5 @@
-/**
- * The imports of stations and of our own bills. The tests call the two halves of a kind themselves, so that they can
- * change the data between the check and the writing.
- */
+/** The imports of stations and of our own bills, also when the data changes between the check and the writing. */
 import { expect } from 'chai';
-import type { ImportContext, RowVerdict, StepwiseKind } from '../../src/actions/imports/import-kind.ts';
-import { mappingsKind } from '../../src/actions/stations/import/import-mappings.ts';
-import { ownBillsKind } from '../../src/actions/stations/import/import-own-bills.ts';
-import { stationsKind } from '../../src/actions/stations/import/import-stations.ts';
-import { readTable } from '../../src/files/read-table.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import type { TestStore } from '../support/database/database.ts';
@@ -35,57 +27,43 @@ describe('stations: kinds of import', () => {
     await testStore.drop();
   });
 
-  /** `codes` has the code of each row's refusal, or else its outcome. `write` returns the same for the written rows. */
-  async function check<Name extends string, Request>(
-    kind: StepwiseKind<Name, Request>,
-    lines: readonly string[],
-    partnerOrgId: string | null = null,
-  ) {
-    const context: ImportContext = {
-      importId: '1',
-      partnerOrgId,
-      paymentOrderId: null,
-      importer: { name: 'Lin' },
-      fileDigest: '',
-      statements: {},
-      reason: 'First month',
-    };
-    await using table = await readTable({ bytes: Buffer.from(lines.join('\n')) }, kind.columns);
-    const verdicts: RowVerdict<Request>[] = [];
-    for await (const rows of kind.check(testStore.store, context, table))
-      verdicts.push(...rows.map(({ verdict }) => verdict));
-    const codeOf = (end: { outcome: string; refusal?: { code: string } }) => end.refusal?.code ?? end.outcome;
-    const requests: Request[] = JSON.parse(
-      JSON.stringify(verdicts.flatMap((one) => ('request' in one ? [one.request] : []))),
+  interface Choices {
+    readonly partner?: string;
+    readonly answers?: Record<string, string>;
+  }
+  /** `codes` has the code of each row's refusal, or else its outcome. `write` returns the same after the import. */
+  async function check(kind: string, lines: readonly string[], { partner, answers }: Choices = {}) {
+    const { id } = await imports.check(
+      `kind=${kind}${partner ? `&partner=${partner}` : ''}`,
+      lines.join('\n'),
     );
+    if (answers) await imports.checkAgain(id, { answers });
+    const rows = await imports.rowsOf(id);
+    const codesOf = (all: typeof rows) => all.map(({ outcome, code }) => code ?? outcome);
     return {
-      codes: verdicts.map(codeOf),
-      amounts: verdicts.map(({ amount }) => amount),
-      changes: verdicts.map((one) => ('changes' in one ? one.changes : null)),
-      messages: verdicts.map((one) => ('refusal' in one ? one.refusal.message.en : null)),
-      write: async () =>
-        (await testStore.store.transaction('test', (tx) => kind.write(tx, context, requests))).map(codeOf),
+      codes: codesOf(rows),
+      amounts: rows.map(({ amount }) => amount),
+      changes: rows.map(({ changes }) => changes),
+      messages: rows.map(({ message }) => message),
+      async write() {
+        await imports.start(id, { reason: 'First month' });
+        return codesOf(await imports.rowsOf(id));
+      },
     };
   }
   /** Checks and writes a file. The writing must do what the check has shown. */
-  async function run<Name extends string, Request>(
-    kind: StepwiseKind<Name, Request>,
-    lines: readonly string[],
-    partnerOrgId: string | null = null,
-  ) {
-    const checked = await check(kind, lines, partnerOrgId);
-    expect(await checked.write()).to.deep.equal(
-      checked.codes.filter((code) => ['CREATED', 'CHANGED'].includes(code)),
-    );
+  const run: typeof check = async (...file) => {
+    const checked = await check(...file);
+    expect(await checked.write()).to.deep.equal(checked.codes);
     return checked;
-  }
+  };
   const items = async (path: string) => (await plane.ask('GET', path)).body.items;
   const stations = (search: string) => items(`/own-stations?search=${search}`);
   const FULL = '电站编号,户主,项目公司,合作方,合作方站号,生效月份,失效月份';
 
   it('STN-5 a file without partners creates stations and each company once; its download can be corrected and uploaded', async () => {
     const file = ['站号,户主姓名,项目公司', 'A-1,杨桂英,Alpha', 'A-2,于玉芬,Alpha', 'A-3,,'];
-    const first = await run(stationsKind, file);
+    const first = await run('stations', file);
     expect(first.codes).to.deep.equal(['CREATED', 'CREATED', 'CREATED']);
     expect(first.changes.map((changes) => changes!.newProjectCompany)).to.deep.equal([
       [null, 'Alpha'],
@@ -93,10 +71,10 @@ describe('stations: kinds of import', () => {
       undefined,
     ]);
     expect(await items('/project-companies?search=Alpha')).to.have.length(1);
-    expect((await check(stationsKind, file)).codes).to.deep.equal(['UNCHANGED', 'UNCHANGED', 'UNCHANGED']);
+    expect((await check('stations', file)).codes).to.deep.equal(['UNCHANGED', 'UNCHANGED', 'UNCHANGED']);
 
     const { text } = await plane.ask('GET', '/own-stations?search=A-&format=csv&lang=zh');
-    const corrected = await run(stationsKind, [
+    const corrected = await run('stations', [
       text.replace('A-2,', 'A-20,').replace('杨桂英,Alpha', ',Alpha Two'),
     ]);
     expect(corrected.changes).to.deep.equal([
@@ -117,7 +95,7 @@ describe('stations: kinds of import', () => {
       'B-1,林金锁,,WEST能源,W-1,2026-06,',
       'B-2,周美玲,Beta,EAST,,,',
     ];
-    expect((await run(stationsKind, file)).codes).to.deep.equal(['CREATED', 'CREATED', 'CREATED']);
+    expect((await run('stations', file)).codes).to.deep.equal(['CREATED', 'CREATED', 'CREATED']);
     expect((await stations('B-2'))[0].mappings[0]).to.include({
       partnerStationNo: 'B-2',
       activeFromMonth: '2010-01',
@@ -126,12 +104,12 @@ describe('stations: kinds of import', () => {
       platformStationNo: 'B-1',
       projectCompanyName: 'Beta',
     });
-    expect((await check(stationsKind, file)).codes).to.deep.equal(['UNCHANGED', 'UNCHANGED', 'UNCHANGED']);
-    const takeover = await run(stationsKind, [
-      FULL,
-      'B-2,,,EAST,,,2026-07',
-      'B-2,,Beta West,WEST,W-2,2026-08,',
-    ]);
+    expect((await check('stations', file)).codes).to.deep.equal(['UNCHANGED', 'UNCHANGED', 'UNCHANGED']);
+    const takeover = await run(
+      'stations',
+      [FULL, 'B-2,,,EAST,,,2026-07', 'B-2,,Beta West,WEST,W-2,2026-08,'],
+      { answers: { OTHER_LAST_MONTH: 'take' } },
+    );
     expect(takeover.codes).to.deep.equal(['CHANGED', 'CREATED']);
     expect((await stations('B-2'))[0]).to.include({ projectCompanyName: 'Beta' });
   });
@@ -141,7 +119,7 @@ describe('stations: kinds of import', () => {
       await makePropStation(testStore.store, { station_no: 'TWIN' }),
       await makePropStation(testStore.store, { station_no: 'TWIN' }),
     ];
-    const { codes, messages } = await run(stationsKind, [
+    const { codes, messages } = await run('stations', [
       `${FULL},平台电站编号`,
       'C-1,,Gamma,EAST,E-C1,2026-01,,',
       'C-1,,Never,WEST,W-C1,2026-03,,',
@@ -175,20 +153,20 @@ describe('stations: kinds of import', () => {
 
   it('STN-5 a row that is refused only when it is written leaves neither its station nor its company', async () => {
     const checked = await check(
-      stationsKind,
+      'stations',
       [FULL, 'D-1,,Delta Lost,,E-D1,,', 'D-2,,Delta,,E-D2,,', 'D-3,,Delta,,E-D3,,'],
-      partners.EAST,
+      { partner: partners.EAST },
     );
-    await run(stationsKind, [FULL, 'D-8,,Delta,EAST,E-D1,,', 'D-3,,,,,,']);
+    await run('stations', [FULL, 'D-8,,Delta,EAST,E-D1,,', 'D-3,,,,,,']);
     expect(await checked.write()).to.deep.equal(['CHANGED_MEANWHILE', 'CREATED', 'STATION_NO_TAKEN']);
     expect(await stations('D-1')).to.deep.equal([]);
     expect(await items('/project-companies?search=Delta')).to.have.length(1);
   });
 
   it('CON-42 STN-3 a mapping takes the company of its station, and a station that an earlier row gives up', async () => {
-    await run(stationsKind, ['站号,项目公司', 'M-1,Mu', 'M-2,Mu', 'M-3,Mu']);
+    await run('stations', ['站号,项目公司', 'M-1,Mu', 'M-2,Mu', 'M-3,Mu']);
     const map = async (...lines: string[]) =>
-      (await run(mappingsKind, ['合作方站号,平台站号,生效月份', ...lines], partners.EAST)).codes;
+      (await run('mappings', ['合作方站号,平台站号,生效月份', ...lines], { partner: partners.EAST })).codes;
     expect(await map('E-M1,M-1,2026-01', 'E-M2,M-2,2026-01')).to.deep.equal(['CREATED', 'CREATED']);
     expect(await map('E-M2,M-3,', 'E-M1,M-2,')).to.deep.equal(['CHANGED', 'CHANGED']);
     expect((await items('/station-mappings?partnerStationNo=E-M1'))[0]).to.include({
@@ -216,13 +194,13 @@ describe('stations: kinds of import', () => {
   });
 
   it('STN-6 STN-4 a bill names its station by either number, and the month decides the partner', async () => {
-    await run(stationsKind, [
+    await run('stations', [
       `${FULL},重叠原因`,
       'F-1,,Phi,EAST,E-F1,2026-01,2026-05,',
       'F-1,,Phi,WEST,W-F1,2026-05,,Handover',
       'F-2,,Phi,,,,,',
     ]);
-    const { codes, amounts, messages } = await run(ownBillsKind, [
+    const { codes, amounts, messages } = await run('own-bills', [
       '站号,合作方站号,合作方,账期,租金',
       'F-1,,,2026-04,10',
       ',W-F1,,2026年6月,"1,020.5"',
@@ -259,20 +237,20 @@ describe('stations: kinds of import', () => {
   });
 
   it('STN-6 a missing column keeps an amount, an empty cell removes it; locked bills and later changes are not overwritten', async () => {
-    await run(stationsKind, [FULL, 'G-1,,Chi,EAST,,,', 'G-2,,Chi,EAST,,,', 'G-3,,Chi,EAST,,,']);
+    await run('stations', [FULL, 'G-1,,Chi,EAST,,,', 'G-2,,Chi,EAST,,,', 'G-3,,Chi,EAST,,,']);
     const bills = (headings: string, ...rows: string[]) => [
       `站号,账期,${headings}`,
       ...rows.map((row, at) => `G-${at + 1},2026-02,${row}`),
     ];
-    await run(ownBillsKind, bills('租金,冻结金额', '10,1', '20,2', '30,3'));
-    expect((await run(ownBillsKind, bills('租金', '10', '21'))).changes).to.deep.equal([
+    await run('own-bills', bills('租金,冻结金额', '10,1', '20,2', '30,3'));
+    expect((await run('own-bills', bills('租金', '10', '21'))).changes).to.deep.equal([
       null,
       { rent: ['20.00', '21.00'] },
     ]);
 
-    const checked = await check(ownBillsKind, bills('租金,冻结金额', '10,', '22,2', '33,3'));
+    const checked = await check('own-bills', bills('租金,冻结金额', '10,', '22,2', '33,3'));
     expect(checked.changes[0]).to.deep.equal({ freezeAmount: ['1.00', null] });
-    await run(ownBillsKind, bills('租金', '10', '25'));
+    await run('own-bills', bills('租金', '10', '25'));
     const [{ platformStationId }] = await stations('G-3');
     await makeBillLock(testStore.store, { partnerOrgId: partners.EAST, platformStationId, month: '2026-02' });
     expect(await checked.write()).to.deep.equal(['CHANGED', 'CHANGED_MEANWHILE', 'PAYMENT_LOCKED']);

@@ -217,13 +217,16 @@ describe('imports of many station mappings', function () {
     expect([...(await receiptsOf(created.id)).values()]).to.deep.equal(Array(ROWS).fill('CREATED true'));
     expect(await changesOf('STATION_MAPPING_CREATE')).to.deep.equal([ROWS, ROWS]);
 
-    // The second file changes every mapping: it adds a last month.
+    // The second file changes every mapping: it adds a last month, which needs an answer.
     const xlsx = await sheetOf(
       [...headings, '失效月份'],
       rows.map((cells) => [...cells, '2030-12']),
     );
     const changed = await longestAnswer(upload(partnerOrgId, xlsx).then(untilChecked));
-    expect(changed.result.rows).to.deep.equal({ CREATED: 0, CHANGED: ROWS, UNCHANGED: 0, REFUSED: 0 });
+    expect(changed.result.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: 0, REFUSED: ROWS });
+    await ask('POST', `/imports/${changed.result.id}/checks`, { answers: { OTHER_LAST_MONTH: 'take' } });
+    const answered = await untilChecked(changed.result);
+    expect(answered.rows).to.deep.equal({ CREATED: 0, CHANGED: ROWS, UNCHANGED: 0, REFUSED: 0 });
     const second = await carryOut(changed.result.id);
     expect([...(await receiptsOf(changed.result.id)).values()]).to.deep.equal(
       Array(ROWS).fill('CHANGED true'),

@@ -246,16 +246,14 @@ describe('stations: export, edit and import of the ledger', function () {
       '#1,苗秋兰,#,阳光房,2022-05-01,25,12,25,20',
     ],
   ])
-    it(`REG-11 the export of an imported ledger with ${what} changes nothing, also without a review`, async () => {
+    it(`REG-11 the export of an imported ledger with ${what} changes nothing, also without presets`, async () => {
       const township = `L${++count}X`;
       await imports.run('kind=stations&answers=review', lines.join('\n').replaceAll('#', township));
       for (const lang of ['en', 'zh']) {
         const { bytes, cells } = await downloadLedger(world.plane, { township, lang });
         expect(cells).to.have.length(lines.length);
         await expectUnchanged(bytes);
-        expect((await imports.check('kind=stations&answers=likely', bytes)).rows.UNCHANGED).to.equal(
-          lines.length - 1,
-        );
+        expect((await imports.check('kind=stations', bytes)).rows.UNCHANGED).to.equal(lines.length - 1);
       }
     });
 });

@@ -212,6 +212,7 @@ describe('control: imports of station mappings', () => {
       'C,NEW-ID,,Namesake,,,',
       'D,,,Namesake,512,,',
     ]);
+    await importsOn(plane, worker.engine).checkAgain(checked.id, { answers: { OTHER_COMPANY: 'correct' } });
     expect(await outcomesOf(checked.id)).to.deep.equal([
       'COMPANY_NOT_UNIQUE',
       'UNCHANGED',

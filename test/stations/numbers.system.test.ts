@@ -15,6 +15,7 @@ import { makeMapping } from '../support/rows/factory.ts';
 import { type Household, listOperations, makeHousehold, monthOf, paid } from '../support/worlds/household.ts';
 import {
   ask,
+  backdateOrder,
   locksOf,
   openPayments,
   openSession,
@@ -223,6 +224,7 @@ describe('stations: the partner’s numbers, and returns', () => {
     const lines = await linesOf(order);
     expect(lines.map((one) => one.partnerStationNo)).to.deep.equal([first, second]);
 
+    await backdateOrder(world.store, order.orderId, '2025-09-01');
     const answer = await uploadResults(order, [
       `${first},2025-01,成功,100.00,2025-09-20`,
       `${second},2025-02,成功,100.00,2025-09-20`,
@@ -257,7 +259,11 @@ describe('stations: the partner’s numbers, and returns', () => {
       `unknown,E-${first},,,`,
       `${ended},,,2025-05,`,
     ];
-    const { id } = await importFile('mappings', file);
+    const check = async () =>
+      importsOn(world.plane, world.engine).checkAgain((await importFile('mappings', file)).id, {
+        answers: { OTHER_OPENING_BALANCE: 'take' },
+      });
+    const { id } = await check();
     expect((await rowsOf(id))[0]!.changes).to.deep.equal({
       partnerStationNo: [first, second],
       changeFromMonth: [null, monthOf(2)],
@@ -270,7 +276,7 @@ describe('stations: the partner’s numbers, and returns', () => {
     expect(await endsOf(id)).to.deep.equal(['CHANGED', 'CHANGED', 'REPEATED_IN_FILE', ...refused, 'CHANGED']);
     expect(await accounts()).to.deep.equal([second]);
     expect((await rowsOf(id)).at(-1)!.changes).to.deep.include({ absentMonths: [null, '2025-03,2025-04'] });
-    const again = await importFile('mappings', file);
+    const again = await check();
     expect(await endsOf(again.id)).to.deep.equal([
       'UNCHANGED',
       'UNCHANGED',

@@ -86,23 +86,28 @@ describe('stations: the answers of a ledger’s review', () => {
     await books.expectSettled(rows);
   });
 
-  it('CHG-1 only warns another request, and writes its corrections', async () => {
-    const rows = [1, 2, 3, 4].map((no) => roofOf(`B${no}`, `白${no}`));
-    const books = await office.begin(rows);
-    const likely = 'kind=stations&answers=likely';
-    const edited = [{ ...rows[0], 户主姓名: '白买' }, { ...rows[1], 电站编号: 'B9' }, rows[2]!];
-    const { warnings } = await books.run(edited, {}, likely);
-    expect(warnings.join())
-      .to.include('B1: “白买” replaces')
-      .and.include('B2: This station number is not in the file')
-      .and.include('B4: The roof is not');
-    expect([await office.balancesOf('B1'), await office.balancesOf('B9')]).to.deep.equal([
-      ['白买 360.00'],
-      ['白2 360.00'],
-    ]);
-    const list = await books.check([{ 电站编号: 'B3', 退租日期: END }], {}, likely);
-    expect(list.warnings.join()).to.include('“退租日期” is not read, so no lease is ended');
-  });
+  for (const [prefix, query] of [
+    ['B', 'kind=stations'],
+    ['BL', 'kind=stations&answers=likely'],
+  ] as const)
+    it(`CHG-1 an upload with ${query} writes neither a buyer, nor a new number, nor an end unasked`, async () => {
+      const rows = [1, 2, 3, 4].map((no) =>
+        roofOf(`${prefix}${no}`, `${prefix}白${no}`, { 收款户名: `${prefix}白${no}` }),
+      );
+      const books = await office.begin(rows);
+      const edited = [{ ...rows[0], 户主姓名: '白买' }, { ...rows[1], 电站编号: `${prefix}9` }, rows[2]!];
+      const ended = await books.start(await books.check(edited, {}, query));
+      expect(await office.endsOf(ended)).to.deep.equal(['OTHER_OWNER', 'NEW_NUMBER', 'UNCHANGED']);
+      expect(
+        (await office.differencesOf(ended)).map((one) => `${one.stationNo} ${one.question}`),
+      ).to.have.members([`${prefix}1 OTHER_OWNER`, `${prefix}2 NEW_NUMBER`, `${prefix}4 ROOF_MISSING`]);
+      expect(await office.balancesOf(`${prefix}1`)).to.deep.equal([`${prefix}白1 360.00`]);
+      expect((await office.get(`/own-stations?search=${prefix}9`)).items).to.deep.equal([]);
+      const list = await books.check([{ 电站编号: `${prefix}3`, 退租日期: END }], {}, query);
+      expect(await office.endsOf(list)).to.deep.equal(['LEASE_ENDS']);
+      const unread = await office.imports.checkAgain(list.id, { answers: { RENT_PLANS: 'skip' } });
+      expect(unread.warnings.join()).to.include('“退租日期” is not read, so no lease is ended');
+    });
 
   it('CHG-2 gives the buyer card, phone and ID only when a clerk approves who had no part in the import', async () => {
     const row = roofOf('C1', '曹卖', NUMBERS);
