@@ -120,7 +120,7 @@ describe('payees: imports', () => {
       'CREATED',
       'INVALID_FIELD',
       'CREATED',
-      'PAYEE_MONTH_NEEDED',
+      'CHANGED_MEANWHILE',
     ]);
     expect((await world.get(`/own-stations/${soldLater}`)).projectCompanyName).to.equal(null);
     expect((await listOf(id)).map((one: { warnings: string[] }) => one.warnings)).to.deep.equal([[], []]);

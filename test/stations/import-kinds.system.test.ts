@@ -62,7 +62,7 @@ describe('stations: kinds of import', () => {
   const FULL = '电站编号,户主,项目公司,合作方,合作方站号,生效月份,失效月份';
 
   it('STN-5 a file without partners creates stations and each company once; its download can be corrected and uploaded', async () => {
-    const file = ['站号,户主姓名,项目公司', 'A-1,杨桂英,Alpha', 'A-2,于玉芬,Alpha', 'A-3,,'];
+    const file = ['站号,户主姓名,项目公司', 'A-1,杨桂英,Alpha', 'A-2,于玉芬,Alpha', 'A-3,高凤英,'];
     const first = await run('stations', file);
     expect(first.codes).to.deep.equal(['CREATED', 'CREATED', 'CREATED']);
     expect(first.changes.map((changes) => changes!.newProjectCompany)).to.deep.equal([
@@ -157,7 +157,7 @@ describe('stations: kinds of import', () => {
       [FULL, 'D-1,,Delta Lost,,E-D1,,', 'D-2,,Delta,,E-D2,,', 'D-3,,Delta,,E-D3,,'],
       { partner: partners.EAST },
     );
-    await run('stations', [FULL, 'D-8,,Delta,EAST,E-D1,,', 'D-3,,,,,,']);
+    await run('stations', [FULL, 'D-8,,Delta,EAST,E-D1,,', 'D-3,高凤英,,,,,']);
     expect(await checked.write()).to.deep.equal(['CHANGED_MEANWHILE', 'CREATED', 'STATION_NO_TAKEN']);
     expect(await stations('D-1')).to.deep.equal([]);
     expect(await items('/project-companies?search=Delta')).to.have.length(1);
