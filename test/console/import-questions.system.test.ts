@@ -46,7 +46,8 @@ describe('console: questions of an import', () => {
       paymentFlow: 'ENABLED',
     };
     await askControlOrThrow(world.system.url, 'POST', '/partners', partner);
-    const roofs = '站号,户主姓名,合作方站号,生效月份\n000901,杨桂英,BY-1,2025-01\n000902,程文斌,BY-2,2025-01';
+    const roofs =
+      '站号,户主姓名,项目公司,合作方站号,生效月份\n000901,杨桂英,白杨光伏,BY-1,2025-01\n000902,程文斌,白杨光伏,BY-2,2025-01';
     await importAtOnce(world.system.store, fileOf('stations', roofs), '新合作方');
   });
   after(() => world.stop());
@@ -122,6 +123,7 @@ describe('console: questions of an import', () => {
     await notice.waitFor();
     expect(await confirm.count()).to.equal(0);
     await notice.getByRole('button', { name: 'Check again' }).click();
+    await page.getByRole('textbox', { name: 'Reason' }).fill('New roofs');
     await confirm.click();
     await page.getByText('Imported 1 row').waitFor();
     expect(await notice.count()).to.equal(0);
@@ -133,7 +135,7 @@ describe('console: questions of an import', () => {
     const { page, open, browserErrors } = await world.visit({ locale: 'en-GB' });
     await open(`/imports/${await checkAtOnce(world.system.store, upload)}`);
     const answer = page.getByRole('radio', { name: 'pay their rent' });
-    await answer.waitFor();
+    await page.getByRole('button', { name: 'Do not import' }).waitFor();
     expect(await page.getByRole('button', { name: 'Confirm import' }).count()).to.equal(0);
     await answer.click();
     await page.getByText('Confirm to import 1 row, ¥100.00').waitFor();
@@ -170,7 +172,10 @@ describe('console: questions of an import', () => {
   });
 
   it('IMP-48 a file of mappings that differs from the books is reviewed like a ledger', async () => {
-    const upload = fileOf('mappings', '站号,合作方站号,生效月份\n000901,BY-1,2025-03\n000731,BY-3,2025-01');
+    const upload = fileOf(
+      'mappings',
+      '站号,项目公司,合作方站号,生效月份\n000901,白杨光伏,BY-1,2025-03\n000731,白杨光伏,BY-3,2025-01',
+    );
     const { page, open, browserErrors } = await world.visit({ locale: 'en-GB' });
     await open(`/imports/${await checkAtOnce(world.system.store, upload)}`);
     await page.locator('dl.figures', { hasText: 'Refused by Rooftally0Not answered1' }).waitFor();

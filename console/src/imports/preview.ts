@@ -59,12 +59,16 @@ export const hasWork = (one: Import) =>
   one.fileRemovedBy === null &&
   (rowsToWrite(one) + one.keptRows + repeatsOf(one) > 0 || savesOnlyAnswers(one));
 
+/** The only way to say no to such a question is to leave the file out. */
+const asksOnlyForConsent = ({ questions }: Import) =>
+  questions.some(({ answer, options }) => answer === null && options.length === 1);
+
 /** Questions that stop payments have their own button. */
 export const mayBeLeftOut = (one: Import) =>
   one.declinedBy === null &&
   one.review.stoppedStations === 0 &&
   (hasWork(one) ||
-    (one.state === 'CHECKED' && hasOpenDifferences(one)) ||
+    (one.state === 'CHECKED' && (hasOpenDifferences(one) || asksOnlyForConsent(one))) ||
     (one.startedBy === null && lacksColumn(one)));
 
 /** Every row is refused only because a question is open, so the refusals would say nothing more. */
