@@ -113,10 +113,12 @@ describe('console: previews of result files', function () {
     const lines = results.map((result, at) => `${large.rows[at]!.reference},110,${result}`);
     await drop(page, { '回盘.csv': ['附言,金额,交易状态,错误信息', ...lines].join('\n') });
     const rowsOf = (name: string) => page.getByRole('region', { name }).locator('.ant-table-row');
-    await rowsOf('其他付款失败的账户').nth(1).waitFor();
+    // The failure with the unread text waits for the answer, so only the other one is offered.
+    await rowsOf('其他付款失败的账户').waitFor();
     await page.getByRole('radio', { name: '是，读作失败原因' }).click();
     await rowsOf('导致付款失败的账户').getByText('账户已销户').waitFor();
-    await rowsOf('其他付款失败的账户').nth(1).waitFor({ state: 'detached' });
+    await rowsOf('其他付款失败的账户').waitFor();
+    expect(await rowsOf('其他付款失败的账户').count()).to.equal(1);
     await page.getByRole('radio', { name: '止付这些账户' }).click();
     await page.getByRole('radio', { name: '止付这些账户', checked: true }).waitFor();
     await page.getByRole('radio', { name: '先止付，待核实' }).click();

@@ -115,9 +115,9 @@ describe('secrets: a month with known account numbers', function () {
     });
     const stations = [
       '电站编号,户主姓名,身份证号,项目公司,合作方站号,生效月份,收款户名,收款账号,开户行',
-      `WY-1,程文斌,${ID},瓦屿新能源,XY-1,2026-01,程文斌,${FIRST},邮储银行`,
+      `WY-1,程文斌,,瓦屿新能源,XY-1,2026-01,程文斌,${FIRST},邮储银行`,
       `WY-2,胡桂英,${ID},瓦屿新能源,XY-2,2026-01,,,`,
-      `WY-3,孙立,${ID},瓦屿新能源,XY-3,2026-01,,,`,
+      `WY-3,孙立,,瓦屿新能源,XY-3,2026-01,,,`,
       `WY-4,赵,四,${ID},瓦屿新能源,XY-4,2026-01,赵四,${REFUSED},邮储银行`,
     ];
     await importPayees('stations', stations.join('\n'), 3);

@@ -30,7 +30,7 @@ const keyNamed = (name: string): SecretKey => ({ name, key: createSecretKey(rand
 const [OLD, NEW] = [keyNamed('old'), keyNamed('new')];
 const CARD = cardNo(1);
 const ID = '37142519650312567X';
-const ADDRESS = '东街五号院西屋';
+const ADDRESS = '东街西院五号';
 const PRIVATE = [CARD, ID, ADDRESS];
 
 describe('secrets: uploaded files', () => {
@@ -136,7 +136,7 @@ describe('secrets: uploaded files', () => {
     const lineOf = (at: number) => `B-${at},${'注'.repeat(120)}${at},${at % 3 === 0 ? '' : '去年'}`;
     const { id } = await imports.check(
       'kind=stations',
-      ['站号,说明,生效月份', ...numbers.map(lineOf)].join('\n'),
+      ['站号,说明(不导入),生效月份', ...numbers.map(lineOf)].join('\n'),
     );
     store.secretKeys = [NEW, OLD];
     await rotateKey(store, () => {});

@@ -29,7 +29,7 @@ describe('results: closed cards', () => {
     const { rows } = await sendToBank(treasury, company, '2026-01');
     const file = fileOf('交易状态,错误信息', rows, ['成功,-', '失败,账户6222020200112233445已销户', '成功,']);
     const asked = await check(file);
-    expect(askedOf(asked)).to.deep.equal(['错误信息 null', 'HOLD_OTHER_CARDS null']);
+    expect(askedOf(asked)).to.deep.equal(['错误信息 null']);
     expect([asked.rows.CREATED, asked.keptRows]).to.deep.equal([2, 1]);
     const answered = await answer(asked.id, asked.questions[0]!.code, 'reason');
     expect(askedOf(answered)).to.deep.equal(['错误信息 reason', 'HOLD_CARDS null']);
@@ -49,7 +49,9 @@ describe('results: closed cards', () => {
   it('IMP-54 a file of failures asks only about likely columns, and a bank’s code counts once it is known', async () => {
     const { rows } = await sendToBank(treasury, await treasury.addCompany(2), '2026-01');
     const onlyFailures = await check(fileOf('交易状态,币种,银行说明', rows, ['失败,人民币,已销户']));
-    expect(askedOf(onlyFailures)).to.deep.equal(['银行说明 null', 'HOLD_OTHER_CARDS null']);
+    expect(askedOf(onlyFailures)).to.deep.equal(['银行说明 null']);
+    const unread = await answer(onlyFailures.id, onlyFailures.questions[0]!.code, 'unread');
+    expect(askedOf(unread)).to.deep.equal(['银行说明 unread', 'HOLD_OTHER_CARDS null']);
     const coded = await check(fileOf('交易状态,代码,附注', rows, ['成功,,', 'F,E12,卡号不存在']));
     const { questions } = await answer(coded.id, coded.questions[0]!.code, 'failed');
     for (const { code } of questions.slice(1, 3)) await answer(coded.id, code, 'reason');
