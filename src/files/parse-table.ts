@@ -62,18 +62,19 @@ export async function parseTable(
   const { limits, refuseShortRows, acceptNoRows } = request;
   const matcher = new HeadingMatcher(request.columns, request.assigned);
   const textLengthMax = Math.min(200_000_000, 20_000_000 + 50 * file.size);
+  const source = await findFormat(file, request.charset);
   const builder = request.only
     ? new (request.only === 'form' ? FormBuilder : UpperRowsBuilder)(limits.rowsMax, output.storeGroup)
     : new TableBuilder({
         matcher,
         limits,
         refuseShortRows,
+        encoding: source.encoding,
         acceptNoRows,
         answers: request.answers ?? {},
         textLengthMax,
         storeGroup: output.storeGroup,
       });
-  const source = await findFormat(file, request.charset);
   const onChunk = () => output.onProgress(builder.rowCount);
   const text = () => textOf(file, source.encoding!, onChunk);
   // A form may have no headings. The right delimiter then sets its example account apart.

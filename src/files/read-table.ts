@@ -97,6 +97,7 @@ export async function tableOfUpperRows(
 ): Promise<FileTable> {
   const groups: string[] = [];
   const builder = new TableBuilder({
+    encoding: null,
     ...PLAIN,
     matcher: new HeadingMatcher(columns, { assignments, remembered }),
     limits: TABLE_LIMITS,

@@ -14,6 +14,7 @@ import {
 import type { Text } from '../domain/text.ts';
 import { readCell } from './cell-values.ts';
 import { saysDitto, saysNoEnd, saysNotKnown, saysNoValue } from './filler-words.ts';
+import { findGarbling } from './garbled-cells.ts';
 import type { Headings } from './heading-rows.ts';
 import { normaliseHeading } from './headings.ts';
 import { type RichCell, type SheetCell, type SheetRow, shownText } from './sheet.ts';
@@ -102,13 +103,23 @@ const UNIT_HEADING = /^(计量)?单位$|^unit$/;
 export class RowReader {
   readonly #columns: readonly PlacedColumn[];
   readonly #shifts: ShiftFinder | null;
+  readonly #encoding: string | null;
   readonly #currencyPosition: number;
   readonly #unitPosition: number;
 
-  /** @param shifts only a CSV file has cells that can shift */
-  constructor(columns: readonly PlacedColumn[], headings: Headings, shifts: ShiftFinder | null) {
+  /**
+   * @param shifts only a CSV file has cells that can shift
+   * @param encoding null for a workbook
+   */
+  constructor(
+    columns: readonly PlacedColumn[],
+    headings: Headings,
+    shifts: ShiftFinder | null,
+    encoding: string | null,
+  ) {
     this.#columns = columns;
     this.#shifts = shifts;
+    this.#encoding = encoding;
     this.#unitPosition = headings.columns.findIndex(({ text }) => UNIT_HEADING.test(normaliseHeading(text)));
     this.#currencyPosition = headings.columns.findIndex(({ text }) =>
       CURRENCY_HEADING.test(normaliseHeading(text)),
@@ -128,6 +139,7 @@ export class RowReader {
         column,
         column.position === -1 ? null : (row.cells[column.position] ?? null),
         rowUnit,
+        this.#encoding,
       );
       if ('value' in reading && reading.value !== '') return reading.value;
       const fault = 'fault' in reading ? reading.fault : column.isRequired ? REQUIRED : null;
@@ -144,8 +156,17 @@ export class RowReader {
   }
 }
 
-function readIn(column: PlacedColumn, cell: SheetCell, rowUnit: string | null): Reading {
+function readIn(
+  column: PlacedColumn,
+  cell: SheetCell,
+  rowUnit: string | null,
+  encoding: string | null,
+): Reading {
   if (cell === null) return EMPTY;
+  if (column.kind === 'text' || column.kind === 'code') {
+    const garbling = findGarbling(shownText(cell) ?? '', column.kind, encoding);
+    if (garbling !== null) return garbling;
+  }
   if (!column.keepsFillers) {
     const text = shownText(cell);
     if (saysDitto(text)) return NOTHING_ABOVE;

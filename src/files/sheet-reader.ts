@@ -40,6 +40,8 @@ type RareProperties = Pick<TableRow, 'isStruck' | 'hasLostDigits' | 'titles' | '
 export interface SheetContext {
   readonly matcher: HeadingMatcher;
   readonly refuseShortRows: boolean;
+  /** Null for a workbook. */
+  readonly encoding: string | null;
   /** Null if nobody can be asked. */
   readonly questions: FileQuestions | null;
   store(part: TablePart, row: StoredRow): void;
@@ -198,7 +200,7 @@ export class SheetReader {
       delimiter === undefined
         ? null
         : new ShiftFinder({ delimiter, width, writtenWidth, kinds, sample, refuseShortRows });
-    this.#reader = new RowReader(this.#columns, headings, shifts);
+    this.#reader = new RowReader(this.#columns, headings, shifts, this.#context.encoding);
     this.#previous = this.#rowAbove = null;
     for (const { name, kind } of this.#columns) {
       if (kind === 'amount') this.totals.set(name, this.totals.get(name) ?? new ControlTotals());

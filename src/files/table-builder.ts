@@ -52,6 +52,8 @@ export interface BuilderSettings {
   readonly matcher: HeadingMatcher;
   readonly limits: TableLimits;
   readonly refuseShortRows: boolean;
+  /** Null for a workbook. */
+  readonly encoding: string | null;
   readonly acceptNoRows: boolean;
   readonly answers: Answers;
   /** The limit for all cells together. Many cells can share one long text, which a small file holds only once. */
@@ -91,8 +93,14 @@ export class TableBuilder implements SheetSink {
 
   beginSheet({ name, isHidden, delimiter }: Parameters<SheetSink['beginSheet']>[0]): void {
     this.#sheet?.readUpperRows();
-    const { matcher, refuseShortRows } = this.#settings;
-    const context = { matcher, refuseShortRows, questions: this.#questions, store: this.#store.bind(this) };
+    const { matcher, refuseShortRows, encoding } = this.#settings;
+    const context = {
+      matcher,
+      refuseShortRows,
+      encoding,
+      questions: this.#questions,
+      store: this.#store.bind(this),
+    };
     // A bank may name a sheet by its account.
     const shownName = maskLongNumbers(name.toWellFormed());
     this.#hasMaskedName ||= shownName !== name.toWellFormed();

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { normaliseHeading } from '../../src/files/read-table.ts';
 import { COLUMNS, linesOf, read, refusalOf } from './read-files.ts';
-import { encode } from './write-files.ts';
+import { encode, xlsxOf } from './write-files.ts';
 
 const HEAD = '站号,账期,金额\n';
 const BODY = 'A1,2026-08,10.00\nA2,2026-09,20.50\n';
@@ -13,7 +13,7 @@ describe('files: text files', () => {
     `station,month,remark\n${names.map((name) => `A1,2026-08,${name}\n`).join('')}`;
 
   it('FIL-2 a GBK name that is valid UTF-8 by chance is refused with the cause, unless GBK is declared', async () => {
-    for (const name of ['郑伟', '谢英', '钱梅', '卢强', '陆 路', '魏巍', '郑伟1']) {
+    for (const name of ['郑伟', '谢英', '钱梅', '卢强', '陆 路', '魏巍', '郑伟1', '茅馥芳', '岑翠芳']) {
       const { lines, rows } = await read(encode(fileOf(name), 'gbk'));
       expect(lines, name).to.deep.equal(['A1 2026-08 !remark']);
       expect(rows[0]!.faults[0]!.message.en).to.contain('GBK').and.contain('UTF-8');
@@ -40,6 +40,8 @@ describe('files: text files', () => {
       'Φ10',
       '郑伟',
       '买买提·艾力',
+      '𠮷田',
+      '김민수',
     ])
       expect(await linesOf(fileOf(name))).to.deep.equal([`A1 2026-08 ${name}`]);
     const lines = await linesOf(encode(fileOf(...Array(20).fill('张三')), 'gbk'));
@@ -73,6 +75,88 @@ describe('files: text files', () => {
     expect((await refusalOf(encode(HEAD + BODY, 'gbk'), { charset: 'UTF-8' })).message).to.contain(
       'encoding',
     );
+  });
+
+  it('FIL-2 in a GBK file, a name in UTF-8 or Latin-1 is refused with the cause, also if GBK is declared', async () => {
+    const gbk = encode(fileOf('李四'), 'gbk');
+    const names = [
+      ...[
+        '张三',
+        '王五',
+        '赵六',
+        '郑伟',
+        '王喆',
+        '戴繹',
+        '丁衡',
+        '王一',
+        '欧阳一诺',
+        '张三（父）',
+        '鲁A001',
+        'José',
+        'Müller',
+      ].map((name) => Buffer.from(name)),
+      ...['Müller', 'Émile', 'François Li'].map((name) => Buffer.from(name, 'latin1')),
+    ];
+    for (const name of names)
+      for (const options of [{}, { charset: 'gbk' }]) {
+        const file = Buffer.concat([gbk, Buffer.from('A2,2026-08,'), name, Buffer.from('\n')]);
+        const found = await read(file, options).catch((error: Error) => error);
+        // Other bytes are no GBK at all.
+        if (found instanceof Error) expect(found.message, String(name)).to.contain('encoding');
+        else {
+          expect(found.lines, String(name)).to.deep.equal(['A1 2026-08 李四', 'A2 2026-08 !remark']);
+          expect(found.rows[1]!.faults[0]!.message.en).to.contain('mixes encodings');
+        }
+      }
+    const mostlyUtf8 = Buffer.concat([
+      Buffer.from(fileOf('张三', '王五')),
+      encode('X2,2026-08,李四\n', 'gbk'),
+    ]);
+    expect(await linesOf(mostlyUtf8)).to.deep.equal([
+      ...Array(2).fill('A1 2026-08 !remark'),
+      'X2 2026-08 李四',
+    ]);
+  });
+
+  it('FIL-2 real names in GBK stay, also if their bytes are valid UTF-8; in other files, such text is not judged', async () => {
+    const names = [
+      '濮存芳',
+      '濮玥',
+      '宓翠兰',
+      '郑伟',
+      '茅馥芳',
+      '鲁001',
+      '王喆',
+      'A栋',
+      'B館',
+      '5kW每户',
+      'José',
+    ];
+    expect(await linesOf(encode(fileOf(...names), 'gbk'), { charset: 'gbk' })).to.deep.equal(
+      names.map((name) => `A1 2026-08 ${name}`),
+    );
+    expect(await linesOf(fileOf('寮犱笁'))).to.deep.equal(['A1 2026-08 寮犱笁']);
+  });
+
+  it('FIL-2 a GBK code that is valid UTF-8 by chance is refused with the cause', async () => {
+    const codes = (...all: string[]) => `station,month\n${all.map((code) => `${code},2026-08\n`).join('')}`;
+    for (const code of ['鲁001', '陆-001', '魏001', '路001', 'A鲁1', 'A泰1']) {
+      const { lines, rows } = await read(encode(codes(code), 'gbk'));
+      expect(lines, code).to.deep.equal(['2026-08 !station']);
+      expect(rows[0]!.faults[0]!.message.en).to.contain('GBK');
+    }
+    const real = ['鲁001', '鲁·001', 'A·001', '2×3', 'Müller-1', '№1'];
+    expect(await linesOf(codes(...real))).to.deep.equal(real.map((code) => `${code} 2026-08`));
+    const workbook = await xlsxOf([
+      {
+        name: 'Bills',
+        rows: [
+          ['station', 'month'],
+          ['α-1', '2026-08'],
+        ],
+      },
+    ]);
+    expect(await linesOf(workbook)).to.deep.equal(['α-1 2026-08']);
   });
 
   it('FIL-2 the delimiter is named, or found by the headings; the row number is that of the first line', async () => {
