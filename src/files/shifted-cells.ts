@@ -51,7 +51,7 @@ export class ShiftFinder {
   }
 
   find(row: SheetRow): Text | null {
-    const { width, delimiter, refuseShortRows } = this.#shape;
+    const { width, refuseShortRows } = this.#shape;
     const { cells } = row;
     const isLong = cells.length > width;
     const split = this.#amounts.find(({ position, isRestLikely }) => {
@@ -73,11 +73,18 @@ export class ShiftFinder {
     if (splitAt !== -1) return splitAmount(textAt(row, splitAt), textAt(row, splitAt + 1));
     if (refuseShortRows && cells.length < this.#shape.writtenWidth)
       return wrongCellCount(cells.length, width);
-    const holdsRow = (text: string) =>
-      /[\r\n]/.test(text) && text.split(delimiter).length >= width && /[0-9]{4}/.test(text);
-    return width > 2 && cells.some((cell) => typeof cell === 'string' && holdsRow(cell))
+    return cells.some((cell, at) => typeof cell === 'string' && this.#holdsRows(cell, at))
       ? ROWS_IN_CELL
       : null;
+  }
+
+  /** Between two stray quotes in one column stand the end of one row and the start of a later one. */
+  #holdsRows(text: string, position: number): boolean {
+    const { width, delimiter } = this.#shape;
+    if (width < 2 || !/[\r\n]/.test(text)) return false;
+    const counts = text.split(/[\r\n]+/).map((line) => line.split(delimiter).length);
+    if (counts[0] === width - position && counts.at(-1) === position + 1) return true;
+    return width > 2 && text.split(delimiter).length >= width && /[0-9]{4}/.test(text);
   }
 
   /** A split number further left moves an amount into the text column beside it. @returns -1 if there is none */

@@ -187,6 +187,21 @@ describe('files: text files', () => {
     expect((await linesOf(`${head}A1,2026-08,"a\nA2,2026-08,5"\n`))[0]).to.match(/!row$/);
   });
 
+  it('FIL-2 two stray quotes never merge rows; a cell with a wrapped line is read', async () => {
+    const columns = { station: COLUMNS.station, remark: COLUMNS.remark };
+    const lines = async (text: string) => (await read(text, {}, columns)).lines;
+    for (const file of [
+      'station,remark,company\nE-1,"张三,Acme\nE-2,李四",Acme\n',
+      'station,remark,company\nE-1,"张三,Acme\r\nE-2,王五,Acme\r\n\r\nE-3,李四",Acme\n',
+      'station,remark,company\n"E-1,张三,Acme\nE-2",李四,Acme\n',
+      'station,remark,company\nE-1,张三,"Acme\nE-2,李四,Acme"\n',
+      'station;remark\nE-1;"张三\nE-2;李四"\n',
+    ])
+      expect((await lines(file)).join('|'), file).to.match(/^[^|]*!row$/);
+    for (const cell of ['张三\n（已故）', 'East Road 1,\nVillage', 'a\nb, c, d'])
+      expect(await lines(`station,remark,company\nE-1,"${cell}",Acme\n`)).to.deep.equal([`E-1 ${cell}`]);
+  });
+
   it('FIL-2 a comma in quotes never splits an amount, also after a blank or in a formula, and line ends may be mixed', async () => {
     const { rows, lines } = await read(
       `${HEAD}A1,2026-08,="1,234.50"\rA2,2026-08, "2,086.07" \r\nA3,2026-08,3\n`,
