@@ -173,6 +173,13 @@ describe('console: bank files', function () {
     await dialog().getByLabel('电站').click();
     await page.getByTitle(/^农户乙 · /).click();
     for (const month of QUARTER) await dialog().getByRole('checkbox', { name: month }).check();
+    const share = dialog().getByRole('textbox', { name: `${QUARTER[0]} 金额` });
+    const proposed = await share.inputValue();
+    for (const typed of ['1,000', '１０００']) {
+      await share.fill(typed);
+      expect(await share.inputValue()).to.equal('1000');
+    }
+    await share.fill(proposed);
     await dialog().getByLabel('原因').fill('出纳抄错了参考号');
     await confirm('指定账期入账');
     expect((await ask('GET', `/payment-orders/${id}`)).paidAmount).to.equal('600.00');

@@ -15,6 +15,7 @@ import { SelectField } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/loaded.tsx';
 import { useFound } from '../../shell/use-found.ts';
 import { useTexts } from '../../texts/language.ts';
+import { plainAmount } from '../../typed-values.ts';
 
 const MONTHS_SHOWN = 60;
 
@@ -139,7 +140,7 @@ function Months({ station, hasAmounts, shares, onChange }: MonthsProps) {
                     aria-label={`${month} ${unmatched.amount}`}
                     style={{ width: 120 }}
                     value={share}
-                    onChange={({ target }) => onChange({ ...others, [month]: target.value.trim() })}
+                    onChange={({ target }) => onChange({ ...others, [month]: plainAmount(target.value) })}
                   />
                 ) : null}
               </Flex>
