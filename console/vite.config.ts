@@ -8,5 +8,5 @@ export default defineConfig({
   plugins: [react()],
   build: { outDir: 'dist', emptyOutDir: true, target: 'chrome109', chunkSizeWarningLimit: 1_500 },
   // `npx vite console` beside a running Rooftally, for work on the pages.
-  server: { host: '127.0.0.1', proxy: { '/admin': process.env.ROOFTALLY_URL ?? 'http://127.0.0.1:8080' } },
+  server: { host: '127.0.0.1', proxy: { '/admin': process.env.DEMO_URL ?? 'http://127.0.0.1:8080' } },
 });

@@ -84,7 +84,7 @@ describe('the examples in the documents', () => {
   });
 
   async function run(script: string): Promise<void> {
-    const environment = { ROOFTALLY_URL: system.url, TOKEN: programToken };
+    const environment = { URL: system.url, TOKEN: programToken };
     const output = await runShell(script, { cwd: project, programs, environment });
     // curl also exits with 0 after an HTTP error, so the output is searched for an error response of the API.
     expect(output).to.not.contain('urn:rooftally:problem');

@@ -11,7 +11,6 @@ const WRITTEN_PAGES = PAGES.filter((page) => !page.startsWith('test/'));
 const { scripts: SCRIPTS, version: VERSION } = JSON.parse(readPage('package.json'));
 /** These are no settings of the server. Each is read by the named file. */
 const OTHER_VARIABLES: Readonly<Record<string, string>> = {
-  ROOFTALLY_URL: 'console/vite.config.ts',
   ROOFTALLY_TEST_DATABASE: 'test/support/run/server-search.ts',
   ROOFTALLY_TEST_SCREENSHOTS: 'test/console/company/team.ts',
   ROOFTALLY_TEST_FIGURES: 'test/support/run/figures.ts',
