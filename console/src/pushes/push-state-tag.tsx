@@ -16,10 +16,8 @@ interface ShownPush {
 }
 
 export function usePushStateText(): (push: ShownPush) => string {
-  const { places, pushStates, push } = useTexts();
-  // "Done" is the state of a paid bill.
-  return ({ state, isStale }) =>
-    state !== 'COMPLETE' ? pushStates[state] : isStale ? places.STALE : push.taken;
+  const { places, pushStates } = useTexts();
+  return ({ state, isStale }) => (state === 'COMPLETE' && isStale ? places.STALE : pushStates[state]);
 }
 
 export function PushStateTag({ push }: { push: ShownPush }) {

@@ -52,7 +52,7 @@ export interface ReadableFormats {
   count(value: number): string;
   month(month: string): string;
   time(instant: string): string;
-  /** An export is read without the console's links, so it also has the internal ids and the time of the change. */
+  /** An export is read without the console's links, so it also has the ids of related records. */
   readonly isExport?: true;
 }
 
@@ -271,11 +271,7 @@ export function describeChanges(
 ): ChangedField[] {
   const before = asRecord(operation.before);
   const after = asRecord(operation.after);
-  const hidden = [
-    'results',
-    ...(after.answerLabels === undefined ? [] : ['answers']),
-    ...(formats.isExport ? [] : ['updateTime']),
-  ];
+  const hidden = ['results', 'updateTime', ...(after.answerLabels === undefined ? [] : ['answers'])];
   const names = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
     (name) => !hidden.includes(name) && isVisibleChange(name, before[name], after[name]),
   );
@@ -284,7 +280,7 @@ export function describeChanges(
     ...describeResults(after.results, language, formats),
     ...names.flatMap((name): ChangedField[] => {
       const field = nameOf(name, language);
-      if (!AUDIT_FIELDS[name]?.isId || formats.isExport)
+      if (!AUDIT_FIELDS[name]?.isId || (formats.isExport && name !== 'id'))
         return [
           {
             field,

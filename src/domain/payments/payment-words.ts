@@ -53,8 +53,8 @@ export const VERSION_STATUS_WORDS: Words<VersionStatus> = {
 
 /** The result of a payment. A file of payment results may have the same words (PAY-10). */
 export const PAYMENT_RESULT_WORDS: Words<PaymentOutcome> = {
-  PAID: { en: 'Paid', zh: '成功' },
-  FAILED: { en: 'Failed', zh: '失败' },
+  PAID: { en: 'Paid', zh: '已付款' },
+  FAILED: { en: 'Payment failed', zh: '付款失败' },
 };
 
 /** The status of an approval of a second payment for the same station and month. */

@@ -8,7 +8,8 @@ import type { RemedyCode } from './row-remedy.ts';
 
 export const PUSH_STATE_WORDS: Words<PushState> = {
   IN_PROGRESS: { en: 'In progress', zh: '处理中' },
-  COMPLETE: { en: 'Done', zh: '已完成' },
+  // "Done" is the state of a paid bill.
+  COMPLETE: { en: 'Accepted', zh: '已接收' },
   COMPLETE_WITH_EXCEPTIONS: { en: 'Done with exceptions', zh: '部分未通过' },
 };
 

@@ -131,8 +131,9 @@ describe('domain: changes in an entry of the audit', () => {
       expect(wordsOf(after, before, 'zh')).to.deep.equal(zh);
     });
 
-  it('USR-8 the export has the page’s words, and also the ids and the time of the change', () => {
+  it('USR-8 the export has the page’s words, and also the ids of related records', () => {
     const after = {
+      id: '1',
       platformStationId: '7',
       chosenSide: 'PLATFORM',
       stations: 2,
@@ -145,7 +146,6 @@ describe('domain: changes in an entry of the audit', () => {
       '按哪一方的金额付款: 我方',
       '电站数: 2',
       '核对已失效: 原为 已核对',
-      'updateTime: 2026-01-02 03:04:00.000',
     ]);
   });
 

@@ -279,12 +279,15 @@ describe('payment: results from a file', () => {
     const { text } = await world.plane.ask('GET', `/payment-orders/${orderId}/bills?format=csv&lang=zh`);
     expect(text.split('\r\n')[0]).to.contain(',金额,付款结果,付款时间,付款失败原因,');
     expect(text)
-      .to.contain(',110.00,失败,,,0.00,')
-      .and.to.contain(',110.00,成功,2026-02-01 16:00:00,,110.00,');
+      .to.contain(',110.00,付款失败,,,0.00,')
+      .and.to.contain(',110.00,已付款,2026-02-01 16:00:00,,110.00,');
     await world.drain(roofs.partnerOrgId);
-    const answer = await upload(text);
+    const english = await world.plane.ask('GET', `/payment-orders/${orderId}/bills?format=csv&lang=en`);
+    expect(english.text).to.contain(',110.00,Payment failed,');
+    const ofEarlierRelease = text.replace(',付款失败,', ',失败,').replace(',110.00,已付款,', ',110.00,成功,');
     // The other two rows have an empty result, so they record nothing.
-    expect(answer.rows).to.include({ CREATED: 0, UNCHANGED: 2, REFUSED: 2 });
+    for (const file of [text, english.text, ofEarlierRelease])
+      expect((await upload(file)).rows).to.include({ CREATED: 0, UNCHANGED: 2, REFUSED: 2 });
   });
 
   it('PAY-10 a file for an order without a published version is refused', async () => {

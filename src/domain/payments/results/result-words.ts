@@ -23,7 +23,7 @@ const WORDS: Readonly<Record<ResultMeaning, readonly string[]>> = {
   FAILED: [
     ...PAYING.map((word) => `${word}失败`),
     ...RETURNED,
-    ...['银行拒绝', 'failed', 'fail', 'failure', 'rejected', 'declined'],
+    ...['银行拒绝', 'failed', 'payment failed', 'fail', 'failure', 'rejected', 'declined'],
   ],
   PENDING: [
     ...PAYING.filter((word) => word !== '').flatMap((word) => [`${word}中`, `待${word}`, `未${word}`]),
