@@ -1,6 +1,6 @@
 /** The signed-in user's own page: name, roles, and a form to change the password. */
 
-import { Alert, Card, Descriptions, Flex } from 'antd';
+import { Card, Descriptions, Flex } from 'antd';
 import { useState } from 'react';
 import { PASSWORD_LENGTH_MIN } from '../../../src/domain/text-lengths.ts';
 import { changeOwnPassword } from '../api/client.ts';
@@ -9,6 +9,7 @@ import { Page } from '../parts/page.tsx';
 import { PasswordField } from '../parts/password-field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
+import { AdminTokenNotice } from './admin-token-notice.tsx';
 import { useActiveUsers } from './use-clerks.ts';
 
 export function AccountPage() {
@@ -20,7 +21,7 @@ export function AccountPage() {
   const roles = me.roles.map((role) => `${words.roleNames[role]} (${words.roleHints[role]})`);
   return (
     <Page title={words.account} actions={methods.includes('PASSWORD') ? <ChangePassword /> : undefined}>
-      {usesAdminToken ? <Alert type="info" showIcon title={words.byToken} /> : null}
+      {usesAdminToken ? <AdminTokenNotice /> : null}
       <Card>
         <Descriptions
           column={1}

@@ -192,8 +192,8 @@ export const people = (t: Say, language: Language) => ({
   },
   account: t('My account', '我的账号'),
   byToken: t(
-    'You are signed in with the admin token. It cannot create users. Create the first one with “rooftally users add”, then sign in as that user.',
-    '您以管理令牌登录。管理令牌不能创建用户。请用“rooftally users add”创建第一个用户，然后以该用户登录。',
+    'You are signed in with the admin token. It cannot create users. To create the first account, open the link that Rooftally printed when it started. Once there is business data, there is no link. Run this command on the server instead:',
+    '您以管理令牌登录。管理令牌不能创建用户。要创建第一个账户，请打开 Rooftally 启动时显示的链接。系统中已有业务数据时不再提供链接，请改为在服务器上运行：',
   ),
   changePassword: t('Change password', '修改密码'),
   changePasswordAbout: t(

@@ -24,7 +24,8 @@ import { PasswordField } from '../parts/password-field.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
-import { useHasRole } from '../use-has-role.ts';
+import { useHasRole, useMe } from '../use-has-role.ts';
+import { AdminTokenNotice } from './admin-token-notice.tsx';
 import { Identities, useCompanyLogin } from './identities.tsx';
 import { ProgramTokens } from './program-tokens.tsx';
 import { RolesField } from './roles-field.tsx';
@@ -100,6 +101,7 @@ export function UsersPage() {
 
 export function AddUser({ usualRoles = [] }: { usualRoles?: UserRole[] }) {
   const { people: words } = useTexts();
+  const me = useMe();
   const [name, setName] = useState('');
   const [password, setPassword] = useState('');
   const [roles, setRoles] = useState<UserRole[]>([]);
@@ -108,6 +110,7 @@ export function AddUser({ usualRoles = [] }: { usualRoles?: UserRole[] }) {
     setPassword('');
     setRoles(usualRoles);
   };
+  if (me?.userId === null) return <AdminTokenNotice />;
   return (
     <ActionButton
       role="admin"
