@@ -41,11 +41,16 @@ export async function openOffice(world: Payments, terms: object = {}) {
     return ended;
   };
   const run = async (kind: string, ...lines: string[]) => start(await check(kind, ...lines));
-  /** Gives each difference the answer that is named for its question, and imports the file. */
+  /** Gives each difference the answer that is named for its question, if it is offered, and imports the file. */
   const runAnswering = async (byQuestion: Record<string, string>, kind: string, ...lines: string[]) => {
     const { id } = await check(kind, ...lines);
     const { items } = (await world.plane.ask('GET', `/imports/${id}/differences?limit=200`)).body;
-    const answers = Object.fromEntries(items.map(({ code, question }) => [code, byQuestion[question] ?? '']));
+    const answers = Object.fromEntries(
+      items.map(({ code, question, options }) => [
+        code,
+        options.find(({ value }) => value === byQuestion[question])?.value ?? '',
+      ]),
+    );
     return start(await imports.checkAgain(id, { answers }));
   };
   const preview = async ({ id }: { id: string }) =>
