@@ -335,7 +335,7 @@ describe('stations: changes of owner and company', () => {
         'OTHER_COMPANY',
         'from',
         'stations',
-        '平台站号,合作方编号,项目公司',
+        '平台站号,合作方,项目公司',
         `${stationNo},${key.partnerOrgId},${A}`,
       ],
       ['OTHER_COMPANY', 'from', 'mappings', '合作方站号,项目公司', `${key.partnerStationNo},${A}`],

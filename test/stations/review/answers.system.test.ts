@@ -96,7 +96,10 @@ describe('stations: the answers of a ledger’s review', () => {
       );
       const books = await office.begin(rows);
       const edited = [{ ...rows[0], 户主姓名: '白买' }, { ...rows[1], 电站编号: `${prefix}9` }, rows[2]!];
-      const ended = await books.start(await books.check(edited, {}, query));
+      const { id } = await books.check(edited, {}, query);
+      const ended = await books.start(
+        await office.imports.checkAgain(id, { answers: { RENT_PLANS: 'take' } }),
+      );
       expect(await office.endsOf(ended)).to.deep.equal(['OTHER_OWNER', 'NEW_NUMBER', 'UNCHANGED']);
       expect(
         (await office.differencesOf(ended)).map((one) => `${one.stationNo} ${one.question}`),
