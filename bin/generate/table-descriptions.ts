@@ -235,6 +235,8 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
     backup_outcome: 'The outcome of the latest backup. There is at most one row.',
     data_gap:
       'At most one row: since when data may be missing after a failover or a pause, and whether the question about it is still open.',
+    data_mark:
+      'A mark of a download or a data gap. Redis has the newest marks too, so a database that has lost one is noticed.',
     payment_hold:
       'A single row that says whether all payments are on hold, with the markers by which a restore is detected. No migration may alter this table.',
     unproved_period:

@@ -12,10 +12,12 @@ import { createMonitoring, type Monitoring } from '../actions/monitoring/monitor
 import { requireKeysOfData } from '../actions/secrets/key-samples.ts';
 import type { Engine } from '../engine/engine.ts';
 import { checkRedis, checkRedisNowOrLater, openRedis } from '../engine/leases/redis.ts';
+import { marksInRedis } from '../engine/leases/shared-marks.ts';
 import { TurnGate } from '../engine/turn-gate.ts';
 import { claimInstallation } from '../store/installation/claim-installation.ts';
 import { noteRelease } from '../store/installation/releases.ts';
 import { keepConnections, Retirement } from '../store/kept-connections.ts';
+import { KnownMarks } from '../store/known-marks.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from '../store/open-store.ts';
 import { checkDatabase } from '../store/schema-check.ts';
 import type { Store, StoreHooks } from '../store/store.ts';
@@ -116,6 +118,9 @@ export async function openParts(
   store.secretKeys = config.signing.secretKeys;
   store.failover = newFailover({
     isLossless: config.hasLosslessReplication,
+    marks: new KnownMarks(
+      marksInRedis({ redis, prefix: config.redisPrefix }, (error) => logWarning('sharing data marks', error)),
+    ),
     tell: (event) => logEvent(log, event),
   });
   // These two throw if the database is not usable, or has the data of an installation with another number.

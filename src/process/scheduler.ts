@@ -27,7 +27,6 @@ import { writePlannedBills } from '../actions/rent-plans/jobs/write-planned-bill
 import { removeOldRows } from '../actions/retention/jobs/remove-old-rows.ts';
 import { closeStatementMonths } from '../actions/statements/jobs/close-statement-months.ts';
 import { forgetWrongPasswords } from '../actions/users/jobs/forget-wrong-passwords.ts';
-import { sharedNote } from '../engine/leases/shared-note.ts';
 import { forgetStopRequests } from '../engine/scheduler/forget-stop-requests.ts';
 import { keepSlots } from '../engine/scheduler/keep-slots.ts';
 import { mendDueTimes } from '../engine/scheduler/mend-due-times.ts';
@@ -59,7 +58,7 @@ export function startSchedulerRole(
 /** The scheduler's jobs, in the order in which they run. */
 export function buildJobs(
   config: Config,
-  { engine, store, redis, monitoring, readDisk }: Parts,
+  { engine, store, monitoring, readDisk }: Parts,
   log: Logger,
 ): SchedulerJob[] {
   const { scanIntervalMs, inspectIntervalMs } = config.scheduler;
@@ -94,7 +93,6 @@ export function buildJobs(
     keepSlots(),
     noticeRestore(
       hasWebhooks ? (tx, missingSince) => insertNews(tx, webhooks, { kind: 'DATA_GAP', missingSince }) : null,
-      sharedNote({ redis, prefix: config.redisPrefix }, 'data-gap'),
     ),
     moveCutOffs(),
     writePlannedBills(),

@@ -19,6 +19,7 @@ import { traceStatement } from '../telemetry/tracing/spans.ts';
 import { type Db, type DeferredKind, SqlRunner } from './db.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import type { IdWatch } from './installation/unique-ids.ts';
+import { KnownMarks } from './known-marks.ts';
 import type { SecretKey } from './secret-box.ts';
 import { identifier, type Statement, sql } from './statement.ts';
 import { insertOf, type LockedRow, lockingSelect, markAsLocked, type RowKey } from './unit-of-work.ts';
@@ -41,23 +42,17 @@ export interface StageCombining {
 /** Replaces the default number of slots for work that belongs to no partner (ENG-5). */
 export type SharedSlots = Readonly<Partial<Record<StageName, number>>>;
 
-export interface SeenGap {
-  readonly server: string;
-  readonly missingSince: string;
-}
-
 /** How a process treats a change of the database server (HLD-9). */
 export interface Failover {
   /** The operator has declared that a promoted replica has every commit. */
   readonly isLossless: boolean;
-  /** The newest data gap that this process has seen, answered or not. */
-  readonly memory: { gap: SeenGap | null };
+  readonly marks: KnownMarks;
   /** Called after the commit, in the one process that has noticed the event. */
   tell(event: ClusterEvent): void;
 }
 
 export function newFailover(given: Partial<Failover> = {}): Failover {
-  return { isLossless: false, memory: { gap: null }, tell: () => {}, ...given };
+  return { isLossless: false, marks: new KnownMarks(), tell: () => {}, ...given };
 }
 
 /** State that an outermost transaction shares with its savepoints. */

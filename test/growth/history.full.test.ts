@@ -14,7 +14,7 @@ const ROOFS = 15;
 const SHORT_LIVED =
   /^(pushed_row|push_identity|income_diff_handover|account_refresh_outcome|published_event|new_event|mapping_import_row|import_change|import_file_piece)/;
 const OF_THE_PROCESSES =
-  /^(stage_slot|scheduler_leader|station_guard|console_|inspection_|installation|allowed_release|used_key|payment_hold|data_gap|data_conversion|payment_order_counter)/;
+  /^(stage_slot|scheduler_leader|station_guard|console_|inspection_|installation|allowed_release|used_key|payment_hold|data_gap|data_mark|data_conversion|payment_order_counter)/;
 /** Random values, counters of changes, and the marks of a push whose rows were removed. */
 const BY_CHANCE =
   /(hash|token|trace_id|fence|worker|worker_id|slot_no|state_version|shown|sealed\w*|kept_coverage|retired_at|rows_removed_at|expires_at|fingerprint|_attempt|generation)$/;

@@ -88,6 +88,20 @@ export const DataGap = defineTable({
   },
 });
 
+/** A download or a data gap. The newest marks are also known outside the database, so their loss is noticed (HLD-9). */
+export const DataMark = defineTable({
+  name: 'DataMark',
+  tableName: 'data_mark',
+  indexes: [{ name: 'idx_data_mark_time', properties: ['createTime'] }],
+  properties: {
+    code: text(32).primary(),
+    kind: text(16).$type<'DOWNLOAD' | 'GAP'>(),
+    /** The server on which the mark was first written. */
+    serverId: text(64),
+    createTime: instant(),
+  },
+});
+
 /** The releases that have worked on the database. No release before the oldest of these rows may work on it (RUN-56). */
 export const AllowedRelease = defineTable({
   name: 'AllowedRelease',

@@ -35,14 +35,20 @@ export async function findStoredGap(db: Db): Promise<StoredGap | null> {
 }
 
 /**
- * An open gap keeps its time, but gets a new version. The version is random, because a counter would be set back with
+ * An open gap keeps the earlier time, but gets a new version. The version is random, because a counter would be set back with
  * the data, and an old answer would fit again.
  */
 export async function openGap(db: Db, lastHeartbeat: string): Promise<void> {
   const before = await findStoredGap(db);
   const version = randomBytes(8).toString('hex');
-  if (before?.isOpen)
-    return db.changeExactly(1, 'renewing the data gap', sql`UPDATE ${gap} SET ${assign(gap, { version })}`);
+  if (before?.isOpen) {
+    const missingSince = toDatetime([before.missingSince, lastHeartbeat].sort()[0]!);
+    return db.changeExactly(
+      1,
+      'renewing the data gap',
+      sql`UPDATE ${gap} SET ${assign(gap, { version, missingSince })}`,
+    );
+  }
   const values = assign(gap, { version, missingSince: toDatetime(lastHeartbeat), isOpen: 1, isReported: 0 });
   await db.change(sql`INSERT INTO ${gap} SET ${gap.id} = 1, ${values} ON DUPLICATE KEY UPDATE ${values}`);
 }

@@ -6,6 +6,7 @@
  * A snapshot keeps the times of its tables, but its server is another one, and its last note is old.
  *
  * Any other change of the server, or long pause of these notes, is a data gap: data may be missing or not (HLD-9).
+ * So is a lost mark (`data-marks.ts`).
  */
 import type { HoldCause } from '../../domain/payments/hold/payment-hold.ts';
 import type { ClusterEvent } from '../../telemetry/log/cluster-events.ts';
@@ -15,13 +16,20 @@ import { DataGap, PaymentHold } from '../entities/installation.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { PaymentOrderVersionTable } from '../entities/payment.ts';
 import { instantOrNull, isoInstant } from '../instant.ts';
+import type { Mark } from '../known-marks.ts';
 import { AS, alias, assign, insertInto, type Picked, pick, type Statement, sql } from '../statement.ts';
 import type { Store } from '../store.ts';
 import { toDatetime } from '../text-in-sql.ts';
 import type { Transaction } from '../transaction.ts';
 import { closeOpenGap, findStoredGap, openGap } from './data-gaps.ts';
+import {
+  hasDownloadAfterLoss,
+  listLostMarks,
+  shareNewestMark,
+  storeLostMarks,
+  writeMark,
+} from './data-marks.ts';
 import { SERVER_ID } from './installations.ts';
-import { findLostGap } from './seen-gap.ts';
 
 const h = alias(PaymentHold, 'payment_hold');
 const gap = alias(DataGap, 'gap');
@@ -38,8 +46,6 @@ const IS_OTHER_SERVER = sql`${h.serverId} <> CAST(${SERVER_ID} AS BINARY)`;
 const IS_HEARTBEAT_OLD = sql`${h.aliveTime} < NOW(3) - INTERVAL ${FAILOVER_MAX_MINUTES} MINUTE`;
 const NOTICED_CAUSE = sql`CASE WHEN ${IS_LOADED} THEN 'LOADED_DUMP'
   WHEN ${IS_OTHER_SERVER} AND ${IS_HEARTBEAT_OLD} THEN 'OTHER_SERVER' END ${AS.textOrNull('noticed')}`;
-const WITH_GAP = sql`${h} LEFT JOIN ${gap} ON ${gap.id} = ${h.id} WHERE ${h.id} = 1`;
-const SERVER_AND_GAP = sql`${SERVER_ID} ${AS.text('server')}, ${gap.missingSince} ${AS.textOrNull('storedSince')}`;
 const ALIVE = assign(h, { aliveTime: sql`NOW(3)`, serverId: SERVER_ID, tableTime: TABLE_TIME });
 
 export interface Hold {
@@ -80,23 +86,23 @@ export async function findPaymentHold(db: Db): Promise<Hold | null> {
 export type DbWithFailover = Db & Pick<Store, 'failover'>;
 
 /** An installation without stations has nothing that could be paid twice. */
-function hasNewGap({ failover }: DbWithFailover): Statement {
+function hasNewGap({ failover }: DbWithFailover, lost: readonly Mark[]): Statement {
   const signs = failover.isLossless ? IS_HEARTBEAT_OLD : sql`${IS_HEARTBEAT_OLD} OR ${IS_OTHER_SERVER}`;
-  return sql`((${signs}) AND EXISTS (SELECT 1 FROM ${mapping}))`;
+  return sql`((${lost.length > 0 ? sql`TRUE` : signs}) AND EXISTS (SELECT 1 FROM ${mapping}))`;
 }
 
 /**
  * The last heartbeat before the oldest unanswered gap. A gap counts already before `noticeLostData` has stored it. One
- * statement reads both rows, because storing the gap renews the heartbeat.
+ * statement reads both rows, because storing the gap renews the heartbeat. The marks are read before it, because
+ * storing the gap also stores the lost marks.
  */
 export async function findGapStart(db: DbWithFailover): Promise<string | null> {
+  const lost = await listLostMarks(db, db.failover.marks);
   const row = await db.maybeOne(
-    sql`SELECT IF(${gap.isOpen} = 1, ${gap.missingSince}, IF(${hasNewGap(db)}, ${h.aliveTime}, NULL)) ${AS.textOrNull('since')},
-               ${SERVER_AND_GAP} FROM ${WITH_GAP}`,
+    sql`SELECT IF(${gap.isOpen} = 1, ${gap.missingSince}, IF(${hasNewGap(db, lost)}, ${h.aliveTime}, NULL)) ${AS.textOrNull('since')}
+          FROM ${h} LEFT JOIN ${gap} ON ${gap.id} = ${h.id} WHERE ${h.id} = 1`,
   );
-  if (row === null) return null;
-  const lost = findLostGap(db.failover, row);
-  return instantOrNull(row.since) ?? lost?.missingSince ?? null;
+  return instantOrNull(row?.since ?? null);
 }
 
 /** Whether the order's version was submitted before the last hold, so that a list or download of it may be lost (HLD-6). */
@@ -132,8 +138,9 @@ export interface FolderIdentity {
 }
 
 /** Runs at every start, before any work. */
-export function noticeRestoreAtStart(store: Store, folder?: FolderIdentity): Promise<void> {
-  return store.transaction('notice restore', async (tx) => {
+export async function noticeRestoreAtStart(store: Store, folder?: FolderIdentity): Promise<void> {
+  await store.failover.marks.exchange();
+  await store.transaction('notice restore', async (tx) => {
     await insertRowIfNew(tx);
     if (folder !== undefined) await noticeCopiedFolder(tx, folder);
     await noticeLostData(tx);
@@ -154,36 +161,39 @@ export function storeNoticedLoss(store: Store): Promise<void> {
 }
 
 /**
- * Stores the hold or gap that the last heartbeat shows, and writes a new heartbeat. It locks the hold, so only one
- * process notices an event. A missing row is not made here: a dump that is being loaded would fail on it.
+ * Stores the hold or gap that the last heartbeat or a lost mark shows, and writes a new heartbeat. It locks the hold, so
+ * only one process notices an event. A missing row is not made here: a dump that is being loaded would fail on it.
  */
 export async function noticeLostData(tx: Transaction): Promise<void> {
   const row = await lockRow(tx);
   if (row === null) return;
-  const found = await tx.one(
-    sql`SELECT ${NOTICED_CAUSE}, ${hasNewGap(tx)} ${AS.numericOrNull('hasGap')},
-               ${h.serverId.as('formerServer')}, ${SERVER_AND_GAP} FROM ${WITH_GAP}`,
+  const lost = await listLostMarks(tx, tx.failover.marks);
+  const { noticed, server, ...found } = await tx.one(
+    sql`SELECT ${NOTICED_CAUSE}, ${hasNewGap(tx, lost)} ${AS.numericOrNull('hasGap')},
+               ${h.serverId.as('formerServer')}, ${SERVER_ID} ${AS.text('server')} FROM ${h} WHERE ${h.id} = 1`,
   );
-  const { noticed, server } = found;
-  // A new hold comes first. The lost gap is then noticed with the next heartbeat.
-  const lost = noticed === null ? findLostGap(tx.failover, found) : null;
-  const formerServer = lost?.server ?? found.formerServer;
-  const [lastHeartbeat] = [isoInstant(row.aliveTime), ...(lost ? [lost.missingSince] : [])].sort() as [
-    string,
-  ];
+  const hasGap = Number(found.hasGap) === 1;
+  // The question would show the later download as the last one, and the true answer "no" would hide the loss.
+  const isTooLateToAsk = hasGap && (await hasDownloadAfterLoss(tx, lost));
+  await storeLostMarks(tx, lost);
+  await (hasGap ? writeMark(tx, 'GAP') : shareNewestMark(tx));
+
+  const formerServer = lost.findLast((mark) => mark.server !== server)?.server ?? found.formerServer;
+  // While Redis was down, the heartbeat may have gone on after the loss.
+  const earliestOf = (stored: string) => [isoInstant(stored), ...lost.map(({ time }) => time)].sort()[0]!;
+  const lastHeartbeat = earliestOf(row.aliveTime);
   const tell = (event: ClusterEvent) => tx.afterCommit(() => tx.failover.tell(event));
   if (formerServer !== null && formerServer !== server)
     tell({ event: 'database server changed', formerServer, server, lastHeartbeat });
-  if (noticed !== null)
-    return writeHold(tx, { cause: noticed as HoldCause, missingSince: new Date(lastHeartbeat) });
+  const cause = (noticed as HoldCause | null) ?? (isTooLateToAsk ? 'LOST_DOWNLOAD' : null);
+  if (cause !== null) return writeHold(tx, { cause, missingSince: new Date(lastHeartbeat) });
   await changeRow(tx, 'noting that Rooftally runs', ALIVE);
-  if (Number(found.hasGap) !== 1 && lost === null) return;
+  if (!hasGap) return;
   tell({ event: 'data may be missing', lastHeartbeat });
-  if (row.cause === null || row.missingSince === null) await openGap(tx, lastHeartbeat);
+  if (row.cause === null || row.missingSince === null) return openGap(tx, lastHeartbeat);
   // The end of this hold and later payments may be what was lost, so the loss period now lasts until today.
-  else await changeRow(tx, 'extending the hold of payments', assign(h, { heldTime: sql`NOW(3)` }));
-  if (lost !== null)
-    tx.afterCommit(() => void Object.assign(tx.failover.memory, { gap: { ...lost, server } }));
+  const missingSince = toDatetime(earliestOf(row.missingSince));
+  await changeRow(tx, 'extending the hold of payments', assign(h, { heldTime: sql`NOW(3)`, missingSince }));
 }
 
 export function clearHold(tx: Transaction): Promise<void> {

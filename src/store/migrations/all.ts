@@ -96,6 +96,7 @@ import { Migration20270520VoucherNumbers } from './20270520-voucher-numbers.ts';
 import { Migration20270530PersonlessTokens } from './20270530-personless-tokens.ts';
 import { Migration20270601DataGap } from './20270601-data-gap.ts';
 import { Migration20270605DataConversions } from './20270605-data-conversions.ts';
+import { Migration20270606DataMarks } from './20270606-data-marks.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -194,4 +195,5 @@ export const migrations = [
   Migration20270530PersonlessTokens,
   Migration20270601DataGap,
   Migration20270605DataConversions,
+  Migration20270606DataMarks,
 ];

@@ -5,13 +5,18 @@ import { Redis } from 'ioredis';
 import { readUnmatchedResults } from '../../../src/actions/monitoring/figures.ts';
 import { noticeRestore } from '../../../src/actions/payments/jobs/notice-restore.ts';
 import { RECENT_DOWNLOAD_DAYS } from '../../../src/domain/payments/hold/data-gap.ts';
-import { sharedNote } from '../../../src/engine/leases/shared-note.ts';
+import { marksInRedis } from '../../../src/engine/leases/shared-marks.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
 import { OperationAudit } from '../../../src/store/entities/engine.ts';
-import { DataGap } from '../../../src/store/entities/installation.ts';
-import { noticeRestoreAtStart, storeNoticedLoss } from '../../../src/store/installation/payment-holds.ts';
-import { alias, sql } from '../../../src/store/statement.ts';
-import { newFailover, type SeenGap } from '../../../src/store/transaction.ts';
+import { DataMark } from '../../../src/store/entities/installation.ts';
+import {
+  holdPayments,
+  noticeRestoreAtStart,
+  storeNoticedLoss,
+} from '../../../src/store/installation/payment-holds.ts';
+import { KNOWN_MARKS_MAX, KnownMarks } from '../../../src/store/known-marks.ts';
+import { alias, pick, sql } from '../../../src/store/statement.ts';
+import { newFailover } from '../../../src/store/transaction.ts';
 import type { ClusterEvent } from '../../../src/telemetry/log/cluster-events.ts';
 import { asApprover } from '../../support/api/approval.ts';
 import { ADMIN_TOKEN as PLANE_TOKEN } from '../../support/api/control-plane.ts';
@@ -39,7 +44,6 @@ async function open(options?: Parameters<typeof openTreasury>[0]): Promise<void>
   await noticeRestoreAtStart(t.world.store);
 }
 
-const newNote = () => sharedNote<SeenGap>({ redis, prefix: randomBytes(6).toString('hex') }, 'gap');
 const gap = async () => (await t.get('/data-gap')).gap;
 const hold = async () => (await t.get('/payment-hold')).hold;
 const makeList = (order: Order) => t.world.plane.ask('POST', `${order.path}/payment-list`, order.version);
@@ -69,6 +73,16 @@ const ageDownloads = (days: number) =>
   t.world.store.change(
     sql`UPDATE ${Audit} SET ${Audit.createTime} = NOW(3) - INTERVAL ${days} DAY WHERE ${Audit.action} LIKE '%DOWNLOAD'`,
   );
+
+const settingsOfProcess = () => ({
+  DATABASE_URL: t.world.stages.testStore.databaseUrl,
+  REDIS_URL: getStack().redisUrl,
+  ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
+  ROOFTALLY_PORT: '0',
+  ROOFTALLY_DRAIN_MS: '0',
+  ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
+  ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+});
 
 async function approveOrder(stations = 1): Promise<Order> {
   const company = await t.addCompany(stations);
@@ -137,7 +151,7 @@ describe('the question about a data gap', function () {
   it('HLD-9 only a refused request raises the alert and a message, once for a gap', async () => {
     const order = await listOrder();
     const messages: string[] = [];
-    const job = noticeRestore(async (_tx, missingSince) => void messages.push(missingSince), newNote());
+    const job = noticeRestore(async (_tx, missingSince) => void messages.push(missingSince));
     const state = async () => {
       await job.runOnce(t.world.engine);
       return [(await readUnmatchedResults(t.world.store)).refusedForGap, messages.length];
@@ -164,36 +178,129 @@ describe('the question about a data gap', function () {
     ]);
   });
 
-  for (const witness of ['this process', 'another scheduler'])
-    it(`HLD-9 a return to the former primary, which lacks the gap that ${witness} has seen, asks once`, async () => {
-      const { store, engine } = t.world;
-      const order = await listOrder();
-      const note = newNote();
-      const job = noticeRestore(null, note);
-      await pretendFailover(store);
-      const { missingSince } = (await gap())!;
-      await say(false);
-      await job.runOnce(engine);
-      expect((await note.read())!.missingSince).to.equal(missingSince);
+  describe('a database that lacks a mark', () => {
+    const Mark = alias(DataMark);
+    let prefix: string;
+    let isRedisDown: boolean;
+    const shared = () => marksInRedis({ redis, prefix }, () => {});
+    const runScheduler = () => noticeRestore(null).runOnce(t.world.engine);
+    const emptyRedis = () => redis.del(`${prefix}:data-marks`);
 
-      // The former primary has a recent heartbeat of its own, and knows no gap.
-      await store.change(sql`DELETE FROM ${alias(DataGap)}`);
-      const seen = { server: 'promoted', missingSince };
-      store.failover.memory.gap = witness === 'this process' ? seen : null;
-      events.length = 0;
-      if (witness === 'another scheduler') {
-        await note.write(seen);
-        await job.runOnce(engine);
-      }
-      expect((await order.download()).code).to.equal(UNANSWERED);
-      expect((await gap())!.missingSince).to.equal(missingSince);
-      expect(events[0]).to.include({ event: 'database server changed', formerServer: 'promoted' });
-      expect(await say(false)).to.equal(200);
+    /** From now on, the store is that of a process that knows no marks yet. */
+    function changeProcess(): void {
+      const read = () => (isRedisDown ? Promise.reject(new Error('Redis is down')) : shared().read());
+      t.world.store.failover = { ...t.world.store.failover, marks: new KnownMarks({ ...shared(), read }) };
+    }
 
-      store.failover.memory.gap = seen;
-      await job.runOnce(engine);
-      expect((await order.download()).code).to.equal(200);
+    /** A former primary has a recent heartbeat of its own, so it differs only in its marks. */
+    async function noteServer(): Promise<() => Promise<unknown>> {
+      const { store } = t.world;
+      const rows = await store.many(sql`SELECT ${pick(Mark, 'code')} FROM ${Mark}`);
+      const codes = ['', ...rows.map(({ code }) => code)];
+      return () => store.change(sql`DELETE FROM ${Mark} WHERE ${Mark.code} NOT IN (${codes})`);
+    }
+
+    beforeEach(() => {
+      [prefix, isRedisDown] = [randomBytes(6).toString('hex'), false];
+      changeProcess();
     });
+
+    for (const [circumstance, arrange] of Object.entries({
+      'in the same process': () => {},
+      'in another process': changeProcess,
+      'after Redis was emptied': emptyRedis,
+      'while Redis is down': () => {
+        isRedisDown = true;
+      },
+    }))
+      it(`HLD-9 a lost download asks once, from the first request on, ${circumstance}`, async () => {
+        const [order, next] = [await listOrder(), await approveOrder()];
+        const goBack = await noteServer();
+        await receive(`${order.path}/payment-list`);
+        await goBack();
+        await arrange();
+        expect(codeOf(await makeList(next))).to.equal(UNANSWERED);
+        expect(await say(false)).to.equal(200);
+        await runScheduler();
+        expect(codeOf(await makeList(next))).to.equal(201);
+      });
+
+    it('HLD-9 every switch between two servers asks, and is logged', async () => {
+      const order = await listOrder();
+      const goBack = await noteServer();
+      await pretendFailover(t.world.store);
+      await say(false);
+      await goBack();
+      await emptyRedis();
+      const [lost] = t.world.store.failover.marks.all.slice(-1);
+      await shared().add([{ ...lost!, server: 'promoted' }]);
+      changeProcess();
+      events.length = 0;
+      expect((await order.download()).code).to.equal(UNANSWERED);
+      expect(events[0]).to.include({ event: 'database server changed', formerServer: 'promoted' });
+      await say(false);
+
+      const goBackAgain = await noteServer();
+      expect((await order.download()).code).to.equal(200);
+      await goBackAgain();
+      expect((await order.download('batchNo=1&again=true')).code).to.equal(UNANSWERED);
+    });
+
+    it('HLD-9 the scheduler fills an emptied Redis again from the database', async () => {
+      const order = await listOrder();
+      const goBack = await noteServer();
+      await order.download();
+      await emptyRedis();
+      changeProcess();
+      await runScheduler();
+      await goBack();
+      changeProcess();
+      expect(await gap()).to.not.equal(null);
+    });
+
+    it('HLD-9 Redis keeps only the newest marks, and an older state of Redis asks nothing', async () => {
+      const order = await listOrder();
+      await order.download();
+      const older = await shared().read();
+      for (let n = 0; n < KNOWN_MARKS_MAX; n++) await receive(`${fileOf(order)}&again=true`);
+      const newest = await shared().read();
+      expect(newest).to.have.length(KNOWN_MARKS_MAX).and.not.deep.include(older.at(-1));
+      await emptyRedis();
+      await shared().add(older);
+      changeProcess();
+      expect(await gap()).to.equal(null);
+    });
+
+    it('HLD-2 HLD-9 a lost download that is noticed only after another download begins a hold', async () => {
+      const [first, second, third] = [await listOrder(), await listOrder(), await listOrder()];
+      const goBack = await noteServer();
+      await first.download();
+      const { time } = (await shared().read()).at(-1)!;
+      await goBack();
+      isRedisDown = true;
+      changeProcess();
+      await runScheduler();
+      expect((await second.download()).code, 'an outage of Redis stops no payment').to.equal(200);
+      isRedisDown = false;
+      expect((await third.download()).code).to.equal('PAYMENTS_HELD');
+      expect(await hold()).to.include({ cause: 'LOST_DOWNLOAD', missingSince: time });
+    });
+
+    it('HLD-9 the hold of a restore covers the lost marks from the oldest on, so no question follows it', async () => {
+      const { store } = t.world;
+      const order = await listOrder();
+      const goBack = await noteServer();
+      await order.download();
+      const { time } = (await shared().read()).at(-1)!;
+      await goBack();
+      await holdPayments(store, { cause: 'RESTORE', missingSince: new Date() });
+      changeProcess();
+      await noticeRestoreAtStart(store);
+      expect(await hold()).to.include({ cause: 'RESTORE', missingSince: time });
+      await resumeWithTwoUsers(store);
+      expect(await gap()).to.equal(null);
+    });
+  });
 
   it('HLD-9 with lossless replication a failover is only logged, but a pause still asks', async () => {
     const { store } = t.world;
@@ -328,13 +435,7 @@ describe('a data gap beside a running process', function () {
     await pretendFailover(t.world.store);
     const receiver = await startReceiver('json');
     const served = serve({
-      DATABASE_URL: t.world.stages.testStore.databaseUrl,
-      REDIS_URL: getStack().redisUrl,
-      ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
-      ROOFTALLY_PORT: '0',
-      ROOFTALLY_DRAIN_MS: '0',
-      ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN,
-      ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+      ...settingsOfProcess(),
       ROOFTALLY_LOSSLESS_REPLICATION: 'true',
       ROOFTALLY_WEBHOOKS: `ops=json:${receiver.webhook.url}`,
       ROOFTALLY_WEBHOOK_SECRETS: `ops:${receiver.webhook.secret}`,
@@ -417,5 +518,31 @@ describe('MySQL loses a bank file', function () {
     expect((await gap())!.lastDownload).to.equal(null);
     await say(true);
     expect((await order.download()).code).to.equal('PAYMENTS_HELD');
+  });
+
+  it('HLD-9 a database that lacks a download refuses the first request of a new API process, without any scheduler', async () => {
+    if (await hold()) await resumeWithTwoUsers(t.world.store);
+    const order = await listOrder();
+    await storeNoticedLoss(t.world.store);
+    // Like a former primary, this copy names its own server in a recent heartbeat.
+    const former = await copyDataFolder(stack);
+    await untilConnected();
+    const settings = settingsOfProcess();
+    const downloadAndCrash = async () => {
+      const served = serve(settings, 'api');
+      try {
+        const response = await fetch(`${await untilStarted(served)}/admin/api/v1${fileOf(order)}`, {
+          headers: { authorization: `Bearer ${ADMIN_TOKEN}` },
+        });
+        return response.ok ? response.status : ((await response.json()) as { code: string }).code;
+      } finally {
+        served.child.kill('SIGKILL');
+        await served.exited;
+      }
+    };
+    expect(await downloadAndCrash()).to.equal(200);
+    await former.restore();
+    await untilConnected();
+    expect(await downloadAndCrash()).to.equal(UNANSWERED);
   });
 });

@@ -29,6 +29,7 @@ export interface GapQuestion {
 
 /** A gap that nobody has stored yet is stored here, because an answer needs its version. */
 export async function findGapQuestion(store: Store): Promise<GapQuestion | null> {
+  await store.failover.marks.exchange();
   if ((await findGapStart(store)) === null) return null;
   await storeNoticedLoss(store);
   const gap = await findStoredGap(store);

@@ -43,7 +43,8 @@ const UPGRADE_UNFINISHED = refuse('UPGRADE_UNFINISHED', {
 });
 
 /**
- * Call it in the transaction that makes or gives out the list or file, so that both see the same server.
+ * Call it in the transaction that makes or gives out the list or file, so that both see the same server. Exchange the
+ * marks before that transaction, so that the downloads of other processes count.
  * @throws RefusedError `PAYMENTS_HELD`, `DATA_GAP_UNANSWERED`, `UPGRADE_UNFINISHED`
  */
 export async function requireNoHoldOrGap(db: DbWithFailover): Promise<void> {
@@ -64,7 +65,11 @@ export async function notingGapRefusal<T>(store: Store, request: Promise<T>): Pr
   } catch (error) {
     if (!(error instanceof RefusedError) || error.code !== GAP_UNANSWERED.code) throw error;
     const question = await findGapQuestion(store);
-    if (question === null) throw error;
+    if (question === null) {
+      // Storing the loss may have begun a hold.
+      await requireNoHold(store);
+      throw error;
+    }
     await markRefusedIfOpen(store);
     const { version, missingSince } = question;
     throw unconfirmed(

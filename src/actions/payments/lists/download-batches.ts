@@ -10,6 +10,7 @@ import { shanghaiTime } from '../../../domain/month.ts';
 import { rowsOfBatch } from '../../../domain/payments/lists/batch-rows.ts';
 import { writeForm } from '../../../files/write/form.ts';
 import type { Db } from '../../../store/db.ts';
+import { writeMark } from '../../../store/installation/data-marks.ts';
 import { isoInstant } from '../../../store/instant.ts';
 import { openNumberToPay } from '../../../store/payees/account-numbers.ts';
 import { type FileDownload, findListDownloadsOfBatches } from '../../../store/payments/hold/downloads.ts';
@@ -51,11 +52,14 @@ export type BatchOfOrder = Batch & { readonly orderNo: string };
  * @throws RefusedError `BATCH_WITHDRAWN`, `NO_BANK_TEMPLATE`, `TEMPLATE_UNFIT`, `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED`, and those of a list
  */
 export async function beginBatchDownload(store: Store, request: BatchDownload): Promise<BatchOfOrder[]> {
+  await store.failover.marks.exchange();
   const checked = await store.transaction('find batches to download', (tx) => lockWanted(tx, request.wanted));
   const findings = await checkBatches(store, checked);
+  await store.failover.marks.exchange();
   return store.transaction('download batches', async (tx) => {
     const live = await lockWanted(tx, checked);
     await requireConfirmed(tx, await describeBatches(tx, live, findings), request);
+    await writeMark(tx, 'DOWNLOAD');
     return recordDownloads(tx, live, findings, request.actor);
   });
 }

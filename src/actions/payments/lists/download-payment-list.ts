@@ -4,6 +4,7 @@ import type { UserRole } from '../../../domain/users/user-role.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
+import { writeMark } from '../../../store/installation/data-marks.ts';
 import { findLastListDownload } from '../../../store/payments/hold/downloads.ts';
 import { type Batch, listBatches, listBillsOfList } from '../../../store/payments/lists/batches.ts';
 import {
@@ -56,6 +57,7 @@ interface ListDownload extends Omit<ListPart, 'paymentOrderVersionId'>, Download
  * `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED`
  */
 export async function beginListDownload(store: Store, request: ListDownload): Promise<ListToSend> {
+  await store.failover.marks.exchange();
   const found = await store.transaction('find payment list to download', async (tx) => {
     const list = await lockList(tx, request);
     if (list.numbers === 'MASKED') await auditDownload(tx, request, list, {});
@@ -66,6 +68,7 @@ export async function beginListDownload(store: Store, request: ListDownload): Pr
   const { versionId } = found;
   const part = { ...request, paymentOrderVersionId: versionId };
   const findings = await checkList(store, part);
+  await store.failover.marks.exchange();
   return store.transaction('download payment list', async (tx) => {
     const list = await lockList(tx, request);
     if (list.versionId !== versionId)
@@ -80,6 +83,7 @@ export async function beginListDownload(store: Store, request: ListDownload): Pr
       list.companies.map((one) => one.projectCompanyId),
     );
     await auditDownload(tx, request, list, auditOfBlocked(findings));
+    await writeMark(tx, 'DOWNLOAD');
     return list;
   });
 }

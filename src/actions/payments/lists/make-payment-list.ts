@@ -75,6 +75,7 @@ type StepEnd = Reached | 'MADE' | 'EXISTED';
  */
 export async function makePaymentList(store: Store, request: ListRequest): Promise<boolean> {
   const { billsPerStep = BILLS_PER_STEP, billsMax = Number.POSITIVE_INFINITY } = request;
+  await store.failover.marks.exchange();
   let reached = START;
   for (let bills = 0; bills < billsMax || !reached.hasLines; bills += billsPerStep) {
     const end = await store.transaction('make payment list', (tx) => writeStep(tx, request, reached));
