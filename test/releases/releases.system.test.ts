@@ -291,10 +291,12 @@ for (const commit of RELEASES)
       it('IMP-3 IMP-15 the next ledger is read with the headings and answers that the release remembered', async () => {
         const { ask } = clientOf({ url: running.address, adminToken: ADMIN_TOKEN });
         const query = `kind=stations&partner=${LEDGER_PARTNER}&answers=likely`;
-        const { id } = await ask(`/imports?${query}`, ledgerOf('KX-002').join('\n'));
+        const { id } = await ask(`/imports?${query}`, ledgerOf('KX-002', '示例户申').join('\n'));
+        // A first month inside a quarter would raise a question (IMP-26).
+        await ask(`/imports/${id}/checks`, { billFromMonth: '2026-07' });
         await askUntil(ask, `/imports/${id}`, ({ state }) => state !== 'CHECKING');
-        const [{ outcome, values, changes }] = (await ask(`/imports/${id}/rows`)).items;
-        expect([outcome, values.paymentCycle]).to.deep.equal(['CREATED', 'THIS_QUARTER']);
+        const [{ outcome, message, values, changes }] = (await ask(`/imports/${id}/rows`)).items;
+        expect([outcome, values.paymentCycle], message).to.deep.equal(['CREATED', 'THIS_QUARTER']);
         expect(changes.rentPlan[1]).to.match(/2024-12-31: 20 × 75.*2026-09-30: 20 × 60/s);
       });
 

@@ -144,9 +144,9 @@ async function enterProposalStories(ask: Ask): Promise<void> {
 }
 
 /** A ledger whose prices and payment cycle need a clerk's answers. The lease is in its seventh year, at 20 × 60. */
-export const ledgerOf = (roof: string): string[] => [
+export const ledgerOf = (roof: string, owner: string): string[] => [
   '电站编号,户主姓名,项目公司,起租日期,到期日期,块数,一档单价,二档单价,付款周期',
-  `${roof},示例户午,示例县克西新能源有限公司,2020-01-01,2026-09-30,20,75,60,季付`,
+  `${roof},${owner},示例县克西新能源有限公司,2020-01-01,2026-09-30,20,75,60,季付`,
 ];
 
 /** The answer about 季付 is not the likely one, so that a later import shows whether it is remembered. */
@@ -154,7 +154,7 @@ async function enterLedger(ask: Ask): Promise<void> {
   const { partnerOrgId, importFile } = await openOffice(ask, LEDGER_PARTNER, { name: '克西光伏' });
   await importFile(
     `kind=stations&partner=${LEDGER_PARTNER}&answers=likely`,
-    ledgerOf('KX-001'),
+    ledgerOf('KX-001', '示例户午'),
     ({ questions }) => ({
       columns: [
         { heading: '一档单价', name: 'panelPrice', years: '1-5' },
