@@ -14,7 +14,6 @@ import type { BenchServer } from '../../bench/server.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import {
   approve,
-  checkAgain,
   checkFile,
   confirmImport,
   downloadBankFiles,
@@ -24,6 +23,7 @@ import {
   verify,
 } from '../../examples/errands/errands.ts';
 import { untilPushesCompleted } from '../../examples/errands/wait.ts';
+import type { ImportView } from '../../src/api/imports/import-view.ts';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
 import { amount, moneyText } from '../../src/domain/money.ts';
 import { dayOf } from '../../src/domain/month.ts';
@@ -136,8 +136,8 @@ describe(`releases: a rolling upgrade from ${PREVIOUS.release}`, function () {
     const importOurs = async (api: AdminClient, month: string) => {
       const id = await checkFile(api, `kind=own-bills&partner=${PARTNER}`, ownBillsFile(ROOFS, month));
       // The new API starts no import that the old worker has checked (IMP-36).
-      while ((await api.get<{ isCheckOutdated?: boolean }>(`/imports/${id}`)).isCheckOutdated)
-        await checkAgain(api, id, {});
+      const untilChecked = () => api.poll<ImportView>(`/imports/${id}`, ({ state }) => state === 'CHECKING');
+      while ((await untilChecked()).isCheckOutdated) await api.post(`/imports/${id}/checks`, {});
       await confirmImport(api, id);
     };
 
