@@ -144,7 +144,10 @@ describe('imports: rent plans', () => {
     expect(await holderOf()).to.deep.equal([null, '户主1']);
     const asPayees = await office.check('payees', ...file);
     const columns = [{ heading: '户主姓名', name: 'holder' }];
-    const assigned = await office.imports.checkAgain(asPayees.id, { columns });
+    const assigned = await office.imports.checkAgain(asPayees.id, {
+      columns,
+      answers: { UNEXPLAINED: 'take' },
+    });
     expect([asPayees.warnings, assigned.warnings, assigned.rows.CREATED]).to.deep.equal([[], [], 1]);
   });
 
