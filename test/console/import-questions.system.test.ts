@@ -65,7 +65,8 @@ describe('console: questions of an import', () => {
     it(`IMP-7 a person answers a question, and changes the answer (${locale})`, async () => {
       const importId = await checkAtOnce(world.system.store, uploadOf('731,孟庆山\n000732,韩玉兰'));
       const { page, open, browserErrors } = await world.visit({ locale });
-      await open(`/imports/${importId}`);
+      // Without a filter, the rows are folded once the file has a stored station.
+      await open(`/imports/${importId}?outcome=ALL`);
       await page.getByText('“000731”').waitFor();
       await page.locator('dl.figures', { hasText: unanswered }).waitFor();
       await page.getByRole('radio', { name: skip }).click();
@@ -138,7 +139,7 @@ describe('console: questions of an import', () => {
     await page.getByRole('button', { name: 'Do not import' }).waitFor();
     expect(await page.getByRole('button', { name: 'Confirm import' }).count()).to.equal(0);
     await answer.click();
-    await page.getByText('Confirm to import 1 row, ¥100.00').waitFor();
+    await page.getByText('Confirm to import 1 row with ¥100.00').waitFor();
     expect(browserErrors).to.deep.equal([]);
   });
 
