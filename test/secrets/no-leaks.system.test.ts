@@ -87,15 +87,21 @@ describe('secrets: a month with known account numbers', function () {
       return isReached(shown) ? shown : null;
     });
 
-  async function runImport(query: string, file: string | Buffer): Promise<UnknownBody> {
+  async function runImport(query: string, file: string | Buffer, answers?: object): Promise<UnknownBody> {
     const { id } = await ask(`/imports?${query}`, file);
+    if (answers) await ask(`/imports/${id}/checks`, { answers });
     await untilShown(`/imports/${id}`, ({ state }) => state !== 'CHECKING');
     await ask(`/imports/${id}/start`, {});
     return untilShown(`/imports/${id}`, ({ state }) => state !== 'RUNNING');
   }
 
-  async function importPayees(kind: string, file: string | Buffer, created: number): Promise<void> {
-    const { id, rows } = await runImport(`kind=${kind}&partner=XIANGYANG`, file);
+  async function importPayees(
+    kind: string,
+    file: string | Buffer,
+    created: number,
+    answers?: object,
+  ): Promise<void> {
+    const { id, rows } = await runImport(`kind=${kind}&partner=XIANGYANG`, file, answers);
     expect(rows).to.include({ CREATED: created, REFUSED: 1 });
     const { shown } = await ask(`/imports/${id}/payees`);
     await ask(
@@ -128,7 +134,8 @@ describe('secrets: a month with known account numbers', function () {
       ['WY-3', '孙立', THIRD, '邮储银行', ID],
       ['WY-4', REFUSED, '赵四', '邮储银行', ID],
     ];
-    await importPayees('payees', await xlsxOf([{ rows }]), 2);
+    // The title with the paying account is asked about.
+    await importPayees('payees', await xlsxOf([{ rows }]), 2, { UNEXPLAINED: 'take' });
     const [company] = (await ask('/project-companies')).items;
     const account = {
       holder: '瓦屿新能源',

@@ -30,7 +30,7 @@ const keyNamed = (name: string): SecretKey => ({ name, key: createSecretKey(rand
 const [OLD, NEW] = [keyNamed('old'), keyNamed('new')];
 const CARD = cardNo(1);
 const ID = '37142519650312567X';
-const ADDRESS = '东街西院五号';
+const ADDRESS = '东街五号院西屋';
 const PRIVATE = [CARD, ID, ADDRESS];
 
 describe('secrets: uploaded files', () => {
@@ -256,7 +256,7 @@ describe('secrets: uploaded files', () => {
   it('SEC-6 after an interrupted and a repeated run, nothing needs the old key', async () => {
     await imports.run('kind=stations', '站号,户主姓名\nA-1,甲\nA-2,乙\n');
     const payee = (stationNo: string) =>
-      `站号,户名,账号,开户行,住址\n${stationNo},甲,${CARD},邮储银行,${ADDRESS}\n`;
+      `站号,户名,账号,开户行,住址(不导入)\n${stationNo},甲,${CARD},邮储银行,${ADDRESS}\n`;
     const done = await imports.run('kind=payees', payee('A-1'));
     const waiting = await imports.check('kind=payees', payee('A-2'));
     const { partnerOrgId } = await makePartner(store);
