@@ -106,13 +106,13 @@ describe('imports: the first months on the command line', function () {
 
   it('IMP-6 without --yes nothing changes; a refused row gives the exit code 1, and no control character is printed', async () => {
     const file = '电站编号,户主姓名,颜色\nNEW-1,甲,\u001b[2Jred\n,乙,blue\n';
-    const checked = await importText('stations', file);
+    const checked = await importText('stations', file, '--answer UNEXPLAINED=take');
     expect(checked.exitCode).to.equal(1);
     expect(checked.lines.join('\n'))
       .to.contain('row 3: ')
       .and.to.contain('add --yes')
       .and.not.to.contain('\u001b');
-    const imported = await importText('stations', file, '--yes');
+    const imported = await importText('stations', file, '--answer UNEXPLAINED=take --yes');
     expect(imported.exitCode).to.equal(1);
     expect(imported.lines.join('\n'))
       .to.contain('already uploaded')
