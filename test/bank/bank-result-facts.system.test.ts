@@ -305,7 +305,7 @@ describe('bank: facts about bank results', () => {
     ]);
   });
 
-  it('PYT-7 the preview offers to hold the accounts that a result blames, and no others', async () => {
+  it('PYT-7 the answer to hold the accounts that a result blames holds no others', async () => {
     const { all } = await books.send(JANUARY);
     const rows = all.map(
       ({ reference }, at) => `${reference},110,失败,${['账户已销户', '付款账户余额不足'][at]}`,
@@ -314,7 +314,10 @@ describe('bank: facts about bank results', () => {
       'kind=results',
       ['附言,金额,交易状态,失败原因', ...rows].join('\n'),
     );
-    expect(questions.map(({ code, rows }) => [code, rows])).to.deep.equal([['HOLD_CARDS', 1]]);
+    expect(questions.map(({ code, rows }) => [code, rows])).to.deep.equal([
+      ['HOLD_CARDS', 1],
+      ['HOLD_OTHER_CARDS', 1],
+    ]);
     expect(failures).to.deep.equal({ rows: 2, amount: '220.00' });
     await office.imports.checkAgain(id, { answers: { HOLD_CARDS: 'hold' } });
     await office.imports.start(id);
