@@ -71,10 +71,11 @@ const actionsMayUse = {
   pushes: ['ledger'],
   ledger: ['events', 'statements'],
   payments: ['ledger', 'stations', 'events', 'payees', 'users'],
-  payees: ['users'],
+  // A file of payees names its stations as a ledger does.
+  payees: ['users', 'stations'],
   // The review of a ledger files household events.
   stations: ['household-events', 'register', 'ledger', 'statements', 'payees', 'rent-plans'],
-  bank: ['payments', 'ledger', 'events', 'users'],
+  bank: ['payments', 'ledger', 'events', 'users', 'payees', 'stations'],
   bulk: ['ledger'],
   // A file of stations may bring plans, and a file of plans names its stations as that one does.
   'rent-plans': ['ledger', 'stations'],

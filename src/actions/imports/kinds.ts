@@ -2,7 +2,9 @@
 
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import { bankLinesKind } from '../bank/import-bank-lines.ts';
+import { payingAccountsKind } from '../bank/import-paying-accounts.ts';
 import { unknownDirections } from '../bank/statement-rows.ts';
+import { payeesKind } from '../payees/import-payees.ts';
 import { exceptUnfilled } from '../payees/new-card-rows.ts';
 import { earlierPaymentsKind } from '../payments/results/earlier-payments-import.ts';
 import { resultsImport } from '../payments/results/results-import.ts';
@@ -23,8 +25,6 @@ import { similarCompanies, similarNumbers } from '../stations/import/doubts/simi
 import { unexplainedCells } from '../stations/import/doubts/unexplained-cells.ts';
 import { mappingsKind } from '../stations/import/import-mappings.ts';
 import { ownBillsKind } from '../stations/import/import-own-bills.ts';
-import { payeesKind } from '../stations/import/import-payees.ts';
-import { payingAccountsKind } from '../stations/import/import-paying-accounts.ts';
 import { stationsKind } from '../stations/import/import-stations.ts';
 import { unknownHolders } from '../stations/import/ledger/station-row-payees.ts';
 import { unaskedPlans } from '../stations/import/ledger/station-row-plans.ts';

@@ -114,6 +114,26 @@ export async function findStationIds(
   return rows.map((one, at) => (lacksOurs(one) ? mappings[at]!.found?.platformStationId : ours[at]) ?? null);
 }
 
+/** For rows that must name a stored station. A station needs no mapping, unless the row names it by a partner's number. */
+export async function findRequiredStationIds(
+  db: Db,
+  partnerOrgId: string | null,
+  rows: readonly NamingCells[],
+): Promise<Named<string>[]> {
+  const stations = await findStations(db, rows);
+  const byPartner = rows.filter(({ partnerStationNo }) => partnerStationNo != null);
+  const mappings = await findMappings(db, partnerOrgId, byPartner);
+  const mappingOf = new Map(byPartner.map((row, at) => [row, mappings[at]!]));
+  return rows.map((row, at) => {
+    const mapping = mappingOf.get(row);
+    const { found: station, faults: ofStation } = stations[at]!;
+    if (mapping !== undefined && mapping.faults.length > 0) return { found: null, faults: mapping.faults };
+    const found = station?.id ?? mapping?.found?.platformStationId ?? null;
+    if (found !== null || ofStation.length > 0) return { found, faults: ofStation };
+    return { found, faults: [mapping === undefined ? faults.NO_STATION_NAMED : faults.OUR_STATION_UNCLEAR] };
+  });
+}
+
 /**
  * Finds mappings by our station or by the partner's station number. If a row has both, they must agree.
  *

@@ -153,3 +153,9 @@ export const repeatedStation = (rowNo: number) =>
     `Row ${rowNo} names the same station already. Keep only one of the rows.`,
     `第 ${rowNo} 行已包含同一电站。请只保留其中一行。`,
   );
+
+export const OUR_STATION_UNCLEAR = fault(
+  'FIELDS_MISSING',
+  'The partner’s station number matches none or several of our stations. Give our station number, or the partner.',
+  '该合作方站号未对应我方电站，或对应多个。请填写我方站号或合作方。',
+);

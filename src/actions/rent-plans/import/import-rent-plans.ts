@@ -1,8 +1,8 @@
 /** The import of rent plans for stations that exist (IMP-18). */
+
 import type { TableColumns, TableRow } from '../../../files/table.ts';
 import type { StepwiseKind } from '../../imports/import-kind.ts';
-import { cellFaultsOf, refusalOf } from '../../stations/find-named.ts';
-import { findStationIds } from '../../stations/import/import-payees.ts';
+import { cellFaultsOf, findRequiredStationIds, refusalOf } from '../../stations/find-named.ts';
 import { readRow } from '../../stations/import/mapping-rows.ts';
 import {
   COMPARED_HOUSEHOLD_HINT,
@@ -41,7 +41,7 @@ export const rentPlansKind: StepwiseKind<Column, RowPlan & { readonly platformSt
 
   async *check(store, context, table) {
     const find = (rows: readonly TableRow<Column>[]) =>
-      findStationIds(
+      findRequiredStationIds(
         store,
         context.partnerOrgId,
         rows.map((row) => readRow(COLUMNS, row).cells),

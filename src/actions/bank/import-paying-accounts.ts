@@ -1,11 +1,13 @@
 /** The import of the project companies' paying accounts. Each new version then waits for another person (PYE-10). */
-import { companyNotUnique, fault } from '../../../domain/stations/naming-faults.ts';
-import type { TableColumns } from '../../../files/table.ts';
-import type { StepwiseKind } from '../../imports/import-kind.ts';
-import { PAYEE_COLUMNS, PAYEE_HINTS, PayeesInFile, readPayee, writePayees } from '../../payees/payee-rows.ts';
-import { findCompanies } from '../find-companies.ts';
-import { type AccountRequest, judgeAccountRows } from './import-payees.ts';
-import { MAPPING_COLUMNS, readRow } from './mapping-rows.ts';
+
+import { companyNotUnique, fault } from '../../domain/stations/naming-faults.ts';
+import type { TableColumns } from '../../files/table.ts';
+import type { StepwiseKind } from '../imports/import-kind.ts';
+import type { AccountRequest } from '../payees/account-rows.ts';
+import { judgeAccountRows } from '../payees/account-rows.ts';
+import { PAYEE_COLUMNS, PAYEE_HINTS, PayeesInFile, readPayee, writePayees } from '../payees/payee-rows.ts';
+import { findCompanies } from '../stations/find-companies.ts';
+import { MAPPING_COLUMNS, readRow } from '../stations/import/mapping-rows.ts';
 
 const { projectCompanyName: company } = MAPPING_COLUMNS;
 const { accountNo, bankName, bankCode } = PAYEE_COLUMNS;
