@@ -37,6 +37,7 @@ import {
   authorOf,
   cellsMissing,
   changesOfMapping,
+  endOfMapping,
   FirstRows,
   faultOfMapping,
   MAPPING_COLUMNS,
@@ -51,8 +52,8 @@ import { checkNumberRows, NEW_NUMBER_COLUMN, type NumberRow, writeNumberRows } f
 import { refuseOutdatedRows } from './outdated-rows.ts';
 import { reviewMappings } from './review/review-mappings.ts';
 import { COMPARED_HOUSEHOLD_COLUMN, COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from './station-columns.ts';
-import { keepingRoofs } from './station-states.ts';
-import { undoRoofs } from './undo-stations.ts';
+import { keepForUndo, lockBeforeImport } from './write/station-states.ts';
+import { undoRoofs } from './write/undo-stations.ts';
 
 /** The columns of the exported list, so that a download can be corrected and uploaded. */
 const COLUMNS = {
@@ -136,7 +137,7 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
 
   undo: undoRoofs,
 
-  write(tx, context, rows) {
+  async write(tx, context, rows) {
     const numbers = rows.flatMap((row) =>
       'number' in row
         ? [row.number.partnerStationNo, row.number.newStationNo]
@@ -153,7 +154,10 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
       })),
     };
     const companies = rows.flatMap((row) => ('projectCompanyName' in row && row.projectCompanyName) || []);
-    return keepingRoofs(tx, context.importId, names, companies, () => writeMappings(tx, context, rows));
+    const before = await lockBeforeImport(tx, { ...names, companies });
+    const ends = await writeMappings(tx, context, rows);
+    await keepForUndo(tx, context.importId, before);
+    return ends;
   },
 };
 
@@ -173,10 +177,7 @@ async function writeMappings(
   return rows.map((row) => {
     if ('number' in row) return renumbered.shift()!;
     if ('fromMonth' in row) return moved.shift()!;
-    const outcome = outcomes.shift()!;
-    return outcome.kind === 'REFUSED'
-      ? { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) }
-      : { outcome: outcome.kind };
+    return endOfMapping(outcomes.shift()!);
   });
 }
 

@@ -21,7 +21,7 @@ import {
 import type { Language, Text } from '../../../domain/text.ts';
 import { normaliseHeading } from '../../../files/read-table.ts';
 import type { TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
-import type { ImportContext } from '../../imports/import-kind.ts';
+import type { ImportContext, RowEnd } from '../../imports/import-kind.ts';
 import type { Author } from '../change-companies.ts';
 import type { MappingOutcome } from '../change-mappings.ts';
 import { cellFaultsOf } from '../find-named.ts';
@@ -241,6 +241,12 @@ export function faultOfMapping({ code, fault: message, members }: MappingRefusal
     `${message.en} Give other months, end the other mapping first, or fill in “Reason for overlap”.`,
     `${message.zh}请填写其他生效月份、先结束另一条站号对照，或填写“重叠原因”。`,
   );
+}
+
+export function endOfMapping(outcome: MappingOutcome): RowEnd {
+  return outcome.kind === 'REFUSED'
+    ? { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) }
+    : { outcome: outcome.kind };
 }
 
 export function cellsMissing(names: readonly (keyof MappingCells)[]): RowRefusal {

@@ -6,8 +6,7 @@ import { fault } from '../../../../domain/stations/naming-faults.ts';
 import type { Text } from '../../../../domain/text.ts';
 import type { FileColumn, Table, TableLayout, TableRow } from '../../../../files/table.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { Transaction } from '../../../../store/transaction.ts';
-import type { DoubtFinder, ImportContext, RowEnd } from '../../../imports/import-kind.ts';
+import type { DoubtFinder, ImportContext } from '../../../imports/import-kind.ts';
 import { type Judged, judgeEntries } from '../../../payees/enter-accounts.ts';
 import {
   changesOfPayee,
@@ -17,7 +16,6 @@ import {
   type RowPayee,
   readPayee,
   requestOfPayee,
-  writePayees,
 } from '../../../payees/payee-rows.ts';
 import { findStations } from '../../find-named.ts';
 import { readRow } from '../mapping-rows.ts';
@@ -192,32 +190,6 @@ function verdictOf(
     request: { named, payee: requestOfPayee(store, payee) },
     changes: changesOfPayee(payee, judged?.before.at(-1)),
   };
-}
-
-/** Call it after the rows' stations and changes of owner are written. @returns the ends of the rows with a payee */
-export async function writeRowPayees(
-  tx: Transaction,
-  context: ImportContext,
-  all: readonly StationRowRequest[],
-): Promise<Map<StationRowRequest, RowEnd>> {
-  const rows = all.filter(({ payee }) => payee !== undefined);
-  const stations = await findStations(
-    tx,
-    rows.map(({ named }) => named),
-  );
-  const ends = new Map<StationRowRequest, RowEnd>();
-  const found = rows.flatMap((row, at) => {
-    const { found: station, faults } = stations[at]!;
-    if (station === null) ends.set(row, { outcome: 'REFUSED', refusal: faults[0]! });
-    return station === null ? [] : { row, request: { ...row.payee!, subjectId: station.id } };
-  });
-  const written = await writePayees(
-    tx,
-    context,
-    found.map(({ request }) => request),
-  );
-  for (const [at, { row }] of found.entries()) ends.set(row, written[at]!);
-  return ends;
 }
 
 const BEFORE_THE_BUYER = fault(

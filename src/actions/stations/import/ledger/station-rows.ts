@@ -10,8 +10,8 @@ import type { WantedCompany } from '../../change-companies.ts';
 import { CHANGE_MONTH_COLUMN, type RowChange } from '../history-rows.ts';
 import { MAPPING_COLUMNS } from '../mapping-rows.ts';
 import type { RowDecision } from '../review/row-decision.ts';
-import type { ReviewedRequest } from '../review/row-events.ts';
 import { NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from '../station-columns.ts';
+import type { ReviewedRequest } from '../write/row-events.ts';
 
 const { projectCompanyName, activeFromMonth, activeToMonth, ...rareMappingColumns } = MAPPING_COLUMNS;
 

@@ -17,6 +17,7 @@ import { listRegisters } from '../../../../store/register/registers.ts';
 import { anotherWaits } from '../../../household-events/refusals.ts';
 import { readPayee, requestOfPayee } from '../../../payees/payee-rows.ts';
 import { sealCells } from '../../../register/sealed-cells.ts';
+import { EVENT_WAITS } from '../write/row-events.ts';
 import { CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME, reviewReplacedCards } from './cards.ts';
 import {
   askAbout,
@@ -26,7 +27,6 @@ import {
   type Review,
   readUnpaidRent,
 } from './compared-row.ts';
-import { EVENT_WAITS } from './row-events.ts';
 
 /** A name in the file that is not written. */
 export interface WithheldName {

@@ -19,6 +19,7 @@ import { type Checked, isOpen, mapRows, type Pass, type PassVerdict } from '../l
 import { STATION_COLUMNS, type StationColumn, type StationRow } from '../ledger/station-rows.ts';
 import { readRow } from '../mapping-rows.ts';
 import { placeOf } from '../row-place.ts';
+import { changesOfEvent } from '../write/row-events.ts';
 import { AbsentRoofs } from './absent-roofs.ts';
 import { CARD_LEFT_OUT, CARD_OF_OUTDATED_NAME, reviewCards } from './cards.ts';
 import { reviewCompanies } from './companies.ts';
@@ -36,7 +37,6 @@ import { refuseMisplacedNumbers } from './misplaced-numbers.ts';
 import { readRepeatedHolders } from './number-holders.ts';
 import { refuseTwoOwners, reviewOwners, type WithheldName } from './owners.ts';
 import type { RowDecision } from './row-decision.ts';
-import { changesOfEvent } from './row-events.ts';
 import { reviewOwnersOfRefusedRows } from './withheld-owners.ts';
 
 const roofOf = ({ cells }: TableRow) => cells.platformStationId ?? `no ${cells.platformStationNo}`;

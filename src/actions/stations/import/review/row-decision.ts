@@ -1,7 +1,7 @@
 import type { AnsweredDoubt } from '../../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../../domain/imports/import.ts';
 import type { FilePlan } from '../../../rent-plans/import/rent-plan-rows.ts';
-import type { RowEvent, SeenOwner } from './row-events.ts';
+import type { RowEvent, SeenOwner } from '../write/row-events.ts';
 
 /** How a row is changed before the ordinary check gets it, and what is added to its verdict. */
 export interface RowDecision {

@@ -6,20 +6,20 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { ShownChanges } from '../../../domain/imports/import.ts';
-import { changesBack, type UndoObstacle } from '../../../domain/imports/undo.ts';
-import { Place } from '../../../domain/pushes/place.ts';
-import { PLACES_THAT_MAY_GO_ON } from '../../../domain/retention/retention.ts';
-import { absentMonthsOf } from '../../../domain/stations/mapping-period.ts';
-import type { MappingRequest } from '../../../domain/stations/station-mapping.ts';
-import { RefusedError } from '../../../errors/errors.ts';
-import { recordOperations } from '../../../store/audit/operation-audit.ts';
-import { COMPANY_SUBJECT, listChangesOf } from '../../../store/imports/import-changes.ts';
-import type { StoredImport } from '../../../store/imports/imports.ts';
-import { readMonthsInProgress } from '../../../store/pushes/work-under-way.ts';
-import { listMaskedRegisters } from '../../../store/register/registers.ts';
-import { listPlans, recheckPlans } from '../../../store/rent-plans/rent-plans.ts';
-import { updateMappings } from '../../../store/stations/station-mapping-changes.ts';
+import type { ShownChanges } from '../../../../domain/imports/import.ts';
+import { changesBack, type UndoObstacle } from '../../../../domain/imports/undo.ts';
+import { Place } from '../../../../domain/pushes/place.ts';
+import { PLACES_THAT_MAY_GO_ON } from '../../../../domain/retention/retention.ts';
+import { absentMonthsOf } from '../../../../domain/stations/mapping-period.ts';
+import type { MappingRequest } from '../../../../domain/stations/station-mapping.ts';
+import { RefusedError } from '../../../../errors/errors.ts';
+import { recordOperations } from '../../../../store/audit/operation-audit.ts';
+import { COMPANY_SUBJECT, listChangesOf } from '../../../../store/imports/import-changes.ts';
+import type { StoredImport } from '../../../../store/imports/imports.ts';
+import { readMonthsInProgress } from '../../../../store/pushes/work-under-way.ts';
+import { listMaskedRegisters } from '../../../../store/register/registers.ts';
+import { listPlans, recheckPlans } from '../../../../store/rent-plans/rent-plans.ts';
+import { updateMappings } from '../../../../store/stations/station-mapping-changes.ts';
 import {
   deleteCompanyIfUnused,
   deleteEmptyBooks,
@@ -29,20 +29,20 @@ import {
   listPayeesOfStations,
   listStoppedAmong,
   listUsedMappings,
-} from '../../../store/stations/withdrawals.ts';
-import type { Transaction } from '../../../store/transaction.ts';
-import type { UndoContext, UndoEnd } from '../../imports/import-kind.ts';
-import { moveSummariesAtEnd } from '../../ledger/move-summaries.ts';
-import { lockVersions, rejectVersions } from '../../payees/decide-accounts.ts';
-import type { Author } from '../change-companies.ts';
-import { planOrThrow, writeHistory } from '../change-history.ts';
-import { changeMappings } from '../change-mappings.ts';
-import { judgeNumbers, lockNumbers, writeNumbers } from '../change-numbers.ts';
-import { changeStations } from '../change-stations.ts';
-import { findCompanies, type KnownCompanies } from '../find-companies.ts';
-import { type HistoryRequest, planHistory } from '../plan-history.ts';
-import { errorOf, nameHousehold } from '../save-mapping.ts';
-import { inRounds } from './ledger/station-rows.ts';
+} from '../../../../store/stations/withdrawals.ts';
+import type { Transaction } from '../../../../store/transaction.ts';
+import type { UndoContext, UndoEnd } from '../../../imports/import-kind.ts';
+import { moveSummariesAtEnd } from '../../../ledger/move-summaries.ts';
+import { lockVersions, rejectVersions } from '../../../payees/decide-accounts.ts';
+import type { Author } from '../../change-companies.ts';
+import { planOrThrow, writeHistory } from '../../change-history.ts';
+import { changeMappings } from '../../change-mappings.ts';
+import { judgeNumbers, lockNumbers, writeNumbers } from '../../change-numbers.ts';
+import { changeStations } from '../../change-stations.ts';
+import { findCompanies, type KnownCompanies } from '../../find-companies.ts';
+import { type HistoryRequest, planHistory } from '../../plan-history.ts';
+import { errorOf, nameHousehold } from '../../save-mapping.ts';
+import { inRounds } from '../ledger/station-rows.ts';
 import {
   lockRoofStates,
   type MappingState,

@@ -9,6 +9,7 @@ import {
   sentenceOf,
 } from '../../../../domain/register/fields.ts';
 import { isStoredValue } from '../../../../domain/register/judge-cell.ts';
+import type { Person } from '../../../../domain/register/versions.ts';
 import {
   detailsOf,
   findOwnerNamed,
@@ -23,29 +24,40 @@ import { openCells, type RowDetails } from '../../../register/sealed-cells.ts';
 import { keepDetailChanges } from '../../../register/undo-details.ts';
 import { type DetailEdit, keepNumbersAfterRename, writeDetails } from '../../../register/write-details.ts';
 import { readForRows } from '../../find-named.ts';
+import { judgeCells, noteOf } from '../ledger/station-row-details.ts';
+import type { StationRowRequest } from '../ledger/station-rows.ts';
 import { authorOf } from '../mapping-rows.ts';
-import { judgeCells, noteOf } from './station-row-details.ts';
-import type { StationRowRequest } from './station-rows.ts';
 
-/** Writes the details after the rest of their rows. The caller holds the guards of the existing stations. */
-export async function writeWithDetails(
+type ComparedOwner = Person & { readonly platformStationId: string };
+
+/** Call it before the rows are written. Where the check has compared the owner, a changed name is a corrected spelling. */
+export async function listComparedOwners(
   tx: Transaction,
-  context: ImportContext,
   rows: readonly StationRowRequest[],
-  writeRest: () => Promise<RowEnd[]>,
-): Promise<RowEnd[]> {
-  const author = { ...authorOf(context), importId: context.importId };
-  // Where the check has compared the owner, a name changes only after a clerk has called it a spelling correction.
-  const reviewed = rows.filter(({ seenOwner }) => seenOwner !== undefined);
-  const before = await listRegisters(
+): Promise<ComparedOwner[]> {
+  const registers = await listRegisters(
     tx,
-    reviewed.flatMap(({ named }) => named.platformStationId ?? []),
+    rows.flatMap(({ seenOwner }) => seenOwner?.platformStationId ?? []),
   );
-  const ends = await writeRest();
-  const owners = [...before.values()].map((one) => ({
+  return [...registers.values()].map((one) => ({
     ...presentOwnerOf(one),
     platformStationId: one.platformStationId,
   }));
+}
+
+/**
+ * Writes the details after the rest of their rows. The caller holds the guards of the existing stations.
+ * @param written the ends of the rows so far @returns their final ends
+ */
+export async function writeRowDetails(
+  tx: Transaction,
+  context: ImportContext,
+  rows: readonly StationRowRequest[],
+  written: readonly RowEnd[],
+  owners: readonly ComparedOwner[],
+): Promise<RowEnd[]> {
+  const author = { ...authorOf(context), importId: context.importId };
+  const ends = [...written];
   await keepNumbersAfterRename(tx, owners, author);
 
   const own = rows.flatMap(({ named, details }, at) => {

@@ -3,21 +3,21 @@
  * and after the write, and compared.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { KeptChange } from '../../../domain/imports/undo.ts';
-import type { StationFields } from '../../../domain/stations/station.ts';
-import type { Db } from '../../../store/db.ts';
-import { COMPANY_SUBJECT, keepChanges, listChangesOf } from '../../../store/imports/import-changes.ts';
-import { listStationsNamed } from '../../../store/stations/named.ts';
-import { listCompanyChanges, listOwnerChanges } from '../../../store/stations/periods.ts';
-import { listCompaniesNamed } from '../../../store/stations/project-companies.ts';
+import type { KeptChange } from '../../../../domain/imports/undo.ts';
+import type { StationFields } from '../../../../domain/stations/station.ts';
+import type { Db } from '../../../../store/db.ts';
+import { COMPANY_SUBJECT, keepChanges, listChangesOf } from '../../../../store/imports/import-changes.ts';
+import { listStationsNamed } from '../../../../store/stations/named.ts';
+import { listCompanyChanges, listOwnerChanges } from '../../../../store/stations/periods.ts';
+import { listCompaniesNamed } from '../../../../store/stations/project-companies.ts';
 import {
   listMappingsOfPlatformStations,
   listMappingsOfStations,
   type MappingRow,
-} from '../../../store/stations/station-mapping-changes.ts';
-import { listPayeesOfStations } from '../../../store/stations/withdrawals.ts';
-import { lockGuards, partnerStationGuard, platformStationGuard } from '../../../store/tasks/guards.ts';
-import type { Transaction } from '../../../store/transaction.ts';
+} from '../../../../store/stations/station-mapping-changes.ts';
+import { listPayeesOfStations } from '../../../../store/stations/withdrawals.ts';
+import { lockGuards, partnerStationGuard, platformStationGuard } from '../../../../store/tasks/guards.ts';
+import type { Transaction } from '../../../../store/transaction.ts';
 
 export interface StationState extends StationFields {
   readonly id: string;
@@ -95,17 +95,29 @@ export async function lockRoofStates(tx: Transaction, names: RoofNames): Promise
   return readRoofStates(tx, names);
 }
 
-/** @param companies those that the rows may create */
-export async function keepingRoofs<T>(
+interface BeforeImport {
+  readonly names: RoofNames;
+  readonly before: RoofStates;
+  /** The names of the companies that the rows may create, and the ids of those that exist. */
+  readonly companies: readonly string[];
+  readonly known: ReadonlySet<string>;
+}
+
+export async function lockBeforeImport(
   tx: Transaction,
-  importId: string,
-  names: RoofNames,
-  companies: readonly string[],
-  write: () => Promise<T>,
-): Promise<T> {
+  { companies, ...names }: RoofNames & Pick<BeforeImport, 'companies'>,
+): Promise<BeforeImport> {
   const before = await lockRoofStates(tx, names);
   const known = new Set((await listCompaniesNamed(tx, companies)).map(({ id }) => id));
-  const result = await write();
+  return { names, before, companies, known };
+}
+
+/** Call it after the rows are written. */
+export async function keepForUndo(
+  tx: Transaction,
+  importId: string,
+  { names, before, companies, known }: BeforeImport,
+): Promise<void> {
   const after = await readRoofStates(tx, names);
   const changed = Map.groupBy(
     [...after.mappings.values()].filter((one) => !isDeepStrictEqual(one, before.mappings.get(one.id))),
@@ -135,7 +147,6 @@ export async function keepingRoofs<T>(
     ),
     ...created.map(({ id }) => ({ subject: COMPANY_SUBJECT + id, cells: {}, former: null, written: id })),
   ]);
-  return result;
 }
 
 /** @param earlier of a row that the same import has written in an earlier step */
