@@ -6,7 +6,7 @@ import type { Table } from './table.ts';
 const KEPT_ROWS_MAX = 25_000;
 const KEPT_CELLS_MAX = 1_000_000;
 
-export function keepingRows<Read extends Table>(table: Read): Read {
+export function keepingRows<Read extends Pick<Table, 'layout' | 'rowCount' | 'rows'>>(table: Read): Read {
   if (table.rowCount > Math.min(KEPT_ROWS_MAX, KEPT_CELLS_MAX / table.layout.columns.length)) return table;
   async function readAll() {
     const all = [];

@@ -12,7 +12,7 @@ import { compareAccount, lastFourIn } from '../../domain/payments/results/match-
 import { isSameName } from '../../domain/payments/results/row-doubts.ts';
 import type { Text } from '../../domain/text.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
-import type { FileTable, Table, TableLayout } from '../../files/table.ts';
+import type { FileTable, TableLayout } from '../../files/table.ts';
 import { type Account, listAccounts, lockBankAccount, reopenMonths } from '../../store/bank/accounts.ts';
 import { findPayeeIds } from '../../store/bank/lines.ts';
 import {
@@ -34,7 +34,14 @@ import { listPayeesEndingIn } from '../../store/payments/results/bank-result-hol
 import { isGivenUp } from '../../store/secret-box.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import type { CheckedRow, ImportContext, RowEnd, RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
+import type {
+  CheckContext,
+  CheckedRow,
+  ImportContext,
+  RowEnd,
+  RowVerdict,
+  StepwiseKind,
+} from '../imports/import-kind.ts';
 import { readBankEvidence } from '../payments/hold/bank-evidence.ts';
 import { reconcile } from './reconcile.ts';
 import { accountNotNamed, disagrees, ofOtherAccount, statementsChanged, storedTwice } from './refusals.ts';
@@ -128,12 +135,12 @@ function importsIn({ firstDay, lastDay }: Period, statements: readonly StoredSta
 
 async function* check(
   store: Store,
-  context: ImportContext,
-  table: Table<BankColumn> & Partial<Pick<FileTable, 'margins'>>,
+  context: CheckContext,
+  table: FileTable<BankColumn>,
 ): AsyncGenerator<CheckedRow<BankColumn, LineRequest>[]> {
-  const { importId, statements: stated, show = () => {} } = context;
+  const { importId, statements: stated, show } = context;
   const today = await readToday(store);
-  const margins = readMargins(table.margins ?? [], today);
+  const margins = readMargins(table.margins, today);
   const period = { firstDay: margins.firstDay, lastDay: margins.lastDay };
   show({ bankStatement: period });
   const survey = await surveyLines(table, margins, context);

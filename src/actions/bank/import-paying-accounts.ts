@@ -7,7 +7,8 @@ import type { AccountRequest } from '../payees/account-rows.ts';
 import { judgeAccountRows } from '../payees/account-rows.ts';
 import { PAYEE_COLUMNS, PAYEE_HINTS, PayeesInFile, readPayee, writePayees } from '../payees/payee-rows.ts';
 import { findCompanies } from '../stations/find-companies.ts';
-import { MAPPING_COLUMNS, readRow } from '../stations/import/mapping-rows.ts';
+import { MAPPING_COLUMNS } from '../stations/import/mapping-rows.ts';
+import { readRow } from '../stations/import/read-row.ts';
 
 const { projectCompanyName: company } = MAPPING_COLUMNS;
 const { accountNo, bankName, bankCode } = PAYEE_COLUMNS;

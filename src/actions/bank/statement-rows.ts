@@ -1,11 +1,12 @@
 /** The columns of the banks' account statements, and what one row says (REC-1). */
+
 import { readDirection } from '../../domain/bank/direction.ts';
 import { centsOf } from '../../domain/decimal-text.ts';
 import { option } from '../../domain/imports/doubt.ts';
 import { askingAboutWords } from '../../domain/imports/unknown-words.ts';
 import type { Text } from '../../domain/text.ts';
 import type { TableColumns, TableLayout, TableRow } from '../../files/table.ts';
-import type { DoubtFinder } from '../imports/import-kind.ts';
+import type { DoubtFinder } from '../imports/screened-kind.ts';
 
 const sideHeadings = (words: string) =>
   words.split(' ').flatMap((word) => ['', '金额', '发生额', ' amount'].map((noun) => word + noun));

@@ -4,11 +4,11 @@ import { total } from '../../domain/bank/candidate.ts';
 import type { BankStatement } from '../../domain/bank/coverage.ts';
 import type { MarginFigure, Margins } from '../../domain/bank/statement-margins.ts';
 import { centsOf, centsText, findCents } from '../../domain/decimal-text.ts';
-import { findAnswer } from '../../domain/imports/doubt.ts';
 import { dayOf } from '../../domain/month.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Table } from '../../files/table.ts';
-import type { ImportContext } from '../imports/import-kind.ts';
+import type { CheckContext, ImportContext } from '../imports/import-kind.ts';
+import { askAboutFile } from '../imports/import-kind.ts';
 import {
   brokenBalance,
   NEGATIVE_DEBITS,
@@ -53,8 +53,9 @@ const REVERSAL = /冲[正销账回]|抹账|红字|撤销|revers/i;
 export async function surveyLines(
   table: Table<BankColumn>,
   margins: Margins,
-  { statements: stated, show }: ImportContext,
+  context: CheckContext,
 ): Promise<Survey> {
+  const stated = context.statements;
   if (margins.lacksPages) throw pagesMissing();
   const lines = await readLines(table);
   const prove = (some: readonly SurveyedLine[]) => proveLines(some, margins, stated.closingBalance);
@@ -83,8 +84,7 @@ export async function surveyLines(
     const isUsual = reversals === 0 && (negative.length > 1 || !has('debit'));
     if (survey instanceof RefusedError || (!(asOut instanceof RefusedError) && isUsual)) survey = asOut;
     else if (!(asOut instanceof RefusedError) && reversals < negative.length) {
-      show?.({ questions: [NEGATIVE_DEBITS] });
-      const answer = findAnswer(NEGATIVE_DEBITS, stated.answers);
+      const answer = await askAboutFile(context, NEGATIVE_DEBITS);
       if (answer === null) throw new RefusedError('invalid', NEGATIVE_DEBITS.code, NEGATIVE_DEBITS.text);
       if (answer === 'out') survey = asOut;
     }

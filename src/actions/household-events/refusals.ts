@@ -1,4 +1,5 @@
 /** Why a household event is not filed or decided. */
+import { ANOTHER_EVENT_WAITS } from '../../domain/household-events/waiting-event.ts';
 import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import { refuse } from '../payments/refusals.ts';
 
@@ -8,13 +9,7 @@ export const noSuchEvent = () =>
     zh: '该编号的农户变动不存在。',
   });
 
-export const anotherWaits = () =>
-  refuse('HOUSEHOLD_EVENT_WAITING', {
-    en:
-      'Another request for this station is awaiting approval. Have it approved, or withdraw it. ' +
-      'Meanwhile, you can stop payments or put a card on hold on the household’s page.',
-    zh: '该电站已有一项变动待批准，请先批准或撤销。在此期间，可在农户页面对电站或收款账户止付。',
-  });
+export const anotherWaits = () => refuse(ANOTHER_EVENT_WAITS.code, ANOTHER_EVENT_WAITS.message);
 
 export const decided = () =>
   refuse('HOUSEHOLD_EVENT_DECIDED', {

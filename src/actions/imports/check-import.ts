@@ -5,7 +5,6 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
-import type { AskedQuestion } from '../../domain/imports/doubt.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import { CHECK_VERSION } from '../../domain/imports/import.ts';
 import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
@@ -17,6 +16,7 @@ import { requireColumns } from '../../files/read-table.ts';
 import { deleteSomeDifferences } from '../../store/imports/differences.ts';
 import { countKeptChanges } from '../../store/imports/import-changes.ts';
 import { countImportRows, deleteSomeImportRows, insertImportRows } from '../../store/imports/import-rows.ts';
+import type { StoredLayout } from '../../store/imports/imports.ts';
 import {
   endCheckIfChecking,
   lockImport,
@@ -30,9 +30,9 @@ import { setAsideOpenQuestions } from '../../store/imports/open-questions.ts';
 import { findLastLineNo, reopenReplaced } from '../../store/imports/waiting-differences.ts';
 import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { AskedQuestions } from './asked-questions.ts';
 import { withdrawQuestions } from './decline-import.ts';
-import { findDoubts } from './doubted-table.ts';
-import type { Findings, PlacedDoubt } from './import-kind.ts';
+import type { CheckContext, Findings } from './import-kind.ts';
 import { contextOf, type ImportTable, readImportTable, rowNumbering } from './import-table.ts';
 import { KINDS } from './kinds.ts';
 import { findMixUp, warnOfOtherSide } from './mix-ups.ts';
@@ -134,7 +134,7 @@ async function checkTable(
     ...(kind.warningsOf?.(layout, basis) ?? []),
     ...(await warnOfOtherSide(run.store, stored)),
   ];
-  const recordLayout = (more: Findings) => {
+  const recordLayout = (more: Findings & Pick<StoredLayout, 'questions'>) => {
     const sealed = sealSamples(run.store.secretKeys, stored, {
       ...layout,
       ...ofBasis,
@@ -152,37 +152,35 @@ async function checkTable(
   if (mixUp !== null) await recordOutlook();
   requireColumns(table, kind.columns);
   const answered = await write((tx) => recallTableAnswers(tx, stored.id));
-  await using doubted = await findDoubts(run.store, kind, contextOf(answered), table);
-  const found: Findings = {};
-  const [asked, warned] = [[] as AskedQuestion[], [...warnings]];
-  const show = ({ questions = [], warnings: more = [], ...rest }: Findings) => {
-    asked.push(...questions);
-    warned.push(...more);
-    Object.assign(found, rest, { warnings: warned });
-  };
-  const ask = (doubts: readonly PlacedDoubt[]) => doubted.asked.ask(doubts);
-  const context = { ...contextOf(answered), show, ask, wholeTable: doubted.wholeTable };
-  const { differences } = doubted.asked;
-  const keepsQuestions = LEDGER_KINDS.includes(stored.kind);
-  const earlierLines = { upToLineNo: keepsQuestions ? await findLastLineNo(run.store, stored.id) : 0 };
+  const asked = new AskedQuestions(run.store, contextOf(answered));
+  const { differences } = asked;
+  const stopsRoofs = LEDGER_KINDS.includes(stored.kind);
+  const earlierLines = { upToLineNo: stopsRoofs ? await findLastLineNo(run.store, stored.id) : 0 };
   const roofQuestions = new RoofQuestions(stored, earlierLines.upToLineNo);
-  const saveDifferences = async () => {
-    while (differences.unsaved.length > 0) {
-      const lines = differences.unsaved.splice(0, DIFFERENCES_AT_ONCE);
-      await write((tx) => roofQuestions.save(tx, lines));
-    }
+  const found: Findings = {};
+  const warned = [...warnings];
+  const context: CheckContext = {
+    ...contextOf(answered),
+    findAnswers: (doubts) => asked.findAnswers(doubts),
+    // The questions are stored at once, because the kind may still refuse the whole file.
+    async ask(doubts) {
+      const all = await asked.ask(doubts);
+      const ofRows = stopsRoofs ? await roofQuestions.linesOf(run.store, all) : [];
+      for (const lines of inSteps([...differences.unsaved.splice(0), ...ofRows], DIFFERENCES_AT_ONCE))
+        await write((tx) => roofQuestions.save(tx, lines));
+      return all;
+    },
+    show({ warnings: more = [], ...rest }) {
+      warned.push(...more);
+      Object.assign(found, rest, { warnings: warned });
+    },
   };
   const replacement = await replacingEarlier(run.store, stored);
   const toRow = rowNumbering(stored, table);
   const nameUnread = namingUnreadColumns(kind.columns, layout);
   let checkedCount = 0;
   try {
-    // These come first, because the kind may refuse the whole file.
-    for await (const rows of keepsQuestions && doubted.hasDoubts ? doubted.wholeTable.rows() : []) {
-      differences.unsaved.push(...(await roofQuestions.linesOf(run.store, rows)));
-      await saveDifferences();
-    }
-    for await (const checked of doubted.check(run.store, context)) {
+    for await (const checked of kind.check(run.store, context, table)) {
       const rows = await withBetterAdvice(run.store, stored, mixUp, checked.map(toRow).map(nameUnread));
       for (const [at, row] of rows.entries())
         outlook.add(row, checked[at]!.verdict.consequences, checked[at]!.verdict.months);
@@ -190,14 +188,11 @@ async function checkTable(
         if (verdict.failedAmount !== undefined) outlook.addFailure(verdict.failedAmount);
       checkedCount += checked.filter(({ row }) => row.rowNo !== ABSENT_ROW_NO).length;
       replacement.see(checked);
-      await saveDifferences();
       await write(async (tx) => {
         await insertImportRows(tx, stored.id, rows);
         await recordProgress(tx, stored.id, checkedCount);
       });
     }
-    if (keepsQuestions) await doubted.compareWaitingRows(run.store, context);
-    await saveDifferences();
     while (
       earlierLines.upToLineNo > 0 &&
       (await write((tx) => deleteSomeDifferences(tx, stored.id, earlierLines)))
@@ -208,15 +203,14 @@ async function checkTable(
       return lines;
     });
     if (settled.length > 0)
-      show({ settlesEarlier: true, warnings: context.continues ? [] : [warningOfSettled(settled)] });
-    if (roofQuestions.warnings.length > 0) show({ warnings: roofQuestions.warnings });
+      context.show({ settlesEarlier: true, warnings: context.continues ? [] : [warningOfSettled(settled)] });
+    if (roofQuestions.warnings.length > 0) context.show({ warnings: roofQuestions.warnings });
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.
-    const all = [...(layout.questions ?? []), ...doubted.asked.questions, ...asked];
+    const all = [...(layout.questions ?? []), ...asked.questions];
     // A question about the whole table is also raised by each row that waits for it.
     const questions = [...new Map(all.map((one) => [one.code, one])).values()];
-    if (doubted.asked.questions.length + Object.keys(found).length > 0)
-      await recordLayout({ ...found, questions });
+    if (asked.questions.length + Object.keys(found).length > 0) await recordLayout({ ...found, questions });
   }
   assert(checkedCount === table.rowCount, `the kind ${kind.name} judges every row once`);
   await recordOutlook();

@@ -14,7 +14,7 @@ import type {
   ShownChanges,
 } from '../../domain/imports/import.ts';
 import type { Consequences } from '../../domain/imports/outlook.ts';
-import type { Answers, Question } from '../../domain/imports/question.ts';
+import type { Question } from '../../domain/imports/question.ts';
 import type { KeptChange, UndoObstacle } from '../../domain/imports/undo.ts';
 import type { PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import type { Ties } from '../../domain/tasks/parts.ts';
@@ -25,7 +25,6 @@ import type {
   FileColumn,
   FileTable,
   ReadOptions,
-  Table,
   TableColumns,
   TableLayout,
   TableRow,
@@ -60,23 +59,60 @@ export interface ImportContext extends ImportSubject {
   readonly reason: string | null;
   /** Other parts of the import are written at the same time (ENG-23). */
   readonly isPart?: boolean;
-  /** During the check: adds to the preview, and to its questions and warnings, also if the file is then refused. */
-  readonly show?: (findings: Findings) => void;
-  /**
-   * During the check: asks about doubts that the kind finds itself. The kind carries out the answers, and refuses a row
-   * that has none. @returns in the same order
-   */
-  readonly ask?: (doubts: readonly PlacedDoubt[]) => Promise<AnsweredDoubt[]>;
-  /** During the check: the file with the rows that are left out or wait for an answer. */
-  readonly wholeTable?: Omit<Table, 'rows'> & { rows(): AsyncIterable<readonly DoubtedRow[]> };
 }
 
-/** `rowNo` is null for a roof that has no row in the file. */
-export type PlacedDoubt = Doubt & { readonly rowNo: number | null };
+/** During the check of a file. */
+export interface CheckContext extends ImportContext {
+  /**
+   * The one way to ask a question: lists it in the preview, and finds its answer. In a ledger, a question that waits
+   * stops its roof's payments (IMP-65). The kind carries out the answers, and refuses a row that lacks one.
+   * @returns in the same order
+   */
+  ask(doubts: readonly PlacedDoubt[]): Promise<AnsweredDoubt[]>;
+  /** The answers that `ask` would find. It asks nothing. */
+  findAnswers(doubts: readonly Doubt[]): Promise<AnsweredDoubt[]>;
+  /** Adds to the preview and its warnings, also if the file is then refused. */
+  show(findings: Findings): void;
+}
+
+/** The doubts of one row share this object. A row of a table is one. */
+export interface RowPlace {
+  readonly rowNo: number;
+  readonly cells: RowNames;
+  /** While the row's number is in doubt: the names of the stored roof that it resembles. */
+  readonly likely?: RowNames;
+}
+
+export type RowNames = Partial<
+  Readonly<
+    Record<
+      | 'platformStationId'
+      | 'platformStationNo'
+      | 'partnerName'
+      | 'partnerStationNo'
+      | 'projectCompanyName'
+      | 'billYearMonth',
+      string | null
+    >
+  >
+>;
+
+/** Names what a row is about, also in later files: its station or project company, and the month of a bill. */
+export function rowKeyOf(cells: RowNames): string | null {
+  const subject = cells.platformStationNo ?? cells.partnerStationNo ?? cells.projectCompanyName ?? null;
+  return subject === null || cells.billYearMonth == null ? subject : `${subject} ${cells.billYearMonth}`;
+}
+
+export type PlacedDoubt = Doubt & { readonly about: RowPlace | 'absent roof' | 'file' };
+
+/** For a question that concerns no particular row. @returns its answer */
+export async function askAboutFile(context: CheckContext, question: Question): Promise<string | null> {
+  const [asked] = await context.ask([{ question, finding: question.text, about: 'file' }]);
+  return asked!.answer;
+}
 
 export type Findings = Pick<
   StoredLayout,
-  | 'questions'
   | 'warnings'
   | 'bankStatement'
   | 'wholeMonths'
@@ -141,15 +177,9 @@ export type RowVerdict<Request> = (
 export interface CheckedRow<Name extends string, Request> {
   readonly row: TableRow<Name>;
   readonly verdict: RowVerdict<Request>;
-  /** A question that the kind's own check has asked about the row. */
-  readonly question?: Question | undefined;
 }
 
-export type DoubtedRow<Name extends string = string> = TableRow<Name> & {
-  readonly doubts?: readonly AnsweredDoubt[];
-};
-
-export interface TableInContext extends FileTable {
+export interface TableInContext<Name extends string = string> extends FileTable<Name> {
   /** Headings that are read, but may mean something else. Their cells must not refuse a row (IMP-12). */
   readonly uncertainHeadings?: readonly string[];
   /** For the bills of one partner (AMT-9). */
@@ -162,14 +192,6 @@ export type TablePreparer = (
   partnerOrgId: string | null,
   table: TableInContext,
 ) => Promise<{ readonly table: TableInContext; readonly warnings: readonly Text[] }>;
-
-/** Returns a function for the groups of a file's rows, in their order. It gives the doubts of each row, or an empty list. */
-export type DoubtFinder = (
-  store: Store,
-  partnerOrgId: string | null,
-  table: TableInContext,
-  answers?: Answers,
-) => Promise<(rows: readonly DoubtedRow[]) => Promise<Doubt[][]>>;
 
 export type RowEnd =
   | { readonly outcome: Exclude<RowOutcome, 'REFUSED'>; readonly note?: RowRefusal }
@@ -203,14 +225,10 @@ interface KindBase<Name extends string, Request> {
   findSubject?(db: Store, table: UpperTable): Promise<FoundSubject | null>;
   /** If the columns to read depend on the file or on an answer. */
   readTable?(read: ReadColumns, options: ReadOptions): Promise<FileTable>;
-  /** Rows that are struck through are in doubt in every kind (IMP-7). */
-  readonly doubts?: readonly DoubtFinder[];
   /** For a ledger whose remarks may affect the payment (IMP-67). The caller holds the station's guard. */
   stopPayments?(tx: Transaction, stationId: string, author: UndoContext['author']): Promise<unknown>;
   /** A file without rows is checked as one empty row. */
   readonly mayBeEmpty?: true;
-  /** By default, a row with an unanswered question is refused. `keep`: `check` gets it as a `DoubtedRow`. */
-  readonly unanswered?: 'keep' | 'refuse-file';
   /** A sentence for people about each column that needs one. */
   readonly hints?: Readonly<Partial<Record<Name, Text>>>;
   /** Further hints for a partner with proposals. */
@@ -234,9 +252,9 @@ interface KindBase<Name extends string, Request> {
    */
   check(
     store: Store,
-    context: ImportContext,
-    table: Table<Name> & Partial<Pick<FileTable, 'margins'>>,
-  ): AsyncIterable<readonly CheckedRow<Name, Request>[]>;
+    context: CheckContext,
+    table: TableInContext<Name>,
+  ): AsyncIterable<readonly CheckedRow<string, Request>[]>;
   /**
    * Takes back changes that the import has kept. The preview calls it too, and rolls back. If it throws, the changes are
    * tried again in halves.
@@ -248,7 +266,7 @@ interface KindBase<Name extends string, Request> {
 /** A kind whose rows are written in many small transactions. */
 export interface StepwiseKind<Name extends string = string, Request = unknown>
   extends KindBase<Name, Request> {
-  /** If the meaning of a column depends on the stored data. It is called before the doubts are looked for. */
+  /** If the meaning of a column depends on the stored data. It is called before the check. */
   readonly prepareTable?: TablePreparer;
   /** How many rows one transaction writes. Default: 100. */
   readonly rowsPerStep?: number;
@@ -276,8 +294,8 @@ export interface PushKind<Name extends string = string> extends KindBase<Name, n
    */
   push(
     store: Store,
-    context: ImportContext,
-    table: Table<Name>,
+    context: CheckContext,
+    table: TableInContext<Name>,
     /** Stores the final verdicts, in the order of the file. */
     record: (rows: readonly CheckedRow<Name, null>[]) => Promise<void>,
   ): Promise<{ readonly pushId: string | null }>;

@@ -5,7 +5,6 @@ import { bankLinesKind } from '../bank/import-bank-lines.ts';
 import { payingAccountsKind } from '../bank/import-paying-accounts.ts';
 import { unknownDirections } from '../bank/statement-rows.ts';
 import { payeesKind } from '../payees/import-payees.ts';
-import { exceptUnfilled } from '../payees/new-card-rows.ts';
 import { earlierPaymentsKind } from '../payments/results/earlier-payments-import.ts';
 import { resultsImport } from '../payments/results/results-import.ts';
 import { unknownResults, unknownStates } from '../payments/results/unknown-results.ts';
@@ -16,73 +15,28 @@ import { billsImport } from '../pushes/import-bills.ts';
 import { periodRows } from '../pushes/periods/split-table.ts';
 import { unpaidProposals } from '../pushes/unpaid-proposals.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
-import { unknownCycles, yearsOfLeases } from '../stations/import/doubts/cycle-doubts.ts';
 import { ignoreOtherGridNumbers } from '../stations/import/doubts/grid-numbers.ts';
-import { oddNumbers } from '../stations/import/doubts/odd-numbers.ts';
 import { otherHouseholds } from '../stations/import/doubts/other-households.ts';
-import { projectsAsCompanies } from '../stations/import/doubts/projects-as-companies.ts';
-import { similarCompanies, similarNumbers } from '../stations/import/doubts/similar-rows.ts';
 import { unexplainedCells } from '../stations/import/doubts/unexplained-cells.ts';
 import { mappingsKind } from '../stations/import/import-mappings.ts';
 import { ownBillsKind } from '../stations/import/import-own-bills.ts';
 import { stationsKind } from '../stations/import/import-stations.ts';
-import { unknownHolders } from '../stations/import/ledger/station-row-payees.ts';
-import { unaskedPlans } from '../stations/import/ledger/station-row-plans.ts';
-import { ownersOfWithheldRows } from '../stations/import/review/withheld-owners.ts';
 import type { ImportKind } from './import-kind.ts';
+import { screened } from './screened-kind.ts';
 
 const stopPayments: NonNullable<ImportKind['stopPayments']> = (tx, stationId, author) =>
   setPaymentStop(tx, stationId, { stopped: true, ...author });
 
 export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
-  stations: {
-    ...stationsKind,
-    stopPayments,
-    doubts: [
-      oddNumbers,
-      unexplainedCells,
-      projectsAsCompanies,
-      unknownCycles,
-      similarNumbers('platformStationNo'),
-      similarNumbers('partnerStationNo'),
-      similarCompanies,
-      yearsOfLeases,
-      unaskedPlans,
-      unknownHolders,
-      ownersOfWithheldRows,
-    ],
-  },
-  mappings: {
-    ...mappingsKind,
-    doubts: [
-      similarNumbers('partnerStationNo'),
-      similarNumbers('newStationNo'),
-      similarCompanies,
-      otherHouseholds,
-      unknownCycles,
-    ],
-  },
-  'own-bills': { ...ownBillsKind, prepareTable: ignoreOtherGridNumbers, doubts: [otherHouseholds] },
-  'rent-plans': {
-    ...rentPlansKind,
-    stopPayments,
-    prepareTable: ignoreOtherGridNumbers,
-    doubts: [unexplainedCells, otherHouseholds],
-  },
-  bills: { ...billsImport, doubts: [unpaidProposals, periodRows, otherHouseholds] },
-  'earlier-payments': {
-    ...earlierPaymentsKind,
-    doubts: [unpaidRows, unknownStates, otherHouseholds],
-    unanswered: 'keep',
-  },
-  results: { ...resultsImport, doubts: [unknownResults, unpaidRows, unreadReasons], unanswered: 'keep' },
-  payees: {
-    ...payeesKind,
-    stopPayments,
-    prepareTable: ignoreOtherGridNumbers,
-    doubts: [unexplainedCells, otherHouseholds].map(exceptUnfilled),
-  },
-  'paying-accounts': { ...payingAccountsKind, doubts: [unexplainedCells] },
+  stations: { ...stationsKind, stopPayments },
+  mappings: mappingsKind,
+  'own-bills': screened({ ...ownBillsKind, prepareTable: ignoreOtherGridNumbers }, [otherHouseholds]),
+  'rent-plans': { ...rentPlansKind, stopPayments, prepareTable: ignoreOtherGridNumbers },
+  bills: screened(billsImport, [unpaidProposals, periodRows, otherHouseholds]),
+  'earlier-payments': screened(earlierPaymentsKind, [unpaidRows, unknownStates, otherHouseholds], 'keep'),
+  results: screened(resultsImport, [unknownResults, unpaidRows, unreadReasons], 'keep'),
+  payees: { ...payeesKind, stopPayments, prepareTable: ignoreOtherGridNumbers },
+  'paying-accounts': screened(payingAccountsKind, [unexplainedCells]),
   // A statement that lacks a line proves nothing.
-  'bank-lines': { ...bankLinesKind, doubts: [unknownDirections], unanswered: 'refuse-file' },
+  'bank-lines': screened(bankLinesKind, [unknownDirections], 'refuse-file'),
 };

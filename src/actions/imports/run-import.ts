@@ -20,7 +20,7 @@ import {
 } from '../../store/imports/import-rows.ts';
 import { addProgress, endIfRunning, recordProgress, type StoredImport } from '../../store/imports/imports.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { findDoubts } from './doubted-table.ts';
+import { withoutPreview } from './asked-questions.ts';
 import type { CheckedRow, ImportContext, PushKind, RowEnd, StepwiseKind } from './import-kind.ts';
 import { contextOf, isCheckOutdated, readImportTable, rowNumbering } from './import-table.ts';
 import { changedSinceCheck, paidSinceCheck } from './refusals.ts';
@@ -130,10 +130,11 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
       ...context.statements.answers,
       ...(isCheckOutdated(stored) && { PROPOSAL_NOT_PAID: 'take' }),
     };
-    await using doubted = await findDoubts(run.store, kind, { ...context, statements: { answers } }, table);
-    const { pushId } = await kind.push(run.store, context, doubted.table, async (checked) => {
-      for await (const group of doubted.complete(checked)) await record(group);
+    const answering = withoutPreview(run.store, {
+      ...context,
+      statements: { ...context.statements, answers },
     });
+    const { pushId } = await kind.push(run.store, answering, table, record);
     while (await write((tx) => endPendingRows(tx, stored.id)));
     const totals = await countImportRows(run.store, stored.id);
     await write(async (tx) => {

@@ -1,9 +1,13 @@
+import { leftOutNote } from '../../domain/imports/doubt.ts';
+import { PAYEE_CHECKS } from '../../domain/stations/review/checks.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
-import type { Store } from '../../store/store.ts';
-import type { CheckedRow, ImportContext, StepwiseKind } from '../imports/import-kind.ts';
+import type { RowVerdict, StepwiseKind } from '../imports/import-kind.ts';
 import { findRequiredStationIds } from '../stations/find-named.ts';
-import { readRow } from '../stations/import/mapping-rows.ts';
-import { reviewPayeeRows } from '../stations/import/review/cards.ts';
+import { otherOwners } from '../stations/import/doubts/other-households.ts';
+import { unexplainedTexts } from '../stations/import/doubts/unexplained-cells.ts';
+import type { Ledger } from '../stations/import/ledger/check-ledger.ts';
+import { checkLedger } from '../stations/import/ledger/check-ledger.ts';
+import type { DecidedRow, LedgerCheck, LedgerDoubts } from '../stations/import/ledger/ledger-rows.ts';
 import {
   COMPARED_HOUSEHOLD_COLUMN,
   COMPARED_HOUSEHOLD_HINT,
@@ -13,7 +17,7 @@ import {
 import type { AccountRequest } from './account-rows.ts';
 import { judgeAccountRows } from './account-rows.ts';
 import { FAILURE_KEY_COLUMN, findOutdated, isUnfilled, writeUnlessOutdated } from './new-card-rows.ts';
-import { PAYEE_COLUMNS, PAYEE_HINTS, PayeesInFile, readPayee } from './payee-rows.ts';
+import { PAYEE_COLUMNS, PAYEE_HINTS, PayeesInFile, payeeOf } from './payee-rows.ts';
 
 const { holder, accountNo, bankName, ...optionalColumns } = PAYEE_COLUMNS;
 
@@ -37,6 +41,20 @@ const COLUMNS = {
 } as const satisfies TableColumns;
 
 type Column = keyof typeof COLUMNS;
+const LEDGER: Ledger<AccountRequest> = {
+  columns: COLUMNS,
+  readsCards: () => true,
+  asksAboutTexts: true,
+  doubts: [unexplainedTexts, otherOwners].map(exceptUnfilled),
+  findStationIds: async ({ store, context }, roofs) =>
+    (await findRequiredStationIds(store, context.partnerOrgId, roofs)).map(({ found }) => found),
+  checks: PAYEE_CHECKS,
+  async listChanges(check) {
+    const inFile = new PayeesInFile(check.store);
+    return { ofRows: (rows) => judgeRows(check, rows, inFile) };
+  },
+};
+
 export const payeesKind: StepwiseKind<Column, AccountRequest> = {
   name: 'payees',
   role: 'clerk',
@@ -57,36 +75,36 @@ export const payeesKind: StepwiseKind<Column, AccountRequest> = {
     },
   },
 
-  async *check(store, context, table) {
-    const inFile = new PayeesInFile(store);
-    for await (const rows of table.rows()) {
-      const filled = new Set(rows.filter((row) => !isUnfilled(table.layout, row)));
-      const checked = await checkRows(store, context, [...filled], inFile);
-      yield rows.map((row) =>
-        filled.has(row) ? checked.shift()! : { row, verdict: { outcome: 'UNCHANGED' } },
-      );
-    }
-  },
-
+  check: (store, context, table) => checkLedger(store, context, table, LEDGER),
   write: writeUnlessOutdated,
 };
 
-async function checkRows(
-  store: Store,
-  context: ImportContext,
-  tableRows: readonly TableRow<Column>[],
+/** A row that changes nothing raises no question. */
+function exceptUnfilled(open: LedgerDoubts): LedgerDoubts {
+  return async (check, survey) => {
+    const find = await open(check, survey);
+    return async (rows) =>
+      (await find(rows)).map((own, at) => (isUnfilled(check.table.layout, rows[at]!) ? [] : own));
+  };
+}
+
+async function judgeRows(
+  { store, context, table }: LedgerCheck,
+  all: readonly DecidedRow[],
   inFile: PayeesInFile,
-): Promise<CheckedRow<Column, AccountRequest>[]> {
-  const read = tableRows.map((row) => readRow(COLUMNS, row));
+): Promise<RowVerdict<AccountRequest>[]> {
+  const filled = all.filter((row) => !isUnfilled(table.layout, row));
   const stations = await findRequiredStationIds(
     store,
     context.partnerOrgId,
-    read.map(({ cells }) => cells),
+    filled.map(({ wanted }) => wanted),
   );
-  const rows = read.map(({ row, faults }, at) => {
-    const { payee, faults: ofPayee } = readPayee(row);
+  const rows = filled.map((row, at) => {
+    const { faults, cardFaults } = row.wanted;
     const { found: subjectId, faults: ofStation } = stations[at]!;
-    return { row, faults: [...faults, ...ofStation, ...ofPayee], payee, subjectId };
+    // The written card, because an export that is out of date is refused whatever the answer about its card.
+    const payee = row.read.card && payeeOf(row.read.card);
+    return { row, faults: [...faults, ...ofStation, ...cardFaults], payee, subjectId };
   });
   const exported = rows.filter(({ faults, payee }) => faults.length === 0 && payee?.failureKey !== undefined);
   const outdated = await findOutdated(
@@ -94,16 +112,20 @@ async function checkRows(
     exported.map(({ payee, subjectId }) => ({ ...payee!, subjectId: subjectId! })),
   );
   for (const [at, refusal] of outdated.entries()) if (refusal !== null) exported[at]!.faults.push(refusal);
-  const withheld = await reviewPayeeRows(
-    store,
-    context,
-    rows.filter(({ faults }) => faults.length === 0),
-  );
+
+  const verdicts = new Map<TableRow, RowVerdict<AccountRequest>>();
+  for (const { row } of rows.filter(({ faults }) => faults.length === 0)) {
+    const { refusal, cardDoubt } = row.wanted;
+    if (refusal !== undefined) verdicts.set(row, { outcome: 'REFUSED', refusal });
+    else if (cardDoubt !== undefined)
+      verdicts.set(row, { outcome: 'UNCHANGED', note: leftOutNote(cardDoubt) });
+  }
   const judged = await judgeAccountRows(
     store,
     'PAYEE',
-    rows.filter(({ row }) => !withheld.has(row)),
+    rows.filter(({ row }) => !verdicts.has(row)),
     inFile,
   );
-  return rows.map(({ row }) => ({ row, verdict: withheld.get(row) ?? judged.shift()!.verdict }));
+  for (const { row, verdict } of judged) verdicts.set(row, verdict);
+  return all.map((row) => verdicts.get(row) ?? { outcome: 'UNCHANGED' });
 }

@@ -11,7 +11,7 @@ import { lockSubjects } from '../../store/payees/versions.ts';
 import { listHistories } from '../../store/stations/history.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import type { DoubtFinder, ImportContext, RowEnd } from '../imports/import-kind.ts';
+import type { ImportContext, RowEnd } from '../imports/import-kind.ts';
 import { judgeEntries } from './enter-accounts.ts';
 import { type PayeeRequest, type RowPayee, writePayees } from './payee-rows.ts';
 
@@ -35,15 +35,6 @@ export function isUnfilled({ columns }: TableLayout, { cells, written, faults }:
       ({ name }, at) => !NEW_CARD_COLUMNS.some((one) => one === name) || isBlank(written[at] ?? ''),
     )
   );
-}
-
-/** A row that changes nothing raises no question. */
-export function exceptUnfilled(open: DoubtFinder): DoubtFinder {
-  return async (store, partnerOrgId, table, answers) => {
-    const find = await open(store, partnerOrgId, table, answers);
-    return async (rows) =>
-      (await find(rows)).map((own, at) => (isUnfilled(table.layout, rows[at]!) ? [] : own));
-  };
 }
 
 /** @returns a function that gives a short checksum of an owner's name, for the key of an exported row */

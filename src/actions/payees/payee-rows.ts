@@ -10,6 +10,7 @@ import {
 } from '../../domain/payees/account-checks.ts';
 import type { AccountDetails, AccountKind } from '../../domain/payees/bank-account.ts';
 import { fault } from '../../domain/stations/naming-faults.ts';
+import type { WrittenCard } from '../../domain/stations/roof.ts';
 import type { TableColumns, TableRow } from '../../files/table.ts';
 import { findImport } from '../../store/imports/imports.ts';
 import { fingerprintOf, openNumber, sealNumber } from '../../store/payees/account-numbers.ts';
@@ -96,6 +97,9 @@ export function readPayee({ cells, faults }: Pick<TableRow<string>, 'cells' | 'f
   const key = cells.failureKey == null ? {} : { failureKey: cells.failureKey };
   return { payee: found.length === 0 ? { ...details, fromMonth, ...key } : null, faults: found };
 }
+
+export const payeeOf = ({ fingerprints: _, isHolderAssumed: _assumed, ...payee }: WrittenCard): RowPayee =>
+  payee;
 
 export function requestOfPayee(store: Store, { accountNo, ...payee }: RowPayee): PayeeRequest {
   return { ...payee, sealedNumber: sealNumber(store.secretKeys, accountNo).sealedNumber };

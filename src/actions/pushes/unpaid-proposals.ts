@@ -1,7 +1,8 @@
 /** Asks before bills are imported whose file proposes an amount, while the partner's rent is paid in full (AMT-9). */
+
 import { type Doubt, option } from '../../domain/imports/doubt.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
-import type { DoubtFinder } from '../imports/import-kind.ts';
+import type { DoubtFinder } from '../imports/screened-kind.ts';
 import { isUnpaidProposal } from '../ledger/bill-table.ts';
 
 export const unpaidProposals: DoubtFinder = async (_store, _partnerOrgId, { layout, basis }) => {

@@ -25,7 +25,7 @@ import {
 } from '../../store/stations/station-lists.ts';
 import type { Store } from '../../store/store.ts';
 import { PLAN_COLUMNS } from '../rent-plans/import/lease-table.ts';
-import { STATION_COLUMNS } from './import/ledger/station-rows.ts';
+import { STATION_COLUMNS } from './import/station-rows.ts';
 
 const ROOFS_AT_ONCE = 500;
 const NO_END_WORD: Text = { en: 'No end', zh: '长期' };
@@ -59,7 +59,7 @@ export const LEDGER_HEADINGS = {
   specialPlan: notImported('Special plan', '特殊计划'),
 } as const satisfies Record<string, Text>;
 
-export type LedgerRow = Partial<Record<keyof typeof LEDGER_HEADINGS, Cell>>;
+export type ExportedRow = Partial<Record<keyof typeof LEDGER_HEADINGS, Cell>>;
 export const PRICE_COLUMNS = { PANEL_YEAR: 'panelPrice', YEAR: 'yearlyRent', MONTH: 'monthlyRent' } as const;
 
 export async function readLedgerPage(
@@ -67,7 +67,7 @@ export async function readLedgerPage(
   filter: StationFilter,
   { language, isMasked }: { readonly language: Language; readonly isMasked: boolean },
   cursor: string | null,
-): Promise<{ items: LedgerRow[]; nextCursor: string | null }> {
+): Promise<{ items: ExportedRow[]; nextCursor: string | null }> {
   const ids = await listStationIdsAfter(store, filter, cursor, ROOFS_AT_ONCE);
   const registers = await (isMasked ? listMaskedRegisters : listRegisters)(store, ids);
   const plans = await listPlans(store, ids);
@@ -80,7 +80,7 @@ export async function readLedgerPage(
   const items = roofs.flatMap((roof) => {
     const details = detailsOf(registers.get(roof.id)!);
     const [lease, ...steps] = leaseRowsOf(plans.get(roof.id)?.rows ?? [], language);
-    const rowOf = (mapping: NamedMapping): LedgerRow => ({
+    const rowOf = (mapping: NamedMapping): ExportedRow => ({
       projectCompanyName: mapping.projectCompanyName,
       partnerName: partnerOf(mapping),
       partnerStationNo: mapping.partnerStationNo,
@@ -94,7 +94,7 @@ export async function readLedgerPage(
     const formerOwners = (sales.get(roof.id) ?? []).map(
       (one) => `${one.formerName ?? '?'} (–${addMonths(one.fromMonth, -1)})`,
     );
-    const first: LedgerRow = {
+    const first: ExportedRow = {
       householdName: roof.householdName,
       // A stored 同上 would be read back as the value of another household.
       ...byField(REGISTER_FIELDS, (field) => (saysDitto(details[field]) ? null : details[field])),
@@ -112,7 +112,7 @@ export async function readLedgerPage(
 }
 
 /** The API takes values that a file may not have, such as fractions of a fen. Such a plan is shown only as text. */
-function leaseRowsOf(rows: readonly PlanRow[], language: Language): LedgerRow[] {
+function leaseRowsOf(rows: readonly PlanRow[], language: Language): ExportedRow[] {
   if (!rows.every(isImportable)) return [{ specialPlan: rows.map(rowText).join('; ') }];
   return rows.map(({ firstDay, lastDay, unit, price, panels }) => ({
     firstDay,

@@ -102,13 +102,19 @@ export async function readForRows<Reader extends Db, Value>(
   return stations.map(({ found }) => values.get(found?.id ?? ''));
 }
 
+/** @returns for each row of a ledger, the stored station that it names by our id or number */
+export async function findOwnStationIds(db: Db, rows: readonly NamingCells[]): Promise<(string | null)[]> {
+  const ids = await readForRows(db, rows, async (_db, found) => new Map(found.map((id) => [id, id])));
+  return ids.map((id) => id ?? null);
+}
+
 /** @returns for each row, the stored station that it names by our id or number, or else by the partner's number */
 export async function findStationIds(
   db: Db,
   partnerOrgId: string | null,
   rows: readonly NamingCells[],
 ): Promise<(string | null)[]> {
-  const ours = await readForRows(db, rows, async (_db, ids) => new Map(ids.map((id) => [id, id])));
+  const ours = await findOwnStationIds(db, rows);
   const lacksOurs = (one: NamingCells) => (one.platformStationNo ?? one.platformStationId) == null;
   const mappings = rows.some(lacksOurs) ? await findMappings(db, partnerOrgId, rows) : [];
   return rows.map((one, at) => (lacksOurs(one) ? mappings[at]!.found?.platformStationId : ours[at]) ?? null);

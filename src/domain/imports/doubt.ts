@@ -8,7 +8,9 @@ export interface Doubt {
   readonly question: Question;
   /** A sentence about this row. */
   readonly finding: Text;
-  /** The cells that each answer puts in. Without them, `same` is no answer: several stored values are similar. */
+  /** The answers that this row does not take. */
+  readonly unavailable?: readonly string[];
+  /** For a word of a bank: the known words that each answer stands for. */
   readonly cellsOf?: Readonly<Record<string, Readonly<Record<string, string | null>>>>;
   /** The code of the refusal while there is no answer, if it is not that of the question. */
   readonly refusalCode?: string;

@@ -2,13 +2,13 @@
  * Stores the questions of a check with their roofs, so that they stop payment from the check on (IMP-65), and the
  * answers about texts, which the end of the import remembers (IMP-66).
  */
+
 import { ANSWERED_TEXT, shownFinding, WHOLE_ROW } from '../../../domain/imports/difference.ts';
 import type { AnsweredDoubt } from '../../../domain/imports/doubt.ts';
 import { isExempt, STOPPING_ANSWERS, stopsPayment } from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
 import { joinSentences } from '../../../domain/text.ts';
-import type { TableRow } from '../../../files/table.ts';
 import { quoted } from '../../../files/table-refusals.ts';
 import type { Db } from '../../../store/db.ts';
 import { insertDifferences, type StoredDifference } from '../../../store/imports/differences.ts';
@@ -16,17 +16,13 @@ import type { StoredImport } from '../../../store/imports/imports.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { findStationIds, type NamingCells } from '../../stations/find-named.ts';
-import type { DoubtedRow } from '../import-kind.ts';
+import type { AskedDoubt } from '../asked-questions.ts';
+import type { RowPlace } from '../import-kind.ts';
+import { rowKeyOf } from '../import-kind.ts';
 import { contextOf } from '../import-table.ts';
 import { type NewDifference, storedStationNo } from './file-differences.ts';
-import { rowKeyOf } from './waiting-rows.ts';
 
 const NAMED_MAX = 8;
-
-/** While a similar number is in doubt, the row's other questions are about the stored roof that it resembles. */
-export function likelyCellsOf({ cells, doubts = [] }: DoubtedRow): TableRow['cells'] {
-  return Object.assign({}, cells, ...doubts.map(({ answer, cellsOf }) => answer === null && cellsOf?.same));
-}
 
 /** A line has one number for its station: ours, or in a file that lacks it, the partner's. */
 export async function findRoofsOfLines(
@@ -71,18 +67,20 @@ export class RoofQuestions {
   }
 
   /** The lines for the doubts that are no differences. */
-  async linesOf(db: Db, all: readonly DoubtedRow[]): Promise<NewDifference[]> {
-    const rows = all.filter(({ doubts }) => doubts?.some((one) => waits(one) || hasNewAnswer(one)));
-    const ids = await findStationIds(db, contextOf(this.#stored).partnerOrgId, rows.map(likelyCellsOf));
-    return rows.flatMap((row, at) => {
+  async linesOf(db: Db, asked: readonly AskedDoubt[]): Promise<NewDifference[]> {
+    const stored = asked.filter((one) => typeof one.about === 'object' && (waits(one) || hasNewAnswer(one)));
+    const rows = [...Map.groupBy(stored, ({ about }) => about as RowPlace)];
+    const names = rows.map(([{ cells, likely = cells }]) => likely);
+    const ids = await findStationIds(db, contextOf(this.#stored).partnerOrgId, names);
+    return rows.flatMap(([row, doubts], at) => {
       const place = {
         code: null,
         rowNo: row.rowNo,
         platformStationId: ids[at]!,
-        stationNo: storedStationNo(rowKeyOf(row) ?? ''),
+        stationNo: storedStationNo(rowKeyOf(row.cells) ?? ''),
         isRemembered: 0,
       };
-      const waiting = place.platformStationId === null ? [] : row.doubts!.filter(waits);
+      const waiting = place.platformStationId === null ? [] : doubts.filter(waits);
       return [
         ...[...Map.groupBy(waiting, ({ question }) => question.code)].map(([question, own]) => ({
           ...place,
@@ -92,7 +90,7 @@ export class RoofQuestions {
           shown: shownOf(own),
           answer: own.some(({ answer }) => answer === null) ? null : own[0]!.answer,
         })),
-        ...row.doubts!.filter(hasNewAnswer).flatMap((one) => this.#lineOfText(place, one)),
+        ...doubts.filter(hasNewAnswer).flatMap((one) => this.#lineOfText(place, one)),
       ];
     });
   }

@@ -29,6 +29,7 @@ import {
   settleDifferences,
 } from '../../../store/imports/waiting-differences.ts';
 import type { CheckedRow } from '../import-kind.ts';
+import { rowKeyOf } from '../import-kind.ts';
 import type { FileDifferences, NewDifference } from './file-differences.ts';
 
 const NAMED_MAX = 8;
@@ -41,12 +42,6 @@ const OWN_COLUMNS = [
   ...TERM_FIELDS,
   ...REGISTER_FIELDS,
 ];
-
-/** Names what a row is about, also in later files: its station or project company, and the month of a bill. */
-export function rowKeyOf({ cells }: TableRow): string | null {
-  const subject = cells.platformStationNo ?? cells.partnerStationNo ?? cells.projectCompanyName ?? null;
-  return subject === null || cells.billYearMonth == null ? subject : `${subject} ${cells.billYearMonth}`;
-}
 
 interface Replacement {
   /** Takes the verdicts of the check, group by group. */
@@ -69,7 +64,7 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
   return {
     see(checked) {
       for (const { row, verdict } of checked) {
-        const stationNo = rowKeyOf(row);
+        const stationNo = rowKeyOf(row.cells);
         if (stationNo === null || row.rowNo === ABSENT_ROW_NO) continue;
         if (excusedIds.has(stationNo)) returnedIds.push(excusedIds.get(stationNo)!);
         for (const one of byStationNo.get(stationNo) ?? [])

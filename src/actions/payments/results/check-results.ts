@@ -30,7 +30,7 @@ import { listBatches, listTransfers } from '../../../store/payments/lists/batche
 import { listOrdersOfBills } from '../../../store/payments/results/named-order-bills.ts';
 import { findOrderOfFile } from '../../../store/payments/results/result-files.ts';
 import type { SecretKey } from '../../../store/secret-box.ts';
-import type { CheckedRow, ImportContext } from '../../imports/import-kind.ts';
+import type { CheckContext, CheckedRow, ImportContext } from '../../imports/import-kind.ts';
 import { noSuchBatch, refuse } from '../refusals.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import { findFittingBatches } from './fitting-batches.ts';
@@ -45,13 +45,20 @@ import { foundOf, joinVerdicts, type Verdict, verdictOf } from './row-verdicts.t
 import { placeUnknown } from './take-bank-results.ts';
 import type { ResultRequest } from './write-results.ts';
 
-export type CheckedResult = CheckedRow<ResultColumn, ResultRequest>;
+export type CheckedResult = CheckedRow<ResultColumn, ResultRequest> & {
+  /** The questions that the row raises. The caller asks them. */
+  readonly questions: readonly Question[];
+};
 
 /** @throws RefusedError `FILE_OF_OTHER_ORDER`, `NO_SUCH_BATCH` */
 export async function* checkResults(
   db: Db,
   order: PublishedOrder | null,
-  { fileDigest, statements, show }: Pick<ImportContext, 'fileDigest' | 'statements' | 'show'>,
+  {
+    fileDigest,
+    statements,
+    show,
+  }: Pick<ImportContext, 'fileDigest' | 'statements'> & Partial<Pick<CheckContext, 'show'>>,
   table: Table<ResultColumn>,
   keys: readonly SecretKey[],
 ): AsyncIterable<CheckedResult[]> {
@@ -82,7 +89,6 @@ export async function* checkResults(
     now: isoInstant((await readClock(db)).now),
   };
   const ofRepeated = await judgeRepeated(db, check, table, repeated);
-  let earlyCount = 0;
   const isBooked = new Map<string, boolean>();
   for await (const group of table.rows()) {
     const readings = await readRows(db, check, group);
@@ -92,7 +98,6 @@ export async function* checkResults(
       readings.filter((one) => !ofRepeated.has(keyOf(one))),
     );
     const ofRows = Map.groupBy(readings, ({ fileRow }) => fileRow);
-    earlyCount += group.filter((row) => ofRows.get(fileRowOf(row))!.some((one) => one.earlyDate)).length;
     yield group.map((row) => {
       const own = ofRows.get(fileRowOf(row))!;
       const verdict = joinVerdicts(own.map(keyOf).map((key) => single.get(key) ?? ofRepeated.get(key)!));
@@ -102,13 +107,15 @@ export async function* checkResults(
       const hold = findHoldOffer(own);
       return {
         row,
-        question: own.some((one) => one.hasOtherHousehold) ? OTHER_HOUSEHOLD_IN_RESULTS : hold?.question,
+        questions: [
+          own.some((one) => one.hasOtherHousehold) ? OTHER_HOUSEHOLD_IN_RESULTS : (hold?.question ?? []),
+          own.some((one) => one.earlyDate) ? BEFORE_ORDER : [],
+        ].flat(),
         verdict: hold === null ? verdict : markForHold(verdict, hold),
       };
     });
   }
   show?.({ answeredBatches: await listAnsweredBatches(db, isBooked) });
-  if (earlyCount > 0) show?.({ questions: [{ ...BEFORE_ORDER, rows: earlyCount }] });
 }
 
 interface HoldOffer {

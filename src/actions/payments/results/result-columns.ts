@@ -14,7 +14,7 @@ import {
 } from '../../../domain/payments/results/result-words.ts';
 import { resultOfFlag } from '../../../domain/payments/results/unpaid-marks.ts';
 import type { TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
-import type { DoubtedRow } from '../../imports/import-kind.ts';
+import type { DoubtedRow } from '../../imports/screen-rows.ts';
 import { COMPARED_HOUSEHOLD_COLUMN, NAMING_COLUMNS } from '../../stations/import/station-columns.ts';
 
 export const RESULT_COLUMNS: TableColumns<ResultColumn> = {

@@ -74,8 +74,15 @@ export const resultsImport: StepwiseKind<ResultColumn, ResultRequest> = {
   async *check(store, context, table) {
     const { paymentOrderId } = context;
     const order = paymentOrderId === null ? null : await getPublishedOrder(store, paymentOrderId);
-    for await (const rows of checkResults(store, order, context, table, store.secretKeys))
-      yield rows.map(withoutNeedlessHold);
+    for await (const rows of checkResults(store, order, context, table, store.secretKeys)) {
+      const checked = rows.map(withoutNeedlessHold);
+      await context.ask(
+        checked.flatMap(({ row, questions }) =>
+          questions.map((question) => ({ question, finding: question.text, about: row })),
+        ),
+      );
+      yield checked;
+    }
   },
 
   write(tx, { paymentOrderId, fileDigest, importer, statements, isPart = false }, requests) {
@@ -106,8 +113,9 @@ function toKeep(request: ResultRequest): ResultRequest {
  * writes nothing, so the answer would have no effect (IMP-53).
  */
 function withoutNeedlessHold(checked: CheckedResult): CheckedResult {
-  const { row, question, verdict } = checked;
-  if (question === undefined || !isAboutHold(question.code) || 'request' in verdict) return checked;
-  const { [holdMarkOf(question.code)]: _, ...found } = verdict.found ?? {};
-  return { row, verdict: { ...verdict, found } };
+  const { row, questions, verdict } = checked;
+  const hold = questions.find(({ code }) => isAboutHold(code));
+  if (hold === undefined || 'request' in verdict) return checked;
+  const { [holdMarkOf(hold.code)]: _, ...found } = verdict.found ?? {};
+  return { row, questions: questions.filter((one) => one !== hold), verdict: { ...verdict, found } };
 }

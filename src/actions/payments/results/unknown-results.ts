@@ -1,4 +1,5 @@
 /** Asks the uploader what an unknown word in the result column means, such as a bank's own code (IMP-15). */
+
 import { NOT_PAID, option } from '../../../domain/imports/doubt.ts';
 import { askingAboutWords } from '../../../domain/imports/unknown-words.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
@@ -10,7 +11,8 @@ import {
 import { resultOfFlag, unknownStatesUnder } from '../../../domain/payments/results/unpaid-marks.ts';
 import type { Db } from '../../../store/db.ts';
 import { isOfBankLayout, listOwnersOfHeading } from '../../../store/imports/import-files.ts';
-import type { DoubtFinder, UpperTable } from '../../imports/import-kind.ts';
+import type { UpperTable } from '../../imports/import-kind.ts';
+import type { DoubtFinder } from '../../imports/screened-kind.ts';
 import { resultCellsOf } from './result-columns.ts';
 
 const RESULTS = [

@@ -1,9 +1,10 @@
 /** Finds the rows that would count as paid although their file says otherwise (IMP-8). */
+
 import { CAME_BACK, type Doubt } from '../../../domain/imports/doubt.ts';
 import { findResultMeaning } from '../../../domain/payments/results/result-words.ts';
 import { followTitles, markOfTitle, marksUnder } from '../../../domain/payments/results/unpaid-marks.ts';
 import type { FileTable, TableRow } from '../../../files/table.ts';
-import type { DoubtFinder } from '../../imports/import-kind.ts';
+import type { DoubtFinder } from '../../imports/screened-kind.ts';
 import { resultCellsOf } from './result-columns.ts';
 
 export const unpaidRows: DoubtFinder = async (_store, _partnerOrgId, table) => {

@@ -2,6 +2,7 @@
  * If an unread column is filled only in failed rows, asks whether it contains the
  * bank's reason for the failure (IMP-54).
  */
+
 import { type Doubt, findAnswer, option } from '../../../domain/imports/doubt.ts';
 import type { Answers, Question } from '../../../domain/imports/question.ts';
 import { wordCodeOf } from '../../../domain/imports/unknown-words.ts';
@@ -13,7 +14,7 @@ import {
   looksLikeReason,
 } from '../../../domain/payments/results/result-words.ts';
 import type { FileTable, TableRow } from '../../../files/table.ts';
-import type { DoubtFinder } from '../../imports/import-kind.ts';
+import type { DoubtFinder } from '../../imports/screened-kind.ts';
 import { resultCellsOf } from './result-columns.ts';
 import { unknownResults } from './unknown-results.ts';
 

@@ -2,6 +2,7 @@
  * Replaces each row for several months by its monthly bills, so that the push has only ordinary bills. The verdicts on
  * these bills are joined again, because each row of the file has one receipt (IMP-63).
  */
+
 import { isPeriod, monthsOfPeriod } from '../../../domain/bill-period.ts';
 import { findAnswer } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
@@ -14,7 +15,8 @@ import { RefusedError } from '../../../errors/errors.ts';
 import { TABLE_LIMITS } from '../../../files/read-table.ts';
 import type { TableRow } from '../../../files/table.ts';
 import type { Db } from '../../../store/db.ts';
-import type { CheckedRow, DoubtFinder, ImportContext, RowVerdict } from '../../imports/import-kind.ts';
+import type { CheckedRow, ImportContext, RowVerdict } from '../../imports/import-kind.ts';
+import type { DoubtFinder } from '../../imports/screened-kind.ts';
 import type { PushColumn } from '../push-columns.ts';
 import { billRows, type PushTable } from '../table-events.ts';
 import { readPeriodMonths } from './period-months.ts';

@@ -1,4 +1,5 @@
 /** Asks about each rent that is far from the usual ones, and reads its row again in the answered unit (IMP-41). */
+
 import { option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
@@ -10,9 +11,12 @@ import type { RentUnit } from '../../../domain/rent-plans/lease-headings.ts';
 import { isImplausible } from '../../../domain/rent-plans/plausible-rent.ts';
 import { normalRows, type PlanRow, rowText, yearlyRentOf } from '../../../domain/rent-plans/rent-plan.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
+import type { Roof } from '../../../domain/stations/roof.ts';
 import type { TableRow } from '../../../files/table.ts';
-import type { Db } from '../../../store/db.ts';
-import type { ImportContext, PlacedDoubt } from '../../imports/import-kind.ts';
+import type { PlacedDoubt } from '../../imports/import-kind.ts';
+import type { LedgerCheck } from '../../stations/import/ledger/ledger-rows.ts';
+import type { LedgerRow } from '../../stations/import/ledger/read-roofs.ts';
+import { likelyRoofOf } from '../../stations/import/ledger/read-roofs.ts';
 import { numberOf } from './plan-warnings.ts';
 import { findStoredPlans } from './stored-plans.ts';
 
@@ -51,12 +55,11 @@ const textOf = ({ rows }: Lease) => normalRows(rows).map(rowText).join('; ');
 
 /** A rent that the roof's stored plan has already is not asked about. */
 export async function readPlausibleLeases(
-  db: Db,
-  { ask, partnerOrgId }: ImportContext,
-  rows: readonly TableRow[],
+  { store, context }: LedgerCheck,
+  rows: readonly LedgerRow[],
   columns: readonly LeaseColumn[],
   read: ReadLease,
-): Promise<Map<TableRow, Lease | RowRefusal>> {
+): Promise<Map<LedgerRow, Lease | RowRefusal>> {
   const leases = new Map(rows.map((row) => [row, read(row)]));
   // The question would show the number to everybody (CHG-15).
   for (const [row, lease] of leases)
@@ -69,28 +72,28 @@ export async function readPlausibleLeases(
     if ('code' in lease) return [];
     const { panels } = countPanels(row.cells, counts, columns, false);
     const odd = lease.rows.filter((one) => isImplausible(one, panels));
-    return odd.length === 0 ? [] : { row, lease, odd };
+    return odd.length === 0 ? [] : { row, roof: likelyRoofOf(row), lease, odd };
   });
   const stored = await findStoredPlans(
-    db,
-    suspects.map(({ row }) => row),
-    partnerOrgId,
+    store,
+    suspects.map(({ roof }) => roof),
+    context.partnerOrgId,
   );
-  const doubts = suspects.flatMap(({ row, lease, odd }) => {
-    const known = stored.get(row)?.rows.map(yearlyRentOf) ?? [];
+  const doubts = suspects.flatMap(({ row, roof, lease, odd }) => {
+    const known = stored.get(roof)?.rows.map(yearlyRentOf) ?? [];
     const unknown = odd.find((one) => !known.some((rent) => rent.equals(yearlyRentOf(one))));
-    return unknown === undefined ? [] : { row, doubt: doubtOf(row, lease, unknown, read) };
+    return unknown === undefined ? [] : { row, doubt: doubtOf(row, roof, lease, unknown, read) };
   });
   if (doubts.length === 0) return leases;
-  for (const [at, answered] of (await ask!(doubts.map(({ doubt }) => doubt))).entries()) {
+  for (const [at, answered] of (await context.ask(doubts.map(({ doubt }) => doubt))).entries()) {
     const { row } = doubts[at]!;
     leases.set(row, refusalOfDoubts([answered]) ?? read(row, UNITS[answered.answer!]));
   }
   return leases;
 }
 
-function doubtOf(row: TableRow, lease: Lease, odd: PlanRow, read: ReadLease): PlacedDoubt {
-  const [stationNo, yearly] = [numberOf(row), moneyText(yearlyRentOf(odd))];
+function doubtOf(row: TableRow, roof: Roof, lease: Lease, odd: PlanRow, read: ReadLease): PlacedDoubt {
+  const [stationNo, yearly] = [numberOf(roof), moneyText(yearlyRentOf(odd))];
   const options = Object.entries(UNITS).map(([value, unit]) => {
     const other = read(row, unit);
     const same = 'code' in other ? undefined : other.rows.find(({ lastDay }) => lastDay >= odd.firstDay);
@@ -98,7 +101,7 @@ function doubtOf(row: TableRow, lease: Lease, odd: PlanRow, read: ReadLease): Pl
   });
   return {
     question: IMPLAUSIBLE_RENT,
-    rowNo: row.rowNo,
+    about: row,
     finding: {
       en: `The station “${stationNo}” would get ${yearly} yuan a year. Check the unit.`,
       zh: `电站“${stationNo}”的年租金将是 ${yearly} 元，请检查单位。`,
@@ -106,7 +109,7 @@ function doubtOf(row: TableRow, lease: Lease, odd: PlanRow, read: ReadLease): Pl
     difference: {
       stationId: null,
       stationNo,
-      householdName: row.cells.householdName ?? null,
+      householdName: roof.householdName,
       field: 'rentPlan',
       before: null,
       after: textOf(lease),

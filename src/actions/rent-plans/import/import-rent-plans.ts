@@ -1,24 +1,25 @@
 /** The import of rent plans for stations that exist (IMP-18). */
 
-import type { TableColumns, TableRow } from '../../../files/table.ts';
-import type { StepwiseKind } from '../../imports/import-kind.ts';
-import { cellFaultsOf, findRequiredStationIds, refusalOf } from '../../stations/find-named.ts';
-import { readRow } from '../../stations/import/mapping-rows.ts';
+import { RENT_PLAN_CHECKS } from '../../../domain/stations/review/checks.ts';
+import { refusalOfLease } from '../../../domain/stations/review/lease-checks.ts';
+import type { Roof, RowPlan } from '../../../domain/stations/roof.ts';
+import type { TableColumns } from '../../../files/table.ts';
+import type { RowVerdict, StepwiseKind } from '../../imports/import-kind.ts';
+import { findRequiredStationIds, refusalOf } from '../../stations/find-named.ts';
+import { otherOwners } from '../../stations/import/doubts/other-households.ts';
+import { unexplainedTexts } from '../../stations/import/doubts/unexplained-cells.ts';
+import type { Ledger } from '../../stations/import/ledger/check-ledger.ts';
+import { checkLedger } from '../../stations/import/ledger/check-ledger.ts';
+import type { DecidedRow, LedgerCheck } from '../../stations/import/ledger/ledger-rows.ts';
+import { likelyRoofOf } from '../../stations/import/ledger/read-roofs.ts';
 import {
   COMPARED_HOUSEHOLD_HINT,
   NAMING_COLUMNS,
   OWN_STATION_NO_COLUMN,
 } from '../../stations/import/station-columns.ts';
-import { readPlans } from './file-plans.ts';
 import { PLAN_COLUMNS, PLAN_HINTS, readLeaseTable } from './lease-table.ts';
-import {
-  judgePlans,
-  outcomeOf,
-  type RowPlan,
-  refusalOfPlan,
-  undoPlans,
-  writePlans,
-} from './rent-plan-rows.ts';
+import { readLeases } from './read-leases.ts';
+import { judgingPlans, outcomeOf, undoPlans, writePlans } from './rent-plan-rows.ts';
 
 const { platformStationNo: _, householdName, ...otherNames } = NAMING_COLUMNS;
 const COLUMNS = {
@@ -30,7 +31,64 @@ const COLUMNS = {
 } as const satisfies TableColumns;
 type Column = keyof typeof COLUMNS;
 
-export const rentPlansKind: StepwiseKind<Column, RowPlan & { readonly platformStationId: string }> = {
+type PlanRequest = RowPlan & { readonly platformStationId: string };
+
+const findNamed = ({ store, context }: LedgerCheck, roofs: readonly Roof[]) =>
+  findRequiredStationIds(store, context.partnerOrgId, roofs);
+
+const findIds = async (check: LedgerCheck, roofs: readonly Roof[]) =>
+  (await findNamed(check, roofs)).map(({ found }) => found);
+
+const LEDGER: Ledger<PlanRequest> = {
+  columns: COLUMNS,
+  readsCards: () => false,
+  asksAboutTexts: true,
+  doubts: [unexplainedTexts, otherOwners],
+  findStationIds: findIds,
+  async readAcrossRows(check, ledger) {
+    const { leases } = await readLeases(check, ledger, (roofs) => findIds(check, roofs), false);
+    return async (rows) => {
+      const roofs = rows.map(likelyRoofOf);
+      return (await findIds(check, roofs)).map((id, at) => {
+        const [roof, lease] = [roofs[at]!, leases.get(id)];
+        return {
+          ...roof,
+          lease,
+          hasOnlyLease: lease !== undefined && refusalOfLease(lease, roof.rowNo) !== null,
+        };
+      });
+    };
+  },
+  checks: RENT_PLAN_CHECKS,
+  async listChanges(check) {
+    const judgePlans = judgingPlans(check);
+    return { ofRows: (rows) => judgeRows(check, rows, judgePlans) };
+  },
+};
+
+async function judgeRows(
+  check: LedgerCheck,
+  rows: readonly DecidedRow[],
+  judgePlans: ReturnType<typeof judgingPlans>,
+): Promise<RowVerdict<PlanRequest>[]> {
+  const roofs = rows.map(({ wanted }) => wanted);
+  const named = (await findNamed(check, roofs)).map(({ found: id, faults }, at) => {
+    const roof = roofs[at]!;
+    if (id === null || roof.lease === undefined)
+      return { roof, id, refusal: refusalOf([...roof.faults, ...faults]) };
+    return { roof, id, refusal: refusalOfLease(roof.lease, roof.rowNo) ?? roof.refusal ?? null };
+  });
+  const judged = await judgePlans(named.filter(({ refusal }) => refusal === null));
+  return named.map(({ id, refusal }) => {
+    if (refusal !== null) return { outcome: 'REFUSED', refusal };
+    const verdict = judged.shift()!;
+    return 'request' in verdict
+      ? { ...verdict, request: { ...verdict.request, platformStationId: id! } }
+      : verdict;
+  });
+}
+
+export const rentPlansKind: StepwiseKind<Column, PlanRequest> = {
   name: 'rent-plans',
   role: 'clerk',
   needs: 'partner-or-column',
@@ -39,36 +97,7 @@ export const rentPlansKind: StepwiseKind<Column, RowPlan & { readonly platformSt
   readTable: (read, options) => readLeaseTable(read, COLUMNS, options),
   hints: { ...PLAN_HINTS, householdName: COMPARED_HOUSEHOLD_HINT },
 
-  async *check(store, context, table) {
-    const find = (rows: readonly TableRow<Column>[]) =>
-      findRequiredStationIds(
-        store,
-        context.partnerOrgId,
-        rows.map((row) => readRow(COLUMNS, row).cells),
-      );
-    const { plans } = await readPlans(store, context, table, async (rows) =>
-      (await find(rows)).map(({ found }) => found),
-    );
-    for await (const rows of table.rows()) {
-      const named = (await find(rows)).map(({ found: id, faults }, at) => {
-        const [row, plan] = [rows[at]!, plans.get(id)!];
-        const refusal =
-          id === null ? refusalOf([...cellFaultsOf(row), ...faults]) : refusalOfPlan(plan, row.rowNo);
-        return { row, id, plan, refusal };
-      });
-      const judged = await judgePlans(
-        store,
-        context,
-        named.filter(({ refusal }) => refusal === null),
-      );
-      yield named.map(({ row, id, refusal }) => {
-        if (refusal !== null) return { row, verdict: { outcome: 'REFUSED', refusal } };
-        const verdict = judged.shift()!;
-        if (!('request' in verdict)) return { row, verdict };
-        return { row, verdict: { ...verdict, request: { ...verdict.request, platformStationId: id! } } };
-      });
-    }
-  },
+  check: (store, context, table) => checkLedger(store, context, table, LEDGER),
 
   undo: undoPlans,
 

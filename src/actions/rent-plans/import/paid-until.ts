@@ -1,15 +1,16 @@
 /** A plan begins after the day up to which the ledger says that its rent is paid (IMP-39). */
+
 import { findAnswer, option } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { addDays, addMonths, earlierMonth, laterMonth } from '../../../domain/month.ts';
 import { readDay } from '../../../domain/spellings.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
-import type { TableRow } from '../../../files/table.ts';
-import type { Db } from '../../../store/db.ts';
-import type { ImportContext } from '../../imports/import-kind.ts';
+import type { Roof } from '../../../domain/stations/roof.ts';
+import { askAboutFile } from '../../imports/import-kind.ts';
+import type { LedgerCheck } from '../../stations/import/ledger/ledger-rows.ts';
+import type { LeaseOfRows } from './lease-of-rows.ts';
+import { waitingFor, withFault } from './lease-of-rows.ts';
 import { warningOf } from './plan-warnings.ts';
-import type { FilePlan } from './rent-plan-rows.ts';
-import type { RoofPart } from './second-rows.ts';
 import { findStoredPlans } from './stored-plans.ts';
 
 const MONTH_IS_PARTLY_PAID: Question = {
@@ -48,41 +49,44 @@ export const readPaidDay = (text: string): string | null =>
 
 /** The payments of a roof that has a plan are in the books, so its cell only keeps the plan from moving back. */
 export async function beginAfterPaidDays(
-  db: Db,
-  { statements: { answers, billFromMonth: chosen }, partnerOrgId, show }: ImportContext,
-  roofs: ReadonlyMap<FilePlan, readonly RoofPart[]>,
-): Promise<void> {
-  const paid = [...roofs].filter(([, parts]) => parts.some(({ row }) => row.cells.paidUntil != null));
+  { store, context }: LedgerCheck,
+  leases: readonly LeaseOfRows[],
+): Promise<LeaseOfRows[]> {
+  const paid = leases.filter(({ parts }) => parts.some(({ roof }) => roof.paidUntil !== null));
   const stored = await findStoredPlans(
-    db,
-    paid.map(([{ first }]) => first),
-    partnerOrgId,
+    store,
+    paid.map(({ first }) => first),
+    context.partnerOrgId,
   );
-  const answer = findAnswer(MONTH_IS_PARTLY_PAID, answers);
-  const inArrears: TableRow[] = [];
+  const answer = findAnswer(MONTH_IS_PARTLY_PAID, context.statements.answers);
+  const inArrears: Roof[] = [];
   let isAsked = false;
-  for (const [plan, parts] of paid) {
-    const isNew = !stored.has(plan.first);
-    const [day, other] = new Set(parts.flatMap(({ row }) => row.cells.paidUntil ?? []).map(readPaidDay));
-    if (day == null || other !== undefined) {
-      if (isNew) plan.faults.set(plan.first.rowNo, NO_DAY);
-      continue;
-    }
+
+  function beginAfterPaidDay(lease: LeaseOfRows): LeaseOfRows {
+    const isNew = !stored.has(lease.first);
+    const [day, other] = new Set(
+      lease.parts.flatMap(({ roof }) => (roof.paidUntil ? [roof.paidUntil.day] : [])),
+    );
+    if (day == null || other !== undefined)
+      return isNew ? withFault(lease, lease.first.rowNo, NO_DAY) : lease;
     const month = addDays(day, 1).slice(0, 7);
-    const isOver = plan.rows.every(({ lastDay }) => lastDay <= day);
-    const isPartlyPaid = day.startsWith(month) && month >= plan.billFromMonth && isNew && !isOver;
-    plan.unpaidFromMonth = isPartlyPaid && answer === 'this' ? month : addMonths(day.slice(0, 7), 1);
+    const isOver = lease.rows.every(({ lastDay }) => lastDay <= day);
+    const isPartlyPaid = day.startsWith(month) && month >= lease.billFromMonth && isNew && !isOver;
+    const unpaidFromMonth = isPartlyPaid && answer === 'this' ? month : addMonths(day.slice(0, 7), 1);
     isAsked ||= isPartlyPaid;
-    if (isPartlyPaid && answer === null)
-      plan.faults.set(plan.first.rowNo, {
-        code: MONTH_IS_PARTLY_PAID.code,
-        message: MONTH_IS_PARTLY_PAID.text,
-      });
-    const storedStart = stored.get(plan.first)?.billFromMonth ?? plan.billFromMonth;
-    // Only a chosen month moves a stored plan back.
-    const booksBegin = earlierMonth(storedStart, chosen ?? storedStart);
-    if ((isNew ? month : plan.unpaidFromMonth) < booksBegin && !isOver) inArrears.push(plan.first);
-    plan.billFromMonth = laterMonth(plan.billFromMonth, plan.unpaidFromMonth);
+    const storedStart = stored.get(lease.first)?.billFromMonth ?? lease.billFromMonth;
+    const booksBegin = lease.isMonthChosen ? earlierMonth(storedStart, lease.billFromMonth) : storedStart;
+    if ((isNew ? month : unpaidFromMonth) < booksBegin && !isOver) inArrears.push(lease.first);
+    const begun = {
+      ...lease,
+      unpaidFromMonth,
+      billFromMonth: laterMonth(lease.billFromMonth, unpaidFromMonth),
+    };
+    return isPartlyPaid && answer === null ? waitingFor(begun, MONTH_IS_PARTLY_PAID) : begun;
   }
-  show?.({ questions: isAsked ? [MONTH_IS_PARTLY_PAID] : [], warnings: warningOf(inArrears, ARREARS) });
+
+  const begun = new Map(paid.map((lease) => [lease, beginAfterPaidDay(lease)]));
+  if (isAsked) await askAboutFile(context, MONTH_IS_PARTLY_PAID);
+  context.show({ warnings: warningOf(inArrears, ARREARS) });
+  return leases.map((lease) => begun.get(lease) ?? lease);
 }

@@ -1,6 +1,6 @@
 import { maskCardNumbers } from '../../../domain/masked.ts';
+import type { Roof } from '../../../domain/stations/roof.ts';
 import type { Text } from '../../../domain/text.ts';
-import type { TableRow } from '../../../files/table.ts';
 import { quoted } from '../../../files/table-refusals.ts';
 
 export const NO_RENT = {
@@ -12,12 +12,12 @@ export const SOME_RENT = {
   zh: '部分组件或部分年份没有单价的电站',
 };
 
-export const numberOf = ({ cells, rowNo }: TableRow): string =>
+export const numberOf = (roof: Roof): string =>
   maskCardNumbers(
-    cells.platformStationNo ?? cells.partnerStationNo ?? cells.platformStationId ?? String(rowNo),
+    roof.platformStationNo ?? roof.partnerStationNo ?? roof.platformStationId ?? String(roof.rowNo),
   );
 
-export function warningOf(roofs: { values(): Iterable<TableRow> }, what: Text): Text[] {
+export function warningOf(roofs: { values(): Iterable<Roof> }, what: Text): Text[] {
   const rows = [...roofs.values()];
   const some = quoted(rows.slice(0, 5).map(numberOf));
   const [count, more] = [rows.length, rows.length > 5];

@@ -1,129 +1,74 @@
 /**
- * Checks, writes and undoes the rent plans of a file (IMP-18). A station's rows make one plan, so the file is read
- * twice, and each of these rows carries the whole plan.
+ * Checks, writes and undoes the rent plans of a file (IMP-18). A station's rows make one plan, and each of
+ * these rows carries the whole plan.
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { refusalOfDoubts } from '../../../domain/imports/doubt.ts';
-import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
+import type { ShownChanges } from '../../../domain/imports/import.ts';
 import type { KeptChange } from '../../../domain/imports/undo.ts';
 import { lastBillMonthOf, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
-import { addMonths, earlierMonth } from '../../../domain/month.ts';
+import { addMonths } from '../../../domain/month.ts';
 import { addedRent, type PlannedMonth } from '../../../domain/rent-plans/planned-month.ts';
-import {
-  faultOfRows,
-  type PlanRow,
-  planIn,
-  type RentPlan,
-  rentOfMonth,
-  rowText,
-} from '../../../domain/rent-plans/rent-plan.ts';
+import { planIn, type RentPlan, rentOfMonth, rowText } from '../../../domain/rent-plans/rent-plan.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
+import { newPlanOf } from '../../../domain/stations/review/lease-checks.ts';
+import type { RoofLease, RowPlan, WantedRoof } from '../../../domain/stations/roof.ts';
 import { RefusedError } from '../../../errors/errors.ts';
-import type { TableRow } from '../../../files/table.ts';
-import { readCurrentMonth } from '../../../store/clock.ts';
-import type { Db } from '../../../store/db.ts';
 import { keepChanges } from '../../../store/imports/import-changes.ts';
 import { listPlans } from '../../../store/rent-plans/rent-plans.ts';
-import { listStationsNamed } from '../../../store/stations/named.ts';
 import { listOrderedSince } from '../../../store/stations/withdrawals.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import type { ImportContext, RowVerdict, UndoContext, UndoEnd } from '../../imports/import-kind.ts';
+import type { LedgerCheck } from '../../stations/import/ledger/ledger-rows.ts';
 import { authorOf } from '../../stations/import/mapping-rows.ts';
 import { changePlans, previewPlans } from '../change-plans.ts';
-import { type ReviewedPlan, reviewPlans } from './review-plans.ts';
-
-export interface RowPlan {
-  readonly after: RentPlan;
-  /** The stored plan that the preview has shown. */
-  readonly seen: RentPlan | null;
-}
-
-/** The rows of one station. */
-export interface FilePlan {
-  readonly first: TableRow;
-  rows: PlanRow[];
-  /** By the number of the row. */
-  readonly faults: Map<number, RowRefusal>;
-  /** The first month to bill, if the station has no plan yet. */
-  billFromMonth: string;
-  /** The file says that the months before it are paid (IMP-39). */
-  unpaidFromMonth?: string;
-  /** The rows after the first that have added to the plan. */
-  furtherRowNos?: readonly number[];
-  /** For a station that exists. */
-  reviewed?: ReviewedPlan;
-  /** For the station's further rows, once the first is judged. */
-  verdict?: PlanVerdict;
-}
-
-type PlanVerdict = RowVerdict<RowPlan>;
-
-/** A plan with a wrong row is refused in all its rows. */
-export function refusalOfPlan({ faults, rows }: FilePlan, rowNo: number): RowRefusal | null {
-  const [wrongNo] = faults.keys();
-  if (wrongNo !== undefined) return faults.get(rowNo) ?? otherRowWrong(wrongNo);
-  return rows.length === 0 ? ENDED_BEFORE_START : faultOfRows(rows);
-}
 
 /** Without an id, the file creates the station, and its cycle says up to which month it is billed. */
 export interface PlannedStation {
-  readonly plan: FilePlan;
+  readonly roof: WantedRoof;
   readonly id: string | null;
   readonly cycle?: PaymentCycle | null | undefined;
 }
 
-/** Only the first row of a station shows its change and its money. */
-export async function judgePlans(
-  db: Db,
-  context: ImportContext,
-  stations: readonly PlannedStation[],
-): Promise<PlanVerdict[]> {
-  const { billFromMonth: chosen } = context.statements;
-  const currentMonth = await readCurrentMonth(db);
-  const existing = new Map(stations.flatMap(({ id, plan }) => (id === null ? [] : [[id, plan]])));
-  const unreviewed = [...existing].flatMap(([id, { reviewed }]) => (reviewed ? [] : id));
-  const named = await listStationsNamed(db, [], unreviewed);
-  await reviewPlans(db, context, currentMonth, new Map(named.map((one) => [existing.get(one.id)!, one])));
-  const requestOf = ({ rows, billFromMonth, reviewed }: FilePlan): RowPlan => {
-    const seen = reviewed?.seen ?? null;
-    // Only a chosen month moves a stored plan back.
-    const wanted = chosen === undefined && seen !== null ? seen.billFromMonth : billFromMonth;
-    return {
-      seen,
-      after: {
-        rows: reviewed?.rows ?? rows,
-        billFromMonth: earlierMonth(wanted, seen?.billFromMonth ?? wanted),
-      },
-    };
+/** @returns a function for the groups of rows that have a lease. Only the first row of a lease shows its change and its money. */
+export function judgingPlans({ store, currentMonth }: LedgerCheck) {
+  /** For the further rows of each lease, which follow its first. */
+  const judged = new WeakMap<RoofLease, RowVerdict<RowPlan>>();
+  // The plan of a stored roof is the result of its comparison with the books.
+  const changeOf = ({ roof }: PlannedStation) =>
+    roof.plan === undefined ? newPlanOf(roof.lease!) : roof.plan;
+
+  return async (stations: readonly PlannedStation[]): Promise<RowVerdict<RowPlan>[]> => {
+    const leases = Map.groupBy(stations, ({ roof }) => roof.lease!);
+    const requests = [...leases].flatMap(([lease, [first]]) => {
+      const change = judged.has(lease) ? null : changeOf(first!);
+      return first!.id === null || change === null ? [] : { platformStationId: first!.id, ...change.after };
+    });
+    const previews = requests.length === 0 ? [] : await previewPlans(store, requests);
+
+    return stations.map((station) => {
+      const { roof, id, cycle = null } = station;
+      const earlier = judged.get(roof.lease!);
+      if (earlier !== undefined) return earlier;
+      const keep = (verdict: RowVerdict<RowPlan>) => judged.set(roof.lease!, verdict).get(roof.lease!)!;
+      const request = changeOf(station);
+      const preview = previews.find((one) => one.platformStationId === id);
+      if (preview?.fault) return keep({ outcome: 'REFUSED', refusal: preview.fault });
+      if (request === null || preview?.outcome === 'UNCHANGED') return keep(UNCHANGED);
+      const months = preview?.months ?? monthsOfNew(request.after, lastBillMonthOf(cycle, currentMonth));
+      const byMonth = Map.groupBy(months.filter(isFollowing), (one) => one.billYearMonth);
+      return {
+        ...keep({ outcome: outcomeOf(request), request }),
+        ...showChange(request.seen, request.after, months),
+        amount: addedRent(months),
+        months: Object.fromEntries([...byMonth].map(([month, own]) => [month, addedRent(own)])),
+      };
+    });
   };
-  const requests = [...existing].flatMap(([id, plan]) => {
-    const { seen, after } = requestOf(plan);
-    const staysRemoved = seen === null && after.rows.length === 0;
-    return staysRemoved || isDeepStrictEqual(seen, after) ? [] : { platformStationId: id, ...after };
-  });
-  const previews = requests.length === 0 ? [] : await previewPlans(db, requests);
-  return stations.map(({ plan, id, cycle = null }) => {
-    if (plan.verdict !== undefined) return plan.verdict;
-    const unanswered = refusalOfDoubts(plan.reviewed?.doubts);
-    if (unanswered !== null) return { outcome: 'REFUSED', refusal: unanswered };
-    const request = requestOf(plan);
-    const preview = previews.find((one) => one.platformStationId === id);
-    if (preview?.fault) return { outcome: 'REFUSED', refusal: preview.fault };
-    if (id !== null && (preview === undefined || preview.outcome === 'UNCHANGED'))
-      return { outcome: 'UNCHANGED' };
-    const months = preview?.months ?? monthsOfNew(request.after, lastBillMonthOf(cycle, currentMonth));
-    const byMonth = Map.groupBy(months.filter(isFollowing), (one) => one.billYearMonth);
-    plan.verdict = { outcome: outcomeOf(request), request };
-    return {
-      ...plan.verdict,
-      ...showChange(request.seen, request.after, months),
-      amount: addedRent(months),
-      months: Object.fromEntries([...byMonth].map(([month, own]) => [month, addedRent(own)])),
-    };
-  });
 }
+
+const UNCHANGED = { outcome: 'UNCHANGED' } as const;
 
 function monthsOfNew({ rows, billFromMonth }: RentPlan, lastMonth: string): PlannedMonth[] {
   const months: PlannedMonth[] = [];
@@ -211,19 +156,6 @@ export async function undoPlans(
     ({ written, former }, at) => obstacles[at] ?? showChange(written, former, made.shift()!.months),
   );
 }
-
-export const ENDED_BEFORE_START = fault(
-  'PLAN_ENDS_BEFORE_START',
-  'The lease was ended before it began.',
-  '解约日期早于起租日期。',
-);
-
-const otherRowWrong = (rowNo: number) =>
-  fault(
-    'INVALID_FIELD',
-    `Row ${rowNo} of the same station is refused. Upload the rows of a station together.`,
-    `同一电站的第 ${rowNo} 行被拒绝。同一电站的各行须一起上传。`,
-  );
 
 const CHANGED_MEANWHILE = fault(
   'CHANGED_MEANWHILE',

@@ -1,16 +1,13 @@
 /** Asks about each row of a roof that overlaps an earlier one, and makes the roof's plan from the answers (IMP-40). */
+
 import { type AnsweredDoubt, option, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import { faultOfRows, normalRows, type PlanRow, rowText } from '../../../domain/rent-plans/rent-plan.ts';
-import type { RoofRow } from '../../../domain/rent-plans/roof-leases.ts';
 import { joinParts, rivalsOf } from '../../../domain/rent-plans/second-rows.ts';
-import type { TableRow } from '../../../files/table.ts';
-import type { ImportContext, PlacedDoubt } from '../../imports/import-kind.ts';
+import type { CheckContext, PlacedDoubt } from '../../imports/import-kind.ts';
+import type { LeaseOfRows, RoofPart } from './lease-of-rows.ts';
 import { numberOf } from './plan-warnings.ts';
-import type { FilePlan } from './rent-plan-rows.ts';
-
-export type RoofPart = RoofRow & { readonly row: TableRow };
 
 const STEP_SIZE = 500;
 
@@ -47,16 +44,17 @@ const SECOND_ROW: Question = {
 
 const textOf = (rows: readonly PlanRow[]) => normalRows(rows).map(rowText).join('; ');
 
-export async function settleSecondRows(
-  { ask }: ImportContext,
-  roofs: readonly (readonly [FilePlan, readonly RoofPart[]])[],
-): Promise<void> {
-  const withSeveral = roofs.filter(
-    ([{ faults }, parts]) =>
+export async function joinSecondRows(
+  context: CheckContext,
+  leases: readonly LeaseOfRows[],
+): Promise<LeaseOfRows[]> {
+  const withSeveral = leases.filter(
+    ({ faults, parts }) =>
       parts.length > 1 && faults.size === 0 && parts.every(({ rows }) => faultOfRows(rows) === null),
   );
+  const joined = new Map<LeaseOfRows, LeaseOfRows>();
   for (const step of inSteps(withSeveral, STEP_SIZE)) {
-    const sorted = step.map(([, parts]) =>
+    const sorted = step.map(({ parts }) =>
       parts
         .filter(({ rows, isOfSameLease }) => isOfSameLease && rows.length > 0)
         .sort((one, other) => one.rows[0]!.firstDay.localeCompare(other.rows[0]!.firstDay)),
@@ -67,50 +65,48 @@ export async function settleSecondRows(
         return rivals.length === 0 ? [] : { part, doubt: doubtOf(part, rivals) };
       }),
     );
-    const answered = await ask!(doubts.map(({ doubt }) => doubt));
+    const answered = await context.ask(doubts.map(({ doubt }) => doubt));
     const answers = new Map(doubts.map(({ part }, at) => [part, answered[at]!]));
-    for (const [at, [plan, all]] of step.entries()) applyAnswers(plan, all, sorted[at]!, answers);
+    for (const [at, lease] of step.entries()) joined.set(lease, withAnswers(lease, sorted[at]!, answers));
   }
+  return leases.map((lease) => joined.get(lease) ?? lease);
 }
 
-function applyAnswers(
-  plan: FilePlan,
-  all: readonly RoofPart[],
+function withAnswers(
+  lease: LeaseOfRows,
   parts: readonly RoofPart[],
   answers: ReadonlyMap<RoofPart, AnsweredDoubt>,
-): void {
+): LeaseOfRows {
   const doubts = parts.flatMap((part) => answers.get(part) ?? []);
-  if (doubts.length === 0) return;
+  if (doubts.length === 0) return lease;
   const refusal = refusalOfDoubts(doubts);
-  if (refusal !== null) {
-    for (const { row } of all) plan.faults.set(row.rowNo, refusal);
-    return;
-  }
+  if (refusal !== null)
+    return { ...lease, faults: new Map(lease.parts.map(({ roof }) => [roof.rowNo, refusal])) };
   const chosen = parts.map((part) => {
     const doubt = answers.get(part);
     return { ...part, choice: doubt && { ...doubt, answer: doubt.answer! } };
   });
   // The row of another partner may repeat the lease. Otherwise it never adds up, and an overlap refuses the plan.
-  const others = all.filter(({ rows }) => !parts.some((part) => textOf(part.rows) === textOf(rows)));
-  plan.rows = normalRows([...joinParts(chosen), ...others.flatMap(({ rows }) => rows)]);
+  const others = lease.parts.filter(({ rows }) => !parts.some((part) => textOf(part.rows) === textOf(rows)));
+  return { ...lease, rows: normalRows([...joinParts(chosen), ...others.flatMap(({ rows }) => rows)]) };
 }
 
-function doubtOf({ row, rows, mounting }: RoofPart, rivals: readonly RoofPart[]): PlacedDoubt {
-  const [stationNo, rowNos] = [numberOf(row), rivals.map((one) => one.row.rowNo)];
+function doubtOf({ roof, rows, mounting }: RoofPart, rivals: readonly RoofPart[]): PlacedDoubt {
+  const [stationNo, rowNos] = [numberOf(roof), rivals.map((one) => one.roof.rowNo)];
   const [before, after] = [textOf(rivals.flatMap((one) => one.rows)), textOf(rows)];
   const days = { earliest: rows[0]!.firstDay, latest: rows.at(-1)!.lastDay };
   const endsEarlier = rivals.some((one) => one.rows.at(-1)!.lastDay > days.latest);
   return {
     question: SECOND_ROW,
-    rowNo: row.rowNo,
+    about: { rowNo: roof.rowNo, cells: roof },
     finding: {
-      en: `Row ${row.rowNo} of the station “${stationNo}” overlaps row ${rowNos.join(', ')}. It may be an amendment or more panels.`,
-      zh: `电站“${stationNo}”的第 ${row.rowNo} 行与第 ${rowNos.join('、')} 行日期重叠，可能是变更，也可能是增加的组件。`,
+      en: `Row ${roof.rowNo} of the station “${stationNo}” overlaps row ${rowNos.join(', ')}. It may be an amendment or more panels.`,
+      zh: `电站“${stationNo}”的第 ${roof.rowNo} 行与第 ${rowNos.join('、')} 行日期重叠，可能是变更，也可能是增加的组件。`,
     },
     difference: {
       stationId: null,
       stationNo,
-      householdName: row.cells.householdName ?? null,
+      householdName: roof.householdName,
       field: 'rentPlan',
       before,
       after,

@@ -3,54 +3,35 @@
  * project companies must exist, unless a company is given with its id.
  */
 
-import {
-  companiesDisagree,
-  companyNotUnique,
-  fault,
-  repeatedStation,
-  unknownCompany,
-  unknownCompanyId,
-} from '../../../domain/stations/naming-faults.ts';
-import type { MappingRequest } from '../../../domain/stations/station-mapping.ts';
-import type { TableColumns, TableRow } from '../../../files/table.ts';
-import type { Db } from '../../../store/db.ts';
-import { listMappingsNamed, type NamedMapping } from '../../../store/stations/named.ts';
+import { MAPPING_CHECKS } from '../../../domain/stations/review/checks.ts';
+import type { WantedRoof } from '../../../domain/stations/roof.ts';
+import type { TableColumns } from '../../../files/table.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import type {
-  CheckedRow,
-  ImportContext,
-  RowEnd,
-  RowVerdict,
-  StepwiseKind,
-} from '../../imports/import-kind.ts';
-import { changeMappings, judgeMappings, type MappingOutcome } from '../change-mappings.ts';
-import { companyOf, findCompanies, type KnownCompanies } from '../find-companies.ts';
-import { findPartners, findStations, refusalOf } from '../find-named.ts';
+import type { ImportContext, RowEnd, StepwiseKind } from '../../imports/import-kind.ts';
+import { changeMappings } from '../change-mappings.ts';
+import { findMappings } from '../find-named.ts';
+import { CHANGE_MONTH_COLUMN, writeRowChanges } from './changes/history-rows.ts';
+import type { MappingRowRequest } from './changes/mapping-changes.ts';
+import { judgeMappingRows } from './changes/mapping-changes.ts';
 import {
-  CHANGE_MONTH_COLUMN,
-  checkRowChanges,
-  NOTHING_TO_CHANGE,
-  type RowChange,
-  writeRowChanges,
-} from './history-rows.ts';
+  judgeNumberRows,
+  NEW_NUMBER_COLUMN,
+  type NumberRow,
+  writeNumberRows,
+} from './changes/number-rows.ts';
+import { unknownCycles } from './doubts/cycle-doubts.ts';
+import { otherOwners } from './doubts/other-households.ts';
+import { similarCompanies, similarPartnerNumbers } from './doubts/similar-rows.ts';
+import type { Ledger } from './ledger/check-ledger.ts';
+import { checkLedger } from './ledger/check-ledger.ts';
 import {
   authorOf,
-  cellsMissing,
-  changesOfMapping,
   endOfMapping,
   FirstRows,
-  faultOfMapping,
   MAPPING_COLUMNS,
   MAPPING_HINTS,
-  REASON_GIVEN_LATER,
-  type ReadRow,
-  readRow,
-  requestOf,
   warningsOfStart,
 } from './mapping-rows.ts';
-import { checkNumberRows, NEW_NUMBER_COLUMN, type NumberRow, writeNumberRows } from './number-rows.ts';
-import { refuseOutdatedRows } from './outdated-rows.ts';
-import { reviewMappings } from './review/review-mappings.ts';
 import { COMPARED_HOUSEHOLD_COLUMN, COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from './station-columns.ts';
 import { keepForUndo, lockBeforeImport } from './write/station-states.ts';
 import { undoRoofs } from './write/undo-stations.ts';
@@ -69,10 +50,40 @@ const COLUMNS = {
 } as const satisfies TableColumns;
 type Column = keyof typeof COLUMNS;
 
-/** A row either changes the mapping, or moves it to another company from a month. */
-type RowRequest = MappingRequest | RowChange;
+const LEDGER: Ledger<MappingRowRequest | NumberRow> = {
+  columns: COLUMNS,
+  readsCards: () => false,
+  asksAboutTexts: false,
+  doubts: [
+    similarPartnerNumbers('partnerStationNo'),
+    similarPartnerNumbers('newStationNo'),
+    similarCompanies,
+    otherOwners,
+    unknownCycles,
+  ],
+  async findStationIds({ store, context }, roofs) {
+    const numbers = roofs.map(({ partnerStationNo }) => ({ partnerStationNo }));
+    return (await findMappings(store, context.partnerOrgId, numbers)).map(
+      ({ found }) => found?.platformStationId ?? null,
+    );
+  },
+  checks: MAPPING_CHECKS,
+  async listChanges({ store, context }) {
+    const file = { partnerOrgId: context.partnerOrgId!, firstRows: new FirstRows() };
+    const judge = (roofs: readonly WantedRoof[]) => judgeMappingRows(store, file, roofs);
+    return {
+      ofRows: (rows) =>
+        judgeNumberRows(
+          store,
+          file,
+          rows.map(({ wanted }) => wanted),
+          judge,
+        ),
+    };
+  },
+};
 
-export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
+export const mappingsKind: StepwiseKind<Column, MappingRowRequest | NumberRow> = {
   name: 'mappings',
   role: 'operator',
   needs: 'partner',
@@ -116,24 +127,7 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
     },
   },
 
-  async *check(store, context, table) {
-    const [partnerOrgId, firstRows] = [context.partnerOrgId!, new FirstRows()];
-    const file = { partnerOrgId, columns: COLUMNS, firstRows };
-    for await (const rows of table.rows()) {
-      const reviewed = await reviewMappings(
-        store,
-        context,
-        rows.map((row) => readRow(COLUMNS, row)),
-      );
-      const answered = reviewed.flatMap(({ row, refusal }) => (refusal === null ? row : []));
-      const checked = await checkNumberRows<Column, RowRequest>(store, file, answered, (others) =>
-        checkRows(store, partnerOrgId, others, firstRows),
-      );
-      yield reviewed.map(({ row, refusal }) =>
-        refusal === null ? checked.shift()! : { row, verdict: { outcome: 'REFUSED', refusal } },
-      );
-    }
-  },
+  check: (store, context, table) => checkLedger(store, context, table, LEDGER),
 
   undo: undoRoofs,
 
@@ -164,7 +158,7 @@ export const mappingsKind: StepwiseKind<Column, RowRequest | NumberRow> = {
 async function writeMappings(
   tx: Transaction,
   context: ImportContext,
-  rows: readonly (RowRequest | NumberRow)[],
+  rows: readonly (MappingRowRequest | NumberRow)[],
 ): Promise<RowEnd[]> {
   const { actor, reason } = authorOf(context);
   const numbers = rows.filter((row) => 'number' in row);
@@ -179,150 +173,4 @@ async function writeMappings(
     if ('fromMonth' in row) return moved.shift()!;
     return endOfMapping(outcomes.shift()!);
   });
-}
-
-async function checkRows(
-  db: Db,
-  partnerOrgId: string,
-  tableRows: readonly TableRow<Column>[],
-  firstRows: FirstRows,
-): Promise<CheckedRow<Column, RowRequest>[]> {
-  const rows = tableRows.map((row) => readRow(COLUMNS, row));
-  const allCells = rows.map(({ cells }) => cells);
-  const partners = await findPartners(db, partnerOrgId, allCells);
-  const stations = await findStations(db, allCells);
-  const companies = await findCompanies(db, {
-    ids: allCells.map((cells) => cells.changeFromMonth && cells.projectCompanyId),
-    names: allCells.map((cells) => cells.projectCompanyName),
-  });
-  const stored = await listMappingsNamed(
-    db,
-    [],
-    allCells.flatMap((cells) => cells.partnerStationNo ?? []),
-  );
-  const mappings = new Map<string | null, NamedMapping>(
-    stored.filter((one) => one.partnerOrgId === partnerOrgId).map((one) => [one.partnerStationNo, one]),
-  );
-
-  const plans = rows.map((read, at) => {
-    const { row, cells, faults } = read;
-    const { partnerStationNo, platformStationNo } = cells;
-    const before = mappings.get(partnerStationNo) ?? null;
-    const { found: station, faults: stationFaults } = stations[at]!;
-    faults.push(...partners[at]!.faults);
-    if (partnerStationNo !== null && faults.length === 0) {
-      const keys = [`partner ${partnerStationNo}`, ...(station === null ? [] : [station.id])];
-      const earlier = firstRows.claim(row.rowNo, keys);
-      if (earlier !== null) faults.push(repeatedStation(earlier));
-    }
-    const company = chooseCompany(read, before, companies);
-    // The number that the mapping has already is clear, even if another station has it too.
-    const isKept = cells.platformStationId === null && platformStationNo === before?.platformStationNo;
-    if (!isKept) faults.push(...stationFaults);
-    if (faults.length > 0 && partnerStationNo !== null && before === null && read.isEmpty('activeFromMonth'))
-      faults.push(cellsMissing(['activeFromMonth']));
-    const change = changeOf(read, before, company, companies);
-    if (faults.length > 0) return null;
-    const requested: MappingRequest = {
-      ...requestOf(partnerStationNo!, cells),
-      returnFromMonth: cells.returnFromMonth ?? undefined,
-      ...(change === null ? company : {}),
-      platformStationId: station?.id,
-      platformStationNo: station?.stationNo,
-    };
-    return { requested, before, change, faults };
-  });
-  await refuseOutdatedRows(
-    db,
-    plans
-      .filter((plan) => plan !== null)
-      .map(({ requested, before: mapping, faults }) => ({
-        station: null,
-        householdName: null,
-        mapping,
-        companyId: requested.projectCompanyId ?? null,
-        faults,
-      })),
-  );
-
-  const requests = plans.flatMap((plan) =>
-    plan === null ? [] : { ...plan.requested, ...REASON_GIVEN_LATER },
-  );
-  const outcomes = await judgeMappings(db, partnerOrgId, requests);
-  const moves = await checkRowChanges(
-    db,
-    plans.filter((plan) => plan !== null),
-  );
-  return rows.map(({ row, faults }, at) => {
-    const plan = plans[at]!;
-    const verdict =
-      plan && verdictOf(plan.requested, plan.before?.platformStationNo ?? null, outcomes.shift()!);
-    const moved = plan && moves.get(plan);
-    if (moved && verdict?.outcome === 'CHANGED') faults.push(MOVES_AND_CORRECTS);
-    if (verdict === null || faults.length > 0)
-      return { row, verdict: { outcome: 'REFUSED', refusal: refusalOf(faults) } };
-    if (!moved || verdict.outcome === 'REFUSED') return { row, verdict };
-    return { row, verdict: { outcome: 'CHANGED', request: moved.change, changes: moved.shown } };
-  });
-}
-
-/** Null if the row has no month of a change. Adds to the row's faults. */
-function changeOf(
-  { cells: { changeFromMonth: fromMonth, projectCompanyName: name }, faults }: ReadRow<Column>,
-  before: NamedMapping | null,
-  { projectCompanyId: id }: Pick<MappingRequest, 'projectCompanyId'>,
-  companies: KnownCompanies,
-): RowChange | null {
-  if (fromMonth === null || faults.length > 0) return null;
-  const named =
-    name === null ? undefined : companies.named(name, companyOf(before)).find((one) => one.id === id);
-  const company = named ?? (id === undefined ? null : companies.withId(id));
-  // A downloaded list has the id of the old company beside the name.
-  if (company !== null && name !== null && named === undefined)
-    faults.push(companiesDisagree(company.id, name));
-  if (before?.platformStationId != null && company !== null) {
-    const { platformStationId, partnerOrgId } = before;
-    return { platformStationId, partnerOrgId, fromMonth, householdName: null, company };
-  }
-  faults.push(id !== undefined && company === null ? unknownCompanyId(id) : NOTHING_TO_CHANGE);
-  return null;
-}
-
-const MOVES_AND_CORRECTS = fault(
-  'MOVES_AND_CORRECTS',
-  'A row with “New from” can change only the project company. Import its other changes separately.',
-  '填写了“变更起始账期”的行只能变更项目公司。其他更改请另行导入。',
-);
-
-/** People write the names of companies. With an id, both are taken as they are. Adds to the row's faults. */
-function chooseCompany(
-  { cells, faults, isEmpty }: ReadRow<Column>,
-  before: NamedMapping | null,
-  companies: KnownCompanies,
-): Pick<MappingRequest, 'projectCompanyId' | 'projectCompanyName'> {
-  const { projectCompanyId: id, projectCompanyName: name } = cells;
-  if (name === null || !isEmpty('projectCompanyId'))
-    return { projectCompanyId: id ?? undefined, projectCompanyName: name ?? undefined };
-  const [company, ...namesakes] = companies.named(name, companyOf(before));
-  if (company === undefined) faults.push(unknownCompany(name));
-  if (namesakes.length > 0)
-    faults.push({ ...companyNotUnique(name), ...(before === null ? { code: 'FIELDS_MISSING' } : {}) });
-  // Another company gets its name when the row is written, because it may be renamed until then.
-  const isKept = company?.id === before?.projectCompanyId;
-  return { projectCompanyId: company?.id, projectCompanyName: isKept ? name : undefined };
-}
-
-function verdictOf(
-  requested: MappingRequest,
-  formerNo: string | null,
-  outcome: MappingOutcome,
-): RowVerdict<MappingRequest> {
-  if (outcome.kind === 'REFUSED') return { outcome: 'REFUSED', refusal: faultOfMapping(outcome.refusal) };
-  if (outcome.kind === 'UNCHANGED') return { outcome: 'UNCHANGED' };
-  return {
-    outcome: outcome.kind,
-    // With `seenTime`, the row is refused if the mapping changes after this check.
-    request: { ...requested, seenTime: outcome.before?.updateTime ?? null },
-    changes: changesOfMapping(outcome, [formerNo, requested.platformStationNo ?? null]),
-  };
 }

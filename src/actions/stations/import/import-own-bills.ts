@@ -12,7 +12,6 @@ import {
 } from '../../../domain/imports/doubt.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
 import type { Consequences } from '../../../domain/imports/outlook.ts';
-import type { Answers } from '../../../domain/imports/question.ts';
 import { lastBillMonthOf } from '../../../domain/ledger/payment-terms.ts';
 import {
   effectOf,
@@ -31,7 +30,13 @@ import type { StandingBill } from '../../../store/ledger/former-bills.ts';
 import { cycleOf } from '../../../store/stations/named.ts';
 import { guardFromMonth, lockGuards } from '../../../store/tasks/guards.ts';
 import { newTraceId } from '../../../telemetry/tracing/trace-id.ts';
-import type { CheckedRow, RowEnd, StepwiseKind } from '../../imports/import-kind.ts';
+import type {
+  CheckContext,
+  CheckedRow,
+  PlacedDoubt,
+  RowEnd,
+  StepwiseKind,
+} from '../../imports/import-kind.ts';
 import { BILL_COLUMNS } from '../../ledger/bill-columns.ts';
 import {
   amountsOf,
@@ -42,7 +47,9 @@ import {
 import { addConsequences } from '../../ledger/row-consequences.ts';
 import { applyPlatformBills, auditTargetOf } from '../../ledger/write-platform-bills.ts';
 import { findMappings, refusalOf } from '../find-named.ts';
-import { FirstRows, type ReadRow, readRow } from './mapping-rows.ts';
+import { FirstRows } from './mapping-rows.ts';
+import type { ReadRow } from './read-row.ts';
+import { readRow } from './read-row.ts';
 import { COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS, OWN_STATION_NO_COLUMN } from './station-columns.ts';
 import { keepOwnBills, undoOwnBills } from './undo-own-bills.ts';
 
@@ -104,16 +111,10 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
     deductionAmount: OPTIONAL_AMOUNT,
   },
 
-  async *check(store, { partnerOrgId, statements }, table) {
+  async *check(store, context, table) {
     const inFile = BILL_AMOUNTS.filter((name) => table.layout.columns.some((column) => column.name === name));
     const deletedAt = table.layout.columns.findIndex(({ heading }) => DELETED_HEADING.test(heading));
-    const file = {
-      partnerOrgId,
-      inFile,
-      deletedAt,
-      answers: statements.answers,
-      firstRows: new FirstRows(),
-    };
+    const file = { context, inFile, deletedAt, firstRows: new FirstRows() };
     for await (const rows of table.rows())
       yield await addConsequences(store, await checkRows(store, file, rows), consequencesOf);
   },
@@ -157,24 +158,23 @@ export const ownBillsKind: StepwiseKind<Column, OwnBillRequest> = {
 };
 
 interface FileState {
-  readonly partnerOrgId: string | null;
+  readonly context: CheckContext;
   /** The amounts for which the file has a column. */
   readonly inFile: readonly AmountName[];
   /** The position of an export's column "Deleted", or -1. */
   readonly deletedAt: number;
-  readonly answers: Answers | undefined;
   readonly firstRows: FirstRows;
 }
 
 async function checkRows(
   db: Db,
-  { partnerOrgId, inFile, deletedAt, answers, firstRows }: FileState,
+  { context, inFile, deletedAt, firstRows }: FileState,
   tableRows: readonly TableRow<Column>[],
 ): Promise<CheckedRow<Column, OwnBillRequest>[]> {
   const rows = tableRows.map((row) => readRow(COLUMNS, row));
   const mappings = await findMappings(
     db,
-    partnerOrgId,
+    context.partnerOrgId,
     rows.map(({ cells }) => cells),
   );
   const keys = rows.map(({ cells: { billYearMonth } }, at): BillKey | null => {
@@ -200,7 +200,9 @@ async function checkRows(
     targets,
   );
 
-  return rows.map((read, at) => {
+  const stale: PlacedDoubt[] = [];
+  const answer = findAnswer(MAY_BE_STALE.question, context.statements.answers);
+  const checked = rows.map((read, at): CheckedRow<Column, OwnBillRequest> => {
     const { row, cells, faults } = read;
     const { found: mapping, faults: namingFaults } = mappings[at]!;
     faults.push(...namingFaults, ...faultsOfValues(read, lastBillMonthOf(cycleOf(mapping), currentMonth)));
@@ -245,12 +247,13 @@ async function checkRows(
     const mayBeStale =
       (overridesPlan && withChangedPlan.has(key.platformStationId)) || editedBills.has(auditTargetOf(key));
     if (!mayBeStale) return { row, verdict };
-    const { question } = MAY_BE_STALE;
-    const answer = findAnswer(question, answers);
-    if (answer === null) return { ...refuse([refusalOfDoubts([{ ...MAY_BE_STALE, answer }])!]), question };
+    stale.push({ ...MAY_BE_STALE, about: row });
+    if (answer === null) return refuse([refusalOfDoubts([{ ...MAY_BE_STALE, answer }])!]);
     const leftOut = { ...unchanged.verdict, note: leftOutNote(MAY_BE_STALE) };
-    return { row, question, verdict: answer === 'take' ? verdict : leftOut };
+    return { row, verdict: answer === 'take' ? verdict : leftOut };
   });
+  await context.ask(stale);
+  return checked;
 }
 
 /** Our bill pays nothing itself, but the partner's bill of its month loses the verdict (DEC-8). */

@@ -4,23 +4,63 @@
  */
 
 import { FIRST_BILL_MONTH } from '../../../domain/month.ts';
-import { keepingRows } from '../../../files/kept-rows.ts';
+import { STATION_CHECKS } from '../../../domain/stations/review/checks.ts';
 import type { StepwiseKind } from '../../imports/import-kind.ts';
 import { PAYEE_HINTS } from '../../payees/payee-rows.ts';
 import { REGISTER_COLUMNS, withRegisterColumns } from '../../register/register-columns.ts';
 import { undoWithDetails } from '../../register/undo-details.ts';
 import { PLAN_COLUMNS, PLAN_HINTS } from '../../rent-plans/import/lease-table.ts';
 import { isPlanChange, undoPlans } from '../../rent-plans/import/rent-plan-rows.ts';
+import { findOwnStationIds } from '../find-named.ts';
+import { listRoofChanges } from './changes/roof-changes.ts';
+import { hasCards, unknownHolders, warningsOfPayees, withAnsweredHolders } from './doubts/card-holders.ts';
+import { unknownCycles, yearsOfLeases } from './doubts/cycle-doubts.ts';
+import { oddNumbers } from './doubts/odd-numbers.ts';
+import { projectsAsCompanies } from './doubts/projects-as-companies.ts';
+import { similarCompanies, similarPartnerNumbers, similarStationNumbers } from './doubts/similar-rows.ts';
+import { unexplainedTexts } from './doubts/unexplained-cells.ts';
+import { ownersOfWithheldRows } from './doubts/withheld-owners.ts';
+import { addingLeases } from './leases/add-leases.ts';
+import { readStationTable, unaskedPlans, warningsOfEnds } from './leases/lease-columns.ts';
+import type { Ledger } from './ledger/check-ledger.ts';
 import { checkLedger } from './ledger/check-ledger.ts';
-import { warningsOfPayees } from './ledger/station-row-payees.ts';
-import { readStationTable } from './ledger/station-row-plans.ts';
-import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './ledger/station-rows.ts';
+import { likelyRoofOf } from './ledger/read-roofs.ts';
 import { MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
-import { warningsOfEnds } from './review/end-columns.ts';
+import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 import { isEventChange, undoEvents } from './write/row-events.ts';
-import type { RoofChange } from './write/station-states.ts';
+import type { KeptRoof } from './write/station-states.ts';
 import { undoRoofs } from './write/undo-stations.ts';
 import { writeLedgerRows } from './write/write-ledger-rows.ts';
+
+const LEDGER: Ledger<StationRowRequest> = {
+  columns: STATION_COLUMNS,
+  readsCards: ({ layout }) => hasCards(layout),
+  asksAboutTexts: true,
+  doubts: [
+    oddNumbers,
+    unexplainedTexts,
+    projectsAsCompanies,
+    unknownCycles,
+    similarStationNumbers,
+    similarPartnerNumbers('partnerStationNo'),
+    similarCompanies,
+    yearsOfLeases,
+    unaskedPlans,
+    unknownHolders,
+    ownersOfWithheldRows,
+  ],
+  findStationIds: ({ store }, roofs) => findOwnStationIds(store, roofs),
+  async readAcrossRows(check, ledger) {
+    const addLease = await addingLeases(check, ledger);
+    return async (rows) => {
+      const roofs = await withAnsweredHolders(check, rows.map(likelyRoofOf));
+      return rows.map((row, at) => addLease(row, roofs[at]!));
+    };
+  },
+  findsAbsentRoofs: true,
+  checks: STATION_CHECKS,
+  listChanges: async (check, survey) => listRoofChanges(check, survey),
+};
 
 export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   name: 'stations',
@@ -28,8 +68,7 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   needs: 'partner-or-column',
   needsReason: true,
   columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS, ...REGISTER_COLUMNS },
-  readTable: async (read, options) =>
-    keepingRows(withRegisterColumns(await readStationTable(read, options), options)),
+  readTable: async (read, options) => withRegisterColumns(await readStationTable(read, options), options),
   warningsOf: (layout) => [
     ...warningsOfPayees(layout),
     ...warningsOfStart(layout),
@@ -73,11 +112,11 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
     },
   },
 
-  check: checkLedger,
+  check: (store, context, table) => checkLedger(store, context, table, LEDGER),
 
   undo: (tx, context, all) =>
     undoWithDetails(tx, context, all, async (changes) => {
-      const roofs = changes.filter((one) => !isPlanChange(one) && !isEventChange(one)) as RoofChange[];
+      const roofs = changes.filter((one) => !isPlanChange(one) && !isEventChange(one)) as KeptRoof[];
       const ends = roofs.length === 0 ? [] : await undoRoofs(tx, context, roofs);
       const ofPlans = await undoPlans(tx, context, changes.filter(isPlanChange));
       const ofEvents = await undoEvents(tx, context, changes.filter(isEventChange));

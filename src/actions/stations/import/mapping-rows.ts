@@ -1,30 +1,21 @@
 /** The columns of a mapping and the check of its row. The imports of stations and of mappings share them. */
 
-import { isId } from '../../../domain/ids.ts';
 import type { RowRefusal, ShownChanges } from '../../../domain/imports/import.ts';
-import { CYCLE_KINDS, PAYMENT_CYCLES, type PaymentCycle } from '../../../domain/ledger/payment-terms.ts';
+import { CYCLE_KINDS } from '../../../domain/ledger/payment-terms.ts';
 import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../../domain/ledger/term-words.ts';
 import { FIRST_BILL_MONTH } from '../../../domain/month.ts';
 import { readMonth } from '../../../domain/spellings.ts';
 import type { MappingRefusal } from '../../../domain/stations/judge-mapping.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
-import {
-  HOUSEHOLD_NAME_LENGTH_MAX,
-  NAME_LENGTH_MAX,
-  STATION_NO_LENGTH_MAX,
-} from '../../../domain/stations/station.ts';
-import {
-  changedFields,
-  type MappingRequest,
-  OVERLAP_REASON_MAX,
-} from '../../../domain/stations/station-mapping.ts';
+import type { RoofCycle } from '../../../domain/stations/roof.ts';
+import { END_BEFORE_BEGINNING, PARTNERS_CYCLE } from '../../../domain/stations/roof.ts';
+import { changedFields } from '../../../domain/stations/station-mapping.ts';
 import type { Language, Text } from '../../../domain/text.ts';
 import { normaliseHeading } from '../../../files/read-table.ts';
-import type { TableColumns, TableLayout, TableRow } from '../../../files/table.ts';
+import type { TableColumns, TableLayout } from '../../../files/table.ts';
 import type { ImportContext, RowEnd } from '../../imports/import-kind.ts';
 import type { Author } from '../change-companies.ts';
 import type { MappingOutcome } from '../change-mappings.ts';
-import { cellFaultsOf } from '../find-named.ts';
 
 export const MAPPING_COLUMNS = {
   projectCompanyName: {
@@ -56,10 +47,8 @@ export const MAPPING_COLUMNS = {
   openingBalance: { kind: 'amount', heading: { en: 'Opening balance', zh: '期初余额' } },
 } as const satisfies TableColumns;
 
-type MappingCells = TableRow<keyof typeof MAPPING_COLUMNS>['cells'];
+type MappingColumn = keyof typeof MAPPING_COLUMNS;
 
-/** An empty cell changes nothing, so this code removes a mapping's own cycle. */
-const PARTNERS_CYCLE = 'PARTNER';
 const CYCLE_CELLS = { ...PAYMENT_CYCLE_WORDS, [PARTNERS_CYCLE]: PARTNERS_CYCLE_WORD };
 /** People keep their files for years, so these words of older exports are read too. */
 const OTHER_CYCLE_CELLS = {
@@ -81,12 +70,18 @@ export const CYCLE_OPTIONS = ([...CYCLE_KINDS, PARTNERS_CYCLE] as const).map((va
   label: CYCLE_CELLS[value],
 }));
 
-/** Null: the partner's cycle. Undefined: the cell names none. */
-export const readCycle = (cell: string | null) =>
-  cycleOf(CYCLE_CODES.get(normaliseHeading(cell ?? '')) ?? null);
+/** Null unless the cell is a cycle's code, or its words in the console or an export. */
+export const readCycle = (cell: string | null): RoofCycle | null =>
+  (CYCLE_CODES.get(normaliseHeading(cell ?? '')) as RoofCycle | undefined) ?? null;
 
 const cycleWords = (language: Language) =>
   CYCLE_OPTIONS.map(({ label }) => `“${label[language]}”`).join(language === 'zh' ? '' : ', ');
+
+export const NO_CYCLE = fault(
+  'INVALID_FIELD',
+  `Payment cycle must be one of ${cycleWords('en')}, or empty.`,
+  `“付款周期”必须是${cycleWords('zh')}之一，或留空。`,
+);
 
 export const MAPPING_HINTS = {
   activeToMonth: {
@@ -133,86 +128,6 @@ export function warningsOfStart({ columns }: TableLayout): Text[] {
   return [{ en, zh }];
 }
 
-const LENGTHS_MAX: Readonly<Record<string, number>> = {
-  platformStationNo: STATION_NO_LENGTH_MAX,
-  partnerStationNo: STATION_NO_LENGTH_MAX,
-  newStationNo: STATION_NO_LENGTH_MAX,
-  partnerStationId: STATION_NO_LENGTH_MAX,
-  householdName: HOUSEHOLD_NAME_LENGTH_MAX,
-  platformStationName: NAME_LENGTH_MAX,
-  projectCompanyName: NAME_LENGTH_MAX,
-};
-const ID_COLUMNS: readonly string[] = ['platformStationId', 'projectCompanyId'];
-
-export interface ReadRow<Name extends string> {
-  readonly row: TableRow<Name>;
-  /** Wrong cells are null, ids have no leading zeros, and a cycle is its code. */
-  readonly cells: Record<Name, string | null>;
-  /** The steps of the check add to these. */
-  readonly faults: RowRefusal[];
-  /** Whether the cell is empty, as opposed to filled or wrong. */
-  isEmpty(column: Name): boolean;
-}
-
-/** Checks what the reader does not know: lengths, ids, cycles and the range of months. */
-export function readRow<Name extends string>(
-  columns: TableColumns<Name>,
-  row: TableRow<Name>,
-): ReadRow<Name> {
-  const cells: Record<Name, string | null> = { ...row.cells };
-  const faults = cellFaultsOf(row);
-  for (const name of Object.keys(columns) as Name[]) {
-    const value = cells[name];
-    if (value === null) continue;
-    const { heading, kind } = columns[name];
-    const refuse = (en: string, zh: string) => {
-      faults.push(fault('INVALID_FIELD', `${heading.en} ${en}.`, `“${heading.zh}”${zh}。`));
-      cells[name] = null;
-    };
-    const lengthMax = LENGTHS_MAX[name] ?? Number.POSITIVE_INFINITY;
-    if (value.length > lengthMax)
-      refuse(`must have at most ${lengthMax} characters`, `不能超过 ${lengthMax} 个字符`);
-    else if (kind === 'month' && value < FIRST_BILL_MONTH)
-      refuse(`must not be before ${FIRST_BILL_MONTH}`, `不能早于 ${FIRST_BILL_MONTH}`);
-    else if (name === 'paymentCycle') {
-      cells[name] = CYCLE_CODES.get(normaliseHeading(value)) ?? null;
-      if (cells[name] === null)
-        refuse(`must be one of ${cycleWords('en')}, or empty`, `必须是${cycleWords('zh')}之一，或留空`);
-    } else if (!ID_COLUMNS.includes(name)) continue;
-    else if (isId(value) && BigInt(value) > 0n) cells[name] = String(BigInt(value));
-    else refuse('must be a positive whole number, or empty', '必须是正整数，或留空');
-  }
-  const { activeFromMonth, activeToMonth } = cells as Partial<MappingCells>;
-  if (activeFromMonth != null && activeToMonth != null && activeToMonth < activeFromMonth)
-    faults.push(END_BEFORE_BEGINNING);
-  const isEmpty = (name: Name) =>
-    row.cells[name] === null && !row.faults.some(({ column }) => column === name);
-  return { row, cells, faults, isEmpty };
-}
-
-const END_BEFORE_BEGINNING = fault(
-  'END_BEFORE_BEGINNING',
-  'The mapping would end before it begins. Correct “Active from” or “Active to”.',
-  '失效月份不能早于生效月份。请更正。',
-);
-
-/** The fields of a mapping that stand in the cells as they are. Empty cells change nothing. */
-export function requestOf(partnerStationNo: string, cells: MappingCells): MappingRequest {
-  return {
-    partnerStationNo,
-    partnerStationId: cells.partnerStationId ?? undefined,
-    activeFromMonth: cells.activeFromMonth ?? undefined,
-    activeToMonth: cells.activeToMonth ?? undefined,
-    overlapAllowedBecause: cells.overlapReason?.slice(0, OVERLAP_REASON_MAX),
-    paymentCycle: cycleOf(cells.paymentCycle),
-    openingBalance: cells.openingBalance ?? undefined,
-  };
-}
-
-function cycleOf(cell: string | null): PaymentCycle | null | undefined {
-  return cell === PARTNERS_CYCLE ? null : PAYMENT_CYCLES.find((cycle) => cycle === cell);
-}
-
 /** The reason is given when the import is started. Until then, this keeps a row from being refused for lack of one. */
 export const REASON_GIVEN_LATER = { reason: 'given later' } as const;
 
@@ -229,7 +144,7 @@ export function authorOf({
 export function faultOfMapping({ code, fault: message, members }: MappingRefusal): RowRefusal {
   if (code === END_BEFORE_BEGINNING.code) return END_BEFORE_BEGINNING;
   if (code === 'FIELDS_MISSING') {
-    const missing = members!.missing as readonly (keyof MappingCells)[];
+    const missing = members!.missing as readonly MappingColumn[];
     // The name of a company is enough.
     return cellsMissing(
       missing.filter((name) => name !== 'projectCompanyId' || !missing.includes('projectCompanyName')),
@@ -249,7 +164,7 @@ export function endOfMapping(outcome: MappingOutcome): RowEnd {
     : { outcome: outcome.kind };
 }
 
-export function cellsMissing(names: readonly (keyof MappingCells)[]): RowRefusal {
+export function cellsMissing(names: readonly MappingColumn[]): RowRefusal {
   const headings = names.map((name) => MAPPING_COLUMNS[name].heading);
   return fault(
     'FIELDS_MISSING',

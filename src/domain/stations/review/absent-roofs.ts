@@ -1,4 +1,5 @@
 /** A roof whose number is not in the file: it has a new number there, or it is missing (CHG-9, CHG-10). */
+
 import { MISSING_ROOF } from '../../imports/difference.ts';
 import type { Doubt } from '../../imports/doubt.ts';
 import { maskCardNumbers } from '../../masked.ts';
@@ -13,8 +14,9 @@ import {
   yearlyRentOf,
 } from '../../rent-plans/rent-plan.ts';
 import type { Text } from '../../text.ts';
+import type { RoofChange, WrittenCard } from '../roof.ts';
 import { type BookedRoof, doubtAbout, type NamedStation } from './booked-roof.ts';
-import { isNewNumber, type WrittenCard } from './cards.ts';
+import { isNewNumber } from './cards.ts';
 import { addedRentOf, endingOn, isSameLease } from './leases.ts';
 import { NEW_NUMBER, ROOF_MISSING } from './questions.ts';
 
@@ -100,6 +102,15 @@ export function doubtOfNumber(
     effect,
     options: { renumber: { effect: '0.00' }, second: { effect } },
   });
+}
+
+/** @returns null if the row is a second roof. Otherwise the row stands for the stored roof, whose number it may change. */
+export function changeOfNumber({ id, stationNo }: NamedStation, answer: string | null): RoofChange | null {
+  if (answer === 'second') return null;
+  return {
+    platformStationId: id,
+    ...(answer !== 'renumber' && { platformStationNo: stationNo, partnerStationNo: null }),
+  };
 }
 
 /** A lease that ends by this day is not missed, so a roof is not asked about again after its lease was ended. */

@@ -1,17 +1,14 @@
 /** Decides whose the card in a row is, and whether the books have replaced it (CHG-4, CHG-8). */
+
 import type { Doubt } from '../../imports/doubt.ts';
 import { maskedAccount } from '../../masked.ts';
-import { type AccountDetails, LIVE_STATUSES } from '../../payees/bank-account.ts';
-import { type Entry, isSameAccount } from '../../payees/judge-entry.ts';
+import { LIVE_STATUSES } from '../../payees/bank-account.ts';
+import { isSameAccount } from '../../payees/judge-entry.ts';
 import { isSameName } from '../../payments/results/row-doubts.ts';
+import type { WrittenCard } from '../roof.ts';
 import { type BookedCard, type BookedRoof, doubtAbout } from './booked-roof.ts';
 import { isFormerOwner } from './owners.ts';
 import { FORMER_CARD } from './questions.ts';
-
-export interface WrittenCard extends Entry, AccountDetails {
-  /** The file names no holder, so the row's owner stands in. */
-  readonly isHolderAssumed?: boolean;
-}
 
 const withNumber = ({ cards }: BookedRoof, { fingerprints }: WrittenCard): BookedCard[] =>
   cards.filter(({ fingerprint }) => fingerprints.includes(fingerprint));

@@ -1,15 +1,40 @@
 /** Compares the project company in a row with the books (CHG-7). */
+
 import type { Doubt } from '../../imports/doubt.ts';
 import { maskLongNumbers } from '../../masked.ts';
 import { type BookedMapping, type BookedRoof, doubtAbout } from './booked-roof.ts';
 import { monthsAfter } from './owners.ts';
 import { OTHER_COMPANY } from './questions.ts';
+import type { RoofCheck } from './roof-check.ts';
+import { asking, unpaidRentOf } from './roof-check.ts';
+
+export const checkCompany: RoofCheck = ({ written, books }) => {
+  const { roof, partnerOrgId, companyNames, currentMonth } = books;
+  const name = written.projectCompanyName ?? companyNames.get(written.projectCompanyId ?? '');
+  // A row with "New from" states its move itself (HIS-7).
+  if (roof === null || name === undefined || partnerOrgId === undefined || written.changeFromMonth !== null)
+    return null;
+  const mapping = findMovedMapping(roof, partnerOrgId, name);
+  if (mapping === undefined) return null;
+  const isFormer = mapping.companies.slice(0, -1).some(({ value }) => companyNames.get(value!) === name);
+  return asking(
+    (money) => {
+      const unpaid = unpaidRentOf(money, roof.owners, currentMonth);
+      return doubtOfCompany(roof, mapping, { name, isFormer, unpaid, currentMonth });
+    },
+    ({ answer, when }) => {
+      if (answer === 'from') return { movesFromMonth: when! };
+      if (answer !== 'correct') return { projectCompanyName: null, projectCompanyId: null };
+      return partnerOrgId === null ? { partnerName: mapping.partnerOrgId } : {};
+    },
+  );
+};
 
 /**
  * A row without a partner may have the station's default company, or that of its newest mapping.
  * @returns the mapping that has another company
  */
-export function findMovedMapping(
+function findMovedMapping(
   { station, mappings }: BookedRoof,
   partnerOrgId: string | null,
   name: string,
@@ -27,7 +52,7 @@ interface CompanyFacts {
   readonly currentMonth: string;
 }
 
-export function doubtOfCompany(
+function doubtOfCompany(
   { station }: BookedRoof,
   { projectCompanyName: before, companies }: BookedMapping,
   { name, isFormer, unpaid, currentMonth }: CompanyFacts,

@@ -1,12 +1,27 @@
 /** Decides which changes of the household register need an answer (CHG-16, CHG-17). */
+
+import { OUT_OF_DATE } from '../../imports/difference.ts';
 import type { Doubt } from '../../imports/doubt.ts';
 import { maskPersonalNumbers } from '../../masked.ts';
-import { FIELD_NAMES, isPrivateField, maskDetail, type RegisterField } from '../../register/fields.ts';
+import {
+  byField,
+  FIELD_NAMES,
+  isOwnerField,
+  isPrivateField,
+  maskDetail,
+  OWNER_FIELDS,
+  REGISTER_FIELDS,
+  type RegisterField,
+} from '../../register/fields.ts';
+import { judgeCell } from '../../register/judge-cell.ts';
+import type { Person } from '../../register/versions.ts';
+import { detailsOf, findOwnerNamed, hasName, presentOwnerOf, wasEdited } from '../../register/versions.ts';
 import type { Text } from '../../text.ts';
 import { ID_NUMBER_OF_OTHER, OTHER_DETAIL, OTHER_ID_NUMBER } from './questions.ts';
+import type { ComparedRow, NumberHolder, RoofCheck } from './roof-check.ts';
 
 /** A value that a row would store. */
-export interface DetailChange {
+interface DetailChange {
   /** Null for a new roof. */
   readonly stationId: string | null;
   readonly stationNo: string;
@@ -18,16 +33,80 @@ export interface DetailChange {
   readonly wasEdited: boolean;
 }
 
-/** A person beside whose name an ID number stands. */
-export interface NumberHolder {
-  readonly stationNo: string;
-  readonly ownerName: string;
-  /** False if it stands only in the file. */
-  readonly isStored: boolean;
+/** It follows the checks of the owner, because their answers decide whose the numbers are. */
+export const checkDetails: RoofCheck = (row) => {
+  const { details, event } = row.wanted;
+  const doubted = listChanges(row).flatMap((change) => {
+    const doubt = doubtOfDetail(change, findOtherHolder(row, change));
+    return doubt === null ? [] : { field: change.field, doubt };
+  });
+  if (doubted.length === 0) return null;
+  return {
+    doubts: doubted.map(({ doubt }) => doubt),
+    changeFor(answered) {
+      const leftOut = doubted.flatMap(({ field }, at) => (answered[at]!.answer === 'take' ? [] : field));
+      // A phone number has mostly shifted together with the ID number beside it.
+      const isShifted = answered.some(
+        ({ question, answer }) => question === ID_NUMBER_OF_OTHER && answer === OUT_OF_DATE.value,
+      );
+      return {
+        details: { ...details, ...byField([...leftOut, ...(isShifted ? OWNER_FIELDS : [])], () => null) },
+        ...(isShifted && event && { event: { ...event, numbers: {} } }),
+      };
+    },
+  };
+};
+
+/** The values that the row would store. Wrong cells are reported with the row's changes. */
+function listChanges(row: ComparedRow): DetailChange[] {
+  const { written, wanted, books } = row;
+  const { roof, register } = books;
+  if (written.platformStationNo === null) return [];
+  const owner = ownerOfNumbers(row);
+  return REGISTER_FIELDS.flatMap((field) => {
+    // The numbers of a buyer or heir have moved into the event, and its second clerk also decides about them.
+    const isInEvent = wanted.event !== undefined && isOwnerField(field);
+    const cell = (isInEvent ? written : wanted).details[field];
+    const judged = cell == null ? null : judgeCell(register, owner, field, cell);
+    if (judged === null || 'fault' in judged) return [];
+    return {
+      stationId: roof?.station.id ?? null,
+      stationNo: roof?.station.stationNo ?? written.platformStationNo!,
+      ownerName: written.householdName ?? owner.ownerName,
+      phoneCell: written.details.phone ?? null,
+      field,
+      before: isInEvent ? null : detailsOf(register, owner)[field],
+      after: judged.value,
+      wasEdited: !isInEvent && wasEdited(register, field, owner),
+    };
+  });
+}
+
+/** The person under whose name the row's numbers are stored so far. */
+function ownerOfNumbers({ written, wanted, books: { register } }: ComparedRow): Person {
+  const name = written.householdName;
+  const kind = wanted.event?.happening.kind;
+  const buyer = { ownerId: 'new', ownerName: name ?? '' };
+  if (kind !== undefined) return kind === 'NAME_CORRECTED' ? presentOwnerOf(register) : buyer;
+  const hasSale = written.changeFromMonth !== null && name !== null;
+  return findOwnerNamed(register, name) ?? (hasSale ? buyer : presentOwnerOf(register));
+}
+
+function findOtherHolder(
+  { written, books }: ComparedRow,
+  { field, ownerName }: DetailChange,
+): NumberHolder | undefined {
+  if (field !== 'idNumber' || ownerName === '') return undefined;
+  return books.numberHolders.find(
+    (one) =>
+      one.stationNo !== written.platformStationNo &&
+      one.ownerName !== '' &&
+      !hasName({ ownerId: '', ownerName }, one.ownerName),
+  );
 }
 
 /** @param other somebody of another name with the new ID number @returns null if the value is stored without a question */
-export function doubtOfDetail(change: DetailChange, other: NumberHolder | undefined): Doubt | null {
+function doubtOfDetail(change: DetailChange, other: NumberHolder | undefined): Doubt | null {
   const { field, before, after, ownerName } = change;
   if (other !== undefined) {
     const [name, no] = [maskPersonalNumbers(other.ownerName), other.stationNo];

@@ -1,4 +1,5 @@
 /** Compares the mapping fields that decide which rent is paid, and when (CHG-6, CHG-12). */
+
 import type { Doubt } from '../../imports/doubt.ts';
 import type { PaymentCycle } from '../../ledger/payment-terms.ts';
 import { PARTNERS_CYCLE_WORD, PAYMENT_CYCLE_WORDS } from '../../ledger/term-words.ts';
@@ -6,13 +7,15 @@ import { amount, moneyText } from '../../money.ts';
 import { addMonths } from '../../month.ts';
 import { type RentPlan, rentOfMonth } from '../../rent-plans/rent-plan.ts';
 import type { Text } from '../../text.ts';
+import { mappingRequestOf } from '../roof.ts';
 import type { MappingRequest } from '../station-mapping.ts';
 import { type BookedMapping, doubtAbout, type NamedStation } from './booked-roof.ts';
 import { OTHER_CYCLE, OTHER_FIRST_MONTH, OTHER_LAST_MONTH, OTHER_OPENING_BALANCE } from './questions.ts';
+import type { RoofCheck } from './roof-check.ts';
 
 export const TERM_FIELDS = ['activeFromMonth', 'activeToMonth', 'paymentCycle', 'openingBalance'] as const;
 
-export type TermChange =
+type TermChange =
   | { readonly field: 'paymentCycle'; readonly before: Text; readonly after: Text }
   | {
       readonly field: 'activeFromMonth' | 'activeToMonth' | 'openingBalance';
@@ -20,11 +23,25 @@ export type TermChange =
       readonly after: string;
     };
 
+export const checkMappingTerms: RoofCheck = ({ written, books: { roof, partnerOrgId, plan } }) => {
+  const mapping = roof?.mappings.find((one) => one.partnerOrgId === partnerOrgId);
+  if (mapping === undefined) return null;
+  const changes = listChangedTerms(mapping, mappingRequestOf(mapping.partnerStationNo, written));
+  if (changes.length === 0) return null;
+  return {
+    doubts: changes.map((change) => doubtOfTerm(roof!.station, change, plan?.rows ?? [])),
+    changeFor: (answered) =>
+      Object.fromEntries(
+        changes.flatMap(({ field }, at) => (answered[at]!.answer === 'take' ? [] : [[field, null]])),
+      ),
+  };
+};
+
 const wordOf = (cycle: PaymentCycle | null): Text =>
   cycle ? PAYMENT_CYCLE_WORDS[cycle] : PARTNERS_CYCLE_WORD;
 
 /** A cycle that only repeats the partner's cycle is no change. */
-export function listChangedTerms(stored: BookedMapping, requested: MappingRequest): TermChange[] {
+function listChangedTerms(stored: BookedMapping, requested: MappingRequest): TermChange[] {
   const changes: TermChange[] = [];
   for (const field of ['activeFromMonth', 'activeToMonth'] as const) {
     const after = requested[field];
@@ -42,7 +59,7 @@ export function listChangedTerms(stored: BookedMapping, requested: MappingReques
   return changes;
 }
 
-export function doubtOfTerm(station: NamedStation, change: TermChange, plan: RentPlan['rows']): Doubt {
+function doubtOfTerm(station: NamedStation, change: TermChange, plan: RentPlan['rows']): Doubt {
   const { field, before, after } = change;
   switch (field) {
     case 'activeFromMonth': {

@@ -1,6 +1,6 @@
 /** The doubts about a row's payment cycle: what its word means, and in which month its year begins (IMP-38, IMP-64). */
 
-import { type Doubt, option } from '../../../../domain/imports/doubt.ts';
+import { option } from '../../../../domain/imports/doubt.ts';
 import { cycleOfWord } from '../../../../domain/imports/presets.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { askingAboutWords } from '../../../../domain/imports/unknown-words.ts';
@@ -10,57 +10,57 @@ import {
   partsOfCycle,
   withFirstMonth,
 } from '../../../../domain/ledger/payment-terms.ts';
-import { dayOf } from '../../../../domain/month.ts';
-import { readRange } from '../../../../domain/rent-plans/lease.ts';
+import type { Roof } from '../../../../domain/stations/roof.ts';
+import { placeOf, requestedCycleOf } from '../../../../domain/stations/roof.ts';
 import type { Text } from '../../../../domain/text.ts';
 import { joinSentences } from '../../../../domain/text.ts';
-import type { Table, TableRow } from '../../../../files/table.ts';
-import type { Db } from '../../../../store/db.ts';
-import { findPartnerTerms } from '../../../../store/ledger/difference-inputs.ts';
 import { cycleOf } from '../../../../store/stations/named.ts';
-import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
-import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
-import { findMappings, findPartners } from '../../find-named.ts';
-import { CYCLE_OPTIONS, readCycle } from '../mapping-rows.ts';
-import { placeOf } from '../row-place.ts';
+import { findMappings } from '../../find-named.ts';
+import type { LedgerCheck, LedgerDoubts } from '../ledger/ledger-rows.ts';
+import { findingCycles } from '../ledger/payment-cycles.ts';
+import type { RoofDoubt } from '../ledger/read-roofs.ts';
+import { roofOf } from '../ledger/read-roofs.ts';
+import type { LeaseStart } from '../ledger/survey-ledger.ts';
+import { stationKeyOf } from '../ledger/survey-ledger.ts';
+import { CYCLE_OPTIONS, NO_CYCLE } from '../mapping-rows.ts';
 
-const CYCLE_CELLS = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
+const CYCLES = Object.fromEntries(CYCLE_OPTIONS.map(({ value }) => [value, { paymentCycle: value }]));
 
 /** 月付 does not say in which month it is paid. */
-export const unknownCycles: DoubtFinder = async (store, partnerOrgId, { layout: { columns } }) => {
+export const unknownCycles: LedgerDoubts = async (check) => {
+  const { columns } = check.table.layout;
   const at = columns.findIndex(({ name }) => name === 'paymentCycle');
   const ask = askingAboutWords(columns, CYCLE_OPTIONS, 'INVALID_FIELD', cycleOfWord);
   // Under 付款周期（预付）, 季付 has another meaning, and so needs its own answer.
   const [qualifier = ''] = /[(（[［【](?![必选]填).+/.exec(columns[at]?.heading ?? '') ?? [];
   // The last paid day shows whether a lease pays in advance or in arrears.
-  const paidUntil = columns.find(({ name }) => name === 'paidUntil')?.heading;
-  const hintsOf = ({ cells }: TableRow): Text[] => {
-    const day = readPaidDay(cells.paidUntil ?? '');
-    if (day === null || paidUntil === undefined) return [];
-    return [
-      {
-        en: `According to “${paidUntil}”, the rent is paid until ${day}.`,
-        zh: `按“${paidUntil}”，租金已付至 ${day}。`,
-      },
-    ];
-  };
+  const heading = columns.find(({ name }) => name === 'paidUntil')?.heading;
+  const hintsOf = ({ paidUntil }: Roof): Text[] =>
+    paidUntil?.day == null
+      ? []
+      : [
+          {
+            en: `According to “${heading}”, the rent is paid until ${paidUntil.day}.`,
+            zh: `按“${heading}”，租金已付至 ${paidUntil.day}。`,
+          },
+        ];
+
   return async (rows) => {
-    const unknown = rows.filter(
-      ({ cells: { paymentCycle: word } }) =>
-        word != null && readCycle(word) === undefined && /[月季年]|month|quarter|year|annual/i.test(word),
+    const roofs = rows.map((row) => roofOf(row));
+    const unknown = roofs.filter(
+      (one) => one.cycleWord !== null && one.paymentCycle === null && !one.faults.includes(NO_CYCLE),
     );
-    const stored = await findStoredCycles(store, partnerOrgId, unknown);
-    const doubtOf = (row: TableRow): Doubt => {
-      const cycle = stored.get(row);
+    const stored = await findStoredCycles(check, unknown);
+    const doubtOf = (roof: Roof): RoofDoubt => {
+      const cycle = stored.get(roof);
+      const doubt = ask(at, roof.cycleWord + qualifier);
       // 年付 names no first month, so a station keeps the one that it has.
-      const kept = cycle && { [partsOfCycle(cycle).kind]: { paymentCycle: cycle } };
-      const doubt = ask(at, row.cells.paymentCycle + qualifier);
-      const finding = joinSentences([doubt.finding, ...hintsOf(row)]);
-      return { ...doubt, finding, cellsOf: { ...CYCLE_CELLS, ...kept } };
+      const changes = cycle ? { ...CYCLES, [partsOfCycle(cycle).kind]: { paymentCycle: cycle } } : CYCLES;
+      return { ...doubt, finding: joinSentences([doubt.finding, ...hintsOf(roof)]), changes };
     };
-    const doubts = new Map(unknown.map((row) => [row, [doubtOf(row)]]));
-    return rows.map((row) => doubts.get(row) ?? []);
+    const doubts = new Map(unknown.map((roof) => [roof, [doubtOf(roof)]]));
+    return roofs.map((roof) => doubts.get(roof) ?? []);
   };
 };
 
@@ -89,76 +89,43 @@ const NEW_YEAR_BEGINS: Question = {
 };
 
 /** Asks about each lease that newly gets a yearly cycle without a first month. */
-export const yearsOfLeases: DoubtFinder = async (store, partnerOrgId, table) => {
-  if ((table.layout as LeaseLayout).leaseColumns === undefined) return async () => [];
-  const leases = await readLeaseStarts(table);
-  const ofPartners = new Map<string | undefined, PaymentCycle | null>([[undefined, null]]);
+export const yearsOfLeases: LedgerDoubts = async (check, { leaseStarts }) => {
+  if ((check.table.layout as LeaseLayout).leaseColumns === undefined) return async () => [];
+  const findCycles = findingCycles(check);
   return async (rows) => {
-    const partners = await findPartners(
-      store,
-      partnerOrgId,
-      rows.map(({ cells }) => cells),
-    );
-    const yearly = new Map<TableRow, PaymentCycle>();
-    for (const [at, row] of rows.entries()) {
-      const id = partners[at]!.found?.partnerOrgId;
-      if (!ofPartners.has(id)) ofPartners.set(id, (await findPartnerTerms(store, id!))?.paymentCycle ?? null);
-      const lease = leases.get(keyOf(row));
-      const written = row.cells.paymentCycle ?? null;
+    const roofs = rows.map((row) => roofOf(row));
+    const cycles = await findCycles(roofs);
+    const yearly = new Map<Roof, PaymentCycle>();
+    for (const [at, roof] of roofs.entries()) {
+      const lease = leaseStarts.get(stationKeyOf(roof));
+      if (lease === undefined || monthNoOf(lease) === 1) continue;
       // A further row, such as a price step, has no cycle unless it repeats it.
-      if (lease === undefined || monthNoOf(lease) === 1 || (written === null && lease.place !== placeOf(row)))
-        continue;
-      const cycle = written === null ? ofPartners.get(id) : readCycle(written);
-      if (cycle && isYearly(cycle) && partsOfCycle(cycle).kind === cycle) yearly.set(row, cycle);
+      const ofPartner = lease.place === placeOf(roof) ? cycles[at] : null;
+      const cycle = roof.cycleWord === null ? ofPartner : requestedCycleOf(roof);
+      if (cycle && isYearly(cycle) && partsOfCycle(cycle).kind === cycle) yearly.set(roof, cycle);
     }
-    const stored = await findStoredCycles(store, partnerOrgId, [...yearly.keys()]);
-    return rows.map((row): Doubt[] => {
-      const [cycle, was] = [yearly.get(row), stored.get(row)];
+    const stored = await findStoredCycles(check, [...yearly.keys()]);
+    return roofs.map((roof): RoofDoubt[] => {
+      const [cycle, was] = [yearly.get(roof), stored.get(roof)];
       const staysAsStored =
-        was !== undefined && (row.cells.paymentCycle == null || (was && partsOfCycle(was).kind) === cycle);
+        was !== undefined && (roof.cycleWord === null || (was && partsOfCycle(was).kind) === cycle);
       if (cycle === undefined || staysAsStored) return [];
-      const lease = leases.get(keyOf(row))!;
+      const lease = leaseStarts.get(stationKeyOf(roof))!;
       const finding = { en: `The lease began on ${lease.firstDay}.`, zh: `起租日期为 ${lease.firstDay}。` };
-      const cellsOf = { anniversary: { paymentCycle: withFirstMonth(cycle, monthNoOf(lease)) } };
-      return [{ question: was === undefined ? YEAR_BEGINS : NEW_YEAR_BEGINS, finding, cellsOf }];
+      const changes = { anniversary: { paymentCycle: withFirstMonth(cycle, monthNoOf(lease)) } };
+      return [{ question: was === undefined ? YEAR_BEGINS : NEW_YEAR_BEGINS, finding, changes }];
     });
   };
 };
 
-interface LeaseStart {
-  readonly firstDay: string;
-  /** Of the station's first row with a lease. */
-  readonly place: string;
-}
-
-const keyOf = ({ cells }: TableRow): string => `${cells.platformStationId}/${cells.platformStationNo}`;
 const monthNoOf = ({ firstDay }: LeaseStart): number => Number(firstDay.slice(5, 7));
 
-/** By station. A price step does not move the anniversary. */
-async function readLeaseStarts(table: Table): Promise<Map<string, LeaseStart>> {
-  const starts = new Map<string, LeaseStart>();
-  for await (const rows of table.rows())
-    for (const row of rows) {
-      const { firstDay: cell, term } = row.cells;
-      const firstDay = cell ? dayOf(cell) : readRange(term ?? '')?.firstDay;
-      const known = starts.get(keyOf(row));
-      if (firstDay !== undefined && (known === undefined || firstDay < known.firstDay))
-        starts.set(keyOf(row), { firstDay, place: known?.place ?? placeOf(row) });
-    }
-  return starts;
-}
-
-/** The cycle that applies to each row's stored mapping. A row without one has no entry. */
+/** The cycle that applies to each roof's stored mapping. A roof without one has no entry. */
 async function findStoredCycles(
-  db: Db,
-  partnerOrgId: string | null,
-  rows: readonly TableRow[],
-): Promise<Map<TableRow, PaymentCycle | null>> {
-  if (rows.length === 0) return new Map();
-  const mappings = await findMappings(
-    db,
-    partnerOrgId,
-    rows.map(({ cells }) => cells),
-  );
-  return new Map(mappings.flatMap(({ found }, at) => (found === null ? [] : [[rows[at]!, cycleOf(found)]])));
+  { store, context }: LedgerCheck,
+  roofs: readonly Roof[],
+): Promise<Map<Roof, PaymentCycle | null>> {
+  if (roofs.length === 0) return new Map();
+  const mappings = await findMappings(store, context.partnerOrgId, roofs);
+  return new Map(mappings.flatMap(({ found }, at) => (found === null ? [] : [[roofs[at]!, cycleOf(found)]])));
 }

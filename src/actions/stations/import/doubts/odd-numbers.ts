@@ -7,22 +7,18 @@ import { isOdd, saysHint } from '../../../../domain/imports/remarks.ts';
 import { maskLongNumbers } from '../../../../domain/masked.ts';
 import { quoted } from '../../../../files/table-refusals.ts';
 import { findStoredNumbers } from '../../../../store/stations/similar-numbers.ts';
-import type { DoubtFinder } from '../../../imports/import-kind.ts';
+import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
 
 const NAMED_MAX = 5;
 
 /** More numbers of another kind are a habit of the company, and no stray rows. */
 const ODD_NUMBERS_MAX = 20;
 
-export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
-  const odd = new Set<string>();
-  let usualCount = 0;
-  for await (const rows of table.rows())
-    for (const stationNo of rows.flatMap(({ cells }) => cells.platformStationNo ?? []))
-      if (!isOdd(stationNo)) usualCount++;
-      else if (odd.size <= ODD_NUMBERS_MAX) odd.add(stationNo);
-  const areFew = odd.size <= Math.min(ODD_NUMBERS_MAX, usualCount);
-  const asked = new Set([...odd].filter((one) => areFew || saysHint(one)));
+export const oddNumbers: LedgerDoubts = async ({ store, table }, { stationNos }) => {
+  const all = [...stationNos].filter(isOdd);
+  const odd = all.slice(0, ODD_NUMBERS_MAX + 1);
+  const areFew = all.length <= Math.min(ODD_NUMBERS_MAX, stationNos.size - all.length);
+  const asked = new Set(odd.filter((one) => areFew || saysHint(one)));
   if (asked.size === 0) return async () => [];
   for (const stored of await findStoredNumbers(store, null, [...asked])) asked.delete(stored);
   const hintCount = [...asked].filter(saysHint).length;
@@ -37,7 +33,7 @@ export const oddNumbers: DoubtFinder = async (store, _partnerOrgId, table) => {
       return [stationNo, [{ question, finding, ...(isMixed && { item }) }]];
     }),
   );
-  return async (rows) => rows.map(({ cells }) => doubts.get(cells.platformStationNo) ?? []);
+  return async (rows) => rows.map(({ read }) => doubts.get(read.platformStationNo) ?? []);
 };
 
 function askAboutNumbers(stationNos: readonly string[]): Question {

@@ -5,24 +5,42 @@ import { type Doubt, OTHER_HOUSEHOLD } from '../../../../domain/imports/doubt.ts
 import { maskLongNumbers } from '../../../../domain/masked.ts';
 import { isSameName } from '../../../../domain/payments/results/row-doubts.ts';
 import { changeAfter } from '../../../../domain/stations/periods.ts';
-import type { TableRow } from '../../../../files/table.ts';
 import type { Db } from '../../../../store/db.ts';
 import { listOwnerChanges } from '../../../../store/stations/periods.ts';
-import type { DoubtFinder } from '../../../imports/import-kind.ts';
+import type { DoubtFinder } from '../../../imports/screened-kind.ts';
+import type { NamingCells } from '../../find-named.ts';
 import { findMappings, findStations } from '../../find-named.ts';
+import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
+import { roofOf } from '../ledger/read-roofs.ts';
 
-export const otherHouseholds: DoubtFinder = async (store, partnerOrgId) => async (rows) => {
-  const all = rows.map(({ cells }) => cells);
-  return all.every(({ householdName }) => householdName == null)
-    ? []
-    : compareNames(store, partnerOrgId, all);
+export const otherHouseholds: DoubtFinder = async (store, partnerOrgId) => (rows) =>
+  compareNames(
+    store,
+    partnerOrgId,
+    rows.map(({ cells }) => cells),
+  );
+
+/** For a ledger that changes no owner. */
+export const otherOwners: LedgerDoubts =
+  async ({ store, context }) =>
+  (rows) =>
+    compareNames(
+      store,
+      context.partnerOrgId,
+      rows.map((row) => ({ ...roofOf(row), payeeFromMonth: row.cells.payeeFromMonth })),
+    );
+
+type NamedRow = NamingCells & {
+  readonly householdName?: string | null;
+  readonly payeeFromMonth?: string | null | undefined;
 };
 
 async function compareNames(
   db: Db,
   partnerOrgId: string | null,
-  rows: readonly TableRow['cells'][],
+  rows: readonly NamedRow[],
 ): Promise<Doubt[][]> {
+  if (rows.every(({ householdName }) => householdName == null)) return [];
   const mappings = (await findMappings(db, partnerOrgId, rows)).map(({ found }) => found);
   // A station may have no mapping yet, or another name than its mapping.
   const stations = await findStations(

@@ -1,27 +1,28 @@
 /** Finds names that would create a project company, but look like the project under which a roof is registered (IMP-42). */
-import { type Doubt, option } from '../../../../domain/imports/doubt.ts';
+
+import { option } from '../../../../domain/imports/doubt.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { itemOf } from '../../../../domain/imports/question-items.ts';
 import { sha256Hex } from '../../../../domain/sha256.ts';
-import type { TableRow } from '../../../../files/table.ts';
 import { readCompanyNames } from '../../../../store/stations/project-companies.ts';
-import type { DoubtFinder } from '../../../imports/import-kind.ts';
+import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
+import type { LedgerRow, RoofDoubt } from '../ledger/read-roofs.ts';
 
 const OFFERED_COMPANIES_MAX = 30;
 const COMPANY = /公司|合作社|合伙|company|ltd|llc/i;
 const PROJECT = /[0-9] ?(kw|千瓦)|(项目|电站)$/i;
 
-export const projectsAsCompanies: DoubtFinder = async (store, _partnerOrgId, { layout }) => {
+export const projectsAsCompanies: LedgerDoubts = async ({ store, table: { layout } }) => {
   const column = layout.columns.find(({ name }) => name === 'projectCompanyName');
   if (column === undefined) return async () => [];
   const stored = new Set(await readCompanyNames(store));
-  const isInDoubt = ({ cells: { projectCompanyName: name } }: TableRow) =>
+  const isInDoubt = ({ read: { projectCompanyName: name } }: LedgerRow) =>
     name != null && !stored.has(name) && (PROJECT.test(name) || !COMPANY.test(name + column.heading));
   const doubt = doubtOf(column.heading, stored.size > OFFERED_COMPANIES_MAX ? [] : [...stored]);
   return async (rows) => rows.map((row) => (isInDoubt(row) ? [doubt] : []));
 };
 
-function doubtOf(heading: string, companies: readonly string[]): Doubt {
+function doubtOf(heading: string, companies: readonly string[]): RoofDoubt {
   const answerOf = (name: string) => `company-${sha256Hex(name).slice(0, 12)}`;
   const question: Question = {
     code: 'PROJECTS_AS_COMPANIES',
@@ -46,7 +47,7 @@ function doubtOf(heading: string, companies: readonly string[]): Doubt {
       en: `The name under “${heading}” would create a project company, but does not look like one.`,
       zh: `“${heading}”列中的名称将新建为项目公司，但它不像公司名称。`,
     },
-    cellsOf: {
+    changes: {
       unread: { projectCompanyName: null },
       ...Object.fromEntries(companies.map((name) => [answerOf(name), { projectCompanyName: name }])),
     },

@@ -1,14 +1,18 @@
 /** Finds the rows that would create a double of a station, a mapping or a project company (IMP-11). */
-import { type Doubt, SIMILAR_COMPANY, SIMILAR_NUMBER } from '../../../../domain/imports/doubt.ts';
+
+import { SIMILAR_COMPANY, SIMILAR_NUMBER } from '../../../../domain/imports/doubt.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
+import type { RoofField } from '../../../../domain/stations/roof.ts';
 import { companyKey, numberKey } from '../../../../domain/stations/similar-names.ts';
-import { NAME_LENGTH_MAX, STATION_NO_LENGTH_MAX } from '../../../../domain/stations/station.ts';
-import type { TableRow } from '../../../../files/table.ts';
+import type { Db } from '../../../../store/db.ts';
 import { readCompanyNames } from '../../../../store/stations/project-companies.ts';
 import { findSimilarNumbers, findStoredNumbers } from '../../../../store/stations/similar-numbers.ts';
-import type { DoubtFinder } from '../../../imports/import-kind.ts';
 import { findCompanies } from '../../find-companies.ts';
 import { findPartners, findStations } from '../../find-named.ts';
+import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
+import type { LedgerRow, RoofDoubt } from '../ledger/read-roofs.ts';
+import { roofOf } from '../ledger/read-roofs.ts';
+import type { PartnerNumberField } from '../ledger/survey-ledger.ts';
 
 /** The stored spellings of each key, or else the first one in the file. */
 class Spellings {
@@ -22,8 +26,8 @@ class Spellings {
   }
 
   /** @param former the value that the row replaces on purpose */
-  doubt(question: Question, row: TableRow, column: string, former?: string | null): Doubt[] {
-    const written = row.cells[column]!;
+  doubt(question: Question, row: LedgerRow, field: RoofField, former?: string | null): RoofDoubt[] {
+    const written = roofOf(row)[field]!;
     const key = this.#keyOf(written);
     if (!this.#first.has(key) && !row.isStruck) this.#first.set(key, written);
     const stored = this.#known.get(key);
@@ -34,72 +38,76 @@ class Spellings {
       en: `“${written}” is new, but resembles ${stored ? 'the existing' : 'an earlier row’s'} ${list.join(', ')}.`,
       zh: `“${written}”尚不存在，但与${stored ? '已有的' : '前面某行的'}${list.join('')}相似。`,
     };
-    return [
-      { question, finding, ...(similar.length === 1 && { cellsOf: { same: { [column]: similar[0]! } } }) },
-    ];
+    // Several stored values may be similar, and then none is the same.
+    const same =
+      similar.length === 1 ? { changes: { same: { [field]: similar[0]! } } } : { unavailable: ['same'] };
+    return [{ question, finding, ...same }];
   }
 }
 
-export function similarNumbers(
-  column: 'platformStationNo' | 'partnerStationNo' | 'newStationNo',
-): DoubtFinder {
-  const isOurs = column === 'platformStationNo';
-  return async (db, partnerOrgId, table) => {
-    if (!table.layout.columns.some(({ name }) => name === column)) return async () => [];
-    /** Whose number each row has: null for ours, undefined if it has no usable one. */
-    const findOwners = async (rows: readonly TableRow[]) => {
-      const partners = isOurs
-        ? []
-        : await findPartners(
-            db,
-            partnerOrgId,
-            rows.map(({ cells }) => cells),
-          );
-      return rows.map(({ cells: { [column]: stationNo } }, at) => {
-        if (stationNo == null || stationNo.length > STATION_NO_LENGTH_MAX) return undefined;
-        return isOurs ? null : partners[at]!.found?.partnerOrgId;
-      });
-    };
-    const inFile = new Map<string | null, Set<string>>();
-    for await (const rows of table.rows())
-      for (const [at, owner] of (await findOwners(rows)).entries())
-        if (owner !== undefined)
-          inFile.set(owner, (inFile.get(owner) ?? new Set<string>()).add(rows[at]!.cells[column]!));
-    const ofOwners = new Map<string | null | undefined, { fresh: Set<string>; spellings: Spellings }>();
-    for (const [owner, fresh] of inFile) {
-      for (const stored of await findStoredNumbers(db, owner, [...fresh])) fresh.delete(stored);
-      ofOwners.set(owner, {
-        fresh,
-        spellings: new Spellings(numberKey, await findSimilarNumbers(db, owner, [...fresh])),
-      });
-    }
-    return async (rows) => {
-      const owners = await findOwners(rows);
-      const withId = await findStations(
-        db,
-        isOurs ? rows.map(({ cells }) => ({ platformStationId: cells.platformStationId ?? null })) : [],
-      );
-      return rows.map((row, at) => {
-        const known = ofOwners.get(owners[at]);
-        const former = column === 'newStationNo' ? row.cells.partnerStationNo : withId[at]?.found?.stationNo;
-        return known?.fresh.has(row.cells[column]!)
-          ? known.spellings.doubt(SIMILAR_NUMBER, row, column, former)
-          : [];
-      });
-    };
+/** @returns the numbers that their owner does not have yet, with their stored spellings */
+async function readSpellings(db: Db, partnerOrgId: string | null, numbers: Iterable<string>) {
+  const fresh = new Set(numbers);
+  for (const stored of await findStoredNumbers(db, partnerOrgId, [...fresh])) fresh.delete(stored);
+  return {
+    fresh,
+    spellings: new Spellings(numberKey, await findSimilarNumbers(db, partnerOrgId, [...fresh])),
   };
 }
 
-export const similarCompanies: DoubtFinder = async (db) => {
+export const similarStationNumbers: LedgerDoubts = async ({ store }, { stationNos }) => {
+  const { fresh, spellings } = await readSpellings(store, null, stationNos);
+  return async (rows) => {
+    // A row with an id may change its station's number on purpose.
+    const withId = await findStations(
+      store,
+      rows.map(({ read }) => ({ platformStationId: read.platformStationId })),
+    );
+    return rows.map((row, at) =>
+      fresh.has(row.read.platformStationNo!)
+        ? spellings.doubt(SIMILAR_NUMBER, row, 'platformStationNo', withId[at]!.found?.stationNo)
+        : [],
+    );
+  };
+};
+
+export function similarPartnerNumbers(field: PartnerNumberField): LedgerDoubts {
+  return async ({ store, context }, { partnerNos }) => {
+    const names = [...partnerNos[field].keys()];
+    const partners = await findPartners(
+      store,
+      context.partnerOrgId,
+      names.map((partnerName) => ({ partnerName })),
+    );
+    const ofNames = new Map<string | null, Awaited<ReturnType<typeof readSpellings>>>();
+    for (const [partnerOrgId, own] of Map.groupBy(names, (_, at) => partners[at]!.found?.partnerOrgId)) {
+      if (partnerOrgId === undefined) continue;
+      const known = await readSpellings(
+        store,
+        partnerOrgId,
+        own.flatMap((name) => [...partnerNos[field].get(name)!]),
+      );
+      for (const name of own) ofNames.set(name, known);
+    }
+    return async (rows) =>
+      rows.map((row) => {
+        const known = ofNames.get(row.read.partnerName);
+        const former = field === 'newStationNo' ? roofOf(row).partnerStationNo : undefined;
+        return known?.fresh.has(row.read[field]!)
+          ? known.spellings.doubt(SIMILAR_NUMBER, row, field, former)
+          : [];
+      });
+  };
+}
+
+export const similarCompanies: LedgerDoubts = async ({ store }) => {
   let spellings: Spellings | undefined;
   return async (rows) => {
-    const names = rows.map(({ cells }) => cells.projectCompanyName);
-    const known = await findCompanies(db, { names });
-    const areNew = names.map(
-      (name) => name != null && name.length <= NAME_LENGTH_MAX && known.named(name).length === 0,
-    );
+    const names = rows.map((row) => roofOf(row).projectCompanyName);
+    const known = await findCompanies(store, { names });
+    const areNew = names.map((name) => name !== null && known.named(name).length === 0);
     if (!areNew.includes(true)) return [];
-    spellings ??= new Spellings(companyKey, await readCompanyNames(db));
+    spellings ??= new Spellings(companyKey, await readCompanyNames(store));
     return rows.map((row, at) =>
       areNew[at] ? spellings!.doubt(SIMILAR_COMPANY, row, 'projectCompanyName') : [],
     );

@@ -8,17 +8,21 @@ import { findItemAnswer } from '../../../../domain/imports/question-items.ts';
 import { findGraveWord } from '../../../../domain/imports/remarks.ts';
 import { SHOWN_IN, showMarks, TITLE } from '../../../../domain/imports/text-marks.ts';
 import { maskCardNumbers } from '../../../../domain/masked.ts';
+import { NO_CARD, placeOf } from '../../../../domain/stations/roof.ts';
 import type { Language } from '../../../../domain/text.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { quoted, shortened } from '../../../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { DoubtFinder } from '../../../imports/import-kind.ts';
+import type { FindDoubts } from '../../../imports/screen-rows.ts';
+import type { DoubtFinder } from '../../../imports/screened-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
 import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
-import { placeOf } from '../row-place.ts';
+import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
+import type { RoofDoubt } from '../ledger/read-roofs.ts';
 import { groupTexts } from './text-items.ts';
-import { endWordOf, findTexts } from './unexplained-items.ts';
+import type { RowTexts } from './unexplained-items.ts';
+import { endWordOf, findingTexts } from './unexplained-items.ts';
 
 const NAMED_MAX = 8;
 
@@ -43,9 +47,24 @@ const WITHOUT_CARD = option(
 const roofOf = ({ cells, sheet, rowNo }: TableRow) =>
   cells.platformStationNo ?? cells.platformStationId ?? cells.partnerStationNo ?? `${sheet}/${rowNo}`;
 
-export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, answers = {}) => {
+export const unexplainedTexts: LedgerDoubts = ({ store, context, table }, { texts }) =>
+  askingAboutTexts(store, table, texts, context.statements.answers);
+
+/** For a file that has no survey of its own. */
+export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, answers) => {
+  const findTexts = await findingTexts(store, partnerOrgId, table);
+  const texts: RowTexts[] = [];
+  for await (const rows of table.rows()) texts.push(...(await findTexts(rows)));
+  return askingAboutTexts(store, table, texts, answers);
+};
+
+async function askingAboutTexts(
+  store: Store,
+  table: FileTable,
+  texts: readonly RowTexts[],
+  answers: Answers = {},
+): Promise<FindDoubts> {
   const { columns, leaseColumns } = table.layout as LeaseLayout;
-  const texts = await findTexts(store, partnerOrgId, table);
   const ofRows = await groupTexts(store, texts, answers, {
     scope: leaseColumns === undefined ? 'list' : 'ledger',
     rowCount: table.rowCount,
@@ -58,14 +77,15 @@ export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, 
   const textsOf = (row: TableRow) => ofRows.get(placeOf(row)) ?? [];
   const isLeftOut = (row: TableRow) =>
     textsOf(row).some(({ item }) => findItemAnswer(question, item, answers) === 'skip');
-  const billed = await findBilledRoofs(store, table, isLeftOut);
+  const skips = items.some((item) => findItemAnswer(question, item, answers) === 'skip');
+  const billed = skips ? await findBilledRoofs(store, table, isLeftOut) : new Set<string>();
   const stillBilled = askAboutBilled([...billed]);
   return async (rows) =>
     rows.map((row) => [
       ...textsOf(row).map((text) => ({ ...doubts.get(text.item)!, ...text })),
       ...(billed.has(roofOf(row)) ? [doubtOfBilled(stillBilled, row)] : []),
     ]);
-};
+}
 
 /** The roofs whose rows are all left out, although their stored lease goes on. A remembered answer must not hide them. */
 async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: TableRow) => boolean) {
@@ -77,8 +97,13 @@ async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: 
       (row) => isLeftOut(row) && ('firstDay' in row.cells || 'activeFromMonth' in row.cells),
     );
     for (const row of rows) if (!isLeftOut(row)) imported.add(roofOf(row));
-    for (const [row, { rows: stored }] of await findStoredPlans(store, leftOut))
-      if (stored.at(-1)!.lastDay.slice(0, 7) > currentMonth) billed.add(roofOf(row));
+    const plans = await findStoredPlans(
+      store,
+      leftOut.map(({ cells }) => cells),
+    );
+    for (const row of leftOut)
+      if ((plans.get(row.cells)?.rows.at(-1)!.lastDay.slice(0, 7) ?? '') > currentMonth)
+        billed.add(roofOf(row));
   }
   return new Set([...billed].filter((roof) => !imported.has(roof)));
 }
@@ -110,7 +135,7 @@ function questionOf(items: readonly QuestionItem[], answers: Answers, hasCards: 
   };
 }
 
-function doubtOf(question: Question, item: QuestionItem): Doubt {
+function doubtOf(question: Question, item: QuestionItem): RoofDoubt {
   return {
     question,
     item,
@@ -118,7 +143,7 @@ function doubtOf(question: Question, item: QuestionItem): Doubt {
       en: `“${nameOf(item, 'en')}” is not understood, and may concern the rent or the payee.`,
       zh: `“${nameOf(item, 'zh')}”的内容未被理解，可能与租金或收款人有关。`,
     },
-    cellsOf: { [WITHOUT_CARD.value]: { accountNo: null } },
+    changes: { [WITHOUT_CARD.value]: NO_CARD },
   };
 }
 

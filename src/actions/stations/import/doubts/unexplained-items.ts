@@ -22,16 +22,16 @@ import { maskDetail } from '../../../../domain/register/fields.ts';
 import type { DetailVersion } from '../../../../domain/register/versions.ts';
 import { readEnd } from '../../../../domain/rent-plans/lease.ts';
 import { identifyOwner } from '../../../../domain/stations/review/owners.ts';
+import { placeOf } from '../../../../domain/stations/roof.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { listCheckedEarlier } from '../../../../store/imports/earlier-questions.ts';
 import { listRegisters } from '../../../../store/register/registers.ts';
+import { listBookedRoofs } from '../../../../store/stations/compared-roofs.ts';
 import { listStationsNamed, type StoredStation } from '../../../../store/stations/named.ts';
 import type { Store } from '../../../../store/store.ts';
 import { type LeaseLayout, leaseColumnsOf } from '../../../rent-plans/import/lease-table.ts';
 import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findStationIds, readForRows } from '../../find-named.ts';
-import { findBookedRoofs } from '../review/compared-row.ts';
-import { placeOf } from '../row-place.ts';
 
 const NOT_ENDED = /^(否|未(解约|终止|退租|拆除))$/;
 /** Notes and end dates are asked about as remarks, and words in an account number refuse their row. */
@@ -69,12 +69,14 @@ export interface RowTexts {
 export const endWordOf = (heading: string, cell: string): string | undefined =>
   (findEnd('lease', heading, cell) ?? findEnd('account', heading, cell))?.word;
 
-/** @returns only the rows that have such texts */
-export async function findTexts(
+/** Gets the groups of a file's rows in their order. @returns only the rows that have such texts */
+export type FindTexts = (rows: readonly TableRow[]) => Promise<RowTexts[]>;
+
+export async function findingTexts(
   store: Store,
   partnerOrgId: string | null,
   table: FileTable,
-): Promise<RowTexts[]> {
+): Promise<FindTexts> {
   const { columns, leaseColumns, questions = [] } = table.layout as LeaseLayout;
   // A person who imports only the stations of a ledger knows that its leases are not read.
   const skipsLeases = leaseColumns === undefined && questions.some(({ code }) => code === 'RENT_PLANS');
@@ -156,8 +158,7 @@ export async function findTexts(
       !isHarmlessRemark('', text) ? remarkOf(`${columns[at]?.heading ?? ''}${COMMENT}`, text) : [],
     );
   const titlesOf = await readingTitles(table);
-  const found: RowTexts[] = [];
-  for await (const rows of table.rows()) {
+  return async (rows) => {
     const notes = await findStoredNotes(store, rows);
     const withNewOwner = await findNewOwners(store, rows);
     const withTexts = rows.flatMap((row) => {
@@ -184,13 +185,12 @@ export async function findTexts(
         )
       ).map((one) => [one.id, one]),
     );
-    for (const [at, { row, texts, ifStored }] of withTexts.entries()) {
+    return withTexts.flatMap(({ row, texts, ifStored }, at) => {
       const stored = stations.get(ids[at] ?? '');
       const own = stored === undefined ? texts : [...texts, ...ifStored];
-      if (own.length > 0) found.push({ ...namesOf(row, partnerOrgId, stored), texts: own });
-    }
-  }
-  return found;
+      return own.length === 0 ? [] : { ...namesOf(row, partnerOrgId, stored), texts: own };
+    });
+  };
 }
 
 const remarkOf = (heading: string, value: string): FoundText => ({
@@ -223,13 +223,16 @@ const isWord = (cell: string) => !/^[-+¥￥0-9.,/:%元年月日 ]{2,}$/.test(ce
 /** For one pass through the rows. A title holds until the next one, and a note outside the table for all rows. */
 async function readingTitles(table: FileTable): Promise<(row: TableRow) => string[]> {
   const unknown = (texts: readonly string[]) => texts.filter((text) => !isHarmlessTitle(text));
-  const between = new Set<string>();
-  for await (const rows of table.rows())
-    for (const title of rows.flatMap(({ titles = [] }) => titles)) between.add(title);
   const [firstSheet = '', ...above] = table.titles;
-  const below = table.margins
-    .filter((cells) => ![...above, ...between].some((title) => title.includes(cells[0] ?? '')))
-    .map((cells) => cells.join(' '));
+  const notIn = (titles: readonly string[], margins: FileTable['margins']) =>
+    margins.filter((cells) => !titles.some((title) => title.includes(cells[0] ?? '')));
+  let margins = notIn(above, table.margins);
+  for await (const rows of margins.length === 0 ? [] : table.rows())
+    margins = notIn(
+      rows.flatMap(({ titles = [] }) => titles),
+      margins,
+    );
+  const below = margins.map((cells) => cells.join(' '));
   const ofAll = unknown([...above, ...below]);
   let current: { sheet: string | null; titles: string[] } | undefined;
   return ({ sheet, titles, written }) => {
@@ -267,9 +270,10 @@ async function findStoredNotes(
 /** The rows that speak of a change of owner, and whose name or stored history shows one. */
 async function findNewOwners(store: Store, all: readonly TableRow[]): Promise<Set<TableRow>> {
   const rows = all.filter(({ written }) => written.some((cell) => cell !== null && speaksOfNewOwner(cell)));
-  const roofs = await findBookedRoofs(
+  const roofs = await readForRows(
     store,
     rows.map(({ cells }) => cells),
+    listBookedRoofs,
   );
   return new Set(
     rows.filter(({ cells: { householdName } }, at) => {

@@ -1,45 +1,104 @@
 /**
- * Checks a file of stations, and writes nothing (STN-5). First the whole file is read for its plans, payees and
- * differences from the books; each of these readings hands its rows on to the next. Then each group of rows goes through
- * the passes, whose verdicts are merged.
+ * Checks a file whose rows describe roofs: stations, mappings, rent plans or payees. It writes nothing (STN-5, CHG-1).
+ *
+ *     cells → typed roof → differences from the books → answers → changes
+ *
+ * A file is not held in memory, so each step that depends on other rows goes through the rows once.
  */
-import type { Table } from '../../../../files/table.ts';
+import type { AnsweredDoubt, Doubt } from '../../../../domain/imports/doubt.ts';
+import { stopsPayment } from '../../../../domain/imports/open-questions.ts';
+import type { FileTable, TableColumns } from '../../../../files/table.ts';
+import { readCurrentMonth } from '../../../../store/clock.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { ImportContext } from '../../../imports/import-kind.ts';
-import { addDecisions, refuseHeldBack, reviewLedger } from '../review/review-ledger.ts';
-import { readStations } from './check-station-rows.ts';
-import { type Checked, mergeVerdicts, type Pass } from './pass.ts';
-import { readDetails } from './station-row-details.ts';
-import { readPayees } from './station-row-payees.ts';
-import { readLedgerPlans } from './station-row-plans.ts';
-import type { StationColumn, StationRow } from './station-rows.ts';
+import type { CheckContext, CheckedRow, PlacedDoubt, RowVerdict } from '../../../imports/import-kind.ts';
+import { screenRows } from '../../../imports/screen-rows.ts';
+import type { Comparison } from '../compare/compare-roofs.ts';
+import { compareRoofs } from '../compare/compare-roofs.ts';
+import { findingTexts } from '../doubts/unexplained-items.ts';
+import type { DecidedRow, LedgerCheck, LedgerDoubts } from './ledger-rows.ts';
+import { selectComparable, selectReady } from './ledger-rows.ts';
+import type { LedgerRow } from './read-roofs.ts';
+import { likelyRoofOf, roofOf, shownRow, withRoofs } from './read-roofs.ts';
+import type { RoofSurvey } from './survey-ledger.ts';
+import { surveyLedger } from './survey-ledger.ts';
 
-export async function* checkLedger(
-  store: Store,
-  context: ImportContext,
-  table: Table<StationColumn>,
-): AsyncGenerator<readonly Checked[]> {
-  const plans = await readLedgerPlans(store, context, table);
-  const details = await readDetails(store, context, table.layout);
-  const payees = await readPayees(store, context, plans.table);
-  const review = await reviewLedger(store, context, payees.table);
-  const stations = await readStations(store, context, review.table);
-
-  const passes = [refuseHeldBack, stations.pass, payees.pass, details.pass, plans.pass, addDecisions];
-  for await (const rows of review.table.rows()) yield await judge(passes, rows);
-  for await (const rows of review.endMissingRoofs()) yield await judge([plans.pass], rows);
-  details.warn();
+/** The parts in which the kinds of ledger differ. */
+export interface Ledger<Request> extends Comparison {
+  readonly columns: TableColumns;
+  readsCards(table: FileTable): boolean;
+  /** Whether the texts that are not read must be known to be harmless (IMP-37). */
+  readonly asksAboutTexts: boolean;
+  /** They find the doubts about how a row is read, in this order. */
+  readonly doubts: readonly LedgerDoubts[];
+  /** @returns a function that gets the groups of rows in their order, and says what writing each row would change */
+  listChanges(check: LedgerCheck, survey: RoofSurvey): Promise<ListChanges<Request>>;
 }
 
-async function judge(passes: readonly Pass[], rows: readonly StationRow[]): Promise<Checked[]> {
-  let checked = rows.map((row): Checked => ({ row, verdict: { outcome: 'UNCHANGED' } }));
-  for (const pass of passes) {
-    const verdicts = await pass(checked);
-    checked = checked.map((one) => {
-      const added = verdicts.get(one);
-      if (added === undefined) return one;
-      return { ...one, verdict: mergeVerdicts(one.verdict, added) };
-    });
+export interface ListChanges<Request> {
+  ofRows(rows: readonly DecidedRow[]): Promise<RowVerdict<Request>[]>;
+  /** Called after the last row. */
+  warn?(): void;
+}
+
+export async function* checkLedger<Request>(
+  store: Store,
+  context: CheckContext,
+  table: FileTable,
+  kind: Ledger<Request>,
+): AsyncGenerator<CheckedRow<string, Request>[]> {
+  const check = { store, context, table, currentMonth: await readCurrentMonth(store) };
+  const { screened, survey } = await readLedger(check, kind);
+  await using _ = screened;
+  const shown = (checked: CheckedRow<string, Request>[]) => checked.map(withShownRow);
+
+  // A roof that is missing from a continued file may still wait for its answer.
+  const hasWork = !screened.isAllWithheld || context.continues !== undefined;
+  if (screened.isAllWithheld)
+    for await (const checked of screened.complete<Request>([])) yield shown(checked);
+  if (hasWork) {
+    const decided = await compareRoofs(check, kind, survey, selectReady(screened));
+    const changes = await kind.listChanges(check, survey);
+    for await (const rows of decided.rows()) {
+      const verdicts = await changes.ofRows(rows);
+      const judged = rows.map((row, at) => ({ row, verdict: verdicts[at]! }));
+      for await (const checked of screened.complete(judged)) yield shown(checked);
+    }
+    changes.warn?.();
   }
-  return checked;
+
+  // So an unknown column does not hide the end of a lease, and all questions come in one round (IMP-65).
+  const waiting = selectComparable(screened);
+  if (waiting.rowCount > 0)
+    await compareRoofs({ ...check, context: askingOnlyStops(context) }, kind, survey, waiting);
+}
+
+/** Types the rows, surveys them, and asks how to read them. */
+async function readLedger(check: LedgerCheck, kind: Ledger<unknown>) {
+  const { store, context, table } = check;
+  const ledger = withRoofs(store, table, { columns: kind.columns, readsCards: kind.readsCards(table) });
+  const findTexts = kind.asksAboutTexts ? await findingTexts(store, context.partnerOrgId, table) : null;
+  const { reading, roofs: survey } = await surveyLedger(ledger, findTexts);
+  const finders = await Promise.all(kind.doubts.map((open) => open(check, reading)));
+  const placeOf = (row: LedgerRow) => ({ rowNo: row.rowNo, cells: roofOf(row), likely: likelyRoofOf(row) });
+  return { screened: await screenRows(context, ledger, finders, { placeOf }), survey };
+}
+
+function withShownRow<Request>({ row, verdict }: CheckedRow<string, Request>): CheckedRow<string, Request> {
+  const { wanted } = row as Partial<DecidedRow>;
+  const shown = shownRow(row as LedgerRow, wanted ?? roofOf(row as LedgerRow));
+  if (!wanted?.card?.isHolderAssumed) return { row: shown, verdict };
+  return { row: { ...shown, cells: { ...shown.cells, holder: wanted.card.holder } }, verdict };
+}
+
+/** For rows that wait anyway: only a difference that stops a stored roof's payments is worth a question now. */
+function askingOnlyStops(context: CheckContext): CheckContext {
+  async function ask(doubts: readonly PlacedDoubt[]): Promise<AnsweredDoubt[]> {
+    const stops = (one: Doubt) => one.difference?.stationId != null && stopsPayment(one);
+    await context.ask(doubts.filter(stops));
+    const answered = await context.findAnswers(doubts);
+    return answered.map((one, at) =>
+      stops(one) || doubts[at]!.about === 'file' ? one : { ...one, answer: null },
+    );
+  }
+  return { ...context, ask, show: () => {} };
 }

@@ -2,7 +2,7 @@
 
 import type { RowOutcome, RowRefusal } from '../../../../domain/imports/import.ts';
 import type { RowEnd } from '../../../imports/import-kind.ts';
-import type { StationRowRequest } from '../ledger/station-rows.ts';
+import type { StationRowRequest } from '../station-rows.ts';
 
 const UNCHANGED: RowEnd = { outcome: 'UNCHANGED' };
 /** A row has the highest outcome of its steps: it has created something if its station, mapping, card or plan is new. */

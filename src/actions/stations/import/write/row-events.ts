@@ -3,11 +3,13 @@
  *
  * Protected by: the guards of the platform stations.
  */
+
 import type { OwnerHappening } from '../../../../domain/household-events/household-event.ts';
 import type { ShownChanges } from '../../../../domain/imports/import.ts';
 import type { KeptChange } from '../../../../domain/imports/undo.ts';
 import { maskCardNumbers, maskedAccount } from '../../../../domain/masked.ts';
 import { fault } from '../../../../domain/stations/naming-faults.ts';
+import type { SeenOwner } from '../../../../domain/stations/roof.ts';
 import { findEvent } from '../../../../store/household-events/household-events.ts';
 import { keepChanges } from '../../../../store/imports/import-changes.ts';
 import { findImport } from '../../../../store/imports/imports.ts';
@@ -30,25 +32,11 @@ export interface RowEvent {
   readonly numbers: SealedCells;
 }
 
-/** The present owner at the time of the check. */
-export interface SeenOwner {
-  readonly platformStationId: string;
-  readonly ownerId: string | null;
-  readonly ownerName: string | null;
-  /** The name that the row writes. An earlier row of the same roof may have written it already. */
-  readonly writtenName?: string | null;
-}
-
 export interface ReviewedRequest {
-  readonly seenOwner?: SeenOwner | undefined;
+  /** With the name that the row writes. An earlier row of the same roof may have written it already. */
+  readonly seenOwner?: (SeenOwner & { readonly writtenName?: string | null }) | undefined;
   readonly event?: RowEvent;
 }
-
-export const EVENT_WAITS = fault(
-  'HOUSEHOLD_EVENT_WAITING',
-  'The new name, with its card, phone and ID number, counts once a second clerk approves it on the household’s page. Until then, the station’s payments are stopped.',
-  '新户主姓名及其银行卡、电话和身份证号，须由另一位财务在农户页面批准后生效。批准前该电站止付。',
-);
 
 export const OWNER_CHANGED = fault(
   'CHANGED_MEANWHILE',

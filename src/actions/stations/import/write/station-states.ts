@@ -31,11 +31,11 @@ export interface MappingState extends Omit<MappingRow, 'updateTime'> {
 }
 
 /** A station with the mappings that the import has changed, or a mapping alone. */
-export interface Roof {
+export interface RoofState {
   readonly station: StationState | null;
   readonly mappings: readonly MappingState[];
 }
-export type RoofChange = KeptChange<Roof, Roof>;
+export type KeptRoof = KeptChange<RoofState, RoofState>;
 
 export interface RoofNames {
   readonly stationIds: readonly string[];
@@ -133,7 +133,7 @@ export async function keepForUndo(
     if (!changed.has(id) && (withPayees.has(id) || !isDeepStrictEqual(station, before.stations.get(id))))
       changed.set(id, []);
   const kept = new Map(
-    (await listChangesOf(tx, importId, [...changed.keys()])).map((one) => [one.subject, one as RoofChange]),
+    (await listChangesOf(tx, importId, [...changed.keys()])).map((one) => [one.subject, one as KeptRoof]),
   );
   const created = (await listCompaniesNamed(tx, companies)).filter(({ id }) => !known.has(id));
   await keepChanges(tx, importId, [
@@ -152,10 +152,10 @@ export async function keepForUndo(
 /** @param earlier of a row that the same import has written in an earlier step */
 function changeOf(
   subject: string,
-  { station, mappings }: Roof,
+  { station, mappings }: RoofState,
   before: RoofStates,
-  earlier?: RoofChange,
-): RoofChange {
+  earlier?: KeptRoof,
+): KeptRoof {
   const written = new Map(earlier?.written.mappings.map((one) => [one.id, one]));
   const former = {
     station: (earlier === undefined ? before.stations.get(subject) : earlier.former?.station) ?? null,

@@ -42,11 +42,11 @@ import { changeStations } from '../../change-stations.ts';
 import { findCompanies, type KnownCompanies } from '../../find-companies.ts';
 import { type HistoryRequest, planHistory } from '../../plan-history.ts';
 import { errorOf, nameHousehold } from '../../save-mapping.ts';
-import { inRounds } from '../ledger/station-rows.ts';
+import { inRounds } from '../station-rows.ts';
 import {
+  type KeptRoof,
   lockRoofStates,
   type MappingState,
-  type RoofChange,
   type RoofStates,
   type StationState,
 } from './station-states.ts';
@@ -57,13 +57,13 @@ interface Pair {
   readonly was: MappingState | undefined;
 }
 
-const pairsOf = ({ written, former }: RoofChange): Pair[] =>
+const pairsOf = ({ written, former }: KeptRoof): Pair[] =>
   written.mappings.map((now) => ({ now, was: former?.mappings.find(({ id }) => id === now.id) }));
 
-const stationIdsOf = ({ written: { station, mappings } }: RoofChange): string[] =>
+const stationIdsOf = ({ written: { station, mappings } }: KeptRoof): string[] =>
   station === null ? mappings.flatMap((one) => one.platformStationId ?? []) : [station.id];
 
-const newStationOf = ({ written, former }: RoofChange): StationState[] =>
+const newStationOf = ({ written, former }: KeptRoof): StationState[] =>
   written.station === null || former?.station ? [] : [written.station];
 
 /** The mapping is withdrawn, or loses its platform station. */
@@ -72,7 +72,7 @@ const isCutOff = ({ now, was }: Pair): boolean => was?.platformStationId !== now
 export async function undoRoofs(
   tx: Transaction,
   { undone, author }: UndoContext,
-  changes: readonly RoofChange[],
+  changes: readonly KeptRoof[],
 ): Promise<UndoEnd[]> {
   const stationIds = changes.flatMap(stationIdsOf);
   const present = await lockRoofStates(tx, {
@@ -125,7 +125,7 @@ export async function undoRoofs(
 async function findObstacles(
   tx: Transaction,
   undone: StoredImport,
-  changes: readonly RoofChange[],
+  changes: readonly KeptRoof[],
   present: RoofStates,
 ): Promise<(UndoObstacle | null)[]> {
   const stationIds = changes.flatMap(stationIdsOf);
@@ -221,7 +221,7 @@ async function withdrawMappings(tx: Transaction, pairs: readonly Pair[], author:
 const added = (now: readonly string[] = [], was: readonly string[] = now): string[] =>
   now.filter((month) => !was.includes(month));
 
-function periodsOf(change: RoofChange): HistoryRequest[] {
+function periodsOf(change: KeptRoof): HistoryRequest[] {
   const [platformStationId = ''] = stationIdsOf(change);
   const takeBack =
     (partnerOrgId: string | null) =>
@@ -239,11 +239,7 @@ function periodsOf(change: RoofChange): HistoryRequest[] {
   ];
 }
 
-async function takeBackPeriods(
-  tx: Transaction,
-  changes: readonly RoofChange[],
-  author: Author,
-): Promise<void> {
+async function takeBackPeriods(tx: Transaction, changes: readonly KeptRoof[], author: Author): Promise<void> {
   for (const round of inRounds(changes.flatMap(periodsOf), (one) => one.platformStationId))
     await writeHistory(
       tx,
@@ -288,11 +284,7 @@ async function restoreMappings(
   }
 }
 
-async function restoreStations(
-  tx: Transaction,
-  changes: readonly RoofChange[],
-  author: Author,
-): Promise<void> {
+async function restoreStations(tx: Transaction, changes: readonly KeptRoof[], author: Author): Promise<void> {
   const requests = changes
     .flatMap(({ former }) => former?.station ?? [])
     .map(({ id, sales: _, ...fields }) => ({ isNew: false as const, id, fields }));
@@ -332,7 +324,7 @@ const OF_STATION = [
   'projectCompanyName',
 ] as const;
 
-function showChanges(change: RoofChange, companies: KnownCompanies): ShownChanges {
+function showChanges(change: KeptRoof, companies: KnownCompanies): ShownChanges {
   const { written, former } = change;
   if (former === null) return {};
   const named = (one: StationState | null) =>

@@ -24,9 +24,9 @@ import { openCells, type RowDetails } from '../../../register/sealed-cells.ts';
 import { keepDetailChanges } from '../../../register/undo-details.ts';
 import { type DetailEdit, keepNumbersAfterRename, writeDetails } from '../../../register/write-details.ts';
 import { readForRows } from '../../find-named.ts';
-import { judgeCells, noteOf } from '../ledger/station-row-details.ts';
-import type { StationRowRequest } from '../ledger/station-rows.ts';
+import { judgeCells, noteOf } from '../changes/detail-changes.ts';
 import { authorOf } from '../mapping-rows.ts';
+import type { StationRowRequest } from '../station-rows.ts';
 
 type ComparedOwner = Person & { readonly platformStationId: string };
 

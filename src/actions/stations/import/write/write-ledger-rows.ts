@@ -6,6 +6,7 @@
  */
 
 import { companyNotUnique } from '../../../../domain/stations/naming-faults.ts';
+import { EVENT_WAITS } from '../../../../domain/stations/review/owner-checks.ts';
 import type { StationRequest } from '../../../../domain/stations/station.ts';
 import { hitsUniqueKey } from '../../../../store/duplicate-key.ts';
 import { ignoreRollback, Rollback } from '../../../../store/rollback.ts';
@@ -19,12 +20,12 @@ import { ensureCompanies } from '../../change-companies.ts';
 import { changeMappings } from '../../change-mappings.ts';
 import { changeStations } from '../../change-stations.ts';
 import { findStations } from '../../find-named.ts';
-import { writeRowChanges } from '../history-rows.ts';
-import type { StationRowRequest } from '../ledger/station-rows.ts';
-import { inRounds } from '../ledger/station-rows.ts';
+import { writeRowChanges } from '../changes/history-rows.ts';
 import { authorOf, endOfMapping } from '../mapping-rows.ts';
+import type { StationRowRequest } from '../station-rows.ts';
+import { inRounds } from '../station-rows.ts';
 import { RowEnds } from './row-ends.ts';
-import { EVENT_WAITS, fileRowEvents, listRowsOfChangedOwners, OWNER_CHANGED } from './row-events.ts';
+import { fileRowEvents, listRowsOfChangedOwners, OWNER_CHANGED } from './row-events.ts';
 import { keepForUndo, lockBeforeImport } from './station-states.ts';
 import { listComparedOwners, writeRowDetails } from './write-details.ts';
 

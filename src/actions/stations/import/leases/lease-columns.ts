@@ -1,0 +1,106 @@
+/** The optional rent plans in a file of stations. They are created only if a person asks for it (IMP-19). */
+
+import { findAnswer, option, takesLikely } from '../../../../domain/imports/doubt.ts';
+import type { Question } from '../../../../domain/imports/question.ts';
+import { isPriceName } from '../../../../domain/rent-plans/lease-columns.ts';
+import type { Text } from '../../../../domain/text.ts';
+import { HeadingMatcher } from '../../../../files/headings.ts';
+import type { FileTable, ReadOptions, TableColumns, TableLayout } from '../../../../files/table.ts';
+import type { ReadColumns } from '../../../imports/import-kind.ts';
+import {
+  type LeaseLayout,
+  leaseColumnsOf,
+  PLAN_COLUMNS,
+  readLeaseTable,
+} from '../../../rent-plans/import/lease-table.ts';
+import { hasLease } from '../../../rent-plans/import/read-leases.ts';
+import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
+import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
+import { roofOf } from '../ledger/read-roofs.ts';
+import { STATION_COLUMNS } from '../station-rows.ts';
+
+const RENT_PLANS: Question = {
+  code: 'RENT_PLANS',
+  text: {
+    en: 'The file seems to state the rent of each lease. Should Rooftally save these terms as rent plans, and generate our bills from them? Our bills are our own calculation of each month’s rent, against which the partner’s bills are checked.',
+    zh: '文件中似乎有合同租金。是否据此按月生成我方账单？',
+  },
+  options: [
+    option('take', 'Read them as rent plans', '读作租金计划'),
+    option('skip', 'Import only the stations', '只导入电站'),
+  ],
+};
+const RENT_HEADING = /租金|单价|块数|price|(yearly|annual|monthly) ?rent/i;
+
+const { activeFromMonth } = STATION_COLUMNS;
+/** The end dates in a file of stations that has no rents. The answer to import only the stations leaves them unread (CHG-6). */
+const END_COLUMNS = { lastDay: PLAN_COLUMNS.lastDay, endedOn: PLAN_COLUMNS.endedOn };
+
+const COLUMNS_WITH_PLANS: TableColumns = {
+  ...STATION_COLUMNS,
+  // 起租日期 is the plan's first day here. Without another column, it still gives the mapping's first month.
+  activeFromMonth: { ...activeFromMonth, spareHeadings: activeFromMonth.spareHeadings.slice(0, 3) },
+  ...PLAN_COLUMNS,
+};
+
+/**
+ * The leases of a file are read unless the answer is `skip`, so that stored plans are compared with them in any case. If
+ * a heading only looks like a rent, they are read only with the answer `take`.
+ */
+export async function readStationTable(read: ReadColumns, options: ReadOptions): Promise<FileTable> {
+  const given = findAnswer(RENT_PLANS, options.answers);
+  const asking = (table: FileTable, question: Question) => ({
+    ...table,
+    layout: { ...table.layout, questions: [...(table.layout.questions ?? []), question] },
+  });
+  if (given === 'take') return asking(await readLeaseTable(read, COLUMNS_WITH_PLANS, options), RENT_PLANS);
+  const table = await read({ ...STATION_COLUMNS, ...(given === null && END_COLUMNS) }, options);
+  const rents = findRentColumns(table.layout, options);
+  if (rents.length === 0) return table;
+  if (given === 'skip' || !rents.some(({ isCertain }) => isCertain)) return asking(table, RENT_PLANS);
+  await table[Symbol.asyncDispose]();
+  const leases = await readLeaseTable(read, COLUMNS_WITH_PLANS, options);
+  return takesLikely(options.answers) ? asking(leases, { ...RENT_PLANS, likely: 'take' }) : leases;
+}
+
+function findRentColumns(layout: TableLayout, options: ReadOptions) {
+  const amounts = leaseColumnsOf(layout, options).flatMap(({ name, at }) => (name === 'panels' ? [] : at));
+  const matcher = new HeadingMatcher(PLAN_COLUMNS, options);
+  return layout.columns.flatMap(({ heading, samples }, at) => {
+    const isCertain = amounts.includes(at) || isPriceName(matcher.meaningOf(heading).name);
+    return samples.length > 0 && (isCertain || RENT_HEADING.test(heading)) ? { at, isCertain } : [];
+  });
+}
+
+/** A row with a rent waits for the answer, unless its lease can be compared with a stored plan. */
+export const unaskedPlans: LedgerDoubts = async ({ store, context, table: { layout } }) => {
+  const { leaseColumns, questions = [] } = layout as LeaseLayout;
+  const listed = questions.find(({ code }) => code === RENT_PLANS.code);
+  const question = listed ?? RENT_PLANS;
+  const isAnswered = findAnswer(question, context.statements.answers) !== null;
+  if ((listed ?? leaseColumns) === undefined || isAnswered) return async () => [];
+  const doubt = { question, finding: { en: 'The row seems to state a rent.', zh: '此行似乎写有租金。' } };
+  if (leaseColumns === undefined) {
+    const rents = findRentColumns(layout, {});
+    return async (rows) =>
+      rows.map(({ written }) => (rents.some(({ at }) => written[at] != null) ? [doubt] : []));
+  }
+  return async (rows) => {
+    const roofs = rows.map((row) => roofOf(row));
+    const stored = await findStoredPlans(store, roofs);
+    return rows.map((row, at) => (hasLease(row, leaseColumns) && !stored.has(roofs[at]!) ? [doubt] : []));
+  };
+};
+
+export function warningsOfEnds({ columns, leaseColumns }: LeaseLayout): Text[] {
+  if (leaseColumns !== undefined) return [];
+  const matcher = new HeadingMatcher(END_COLUMNS, {});
+  const isEnd = (heading: string) =>
+    matcher.findKnown(heading) === 'endedOn' || matcher.findSpare('endedOn', [heading]) === 0;
+  return columns
+    .filter(({ name, heading, samples }) => name === null && samples.length > 0 && isEnd(heading))
+    .map(({ heading }) => ({
+      en: `The column “${heading}” is not read, so no lease is ended. Import the file with its rent plans, or end these plans.`,
+      zh: `“${heading}”列未被读取，不会终止任何租约。请将此文件读作租金计划，或直接修改租金计划。`,
+    }));
+}
