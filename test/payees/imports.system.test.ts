@@ -98,7 +98,7 @@ describe('payees: imports', () => {
 
   it('PYE-4 PYE-5 a row of stations is written with its payee or not at all, and its operator can withdraw it', async () => {
     const [east, west] = [await makePartner(world.store), await makePartner(world.store)];
-    const [stored, soldLater] = (await newStations(2)) as [string, string];
+    const [stored, soldLater, sameName] = (await newStations(3)) as [string, string, string];
     const number = cardNo(++serial);
     const file = [
       `${STATION_HEADINGS},生效月份,失效月份`,
@@ -108,11 +108,14 @@ describe('payees: imports', () => {
       `N-3,王丽,临邑,,王丽,${cardNo(++serial)},,,`,
       `P${stored},,,,杨桂英,${cardNo(++serial)},农业银行,,`,
       `P${soldLater},,临邑,,杨桂英,${cardNo(++serial)},农业银行,,`,
+      // The owner is still as written, so the row gets as far as its payee.
+      `P${sameName},杨桂英,临邑,,杨桂英,${cardNo(++serial)},农业银行,,`,
     ];
     const { id } = await world.imports.drain(await world.upload('operator', 'stations', file));
-    await world.store.insert(
-      insertInto(OwnerChange, { platformStationId: soldLater, fromMonth: '2026-06', formerName: '卖方' }),
-    );
+    for (const platformStationId of [soldLater, sameName])
+      await world.store.insert(
+        insertInto(OwnerChange, { platformStationId, fromMonth: '2026-06', formerName: '卖方' }),
+      );
     await world.imports.drain(await world.post('operator', `/imports/${id}/start`));
     expect(await endsOf(id)).to.deep.equal([
       'CREATED',
@@ -121,8 +124,10 @@ describe('payees: imports', () => {
       'INVALID_FIELD',
       'CREATED',
       'CHANGED_MEANWHILE',
+      'PAYEE_MONTH_NEEDED',
     ]);
-    expect((await world.get(`/own-stations/${soldLater}`)).projectCompanyName).to.equal(null);
+    for (const refused of [soldLater, sameName])
+      expect((await world.get(`/own-stations/${refused}`)).projectCompanyName).to.equal(null);
     expect((await listOf(id)).map((one: { warnings: string[] }) => one.warnings)).to.deep.equal([[], []]);
     expect((await world.importFile('operator', 'stations', file)).rows).to.include({
       CREATED: 0,
