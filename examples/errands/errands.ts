@@ -36,7 +36,7 @@ export async function checkFile(
 }
 
 /** @param choices the body of `POST /imports/{id}/checks` */
-async function checkAgain(api: AdminClient, id: string, choices: object): Promise<void> {
+export async function checkAgain(api: AdminClient, id: string, choices: object): Promise<void> {
   await api.post(`/imports/${id}/checks`, choices);
   await untilImport(api, id, 'CHECKED');
 }

@@ -2,8 +2,10 @@
 
 import { expect } from 'chai';
 import { absentRow } from '../../src/actions/imports/absent-row.ts';
-import type { DoubtFinder, StepwiseKind } from '../../src/actions/imports/import-kind.ts';
+import type { StepwiseKind } from '../../src/actions/imports/import-kind.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
+import type { DoubtFinder } from '../../src/actions/imports/screened-kind.ts';
+import { screened } from '../../src/actions/imports/screened-kind.ts';
 import { MISSING_ROOF, OUT_OF_DATE } from '../../src/domain/imports/difference.ts';
 import { option, refusalOfDoubts } from '../../src/domain/imports/doubt.ts';
 import type { Answers, Question } from '../../src/domain/imports/question.ts';
@@ -43,12 +45,16 @@ const remarks: DoubtFinder = async () => async (rows) =>
   );
 
 /** Asks about other names and missing roofs among the stations with this prefix, and only notes what it would write. */
-function askingKind(prefix: string, written: unknown[]): StepwiseKind {
+function askingKind(prefix: string, written: unknown[]) {
   const { name, role, needs, columns } = KINDS.stations;
-  return {
+  let inFile: unknown[] = [];
+  const noteRoofs: DoubtFinder = async (_store, _partnerOrgId, table) => {
+    inFile = (await allRows(table)).map(({ cells }) => cells.platformStationNo);
+    return async () => [];
+  };
+  const kind: StepwiseKind = {
     ...{ name, role, needs, columns },
-    doubts: [remarks],
-    async *check(store, { ask, wholeTable }, table) {
+    async *check(store, { ask }, table) {
       const roofs = await store.many(
         sql`SELECT ${pick(station, 'id', 'stationNo', 'householdName')} FROM ${station} WHERE ${station.stationNo} LIKE ${`${prefix}%`}`,
       );
@@ -69,7 +75,8 @@ function askingKind(prefix: string, written: unknown[]): StepwiseKind {
           effect: '100.10',
           options,
         };
-        const doubts = await ask!([{ question, finding: sameText(roof.stationNo), difference, rowNo }]);
+        const about = rowNo === null ? 'absent roof' : { rowNo, cells: {} };
+        const doubts = await ask([{ question, finding: sameText(roof.stationNo), difference, about }]);
         const { answer, when = '' } = doubts[0]!;
         if (answer === null) return { outcome: 'REFUSED', refusal: refusalOfDoubts(doubts)! } as const;
         if (answer === OUT_OF_DATE.value) return { outcome: 'UNCHANGED' } as const;
@@ -86,7 +93,6 @@ function askingKind(prefix: string, written: unknown[]): StepwiseKind {
           },
         ];
       }
-      const inFile = (await allRows(wholeTable!)).map(({ cells }) => cells.platformStationNo);
       for (const roof of roofs.filter(({ stationNo }) => !inFile.includes(stationNo))) {
         const verdict = await askAbout(GONE, roof, null, null);
         if (verdict.outcome === 'CHANGED')
@@ -98,6 +104,7 @@ function askingKind(prefix: string, written: unknown[]): StepwiseKind {
       return requests.map(() => ({ outcome: 'CHANGED' }));
     },
   };
+  return screened(kind, [noteRoofs, remarks]);
 }
 
 describe('imports: differences and their answers', () => {

@@ -1,10 +1,12 @@
 /** The import kind `bills`, from the rows that the reader gives to the stored push. */
+
 import { expect } from 'chai';
-import type { CheckedRow, ImportContext } from '../../src/actions/imports/import-kind.ts';
+import { withoutPreview } from '../../src/actions/imports/asked-questions.ts';
+import type { CheckedRow } from '../../src/actions/imports/import-kind.ts';
 import { billsImport } from '../../src/actions/pushes/import-bills.ts';
 import { PUSH_COLUMNS, type PushColumn } from '../../src/actions/pushes/push-columns.ts';
 import type { PushTable } from '../../src/actions/pushes/table-events.ts';
-import type { TableRow } from '../../src/files/table.ts';
+import type { FileTable, TableRow } from '../../src/files/table.ts';
 import { findLastOperation } from '../../src/store/audit/operation-audit.ts';
 import { insertImport } from '../../src/store/imports/imports.ts';
 import { upsertPartnerAccounts } from '../../src/store/ledger/partner-accounts.ts';
@@ -58,7 +60,7 @@ describe('importing a partner’s bills', () => {
   async function world(versioned: 0 | 1) {
     const partner = await makePartner(database.store, { versioned });
     const station = await makeMapping(database.store, partner.partnerOrgId);
-    const context: ImportContext = {
+    const context = withoutPreview(database.store, {
       partnerOrgId: partner.partnerOrgId,
       paymentOrderId: null,
       importer: { name: 'Lin' },
@@ -72,7 +74,7 @@ describe('importing a partner’s bills', () => {
       fileDigest: '',
       statements: {},
       reason: null,
-    };
+    });
     const bill = (billYearMonth: string, cells: Cells = {}): Cells => ({
       partnerStationNo: station.partnerStationNo,
       billYearMonth,
@@ -80,16 +82,25 @@ describe('importing a partner’s bills', () => {
       ...cells,
     });
     const check = async (...bills: Cells[]) => {
-      const checked: CheckedRow<PushColumn, null>[] = [];
-      for await (const rows of billsImport.check(database.store, context, tableOf(...bills)))
+      const checked: CheckedRow<string, null>[] = [];
+      for await (const rows of billsImport.check(
+        database.store,
+        context,
+        tableOf(...bills) as FileTable<PushColumn>,
+      ))
         checked.push(...rows);
       return checked.map(({ verdict }) => verdict);
     };
     const push = async (...bills: Cells[]) => {
       const recorded: CheckedRow<PushColumn, null>[] = [];
-      const { pushId } = await billsImport.push(database.store, context, tableOf(...bills), async (rows) => {
-        recorded.push(...rows);
-      });
+      const { pushId } = await billsImport.push(
+        database.store,
+        context,
+        tableOf(...bills) as FileTable<PushColumn>,
+        async (rows) => {
+          recorded.push(...rows);
+        },
+      );
       return { pushId, outcomes: recorded.map(({ verdict }) => verdict.outcome) };
     };
     return { partner, station, bill, check, push };

@@ -38,9 +38,9 @@ export function screened(
     if (open !== undefined)
       throw new RefusedError('invalid', open.refusalCode ?? open.question.code, open.question.text);
     if (rows.isAllWithheld) yield* rows.complete([]);
-    else
-      for await (const checked of kind.check(store, context, readyOf(table, rows)))
-        yield* rows.complete<unknown>(checked);
+    if (rows.isAllWithheld && context.continues === undefined) return;
+    for await (const checked of kind.check(store, context, readyOf(table, rows)))
+      yield* rows.complete<unknown>(checked);
   }
   if (!('push' in kind)) return { ...kind, check };
   return {

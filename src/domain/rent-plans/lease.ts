@@ -96,6 +96,10 @@ export function readEnd(text: string): string | null {
   return /[0-9]/.test(text) ? readDay(text, true) : NO_END;
 }
 
+/** The last day that a cell such as 2025年底 calls paid. */
+export const readPaidDay = (text: string): string | null =>
+  readDay(text.replace(/^(20[0-9]{2})年?[底末度]?$/, '$1-12').replace(/月[底末]$/, '月'), true);
+
 /** `2023.5.1-2048.4.30` */
 export function readRange(text: string): Days | null {
   const [, from = '', to = ''] = RANGE.exec(plainText(text)) ?? [];

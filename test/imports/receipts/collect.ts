@@ -93,12 +93,14 @@ async function check(ask: Ask, upload: Upload, office: Office | undefined, query
   return [
     ...rows,
     ...questions.map(describeQuestion).sort(),
-    ...warnings.map((text) => `WARNING ${text}`).sort(),
+    ...warnings.map((text: string) => `WARNING ${text}`).sort(),
   ];
 }
 
 function describeQuestion({ code, rows, answer, items = [] }: Answer): string {
-  const asked = items.map(({ heading, value }) => ` [${heading}${value === null ? '' : `: ${value}`}]`);
+  const asked = items.map(
+    ({ heading, value }: Answer) => ` [${heading}${value === null ? '' : `: ${value}`}]`,
+  );
   return `QUESTION ${code} rows=${rows} answer=${answer}${asked.join('').replaceAll('\n', '; ')}`;
 }
 

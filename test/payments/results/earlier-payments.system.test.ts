@@ -6,6 +6,7 @@
  */
 
 import { expect } from 'chai';
+import { withoutPreview } from '../../../src/actions/imports/asked-questions.ts';
 import type { RowVerdict } from '../../../src/actions/imports/import-kind.ts';
 import { rules } from '../../../src/actions/inspection/all.ts';
 import { runRules } from '../../../src/actions/inspection/run-rules.ts';
@@ -75,7 +76,8 @@ describe('earlier payments', () => {
       [Symbol.asyncDispose]: async () => {},
     };
     const verdicts: RowVerdict<NewEarlierPayment>[] = [];
-    for await (const rows of kind.check(world.store, contextOf(partnerOrgId), table))
+    const context = withoutPreview(world.store, contextOf(partnerOrgId));
+    for await (const rows of kind.check(world.store, context, table as never))
       verdicts.push(...rows.map(({ verdict }) => verdict));
     return verdicts;
   }

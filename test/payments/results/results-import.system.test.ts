@@ -4,8 +4,10 @@
  * Each test begins with a published order of three stations with one bill of 110.00 each for January 2026. In the files,
  * 成功 is "paid" and 失败 "failed".
  */
+
 import { createHash } from 'node:crypto';
 import { expect } from 'chai';
+import { withoutPreview } from '../../../src/actions/imports/asked-questions.ts';
 import type { CheckedResult } from '../../../src/actions/payments/results/check-results.ts';
 import { resultsImport } from '../../../src/actions/payments/results/results-import.ts';
 import type { ImportStatements } from '../../../src/domain/imports/import.ts';
@@ -85,7 +87,7 @@ describe('payments: the import of payment results', () => {
     };
     await using table = await readTable({ bytes }, resultsImport.columns, {});
     const verdicts: CheckedResult['verdict'][] = [];
-    for await (const group of resultsImport.check(world.store, context, table))
+    for await (const group of resultsImport.check(world.store, withoutPreview(world.store, context), table))
       verdicts.push(...group.map(({ verdict }) => verdict));
     const requests = verdicts.flatMap((verdict) => ('request' in verdict ? verdict.request : []));
     return {

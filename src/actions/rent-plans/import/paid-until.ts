@@ -3,7 +3,6 @@
 import { findAnswer, option } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { addDays, addMonths, earlierMonth, laterMonth } from '../../../domain/month.ts';
-import { readDay } from '../../../domain/spellings.ts';
 import { fault } from '../../../domain/stations/naming-faults.ts';
 import type { Roof } from '../../../domain/stations/roof.ts';
 import { askAboutFile } from '../../imports/import-kind.ts';
@@ -43,9 +42,6 @@ const ARREARS = {
   en: 'Choose an earlier first month if rent is still owed. Roofs that the file shows as unpaid before the first month to bill',
   zh: '如仍有欠租，请选择更早的起始账期。文件显示在起始账期之前尚有未付租金的电站',
 };
-
-export const readPaidDay = (text: string): string | null =>
-  readDay(text.replace(/^(20[0-9]{2})年?[底末度]?$/, '$1-12').replace(/月[底末]$/, '月'), true);
 
 /** The payments of a roof that has a plan are in the books, so its cell only keeps the plan from moving back. */
 export async function beginAfterPaidDays(

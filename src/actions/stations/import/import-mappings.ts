@@ -6,35 +6,21 @@
 import { MAPPING_CHECKS } from '../../../domain/stations/review/checks.ts';
 import type { WantedRoof } from '../../../domain/stations/roof.ts';
 import type { TableColumns } from '../../../files/table.ts';
-import type { Transaction } from '../../../store/transaction.ts';
-import type { ImportContext, RowEnd, StepwiseKind } from '../../imports/import-kind.ts';
-import { changeMappings } from '../change-mappings.ts';
+import type { StepwiseKind } from '../../imports/import-kind.ts';
 import { findMappings } from '../find-named.ts';
-import { CHANGE_MONTH_COLUMN, writeRowChanges } from './changes/history-rows.ts';
+import { CHANGE_MONTH_COLUMN } from './changes/history-rows.ts';
 import type { MappingRowRequest } from './changes/mapping-changes.ts';
 import { judgeMappingRows } from './changes/mapping-changes.ts';
-import {
-  judgeNumberRows,
-  NEW_NUMBER_COLUMN,
-  type NumberRow,
-  writeNumberRows,
-} from './changes/number-rows.ts';
+import { judgeNumberRows, NEW_NUMBER_COLUMN, type NumberRow } from './changes/number-rows.ts';
 import { unknownCycles } from './doubts/cycle-doubts.ts';
 import { otherOwners } from './doubts/other-households.ts';
 import { similarCompanies, similarPartnerNumbers } from './doubts/similar-rows.ts';
 import type { Ledger } from './ledger/check-ledger.ts';
 import { checkLedger } from './ledger/check-ledger.ts';
-import {
-  authorOf,
-  endOfMapping,
-  FirstRows,
-  MAPPING_COLUMNS,
-  MAPPING_HINTS,
-  warningsOfStart,
-} from './mapping-rows.ts';
+import { FirstRows, MAPPING_COLUMNS, MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
 import { COMPARED_HOUSEHOLD_COLUMN, COMPARED_HOUSEHOLD_HINT, NAMING_COLUMNS } from './station-columns.ts';
-import { keepForUndo, lockBeforeImport } from './write/station-states.ts';
 import { undoRoofs } from './write/undo-stations.ts';
+import { writeMappingRows } from './write/write-mapping-rows.ts';
 
 /** The columns of the exported list, so that a download can be corrected and uploaded. */
 const COLUMNS = {
@@ -131,46 +117,5 @@ export const mappingsKind: StepwiseKind<Column, MappingRowRequest | NumberRow> =
 
   undo: undoRoofs,
 
-  async write(tx, context, rows) {
-    const numbers = rows.flatMap((row) =>
-      'number' in row
-        ? [row.number.partnerStationNo, row.number.newStationNo]
-        : 'fromMonth' in row
-          ? []
-          : row.partnerStationNo,
-    );
-    const names = {
-      stationIds: rows.flatMap((row) => ('fromMonth' in row ? row.platformStationId : [])),
-      stationNos: [],
-      mappings: numbers.map((partnerStationNo) => ({
-        partnerOrgId: context.partnerOrgId!,
-        partnerStationNo,
-      })),
-    };
-    const companies = rows.flatMap((row) => ('projectCompanyName' in row && row.projectCompanyName) || []);
-    const before = await lockBeforeImport(tx, { ...names, companies });
-    const ends = await writeMappings(tx, context, rows);
-    await keepForUndo(tx, context.importId, before);
-    return ends;
-  },
+  write: writeMappingRows,
 };
-
-async function writeMappings(
-  tx: Transaction,
-  context: ImportContext,
-  rows: readonly (MappingRowRequest | NumberRow)[],
-): Promise<RowEnd[]> {
-  const { actor, reason } = authorOf(context);
-  const numbers = rows.filter((row) => 'number' in row);
-  const requests = rows.flatMap((row) => ('number' in row ? [] : row));
-  const renumbered = await writeNumberRows(tx, context.partnerOrgId!, numbers, requests, { actor, reason });
-  const moves = requests.filter((row) => 'fromMonth' in row);
-  const mappings = requests.flatMap((row) => ('fromMonth' in row ? [] : { ...row, reason }));
-  const outcomes = await changeMappings(tx, context.partnerOrgId!, mappings, actor, moves);
-  const moved = await writeRowChanges(tx, moves, { actor, reason });
-  return rows.map((row) => {
-    if ('number' in row) return renumbered.shift()!;
-    if ('fromMonth' in row) return moved.shift()!;
-    return endOfMapping(outcomes.shift()!);
-  });
-}

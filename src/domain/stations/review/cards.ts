@@ -41,12 +41,16 @@ export function isFormerOwnersCard(roof: BookedRoof, card: WrittenCard): boolean
   return known.length > 0 && !known.some(isOwn);
 }
 
+/** Whether the card is the stored one, apart from its holder. */
+export function isCardInForce(roof: BookedRoof, card: WrittenCard): boolean {
+  const stored = cardInForce(roof);
+  return stored !== undefined && isSameAccount(stored, { ...card, holder: stored.holder });
+}
+
 /** A file without holders says nothing against a relative who holds the card in the books. */
 export function isRelativesCard(roof: BookedRoof, card: WrittenCard): boolean {
-  const stored = cardInForce(roof);
-  if (!card.isHolderAssumed || stored === undefined || stored.holder === roof.owners.at(-1)!.value)
-    return false;
-  return isSameAccount(stored, { ...card, holder: stored.holder });
+  const isOwners = cardInForce(roof)?.holder === roof.owners.at(-1)!.value;
+  return card.isHolderAssumed === true && !isOwners && isCardInForce(roof, card);
 }
 
 /** Also true for the former holder or bank of a number that has stayed. */

@@ -27,8 +27,11 @@ import { checkRowChanges, NOTHING_TO_CHANGE } from './history-rows.ts';
 import type { MappingFile } from './number-rows.ts';
 import { refuseOutdatedRows } from './outdated-rows.ts';
 
-/** A row either changes the mapping, or moves it to another company from a month. */
-export type MappingRowRequest = MappingRequest | RowChange;
+/** A row changes the mapping, or moves it to another company from a month. Only answers make it do both. */
+export type MappingRowRequest =
+  | MappingRequest
+  | RowChange
+  | { readonly both: readonly [MappingRequest, RowChange] };
 
 interface MappingRow {
   readonly roof: WantedRoof;
@@ -113,9 +116,14 @@ export async function judgeMappingRows(
     const verdict =
       plan && verdictOf(plan.requested, plan.before?.platformStationNo ?? null, outcomes.shift()!);
     const moved = plan && moves.get(plan);
-    if (moved && verdict?.outcome === 'CHANGED') faults.push(MOVES_AND_CORRECTS);
+    if (moved && verdict?.outcome === 'CHANGED' && roof.changeFromMonth !== null)
+      faults.push(MOVES_AND_CORRECTS);
     if (verdict === null || faults.length > 0) return { outcome: 'REFUSED', refusal: refusalOf(faults) };
     if (!moved || verdict.outcome === 'REFUSED') return verdict;
+    if (verdict.outcome === 'CHANGED') {
+      const changes = { ...verdict.changes, ...moved.shown };
+      return { outcome: 'CHANGED', request: { both: [verdict.request, moved.change] }, changes };
+    }
     return { outcome: 'CHANGED', request: moved.change, changes: moved.shown };
   });
 }

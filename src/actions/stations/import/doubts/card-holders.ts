@@ -3,13 +3,17 @@
 import { findAnswer, option } from '../../../../domain/imports/doubt.ts';
 import { mayBeContradicted } from '../../../../domain/imports/presets.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
+import type { BookedRoof } from '../../../../domain/stations/review/booked-roof.ts';
+import { isCardInForce } from '../../../../domain/stations/review/cards.ts';
 import type { Roof } from '../../../../domain/stations/roof.ts';
 import { NO_CARD } from '../../../../domain/stations/roof.ts';
 import type { Text } from '../../../../domain/text.ts';
 import type { FileColumn, TableLayout } from '../../../../files/table.ts';
+import { listBookedRoofs } from '../../../../store/stations/compared-roofs.ts';
 import { askAboutFile } from '../../../imports/import-kind.ts';
 import { isOpen } from '../../../imports/screen-rows.ts';
 import { PAYEE_COLUMNS } from '../../../payees/payee-rows.ts';
+import { readForRows } from '../../find-named.ts';
 import type { LedgerCheck, LedgerDoubts } from '../ledger/ledger-rows.ts';
 import { roofOf } from '../ledger/read-roofs.ts';
 
@@ -66,16 +70,25 @@ export const unknownHolders: LedgerDoubts = async (check) => {
   const question = questionOf(check);
   if (findAnswer(question, check.context.statements.answers) !== null) return async () => [];
   const finding = { en: 'The card has no holder.', zh: '此行的银行卡没有写持卡人。' };
-  return async (rows) =>
-    rows.map((row) => (lacksHolder(roofOf(row)) && !row.doubts?.some(isOpen) ? [{ question, finding }] : []));
+  return async (rows) => {
+    const lacking = rows.filter((row) => lacksHolder(roofOf(row)) && !row.doubts?.some(isOpen));
+    const roofs = lacking.map((row) => roofOf(row));
+    const booked = await readForRows(check.store, roofs, listBookedRoofs);
+    const isStored = ({ card }: Roof, roof: BookedRoof | undefined) =>
+      card && roof && isCardInForce(roof, card);
+    const doubtful = new Set(lacking.filter((_, at) => !isStored(roofs[at]!, booked[at])));
+    return rows.map((row) => (doubtful.has(row) ? [{ question, finding }] : []));
+  };
 };
 
-/** Leaves out the cards without a holder, unless the answer is that they are their owners'. */
+/** Leaves out the cards without a holder, unless the answer is that they are their owners'. Without an answer, they are stored already. */
 export async function withAnsweredHolders(
   check: LedgerCheck,
   roofs: readonly Roof[],
 ): Promise<readonly Roof[]> {
-  if (!roofs.some(lacksHolder) || (await askAboutFile(check.context, questionOf(check))) === 'take')
-    return roofs;
+  if (!roofs.some(lacksHolder)) return roofs;
+  const question = questionOf(check);
+  const isAnswered = findAnswer(question, check.context.statements.answers) !== null;
+  if (isAnswered && (await askAboutFile(check.context, question)) === 'take') return roofs;
   return roofs.map((roof) => (lacksHolder(roof) ? { ...roof, ...NO_CARD } : roof));
 }

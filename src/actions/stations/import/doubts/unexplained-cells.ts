@@ -102,7 +102,7 @@ async function findBilledRoofs(store: Store, table: FileTable, isLeftOut: (row: 
       leftOut.map(({ cells }) => cells),
     );
     for (const row of leftOut)
-      if ((plans.get(row.cells)?.rows.at(-1)!.lastDay.slice(0, 7) ?? '') > currentMonth)
+      if ((plans.get(row.cells)?.rows.at(-1)?.lastDay.slice(0, 7) ?? '') > currentMonth)
         billed.add(roofOf(row));
   }
   return new Set([...billed].filter((roof) => !imported.has(roof)));

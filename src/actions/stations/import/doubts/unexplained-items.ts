@@ -20,7 +20,7 @@ import { COMMENT, quotesTitle, SHOWN_IN, TITLE } from '../../../../domain/import
 import { maskPersonalNumbers } from '../../../../domain/masked.ts';
 import { maskDetail } from '../../../../domain/register/fields.ts';
 import type { DetailVersion } from '../../../../domain/register/versions.ts';
-import { readEnd } from '../../../../domain/rent-plans/lease.ts';
+import { readEnd, readPaidDay } from '../../../../domain/rent-plans/lease.ts';
 import { identifyOwner } from '../../../../domain/stations/review/owners.ts';
 import { placeOf } from '../../../../domain/stations/roof.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
@@ -30,7 +30,6 @@ import { listBookedRoofs } from '../../../../store/stations/compared-roofs.ts';
 import { listStationsNamed, type StoredStation } from '../../../../store/stations/named.ts';
 import type { Store } from '../../../../store/store.ts';
 import { type LeaseLayout, leaseColumnsOf } from '../../../rent-plans/import/lease-table.ts';
-import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { findStationIds, readForRows } from '../../find-named.ts';
 
 const NOT_ENDED = /^(否|未(解约|终止|退租|拆除))$/;

@@ -3,7 +3,7 @@
 import type { AnsweredDoubt, Doubt } from '../../../../domain/imports/doubt.ts';
 import { dayOf } from '../../../../domain/month.ts';
 import { byField, REGISTER_FIELDS } from '../../../../domain/register/fields.ts';
-import { NO_END, readEnd, readRange } from '../../../../domain/rent-plans/lease.ts';
+import { NO_END, readEnd, readPaidDay, readRange } from '../../../../domain/rent-plans/lease.ts';
 import type { Roof, RoofChange, RoofField } from '../../../../domain/stations/roof.ts';
 import { ROOF_FIELDS } from '../../../../domain/stations/roof.ts';
 import { keepingRows } from '../../../../files/kept-rows.ts';
@@ -14,7 +14,6 @@ import type { Store } from '../../../../store/store.ts';
 import type { DoubtedRow, Rows } from '../../../imports/screen-rows.ts';
 import { PAYEE_COLUMNS, readPayee } from '../../../payees/payee-rows.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
-import { readPaidDay } from '../../../rent-plans/import/paid-until.ts';
 import { cellFaultsOf } from '../../find-named.ts';
 import { NO_CYCLE, readCycle } from '../mapping-rows.ts';
 import { readRow } from '../read-row.ts';
