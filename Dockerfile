@@ -1,12 +1,12 @@
 # Production image: the server's TypeScript runs as it is; of the web console, only the built files are in the image.
 
-FROM node:24-slim AS packages
+FROM node:26-slim AS packages
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
 # No package needs its install script here, and our own `prepare` is for the npm package.
 RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund
 
-FROM node:24-slim AS console
+FROM node:26-slim AS console
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
@@ -18,14 +18,14 @@ COPY docs docs
 RUN node bin/build-console.mjs
 
 # Debian 12 has only MariaDB's client, whose dumps MySQL refuses. MySQL's own comes from Debian sid, with its libraries.
-FROM node:24-slim AS client
+FROM node:26-slim AS client
 WORKDIR /app
 COPY package.json ./
 COPY src/stack src/stack
 COPY bin/fetch-client.ts bin/
 RUN node bin/fetch-client.ts && mkdir /backups /keys
 
-FROM node:24-slim
+FROM node:26-slim
 # `bin/launch.mjs` explains MALLOC_ARENA_MAX, and Node's options in the ENTRYPOINT. Here the heap grows in smaller steps,
 # because a cluster has many processes.
 ENV NODE_ENV=production \

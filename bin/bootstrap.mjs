@@ -1,13 +1,10 @@
 // The first step of `npm start`, `npm test` and similar commands. It also works right after `git clone`: it
-// installs missing packages, then starts the next step with a Node that runs TypeScript. It has no dependencies and
-// needs Node 20 or later.
+// installs missing packages, then starts the next step. It has no dependencies.
 //
 // Node 12, which Ubuntu 22.04 has, must be able to parse this file, so that it can say that it is too old.
 
 import { join } from 'node:path';
-import { isAtLeast, NODE_MIN, tooOldSentence } from './node-version.mjs';
-
-const BOOTSTRAP_NODE_MIN = '20';
+import { isNodeTooOld, tooOldSentence } from './node-version.mjs';
 
 /** For each command: the script that it runs, and the first arguments of this script. */
 const COMMANDS = {
@@ -34,33 +31,17 @@ const COMMANDS = {
 const WITH_CONSOLE = ['screenshots'];
 
 async function main([name = '', ...args]) {
-  if (!isAtLeast(process.versions.node, BOOTSTRAP_NODE_MIN)) return fail(tooOldSentence(BOOTSTRAP_NODE_MIN));
+  if (isNodeTooOld()) return fail(tooOldSentence());
   // Only under npm does this process end with its parent. Another parent, such as a login shell, may well end first.
   if (process.env.npm_lifecycle_event) await import('./follow-parent.mjs');
-  const {
-    FOLLOW_PARENT_ARGS,
-    findNode,
-    LOW_MEMORY_ARGS,
-    launch,
-    OWN_NODE,
-    PROJECT_FOLDER,
-    useCompileCache,
-    useOneMemoryPool,
-  } = await import('./launch.mjs');
+  const { FOLLOW_PARENT_ARGS, LOW_MEMORY_ARGS, launch, PROJECT_FOLDER, useCompileCache, useOneMemoryPool } =
+    await import('./launch.mjs');
   const { ensurePackages } = await import('./packages.mjs');
   const command = COMMANDS[name];
   if (!command) return fail(`there is no "${name}"; known are ${Object.keys(COMMANDS).join(', ')}`);
   await ensurePackages();
-  const node = findNode();
-  if (!node) {
-    return fail(
-      `Node ${NODE_MIN} or later is needed. This one is ${process.version}, and the one that comes with the packages\n` +
-        `(${OWN_NODE}) is missing or does not run here. An install script downloads it:\n` +
-        'if npm is set to ignore scripts, run `npm rebuild node --ignore-scripts=false`. Or install Node 24 yourself.',
-    );
-  }
   if (WITH_CONSOLE.includes(name)) {
-    const code = await launch(node, [
+    const code = await launch(process.execPath, [
       ...FOLLOW_PARENT_ARGS,
       join(PROJECT_FOLDER, 'bin', 'build-console.mjs'),
     ]);
@@ -69,7 +50,7 @@ async function main([name = '', ...args]) {
   useCompileCache();
   useOneMemoryPool();
   const [script, ...fixedArgs] = command;
-  return launch(node, [
+  return launch(process.execPath, [
     ...LOW_MEMORY_ARGS,
     ...FOLLOW_PARENT_ARGS,
     join(PROJECT_FOLDER, script),

@@ -1,11 +1,10 @@
 // Runs a child program that uses the same terminal, receives the same signals, and passes on its exit code.
 
-import { spawn, spawnSync } from 'node:child_process';
-import { closeSync, existsSync, openSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { closeSync, openSync } from 'node:fs';
 import { constants } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isAtLeast, NODE_MIN } from './node-version.mjs';
 
 export const PROJECT_FOLDER = dirname(dirname(fileURLToPath(import.meta.url)));
 export const PROGRAMS_FOLDER = join(PROJECT_FOLDER, 'node_modules', '.bin');
@@ -26,20 +25,6 @@ export function useOneMemoryPool() {
 }
 
 const IS_WINDOWS = process.platform === 'win32';
-
-/** The Node that a clone has among its packages. On Windows, `.bin` has only scripts, which need a shell. */
-export const OWN_NODE = IS_WINDOWS
-  ? join(PROJECT_FOLDER, 'node_modules', 'node', 'bin', 'node.exe')
-  : join(PROGRAMS_FOLDER, 'node');
-
-/**
- * Finds a Node that is new enough: the one installed with the packages, or the one running now. Null if neither is.
- */
-export function findNode() {
-  const ownVersion = existsSync(OWN_NODE) && spawnSync(OWN_NODE, ['--version'], { encoding: 'utf8' }).stdout;
-  if (isAtLeast(ownVersion || '', NODE_MIN)) return OWN_NODE;
-  return isAtLeast(process.versions.node, NODE_MIN) ? process.execPath : null;
-}
 
 /** Child processes keep their compiled code for the next start. If the folder is not writable, Node works without it. */
 export function useCompileCache() {

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { findNode, PROJECT_FOLDER } from './launch.mjs';
+import { PROJECT_FOLDER } from './launch.mjs';
 
 /** Written after an installation: the hash of package-lock.json, followed by `MACHINE`. */
 const MARKER = join(PROJECT_FOLDER, 'node_modules', '.rooftally-installed');
@@ -48,11 +48,10 @@ function readPackages(name) {
 }
 
 export async function ensurePackages() {
-  if (arePackagesCurrent() && findNode()) return;
+  if (arePackagesCurrent()) return;
   const release = await takeLock();
   try {
     if (!arePackagesCurrent()) install();
-    else if (!findNode()) runInstallScripts();
   } finally {
     release();
   }
@@ -60,16 +59,9 @@ export async function ensurePackages() {
 
 function install() {
   console.log('rooftally: installing packages with npm ci (only needed when package-lock.json has changed)');
-  // Development packages are needed whatever NODE_ENV says: Node 24 itself is one of them. Warnings are hidden,
-  // because they only say that packages need a newer Node than this one, and that Node is being installed.
+  // Development packages are needed whatever NODE_ENV says: they build the console.
   runNpm(['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error']);
   writeFileSync(MARKER, fingerprint());
-}
-
-/** An install script downloads Node 24, so an installation with `ignore-scripts` lacks it. npm obeys that setting here too. */
-function runInstallScripts() {
-  console.log('rooftally: Node is missing from the installed packages; running npm rebuild');
-  runNpm(['rebuild', '--loglevel=error']);
 }
 
 function runNpm(args) {

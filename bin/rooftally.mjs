@@ -5,27 +5,15 @@
 
 import { existsSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { isAtLeast, tooOldSentence } from './node-version.mjs';
-
-/** From this version on, the launcher runs and can look for the newer Node that a clone has among its packages. */
-const LAUNCHER_NODE_MIN = '16';
+import { isNodeTooOld, tooOldSentence } from './node-version.mjs';
 
 async function main(args) {
-  if (!isAtLeast(process.versions.node, LAUNCHER_NODE_MIN)) return fail(tooOldSentence());
-  const {
-    FOLLOW_PARENT_ARGS,
-    findNode,
-    LOW_MEMORY_ARGS,
-    launch,
-    PROJECT_FOLDER,
-    useCompileCache,
-    useOneMemoryPool,
-  } = await import('./launch.mjs');
+  if (isNodeTooOld()) return fail(tooOldSentence());
+  const { FOLLOW_PARENT_ARGS, LOW_MEMORY_ARGS, launch, PROJECT_FOLDER, useCompileCache, useOneMemoryPool } =
+    await import('./launch.mjs');
   const isPackage = PROJECT_FOLDER.split(sep).includes('node_modules');
   if (!isPackage && !existsSync(join(PROJECT_FOLDER, 'node_modules')))
     return fail(`its packages are not installed; run "npm ci" in ${PROJECT_FOLDER}`);
-  const node = findNode();
-  if (!node) return fail(tooOldSentence());
   // Under npm and npx, the parent process is a shell that ends at SIGTERM without passing the signal on.
   if (process.env.npm_lifecycle_event) await import('./follow-parent.mjs');
   // As a variable, the option also reaches the threads and processes that read files.
@@ -36,7 +24,7 @@ async function main(args) {
   // A command that root runs must not create the folder, which the service's user could then not write.
   if (existsSync(join(PROJECT_FOLDER, '.stack'))) useCompileCache();
   useOneMemoryPool();
-  return launch(node, [
+  return launch(process.execPath, [
     ...LOW_MEMORY_ARGS,
     ...FOLLOW_PARENT_ARGS,
     join(PROJECT_FOLDER, 'src/cli/main.ts'),

@@ -26,7 +26,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests unpack their servers and their browser from Debian's packages.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # Killed processes of the tests need a parent that collects them.
       options: --init
     timeout-minutes: 45
@@ -47,7 +47,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - if: runner.os == 'macOS'
         run: brew install micromamba
       - run: npm run demo -- --once

@@ -87,12 +87,12 @@ describe('the commands renumber, migrate, doctor and serve', () => {
     expect((await runCommand(doctorCommand(), '', servers())).exitCode).to.equal(0);
   });
 
-  it('doctor requires Node 24, and checks no server without a configuration', async () => {
+  it('doctor requires Node 26, and checks no server without a configuration', async () => {
     const { node } = process.versions;
     try {
       for (const [value, result] of [
-        ['23.99.0', 'WRONG'],
-        ['24.0.0', 'ok'],
+        ['25.99.0', 'WRONG'],
+        ['26.0.0', 'ok'],
       ]) {
         Object.defineProperty(process.versions, 'node', { value });
         const { lines } = await runCommand(doctorCommand());

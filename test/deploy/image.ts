@@ -1,5 +1,5 @@
 /**
- * Builds the Dockerfile with Buildah, which needs neither a Docker engine nor a registry of images. `node:24-slim` is
+ * Builds the Dockerfile with Buildah, which needs neither a Docker engine nor a registry of images. `node:26-slim` is
  * replaced by an image with the same layout: Debian's libraries, this Node and this npm, and the user "node".
  */
 import {
@@ -18,7 +18,7 @@ import which from 'which';
 import { openMirror } from '../../src/stack/private-apt.ts';
 import { DEPLOY_FOLDER, fromCondaForge, log, PACKAGES_FOLDER, run } from './programs.ts';
 
-const BASE_IMAGE = 'docker.io/library/node:24-slim';
+const BASE_IMAGE = 'docker.io/library/node:26-slim';
 /** util-linux has `setpriv`, with which `container.ts` changes the user. apt fetches MySQL's client. */
 const BASE_PACKAGES = [
   'base-files',

@@ -1,15 +1,14 @@
-/** The first step of every npm script, in an empty project on Node 20. A shell script stands in for npm. */
+/** The first step of every npm script, in an empty project. A shell script stands in for npm. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 
-const AS_NODE_20 = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '20.0.0' })`;
+const AS_NODE_24 = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.21.0' })`;
 const NPM = `#!/bin/sh
   echo "$1" >> calls
-  mkdir -p node_modules/.bin
-  [ "$npm_config_ignore_scripts" = true ] || ln -s '${process.execPath}' node_modules/.bin/node`;
+  mkdir -p node_modules`;
 
 describe('stack: installing the packages', () => {
   let folder: string;
@@ -23,18 +22,22 @@ describe('stack: installing the packages', () => {
   });
   after(() => rmSync(folder, { recursive: true }));
 
-  const start = (ignoresScripts: boolean) =>
-    spawnSync(process.execPath, ['--import', AS_NODE_20, join(folder, 'bin/bootstrap.mjs'), 'test'], {
+  const start = (...nodeArgs: string[]) =>
+    spawnSync(process.execPath, [...nodeArgs, join(folder, 'bin/bootstrap.mjs'), 'test'], {
       encoding: 'utf8',
-      env: { PATH: `${folder}/path:/usr/bin:/bin`, npm_config_ignore_scripts: String(ignoresScripts) },
+      env: { PATH: `${folder}/path:/usr/bin:/bin` },
     });
 
-  it('an installation with ignore-scripts gives advice, and is completed once that setting is gone', () => {
-    const refused = start(true);
+  it('an older Node is refused before anything is installed', () => {
+    const refused = start('--import', AS_NODE_24);
     expect(refused.status).to.equal(1);
-    expect(refused.stderr).to.contain('npm rebuild node --ignore-scripts=false');
-    expect(start(false).stdout).to.contain('started');
-    expect(start(false).stdout).to.equal('started\n');
-    expect(readFileSync(join(folder, 'calls'), 'utf8')).to.equal('ci\nrebuild\n');
+    expect(refused.stderr).to.contain('Node 26 or later is needed, but this is Node 24.21.0.');
+    expect(existsSync(join(folder, 'calls'))).to.equal(false);
+  });
+
+  it('the first command installs the packages, and the second does not', () => {
+    expect(start().stdout).to.contain('started');
+    expect(start().stdout).to.equal('started\n');
+    expect(readFileSync(join(folder, 'calls'), 'utf8')).to.equal('ci\n');
   });
 });

@@ -71,7 +71,7 @@ describe('the npm package', function () {
       const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
       return node(['--import', pretend, launcher, '--help'], environment).catch((error) => error);
     };
-    for (const version of ['24.11.1', '24.2.0', '12.22.9'])
+    for (const version of ['25.9.0', '24.21.0', '12.22.9'])
       expect(await refusalOf(version)).to.include({
         code: 1,
         stderr: `rooftally: Node ${oldest} or later is needed, but this is Node ${version}.\n`,

@@ -23,7 +23,7 @@ import { type JsonOptions, jsonOption } from '../output/json-option.ts';
 import { printJson } from '../output/print.ts';
 import { say } from '../output/say.ts';
 
-const NODE_MAJOR_MIN = 24;
+const NODE_MAJOR_MIN = 26;
 
 const CHECK_NAMES = {
   node: { en: 'Node', zh: 'Node' },

@@ -5,7 +5,7 @@ import { getStack } from '../../support/run/servers.ts';
 import { collectReceipts } from './collect.ts';
 import { parseReceipts, RECEIPTS, type Receipts } from './receipts-file.ts';
 
-const ADVICE = 'If the change is intended, run: npx node test/imports/receipts/record.ts';
+const ADVICE = 'If the change is intended, run: node test/imports/receipts/record.ts';
 
 describe('imports: the receipts of the sample files', function () {
   this.timeout(1_200_000);

@@ -2,7 +2,7 @@
  * A real OpenID Connect provider on loopback, at which anybody signs in by typing a subject and a name. As a program, it
  * prints the settings for a Rooftally at the given address:
  *
- *     npx node test/support/servers/login-provider.ts http://127.0.0.1:8080
+ *     node test/support/servers/login-provider.ts http://127.0.0.1:8080
  */
 import { generateKeyPairSync, type KeyObject, randomUUID, sign } from 'node:crypto';
 import { once } from 'node:events';
