@@ -53,7 +53,7 @@ export async function closeOwnSegments(
   const next: string[] = [];
   for (const [pushId, ofPush] of Map.groupBy(handovers, (station) => station.pushId)) {
     const push = await readPushOrder(tx, pushId);
-    for (let open = ofPush; open.length > 0; ) {
+    for (let open = ofPush; open.length > 0;) {
       const segment = takeSegment(open);
       open = open.slice(segment.length);
       next.push(await writeRequest(tx, push, segment));

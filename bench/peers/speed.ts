@@ -61,7 +61,7 @@ export async function measureSmallTenant(bed: TestBed, backlog: number, probesMa
   const drained = bed.worker.next('drained');
   await Promise.all([bed.worker.next('began'), bed.worker.start(plan)]);
   const latenciesMs: number[] = [];
-  for (let isBusy = true; isBusy && latenciesMs.length < probesMax; ) {
+  for (let isBusy = true; isBusy && latenciesMs.length < probesMax;) {
     const probe = bed.makeTasks(1, 'probe', 2)[0]!;
     tasks.push(probe);
     const { latencyMs, backlogLeft } = await send(bed, plan, probe, BACKLOG_PAUSE_MS);

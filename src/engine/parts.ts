@@ -87,7 +87,7 @@ async function waitForParts(tx: Transaction, whole: TaskRow): Promise<TaskResult
 /** @returns false if too few rows are pending */
 async function divide(tx: Transaction, whole: TaskRow, work: DivisibleWork): Promise<boolean> {
   const rows: TiedRow[] = [];
-  for (let count = ROWS_AT_ONCE; count === ROWS_AT_ONCE; ) {
+  for (let count = ROWS_AT_ONCE; count === ROWS_AT_ONCE;) {
     const page = await work.listTied({ after: rows.at(-1)?.no ?? 0, limit: ROWS_AT_ONCE });
     rows.push(...page);
     count = page.length;

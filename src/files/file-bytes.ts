@@ -48,5 +48,5 @@ export async function openTemporaryFile(directory = tmpdir()): Promise<FileHandl
 }
 
 export function appendSync(fd: number, bytes: Uint8Array): void {
-  for (let written = 0; written < bytes.length; ) written += writeSync(fd, bytes, written);
+  for (let written = 0; written < bytes.length;) written += writeSync(fd, bytes, written);
 }

@@ -26,9 +26,7 @@ export { normaliseHeading } from './headings.ts';
 export { TABLE_LIMITS, tooManyBytes } from './table-refusals.ts';
 
 export type TableSource =
-  | { readonly path: string }
-  | { readonly file: FileHandle }
-  | { readonly bytes: Uint8Array };
+  { readonly path: string } | { readonly file: FileHandle } | { readonly bytes: Uint8Array };
 
 const ON_THE_SPOT_BYTES_MAX = 64 * 1024;
 const SMALL_BYTES_MAX = 2 ** 20;

@@ -31,7 +31,7 @@ export function readGreeting(target: {
     socket.once('error', fail);
     socket.once('close', () => reject(new Error('the connection was closed without a greeting')));
     target.signal?.addEventListener('abort', () => fail(new Error('given up')), { once: true });
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       if (!isCompletePacket(received)) return;
       socket.destroy();

@@ -50,7 +50,7 @@ export function chunkRanges(ranges: readonly RowRange[], rowsMax: number): RowRa
   const chunks: RowRange[][] = [];
   let roomInChunk = 0;
   for (const { pushId, firstRowNo, lastRowNo } of ranges) {
-    for (let first = firstRowNo; first <= lastRowNo; ) {
+    for (let first = firstRowNo; first <= lastRowNo;) {
       if (roomInChunk === 0) {
         chunks.push([]);
         roomInChunk = rowsMax;

@@ -1,6 +1,6 @@
 /** How many cases `assertProperty` tests. The clock stands still, and each case moves it forward. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { withStoppedClock } from '../support/engine/clock.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
 import { checkProperty, type PropertySize } from '../support/run/properties.ts';

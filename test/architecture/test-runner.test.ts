@@ -9,7 +9,7 @@ const FILES = {
   pure: `import { noteFigure } from '../support/run/figures.ts'; it('adds', () => noteFigure('rows', '7'));`,
   stored: `import '../support/run/servers.ts'; it('stores', () => {});`,
   focused: `it.only('chosen', () => {}); it('other', () => {});`,
-  random: `import fc from 'fast-check';
+  random: `import * as fc from 'fast-check';
     import { assertProperty } from '../support/run/properties.ts';
     const both = (value) => ({ short: value, full: value });
     const size = { runs: both(100), runsMin: both(100), limitMs: both(0) };

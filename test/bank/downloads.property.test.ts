@@ -1,6 +1,6 @@
 /** A seeded bank downloads overlapping statements with changing columns, also in the middle of a day. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
 import { yuanOf } from '../payments/results/bank-model.ts';
 import { Dice } from '../payments/results/dice.ts';
@@ -85,7 +85,7 @@ describe('bank: overlapping downloads of a seeded bank', function () {
         limitMs: { short: 3_000, full: 120_000 },
         unbiased: true,
       },
-      fc.noShrink(fc.infiniteStream(fc.nat())),
+      fc.noShrink(fc.iterator(fc.nat(), { minLength: Infinity })),
       (numbers) => play(new Dice(numbers)),
     ));
 });

@@ -1,6 +1,6 @@
 /** A seeded bank pays from the bank files, writes its statement in each layout and form, and makes one fault or none. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { masked, openTreasury, QUARTER, type Treasury } from '../payments/lists/transfers-set-up.ts';
 import { fenOf, sum } from '../payments/results/bank-model.ts';
 import { Dice } from '../payments/results/dice.ts';
@@ -118,7 +118,7 @@ describe('bank: statements of a seeded bank', function () {
     fc.record({
       bank: fc.constantFrom(...(Object.keys(LAYOUTS) as Bank[])),
       form: fc.constantFrom(...FORMS),
-      numbers: fc.infiniteStream(fc.nat()),
+      numbers: fc.iterator(fc.nat(), { minLength: Infinity }),
     }),
   );
   const runs = { short: 1, full: 20 };

@@ -6,7 +6,7 @@
  * both the real system and the model. Partners, stations and months are indexes, and amounts are in cents. A
  * value that is repeated in `constantFrom` is chosen more often.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AS, sql } from '../../src/store/statement.ts';
 import { type PartnerApi, startPartnerApi } from '../support/api/partner-api.ts';
 import { plain } from '../support/database/plain-sql.ts';

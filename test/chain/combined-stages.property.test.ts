@@ -7,7 +7,7 @@
  */
 
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { preRentNotChecked } from '../../src/actions/inspection/checks/pre-rent-not-checked.ts';
 import { runRules } from '../../src/actions/inspection/run-rules.ts';
 import { verifyBills } from '../../src/actions/ledger/verify-bills.ts';

@@ -424,7 +424,7 @@ describe('console', () => {
           const list = `/pushes/${pushId}/bills?reached=${stage}&limit=200`;
           let length = 0;
           // The cursor is empty for the first page, and null after the last one.
-          for (let cursor: string | null = ''; cursor !== null; ) {
+          for (let cursor: string | null = ''; cursor !== null;) {
             const answer: BodyOf<'GET', typeof list> = await askControlOrThrow(
               url,
               'GET',

@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { platformBillsBody } from '../../src/api/ledger/platform-bills.ts';
 import { tolerance } from '../../src/api/partners/partners.ts';
 import { paymentResultsBody } from '../../src/api/payments/results/order-results.ts';
@@ -86,16 +86,16 @@ describe('decimals as written', () => {
     }
   });
 
-  it('DEC-17 cents can be converted to text and back', () => {
-    fc.assert(
+  it('DEC-17 cents can be converted to text and back', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 10n ** 24n }), (cents) => {
         expect(toCents(centsText(cents))).to.equal(cents);
       }),
     );
   });
 
-  it('DEC-17 the notation of an amount does not change the content', () => {
-    fc.assert(
+  it('DEC-17 the notation of an amount does not change the content', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 9 }), fc.nat({ max: 5 }), (whole, tenth, zeros) => {
         const padded = '0'.repeat(zeros) + whole;
         expect(toDecimals(`${padded}.${tenth}`, 2)).to.equal(toDecimals(`${whole}.${tenth}0`, 2));

@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { amount, maxOfZeroAnd, moneyText, sumOf } from '../../src/domain/money.ts';
 
 describe('money', () => {
@@ -38,10 +38,10 @@ describe('money', () => {
     ]);
   });
 
-  it('DEC-1 sums are exact and do not depend on the order', () => {
+  it('DEC-1 sums are exact and do not depend on the order', async () => {
     const cents = fc.array(fc.bigInt({ min: 0n, max: 10n ** 18n - 1n }), { maxLength: 60 });
     const text = (value: bigint) => `${value / 100n}.${String(value % 100n).padStart(2, '0')}`;
-    fc.assert(
+    await fc.assert(
       fc.property(cents, (values) => {
         const expected = text(values.reduce((sum, value) => sum + value, 0n));
         expect(moneyText(sumOf(values.map(text)))).to.equal(expected);

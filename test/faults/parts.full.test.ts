@@ -83,7 +83,7 @@ describe('kill -9 of a worker in the middle of divided work', function () {
 
   async function listAll(path: string): Promise<Row[]> {
     const rows: Row[] = [];
-    for (let cursor = ''; ; ) {
+    for (let cursor = ''; ;) {
       const page = await api.get<{ items: Row[]; nextCursor: string | null }>(`${path}&limit=200${cursor}`);
       rows.push(...page.items);
       if (page.nextCursor === null) return rows;

@@ -3,7 +3,7 @@ import { isAscii, isUtf8 } from 'node:buffer';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RefusedError } from '../../src/errors/errors.ts';
 import { assertProperty } from '../support/run/properties.ts';
 import { COLUMNS, read } from './read-files.ts';

@@ -28,7 +28,7 @@ describe('growth: rows read for failed transfers', function () {
     await company.drain();
     const reads: number[] = [];
     const listed: string[] = [];
-    for (let cursor: string | null = ''; cursor !== null; ) {
+    for (let cursor: string | null = ''; cursor !== null;) {
       const query: string = `partnerOrgId=${company.partnerOrgId}&limit=${PAGE}${cursor && `&cursor=${cursor}`}`;
       const before = await countRowsRead(office.world.store);
       const { items, nextCursor } = await office.get(`/failed-transfers?${query}`);

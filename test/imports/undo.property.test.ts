@@ -1,6 +1,6 @@
 /** Random files are imported into books with paid, verified, rejected and open bills, and undone. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { assertProperty } from '../support/run/properties.ts';
 import { HAS_FIXED_SEED } from '../support/run/seed.ts';

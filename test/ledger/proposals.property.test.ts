@@ -3,7 +3,7 @@
  * model (`proposals-model.ts`). One case has stations of every cycle. A failure tells the story of its station.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Random } from '../../examples/generator/random.ts';
 import { sizeOf } from '../support/run/full-run.ts';
 import { assertProperty } from '../support/run/properties.ts';

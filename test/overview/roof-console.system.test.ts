@@ -150,7 +150,7 @@ describe('a roof in the console', function () {
     await expectAccessible();
     await page.emulateMedia({ media: 'print' });
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");
-    // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text is printed
+    // Only the rendered text is printed.
     const printed = `${await page.title()} ${await page.locator('body').innerText()}`;
     await page.evaluate("dispatchEvent(new Event('afterprint'))");
     await page.emulateMedia({ media: null });

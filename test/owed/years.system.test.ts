@@ -1,7 +1,7 @@
 /** Repeats random years of a roof through the API, and compares every order and the accounts with the persons' purses. */
 
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { shanghaiMonth } from '../../src/domain/month.ts';
 import { bridgeOf } from '../../src/domain/owed/bridge.ts';
 import { numberOf } from '../ledger/domain/memory-station.ts';

@@ -129,7 +129,7 @@ describe('payees: imports', () => {
     for (const refused of [soldLater, sameName])
       expect((await world.get(`/own-stations/${refused}`)).projectCompanyName).to.equal(null);
     expect((await listOf(id)).map((one: { warnings: string[] }) => one.warnings)).to.deep.equal([[], []]);
-    expect((await world.importFile('operator', 'stations', file)).rows).to.include({
+    expect((await world.importFile('operator', 'stations', file.slice(0, -1))).rows).to.include({
       CREATED: 0,
       CHANGED: 0,
       UNCHANGED: 4,

@@ -240,7 +240,7 @@ describe('GET /api/v1/completeness', () => {
       ['all', sums.expected.stations],
     ]) {
       const seen: string[] = [];
-      for (let cursor = ''; ; ) {
+      for (let cursor = ''; ;) {
         const page = await ask(`&show=${show}&limit=2&cursor=${cursor}`);
         seen.push(...stationNumbersOf(page));
         if (page.nextCursor === null) break;

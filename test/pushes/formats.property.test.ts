@@ -4,7 +4,7 @@
  */
 import { gzipSync } from 'node:zlib';
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AcceptanceResults } from '../../src/actions/pushes/accept/acceptance-results.ts';
 import { checkRows } from '../../src/actions/pushes/accept/check-rows.ts';
 import { judgedReceipts } from '../../src/actions/pushes/accept/receipts.ts';

@@ -112,7 +112,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
 
   it('COV-3 COV-6 rows are listed in pages, and can be filtered by place', async () => {
     const seen: number[] = [];
-    for (let cursor: string | null = '0'; cursor !== null; ) {
+    for (let cursor: string | null = '0'; cursor !== null;) {
       const page: { items: { rowNo: number }[]; nextCursor: string | null } = await traces(
         `?limit=1&cursor=${cursor}`,
       );

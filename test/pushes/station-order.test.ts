@@ -4,7 +4,7 @@
  * `station-set-up.ts` describes the test data and the steps.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isLater, type OrderNumber } from '../../src/domain/pushes/order-number.ts';
 import { funnelStageNumber, Place } from '../../src/domain/pushes/place.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';

@@ -209,7 +209,7 @@ describe(`releases: a rolling upgrade from ${PREVIOUS.release}`, function () {
       Array(4).fill([ROOFS.length, rentOfAll(ROOFS)]),
     );
     const balances = new Map<string, string>();
-    for (let cursor: string | null = ''; cursor !== null; ) {
+    for (let cursor: string | null = ''; cursor !== null;) {
       const page: BalancePage = await api.get(`/owner-balances?limit=200${cursor && `&cursor=${cursor}`}`);
       for (const one of page.items) balances.set(one.householdName, one.balance);
       cursor = page.nextCursor;

@@ -4,7 +4,7 @@
  */
 
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { writeJournal } from '../../src/actions/bank/write-journal.ts';
 import type { Home, Office } from '../owed/decisions-set-up.ts';
 import { confirmingBills, confirmingWarnings } from '../support/api/confirming.ts';

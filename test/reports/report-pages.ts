@@ -40,7 +40,7 @@ export function testReportPages(getCompany: () => Company): void {
 
   async function printedText(page: Page): Promise<string> {
     await page.emulateMedia({ media: 'print' });
-    // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text shows what is printed
+    // Only the rendered text shows what is printed.
     return page.innerText('body').finally(() => page.emulateMedia({ media: null }));
   }
 

@@ -171,7 +171,7 @@ describe('scheduler: removing old rows', () => {
       const { state, places, stationOutcome } = await coverage(pushId);
       // The first process crashes in its first step, the second in its second, and so on, until one finishes.
       let deaths = 0;
-      for (let end = 'killed'; end === 'killed'; ) {
+      for (let end = 'killed'; end === 'killed';) {
         const fatalStepNo = ++deaths;
         const after = (stepNo: number) => {
           if (stepNo === fatalStepNo) throw new Error('killed');

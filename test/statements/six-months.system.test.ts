@@ -4,7 +4,7 @@
  */
 
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { recordEarlierPayments } from '../../src/actions/payments/results/earlier-payments.ts';
 import { closePastMonths } from '../../src/actions/statements/close-months.ts';
 import { addMonths } from '../../src/domain/month.ts';
@@ -59,11 +59,12 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
     const books = new Books();
     const payments: { bill: Bill; fen: number; path: string; versionId: string; orderBillId: string }[] = [];
     let settlements = 0;
-    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2_000 });
+    let numbers: number[];
     const below = (limit: number) => numbers.pop()! % limit;
     const pickFrom = <T>(all: readonly T[]) => all[below(all.length)];
 
     before(async () => {
+      numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2_000 });
       world = await openPayments({ combineStages: true });
       api = await startPartnerApi(world.store);
       approver = signedInAs(ADMIN_TOKEN, await addUser(world.store, 'Wang', ['clerk']));

@@ -145,7 +145,7 @@ describe('imports of many station mappings', function () {
   /** Returns, by row number, the outcome and whether it was carried out, such as `CREATED true`. */
   const receiptsOf = async (id: string) => {
     const receipts = new Map<number, string>();
-    for (let cursor: string | null = ''; cursor !== null; ) {
+    for (let cursor: string | null = ''; cursor !== null;) {
       const page: BodyOf<'GET', '/imports/{id}/rows'> = await ask(
         'GET',
         `/imports/${id}/rows?limit=200${cursor}`,

@@ -1,7 +1,7 @@
 /** Exports a ledger, edits single cells and imports it. The next export must be exactly the edited table. */
 import { read, utils } from '@e965/xlsx';
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { LEDGER_HEADINGS } from '../../src/actions/stations/export-ledger.ts';
 import { addDays, addMonths } from '../../src/domain/month.ts';
 import { reason } from '../payments/audit/company-set-up.ts';

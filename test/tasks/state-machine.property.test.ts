@@ -5,7 +5,7 @@
  * The events are in `task-steps.ts`. Each is applied to both sides, and then compares them. `short` is the size for
  * The short run, and `full` that for the full run.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { TestStore } from '../support/database/database.ts';
 import { clearTasks, makeEngine, makeSlots, openToyStore } from '../support/engine/engine.ts';
 import { TaskModel } from '../support/engine/task-model.ts';

@@ -23,7 +23,7 @@ export const fetchPatiently: typeof fetch = async (input, init) => {
   const show = (share: number | null) =>
     queryClient.setQueryData<Shares>(PROGRESS_KEY, (before) => ({ ...before, [pathname]: share }));
   try {
-    for (let failures = 0; late.ended === null; ) {
+    for (let failures = 0; late.ended === null;) {
       if (failures === FAILURES_MAX) return new Response(null, { status: 504 });
       show(late.progress);
       await new Promise((resolve) => setTimeout(resolve, ASK_EVERY_MS));

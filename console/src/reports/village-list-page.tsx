@@ -118,7 +118,7 @@ async function loadWholeList(
   const first = await load(scope);
   const { monthFrom, monthTo } = first;
   const lines = [...first.lines];
-  for (let after = first.nextAfter; after !== null; ) {
+  for (let after = first.nextAfter; after !== null;) {
     onProgress(new Set(lines.map((line) => line.platformStationId)).size / first.roofs);
     const page = await load({ ...scope, monthFrom, monthTo, after });
     lines.push(...page.lines);

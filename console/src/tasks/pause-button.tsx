@@ -5,8 +5,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export type Pausable =
-  | { readonly partnerOrgId: string; readonly partnerName: string }
-  | { readonly stage: StageName };
+  { readonly partnerOrgId: string; readonly partnerName: string } | { readonly stage: StageName };
 
 interface PauseButtonProps {
   readonly target: Pausable;

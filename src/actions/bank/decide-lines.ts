@@ -210,7 +210,7 @@ export async function removeStatement(
     },
   );
   const listSome = (db: Db) => listLinesBy(db, 'importId', [importId], STEP_SIZE);
-  for (let isLeft = true; isLeft; ) {
+  for (let isLeft = true; isLeft;) {
     await dismissBankResultsOf(store, await listSome(store), author.actor, author.reason);
     isLeft = await store.transaction('remove statement', async (tx) => {
       await lockReconciliation(tx);

@@ -70,7 +70,7 @@ export async function reconcile(store: Store, stopping?: AbortSignal, accountId?
 async function reconcileAccount(store: Store, account: Account, stopping?: AbortSignal): Promise<void> {
   const accountId = account.id;
   const forPages = async (given: LineFilter, work: (lines: StoredLine[]) => Promise<void>) => {
-    for (let after: StoredLine | null = null; !stopping?.aborted; ) {
+    for (let after: StoredLine | null = null; !stopping?.aborted;) {
       const lines = await listBankLines(store, { ...given, accountId }, { after, limit: STEP_SIZE });
       if (lines.length > 0) await work(lines);
       if (lines.length < STEP_SIZE) return;

@@ -40,7 +40,7 @@ export async function writeJournal(
   accounts: readonly Account[],
   stopping?: AbortSignal,
 ): Promise<void> {
-  for (let count = Number(!(await isJournalComplete(store))); count > 0 && !stopping?.aborted; )
+  for (let count = Number(!(await isJournalComplete(store))); count > 0 && !stopping?.aborted;)
     count = await store.transaction('write journal', async (tx) => {
       await lockReconciliation(tx);
       const lines = await takeBookings(tx);

@@ -205,8 +205,7 @@ export interface UndoContext {
 
 /** The restored values, or the reason why the change stays. */
 export type UndoEnd =
-  | { readonly changes?: ShownChanges; readonly consequences?: Consequences }
-  | UndoObstacle;
+  { readonly changes?: ShownChanges; readonly consequences?: Consequences } | UndoObstacle;
 
 interface KindBase<Name extends string, Request> {
   readonly name: ImportKindName;

@@ -21,7 +21,7 @@ export function maskOlderRow<Row extends OlderRow>(mask: FileMask, row: Row): Ro
 }
 
 export async function maskOlderImport(store: Store, importId: string): Promise<void> {
-  for (let after: number | null = 0; after !== null; ) {
+  for (let after: number | null = 0; after !== null;) {
     const afterRowNo: number = after;
     after = await store.transaction('mask older import', (tx) => maskNextRows(tx, importId, afterRowNo));
   }

@@ -75,7 +75,7 @@ type Replacer = (name: string, value: unknown) => unknown;
 
 async function rewriteRequests(store: Store, stored: StoredImport, rewrite: Replacer): Promise<boolean> {
   let hasChanged = false;
-  for (let after: number | null = maskOf(stored).hasSealedCells ? 0 : null; after !== null; ) {
+  for (let after: number | null = maskOf(stored).hasSealedCells ? 0 : null; after !== null;) {
     const afterRowNo: number = after;
     const step = await store.transaction('encrypt import rows', (tx) =>
       rewriteNextRows(tx, stored.id, afterRowNo, rewrite),

@@ -76,7 +76,7 @@ export async function* previewUndo(
       ? new Set()
       : await listRowsOfLaterImports(run.store, (await findImport(run.store, stored.undoesImportId!))!);
   let rowNo = 0;
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     run.signal.throwIfAborted();
     const changes = await listKeptChanges(run.store, stored.undoesImportId!, after, CHANGES_PER_STEP);
     if (changes.length === 0) return;

@@ -31,7 +31,7 @@ export function stationsIn(taskData: unknown): readonly string[] | null {
 
 /** Returns when few stations are marked, or when the workers do not get on. */
 export async function renewByWorkers(store: Store, stopping: AbortSignal): Promise<void> {
-  for (let given = new Set<string>(); !stopping.aborted; ) {
+  for (let given = new Set<string>(); !stopping.aborted;) {
     const accountsOf = await listStaleStations(store, STATIONS_OF_TASK);
     if (accountsOf.filter((id) => !given.has(id)).length <= UNDIVIDED_MAX) return;
     const taskCode = `ACCOUNTS:${randomUUID()}`;

@@ -106,8 +106,7 @@ export async function planHistory(db: Db, requests: readonly HistoryRequest[]): 
 }
 
 type Judged =
-  | Omit<HistoryPlan, 'months' | 'nameOf' | keyof AffectedPayees>
-  | { readonly refusal: StationRefusal };
+  Omit<HistoryPlan, 'months' | 'nameOf' | keyof AffectedPayees> | { readonly refusal: StationRefusal };
 
 function editOwners(request: HistoryRequest, history: StationHistory): Judged {
   const { platformStationId, edit } = request;

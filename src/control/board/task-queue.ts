@@ -163,6 +163,9 @@ export class TaskQueue extends BaseAdapter {
   promoteAll = doNothing;
   setGlobalConcurrency = doNothing;
   removeJobScheduler = async () => false;
+  createJobScheduler = async (): Promise<never> => {
+    throw new Error('Broken assumption: the board schedules no tasks');
+  };
   updateJobScheduler = async () => 'not-found' as const;
   runJobSchedulerNow = async () => 'not-found' as const;
   addJob = async (): Promise<QueueJob> => {

@@ -71,8 +71,7 @@ const LATER_FIRST_MONTHS = ['02', '03', '04', '05', '06', '07', '08', '09', '10'
 
 /** A year that begins in another month has that month in its code: `YEAR_AHEAD_07` pays July to June in July. */
 export type PaymentCycle =
-  | CycleKind
-  | `${(typeof YEARLY_KINDS)[number]}_${(typeof LATER_FIRST_MONTHS)[number]}`;
+  CycleKind | `${(typeof YEARLY_KINDS)[number]}_${(typeof LATER_FIRST_MONTHS)[number]}`;
 
 export interface CycleParts {
   readonly kind: CycleKind;

@@ -60,8 +60,7 @@ export interface MappingFacts {
 }
 
 export type Judgement =
-  | { readonly refusal: null; readonly mapping: MappingFields }
-  | { readonly refusal: MappingRefusal };
+  { readonly refusal: null; readonly mapping: MappingFields } | { readonly refusal: MappingRefusal };
 
 /**
  * @param after the mapping after the requested change

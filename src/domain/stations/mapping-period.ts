@@ -50,7 +50,7 @@ export function returnedIn(period: MappingPeriod, month: string): MappingPeriod 
   if (isActive(period, month)) return period;
   const absent = absentMonthsOf(period).filter((one) => one < month);
   // One month beyond the limit is enough for the refusal.
-  for (let last = endOf(period); last < month && absent.length <= ABSENT_MONTHS_MAX; ) {
+  for (let last = endOf(period); last < month && absent.length <= ABSENT_MONTHS_MAX;) {
     last = addMonths(last, 1);
     if (last < month) absent.push(last);
   }

@@ -54,7 +54,7 @@ function marksOf(stream: Buffer, start: number, struckStyles: readonly boolean[]
 
 /** The records up to the end of their part. Those that are too short to matter here are left out. */
 function* recordsFrom(stream: Buffer, start: number): Generator<{ type: number; data: Buffer }> {
-  for (let at = start; at + 4 <= stream.length; ) {
+  for (let at = start; at + 4 <= stream.length;) {
     const type = stream.readUInt16LE(at);
     if (type === RECORD.end) return;
     const data = stream.subarray(at + 4, at + 4 + stream.readUInt16LE(at + 2));

@@ -42,7 +42,7 @@ interface Trace {
 export async function refuseUnsupportedReleases(store: Store): Promise<Trace[]> {
   const first = await listTraces(store);
   const endMs = monotonicMs() + RUNNING_SECONDS * 1_000;
-  for (let traces = first; traces.length > 0 && monotonicMs() < endMs; ) {
+  for (let traces = first; traces.length > 0 && monotonicMs() < endMs;) {
     await pause(LOOK_EVERY_MS);
     traces = await listTraces(store);
     refuseRenewed(first, traces);

@@ -39,7 +39,7 @@ export type StationRange = (stationId: Statement) => Statement;
 /** The ranges cover all ids, also those of stations that are added meanwhile. */
 export async function listStationRanges(db: Db): Promise<StationRange[]> {
   const ranges: StationRange[] = [];
-  for (let next: string | undefined = '0'; next !== undefined; ) {
+  for (let next: string | undefined = '0'; next !== undefined;) {
     const from: string = next;
     const to: { id: string } | null = await db.maybeOne(
       sql`SELECT ${pick(station, 'id')} FROM ${station.by('PRIMARY')} WHERE ${station.id} >= ${from}

@@ -73,7 +73,7 @@ export async function* pagesOfTexts(
   { table, id, text, context }: TextColumn,
   limit: number,
 ): AsyncGenerator<StoredText[]> {
-  for (let after: Statement | null = null; ; ) {
+  for (let after: Statement | null = null; ;) {
     const rows: StoredText[] = await db.many(
       sql`SELECT ${id} ${AS.text('id')}, ${text} ${AS.textOrNull('text')}, ${context ?? ''} ${AS.text('context')}
             FROM ${table} ${where([after])} ORDER BY ${id} LIMIT ${limit}`,

@@ -57,7 +57,7 @@ export async function findSimilarNumbers(
     return findStoredNumbers(db, partnerOrgId, numbers.flatMap(spellingsOf));
   const keys = new Set(numbers.map(numberKey));
   const similar = new Set<string>();
-  for (let last = ''; ; ) {
+  for (let last = ''; ;) {
     const page = await listNumbers(
       db,
       partnerOrgId,

@@ -1,6 +1,6 @@
 /** The promises of the matching for any statement, for that of an honest bank, and for one with a single fault. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { REPORTED_ISSUES, total } from '../../../src/domain/bank/candidate.ts';
 import { type Matchables, matchLines } from '../../../src/domain/bank/match-lines.ts';
 import { addDays } from '../../../src/domain/month.ts';

@@ -6,7 +6,7 @@
  * named `…ScopeCount` count differences, not accounts.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type AccountRefresh,
   type AccountScope,
@@ -104,11 +104,11 @@ describe('the refresh tasks of a message', () => {
     expect(refresh!.differenceFactIds).to.have.members(['29', '30', '31']).and.have.length(3);
   });
 
-  it('DIF-12 each account and each difference is in exactly one task, whatever their number and order', () => {
+  it('DIF-12 each account and each difference is in exactly one task, whatever their number and order', async () => {
     const stations = fc.uniqueArray(fc.bigInt({ min: 1n, max: 2n ** 64n - 1n }).map(String), {
       maxLength: 90,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(stations, (ids) => {
         const refreshes = buildRefreshes(
           source,
@@ -277,10 +277,10 @@ describe('the progress of a refresh task', () => {
     expect(next.progress.currentAccountRetryCount).to.equal(1);
   });
 
-  it('ACC-10 ACC-12 each account is processed exactly once, and skipped only after three failures in a row', () => {
+  it('ACC-10 ACC-12 each account is processed exactly once, and skipped only after three failures in a row', async () => {
     // For each account, how often it fails before it would succeed.
     const fates = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 25 });
-    fc.assert(
+    await fc.assert(
       fc.property(fates, (failuresOf) => {
         const task = buildRefreshes(
           source,

@@ -3,7 +3,7 @@
  * followed by 21 random bits. `entry` says whether a push or a change of our own bills has caused the message.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type DifferenceRequest,
   differenceTaskCode,
@@ -82,8 +82,8 @@ describe('a difference request', () => {
   });
 
   // The comparison also tries `taskMainId` as the message's time. `eventMonth` accepts only the years 2000 to 2099.
-  it('DIF-3 an id is never read as a time, whenever it was created', () => {
-    fc.assert(
+  it('DIF-3 an id is never read as a time, whenever it was created', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: Date.UTC(2000, 0, 1), max: Date.UTC(2100, 0, 1) - 1 }), (nowMs) => {
         expect(eventMonth([newTaskMainId(nowMs)])).to.equal(null);
       }),

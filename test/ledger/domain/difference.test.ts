@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { COMPARED_AMOUNTS, type Compared } from '../../../src/domain/ledger/compared-amounts.ts';
 import { compareSides, type SideAmounts } from '../../../src/domain/ledger/difference.ts';
 
@@ -94,7 +94,7 @@ describe('the difference of both sides', () => {
     expect([difference.rent, status]).to.deep.equal(['0.01', 'MISMATCHED']);
   });
 
-  it('DIF-7 exchanging the sides changes the signs, but not MATCHED and MISMATCHED', () => {
+  it('DIF-7 exchanging the sides changes the signs, but not MATCHED and MISMATCHED', async () => {
     const amounts = fc.record(
       Object.fromEntries(
         COMPARED_AMOUNTS.map((name) => [
@@ -103,7 +103,7 @@ describe('the difference of both sides', () => {
         ]),
       ) as Record<Compared, fc.Arbitrary<string>>,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         amounts,
         amounts,

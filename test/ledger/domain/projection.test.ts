@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkPreRent } from '../../../src/domain/ledger/pre-rent-check.ts';
 import { type ProjectionBasis, project } from '../../../src/domain/ledger/projection.ts';
 
@@ -171,10 +171,10 @@ describe('calculating what is payable', () => {
       });
   });
 
-  it('ACC-8 DEC-20 the payable amount is never negative or more than is owed; payable and paid amount of a verified bill add up to the total', () => {
+  it('ACC-8 DEC-20 the payable amount is never negative or more than is owed; payable and paid amount of a verified bill add up to the total', async () => {
     const cents = fc.integer({ min: 0, max: 10 ** 15 });
     const text = (value: number) => `${Math.floor(value / 100)}.${String(value % 100).padStart(2, '0')}`;
-    fc.assert(
+    await fc.assert(
       fc.property(cents, cents, cents, cents, (rent, deduction, freeze, paid) => {
         const { currentPayable, paymentStatus } = project(
           basis({ rent: text(rent), deduction: text(deduction), freeze: text(freeze), paid: text(paid) }),

@@ -1,6 +1,6 @@
 /** The promises of the check of proposals for any books. Amounts are yuan. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { periodsOf } from '../../../src/domain/ledger/books-by-period.ts';
 import { carryBooks, isWithinCutOff, withCarried } from '../../../src/domain/ledger/carried-books.ts';
 import type { StationBooks } from '../../../src/domain/ledger/earned-sums.ts';

@@ -1,7 +1,7 @@
 /** The promises of the check of proposals over the life of a station. Amounts are yuan. */
 
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { coverRents } from '../../../src/domain/owed/cover.ts';
 import { type Bill, MemoryStation, type Order, rounded, total } from './memory-station.ts';
 import {

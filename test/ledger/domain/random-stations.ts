@@ -1,5 +1,5 @@
 /** Random stations and events for the properties of the check of proposals. Amounts are yuan. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CYCLE_KINDS, cutOffOf, lastBillMonthOf } from '../../../src/domain/ledger/payment-terms.ts';
 import { assertPromise } from '../../support/run/promises.ts';
 import { type Bill, MemoryStation, monthOf, numberOf, rounded, total } from './memory-station.ts';

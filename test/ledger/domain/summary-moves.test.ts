@@ -3,7 +3,7 @@
  * "move" for each summary that changes: the counts and rents of `after` minus those of `before`.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DifferenceStatus } from '../../../src/domain/ledger/difference.ts';
 import { type SummaryInput, summaryMoves } from '../../../src/domain/ledger/summary-moves.ts';
 
@@ -114,7 +114,7 @@ describe('changes of the monthly summaries', () => {
     });
   });
 
-  it('DIF-9 after many changes, the summaries are equal to the sums of the current differences', () => {
+  it('DIF-9 after many changes, the summaries are equal to the sums of the current differences', async () => {
     const states = fc.array(
       fc.record({
         projectCompanyId: fc.constantFrom('1', '2'),
@@ -126,7 +126,7 @@ describe('changes of the monthly summaries', () => {
       }),
       { minLength: 1, maxLength: 12 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(states, (history) => {
         // `history` has the successive states of one difference. Each replaces the state before it, so in the end only
         // the last state may be left in the sums.

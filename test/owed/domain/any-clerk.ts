@@ -3,7 +3,7 @@
  * months again. The purses and the known rents share no code with the product. Amounts are yuan.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumByReason, totalOf } from '../../../src/domain/owed/balances.ts';
 import { BILLED_REASONS, bridgeOf } from '../../../src/domain/owed/bridge.ts';
 import { coverRents } from '../../../src/domain/owed/cover.ts';

@@ -2,7 +2,7 @@
  * Plays years of a roof's life, and keeps its own purse for each person. The purses and the true rents share no code
  * with the product. Amounts are yuan; month 1 is January 2025.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CYCLE_KINDS, dueMonthOf } from '../../../src/domain/ledger/payment-terms.ts';
 import { isOpenWork, type OpenItem } from '../../../src/domain/owed/accounts.ts';
 import type { DecisionKind } from '../../../src/domain/owed/owed-words.ts';

@@ -1,6 +1,6 @@
 /** A clerk and a partner change whatever they can between two orders. The model knows only what the books said before. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assertProperty } from '../../support/run/properties.ts';
 import { monthOf } from '../../support/worlds/household.ts';
 import type { Order } from './audit-set-up.ts';

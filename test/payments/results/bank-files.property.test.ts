@@ -4,7 +4,7 @@
  * rents are equal.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sizeOf } from '../../support/run/full-run.ts';
 import { assertProperty } from '../../support/run/properties.ts';
 import {
@@ -172,13 +172,18 @@ describe('payments: a bank that reads the bank files', () => {
         limitMs,
         unbiased: true,
       };
-      await assertProperty(name, size, fc.noShrink(fc.infiniteStream(fc.nat())), async (numbers) => {
-        const story: string[] = [];
-        await office.decide(await office.waiting(), 'DISMISS');
-        await play(office, new Dice(numbers), hasReferences, story).catch((cause) => {
-          throw new Error(`${cause}\n${story.join('\n')}`, { cause });
-        });
-      });
+      await assertProperty(
+        name,
+        size,
+        fc.noShrink(fc.iterator(fc.nat(), { minLength: Infinity })),
+        async (numbers) => {
+          const story: string[] = [];
+          await office.decide(await office.waiting(), 'DISMISS');
+          await play(office, new Dice(numbers), hasReferences, story).catch((cause) => {
+            throw new Error(`${cause}\n${story.join('\n')}`, { cause });
+          });
+        },
+      );
     });
   }
 });

@@ -4,7 +4,7 @@
  * engine's turns itself, so a seed also decides which tasks are still open when a result arrives.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { rules } from '../../../src/actions/inspection/all.ts';
 import { runRules } from '../../../src/actions/inspection/run-rules.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
@@ -217,7 +217,7 @@ const errandName = fc.oneof(
 const cases = fc.noShrink(
   fc.record({
     steps: fc.array(errandName, { minLength: STEPS, maxLength: STEPS }),
-    numbers: fc.infiniteStream(fc.nat()),
+    numbers: fc.iterator(fc.nat(), { minLength: Infinity }),
   }),
 );
 

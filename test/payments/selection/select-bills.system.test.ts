@@ -113,7 +113,7 @@ describe('payment: selecting bills', () => {
     const seen: string[] = [];
     const months: string[] = [];
     // The cursor is empty for the first page, and null after the last one.
-    for (let cursor: string | null = ''; cursor !== null; ) {
+    for (let cursor: string | null = ''; cursor !== null;) {
       const page = await get(
         `/payment-sessions/${id}/candidates?limit=2${cursor === '' ? '' : `&cursor=${cursor}`}`,
       );

@@ -4,7 +4,7 @@
  * A row counts at each step that it has reached. At the first step that it has not, it is `pending` or `dropped`.
  */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { funnelOf, type PlaceGroup, placesOf, stateOf } from '../../../src/domain/pushes/funnel.ts';
 import {
   FUNNEL_STAGES,
@@ -119,8 +119,8 @@ describe('the funnel', () => {
       }),
     );
 
-  it('COV-1 COV-2 DEC-22 the rows that reached a step are those that reached the next one, were lost there, or are pending there', () => {
-    fc.assert(
+  it('COV-1 COV-2 DEC-22 the rows that reached a step are those that reached the next one, were lost there, or are pending there', async () => {
+    await fc.assert(
       fc.property(fc.array(anyGroup), (groups) => {
         const funnel = funnelOf(groups);
         const cents = (amount: string) => Number(amount.replace('.', ''));

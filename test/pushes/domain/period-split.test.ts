@@ -1,6 +1,6 @@
 /** Reading a period, and dividing its amount among its months. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { monthsOfPeriod, readPeriod } from '../../../src/domain/bill-period.ts';
 import { amount, moneyText, sumOf } from '../../../src/domain/money.ts';
 import { addMonths } from '../../../src/domain/month.ts';

@@ -1,6 +1,6 @@
 /** The cash forecast of single roofs. Today is in February 2026, and the rent is 100 a month unless a case says otherwise. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cutOffOf, PAYMENT_CYCLES } from '../../../src/domain/ledger/payment-terms.ts';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { addDays, addMonths, monthsUpTo } from '../../../src/domain/month.ts';

@@ -9,7 +9,7 @@ const WITH_CARD = { roof: { ...STORED, cards: [storedCardOf('张三', OLD_CARD)]
 const PLAN = {
   billFromMonth: '2026-01',
   rows: [
-    { firstDay: '2026-01-01', lastDay: '2045-12-31', panels: null, price: '1200', pricedMonths: 12 as const },
+    { firstDay: '2026-01-01', lastDay: '2045-12-31', panels: null, price: '1200', unit: 'YEAR' as const },
   ],
 };
 

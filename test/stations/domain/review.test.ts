@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addDays, addMonths } from '../../../src/domain/month.ts';
 import { faultOfRows, type PlanRow, rentOfMonth } from '../../../src/domain/rent-plans/rent-plan.ts';
 import { findMissingRoofs } from '../../../src/domain/stations/review/absent-roofs.ts';

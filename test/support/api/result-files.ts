@@ -31,7 +31,7 @@ export async function importResultFile(...[world, ...upload]: Parameters<typeof 
 
 export async function showResultFile({ plane }: World, id: string, language = 'en'): Promise<ResultFile> {
   const receipts: Receipt[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: BodyOf<'GET', '/imports/{id}/rows'> = (
       await plane.ask('GET', `/imports/${id}/rows?limit=200&lang=${language}${cursor}`)
     ).body;

@@ -39,7 +39,7 @@ export async function expectTodayMatchesLists(get: Get, month: string): Promise<
   const lengthOf = async (list: string, filter: Readonly<Record<string, string>>) => {
     let length = 0;
     // The cursor is empty for the first page, and null after the last one.
-    for (let cursor: string | null = ''; cursor !== null; ) {
+    for (let cursor: string | null = ''; cursor !== null;) {
       const query = new URLSearchParams({ ...filter, limit: '200', ...(cursor === '' ? {} : { cursor }) });
       const page = await get(`/${list}?${query}`);
       length += page.items.length;

@@ -5,7 +5,7 @@
  */
 
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Activation, TaskStatus } from '../../../src/domain/tasks/task-status.ts';
 import { sameText } from '../../../src/domain/text.ts';
 import { acceptTasks } from '../../../src/engine/accept-tasks.ts';

@@ -1,6 +1,6 @@
 /** Tests a promise of pure code with many cases, and checks that enough of them were of the kinds that matter. */
 import { expect } from 'chai';
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { noteFigure } from './figures.ts';
 import { assertProperty } from './properties.ts';
 import { HAS_FIXED_SEED } from './seed.ts';

@@ -4,7 +4,7 @@
  * for every property.
  */
 import { randomInt } from 'node:crypto';
-import fc, { type Parameters, type RunDetails } from 'fast-check';
+import * as fc from 'fast-check';
 import { noteFigure } from './figures.ts';
 import { type Size, sizeOf } from './full-run.ts';
 
@@ -55,18 +55,17 @@ export async function assertProperty<T>(
   cases: fc.Arbitrary<T>,
   holdsFor: (one: T) => Promise<void>,
 ): Promise<void> {
-  const { run, tried } = await checkProperty(size, cases, holdsFor);
+  const { run, tried, report } = await checkProperty(size, cases, holdsFor);
   noteFigure(what, `${tried} cases from seed ${run.seed}`);
-  if (run.failed)
-    throw new Error((await fc.asyncDefaultReportMessage(run)) ?? what, { cause: run.errorInstance });
+  if (report !== null) throw report;
 }
 
-/** @returns fast-check's result, and the number of cases that were really tested */
+/** @returns fast-check's result, its error if a case failed, and the number of cases that were really tested */
 export async function checkProperty<T>(
   size: PropertySize,
   cases: fc.Arbitrary<T>,
   holdsFor: (one: T) => Promise<void>,
-): Promise<{ run: RunDetails<[T]>; tried: number }> {
+): Promise<{ run: fc.RunDetails<[T]>; tried: number; report: unknown }> {
   const [numRuns, runsMin] = [sizeOf(size.runs), sizeOf(size.runsMin)];
   if (runsMin < 1 || runsMin > numRuns) throw new RangeError(`runsMin must be from 1 to ${numRuns}`);
   const endMs = performance.now() + sizeOf(size.limitMs);
@@ -86,18 +85,20 @@ export async function checkProperty<T>(
       throw error;
     }
   });
+  const finished = Promise.withResolvers<fc.RunDetails<[T]>>();
+  const plugins: fc.Plugin<[T]>[] = [() => ({ onAllRunsComplete: finished.resolve })];
+  if (size.unbiased) plugins.push(fc.unbiased());
+  const path = process.env.ROOFTALLY_TEST_PATH;
+  let report: unknown = null;
   unfinished.add(progress);
   try {
-    return { run: await fc.check(property, { numRuns, seed, ...parametersOf<T>(size) }), tried };
+    await fc.assert(property, { numRuns, seed, plugins, ...(path ? { path } : {}) });
+  } catch (error) {
+    report = error;
+    // Without a result, as when a generator throws, the error is all that is known.
+    finished.reject(error);
   } finally {
     unfinished.delete(progress);
   }
-}
-
-function parametersOf<T>({ unbiased }: PropertySize): Parameters<[T]> {
-  const path = process.env.ROOFTALLY_TEST_PATH;
-  return {
-    unbiased: unbiased === true,
-    ...(path === undefined || path === '' ? {} : { path }),
-  };
+  return { run: await finished.promise, tried, report };
 }

@@ -2,7 +2,7 @@
  * Gives every random test its seed. The short run has a fixed one, so that an unrelated change cannot alter its result.
  * The full run takes new seeds each time.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FULL_RUN } from './full-run.ts';
 
 const FIXED_SEED = 1116270522;

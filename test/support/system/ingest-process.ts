@@ -21,7 +21,7 @@ process.on('message', async (message) => {
     clearInterval(watch);
     await api.close();
     await orm.close(true);
-    process.disconnect();
+    process.disconnect?.();
   }
 });
 process.send?.({ url: api.url });

@@ -26,7 +26,7 @@ export function UnknownPayments() {
   const [steps, setSteps] = useState<readonly UnknownPaymentBookings[]>([]);
   const bookAll = async (reason: string): Promise<void> => {
     setSteps([]);
-    for (let from: { cursor?: string } | null = {}; from !== null; ) {
+    for (let from: { cursor?: string } | null = {}; from !== null;) {
       const step: UnknownPaymentBookings = (
         await bookUnknownPayments({ body: { reason, takesOldest, ...from }, throwOnError: true })
       ).data;

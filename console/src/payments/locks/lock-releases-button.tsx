@@ -12,8 +12,7 @@ import { useHasRole } from '../../use-has-role.ts';
 
 /** Names the lock: by a bill of a payment order, or by a platform station and a month. */
 type Lock =
-  | { readonly orderBillId: string }
-  | { readonly platformStationId: string; readonly billYearMonth: string };
+  { readonly orderBillId: string } | { readonly platformStationId: string; readonly billYearMonth: string };
 
 export function LockReleasesButton({ lock }: { lock: Lock }) {
   const { audit: words } = useTexts();

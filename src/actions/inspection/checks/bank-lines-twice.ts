@@ -32,7 +32,7 @@ export const bankLinesTwice: InvariantRule = {
   onlyAtNight: true,
   async find(reader) {
     const found = [];
-    for (let some = await listAccountsAfter(reader, '0'); some.length > 0; ) {
+    for (let some = await listAccountsAfter(reader, '0'); some.length > 0;) {
       for (const { accountId } of some)
         for (const [month, detail] of await findMonths(reader, accountId))
           found.push({ targetId: `${accountId}/${month}`, ...detail });

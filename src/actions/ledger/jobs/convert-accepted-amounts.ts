@@ -35,7 +35,7 @@ export function convertAcceptedAmounts(): BackgroundJob {
 }
 
 async function convertPartner(store: Store, partnerOrgId: string, stopping: AbortSignal): Promise<void> {
-  for (let reached = '0'; ; ) {
+  for (let reached = '0'; ;) {
     stopping.throwIfAborted();
     const walk = { cause: 'TERMS', subjectId: partnerOrgId, reached } as const;
     const next = await listStationsOfWalk(store, walk, STATIONS_AT_ONCE);

@@ -77,7 +77,7 @@ function renew(store: Store, stationIds: readonly string[]): Promise<string[]> {
 }
 
 async function walkStations(store: Store, walk: Walk, run: Run, skipped: string[]): Promise<void> {
-  for (let { reached } = walk; !run.stopping?.aborted; ) {
+  for (let { reached } = walk; !run.stopping?.aborted;) {
     const next = await listStationsOfWalk(store, { ...walk, reached }, STATIONS_AT_ONCE);
     if (next.length === 0) return moveWalk(store, walk, null);
     const stationIds = [...new Set(next.map(({ stationId }) => stationId))];

@@ -80,7 +80,7 @@ export async function previewList(
   const [paid, inFiles]: [Sum[], Sum[]] = [[written], [{ bills: 0, amount: written.bankFileAmount }]];
   const leftOut: { orderBillId: string; amount: string; reason: LeftOutReason }[] = [];
   const newConcerns = new Set<ConcernReason>();
-  for (let { cursor, bills: done } = written; cursor !== null; ) {
+  for (let { cursor, bills: done } = written; cursor !== null;) {
     const from: ListCursor = cursor;
     const step = await store.transaction('preview payment list', async (tx) => {
       const bills = await listBillsToList(tx, version.id, from, billsPerStep);

@@ -88,7 +88,7 @@ export async function acceptReleaseOfBills(
   request: Omit<LockReleaseRequest, 'selection'>,
   bills: readonly { readonly orderBillId: string }[],
 ): Promise<void> {
-  for (const ids = bills.map((bill) => bill.orderBillId); ids.length > 0; )
+  for (const ids = bills.map((bill) => bill.orderBillId); ids.length > 0;)
     await acceptLockRelease(tx, {
       ...request,
       selection: { orderBillIds: ids.splice(0, ORDER_BILL_IDS_MAX) },

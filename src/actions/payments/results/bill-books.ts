@@ -208,7 +208,7 @@ export class BillBooks {
   #takeBack(moved: string, eventId: string, back: TakingBack, preferred: string | null = null): Booking[] {
     if (amount(moved).greaterThan(this.paid)) throw NOTHING_TO_TAKE_BACK;
     const bookings: Booking[] = [];
-    for (let left = amount(moved); left.greaterThan(0); ) {
+    for (let left = amount(moved); left.greaterThan(0);) {
       const payment =
         this.#standing.find((one) => one.eventId === preferred) ??
         this.#standing.findLast((one) => left.equals(one.amount)) ??

@@ -218,7 +218,7 @@ async function surveyRows(
       if (id !== null) (seen.has(id) ? repeated : seen).add(id);
   }
   let namesAnyBill = false;
-  for (const ids = [...seen]; order !== null && !namesAnyBill && ids.length > 0; )
+  for (const ids = [...seen]; order !== null && !namesAnyBill && ids.length > 0;)
     namesAnyBill = (await listOrdersOfBills(db, ids.splice(0, BILLS_AT_ONCE))).some(
       ({ paymentOrderId }) => paymentOrderId === order.paymentOrderId,
     );
@@ -242,7 +242,7 @@ async function judgeRepeated(
   const readings: Reading[] = [];
   for await (const group of table.rows())
     readings.push(...(await readRows(db, check, group)).filter((one) => repeated.has(one.orderBillId ?? '')));
-  for (const ofBills = [...Map.groupBy(readings, (one) => one.orderBillId).values()]; ofBills.length > 0; ) {
+  for (const ofBills = [...Map.groupBy(readings, (one) => one.orderBillId).values()]; ofBills.length > 0;) {
     const some = ofBills.splice(0, BILLS_AT_ONCE).flatMap(withDoubtsOfSiblings);
     for (const [key, verdict] of await judgeReadings(db, check.order, some)) verdicts.set(key, verdict);
   }

@@ -32,7 +32,7 @@ export async function* judgedReceipts(
 
 export async function* storedReceipts(db: Db, pushId: string, language: Language): AsyncGenerator<Receipt[]> {
   // `after` is the index of the last receipt that was read. The first one has the index 0.
-  for (let after = -1; ; ) {
+  for (let after = -1; ;) {
     const page = await listReceipts(db, pushId, { after, limit: PAGE_SIZE, language });
     if (page.length > 0) yield page;
     if (page.length < PAGE_SIZE) return;

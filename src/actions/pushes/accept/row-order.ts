@@ -59,7 +59,7 @@ export function stationRanges(
   const stationNoAt = (position: number) => rows.stationNoOf(order[position]!) ?? NO_STATION_NO;
   const ranges: StationRange[] = [];
   let stationCount = 0;
-  for (let first = 0; first < order.length; ) {
+  for (let first = 0; first < order.length;) {
     const partnerStationNo = stationNoAt(first);
     let end = first;
     let hasAccepted = false;

@@ -25,7 +25,7 @@ export class SpoolFile implements AsyncDisposable {
 
   async append(bytes: Uint8Array): Promise<void> {
     await orUnavailable(async () => {
-      for (let written = 0; written < bytes.length; ) {
+      for (let written = 0; written < bytes.length;) {
         const at = this.#sizeBytes + written;
         written += (await this.#file.write(bytes, written, bytes.length - written, at)).bytesWritten;
       }
@@ -56,7 +56,7 @@ export class SpoolFile implements AsyncDisposable {
   }
 
   async #readInto(buffer: Buffer, offset: number): Promise<void> {
-    for (let done = 0; done < buffer.length; ) {
+    for (let done = 0; done < buffer.length;) {
       const { bytesRead } = await orUnavailable(() =>
         this.#file.read(buffer, done, buffer.length - done, offset + done),
       );

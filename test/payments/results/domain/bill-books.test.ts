@@ -1,7 +1,7 @@
 /** The rows that book a report of a bill of 110 yuan, and what holds after any series of bookings. */
 
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Booking, NOTHING_TO_TAKE_BACK } from '../../../../src/actions/payments/results/bill-books.ts';
 import { centsOf, centsText } from '../../../../src/domain/decimal-text.ts';
 import type { BankResult } from '../../../../src/domain/payments/results/bank-result.ts';

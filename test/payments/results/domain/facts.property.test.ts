@@ -1,6 +1,6 @@
 /** Reports of a bill of 110 yuan and a clerk's facts about them, in any order. The bank's sum shares no code with the product. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type BankResult, newBankResult } from '../../../../src/domain/payments/results/bank-result.ts';
 import type { Fact } from '../../../../src/domain/payments/results/place-bank-results.ts';
 import { assertPromise } from '../../../support/run/promises.ts';

@@ -1,6 +1,6 @@
 /** What holds for the reports of a bill of 110 yuan: for any files and refused calls, and for those of an honest bank. */
 import { expect } from 'chai';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { centsOf } from '../../../../src/domain/decimal-text.ts';
 import {
   type BankResult,

@@ -29,9 +29,7 @@ import { refuseOutdatedRows } from './outdated-rows.ts';
 
 /** A row changes the mapping, or moves it to another company from a month. Only answers make it do both. */
 export type MappingRowRequest =
-  | MappingRequest
-  | RowChange
-  | { readonly both: readonly [MappingRequest, RowChange] };
+  MappingRequest | RowChange | { readonly both: readonly [MappingRequest, RowChange] };
 
 interface MappingRow {
   readonly roof: WantedRoof;
