@@ -12,6 +12,9 @@ const DEPTH_MAX = 32;
 /** The longest valid field has 255 characters. The limit keeps a token that does not end from filling the memory. */
 const TOKEN_BYTES_MAX = 1024 * 1024;
 
+/** The tokeniser throws a `RangeError` beyond this depth. */
+const TOKENISER = { packValues: true, streamValues: false, maxDepth: DEPTH_MAX };
+
 const TOO_DEEP = {
   en: `it is nested deeper than ${DEPTH_MAX} levels`,
   zh: `嵌套超过 ${DEPTH_MAX} 层`,
@@ -25,7 +28,7 @@ function tokensOf(result: unknown): readonly Token[] {
 /** Reads one JSON value from pieces that may end anywhere. */
 export class JsonTokenReader {
   readonly #decoder = new TextDecoder('utf-8', { fatal: true });
-  readonly #tokenise = jsonParser({ packValues: true, streamValues: false });
+  readonly #tokenise = jsonParser(TOKENISER);
   #depth = 0;
   #readBytes = 0;
   #bytesSinceToken = 0;
@@ -67,16 +70,14 @@ export class JsonTokenReader {
       const result = this.#tokenise(text);
       return tokensOf(result);
     } catch (error) {
+      if (error instanceof RangeError) throw this.#malformed(TOO_DEEP, error);
       throw this.#malformed(sameText(error instanceof Error ? error.message : String(error)), error);
     }
   }
 
   #trackDepth(token: Token): void {
-    if (token.name === 'startObject' || token.name === 'startArray') {
-      if (++this.#depth > DEPTH_MAX) throw this.#malformed(TOO_DEEP);
-    } else if (token.name === 'endObject' || token.name === 'endArray') {
-      this.#depth -= 1;
-    }
+    if (token.name === 'startObject' || token.name === 'startArray') this.#depth += 1;
+    else if (token.name === 'endObject' || token.name === 'endArray') this.#depth -= 1;
     if (this.#depth === 0) this.#complete = true;
   }
 
@@ -113,11 +114,8 @@ export class JsonLineReader {
     const tokens = this.#parse(line, number);
     let depth = 0;
     for (const token of tokens) {
-      if (token.name === 'startObject' || token.name === 'startArray') {
-        if (++depth > DEPTH_MAX) throw malformedLine(number, TOO_DEEP);
-      } else if (token.name === 'endObject' || token.name === 'endArray') {
-        depth -= 1;
-      }
+      if (token.name === 'startObject' || token.name === 'startArray') depth += 1;
+      else if (token.name === 'endObject' || token.name === 'endArray') depth -= 1;
     }
     if (depth > 0 || tokens.length === 0)
       throw malformedLine(number, {
@@ -132,11 +130,12 @@ export class JsonLineReader {
    * wait for the rest of a word or string that begins on the line, and would report nothing if the body ended there.
    */
   #parse(line: string, number: number): readonly Token[] {
-    const tokenise = jsonParser({ packValues: true, streamValues: false });
+    const tokenise = jsonParser(TOKENISER);
     try {
       const result = tokenise(`${line}\n`);
       return tokensOf(result);
     } catch (error) {
+      if (error instanceof RangeError) throw malformedLine(number, TOO_DEEP, error);
       const why = error instanceof Error ? error.message : String(error);
       throw malformedLine(
         number,
