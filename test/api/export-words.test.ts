@@ -54,8 +54,8 @@ describe('control: words in exports', () => {
       'Each quarter in advance': 'QUARTER_AHEAD',
       'After each year': 'LAST_YEAR',
       'Up to our newest bill': 'LAST_BILL',
-      'As the partner': null,
-      [PARTNERS_CYCLE_WORD.en]: null,
+      'As the partner': 'PARTNER',
+      [PARTNERS_CYCLE_WORD.en]: 'PARTNER',
     }))
       expect(readCycle(cell), cell).to.equal(cycle);
   });

@@ -6,7 +6,7 @@ import type { StationRowRequest } from '../station-rows.ts';
 
 const UNCHANGED: RowEnd = { outcome: 'UNCHANGED' };
 /** A row has the highest outcome of its steps: it has created something if its station, mapping, card or plan is new. */
-const RANKS: readonly RowOutcome[] = ['UNCHANGED', 'CHANGED', 'CREATED'];
+const RANKS = { UNCHANGED: 0, CHANGED: 1, CREATED: 2 } satisfies Partial<Record<RowOutcome, number>>;
 
 export class RowEnds {
   readonly all: readonly StationRowRequest[];
@@ -36,7 +36,7 @@ export class RowEnds {
     const earlier = this.endOf(row).outcome;
     if (end.outcome === 'REFUSED') this.refuse(row, end.refusal);
     else if (earlier !== 'REFUSED') {
-      const outcome = RANKS.indexOf(earlier) > RANKS.indexOf(end.outcome) ? earlier : end.outcome;
+      const outcome = RANKS[earlier] > RANKS[end.outcome] ? earlier : end.outcome;
       this.#ends.set(row, { outcome, ...(end.note && { note: end.note }) });
     }
   }
