@@ -222,10 +222,13 @@ describe('control: Bull Board', () => {
       Array.from({ length: 201 }, (_, index) => `t${index}`),
       FAILED,
     );
-    const { body } = await plane.askBare(
-      '/admin/board/api/queues?activeQueue=bill-station&status=failed&jobsPerPage=1000000',
-      { headers: bearer },
-    );
+    const ask = (count: number) =>
+      plane.askBare(`/admin/board/api/queues?activeQueue=bill-station&status=failed&jobsPerPage=${count}`, {
+        headers: bearer,
+      });
+    // Bull Board itself refuses more than 300.
+    expect((await ask(1_000_000)).status).to.equal(400);
+    const { body } = await ask(300);
     const own = body.queues.find((one: { name: string }) => one.name === 'bill-station');
     expect(own.jobs).to.have.length(200);
   });
