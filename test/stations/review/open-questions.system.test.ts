@@ -243,6 +243,39 @@ describe('stations: the open questions of a ledger', () => {
     expect((await office.imports.show(ended.id)).review).to.include({ waiting: 3, stoppedStations: 2 });
   });
 
+  const goOn = async ({ id }: ImportView) =>
+    office.imports.drain(await office.post('li', `/imports/${id}/continue`));
+
+  it('IMP-66 continuing an undone import asks its questions again', async () => {
+    const books = await begin();
+    const checked = await books.check([
+      { ...books.one, 备注: '户主已故' },
+      { ...books.other, 村: '东村' },
+    ]);
+    const ended = await books.start(await answerItems(checked, 'take'));
+    await books.undo(ended);
+    const continued = await goOn(ended);
+    expect(openItemsOf(continued)).to.have.length(1);
+    expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+    await books.start(await answerItems(continued, 'stop'));
+    expect(await books.obstacles()).to.deep.equal([STOPPED, PAYABLE]);
+  });
+
+  for (const from of ['first', 'continued'] as const)
+    it(`IMP-33 after the undo of a continued import, one answer is enough, given at the ${from} import`, async () => {
+      const books = await begin();
+      const rows = [
+        { ...books.one, 备注: '门前修路', 村: '西村' },
+        { ...books.other, 村: '东村' },
+      ];
+      const first = await books.start(await books.check(rows));
+      const continued = await books.start(await answerItems(await goOn(first), 'take'));
+      await books.undo(continued);
+      expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+      await books.start(await answerItems(await goOn({ first, continued }[from]), 'take'));
+      expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+    });
+
   it('IMP-65 a declined question does not return when the upload that had replaced it is declined', async () => {
     const books = await begin();
     const rows = [{ ...books.one, 户主姓名: '买家' }, books.other];

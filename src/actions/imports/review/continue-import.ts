@@ -1,6 +1,10 @@
 /** Makes a new import of the rows that an ended import has left unanswered, from its stored file (IMP-33). */
 import { ABSENT_ROW_NO } from '../../../domain/imports/difference.ts';
+import { LIKELY_ANSWERS, takesLikely } from '../../../domain/imports/doubt.ts';
+import type { ImportChoices } from '../../../domain/imports/import.ts';
 import { RefusedError } from '../../../errors/errors.ts';
+import { listAssignments } from '../../../store/imports/import-files.ts';
+import { showImport } from '../../../store/imports/import-lists.ts';
 import { recordChoices, type StoredImport } from '../../../store/imports/imports.ts';
 import { listWaitingOf } from '../../../store/imports/waiting-differences.ts';
 import type { Store } from '../../../store/store.ts';
@@ -9,6 +13,7 @@ import { contextOf, readPieces, requireFile } from '../import-table.ts';
 import { KINDS } from '../kinds.ts';
 import { receiveImport } from '../receive-import.ts';
 import { requestCheck } from '../request-import.ts';
+import { traceContinued } from './continued-imports.ts';
 
 /** @returns the id of the new import @throws RefusedError */
 export async function continueImport(
@@ -31,7 +36,27 @@ export async function continueImport(
     content: readPieces(store, stored),
     importer,
   });
+  const continues = {
+    importId: stored.id,
+    rowNos: waiting.map(({ rowNo }) => rowNo).filter((rowNo) => rowNo !== ABSENT_ROW_NO),
+    stationIds: waiting.flatMap(({ platformStationId }) => platformStationId ?? []),
+  };
+  await recordChoices(store, id, { ...(await choicesThatLast(store, stored)), continues });
+  await requestCheck(store, id);
+  return id;
+}
+
+async function choicesThatLast(store: Store, stored: StoredImport): Promise<ImportChoices> {
   const { assignments, remembered, statements } = stored.choices!;
+  if (await isUndone(store, stored)) {
+    // An undo has taken the answers back (IMP-66).
+    const answers = takesLikely(statements.answers) ? LIKELY_ANSWERS : {};
+    return {
+      assignments,
+      remembered: await listAssignments(store, stored),
+      statements: { ...statements, answers },
+    };
+  }
   // The answer to a whole group was given for the differences of that day.
   const groups = (stored.layout?.questions ?? []).flatMap(({ code, differences }) =>
     differences ? code : [],
@@ -39,17 +64,12 @@ export async function continueImport(
   const answers = Object.fromEntries(
     Object.entries(statements.answers ?? {}).filter(([code]) => !groups.includes(code)),
   );
-  const continues = {
-    importId: stored.id,
-    rowNos: waiting.map(({ rowNo }) => rowNo).filter((rowNo) => rowNo !== ABSENT_ROW_NO),
-    stationIds: waiting.flatMap(({ platformStationId }) => platformStationId ?? []),
-  };
-  await recordChoices(store, id, {
-    assignments,
-    remembered,
-    statements: { ...statements, answers },
-    continues,
-  });
-  await requestCheck(store, id);
-  return id;
+  return { assignments, remembered, statements: { ...statements, answers } };
+}
+
+/** Also if an import is undone whose answers this one has taken over. */
+async function isUndone(store: Store, stored: StoredImport): Promise<boolean> {
+  for (const id of await traceContinued(store, stored.id))
+    if ((await showImport(store, id))?.undoId != null) return true;
+  return false;
 }

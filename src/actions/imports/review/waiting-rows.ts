@@ -30,6 +30,7 @@ import {
 } from '../../../store/imports/waiting-differences.ts';
 import type { CheckedRow } from '../import-kind.ts';
 import { rowKeyOf } from '../import-kind.ts';
+import { traceContinued } from './continued-imports.ts';
 import type { FileDifferences, NewDifference } from './file-differences.ts';
 
 const NAMED_MAX = 8;
@@ -185,8 +186,20 @@ function openRefusalCodesOf({ layout, choices }: StoredImport): string[] {
 async function listEarlier(db: Db, stored: StoredImport): ReturnType<typeof listReplaceable> {
   const all = await listReplaceable(db, stored);
   const continues = stored.choices?.continues;
-  // A continued file is older than the uploads after it, so it replaces only the import that it continues.
-  if (continues !== undefined) return all.filter(({ importId }) => importId === continues.importId);
+  if (continues !== undefined) {
+    // A continued file is older than the uploads after it, so it replaces only the import that it continues. After an
+    // undo, the same rows also wait in the other imports of that upload.
+    const uploadOf = async (id: string) => (await traceContinued(db, id)).at(-1);
+    const upload = await uploadOf(continues.importId);
+    const relatedIds = new Set<string>();
+    for (const id of new Set(all.map(({ importId }) => importId)))
+      if ((await uploadOf(id)) === upload) relatedIds.add(id);
+    const rowNos = new Set(continues.rowNos);
+    return all.filter(
+      ({ importId, rowNo }) =>
+        importId === continues.importId || (relatedIds.has(importId) && rowNos.has(rowNo)),
+    );
+  }
   // Any column may have raised the question about a whole row, so a file with fewer columns does not settle it.
   const headingsOf = async (id: string) =>
     (await findImport(db, id))?.layout?.columns.map(({ heading }) => heading) ?? [];
