@@ -19,6 +19,7 @@ import { oddNumbers } from './doubts/odd-numbers.ts';
 import { projectsAsCompanies } from './doubts/projects-as-companies.ts';
 import { similarCompanies, similarPartnerNumbers, similarStationNumbers } from './doubts/similar-rows.ts';
 import { unexplainedTexts } from './doubts/unexplained-cells.ts';
+import { unknownPartners } from './doubts/unknown-partners.ts';
 import { ownersOfWithheldRows } from './doubts/withheld-owners.ts';
 import { addingLeases } from './leases/add-leases.ts';
 import { readStationTable, unaskedPlans, warningsOfEnds } from './leases/lease-columns.ts';
@@ -37,6 +38,7 @@ const LEDGER: Ledger<StationRowRequest> = {
   readsCards: ({ layout }) => hasCards(layout),
   asksAboutTexts: true,
   doubts: [
+    unknownPartners,
     oddNumbers,
     unexplainedTexts,
     projectsAsCompanies,

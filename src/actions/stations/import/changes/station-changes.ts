@@ -1,13 +1,11 @@
 /** Judges the station and the mapping of each row in a file of stations, as if the earlier rows were written (STN-5). */
 
 import type { ShownChanges } from '../../../../domain/imports/import.ts';
-import { maskLongNumbers } from '../../../../domain/masked.ts';
 import { FIRST_BILL_MONTH } from '../../../../domain/month.ts';
 import * as naming from '../../../../domain/stations/naming-faults.ts';
 import { isEmpty, mappingRequestOf } from '../../../../domain/stations/roof.ts';
 import { numberKey } from '../../../../domain/stations/similar-names.ts';
 import type { StationChange } from '../../../../domain/stations/station.ts';
-import { PARTNER_NAME_LENGTH_MAX } from '../../../../domain/text-lengths.ts';
 import type { Db } from '../../../../store/db.ts';
 import { defaultCompanyOf } from '../../../../store/stations/named.ts';
 import type { RowVerdict } from '../../../imports/import-kind.ts';
@@ -55,7 +53,6 @@ export function judgingStations({ store, context }: LedgerCheck, survey: RoofSur
     newCompanies: { byName: new Map(), names: new Map() },
     shownCompanies: new Set(),
   };
-  const unknown = new Set<string>();
   return async (group) => {
     const rows = await findNamedInRoofs(
       store,
@@ -64,9 +61,6 @@ export function judgingStations({ store, context }: LedgerCheck, survey: RoofSur
       memory.newCompanies,
     );
     const judgedOf = new Map(rows.map((row, at) => [row, group[at]!]));
-    for (const { roof } of rows.filter(namesNewPartner))
-      if (unknown.size < NEW_PARTNERS_MAX)
-        context.show({ unknownPartners: [...unknown.add(roof.partnerName!)] });
     await refuseOutdatedRows(
       store,
       rows.map((row) => ({
@@ -86,14 +80,6 @@ export function judgingStations({ store, context }: LedgerCheck, survey: RoofSur
     }
     return verdicts;
   };
-}
-
-const NEW_PARTNERS_MAX = 50;
-
-/** A long number is no name: the roof may have shifted, and it may be an account (SEC-2). */
-function namesNewPartner({ faults, roof: { partnerName: name } }: NamedRoof): boolean {
-  const isUnknown = faults.some(({ code }) => code === 'NO_SUCH_PARTNER');
-  return isUnknown && name!.length <= PARTNER_NAME_LENGTH_MAX && maskLongNumbers(name!) === name;
 }
 
 /** A station may have a further row only for another partner, and that row must describe it in the same way. */
