@@ -32,7 +32,8 @@ const isOtherBatch = (one: Import, earlier: Import): boolean =>
 export function Warnings({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const isPreview = one.state === 'CHECKED';
-  const id = one.sameFileAs ?? '';
+  // An import that continues another one always has the same file.
+  const id = (one.review.continuesImportId === null ? one.sameFileAs : null) ?? '';
   const same = useQuery({ ...showImportOptions({ path: { id } }), enabled: isPreview && id !== '' }).data;
   // The advice to assign a column would be wrong for a proposal that the warning about the basis names.
   const unread = unreadMoneyOf(one).filter(

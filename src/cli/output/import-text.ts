@@ -155,9 +155,14 @@ export function resultLines(report: ImportReport): string[] {
     leftOutRows === 0
       ? { en: '', zh: '' }
       : { en: `, ${leftOutRows} left out`, zh: `，不导入 ${leftOutRows}` };
+  const isAsking = report.review.waiting > 0 || report.questions.some(({ answer }) => answer === null);
+  const refused =
+    isAsking && REFUSED > 0
+      ? { en: 'refused or not answered', zh: '拒绝或待回答' }
+      : { en: 'refused', zh: '拒绝' };
   const counts = say({
-    en: `${CREATED} new, ${CHANGED} changed, ${UNCHANGED - leftOutRows} unchanged, ${REFUSED} refused${leftOut.en}`,
-    zh: `新建 ${CREATED}，更改 ${CHANGED}，不变 ${UNCHANGED - leftOutRows}，拒绝 ${REFUSED}${leftOut.zh}`,
+    en: `${CREATED} new, ${CHANGED} changed, ${UNCHANGED - leftOutRows} unchanged, ${REFUSED} ${refused.en}${leftOut.en}`,
+    zh: `新建 ${CREATED}，更改 ${CHANGED}，不变 ${UNCHANGED - leftOutRows}，${refused.zh} ${REFUSED}${leftOut.zh}`,
   });
   const money =
     amount === null ? '' : say({ en: `; new and changed: ¥${amount}`, zh: `；新建和更改的金额 ¥${amount}` });
