@@ -79,6 +79,11 @@ export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
   { page: 'README.md', part: 'npm run demo', reason: SCRIPTS },
   { page: 'README.zh-CN.md', part: 'npm run demo', reason: SCRIPTS },
   { page: 'docs/demo.md', part: 'npm run demo', reason: SCRIPTS },
+  {
+    page: 'CONTRIBUTING.md',
+    part: 'checkPartnerNumber',
+    reason: 'It is a part of a source file, and no program of its own',
+  },
   { page: 'console/README.md', part: 'npx vite', reason: 'Both programs run until a person stops them' },
   {
     page: 'console/README.md',

@@ -121,7 +121,8 @@ const AT_REST: Record<string, (scene: Scene & { before: Today }, code: Planted) 
         partnerBillIds: [scene.bill.partnerBillId],
       });
       const reasons = body.faults?.map(({ reason }) => reason!.split(':')[0]) ?? [];
-      expect(reasons).to.deep.equal(listOf(code));
+      // As at the submit, a lock through any partner is reported with its order.
+      expect(reasons).to.deep.equal(listOf(code === 'MONTH_IN_OTHER_ORDER' ? 'LOCKED_BY_ORDER' : code));
     }),
 };
 

@@ -137,7 +137,8 @@ describe('the questions of an audit', function () {
 
   /** Stations 4 and 5 come with a cycle, and 5 with an opening balance too. Station 1 exists, and gets a cycle. */
   async function submitWithCycles(company: Company): Promise<Order> {
-    await company.files.run(
+    await company.files.runAnswering(
+      { OTHER_CYCLE: 'take' },
       'stations',
       `${STATIONS},paymentCycle,期初余额`,
       ...[1, 4, 5].map((no) => `W#${no},户主${no},#公司,#${no},2024-01,LAST_MONTH,${no === 5 ? 50 : 0}`),
