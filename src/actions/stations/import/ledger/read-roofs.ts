@@ -1,4 +1,4 @@
-/** Turns each row of a ledger into a typed roof. No later step reads these cells again, and no answer changes them. */
+/** Turns each row of a ledger into a typed roof. An answer selects a change of the roof, and leaves the cells alone. */
 
 import type { AnsweredDoubt, Doubt } from '../../../../domain/imports/doubt.ts';
 import { dayOf } from '../../../../domain/month.ts';
