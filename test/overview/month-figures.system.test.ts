@@ -182,6 +182,7 @@ describe('control: a month with bills in every state', () => {
       'BILLS_TO_PAY 2 70.00',
       'SUBMITS_FAILED 2',
       'TASKS_FAILED 1',
+      'TRANSFERS_FAILED 2 94.00', // of all months
     ]);
     expect(describeStates({ states })).to.include('BEING_PAID 2 23.00');
     await expectTodayMatchesLists(get, MAY);
