@@ -17,6 +17,9 @@ const PLAIN_NAME = /^(户名|姓名|name)$/u;
 const PARTNERS_ID = /^合作方电站编号$/u;
 const BILL_PERIOD = /^(结算|账单|租金|计租|计费|所属)?(期间?|周期|季度|年度)$|^(billingperiod|quarter)$/u;
 const GRID_NUMBER = /^发电户号$/u;
+const OWNER = /^((房主|房东|屋主|出租[人方])(姓名|名称)?|(户主|农户|业主)名称|owner(s?name)?)$/u;
+const HOLDER = /^((开户人|持卡人|卡主|领款人)(姓名)?|开户(姓名|名称)|(银行卡?|账户)(户名|姓名)|账户名称)$/u;
+const PAYEE = /^(收款(人|方|户名|账户名)(姓名|名称|户名)?|(payee|accountholder|holder|beneficiary)(name)?)$/u;
 /** Headings of ledgers that mean a column only with such values. */
 const LIKELY_IN_LEDGERS = [
   ['projectCompanyName', /^(所属项目|项目名称|项目)$/u, /./],
@@ -27,11 +30,7 @@ const LIKELY_IN_LEDGERS = [
 
 /** Further usual headings of leases. Two of one meaning are both left unread (IMP-39). */
 const USUAL_IN_LEASES = [
-  [
-    'householdName',
-    /^((房主|房东|屋主|出租[人方])(姓名|名称)?|(户主|农户|业主)名称|owner(s?name)?)$/u,
-    /\p{L}/u,
-  ],
+  ['householdName', OWNER, /\p{L}/u],
   [
     'firstDay',
     /^((合同|协议|租赁|租约|租期|租金|[计付起]租)(起始|开始|起算|起计|生效|起)(日期?|时间)?|(起始|开始|起算)(日期?|时间)|计租(日|时间)|(lease|contract|rent)?start(date)?)$/u,
@@ -42,11 +41,7 @@ const USUAL_IN_LEASES = [
     /^((实际|实装|安装|装机)?(光伏|太阳能|电池)?(组件|板子?)?总?([块片板]数|(?<=组件|板子?)(数量|数目|个数|数))|(numberof|no\.?of)(panels|modules)|(panel|module)count|modules)$/u,
     /^[0-9]{1,4}[块片]?$/,
   ],
-  [
-    'holder',
-    /^((开户人|持卡人|卡主|领款人)(姓名)?|开户(姓名|名称)|(银行卡?|账户)(户名|姓名)|账户名称)$/u,
-    /./,
-  ],
+  ['holder', HOLDER, /./],
   [
     'lastDay',
     /^((合同|协议|租赁|租约|租期|[计付]租)(有效期至|至|止|(到期|截止|结束|届满)(日期?|时间)?)|结束(日期?|时间)|(lease|contract)?(end|expiry)date|leaseend)$/u,
@@ -156,6 +151,13 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
       const isTaken = name === 'lastDay' || name === 'term' ? has('lastDay') || has('term') : has(name);
       if (heading !== undefined && rival === undefined && !isTaken) meanings.set(heading, name);
     }
+
+  // Any name is compared with the owner's, so that another person's payment does not settle this owner's rent.
+  if (kind === 'earlier-payments' && !has('householdName')) {
+    const unread = columns.flatMap(({ name, heading }) => (name === null ? heading : []));
+    const [heading] = [OWNER, PAYEE, HOLDER].flatMap((pattern) => matching(pattern, unread));
+    if (heading !== undefined) meanings.set(heading, 'householdName');
+  }
 
   if (kind === 'bills' && !has('billYearMonth')) {
     const fitting = columns.filter((one) => one.name === null && one.samples.some(readPeriod));
