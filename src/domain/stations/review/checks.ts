@@ -6,7 +6,7 @@
 import { assignCard, checkCardOfPayee, checkReplacedCard } from './card-checks.ts';
 import { checkCompany } from './companies.ts';
 import { checkDetails } from './details.ts';
-import { checkLease, checkPaidMonths, endStoredLease } from './lease-checks.ts';
+import { checkEndOfRefusedLease, checkLease, checkPaidMonths, endStoredLease } from './lease-checks.ts';
 import { checkMappingTerms } from './mapping-terms.ts';
 import { refuseMisplacedNumbers } from './misplaced-numbers.ts';
 import {
@@ -27,7 +27,7 @@ export interface LedgerChecks {
 }
 
 export const STATION_CHECKS: LedgerChecks = {
-  first: [refuseTwoOwners, refuseMisplacedNumbers, checkOwnerOfRefusedRow],
+  first: [refuseTwoOwners, refuseMisplacedNumbers, checkOwnerOfRefusedRow, checkEndOfRefusedLease],
   rest: [
     checkOwner,
     checkCardOfOtherOwner,
@@ -45,5 +45,8 @@ export const STATION_CHECKS: LedgerChecks = {
 };
 
 export const MAPPING_CHECKS: LedgerChecks = { first: [], rest: [checkCompany, checkMappingTerms] };
-export const RENT_PLAN_CHECKS: LedgerChecks = { first: [], rest: [checkLease, checkPaidMonths] };
+export const RENT_PLAN_CHECKS: LedgerChecks = {
+  first: [checkEndOfRefusedLease],
+  rest: [checkLease, checkPaidMonths],
+};
 export const PAYEE_CHECKS: LedgerChecks = { first: [], rest: [checkCardOfPayee] };

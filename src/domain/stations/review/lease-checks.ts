@@ -1,7 +1,7 @@
 /** Compares the lease in a roof's rows with its stored rent plan (CHG-5, CHG-6, CHG-13, CHG-14). */
 
 import type { RowRefusal } from '../../imports/import.ts';
-import { earlierMonth } from '../../month.ts';
+import { addMonths, earlierMonth } from '../../month.ts';
 import { calculateAccounts } from '../../owed/accounts.ts';
 import { NO_LAST_DAY } from '../../rent-plans/lease.ts';
 import type { RentPlan } from '../../rent-plans/rent-plan.ts';
@@ -74,6 +74,21 @@ export const endStoredLease: RoofCheck = ({ written, wanted, books }) => {
   });
 };
 
+/** A lease that is refused, or waits for an answer, must not hide its early end (IMP-65). The row keeps its own refusal. */
+export const checkEndOfRefusedLease: RoofCheck = ({
+  written: { leaseEnd, rowNo },
+  wanted: { lease },
+  books,
+}) => {
+  const { roof, currentMonth, endHeading } = books;
+  const stored = planIn(books.plan);
+  if (roof === null || stored === null || !leaseEnd?.isEarly || leaseEnd.day === null) return null;
+  const written = endingOn(stored.rows, leaseEnd.day);
+  if (lease === undefined || refusalOfLease(lease, rowNo) === null || written.length === 0) return null;
+  const doubts = compareLeases(roof.station, { stored, written, currentMonth, endHeading });
+  return { doubts: doubts.filter(({ question }) => question === LEASE_ENDS), changeFor: () => ({}) };
+};
+
 export const checkLease: RoofCheck = ({ wanted: { lease }, books }) => {
   const { roof, currentMonth } = books;
   if (roof === null || lease === undefined) return null;
@@ -113,8 +128,10 @@ function isSamePlan(one: RentPlan, other: RentPlan): boolean {
 }
 
 /** The only answer is that the file is wrong, which changes nothing. */
-export const checkPaidMonths: RoofCheck = ({ wanted: { lease }, books: { roof, plan } }) => {
-  const { unpaidFromMonth = '' } = lease ?? {};
+export const checkPaidMonths: RoofCheck = ({ wanted: { lease, paidUntil }, books: { roof, plan } }) => {
+  // A row without a price has no lease.
+  const unpaidFromMonth =
+    lease?.unpaidFromMonth ?? (paidUntil?.day ? addMonths(paidUntil.day.slice(0, 7), 1) : '');
   if (roof === null || unpaidFromMonth <= (planIn(plan)?.billFromMonth ?? '')) return null;
   return {
     doubts({ books, listedMonths }) {

@@ -19,7 +19,7 @@ export interface Books {
   readonly partnerOrgId: string | null | undefined;
   /** Empty for a new roof, and unless the row has details. */
   readonly register: Register;
-  /** Read only if the row has a lease, a lease's end or a mapping's terms. A plan that was removed has no rows. */
+  /** Read only if the row has a lease, its end, a paid-until date or a mapping's terms. A plan that was removed has no rows. */
   readonly plan: RentPlan | undefined;
   /** By id: the company that the row names, and the roof's former ones. */
   readonly companyNames: ReadonlyMap<string, string>;

@@ -37,7 +37,7 @@ export async function readBooks(
   const registers = await listRegisters(store, idsOf(hasDetails));
   const plans = await listPlans(
     store,
-    idsOf((roof) => (roof.lease ?? roof.leaseEnd ?? roof.activeToMonth) !== null),
+    idsOf((roof) => (roof.lease ?? roof.leaseEnd ?? roof.paidUntil ?? roof.activeToMonth) !== null),
   );
   const partners = booked.size === 0 ? null : await findPartners(store, context.partnerOrgId, roofs);
   const companyNames = await readCompanyNamesOf(store, booked.size === 0 ? [] : roofs, booked.values());

@@ -33,8 +33,12 @@ const RENT_PLANS: Question = {
 const RENT_HEADING = /租金|单价|块数|price|(yearly|annual|monthly) ?rent/i;
 
 const { activeFromMonth } = STATION_COLUMNS;
-/** The end dates in a file of stations that has no rents. The answer to import only the stations leaves them unread (CHG-6). */
-const END_COLUMNS = { lastDay: PLAN_COLUMNS.lastDay, endedOn: PLAN_COLUMNS.endedOn };
+/** The dates that stop a rent, in a file of stations that has no rents. The answer to import only the stations leaves them unread (CHG-6). */
+const END_COLUMNS = {
+  lastDay: PLAN_COLUMNS.lastDay,
+  endedOn: PLAN_COLUMNS.endedOn,
+  paidUntil: PLAN_COLUMNS.paidUntil,
+};
 
 const COLUMNS_WITH_PLANS: TableColumns = {
   ...STATION_COLUMNS,
@@ -66,9 +70,11 @@ export async function readStationTable(read: ReadColumns, options: ReadOptions):
 function findRentColumns(layout: TableLayout, options: ReadOptions) {
   const amounts = leaseColumnsOf(layout, options).flatMap(({ name, at }) => (name === 'panels' ? [] : at));
   const matcher = new HeadingMatcher(PLAN_COLUMNS, options);
-  return layout.columns.flatMap(({ heading, samples }, at) => {
+  return layout.columns.flatMap(({ name, heading, samples }, at) => {
     const isCertain = amounts.includes(at) || isPriceName(matcher.meaningOf(heading).name);
-    return samples.length > 0 && (isCertain || RENT_HEADING.test(heading)) ? { at, isCertain } : [];
+    return samples.length > 0 && (isCertain || name === 'paidUntil' || RENT_HEADING.test(heading))
+      ? { at, isCertain }
+      : [];
   });
 }
 
