@@ -4,13 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { importCommand } from '../../src/cli/commands/import.ts';
-import { NO_PARTNER } from '../../src/domain/ids.ts';
 import { addMonths, daysOf } from '../../src/domain/month.ts';
 import { readCurrentMonth } from '../../src/store/clock.ts';
 import { findImport } from '../../src/store/imports/imports.ts';
 import { ADMIN_TOKEN } from '../support/api/control-plane.ts';
 import { Imports } from '../support/database/tables.ts';
-import { drain } from '../support/engine/drain.ts';
 import { changeRow } from '../support/rows/factory.ts';
 import { cardNo, TEST_KEYS } from '../support/rows/payees.ts';
 import { runCommand } from '../support/system/commands.ts';
@@ -47,7 +45,7 @@ describe('imports: one set of rules for every upload', () => {
 
   const get = async <Path extends string>(path: Path) => (await world.plane.ask('GET', path)).body;
   const answer = ({ id }: Upload, answers: object) => office.imports.checkAgain(id, { answers });
-  const runImports = () => drain(world.engine, { stages: ['import'], partnerOrgId: NO_PARTNER });
+  const runImports = () => office.imports.runTasks();
   const dueAmount = async () => (await get(`/partners/${office.partnerOrgId}/due-payment`)).amount;
 
   /** The inbox's lines that lead to this import, as code and count. */
@@ -124,6 +122,14 @@ describe('imports: one set of rules for every upload', () => {
         answered: '300.00',
       },
       {
+        name: 'rent that is paid ahead, in a list without prices',
+        question: 'PAID_IN_LEDGER',
+        lines: () => ['站号,租金已付至', `${ROOF.split(',')[0]},${daysOf(addMonths(now, 5)).lastDay}`],
+        given: { RENT_PLANS: 'take' },
+        option: 'outdated',
+        answered: '300.00',
+      },
+      {
         name: 'a stored roof under new numbers',
         question: 'NEW_NUMBER',
         lines: () => [LEDGER, `NEW#7,#户主,${LEASE}`],
@@ -140,6 +146,15 @@ describe('imports: one set of rules for every upload', () => {
         option: 'take',
         answered: '200.00',
       },
+      {
+        name: 'an earlier payment to another payee',
+        kind: 'earlier-payments',
+        question: 'OTHER_HOUSEHOLD',
+        lines: () => ['合作方站号,收款人,账期,已付金额', `#7,户主2,${monthsAgo(3)},100`],
+        waiting: '200.00',
+        option: 'take',
+        answered: '200.00',
+      },
     ];
     /** All that the file could change. The payment status changes while a question waits. */
     const readBooks = async () => ({
@@ -148,6 +163,35 @@ describe('imports: one set of rules for every upload', () => {
     });
 
     beforeEach(oweThreeMonths);
+
+    for (const [name, headings, cells] of [
+      ['a paid-until date', '租金已付至', () => daysOf(addMonths(now, 5)).lastDay],
+      ['a paid-until date under a short heading', '已付至', () => daysOf(addMonths(now, 5)).lastDay],
+      [
+        'a lease’s end',
+        '起租日期,组件块数,单价,解约日期',
+        () => `2024-01-01,40,30,${daysOf(monthsAgo(3)).lastDay}`,
+      ],
+    ] as const)
+      it(`IMP-65 ${name} stops its roof while the question about the file’s rents waits`, async () => {
+        await office.run('stations', `站号,${headings}`, `${ROOF.split(',')[0]},${cells()}`);
+        expect(await dueAmount()).to.equal('0.00');
+      });
+
+    for (const [heading, cell] of [
+      ['备注', '户主已故'],
+      ['解约日期', '2025-10-08'],
+    ])
+      it(`IMP-37 IMP-67 ${heading} ${cell} in a file of mappings stops its roof, also after the answer “stop”`, async () => {
+        const lines = [`合作方站号,${heading}`, `#7,${cell}`];
+        const first = await command('mappings', lines, '--yes');
+        expect([first.exitCode, await dueAmount()], first.text).to.deep.equal([1, '0.00']);
+        const [flag] = /(?<=\[ \] )--answer \w+=stop\b/.exec(first.text) ?? [];
+        expect(flag, first.text).to.be.a('string');
+        const second = await command('mappings', lines, `--yes ${flag}`);
+        expect([second.exitCode, await dueAmount()], second.text).to.deep.equal([0, '0.00']);
+        expect(await inboxOf(await latestImport())).to.deep.equal([]);
+      });
 
     for (const {
       name,

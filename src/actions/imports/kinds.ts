@@ -29,7 +29,7 @@ const stopPayments: NonNullable<ImportKind['stopPayments']> = (tx, stationId, au
 
 export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   stations: { ...stationsKind, stopPayments },
-  mappings: mappingsKind,
+  mappings: { ...mappingsKind, stopPayments },
   'own-bills': screened({ ...ownBillsKind, prepareTable: ignoreOtherGridNumbers }, [otherHouseholds]),
   'rent-plans': { ...rentPlansKind, stopPayments, prepareTable: ignoreOtherGridNumbers },
   bills: screened(billsImport, [unpaidProposals, periodRows, otherHouseholds]),

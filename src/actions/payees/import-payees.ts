@@ -44,7 +44,6 @@ type Column = keyof typeof COLUMNS;
 const LEDGER: Ledger<AccountRequest> = {
   columns: COLUMNS,
   readsCards: () => true,
-  asksAboutTexts: true,
   doubts: [unexplainedTexts, otherOwners].map(exceptUnfilled),
   findStationIds: async ({ store, context }, roofs) =>
     (await findRequiredStationIds(store, context.partnerOrgId, roofs)).map(({ found }) => found),

@@ -33,6 +33,7 @@ export function importsOn(plane: ControlPlane, engine: Engine) {
   return {
     show,
     drain: finish,
+    runTasks: () => drain(importing, { stages: STAGES, partnerOrgId: NO_PARTNER }),
     /** One turn with a slot of the stage `import`. Turns with different slots can run at the same time. */
     turn: (slotNo: number) => turnOf(importing)('import', NO_PARTNER, slotNo),
     upload,

@@ -42,7 +42,6 @@ const findIds = async (check: LedgerCheck, roofs: readonly Roof[]) =>
 const LEDGER: Ledger<PlanRequest> = {
   columns: COLUMNS,
   readsCards: () => false,
-  asksAboutTexts: true,
   doubts: [unexplainedTexts, otherOwners],
   findStationIds: findIds,
   async readAcrossRows(check, ledger) {

@@ -15,6 +15,7 @@ import { judgeNumberRows, NEW_NUMBER_COLUMN, type NumberRow } from './changes/nu
 import { unknownCycles } from './doubts/cycle-doubts.ts';
 import { otherOwners } from './doubts/other-households.ts';
 import { similarCompanies, similarPartnerNumbers } from './doubts/similar-rows.ts';
+import { unexplainedTexts } from './doubts/unexplained-cells.ts';
 import type { Ledger } from './ledger/check-ledger.ts';
 import { checkLedger } from './ledger/check-ledger.ts';
 import { FirstRows, MAPPING_COLUMNS, MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
@@ -39,8 +40,8 @@ type Column = keyof typeof COLUMNS;
 const LEDGER: Ledger<MappingRowRequest | NumberRow> = {
   columns: COLUMNS,
   readsCards: () => false,
-  asksAboutTexts: false,
   doubts: [
+    unexplainedTexts,
     similarPartnerNumbers('partnerStationNo'),
     similarPartnerNumbers('newStationNo'),
     similarCompanies,

@@ -36,7 +36,6 @@ import { writeLedgerRows } from './write/write-ledger-rows.ts';
 const LEDGER: Ledger<StationRowRequest> = {
   columns: STATION_COLUMNS,
   readsCards: ({ layout }) => hasCards(layout),
-  asksAboutTexts: true,
   doubts: [
     unknownPartners,
     oddNumbers,

@@ -26,8 +26,6 @@ import { surveyLedger } from './survey-ledger.ts';
 export interface Ledger<Request> extends Comparison {
   readonly columns: TableColumns;
   readsCards(table: FileTable): boolean;
-  /** Whether the texts that are not read must be known to be harmless (IMP-37). */
-  readonly asksAboutTexts: boolean;
   /** They find the doubts about how a row is read, in this order. */
   readonly doubts: readonly LedgerDoubts[];
   /** @returns a function that gets the groups of rows in their order, and says what writing each row would change */
@@ -76,7 +74,7 @@ export async function* checkLedger<Request>(
 async function readLedger(check: LedgerCheck, kind: Ledger<unknown>) {
   const { store, context, table } = check;
   const ledger = withRoofs(store, table, { columns: kind.columns, readsCards: kind.readsCards(table) });
-  const findTexts = kind.asksAboutTexts ? await findingTexts(store, context.partnerOrgId, table) : null;
+  const findTexts = await findingTexts(store, context.partnerOrgId, table);
   const { reading, roofs: survey } = await surveyLedger(ledger, findTexts);
   const finders = await Promise.all(kind.doubts.map((open) => open(check, reading)));
   const placeOf = (row: LedgerRow) => ({ rowNo: row.rowNo, cells: roofOf(row), likely: likelyRoofOf(row) });

@@ -43,10 +43,9 @@ export interface LeaseStart {
 /** Equal for the rows of one station in a file of stations. */
 export const stationKeyOf = (roof: Roof): string => `${roof.platformStationId}/${roof.platformStationNo}`;
 
-/** @param findTexts null for a kind of file whose unread texts are not asked about */
 export async function surveyLedger(
   ledger: Rows<LedgerRow>,
-  findTexts: FindTexts | null,
+  findTexts: FindTexts,
 ): Promise<{ readonly reading: ReadingSurvey; readonly roofs: RoofSurvey }> {
   const [stationNos, stationIds] = [new Set<string>(), new Set<string>()];
   const [numberKeys, repeatedKeys] = [new Set<string>(), new Set<string>()];
@@ -105,7 +104,7 @@ export async function surveyLedger(
       noteIdNumber(read);
       position++;
     }
-    if (findTexts !== null) texts.push(...(await findTexts(rows)));
+    texts.push(...(await findTexts(rows)));
   }
   const repeatedIdNumbers = new Map([...idNumbers].filter(([, rows]) => rows.length > 1));
   return {
