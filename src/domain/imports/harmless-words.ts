@@ -64,6 +64,8 @@ const REMARKS_HEADING =
 export function classOfColumn(heading: string): ColumnClass {
   const text = plain(heading);
   if (/\((不导入|notimported)\)$/.test(text)) return 'ignored';
+  // Our export of mappings has the stored name of the station, which may be any text.
+  if (/^(我方电站名称|ourstation)$/.test(text)) return 'ignored';
   if (Object.values<string>(REFUSAL_HEADING).includes(heading)) return 'ignored';
   if (formOfColumn(heading) !== undefined) return 'harmless';
   return REMARKS_HEADING.test(text) ? 'remarks' : 'unknown';

@@ -33,6 +33,20 @@ describe('stations: a file of mappings that differs from the books', () => {
   });
   after(() => office.world.close());
 
+  for (const lang of ['zh', 'en'])
+    it(`IMP-37 the exported list of a station with a name asks nothing (${lang})`, async () => {
+      const { partnerOrgId } = await office.begin([
+        roofOf(`M-${lang}`, `孟${lang}`, { ...TERMS, 电站名称: '东街屋顶电站' }),
+      ]);
+      const { text } = await office.world.plane.ask(
+        'GET',
+        `/station-mappings?partnerOrgId=${partnerOrgId}&format=csv&lang=${lang}`,
+      );
+      expect(text).to.contain('东街屋顶电站');
+      const { questions, rows } = await office.imports.check(`${MAPPINGS}&partner=${partnerOrgId}`, text);
+      expect([questions, rows.UNCHANGED]).to.deep.equal([[], 1]);
+    });
+
   /** Two roofs, each with a verified bill that could be paid. `one` and `other` repeat their mappings. */
   async function begin() {
     const { world, imports } = office;
