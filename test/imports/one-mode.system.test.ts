@@ -130,6 +130,17 @@ describe('imports: one set of rules for every upload', () => {
         answered: '300.00',
       },
       {
+        name: 'rent that is paid ahead, in a ledger whose rents are not read',
+        question: 'PAID_IN_LEDGER',
+        lines: () => [
+          '站号,年租金,租金已付至',
+          `${ROOF.split(',')[0]},1200,${daysOf(addMonths(now, 5)).lastDay}`,
+        ],
+        given: { RENT_PLANS: 'skip' },
+        option: 'outdated',
+        answered: '300.00',
+      },
+      {
         name: 'a stored roof under new numbers',
         question: 'NEW_NUMBER',
         lines: () => [LEDGER, `NEW#7,#户主,${LEASE}`],

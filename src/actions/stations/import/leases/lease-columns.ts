@@ -33,12 +33,14 @@ const RENT_PLANS: Question = {
 const RENT_HEADING = /租金|单价|块数|price|(yearly|annual|monthly) ?rent/i;
 
 const { activeFromMonth } = STATION_COLUMNS;
-/** The dates that stop a rent, in a file of stations that has no rents. The answer to import only the stations leaves them unread (CHG-6). */
+/** The end dates in a file of stations that has no rents. The answer to import only the stations leaves them unread (CHG-6). */
 const END_COLUMNS = {
   lastDay: PLAN_COLUMNS.lastDay,
   endedOn: PLAN_COLUMNS.endedOn,
-  paidUntil: PLAN_COLUMNS.paidUntil,
 };
+
+/** The paid-until date is always compared with the books, because no answer makes paid rent payable (CHG-13). */
+const COLUMNS_WITHOUT_PLANS: TableColumns = { ...STATION_COLUMNS, paidUntil: PLAN_COLUMNS.paidUntil };
 
 const COLUMNS_WITH_PLANS: TableColumns = {
   ...STATION_COLUMNS,
@@ -58,7 +60,7 @@ export async function readStationTable(read: ReadColumns, options: ReadOptions):
     layout: { ...table.layout, questions: [...(table.layout.questions ?? []), question] },
   });
   if (given === 'take') return asking(await readLeaseTable(read, COLUMNS_WITH_PLANS, options), RENT_PLANS);
-  const table = await read({ ...STATION_COLUMNS, ...(given === null && END_COLUMNS) }, options);
+  const table = await read({ ...COLUMNS_WITHOUT_PLANS, ...(given === null && END_COLUMNS) }, options);
   const rents = findRentColumns(table.layout, options);
   if (rents.length === 0) return table;
   if (given === 'skip' || !rents.some(({ isCertain }) => isCertain)) return asking(table, RENT_PLANS);
