@@ -149,7 +149,7 @@ describe('control: imports of station mappings', () => {
       'A,,,Sunny project,77,,',
       'B,SID,,Sunny project,x,2026-01,',
       `${'C'.repeat(65)},SID,,,,,`,
-      ',SID,,,,,',
+      ',SID,,,,2026-01,',
     ]);
     const rows = await rowsOf(checked.id);
     expect(await outcomesOf(checked.id)).to.deep.equal(['FIELDS_MISSING', ...Array(3).fill('INVALID_FIELD')]);
@@ -173,11 +173,11 @@ describe('control: imports of station mappings', () => {
     const { platformStationId } = await makeMapping(store, (await makePartner(store)).partnerOrgId);
     const { orgCode } = (await plane.ask('GET', `/partners/${partnerOrgId}`)).body;
     const checked = await checkFile(
-      [`A,SID,P${platformStationId},Sunny project,77,2026/1,2026/3,${orgCode},${'r'.repeat(256)},red`],
-      `${HEADINGS},partnerName,overlapReason,Colour`,
+      [`A,SID,P${platformStationId},Sunny project,77,2026/1,2026/3,${orgCode},${'r'.repeat(256)},1`],
+      `${HEADINGS},partnerName,overlapReason,序号`,
     );
     expect(checked).to.deep.include({
-      ignoredHeadings: ['Colour'],
+      ignoredHeadings: ['序号'],
       createdBy: 'admin-token',
       startTime: null,
     });

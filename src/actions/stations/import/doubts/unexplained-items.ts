@@ -157,6 +157,8 @@ export async function findingTexts(
       !isHarmlessRemark('', text) ? remarkOf(`${columns[at]?.heading ?? ''}${COMMENT}`, text) : [],
     );
   const titlesOf = await readingTitles(table);
+  /** A row that has only a stored roof's number looks like a title. */
+  const loneNumbers = new Set<string | null | undefined>();
   return async (rows) => {
     const notes = await findStoredNotes(store, rows);
     const withNewOwner = await findNewOwners(store, rows);
@@ -186,7 +188,11 @@ export async function findingTexts(
     );
     return withTexts.flatMap(({ row, texts, ifStored }, at) => {
       const stored = stations.get(ids[at] ?? '');
-      const own = stored === undefined ? texts : [...texts, ...ifStored];
+      if (stored !== undefined && row.titles !== undefined)
+        loneNumbers.add(row.cells.platformStationNo ?? row.cells.partnerStationNo);
+      const own = (stored === undefined ? texts : [...texts, ...ifStored]).filter(
+        ({ is, value }) => is !== 'title' || !loneNumbers.has(value),
+      );
       return own.length === 0 ? [] : { ...namesOf(row, partnerOrgId, stored), texts: own };
     });
   };
