@@ -49,17 +49,16 @@ export async function chooseBills(
   return null;
 }
 
-/** Bills that match our own, have an up-to-date snapshot, and are neither paid nor locked. */
+/** Bills that match our own, have an up-to-date snapshot, and were in no order, which would give a new one concerns. */
 async function listFreeBills(admin: ApiClient, partnerOrgId: string, month: string): Promise<SceneBill[]> {
   const query = `partnerOrgId=${partnerOrgId}&billYearMonth=${month}`;
-  const [matched, snapshots, reserved, active] = await Promise.all([
+  const [matched, snapshots, locks] = await Promise.all([
     listAll<Row>(admin, `differences?${query}&status=MATCHED`),
     listAll<Row>(admin, `snapshots?${query}`),
-    listAll<Row>(admin, `locks?${query}&lockStatus=RESERVED`),
-    listAll<Row>(admin, `locks?${query}&lockStatus=ACTIVE`),
+    listAll<Row>(admin, `locks?${query}`),
   ]);
   const snapshotByDifference = new Map(snapshots.map((row) => [row.diffId, row]));
-  const locked = new Set([...reserved, ...active].map((row) => row.platformStationId));
+  const locked = new Set(locks.map((row) => row.platformStationId));
   return matched
     .filter((row) => {
       const snapshot = snapshotByDifference.get(row.id);
@@ -78,18 +77,20 @@ async function listFreeBills(admin: ApiClient, partnerOrgId: string, month: stri
     .sort((left, right) => compareIds(left.platformStationId, right.platformStationId));
 }
 
-/** Verifies all bills with the same result. */
+/** Verifies all bills with the same result. A bill that was rejected before needs `shown`, the proof that it was read. */
 export async function verifyBills(
   admin: ApiClient,
   bills: readonly SceneBill[],
   partnerQueryStatus: 'VERIFIED' | 'UNQUALIFIED',
   reason: string | null = null,
 ): Promise<void> {
-  const verifications = bills.map(({ partnerBillId, acceptNo }) => ({
+  const shown = await Promise.all(bills.map((bill) => readShown(admin, bill)));
+  const verifications = bills.map(({ partnerBillId, acceptNo }, at) => ({
     partnerBillId,
     acceptNo,
     partnerQueryStatus,
     reason,
+    shown: shown[at],
   }));
   await admin.post(`${ADMIN_API}/verifications`, { verifications });
 }
@@ -121,14 +122,11 @@ export async function waitForStatuses(
   );
 }
 
-/** A bill that was rejected is verified only by somebody who has seen the rejection, which `shown` proves. */
-export async function verifyRejectedBill(admin: ApiClient, bill: SceneBill): Promise<void> {
-  const { partnerBillId, acceptNo, platformStationId, billYearMonth } = bill;
+async function readShown(admin: ApiClient, bill: SceneBill): Promise<string> {
+  const { partnerBillId, platformStationId, billYearMonth } = bill;
   const listed = await listAll<{ id: string; comparison: { shown: string } }>(
     admin,
     `partner-bills?platformStationId=${platformStationId}&billYearMonth=${billYearMonth}`,
   );
-  const { shown } = listed.find(({ id }) => id === partnerBillId)!.comparison;
-  const verdict = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', shown };
-  await admin.post(`${ADMIN_API}/verifications`, verdict);
+  return listed.find(({ id }) => id === partnerBillId)!.comparison.shown;
 }

@@ -20,7 +20,7 @@ import {
   WANG,
   waitFor,
 } from './payment-api.ts';
-import { verifyBills, verifyRejectedBill } from './payment-bills.ts';
+import { verifyBills } from './payment-bills.ts';
 import { requestFor, type Scene, showVersion } from './payment-scene.ts';
 
 /** A pause of a stage takes effect within two seconds (ENG-14). */
@@ -61,7 +61,7 @@ async function beginRevision(
   });
   await pause(PAUSE_EFFECTIVE_MS);
   await verifyBills(world.admin, [bills[5]], 'UNQUALIFIED', 'marked by mistake');
-  await verifyRejectedBill(world.admin, bills[5]);
+  await verifyBills(world.admin, [bills[5]], 'VERIFIED');
   const revision = await submit(world.admin, sessionId);
   const task = await waitFor(
     'the revision to wait for a bill',
