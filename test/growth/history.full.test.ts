@@ -72,5 +72,9 @@ function comparable(key: string, value: unknown): unknown {
         .replaceAll(/\*{4}#X?/g, '****')
     );
   if (typeof value !== 'string') return value;
-  return value.replace(/[ T]\d\d:\d\d.*/, '').replace(/^RT\w{12}/, 'RT');
+  // The benchmark's users have random names.
+  return value
+    .replace(/[ T]\d\d:\d\d.*/, '')
+    .replace(/^RT\w{12}/, 'RT')
+    .replace(/^([a-z]+)-[\da-f]{8}\b/, '$1');
 }
