@@ -25,6 +25,7 @@ const BASE_PACKAGES = [
   'dash',
   'coreutils',
   'libstdc++6',
+  'libatomic1',
   'util-linux',
   'apt',
   'debian-archive-keyring',
