@@ -21,6 +21,7 @@ RUN node bin/build-console.mjs
 FROM node:26-slim AS client
 WORKDIR /app
 COPY package.json ./
+COPY --from=packages /app/node_modules node_modules
 COPY src/stack src/stack
 COPY bin/fetch-client.ts bin/
 RUN node bin/fetch-client.ts && mkdir /backups /keys
