@@ -330,7 +330,9 @@ describe('earlier payments', () => {
       sql`DELETE FROM ${DoublePaymentApprovals} WHERE ${DoublePaymentApprovals.partnerOrgId} = ${other.partnerOrgId}`,
     );
     const [finding] = await found('MONTH_PAID_TWICE');
-    expect(finding!.approved).to.equal(false);
+    expect(finding!.payments).to.satisfy((payments: { approvalId: string | null }[]) =>
+      payments.every(({ approvalId }) => approvalId === null),
+    );
     expect(finding!.payments).to.have.length(2).and.deep.include({
       partnerOrgId: roofs.partnerOrgId,
       partnerBillId: null,

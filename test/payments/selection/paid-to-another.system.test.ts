@@ -386,7 +386,8 @@ describe('payment: a month that was paid to another partner', () => {
       await removeApprovals();
       const [finding, ...others] = await found('MONTH_PAID_TWICE');
       expect(others).to.deep.equal([]);
-      expect(finding).to.deep.include({ billYearMonth: JANUARY, approved: false });
+      expect(finding).to.deep.include({ billYearMonth: JANUARY });
+      expect(finding).to.not.have.property('approved');
       const payments = [
         { roofs: first, amount: '110.00', approvalId: null },
         { roofs: second, amount: '50.00', approvalId: null },

@@ -64,8 +64,8 @@ export const monthPaidTwice: InvariantRule = {
  * STRAIGHT_JOIN keeps this order, so that payments are read only for the few shared months. An approval names its bill
  * in `liveBillId`, unless it was withdrawn.
  */
-async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const rows = await reader.many(
+function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+  return reader.many(
     sql`WITH shared AS (
        SELECT ${pick(orderBills, 'platformStationId', 'billYearMonth')}
          FROM ${orderBills.by('idx_order_bill_station')}
@@ -115,8 +115,6 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
      HAVING COUNT(DISTINCT ${paid.partnerOrgId}) > 1 AND SUM(paid.approved) < COUNT(*) - 1
       ORDER BY ${paid.platformStationId}, ${paid.billYearMonth} ${FINDINGS_LIMIT}`,
   );
-  // Programs may read `approved` in the finding's details.
-  return rows.map((row) => ({ ...row, approved: false }));
 }
 
 function monthOf(row: Columns<'platformStationId' | 'billYearMonth'>) {
