@@ -9,7 +9,7 @@ import type { Db } from '../db.ts';
 import { DataMark } from '../entities/installation.ts';
 import { isoInstant } from '../instant.ts';
 import type { KnownMarks, Mark } from '../known-marks.ts';
-import { alias, insertInto, is, pick, type Statement, sql } from '../statement.ts';
+import { alias, insertInto, pick, type Statement, sql } from '../statement.ts';
 import { toDatetime } from '../text-in-sql.ts';
 import type { Transaction } from '../transaction.ts';
 import { SERVER_ID } from './installations.ts';
@@ -61,15 +61,4 @@ export async function storeLostMarks(db: Db, lost: readonly Mark[]): Promise<voi
     createTime: toDatetime(time),
   }));
   await db.change(insertInto(DataMark, rows));
-}
-
-/** Whether this database has given out a file although it lacked an earlier download. */
-export async function hasDownloadAfterLoss(db: Db, lost: readonly Mark[]): Promise<boolean> {
-  const first = lost.find(({ kind }) => kind === 'DOWNLOAD');
-  if (first === undefined) return false;
-  const later = await db.maybeOne(
-    sql`SELECT ${pick(mark, 'code')} FROM ${mark}
-         WHERE ${mark.createTime} > ${toDatetime(first.time)} AND ${is(mark.kind, 'DOWNLOAD')} LIMIT 1`,
-  );
-  return later !== null;
 }

@@ -6,7 +6,7 @@
  * A snapshot keeps the times of its tables, but its server is another one, and its last note is old.
  *
  * Any other change of the server, or long pause of these notes, is a data gap: data may be missing or not (HLD-9).
- * So is a lost mark (`data-marks.ts`).
+ * So is the lost mark of a gap; the lost mark of a download begins a hold (`data-marks.ts`).
  */
 import type { HoldCause } from '../../domain/payments/hold/payment-hold.ts';
 import type { ClusterEvent } from '../../telemetry/log/cluster-events.ts';
@@ -22,13 +22,7 @@ import type { Store } from '../store.ts';
 import { toDatetime } from '../text-in-sql.ts';
 import type { Transaction } from '../transaction.ts';
 import { closeOpenGap, findStoredGap, openGap } from './data-gaps.ts';
-import {
-  hasDownloadAfterLoss,
-  listLostMarks,
-  shareNewestMark,
-  storeLostMarks,
-  writeMark,
-} from './data-marks.ts';
+import { listLostMarks, shareNewestMark, storeLostMarks, writeMark } from './data-marks.ts';
 import { SERVER_ID } from './installations.ts';
 
 const h = alias(PaymentHold, 'payment_hold');
@@ -156,25 +150,27 @@ async function noticeCopiedFolder(tx: Transaction, { found, next }: FolderIdenti
   await changeRow(tx, 'noting the data folder', assign(h, { folderIdentity: next, serverId }));
 }
 
-export function storeNoticedLoss(store: Store): Promise<void> {
-  return store.transaction('notice restore', noticeLostData);
+export async function storeNoticedLoss(store: Store): Promise<void> {
+  await store.transaction('notice restore', noticeLostData);
 }
 
 /**
  * Stores the hold or gap that the last heartbeat or a lost mark shows, and writes a new heartbeat. It locks the hold, so
  * only one process notices an event. A missing row is not made here: a dump that is being loaded would fail on it.
+ * @returns whether a hold has begun
  */
-export async function noticeLostData(tx: Transaction): Promise<void> {
+export async function noticeLostData(tx: Transaction): Promise<boolean> {
   const row = await lockRow(tx);
-  if (row === null) return;
+  if (row === null) return false;
   const lost = await listLostMarks(tx, tx.failover.marks);
   const { noticed, server, ...found } = await tx.one(
     sql`SELECT ${NOTICED_CAUSE}, ${hasNewGap(tx, lost)} ${AS.numericOrNull('hasGap')},
                ${h.serverId.as('formerServer')}, ${SERVER_ID} ${AS.text('server')} FROM ${h} WHERE ${h.id} = 1`,
   );
   const hasGap = Number(found.hasGap) === 1;
-  // The question would show the later download as the last one, and the true answer "no" would hide the loss.
-  const isTooLateToAsk = hasGap && (await hasDownloadAfterLoss(tx, lost));
+  const isHeldForLoss = row.cause !== null && row.missingSince !== null;
+  // A question could only hide what is known: whoever answers may not know of that download.
+  const lacksDownload = hasGap && !isHeldForLoss && lost.some(({ kind }) => kind === 'DOWNLOAD');
   await storeLostMarks(tx, lost);
   await (hasGap ? writeMark(tx, 'GAP') : shareNewestMark(tx));
 
@@ -185,15 +181,20 @@ export async function noticeLostData(tx: Transaction): Promise<void> {
   const tell = (event: ClusterEvent) => tx.afterCommit(() => tx.failover.tell(event));
   if (formerServer !== null && formerServer !== server)
     tell({ event: 'database server changed', formerServer, server, lastHeartbeat });
-  const cause = (noticed as HoldCause | null) ?? (isTooLateToAsk ? 'LOST_DOWNLOAD' : null);
-  if (cause !== null) return writeHold(tx, { cause, missingSince: new Date(lastHeartbeat) });
+  const cause = (noticed as HoldCause | null) ?? (lacksDownload ? 'LOST_DOWNLOAD' : null);
+  if (cause !== null) {
+    await writeHold(tx, { cause, missingSince: new Date(lastHeartbeat) });
+    return true;
+  }
   await changeRow(tx, 'noting that Rooftally runs', ALIVE);
-  if (!hasGap) return;
+  if (!hasGap) return false;
   tell({ event: 'data may be missing', lastHeartbeat });
-  if (row.cause === null || row.missingSince === null) return openGap(tx, lastHeartbeat);
-  // The end of this hold and later payments may be what was lost, so the loss period now lasts until today.
-  const missingSince = toDatetime(earliestOf(row.missingSince));
-  await changeRow(tx, 'extending the hold of payments', assign(h, { heldTime: sql`NOW(3)`, missingSince }));
+  if (isHeldForLoss) {
+    // The end of this hold and later payments may be what was lost, so the loss period now lasts until today.
+    const missingSince = toDatetime(earliestOf(row.missingSince));
+    await changeRow(tx, 'extending the hold of payments', assign(h, { heldTime: sql`NOW(3)`, missingSince }));
+  } else await openGap(tx, lastHeartbeat);
+  return false;
 }
 
 export function clearHold(tx: Transaction): Promise<void> {
@@ -225,6 +226,7 @@ export async function writeHold(
     reason,
   };
   await changeRow(tx, 'holding payments', sql`${assign(h, hold)}, ${ALIVE}`);
+  tx.afterCommit(() => tx.failover.tell({ event: 'payments put on hold', cause, missingSince }));
   await recordOperation(tx, {
     actor,
     action: 'PAYMENTS_HOLD',

@@ -27,6 +27,7 @@ export type ClusterEvent =
       readonly lastHeartbeat: string;
     }
   | { readonly event: 'data may be missing'; readonly lastHeartbeat: string }
+  | { readonly event: 'payments put on hold'; readonly cause: string; readonly missingSince: string | null }
   /** `formerWorker` is null if the previous leader has stepped down, or if there was none. */
   | { readonly event: 'scheduler elected'; readonly formerWorker: string | null };
 

@@ -213,19 +213,33 @@ describe('the question about a data gap', function () {
         isRedisDown = true;
       },
     }))
-      it(`HLD-9 a lost download asks once, from the first request on, ${circumstance}`, async () => {
+      it(`HLD-2 HLD-9 a lost download begins one hold, from the first request on, ${circumstance}`, async () => {
         const [order, next] = [await listOrder(), await approveOrder()];
         const goBack = await noteServer();
         await receive(`${order.path}/payment-list`);
         await goBack();
         await arrange();
-        expect(codeOf(await makeList(next))).to.equal(UNANSWERED);
-        expect(await say(false)).to.equal(200);
+        expect(codeOf(await makeList(next))).to.equal('PAYMENTS_HELD');
+        expect(await hold()).to.include({ cause: 'LOST_DOWNLOAD' });
+        expect(events.at(-1)).to.include({ event: 'payments put on hold', cause: 'LOST_DOWNLOAD' });
+        await resumeWithTwoUsers(t.world.store);
         await runScheduler();
         expect(codeOf(await makeList(next))).to.equal(201);
       });
 
-    it('HLD-9 every switch between two servers asks, and is logged', async () => {
+    it('HLD-10 no answer lets payments go on if a mark shows a lost download', async () => {
+      const order = await listOrder();
+      await pretendFailover(t.world.store);
+      const { version } = (await gap())!;
+      await say(false);
+      const goBack = await noteServer();
+      await order.download();
+      await goBack();
+      expect(await say(false, version)).to.equal(200);
+      expect((await order.download()).code).to.equal('PAYMENTS_HELD');
+    });
+
+    it('HLD-9 every switch between two servers stops the next payment, and is logged', async () => {
       const order = await listOrder();
       const goBack = await noteServer();
       await pretendFailover(t.world.store);
@@ -243,7 +257,7 @@ describe('the question about a data gap', function () {
       const goBackAgain = await noteServer();
       expect((await order.download()).code).to.equal(200);
       await goBackAgain();
-      expect((await order.download('batchNo=1&again=true')).code).to.equal(UNANSWERED);
+      expect((await order.download('batchNo=1&again=true')).code).to.equal('PAYMENTS_HELD');
     });
 
     it('HLD-9 the scheduler fills an emptied Redis again from the database', async () => {
@@ -255,7 +269,7 @@ describe('the question about a data gap', function () {
       await runScheduler();
       await goBack();
       changeProcess();
-      expect(await gap()).to.not.equal(null);
+      expect((await order.download()).code).to.equal('PAYMENTS_HELD');
     });
 
     it('HLD-9 Redis keeps only the newest marks, and an older state of Redis asks nothing', async () => {
@@ -482,6 +496,10 @@ describe('MySQL loses a bank file', function () {
   });
   const untilConnected = () =>
     until('MySQL', 60_000, () => t.world.store.many(sql`SELECT 1`).catch(() => null));
+  /** Redis and the processes were lost too, so only the question can reveal the loss. */
+  const forgetMarks = () => {
+    t.world.store.failover = newFailover({ tell: (event) => events.push(event) });
+  };
 
   it('HLD-9 HLD-10 a replica that lacks the last seconds gives no second bank file, and its promotion is logged', async () => {
     const order = await approveOrder(10);
@@ -492,6 +510,7 @@ describe('MySQL loses a bank file', function () {
     expect(transfersOf((await order.download()).bytes), 'a restart asks nothing').to.have.length(10);
 
     await copy.restoreAsReplica();
+    forgetMarks();
     await untilConnected();
     // MariaDB keeps no identity in its files: host and port tell its servers apart.
     if (stack.databaseVersion.startsWith('MariaDB')) await pretendFailover(t.world.store);
@@ -512,6 +531,7 @@ describe('MySQL loses a bank file', function () {
     expect((await order.download()).code).to.equal(200);
 
     await snapshot.restore();
+    forgetMarks();
     await untilConnected();
     await noticeRestoreAtStart(t.world.store);
     expect((await order.download()).code).to.equal(UNANSWERED);
@@ -543,6 +563,6 @@ describe('MySQL loses a bank file', function () {
     expect(await downloadAndCrash()).to.equal(200);
     await former.restore();
     await untilConnected();
-    expect(await downloadAndCrash()).to.equal(UNANSWERED);
+    expect(await downloadAndCrash()).to.equal('PAYMENTS_HELD');
   });
 });

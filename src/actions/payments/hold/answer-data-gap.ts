@@ -66,7 +66,7 @@ const PERSON_MUST_ANSWER = refuse('PERSON_MUST_ANSWER', {
  */
 export function answerDataGap(store: Store, { version, says, actor }: GapAnswer): Promise<void> {
   return store.transaction('answer data gap', async (tx) => {
-    await noticeLostData(tx);
+    if (await noticeLostData(tx)) return;
     const gap = await findStoredGap(tx);
     if (gap === null) throw GAP_CHANGED;
     const isLost =
