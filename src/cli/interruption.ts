@@ -20,20 +20,36 @@ export function exitCodeOf(signal: NodeJS.Signals): number {
   return 128 + constants.signals[signal];
 }
 
-/**
- * Resolves at the first signal. A later signal ends the process at once. The code must call `process.exit` for this,
- * because a signal with the default handling does not end the first process of a container.
- */
+/** Resolves at the first signal. */
 export function untilInterrupted(): Promise<NodeJS.Signals> {
-  const { promise, resolve } = Promise.withResolvers<NodeJS.Signals>();
+  return new Promise(onInterruption);
+}
+
+/** Until it is disposed, the first signal aborts the work instead of ending the process. */
+export function abortOnInterruption(): { readonly signal: AbortSignal } & Disposable {
+  const work = new AbortController();
+  const stopListening = onInterruption(() =>
+    work.abort(new Failure('INTERRUPTED', { en: 'Interrupted.', zh: '已中断。' })),
+  );
+  return { signal: work.signal, [Symbol.dispose]: stopListening };
+}
+
+/**
+ * A signal after the first ends the process at once. The code must call `process.exit` for this, because a signal with
+ * the default handling does not end the first process of a container.
+ * @returns a function that stops listening
+ */
+function onInterruption(notify: (signal: NodeJS.Signals) => void): () => void {
   let firstSignalMs: number | null = null;
   const listener = (signal: NodeJS.Signals) => {
     firstSignalMs ??= monotonicMs();
     if (monotonicMs() - firstSignalMs > SAME_SIGNAL_MS) process.exit(exitCodeOf(signal));
-    resolve(signal);
+    notify(signal);
   };
   for (const name of SIGNALS) process.on(name, listener);
-  return promise;
+  return () => {
+    for (const name of SIGNALS) process.off(name, listener);
+  };
 }
 
 /** Waits for the first of `ends`, or until the database no longer allows this release. The exit code is then 1. */

@@ -1,9 +1,8 @@
 /** Shows the progress of a backup or a restore, and lets Ctrl-C end it in order. */
 
 import { grouped } from '../../domain/decimal-text.ts';
-import { Failure } from '../../errors/errors.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
-import { untilInterrupted } from '../interruption.ts';
+import { abortOnInterruption } from '../interruption.ts';
 import { print } from '../output/print.ts';
 import { say } from '../output/say.ts';
 import type { Watch } from './backup-file.ts';
@@ -16,10 +15,7 @@ const STEPS = {
 };
 
 export function watchInTerminal(): Watch {
-  const interruption = new AbortController();
-  untilInterrupted().then(() =>
-    interruption.abort(new Failure('INTERRUPTED', { en: 'Interrupted.', zh: '已中断。' })),
-  );
+  const interruption = abortOnInterruption();
   let shown = { step: '', atMs: 0 };
   return {
     signal: interruption.signal,

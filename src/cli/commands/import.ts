@@ -8,6 +8,7 @@ import { IMPORT_KINDS } from '../../domain/imports/import.ts';
 import { Failure } from '../../errors/errors.ts';
 import { type ApiClient, ApiError } from '../client/api-client.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
+import { abortOnInterruption } from '../interruption.ts';
 import { differenceLines, questionLines, type ShownDifference } from '../output/import-questions.ts';
 import {
   type ImportedRow,
@@ -127,10 +128,14 @@ export function importCommand(): Command {
 async function importFile(kind: string, path: string, options: ImportOptions): Promise<void> {
   const choices = choicesOf(options);
   const client = adminClient(options);
+  // A mere check must reach its decline, also after Ctrl-C or in a pipe into `head`.
+  using interruption = options.yes === true ? null : abortOnInterruption();
+  if (!process.stdout.listeners('error').includes(ignoreClosedPipe))
+    process.stdout.on('error', ignoreClosedPipe);
   const { id } = await upload(client, kind, path, options);
   try {
     if (choices !== null) await client.post(`${API}/imports/${id}/checks`, choices);
-    let report = await follow(client, id);
+    let report = await follow(client, id, interruption?.signal);
     const ofBasis = report.paymentBasis === 'PROPOSAL' ? '?paymentBasis=PROPOSAL' : '';
     const { items: kinds } = await client.get<{ items: KindOfImport[] }>(`${API}/import-kinds${ofBasis}`);
     printLines(readingLines(report, kinds.find(({ name }) => name === kind)!));
@@ -145,6 +150,10 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
     // The questions of a preview stop payments, and a mere check must not.
     if (options.yes !== true) await client.post(`${API}/imports/${id}/decline`);
   }
+}
+
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error;
 }
 
 const hasOpenDifferences = ({ review }: ImportReport): boolean =>
@@ -236,9 +245,10 @@ async function upload(
 }
 
 /** Shows the progress until the import waits for a person or has ended. */
-async function follow(client: ApiClient, id: string): Promise<ImportReport> {
+async function follow(client: ApiClient, id: string, signal?: AbortSignal): Promise<ImportReport> {
   const screen = new LiveLines(process.stdout);
   for (let answeredMs = performance.now(); ; await pause(POLL_MS)) {
+    signal?.throwIfAborted();
     const report = await client.get<ImportReport>(`${API}/imports/${id}`).catch((error) => {
       const isOutage = !(error instanceof ApiError) || error.status >= 500;
       if (!isOutage || performance.now() - answeredMs > OUTAGE_MAX_MS) throw error;
