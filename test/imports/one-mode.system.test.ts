@@ -1,4 +1,5 @@
 /** A program's upload and `rooftally import` follow the same rules as the console: a doubtful row waits. */
+import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -65,12 +66,15 @@ describe('imports: one set of rules for every upload', () => {
     expect(await dueAmount()).to.equal('300.00');
   }
 
-  /** Runs no task, so the command ends only if it needs no worker. */
-  function beginCommand(kind: string, lines: readonly string[], flags: string) {
+  function argumentsOf(kind: string, lines: readonly string[]): string[] {
     const file = join(folder, 'file.csv');
     writeFileSync(file, lines.join('\n').replaceAll('#', office.code));
-    const access = `--url ${world.plane.url} --token ${ADMIN_TOKEN}`;
-    return runCommand(importCommand(), `${kind} ${file} --partner ${office.code} ${access} ${flags}`);
+    return [kind, file, '--partner', office.code, '--url', world.plane.url, '--token', ADMIN_TOKEN];
+  }
+
+  /** Runs no task, so the command ends only if it needs no worker. */
+  function beginCommand(kind: string, lines: readonly string[], flags: string) {
+    return runCommand(importCommand(), `${argumentsOf(kind, lines).join(' ')} ${flags}`);
   }
 
   async function command(kind: string, lines: readonly string[], flags = '') {
@@ -113,6 +117,14 @@ describe('imports: one set of rules for every upload', () => {
         lines: () => [`${LEDGER},解约日期`, `${ROOF},${daysOf(monthsAgo(3)).lastDay}`],
         option: 'take',
         answered: '100.00',
+      },
+      {
+        name: 'a lease that has ended, in a ledger whose rents are not read',
+        question: 'LEASE_ENDS',
+        lines: () => ['站号,月租金,解约日期', `#7,100,${daysOf(monthsAgo(3)).lastDay}`],
+        given: { RENT_PLANS: 'skip' },
+        option: 'outdated',
+        answered: '300.00',
       },
       {
         name: 'rent that is paid ahead',
@@ -283,6 +295,27 @@ describe('imports: one set of rules for every upload', () => {
       await runImports();
       expect([await dueAmount(), await inboxOf(await latestImport())]).to.deep.equal(['300.00', []]);
     });
+
+    for (const [how, interrupt] of [
+      ['Ctrl-C', (child) => child.kill('SIGINT')],
+      ['a closed pipe', (child) => child.stdout!.destroy()],
+    ] as [string, (child: ChildProcess) => unknown][])
+      it(`IMP-6 IMP-65 without --yes, ${how} leaves no stop`, async () => {
+        const before = await latestImport();
+        const child = spawn(process.execPath, [
+          'bin/rooftally.mjs',
+          'import',
+          ...argumentsOf('stations', SOLD),
+        ]);
+        await until('the upload', 30_000, async () => (await latestImport()).id !== before.id || null);
+        interrupt(child);
+        await until('the command to end', 60_000, async () => {
+          await runImports();
+          return child.exitCode ?? child.signalCode;
+        });
+        await runImports();
+        expect([await dueAmount(), await inboxOf(await latestImport())]).to.deep.equal(['300.00', []]);
+      });
 
     it('IMP-6 IMP-65 without --yes, it does not lift the stop of an earlier upload', async () => {
       const earlier = await office.run('stations', ...SOLD);

@@ -109,7 +109,7 @@ describe('stations: the answers of a ledger’s review', () => {
       const list = await books.check([{ 电站编号: `${prefix}3`, 退租日期: END }], {}, query);
       expect(await office.endsOf(list)).to.deep.equal(['LEASE_ENDS']);
       const unread = await office.imports.checkAgain(list.id, { answers: { RENT_PLANS: 'skip' } });
-      expect(unread.warnings.join()).to.include('“退租日期” is not read, so no lease is ended');
+      expect(await office.endsOf(unread)).to.deep.equal(['LEASE_ENDS']);
     });
 
   it('CHG-2 gives the buyer card, phone and ID only when a clerk approves who had no part in the import', async () => {

@@ -22,7 +22,7 @@ import { unexplainedTexts } from './doubts/unexplained-cells.ts';
 import { unknownPartners } from './doubts/unknown-partners.ts';
 import { ownersOfWithheldRows } from './doubts/withheld-owners.ts';
 import { addingLeases } from './leases/add-leases.ts';
-import { readStationTable, unaskedPlans, warningsOfEnds } from './leases/lease-columns.ts';
+import { readStationTable, unaskedPlans } from './leases/lease-columns.ts';
 import type { Ledger } from './ledger/check-ledger.ts';
 import { checkLedger } from './ledger/check-ledger.ts';
 import { likelyRoofOf } from './ledger/read-roofs.ts';
@@ -70,11 +70,7 @@ export const stationsKind: StepwiseKind<StationColumn, StationRowRequest> = {
   needsReason: true,
   columns: { ...STATION_COLUMNS, ...PLAN_COLUMNS, ...REGISTER_COLUMNS },
   readTable: async (read, options) => withRegisterColumns(await readStationTable(read, options), options),
-  warningsOf: (layout) => [
-    ...warningsOfPayees(layout),
-    ...warningsOfStart(layout),
-    ...warningsOfEnds(layout),
-  ],
+  warningsOf: (layout) => [...warningsOfPayees(layout), ...warningsOfStart(layout)],
   hints: {
     ...MAPPING_HINTS,
     ...PAYEE_HINTS,

@@ -3,7 +3,6 @@
 import { findAnswer, option, takesLikely } from '../../../../domain/imports/doubt.ts';
 import type { Question } from '../../../../domain/imports/question.ts';
 import { isPriceName } from '../../../../domain/rent-plans/lease-columns.ts';
-import type { Text } from '../../../../domain/text.ts';
 import { HeadingMatcher } from '../../../../files/headings.ts';
 import type { FileTable, ReadOptions, TableColumns, TableLayout } from '../../../../files/table.ts';
 import type { ReadColumns } from '../../../imports/import-kind.ts';
@@ -33,14 +32,12 @@ const RENT_PLANS: Question = {
 const RENT_HEADING = /租金|单价|块数|price|(yearly|annual|monthly) ?rent/i;
 
 const { activeFromMonth } = STATION_COLUMNS;
-/** The end dates in a file of stations that has no rents. The answer to import only the stations leaves them unread (CHG-6). */
-const END_COLUMNS = {
-  lastDay: PLAN_COLUMNS.lastDay,
+/** An early end and the paid-until date are always compared with the books: no answer makes such rent payable (CHG-6, CHG-13). */
+const COLUMNS_WITHOUT_PLANS: TableColumns = {
+  ...STATION_COLUMNS,
   endedOn: PLAN_COLUMNS.endedOn,
+  paidUntil: PLAN_COLUMNS.paidUntil,
 };
-
-/** The paid-until date is always compared with the books, because no answer makes paid rent payable (CHG-13). */
-const COLUMNS_WITHOUT_PLANS: TableColumns = { ...STATION_COLUMNS, paidUntil: PLAN_COLUMNS.paidUntil };
 
 const COLUMNS_WITH_PLANS: TableColumns = {
   ...STATION_COLUMNS,
@@ -60,7 +57,8 @@ export async function readStationTable(read: ReadColumns, options: ReadOptions):
     layout: { ...table.layout, questions: [...(table.layout.questions ?? []), question] },
   });
   if (given === 'take') return asking(await readLeaseTable(read, COLUMNS_WITH_PLANS, options), RENT_PLANS);
-  const table = await read({ ...COLUMNS_WITHOUT_PLANS, ...(given === null && END_COLUMNS) }, options);
+  const { lastDay } = PLAN_COLUMNS;
+  const table = await read({ ...COLUMNS_WITHOUT_PLANS, ...(given === null && { lastDay }) }, options);
   const rents = findRentColumns(table.layout, options);
   if (rents.length === 0) return table;
   if (given === 'skip' || !rents.some(({ isCertain }) => isCertain)) return asking(table, RENT_PLANS);
@@ -99,16 +97,3 @@ export const unaskedPlans: LedgerDoubts = async ({ store, context, table: { layo
     return rows.map((row, at) => (hasLease(row, leaseColumns) && !stored.has(roofs[at]!) ? [doubt] : []));
   };
 };
-
-export function warningsOfEnds({ columns, leaseColumns }: LeaseLayout): Text[] {
-  if (leaseColumns !== undefined) return [];
-  const matcher = new HeadingMatcher(END_COLUMNS, {});
-  const isEnd = (heading: string) =>
-    matcher.findKnown(heading) === 'endedOn' || matcher.findSpare('endedOn', [heading]) === 0;
-  return columns
-    .filter(({ name, heading, samples }) => name === null && samples.length > 0 && isEnd(heading))
-    .map(({ heading }) => ({
-      en: `The column “${heading}” is not read, so no lease is ended. Import the file with its rent plans, or end these plans.`,
-      zh: `“${heading}”列未被读取，不会终止任何租约。请将此文件读作租金计划，或直接修改租金计划。`,
-    }));
-}
