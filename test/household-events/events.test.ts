@@ -5,6 +5,7 @@ import { expect } from 'chai';
 import { rotateKey } from '../../src/actions/secrets/rotate-key.ts';
 import { findEvent } from '../../src/store/household-events/household-events.ts';
 import { payeeIdOf } from '../../src/store/payees/in-force.ts';
+import { deleteStop } from '../../src/store/payments/stops/payment-stops.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { listAudit } from '../support/api/control-plane.ts';
@@ -62,6 +63,20 @@ describe('household events: requests', () => {
     expect([await holderIn('2026-02'), await holderIn('2026-03')]).to.deep.equal(['张三', '李四']);
     expect(await house.cards()).to.deep.equal(['张三 APPROVED', '李四 APPROVED']);
     expect([await house.isStopped(), await lineOf('wang')]).to.deep.equal([false, undefined]);
+  });
+
+  it('HAP-2 the stop cannot be lifted while a sale or a death awaits approval', async () => {
+    const lift = () =>
+      office.world.plane.ask('PUT', `${house.path}/payment-stop`, { stopped: false, reason: 'Settled' });
+    for (const happening of [SOLD, DIED]) {
+      const id = await fileId(happening);
+      expect([(await lift()).body.code, await house.isStopped()]).to.deep.equal([
+        'HOUSEHOLD_EVENT_WAITING',
+        true,
+      ]);
+      await house.reject(id, 'wang');
+      expect([(await lift()).status, await house.isStopped()]).to.deep.equal([200, false]);
+    }
   });
 
   it('HAP-6 the heir’s card takes every unpaid month, also one before a paid month, which keeps its name', async () => {
@@ -193,7 +208,8 @@ describe('household events: requests', () => {
     expect(await house.isStopped()).to.equal(true);
     await setStop(false);
     const id = await fileId(DIED);
-    await setStop(false);
+    // Release 0.7.0 let a clerk lift the stop of a waiting request.
+    await deleteStop(office.world.store, house.id);
     await setStop(true);
     await house.approve(id);
     expect(await house.isStopped()).to.equal(true);
