@@ -57,5 +57,10 @@ describe('household events: the same card at other roofs', () => {
       ['张小三'],
       ['张三'],
     ]);
+    const eventsAt = async ({ path }: House) => (await office.get(`${path}/household-events`)).events;
+    expect(await eventsAt(second)).to.containSubset([
+      { status: 'DONE', decidedBy: 'wang', ownerName: '张三', happening: died },
+    ]);
+    expect(await eventsAt(third)).to.deep.equal([]);
   });
 });

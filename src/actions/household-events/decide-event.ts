@@ -6,11 +6,13 @@
  */
 
 import { decisionsOf, type EventMoney, shownOf } from '../../domain/household-events/event-money.ts';
-import { alsoAtOf } from '../../domain/household-events/household-event.ts';
+import { alsoAtOf, type Happening } from '../../domain/household-events/household-event.ts';
 import { isSamePerson } from '../../domain/users/user-name.ts';
 import {
   decideEventIfWaiting,
   findEvent,
+  insertEvent,
+  listEventsOfStations,
   type StoredEvent,
 } from '../../store/household-events/household-events.ts';
 import { openNumber } from '../../store/payees/account-numbers.ts';
@@ -81,8 +83,7 @@ export function approveEvent(store: Store, id: string, approval: EventApproval):
     if (await ownsStop(tx, event))
       await setPaymentStop(tx, event.platformStationId, { ...author, stopped: false });
     await decideOnMoney(tx, event, money, approval);
-    await decideEventIfWaiting(tx, id, { status: 'DONE', decidedBy: actor, decisionReason: reason });
-    return recordEvent(tx, id, 'HOUSEHOLD_EVENT_APPROVE', approval);
+    return markApproved(tx, id, approval);
   });
 }
 
@@ -109,7 +110,10 @@ function wholeCardOf(tx: Transaction, { card, sealedNumber }: StoredEvent): Repo
   return card && { ...card, accountNo: openNumber(tx.secretKeys, sealedNumber!) };
 }
 
-/** A roof whose card was replaced since stays as it is. A new card with further warnings waits for its own approval. */
+/**
+ * Each roof gets its own record of the event. A roof whose card was replaced since, or that has a request of its own,
+ * stays as it is. A new card with further warnings waits for its own approval.
+ */
 async function carryOutElsewhere(
   tx: Transaction,
   event: StoredEvent,
@@ -118,16 +122,42 @@ async function carryOutElsewhere(
 ): Promise<void> {
   const { happening, requestedBy } = event;
   if (happening.kind === 'SOLD') return;
-  for (const { subjectId, ownerId } of elsewhere.filter((one) =>
-    alsoAtOf(happening).includes(one.subjectId),
-  )) {
+  const waiting = await listEventsOfStations(tx, alsoAtOf(happening), ['WAITING']);
+  const isChosen = ({ subjectId }: Outcome['elsewhere'][number]) =>
+    alsoAtOf(happening).includes(subjectId) && !waiting.some((one) => one.platformStationId === subjectId);
+  for (const { subjectId, ownerId } of elsewhere.filter(isChosen)) {
     const owner = getOwnerConcerned(await getOwners(tx, subjectId), { ...happening, ownerId });
     const passes = happening.kind === 'DIED' && owner.value !== happening.newOwner;
-    const own = passes ? { ...happening, ownerId } : { kind: 'CARD_CLOSED' as const, ownerId };
+    const own: Happening = passes
+      ? { kind: 'DIED', newOwner: happening.newOwner, ownerId }
+      : { kind: 'CARD_CLOSED', ownerId };
     const report = { platformStationId: subjectId, happening: own, card: wholeCardOf(tx, event) };
     const { payee } = await carryOut(tx, report, approval, requestedBy);
     if (payee?.status === 'WAITING') await approveVersions(tx, [payee], approval);
+    const { card, reason, uploadedBy } = event;
+    const id = await insertEvent(tx, {
+      ...report,
+      ownerId: owner.id!,
+      ownerName: owner.value,
+      card,
+      reason,
+      requestedBy,
+      uploadedBy,
+      sealedNumber: null,
+      stopTime: null,
+      status: 'WAITING',
+    });
+    await markApproved(tx, id, approval);
   }
+}
+
+async function markApproved(tx: Transaction, id: string, approval: Approval): Promise<StoredEvent> {
+  await decideEventIfWaiting(tx, id, {
+    status: 'DONE',
+    decidedBy: approval.actor,
+    decisionReason: approval.reason,
+  });
+  return recordEvent(tx, id, 'HOUSEHOLD_EVENT_APPROVE', approval);
 }
 
 /** Each decision is stored like any other, so that it can be undone by itself. */
