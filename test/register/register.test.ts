@@ -131,6 +131,19 @@ describe('register: households', () => {
     }
   });
 
+  it('REG-16 further phone numbers join the note once, and no receipt shows them', async () => {
+    const 联系电话 = '19900001111 19900005678，0531-88886666';
+    const house = await world.makeHouse({ 联系电话 });
+    const noted = `${NOTE}; 其他电话 / Other phone: 19900005678 053188886666`;
+    expect((await house.reveal()).note).to.equal(noted);
+    expect(JSON.stringify(await world.imports.rowsOf(house.imported.id))).to.not.include('19900005678');
+    for (const 备注 of [NOTE, '', noted])
+      expect((await house.check({ 联系电话, 备注 })).rows, 备注).to.include({ UNCHANGED: 1 });
+    await house.edit({ note: '只收现金' });
+    await house.upload({ 联系电话: '19900001111/19900007777', 备注: '' });
+    expect((await house.reveal()).note).to.equal('只收现金; 其他电话 / Other phone: 19900007777');
+  });
+
   for (const cell of ['9.90101E+17', '990101198410166000', '990101********6749'])
     it(`CHG-3 a corrected name beside the unreadable ID number ${cell} needs a second clerk`, async () => {
       const house = await world.makeHouse();

@@ -42,6 +42,8 @@ describe('register: values', () => {
     ['note', '长'.repeat(501), 'longer than 500'],
     ['village', '东沟村 19900001234', 'every user could read'],
     ['village', '#N/A', 'formula error'],
+    ['contractNo', '=VLOOKUP(A2,B:C,2,0)', 'has a formula'],
+    ['address', "'=A2", 'has a formula'],
   ] as const)
     it(`REG-3 reports the ${field} ${written.slice(0, 24)}`, () => {
       expect(readDetail(field, written)).to.have.nested.property('fault.en').that.contains(reason);
@@ -77,7 +79,13 @@ describe('register: values', () => {
   it('REG-15 a credit code is accepted with exactly one check character', () => {
     // The example of GB 32100.
     expect(accepted('idNumber', endingsOf('91350100M000100Y4'))).to.deep.equal(['91350100M000100Y43']);
-    for (const body of ['N2990101MF1234567', 'N2990101MFXX34567', '91990101123456781'])
+    for (const body of [
+      'N2990101MF1234567',
+      'N2990101MFXX34567',
+      '91990101123456781',
+      '54990101123456781',
+      '12990119450356781',
+    ])
       expect(accepted('idNumber', endingsOf(body)), body).to.have.length(1);
     expect(readDetail('idNumber', '91350100 m000100y43')).to.deep.equal({ value: '91350100M000100Y43' });
   });

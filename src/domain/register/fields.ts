@@ -18,6 +18,8 @@ export type Details<Field extends RegisterField = RegisterField> = Record<Field,
 /** An absent field stays as it is, and null empties it. */
 export type DetailChanges = { [Field in RegisterField]?: string | null | undefined };
 
+export const isRegisterField = (name: string): name is RegisterField =>
+  REGISTER_FIELDS.some((one) => one === name);
 export const isOwnerField = (name: string): name is OwnerField => OWNER_FIELDS.some((one) => one === name);
 export const isPrivateField = (name: string): name is PrivateField =>
   PRIVATE_FIELDS.some((one) => one === name);

@@ -26,15 +26,12 @@ export function inLongForm(number: string): string {
 
 const CODE_CHARACTERS = '0123456789ABCDEFGHJKLMNPQRTUWXY';
 const CODE = new RegExp(`^[1-9ANY][1-59]\\d{6}[${CODE_CHARACTERS}]{10}$`);
-/** The first two characters of a public body, a social organisation and a business. */
-const REGISTRARS = /^([15][1239]|9[123])/;
+const BUSINESS = /^9[123]/;
+const HAS_BIRTHDAY = /^\d{6}(19|20)\d\d(0[1-9]|1[0-2])[0-3]\d{4}/;
 
-/** GB 32100. One in 31 mistyped ID or card numbers passes its check, so a code without letters must not resemble them. */
+/** GB 32100. One in 31 mistyped ID numbers passes its check, so only a business's code may have a date in their place. */
 export function isCreditCode(number: string): boolean {
-  if (!CODE.test(number)) return false;
-  const hasLetters = !/^\d{17}/.test(number);
-  if (!hasLetters && (!REGISTRARS.test(number) || (RESIDENT.test(number) && !number.startsWith('9'))))
-    return false;
+  if (!CODE.test(number) || (HAS_BIRTHDAY.test(number) && !BUSINESS.test(number))) return false;
   const values = [...number].map((one) => CODE_CHARACTERS.indexOf(one));
   const sum = values.slice(0, -1).reduce((total, value, at) => total + value * (3 ** at % 31), 0);
   return (sum + values.at(-1)!) % 31 === 0;

@@ -1,4 +1,4 @@
-/** Finds the first phone number in a cell (REG-16). The library's tables are large, so the console must not import this file. */
+/** Finds the phone numbers in a cell (REG-16). The library's tables are large, so the console must not import this file. */
 import { parsePhoneNumberFromString } from 'libphonenumber-js/max';
 
 /** Digits and mask characters, with the separators that people write within a number. */
@@ -17,8 +17,18 @@ export function firstRunIn(text: string): string {
 }
 
 /** @returns a Chinese number as it is dialled from another city, and a foreign number with + and its country code */
-export function findPhoneNumber(text: string): string | null {
-  const run = firstRunIn(text);
+export const findPhoneNumber = (text: string): string | null => splitRun(firstRunIn(text))?.number ?? null;
+
+/** The valid numbers, each once. */
+export function listPhoneNumbers(text: string): string[] {
+  const numbers = new Set<string>();
+  for (const run of text.normalize('NFKC').match(RUN) ?? [])
+    for (let found = splitRun(run); found !== null; found = splitRun(found.rest.replace(/^\D+/, '')))
+      numbers.add(found.number);
+  return [...numbers];
+}
+
+function splitRun(run: string): { readonly number: string; readonly rest: string } | null {
   // A space may stand within a number or between two, so the number ends with the first group that makes it valid.
   for (const { 0: group, index } of run.matchAll(/\d+/g)) {
     const [start, rest] = [run.slice(0, index + group.length), run.slice(index + group.length)];
@@ -26,7 +36,7 @@ export function findPhoneNumber(text: string): string | null {
     // The library also takes an area code without its 0, and so would take a part of a mobile, ID or card number.
     if (!/^(\+|0|86|1[3-9])/.test(start)) continue;
     const number = readNumber(start.replace(/[^+\d]/g, ''));
-    if (number !== null) return STRAY_DIGITS.test(rest) ? null : number;
+    if (number !== null) return STRAY_DIGITS.test(rest) ? null : { number, rest };
   }
   return null;
 }

@@ -13,12 +13,17 @@ import {
   REGISTER_FIELDS,
   type RegisterField,
 } from '../../register/fields.ts';
-import { judgeCell } from '../../register/judge-cell.ts';
+import { isStoredValue, judgeCell } from '../../register/judge-cell.ts';
+import { listPhoneNumbers } from '../../register/phone-numbers.ts';
 import type { Person } from '../../register/versions.ts';
 import { detailsOf, findOwnerNamed, hasName, presentOwnerOf, wasEdited } from '../../register/versions.ts';
 import type { Text } from '../../text.ts';
 import { ID_NUMBER_OF_OTHER, OTHER_DETAIL, OTHER_ID_NUMBER } from './questions.ts';
 import type { ComparedRow, NumberHolder, RoofCheck } from './roof-check.ts';
+import { changing } from './roof-check.ts';
+
+const TWO_NUMBERS_LENGTH_MIN = 20;
+const FURTHER_PHONES = '其他电话 / Other phone:';
 
 /** A value that a row would store. */
 interface DetailChange {
@@ -55,6 +60,24 @@ export const checkDetails: RoofCheck = (row) => {
       };
     },
   };
+};
+
+/** The register has one phone number for an owner, so further ones join the note (REG-16). */
+export const keepFurtherPhones: RoofCheck = (row) => {
+  const { details } = row.wanted;
+  const { register } = row.books;
+  // Most cells have one number, and reading it is costly.
+  if (details.phone == null || details.phone.length < TWO_NUMBERS_LENGTH_MIN) return null;
+  const first = judgeCell(register, ownerOfNumbers(row), 'phone', details.phone);
+  if (first !== null && 'fault' in first) return null;
+  const stored = detailsOf(register).note;
+  const note = details.note == null || isStoredValue('note', details.note, stored) ? stored : details.note;
+  const further = listPhoneNumbers(details.phone)
+    .slice(1)
+    .filter((number) => !note?.includes(number));
+  if (further.length === 0) return null;
+  const added = `${FURTHER_PHONES} ${further.join(' ')}`;
+  return changing({ details: { ...details, note: note === null ? added : `${note}; ${added}` } });
 };
 
 /** The values that the row would store. Wrong cells are reported with the row's changes. */

@@ -80,10 +80,11 @@ export function judgingDetails({ store, context, table: { layout } }: LedgerChec
   return { part, warn };
 }
 
+/** Further phone numbers join the note (REG-16). */
 function listFilledFields({ columns }: TableLayout): RegisterField[] {
-  return REGISTER_FIELDS.filter((field) =>
-    columns.some(({ name, samples }) => name === field && samples.length > 0),
-  );
+  const isFilled = (field: string) =>
+    columns.some(({ name, samples }) => name === field && samples.length > 0);
+  return REGISTER_FIELDS.filter((field) => isFilled(field) || (field === 'note' && isFilled('phone')));
 }
 
 function judgeDetails(
