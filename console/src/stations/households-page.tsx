@@ -175,15 +175,10 @@ export function HouseholdsPage() {
             { title: bankAccounts.ofStation.title, render: (_, station) => <Payee station={station} /> },
             {
               title: stops.title,
-              hidden: !query.data?.pages.some(({ items }) => items.some(({ stop }) => stop)),
-              render: (_, { stop, platformStationId }) =>
-                stop && (
-                  <div className="concern-cell">
-                    <StateTag tone="bad">{words.cases.STOPPED}</StateTag>
-                    <div className="soft">{`${stop.reason} · ${stop.stoppedBy}`}</div>
-                    <ChangeStop platformStationId={platformStationId} stopped={false} />
-                  </div>
-                ),
+              hidden: !query.data?.pages.some(({ items }) =>
+                items.some((one) => one.stop || one.waitsForUpload),
+              ),
+              render: (_, station) => <Stops station={station} />,
             },
             { title: '', align: 'right', render: (_, station) => <ChangeStation station={station} /> },
           ]}
@@ -203,6 +198,26 @@ function Household({ station }: { station: OwnStation }) {
         {name === null ? null : platformStationNo} {platformStationName}
       </div>
       <div className="soft">{[station.township, station.village].filter(Boolean).join(' ')}</div>
+    </div>
+  );
+}
+
+function Stops({ station: { stop, waitsForUpload, platformStationId } }: { station: OwnStation }) {
+  const { ownStations: words, openQuestions } = useTexts();
+  return (
+    <div className="concern-cell">
+      {stop && (
+        <>
+          <StateTag tone="bad">{words.cases.STOPPED}</StateTag>
+          <div className="soft">{`${stop.reason} · ${stop.stoppedBy}`}</div>
+          <ChangeStop platformStationId={platformStationId} stopped={false} />
+        </>
+      )}
+      {waitsForUpload && (
+        <Link to={roofPath(platformStationId)}>
+          <StateTag tone="warn">{openQuestions.tag}</StateTag>
+        </Link>
+      )}
     </div>
   );
 }

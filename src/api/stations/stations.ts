@@ -57,6 +57,9 @@ const station = namedSchema(
       .nullable()
       .meta({ description: 'The newest payee version of the station’s latest owner that was not rejected.' }),
     stop: z.strictObject({ reason: text, stoppedBy: text }).nullable(),
+    waitsForUpload: z
+      .boolean()
+      .meta({ description: 'It is not paid, because its row in an uploaded ledger waits.' }),
   }),
 );
 
@@ -80,7 +83,7 @@ const changeBody = z.strictObject({
 
 const only = filter.oneOf(
   HOUSEHOLD_CASES,
-  'Only stations that have no mapping, whose `payee` is in the given state, or that have a payment `stop`.',
+  'Only stations that have no mapping, whose `payee` is in the given state, or that are stopped (`stop`, `waitsForUpload`).',
 );
 
 export const STATION_FILTERS = {
@@ -294,5 +297,6 @@ function stationView(stored: Awaited<ReturnType<typeof loadHouseholds>>[number])
     }),
     payee: status === null ? null : { holder: holder!, accountNo: maskedAccount(lastFour!), status },
     stop: reason === null ? null : { reason, stoppedBy: stoppedBy! },
+    waitsForUpload: Number(fields.waitsForUpload) === 1,
   };
 }

@@ -8,13 +8,14 @@ import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entiti
 import { PaymentStop } from '../entities/payment-stop.ts';
 import { StationDetail } from '../entities/register.ts';
 import { OwnerChange } from '../entities/station-history.ts';
+import { hasOpenQuestion, WAITING_STATION_IDS } from '../imports/open-questions.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { listFoundStationIds, prepareLookups } from '../overview/household-lookups.ts';
 import { payeeIdOf, payeeStatusOf } from '../payees/in-force.ts';
 import type { DbWithKeys } from '../register/registers.ts';
 import { type PlanNotice, stationsWith } from '../rent-plans/rent-plans.ts';
-import { AS, alias, is, joined, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
+import { AS, alias, is, joined, outerAlias, pick, picked, type Statement, sql, where } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 import { listMappingsNamed, listStationsNamed } from './named.ts';
 
@@ -53,7 +54,8 @@ const CASES: Readonly<Record<HouseholdCase, Statement>> = {
   NO_PAYEE: sql`IF(${MAY_LACK_PAYEE}, ${PAYEE_STATUS} IS NULL, FALSE)`,
   PAYEE_WAITING: hasPayee('WAITING'),
   PAYEE_HELD: hasPayee('HELD'),
-  STOPPED: sql`${station.id} IN (SELECT ${stop.platformStationId} FROM ${stop})`,
+  STOPPED: sql`${station.id} IN (SELECT ${picked(PaymentStop, 'stopped').platformStationId} FROM (
+    SELECT ${pick(stop, 'platformStationId')} FROM ${stop} UNION ${WAITING_STATION_IDS}) AS stopped)`,
 };
 
 /** Properties that are null do not filter. */
@@ -145,13 +147,13 @@ async function conditionsOf(db: DbWithKeys, filter: StationFilter): Promise<(Sta
   ];
 }
 
-/** The stations with their mappings, their payee and their payment stop. */
+/** The stations with their mappings, their payee, and whether their payments are stopped. */
 export async function loadHouseholds(db: Db, ids: readonly string[]) {
   const rows = await loadRows(
     db,
     ids,
     sql`SELECT ${pick(station, 'id')}, ${pick(account, 'holder', 'lastFour', 'status')}, ${pick(stop, 'reason', 'stoppedBy')},
-               ${pick(place, 'township', 'village')}
+               ${pick(place, 'township', 'village')}, ${hasOpenQuestion(station.id)} ${AS.numeric('waitsForUpload')}
           FROM ${station} LEFT JOIN ${stop} ON ${stop.platformStationId} = ${station.id}
           LEFT JOIN ${place} ON ${place.platformStationId} = ${station.id}
           LEFT JOIN ${account.by('PRIMARY')} ON ${account.id} = ${payeeIdOf(station.id, LAST_MONTH)}
