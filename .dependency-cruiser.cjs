@@ -82,7 +82,8 @@ const actionsMayUse = {
   owed: ['ledger', 'pushes', 'statements', 'users'],
   partners: ['ledger'],
   // A review keeps its questions with their stations.
-  imports: ['ledger', 'register', 'stations'],
+  // A remark also stops its owner's other roofs.
+  imports: ['household-events', 'ledger', 'register', 'stations'],
   inspection: ['ledger'],
   // A village's list has the transfers of the household's page.
   reports: ['overview'],

@@ -154,11 +154,11 @@ describe('console: questions of an import', () => {
       await page.getByText('Not imported yet: 1 row waiting for an answer.').waitFor();
     };
     await openWaiting('2025-10');
-    await button('Decline the questions').click();
+    await button('Decline the waiting rows').click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('are not imported, and leave the inbox').waitFor();
     await dialog.getByRole('textbox').fill('The bill is for another roof');
-    await dialog.getByRole('button', { name: 'Decline the questions' }).click();
+    await dialog.getByRole('button', { name: 'Decline the waiting rows' }).click();
     await button('Answer now').waitFor({ state: 'hidden' });
 
     await openWaiting('2025-11');

@@ -206,7 +206,9 @@ describe('imports: differences and their answers', () => {
   it('IMP-31 “out of date” holds for that value once the import is started, until another answer is given', async () => {
     const again = () => upload('甲', '户主2', '户主3');
     const one = await answerRows(await again(), 'outdated');
-    expect([one.review!.hasNewAnswers, await answersOf(await again())]).to.deep.equal([true, [null]]);
+    const second = await again();
+    expect([one.review!.hasNewAnswers, await answersOf(second)]).to.deep.equal([true, [null]]);
+    await world.plane.ask('POST', `/imports/${second.id}/decline`, {});
     await office.start(one);
     const other = await upload('乙', '甲', '户主3');
     expect(await answersOf(other)).to.deep.equal([null, null]);
@@ -242,8 +244,8 @@ describe('imports: differences and their answers', () => {
     await upload('', '', '');
     expect(await waitingIn(first)).to.deep.equal([2]);
     const later = await upload('甲', '户主2', '丁');
-    // The second roof agrees with the books now, but stays stopped until that is confirmed.
-    expect(await waitingIn(first, later)).to.deep.equal([0, 2]);
+    // Two roofs agree with the books now, but stay stopped until that is confirmed.
+    expect(await waitingIn(first, later)).to.deep.equal([0, 3]);
     await world.plane.ask('POST', `/imports/${later.id}/decline`, {});
     expect(await waitingIn(first, later)).to.deep.equal([2, 0]);
     const confirmed = await office.start(await upload('甲', '户主2', '丁'));

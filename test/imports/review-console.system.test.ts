@@ -87,7 +87,7 @@ describe('console: the review of a ledger', () => {
     expect([checkNo, changed]).to.deep.equal([2, 3]);
 
     await visit.open('/today');
-    await page.getByRole('link', { name: '2 项台账变动待确认' }).click();
+    await page.getByRole('link', { name: '2 个电站的台账变动待确认' }).click();
     await button('继续回答').click();
     await page.getByText('本次只检查').waitFor();
     for (const stationNo of ['QH102', 'QH106']) await choice(stationNo, '文件已过时').click();

@@ -179,9 +179,9 @@ describe('console: the order of a review', () => {
     await region('将要保存的变动').getByText('有更改（涉及隐私，不显示）').waitFor();
     await confirm();
     await page.getByText('1 项待回答').waitFor();
-    await button('放弃这些问题').click();
+    await button('放弃待确认的行').click();
     await page.getByRole('dialog').getByLabel('原因').fill('文件有误');
-    await page.getByRole('dialog').getByRole('button', { name: '放弃这些问题' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: '放弃待确认的行' }).click();
     await expectClosed();
   });
 });

@@ -4,7 +4,7 @@ import { type Happening, makesCardUnusable } from '../../domain/household-events
 import { isSameName } from '../../domain/payments/results/row-doubts.ts';
 import type { Period } from '../../domain/stations/edit-periods.ts';
 import type { Db } from '../../store/db.ts';
-import { listSameCards } from '../../store/payees/same-cards.ts';
+import { listSameCards, listSharedCards } from '../../store/payees/same-cards.ts';
 import type { StoredVersion } from '../../store/payees/versions.ts';
 import { listLiveVersions } from '../../store/payees/versions.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -35,6 +35,18 @@ export async function lockCardsElsewhere(
     unusable.map(({ id }) => id),
   );
   return ids.length === 0 ? [] : (await lockVersions(tx, ids)).filter(isInForce);
+}
+
+/** @returns by station: the other roofs that are paid to a card that its owner holds */
+export async function listOtherRoofsOfOwners(
+  db: Db,
+  stationIds: readonly string[],
+): Promise<Map<string, { readonly otherId: string; readonly otherNo: string }[]>> {
+  const shared = stationIds.length === 0 ? [] : await listSharedCards(db, stationIds);
+  return Map.groupBy(
+    shared.filter(({ holder, householdName }) => isSameName(holder, householdName ?? '')),
+    ({ subjectId }) => subjectId,
+  );
 }
 
 function isInForce({ status }: StoredVersion): boolean {

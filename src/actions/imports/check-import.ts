@@ -26,7 +26,7 @@ import {
   recordProgress,
   type StoredImport,
 } from '../../store/imports/imports.ts';
-import { setAsideOpenQuestions } from '../../store/imports/open-questions.ts';
+import { listStoppedByUndo, setAsideOpenQuestions } from '../../store/imports/open-questions.ts';
 import { findLastLineNo, reopenReplaced } from '../../store/imports/waiting-differences.ts';
 import { isKeyFailure } from '../../store/secret-box.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -39,7 +39,8 @@ import { findMixUp, warnOfOtherSide } from './mix-ups.ts';
 import { recallBankLayout } from './review/bank-layouts.ts';
 import { recallTableAnswers } from './review/remembered-answers.ts';
 import { RoofQuestions } from './review/roof-questions.ts';
-import { replacingEarlier, warningOfSettled } from './review/waiting-rows.ts';
+import { warningOfSettled, warningOfUndo } from './review/stop-warnings.ts';
+import { replacingEarlier } from './review/waiting-rows.ts';
 import { sealSamples } from './samples.ts';
 import { previewUndo } from './undo-rows.ts';
 import { withBetterAdvice } from './unknown-stations.ts';
@@ -165,7 +166,7 @@ async function checkTable(
     // The questions are stored at once, because the kind may still refuse the whole file.
     async ask(doubts) {
       const all = await asked.ask(doubts);
-      const ofRows = stopsRoofs ? await roofQuestions.linesOf(run.store, all) : [];
+      const ofRows = stopsRoofs ? await roofQuestions.linesOfDoubts(run.store, all) : [];
       for (const lines of inSteps([...differences.unsaved.splice(0), ...ofRows], DIFFERENCES_AT_ONCE))
         await write((tx) => roofQuestions.save(tx, lines));
       return all;
@@ -188,7 +189,9 @@ async function checkTable(
         if (verdict.failedAmount !== undefined) outlook.addFailure(verdict.failedAmount);
       checkedCount += checked.filter(({ row }) => row.rowNo !== ABSENT_ROW_NO).length;
       replacement.see(checked);
+      const lines = stopsRoofs ? await roofQuestions.linesOfVerdicts(run.store, checked, rows) : [];
       await write(async (tx) => {
+        if (lines.length > 0) await roofQuestions.save(tx, lines);
         await insertImportRows(tx, stored.id, rows);
         await recordProgress(tx, stored.id, checkedCount);
       });
@@ -198,12 +201,13 @@ async function checkTable(
       (await write((tx) => deleteSomeDifferences(tx, stored.id, earlierLines)))
     );
     const settled = await write(async (tx) => {
-      const lines = await replacement.save(tx, differences);
+      const lines = await replacement.save(tx, differences, roofQuestions);
       for (const step of inSteps(lines, DIFFERENCES_AT_ONCE)) await roofQuestions.save(tx, step);
-      return lines;
+      return lines.map(({ stationNo }) => stationNo);
     });
     if (settled.length > 0)
       context.show({ settlesEarlier: true, warnings: context.continues ? [] : [warningOfSettled(settled)] });
+    if (roofQuestions.awaitsStart) context.show({ settlesEarlier: true });
     if (roofQuestions.warnings.length > 0) context.show({ warnings: roofQuestions.warnings });
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.
@@ -227,5 +231,7 @@ async function checkUndo(run: LongWork, stored: StoredImport, write: Write): Pro
       await recordProgress(tx, stored.id, rows.at(-1)!.rowNo);
     });
   }
-  await write((tx) => recordOutlookIfChecking(tx, stored, outlook.result(null)));
+  const stopped = await listStoppedByUndo(run.store, stored.undoesImportId!);
+  const warnings = stopped.length === 0 ? [] : [warningOfUndo(stopped)];
+  await write((tx) => recordOutlookIfChecking(tx, stored, { ...outlook.result(null), warnings }));
 }

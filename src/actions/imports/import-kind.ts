@@ -64,7 +64,7 @@ export interface ImportContext extends ImportSubject {
 /** During the check of a file. */
 export interface CheckContext extends ImportContext {
   /**
-   * The one way to ask a question: lists it in the preview, and finds its answer. In a ledger, a question that waits
+   * Asks about rows: lists each question in the preview, and finds its answer. In a ledger, a question that waits
    * stops its roof's payments (IMP-65). The kind carries out the answers, and refuses a row that lacks one.
    * @returns in the same order
    */

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { KINDS } from '../../actions/imports/kinds.ts';
 import { continueImport } from '../../actions/imports/review/continue-import.ts';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
+import { isOfVerdict } from '../../domain/imports/open-questions.ts';
 import { readRowCursor } from '../../http/query.ts';
 import { listDifferences } from '../../store/imports/differences.ts';
 import { listOpenQuestions } from '../../store/imports/open-questions.ts';
@@ -139,7 +140,7 @@ const continueOne = command('POST /imports/{id}/continue', {
 
 const showOfStation = show('GET /own-stations/{id}/open-questions', {
   id: 'showOpenQuestions',
-  summary: 'Show the unanswered questions of uploads that stop a station’s payments',
+  summary: 'Show the waiting rows and questions of uploads that stop a station’s payments',
   ids: { id: noSuchStation },
   answer: namedSchema(
     'OpenQuestions',
@@ -158,14 +159,18 @@ const showOfStation = show('GET /own-stations/{id}/open-questions', {
   ),
   async read({ store }, { path, language }) {
     if ((await listPlatformStationIds(store, [path.id])).length === 0) throw noSuchStation(path.id);
-    const questions = (await listOpenQuestions(store, path.id)).map(
-      ({ shown, answer, createTime, ...line }) => ({
+    const lines = await listOpenQuestions(store, path.id);
+    // The line of a whole row only repeats the row's questions.
+    const isRepeat = (line: (typeof lines)[number]) =>
+      isOfVerdict(line) && lines.some((one) => one.importId === line.importId && !isOfVerdict(one));
+    const questions = lines
+      .filter((line) => !isRepeat(line))
+      .map(({ shown, answer, createTime, ...line }) => ({
         ...line,
         uploadTime: isoInstant(createTime),
         finding: shown?.finding[language] ?? null,
         isAnswered: answer !== null,
-      }),
-    );
+      }));
     return { questions };
   },
 });

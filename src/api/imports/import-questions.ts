@@ -91,10 +91,11 @@ export const questionFields = {
         .boolean()
         .meta({ description: 'Starting the import saves new answers, even if no row is written.' }),
       waiting: count.meta({
-        description: 'After the import has ended: the differences and rows that wait for an answer.',
+        description:
+          'After the import has ended: the stations, or the rows, that wait for an answer or a correction.',
       }),
       stoppedStations: count.meta({
-        description: 'The stations that are not paid while their questions wait.',
+        description: 'The stations that are not paid until their rows are imported or declined.',
       }),
       continuesImportId: id.nullable(),
     })

@@ -309,7 +309,9 @@ export function importView(
     notes: (layout?.notes ?? []).map(show),
     agreeingTotals: (layout?.notes ?? []).filter(isAgreeingTotal).length,
     paymentBasis: layout?.basis ?? null,
-    warnings: [one.outlook?.mixUp ?? [], layout?.warnings ?? []].flat().map((warning) => warning[language]),
+    warnings: [one.outlook?.mixUp ?? [], layout?.warnings ?? one.outlook?.warnings ?? []]
+      .flat()
+      .map((warning) => warning[language]),
     allPaid: one.choices?.statements.allPaid ?? false,
     bankStatement: statedValues({ ...layout?.bankStatement, ...one.choices?.statements }),
     wholeMonths: layout?.wholeMonths ?? null,

@@ -144,7 +144,9 @@ async function importFile(kind: string, path: string, options: ImportOptions): P
       report = await follow(client, id);
     }
     await printResult(client, report);
-    const isClean = report.rows.REFUSED === 0 && !hasOpenDifferences(report);
+    const isClean =
+      report.rows.REFUSED === 0 &&
+      report.questions.every(({ answer, rows }) => answer !== null || rows === null);
     if (!isClean || !['CHECKED', 'DONE'].includes(report.state)) process.exitCode = 1;
   } finally {
     // The questions of a preview stop payments, and a mere check must not.
@@ -159,10 +161,11 @@ function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
 const hasOpenDifferences = ({ review }: ImportReport): boolean =>
   review.groups.some((one) => one.unanswered > 0);
 
-/** Only a started import remembers answers, and keeps all its unanswered rows in the inbox. */
+/** Only a started import remembers answers, and keeps all its waiting rows in the inbox. */
 function hasWork(report: ImportReport): boolean {
   const waits = report.rows.REFUSED > 0 && report.questions.some(({ answer }) => answer === null);
-  return report.pendingRows > 0 || report.review.hasNewAnswers || waits || hasOpenDifferences(report);
+  const { hasNewAnswers, stoppedStations } = report.review;
+  return report.pendingRows + stoppedStations > 0 || hasNewAnswers || waits || hasOpenDifferences(report);
 }
 
 async function printResult(client: ApiClient, report: ImportReport): Promise<void> {

@@ -10,7 +10,7 @@ import { say } from './say.ts';
 import { table } from './table.ts';
 
 /** The parts of the API's answers that are shown. */
-export interface ImportReport extends Partial<Omit<Outlook, 'mixUp' | 'failures'>> {
+export interface ImportReport extends Partial<Omit<Outlook, 'mixUp' | 'failures' | 'warnings'>> {
   readonly id: string;
   readonly kind?: string;
   readonly state: ImportState;
@@ -181,16 +181,23 @@ export function resultLines(report: ImportReport): string[] {
   const { waiting, stoppedStations: stopped } = report.review;
   if (waiting > 0)
     lines.push(
-      say({
-        en: `Waiting for an answer: ${waiting}. Run the command again with --answer, or answer at /console/imports/${id}`,
-        zh: `${waiting} 项等待回答。请加 --answer 重新运行命令，或在 /console/imports/${id} 回答`,
-      }),
+      say(
+        report.questions.some(({ answer }) => answer === null)
+          ? {
+              en: `Waiting for an answer: ${waiting}. Run the command again with --answer, or answer at /console/imports/${id}`,
+              zh: `${waiting} 项等待回答。请加 --answer 重新运行命令，或在 /console/imports/${id} 回答`,
+            }
+          : {
+              en: `Waiting for a correction: ${waiting}. Import the corrected rows, or decline them at /console/imports/${id}`,
+              zh: `${waiting} 项等待更正。请更正后重新导入，或在 /console/imports/${id} 放弃这些行`,
+            },
+      ),
     );
   if (waiting > 0 && stopped > 0)
     lines.push(
       say({
         en: `Stations that are not paid until then: ${stopped}.`,
-        zh: `回答之前，${stopped} 个电站暂停付款。`,
+        zh: `在此之前，${stopped} 个电站暂停付款。`,
       }),
     );
   if (state === 'CHECKED')

@@ -70,12 +70,60 @@ const HAS_SHAPE: Readonly<Record<CellForm, (text: string) => boolean>> = {
       /(公司|集团|[所局队部变区])$/.test(text)),
 };
 
-export function hasForm(form: CellForm, cell: string): boolean {
+const PLACE_PART =
+  /\p{sc=Han}{1,4}?(?:[省市州盟县区旗乡镇村庄屯寨路街巷]|街道|苏木|嘎查|社区|小区|胡同)+|[东西南北中前后][头街边侧]|第?[0-9一二三四五六七八九十a-z]{1,4}(?:[号栋幢楼室组队社排户院]|单元)+/gu;
+const CODE_PART =
+  /\p{sc=Han}{1,4}?[省市县区]|不动产权|房权证|合同|租赁?|光伏?|户用|[第字号年]|[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼]/gu;
+const LABEL_PART = new RegExp(
+  [
+    `${ORGANISATION}|\\p{sc=Han}{2,12}(台区|[台公主]变|线)|${MOUNTING.source}`,
+    '[男女]性?|\\p{sc=Han}{1,4}族|(居民|二代)?身份证|户口[本簿]|护照|营业执照',
+    '[朝正偏]?[东西南北]{1,2}向?|全额上网|自发自用|余[电量]上网|[低高]压|[单三]相|[单多]晶硅?|[单双][面玻]|[np]型|组串式|微型',
+    '(砖混|砖木|框架|混凝土|水泥|琉璃瓦|钢|木)(结构)?|屋[顶面]|支架|户用|分布式|光伏|电?站|项目',
+    '隆基|乐叶|绿能|晶科|天合|光能|晶澳|正泰|阿特斯|通威|东方日升|协鑫|一道|英利|尚德|爱旭|华为|阳光电源|阳光|锦浪|固德威|古瑞瓦特|爱士惟|首航|上能|德业|禾迈|创维',
+  ].join('|'),
+  'giu',
+);
+const BANK = /([行社部所处]|中心|bank)\)?$/;
+
+/** Whether nothing but these parts, signs, and Latin letters beside a digit make up the text. */
+const consistsOf = (parts: RegExp) => (text: string) =>
+  !/\p{L}/u.test(
+    text
+      .replace(/[!-~]*[0-9@][!-~]*/g, '0')
+      .replace(parts, '')
+      .replace(/k?[vw]p?\b/g, ''),
+  );
+const isKnownPerson = (word: string) => isPerson(word) && !/^(?!admin)[a-z]+$/.test(word);
+
+const IS_KNOWN: Readonly<Record<CellForm, (text: string) => boolean>> = {
+  person: (text) => wordsOf(text).every(isKnownPerson),
+  number: (text) =>
+    /[0-9]/.test(text) &&
+    wordsOf(text.replace(/[0-9] ?([km]?w[ph]?|m2?|x)\b|[a-z]+(?=[0-9+])/g, '0')).every(
+      (word) => (NUMBER_PART.test(word) && !/^[a-z]+$/.test(word)) || isKnownPerson(word),
+    ),
+  date: HAS_SHAPE.date,
+  code: consistsOf(CODE_PART),
+  place: consistsOf(PLACE_PART),
+  label: consistsOf(LABEL_PART),
+};
+
+function fits(shape: (text: string) => boolean, cell: string): boolean {
   const text = cell
     .normalize('NFKC')
     .toLowerCase()
     .replace(/\p{Cf}/gu, '')
     .trim();
   if (/^([^\p{L}\p{N}]*|无|暂无|没有|不详|未知|同上|n\/a|none)$/u.test(text)) return true;
-  return text.length <= 120 && !STATEMENT.test(text) && HAS_SHAPE[form](text);
+  return text.length <= 120 && !STATEMENT.test(text) && shape(text);
 }
+
+/** Whether the cell may be what its heading names. Any short text may be the name of a village or a brand. */
+export const hasForm = (form: CellForm, cell: string): boolean => fits(HAS_SHAPE[form], cell);
+
+/** Whether all of the cell is understood, so that it cannot be a statement in unknown words. */
+export const hasKnownForm = (form: CellForm, cell: string): boolean =>
+  fits((text) => /^[A-Z0-9_-]+$/.test(cell) || IS_KNOWN[form](text), cell);
+
+export const isNameOfBank = (cell: string): boolean => fits((text) => BANK.test(text), cell);

@@ -48,12 +48,12 @@ export function shownFinding(finding: Text): ShownDifference {
 }
 
 export const MISSING_ROOF = 'roof';
-/** The field of a row that waits for the answer to a question without differences. */
+/** The field of a line about a whole row: it is refused, waits for an answer, or would change a payment (IMP-65). */
 export const WHOLE_ROW = 'row';
 /** The field of a line that only keeps the answer about a text until the import ends. It never waits. */
 export const ANSWERED_TEXT = 'text';
-/** The answer of a line that only says that a file lacks the change of an earlier upload. */
-export const AGREES = 'agrees';
+/** The answer of a line that asks nothing, and only waits for the end of its import. An undo does not open it again. */
+export const NOTHING_ASKED = 'agrees';
 /** The row number of a roof that has no row in the file. */
 export const ABSENT_ROW_NO = 0;
 /** In place of a month or date: each difference takes its own suggestion. */

@@ -19,8 +19,6 @@ export interface Doubt {
   readonly item?: QuestionItem;
   /** The answer is remembered under this digest of the text and its roof (IMP-66). */
   readonly textDigest?: string | undefined;
-  /** It is about a whole column or a title, so it stops no payment (IMP-65). */
-  readonly isAboutTable?: boolean | undefined;
   /** It is asked although another answer leaves the row out. */
   readonly isAskedIfLeftOut?: boolean;
 }

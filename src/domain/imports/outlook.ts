@@ -57,6 +57,8 @@ export interface Outlook {
   readonly partners: readonly RowsAndSum[];
   readonly months: readonly RowsAndSum[];
   readonly consequences: readonly RowsAndSum<Consequence>[];
+  /** Only for an undo, which has no layout to keep them in. */
+  readonly warnings?: readonly Text[];
   /** The failed and returned payments of a result file, if it has any. */
   readonly failures?: { readonly rows: number; readonly amount: string };
   /** The file seems to be of another partner or kind (IMP-14). */

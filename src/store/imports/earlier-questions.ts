@@ -2,16 +2,15 @@
 import { WHOLE_ROW } from '../../domain/imports/difference.ts';
 import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
 import type { Db } from '../db.ts';
-import { FileImport, FileImportRow } from '../entities/import.ts';
+import { FileImport } from '../entities/import.ts';
 import { ImportDifference } from '../entities/import-difference.ts';
 import { isConversionPending } from '../installation/conversions.ts';
-import { AS, alias, is, pick, sql } from '../statement.ts';
+import { alias, is, pick, sql } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 import { BOOKS_DIGEST, IS_WAITING } from './waiting-differences.ts';
 
 const d = alias(ImportDifference, 'import_diff');
 const i = alias(FileImport, 'i');
-const r = alias(FileImportRow, 'r');
 
 export async function listEarlierReviews(db: Db): Promise<string[]> {
   const rows = await db.many(
@@ -40,39 +39,22 @@ export async function listCheckedEarlier(db: Db, importIds: readonly string[]): 
   return new Set(rows.map(({ id }) => id));
 }
 
-/** The waiting lines without a station, with the English refusals of their rows. */
-export async function listUnboundLines(db: Db, importId: string) {
-  const lines = await db.many(
-    sql`SELECT ${pick(d, 'lineNo', 'rowNo', 'question', 'field', 'stationNo')} FROM ${d.by('PRIMARY')}
+/** The waiting lines without a station. */
+export function listUnboundLines(db: Db, importId: string) {
+  return db.many(
+    sql`SELECT ${pick(d, 'lineNo', 'stationNo')} FROM ${d.by('PRIMARY')}
          WHERE ${d.importId} = ${importId} AND ${d.platformStationId} IS NULL AND ${IS_WAITING}`,
   );
-  if (lines.length === 0) return [];
-  const rows = await db.many(
-    sql`SELECT COALESCE(${r.sheetRowNo}, ${r.rowNo}) ${AS.numeric('rowNo')}, ${pick(r, 'message')}
-          FROM ${r.by('idx_import_row_outcome')} WHERE ${r.importId} = ${importId} AND ${is(r.outcome, 'REFUSED')}`,
-  );
-  // Each sheet has its own row numbers.
-  const messages = Map.groupBy(rows, ({ rowNo }) => Number(rowNo));
-  return lines.map((line) => ({
-    ...line,
-    message:
-      messages
-        .get(line.rowNo)
-        ?.map(({ message }) => message)
-        .join(' ') ?? null,
-  }));
 }
 
 export async function bindLines(
   db: Db,
   importId: string,
-  lines: readonly { readonly lineNo: number; readonly stationId: string; readonly question: string }[],
+  lines: readonly { readonly lineNo: number; readonly stationId: string }[],
 ): Promise<void> {
-  for (const { lineNo, stationId, question } of lines) {
+  for (const { lineNo, stationId } of lines) {
     const line = sql`${d.importId} = ${importId} AND ${d.lineNo} = ${lineNo}`;
-    await db.change(
-      sql`UPDATE ${d} SET ${d.platformStationId} = ${stationId}, ${d.question} = ${question} WHERE ${line}`,
-    );
+    await db.change(sql`UPDATE ${d} SET ${d.platformStationId} = ${stationId} WHERE ${line}`);
     await db.change(sql`UPDATE ${d} SET ${d.booksDigest} = ${BOOKS_DIGEST} WHERE ${line}`);
   }
 }

@@ -40,7 +40,7 @@ export interface StoredLayout {
   readonly bindsQuestions?: 'check' | 'upgrade';
   /** Absent after a check of release 0.7.0 or earlier. */
   readonly checkVersion?: number;
-  /** Its import ends questions of earlier uploads that stop payments, even if it writes no row. */
+  /** Its import lets waiting roofs be paid again, even if it writes no row. */
   readonly settlesEarlier?: true;
   readonly missing: readonly string[];
   readonly notes: readonly Text[];

@@ -104,17 +104,21 @@ export async function findLastLineNo(db: Db, importId: string): Promise<number> 
   return Number(lineNo);
 }
 
+/** A stored roof counts once, however many lines it has. Any other row counts by itself. */
+const WAITING_COUNT = sql`COUNT(DISTINCT COALESCE(${d.platformStationId}, 0),
+  IF(${d.platformStationId} IS NULL, CONCAT(${d.rowNo}, ' ', ${d.stationNo}), ''))`;
+
 /** Oldest first. */
 export function countWaitingByImport(db: Db) {
   return db.many(
-    sql`SELECT ${pick(i, 'id', 'kind', 'fileName', 'createTime')}, COUNT(*) ${AS.text('count')}
+    sql`SELECT ${pick(i, 'id', 'kind', 'fileName', 'createTime')}, ${WAITING_COUNT} ${AS.text('count')}
           FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}
          WHERE ${IS_WAITING} GROUP BY ${i.id}, ${i.kind}, ${i.fileName}, ${i.createTime} ORDER BY ${i.id}`,
   );
 }
 
 export function countWaitingOf(importId: Statement): Statement {
-  return sql`(SELECT COUNT(*) FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId} AND ${IS_WAITING})`;
+  return sql`(SELECT ${WAITING_COUNT} FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId} AND ${IS_WAITING})`;
 }
 
 /** The latest started import that has settled questions of this one, if none of them waits. */
@@ -184,10 +188,15 @@ const refusedRowsOf = (importId: string) =>
 export const isOfRefusedRow = (importId: string): Statement =>
   sql`(${d.rowNo} IN (SELECT ${ROW_IN_SHEET} ${refusedRowsOf(importId)}))`;
 
+/** Each sheet has its own row numbers, so the key of a whole row tells it from the rows of other sheets. */
+const isRefusedItself = (importId: string): Statement =>
+  sql`IF(${is(d.field, WHOLE_ROW)}, (${d.rowNo}, ${d.stationNo}) IN (SELECT ${ROW_IN_SHEET}, ${ROW_KEY} ${refusedRowsOf(importId)}),
+    ${isOfRefusedRow(importId)})`;
+
 /** At the end of an import. An answer whose row was refused is not carried out, so its difference goes on waiting. */
 export async function settleAnswered(db: Db, importId: string): Promise<void> {
   const isCarriedOut = sql`${is(d.answer, OUT_OF_DATE.value)} OR ${is(d.field, ANSWERED_TEXT)}
-    OR ${d.answer} IS NOT NULL AND NOT ${isOfRefusedRow(importId)}`;
+    OR ${d.answer} IS NOT NULL AND NOT ${isRefusedItself(importId)}`;
   await db.change(
     sql`UPDATE ${d.by('PRIMARY')} SET ${d.settledBy} = IF(${isCarriedOut}, ${d.importId}, NULL)
          WHERE ${d.importId} = ${importId} AND COALESCE(${d.settledBy}, ${d.importId}) = ${d.importId}`,

@@ -251,15 +251,10 @@ describe('stations: the answers of a ledger’s review', () => {
       'CHANGED',
       'LEASE_ENDS',
       'PLAN_ENDS_BEFORE_START',
-      'UNEXPLAINED',
+      'INVALID_FIELD',
       'NO_SUCH_PLATFORM_STATION',
     ]);
-    // The date that cannot be read stops its roof, and no answer makes it a date.
-    expect(ended.review!.stoppedStations).to.equal(2);
-    const taken = await office.imports.checkAgain((await books.check([list[3]!])).id, {
-      answers: { UNEXPLAINED: 'take' },
-    });
-    expect(await office.endsOf(taken)).to.deep.equal(['INVALID_FIELD']);
+    expect(ended.review!.stoppedStations).to.equal(3);
     await books.expectSettled(list.slice(0, 1));
     await books.run(rows, { 'J1 LEASE_RUNS_ON': 'outdated' });
     await books.expectSettled(rows);
@@ -366,14 +361,14 @@ describe('stations: the answers of a ledger’s review', () => {
     expect((await books.run(edited, outdated)).warnings.join()).to.include('The new card is not entered');
   });
 
-  it('CHG-2 refuses a sale in two rows with advice, and lets the buyer wait in the inbox', async () => {
+  it('CHG-2 refuses a sale in two rows with advice, and lets the roof wait', async () => {
     const row = roofOf('V1', '万卖');
     const books = await office.begin([row]);
     const checked = await books.check([
       { ...row, 解约日期: END },
       roofOf('V1', '文买', { 起租日期: `${THIS_MONTH}-01` }),
     ]);
-    expect((await office.differencesOf(checked)).map((one) => one.after)).to.deep.equal(['文买']);
+    expect(checked.review.stoppedStations).to.equal(1);
     expect(await office.endsOf(checked)).to.deep.equal(['REPEATED_IN_FILE', 'REPEATED_IN_FILE']);
     expect((await office.imports.rowsOf(checked.id))[0]!.message).to.include('type the new owner over');
   });

@@ -22,7 +22,8 @@ describe('stations: a ledger that is outdated, incomplete or mistyped', () => {
   });
   after(() => office.world.close());
 
-  const waitingIn = async ({ id }: ImportView) => (await listWaitingOf(office.world.store, id)).length;
+  const waitingIn = async ({ id }: ImportView) =>
+    new Set((await listWaitingOf(office.world.store, id)).map((one) => one.platformStationId)).size;
 
   it('CHG-13 asks about rent that only the ledger calls paid, until that payment is recorded', async () => {
     const row = roofOf('A1', '安一');

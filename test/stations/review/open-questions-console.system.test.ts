@@ -146,7 +146,7 @@ describe('console: a ledger’s questions beside a payment order', function () {
       );
       await visit.open(`/own-stations/${stationIds[2]}`);
       await page.getByText('确认之前不会付款').waitFor();
-      await page.getByRole('link', { name: '去回答' }).click();
+      await page.getByRole('link', { name: '去处理' }).click();
       await choice(`${code}-0 ${names[0]} 备注`, '照常导入').click();
       await choice(`${code}-1 ${names[1]} 备注`, '照常导入').click();
       await choice(`${code}-2 ${disputed} 备注`, '止付').click();

@@ -1,10 +1,8 @@
 /** A question about a household stops that household's money, and an answer covers only what the clerk saw. */
 
-import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { bindEarlierQuestions } from '../../../src/actions/imports/jobs/bind-earlier-questions.ts';
 import type { ImportView } from '../../../src/api/imports/import-view.ts';
-import { EXEMPT_QUESTIONS } from '../../../src/domain/imports/open-questions.ts';
 import { itemOf } from '../../../src/domain/imports/question-items.ts';
 import { addMonths, daysOf } from '../../../src/domain/month.ts';
 import type { Db } from '../../../src/store/db.ts';
@@ -13,29 +11,28 @@ import { ImportDifference } from '../../../src/store/entities/import-difference.
 import { rememberAssignments } from '../../../src/store/imports/import-files.ts';
 import { removeOldImports } from '../../../src/store/imports/old-imports.ts';
 import { forgetTexts } from '../../../src/store/imports/text-answers.ts';
-import { listWaitingOf, recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
+import { recordBooks, settleAllOf } from '../../../src/store/imports/waiting-differences.ts';
 import { alias, sql } from '../../../src/store/statement.ts';
 import { plantQuestion } from '../../imports/planted-question.ts';
 import { ADMIN_TOKEN } from '../../support/api/control-plane.ts';
 import { addUser, signedInAs } from '../../support/api/users.ts';
 import { requestConversion, runConversion } from '../../support/engine/conversions.ts';
-import { approvePublished, listPushedBills, submitAll, verify } from '../../support/worlds/payments.ts';
+import { approvePublished, submitAll } from '../../support/worlds/payments.ts';
 import {
   csvOf,
   FIRST_MONTH,
   type LedgerOffice,
   type LedgerRow,
-  newCard,
   openLedgerOffice,
   price,
   roofOf,
   THIS_MONTH,
 } from './ledger-office.ts';
+import { beginPayable, OPEN, openItemsOf, PAYABLE, STOPPED } from './payable-roofs.ts';
 
 const upload = alias(FileImport);
 const line = alias(ImportDifference);
 const END = daysOf(addMonths(FIRST_MONTH, -1)).lastDay;
-const [OPEN, STOPPED, PAYABLE] = ['OPEN_QUESTION', 'PAYMENT_STOPPED', ''];
 
 /** Release 0.6.0 wrote no `bindsQuestions` into an import's layout. */
 const markAsCheckedByOldRelease = (db: Db, importId: string) =>
@@ -45,36 +42,13 @@ const markAsCheckedByOldRelease = (db: Db, importId: string) =>
 
 describe('stations: the open questions of a ledger', () => {
   let office: LedgerOffice;
-  let count = 0;
   before(async () => {
     office = await openLedgerOffice();
   });
   after(() => office.world.close());
 
-  /** Two roofs, each with a verified bill that could be paid. */
-  async function begin(cells: LedgerRow = {}) {
-    const { world, imports } = office;
-    const prefix = `Q${++count}-`;
-    const [one, other] = [
-      roofOf(`${prefix}1`, `乔一${count}`, cells),
-      roofOf(`${prefix}2`, `乔二${count}`, cells),
-    ];
-    const books = await office.begin([one, other]);
-    const { partnerOrgId } = books;
-    const bills = [one, other].map((row) => ({ 合作方站号: row.电站编号!, 账期: FIRST_MONTH, 租金: '120' }));
-    await imports.run(`kind=bills&partner=${partnerOrgId}`, csvOf(bills));
-    await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
-    await verify(world, await listPushedBills(world.store, partnerOrgId));
-    const obstacles = async () =>
-      (await office.get(`/partner-bills?partnerOrgId=${partnerOrgId}`)).items
-        .sort((a, b) => a.partnerStationNo!.localeCompare(b.partnerStationNo!))
-        .map((bill) => bill.obstacles.filter((code) => code !== 'NO_PAYING_ACCOUNT').join());
-    expect(await obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
-    return { ...books, one, other, obstacles, prefix };
-  }
+  const begin = (cells?: LedgerRow) => beginPayable(office, cells);
 
-  const openItemsOf = ({ questions }: ImportView) =>
-    questions.flatMap(({ items = [] }) => items.filter(({ answer }) => answer === null));
   const checkAgain = async ({ id }: ImportView, body: object) =>
     office.imports.drain(await office.post('li', `/imports/${id}/checks`, body));
   async function answerItems(checked: ImportView, answer: string) {
@@ -110,47 +84,17 @@ describe('stations: the open questions of a ledger', () => {
       expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
     });
 
-  it('IMP-65 an unknown column, a title and an outdated card stop nothing', async () => {
-    const books = await begin();
-    await books.run([{ ...books.one, 银行卡号: newCard() }]);
-    await office.approveCards();
-    for (const rows of [
-      [books.one, books.other],
-      [books.one, books.other].map((row) => ({ ...row, 支架颜色: '银色' })),
-    ]) {
-      const checked = await books.check(rows);
-      expect(checked.questions.some(({ answer }) => answer === null)).to.equal(true);
-      expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
-    }
-    const file = `本表仅供内部参考，另行通知\n${csvOf([books.other])}`;
-    const titled = await office.imports.check(
-      `kind=stations&answers=review&partner=${books.partnerOrgId}`,
-      file,
-    );
-    expect(openItemsOf(titled).map(({ options }) => options.includes('stop'))).to.deep.equal([false]);
-    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
-  });
-
-  it('IMP-65 every question stops payment unless it is listed as exempt, also one that does not exist yet', async () => {
+  it('IMP-65 every question about a row stops payment, also one that does not exist yet', async () => {
     const books = await begin();
     const stationId = (await office.pathOf(books.one.电站编号!)).split('/').at(-1)!;
-    const source = globSync('src/**/*.ts').map((name) => readFileSync(name, 'utf8'));
-    const declared = source.flatMap((text) =>
-      [...text.matchAll(/code: '([A-Z_]+)',(?=(?:(?!code:)[\s\S]){0,900}?\boptions\b)/g)].map(
-        ([, code]) => code!,
-      ),
-    );
-    expect(declared).to.include.members(['OTHER_OWNER', 'LEASE_ENDS', 'SECOND_ROW', 'ROOF_MISSING']);
-    const passing = [];
-    for (const code of new Set([...declared, ...EXEMPT_QUESTIONS, 'UNEXPLAINED', 'OF_A_LATER_RELEASE'])) {
+    for (const code of ['OTHER_OWNER', 'FORMER_CARD', 'LEASE_RUNS_ON', 'PRICE_UNIT', 'OF_A_LATER_RELEASE']) {
       await plantQuestion(office.world.store, stationId, code);
-      if ((await books.obstacles())[0] !== OPEN) passing.push(code);
+      expect(await books.obstacles(), code).to.deep.equal([OPEN, PAYABLE]);
       await settleAllOf(office.world.store, '999999');
     }
-    expect(passing).to.have.members([...EXEMPT_QUESTIONS]);
   });
 
-  it('CHG-16 CHG-17 a changed ID number stops payment until it is compared again or edited, and a village does not', async () => {
+  it('CHG-16 CHG-17 IMP-33 a changed detail waits until it is compared again or edited, and its row until it is imported', async () => {
     const books = await begin({ 村: '东村' });
     const [stored, changed] = ['41999919600101001X', '419999198502020020'];
     const withId = (身份证号: string, cells: LedgerRow = {}) => ({ ...books.one, 身份证号, ...cells });
@@ -159,22 +103,30 @@ describe('stations: the open questions of a ledger', () => {
     await books.run([withId(stored)]);
     await edit(books.other, { village: '西村' });
     const { id } = await books.check([withId(changed), books.other]);
-    const waiting = async () => (await listWaitingOf(office.world.store, id)).length;
-    expect([await books.obstacles(), await waiting()]).to.deep.equal([[OPEN, PAYABLE], 2]);
+    async function questions(importId = id): Promise<string[]> {
+      const ofRoofs = [books.one, books.other].map(
+        async (row) => (await office.get(`${await office.pathOf(row.电站编号!)}/open-questions`)).questions,
+      );
+      return (await Promise.all(ofRoofs))
+        .flat()
+        .flatMap((one) => (one.importId === importId ? one.question : []));
+    }
+    expect(await books.obstacles()).to.deep.equal([OPEN, OPEN]);
 
     await books.check([withId('4.19999E+17')]);
     await books.run([withId('', price(39))], { [`${books.prefix}1 OTHER_TERMS`]: 'correct' });
     await edit(books.one, { phone: '19900001234' });
     await edit(books.other, { township: '城关镇' });
-    expect(await waiting()).to.equal(2);
+    expect(await questions()).to.deep.equal(['OTHER_ID_NUMBER', 'OTHER_DETAIL']);
     await books.check([withId(stored, price(39))]);
     await edit(books.other, { village: '东村' });
-    expect(await waiting()).to.equal(0);
+    expect(await questions()).to.deep.equal(['ROW_REFUSED']);
 
     const again = await books.check([withId(changed, price(39))]);
-    expect(again.review!.stoppedStations).to.equal(1);
+    expect(await questions(again.id)).to.deep.equal(['OTHER_ID_NUMBER']);
     await edit(books.one, { idNumber: changed });
-    expect((await office.imports.show(again.id)).review!.stoppedStations).to.equal(0);
+    expect(await questions(again.id)).to.deep.equal(['ROW_REFUSED']);
+    expect((await books.start(await checkAgain(again, {}))).review.stoppedStations).to.equal(0);
   });
 
   it('IMP-65 neither a changed rent plan, nor a failed check, nor retention ends the question', async () => {
@@ -230,17 +182,18 @@ describe('stations: the open questions of a ledger', () => {
     expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
   });
 
-  it('IMP-65 a remark and an end are asked in one round, and wait again after an undo', async () => {
+  it('IMP-65 an end is asked after its row’s remark, and both wait again after an undo', async () => {
     const books = await begin();
     const rows = [
       { ...books.one, 备注: '房子扒了', 解约日期: END },
       { ...books.other, 备注: '户主去世' },
     ];
-    const checked = await books.check(rows, { [`${books.prefix}1 LEASE_ENDS`]: 'take' });
-    const ended = await books.start(await answerItems(checked, 'take'));
+    const checked = await answerItems(await books.check(rows), 'take');
+    expect(await books.obstacles()).to.deep.equal([OPEN, OPEN]);
+    const ended = await books.start(await checkAgain(checked, { answers: { LEASE_ENDS: 'take' } }));
     expect(ended.review).to.include({ waiting: 0, stoppedStations: 0 });
     await books.undo(ended);
-    expect((await office.imports.show(ended.id)).review).to.include({ waiting: 3, stoppedStations: 2 });
+    expect((await office.imports.show(ended.id)).review).to.include({ waiting: 2, stoppedStations: 2 });
   });
 
   const goOn = async ({ id }: ImportView) =>
@@ -294,13 +247,13 @@ describe('stations: the open questions of a ledger', () => {
     expect(await books.obstacles()).to.deep.equal([`LOCKED_BY_ORDER,${OPEN}`, 'LOCKED_BY_ORDER,LEASE_ENDED']);
   });
 
-  it('IMP-65 a text that fills a new column freezes nobody', async () => {
+  it('IMP-65 a text that fills a new column is one item', async () => {
     const rows = Array.from({ length: 24 }, (_, at) => roofOf(`F-${at}`, `丰${at}`));
     const books = await office.begin(rows);
     const checked = await books.check(
       rows.map((row) => ({ ...row, 售电方式: '全额上网', 运行情况: '发电良好' })),
     );
-    expect([openItemsOf(checked).length, checked.review!.stoppedStations]).to.deep.equal([2, 0]);
+    expect([openItemsOf(checked).length, checked.review!.stoppedStations]).to.deep.equal([2, 24]);
   });
 
   it('IMP-65 the remaining questions of an ended import are declined with a reason, which is audited', async () => {
@@ -451,12 +404,9 @@ describe('stations: the open questions of a ledger', () => {
   });
 
   for (const isStarted of [false, true])
-    it(`IMP-65 a remark that waits at the upgrade in ${isStarted ? 'an ended import' : 'a preview'} stops payment, and a column does not`, async () => {
+    it(`IMP-65 a row that waits at the upgrade from 0.6.0 in ${isStarted ? 'an ended import' : 'a preview'} stops payment`, async () => {
       const books = await begin();
-      const checked = await books.check([
-        { ...books.one, 备注: '已过户' },
-        { ...books.other, 支架颜色: '银色' },
-      ]);
+      const checked = await books.check([{ ...books.one, 备注: '已过户' }, books.other]);
       if (isStarted) await books.start(checked);
       // Release 0.6.0 stored these lines at the import's end, without their stations.
       const { store } = office.world;

@@ -4,24 +4,25 @@ import type { Say } from '../../texts/say.ts';
 
 export const openQuestions = (t: Say) => ({
   ofStation: t(
-    'This household is not paid while a question about an uploaded ledger is open.',
-    '上传的台账中有关于该户的问题待确认，确认之前不会付款。',
+    'This household is not paid while its row in an uploaded ledger waits.',
+    '上传的台账中该户的行尚待确认，确认之前不会付款。',
   ),
   aboutRow: t('The household’s row has an unanswered question.', '该户所在的行有未回答的问题。'),
   upload: (fileName: string | null, time: string) =>
     t(`${fileName ?? 'File'}, uploaded ${time}`, `${fileName ?? '文件'}，上传于 ${time}`),
-  answer: t('Answer', '去回答'),
-  confirm: t('Confirm the answer', '去确认导入'),
+  answer: t('Review', '去处理'),
+  confirm: t('Confirm the import', '去确认导入'),
+  tag: t('Waits for a ledger', '台账待确认'),
   stopped: (count: string) =>
     t(
-      `${counted(count, 'station')} will not be paid until this file’s questions are answered and imported.`,
-      `在此文件的问题回答完毕并确认导入之前，${count} 个电站暂不付款。`,
+      `${counted(count, 'station')} will not be paid until their rows are imported or declined.`,
+      `${count} 个电站暂不付款，直到其所在的行导入或被放弃。`,
     ),
   stoppedShort: (count: string) =>
     t(`Stops the payments of ${counted(count, 'station')}`, `${count} 个电站暂不付款`),
   decline: {
-    label: t('Decline the questions', '放弃这些问题'),
-    title: t('Decline the questions of this file?', '放弃此文件中的问题？'),
+    label: t('Decline the waiting rows', '放弃待确认的行'),
+    title: t('Decline the waiting rows of this file?', '放弃此文件中待确认的行？'),
     about: t(
       'What the file says about these households is not saved, and they are paid as the books say. Do this only if the file is wrong or out of date.',
       '文件中关于这些农户的内容不会保存，系统将按现有记录照常付款。请仅在文件有误或已过时的情况下放弃。',

@@ -58,7 +58,10 @@ export const review = (t: Say) => ({
   ),
   answersSaved: t('Your answers are saved. No row has changed.', '您的回答已保存，没有更改任何行。'),
   waiting: (count: string) =>
-    t(`Still to review: ${counted(count, 'change')}.`, `还有 ${count} 项变动待确认。`),
+    t(
+      `Still to review: ${counted(count, 'station')}. Answer the questions, or import the refused rows again when you have corrected them.`,
+      `还有 ${count} 个电站待确认。请回答问题；被拒绝的行请更正后重新导入。`,
+    ),
   waitingRows: (count: string) =>
     t(
       `Not imported yet: ${counted(count, 'row')} waiting for an answer.`,

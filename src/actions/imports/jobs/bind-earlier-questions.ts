@@ -2,14 +2,9 @@
  * Lets the questions that release 0.6.0 has left waiting stop payment too (IMP-65). That release stored a row's question
  * without its station, and only when the import ended. The job runs once, and payment lists wait for it (RUN-60).
  */
-import { WHOLE_ROW } from '../../../domain/imports/difference.ts';
-import { isExempt } from '../../../domain/imports/open-questions.ts';
-import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
-import { TITLE } from '../../../domain/imports/text-marks.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import { convertOnce } from '../../../engine/scheduler/convert-once.ts';
 import type { BackgroundJob } from '../../../engine/scheduler/scheduler.ts';
-import { shortened } from '../../../files/table-refusals.ts';
 import {
   bindLines,
   deleteUnboundRows,
@@ -21,7 +16,7 @@ import { lockImport, type StoredImport } from '../../../store/imports/imports.ts
 import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { findRoofsOfLines } from '../review/roof-questions.ts';
+import { findRoofsOfLines } from '../review/roofs-of-rows.ts';
 import { keepRowsOfOpenQuestions } from '../review/waiting-rows.ts';
 
 const STEP_SIZE = 500;
@@ -44,20 +39,11 @@ async function bindAll(store: Store, stopping: AbortSignal): Promise<void> {
 async function bindQuestions(tx: Transaction, stored: StoredImport): Promise<void> {
   const isPreview = stored.endTime === null;
   if (isPreview && stored.choices?.declinedBy === undefined) await keepRowsOfOpenQuestions(tx, stored);
-  const isAboutRoof = judgingMessages(stored);
-  const lines = (await listUnboundLines(tx, stored.id)).filter(
-    ({ question, field, message }) =>
-      (field === WHOLE_ROW && isAboutRoof(message)) ||
-      (!isExempt(question) && question !== UNEXPLAINED_CODE && question !== 'INVALID_FIELD'),
-  );
   const bound = [];
-  for (const step of inSteps(lines, STEP_SIZE)) {
+  for (const step of inSteps(await listUnboundLines(tx, stored.id), STEP_SIZE)) {
     const ids = await findRoofsOfLines(tx, stored, step);
-    for (const [at, { lineNo, question, message }] of step.entries()) {
-      const stationId = ids[at]!;
-      if (stationId !== null)
-        bound.push({ lineNo, stationId, question: isAboutRoof(message) ? UNEXPLAINED_CODE : question });
-    }
+    for (const [at, { lineNo }] of step.entries())
+      if (ids[at] != null) bound.push({ lineNo, stationId: ids[at] });
   }
   await lockGuards(
     tx,
@@ -67,15 +53,4 @@ async function bindQuestions(tx: Transaction, stored: StoredImport): Promise<voi
   // The other rows of a preview begin to wait when its import ends.
   if (isPreview) await deleteUnboundRows(tx, stored.id);
   await markBound(tx, stored.id);
-}
-
-/** A row's refusal quotes the heading of each text that was not understood. It tells a remark from a column or a title. */
-function judgingMessages({ layout }: StoredImport): (message: string | null) => boolean {
-  const items = layout?.questions?.find(({ code }) => code === UNEXPLAINED_CODE)?.items ?? [];
-  const remarks = items.filter(({ heading, value }) => value !== null && heading !== TITLE);
-  const headings = new Set(remarks.map(({ heading }) => shortened(heading)));
-  return (message) =>
-    [...(message ?? '').matchAll(/“([^”]+?)(: [^”]+)?” is not understood/g)].some(([, heading]) =>
-      headings.has(heading!),
-    );
 }

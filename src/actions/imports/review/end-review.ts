@@ -7,7 +7,7 @@ import { listStoppingTexts, rememberTexts } from '../../../store/imports/text-an
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { KINDS } from '../kinds.ts';
-import { findRoofsOfLines } from './roof-questions.ts';
+import { findRoofsOfLines } from './roofs-of-rows.ts';
 import { keepUnanswered } from './waiting-rows.ts';
 
 const STEP_SIZE = 500;

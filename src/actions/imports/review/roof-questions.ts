@@ -1,52 +1,57 @@
 /**
- * Stores the questions of a check with their roofs, so that they stop payment from the check on (IMP-65), and the
- * answers about texts, which the end of the import remembers (IMP-66).
+ * Stores the rows and questions of a check with their roofs, so that they stop payment from the check on (IMP-65), and
+ * the answers about texts, which the end of the import remembers (IMP-66).
  */
 
-import { ANSWERED_TEXT, shownFinding, WHOLE_ROW } from '../../../domain/imports/difference.ts';
+import {
+  ABSENT_ROW_NO,
+  ANSWERED_TEXT,
+  MISSING_ROOF,
+  NOTHING_ASKED,
+  shownFinding,
+  WHOLE_ROW,
+} from '../../../domain/imports/difference.ts';
 import type { AnsweredDoubt } from '../../../domain/imports/doubt.ts';
-import { isExempt, STOPPING_ANSWERS, stopsPayment } from '../../../domain/imports/open-questions.ts';
+import {
+  changesPayment,
+  ROW_CHANGES,
+  ROW_REFUSED,
+  STOPPING_ANSWERS,
+} from '../../../domain/imports/open-questions.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
 import { joinSentences } from '../../../domain/text.ts';
-import { quoted } from '../../../files/table-refusals.ts';
 import type { Db } from '../../../store/db.ts';
 import { insertDifferences, type StoredDifference } from '../../../store/imports/differences.ts';
+import type { NewImportRow } from '../../../store/imports/import-rows.ts';
 import type { StoredImport } from '../../../store/imports/imports.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { findStationIds, type NamingCells } from '../../stations/find-named.ts';
+import { listOtherRoofsOfOwners } from '../../household-events/other-roofs.ts';
+import { findStationIds } from '../../stations/find-named.ts';
 import type { AskedDoubt } from '../asked-questions.ts';
-import type { RowPlace } from '../import-kind.ts';
+import type { CheckedRow, RowNames, RowPlace } from '../import-kind.ts';
 import { rowKeyOf } from '../import-kind.ts';
 import { contextOf } from '../import-table.ts';
 import { type NewDifference, storedStationNo } from './file-differences.ts';
+import { findRoofsOfLines, findRoofsOfRows } from './roofs-of-rows.ts';
+import { warningOfStops } from './stop-warnings.ts';
 
-const NAMED_MAX = 8;
+const CHANGES_PAYMENT: Text = {
+  en: 'The file changes this household’s owner, card, company or rent, and is not imported yet.',
+  zh: '文件中该户的户主、银行卡、项目公司或租金有变动，尚未确认导入。',
+};
 
-/** A line has one number for its station: ours, or in a file that lacks it, the partner's. */
-export async function findRoofsOfLines(
-  db: Db,
-  stored: StoredImport,
-  lines: readonly Pick<StoredDifference, 'stationNo'>[],
-): Promise<(string | null)[]> {
-  const find = (cellsOf: (stationNo: string) => NamingCells) =>
-    findStationIds(
-      db,
-      contextOf(stored).partnerOrgId,
-      lines.map(({ stationNo }) => cellsOf(stationNo)),
-    );
-  const ours = await find((platformStationNo) => ({ platformStationNo }));
-  if (stored.kind === 'stations' || !ours.includes(null)) return ours;
-  const partners = await find((partnerStationNo) => ({ partnerStationNo }));
-  return ours.map((id, at) => id ?? partners[at]!);
-}
+type Place = Pick<NewDifference, 'code' | 'rowNo' | 'platformStationId' | 'stationNo' | 'isRemembered'>;
 
 export class RoofQuestions {
   readonly #stored: StoredImport;
   #lineNo: number;
   readonly #textDigests = new Set<string>();
   readonly #toStop = new Set<string>();
+  /** By roof and row: whether one of its lines has no answer, so that the import's end leaves it waiting. */
+  readonly #isOpen = new Map<string, boolean>();
+  readonly #rowKeys = new Set<string>();
 
   /** @param afterLineNo the import's last line from earlier checks */
   constructor(stored: StoredImport, afterLineNo: number) {
@@ -55,59 +60,109 @@ export class RoofQuestions {
   }
 
   get warnings(): Text[] {
-    if (this.#toStop.size === 0) return [];
-    const { size } = this.#toStop;
-    const { en, zh } = quoted([...this.#toStop].slice(0, NAMED_MAX).map(maskCardNumbers));
-    return [
-      {
-        en: `This import stops the payments of ${en}${size > NAMED_MAX ? ` and more (${size} stations)` : ''}. The rent stays owed. Lift a stop on the household’s page.`,
-        zh: `此导入对电站${zh}${size > NAMED_MAX ? `等 ${size} 个` : ''}止付，租金仍照常计入应付。可在农户页面解除止付。`,
-      },
-    ];
+    return this.#toStop.size === 0 ? [] : [warningOfStops([...this.#toStop])];
   }
 
-  /** The lines for the doubts that are no differences. */
-  async linesOf(db: Db, asked: readonly AskedDoubt[]): Promise<NewDifference[]> {
-    const stored = asked.filter((one) => typeof one.about === 'object' && (waits(one) || hasNewAnswer(one)));
+  /** Whether a row waits only for the start, which may then have nothing else to do. */
+  get awaitsStart(): boolean {
+    return this.#isOpen.values().some((isOpen) => !isOpen);
+  }
+
+  /** Whether a row with this key stops its roof. */
+  has(rowKey: string): boolean {
+    return this.#rowKeys.has(rowKey);
+  }
+
+  /** The lines for the doubts that are no differences. A remark also counts for its owner's other roofs. */
+  async linesOfDoubts(db: Db, asked: readonly AskedDoubt[]): Promise<NewDifference[]> {
+    const stored = asked.filter((one) => typeof one.about === 'object' && waits(one));
     const rows = [...Map.groupBy(stored, ({ about }) => about as RowPlace)];
     const names = rows.map(([{ cells, likely = cells }]) => likely);
     const ids = await findStationIds(db, contextOf(this.#stored).partnerOrgId, names);
+    const otherRoofs = await listOtherRoofsOfOwners(
+      db,
+      rows.flatMap(([, doubts], at) => (doubts.some(isRemark) && ids[at]) || []),
+    );
     return rows.flatMap(([row, doubts], at) => {
-      const place = {
-        code: null,
-        rowNo: row.rowNo,
-        platformStationId: ids[at]!,
-        stationNo: storedStationNo(rowKeyOf(row.cells) ?? ''),
-        isRemembered: 0,
-      };
-      const waiting = place.platformStationId === null ? [] : doubts.filter(waits);
+      const place = placeOf(row.rowNo, row.cells, ids[at]!);
+      const remarks = doubts.filter(isRemark).map((one) => ofOtherRoof(one, place.stationNo));
       return [
-        ...[...Map.groupBy(waiting, ({ question }) => question.code)].map(([question, own]) => ({
-          ...place,
-          question,
-          field: WHOLE_ROW,
-          valueDigest: null,
-          shown: shownOf(own),
-          answer: own.some(({ answer }) => answer === null) ? null : own[0]!.answer,
-        })),
-        ...doubts.filter(hasNewAnswer).flatMap((one) => this.#lineOfText(place, one)),
+        ...this.#linesOfRoof(place, place.stationNo, doubts),
+        ...(otherRoofs.get(ids[at] ?? '') ?? []).flatMap(({ otherId, otherNo }) =>
+          this.#linesOfRoof({ ...place, platformStationId: otherId }, otherNo, remarks),
+        ),
       ];
     });
   }
 
-  #lineOfText(place: Omit<NewDifference, keyof ReturnType<typeof textFields>>, one: AnsweredDoubt) {
-    if (this.#textDigests.has(one.textDigest!)) return [];
-    this.#textDigests.add(one.textDigest!);
+  #linesOfRoof(place: Place, stationNo: string, doubts: readonly AnsweredDoubt[]): NewDifference[] {
+    const waiting = place.platformStationId === null ? [] : doubts;
+    return [
+      ...[...Map.groupBy(waiting, ({ question }) => question.code)].map(([question, own]) =>
+        this.#lineOfRow(
+          place,
+          question,
+          own,
+          own.some(({ answer }) => answer === null) ? null : own[0]!.answer,
+        ),
+      ),
+      ...doubts.filter(hasNewAnswer).flatMap((one) => this.#lineOfText(place, stationNo, one)),
+    ];
+  }
+
+  /** The lines for the rows that are refused or would change a payment, unless their doubts have stopped their roofs. */
+  async linesOfVerdicts(
+    db: Db,
+    checked: readonly CheckedRow<string, unknown>[],
+    receipts: readonly NewImportRow[],
+  ): Promise<NewDifference[]> {
+    const rows = checked.flatMap(({ row }, at) => {
+      const receipt = receipts[at]!;
+      const stops = receipt.outcome === 'REFUSED' || changesPayment(receipt.changes);
+      return stops && row.rowNo !== ABSENT_ROW_NO ? { ...row, receipt } : [];
+    });
+    const ids = await findRoofsOfRows(
+      db,
+      this.#stored,
+      rows.map(({ cells, receipt }) => ({ cells, outcome: receipt.outcome })),
+    );
+    return rows.flatMap(({ rowNo, receipt: { cells, outcome, refusal } }, at) =>
+      ids[at]!.flatMap((id) => {
+        const place = placeOf(rowNo, cells, id);
+        const isOpen = this.#isOpen.get(keyOf(place));
+        if (outcome === 'REFUSED')
+          return isOpen ? [] : this.#lineOfRow(place, ROW_REFUSED, [{ finding: refusal!.message }], null);
+        return isOpen !== undefined
+          ? []
+          : this.#lineOfRow(place, ROW_CHANGES, [{ finding: CHANGES_PAYMENT }], NOTHING_ASKED);
+      }),
+    );
+  }
+
+  #lineOfRow(place: Place, question: string, found: Findings, answer: string | null): NewDifference {
+    this.#isOpen.set(keyOf(place), answer === null || this.#isOpen.get(keyOf(place)) === true);
+    this.#rowKeys.add(place.stationNo);
+    return { ...place, question, field: WHOLE_ROW, valueDigest: null, shown: shownOf(found), answer };
+  }
+
+  #lineOfText(place: Place, stationNo: string, one: AnsweredDoubt): NewDifference[] {
+    const { question, textDigest, answer } = one;
     // A new roof whose row is left out has no payments to stop.
-    const exists = place.platformStationId !== null || one.answer !== 'skip';
-    const stops = exists && one.item?.households !== undefined && STOPPING_ANSWERS.includes(one.answer!);
-    if (stops) this.#toStop.add(place.stationNo);
-    return [{ ...place, ...textFields(one, stops) }];
+    const exists = place.platformStationId !== null || answer !== 'skip';
+    const stops = exists && isRemark(one) && STOPPING_ANSWERS.includes(answer!);
+    const key = stops ? `${textDigest} ${stationNo}` : textDigest!;
+    if (this.#textDigests.has(key)) return [];
+    this.#textDigests.add(key);
+    if (stops) this.#toStop.add(stationNo);
+    const shown = stops ? shownOf([one]) : null;
+    return [
+      { ...place, question: question.code, field: ANSWERED_TEXT, valueDigest: textDigest!, shown, answer },
+    ];
   }
 
   /** Some questions are asked before the row's station is known, so it is looked up here. */
   async save(tx: Transaction, lines: readonly NewDifference[]): Promise<void> {
-    const mayStop = lines.filter(({ question, field }) => field !== ANSWERED_TEXT && !isExempt(question));
+    const mayStop = lines.filter(({ field }) => field !== ANSWERED_TEXT && field !== MISSING_ROOF);
     const unbound = mayStop.filter(({ platformStationId }) => platformStationId === null);
     const ids = await findRoofsOfLines(tx, this.#stored, unbound);
     const found = new Map(unbound.map((line, at) => [line, ids[at]!]));
@@ -124,22 +179,34 @@ export class RoofQuestions {
   }
 }
 
-/** An answer about a remark counts once it is confirmed, because only then is the row written or the stop set. */
+function placeOf(rowNo: number, cells: RowNames, platformStationId: string | null): Place {
+  const stationNo = storedStationNo(rowKeyOf(cells) ?? '');
+  return { code: null, rowNo, platformStationId, stationNo, isRemembered: 0 };
+}
+
+const keyOf = ({ platformStationId, rowNo, stationNo }: Place): string =>
+  `${platformStationId} ${rowNo} ${stationNo}`;
+
+const isRemark = ({ item }: AnsweredDoubt): boolean => item?.households !== undefined;
+
+function ofOtherRoof(one: AnsweredDoubt, stationNo: string): AnsweredDoubt {
+  const where = { en: `The owner also has the roof ${stationNo}.`, zh: `该户主还有电站 ${stationNo}。` };
+  return { ...one, finding: joinSentences([where, one.finding]) };
+}
+
+/** An answer about a text, or one that leaves the row out, counts once it is imported. */
 function waits(one: AnsweredDoubt): boolean {
-  return !one.difference && stopsPayment(one) && (one.answer === null || hasNewAnswer(one));
+  const { difference, answer, item } = one;
+  return !difference && (answer === null || hasNewAnswer(one) || (answer === 'skip' && !item?.remembered));
 }
 
 function hasNewAnswer({ textDigest, answer, item }: AnsweredDoubt): boolean {
   return textDigest !== undefined && answer !== null && answer !== item?.remembered;
 }
 
-function textFields(one: AnsweredDoubt, stops: boolean) {
-  const { question, textDigest, answer } = one;
-  const shown = stops ? shownOf([one]) : null;
-  return { question: question.code, field: ANSWERED_TEXT, valueDigest: textDigest!, shown, answer };
-}
+type Findings = readonly { readonly finding: Text }[];
 
-function shownOf(doubts: readonly { readonly finding: Text }[]): StoredDifference['shown'] {
+function shownOf(doubts: Findings): StoredDifference['shown'] {
   const { en, zh } = joinSentences(doubts.map(({ finding }) => finding));
   return shownFinding({ en: maskCardNumbers(en), zh: maskCardNumbers(zh) });
 }

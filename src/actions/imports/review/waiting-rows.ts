@@ -2,21 +2,17 @@
 
 import {
   ABSENT_ROW_NO,
-  AGREES,
   MISSING_ROOF,
+  NOTHING_ASKED,
   shownFinding,
   WHOLE_ROW,
 } from '../../../domain/imports/difference.ts';
 import { answerOf } from '../../../domain/imports/doubt.ts';
-import { isExempt } from '../../../domain/imports/open-questions.ts';
-import { maskCardNumbers } from '../../../domain/masked.ts';
 import { REGISTER_FIELDS } from '../../../domain/register/fields.ts';
 import { valueOfCell } from '../../../domain/register/judge-cell.ts';
 import { isPriceName } from '../../../domain/rent-plans/lease-columns.ts';
 import { TERM_FIELDS } from '../../../domain/stations/review/mapping-terms.ts';
-import type { Text } from '../../../domain/text.ts';
 import type { TableRow } from '../../../files/table.ts';
-import { quoted } from '../../../files/table-refusals.ts';
 import type { Db } from '../../../store/db.ts';
 import { forgetExcusedRoofs, listExcusedRoofs } from '../../../store/imports/differences.ts';
 import { findImport, type StoredImport } from '../../../store/imports/imports.ts';
@@ -32,8 +28,8 @@ import type { CheckedRow } from '../import-kind.ts';
 import { rowKeyOf } from '../import-kind.ts';
 import { traceContinued } from './continued-imports.ts';
 import type { FileDifferences, NewDifference } from './file-differences.ts';
+import type { RoofQuestions } from './roof-questions.ts';
 
-const NAMED_MAX = 8;
 const OWN_COLUMNS = [
   'householdName',
   'projectCompanyName',
@@ -51,7 +47,7 @@ interface Replacement {
    * Called once, after the last row.
    * @returns the lines that keep the replaced questions' roofs stopped until this import ends. The caller stores them.
    */
-  save(db: Db, found: FileDifferences): Promise<NewDifference[]>;
+  save(db: Db, found: FileDifferences, rows: RoofQuestions): Promise<NewDifference[]>;
 }
 
 /** An upload replaces an earlier difference if it differs there too, or if it has that value and agrees with the books. */
@@ -72,19 +68,21 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
           if (agreesIn(one.field, { row, verdict })) agreeing.set(one, row.rowNo);
       }
     },
-    async save(tx, found) {
+    async save(tx, found, rows) {
       // The same file has been searched for its missing roofs again.
       const isRepeated = (field: string) => field === MISSING_ROOF && stored.choices?.continues !== undefined;
       const withUnreadEnds = await listImportsWithUnreadEnds(tx, stored.id, [...agreeing.keys()]);
       for (const one of agreeing.keys())
         if (one.field === 'lastDay' && withUnreadEnds.has(one.importId)) agreeing.delete(one);
-      const replaced = earlier.filter((one) => agreeing.has(one) || found.has(one) || isRepeated(one.field));
+      const waitsAgain = (one: (typeof earlier)[number]) =>
+        one.field === WHOLE_ROW ? rows.has(one.stationNo) : found.has(one);
+      const replaced = earlier.filter((one) => agreeing.has(one) || waitsAgain(one) || isRepeated(one.field));
       await settleDifferences(tx, stored.id, replaced);
       await forgetExcusedRoofs(tx, returnedIds);
       const stopping = [...agreeing].filter(
         ([one]) =>
           one.platformStationId !== null &&
-          !isExempt(one.question) &&
+          one.field !== MISSING_ROOF &&
           Number(one.isWaiting) === 1 &&
           !found.isKnownOutdated(one.valueDigest),
       );
@@ -103,22 +101,13 @@ const UNTIL_CONFIRMED = {
   code: null,
   field: WHOLE_ROW,
   valueDigest: null,
-  answer: AGREES,
+  answer: NOTHING_ASKED,
   isRemembered: 0,
   shown: shownFinding({
     en: 'An earlier upload had a question about this household. This file no longer has that change.',
     zh: '先前上传的文件中有关于该户的问题，此文件中已没有该变动。',
   }),
 };
-
-export function warningOfSettled(lines: readonly NewDifference[]): Text {
-  const { en, zh } = quoted(lines.slice(0, NAMED_MAX).map(({ stationNo }) => maskCardNumbers(stationNo)));
-  const hasMore = lines.length > NAMED_MAX;
-  return {
-    en: `This file no longer has the changes that raised questions in an earlier upload about ${en}${hasMore ? ' and more' : ''}. Its import lets these households be paid as the books say. If this file is the older one, decline it.`,
-    zh: `先前上传的文件中有关于电站${zh}${hasMore ? '等' : ''}的问题，此文件中已没有这些变动。导入此文件后，系统按现有记录向这些农户付款。如果此文件才是旧文件，请放弃它。`,
-  };
-}
 
 /** A file without the column "Ended on" does not take back an end date that an earlier file had there. */
 async function listImportsWithUnreadEnds(

@@ -16,7 +16,7 @@ import type { TableRow } from '../../../files/table.ts';
 import type { PlacedDoubt } from '../../imports/import-kind.ts';
 import type { LedgerCheck } from '../../stations/import/ledger/ledger-rows.ts';
 import type { LedgerRow } from '../../stations/import/ledger/read-roofs.ts';
-import { likelyRoofOf } from '../../stations/import/ledger/read-roofs.ts';
+import { roofOf } from '../../stations/import/ledger/read-roofs.ts';
 import { numberOf } from './plan-warnings.ts';
 import { findStoredPlans } from './stored-plans.ts';
 
@@ -72,7 +72,7 @@ export async function readPlausibleLeases(
     if ('code' in lease) return [];
     const { panels } = countPanels(row.cells, counts, columns, false);
     const odd = lease.rows.filter((one) => isImplausible(one, panels));
-    return odd.length === 0 ? [] : { row, roof: likelyRoofOf(row), lease, odd };
+    return odd.length === 0 ? [] : { row, roof: roofOf(row), lease, odd };
   });
   const stored = await findStoredPlans(
     store,

@@ -11,7 +11,7 @@ import { unexplainedTexts } from '../../stations/import/doubts/unexplained-cells
 import type { Ledger } from '../../stations/import/ledger/check-ledger.ts';
 import { checkLedger } from '../../stations/import/ledger/check-ledger.ts';
 import type { DecidedRow, LedgerCheck } from '../../stations/import/ledger/ledger-rows.ts';
-import { likelyRoofOf } from '../../stations/import/ledger/read-roofs.ts';
+import { roofOf } from '../../stations/import/ledger/read-roofs.ts';
 import {
   COMPARED_HOUSEHOLD_HINT,
   NAMING_COLUMNS,
@@ -47,7 +47,7 @@ const LEDGER: Ledger<PlanRequest> = {
   async readAcrossRows(check, ledger) {
     const { leases } = await readLeases(check, ledger, (roofs) => findIds(check, roofs), false);
     return async (rows) => {
-      const roofs = rows.map(likelyRoofOf);
+      const roofs = rows.map(roofOf);
       return (await findIds(check, roofs)).map((id, at) => {
         const [roof, lease] = [roofs[at]!, leases.get(id)];
         return {

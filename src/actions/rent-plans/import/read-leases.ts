@@ -21,7 +21,7 @@ import type { ImportContext } from '../../imports/import-kind.ts';
 import { askAboutFile } from '../../imports/import-kind.ts';
 import { cellFaultsOf, refusalOf } from '../../stations/find-named.ts';
 import type { LedgerCheck, ScreenedLedger } from '../../stations/import/ledger/ledger-rows.ts';
-import { likelyRoofOf, roofOf } from '../../stations/import/ledger/read-roofs.ts';
+import { roofOf } from '../../stations/import/ledger/read-roofs.ts';
 import { readPlausibleLeases } from './implausible-rents.ts';
 import type { LeaseOfRows, RoofPart } from './lease-of-rows.ts';
 import { type LeaseLayout, PLAN_COLUMNS } from './lease-table.ts';
@@ -118,7 +118,7 @@ async function readParts(check: LedgerCheck, ledger: ScreenedLedger, keysOf: Key
   const [withoutRent, withGaps] = [new Map<string, Roof>(), new Map<string, Roof>()];
   const questions = new Set<Question>();
   for await (const rows of ledger.rows()) {
-    const roofs = rows.map(likelyRoofOf);
+    const roofs = rows.map(roofOf);
     const keys = await keysOf(roofs);
     const leases = await readPlausibleLeases(
       check,

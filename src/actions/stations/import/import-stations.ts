@@ -25,7 +25,7 @@ import { addingLeases } from './leases/add-leases.ts';
 import { readStationTable, unaskedPlans } from './leases/lease-columns.ts';
 import type { Ledger } from './ledger/check-ledger.ts';
 import { checkLedger } from './ledger/check-ledger.ts';
-import { likelyRoofOf } from './ledger/read-roofs.ts';
+import { roofOf } from './ledger/read-roofs.ts';
 import { MAPPING_HINTS, warningsOfStart } from './mapping-rows.ts';
 import { STATION_COLUMNS, type StationColumn, type StationRowRequest } from './station-rows.ts';
 import { isEventChange, undoEvents } from './write/row-events.ts';
@@ -54,7 +54,7 @@ const LEDGER: Ledger<StationRowRequest> = {
   async readAcrossRows(check, ledger) {
     const addLease = await addingLeases(check, ledger);
     return async (rows) => {
-      const roofs = await withAnsweredHolders(check, rows.map(likelyRoofOf));
+      const roofs = await withAnsweredHolders(check, rows.map(roofOf));
       return rows.map((row, at) => addLease(row, roofs[at]!));
     };
   },

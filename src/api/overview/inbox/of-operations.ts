@@ -83,7 +83,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNANSWERED',
     actor: 'CLERK',
-    words: counted('change', 'in an uploaded household ledger to review', '项台账变动待确认'),
+    words: counted('station', 'in an uploaded household ledger to review', '个电站的台账变动待确认'),
     read: unansweredImports((kind) => LEDGER_KINDS.includes(kind)),
   },
   {

@@ -5,14 +5,13 @@
 
 import { assignCard, checkCardOfPayee, checkReplacedCard } from './card-checks.ts';
 import { checkCompany } from './companies.ts';
-import { checkDetails } from './details.ts';
-import { checkEndOfRefusedLease, checkLease, checkPaidMonths, endStoredLease } from './lease-checks.ts';
+import { checkDetails, keepFurtherPhones } from './details.ts';
+import { checkLease, checkPaidMonths, endStoredLease } from './lease-checks.ts';
 import { checkMappingTerms } from './mapping-terms.ts';
 import { refuseMisplacedNumbers } from './misplaced-numbers.ts';
 import {
   checkCardOfOtherOwner,
   checkOwner,
-  checkOwnerOfRefusedRow,
   keepPresentOwner,
   refuseTwoOwners,
   settleOwner,
@@ -27,7 +26,7 @@ export interface LedgerChecks {
 }
 
 export const STATION_CHECKS: LedgerChecks = {
-  first: [refuseTwoOwners, refuseMisplacedNumbers, checkOwnerOfRefusedRow, checkEndOfRefusedLease],
+  first: [refuseTwoOwners, refuseMisplacedNumbers],
   rest: [
     checkOwner,
     checkCardOfOtherOwner,
@@ -37,6 +36,7 @@ export const STATION_CHECKS: LedgerChecks = {
     checkReplacedCard,
     checkCompany,
     checkDetails,
+    keepFurtherPhones,
     checkMappingTerms,
     endStoredLease,
     checkLease,
@@ -46,7 +46,7 @@ export const STATION_CHECKS: LedgerChecks = {
 
 export const MAPPING_CHECKS: LedgerChecks = { first: [], rest: [checkCompany, checkMappingTerms] };
 export const RENT_PLAN_CHECKS: LedgerChecks = {
-  first: [checkEndOfRefusedLease],
+  first: [],
   rest: [checkLease, checkPaidMonths],
 };
 export const PAYEE_CHECKS: LedgerChecks = { first: [], rest: [checkCardOfPayee] };

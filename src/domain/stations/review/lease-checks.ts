@@ -74,21 +74,6 @@ export const endStoredLease: RoofCheck = ({ written, wanted, books }) => {
   });
 };
 
-/** A lease that is refused, or waits for an answer, must not hide its early end (IMP-65). The row keeps its own refusal. */
-export const checkEndOfRefusedLease: RoofCheck = ({
-  written: { leaseEnd, rowNo },
-  wanted: { lease },
-  books,
-}) => {
-  const { roof, currentMonth, endHeading } = books;
-  const stored = planIn(books.plan);
-  if (roof === null || stored === null || !leaseEnd?.isEarly || leaseEnd.day === null) return null;
-  const written = endingOn(stored.rows, leaseEnd.day);
-  if (lease === undefined || refusalOfLease(lease, rowNo) === null || written.length === 0) return null;
-  const doubts = compareLeases(roof.station, { stored, written, currentMonth, endHeading });
-  return { doubts: doubts.filter(({ question }) => question === LEASE_ENDS), changeFor: () => ({}) };
-};
-
 export const checkLease: RoofCheck = ({ wanted: { lease }, books }) => {
   const { roof, currentMonth } = books;
   if (roof === null || lease === undefined) return null;

@@ -12,7 +12,6 @@ import type { Roof, RoofChange, WantedRoof } from '../roof.ts';
 import type { BookedRoof } from './booked-roof.ts';
 import { CARD_LEFT_OUT, checkCardOfPayee } from './card-checks.ts';
 import { hasNumberInForce, isFormerOwnersCard, isLeftInRow, isNewNumber, isRelativesCard } from './cards.ts';
-import { refusalOfLease } from './lease-checks.ts';
 import { doubtOfOwner, happeningOf, identifyOwner } from './owners.ts';
 import type { RoofCheck, RoofMoney } from './roof-check.ts';
 import { asking, changing, unpaidRentOf } from './roof-check.ts';
@@ -40,18 +39,6 @@ export const refuseTwoOwners: RoofCheck = (_row, rows) =>
   rows.length > 1 && new Set(rows.flatMap(({ written }) => written.householdName ?? [])).size > 1
     ? changing({ refusal: TWO_OWNERS })
     : null;
-
-/** A wrong cell must not hide a change of owner (IMP-33). The row keeps its own refusal. */
-export const checkOwnerOfRefusedRow: RoofCheck = ({ written, wanted, books: { roof, currentMonth } }) => {
-  const { lease, refusal, hasOnlyLease } = wanted;
-  const isLeaseRefused = lease !== undefined && refusalOfLease(lease, written.rowNo) !== null;
-  const isRefused = isLeaseRefused || (refusal !== undefined && !hasOnlyLease);
-  if (roof === null || !isRefused || written.isShifted) return null;
-  if (identifyOwner(roof, written.householdName) !== 'OTHER') return null;
-  return asking((money) =>
-    ofUnwrittenRow(doubtOfName(roof, { ...written, card: null }, money, currentMonth), 'refused'),
-  );
-};
 
 export const checkOwner: RoofCheck = ({ written, books: { roof, currentMonth } }) => {
   if (roof === null) return null;
@@ -148,23 +135,17 @@ export function doubtOfName(
 }
 
 const ADVICE = {
-  'left out': {
-    en: 'To record this change, go to the question about the row’s remark, and choose the answer that imports the row.',
-    zh: '如需登记此变动，请把此行备注的回答改为照常导入。',
-  },
-  refused: {
-    en: 'To record this change, correct the refused row and upload the file again.',
-    zh: '如需登记此变动，请更正被拒绝的行后重新上传。',
-  },
+  en: 'To record this change, go to the question about the row’s remark, and choose the answer that imports the row.',
+  zh: '如需登记此变动，请把此行备注的回答改为照常导入。',
 };
 
 /** Such a row writes nothing, so only "the file is out of date" can settle it. */
-export function ofUnwrittenRow(doubt: Doubt, because: keyof typeof ADVICE): Doubt {
+export function ofLeftOutRow(doubt: Doubt): Doubt {
   const unavailable = { isUnavailable: true };
   return {
     ...doubt,
     isAskedIfLeftOut: true,
-    finding: joinSentences([doubt.finding, ADVICE[because]]),
+    finding: joinSentences([doubt.finding, ADVICE]),
     difference: {
       ...doubt.difference!,
       options: { spelling: unavailable, sale: unavailable, death: unavailable },

@@ -20,7 +20,7 @@ import type { Text } from '../../../../domain/text.ts';
 import { listedRows } from '../../../../files/table-refusals.ts';
 import type { CheckContext } from '../../../imports/import-kind.ts';
 import type { CompleteRoofs, DecidedRow, LedgerCheck, ScreenedLedger } from '../ledger/ledger-rows.ts';
-import { likelyRoofOf } from '../ledger/read-roofs.ts';
+import { roofOf } from '../ledger/read-roofs.ts';
 import type { RoofSurvey } from '../ledger/survey-ledger.ts';
 import type { NumberMeaning } from './absent-roofs.ts';
 import { AbsentRoofs } from './absent-roofs.ts';
@@ -58,7 +58,7 @@ export async function compareRoofs(
   survey: RoofSurvey,
   ledger: ScreenedLedger,
 ): Promise<{ rows(): AsyncIterable<readonly DecidedRow[]> }> {
-  const complete = (await kind.readAcrossRows?.(check, ledger)) ?? (async (rows) => rows.map(likelyRoofOf));
+  const complete = (await kind.readAcrossRows?.(check, ledger)) ?? (async (rows) => rows.map(roofOf));
   const absent = kind.findsAbsentRoofs && new AbsentRoofs(check, survey, ledger);
   const holdersInFile = await listHoldersInFile(check.store, survey, ledger);
   /** By the place of the row. A row that nothing changes has no entry. */

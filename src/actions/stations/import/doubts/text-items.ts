@@ -1,6 +1,7 @@
 /** Groups a file's unexplained texts into the items that a clerk answers, and recalls earlier answers (IMP-66). */
 
 import { hasForm } from '../../../../domain/imports/cell-forms.ts';
+import type { FoundText } from '../../../../domain/imports/cell-texts.ts';
 import type { Doubt } from '../../../../domain/imports/doubt.ts';
 import { STOP } from '../../../../domain/imports/open-questions.ts';
 import type { Answers, QuestionItem } from '../../../../domain/imports/question.ts';
@@ -10,7 +11,7 @@ import { maskLongNumbers, maskPersonalNumbers } from '../../../../domain/masked.
 import { sha256Hex } from '../../../../domain/sha256.ts';
 import type { Db } from '../../../../store/db.ts';
 import { listTextAnswers } from '../../../../store/imports/text-answers.ts';
-import type { FoundText, RowTexts } from './unexplained-items.ts';
+import type { RowTexts } from './unexplained-items.ts';
 
 const STEP_SIZE = 1_000;
 /** A remark beside more roofs is a habit of the ledger, and one item. A grave remark is asked roof by roof all the same. */
@@ -22,7 +23,10 @@ const HOUSEHOLDS_NAMED_MAX = 8;
 const VALUES_SHOWN_MAX = 200;
 const VALUE_LENGTH_MAX = 80;
 
-export type TextDoubt = Pick<Doubt, 'textDigest' | 'isAboutTable'> & { readonly item: QuestionItem };
+export interface TextDoubt extends Pick<Doubt, 'textDigest'> {
+  readonly row: RowTexts;
+  readonly item: QuestionItem;
+}
 
 /** One text in one row. */
 interface Mention {
@@ -31,31 +35,34 @@ interface Mention {
   /** Equal for equal texts under equal headings. */
   readonly plain: QuestionItem;
   readonly digest: string;
+  readonly formerDigest: string | undefined;
 }
 
 /** The mentions with equal keys share an item. */
-interface Grouped extends Mention, Omit<TextDoubt, 'item'> {
-  readonly item: QuestionItem;
+interface Grouped extends Mention, TextDoubt {
   readonly shows?: 'households' | 'values';
 }
 
 /**
  * @param scope an answer about a list of cards says nothing about a lease
- * @returns by the place of the row; equal items are the same object
+ * @returns equal items are the same object
  */
 export async function groupTexts(
   db: Db,
   rows: readonly RowTexts[],
   answers: Answers,
   { scope, rowCount }: { readonly scope: string; readonly rowCount: number },
-): Promise<Map<string, TextDoubt[]>> {
+): Promise<TextDoubt[]> {
+  const digestOf = ({ code }: QuestionItem, { roof }: RowTexts) =>
+    sha256Hex(JSON.stringify([scope, code, roof]));
   const plains = new Map<string, QuestionItem>();
   const mentions = rows.flatMap((row) =>
     row.texts.map((text): Mention => {
       const key = `${text.heading}\n${text.value}`;
       if (!plains.has(key)) plains.set(key, itemOf(text.heading, text.value));
       const plain = plains.get(key)!;
-      return { row, text, plain, digest: sha256Hex(JSON.stringify([scope, plain.code, row.roof])) };
+      const formerDigest = text.formerValue && digestOf(itemOf(text.heading, text.formerValue), row);
+      return { row, text, plain, digest: digestOf(plain, row), formerDigest };
     }),
   );
   const roofCounts = new Map(
@@ -67,38 +74,36 @@ export async function groupTexts(
   const categoryDigestOf = ({ plain }: Mention) => sha256Hex(JSON.stringify([scope, plain.code]));
   const remembered = await recall(db, [
     ...mentions.flatMap(({ text, digest }) => (text.value === null || text.is === 'title' ? [] : digest)),
+    ...mentions.flatMap(({ formerDigest }) => formerDigest ?? []),
     ...mentions.flatMap((one) => (one.text.is === 'word' ? categoryDigestOf(one) : [])),
   ]);
   const needsItem = ({ text, digest, plain }: Mention) => {
+    if (text.mayBeName) return roofCounts.get(plain.code)! < CATEGORY_ROOFS_MIN;
     const earlier = remembered.get(digest) ?? answers[plain.code];
     return !text.isStoredNote || (Boolean(earlier) && earlier !== 'take' && earlier !== STOP);
   };
-  const grouped = mentions.filter(needsItem).map((one) => {
+  const needed = mentions.filter(needsItem);
+  const ofColumns = Map.groupBy(
+    needed.filter(({ digest }) => !remembered.has(digest)),
+    ({ text }) => text.heading,
+  );
+  const grouped = needed.map((one) => {
     const roofs = roofCounts.get(one.plain.code)!;
     const ofCategory = one.text.is === 'word' ? remembered.get(categoryDigestOf(one)) : undefined;
     const isCategory = ofCategory !== undefined || roofs >= CATEGORY_ROOFS_MIN;
-    const own = remembered.get(one.digest);
-    const isSingle = one.text.is === 'grave' || roofs <= ROOFS_ASKED_SINGLY_MAX;
+    const own = remembered.get(one.digest) ?? remembered.get(one.formerDigest ?? '');
+    const filled = ofColumns.get(one.text.heading)?.length ?? 0;
     return group(one, answers, {
       remembered: own ?? ofCategory,
       wordDigest: isCategory && own === undefined ? categoryDigestOf(one) : one.digest,
-      isSingle,
-      fillsColumn: !isSingle && 2 * roofs >= rowCount,
+      isSingle: one.text.is === 'grave' || roofs <= ROOFS_ASKED_SINGLY_MAX,
+      isSparse: filled <= Math.min(ROOFS_ASKED_SINGLY_MAX, Math.ceil(rowCount / 2)),
     });
   });
   const items = new Map(
     [...Map.groupBy(grouped, ({ item }) => item.code)].map(([code, own]) => [code, showItem(own)]),
   );
-  return new Map(
-    [...Map.groupBy(grouped, ({ row }) => row.place)].map(([place, own]) => [
-      place,
-      own.map(({ item, textDigest, isAboutTable }) => ({
-        item: items.get(item.code)!,
-        textDigest,
-        isAboutTable,
-      })),
-    ]),
-  );
+  return grouped.map(({ row, item, textDigest }) => ({ row, item: items.get(item.code)!, textDigest }));
 }
 
 async function recall(db: Db, digests: readonly string[]): Promise<Map<string, string>> {
@@ -113,40 +118,40 @@ interface Known {
   /** Under which an answer about the text's whole column is remembered for this text. */
   readonly wordDigest: string;
   readonly isSingle: boolean;
-  /** Most rows have this text, so it says something about the column. */
-  readonly fillsColumn: boolean;
+  /** Few rows have a new text in this column, so each says something about its roof. */
+  readonly isSparse: boolean;
 }
 
 /** The first case that fits decides. */
 function group(
   one: Mention,
   answers: Answers,
-  { remembered, wordDigest, isSingle, fillsColumn }: Known,
+  { remembered, wordDigest, isSingle, isSparse }: Known,
 ): Grouped {
   const { row, text, plain } = one;
-  const ofTable = { ...one, isAboutTable: true };
   const wholeColumn = itemOf(text.heading);
   const column = columnCodesOf(text.heading);
   const isOfColumn = text.is === 'figure' || text.is === 'word';
   const codeOf = (...parts: readonly (string | null | undefined)[]) =>
     `TEXT_${sha256Hex(JSON.stringify(parts)).slice(0, 20).toUpperCase()}`;
 
-  if (text.is === 'title') return { ...ofTable, item: plain };
+  if (text.is === 'title') return { ...one, item: plain };
   // Release 0.6.0 remembered answers for all roofs, under these codes.
   if (text.is !== 'grave' && remembered === undefined) {
-    if (answers[plain.code]) return { ...ofTable, item: plain };
-    if (isOfColumn && answers[wholeColumn.code]) return { ...ofTable, item: wholeColumn };
+    if (answers[plain.code]) return { ...one, item: plain };
+    if (isOfColumn && answers[wholeColumn.code]) return { ...one, item: wholeColumn };
   }
   const asked = { ...wholeColumn, code: column.asked, rememberedAs: column.known };
   if (text.is === 'figure')
-    return { ...ofTable, item: answers[column.known] ? { ...wholeColumn, code: column.known } : asked };
-  const ofWord = { ...ofTable, textDigest: wordDigest, shows: 'values' } as const;
+    return { ...one, item: answers[column.known] ? { ...wholeColumn, code: column.known } : asked };
+  const ofWord = { ...one, textDigest: wordDigest, shows: 'values' } as const;
   if (text.is === 'word' && remembered !== undefined && remembered !== STOP) {
     const code = codeOf(wholeColumn.code, remembered);
     return { ...ofWord, item: { ...wholeColumn, code, rememberedAs: null, remembered } };
   }
-  // Beside a stored roof, a sentence is a remark, and so is any new word in a known column.
-  const isRemark = row.isStored && (Boolean(answers[column.known]) || !namesThing(text.value ?? ''));
+  // Beside a stored roof, a sentence is a remark, and so is any new word in a known or nearly empty column.
+  const isRemark =
+    row.isStored && (Boolean(answers[column.known]) || isSparse || !namesThing(text.value ?? ''));
   if (text.is === 'word' && remembered === undefined && !isRemark) return { ...ofWord, item: asked };
   const code = codeOf(plain.code, isSingle ? row.roof : null, remembered);
   const item = {
@@ -156,7 +161,7 @@ function group(
     remembered,
     ...(text.is === 'grave' && { isGrave: true }),
   };
-  return { ...one, isAboutTable: fillsColumn, textDigest: one.digest, shows: 'households', item };
+  return { ...one, textDigest: one.digest, shows: 'households', item };
 }
 
 const namesThing = (cell: string): boolean => THING_FORMS.some((form) => hasForm(form, cell));

@@ -1,5 +1,7 @@
 /** Asks one question about all unread columns, remarks and titles that are not known to be harmless (IMP-37). */
 
+import { endWordOf } from '../../../../domain/imports/cell-texts.ts';
+import { ABSENT_ROW_NO } from '../../../../domain/imports/difference.ts';
 import { type Doubt, option } from '../../../../domain/imports/doubt.ts';
 import { STOP } from '../../../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
@@ -14,15 +16,16 @@ import type { FileTable, TableRow } from '../../../../files/table.ts';
 import { quoted, shortened } from '../../../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import type { Store } from '../../../../store/store.ts';
+import type { CheckContext } from '../../../imports/import-kind.ts';
 import type { FindDoubts } from '../../../imports/screen-rows.ts';
 import type { DoubtFinder } from '../../../imports/screened-kind.ts';
 import type { LeaseLayout } from '../../../rent-plans/import/lease-table.ts';
 import { findStoredPlans } from '../../../rent-plans/import/stored-plans.ts';
 import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
 import type { RoofDoubt } from '../ledger/read-roofs.ts';
-import { groupTexts } from './text-items.ts';
+import { groupTexts, type TextDoubt } from './text-items.ts';
 import type { RowTexts } from './unexplained-items.ts';
-import { endWordOf, findingTexts } from './unexplained-items.ts';
+import { findingTexts } from './unexplained-items.ts';
 
 const NAMED_MAX = 8;
 
@@ -48,32 +51,42 @@ const roofOf = ({ cells, sheet, rowNo }: TableRow) =>
   cells.platformStationNo ?? cells.platformStationId ?? cells.partnerStationNo ?? `${sheet}/${rowNo}`;
 
 export const unexplainedTexts: LedgerDoubts = ({ store, context, table }, { texts }) =>
-  askingAboutTexts(store, table, texts, context.statements.answers);
+  askingAboutTexts(store, table, texts, context.statements.answers, context.ask);
 
 /** For a file that has no survey of its own. */
 export const unexplainedCells: DoubtFinder = async (store, partnerOrgId, table, answers) => {
-  const findTexts = await findingTexts(store, partnerOrgId, table);
+  const finder = await findingTexts(store, partnerOrgId, table);
   const texts: RowTexts[] = [];
-  for await (const rows of table.rows()) texts.push(...(await findTexts(rows)));
+  for await (const rows of table.rows()) texts.push(...(await finder.ofRows(rows)));
   return askingAboutTexts(store, table, texts, answers);
 };
 
+/** @param ask for the roofs that have no row */
 async function askingAboutTexts(
   store: Store,
   table: FileTable,
   texts: readonly RowTexts[],
   answers: Answers = {},
+  ask?: CheckContext['ask'],
 ): Promise<FindDoubts> {
   const { columns, leaseColumns } = table.layout as LeaseLayout;
-  const ofRows = await groupTexts(store, texts, answers, {
+  const grouped = await groupTexts(store, texts, answers, {
     scope: leaseColumns === undefined ? 'list' : 'ledger',
     rowCount: table.rowCount,
   });
-  if (ofRows.size === 0) return async () => [];
-  const items = [...new Set([...ofRows.values()].flat().map(({ item }) => item))];
+  if (grouped.length === 0) return async () => [];
+  const items = [...new Set(grouped.map(({ item }) => item))];
+  const ofRows = Map.groupBy(grouped, ({ row }) => row.place);
   const hasCards = leaseColumns !== undefined && columns.some(({ name }) => name === 'accountNo');
   const question = questionOf(items, answers, hasCards);
   const doubts = new Map(items.map((item) => [item, doubtOf(question, item)]));
+  const doubtOfText = ({ item, textDigest }: TextDoubt) => ({ ...doubts.get(item)!, textDigest });
+  await ask?.(
+    (ofRows.get(null) ?? []).map((text) => ({
+      ...doubtOfText(text),
+      about: { rowNo: ABSENT_ROW_NO, cells: { platformStationNo: text.row.stationNo } },
+    })),
+  );
   const textsOf = (row: TableRow) => ofRows.get(placeOf(row)) ?? [];
   const isLeftOut = (row: TableRow) =>
     textsOf(row).some(({ item }) => findItemAnswer(question, item, answers) === 'skip');
@@ -82,7 +95,7 @@ async function askingAboutTexts(
   const stillBilled = askAboutBilled([...billed]);
   return async (rows) =>
     rows.map((row) => [
-      ...textsOf(row).map((text) => ({ ...doubts.get(text.item)!, ...text })),
+      ...textsOf(row).map(doubtOfText),
       ...(billed.has(roofOf(row)) ? [doubtOfBilled(stillBilled, row)] : []),
     ]);
 }

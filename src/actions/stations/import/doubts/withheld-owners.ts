@@ -1,5 +1,5 @@
 import { UNEXPLAINED_CODE } from '../../../../domain/imports/presets.ts';
-import { doubtOfName, ofUnwrittenRow } from '../../../../domain/stations/review/owner-checks.ts';
+import { doubtOfName, ofLeftOutRow } from '../../../../domain/stations/review/owner-checks.ts';
 import { identifyOwner } from '../../../../domain/stations/review/owners.ts';
 import { listBookedRoofs } from '../../../../store/stations/compared-roofs.ts';
 import type { DoubtedRow } from '../../../imports/screen-rows.ts';
@@ -8,7 +8,10 @@ import { readMoney } from '../compare/read-books.ts';
 import type { LedgerDoubts } from '../ledger/ledger-rows.ts';
 import { roofOf } from '../ledger/read-roofs.ts';
 
-/** It must be the kind's last finder. `checkOwner` finds the same difference, so the answer holds once the row is ready. */
+/**
+ * A new owner often comes with a remark, so both are asked in one round, and a row that is left out hides no owner. It
+ * must be the kind's last finder. `checkOwner` finds the same difference, so the answer holds once the row is ready.
+ */
 export const ownersOfWithheldRows: LedgerDoubts =
   async ({ store, currentMonth }) =>
   async (rows) => {
@@ -28,7 +31,7 @@ export const ownersOfWithheldRows: LedgerDoubts =
     const doubts = new Map(
       differing.map(({ row, roof, written }) => {
         const doubt = doubtOfName(roof, written, moneyOf(roof), currentMonth);
-        return [row, [skippedIn(row) === undefined ? doubt : ofUnwrittenRow(doubt, 'left out')]];
+        return [row, [skippedIn(row) === undefined ? doubt : ofLeftOutRow(doubt)]];
       }),
     );
     return rows.map((row) => doubts.get(row) ?? []);

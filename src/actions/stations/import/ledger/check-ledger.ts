@@ -5,18 +5,16 @@
  *
  * A file is not held in memory, so each step that depends on other rows goes through the rows once.
  */
-import type { AnsweredDoubt, Doubt } from '../../../../domain/imports/doubt.ts';
-import { stopsPayment } from '../../../../domain/imports/open-questions.ts';
 import type { FileTable, TableColumns } from '../../../../files/table.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import type { Store } from '../../../../store/store.ts';
-import type { CheckContext, CheckedRow, PlacedDoubt, RowVerdict } from '../../../imports/import-kind.ts';
+import type { CheckContext, CheckedRow, RowVerdict } from '../../../imports/import-kind.ts';
 import { screenRows } from '../../../imports/screen-rows.ts';
 import type { Comparison } from '../compare/compare-roofs.ts';
 import { compareRoofs } from '../compare/compare-roofs.ts';
 import { findingTexts } from '../doubts/unexplained-items.ts';
 import type { DecidedRow, LedgerCheck, LedgerDoubts } from './ledger-rows.ts';
-import { selectComparable, selectReady } from './ledger-rows.ts';
+import { selectReady } from './ledger-rows.ts';
 import type { LedgerRow } from './read-roofs.ts';
 import { likelyRoofOf, roofOf, shownRow, withRoofs } from './read-roofs.ts';
 import type { RoofSurvey } from './survey-ledger.ts';
@@ -63,19 +61,15 @@ export async function* checkLedger<Request>(
     }
     changes.warn?.();
   }
-
-  // So an unknown column does not hide the end of a lease, and all questions come in one round (IMP-65).
-  const waiting = selectComparable(screened);
-  if (waiting.rowCount > 0)
-    await compareRoofs({ ...check, context: askingOnlyStops(context) }, kind, survey, waiting);
 }
 
 /** Types the rows, surveys them, and asks how to read them. */
 async function readLedger(check: LedgerCheck, kind: Ledger<unknown>) {
   const { store, context, table } = check;
-  const ledger = withRoofs(store, table, { columns: kind.columns, readsCards: kind.readsCards(table) });
-  const findTexts = await findingTexts(store, context.partnerOrgId, table);
-  const { reading, roofs: survey } = await surveyLedger(ledger, findTexts);
+  const readsCards = kind.readsCards(table);
+  const ledger = withRoofs(store, table, { columns: kind.columns, readsCards });
+  const textFinder = await findingTexts(store, context.partnerOrgId, table, readsCards);
+  const { reading, roofs: survey } = await surveyLedger(ledger, textFinder);
   const finders = await Promise.all(kind.doubts.map((open) => open(check, reading)));
   const placeOf = (row: LedgerRow) => ({ rowNo: row.rowNo, cells: roofOf(row), likely: likelyRoofOf(row) });
   return { screened: await screenRows(context, ledger, finders, { placeOf }), survey };
@@ -86,17 +80,4 @@ function withShownRow<Request>({ row, verdict }: CheckedRow<string, Request>): C
   const shown = shownRow(row as LedgerRow, wanted ?? roofOf(row as LedgerRow));
   if (!wanted?.card?.isHolderAssumed) return { row: shown, verdict };
   return { row: { ...shown, cells: { ...shown.cells, holder: wanted.card.holder } }, verdict };
-}
-
-/** For rows that wait anyway: only a difference that stops a stored roof's payments is worth a question now. */
-function askingOnlyStops(context: CheckContext): CheckContext {
-  async function ask(doubts: readonly PlacedDoubt[]): Promise<AnsweredDoubt[]> {
-    const stops = (one: Doubt) => one.difference?.stationId != null && stopsPayment(one);
-    await context.ask(doubts.filter(stops));
-    const answered = await context.findAnswers(doubts);
-    return answered.map((one, at) =>
-      stops(one) || doubts[at]!.about === 'file' ? one : { ...one, answer: null },
-    );
-  }
-  return { ...context, ask, show: () => {} };
 }

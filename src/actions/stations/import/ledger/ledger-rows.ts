@@ -1,6 +1,5 @@
 /** What the steps of a ledger's check hand on to each other. */
 import type { AnsweredDoubt } from '../../../../domain/imports/doubt.ts';
-import { stopsPayment } from '../../../../domain/imports/open-questions.ts';
 import type { WantedRoof } from '../../../../domain/stations/roof.ts';
 import type { FileTable } from '../../../../files/table.ts';
 import type { Store } from '../../../../store/store.ts';
@@ -29,7 +28,7 @@ export type CompleteRoofs = (rows: readonly LedgerRow[]) => Promise<WantedRoof[]
 /** A row whose questions are asked. */
 export type DecidedRow = LedgerRow & { readonly wanted: WantedRoof };
 
-/** Some rows of a ledger that are compared with the books together. */
+/** The rows of a ledger that are compared with the books. */
 export interface ScreenedLedger extends Rows<LedgerRow> {
   /** The other rows that wait for an answer. */
   readonly unanswered: Rows<LedgerRow>;
@@ -40,29 +39,19 @@ export interface ScreenedLedger extends Rows<LedgerRow> {
 
 type Doubts = readonly AnsweredDoubt[];
 
-export const selectReady = (screened: ScreenedRows<LedgerRow>): ScreenedLedger =>
-  select(screened, (doubts) => !doubts.some((one) => isOpen(one) || isSkipped(one)));
+const isReady = (doubts: Doubts): boolean => !doubts.some((one) => isOpen(one) || isSkipped(one));
 
-/** The waiting rows whose questions, such as a remark, leave no doubt about which roof they mean, and that they count. */
-export const selectComparable = (screened: ScreenedRows<LedgerRow>): ScreenedLedger =>
-  select(
-    screened,
-    (doubts) =>
-      doubts.some(isOpen) &&
-      !doubts.some((one) => isSkipped(one) || (isOpen(one) && one.item === undefined && stopsPayment(one))),
-  );
-
-function select(screened: ScreenedRows<LedgerRow>, isMeant: (doubts: Doubts) => boolean): ScreenedLedger {
+export function selectReady(screened: ScreenedRows<LedgerRow>): ScreenedLedger {
   const chosenNos = new Set<string>();
   for (const doubts of screened.doubts.values())
     for (const { changes, answer } of doubts as readonly (RoofDoubt & AnsweredDoubt)[]) {
-      const chosen = changes?.[answer ?? (isMeant(doubts) ? 'same' : '')]?.platformStationNo;
+      const chosen = changes?.[answer ?? '']?.platformStationNo;
       if (chosen != null) chosenNos.add(chosen);
     }
   return {
-    ...screened.select(isMeant),
-    unanswered: screened.select((doubts) => doubts.some(isOpen) && !isMeant(doubts)),
+    ...screened.select(isReady),
+    unanswered: screened.select((doubts) => doubts.some(isOpen)),
     chosenNos,
-    hasPosition: (position) => isMeant(screened.doubts.get(position) ?? []),
+    hasPosition: (position) => isReady(screened.doubts.get(position) ?? []),
   };
 }

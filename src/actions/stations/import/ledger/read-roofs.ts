@@ -102,17 +102,20 @@ function readLeaseEnd({ endedOn, lastDay }: TableRow['cells'], hasLeases: boolea
   return lastDay == null || hasLeases ? null : { day: dayOf(lastDay), isEarly: false };
 }
 
-/** The row's roof, with the changes that the answers about its reading select. @param fallback counts for an open doubt */
-export function roofOf({ read, doubts }: LedgerRow, fallback = ''): Roof {
+/** The row's roof, with the changes that the answers about its reading select. */
+export const roofOf = (row: LedgerRow): Roof => withAnswers(row, '');
+
+/** While a similar number is in doubt, the row stops the stored roof that it resembles. */
+export const likelyRoofOf = (row: LedgerRow): Roof => withAnswers(row, 'same');
+
+/** @param fallback counts for an open doubt */
+function withAnswers({ read, doubts }: LedgerRow, fallback: string): Roof {
   if (doubts === undefined) return read;
   const changes = doubts.flatMap(
     (one: RoofDoubt & AnsweredDoubt) => one.changes?.[one.answer ?? fallback] ?? [],
   );
   return changes.length === 0 ? read : Object.assign({}, read, ...changes);
 }
-
-/** While a similar number is in doubt, the row's other questions are about the stored roof that it resembles. */
-export const likelyRoofOf = (row: LedgerRow): Roof => roofOf(row, 'same');
 
 /** The row for its receipt, which shows the values that are imported in place of those that were written. */
 export function shownRow(row: LedgerRow, wanted: Roof): TableRow {

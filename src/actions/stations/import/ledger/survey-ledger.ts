@@ -5,7 +5,7 @@ import type { Roof } from '../../../../domain/stations/roof.ts';
 import { placeOf } from '../../../../domain/stations/roof.ts';
 import { numberKey } from '../../../../domain/stations/similar-names.ts';
 import type { Rows } from '../../../imports/screen-rows.ts';
-import type { FindTexts, RowTexts } from '../doubts/unexplained-items.ts';
+import type { RowTexts, TextFinder } from '../doubts/unexplained-items.ts';
 import type { LedgerRow } from './read-roofs.ts';
 
 /** The facts that the questions about how to read a row need. They are dropped once these are asked. */
@@ -45,7 +45,7 @@ export const stationKeyOf = (roof: Roof): string => `${roof.platformStationId}/$
 
 export async function surveyLedger(
   ledger: Rows<LedgerRow>,
-  findTexts: FindTexts,
+  textFinder: TextFinder,
 ): Promise<{ readonly reading: ReadingSurvey; readonly roofs: RoofSurvey }> {
   const [stationNos, stationIds] = [new Set<string>(), new Set<string>()];
   const [numberKeys, repeatedKeys] = [new Set<string>(), new Set<string>()];
@@ -104,8 +104,9 @@ export async function surveyLedger(
       noteIdNumber(read);
       position++;
     }
-    texts.push(...(await findTexts(rows)));
+    texts.push(...(await textFinder.ofRows(rows)));
   }
+  texts.push(...(await textFinder.ofTitles()));
   const repeatedIdNumbers = new Map([...idNumbers].filter(([, rows]) => rows.length > 1));
   return {
     reading: { stationNos, partnerNos, leaseStarts, texts },
