@@ -66,6 +66,7 @@ const PROGRAMS_KEPT = new Set([
   'redis-cli',
   'prometheus',
   'promtool',
+  'nginx',
 ]);
 const FOLDERS_DROPPED = [
   'usr/share/doc',

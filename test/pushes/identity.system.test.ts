@@ -163,15 +163,10 @@ describe('idempotency of pushes', () => {
     expect(answer.body.code).to.equal('IDENTITY_REUSED');
   });
 
-  for (const [what, headers, code] of [
-    ['none', {}, 'IDENTITY_MISSING'],
-    ['both, different', { 'idempotency-key': 'a', 'x-request-id': 'b' }, 'IDENTITY_CONFLICT'],
-  ] as const) {
-    it(`ING-2 ${what}: 400, before the body is read`, async () => {
-      const answer = await client.push('{', { identity: null, headers });
-      expect([answer.status, answer.body.code]).to.deep.equal([400, code]);
-    });
-  }
+  it('ING-2 none: 400, before the body is read', async () => {
+    const answer = await client.push('{', { identity: null });
+    expect([answer.status, answer.body.code]).to.deep.equal([400, 'IDENTITY_MISSING']);
+  });
 
   it('ING-1 DEC-16 the same key of two partners is independent, even if partner id and key together give the same text', async () => {
     const left = await makePartner(database.store, { org_code: 'AB' });

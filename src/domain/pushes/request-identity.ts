@@ -1,4 +1,7 @@
-/** The idempotency key of a request: the header `Idempotency-Key`, or `X-Request-Id` instead (ING-2). */
+/**
+ * The idempotency key of a request: the header `Idempotency-Key`, or else `X-Request-Id` (ING-2). Proxies add an
+ * `X-Request-Id` of their own, so it does not count beside the first header.
+ */
 import type { Text } from '../text.ts';
 
 const KEY_PATTERN = /^[\x21-\x7e]{1,200}$/;
@@ -6,7 +9,7 @@ const KEY_PATTERN = /^[\x21-\x7e]{1,200}$/;
 export type IdentityReading =
   | { readonly key: string }
   | {
-      readonly fault: 'IDENTITY_MISSING' | 'IDENTITY_CONFLICT' | 'IDENTITY_MALFORMED';
+      readonly fault: 'IDENTITY_MISSING' | 'IDENTITY_MALFORMED';
       readonly detail: Text;
     };
 
@@ -15,11 +18,8 @@ export function readIdentity(
   idempotencyKey: string | undefined,
   requestId: string | undefined,
 ): IdentityReading {
-  const given = [idempotencyKey, requestId]
-    .map((header) => header?.trim())
-    .filter((header) => header !== undefined && header !== '') as string[];
-  const [first, second] = given;
-  if (first === undefined) {
+  const key = idempotencyKey?.trim() || requestId?.trim();
+  if (!key) {
     return {
       fault: 'IDENTITY_MISSING',
       detail: {
@@ -28,16 +28,7 @@ export function readIdentity(
       },
     };
   }
-  if (second !== undefined && second !== first) {
-    return {
-      fault: 'IDENTITY_CONFLICT',
-      detail: {
-        en: 'Idempotency-Key and X-Request-Id differ. Send only one of them, or both with the same value.',
-        zh: 'Idempotency-Key 与 X-Request-Id 不一致。请只发送其中一个，或使用相同的值。',
-      },
-    };
-  }
-  if (!KEY_PATTERN.test(first)) {
+  if (!KEY_PATTERN.test(key)) {
     return {
       fault: 'IDENTITY_MALFORMED',
       detail: {
@@ -46,7 +37,7 @@ export function readIdentity(
       },
     };
   }
-  return { key: first };
+  return { key };
 }
 
 /** The identity as it is shown to people. The pair of partner and key is unique (DEC-16). */

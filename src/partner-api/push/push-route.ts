@@ -23,7 +23,10 @@ export const pushRoute: PartnerRoute = {
       'Idempotency-Key',
       'A unique value that you choose for this push. Use the same value when you send the push again. Required, unless X-Request-Id is sent.',
     ),
-    header('X-Request-Id', 'Alternative name of Idempotency-Key.'),
+    header(
+      'X-Request-Id',
+      'Used as the key only if Idempotency-Key is not sent. A proxy may replace it, so prefer Idempotency-Key.',
+    ),
     header(
       'Content-Digest',
       'SHA-256 of the body as it is sent (RFC 9530). The push is refused if it does not match.',

@@ -10,6 +10,8 @@ describe('the identity of a request', () => {
     ['its own header', 'k-1', undefined, { key: 'k-1' }],
     ['the alias', undefined, 'r-1', { key: 'r-1' }],
     ['both, the same', 'k-1', 'k-1', { key: 'k-1' }],
+    ['both, different', 'k-1', 'r-1', { key: 'k-1' }],
+    ['its own header beside an alias that is no key', 'k-1', 'r-1, r-2', { key: 'k-1' }],
     ['200 characters', 'x'.repeat(200), undefined, { key: 'x'.repeat(200) }],
   ];
   for (const [what, key, requestId, expected] of table) {
@@ -21,7 +23,7 @@ describe('the identity of a request', () => {
   const faults: [what: string, key: string | undefined, requestId: string | undefined, fault: string][] = [
     ['none', undefined, undefined, 'IDENTITY_MISSING'],
     ['blank', ' ', undefined, 'IDENTITY_MISSING'],
-    ['both, different', 'k-1', 'k-2', 'IDENTITY_CONFLICT'],
+    ['a wrong key beside a valid alias', 'a b', 'r-1', 'IDENTITY_MALFORMED'],
     ['201 characters', 'x'.repeat(201), undefined, 'IDENTITY_MALFORMED'],
     ['a blank inside', 'a b', undefined, 'IDENTITY_MALFORMED'],
     ['beyond ASCII', 'schlüssel', undefined, 'IDENTITY_MALFORMED'],
