@@ -362,7 +362,7 @@ describe('the formats of a push', () => {
       'totalCount=2.5',
       'totalCount=two',
       'totalAmount=',
-      'totalAmount=1e2',
+      'totalAmount=1e-3',
       'totalAmount=1.005',
       'totalCount=2&totalCount=2',
     ]) {

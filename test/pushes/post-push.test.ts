@@ -499,7 +499,7 @@ describe('POST /api/v1/pushes', () => {
     for (const [field, value] of [
       ['totalCount', -1],
       ['totalCount', 'two'],
-      ['totalAmount', '1e2'],
+      ['totalAmount', '1e-3'],
       ['totalAmount', '200.005'],
       ['totalAmount', {}],
     ] as const) {

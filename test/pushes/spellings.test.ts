@@ -168,13 +168,56 @@ describe('the spellings of a push', () => {
     expect((await client.push(WITH_JAVA_FIELDS, request)).body).to.include({ code: 'IDEMPOTENCY', pushId });
   });
 
-  /** The first digest was computed by 0.5.0, the last by 0.7.0, the others by the last release that knew only one spelling of each field. */
+  it('ING-11 null is an empty list, and an exponent may have a small e, in JSON and NDJSON', async () => {
+    const lines = [
+      '{"bills":null,"partnerStationNo":"none"}',
+      '{"partnerStationNo":"OLD","bills":[{"billYearMonth":"2026-05","rent":1.5e+2,"freezeAmount":-2.8e-14,"period":1e1}]}',
+    ];
+    const identity = 'go';
+    const headers = { 'content-type': 'application/x-ndjson' };
+    const plain = stationOf('OLD', ['2026-05'], { rent: '150.00', freezeAmount: '0', period: 10 });
+    const answers = [
+      await client.push(`{"stations":[${lines}]}`, { identity }),
+      await client.push(lines.join('\n'), { identity, headers }),
+      await client.push({ stations: [plain] }, { identity }),
+      await client.push({ stations: null }),
+    ];
+    expect(answers.map(({ body }) => body.code)).to.deep.equal([
+      'ACCEPTED',
+      'IDEMPOTENCY',
+      'IDEMPOTENCY',
+      'SKIPPED',
+    ]);
+  });
+
+  it('ING-11 the receipt of a bill that is a reference names $ref, with and without strict', async () => {
+    for (const query of ['', '?strict=false']) {
+      const stations = [{ partnerStationNo: 'OLD', bills: [{ $ref: '$.stations[0].bills[0]' }] }];
+      const [receipt] = (await client.push({ stations }, { query })).body.receipts;
+      expect(receipt!.pointer).to.equal('/stations/0/bills/0/$ref');
+      expect(receipt!.message).to.contain('instead of the reference "$ref"');
+    }
+  });
+
+  /** The first two digests follow the rules of 0.5.0, the third and the last those of 0.7.0. The others were computed by the last release that knew only one spelling of each field. */
   const earlier: [what: string, type: string, body: string, digest: string, statusOfOther?: number][] = [
     [
       'JSON with rows that it refused for the Java system’s fields',
       'application/json',
       WITH_JAVA_FIELDS,
       'd330e80a9e5d2989cb365657d7d3609a71315c9cd210c57b12879b43e9df42b7',
+    ],
+    [
+      'JSON with a small e and the Java system’s fields',
+      'application/json',
+      '{"stations":[{"partnerStationNo":"OLD","bills":[{"billYearMonth":"2026-05","rent":7.0000},{"billYearMonth":202606,"rent":8e0,"rentPayMethod":"M"}]}]}',
+      '630ff8861a58a5b24ec0efd0fedce4743d968db84d36f09c642944b7424bcc85',
+    ],
+    [
+      'JSON with a row that it refused for a small e',
+      'application/json',
+      '{"stations":[{"partnerStationNo":"OLD","bills":[{"billYearMonth":"2026-05","rent":7.0000,"rentPayMethod":"M","remark":"1e2"},{"billYearMonth":202606,"rent":8,"freezeAmount":2.8e-14,"period":"1e1"}]}]}',
+      '9b7feb49f6e635cec9df4a22d32cebd0bb7ac08fae7288ddd5618d7e501c4a68',
     ],
     [
       'plain JSON',

@@ -9,6 +9,7 @@
 import { andOthers, type Text } from '../text.ts';
 import { createHashTextWriter, type HashTextWriter } from './hashed-values.ts';
 import type { FieldSpec, FieldValue } from './pushed-fields.ts';
+import { hasSmallExponent, numberOrText } from './pushed-spellings.ts';
 import {
   hashableValue,
   type RawFields,
@@ -17,7 +18,7 @@ import {
   showRaw,
   UnreadableCell,
 } from './raw-value.ts';
-import { pointerTo, type Refusal, refusal } from './refusal.ts';
+import { pointerTo, REFERENCE, REFERENCE_TEXT, type Refusal, refusal } from './refusal.ts';
 
 export interface CheckedFields<Name extends string> {
   /** Normalised; null if the field is absent or invalid. */
@@ -49,13 +50,15 @@ export class FieldRules<Name extends string> {
   }
 
   /** The same fields, with each value in its field's own spelling (ING-11). */
-  respell(given: RawFields): RawFields {
+  respell(given: RawFields, refusesSmallExponent = false): RawFields {
     const fields = new Map<string, RawValue>();
     for (const [sentName, value] of given) {
       const other = OTHER_NAMES.get(sentName);
       const name = other !== undefined && this.specs.has(other) && !given.has(other) ? other : sentName;
       const spec = this.specs.get(name);
-      fields.set(name, spec === undefined ? value : spec.respell(value));
+      if (refusesSmallExponent && spec?.isNumber && hasSmallExponent(value))
+        fields.set(name, numberOrText(value));
+      else fields.set(name, spec === undefined ? value : spec.respell(value));
     }
     return fields;
   }
@@ -89,6 +92,8 @@ export function checkFields<Name extends string>(
     faults.push(refusal('INVALID_FIELD', pointerTo(pointer, unknown[0]!), unknownFieldsText(unknown, rules)));
     for (const name of unknown) invalidFields.push([name, hashableValue(raw.get(name)!)]);
   }
+  if (faults.length > 0 && raw.has(REFERENCE))
+    faults.unshift(refusal('INVALID_FIELD', pointerTo(pointer, REFERENCE), REFERENCE_TEXT));
   const hashText = rules.hashTextOf(values);
   return {
     values,

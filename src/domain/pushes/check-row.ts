@@ -35,6 +35,8 @@ export interface RowRules {
   readonly cycles?: { readonly ofPartner: PaymentCycle | null };
   /** If true, the other spellings of ING-11 are invalid, as they were in earlier releases. */
   readonly exactSpellings?: boolean;
+  /** If true, a number such as `1e2` is invalid, as it was up to release 0.7.0. */
+  readonly refusesSmallExponent?: boolean;
   /** The partner of the API key. Without it, the fields of `java-fields.ts` are unknown, as they were in 0.5.0. */
   readonly keyPartnerId?: string | undefined;
   /** If true, a bill's own `rentPayMethod` is an unknown field (ING-14). */
@@ -96,7 +98,7 @@ export function checkStationFields(given: RawFields, pointer: string, rules: Row
 /** @param given null if the bill is not a JSON object */
 export function checkBill(given: RawFields | null, pointer: string, rules: RowRules): CheckedBill {
   if (given === null) return notAnObject(pointer);
-  const raw = rules.exactSpellings ? given : BILL_RULES.respell(given);
+  const raw = rules.exactSpellings ? given : BILL_RULES.respell(given, rules.refusesSmallExponent);
   const checked = checkFields(raw, pointer, BILL_RULES, rules.strict);
   const faults = [
     ...checked.faults,

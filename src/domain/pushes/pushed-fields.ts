@@ -34,6 +34,7 @@ export interface FieldSpec {
   readonly read: (raw: RawValue) => unknown;
   /** Converts other spellings of a value to the field's own (ING-11). Anything else stays as it is. */
   readonly respell: (raw: RawValue) => RawValue;
+  readonly isNumber?: true;
   /** Converts a valid value to the one form that is hashed and stored. */
   readonly normalise: (valid: unknown) => FieldValue;
 }
@@ -69,6 +70,7 @@ function decimal(pattern: RegExp, decimals: number, hint: Text): FieldSpec {
     absent: null,
     hint,
     read: decimalText,
+    isNumber: true,
     respell: (raw) => (typeof raw === 'string' && pattern.test(raw) ? raw : respellDecimal(raw, decimals)),
     normalise: (valid) => toDecimals(valid as string, decimals),
   };
@@ -87,6 +89,7 @@ function integer(min: number, max: number): FieldSpec {
     absent: null,
     hint: { en: `a whole number from ${min} to ${max}`, zh: `${min} 至 ${max} 的整数` },
     read: wholeNumber,
+    isNumber: true,
     respell: respellInteger,
     normalise: asFieldValue,
   };
@@ -188,11 +191,11 @@ function objectOf(fields: Record<string, FieldSpec>, more: Record<string, z.ZodT
 
 const partnerOrgId = z.string().nullish().meta({ description: 'Must be the partner of the API key.' });
 const billSchema = objectOf({ ...BILL_FIELDS, rentPayMethod: STATION_FIELDS.rentPayMethod });
-const stationSchema = objectOf(STATION_FIELDS, { partnerOrgId, bills: z.array(billSchema) });
+const stationSchema = objectOf(STATION_FIELDS, { partnerOrgId, bills: z.array(billSchema).nullable() });
 
 /** The body of a push, for the API description. The endpoint checks the same schemas row by row (ING-7). */
 export const pushSchema = z.strictObject({
-  stations: z.array(stationSchema),
+  stations: z.array(stationSchema).nullable(),
   partnerOrgId,
   totalCount: TOTAL_FIELDS.totalCount.schema.nullish(),
   totalAmount: TOTAL_FIELDS.totalAmount.schema.nullish(),

@@ -5,8 +5,8 @@
 import { Decimal } from 'decimal.js';
 import { JsonNumber, type RawValue } from './raw-value.ts';
 
-/** As `BigDecimal` and `double` write numbers: `131.8800`, `0E-8`, `1.0E7`, `-0.0`. */
-const NUMBER = /^-?[0-9]{1,20}(\.[0-9]{1,80})?(E[-+]?[0-9]{1,2})?$/;
+/** As `BigDecimal` and `double` write numbers: `131.8800`, `0E-8`, `1.0E7`, `2.8e-14`, `-0.0`. */
+const NUMBER = /^-?[0-9]{1,20}(\.[0-9]{1,80})?([eE][-+]?[0-9]{1,2})?$/;
 /** A `double` misses a decimal number by less than this many further decimals show: `131.88000000000002`. */
 const NOISE_DECIMALS = 6;
 /** `202610`, or the first day of the month as `LocalDate` and `LocalDateTime` write it. */
@@ -45,6 +45,12 @@ export function respellInteger(raw: RawValue): RawValue {
   if (/^[0-9]+$/.test(text) || !NUMBER.test(text)) return numberOrText(raw);
   const exact = new Decimal(text);
   return new JsonNumber(exact.isInteger() ? exact.toFixed() : text);
+}
+
+/** Release 0.7.0 and earlier took such a number as invalid. */
+export function hasSmallExponent(raw: RawValue): boolean {
+  const text = textOf(raw) ?? '';
+  return text.includes('e') && NUMBER.test(text);
 }
 
 export function respellMonth(raw: RawValue): RawValue {

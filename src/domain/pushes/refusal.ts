@@ -24,6 +24,13 @@ export interface Refusal {
   readonly message: Text;
 }
 
+/** fastjson writes `{"$ref": "…"}` in place of an object or a list that it has written before. */
+export const REFERENCE = '$ref';
+export const REFERENCE_TEXT: Text = {
+  en: 'Send the value itself instead of the reference "$ref". In fastjson, set DisableCircularReferenceDetect.',
+  zh: '请发送完整内容，不要使用引用 "$ref"。使用 fastjson 时，请设置 DisableCircularReferenceDetect。',
+};
+
 export const POINTER_LENGTH_MAX = 200;
 export const REFUSAL_TEXT_LENGTH_MAX = 500;
 

@@ -45,7 +45,7 @@ async function earlierDigest(
 ): Promise<string | null> {
   const source = format.kind === 'table' ? plainCsv : format.source;
   // The partner's settings and the current month decide about refusals, but are not part of the content.
-  const rules = { strict, exactSpellings, versioned: false, currentMonth: '' };
+  const rules = { strict, exactSpellings, refusesSmallExponent: true, versioned: false, currentMonth: '' };
   try {
     await using push = await checkRows(eventsOf(source, body), totals, rules, limits);
     return push.contentDigest;

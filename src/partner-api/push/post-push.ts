@@ -34,7 +34,7 @@ import type { SpoolFile } from '../../actions/pushes/accept/spool-file.ts';
 import { eventsOf } from '../../actions/pushes/accept/station-source.ts';
 import { monthTimeMs } from '../../domain/clocks.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
-import { monthRulesOf } from '../../domain/pushes/check-row.ts';
+import { monthRulesOf, type RowRules } from '../../domain/pushes/check-row.ts';
 import { shownIdentity } from '../../domain/pushes/request-identity.ts';
 import { isFinalRefusal } from '../../errors/errors.ts';
 import { languageOf } from '../../http/language.ts';
@@ -49,6 +49,7 @@ import { reauthenticatePartner } from '../authenticate.ts';
 import { AcceptGate } from './accept-gate.ts';
 import { isEarlierDigest } from './earlier-digest.ts';
 import { isStationList, jsonStationList, jsonStations } from './json-station-source.ts';
+import type { PushFormat } from './push-format.ts';
 import { type PushOptions, readPushOptions } from './push-options.ts';
 import { replyAccepted, replyDryRun, replyRejected } from './push-reply.ts';
 import { receiveBody } from './receive-body.ts';
@@ -119,7 +120,7 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
     hasContent: async (stored) =>
       stored === contentDigest ||
       (await isEarlierDigest(stored, body, options, ingest.limits)) ||
-      (await isDigestInOtherEncoding(stored, body, options, partner, ingest)),
+      (await isDigestOfEarlierReading(stored, body, options, partner, ingest)),
   });
   let read: ReadPush;
   try {
@@ -172,6 +173,7 @@ async function readPush(
   { format, strict, totals }: PushOptions,
   partner: CredentialOwner,
   { store, limits }: Ingest,
+  earlierRules: Pick<RowRules, 'refusesSmallExponent'> = {},
 ): Promise<ReadPush> {
   const isList = format.kind === 'json' && format.source === jsonStations && (await isStationList(body));
   const rules = {
@@ -181,6 +183,7 @@ async function readPush(
     versioned: partner.versioned,
     // `nowMs` is the database's time. If the process's clock disagrees, `monthTimeMs` takes the earlier of the two.
     ...monthRulesOf(partner, shanghaiMonth(monthTimeMs(partner.nowMs))),
+    ...earlierRules,
   };
   const events =
     format.kind === 'table'
@@ -189,30 +192,30 @@ async function readPush(
   return checkRows(events, totals, rules, limits);
 }
 
-/** A stored table may have been read in another encoding than the one that is found today (ING-2). */
-async function isDigestInOtherEncoding(
+/** Release 0.7.0 refused an exponent with a small `e`, and may have read a table in another encoding (ING-2). */
+async function isDigestOfEarlierReading(
   digest: string,
   body: SpoolFile,
   options: PushOptions,
   partner: CredentialOwner,
   ingest: Ingest,
 ): Promise<boolean> {
-  if (options.format.kind !== 'table') return false;
-  const hasZeroBytes = (await body.read(0, Math.min(body.sizeBytes, 4096))).includes(0);
-  const other = /^gb/i.test(options.format.charset ?? '') ? 'utf-8' : 'gb18030';
-  for (const charset of hasZeroBytes ? ['utf-16le', 'utf-16be'] : [other])
+  for (const format of [options.format, ...(await listOtherEncodings(body, options.format))])
     try {
-      await using push = await readPush(
-        body,
-        { ...options, format: { kind: 'table', charset } },
-        partner,
-        ingest,
-      );
+      const earlierRules = { refusesSmallExponent: true };
+      await using push = await readPush(body, { ...options, format }, partner, ingest, earlierRules);
       if (push.contentDigest === digest) return true;
     } catch (error) {
       if (!isFinalRefusal(error)) throw error;
     }
   return false;
+}
+
+async function listOtherEncodings(body: SpoolFile, format: PushFormat): Promise<PushFormat[]> {
+  if (format.kind !== 'table') return [];
+  const hasZeroBytes = (await body.read(0, Math.min(body.sizeBytes, 4096))).includes(0);
+  const other = /^gb/i.test(format.charset ?? '') ? 'utf-8' : 'gb18030';
+  return (hasZeroBytes ? ['utf-16le', 'utf-16be'] : [other]).map((charset) => ({ kind: 'table', charset }));
 }
 
 /** A table that is refused as a whole may have been accepted by an earlier release, which read less of it (ING-2). */

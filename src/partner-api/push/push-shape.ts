@@ -12,7 +12,7 @@
 import type { Token } from 'stream-json/parser.js';
 import type { PointerScheme, SourceEvent } from '../../actions/pushes/accept/station-source.ts';
 import { JsonNumber, NestedValue, type RawValue, RepeatedValue } from '../../domain/pushes/raw-value.ts';
-import { pointerTo } from '../../domain/pushes/refusal.ts';
+import { pointerTo, REFERENCE, REFERENCE_TEXT } from '../../domain/pushes/refusal.ts';
 import type { Text } from '../../domain/text.ts';
 import { RefusedError } from '../../errors/errors.ts';
 
@@ -20,6 +20,8 @@ import { RefusedError } from '../../errors/errors.ts';
 const FIELDS_MAX = 200;
 
 type Level = 'document' | 'push' | 'stations' | 'station' | 'bills' | 'bill' | 'skipped';
+
+const LIST_NAMES: Partial<Record<Level, string>> = { push: 'stations', station: 'bills' };
 
 /**
  * Reads one body: a whole push if it starts at `document`, only its array of stations if it starts at `list`, or one
@@ -41,6 +43,8 @@ export class PushShape {
   #stationStep = 0;
   #billCount = 0;
   #hasBills = false;
+  /** `bills` is an object. Its first field shows whether it is a reference. */
+  #areBillsAnObject = false;
   #events: SourceEvent[] = [];
 
   constructor(pointers: PointerScheme, from: 'document' | 'list' | 'stations') {
@@ -73,6 +77,7 @@ export class PushShape {
   }
 
   #readToken(token: Token): void {
+    if (this.#areBillsAnObject) throw this.#refusalOfBills(token);
     switch (token.name) {
       case 'keyValue':
         this.#key = token.value;
@@ -156,15 +161,20 @@ export class PushShape {
 
   #openBills(kind: 'object' | 'array'): void {
     const pointer = pointerTo(this.#stationPointer(), 'bills');
-    if (kind !== 'array')
-      throw malformed(pointer, {
-        en: 'it is an object. Send an array of bills',
-        zh: '收到的是对象。请发送账单数组',
-      });
+    this.#areBillsAnObject = kind === 'object';
     if (this.#hasBills)
       throw malformed(pointer, { en: 'it appears twice in the station', zh: '在该电站中重复出现' });
     this.#hasBills = true;
     this.#level = 'bills';
+  }
+
+  #refusalOfBills(first: Token): RefusedError {
+    const pointer = pointerTo(this.#stationPointer(), 'bills');
+    if (first.name === 'keyValue' && first.value === REFERENCE) return refusalOfReference(pointer);
+    return malformed(pointer, {
+      en: 'it is an object. Send an array of bills',
+      zh: '收到的是对象。请发送账单数组',
+    });
   }
 
   #skip(kind: 'object' | 'array'): void {
@@ -200,6 +210,7 @@ export class PushShape {
 
   #closeStation(): void {
     if (!this.#hasBills) {
+      if (this.#station.has(REFERENCE)) throw refusalOfReference(this.#stationPointer());
       throw malformed(this.#stationPointer(), {
         en: 'the station has no "bills". Send an array of bills',
         zh: '该电站缺少 "bills"。请发送账单数组',
@@ -211,6 +222,12 @@ export class PushShape {
   }
 
   #readValue(value: RawValue): void {
+    // Go writes null for an empty list.
+    if (value === null && this.#key === LIST_NAMES[this.#level]) {
+      this.#open('array');
+      this.#close();
+      return;
+    }
     switch (this.#level) {
       case 'skipped':
         return;
@@ -292,6 +309,14 @@ function scalar(token: Token): RawValue {
     default:
       return null;
   }
+}
+
+function refusalOfReference(pointer: string): RefusedError {
+  const detail = {
+    en: `Correct ${pointer}. ${REFERENCE_TEXT.en}`,
+    zh: `请更正 ${pointer}。${REFERENCE_TEXT.zh}`,
+  };
+  return new RefusedError('malformed', 'MALFORMED_BODY', detail, { pointer });
 }
 
 /** @param pointer a JSON pointer to the error; empty for the body as a whole */

@@ -76,7 +76,7 @@ describe('checking a pushed bill', () => {
     ['negative', 'rent', '-1.00'],
     ['a negative number', 'rent', number('-1')],
     ['three decimals', 'rent', number('1.005')],
-    ['an exponent', 'rent', number('1e2')],
+    ['an exponent that leaves a third decimal', 'rent', number('1e-3')],
     ['a part of a fen behind zeros', 'rent', number('131.8801')],
     ['too large by its exponent', 'rent', number('1E+16')],
     ['a word', 'rent', 'hundred'],
