@@ -4,6 +4,7 @@
  * payable.
  */
 import { findOutdatedChecks, requestChecks } from '../../src/actions/ledger/recheck-pre-rent.ts';
+import { findWaitingFields } from '../../src/actions/ledger/waiting-fields.ts';
 import { isWithinRule } from '../../src/domain/ledger/verification.ts';
 import { amount } from '../../src/domain/money.ts';
 import type { PartnerTerms } from '../../src/store/ledger/difference-inputs.ts';
@@ -23,16 +24,27 @@ export async function verifyByRule(
     months.flatMap(({ billYearMonth, bill }) =>
       bill?.partnerQueryStatus === 'NOT_VERIFIED' &&
       isWithinRule(bill, platformBills.get(billYearMonth) ?? null, autoVerifyUpTo)
-        ? [{ partnerOrgId, platformStationId, billYearMonth, partnerBillId: bill.billId }]
+        ? [
+            {
+              partnerOrgId,
+              platformStationId,
+              billYearMonth,
+              partnerBillId: bill.billId,
+              pushId: bill.pushId,
+              ignoredMarks: bill.ignoredMarks,
+            },
+          ]
         : [],
     ),
   );
   const stationIds = new Set(candidates.map(({ platformStationId }) => platformStationId));
   const withCandidates = sides.filter(({ platformStationId }) => stationIds.has(platformStationId));
   const forClerks = new Set(await listChangesOfPaidRent(tx, withCandidates));
+  // The lock makes an answer wait for this commit, so that the answer finds the bills that are left out here (VER-34).
+  const waiting = await findWaitingFields(tx, candidates, 'shared');
   const verified = await verifyUntouchedBills(
     tx,
-    candidates.filter(({ partnerBillId }) => !forClerks.has(partnerBillId)),
+    candidates.filter(({ partnerBillId }) => !forClerks.has(partnerBillId) && !waiting.has(partnerBillId)),
   );
   return sides.map((side) => ({
     ...side,

@@ -173,7 +173,7 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
     mapping_import_row: 'One row of an imported file, with its receipt.',
     import_file_piece: 'A piece of the stored content of an uploaded file.',
     import_heading:
-      'A remembered column assignment or answer, for one kind of import and one partner, or for one layout of a bank’s result files.',
+      'A remembered column assignment or answer, for one kind of import and one partner, or for one layout of a bank’s result files. Also a question or answer about an ignored field of a partner’s pushes.',
     import_difference: 'A difference between an uploaded file and the stored data, with the user’s answer.',
     outdated_value:
       'The digest of a station’s value that is known to be out of date, so that later uploads recognise it.',

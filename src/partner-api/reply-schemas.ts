@@ -63,6 +63,20 @@ export const receiptSchema = z.strictObject({
   contentHash: z.string().regex(/^[0-9a-f]{64}$/),
 });
 
+export const ignoredFieldSchema = z.strictObject({
+  name: z
+    .string()
+    .meta({ description: '`a.b` is a number inside the field `a`. `…` stands for all further fields.' }),
+  count: count.meta({ description: 'How often the push has the field.' }),
+  hasNumber: z.boolean().meta({
+    description:
+      'The field has a number other than 0. Its bills wait until our clerk has confirmed, once, that it does not affect the amount.',
+  }),
+});
+const ignoredFields = z
+  .array(ignoredFieldSchema)
+  .meta({ description: 'The unknown fields that `strict=false` has ignored.' });
+
 export const acceptedPushSchema = z.strictObject({
   pushId: id,
   pushNo,
@@ -74,6 +88,7 @@ export const acceptedPushSchema = z.strictObject({
   counts,
   amounts,
   ignoredFieldCount: count,
+  ignoredFields,
   /** Until then, a request with the same Idempotency-Key counts as a repetition. */
   expiresAt: instant,
   pausedSince,
@@ -88,6 +103,7 @@ export const dryRunSchema = z.strictObject({
   counts,
   amounts,
   ignoredFieldCount: count,
+  ignoredFields,
   receipts: z.array(receiptSchema),
   links,
 });

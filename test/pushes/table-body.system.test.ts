@@ -195,12 +195,13 @@ describe('a table as the body of a push', () => {
     expect(body.detail).to.contain('a heading contains a line break');
   });
 
-  it('ING-12 DEC-1 without strict, the cells of unknown columns are counted, unless they may lower the payment', async () => {
-    const ignored = await send(`${HEADER},colour,其他扣款,\n${GOOD},red,0,\nA,2026-06,1,,,\n`, LENIENT);
-    expect([ignored.body.code, ignored.body.ignoredFieldCount]).to.deep.equal(['ACCEPTED', 2]);
-    const { status, body } = await send(`${HEADER},其他扣款\n${GOOD},0.50\n`, LENIENT);
-    expect([status, body.code, body.line]).to.deep.equal([400, 'MALFORMED_BODY', 2]);
-    expect(body.detail).to.contain('may lower the payment');
+  it('ING-12 ING-15 DEC-1 without strict, the cells of unknown columns are counted, and named by their headings', async () => {
+    const { body } = await send(`${HEADER},colour,其他扣款,\n${GOOD},red,0,\nA,2026-06,1,,0.50,\n`, LENIENT);
+    expect([body.code, body.ignoredFieldCount]).to.deep.equal(['ACCEPTED', 3]);
+    expect(body.ignoredFields).to.deep.equal([
+      { name: 'colour', count: 1, hasNumber: false },
+      { name: '其他扣款', count: 2, hasNumber: true },
+    ]);
   });
 
   const malformed: [what: string, body: string, line: number, says: RegExp][] = [

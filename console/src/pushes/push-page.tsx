@@ -40,6 +40,7 @@ import type { Place } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
+import { IgnoredFields } from './ignored-fields.tsx';
 
 const REFRESH_MS = 1_500;
 /** A bill at one of these places can be retried. The others need a new push or a station mapping. */
@@ -77,6 +78,7 @@ export function PushPage() {
           <>
             <Pauses pauses={push.pauses} about={pauses.pushWaits} />
             <Summary push={push} />
+            <IgnoredFields push={push} />
             <Card title={words.funnel}>
               <Funnel push={push} />
             </Card>

@@ -84,3 +84,34 @@ export const push = (t: Say) => ({
   field: (pointer: string) => t(`At ${pointer}`, `位置：${pointer}`),
   replaced: (id: string) => t(`Replaced by push ${id}`, `已被报送 ${id} 替换`),
 });
+
+export const ignoredFields = (t: Say) => ({
+  title: t('Fields that were not read', '未读取的字段'),
+  waiting: t(
+    'Bills with a number in such a field are not verified automatically or in bulk until a clerk answers.',
+    '回答之前，这些字段中有数字的账单不会自动核对，也不能批量核对。',
+  ),
+  ifItMatters: t(
+    'Bills with a number in a field that affects the amount keep waiting. Ask the partner to send them again, with the amount as a deduction or frozen amount. You can also verify or reject them one by one.',
+    '在影响金额的字段中有数字的账单会继续等待。请合作方把该金额填为抵扣或冻结金额，重新报送。也可以逐张核对或判为不合格。',
+  ),
+  field: t('Field', '字段'),
+  bills: t('Bills with a number', '有数字的账单'),
+  examples: t('Examples', '示例'),
+  answer: t('Effect', '影响'),
+  open: t('Awaits an answer', '待回答'),
+  noNumber: t('No question', '无需回答'),
+  tooMany: t(
+    'Too many fields to name. Verify these bills one by one, or have them sent again with fewer fields.',
+    '字段过多，无法逐一列出。请逐张核对这些账单，或请合作方减少字段后重新报送。',
+  ),
+  give: t('Answer…', '回答…'),
+  change: t('Change the answers…', '更改回答…'),
+  question: t('Do these fields affect the amount to pay?', '这些字段是否影响应付金额？'),
+  about: t(
+    'Each answer also applies to the partner’s later pushes. Ask the partner if you do not know a field.',
+    '回答同样适用于该合作方以后的报送。不了解某个字段时，请询问合作方。',
+  ),
+  save: t('Save the answers', '保存回答'),
+  saved: t('The answers were saved.', '回答已保存。'),
+});

@@ -101,7 +101,7 @@ export async function takeBackBills(
       : {
           id: bill.partnerBillId,
           former,
-          isSame: BILL_CONTENT.every((name) => bill.pushed[name] === former[name]),
+          isSame: !former.ignoredMarks && BILL_CONTENT.every((name) => bill.pushed[name] === former[name]),
         },
   );
   await restorePushedValues(tx, restored);

@@ -1,5 +1,5 @@
 /**
- * The questions that a person answers before a bill is verified (VER-2, VER-33, OWE-18). One refusal names all open
+ * The questions that a person answers before a bill is verified (VER-2, VER-33, VER-34, OWE-18). One refusal names all open
  * questions of a request, so that one repetition can answer them.
  */
 import { SIDES } from '../../domain/ledger/difference.ts';
@@ -46,7 +46,8 @@ export async function requireAnswers(
     toVerify.flatMap((bill) =>
       (bill.diffStatus === 'MISMATCHED') === isMismatched ? bill.partnerBillId : [],
     );
-  const doubtful = [...idsOf(true), ...(await listDoubtfulAmong(db, idsOf(false)))];
+  const marked = toVerify.flatMap((bill) => (bill.ignoredMarks === null ? [] : bill.partnerBillId));
+  const doubtful = [...new Set([...idsOf(true), ...(await listDoubtfulAmong(db, idsOf(false))), ...marked])];
   const warned = await listWarnedBills(db, doubtful, doubtful.length);
   const warningsOf = new Map(warned.map((one) => [one.partnerBillId, one.warnings]));
   const requestOf = new Map(verifications.map((one) => [one.partnerBillId, one]));

@@ -1,4 +1,7 @@
-/** Finds what speaks against verifying bills as they are: the owners' accounts, and large excesses (OWE-16, OWE-18, VER-33). */
+/**
+ * Finds what speaks against verifying bills as they are: the owners' accounts, large excesses, and numbers in ignored
+ * fields (OWE-16, OWE-18, VER-33, VER-34).
+ */
 
 import { inSteps } from '../../domain/in-steps.ts';
 import type { Side } from '../../domain/ledger/difference.ts';
@@ -6,9 +9,11 @@ import { hasLargeExcess, paysPartnersAmount } from '../../domain/ledger/large-ex
 import { ownerIn } from '../../domain/overview/roof-periods.ts';
 import type { Warning } from '../../domain/owed/warning-words.ts';
 import { listVerdictWarnings } from '../../domain/owed/warnings.ts';
+import { warnOfIgnoredFields } from '../../domain/pushes/ignored-fields.ts';
 import type { Db } from '../../store/db.ts';
 import { listVerifiableBills, type VerifiableBill } from '../../store/ledger/verifications.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
+import { findWaitingFields } from './waiting-fields.ts';
 
 /** A person is shown the warnings of at most this many bills of a bulk verification. */
 export const WARNED_BILLS_MAX = 100;
@@ -43,13 +48,17 @@ async function readWarnings(db: Db, billIds: readonly string[]): Promise<WarnedB
     db,
     rows.flatMap((row) => row.platformStationId ?? []),
   );
+  const waiting = await findWaitingFields(db, rows);
   return rows.flatMap(({ partnerBillId, platformStationId, partnerStationNo, billYearMonth }) => {
     if (platformStationId === null) return [];
     const roof = roofs.get(platformStationId);
     const bill = roof?.bills.find((one) => one.partnerBillId === partnerBillId);
-    if (roof === undefined || bill === undefined) return [];
-    const warnings = listVerdictWarnings(roof, bill);
-    const { householdName } = ownerIn(roof.owners, billYearMonth);
+    const fields = waiting.get(partnerBillId);
+    const warnings = [
+      ...(fields === undefined ? [] : [warnOfIgnoredFields(fields)]),
+      ...(roof === undefined || bill === undefined ? [] : listVerdictWarnings(roof, bill)),
+    ];
+    const householdName = roof === undefined ? null : ownerIn(roof.owners, billYearMonth).householdName;
     const names = { partnerBillId, platformStationId, partnerStationNo, householdName, billYearMonth };
     return warnings.length === 0 ? [] : { ...names, warnings };
   });

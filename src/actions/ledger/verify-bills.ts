@@ -7,7 +7,8 @@
  * (`acceptNo`).
  *
  * `verifyBills` refuses all bills if one has a *fault*. `verifyPossibleBills`, for bulk actions, leaves out each bill
- * with an *obstacle*: a fault, an earlier rejection, the same verdict as before, or a new push that is not written yet.
+ * with an *obstacle*: a fault, an earlier rejection, a number in an ignored field, the same verdict as before, or a new
+ * push that is not written yet.
  */
 
 import { comparedAmountsOf, suffixOf } from '../../domain/ledger/compared-amounts.ts';
@@ -33,6 +34,7 @@ import type { Transaction } from '../../store/transaction.ts';
 import { changesSide, listFaultsOfSides, writeSides } from './choose-sides.ts';
 import { recordVerdicts } from './record-verdicts.ts';
 import { requireAnswers, type Verdicts } from './verdict-questions.ts';
+import { findWaitingFields } from './waiting-fields.ts';
 
 export interface Verified {
   readonly verified: number;
@@ -102,9 +104,11 @@ export async function findObstacles(
       requested.side !== 'PLATFORM' &&
       bills.get(requested.partnerBillId)?.rejectedBy,
   );
+  const waiting = await findWaitingFields(db, [...bills.values()]);
   // If a bill is in several lists, the last entry wins.
   return new Map([
     ...rejectedBefore.map((requested) => [requested.partnerBillId, 'REJECTED_BEFORE'] as const),
+    ...[...waiting.keys()].map((partnerBillId) => [partnerBillId, 'IGNORED_FIELD'] as const),
     ...[...(await listFaultsOfSides(db, requests, bills)), ...listFaults(requests, bills)].map(
       (fault) => [fault.partnerBillId, fault.code] as const,
     ),

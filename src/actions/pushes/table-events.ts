@@ -64,6 +64,8 @@ export function rowPointer({ sheet, rowNo }: Pick<TableRow, 'sheet' | 'rowNo'>):
   return (sheet === null ? '' : pointerTo('/sheets', sheet)) + linePointer(rowNo);
 }
 
+export const unreadFieldOf = (column: number): string => `column ${column}`;
+
 function toBillRow(row: TableRow<PushColumn>, layout: TableLayout<PushColumn>): BillRow {
   const station = new Map<string, RawValue>();
   const bill = new Map<string, RawValue>();
@@ -71,7 +73,7 @@ function toBillRow(row: TableRow<PushColumn>, layout: TableLayout<PushColumn>): 
   const isShifted = row.faults.some(({ column }) => column === null);
   for (const [at, { name }] of layout.columns.entries()) {
     // An unread column is not named by its heading, which may be the name of a field.
-    if (name === null && row.written[at]) bill.set(`column ${at}`, row.written[at]);
+    if (name === null && row.written[at]) bill.set(unreadFieldOf(at), row.written[at]);
     if (name === null || row.cells[name] === null) continue;
     // A negative amount is refused, and is then quoted and hashed as it was written, as in JSON (ING-2).
     const isNegative = PUSH_COLUMNS[name].kind === 'amount' && row.cells[name].startsWith('-');

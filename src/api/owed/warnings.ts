@@ -32,7 +32,7 @@ export const ownerWarnings = z.array(
 export const acceptedOwnerWarnings = confirms(
   ['WARNINGS_NOT_ACCEPTED'],
   z.array(z.enum(WARNING_CODES)).max(WARNING_CODES.length).optional(),
-  'The codes of the warnings from the owners’ accounts that you have checked.',
+  'The codes of the warnings that you have checked.',
 );
 
 export function warningsIn(language: Language, warnings: readonly Warning[]): z.infer<typeof ownerWarnings> {

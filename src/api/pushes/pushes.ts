@@ -17,16 +17,13 @@ import { withFieldWords } from '../../domain/pushes/pushed-field-words.ts';
 import { REASON_WORDS } from '../../domain/pushes/reason-words.ts';
 import { REMEDY_CODES, remedyOf } from '../../domain/pushes/row-remedy.ts';
 import { traceOf } from '../../domain/pushes/row-trace.ts';
-import { RefusedError } from '../../errors/errors.ts';
 import { readRowCursor } from '../../http/query.ts';
 import { coverageSchema, rowTracesSchema } from '../../partner-api/reply-schemas.ts';
-import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { listHoldersOfStations } from '../../store/ledger/holders.ts';
-import { findPushOwner, listAnyPushes } from '../../store/pushes/push-lists.ts';
+import { listAnyPushes } from '../../store/pushes/push-lists.ts';
 import { listPushPauses, pausedSince } from '../../store/pushes/push-pauses.ts';
-import { findPush } from '../../store/pushes/pushes.ts';
 import { listTracedRows } from '../../store/pushes/row-traces.ts';
 import { listNamesOfRows } from '../../store/stations/station-names.ts';
 import {
@@ -44,6 +41,8 @@ import { filter } from '../filters.ts';
 import { amountColumn, column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { list, show } from '../route.ts';
+import { getAnyPush, noSuchPush } from './any-push.ts';
+import { answerIgnoredFields, ignoredField, readAnsweredFields } from './ignored-fields.ts';
 
 /** The places of bills that were refused or have failed. These bills need attention. */
 const EXCEPTION_PLACES = placesOf('exception');
@@ -163,9 +162,10 @@ export const showPush = show('GET /pushes/{pushId}', {
       ...pushFields,
       attention,
       pauses: z.array(currentPause).meta({ description: 'The pauses for which bills of this push wait.' }),
+      ignoredFields: z.array(ignoredField),
     }),
   ),
-  async read({ store }, { path }) {
+  async read({ store }, { path, operator }) {
     const { push, owner } = await getAnyPush(store, path.pushId);
     const coverage = await readPushCoverage(store, push);
     const exceptions = coverage.places.filter(({ place }) => EXCEPTION_PLACES.includes(place));
@@ -180,6 +180,7 @@ export const showPush = show('GET /pushes/{pushId}', {
       attention: { rows, amount },
       pausedSince: pausedSince(pauses),
       pauses,
+      ignoredFields: await readAnsweredFields(store, owner.partnerOrgId, push, operator),
     };
   },
 });
@@ -260,15 +261,7 @@ export const listPushRowsRoute = list('GET /pushes/{pushId}/bills', {
   },
 });
 
-export const PUSH_ROUTES = [listAnyPushesRoute, showPush, listPushRowsRoute] as const;
-
-/** Finds a push of any partner. `owner` is this partner. */
-async function getAnyPush(db: Db, pushId: string) {
-  const owner = await findPushOwner(db, pushId);
-  const push = owner === null ? null : await findPush(db, owner.partnerOrgId, pushId);
-  if (owner === null || push === null) throw noSuchPush(pushId);
-  return { push, owner };
-}
+export const PUSH_ROUTES = [listAnyPushesRoute, showPush, listPushRowsRoute, answerIgnoredFields] as const;
 
 /** The numbers of the places that fit both filters. Null means all places. */
 function placesToList(place: PlaceName | null, needsAttention: boolean | null): readonly number[] | null {
@@ -279,11 +272,4 @@ function placesToList(place: PlaceName | null, needsAttention: boolean | null): 
       (needsAttention === null || EXCEPTION_PLACES.includes(name) === needsAttention),
   );
   return wanted.length === 0 ? [NO_PLACE] : wanted.map((name) => Place[name]);
-}
-
-function noSuchPush(pushId: string): RefusedError {
-  return new RefusedError('not-found', 'NO_SUCH_PUSH', {
-    en: `There is no push ${pushId.slice(0, 40)}.`,
-    zh: `报送 ${pushId.slice(0, 40)} 不存在。`,
-  });
 }

@@ -32,6 +32,7 @@ import {
   PAYMENT_FLOW_WORDS,
   SESSION_STATUS_WORDS,
 } from '../payments/payment-words.ts';
+import { FIELD_ANSWER_WORDS } from '../pushes/field-answers.ts';
 import { byField, FIELD_NAMES, REGISTER_FIELDS } from '../register/fields.ts';
 import { PERIOD_BASIS_WORDS } from '../reports/village-lines.ts';
 import { STAGE_WORDS, TASK_STATUS_WORDS } from '../tasks/task-words.ts';
@@ -136,6 +137,8 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   isDownloadLost: field('a download is missing', '缺少下载记录'),
   missingSince: field('data is missing since', '数据缺失起始时间'),
   closingBalance: money('closing balance', '期末余额'),
+  fieldAnswer: field('answer', '回答', FIELD_ANSWER_WORDS),
+  ignoredField: field('field', '字段'),
   firstDay: field('first day', '起始日期'),
   lastDay: field('last day', '截止日期'),
   openItems: field('unreconciled items', '未达账项'),

@@ -75,6 +75,10 @@ const WORDS = {
   PARTNER_BILLS_IMPORT: { en: 'Import a partner’s bills', zh: '导入合作方账单' },
   PARTNER_CHANGE: { en: 'Change a partner', zh: '更改合作方' },
   PARTNER_CREATE: { en: 'Create a partner', zh: '新建合作方' },
+  PARTNER_FIELD_ANSWER: {
+    en: 'Answer whether an ignored field affects the amount',
+    zh: '回答未读取的字段是否影响金额',
+  },
   PARTNER_PAUSE: { en: 'Pause a partner', zh: '暂停合作方' },
   PARTNER_RESUME: { en: 'Resume a partner', zh: '恢复合作方' },
   PAYEE_APPROVE: { en: 'Approve a payee', zh: '批准收款账户' },

@@ -41,6 +41,10 @@ export const OBSTACLE_WORDS: Words = {
     en: 'this bill was rejected before; check it on its own',
     zh: '曾被判为不合格，请单独核对',
   },
+  IGNORED_FIELD: {
+    en: 'the push has a number for this bill in a field that was not read; see the push’s page, or check the bill on its own',
+    zh: '报送中未读取的字段有数字，请查看该次报送，或单独核对',
+  },
   REJECTED_NOT_INCLUDED: {
     en: 'this bill was rejected before, and needs a separate confirmation',
     zh: '曾被判为不合格，须另行勾选',

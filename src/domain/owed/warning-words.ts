@@ -12,6 +12,7 @@ export const WARNING_CODES = [
   'DEDUCTION_CHANGED',
   'MAY_CORRECT_EARLIER_MONTH',
   'MAY_BE_CORRECTED_LATER',
+  'IGNORED_FIELD',
 ] as const;
 
 export type WarningCode = (typeof WARNING_CODES)[number];

@@ -12,6 +12,7 @@ import type { FieldSpec, FieldValue } from './pushed-fields.ts';
 import { hasSmallExponent, numberOrText } from './pushed-spellings.ts';
 import {
   hashableValue,
+  type RawField,
   type RawFields,
   type RawValue,
   RepeatedValue,
@@ -25,8 +26,8 @@ export interface CheckedFields<Name extends string> {
   readonly values: Record<Name, FieldValue>;
   /** One for each invalid field, in the order of the fields, and then one for all unknown fields. */
   readonly faults: readonly Refusal[];
-  /** The number of unknown fields that were ignored, because the push is not strict (DEC-1). */
-  readonly ignoredCount: number;
+  /** The unknown fields that were ignored, because the push is not strict (DEC-1). */
+  readonly ignored: readonly RawField[];
   /** Text for the content hash: equal content gives equal text, however it was written. */
   readonly content: string;
 }
@@ -98,7 +99,7 @@ export function checkFields<Name extends string>(
   return {
     values,
     faults,
-    ignoredCount: strict ? 0 : unknown.length,
+    ignored: strict ? [] : unknown.map((name) => [name, raw.get(name)!]),
     content: invalidFields.length === 0 ? hashText : `${hashText}${JSON.stringify(invalidFields)}`,
   };
 }

@@ -12,7 +12,7 @@ import {
   type StationField,
   type StationValues,
 } from './pushed-fields.ts';
-import { JsonNumber, type RawFields, type RawValue, UnreadableCell } from './raw-value.ts';
+import { JsonNumber, type RawField, type RawFields, type RawValue, UnreadableCell } from './raw-value.ts';
 import { lengthOf, pointerTo, type Refusal, refusal } from './refusal.ts';
 
 const STATION_RULES = new FieldRules<StationField>({ en: 'a station', zh: '电站' }, STATION_FIELDS);
@@ -24,6 +24,8 @@ const RECEIPT_LENGTH_MAX = { stationNo: 64, month: 16, rowId: 64 };
 export interface RowRules {
   /** If true, an unknown field refuses its row; otherwise it is ignored and counted (DEC-1). */
   readonly strict: boolean;
+  /** If true, the ignored fields are named, and their numbers make bills wait (ING-15). An import asks by itself. */
+  readonly namesIgnoredFields?: boolean;
   /** Whether this partner's bills must have a dataVersion (STA-11). */
   readonly versioned: boolean;
   /** `YYYY-MM` in Shanghai, by the database's clock. Bills for later months are refused (DEC-2). */
@@ -55,7 +57,7 @@ export function monthRulesOf(
 }
 
 /**
- * Here and in `CheckedBill`, `refusal` is the first of the `faults` or null, `ignoredCount` counts the unknown fields that
+ * Here and in `CheckedBill`, `refusal` is the first of the `faults` or null, `ignored` has the unknown fields that
  * were ignored, and `content` is the text from which the content hash is made.
  */
 export interface CheckedStation {
@@ -64,7 +66,7 @@ export interface CheckedStation {
   readonly shownStationNo: string | null;
   readonly faults: readonly Refusal[];
   readonly refusal: Refusal | null;
-  readonly ignoredCount: number;
+  readonly ignored: readonly RawField[];
   readonly content: string;
 }
 
@@ -77,7 +79,7 @@ export interface CheckedBill {
   readonly rentReadable: boolean;
   readonly faults: readonly Refusal[];
   readonly refusal: Refusal | null;
-  readonly ignoredCount: number;
+  readonly ignored: readonly RawField[];
   readonly content: string;
 }
 
@@ -166,7 +168,7 @@ function notAnObject(pointer: string): CheckedBill {
     rentReadable: false,
     faults: [fault],
     refusal: fault,
-    ignoredCount: 0,
+    ignored: [],
     content: 'not an object',
   };
 }

@@ -191,11 +191,11 @@ function objectOf(fields: Record<string, FieldSpec>, more: Record<string, z.ZodT
 
 const partnerOrgId = z.string().nullish().meta({ description: 'Must be the partner of the API key.' });
 const billSchema = objectOf({ ...BILL_FIELDS, rentPayMethod: STATION_FIELDS.rentPayMethod });
-const stationSchema = objectOf(STATION_FIELDS, { partnerOrgId, bills: z.array(billSchema).nullable() });
+const stationSchema = objectOf(STATION_FIELDS, { partnerOrgId, bills: z.array(billSchema) });
 
 /** The body of a push, for the API description. The endpoint checks the same schemas row by row (ING-7). */
 export const pushSchema = z.strictObject({
-  stations: z.array(stationSchema).nullable(),
+  stations: z.array(stationSchema),
   partnerOrgId,
   totalCount: TOTAL_FIELDS.totalCount.schema.nullish(),
   totalAmount: TOTAL_FIELDS.totalAmount.schema.nullish(),

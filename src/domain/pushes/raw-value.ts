@@ -13,11 +13,17 @@ export class JsonNumber {
   }
 }
 
-/** An object or array in place of a simple value. Its content is not needed, so it is not stored. */
+/** An object or array in place of a simple value. Of its content, only a few numbers are kept. */
 export class NestedValue {
   readonly kind: 'object' | 'array';
+  readonly #numbers = new Map<string, string>();
   constructor(kind: 'object' | 'array') {
     this.kind = kind;
+  }
+
+  /** The first number other than 0 under each path of field names (ING-15). */
+  get numbers(): Map<string, string> {
+    return this.#numbers;
   }
 }
 
@@ -39,6 +45,8 @@ export type RawValue = string | boolean | null | JsonNumber | NestedValue | Repe
 
 /** The fields of one object by name. A Map, because a field name from outside must not reach an object's prototype. */
 export type RawFields = ReadonlyMap<string, RawValue>;
+
+export type RawField = readonly [name: string, value: RawValue];
 
 const SHOWN_LENGTH_MAX = 40;
 

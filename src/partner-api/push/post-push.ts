@@ -41,6 +41,7 @@ import { languageOf } from '../../http/language.ts';
 import { toProblem } from '../../http/problem.ts';
 import { traceIdOf } from '../../http/trace.ts';
 import type { CredentialOwner } from '../../store/partners/credentials.ts';
+import { readIgnoredFieldsOf } from '../../store/pushes/ignored-fields.ts';
 import { readPausedSince } from '../../store/pushes/push-pauses.ts';
 import { findPush, type PushRow } from '../../store/pushes/pushes.ts';
 import type { Store } from '../../store/store.ts';
@@ -178,6 +179,7 @@ async function readPush(
   const isList = format.kind === 'json' && format.source === jsonStations && (await isStationList(body));
   const rules = {
     strict,
+    namesIgnoredFields: !strict,
     keyPartnerId: partner.partnerOrgId,
     ignoresBillMethod: !strict && !isList,
     versioned: partner.versioned,
@@ -267,6 +269,7 @@ async function acceptAndReply(
   return replyAccepted(response, accepted, {
     identity: shownIdentity(requestIdentity.orgCode, requestIdentity.key),
     code: accepted.code,
+    ignoredFields: await readIgnoredFieldsOf(ingest.store, accepted),
     pausedSince: await readPausedSince(ingest.store, requestIdentity.partnerOrgId, accepted.pushId),
     receipts: judgedReceipts(judged.push, judged.rowResults, languageOf(response.req)),
   });
@@ -294,6 +297,7 @@ async function replay(
   return replyAccepted(response.set('Idempotency-Replayed', 'true'), earlier, {
     identity: shownIdentity(requestIdentity.orgCode, requestIdentity.key),
     code: 'IDEMPOTENCY',
+    ignoredFields: await readIgnoredFieldsOf(ingest.store, earlier),
     pausedSince: await readPausedSince(ingest.store, requestIdentity.partnerOrgId, earlier.pushId),
     receipts: storedReceipts(ingest.store, earlier.pushId, languageOf(response.req)),
   });

@@ -18,10 +18,14 @@ export const PUSH_QUERY = [
     type: 'boolean',
     default: false,
   }),
-  query('strict', 'False: ignore and count unknown fields instead of refusing the bill.', {
-    type: 'boolean',
-    default: true,
-  }),
+  query(
+    'strict',
+    'False: ignore unknown fields, and name them in the response, instead of refusing the bill.',
+    {
+      type: 'boolean',
+      default: true,
+    },
+  ),
   query(
     'totalCount',
     'Control total: number of bills. A JSON push may have it in the body instead.',

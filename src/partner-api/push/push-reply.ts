@@ -1,8 +1,13 @@
 /** Writes the answers to a push (ING-5): accepted, accepted before, rejected, or only checked (dry run). */
 import type { Request, Response } from 'express';
-import { type AcceptanceResults, summaryOf } from '../../actions/pushes/accept/acceptance-results.ts';
+import {
+  type AcceptanceResults,
+  listIgnoredFields,
+  summaryOf,
+} from '../../actions/pushes/accept/acceptance-results.ts';
 import type { ReadPush } from '../../actions/pushes/accept/check-rows.ts';
 import { judgedReceipts } from '../../actions/pushes/accept/receipts.ts';
+import type { IgnoredField } from '../../domain/pushes/ignored-fields.ts';
 import type { StoredPushCode } from '../../domain/pushes/push-outcome.ts';
 import type { Receipt } from '../../domain/pushes/receipt.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -33,6 +38,7 @@ export function replyAccepted(
     /** The partner's code and the idempotency key, as one text. */
     readonly identity: string;
     readonly code: StoredPushCode | 'IDEMPOTENCY';
+    readonly ignoredFields: readonly IgnoredField[];
     /** Since when a pause delays the push; null if none does. */
     readonly pausedSince: string | null;
     readonly receipts: AsyncIterable<readonly Receipt[]>;
@@ -54,6 +60,7 @@ export function replyAccepted(
       counts,
       amounts,
       ignoredFieldCount,
+      ignoredFields: details.ignoredFields.map(forPartner),
       expiresAt,
       pausedSince,
     } satisfies Head<Answer<typeof acceptedPushSchema>>,
@@ -75,7 +82,7 @@ export function replyDryRun(
     head: {
       traceId: traceIdOf(request),
       dryRun: true,
-      ignoredFieldCount: push.ignoredFieldCount,
+      ...ignoredOf(push, rowResults),
       ...summaryOf(push, rowResults),
     } satisfies Head<Answer<typeof dryRunSchema>>,
     receipts: judgedReceipts(push, rowResults, languageOf(request)),
@@ -95,7 +102,7 @@ export function replyRejected(
     en: 'No bill was accepted and nothing was stored. The receipts say what to correct.',
     zh: '没有账单被接收，未保存任何数据。请按回执更正。',
   };
-  const members = { counts, amounts, ignoredFieldCount: push.ignoredFieldCount };
+  const members = { counts, amounts, ...ignoredOf(push, rowResults) };
   const problem = toProblem(new RefusedError('invalid', 'REJECTED', detail, members));
   return sendWithReceipts(response, {
     status: problem.status,
@@ -104,4 +111,13 @@ export function replyRejected(
     receipts: judgedReceipts(push, rowResults, languageOf(request)),
     links: {},
   });
+}
+
+function ignoredOf(push: ReadPush, rowResults: AcceptanceResults) {
+  const ignoredFields = listIgnoredFields(push, rowResults).map(forPartner);
+  return { ignoredFieldCount: push.ignoredFieldCount, ignoredFields };
+}
+
+function forPartner({ name, count, hasNumber }: IgnoredField) {
+  return { name, count, hasNumber };
 }

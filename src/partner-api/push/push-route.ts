@@ -88,7 +88,7 @@ function describeContent(): Json {
       schema: {
         ...ref('Push'),
         description:
-          'The schema shows the plain spelling of each field. Also accepted: the array of stations as the whole body, ids as whole numbers, numbers as strings, further zeros (131.8800, 0E-8), months as 202610, and isSupplement as 0 or 1.',
+          'The schema shows the plain spelling of each field. Also accepted: the array of stations as the whole body, ids as whole numbers, numbers as strings, further zeros (131.8800, 0E-8), months as 202610, null for an empty array, and isSupplement as 0 or 1.',
       },
     },
     'application/x-ndjson': {

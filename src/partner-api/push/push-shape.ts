@@ -11,6 +11,7 @@
  */
 import type { Token } from 'stream-json/parser.js';
 import type { PointerScheme, SourceEvent } from '../../actions/pushes/accept/station-source.ts';
+import { noteNestedValue } from '../../domain/pushes/ignored-fields.ts';
 import { JsonNumber, NestedValue, type RawValue, RepeatedValue } from '../../domain/pushes/raw-value.ts';
 import { pointerTo, REFERENCE, REFERENCE_TEXT } from '../../domain/pushes/refusal.ts';
 import type { Text } from '../../domain/text.ts';
@@ -30,9 +31,11 @@ const LIST_NAMES: Partial<Record<Level, string>> = { push: 'stations', station: 
 export class PushShape {
   readonly #pointers: PointerScheme;
   #level: Level;
-  /** While a nested value is skipped: the level to return to, and the current depth inside the value. */
+  /** While a nested value is skipped: the level to return to, and the value. */
   #levelAfterSkip: Level = 'document';
-  #skipDepth = 0;
+  #nested = new NestedValue('object');
+  /** For each open bracket inside that value: the name of the object's current field, or '' in an array. */
+  #nestedKeys: string[] = [];
   /** The name of the field whose value comes next. */
   #key = '';
   #station = new Map<string, RawValue>();
@@ -80,7 +83,8 @@ export class PushShape {
     if (this.#areBillsAnObject) throw this.#refusalOfBills(token);
     switch (token.name) {
       case 'keyValue':
-        this.#key = token.value;
+        if (this.#level === 'skipped') this.#nestedKeys[this.#nestedKeys.length - 1] = token.value;
+        else this.#key = token.value;
         return;
       case 'startObject':
       case 'startArray':
@@ -99,7 +103,7 @@ export class PushShape {
   #open(kind: 'object' | 'array'): void {
     switch (this.#level) {
       case 'skipped':
-        this.#skipDepth += 1;
+        this.#nestedKeys.push('');
         return;
       case 'document':
         if (kind !== 'object')
@@ -178,17 +182,18 @@ export class PushShape {
   }
 
   #skip(kind: 'object' | 'array'): void {
-    this.#readValue(new NestedValue(kind));
+    this.#nested = new NestedValue(kind);
+    this.#readValue(this.#nested);
     this.#levelAfterSkip = this.#level;
     this.#level = 'skipped';
-    this.#skipDepth = 1;
+    this.#nestedKeys = [''];
   }
 
   #close(): void {
     switch (this.#level) {
       case 'skipped':
-        this.#skipDepth -= 1;
-        if (this.#skipDepth === 0) this.#level = this.#levelAfterSkip;
+        this.#nestedKeys.pop();
+        if (this.#nestedKeys.length === 0) this.#level = this.#levelAfterSkip;
         return;
       case 'bill':
         this.#emitBill(this.#bill);
@@ -230,6 +235,7 @@ export class PushShape {
     }
     switch (this.#level) {
       case 'skipped':
+        noteNestedValue(this.#nested, this.#nestedKeys, value);
         return;
       case 'document':
         throw malformed('', {

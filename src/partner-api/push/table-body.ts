@@ -1,6 +1,6 @@
 /** Reads the body of a push as a table, and refuses what a sender without a preview must not get wrong (ING-12). */
 
-import { columnsFor, readBillTable, seemsProposal } from '../../actions/ledger/bill-table.ts';
+import { readBillTable, seemsProposal } from '../../actions/ledger/bill-table.ts';
 import type { IngestLimits } from '../../actions/pushes/accept/limits.ts';
 import {
   LINE_BYTES_MAX,
@@ -12,11 +12,13 @@ import { tooManyBills } from '../../actions/pushes/accept/push-limits.ts';
 import type { SpoolFile } from '../../actions/pushes/accept/spool-file.ts';
 import type { PushEvents, SourceEvent } from '../../actions/pushes/accept/station-source.ts';
 import { PUSH_COLUMNS, type PushColumn } from '../../actions/pushes/push-columns.ts';
-import { billRows, rowPointer, TableEvents } from '../../actions/pushes/table-events.ts';
+import { billRows, rowPointer, TableEvents, unreadFieldOf } from '../../actions/pushes/table-events.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
+import { findNumber } from '../../domain/pushes/ignored-fields.ts';
 import { whyOtherPartner } from '../../domain/pushes/java-fields.ts';
 import { andOthers, joinTexts, type Text } from '../../domain/text.ts';
 import { isFinalRefusal, RefusedError } from '../../errors/errors.ts';
+import { HeadingMatcher } from '../../files/headings.ts';
 import { readTable } from '../../files/read-table.ts';
 import type { FileTable, TableRow } from '../../files/table.ts';
 import type { Db } from '../../store/db.ts';
@@ -24,17 +26,20 @@ import type { Db } from '../../store/db.ts';
 const LISTED_MAX = 5;
 const KNOWN_COLUMNS = Object.keys(PUSH_COLUMNS).join(', ');
 
-/** Headings of amounts that lower what is paid, except sums, differences and our own amounts in our exports. */
-const LOWERS_PAYMENT = /扣|冻结|预付|deduct|frozen|freeze|withh|pre-?(rent|pa)/i;
-const DERIVED = /累计|差异|我方|total|difference|\bour\b/i;
 const PARTNER_ID = /^partner[ _-]?org[ _-]?id$/i;
-const FIELD_OF_A_PROGRAM = /^[a-z]+([A-Z_][A-Za-z0-9]*)+$/;
 /** The reader's name for a column without a heading. Its first value is reported, because the row may be at fault. */
 const NO_HEADING = /^\([A-Z]+\)$/;
 
 const RENT_IS_PAID: Text = {
   en: 'your basis of payment (paymentBasis) is RENT, so we pay the rent and not a proposal. Ask us to change it, or remove the column',
   zh: '贵司的付款依据（paymentBasis）是“按租金”，我方支付租金而非拟付租金。请联系我方更改付款依据，或删除该列',
+};
+
+/** A column of advances is refused even without `strict`, because its sender may mean the proposals (AMT-9). */
+const OF_RENT_BASIS = new HeadingMatcher(PUSH_COLUMNS);
+const PROPOSAL_IS_PAID: Text = {
+  en: 'Your basis of payment (paymentBasis) is PROPOSAL, so a column of advances is not read. Name it preRent if it has the proposed amounts, or remove it.',
+  zh: '贵司的付款依据（paymentBasis）是“按拟付租金”，不读取预付租金列。如该列是拟付租金，请将列名改为“拟付租金”，否则请删除该列。',
 };
 
 export interface TableBodyOptions {
@@ -49,16 +54,24 @@ type BillTable = FileTable<PushColumn> & { readonly basis: PaymentBasis };
 
 export function tableBodyEvents(body: SpoolFile, options: TableBodyOptions): PushEvents {
   const events = new TableEvents();
-  return { pointers: events, batches: readBatches(body, events, options) };
+  const headings = new Map<string, string>();
+  return {
+    pointers: events,
+    batches: readBatches(body, events, headings, options),
+    headingOf: (name) => headings.get(name) ?? name,
+  };
 }
 
+/** @param headings is filled with the heading of each column, before the first event */
 async function* readBatches(
   body: SpoolFile,
   events: TableEvents,
+  headings: Map<string, string>,
   options: TableBodyOptions,
 ): AsyncGenerator<readonly SourceEvent[]> {
   await using table = await readBody(body, options);
   refuseWrongHeadings(table, options.strict);
+  for (const [at, { heading }] of table.layout.columns.entries()) headings.set(unreadFieldOf(at), heading);
   for await (const rows of billRows(options.db, options.partner.partnerOrgId, table)) {
     for (const { row } of rows) refuseWrongRow(row, table, options);
     yield events.eventsOf(rows);
@@ -160,21 +173,13 @@ function refuseWrongRow(
     }
     const otherPartner = PARTNER_ID.test(heading) && whyOtherPartner(row.written[at], partner.partnerOrgId);
     if (otherPartner) throw malformedRow(row, otherPartner);
-    if (!lowersPayment(heading) || !isAmountOtherThanZero(row.written[at])) continue;
-    const shown = JSON.stringify(heading.slice(0, 40));
-    throw malformedRow(row, {
-      en: `The unknown column ${shown} has an amount that may lower the payment. Name the column deductionAmount, freezeAmount or preRent, or remove it.`,
-      zh: `无法识别的列 ${shown} 中的金额可能会减少应付金额。请将列名改为“抵扣金额”“冻结金额”或“${columnsFor(PUSH_COLUMNS, basis).preRent.heading.zh}”，或删除该列。`,
-    });
+    if (
+      basis === 'PROPOSAL' &&
+      findNumber(row.written[at]) !== null &&
+      OF_RENT_BASIS.findKnown(heading) === 'preRent'
+    )
+      throw malformedRow(row, PROPOSAL_IS_PAID);
   }
-}
-
-function lowersPayment(heading: string): boolean {
-  return LOWERS_PAYMENT.test(heading) && !DERIVED.test(heading) && !FIELD_OF_A_PROGRAM.test(heading);
-}
-
-function isAmountOtherThanZero(cell: string): boolean {
-  return /^[-¥￥(\s]*[0-9][0-9,.]*[元)\s]*$/.test(cell) && /[1-9]/.test(cell);
 }
 
 function malformedRow(row: Pick<TableRow, 'sheet' | 'rowNo'>, why: Text): RefusedError {

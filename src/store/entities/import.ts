@@ -112,6 +112,7 @@ export const FileImportPiece = defineTable({
   },
 });
 
+/** Also has the questions and answers about the ignored fields of pushes (`store/pushes/ignored-fields.ts`). */
 export const AssignedHeading = defineTable({
   name: 'AssignedHeading',
   tableName: 'import_heading',

@@ -170,6 +170,8 @@ export const PartnerBill = defineTable({
     preRentApprovedReason: text(500).nullable(),
     pushId: id(),
     pushRowNo: p.integer().unsigned(),
+    /** Copied from the pushed row, which is removed by age (VER-34). */
+    ignoredMarks: text(64).nullable(),
     acceptNo: id(),
     dataVersion: id().defaultRaw('0'),
     contentHash: digest(),

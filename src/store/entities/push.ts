@@ -2,6 +2,7 @@
 
 import { p } from '@mikro-orm/core';
 import type { PushState } from '../../domain/pushes/funnel.ts';
+import type { IgnoredField } from '../../domain/pushes/ignored-fields.ts';
 import type { StoredPushCode } from '../../domain/pushes/push-outcome.ts';
 import type { RefusalReason } from '../../domain/pushes/refusal.ts';
 import type { CodedText } from '../../domain/tasks/task-error.ts';
@@ -46,6 +47,8 @@ export const Push = defineTable({
     acceptedAmount: money().default('0.00'),
     refusedAmount: money().default('0.00'),
     ignoredFieldCount: counter(),
+    /** Null if there are none, and for imports and the pushes of earlier releases (ING-15). */
+    ignoredFields: json().$type<IgnoredField[]>().nullable(),
     acceptedAt: createdAt(),
     expiresAt: instant(),
     /**
@@ -157,6 +160,8 @@ export const PushedRow = defineTable({
     settlementBatchNo: text(64).nullable(),
     isSupplement: flag(),
     dataVersion: id().nullable(),
+    /** Which of the push's `ignoredFields` have a number for this bill; null if none has (VER-34). */
+    ignoredMarks: text(64).nullable(),
   },
 });
 

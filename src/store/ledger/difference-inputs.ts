@@ -45,6 +45,7 @@ const PARTNER_BILL_SIDE = sql`${partnerBill.id.as('billId')}, ${partnerAccount.i
     COALESCE(${partnerBill.deductionAmount}, 0.00) ${AS.text('deduction')},
     ${pick(partnerBill, 'paymentBasis', 'comparesDeductions', 'ourAmounts', 'acceptedAmounts', 'raisedTo', 'cutTo')},
     ${pick(partnerBill, 'partnerQueryStatus', 'paymentStatus', 'paidAmount', 'pushId', 'acceptNo', 'dataVersion')},
+    ${pick(partnerBill, 'ignoredMarks')},
     ${isEnteredByUs(partnerBill)} ${AS.numeric('isEnteredByUs')}, ${wasAsked(partnerBill)} ${AS.numeric('wasAsked')}`;
 
 export async function listPartnerBillSides(db: Db, billIds: readonly string[]): Promise<PartnerBillSide[]> {

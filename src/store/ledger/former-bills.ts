@@ -53,6 +53,7 @@ const PUSHED = [
   'lastPushTime',
   'pushId',
   'pushRowNo',
+  'ignoredMarks',
   'acceptNo',
   'dataVersion',
   'comparesDeductions',

@@ -31,6 +31,7 @@ import {
   alias,
   assign,
   columnNames,
+  is,
   joined,
   pick,
   type RowOf,
@@ -52,7 +53,7 @@ const pushedRow = alias(PushedRow, 'r');
 const withdrawn = alias(WithdrawnBill, 'withdrawn');
 
 /** Columns that have the same name in the pushed row. */
-const COPIED = [...BILL_CONTENT, 'contentHash'] as const;
+const COPIED = [...BILL_CONTENT, 'contentHash', 'ignoredMarks'] as const;
 
 /**
  * The columns that a later push overwrites, even with null (STA-10), and their new values. Values are never added up.
@@ -96,11 +97,15 @@ const PREVIOUS_VALUES = sql`IF(${joined(
   ', ',
 )}))`;
 
-/** The content hash cannot tell this, because it also covers the row's id and version. */
-const IS_UNCHANGED = joined(
+/**
+ * The content hash cannot tell this, because it also covers the row's id and version. A number in an ignored field may
+ * have changed, and a rejected bill that has lost such a number is corrected (VER-34).
+ */
+const IS_UNCHANGED = sql`${joined(
   BILL_CONTENT.map((name) => sql`${partnerBill[name]} <=> ${pushedRow[name]}`),
   ' AND ',
-);
+)} AND ${pushedRow.ignoredMarks} IS NULL
+  AND (${partnerBill.ignoredMarks} IS NULL OR ${is(partnerBill.partnerQueryStatus, 'VERIFIED')})`;
 
 const UPDATE = sql`UPDATE ${push}
   STRAIGHT_JOIN ${pushedRow} ON ${pushedRow.pushId} = ${push.pushId}

@@ -97,6 +97,7 @@ import { Migration20270530PersonlessTokens } from './20270530-personless-tokens.
 import { Migration20270601DataGap } from './20270601-data-gap.ts';
 import { Migration20270605DataConversions } from './20270605-data-conversions.ts';
 import { Migration20270606DataMarks } from './20270606-data-marks.ts';
+import { Migration20270610IgnoredFields } from './20270610-ignored-fields.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -196,4 +197,5 @@ export const migrations = [
   Migration20270601DataGap,
   Migration20270605DataConversions,
   Migration20270606DataMarks,
+  Migration20270610IgnoredFields,
 ];

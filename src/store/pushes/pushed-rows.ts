@@ -37,6 +37,7 @@ export interface NewPushedRow {
   readonly contentHash: string;
   readonly station: StationValues;
   readonly bill: BillValues;
+  readonly ignoredMarks?: string | null;
 }
 
 /** Inserts rows and their places. Pass a few hundred rows at a time, in ascending order of their numbers. */
@@ -91,6 +92,7 @@ function rowValues(pushId: string, { refusal, ...row }: NewPushedRow) {
     settlementBatchNo: bill.settlementBatchNo,
     isSupplement: bill.isSupplement ?? 0,
     dataVersion: bill.dataVersion?.toString() ?? null,
+    ignoredMarks: row.ignoredMarks ?? null,
   } satisfies WithEveryField;
 }
 

@@ -1,6 +1,7 @@
 /** Statements on pushes as a whole: their totals, their numbers and their idempotency keys (ING-6). */
 
 import { CLOCKS_APART_MAX_MS } from '../../domain/clocks.ts';
+import type { IgnoredField } from '../../domain/pushes/ignored-fields.ts';
 import type { PushAmounts, PushCode, PushCounts, StoredPushCode } from '../../domain/pushes/push-outcome.ts';
 import type { Db } from '../db.ts';
 import { Installation } from '../entities/installation.ts';
@@ -25,6 +26,7 @@ export interface NewPush {
   readonly counts: PushCounts;
   readonly amounts: PushAmounts;
   readonly ignoredFieldCount: number;
+  readonly ignoredFields?: readonly IgnoredField[];
   /** For how many days a request with the same idempotency key counts as a repetition. */
   readonly identityDays: number;
 }
@@ -51,6 +53,7 @@ export async function insertPush(db: Db, push: NewPush): Promise<string> {
       acceptedAmount: push.amounts.accepted,
       refusedAmount: push.amounts.refused,
       ignoredFieldCount: push.ignoredFieldCount,
+      ignoredFields: push.ignoredFields?.length ? JSON.stringify(push.ignoredFields) : null,
       acceptedAt: sql`NOW(3)`,
       expiresAt: sql`GREATEST(NOW(3), FROM_UNIXTIME(${earliestMs} / 1000)) + INTERVAL ${push.identityDays} DAY`,
     }),

@@ -182,7 +182,7 @@ describe('checking a pushed bill', () => {
     const many = bill(Object.fromEntries([...'abcdefg'].map((name) => [name, 'x'])));
     expect(many.refusal?.message.en).to.contain('Remove "a", "b", "c", "d", "e" and 2 more:');
     const lenient = bill({ colour: 'red', size: null }, { strict: false });
-    expect([lenient.refusal, lenient.ignoredCount]).to.deep.equal([null, 2]);
+    expect([lenient.refusal, lenient.ignored.length]).to.deep.equal([null, 2]);
   });
 
   it('DEC-1 a field named __proto__ is treated like any other field', () => {
@@ -347,9 +347,9 @@ describe('checking a pushed station', () => {
 
   it('DEC-17 DEC-1 an unknown field of a station refuses all its rows', () => {
     expect(station({ partnerStationNo: 'S', owner: 'x' }).refusal?.pointer).to.equal('/stations/4/owner');
-    expect(station({ partnerStationNo: 'S', owner: 'x' }, { strict: false })).to.include({
+    expect(station({ partnerStationNo: 'S', owner: 'x' }, { strict: false })).to.deep.include({
       refusal: null,
-      ignoredCount: 1,
+      ignored: [['owner', 'x']],
     });
   });
 });

@@ -2,7 +2,7 @@
  * Accepts a push in one transaction; if it fails, the partner does not get a 202 (ING-6).
  *
  * The transaction writes, in this order: the push, its entry in the list of open pushes, the request's identity, the
- * rows with their places, one task for each station, and last the push's accept number. After the commit the stage
+ * rows with their places, one task for each station, the questions about ignored fields, and last the push's accept number. After the commit the stage
  * `bill-station` is woken for the partner. Rows are numbered by station and month, so that the rows of a station lie
  * together; receipts keep the order of the request.
  *
@@ -16,6 +16,7 @@ import { routeOf } from '../../../../queues/route.ts';
 import { inSteps } from '../../../domain/in-steps.ts';
 import { isBillMonth } from '../../../domain/month.ts';
 import { tracedBy } from '../../../domain/parent-trace.ts';
+import { listAskedNames, markOf } from '../../../domain/pushes/ignored-fields.ts';
 import type { PushAmounts, PushCode, PushCounts } from '../../../domain/pushes/push-outcome.ts';
 import type { StationValues } from '../../../domain/pushes/pushed-fields.ts';
 import { readRowLine } from '../../../domain/pushes/row-line.ts';
@@ -23,6 +24,7 @@ import { stationTaskCode } from '../../../domain/tasks/task-codes.ts';
 import { acceptTasks } from '../../../engine/accept-tasks.ts';
 import { BusyError } from '../../../errors/errors.ts';
 import { numberPush } from '../../../store/installation/short-numbers.ts';
+import { askAboutFields, readFieldAnswers } from '../../../store/pushes/ignored-fields.ts';
 import { openPushes } from '../../../store/pushes/open-pushes.ts';
 import {
   insertIdentity,
@@ -36,7 +38,7 @@ import { insertPush, takeAcceptNo } from '../../../store/pushes/pushes.ts';
 import type { Store } from '../../../store/store.ts';
 import type { TaskSeed } from '../../../store/tasks/tasks.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import type { AcceptanceResults } from './acceptance-results.ts';
+import { type AcceptanceResults, listIgnoredFields } from './acceptance-results.ts';
 import { type ReadPush, readStationLine } from './check-rows.ts';
 import { refusalOf } from './receipts.ts';
 import { type RowOrder, type StationRange, stationRanges } from './row-order.ts';
@@ -97,21 +99,36 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpire
   const { push, order, rowResults, partnerOrgId } = acceptance;
   // A range is a station's first and last `rowNo`. A station without an accepted row has no range, and gets no task.
   const { ranges, stationCount } = stationRanges(order, rowResults);
+  const ignoredFields = listIgnoredFields(push, rowResults);
+  const asked = listAskedNames(ignoredFields);
+  const answers = await readFieldAnswers(tx, partnerOrgId, asked);
+  // A field that is known to be harmless leaves no mark, so its bills cost no more than others.
+  const doubtful = ignoredFields.reduce(
+    (marks, { name }, at) => (answers.get(name) === 'HARMLESS' ? marks : marks | markOf(at)),
+    0n,
+  );
   const pushId = await insertPush(tx, {
     ...acceptance,
     stationCount,
     ignoredFieldCount: push.ignoredFieldCount,
+    ignoredFields,
   });
   await numberPush(tx, pushId);
   await openPushes(tx, [pushId]);
   await storeIdentity(tx, acceptance, pushId, replacesExpired);
-  await writeRows(tx, acceptance, pushId);
+  await writeRows(tx, acceptance, pushId, doubtful);
   for (const some of inSteps(ranges, TASKS_AT_ONCE_MAX)) {
     await acceptTasks(
       tx,
       some.map((station) => stationTask(station, pushId, acceptance)),
     );
   }
+  await askAboutFields(
+    tx,
+    partnerOrgId,
+    pushId,
+    asked.filter((name) => !answers.has(name)),
+  );
   await acceptance.writeAlso?.(tx, pushId);
   // Must be last: it locks the partner's row until the commit, so that the numbers are in the order of the commits.
   await takeAcceptNo(tx, partnerOrgId, pushId);
@@ -136,11 +153,17 @@ async function storeIdentity(
 /**
  * Reads more rows at a time than it writes, because the rows of a station may lie anywhere in the temporary file. While
  * the database writes one group of rows, the next one is prepared.
+ * @param doubtful the marks of the ignored fields for which bills wait
  */
-async function writeRows(tx: Transaction, acceptance: Acceptance, pushId: string): Promise<void> {
+async function writeRows(
+  tx: Transaction,
+  acceptance: Acceptance,
+  pushId: string,
+  doubtful: bigint,
+): Promise<void> {
   const months = new Set<string>();
   let writing: Promise<void> = Promise.resolve();
-  for await (const rows of rowsToWrite(acceptance)) {
+  for await (const rows of rowsToWrite(acceptance, doubtful)) {
     for (const { shownMonth } of rows) if (shownMonth !== null) months.add(shownMonth);
     await writing;
     writing = insertPushedRows(tx, pushId, rows);
@@ -155,7 +178,10 @@ async function writeRows(tx: Transaction, acceptance: Acceptance, pushId: string
  * Reads the checked rows back from the push's temporary file (`push.lines`), in groups. `order` lists their indexes,
  * sorted by station and month. A row's position in it gives its `rowNo`.
  */
-async function* rowsToWrite({ push, order, rowResults }: Acceptance): AsyncGenerator<NewPushedRow[]> {
+async function* rowsToWrite(
+  { push, order, rowResults }: Acceptance,
+  doubtful: bigint,
+): AsyncGenerator<NewPushedRow[]> {
   let rowNo = 0;
   for (const step of inSteps(order, ROWS_READ_AT_ONCE_MAX)) {
     const indexes = [...step];
@@ -163,7 +189,7 @@ async function* rowsToWrite({ push, order, rowResults }: Acceptance): AsyncGener
     const stations = await stationValues(push, indexes);
     for (const some of inSteps([...indexes.entries()], ROWS_WRITTEN_AT_ONCE_MAX))
       yield some.map(([at, index]) =>
-        newRow(push, rowResults, { index, rowNo: ++rowNo, line: lines[at]!, stations }),
+        newRow(push, rowResults, { index, rowNo: ++rowNo, line: lines[at]!, stations, doubtful }),
       );
   }
 }
@@ -181,11 +207,12 @@ async function stationValues(push: ReadPush, indexes: readonly number[]): Promis
 function newRow(
   push: ReadPush,
   rowResults: AcceptanceResults,
-  from: { index: number; rowNo: number; line: string; stations: StationsByContent },
+  from: { index: number; rowNo: number; line: string; stations: StationsByContent; doubtful: bigint },
 ): NewPushedRow {
   const { index, rowNo, stations } = from;
   const line = readRowLine(from.line);
   const stationIndex = push.rows.stationIndex(index);
+  const marks = (push.ignored?.marksOf(index) ?? 0n) & from.doubtful;
   return {
     rowNo,
     receiptIndex: index,
@@ -198,6 +225,7 @@ function newRow(
     contentHash: push.rows.contentHash(index),
     station: stations.get(push.stations.contentIndex(stationIndex))!,
     bill: line.values,
+    ignoredMarks: marks === 0n ? null : marks.toString(16),
   };
 }
 

@@ -5,6 +5,7 @@
  * rows takes no more memory than another.
  */
 import { centsText } from '../../../domain/decimal-text.ts';
+import type { IgnoredField } from '../../../domain/pushes/ignored-fields.ts';
 import {
   judgeRow,
   LOCK_ANSWERS,
@@ -120,6 +121,10 @@ export class AcceptanceResults {
     const { rows } = this.#push;
     return rows.monthNumber(a) === rows.monthNumber(b) && this.stationNoOf(a) === this.stationNoOf(b);
   }
+}
+
+export function listIgnoredFields(push: ReadPush, rowResults: AcceptanceResults): IgnoredField[] {
+  return push.ignored?.list(push.rows.length, (index) => rowResults.isAccepted(index)) ?? [];
 }
 
 export interface PushSummary {

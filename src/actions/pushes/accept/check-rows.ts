@@ -23,6 +23,7 @@ import { ContentDigest } from './content-digest.ts';
 import type { RowLimits } from './limits.ts';
 import { LineSpool } from './line-spool.ts';
 import { PushLimits } from './push-limits.ts';
+import { ReadIgnored } from './read-ignored.ts';
 import { ReadRows } from './read-rows.ts';
 import { detached, ReadStations } from './read-stations.ts';
 import type { BillEvent, PointerScheme, PushEvents, SourceEvent, StationEvent } from './station-source.ts';
@@ -40,6 +41,8 @@ export interface ReadPush extends AsyncDisposable {
   /** The bills whose rent is not a valid amount, with JSON pointers to the first of them. */
   readonly unreadableRents: { readonly count: number; readonly pointers: readonly string[] };
   readonly ignoredFieldCount: number;
+  /** Null unless the rules ask for the names of the ignored fields. */
+  readonly ignored: ReadIgnored | null;
   /** Covers the normalised rows, in the order of the request, and the totals (ING-2). */
   readonly contentDigest: string;
 }
@@ -58,6 +61,7 @@ export async function checkRows(
     const reader = new PushReader(lines, events.pointers, new TopFields(rules, totals), {
       rules,
       limits,
+      ignored: rules.namesIgnoredFields ? new ReadIgnored(events.headingOf) : null,
     });
     for await (const batch of events.batches) {
       for (const event of batch) reader.take(event);
@@ -93,6 +97,7 @@ class PushReader {
   readonly #topFields: TopFields;
   readonly #pointers: PointerScheme;
   readonly #stations: ReadStations;
+  readonly #ignored: ReadIgnored | null;
   readonly #rows = new ReadRows();
   readonly #digest = new ContentDigest();
   readonly #unreadablePointers: string[] = [];
@@ -108,7 +113,7 @@ class PushReader {
     lines: LineSpool,
     pointers: PointerScheme,
     topFields: TopFields,
-    { rules, limits }: { rules: RowRules; limits: RowLimits },
+    { rules, limits, ignored }: { rules: RowRules; limits: RowLimits; ignored: ReadIgnored | null },
   ) {
     this.#lines = lines;
     this.#pointers = pointers;
@@ -116,6 +121,7 @@ class PushReader {
     this.#rules = rules;
     this.#limits = new PushLimits(limits);
     this.#topFields = topFields;
+    this.#ignored = ignored;
   }
 
   take(event: SourceEvent): void {
@@ -127,6 +133,7 @@ class PushReader {
   end(): ReadPush {
     const totals = this.#topFields.totals;
     const lines = this.#lines;
+    this.#ignored?.addOfPush(this.#topFields.ignored);
     return {
       rules: this.#rules,
       stations: this.#stations,
@@ -135,7 +142,8 @@ class PushReader {
       totals,
       cents: this.#cents,
       unreadableRents: { count: this.#unreadableCount, pointers: this.#unreadablePointers },
-      ignoredFieldCount: this.#ignoredCount + this.#topFields.ignoredCount,
+      ignoredFieldCount: this.#ignoredCount + this.#topFields.ignored.length,
+      ignored: this.#ignored,
       contentDigest: this.#digest.end(totals),
       [Symbol.asyncDispose]: () => lines[Symbol.asyncDispose](),
     };
@@ -157,7 +165,8 @@ class PushReader {
       invalid: bill.refusal !== null,
       contentHash: hash('sha256', bill.content),
     });
-    this.#ignoredCount += bill.ignoredCount;
+    this.#ignoredCount += bill.ignored.length;
+    this.#ignored?.addOfRows(bill.ignored, this.#rows.length - 1, this.#rows.length);
     if (rentCents === null) this.#listUnreadable(pointer);
     else this.#cents += rentCents;
   }
@@ -173,8 +182,9 @@ class PushReader {
       this.#rows.setContentHash(index, contentHash);
       this.#digest.add(contentHash);
     }
+    this.#ignoredCount += station.ignored.length;
+    this.#ignored?.addOfRows(station.ignored, this.#firstRowOfStation, this.#rows.length);
     this.#firstRowOfStation = this.#rows.length;
-    this.#ignoredCount += station.ignoredCount;
     this.#methods.clear();
   }
 

@@ -46,6 +46,8 @@ export interface PointerScheme {
 export interface PushEvents {
   readonly pointers: PointerScheme;
   readonly batches: AsyncIterable<readonly SourceEvent[]>;
+  /** For a table: the heading of an unknown field's column. */
+  readonly headingOf?: (name: string) => string;
 }
 
 export function eventsOf(source: StationSource, body: SpoolFile): PushEvents {

@@ -6,7 +6,7 @@ import type { RowRules } from '../../../domain/pushes/check-row.ts';
 import { whyOtherPartner } from '../../../domain/pushes/java-fields.ts';
 import type { ControlTotals } from '../../../domain/pushes/push-outcome.ts';
 import { TOTAL_FIELDS } from '../../../domain/pushes/pushed-fields.ts';
-import { type RawValue, RepeatedValue, showRaw } from '../../../domain/pushes/raw-value.ts';
+import { type RawField, type RawValue, RepeatedValue, showRaw } from '../../../domain/pushes/raw-value.ts';
 import { pointerTo } from '../../../domain/pushes/refusal.ts';
 import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
@@ -16,7 +16,7 @@ export class TopFields {
   readonly #query: ControlTotals;
   #count: number | null = null;
   #amount: string | null = null;
-  #ignoredCount = 0;
+  readonly #ignored: RawField[] = [];
 
   /** @param query the totals in the request's query */
   constructor(rules: RowRules, query: ControlTotals) {
@@ -32,8 +32,9 @@ export class TopFields {
     };
   }
 
-  get ignoredCount(): number {
-    return this.#ignoredCount;
+  /** Read it at the end of the body: a nested value is filled after its event. */
+  get ignored(): readonly RawField[] {
+    return this.#ignored;
   }
 
   /** @throws RefusedError 400 if a value is not valid, a field is sent twice, or, in strict mode, a field is unknown */
@@ -49,7 +50,7 @@ export class TopFields {
       const why = whyOtherPartner(value, this.#rules.keyPartnerId);
       if (why !== null) throw malformed(name, why);
     } else if (this.#rules.strict) throw unknownField(name);
-    else this.#ignoredCount += 1;
+    else this.#ignored.push([name, value]);
   }
 }
 

@@ -3,6 +3,7 @@
  * (INB-1). Every view of Today reads all of them, so a source uses a month's counted figures or an index, never its bills.
  */
 import { HOUSEHOLD_EVENTS_WAITING } from '../../household-events/inbox-source.ts';
+import { FIELDS_UNANSWERED } from '../../pushes/ignored-fields.ts';
 import { RENT_PLAN_SOURCES } from '../../rent-plans/inbox-sources.ts';
 import { BILL_SOURCES, FAILED_TRANSFERS } from './of-bills.ts';
 import { OPERATION_SOURCES } from './of-operations.ts';
@@ -15,6 +16,7 @@ export const SOURCES: readonly InboxSource[] = [
   FAILED_TRANSFERS,
   PAYMENT_HOLD,
   DATA_GAP,
+  FIELDS_UNANSWERED,
   ...BILL_SOURCES,
   ...PAYMENT_SOURCES,
   ...OWNER_SOURCES,
