@@ -141,6 +141,7 @@ export const TABLE_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string,
   'Bank results and payment results': {
     unmatched_result:
       'A bank result with its status: booked, duplicate, open or dismissed. Despite its name, the table also contains results that matched the books.',
+    final_reason: 'A bank’s failure reason that a clerk has marked as always final.',
     report_hold:
       'A station to which an unidentified payment may belong. The station is not paid while that bank result is open.',
     fi_resident_income_payment_fact:

@@ -24,7 +24,8 @@ import {
   verify,
 } from '../support/worlds/payments.ts';
 
-const INTERNAL = 'only for colleagues';
+/** It also serves as the bank's reason, so it is one that is known to be final (RES-15). */
+const INTERNAL = 'Insufficient funds';
 const PAID_TIME = '2026-02-01T08:00:00.000Z';
 const RETURNED_TIME = '2026-02-03T08:00:00.000Z';
 

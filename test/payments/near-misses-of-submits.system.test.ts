@@ -219,7 +219,7 @@ describe('payment: rows that miss one condition', () => {
       const file = [
         { orderBillId: paid },
         { orderBillId: excluded },
-        { orderBillId: failed, result: 'failed', reason: 'x'.repeat(256) },
+        { orderBillId: failed, result: 'failed', reason: 'Account closed' },
       ];
       const send = async () => endsOf(await sendFile(importResultFile, file));
       expect(await send()).to.deep.equal(['PAID', 'BILL_NOT_LOCKED*', 'FAILED']);
@@ -229,10 +229,10 @@ describe('payment: rows that miss one condition', () => {
         { ...submit, stationSelection: null },
         { afterId: '0', limit: 3 },
       );
-      expect(bills.map((bill) => [bill.paidAmount, bill.failureReason?.length])).to.deep.equal([
+      expect(bills.map((bill) => [bill.paidAmount, bill.failureReason ?? undefined])).to.deep.equal([
         ['100.00', undefined],
         ['0.00', undefined],
-        ['0.00', 255],
+        ['0.00', 'Account closed'],
       ]);
     });
 

@@ -22,6 +22,7 @@ const SMALL_TABLES = [
   'console_secret',
   'console_user',
   'event_callback',
+  'final_reason',
   'installation',
   'job_control',
   'login_identity',

@@ -77,8 +77,8 @@ describe('control: roles', () => {
       [/ \/payment-hold\/explanations/, 'clerk'],
       [/ \/payment-hold\b/, 'admin'],
       [/ \/(backup-status|sign-off-rule)\b/, 'admin'],
-      [/ \/unknown-payments\b/, 'clerk'],
       [/\/field-answers$/, 'clerk'],
+      [/ \/(unknown-payments|final-reasons)\b/, 'clerk'],
       [/\/(owner-decisions|household-event)/, 'clerk'],
       [
         / \/(notes|overpayment-|earlier-payments|proposal-approvals|unmatched-results|partner-bills|platform-bills|bill-withdrawals|snapshots|(bulk-)?verifications|(double-)?payment-)/,

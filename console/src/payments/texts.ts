@@ -301,7 +301,10 @@ export const payments = (t: Say, language: Language) => ({
       t(`Select ${household} ${month}`, `勾选 ${household} ${month}`),
     results: (count: string) => t(`Record bank results (${count})`, `录入所选 ${count} 张的银行结果`),
     resultsTitle: t('Bank results', '银行结果'),
-    resultsAbout: t('Enter the amounts that the bank has paid.', '请填写银行实际支付的金额。'),
+    resultsAbout: t(
+      'Enter the amounts that the bank has paid. A failure with an unfamiliar reason must also be confirmed under “Bank results”.',
+      '请填写银行实际支付的金额。失败原因无法识别时，还须在“银行结果”中确认。',
+    ),
     outcomes: { PAID: t('Paid', '已付'), FAILED: t('Payment failed', '付款失败') },
     paidDate: t('Payment date', '付款日期'),
     failureReason: (household: string) =>

@@ -1,6 +1,7 @@
 /**
- * Brings the journal up to date, and judges each open line of the bank again (REC-4 to REC-6). It books nothing. Each
- * step is a transaction, and a run that was interrupted is simply repeated.
+ * Brings the journal up to date, and judges each open line of the bank again (REC-4 to REC-6). It books nothing, except
+ * the outcome of a failure that may not be final (RES-16). Each step is a transaction, and a run that was interrupted is
+ * simply repeated.
  *
  * Protected by: the lock of each account (REC-13).
  */
@@ -27,6 +28,7 @@ import { listBankStatements } from '../../store/bank/statements.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { forgetProvedPeriod } from '../payments/hold/bank-evidence.ts';
+import { decideUncertainFailures } from './decide-failures.ts';
 import { matchBookedBankResults } from './match-booked.ts';
 import { type RecentLists, readBooks, readSums } from './read-books.ts';
 import { reportLines } from './report-lines.ts';
@@ -50,7 +52,8 @@ export function reconcileRegularly(): BackgroundJob {
  * @returns false if an account had to wait for the import or removal of a statement
  */
 export async function reconcile(store: Store, stopping?: AbortSignal, accountId?: string): Promise<boolean> {
-  const accounts = (await listAccounts(store)).filter(({ id }) => id === (accountId ?? id));
+  const all = await listAccounts(store);
+  const accounts = all.filter(({ id }) => id === (accountId ?? id));
   await writeJournal(store, accounts, stopping);
   const statements = Map.groupBy(
     await listBankStatements(
@@ -63,6 +66,7 @@ export async function reconcile(store: Store, stopping?: AbortSignal, accountId?
   const withWork = await listAccountsWithWork(store, [...statements.keys()]);
   for (const account of ready.filter(({ id }) => withWork.includes(id)))
     await reconcileAccount(store, account, stopping);
+  if (ready.length > 0 && !stopping?.aborted) await decideUncertainFailures(store, all);
   await forgetProvedPeriod(store);
   return ready.length === statements.size;
 }

@@ -129,6 +129,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   autoVerifyUpTo: money('verified automatically up to', '自动核对上限'),
   bankCode: field('bank code', '联行号'),
   bankName: field('bank', '开户行'),
+  bankReason: field('the bank’s reason', '银行说明'),
   province: field('bank’s province', '开户省份'),
   city: field('bank’s city', '开户城市'),
   customerNo: field('customer number', '客户号'),

@@ -119,6 +119,8 @@ const WORDS = {
   PAYMENT_RESULTS: { en: 'Record bank results', zh: '录入银行结果' },
   PAYMENT_RESULTS_BOOK: { en: 'Book unmatched bank results', zh: '不符的银行结果入账' },
   PAYMENT_RESULTS_DISMISS: { en: 'Dismiss unmatched bank results', zh: '忽略不符的银行结果' },
+  FINAL_REASON_ADD: { en: 'Mark a failure reason as final', zh: '将失败原因设为最终失败' },
+  FINAL_REASON_REMOVE: { en: 'Remove a final failure reason', zh: '删除最终失败原因' },
   PAYMENT_RESULTS_REOPEN: { en: 'Reopen bank results', zh: '重新打开银行结果' },
   PAYMENT_RESULTS_REPEAT: { en: 'Mark bank results as duplicates', zh: '认定银行结果为重复' },
   PAYMENT_RESULTS_TAKE_BACK: { en: 'Reverse the booking of bank results', zh: '冲销银行结果的入账' },

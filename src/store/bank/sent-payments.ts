@@ -13,8 +13,10 @@ import {
   PaymentListWithdrawal,
 } from '../entities/payment-list.ts';
 import { PaymentFact, PaymentFailure } from '../entities/payment-result.ts';
+import { UnmatchedResult } from '../entities/unmatched-result.ts';
 import { referenceOf } from '../payments/lists/payment-list-lines.ts';
 import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts';
+import { isOpenUncertainFailure } from '../payments/results/bank-results.ts';
 import { AS, alias, is, matches, outerAlias, pick, type RowOf, type Statement, sql } from '../statement.ts';
 import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
 import type { Account } from './accounts.ts';
@@ -31,6 +33,7 @@ const payee = outerAlias(BankAccount, 'payee');
 const failure = alias(PaymentFailure, 'x');
 const fact = alias(PaymentFact, 'f');
 const entry = alias(JournalLine, 'j');
+const uncertain = alias(UnmatchedResult, 'u');
 
 const SENT = sql`${pick(company, 'paymentOrderVersionId', 'projectCompanyId')}, ${pick(list, 'paymentOrderId', 'createTime')},
   ${pick(order, 'orderNo')}, ${pick(batch, 'batchNo', 'payingAccountId')},
@@ -77,20 +80,29 @@ export function sumPaymentsOf(db: Db, keys: readonly string[]): Promise<RowOf<ty
 const LISTED = sql`${pick(line, 'orderBillId', 'paymentOrderVersionId', 'projectCompanyId', 'batchNo', 'amount')}, ${referenceOf(line)} ${AS.text('reference')}`;
 const FAILED = sql`${LISTED}, ${pick(failure, 'returned')}`;
 
-/** The bills that have failed, or have come back without a booked payment. */
+/**
+ * The bills that have failed, or have come back without a booked payment. A failure that may not be final counts too,
+ * so that the statement is compared with it (RES-16).
+ */
 export function listFailedBills(db: Db, sums: readonly SentSum[]): Promise<RowOf<typeof FAILED>[]> {
+  const orderIds = sums.map((one) => one.paymentOrderId);
   return db.many(
     sql`SELECT DISTINCT ${FAILED} FROM ${failure.by('idx_payment_failure_order')}
           STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${failure.orderBillId}
-         WHERE ${failure.paymentOrderId} IN (${sums.map((one) => one.paymentOrderId)})
-           AND (SELECT COUNT(*) FROM ${fact.by('uk_payment_event')} WHERE ${fact.eventId} = ${failure.eventId}) = 0`,
+         WHERE ${failure.paymentOrderId} IN (${orderIds})
+           AND (SELECT COUNT(*) FROM ${fact.by('uk_payment_event')} WHERE ${fact.eventId} = ${failure.eventId}) = 0
+        UNION SELECT ${LISTED}, 0 FROM ${uncertain.by('idx_unmatched_status')}
+          STRAIGHT_JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${uncertain.orderBillId}
+         WHERE ${isOpenUncertainFailure(uncertain)} AND ${uncertain.paymentOrderId} IN (${orderIds})`,
   );
 }
 
 const BILL = sql`${LISTED}, ${pick(bill, 'partnerOrgId', 'paymentOrderId', 'platformStationId', 'billYearMonth')},
   ${pick(keptNames, 'payeeId')}, ${pick(payee, 'lastFour')}, COALESCE(${payee.holder}, ${line.householdName}) ${AS.textOrNull('holder')},
-  (SELECT MAX(${failure.failedTime}) FROM ${failure.by('idx_payment_failure_bill')}
-    WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}) ${AS.textOrNull('failedTime')}`;
+  COALESCE((SELECT MAX(${failure.failedTime}) FROM ${failure.by('idx_payment_failure_bill')}
+    WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}),
+   (SELECT MAX(COALESCE(${uncertain.resultTime}, ${uncertain.createTime})) FROM ${uncertain.by('idx_unmatched_order_bill')}
+    WHERE ${uncertain.orderBillId} = ${bill.id} AND ${isOpenUncertainFailure(uncertain)})) ${AS.textOrNull('failedTime')}`;
 export type SentBill = RowOf<typeof BILL>;
 
 function listBills(db: Db, indexedTable: Statement, condition: Statement): Promise<SentBill[]> {

@@ -87,3 +87,17 @@ export const BankResultHold = defineTable({
   indexes: [{ name: 'idx_report_hold_report', properties: ['reportId'] }],
   properties: { platformStationId: id().primary(), reportId: id().primary() },
 });
+
+/** A failure reason that a clerk has taught as final (RES-15). */
+export const FinalReason = defineTable({
+  name: 'FinalReason',
+  tableName: 'final_reason',
+  uniques: [{ name: 'uk_final_reason', properties: ['reasonDigest'] }],
+  properties: {
+    id: id().primary(),
+    /** Of the reason without its digits. */
+    reasonDigest: digest(),
+    bankReason: text(255),
+    createdBy: text(80),
+  },
+});

@@ -279,7 +279,12 @@ describe('the last check before the bank', function () {
       const { orderBillId } = (await first.order.bills()).find(
         (one) => one.platformStationId === first.company.id,
       )!;
-      const failure = { eventId: `closed-${orderBillId}`, orderBillId, outcome: 'FAILED', reason };
+      const failure = {
+        eventId: `closed-${orderBillId}`,
+        orderBillId,
+        outcome: 'FAILED',
+        reason: '账户已销户',
+      };
       const results = [{ ...failure, blamesAccount: how === 'a failure' }];
       expect(codeOf(await first.order.post('Lin', 'payment-results', { results }))).to.equal(200);
       if (how === 'a clerk')

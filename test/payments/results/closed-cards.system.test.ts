@@ -87,11 +87,11 @@ describe('results: closed cards', () => {
   it('AUD-12 another month’s approver is warned of a failed card, until a transfer to it succeeds or it is replaced', async () => {
     const company = await treasury.addCompany(3);
     const january = await sendToBank(treasury, company, '2026-01');
-    await treasury.upload(fileOf('交易状态,失败原因', january.rows, ['成功,', '失败,系统繁忙', '失败,']));
+    await treasury.upload(fileOf('交易状态,失败原因', january.rows, ['成功,', '失败,超过限额', '失败,']));
     await company.drain();
     const warnings = await warningsIn(company, '2026-02');
     expect(warnings).to.have.length(2);
-    expect(warnings.join()).to.include(january.rows[1]!.accountNo.slice(-4)).and.include('系统繁忙');
+    expect(warnings.join()).to.include(january.rows[1]!.accountNo.slice(-4)).and.include('超过限额');
 
     await givePayees(treasury.world.store, [company.stations[2]!]);
     expect(await warningsIn(company, '2026-02')).to.have.length(1);

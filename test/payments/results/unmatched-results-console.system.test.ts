@@ -45,7 +45,7 @@ describe('console: returns and unmatched results', function () {
     await ask('POST', '/verifications', { verifications });
     unused = await until('payable bills', STEP_TIMEOUT_MS, async () => {
       const payable = (await ask('GET', `/snapshots?${ofMonth}&paymentStatus=PAYABLE`)).items;
-      return payable.length >= 6 ? payable.map(({ partnerBillId }) => partnerBillId!) : null;
+      return payable.length >= 7 ? payable.map(({ partnerBillId }) => partnerBillId!) : null;
     });
     visit = await world.visit({ locale: 'zh-CN' });
   });
@@ -233,5 +233,37 @@ describe('console: returns and unmatched results', function () {
 
     await upload(paidLine);
     await page.getByText('没有可以导入的新内容').waitFor();
+  });
+
+  it('RES-15 a clerk marks an unfamiliar reason as final, decides its transfer, and removes the mark', async () => {
+    const { page, open } = visit;
+    const dialog = page.getByRole('dialog');
+    const { path, paymentOrderVersionId, bills, approve } = await publish(unused.splice(0, 1));
+    await approve();
+    const { orderBillId } = bills[0]!;
+    const results = [{ eventId: 'unfamiliar', outcome: 'FAILED', orderBillId, reason: 'E17 收款行拒收' }];
+    await ask('POST', `${path}/payment-results`, { paymentOrderVersionId, results });
+    const confirm = async (name: string | RegExp) => {
+      await dialog.getByRole('button', { name }).click();
+      await dialog.waitFor({ state: 'hidden' });
+    };
+
+    await open('/unmatched-results');
+    const row = page.getByRole('row', { name: '无法根据该原因确定付款最终失败' });
+    await row.getByRole('button', { name: '设为最终失败原因' }).click();
+    await confirm('设为最终失败原因');
+    const heading = page.getByText('已设为最终失败的原因');
+    await heading.waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    await row.getByRole('checkbox').click();
+    await page.getByRole('button', { name: '入账（1）' }).click();
+    await dialog.getByLabel('原因').fill('已向银行核实');
+    await confirm('入账（1）');
+    await row.waitFor({ state: 'detached' });
+
+    await page.getByRole('button', { name: /删\s?除/ }).click();
+    await confirm(/删\s?除/);
+    await heading.waitFor({ state: 'detached' });
   });
 });

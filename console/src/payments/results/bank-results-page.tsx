@@ -27,6 +27,7 @@ import { BankResultTag, Reported } from './bank-result-cells.tsx';
 import { ChangeBankResult } from './change-bank-result.tsx';
 import { DecideButtons, type Decided, DecidedNotice } from './decide-results.tsx';
 import { DecideTransfer } from './decide-transfer.tsx';
+import { FinalReasons, TeachFinalReason } from './final-reasons.tsx';
 
 /** The value of the URL's `status` parameter that shows bank results in every status. */
 const ALL = 'ALL';
@@ -161,6 +162,7 @@ export function BankResultsPage() {
           { title: bankResults.source, render: (_, bankResult) => <Source bankResult={bankResult} /> },
         ]}
       />
+      <FinalReasons />
     </Page>
   );
 }
@@ -241,6 +243,9 @@ function Status({ bankResult }: { bankResult: PaymentReport }) {
           <DecideTransfer bankResult={bankResult} />
         )}
         {status === 'OPEN' && isAssignable(bankResult) ? <AssignBankResult bankResult={bankResult} /> : null}
+        {mismatch === 'UNCERTAIN_FAILURE' && status !== 'DISMISSED' ? (
+          <TeachFinalReason bankReason={bankResult.bankReason ?? ''} />
+        ) : null}
       </Flex>
     </Flex>
   );

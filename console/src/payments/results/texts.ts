@@ -35,6 +35,21 @@ export const bankResults = (t: Say) => ({
     ),
     done: t('The booking was reversed', '已冲销入账'),
   },
+  finalReasons: {
+    title: t('Reasons marked as always final', '已设为最终失败的原因'),
+    teach: t('Mark reason as always final', '设为最终失败原因'),
+    teachAbout: (reason: string) =>
+      t(
+        `Do this only if the bank never pays a transfer that fails with “${reason}”. Later failures with these words are booked at once, for every bank, and their bills can be paid again. Results that are already open still need your decision.`,
+        `仅当银行对因“${reason}”失败的转账绝不会再付款时才这样设置。以后各银行文字相同的失败结果将直接入账，账单可以再次付款。现有的待处理结果仍须逐笔处理。`,
+      ),
+    taught: t('The reason is marked as final', '已设为最终失败原因'),
+    remove: t('Remove', '删除'),
+    removeAbout: t(
+      'Later failures with this reason wait for a decision again. Failures that are already booked stay booked.',
+      '以后该原因的失败结果重新等待处理。已入账的失败结果不变。',
+    ),
+  },
   reopen: {
     label: t('Reopen', '重新打开'),
     about: t(

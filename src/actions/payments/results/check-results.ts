@@ -32,6 +32,7 @@ import { findOrderOfFile } from '../../../store/payments/results/result-files.ts
 import type { SecretKey } from '../../../store/secret-box.ts';
 import type { CheckContext, CheckedRow, ImportContext } from '../../imports/import-kind.ts';
 import { noSuchBatch, refuse } from '../refusals.ts';
+import { doubtUncertainFailures } from './final-reasons.ts';
 import { findBillsOfRows } from './find-named-bills.ts';
 import { findFittingBatches } from './fitting-batches.ts';
 import { findLateFailures } from './late-failures.ts';
@@ -278,11 +279,12 @@ export function withDoubtsOfSiblings(rows: readonly Reading[]): Reading[] {
  */
 async function judgeReadings(db: Db, order: PublishedOrder | null, readings: readonly Reading[]) {
   const verdicts = new Map<string, Verdict>();
-  const arrivals: (Reading & { readonly bankResult: BankResult })[] = [];
+  const stated: (Reading & { readonly bankResult: BankResult })[] = [];
   for (const one of readings)
     if (one.bankResult === null)
       verdicts.set(keyOf(one), { outcome: 'REFUSED', refusal: one.refusal!, found: foundOf(one) });
-    else arrivals.push({ ...one, bankResult: one.bankResult });
+    else stated.push({ ...one, bankResult: one.bankResult });
+  const arrivals = await doubtUncertainFailures(db, stated);
   const payments = await readPayments(
     db,
     arrivals.flatMap(({ orderBillId }) => orderBillId ?? []),

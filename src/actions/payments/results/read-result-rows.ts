@@ -240,6 +240,7 @@ export function readRow(
     fileRow,
     ...namesOf(row),
     wholeAmount: row.whole?.reported?.replace('-', '') ?? null,
+    ...(row.isReasonAnswered && { isReasonAnswered: row.isReasonAnswered }),
   } as const;
   const [namedAs] =
     check.arePaymentsOnHold && bill === null ? findReferences(row.unknownReference ?? '') : [];

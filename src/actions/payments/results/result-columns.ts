@@ -5,6 +5,7 @@
 
 import { findVoucherNo } from '../../../domain/bank/voucher-number.ts';
 import { CAME_BACK, NOT_PAID, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import { speaksOfOpenOutcome } from '../../../domain/payments/results/final-reasons.ts';
 import type { ResultColumn, ResultFile, ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import {
   findResultMeaning,
@@ -160,8 +161,16 @@ export function resultCellsOf({ cells, written }: TableRow, { columns }: Pick<Ta
   const split = splitResult(paymentResult);
   return {
     paymentResult: split?.word ?? resultOfFlag(column?.heading ?? '', paymentResult) ?? paymentResult,
-    failureReason: isFailureReason(failureReason) ? failureReason : (split?.reason ?? null),
+    failureReason: joinReasons(split?.reason ?? null, failureReason),
   };
+}
+
+/** No cell may hide the other one, because either can say that a failure is not final (RES-15). */
+export function joinReasons(ofResult: string | null, ofColumn: string | null): string | null {
+  const isStated = isFailureReason(ofColumn) || speaksOfOpenOutcome(ofColumn ?? '');
+  return (
+    [...new Set([ofResult, isStated ? ofColumn : null])].filter((one) => one !== null).join('，') || null
+  );
 }
 
 export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout): ResultRow {
@@ -179,6 +188,12 @@ export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout):
     },
     ...(doubt && { doubt }),
     isPaidStated: answer === 'take',
+    isReasonAnswered: columns.some(
+      ({ name }, at) =>
+        name === 'paymentResult' &&
+        cells.failureReason === written[at] &&
+        cells.paymentResult !== written[at],
+    ),
     unread,
     voucherNo: findVoucherNo(columns, written, [cells.payeeAccountNo, cells.payingAccountNo]),
     faults: faults.filter(

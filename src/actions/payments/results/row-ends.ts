@@ -72,6 +72,8 @@ function explain(
       return why.failedButRecordedPaid(paid);
     case 'NO_SUCH_PAYMENT':
       return why.RETURN_NOT_RECORDED;
+    case 'UNCERTAIN_FAILURE':
+      return why.uncertainFailure(place.bankReason ?? '');
     case 'CONTRADICTED':
       return why.ROWS_CONTRADICT;
     case 'SECOND_PAYMENT': {

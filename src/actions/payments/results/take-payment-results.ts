@@ -1,7 +1,8 @@
 /**
  * Takes the payment results of an API request: paid, failed, returned or reversed (PAY-6). Either all results of a
  * request are booked, or none. If the request is refused, its results are kept as open bank results, because the bank
- * may have moved the money (RES-1). A payment that is dated after today stays open, without causing a refusal.
+ * may have moved the money (RES-1). A payment that is dated after today stays open, without causing a refusal. So
+ * does a failure that may not be final (RES-15).
  *
  * Each result has an event id. A result that was booked before gets its first response again, and changes nothing.
  */
@@ -39,6 +40,7 @@ import { admitResults, findBillsOfResults } from './admit-results.ts';
 import type { PaymentAnswer } from './bill-books.ts';
 import { holdBlamedPayees } from './blame-accounts.ts';
 import { digestOf, findAnswers, type IncomingEvent } from './events.ts';
+import { doubtUncertainFailures } from './final-reasons.ts';
 import { lockPayments, type OrderPayments, readPayments } from './read-payments.ts';
 import { resolveResults, type SentResult } from './resolve-references.ts';
 import { type Arrival, takeBankResults } from './take-bank-results.ts';
@@ -110,16 +112,20 @@ async function answerResults(
       ids.map((id) => locked.get(id)!),
     );
     const today = await readToday(tx);
-    const arrivals = results.map((result, at) => ({
-      orderBillId: ids[at]!,
-      bankResult: asBankResult(request, result, requester, today),
-    }));
+    const arrivals = await doubtUncertainFailures(
+      tx,
+      results.map((result, at) => ({
+        orderBillId: ids[at]!,
+        bankResult: asBankResult(request, result, requester, today),
+      })),
+    );
     const payments = await attachEarlyReversals(tx, arrivals, locked);
     const masked = results.map(withMaskedReason);
     const intake = { order, payments, requester, reason: firstReason(masked), isPromised: true };
     for (const [at, { booking }] of (await takeBankResults(tx, intake, arrivals)).entries()) {
       const { eventId, outcome } = results[at]!;
-      answers.set(eventId, booking?.answer ?? { eventId, outcome, orderBillId: ids[at], waits: 'IN_FUTURE' });
+      const { orderBillId, bankResult } = arrivals[at]!;
+      answers.set(eventId, booking?.answer ?? { eventId, outcome, orderBillId, waits: bankResult.doubt });
     }
     await saveReturnReasons(tx, results);
     const blaming = results.flatMap((one) => ('blamesAccount' in one && one.blamesAccount ? one : []));

@@ -2,6 +2,7 @@
 
 import { NOT_PAID, option } from '../../../domain/imports/doubt.ts';
 import { askingAboutWords } from '../../../domain/imports/unknown-words.ts';
+import { speaksOfOpenOutcome } from '../../../domain/payments/results/final-reasons.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import {
   findResultMeaning,
@@ -13,7 +14,7 @@ import type { Db } from '../../../store/db.ts';
 import { isOfBankLayout, listOwnersOfHeading } from '../../../store/imports/import-files.ts';
 import type { UpperTable } from '../../imports/import-kind.ts';
 import type { DoubtFinder } from '../../imports/screened-kind.ts';
-import { resultCellsOf } from './result-columns.ts';
+import { joinReasons, resultCellsOf } from './result-columns.ts';
 
 const RESULTS = [
   option('paid', 'Paid: the household has the money', '付款成功，农户已收到款'),
@@ -32,7 +33,8 @@ export const unknownResults: DoubtFinder = async (_store, _partnerOrgId, { layou
       const columnAt = layout.columns.findIndex(
         ({ name }, at) => name === 'paymentResult' && row.written[at],
       );
-      const reason = { failureReason: isFailureReason(failureReason) ? failureReason : word };
+      const isWordNeeded = !isFailureReason(failureReason) || speaksOfOpenOutcome(word);
+      const reason = { failureReason: joinReasons(isWordNeeded ? word : null, failureReason) };
       const cellsOf = {
         paid: { paymentResult: '成功' },
         failed: { paymentResult: '失败', ...reason },

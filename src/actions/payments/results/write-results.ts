@@ -7,6 +7,7 @@ import type { RowRefusal } from '../../../domain/imports/import.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import type { BankResult } from '../../../domain/payments/results/bank-result.ts';
 import { findHoldQuestion } from '../../../domain/payments/results/blamed-account.ts';
+import { isUncertain } from '../../../domain/payments/results/place.ts';
 import { fileOfOtherOrder } from '../../../domain/payments/results/result-refusals.ts';
 import type { Ties } from '../../../domain/tasks/parts.ts';
 import type { Db } from '../../../store/db.ts';
@@ -18,6 +19,7 @@ import type { RowEnd } from '../../imports/import-kind.ts';
 import type { Requester } from '../orders/second-person.ts';
 import { refuse } from '../refusals.ts';
 import { holdBlamedPayees } from './blame-accounts.ts';
+import { doubtUncertainFailures } from './final-reasons.ts';
 import { lockPayments } from './read-payments.ts';
 import { endOfRow, joinEnds } from './row-ends.ts';
 import { type Arrival, takeBankResults } from './take-bank-results.ts';
@@ -136,13 +138,16 @@ async function writeOfBills(
     request,
     ...request.further.map((bankResult) => ({ orderBillId: request.orderBillId, bankResult })),
   ]);
-  const arrivals = [...Map.groupBy(all, keyOf).values()].map(([first]) => first!);
+  const arrivals = await doubtUncertainFailures(
+    tx,
+    [...Map.groupBy(all, keyOf).values()].map(([first]) => first!),
+  );
   const order = paymentOrderId === null ? null : await findOrder(tx, paymentOrderId);
   const reason = admitted.some(({ needsConfirmation }) => needsConfirmation) ? source.confirmedBecause : null;
   const taken = await takeBankResults(tx, { order, payments, requester, reason }, arrivals);
   const blaming = arrivals.flatMap(({ orderBillId, bankResult }) =>
     orderBillId !== null &&
-    bankResult.doubt === null &&
+    (bankResult.doubt === null || isUncertain(bankResult)) &&
     source.holds?.some((one) => one === findHoldQuestion(bankResult))
       ? { orderBillId, reason: bankResult.bankReason }
       : [],

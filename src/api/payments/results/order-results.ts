@@ -116,7 +116,10 @@ const resultSchema = z
       eventId: fields.eventId,
       outcome: z.literal('FAILED'),
       ...namesBill,
-      reason: fields.reason.optional().meta({ description: 'The reason, in the bank’s words.' }),
+      reason: fields.reason.optional().meta({
+        description:
+          'The reason, in the bank’s words. Unless it is known to be final, the failure stays open.',
+      }),
       failedTime: paidTime.optional().meta({ description: 'Default: now.' }),
       blamesAccount,
     }),
@@ -167,7 +170,7 @@ export const paymentResultsBody = z.strictObject({
 
 export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-results', {
   id: 'takePaymentResults',
-  summary: 'Record payment results; for a payment that is dated after today, the response has `waits`',
+  summary: 'Record payment results; for a result that stays open for a clerk, the response has `waits`',
   role: 'clerk',
   ids: { id: noSuchOrder },
   body: paymentResultsBody,

@@ -31,6 +31,7 @@ import { readIdCursor } from '../../list-parameters.ts';
 import { reasonForAudit } from '../../reason-body.ts';
 import { command, list } from '../../route.ts';
 import { message } from '../../schema-texts.ts';
+import { FINAL_REASON_ROUTES } from './final-reasons.ts';
 import { TRANSFER_BANK_RESULT_ROUTES } from './transfer-bank-results.ts';
 
 const DECIDED_MAX = 1000;
@@ -302,4 +303,5 @@ export const UNMATCHED_RESULT_ROUTES = [
   decideResults,
   assign,
   ...TRANSFER_BANK_RESULT_ROUTES,
+  ...FINAL_REASON_ROUTES,
 ] as const;

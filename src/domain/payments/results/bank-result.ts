@@ -40,6 +40,8 @@ export interface BankResult extends ReportedResult {
   /** If the payment matches none of our bills: the reference, station or payee by which the sender identified it. */
   readonly namedAs: string | null;
   readonly partnerReason: string | null;
+  /** The reason is the row's result word, which a person has explained as a failure (IMP-15). It is not stored. */
+  readonly isReasonAnswered?: true;
   /**
    * A reason not to book this result automatically even if it fits the payment's other bank results, for example that
    * it names another recipient. Null if there is none. Some doubts end when a second result without a doubt reports the

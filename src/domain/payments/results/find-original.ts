@@ -1,7 +1,7 @@
 /** Decides whether a new bank result is a duplicate, and finds its original (RES-2). `place.ts` explains the terms. */
 
 import type { BankResult, PlacedBankResult } from './bank-result.ts';
-import { type BankResultPlace, headOf, isForPerson } from './place.ts';
+import { type BankResultPlace, headOf, isForPerson, isUncertain } from './place.ts';
 import { isSameAmount, isSameTime } from './result-history.ts';
 import { areProvenTwo, hasSameId, isSameDay, isSameMovement } from './same-movement.ts';
 
@@ -81,9 +81,12 @@ function findEndedAttempt(
     heads.filter(({ status, outcome }) => status !== 'DISMISSED' && outcome !== 'UNCLEAR'),
     ({ outcome }) => (outcome === 'PAID' ? outcome : 'others'),
   );
-  const ended = others.filter(
-    (one) => one.status === 'BOOKED' || (one.outcome === 'FAILED' && !isForPerson(one)),
-  );
+  // A final failure says nothing about another attempt whose outcome is unknown (RES-15).
+  const ended = others
+    .filter((one) => one.status === 'BOOKED' || (one.outcome === 'FAILED' && !isForPerson(one)))
+    .filter((one) =>
+      isUncertain(bankResult) ? isUncertain(one) : one.status === 'BOOKED' || !isUncertain(one),
+    );
   const takenBack = ended.filter((one) => one.outcome !== 'FAILED' && one.status === 'BOOKED');
   const isAllBack = PAID.length <= takenBack.length && PAID.every(({ status }) => status === 'BOOKED');
   if (isAllBack && takenBack.every((one) => PAID.every(({ amount }) => isSameAmount(amount, one.amount))))

@@ -17,6 +17,7 @@ import {
   book,
   headOf,
   isForPerson,
+  isUncertain,
   makeRepeat,
   type Payment,
   placeOf,
@@ -120,7 +121,14 @@ function admit(places: BankResultPlace[], bankResult: BankResult): BankResultPla
   }
   const head = headOf(place);
   if (head.status === 'OPEN') head.partnerReason = bankResult.partnerReason ?? head.partnerReason;
-  if (head.status === 'OPEN' && bankResult.doubt === null && !isForPerson(head))
+  if (head.status !== 'OPEN' || isForPerson(head)) return place;
+  if (isUncertain(bankResult)) {
+    if (head.mismatch === head.doubt) head.mismatch = bankResult.doubt;
+    head.doubt = bankResult.doubt;
+  }
+  // A row does not become final by being read again without its column of reasons.
+  const hidesReason = isUncertain(head) && bankResult.bankReason === null && place.before !== null;
+  if (bankResult.doubt === null && !hidesReason)
     Object.assign(head, { doubt: null, clearedBy: head.clearedBy ?? bankResult });
   return place;
 }
@@ -173,7 +181,11 @@ function hasResult({ history }: Payment, places: readonly BankResultPlace[]): bo
 /** Books the results that `stateOfPayment` accepts, if the order is still waiting for this bill's result (RES-9). */
 function believeAnswer(payment: Payment, places: readonly BankResultPlace[]): void {
   const live = places.filter(isLive);
-  const clear = live.filter((one) => one.status === 'BOOKED' || one.doubt === null);
+  const hasPayment = live.some(({ outcome, doubt }) => outcome === 'PAID' && doubt === null);
+  // A failure that may not be final is never booked here, but still contradicts a payment.
+  const clear = live.filter(
+    (one) => one.status === 'BOOKED' || one.doubt === null || (hasPayment && isUncertain(one)),
+  );
   const { state, accepted } = stateOfPayment(clear, payment.amount);
   const [paid, second] = live.filter(({ outcome }) => outcome === 'PAID');
   const isExpected = payment.closedBecause === null && !hasResult(payment, places);
@@ -234,7 +246,7 @@ function mismatchOf(
   payment: Payment,
   { isPaid, isAnswered }: { readonly isPaid: boolean; readonly isAnswered: boolean },
 ): Mismatch {
-  if (doubt !== null && doubt !== 'REFUSED_WITH_OTHERS') return doubt;
+  if (doubt !== null && doubt !== 'REFUSED_WITH_OTHERS' && !isUncertain({ doubt })) return doubt;
   if (outcome === 'RETURNED' || outcome === 'REVERSED') {
     const fits = standingPayments(payment.history).some((one) => isSameAmount(one.amount, reported));
     return fits && doubt !== null ? doubt : 'NO_SUCH_PAYMENT';

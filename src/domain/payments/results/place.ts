@@ -96,6 +96,9 @@ export function isForPerson({ doubt }: BankResult): boolean {
   );
 }
 
+/** Whether the result is a failure whose reason is not known to be final (RES-15). */
+export const isUncertain = ({ doubt }: Pick<BankResult, 'doubt'>): boolean => doubt === 'UNCERTAIN_FAILURE';
+
 export function book(place: BankResultPlace): void {
   Object.assign(place, { status: 'BOOKED', toBook: place.clearedBy ?? place });
 }

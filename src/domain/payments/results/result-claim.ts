@@ -43,6 +43,8 @@ export interface ResultRow {
    * was not read is then ignored.
    */
   readonly isPaidStated?: boolean;
+  /** The row has no reason besides its result word, which a person has explained (IMP-15). */
+  readonly isReasonAnswered?: boolean;
   /**
    * The id of the order bill (a bill in a payment order) that was found through the row's payment reference, or through
    * the transfer that matches the row's account.

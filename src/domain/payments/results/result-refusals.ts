@@ -376,3 +376,11 @@ export const LOST_LIST: RowRefusal['message'] = {
     'restore. Confirm the import, and continue on the page “Payment hold”.',
   zh: '找不到该参考号，它的付款清单可能在恢复数据时丢失了。请确认导入，再到“全部止付”页面继续处理。',
 };
+
+export const uncertainFailure = (reason: string): RowRefusal => ({
+  code: 'UNCERTAIN_FAILURE',
+  message: {
+    en: `The reason “${reason}” does not show that the failure is final. The bill is not paid again until a clerk or the bank statement has decided.`,
+    zh: `无法根据“${reason}”确定付款最终失败。经财务人员或银行流水确认之前，这张账单不会再次付款。`,
+  },
+});

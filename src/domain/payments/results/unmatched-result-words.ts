@@ -89,6 +89,10 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   },
   IN_FUTURE: { en: 'Dated in the future', zh: '日期晚于今天' },
   BEFORE_ORDER: { en: 'Dated before the payment order', zh: '日期早于付款单' },
+  UNCERTAIN_FAILURE: {
+    en: 'The reason does not show that the failure is final. The bank may still have paid',
+    zh: '无法根据该原因确定付款最终失败，银行仍可能已付款',
+  },
   EXPLAINED: {
     en: 'The bank statement line behind this result is already reconciled',
     zh: '该笔银行流水已有解释',

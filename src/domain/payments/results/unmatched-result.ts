@@ -66,6 +66,7 @@ export const MISMATCHES = [
   'IN_FUTURE',
   'EXPLAINED',
   'BEFORE_ORDER',
+  'UNCERTAIN_FAILURE',
 ] as const;
 export type Mismatch = (typeof MISMATCHES)[number];
 

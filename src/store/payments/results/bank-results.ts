@@ -240,6 +240,21 @@ export function isDismissedByPerson(one: Columns<'status' | 'mismatch' | 'decide
   return sql`${is(one.status, 'DISMISSED')} AND NOT (${one.mismatch} <=> 'EXPLAINED' AND ${is(one.decidedBy, 'system')})`;
 }
 
+/** The condition that a result is a failure that is open only because it may not be final (RES-15). */
+export function isOpenUncertainFailure(one: Columns<'status' | 'doubt' | 'mismatch'>): Statement {
+  return sql`${is(one.status, 'OPEN')} AND ${is(one.doubt, 'UNCERTAIN_FAILURE')} AND ${one.mismatch} = ${one.doubt}`;
+}
+
+/** Oldest first. */
+export function listUncertainFailures(db: Db, afterId: string, limit: number): Promise<StoredBankResult[]> {
+  return read(
+    db,
+    bankResult.by('idx_unmatched_status'),
+    sql`${isOpenUncertainFailure(bankResult)} AND ${bankResult.id} > ${afterId}`,
+    sql`LIMIT ${limit}`,
+  );
+}
+
 const IS_OPEN_AND_UNKNOWN = sql`${is(bankResult.status, 'OPEN')} AND ${bankResult.namedAs} IS NOT NULL`;
 
 /** The open bank results of unknown payments, oldest first. */
