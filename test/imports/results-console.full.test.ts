@@ -95,7 +95,7 @@ describe('console: many result files', function () {
     const clerk = await visit('Lin');
     await clerk.getByRole('link', { name: '确认银行结果' }).click();
     await clerk.getByRole('checkbox', { name: '文件中的付款全部成功', checked: false }).waitFor();
-    for (const [heading, meaning] of Object.entries({ 指令状态: '付款结果', 银行反馈信息: '付款失败原因' })) {
+    for (const [heading, meaning] of Object.entries({ 执行状态: '付款结果', 银行反馈内容: '付款失败原因' })) {
       const field = clerk.getByRole('combobox', { name: `“${heading}”读作` });
       await field.fill(meaning);
       await Promise.all([clerk.waitForResponse('**/checks'), field.press('Enter')]);

@@ -1,11 +1,11 @@
 /** The steps of a month. Questions that Rooftally must remember are answered only in the first month. */
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import { fillForm, readForm } from '../../payees/card-form.ts';
 import { approveCard, PASSWORD_CONCERN } from '../../support/browser/approve-order.ts';
 import { printPages } from '../../support/browser/printing.ts';
-import { button, type ChosenFile, choose, link, sees, stepOf, type } from '../two-clerks.ts';
+import { button, type ChosenFile, choose, link, sees, stepOf } from '../two-clerks.ts';
 import {
   type BillMonth,
   DECEMBER,
@@ -39,7 +39,7 @@ export async function runMonth(team: Team, month: BillMonth): Promise<Record<str
   await step('submit', submitOrders);
   await step('approval', approveOrders);
   const results = await step('bank files', payAtBanks);
-  await step('results', () => recordResults(team, month, results));
+  await step('results', () => recordResults(team, results));
   await step('new cards', replaceCards);
   const statements = team.banks.closeMonth(team.today().slice(0, 7));
   await team.goToNextDay();
@@ -174,7 +174,7 @@ async function payAtBanks(team: Team, month: BillMonth): Promise<ChosenFile[]> {
   return results;
 }
 
-async function recordResults(team: Team, month: BillMonth, results: readonly ChosenFile[]): Promise<void> {
+async function recordResults(team: Team, results: readonly ChosenFile[]): Promise<void> {
   const cashier = await team.openToday('cashier');
   await choose(button(stepOf(cashier, '银行结果'), '导入银行结果'), results);
   await sees(cashier, `${results.length} 个文件已上传，等待财务人员确认`);
@@ -182,19 +182,8 @@ async function recordResults(team: Team, month: BillMonth, results: readonly Cho
 
   const clerk = await team.openToday('clerk');
   await link(stepOf(clerk, '银行结果'), '确认银行结果').click();
-  if (month === DECEMBER) await teachColumns(clerk);
   await answer(clerk, '止付这些账户');
   await confirmFiles(team, results.length, 'results');
-}
-
-/** One bank has headings that Rooftally does not know. */
-async function teachColumns(page: Page): Promise<void> {
-  const columns = { 指令状态: '付款结果', 银行反馈信息: '付款失败原因', 日期: '付款时间' };
-  for (const [heading, meaning] of Object.entries(columns)) {
-    const field = page.getByRole('combobox', { name: `“${heading}”读作`, exact: true });
-    await type(field, meaning);
-    await Promise.all([page.waitForResponse('**/checks'), field.press('Enter')]);
-  }
 }
 
 async function replaceCards(team: Team, month: BillMonth): Promise<void> {

@@ -33,7 +33,7 @@ describe('results: files of the second month', () => {
   async function teach(id: string, heading: string, meaning: string) {
     const columns = [
       { heading, name: 'paymentResult' },
-      { heading: '日期', name: 'paidTime' },
+      { heading: '执行日期', name: 'paidTime' },
     ];
     const { questions } = await treasury.imports.checkAgain(id, { columns });
     return treasury.imports.checkAgain(id, { answers: { [questions[0]!.code]: meaning } });
@@ -190,14 +190,14 @@ describe('results: files of the second month', () => {
     const { company, last, current } = await twoMonths();
     const waiting = await check(`partner=${company.partnerOrgId}`, unusualFile(current.rows));
     expect(waiting.refusals).to.deep.equal([{ code: 'RESULT_NOT_READ', rows: 3 }]);
-    await teach((await check(partner, unusualFile(first.rows))).id, '指令状态', 'paid');
+    await teach((await check(partner, unusualFile(first.rows))).id, '执行状态', 'paid');
     expect((await treasury.imports.checkAgain(waiting.id, {})).amount).to.equal('330.00');
     await treasury.upload(last.plain, last);
     expect(await recognise(unusualFile(current.plain))).to.include({ paymentOrderId: current.id });
 
     const ofOtherBank = await check(partner, unusualFile(second.rows));
     expect(ofOtherBank.questions.map(({ answer }) => answer)).to.deep.equal([null]);
-    await teach(ofOtherBank.id, '指令状态', 'failed');
+    await teach(ofOtherBank.id, '执行状态', 'failed');
     expect((await check(partner, unusualFile(first.rows))).amount).to.equal('110.00');
     expect((await check(`order=${current.id}`, unusualFile(current.plain))).amount).to.equal('330.00');
   });

@@ -33,7 +33,7 @@ export async function sendToBank({ world }: Treasury, company: Company, month: s
 }
 
 /** The headings of the result, the reason and the date are unknown, and `S` means paid. */
-export function unusualFile(rows: readonly Row[], resultHeading = '指令状态'): string {
+export function unusualFile(rows: readonly Row[], resultHeading = '执行状态'): string {
   const lines = rows.map(({ accountNo, holder, amount, purpose, result = 'S', time = today() }, at) =>
     [
       at + 1,
@@ -46,7 +46,7 @@ export function unusualFile(rows: readonly Row[], resultHeading = '指令状态'
       time,
     ].join(),
   );
-  return [`顺序号,收款账号,收款账号名称,金额,汇款用途,${resultHeading},银行反馈信息,日期`, ...lines].join(
+  return [`顺序号,收款账号,收款账号名称,金额,汇款用途,${resultHeading},银行反馈内容,执行日期`, ...lines].join(
     '\n',
   );
 }

@@ -46,7 +46,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
     keepsFillers: true,
     kind: 'text',
     heading: { en: 'Payment result', zh: '付款结果' },
-    spareHeadings: ['状态'],
+    spareHeadings: ['指令状态', '状态'],
     otherHeadings: [
       ...['交易', '支付', '处理', '转账', '代发', '代付', '入账', '发放'].flatMap((word) => [
         `${word}结果`,
@@ -58,6 +58,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
   paidTime: {
     kind: 'time',
     heading: { en: 'Paid at', zh: '付款时间' },
+    spareHeadings: ['日期'],
     otherHeadings: [
       ...['交易', '支付', '处理', '转账', '入账', '到账'].flatMap((word) => [`${word}时间`, `${word}日期`]),
       ...['付款日期', 'Payment time', 'Payment date', 'Transaction time', 'Transaction date'],
@@ -67,6 +68,7 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
     kind: 'text',
     quotesAccounts: true,
     heading: { en: 'Why the payment failed', zh: '付款失败原因' },
+    spareHeadings: ['银行反馈信息'],
     otherHeadings: ['失败原因', '交易失败原因', '退票原因', '退汇原因', '错误原因', 'Failure reason'],
   },
   paidAmount: {
@@ -83,7 +85,6 @@ export const RESULT_COLUMNS: TableColumns<ResultColumn> = {
     ],
   },
   serialNo: {
-    keepsFillers: true,
     kind: 'code',
     heading: { en: 'Bank’s serial number', zh: '银行流水号' },
     spareHeadings: ['交易流水号', '流水号'],
