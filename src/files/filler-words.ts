@@ -12,7 +12,9 @@ const DITTO =
 const matching = (words: RegExp) => (text: string | null) =>
   text !== null && text.length < 16 && !/[0-9]/.test(text) && words.test(plainText(text));
 
-export const saysNoValue = matching(NO_VALUE);
+/** A bank may fill the whole width of an empty cell with dashes. */
+export const saysNoValue = (text: string | null): boolean =>
+  matching(NO_VALUE)(text) || (text !== null && /^[-—–－─━_]+$/.test(text));
 /** No name. For a month or a number, an empty cell may mean something else, so these words stay faults there. */
 export const saysNotKnown = matching(NOT_KNOWN);
 export const saysNoEnd = matching(NO_END);

@@ -115,9 +115,87 @@ describe('bank: sample statements', () => {
     expect(await take(file, CLOSED)).to.have.members(['04 9.00', '05 -2.00', '06 -3.00']);
   });
 
-  it('REC-1 names under an unknown heading get a warning', async () => {
-    const { warnings } = await check(table('', '', '交易日期,收入金额,支出金额,余额,往来单位'));
-    expect(warnings.join()).to.include('“往来单位”');
+  it('REC-1 a statement whose counterparty is not read says so, whatever its headings', async () => {
+    const warningsOf = async (heading: string) =>
+      (await check(table('', '', `交易日期,收入金额,支出金额,余额,${heading}`))).warnings.join();
+    expect(await warningsOf('往来单位')).to.include('“往来单位”');
+    for (const heading of ['往来', '摘要'])
+      expect(await warningsOf(heading)).to.include('as the counterparty');
+    expect(await warningsOf('对手信息')).to.equal('');
+  });
+
+  const DECEMBER = { firstDay: '2026-12-01', lastDay: '2026-12-31' };
+  const TWO = ['04 20000.00 青禾供电公司', '16 -418.20 范宝林'];
+  for (const [name, lines, closingBalance] of [
+    ['dashes-without-balances.csv', TWO, '20781.80'],
+    ['dashes-with-balances.csv', [...TWO, '21 3.10']],
+    ['counterparty-not-read.csv', TWO],
+    ['side-in-brackets.csv', TWO],
+    ['day-and-time-apart.csv', TWO],
+  ] as const)
+    it(`REC-1 ${name} gives its lines, with their signs and names`, async () => {
+      expect(await take(sample(name), { ...DECEMBER, closingBalance })).to.deep.equal(lines);
+    });
+
+  it('REC-1 a column that repeats one account number is the statement’s own account', async () => {
+    expect(await refusalOf(sample('other-account-in-a-column.csv'), DECEMBER)).to.match(
+      /OTHER_ACCOUNT.*7731/,
+    );
+    const file = (heading: string, no: string) =>
+      `${heading},交易日期,收入金额,支出金额,余额\n${no},2026-11-04,1.00,,2.00\n${no},2026-11-05,1.00,,3.00`;
+    const other = '41050199000000007731';
+    for (const [heading, no] of [
+      ['查询账户', other],
+      ['卡号', '4105****7731'],
+    ] as const)
+      expect(await refusalOf(file(heading, no)), heading).to.include('OTHER_ACCOUNT');
+    for (const [heading, no] of [
+      ['客户账号', ACCOUNT_NO],
+      ['客户号', other],
+      ['对手方账户', other],
+      ['账户序号', '00001'],
+    ] as const)
+      expect(await refusalOf(file(heading, no)), heading).to.equal('');
+  });
+
+  it('REC-1 FIL-10 a filler is no direction, name, account, serial number or balance', async () => {
+    const headings = '交易日期,交易金额,对方户名,对方账号,本方账号,流水号,余额,摘要';
+    for (const filler of ['-', '--', '－', '——', '/', '无', 'N/A', '-'.repeat(19)])
+      for (const heading of ['凭证号', '借贷标志']) {
+        const rest = `,${filler}`.repeat(7);
+        const file = `${headings},${heading}\n2026-11-04,9.00${rest}\n2026-11-05,-2.00${rest}`;
+        const { id, amount, refusal } = await check(file, CLOSED);
+        expect([amount, refusal], `${heading} ${filler}`).to.deep.equal(['7.00', null]);
+        await office.imports.start(id);
+        for (const line of (await office.get(`/bank-lines?accountId=${account}`)).items)
+          expect(line, filler).to.include({ counterparty: null, serialNo: null, remark: null });
+        await office.post('Lin', `/bank-statements/${id}/removal`);
+      }
+  });
+
+  it('REC-1 a dash is money out only beside a plus sign', async () => {
+    const file = (heading: string, first: string) =>
+      `交易日期,${heading},金额\n2026-11-04,${first},9.00\n2026-11-05,-,2.00`;
+    for (const heading of ['标记', '收支']) {
+      expect((await check(file(heading, '+'), CLOSED)).amount, heading).to.equal('7.00');
+      expect(await refusalOf(file(heading, '-'), CLOSED), heading).to.include('DIRECTION_NOT_READ');
+    }
+    const { questions } = await check(file('收/支', '-'), CLOSED);
+    expect((await check(file('收/支', '-'), CLOSED, { [questions[0]!.code]: 'out' })).amount).to.equal(
+      '-11.00',
+    );
+  });
+
+  it('REC-1 a name is read apart from an account number in its cell', async () => {
+    const cells = ['范宝林 6217009900077700101', '6217009900077700101/范宝林'];
+    const rows = cells.map((cell, at) => `2026-11-0${at + 1},-1.00,${cell}`);
+    const lines = await take(['交易日期,交易金额,对手信息', ...rows].join('\n'), CLOSED);
+    expect(lines).to.deep.equal(['01 -1.00 范宝林', '02 -1.00 范宝林']);
+  });
+
+  it('REC-1 the refusal of an unreadable line names the unread columns', async () => {
+    const file = '交易日期,进项,出项,余额\n2026-11-04,1.00,,2.00';
+    expect(await refusalOf(file)).to.match(/LINE_UNREADABLE.*“进项”/);
   });
 
   it('REC-3 REC-9 a month without lines is imported and signed off', async () => {

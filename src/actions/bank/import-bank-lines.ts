@@ -45,7 +45,13 @@ import type {
 import { readBankEvidence } from '../payments/hold/bank-evidence.ts';
 import { reconcile } from './reconcile.ts';
 import { accountNotNamed, disagrees, ofOtherAccount, statementsChanged, storedTwice } from './refusals.ts';
-import { BANK_LINE_COLUMNS, type BankColumn, type BankRow, partiesOf } from './statement-rows.ts';
+import {
+  BANK_LINE_COLUMNS,
+  type BankColumn,
+  type BankRow,
+  partiesOf,
+  withoutFillers,
+} from './statement-rows.ts';
 import { type SurveyedLine, statementOf, surveyLines } from './survey-statement.ts';
 
 interface LineRequest {
@@ -93,12 +99,26 @@ export const bankLinesKind: StepwiseKind<BankColumn, LineRequest> = {
   toKeep: (request) => request,
 };
 
+/** Without the names, a debit that has no payment reference blocks no unpaid bill (REC-6). */
 function warningsOf({ columns }: TableLayout<BankColumn>): Text[] {
-  if (columns.some(({ name }) => name === 'counterparty' || name === 'payeeName')) return [];
+  const hasNames = columns.some(({ name }) => name === 'counterparty' || name === 'payeeName');
+  if (hasNames || columns.every(({ samples }) => samples.length === 0)) return [];
   const { heading } =
-    columns.find((one) => one.name === null && /[^行]名|单位|对[方手]$|name/i.test(one.heading)) ?? {};
-  const en = `No column is read as the counterparty. If “${heading}” has the names, assign it.`;
-  return heading ? [{ en, zh: `未读取对方户名。如果“${heading}”列是对方户名，请指定该列。` }] : [];
+    columns.find(
+      (one) => one.name === null && /[^行]名|单位|对[方手](?!.*[号行省])|name/i.test(one.heading),
+    ) ?? {};
+  const advice = heading
+    ? { en: `If “${heading}” has the names, assign it.`, zh: `如果“${heading}”列是对方户名，请指定该列。` }
+    : {
+        en: 'Assign the column of names, or download the statement with it.',
+        zh: '请指定对方户名所在的列，或下载含对方户名的流水。',
+      };
+  return [
+    {
+      en: `No column is read as the counterparty, so a payment to a household may go unnoticed and be made again. ${advice.en}`,
+      zh: `未读取对方户名，已付给农户的款项可能无法发现，导致重复付款。${advice.zh}`,
+    },
+  ];
 }
 
 /**
@@ -210,7 +230,7 @@ async function readDetails(
   rows: readonly BankRow[],
   lineAt: (at: number) => SurveyedLine | undefined,
 ) {
-  const read = rows.flatMap((row, at) => {
+  const read = rows.map(withoutFillers).flatMap((row, at) => {
     const line = lineAt(at);
     if (line === undefined) return [];
     const { cells, written } = row;

@@ -20,17 +20,27 @@ export const ofOtherAccount = (named: string): RefusedError =>
     zh: `文件中的账号为 ${named}，不是所选账户，或不是已批准的付款账户。`,
   });
 
-export const unreadableLine = (rowNo: number, why: Text): RefusedError =>
-  new RefusedError('invalid', 'LINE_UNREADABLE', {
-    en: `Row ${rowNo}: ${why.en} A bank statement can only be imported in full.`,
-    zh: `第 ${rowNo} 行：${why.zh}银行流水必须整份导入。`,
-  });
+type Unread = readonly { readonly heading: string }[];
 
-export function noDirection(unread: readonly { readonly heading: string }[]): RefusedError {
+function namingUnread(unread: Unread): Text {
   const { en, zh } = quoted(unread.map(({ heading }) => heading));
+  return { en: en && ` Not read: ${en}.`, zh: zh && `未读取的列：${zh}。` };
+}
+
+/** @param unread the columns that may have the value instead */
+export function unreadableLine(rowNo: number, why: Text, unread: Unread = []): RefusedError {
+  const { en, zh } = namingUnread(unread);
+  return new RefusedError('invalid', 'LINE_UNREADABLE', {
+    en: `Row ${rowNo}: ${why.en} A bank statement can only be imported in full.${en}`,
+    zh: `第 ${rowNo} 行：${why.zh}银行流水必须整份导入。${zh}`,
+  });
+}
+
+export function noDirection(unread: Unread): RefusedError {
+  const { en, zh } = namingUnread(unread);
   return new RefusedError('invalid', 'DIRECTION_NOT_READ', {
-    en: `The file does not show which amounts are money out. Assign the columns of money out and money in, or of amount and direction.${en && ` Not read: ${en}.`}`,
-    zh: `无法区分支出和收入。请指定“支出”和“收入”两列，或“交易金额”和“借贷标志”两列。${zh && `未读取的列：${zh}。`}`,
+    en: `The file does not show which amounts are money out. Assign the columns of money out and money in, or of amount and direction.${en}`,
+    zh: `无法区分支出和收入。请指定“支出”和“收入”两列，或“交易金额”和“借贷标志”两列。${zh}`,
   });
 }
 

@@ -1,15 +1,21 @@
 /** The columns of the banks' account statements, and what one row says (REC-1). */
 
-import { readDirection } from '../../domain/bank/direction.ts';
+import { isMinus, isPlus, readDirection } from '../../domain/bank/direction.ts';
 import { centsOf } from '../../domain/decimal-text.ts';
 import { option } from '../../domain/imports/doubt.ts';
 import { askingAboutWords } from '../../domain/imports/unknown-words.ts';
 import type { Text } from '../../domain/text.ts';
-import type { TableColumns, TableLayout, TableRow } from '../../files/table.ts';
+import { saysNoValue } from '../../files/filler-words.ts';
+import type { Table, TableColumns, TableLayout, TableRow } from '../../files/table.ts';
 import type { DoubtFinder } from '../imports/screened-kind.ts';
 
 const sideHeadings = (words: string) =>
-  words.split(' ').flatMap((word) => ['', '金额', '发生额', ' amount'].map((noun) => word + noun));
+  words
+    .split(' ')
+    .flatMap((word) => [
+      ...['', '金额', '发生额', ' amount'].map((noun) => word + noun),
+      ...['金额', '发生额', '发生金额', '交易金额', '记账金额', 'Amount'].map((noun) => `${noun}(${word})`),
+    ]);
 
 export const BANK_LINE_COLUMNS = {
   time: {
@@ -55,14 +61,25 @@ export const BANK_LINE_COLUMNS = {
     kind: 'text',
     heading: { en: 'Counterparty', zh: '对方户名' },
     otherHeadings: ['对方单位', '对方名称', '收(付)方名称', '收/付方名称'],
-    spareHeadings: '对方账户名 对方账户名称 对方单位名称 对方姓名 对手户名 对手名称 交易对手'.split(' '),
+    spareHeadings: [
+      ...'对方账户名 对方账户名称 对方单位名称 对方姓名 对手户名 对手名称 交易对手'.split(' '),
+      ...'交易对手名称 交易对方 对手信息 对方信息 对方账号与户名'.split(' '),
+    ],
     quotesAccounts: true,
   },
   counterAccountNo: {
     kind: 'code',
     heading: { en: 'Counterparty’s account', zh: '对方账号' },
     otherHeadings: ['收(付)方账号', '收/付方账号'],
-    spareHeadings: ['对方帐号', '对方账户', '对方卡号', '对方账号/卡号', '对手账号', '交易对手账号'],
+    spareHeadings: [
+      '对方帐号',
+      '对方账户',
+      '对方卡号',
+      '对方账号/卡号',
+      '对方卡号/账号',
+      '对手账号',
+      '交易对手账号',
+    ],
     isSecret: true,
   },
   serialNo: {
@@ -108,8 +125,27 @@ export const BANK_LINE_COLUMNS = {
 export type BankColumn = keyof typeof BANK_LINE_COLUMNS;
 export type BankRow = TableRow<BankColumn>;
 
-export function directionOf({ cells }: BankRow): 1n | -1n | null {
-  return readDirection(cells.direction);
+/** An empty cell that the bank has filled, for example with dashes, has no value. A single dash may be a direction. */
+export function withoutFillers(row: BankRow): BankRow {
+  const cells = Object.entries(row.cells).map(([name, cell]) => [
+    name,
+    saysNoValue(cell) && !(name === 'direction' && isMinus(cell)) ? null : cell,
+  ]);
+  return { ...row, cells: Object.fromEntries(cells) };
+}
+
+/** What the direction column and the amounts of the whole file say about each row's direction. */
+export async function surveyDirections(table: Pick<Table, 'rows' | 'layout'>) {
+  let [hasPlus, hasWords, hasSigns] = [false, false, false];
+  if (table.layout.columns.some(({ name }) => name === 'direction'))
+    for await (const rows of table.rows())
+      for (const { cells } of rows) {
+        const word = cells.direction ?? null;
+        hasPlus ||= isPlus(word);
+        hasWords ||= word !== null && !saysNoValue(word);
+        hasSigns ||= cells.amount?.startsWith('-') === true;
+      }
+  return { hasPlus, hasWords, hasSigns };
 }
 
 const DIRECTIONS = [option('out', 'Money out', '支出'), option('in', 'Money in', '收入')];
@@ -120,32 +156,34 @@ export const unknownDirections: DoubtFinder = async (_store, _partnerOrgId, tabl
   const { columns } = table.layout;
   const columnAt = columns.findIndex(({ name }) => name === 'direction');
   if (columnAt === -1 || columns.some(({ name }) => name === 'debit')) return async () => [];
-  if (/类型|type/i.test(columns[columnAt]!.heading))
-    for await (const rows of table.rows())
-      if (rows.some(({ cells }) => cells.amount?.startsWith('-'))) return async () => [];
+  const { hasPlus, hasWords, hasSigns } = await surveyDirections(table);
+  if (hasSigns && (!hasWords || /类型|type/i.test(columns[columnAt]!.heading))) return async () => [];
   const ask = askingAboutWords(columns, DIRECTIONS, 'DIRECTION_NOT_READ');
   return async (rows) =>
-    rows.map(({ cells: { direction: word, amount } }) =>
-      word && Number(amount) && readDirection(word) === null ? [{ ...ask(columnAt, word), cellsOf }] : [],
-    );
+    rows.map((row) => {
+      const { direction: word, amount } = withoutFillers(row as BankRow).cells;
+      const isUnknown = word && Number(amount) && readDirection(word, hasPlus) === null;
+      return isUnknown ? [{ ...ask(columnAt, word), cellsOf }] : [];
+    });
 };
 
 /** The money in and out, with the signs that the file has written. */
-export function sidesOf(row: BankRow): { credit: bigint; debit: bigint } {
+export function sidesOf(row: BankRow, direction: 1n | -1n | null): { credit: bigint; debit: bigint } {
   const { debit, credit, amount: signed } = row.cells;
   if ((debit ?? credit) !== null) return { credit: centsOf(credit), debit: centsOf(debit) };
-  return directionOf(row) === -1n
-    ? { credit: 0n, debit: centsOf(signed) }
-    : { credit: centsOf(signed), debit: 0n };
+  return direction === -1n ? { credit: 0n, debit: centsOf(signed) } : { credit: centsOf(signed), debit: 0n };
 }
 
-/** Banks write a dash in the one of the two columns that has no amount. */
+/** Banks write a dash where a line has no money in, no money out or no balance. */
 export function findFault({ faults, written }: BankRow, { columns }: TableLayout): Text | undefined {
-  const isDash = (name: string | null) =>
-    (name === 'debit' || name === 'credit') &&
-    /^[-—–－]+$/.test(written[columns.findIndex((one) => one.name === name)] ?? '');
-  return faults.find(({ column }) => !isDash(column))?.message;
+  const isFiller = (name: string | null) =>
+    (name === 'debit' || name === 'credit' || name === 'balance') &&
+    saysNoValue(written[columns.findIndex((one) => one.name === name)] ?? null);
+  return faults.find(({ column }) => !isFiller(column))?.message;
 }
+
+/** An account number before or after the name. It may be masked. */
+const ACCOUNT_IN_NAME = /^([\d*]{8,})[\s/,|]*|[\s/,|]*([\d*]{8,})$/;
 
 export function partiesOf(
   { cells }: BankRow,
@@ -155,9 +193,10 @@ export function partiesOf(
     cents < 0n
       ? [cells.payeeName, cells.payeeAccountNo, cells.payerAccountNo]
       : [cells.payerName, cells.payerAccountNo, cells.payeeAccountNo];
+  const [found = '', before, after] = ACCOUNT_IN_NAME.exec(cells.counterparty ?? '') ?? [];
   return {
-    name: cells.counterparty ?? name,
-    accountNo: cells.counterAccountNo ?? accountNo,
+    name: cells.counterparty?.replace(found, '') || name,
+    accountNo: cells.counterAccountNo ?? accountNo ?? before ?? after ?? null,
     ownAccountNo: cells.ownAccountNo ?? own,
   };
 }

@@ -2,6 +2,7 @@
 
 import { total } from '../../domain/bank/candidate.ts';
 import type { BankStatement } from '../../domain/bank/coverage.ts';
+import { readDirection } from '../../domain/bank/direction.ts';
 import type { MarginFigure, Margins } from '../../domain/bank/statement-margins.ts';
 import { centsOf, centsText, findCents } from '../../domain/decimal-text.ts';
 import { dayOf } from '../../domain/month.ts';
@@ -23,7 +24,7 @@ import {
   unreadableLine,
   wrongPeriod,
 } from './refusals.ts';
-import { type BankColumn, directionOf, findFault, sidesOf } from './statement-rows.ts';
+import { type BankColumn, findFault, sidesOf, surveyDirections, withoutFillers } from './statement-rows.ts';
 
 export interface SurveyedLine {
   /** Its position among the table's rows. */
@@ -57,17 +58,19 @@ export async function surveyLines(
 ): Promise<Survey> {
   const stated = context.statements;
   if (margins.lacksPages) throw pagesMissing();
-  const lines = await readLines(table);
+  const { hasPlus, hasWords } = await surveyDirections(table);
+  const lines = await readLines(table, hasPlus);
   const prove = (some: readonly SurveyedLine[]) => proveLines(some, margins, stated.closingBalance);
   const has = (name: BankColumn) => table.layout.columns.some((one) => one.name === name);
-  const unread = table.layout.columns.filter(({ name, samples }) => name === null && samples.length > 0);
+  const unread = unreadColumnsOf(table);
   const negative = lines.filter(({ debit }) => debit < 0n);
   let survey = prove(lines);
   if (has('debit') !== has('credit')) throw noDirection(unread);
   if (!has('debit') && lines.length > 0) {
     const isSigned =
       lines.some(({ credit, debit }) => credit < 0n || debit < 0n) && lines.every(({ debit }) => debit <= 0n);
-    const column = table.layout.columns.find(({ name }) => name === 'direction');
+    // Beside signed amounts, a column that has only fillers says nothing.
+    const column = table.layout.columns.find(({ name }) => name === 'direction' && (hasWords || !isSigned));
     const unknown = lines.find(({ unknownWord }) => unknownWord !== null);
     // Beside signed amounts, a column of types may have words such as 转账.
     if (column && unknown && !(isSigned && /类型|type/i.test(column.heading)))
@@ -126,19 +129,24 @@ const NO_BALANCE = {
 };
 const BOTH_SIDES = { en: 'It has both money in and money out.', zh: '同时有收入和支出金额。' };
 
-async function readLines(table: Table<BankColumn>): Promise<SurveyedLine[]> {
+function unreadColumnsOf({ layout }: Table<BankColumn>) {
+  return layout.columns.filter(({ name, samples }) => name === null && samples.length > 0);
+}
+
+async function readLines(table: Table<BankColumn>, hasPlus: boolean): Promise<SurveyedLine[]> {
   const lines: SurveyedLine[] = [];
   let at = -1;
   for await (const rows of table.rows())
-    for (const row of rows) {
+    for (const row of rows.map(withoutFillers)) {
       at += 1;
       const { rowNo, cells, written } = row;
       if (written.every((one) => one === null)) continue;
       const fault = findFault(row, table.layout);
-      if (fault !== undefined) throw unreadableLine(rowNo, fault);
-      const { credit, debit } = sidesOf(row);
+      if (fault !== undefined) throw unreadableLine(rowNo, fault, unreadColumnsOf(table));
+      const direction = readDirection(cells.direction, hasPlus);
+      const { credit, debit } = sidesOf(row, direction);
       if ((cells.debit ?? cells.credit ?? cells.amount) === null && !BALANCE_ROW.test(written.join()))
-        throw unreadableLine(rowNo, NO_AMOUNT);
+        throw unreadableLine(rowNo, NO_AMOUNT, unreadColumnsOf(table));
       if (credit !== 0n && debit !== 0n) throw unreadableLine(rowNo, BOTH_SIDES);
       if (credit === debit) continue;
       const balance = cells.balance === null ? null : findCents(cells.balance);
@@ -148,7 +156,7 @@ async function readLines(table: Table<BankColumn>): Promise<SurveyedLine[]> {
         time: cells.time!,
         day: dayOf(cells.time!),
         cents: credit - debit,
-        unknownWord: directionOf(row) === null ? (cells.direction ?? '') : null,
+        unknownWord: direction === null ? (cells.direction ?? '') : null,
         saysReversal: debit < 0n && REVERSAL.test(written.join()),
       });
     }

@@ -3,13 +3,13 @@
  * file is read, so such a file is read twice. A person's choice for a heading comes first.
  */
 
-import { readDirection } from '../../domain/bank/direction.ts';
+import { findStatementHeadings } from '../../domain/bank/statement-headings.ts';
 import { readPeriod } from '../../domain/bill-period.ts';
 import { findAnswer } from '../../domain/imports/doubt.ts';
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import type { Question } from '../../domain/imports/question.ts';
 import { normaliseHeading } from '../../files/read-table.ts';
-import type { FileColumn, FileTable, ReadOptions, TableLayout } from '../../files/table.ts';
+import type { FileTable, ReadOptions, TableLayout } from '../../files/table.ts';
 import type { TableInContext } from './import-kind.ts';
 
 const PLAIN_NUMBER = /^((电站|站点)(编号|编码|号)|站号|station(number|no\.?))$/u;
@@ -168,11 +168,10 @@ function findMeanings(kind: ImportKindName, { columns, ambiguous = [] }: TableLa
     if (heading !== undefined && rival === undefined) meanings.set(heading, 'billYearMonth');
   }
 
-  // Banks have many headings for the direction, and few words.
-  const saysDirection = ({ samples }: FileColumn) => samples.length > 0 && samples.every(readDirection);
-  const [direction, second] = kind === 'bank-lines' && !has('debit') ? columns.filter(saysDirection) : [];
-  if (direction?.name === null && second === undefined && !Object.values(chosen).includes('direction'))
-    for (const heading of matching(/./, [direction.heading])) meanings.set(heading, 'direction');
+  if (kind === 'bank-lines')
+    for (const [name, written] of findStatementHeadings(columns))
+      if (!Object.values(chosen).includes(name))
+        for (const heading of matching(/./, [written])) meanings.set(heading, name);
 
   /** The plain headings among those that mean this column, if a more exact one stands beside them. */
   const outranked = (name: string, pattern: RegExp) => {
