@@ -112,7 +112,7 @@ const layers = Object.entries(mayImport).map(([part, others]) => ({
 /** Every subject may use these files of another one. */
 const sharedByActions = [
   '^src/actions/[^/]+/refusals\\.ts$',
-  '^src/actions/imports/(import-kind|absent-row|screen-rows|screened-kind)\\.ts$',
+  '^src/actions/imports/(import-kind|absent-row|screen-rows|screened-kind|unexplained-columns)\\.ts$',
 ];
 
 const subjects = readdirSync(join(__dirname, 'src/actions')).map((subject) => ({

@@ -275,7 +275,7 @@ describe('console: the first months of a new company', () => {
     await beginImport('合作方账单');
     const undecided = STATIONS[299]!;
     await upload(partnerBills(AUGUST, STATIONS, undecided));
-    await sees('“暂缓发放”看起来是金额，但不会被读取。');
+    await page.getByRole('radiogroup', { name: '暂缓发放' }).waitFor();
     await page
       .getByRole('row')
       .filter({ hasText: undecided.theirs })

@@ -26,25 +26,25 @@ const WITHOUT_PAYEE = [
 
 export type BankSampleOffice = Awaited<ReturnType<typeof openBankSampleOffice>>;
 
-export async function openBankSampleOffice() {
+export async function openBankSampleOffice(households = HOUSEHOLDS) {
   const world = await openPayments();
   const { store, plane } = world;
   Object.assign(store, { secretKeys: TEST_KEYS });
   const imports = importsOn(plane, world.engine);
   const { partnerOrgId } = await makeStagedPartner(store, { pays_to_payees: 1 });
   const queryOf = (kind: string) => `kind=${kind}&partner=${partnerOrgId}`;
-  const stations = [...HOUSEHOLDS, ...WITHOUT_PAYEE].map(
+  const stations = [...households, ...WITHOUT_PAYEE].map(
     ({ station, holder }) => `${station},P-${station},${holder},柳溪阳光发电有限公司`,
   );
   await imports.run(queryOf('stations'), ['我方站号,合作方站号,户主姓名,项目公司', ...stations].join('\n'));
   const bills = [
     '合作方站号,账期,租金',
-    ...HOUSEHOLDS.map(({ station, rent }) => `P-${station},2026-10,${rent}`),
+    ...households.map(({ station, rent }) => `P-${station},2026-10,${rent}`),
   ];
   for (const kind of ['own-bills', 'bills']) await imports.run(queryOf(kind), bills.join('\n'));
   await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
   const { items } = (await plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body;
-  for (const { station, holder, accountNo } of HOUSEHOLDS) {
+  for (const { station, holder, accountNo } of households) {
     const bill = items.find((one) => one.partnerStationNo === `P-${station}`)!;
     await givePayees(store, [bill.platformStationId!], { holder, accountNo });
   }
@@ -63,7 +63,7 @@ export async function openBankSampleOffice() {
   await ask(world, `${path}/payment-list`, version);
   await plane.ask('GET', `${path}/bank-files?batchNo=1`);
   const listed = (await plane.ask('GET', `${path}/bills`)).body.items;
-  const references = HOUSEHOLDS.map(
+  const references = households.map(
     ({ station }) => listed.find((one) => one.partnerStationNo === `P-${station}`)!.reference!,
   );
 
@@ -80,5 +80,5 @@ export async function openBankSampleOffice() {
     kind === 'results'
       ? imports.check(`kind=results&order=${orderId}`, filledIn(file))
       : imports.check(queryOf(kind), file);
-  return { world, imports, orderId, queryOf, filledIn, check };
+  return { world, imports, orderId, accountId: paying!.id, queryOf, filledIn, check };
 }

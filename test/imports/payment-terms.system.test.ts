@@ -453,7 +453,7 @@ describe('terms of payment in files and pushes', () => {
         expect(await check('bills', file)).to.deep.equal(expected('INVALID_FIELD', 'CREATED'));
         expect(await check('own-bills', file)).to.deep.equal(expected('MONTH_IN_FUTURE', 'CREATED'));
         expect(
-          await check('earlier-payments', tableOf('preRent', months).replace('租金', '已付金额')),
+          await check('earlier-payments', file.replace('租金', '已付金额').replace(/,[^,\n]*$/gm, '')),
         ).to.deep.equal(expected('INVALID_FIELD', 'CREATED'));
         const { partnerOrgId, platformStationId } = roof;
         const codes: unknown[] = [];

@@ -107,7 +107,7 @@ describe('console: previews of result files', function () {
     await page.getByRole('radio', { name: '还没有最终结果' }).waitFor();
   });
 
-  it('IMP-54 PYT-7 an unknown reason column is asked about, and each failed card is listed under its offer', async () => {
+  it('IMP-70 PYT-7 an unknown reason column is asked about, and each failed card is listed under its offer', async () => {
     const page = await openImport('Lin');
     const results = ['成功,', '失败,账户已销户', '失败,'];
     const lines = results.map((result, at) => `${large.rows[at]!.reference},110,${result}`);
@@ -115,7 +115,10 @@ describe('console: previews of result files', function () {
     const rowsOf = (name: string) => page.getByRole('region', { name }).locator('.ant-table-row');
     // The failure with the unread text waits for the answer, so only the other one is offered.
     await rowsOf('其他付款失败的账户').waitFor();
-    await page.getByRole('radio', { name: '是，读作失败原因' }).click();
+    await page.getByRole('radiogroup', { name: '错误信息 账户已销户' }).waitFor();
+    const field = page.getByRole('combobox', { name: '“错误信息”读作', exact: true });
+    await field.fill('付款失败原因');
+    await field.press('Enter');
     await rowsOf('导致付款失败的账户').getByText('账户已销户').waitFor();
     await rowsOf('其他付款失败的账户').waitFor();
     expect(await rowsOf('其他付款失败的账户').count()).to.equal(1);
@@ -123,6 +126,23 @@ describe('console: previews of result files', function () {
     await page.getByRole('radio', { name: '止付这些账户', checked: true }).waitFor();
     await page.getByRole('radio', { name: '先止付，待核实' }).click();
     await page.getByRole('button', { name: '确认导入 1 个文件' }).waitFor();
+  });
+
+  it('IMP-73 IMP-53 an unread code is asked about once for all files with the same headings', async () => {
+    const page = await openImport('Lin');
+    const fileOf = (at: number, code: string) =>
+      `附言,金额,交易状态,返回码\n${large.rows[at]!.reference},110,成功,${code}`;
+    await drop(page, {
+      '甲.csv': fileOf(3, 'AAAA'),
+      '乙.csv': fileOf(4, 'AAAA'),
+      '丙.csv': fileOf(5, 'E0213'),
+    });
+    await page.getByText('3 个文件').first().waitFor();
+    const item = (code: string) => page.getByRole('radiogroup', { name: `返回码 ${code}` });
+    await item('AAAA').getByRole('radio', { name: '不影响' }).click();
+    await page.getByRole('button', { name: '确认导入 2 个文件' }).waitFor();
+    await item('E0213').getByRole('radio', { name: '先保留' }).click();
+    await page.getByRole('button', { name: '确认导入 3 个文件' }).waitFor();
   });
 
   it('IMP-22 USR-21 a file no longer counts as waiting if it is handed over after the cashier has left', async () => {

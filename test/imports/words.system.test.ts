@@ -71,14 +71,16 @@ describe('imports: words, titles and unread columns', () => {
     expect(JSON.stringify(questions)).not.to.contain('621700990001230');
   });
 
-  it('IMP-15 an earlier payment with an unknown state does not count as paid', async () => {
+  it('IMP-70 an earlier payment with an unknown state does not count as paid', async () => {
     const rows = ['已发', '挂账', 'F'].map((word, at) => `P-LX00${at + 1},2026-04,100,${word}`);
     const first = await office.check(
       'earlier-payments',
       ['合作方站号,月份,发放金额,发放状态', ...rows].join('\n'),
     );
     expect(await ends(first, 'amount')).to.deep.equal(['100.00', 'RESULT_UNCLEAR', 'RESULT_UNCLEAR']);
-    expect(await ends(await answer(first, 'skip', 'take'), 'amount')).to.deep.equal([
+    const [pending, coded] = first.questions[0]!.items!.map(({ code }) => code!);
+    const answers = { [pending!]: 'skip', [coded!]: 'take' };
+    expect(await ends(await again(first, { answers }), 'amount')).to.deep.equal([
       '100.00',
       'LEFT_OUT',
       '100.00',

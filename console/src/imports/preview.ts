@@ -1,9 +1,9 @@
 /** Decisions about the preview of an import, for its own page and for several files at once. */
 import { ASKING_CODES, needsAssignment } from '../../../src/domain/imports/import.ts';
+import { LEDGER_KINDS } from '../../../src/domain/imports/open-questions.ts';
 import type { Import, ImportKind } from '../api/client.ts';
 import type { Tone } from '../parts/state-tag.tsx';
 import { countRows } from './count-rows.ts';
-import { unreadMoneyOf } from './unread-money.ts';
 
 export const STATE_TONES: Readonly<Record<Import['state'], Tone>> = {
   CHECKING: 'neutral',
@@ -101,13 +101,14 @@ export const hasFaultyRows = ({ refusals, questions }: Import) =>
 
 /** Whether a refusal, a warning or a question may be settled by assigning a column. */
 export function asksForColumns(one: Import): boolean {
+  // In a ledger, a single value is a remark. In any other file, its column may be a result or a reason.
+  const mayBeAssigned = (value: string | null) => value === null || !LEDGER_KINDS.includes(one.kind);
   const isAboutColumn = ({ answer, headings = [], items }: Import['questions'][number]) =>
     items === undefined
       ? answer === null && headings.length > 0
-      : items.some((item) => item.answer === null && item.value === null);
+      : items.some((item) => item.answer === null && mayBeAssigned(item.value));
   return (
     one.state === 'REFUSED' ||
-    unreadMoneyOf(one).length > 0 ||
     one.questions.some(isAboutColumn) ||
     (unreadColumnsOf(one).length > 0 && ((hasFaultyRows(one) && !onlyAsks(one)) || one.warnings.length > 0))
   );
@@ -140,7 +141,7 @@ export const isReady = (one: Import) =>
 export const hasWarning = (one: Import) =>
   hasOpenDifferences(one) ||
   countRows(one).REFUSED > 0 ||
-  one.warnings.length + one.consequences.length + unreadMoneyOf(one).length + repeatsOf(one) > 0;
+  one.warnings.length + one.consequences.length + repeatsOf(one) > 0;
 
 export const needsReason = ({ consequences, rows }: Import, kind: ImportKind) =>
   kind.needsReason || consequences.length > 0 || (kind.needsReasonToChange && rows.CHANGED > 0);

@@ -262,15 +262,6 @@ export const imports = (t: Say, language: Language) => ({
     'A changed bill replaces the former one and must be verified again.',
     '被更改的账单将替换原账单，需要重新核对。',
   ),
-  unreadMoney: (headings: readonly string[]) =>
-    t(
-      `These columns appear to contain amounts, but will not be imported: ${headings.map((heading) => `“${heading}”`).join(', ')}.`,
-      `${headings.map((heading) => `“${heading}”`).join('')}看起来是金额，但不会被读取。`,
-    ),
-  unreadMoneyAbout: t(
-    'If such a column affects the payable amount (a deduction, for example), specify its meaning below before you confirm.',
-    '如果它影响应付金额（例如抵扣），请先在下方指定它的含义，再确认导入。',
-  ),
   sameFile: t('This file was imported before.', '这个文件之前已经导入过。'),
   sameFileOfOtherBatch: t(
     'Rows that are booked already stay with their earlier batch. If the bank’s file for this batch really is identical, export it again with transaction times or serial numbers, or tick the bills on the order’s page and record their results there.',

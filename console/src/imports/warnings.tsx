@@ -5,7 +5,6 @@ import { Link } from 'react-router';
 import { type Import, showImportOptions } from '../api/client.ts';
 import { importPath } from '../links.ts';
 import { useTexts } from '../texts/language.ts';
-import { unreadMoneyOf } from './unread-money.ts';
 
 /**
  * The import would do something else than the file suggests (AMT-9, PYE-4). The warnings stay after the start, because an
@@ -35,20 +34,8 @@ export function Warnings({ one }: { one: Import }) {
   // An import that continues another one always has the same file.
   const id = (one.review.continuesImportId === null ? one.sameFileAs : null) ?? '';
   const same = useQuery({ ...showImportOptions({ path: { id } }), enabled: isPreview && id !== '' }).data;
-  // The advice to assign a column would be wrong for a proposal that the warning about the basis names.
-  const unread = unreadMoneyOf(one).filter(
-    (heading) => !one.warnings.some((warning) => warning.includes(`“${heading}”`)),
-  );
   return (
     <>
-      {isPreview && unread.length > 0 ? (
-        <Alert
-          type="warning"
-          showIcon
-          title={words.unreadMoney(unread)}
-          description={words.unreadMoneyAbout}
-        />
-      ) : null}
       {isPreview && same?.startedBy != null ? (
         <Alert
           type="warning"

@@ -7,6 +7,7 @@ import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
 import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
 import { BILL_KINDS } from '../../domain/imports/recognition.ts';
 import { answersAboutWords, withoutRecalledWords } from '../../domain/imports/unknown-words.ts';
+import { isUnnamed } from '../../domain/imports/unread-cells.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
 import { Activation } from '../../domain/tasks/task-status.ts';
 import type { Language } from '../../domain/text.ts';
@@ -152,10 +153,9 @@ export async function mergeChoices(
   };
 }
 
-/** A column without a heading is called `(F)`. In the next file, that column may hold something else. */
 function isMadeUp(heading: string, { layout }: StoredImport): boolean {
   const columns = layout?.columns ?? [];
-  return columns.some((one) => /^\([A-Z]+\)$/.test(one.heading) && normaliseHeading(one.heading) === heading);
+  return columns.some((one) => isUnnamed(one.heading) && normaliseHeading(one.heading) === heading);
 }
 
 export interface ImportStart {

@@ -125,10 +125,10 @@ export async function pushImport(run: LongWork, stored: StoredImport, kind: Push
       });
     };
     const context = contextOf(stored);
-    // An earlier release has started this import with a warning in place of that question.
+    // An earlier release has started this import with a warning in place of these questions.
     const answers = {
       ...context.statements.answers,
-      ...(isCheckOutdated(stored) && { PROPOSAL_NOT_PAID: 'take' }),
+      ...(isCheckOutdated(stored) && { PROPOSAL_NOT_PAID: 'take', UNEXPLAINED: 'take' }),
     };
     const answering = withoutPreview(run.store, {
       ...context,

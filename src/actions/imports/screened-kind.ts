@@ -1,4 +1,5 @@
 /** Gives a kind whose rows stand alone only the rows that are ready. A ledger screens its rows itself (IMP-7). */
+import type { Doubt } from '../../domain/imports/doubt.ts';
 import type { Answers } from '../../domain/imports/question.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import type { Store } from '../../store/store.ts';
@@ -25,7 +26,9 @@ export function screened(
     const opened = finders.map((open) =>
       open(store, context.partnerOrgId, table, context.statements.answers),
     );
-    return screenRows(context, table, await Promise.all(opened), { keepsUnanswered: unanswered === 'keep' });
+    return screenRows(context, table, await Promise.all(opened), {
+      keepsUnanswered: unanswered !== 'refuse-row',
+    });
   }
   const readyOf = (table: TableInContext, { ready }: ScreenedRows<DoubtedRow>): TableInContext => ({
     ...table,
@@ -34,13 +37,15 @@ export function screened(
 
   async function* check(store: Store, context: CheckContext, table: TableInContext) {
     await using rows = await screen(store, context, table);
-    const open = unanswered === 'refuse-file' ? [...rows.doubts.values()].flat().find(isOpen) : undefined;
-    if (open !== undefined)
-      throw new RefusedError('invalid', open.refusalCode ?? open.question.code, open.question.text);
+    const open = unanswered === 'refuse-file' ? [...rows.doubts.values()].flat().filter(isOpen) : [];
+    refuseFor(open.find(({ item }) => item === undefined));
     if (rows.isAllWithheld) yield* rows.complete([]);
     if (rows.isAllWithheld && context.continues === undefined) return;
-    for await (const checked of kind.check(store, context, readyOf(table, rows)))
+    for await (const checked of kind.check(store, context, readyOf(table, rows))) {
+      // The kind's own refusal comes first, because it may say what an unread column is needed for.
+      refuseFor(open[0]);
       yield* rows.complete<unknown>(checked);
+    }
   }
   if (!('push' in kind)) return { ...kind, check };
   return {
@@ -53,4 +58,9 @@ export function screened(
       });
     },
   };
+}
+
+function refuseFor(open: Doubt | undefined): void {
+  if (open !== undefined)
+    throw new RefusedError('invalid', open.refusalCode ?? open.question.code, open.question.text);
 }

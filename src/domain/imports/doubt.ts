@@ -143,9 +143,12 @@ export const SIMILAR_COMPANY: Question = {
   ],
 };
 
-/** Null if every doubt is answered. */
+/** The answer that a row about a payment is kept as an open bank result. */
+export const KEEP = 'wait';
+
+/** Null if every doubt is answered, and no answer keeps the row for a clerk. */
 export function refusalOfDoubts(doubts: readonly AnsweredDoubt[] = []): RowRefusal | null {
-  const open = doubts.filter(({ answer }) => answer === null);
+  const open = doubts.filter(({ answer }) => answer === null || answer === KEEP);
   if (open.length === 0) return null;
   const questions = [...new Set(open.map(({ question }) => question))];
   return {

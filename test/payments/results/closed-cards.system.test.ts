@@ -24,15 +24,17 @@ describe('results: closed cards', () => {
   const payableRoofs = async (company: Company) =>
     new Set((await company.selectable()).map(({ platformStationId }) => platformStationId)).size;
 
-  it('IMP-54 a failure waits for the question about a column that only failed rows fill, and the answer is remembered', async () => {
+  it('IMP-70 a failure waits while its reason stands in an unread column, and the assignment is remembered', async () => {
     const company = await treasury.addCompany(3);
     const { rows } = await sendToBank(treasury, company, '2026-01');
     const file = fileOf('交易状态,错误信息', rows, ['成功,-', '失败,账户6222020200112233445已销户', '成功,']);
     const asked = await check(file);
     expect(askedOf(asked)).to.deep.equal(['错误信息 null']);
     expect([asked.rows.CREATED, asked.keptRows]).to.deep.equal([2, 1]);
-    const answered = await answer(asked.id, asked.questions[0]!.code, 'reason');
-    expect(askedOf(answered)).to.deep.equal(['错误信息 reason', 'HOLD_CARDS null']);
+    const answered = await treasury.imports.checkAgain(asked.id, {
+      columns: [{ heading: '错误信息', name: 'failureReason' }],
+    });
+    expect(askedOf(answered)).to.deep.equal(['HOLD_CARDS null']);
     await answer(asked.id, 'HOLD_CARDS', 'hold');
     await treasury.imports.start(asked.id);
     expect(await payableRoofs(company)).to.equal(2);
@@ -43,20 +45,18 @@ describe('results: closed cards', () => {
 
     const next = await sendToBank(treasury, await treasury.addCompany(1), '2026-01');
     const later = await check(fileOf('交易状态,错误信息', next.rows, ['失败,户名不符']));
-    expect(askedOf(later)).to.deep.equal(['错误信息 reason', 'HOLD_CARDS null']);
+    expect(askedOf(later)).to.deep.equal(['HOLD_CARDS null']);
   });
 
-  it('IMP-54 a file of failures asks only about likely columns, and a bank’s code counts once it is known', async () => {
+  it('IMP-70 a file of failures asks only about unknown columns, and a bank’s code counts once it is known', async () => {
     const { rows } = await sendToBank(treasury, await treasury.addCompany(2), '2026-01');
     const onlyFailures = await check(fileOf('交易状态,币种,银行说明', rows, ['失败,人民币,已销户']));
     expect(askedOf(onlyFailures)).to.deep.equal(['银行说明 null']);
-    const unread = await answer(onlyFailures.id, onlyFailures.questions[0]!.code, 'unread');
-    expect(askedOf(unread)).to.deep.equal(['银行说明 unread', 'HOLD_OTHER_CARDS null']);
+    const unread = await answer(onlyFailures.id, 'UNEXPLAINED', 'take');
+    expect(askedOf(unread)).to.deep.equal(['银行说明 take', 'HOLD_OTHER_CARDS null']);
     const coded = await check(fileOf('交易状态,代码,附注', rows, ['成功,,', 'F,E12,卡号不存在']));
     const { questions } = await answer(coded.id, coded.questions[0]!.code, 'failed');
-    for (const { code } of questions.slice(1, 3)) await answer(coded.id, code, 'reason');
-    const { items } = await treasury.get(`/imports/${coded.id}/rows?blamesAccount=true`);
-    expect(items.map(({ values }) => values.failureReason)).to.deep.equal(['F E12 卡号不存在']);
+    expect(questions[1]!.headings).to.deep.equal(['代码', '附注']);
   });
 
   it('PYT-7 a preview offers to hold the card of a failure without a reason, apart from the cards that are blamed', async () => {

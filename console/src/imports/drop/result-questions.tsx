@@ -2,6 +2,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Alert, Button, Card, Radio } from 'antd';
 import { type ReactNode, useState } from 'react';
+import { UNEXPLAINED_CODE } from '../../../../src/domain/imports/presets.ts';
 import { isAboutWord } from '../../../../src/domain/imports/question.ts';
 import { HOLD_QUESTIONS, isAboutHold } from '../../../../src/domain/payments/results/blamed-account.ts';
 import {
@@ -18,6 +19,7 @@ import { useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
 import { Headings } from '../headings.tsx';
 import { lacksColumn } from '../preview.ts';
+import { QuestionItems } from '../review/question-items.tsx';
 import { BlamedAccounts, useBlamedRows } from './blamed-accounts.tsx';
 import { recogniseWaitingFiles } from './dropped-files.ts';
 
@@ -30,12 +32,14 @@ interface GroupProps {
   readonly send: (files: readonly Import[], body: SharedChoices) => void;
 }
 
+const isAboutLayout = (code: string) => isAboutWord(code) || code === UNEXPLAINED_CODE;
+
 /** The file with only the questions that it asks on its own. */
 export function withoutSharedQuestions(one: Import): Import {
   if (one.kind !== 'results') return one;
   return {
     ...one,
-    questions: one.questions.filter(({ code }) => !isAboutHold(code) && !isAboutWord(code)),
+    questions: one.questions.filter(({ code }) => !isAboutHold(code) && !isAboutLayout(code)),
   };
 }
 
@@ -105,7 +109,7 @@ const lacksDates = ({ refusals, columns }: Import) =>
   !columns.some(({ name }) => name === 'paidTime');
 
 const asksAboutLayout = (one: Import) =>
-  lacksColumn(one) || lacksDates(one) || one.questions.some(({ code }) => isAboutWord(code));
+  lacksColumn(one) || lacksDates(one) || one.questions.some(({ code }) => isAboutLayout(code));
 
 /** The columns and codes of the files that have the same bank and headings. */
 function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }) {
@@ -116,7 +120,9 @@ function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }
   const isAsked = files.some((one) => lacksColumn(one) || lacksDates(one));
   // The table stays after the first choice, because further columns may need one.
   const [isShown, setShown] = useState(false);
-  if (isAsked && mayAssign && !isShown) setShown(true);
+  const unexplained = asking(files, UNEXPLAINED_CODE);
+  const hasOpenItems = unexplained.some((one) => unexplainedOf(one).answer === null);
+  if ((isAsked || hasOpenItems) && mayAssign && !isShown) setShown(true);
   const readings = new Set(files.map(({ columns }) => columns.map(({ name }) => name).join()));
   const codes = new Set(
     files.flatMap(({ questions }) => questions.map(({ code }) => code)).filter(isAboutWord),
@@ -156,7 +162,42 @@ function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }
       {[...codes].map((code) => (
         <SharedQuestion key={code} code={code} files={asking(files, code)} isBusy={isBusy} send={send} />
       ))}
+      {unexplained.length === 0 ? null : <SharedItems files={unexplained} isBusy={isBusy} send={send} />}
     </>
+  );
+}
+
+const unexplainedOf = ({ questions }: Import) => questions.find(({ code }) => code === UNEXPLAINED_CODE)!;
+
+/** The unread columns and values of the files, each listed once (IMP-73). */
+function SharedItems({ files, isBusy, send }: GroupProps) {
+  const { imports } = useTexts();
+  const asked = files.map(unexplainedOf);
+  const question = asked.find(({ answer }) => answer === null) ?? asked[0]!;
+  const all = asked.flatMap(({ items = [] }) => items);
+  const keyOf = ({ code, heading }: (typeof all)[number]) => code ?? heading;
+  const items = [...new Set(all.map(keyOf))].map((key) => {
+    const own = all.filter((item) => keyOf(item) === key);
+    return {
+      ...(own.find(({ answer }) => answer === null) ?? own[0]!),
+      rows: own.reduce((sum, { rows }) => sum + rows, 0),
+      samples: [...new Set(own.flatMap(({ samples }) => samples))],
+    };
+  });
+  return (
+    <li className="question">
+      <span>
+        <strong>{question.text}</strong>{' '}
+        {question.answer === null ? <StateTag tone="warn">{imports.toAnswer}</StateTag> : null}
+      </span>
+      <QuestionItems
+        one={files[0]!}
+        question={{ ...question, items }}
+        mayCheck={!isBusy}
+        check={{ mutate: (body) => send(files, body) }}
+        sendsAtOnce
+      />
+    </li>
   );
 }
 

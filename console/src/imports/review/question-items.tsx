@@ -7,13 +7,14 @@ import { useFormats } from '../../formats.ts';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { changeDrafts, useDrafts } from '../drafts.ts';
-import type { CheckAgain } from '../use-check-again.ts';
 
 interface Props {
   readonly one: Import;
   readonly question: Import['questions'][number];
   readonly mayCheck: boolean;
-  readonly check: CheckAgain;
+  readonly check: { mutate(body: { answers: Record<string, string> }): void };
+  /** For the items of several files, whose answers are not collected first. */
+  readonly sendsAtOnce?: boolean;
 }
 
 type Item = NonNullable<Props['question']['items']>[number];
@@ -33,6 +34,7 @@ export function QuestionItems({
   question: { code, text, options, items = [] },
   mayCheck,
   check,
+  sendsAtOnce = false,
 }: Props) {
   const { review: words, openQuestions } = useTexts();
   const formats = useFormats();
@@ -99,8 +101,8 @@ export function QuestionItems({
                 value={answerOf(item)}
                 disabled={!mayCheck}
                 onChange={({ target }) =>
-                  shown.length === 1
-                    ? answerAll(shown, target.value)
+                  sendsAtOnce || shown.length === 1
+                    ? answerAll([item], target.value)
                     : changeDrafts('answers', one.id, { [item.code!]: target.value })
                 }
               />

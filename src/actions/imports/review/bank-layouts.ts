@@ -1,9 +1,12 @@
 /**
- * Recalls the columns and result codes that were taught for a paying bank's result files with the same headings (IMP-52).
- * They take precedence over the partner's choices, which are all that earlier releases stored.
+ * Recalls the columns, result codes and answers about unread columns that were taught for a paying bank's result files
+ * with the same headings (IMP-52, IMP-73). They take precedence over the partner's choices, which are all that earlier
+ * releases stored.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { ImportChoices } from '../../../domain/imports/import.ts';
+import type { Answers } from '../../../domain/imports/question.ts';
+import { answersAboutItems } from '../../../domain/imports/question-items.ts';
 import { answersAboutWords, withoutRecalledWords } from '../../../domain/imports/unknown-words.ts';
 import { bankOf, shortNameOf } from '../../../domain/payees/banks.ts';
 import { findPossibleReferences } from '../../../domain/payments/lists/payment-reference.ts';
@@ -32,13 +35,26 @@ export async function recallBankLayout(db: Db, stored: StoredImport, table: Tabl
   const headings = table.layout.columns.map(({ heading }) => heading);
   const bankLayout = sha256Hex(`${bank} ${layoutKeyOf(headings)}`).slice(0, 16);
   const isKnown = bankLayout === choices.bankLayout;
+  const own = withoutRecalled(choices);
+  // An item that this import has answered stays its own, so that its preview is the same after another file's start.
+  const ofBank = Object.entries(await listAssignments(db, ownerOfBankLayout(bankLayout))).filter(
+    ([code]) => !(code in answersAboutItems(own)),
+  );
   const remembered = {
     ...(isKnown ? choices.remembered : await listOfPartner(db, stored)),
-    ...(await listAssignments(db, ownerOfBankLayout(bankLayout))),
+    ...Object.fromEntries(ofBank),
   };
   if (isKnown && isDeepStrictEqual(remembered, choices.remembered)) return null;
-  const answers = { ...answersAboutWords(remembered), ...withoutRecalledWords(choices) };
+  const answers = { ...answersAboutWords(remembered), ...answersAboutItems(remembered), ...own };
   return { bankLayout, remembered, statements: { ...choices.statements, answers } };
+}
+
+/** The answers of an import, without those that it only took over from earlier files. */
+function withoutRecalled(choices: ImportChoices): Answers {
+  const recalled = answersAboutItems(choices.remembered);
+  return Object.fromEntries(
+    Object.entries(withoutRecalledWords(choices)).filter(([code, answer]) => recalled[code] !== answer),
+  );
 }
 
 /** By the references in the first rows, or else by the named batch or order. Null unless there is exactly one bank. */

@@ -6,7 +6,11 @@ import { answersAboutItems, findItemAnswer, itemCodeOf } from '../../../domain/i
 import { sha256Hex } from '../../../domain/sha256.ts';
 import type { Db } from '../../../store/db.ts';
 import { forgetOutdated, listGivenAnswers, rememberOutdated } from '../../../store/imports/differences.ts';
-import { forgetAssignments, rememberAssignments } from '../../../store/imports/import-files.ts';
+import {
+  forgetAssignments,
+  ownerOfBankLayout,
+  rememberAssignments,
+} from '../../../store/imports/import-files.ts';
 import {
   lockImport,
   recordChoices,
@@ -22,16 +26,22 @@ const HEADING_PREFIX = 'HEADING_';
 /** In the transaction that starts the import. */
 export async function rememberAnswers(db: Db, stored: StoredImport): Promise<void> {
   await rememberOutdated(db, stored.id);
-  await rememberAssignments(db, stored, await listNewAnswers(db, stored));
+  await rememberAssignments(db, ownerOfAnswers(stored), await listNewAnswers(db, stored));
 }
 
 /** In the transaction that starts the undo of this import. The questions that it has settled return (IMP-65, IMP-66). */
 export async function forgetAnswers(db: Db, undone: StoredImport): Promise<void> {
   await forgetOutdated(db, undone.id);
   await forgetTexts(db, undone.id);
-  await forgetAssignments(db, undone, Object.keys(await listNewAnswers(db, undone)));
+  await forgetAssignments(db, ownerOfAnswers(undone), Object.keys(await listNewAnswers(db, undone)));
   await reopenReplaced(db, undone.id);
   await reopenAnswered(db, undone.id);
+}
+
+/** The items of a result file are remembered only for its bank, if that is known (IMP-73). */
+function ownerOfAnswers(stored: StoredImport) {
+  const bankLayout = stored.choices?.bankLayout;
+  return bankLayout === undefined ? stored : ownerOfBankLayout(bankLayout);
 }
 
 async function listNewAnswers(db: Db, stored: StoredImport): Promise<ImportChoices['assignments']> {

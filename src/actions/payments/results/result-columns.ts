@@ -130,7 +130,7 @@ type Layout = TableLayout<ResultColumn>;
 
 export function describeHeadings({
   columns,
-}: Layout): Omit<ResultFile, 'hasSeveralSheets' | 'isAllPaidStated'> {
+}: TableLayout): Omit<ResultFile, 'hasSeveralSheets' | 'isAllPaidStated'> {
   const has = (name: ResultColumn) => columns.some((column) => column.name === name);
   const unreadResults = columns.find(
     ({ name, heading }) => name === null && looksLikeResultHeading(heading) && !LOCK_HEADINGS.has(heading),

@@ -1,6 +1,6 @@
 /** Asks the uploader what an unknown word in the result column means, such as a bank's own code (IMP-15). */
 
-import { NOT_PAID, option } from '../../../domain/imports/doubt.ts';
+import { option } from '../../../domain/imports/doubt.ts';
 import { askingAboutWords } from '../../../domain/imports/unknown-words.ts';
 import { speaksOfOpenOutcome } from '../../../domain/payments/results/final-reasons.ts';
 import type { ResultRow } from '../../../domain/payments/results/result-claim.ts';
@@ -9,7 +9,7 @@ import {
   isFailureReason,
   splitResult,
 } from '../../../domain/payments/results/result-words.ts';
-import { resultOfFlag, unknownStatesUnder } from '../../../domain/payments/results/unpaid-marks.ts';
+import { resultOfFlag } from '../../../domain/payments/results/unpaid-marks.ts';
 import type { Db } from '../../../store/db.ts';
 import { isOfBankLayout, listOwnersOfHeading } from '../../../store/imports/import-files.ts';
 import type { UpperTable } from '../../imports/import-kind.ts';
@@ -76,16 +76,3 @@ export async function withKnownResults(
     cells: { ...row.cells, paymentResult: known.get(row.cells.paymentResult) ?? null },
   }));
 }
-
-/**
- * An import of earlier payments reads no result column, but its file may have one. This asks about unknown values in
- * such a column.
- */
-export const unknownStates: DoubtFinder = async (_store, _partnerOrgId, { layout: { columns } }) => {
-  const ask = askingAboutWords(columns, NOT_PAID.options, 'RESULT_UNCLEAR');
-  const tests = columns.map(({ name, heading }) => (name === null ? unknownStatesUnder(heading) : null));
-  return async (rows) =>
-    rows.map(({ written }) =>
-      written.flatMap((cell, at) => (cell && tests[at]?.(cell) ? ask(at, cell) : [])),
-    );
-};

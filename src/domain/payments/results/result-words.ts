@@ -83,11 +83,6 @@ export function looksLikeResultHeading(heading: string): boolean {
   return /结果|状态|成功|失败|错误|返回码|响应码|status|result|outcome|succe|fail|error/iu.test(heading);
 }
 
-/** Whether a cell of a failed row, or its heading, may say why the payment failed. */
-export function looksLikeReason(heading: string, cell: string): boolean {
-  return /原因|失败|错误|反馈|返回|响应|reason|error|message/iu.test(heading) || PART_OF_RESULT.test(cell);
-}
-
 const NO_REASON =
   /^([\p{P}\p{S}0]*|暂?无|无(错误|异常|失败)?(原因|信息)?|空|(交易|处理|状态)?(正常|已?完成)|n\/?a|none|null|nil|normal|noerror)$/u;
 

@@ -93,21 +93,26 @@ export function marksUnder(heading: string): (cell: string, hasResult: boolean) 
   };
 }
 
-const STATE_HEADING = new RegExp(`(${PAY}|交易|处理|代发|代付)(状态|结果)$`, 'u');
-
-/**
- * For a column of payment statuses, returns a test for the cells that say neither "paid" nor "not paid" in a known way.
- * Null for any other column.
- */
-export function unknownStatesUnder(heading: string): ((cell: string) => boolean) | null {
+/** Returns a test for the cells of this column that say in a known way that the household has its money. */
+export function saysPaidUnder(heading: string): (cell: string) => boolean {
   const key = plainHeading(heading);
-  if (!STATE_HEADING.test(key) && !PAID_FLAG.test(key)) return null;
-  const marks = marksUnder(heading);
-  const isPaid = (cell: string) =>
-    SAYS_PAID.test(cell) ||
-    findResultMeaning(cell) === 'PAID' ||
-    (YES.test(cell) && (cell !== '1' || PAID_FLAG.test(key)));
-  return (cell) => !isPaid(plain(cell)) && marks(cell, false) === null;
+  return (written) => {
+    const cell = plain(written);
+    if (YES.test(cell)) return PAID_FLAG.test(key) || (cell !== '1' && PAID_STATE.test(key));
+    return SAYS_PAID.test(cell) || (/\p{L}/u.test(cell) && !isFailureReason(cell)) || cell === '无退票';
+  };
+}
+
+const NOT_YET = new RegExp(`^([未待](${PAY}|结算)|unpaid)$`, 'u');
+
+/** Returns a function that reads the cells of this column that say in a known way that no money was paid. */
+export function saysUnpaidUnder(heading: string): (cell: string) => 'failed' | 'not yet' | null {
+  const key = plainHeading(heading);
+  return (written) => {
+    const cell = plain(written);
+    if (findResultMeaning(cell) === 'FAILED') return 'failed';
+    return NOT_YET.test(cell) || (PAID_FLAG.test(key) && NO.exec(cell)?.[1] === cell) ? 'not yet' : null;
+  };
 }
 
 function findWord(cell: string, words: RegExp): string | undefined {
