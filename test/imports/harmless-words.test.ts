@@ -1,13 +1,6 @@
 /** Which headings, titles and cycles of a ledger need no question. */
 import { expect } from 'chai';
-import { hasForm } from '../../src/domain/imports/cell-forms.ts';
-import { classOfColumn, formOfColumn, isHarmlessTitle } from '../../src/domain/imports/harmless-words.ts';
-
-function hasExpectedForm(heading: string, cell: string): boolean {
-  const form = formOfColumn(heading);
-  return form !== undefined && hasForm(form, cell);
-}
-
+import { classOfColumn, hasExpectedForm, isHarmlessTitle } from '../../src/domain/imports/harmless-words.ts';
 import { cycleOfWord } from '../../src/domain/imports/presets.ts';
 
 /** A heading, ordinary cells, and cells that need a question. */

@@ -4,7 +4,7 @@
  */
 import { REGISTER_HEADINGS } from '../register/headings.ts';
 import { MOUNTING } from '../rent-plans/lease-headings.ts';
-import type { CellForm } from './cell-forms.ts';
+import { type CellForm, hasForm } from './cell-forms.ts';
 import { REFUSAL_HEADING } from './import-words.ts';
 
 /** `remarks` also has the status columns. Each of their values has its own meaning. */
@@ -77,6 +77,12 @@ export function formOfColumn(heading: string): CellForm | undefined {
   return forms.find((form) =>
     [text, text.replace(MEASURE, '')].some((one) => HARMLESS_HEADINGS[form].test(one)),
   );
+}
+
+/** A harmless column is harmless only while its cell looks like what the heading names. False for any other column. */
+export function hasExpectedForm(heading: string, cell: string): boolean {
+  const form = formOfColumn(heading);
+  return form !== undefined && hasForm(form, cell);
 }
 
 const HARMLESS_REMARK = whole([
