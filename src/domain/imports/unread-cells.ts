@@ -185,7 +185,7 @@ function isUsualAtBanks({ heading }: Column, cell: string, row: KnownRow): boole
   if (TIME_OF_PAYMENT.test(heading)) return hasForm('date', cell);
   if (BANKS_FIGURE.test(heading)) return FIGURE.test(text);
   if (DIRECTION.test(heading))
-    return readDirection(cell) === -1n || (claim === 'MOVED' && readDirection(cell) !== null);
+    return readDirection(cell, false) === -1n || (claim === 'MOVED' && readDirection(cell, false) !== null);
   if (claim === 'MOVED') return PURPOSE.test(heading) || BUSINESS.test(heading);
   if (PURPOSE.test(heading)) {
     const rest = withoutChangingParts(cell, row);
