@@ -115,7 +115,7 @@ const CHANGING =
   /\d{4}[-/.]\d{1,2}([-/.]\d{1,2})?(?![\d.元])|(\d{2,4}年)?(\d{1,2}[-~至])?\d{1,2}月份?(\d{1,2}日)?|(\d{4}年)?第?[1-4一二三四]季度|[\d*]{6,}(?![.元])/gu;
 const ABOUT_RENT = /^(光伏|屋顶|电站|农户|本[月期]|租金|租赁费?|代[发付]|转账|rent|[\p{P}\p{S}])*$/u;
 const UNDECIDED =
-  /超时|未知|不明|不确定|[待未](授权|审核|复核|确认|处理|核实)|处理中|在途|挂[账起]|落地|time|unknown|pending/u;
+  /超时|未知|不明|不确定|[待未](授权|审核|复核|确认|处理|核实)|处理中|在[途路]|挂[账起]|落地|time|unknown|pending/u;
 const ABOUT_MONEY = /扣|冻结|[缓停少多补][发付]|[已代]领|领取/u;
 
 /** Whether a text leaves open what the bank will do. */
