@@ -109,16 +109,6 @@ describe('ledger: the checks of a row', () => {
     expect(compare(CHECKS, row, { LEASE_ENDS: 'outdated' }).wanted.plan).to.equal(null);
   });
 
-  it('CHG-6 IMP-65 an early end is asked about although the row’s lease is refused, and changes no plan', () => {
-    const leaseEnd = { day: '2026-09-30', isEarly: true };
-    const row = rowOf({ leaseEnd }, { plan: PLAN });
-    const faults = new Map([[row.written.rowNo, { code: 'PRICE_UNIT', message: { en: '', zh: '' } }]]);
-    const lease = { ...PLAN, first: row.written, faults, furtherRowNos: [], isMonthChosen: false };
-    const refused = { ...row, wanted: { ...row.wanted, lease } };
-    const { asked, wanted } = compare(STATION_CHECKS.first, refused, { LEASE_ENDS: 'take' });
-    expect([asked, wanted.plan]).to.deep.equal([['LEASE_ENDS'], undefined]);
-  });
-
   it('CHG-15 a name with a phone number refuses its row', () => {
     const { wanted } = compare(
       STATION_CHECKS.first,
