@@ -131,6 +131,13 @@ describe('register: households', () => {
     }
   });
 
+  it('REG-3 a formula in a ledger replaces no detail, and the preview names the cause', async () => {
+    const house = await world.makeHouse();
+    const checked = await house.upload({ 合同编号: '=VLOOKUP(A2;B:C;2;0)', 村: "'=B2" });
+    expect(checked.warnings.filter((warning) => warning.includes('has a formula'))).to.have.length(2);
+    expect(await house.reveal()).to.include({ contractNo: 'HT-1', village: '东沟村' });
+  });
+
   it('REG-16 further phone numbers join the note once, and no receipt shows them', async () => {
     const 联系电话 = '19900001111 19900005678，0531-88886666';
     const house = await world.makeHouse({ 联系电话 });

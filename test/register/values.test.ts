@@ -42,8 +42,6 @@ describe('register: values', () => {
     ['note', '长'.repeat(501), 'longer than 500'],
     ['village', '东沟村 19900001234', 'every user could read'],
     ['village', '#N/A', 'formula error'],
-    ['contractNo', '=VLOOKUP(A2,B:C,2,0)', 'has a formula'],
-    ['address', "'=A2", 'has a formula'],
   ] as const)
     it(`REG-3 reports the ${field} ${written.slice(0, 24)}`, () => {
       expect(readDetail(field, written)).to.have.nested.property('fault.en').that.contains(reason);

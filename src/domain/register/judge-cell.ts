@@ -2,7 +2,7 @@
 import { lastFourOf } from '../masked.ts';
 import type { Reading } from '../spellings.ts';
 import { isOwnerField, maskDetail, type RegisterField } from './fields.ts';
-import { mayBeRounded, ROUNDED, readDetail, storedFormsOf } from './read-detail.ts';
+import { FORMULA, isFormula, mayBeRounded, ROUNDED, readDetail, storedFormsOf } from './read-detail.ts';
 import {
   type DetailVersion,
   detailsOf,
@@ -12,8 +12,9 @@ import {
   type Register,
 } from './versions.ts';
 
-/** Like `readDetail`, but a number that Excel may have rounded needs the apostrophe that marks a text. */
+/** Like `readDetail`, but without formulas. A number that Excel may have rounded needs the apostrophe that marks a text. */
 export function readCell(field: RegisterField, cell: string): Reading {
+  if (isFormula(cell)) return FORMULA;
   const read = readDetail(field, cell);
   // A 15-digit ID number has lost nothing, whatever its long form ends in.
   const isSuspect =

@@ -36,13 +36,15 @@ export const MISPLACED = fault(
   '含有电话、身份证号或卡号，而此项对所有用户可见',
 );
 
-const FORMULA = fault(
+export const FORMULA = fault(
   'has a formula or a formula error. Write the value itself',
   '是公式或公式错误，请直接填写内容',
 );
 
-/** An export puts an apostrophe before a text that a spreadsheet would take for a formula. */
-export const isFormula = (text: string): boolean => /^'?[=＝]|^(#N\/A|#[A-Z/0]+[!?])$/.test(text);
+const FORMULA_ERROR = /^(=|#N\/A|#[A-Z/0]+[!?])$/;
+
+/** For a file's cell. An export puts an apostrophe before a text that a spreadsheet would take for a formula. */
+export const isFormula = (cell: string): boolean => /^'?[=＝]/.test(cell) || FORMULA_ERROR.test(cell);
 
 const EXPONENT = /^['‘’]?\d(\.\d+E\+?|E\+)\d+$/i;
 
@@ -56,7 +58,7 @@ export function readDetail(field: RegisterField, written: string): Reading {
   if (text === '') return { value: '' };
   const max = lengthMaxOf(field);
   if (text.length > max) return fault(`is longer than ${max} characters`, `超过 ${max} 个字符`);
-  if (isFormula(text)) return FORMULA;
+  if (FORMULA_ERROR.test(text)) return FORMULA;
   if (/^\*{4}[\dA-Z]{0,4}$/.test(text)) return MASKED;
   if (field === 'phone' || field === 'idNumber' || field === 'contractNo')
     return EXPONENT.test(plainDigits(text)) ? ROUNDED : NUMBER_READERS[field](text);
