@@ -33,8 +33,8 @@ export async function requireNoHold(db: Db): Promise<void> {
 }
 
 const GAP_UNANSWERED = refuse('DATA_GAP_UNANSWERED', {
-  en: 'Rooftally was not running for a while, or its database server has changed, so data may be missing. First confirm the last download: a clerk or cashier on the console’s page “Payment hold”, an API client with POST /data-gap/answers.',
-  zh: 'Rooftally 曾停止运行，或数据库服务器已更换，数据可能缺失。须先确认最后一次下载：财务人员或出纳请在“全部止付”页面确认，程序请调用 POST /data-gap/answers。',
+  en: 'Rooftally was not running for a while, or its database server has changed, so data may be missing. First confirm the last download: a clerk or cashier on the console’s page “Payment hold”, an API client with its own last file.',
+  zh: 'Rooftally 曾停止运行，或数据库服务器已更换，数据可能缺失。须先确认最后一次下载：财务人员或出纳请在“全部止付”页面确认，程序请报告其收到的最后一个文件。',
 });
 
 const UPGRADE_UNFINISHED = refuse('UPGRADE_UNFINISHED', {
