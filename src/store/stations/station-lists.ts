@@ -8,7 +8,7 @@ import { ProjectCompanyTable, PropStation, StationMappingTable } from '../entiti
 import { PaymentStop } from '../entities/payment-stop.ts';
 import { StationDetail } from '../entities/register.ts';
 import { OwnerChange } from '../entities/station-history.ts';
-import { hasOpenQuestion, WAITING_STATION_IDS } from '../imports/open-questions.ts';
+import { WAITING_STATION_IDS } from '../imports/open-questions.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { listFoundStationIds, prepareLookups } from '../overview/household-lookups.ts';
@@ -153,7 +153,7 @@ export async function loadHouseholds(db: Db, ids: readonly string[]) {
     db,
     ids,
     sql`SELECT ${pick(station, 'id')}, ${pick(account, 'holder', 'lastFour', 'status')}, ${pick(stop, 'reason', 'stoppedBy')},
-               ${pick(place, 'township', 'village')}, ${hasOpenQuestion(station.id)} ${AS.numeric('waitsForUpload')}
+               ${pick(place, 'township', 'village')}, ${station.id} IN (${WAITING_STATION_IDS}) ${AS.numeric('waitsForUpload')}
           FROM ${station} LEFT JOIN ${stop} ON ${stop.platformStationId} = ${station.id}
           LEFT JOIN ${place} ON ${place.platformStationId} = ${station.id}
           LEFT JOIN ${account.by('PRIMARY')} ON ${account.id} = ${payeeIdOf(station.id, LAST_MONTH)}
