@@ -103,7 +103,9 @@ describe('results: failures that may not be final', () => {
     const { questions } = await office.imports.checkAgain(id, {
       columns: [{ heading: '错误原因', name: null }],
     });
-    const checked = await office.imports.checkAgain(id, { answers: { [questions[0]!.code]: 'unread' } });
+    const checked = await office.imports.checkAgain(id, {
+      answers: { [questions[0]!.items![0]!.code!]: 'take' },
+    });
     expect((await office.imports.rowsOf(id))[0]!.code).to.equal('UNCERTAIN_FAILURE');
     expect(checked.rows).to.include({ CREATED: 0, REFUSED: 1 });
   });
