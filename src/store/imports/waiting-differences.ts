@@ -117,8 +117,10 @@ export function countWaitingByImport(db: Db) {
   );
 }
 
+/** An ended import may have a settled line for each of its rows, which the index leaves out. */
 export function countWaitingOf(importId: Statement): Statement {
-  return sql`(SELECT ${WAITING_COUNT} FROM ${d.by('PRIMARY')} WHERE ${d.importId} = ${importId} AND ${IS_WAITING})`;
+  return sql`(SELECT ${WAITING_COUNT} FROM ${d.by('idx_import_difference_settled')}
+    WHERE ${d.importId} = ${importId} AND ${IS_WAITING})`;
 }
 
 /** The latest started import that has settled questions of this one, if none of them waits. */
