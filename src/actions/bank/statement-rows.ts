@@ -78,6 +78,8 @@ export const BANK_LINE_COLUMNS = {
       '对方账号/卡号',
       '对方卡号/账号',
       '对手账号',
+      '对手方账号',
+      '对手方账户',
       '交易对手账号',
     ],
     isSecret: true,
