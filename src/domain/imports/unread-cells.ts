@@ -71,7 +71,7 @@ const HARMLESS_HEADINGS: Readonly<Record<CellForm, RegExp>> = {
 };
 /** The bank's own times of a movement. In a file of bills, a payment date says that the rent is paid. */
 const TIME_OF_PAYMENT = whole(
-  '(交易|记账|入账|到账|账务|会计|起息|提交|受理|处理|完成|授权|复核|审核|委托|支付|付款|发放|领取|转账)?(日期?|时间)',
+  '(交易|记账|入账|到账|账务|会计|起息|提交|受理|处理|执行|完成|授权|复核|审核|委托|支付|付款|代发|发放|领取|转账|汇款)?(日期?|时间)',
   '(transaction|value|posting|booking)?(date|time)',
 );
 /** They repeat what the payer wrote, or name the kind of a transfer. */
