@@ -32,7 +32,7 @@ describe('imports: the cells of unread columns', () => {
       ],
       figure: [
         '扣款金额=100.00 实付金额=286.30 应付金额=186.30 维修费=-50 代扣个税=¥12.5 其他=100 付款日期=2026-10-03',
-        '(F)=100.00 金额(扣款)=286.30 银行流水号=20261003000017 Withheld=100',
+        '应付金额=0.00 实发金额=0 (F)=100.00 金额(扣款)=286.30 银行流水号=20261003000017 Withheld=100',
       ],
       state: [
         '领取情况=已领取 是否发放=是 是否发放=√ 付款状态=1 付款状态=0 是否有效=否 状态=作古 备注=已付现金 乡镇=已停发',
@@ -53,7 +53,7 @@ describe('imports: the cells of unread columns', () => {
         '返回码=E0213 返回码=9999 授权状态=待授权 到账状态=处理中 到账标志=0 返回信息=账户异常 附言=款项在途',
         '退票状态=成功 摘要=挂失 是否到账=否 审核状态=审核不通过',
       ],
-      word: ['返回值=1001 银行答复=请联系柜台'],
+      word: ['返回值=1001 银行答复=请联系柜台 异常编号=E0213 交易类型=预约'],
       figure: ['退票日期=2026-12-03 实际到手=186.30 预计到账日期=2026-12-20'],
     });
   });
@@ -61,9 +61,12 @@ describe('imports: the cells of unread columns', () => {
   it('IMP-71 beside a failure, a reason is asked about, and its code only if no reason is read', () => {
     expectCases('FAILED', {
       harmless: ['到账状态=未到账 银行状态=失败 是否到账=否 附言=RT000000000001'],
-      state: ['错误信息=请联系柜台 返回码=E0213 返回码=0000 到账状态=已到账 到账状态=待入账 其他=交易超时'],
+      state: [
+        '错误信息=请联系柜台 返回码=E0213 返回码=0000 到账状态=已到账 到账状态=待入账 其他=交易超时 摘要=主机无应答 用途=状态不详',
+      ],
     });
     expect(read('FAILED', '返回码=E0213', { failureReason: '账户已挂失' })).to.equal(null);
+    expect(read('FAILED', '返回码=TIMEOUT', { failureReason: '余额不足' })).to.not.equal(null);
   });
 
   it('IMP-71 a statement’s texts about its business are harmless, and an amount or a party is not', () => {

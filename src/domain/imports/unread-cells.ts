@@ -42,7 +42,7 @@ const PARTY = '(对方|对手|交易对手|[收付]款[人方]?|收/?\\(?付\\)?
 /** Each kind of file may have these. A cell must also have the form that its heading names. */
 const HARMLESS_HEADINGS: Readonly<Record<CellForm, RegExp>> = {
   code: whole(
-    '(?!.*(错误|返回|响应|状态|结果|[账卡]号$)).{0,10}(号|号码|(?<![a-z])id|后四位|地区码)|(数据)?版本|批次|(交易)?柜员|(电站|站点)编码',
+    '(?!.*(错误|异常|拒绝|原因|返回|响应|状态|结果|[账卡]号$)).{0,10}(号|号码|(?<![a-z])id|后四位|地区码)|(数据)?版本|批次|(交易)?柜员|(电站|站点)编码',
     '(row|line|serial|seq|batch|voucher|bill|station)(no|number|id)?|dataversion|bankcode',
     '(对方|对手|子)([账卡]号/?)+|付款(人|方)?([账卡][号户]/?)+',
   ),
@@ -114,13 +114,17 @@ const FIGURE = /^[-+(¥]*\d[\d,.:/~t年月日时分秒至-]*[元%)]?$/;
 const CHANGING =
   /\d{4}[-/.]\d{1,2}([-/.]\d{1,2})?(?![\d.元])|(\d{2,4}年)?(\d{1,2}[-~至])?\d{1,2}月份?(\d{1,2}日)?|(\d{4}年)?第?[1-4一二三四]季度|[\d*]{6,}(?![.元])/gu;
 const ABOUT_RENT = /^(光伏|屋顶|电站|农户|本[月期]|租金|租赁费?|代[发付]|转账|rent|[\p{P}\p{S}])*$/u;
+const KIND_OF_TRANSFER =
+  /^(光伏|屋顶|电站|农户|本[月期]|[租薪]金|租赁费?|[代补][发付]|[转汇][账款出]|支[付出]|付款|工资|劳务费?|收益|其他|款项?|业务|批量|网银|[跨行本他]行?内?|对私|实时|普通|rent|transfer|payment|[\p{P}\p{S}\d])*$/u;
+/** A zero under such a heading says that nothing is to be paid. */
+const NET_AMOUNT = /应[付发结]|实发|净额|payable|amountdue/u;
 const UNDECIDED =
-  /超时|未知|不明|不确定|[待未](授权|审核|复核|确认|处理|核实)|处理中|在[途路]|挂[账起]|落地|time|unknown|pending/u;
+  /超时|未知|不明|不详|不确定|[未无没].{0,6}(响应|应答|回应|返回|回执)|中断|[待未](授权|审核|复核|确认|处理|核实)|处理中|在[途路]|挂[账起]|落地|time|unknown|pending/u;
 const ABOUT_MONEY = /扣|冻结|[缓停少多补][发付]|[已代]领|领取/u;
 
 /** Whether a text leaves open what the bank will do. */
 export const isUndecided = (cell: string): boolean =>
-  UNDECIDED.test(plain(cell)) || findResultMeaning(cell) === 'PENDING';
+  UNDECIDED.test(plain(cell).replace(/^不详$/, '')) || findResultMeaning(cell) === 'PENDING';
 
 const isStatement = (text: string) =>
   isGrave(text) || looksLikeResult(text) || isUndecided(text) || saysPaid([text]) || ABOUT_MONEY.test(text);
@@ -189,12 +193,13 @@ function isUsualAtBanks({ heading }: Column, cell: string, row: KnownRow): boole
   if (claim === 'MOVED') return PURPOSE.test(heading) || BUSINESS.test(heading);
   if (PURPOSE.test(heading)) {
     const rest = withoutChangingParts(cell, row);
-    return !looksLikeResult(rest) && !isUndecided(rest) && !isGrave(rest);
+    const isKnown = findPossibleReferences(cell).length > 0 || KIND_OF_TRANSFER.test(rest);
+    return isKnown && !looksLikeResult(rest) && !isUndecided(rest) && !isGrave(rest);
   }
   if (!ERROR_CODE.test(heading)) return false;
   // A failure is judged by its reason, which its code only repeats.
   return claim === 'FAILED'
-    ? isFailureReason(cells.failureReason ?? null) && !ZERO.test(text)
+    ? isFailureReason(cells.failureReason ?? null) && /\d/.test(text) && !ZERO.test(text)
     : ZERO.test(text);
 }
 
@@ -208,7 +213,7 @@ function readFigure(
   if (hasStates && !/\.\d/.test(text)) return { is: 'state', key: text };
   if (claim !== 'DUE' && isUnnamed(written) && /^\d{7,}$/.test(text)) return null;
   if (!FIGURE_HEADING.test(heading) && code.test(text)) return { is: 'word', key: text };
-  return ZERO.test(text) ? null : { is: 'figure', key: '' };
+  return ZERO.test(text) && !NET_AMOUNT.test(heading) ? null : { is: 'figure', key: '' };
 }
 
 function readText(

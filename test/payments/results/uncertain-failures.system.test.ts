@@ -110,6 +110,33 @@ describe('results: failures that may not be final', () => {
     expect(checked.rows).to.include({ CREATED: 0, REFUSED: 1 });
   });
 
+  it('RES-15 a repeat without a cause, by file or API, does not make the failure final', async () => {
+    const { order, first } = await books.send(JANUARY);
+    await fail(first, TIMEOUT);
+    for (const reason of ['', '交易失败']) await fail(first, reason);
+    const results = [{ eventId: 'repeat', outcome: 'FAILED', reference: first.reference }];
+    const { body } = await office.world.plane.ask('POST', `${order.path}/payment-results`, {
+      ...order.version,
+      results,
+    });
+    await books.work();
+    expect([body.results[0]!.waits, await countFailed()]).to.deep.equal(['UNCERTAIN_FAILURE', 0]);
+    await office.decide(await office.waiting(), 'BOOK');
+    expect(await stateOf()).to.deep.equal(FAILED);
+  });
+
+  it('IMP-73 RES-15 no answer about an unread column makes a timeout final', async () => {
+    const { first } = await books.send(JANUARY);
+    const { id } = await office.imports.check(
+      'kind=results',
+      fileOf(first, '失败,主机无应答', '处理结果,其他'),
+    );
+    await office.imports.checkAgain(id, { answers: { UNEXPLAINED: 'take' } });
+    await office.imports.start(id);
+    await books.work();
+    expect(await stateOf()).to.deep.equal(WAITS);
+  });
+
   it('IMP-15 RES-15 an explained result word is final, unless it speaks of an unknown outcome', async () => {
     const { first, second } = await books.send(JANUARY);
     for (const [transfer, word] of [

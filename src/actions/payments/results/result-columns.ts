@@ -5,6 +5,7 @@
 
 import { findVoucherNo } from '../../../domain/bank/voucher-number.ts';
 import { CAME_BACK, NOT_PAID, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
+import { isUndecided } from '../../../domain/imports/unread-cells.ts';
 import { speaksOfOpenOutcome } from '../../../domain/payments/results/final-reasons.ts';
 import type { ResultColumn, ResultFile, ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import {
@@ -181,10 +182,17 @@ export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout):
   const unread = written.flatMap((cell, at) =>
     cell !== null && isFreeText(columns[at]) ? meaningOfFlag(columns[at]!.heading, cell) : [],
   );
+  const { paymentResult, failureReason } = resultCellsOf(row, { columns });
+  // No answer about a column makes a failure final whose outcome that column calls unknown (RES-15).
+  const isFailure = paymentResult !== null && findResultMeaning(paymentResult) === 'FAILED';
+  const undecided = written.find(
+    (cell, at) => isFailure && cell !== null && columns[at]?.name === null && isUndecided(cell),
+  );
   return {
     cells: {
       ...cells,
-      ...resultCellsOf(row, { columns }),
+      paymentResult,
+      failureReason: undecided == null ? failureReason : joinReasons(undecided, failureReason),
       ...(answer === 'returned' && { paymentResult: '退票' }),
     },
     ...(doubt && { doubt }),

@@ -125,7 +125,9 @@ async function answerResults(
     for (const [at, { booking }] of (await takeBankResults(tx, intake, arrivals)).entries()) {
       const { eventId, outcome } = results[at]!;
       const { orderBillId, bankResult } = arrivals[at]!;
-      answers.set(eventId, booking?.answer ?? { eventId, outcome, orderBillId, waits: bankResult.doubt });
+      // A result without a doubt of its own stays open only beside a failure that may not be final (RES-15).
+      const waits = bankResult.doubt ?? 'UNCERTAIN_FAILURE';
+      answers.set(eventId, booking?.answer ?? { eventId, outcome, orderBillId, waits });
     }
     await saveReturnReasons(tx, results);
     const blaming = results.flatMap((one) => ('blamesAccount' in one && one.blamesAccount ? one : []));

@@ -108,6 +108,12 @@ export function isKnownAsFinal(reason: string | null): boolean {
   return clauses.every(isCause) || clausesOf(text.replaceAll(' ', ',')).every(isCause);
 }
 
+/** Whether the reason is empty, or only repeats the failure. */
+export function namesNoCause(reason: string | null): boolean {
+  const text = plain(reason ?? '');
+  return NOTHING.test(text) || (clausesOf(text).length === 0 && !/\d/.test(text));
+}
+
 /**
  * The form in which a taught reason is compared: without digits, spaces and punctuation. A bare code keeps its digits,
  * because E0213 says nothing about E9999.

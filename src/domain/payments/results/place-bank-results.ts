@@ -7,8 +7,10 @@
  * 3. The bookings are calculated from all true results together (`kept-money.ts`).
  * 4. Every other result stays open, with a reason.
  */
+
 import { amount } from '../../money.ts';
 import type { BankResult } from './bank-result.ts';
+import { namesNoCause } from './final-reasons.ts';
 import { findOriginal } from './find-original.ts';
 import { followTrueBankResults, mayTakeBack, type Occasion } from './kept-money.ts';
 import { stateOfPayment } from './payment-state.ts';
@@ -55,7 +57,8 @@ export function placeBankResults(
     ({ source, status, isConfirmed }) => source !== 'BANK' || status === 'BOOKED' || isConfirmed,
   );
   const places = placesOf({ ...payment, bankResults });
-  const ofArrivals = arrivals.map((bankResult) =>
+  const isInDoubt = places.some((one) => one.status === 'OPEN' && isUncertain(one));
+  const ofArrivals = (isInDoubt ? arrivals.map(doubtWithoutCause) : arrivals).map((bankResult) =>
     (isPromised && bankResult.doubt === null ? promise : admit)(places, bankResult),
   );
   believeAnswer(payment, places);
@@ -126,11 +129,16 @@ function admit(places: BankResultPlace[], bankResult: BankResult): BankResultPla
     if (head.mismatch === head.doubt) head.mismatch = bankResult.doubt;
     head.doubt = bankResult.doubt;
   }
-  // A row does not become final by being read again without its column of reasons.
-  const hidesReason = isUncertain(head) && bankResult.bankReason === null && place.before !== null;
-  if (bankResult.doubt === null && !hidesReason)
+  if (bankResult.doubt === null)
     Object.assign(head, { doubt: null, clearedBy: head.clearedBy ?? bankResult });
   return place;
+}
+
+/** A failure that may not be final does not become final by being reported again without its reason (RES-15). */
+function doubtWithoutCause(bankResult: BankResult): BankResult {
+  const { outcome, source, doubt, bankReason } = bankResult;
+  const addsNothing = outcome === 'FAILED' && source !== 'BANK' && doubt === null && namesNoCause(bankReason);
+  return addsNothing ? { ...bankResult, doubt: 'UNCERTAIN_FAILURE' } : bankResult;
 }
 
 function corrects(bankResult: BankResult, waiting: BankResult): boolean {
