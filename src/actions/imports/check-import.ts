@@ -203,7 +203,7 @@ async function checkTable(
     const settled = await write(async (tx) => {
       const lines = await replacement.save(tx, differences, roofQuestions);
       for (const step of inSteps(lines, DIFFERENCES_AT_ONCE)) await roofQuestions.save(tx, step);
-      return lines.map(({ stationNo }) => stationNo);
+      return [...new Set(lines.map(({ stationNo }) => stationNo))];
     });
     if (settled.length > 0)
       context.show({ settlesEarlier: true, warnings: context.continues ? [] : [warningOfSettled(settled)] });

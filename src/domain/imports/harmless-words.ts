@@ -103,6 +103,8 @@ const OTHER_HOLDER = /^由?(子女|儿子|女儿|配偶|妻子|丈夫|家属|亲
 export function isHarmlessRemark(heading: string, cell: string, namesOtherHolder = false): boolean {
   const [subject, text] = [plain(heading), plain(cell)];
   if (GOOD_IF_YES.test(subject) && /^(是|√|y|yes)$/.test(text)) return true;
+  // Our export of stations
+  if (/^(收款账户状态|payee’sstate)$/.test(subject) && /^(已批准|approved)$/.test(text)) return true;
   if (GOOD_IF_NO.test(subject) && /^(否|×|n|no)$/.test(text)) return true;
   if (ABOUT_MONEY.test(subject.replace(/租赁|租约|(付款|支付|结算)方式/, '')))
     return /^([-/—]+|无)$/.test(text);

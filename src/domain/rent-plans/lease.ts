@@ -83,6 +83,9 @@ export function readLease(row: LeaseRow, terms: LeaseTerms): Lease | RowRefusal 
   if (rows.some((one) => yearlyRentOf(one).greaterThan(YEARLY_RENT_MAX))) return OUT_OF_RANGE;
   const ended = row.cells.endedOn == null ? NO_END : readEnd(row.cells.endedOn);
   if (ended === null) return NO_LAST_DAY;
+  // 2062 for 2026 would end nothing. Some ledgers write 2099 for no end.
+  const lastYear = Math.max(...rows.map(({ lastDay }) => Number(lastDay.slice(0, 4))));
+  if (rows.length > 0 && ended < '2099' && Number(ended.slice(0, 4)) > lastYear + 1) return ENDED_AFTER_END;
   const begun = addUp(rows).filter(({ firstDay }) => firstDay <= ended);
   return {
     rows: begun.map((one) => (one.lastDay > ended ? { ...one, lastDay: ended } : one)),
@@ -258,6 +261,11 @@ const TWO_FIRST_DAYS = fault(
   'INVALID_FIELD',
   '“Lease from” is not the first day of the “Term”. Correct the row, or leave one of the columns unread.',
   '“起租日期”与“租期”的起始日不同。请更正此行，或将其中一列设为不读取。',
+);
+const ENDED_AFTER_END = fault(
+  'INVALID_FIELD',
+  '“Ended on” is years after the lease’s last day. Check its year.',
+  '“解约日期”比租约的到期日晚多年，请检查年份。',
 );
 export const NO_LAST_DAY = fault(
   'INVALID_FIELD',

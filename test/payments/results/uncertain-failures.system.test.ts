@@ -122,6 +122,7 @@ describe('results: failures that may not be final', () => {
     await books.work();
     expect([body.results[0]!.waits, await countFailed()]).to.deep.equal(['UNCERTAIN_FAILURE', 0]);
     await office.decide(await office.waiting(), 'BOOK');
+    await books.work();
     expect(await stateOf()).to.deep.equal(FAILED);
   });
 

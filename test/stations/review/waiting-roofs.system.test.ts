@@ -10,6 +10,7 @@ import {
   type LedgerRow,
   newCard,
   openLedgerOffice,
+  roofOf,
 } from './ledger-office.ts';
 import { beginPayable, OPEN, openItemsOf, PAYABLE, STOPPED } from './payable-roofs.ts';
 
@@ -39,6 +40,7 @@ describe('stations: a roof waits while its row does', () => {
     'they stand in a column that is known to be harmless': { 组件品牌: '老人作古' },
     'they stand beside its number': { 电站编号: '# 老人作古' },
     'its lease ends in a mistyped year': { 解约日期: '20266-10-08' },
+    'its lease ends in a year with swapped digits': { 解约日期: '2062-10-08' },
     'its card is mistyped': { 银行卡号: '6217' },
   }))
     it(`IMP-65 a roof is not paid before or after the import, until it is declined, if ${story}`, async () => {
@@ -193,6 +195,31 @@ describe('stations: a roof waits while its row does', () => {
       expect(await books.obstacles()).to.deep.equal([STOPPED, PAYABLE]);
       expect(openItemsOf(await books.upload(file))).to.deep.equal([]);
     });
+
+  it('IMP-68 the download of refused rows has lost the footnote, and does not settle it', async () => {
+    const books = await begin({ 户主姓名: '乔注', 银行卡号: newCard() });
+    const file = `${csvOf([books.one, books.other])}\n\n注：${books.one.电站编号}老人作古`;
+    const { id } = await books.start(await books.upload(file));
+    const { text } = await office.world.plane.ask('GET', `/imports/${id}/refused-rows?format=csv&lang=zh`);
+    await books.start(await answerItems(await books.upload(text), 'take'));
+    expect(await books.obstacles()).to.deep.equal([OPEN, OPEN]);
+  });
+
+  it('IMP-66 the answer about a column is remembered although the first row with its word is refused', async () => {
+    const rows = [1, 2, 3, 4].map((no) => roofOf(`COL-${no}`, `柯${no}`));
+    const books = await office.begin(rows);
+    const coloured = rows.map((row): LedgerRow => ({ ...row, 支架颜色: '银色' }));
+    const checked = await books.check(coloured.with(0, { ...coloured[0]!, 户主姓名: '买家' }));
+    await books.start(await answerItems(checked, 'take'));
+    expect(openItemsOf(await books.check(coloured))).to.deep.equal([]);
+  });
+
+  it('IMP-37 our own export of stations stops no roof', async () => {
+    const books = await begin();
+    const path = `/own-stations?format=csv&lang=zh&partnerOrgId=${books.partnerOrgId}`;
+    await office.imports.check('kind=stations', (await office.world.plane.ask('GET', path)).text);
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+  });
 
   it('IMP-68 a footnote that may mean further roofs also holds the other rows', async () => {
     const books = await begin();

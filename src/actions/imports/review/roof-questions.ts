@@ -155,8 +155,18 @@ export class RoofQuestions {
     this.#textDigests.add(key);
     if (stops) this.#toStop.add(stationNo);
     const shown = stops ? shownOf([one]) : null;
+    // An answer about a column is remembered even if the first row with this word is refused.
+    const rowNo = isRemark(one) ? place.rowNo : ABSENT_ROW_NO;
     return [
-      { ...place, question: question.code, field: ANSWERED_TEXT, valueDigest: textDigest!, shown, answer },
+      {
+        ...place,
+        rowNo,
+        question: question.code,
+        field: ANSWERED_TEXT,
+        valueDigest: textDigest!,
+        shown,
+        answer,
+      },
     ];
   }
 

@@ -8,6 +8,9 @@ import {
   WHOLE_ROW,
 } from '../../../domain/imports/difference.ts';
 import { answerOf } from '../../../domain/imports/doubt.ts';
+import { REFUSAL_HEADING } from '../../../domain/imports/import-words.ts';
+import { UNEXPLAINED_CODE } from '../../../domain/imports/presets.ts';
+import { TITLE } from '../../../domain/imports/text-marks.ts';
 import { REGISTER_FIELDS } from '../../../domain/register/fields.ts';
 import { valueOfCell } from '../../../domain/register/judge-cell.ts';
 import { isPriceName } from '../../../domain/rent-plans/lease-columns.ts';
@@ -189,12 +192,18 @@ async function listEarlier(db: Db, stored: StoredImport): ReturnType<typeof list
         importId === continues.importId || (relatedIds.has(importId) && rowNos.has(rowNo)),
     );
   }
-  // Any column may have raised the question about a whole row, so a file with fewer columns does not settle it.
-  const headingsOf = async (id: string) =>
-    (await findImport(db, id))?.layout?.columns.map(({ heading }) => heading) ?? [];
-  const own = await headingsOf(stored.id);
-  const coveredIds = new Set<string>();
-  for (const id of new Set(all.flatMap(({ field, importId }) => (field === WHOLE_ROW ? importId : []))))
-    if ((await headingsOf(id)).every((heading) => own.includes(heading))) coveredIds.add(id);
-  return all.filter(({ field, importId }) => field !== WHOLE_ROW || coveredIds.has(importId));
+  // Any column may have raised the question about a whole row, so a file with fewer columns does not settle it. Nor
+  // does a download of refused rows settle a question about a title, because it has lost the titles.
+  const layoutOf = async (id: string) => (await findImport(db, id))?.layout;
+  const own = (await layoutOf(stored.id))?.columns.map(({ heading }) => heading) ?? [];
+  const isDownload = Object.values<string>(REFUSAL_HEADING).some((heading) => own.includes(heading));
+  const [coveredIds, withTitles] = [new Set<string>(), new Set<string>()];
+  for (const id of new Set(all.flatMap(({ field, importId }) => (field === WHOLE_ROW ? importId : [])))) {
+    const { columns = [], questions = [] } = (await layoutOf(id)) ?? {};
+    if (columns.every(({ heading }) => own.includes(heading))) coveredIds.add(id);
+    if (questions.some(({ items }) => items?.some(({ heading }) => heading === TITLE))) withTitles.add(id);
+  }
+  const isLost = ({ importId, question, platformStationId }: (typeof all)[number]) =>
+    isDownload && withTitles.has(importId) && question === UNEXPLAINED_CODE && platformStationId !== null;
+  return all.filter((one) => one.field !== WHOLE_ROW || (coveredIds.has(one.importId) && !isLost(one)));
 }
