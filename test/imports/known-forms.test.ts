@@ -7,7 +7,7 @@ describe('imports: what is understood beside a stored roof', () => {
   for (const [form, understood, other] of [
     [
       'place',
-      '东王村12号|德州市齐河县赵官镇东沟村三组|幸福小区3栋2单元501|张庄村东头|无',
+      '东王村12号|德州市齐河县赵官镇东沟村三组|幸福小区3栋2单元501|张庄村东头|第12村|无',
       '老人作古|东沟村 搬去城里|gone away',
     ],
     [

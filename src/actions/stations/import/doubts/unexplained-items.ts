@@ -41,6 +41,8 @@ export interface TextFinder {
   ofTitles(): Promise<RowTexts[]>;
 }
 
+const NOTHING_STORED: RowFacts['stored'] = { stationName: null, details: {}, seenNote: null, newOwner: null };
+
 export async function findingTexts(
   store: Store,
   partnerOrgId: string | null,
@@ -54,12 +56,28 @@ export async function findingTexts(
 
   async function ofRows(rows: readonly TableRow[]): Promise<RowTexts[]> {
     const ofTitles = await titles.ofRows(rows);
-    const stored = await readStored(store, partnerOrgId, rows);
-    return rows.flatMap((row, at) => {
+    const ids = await findStationIds(
+      store,
+      partnerOrgId,
+      rows.map(({ cells }) => cells),
+    );
+    const found = rows.flatMap((row, at) => {
+      const id = ids[at] ?? null;
+      if (id !== null && !places.has(id)) places.set(id, placeOf(row));
+      // Most rows are understood without the books, which are costly to read.
+      const hasTexts =
+        ofTitles[at]!.length + findInCells(row, id === null ? null : NOTHING_STORED).length > 0;
+      return hasTexts ? { row, id, titles: ofTitles[at]! } : [];
+    });
+    const stored = await readStored(
+      store,
+      found.map(({ row }) => row),
+      found.map(({ id }) => id),
+    );
+    return found.flatMap(({ row, titles }, at) => {
       const { station, facts = null } = stored[at] ?? {};
-      if (station !== undefined && !places.has(station.id)) places.set(station.id, placeOf(row));
       const texts = [
-        ...ofTitles[at]!.map((value): FoundText => ({ heading: TITLE, value, is: 'title' })),
+        ...titles.map((value): FoundText => ({ heading: TITLE, value, is: 'title' })),
         ...findInCells(row, facts),
       ];
       return texts.length === 0
@@ -131,12 +149,7 @@ function namesOf(
 }
 
 /** @returns for each row; undefined for a new roof */
-async function readStored(store: Store, partnerOrgId: string | null, rows: readonly TableRow[]) {
-  const ids = await findStationIds(
-    store,
-    partnerOrgId,
-    rows.map(({ cells }) => cells),
-  );
+async function readStored(store: Store, rows: readonly TableRow[], ids: readonly (string | null)[]) {
   const idsOf = (isNeeded: (row: TableRow) => boolean) => [
     ...new Set(rows.flatMap((row, at) => (ids[at] != null && isNeeded(row) ? ids[at] : []))),
   ];
